@@ -23,7 +23,7 @@ export function findSkippedFiles(directory = ""): string[] {
  * build is needed.
  */
 export const baseConfig: ViteUserConfig = {
-  ssr: { resolve: { conditions: ["source", "import", "node", "default"] } },
+  ssr: { resolve: { conditions: ["source", "node", "default"] } },
   test: {
     include: ["**/*.test.ts"],
     exclude: ["**/*.integration.test.ts", "**/node_modules/**", "**/dist/**", "examples/**", ...findSkippedFiles()],

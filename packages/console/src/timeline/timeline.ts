@@ -61,7 +61,7 @@ export interface TimelineSeries {
   readonly name: string;
   /** Distinguishes several curves of one node in a chart, such as `p99`. Default: a single curve. */
   readonly curve?: string;
-  readonly unit: "records/s" | "bytes/s" | "ms" | "records";
+  readonly unit: "records/s" | "requests/s" | "bytes/s" | "ms" | "records";
   readonly node: number | null;
   readonly points: readonly (readonly [atMs: number, value: number])[];
 }

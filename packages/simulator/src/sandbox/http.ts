@@ -6,24 +6,44 @@
  */
 import http, { type ClientRequest, type IncomingMessage } from "node:http";
 import http2 from "node:http2";
+import https from "node:https";
 import net from "node:net";
 import { buffer } from "node:stream/consumers";
+import type { PeerAddress } from "@chronik/transport-tcp";
 import { intercept, replace } from "./intercept.ts";
 import { GLOBALS } from "./realms.ts";
 import { ADVICE, adviceFor } from "./socket-advice.ts";
-import { connectSocket } from "./sockets.ts";
+import { connectSocket, tryToConnect } from "./sockets.ts";
 import { currentProcess, outside, type VirtualProcess } from "./virtual-process.ts";
+
+const REDIRECTS = [301, 302, 303, 307, 308];
+const REDIRECTS_MAX = 20;
 
 export function installHttp(): void {
   intercept(http.Agent.prototype, "addRequest", ({ process, self, args }) => {
     const [request, options] = args as [ClientRequest & { timeout?: number }, http.RequestOptions];
     const call = `called ${request.protocol.slice(0, -1)}.request() for ${request.method}`;
-    const socket = options.socketPath
-      ? connectSocket(process, new net.Socket(), options.socketPath, `${call} on the socket ${options.socketPath}`)
-      : connectTo(process, urlOf(request, options), call);
-    socket.setTimeout(request.timeout ?? self.options.timeout ?? 0).once("free", () => socket.destroy());
-    request.shouldKeepAlive = false;
-    request.onSocket(socket);
+    const use = (socket: net.Socket): void => {
+      socket.setTimeout(request.timeout ?? self.options.timeout ?? 0).once("free", () => socket.destroy());
+      request.shouldKeepAlive = false;
+      request.onSocket(socket);
+    };
+    const { socketPath } = options;
+    if (socketPath)
+      return use(connectSocket(process, new net.Socket(), socketPath, `${call} on the socket ${socketPath}`));
+    const url = urlOf(request, options);
+    const isBuiltIn = [http, https].some(
+      ({ Agent }) => self.createConnection === Reflect.get(Agent.prototype, "createConnection"),
+    );
+    if (isBuiltIn || process.isDead) return use(connectTo(process, url, call));
+    // The agents of nock and MSW return a mock. Any other agent connects, which is rejected.
+    const socket = simulatedSocket(process, url) ?? self.createConnection({ ...options, ...self.options }, created);
+    return socket && use(socket);
+
+    function created(error: Error | null, late: net.Socket): void {
+      if (error) request.destroy(error);
+      else if (request.socket === null && late !== undefined && !socket) use(late);
+    }
   });
   intercept(http2, "connect", ({ process, args: [authority] }) => {
     throw process.escape(`called http2.connect() for ${originOf(authority)}`, ADVICE.other);
@@ -57,24 +77,57 @@ function originOf(url: unknown): string {
   return URL.canParse(String(url)) ? new URL(String(url)).origin : "an invalid URL";
 }
 
-function connectTo(process: VirtualProcess, url: URL, call: string): net.Socket {
-  const isTls = url.protocol !== "http:";
-  const address = { host: url.hostname, port: Number(url.port || (isTls ? 443 : 80)) };
-  const what = `${call} ${url.origin}${url.pathname}`;
-  if (isTls && !process.isDead) throw process.escape(what, adviceFor(address, { isTls }));
-  return connectSocket(process, new net.Socket(), address, what);
+export function addressOfUrl({ protocol, hostname, port }: URL): PeerAddress {
+  return { host: hostname, port: Number(port || (protocol === "http:" ? 80 : 443)) };
 }
 
-/** As much of `fetch` as the schema registry needs: it neither redirects nor compresses. */
+function simulatedSocket(process: VirtualProcess, url: URL): net.Socket | null {
+  const socket = new net.Socket();
+  // As in `connectSocket`, the socket of a dead process never connects.
+  if (process.isDead) return Object.assign(socket, { connecting: true });
+  return tryToConnect(process, socket, addressOfUrl(url), url.protocol !== "http:") ? socket : null;
+}
+
+function connectTo(process: VirtualProcess, url: URL, call: string): net.Socket {
+  const socket = simulatedSocket(process, url);
+  if (socket !== null) return socket;
+  const advice = adviceFor(addressOfUrl(url), { isTls: url.protocol !== "http:" });
+  throw process.escape(`${call} ${url.origin}${url.pathname}`, advice);
+}
+
+/** Follows redirects, but does not decompress. */
 async function fetchIn(process: VirtualProcess, input: string | URL | Request, init?: RequestInit): Promise<Response> {
-  const request = new Request(input, init);
+  let request = new Request(input, init);
+  // A request's signal follows the caller's only while the request is reachable.
+  const first = request;
+  let body = request.body === null ? undefined : Buffer.from(await request.arrayBuffer());
+  for (let count = 0; count <= REDIRECTS_MAX; count++) {
+    const response = await exchange(process, request, body);
+    const { status } = response;
+    const location = REDIRECTS.includes(status) ? response.headers.get("location") : null;
+    if (location === null || first.redirect === "manual") {
+      return Object.defineProperty(response, "redirected", { value: count > 0 });
+    }
+    if (first.redirect === "error") break;
+    const url = new URL(location, request.url);
+    const headers = new Headers(request.headers);
+    const becomesGet = status === 303 ? request.method !== "HEAD" : status < 303 && request.method === "POST";
+    if (url.origin !== new URL(request.url).origin)
+      for (const name of ["authorization", "cookie"]) headers.delete(name);
+    if (becomesGet) for (const name of ["content-type", "content-length"]) headers.delete(name);
+    if (becomesGet) body = undefined;
+    request = new Request(url, { method: becomesGet ? "GET" : request.method, headers, signal: first.signal });
+  }
+  throw new TypeError("fetch failed", { cause: new Error("unexpected redirect") });
+}
+
+async function exchange(process: VirtualProcess, request: Request, body: Buffer | undefined): Promise<Response> {
   const { method, signal } = request;
   signal.throwIfAborted();
   const url = new URL(request.url);
   const socket = connectTo(process, url, `called fetch() for ${method}`);
   const headers = { accept: "*/*", host: url.host, ...Object.fromEntries(request.headers) };
   try {
-    const body = request.body === null ? undefined : Buffer.from(await request.arrayBuffer());
     const message = await new Promise<IncomingMessage>((resolve, reject) => {
       const options = { method, path: url.pathname + url.search, headers, signal, createConnection: () => socket };
       new http.ClientRequest(options, resolve).on("error", reject).end(body);

@@ -195,9 +195,9 @@ describe("an address outside the simulation", () => {
     [9092, false, /^Pass the `brokers`/],
     [9093, true, /no TLS or SASL.*`brokers`/],
     [8081, false, /^Pass the `schemaRegistry`/],
-    [5432, true, /^Databases.*`store`/],
-    [6379, false, /^Databases.*`store`/],
-    [443, true, /replace other services with functions/],
+    [5432, true, /no TLS.*`postgresUrl`/],
+    [6379, false, /`store`.*other databases/],
+    [443, true, /`http` option/],
   ])("gets advice that fits port %i", (port, isTls, advice) => {
     expect(adviceFor({ host: "localhost", port }, { isTls })).toMatch(advice);
   });

@@ -60,10 +60,21 @@ export function connectSocket(
   what: string,
 ): net.Socket {
   if (process.isDead) return Object.assign(socket, { connecting: true });
-  const stream = typeof address === "string" ? null : process.environment.connect(address);
-  if (stream === null || typeof address === "string") throw process.escape(what, adviceFor(address));
-  stream.attach(bindSocket(process, socket as Socket, stream, address));
+  if (typeof address === "string" || !tryToConnect(process, socket, address))
+    throw process.escape(what, adviceFor(address));
   return socket;
+}
+
+/** Connects a socket of a live process. Returns false if the address is not simulated. */
+export function tryToConnect(
+  process: VirtualProcess,
+  socket: net.Socket,
+  address: PeerAddress,
+  isTls = false,
+): boolean {
+  const stream = process.environment.connect(address, isTls);
+  stream?.attach(bindSocket(process, socket as Socket, stream, address));
+  return stream !== null;
 }
 
 /** Passes a stream that a listener has accepted to a process, as a socket. */

@@ -53,8 +53,8 @@ export function outside<Result>(body: () => Result): Result {
 
 /** Why a process ended. */
 export type Exit =
-  /** A fault, or the end of the run. */
-  | { readonly kind: "killed" }
+  /** A fault, or the end of the run. After SIGTERM, it had no handler, or did not exit in time. */
+  | { readonly kind: "killed"; readonly cause?: "unhandledSignal" | "gracePeriod" }
   /** It had nothing left to do, or called `process.exit`. */
   | { readonly kind: "exited"; readonly code: number }
   /** An uncaught exception or an unhandled rejection. */
@@ -69,8 +69,8 @@ export interface ProcessEnvironment {
     waitFor(computation: Promise<unknown>): void;
   };
   readonly random: SeededRandom;
-  /** Returns null if the address is not part of the simulation. */
-  connect(address: PeerAddress): ByteStream | null;
+  /** Returns null if the address is not part of the simulation. A stream is never encrypted, even with `isTls`. */
+  connect(address: PeerAddress, isTls?: boolean): ByteStream | null;
   /** Receives console output. */
   onOutput(text: string): void;
   /** Called when the process has tried to leave the simulation. The run must fail. */
@@ -99,6 +99,8 @@ export class VirtualProcess {
   readonly events = new EventEmitter().setMaxListeners(0);
   readonly #startedAtMs: number;
   readonly #parked: (() => void)[] = [];
+  /** What it sent in the callback in which it was paused. */
+  readonly #unsent: (() => void)[] = [];
   #state: "running" | "paused" | "dead" = "running";
   #hasReturned = false;
   #isEnding = false;
@@ -161,7 +163,13 @@ export class VirtualProcess {
     });
   }
 
-  /** SIGSTOP. Takes effect after the current callback. */
+  /** Performs an effect on the outside world now, once the process resumes, or never if it is dead. */
+  whenRunning(effect: () => void): void {
+    if (this.#state === "running") effect();
+    else if (this.#state === "paused") this.#unsent.push(effect);
+  }
+
+  /** SIGSTOP. The current callback finishes, but its effects wait; see {@link whenRunning}. */
   pause(): void {
     if (this.#state === "running") this.#state = "paused";
   }
@@ -170,6 +178,7 @@ export class VirtualProcess {
   resume(): void {
     if (this.#state !== "paused") return;
     this.#state = "running";
+    for (const effect of this.#unsent.splice(0)) effect();
     for (const callback of this.#parked.splice(0)) this.post(callback);
   }
 

@@ -1,13 +1,13 @@
-/** Ready-made checks. Each compares input records with their results: records of another topic, or store entries. */
+/** Ready-made checks. Each compares input records with their results: records, rows or store entries. */
 import { inspect } from "node:util";
 import { counted } from "@chronik/common";
 import type { GroupResult, StoreEntry, TopicRecord } from "./types.ts";
 
-/** The result of processing an input. */
+/** The result of processing an input. The checks also accept rows, which may be any other object. */
 export type Output = TopicRecord | StoreEntry;
 
 /** How to find the input that an output belongs to. Ids are compared as strings. */
-export interface Matching<Result extends Output> {
+export interface Matching<Result extends object> {
   /** Returns the id of an input, which must be unique. Default: its key. */
   readonly id?: (input: TopicRecord) => string | number | null;
   /** Returns the id of the input that an output belongs to. Default: the same function as `id`. */
@@ -19,12 +19,12 @@ export interface Evidence {
   readonly problem: "lost" | "duplicated" | "unexpected" | "reordered" | "lagging";
   /** The first input that was lost or duplicated, or the two that were swapped. */
   readonly inputs: readonly TopicRecord[];
-  /** The id of the input that was lost or duplicated. */
-  readonly id?: string;
-  /** Where the outputs of the other inputs are: the name of a topic, or `the store`. */
+  /** The ids of those inputs. */
+  readonly ids?: readonly string[];
+  /** Where the outputs of the other inputs are: the name of a topic, `the store` or `the database`. */
   readonly destination?: string | undefined;
   /** The outputs of those inputs. */
-  readonly outputs: readonly Output[];
+  readonly outputs: readonly object[];
   /** The group that is lagging. */
   readonly group?: GroupResult;
 }
@@ -46,7 +46,7 @@ export class CheckError extends Error {
 }
 
 /** Throws unless every input has at least one output. */
-export function atLeastOnce<Result extends Output>(
+export function atLeastOnce<Result extends object>(
   inputs: readonly TopicRecord[],
   outputs: readonly Result[],
   matching: Matching<Result> = {},
@@ -55,7 +55,7 @@ export function atLeastOnce<Result extends Output>(
 }
 
 /** Throws unless every input has exactly one output, and every output has an input. */
-export function exactlyOnce<Result extends Output>(
+export function exactlyOnce<Result extends object>(
   inputs: readonly TopicRecord[],
   outputs: readonly Result[],
   matching: Matching<Result> = {},
@@ -68,7 +68,7 @@ export function exactlyOnce<Result extends Output>(
     const message =
       `${share(duplicated, inputs)} processed more than once. ${nameOf(duplicated[0])} has ${own.length} outputs: ` +
       own.slice(0, 3).map(locationOf).join(", ");
-    throw new CheckError(message, { problem: "duplicated", inputs: [input], id, outputs: own });
+    throw new CheckError(message, { problem: "duplicated", inputs: [input], ids: [id], outputs: own });
   }
   const [unexpected] = matches.unmatched;
   if (unexpected !== undefined) {
@@ -82,7 +82,7 @@ export function exactlyOnce<Result extends Output>(
  * because redelivery repeats inputs, and missing outputs are ignored unless all are. Outputs in different partitions have no order, so
  * those of one key must share a partition.
  */
-export function inOrderPerKey<Result extends Output>(
+export function inOrderPerKey<Result extends object>(
   inputs: readonly TopicRecord[],
   outputs: readonly Result[],
   matching: Matching<Result> = {},
@@ -90,7 +90,7 @@ export function inOrderPerKey<Result extends Output>(
   const matches = match(inputs, outputs, matching);
   const processed = matches.pairs.filter((pair) => pair.outputs.length > 0);
   if (processed.length === 0) requireOutputs(matches);
-  const positions = new Map<Output, number>(outputs.map((output, index) => [output, index]));
+  const positions = new Map<object, number>(outputs.map((output, index) => [output, index]));
   const latest = new Map<string, Pair>();
   for (const pair of processed) {
     const { key } = pair.input;
@@ -99,13 +99,13 @@ export function inOrderPerKey<Result extends Output>(
     latest.set(key, pair);
     if (earlier === undefined) continue;
     const [first, second] = [earlier.outputs[0]!, pair.outputs[0]!];
-    const isSplit = "partition" in first && "partition" in second && first.partition !== second.partition;
+    const isSplit = isRecord(first) && isRecord(second) && first.partition !== second.partition;
     if (!isSplit && positions.get(first)! < positions.get(second)!) continue;
     const message = isSplit
       ? `the outputs for key ${key} have no order, because they are in different partitions: ` +
         `${locationOf(first)} and ${locationOf(second)}`
       : `the inputs with key ${key} were processed out of order. ${nameOf(pair)} overtook ${nameOf(earlier)}`;
-    const evidence = { inputs: [earlier.input, pair.input], outputs: [first, second] };
+    const evidence = { inputs: [earlier.input, pair.input], ids: [earlier.id, pair.id], outputs: [first, second] };
     throw new CheckError(message, { problem: "reordered", ...evidence });
   }
 }
@@ -125,30 +125,43 @@ export function caughtUp(group: GroupResult): void {
   throw new CheckError(`group ${group.id} did not catch up. Its lag is ${lags.join(", ")}`, evidence);
 }
 
-/** Returns where a record or an entry is stored, such as `orders-1@17`. */
-export function locationOf(item: Output): string {
-  return "offset" in item ? `${item.topic}-${item.partition}@${item.offset}` : `store key ${item.key}`;
+export function isRecord(item: object): item is TopicRecord {
+  return ["topic", "partition", "offset", "key", "value"].every((name) => name in item);
+}
+
+export function isEntry(item: object): item is StoreEntry {
+  return Object.keys(item).join() === "key,value";
+}
+
+/** Returns where a record or an entry is stored, such as `orders-1@17`, or the contents of a row. */
+export function locationOf(item: object): string {
+  if (isRecord(item)) return `${item.topic}-${item.partition}@${item.offset}`;
+  if (isEntry(item)) return `store key ${item.key}`;
+  return `row ${inspect({ ...item }, { breakLength: Infinity, depth: 0, maxStringLength: 40 })}`;
 }
 
 interface Pair {
   readonly id: string;
   readonly input: TopicRecord;
-  readonly outputs: Output[];
+  readonly outputs: object[];
 }
 
 interface Matches {
   /** In the order of the inputs. */
   readonly pairs: readonly Pair[];
-  readonly unmatched: readonly { readonly id: string; readonly output: Output }[];
+  readonly unmatched: readonly { readonly id: string; readonly output: object }[];
 }
 
-function match<Result extends Output>(
+function match<Result extends object>(
   inputs: readonly TopicRecord[],
   outputs: readonly Result[],
   matching: Matching<Result>,
 ): Matches {
   if (!Array.isArray(inputs) || !Array.isArray(outputs)) {
-    throw new TypeError('the inputs and outputs must be arrays, such as records("orders") or store.entries("orders/")');
+    throw new TypeError('the inputs and outputs must be arrays, such as records("orders") or await sql("SELECT …")');
+  }
+  if (!outputs.every((output) => Object(output) === output)) {
+    throw new TypeError("the outputs must be records, rows or store entries; pass outputId to select their ids");
   }
   if (typeof matching !== "object" || Object.keys(matching).some((name) => name !== "id" && name !== "outputId")) {
     throw new TypeError(`the third argument must be { id, outputId }, but is ${inspect(matching)}`);
@@ -158,7 +171,7 @@ function match<Result extends Output>(
   }
   if (inputs.length === 0) throw new Error("there are no inputs to check; give the topic an input or a producer");
   const { id: inputId = ({ key }) => key } = matching;
-  const { outputId = inputId as (output: Output) => string | number | null } = matching;
+  const { outputId = inputId as (output: object) => string | number | null } = matching;
   const pairs = new Map<string, Pair>();
   for (const input of inputs) {
     const id = idOf(input, inputId);
@@ -171,7 +184,7 @@ function match<Result extends Output>(
     }
     pairs.set(id, { id, input, outputs: [] });
   }
-  const unmatched: { id: string; output: Output }[] = [];
+  const unmatched: { id: string; output: object }[] = [];
   for (const output of outputs) {
     const id = idOf(output, outputId);
     const pair = pairs.get(id);
@@ -181,7 +194,7 @@ function match<Result extends Output>(
   return { pairs: [...pairs.values()], unmatched };
 }
 
-function idOf<Item extends Output>(item: Item, read: (item: Item) => unknown): string {
+function idOf<Item extends object>(item: Item, read: (item: Item) => unknown): string {
   const id = read(item);
   if (typeof id === "string" || typeof id === "number") return String(id);
   throw new TypeError(
@@ -197,10 +210,16 @@ function requireOutputs({ pairs, unmatched: [unmatched] }: Matches): void {
       ? `. The outputs have other ids, such as ${unmatched.id}; check outputId`
       : "";
   const sample = pairs.flatMap(({ outputs }) => outputs)[0];
-  const destination = sample && ("topic" in sample ? sample.topic : "the store");
+  const destination = sample && (isRecord(sample) ? sample.topic : isEntry(sample) ? "the store" : "the database");
   const where = destination === undefined ? "" : ` in ${destination}`;
   const message = `${share(lost, pairs)} never processed. ${nameOf(lost[0])} has no output${where}${hint}`;
-  throw new CheckError(message, { problem: "lost", inputs: [lost[0].input], id: lost[0].id, destination, outputs: [] });
+  throw new CheckError(message, {
+    problem: "lost",
+    inputs: [lost[0].input],
+    ids: [lost[0].id],
+    destination,
+    outputs: [],
+  });
 }
 
 function share(some: readonly unknown[], all: readonly unknown[]): string {

@@ -1,14 +1,18 @@
+import { decodeRequest, decodeRequestBody, joinGroup, type RequestOf } from "@chronik/kafka-protocol";
 import { hostOf } from "../cluster/addresses.ts";
 import { split } from "../network/partitions.ts";
-import type { Fault } from "./fault-plan.ts";
+import type { Fault, FaultKind } from "./fault-plan.ts";
+import type { Effect } from "./journal.ts";
 import type { FaultPoints, Supervisor } from "./supervisor.ts";
-import { NODES, type World } from "./world.ts";
+import { CONSUMER_SESSION_TIMEOUT_MS, NODES, type World } from "./world.ts";
 
 /** A fault that waits for a side effect of its process. */
 interface ArmedFault {
   readonly fault: Extract<Fault, { effects: number }>;
   effectsLeft: number;
 }
+
+const PROCESS_FAULTS: readonly FaultKind[] = ["processCrashes", "processPauses", "processTerminations"];
 
 /** Executes a fault plan. A fault is skipped if its target is down, or if it waits for a side effect that never comes. */
 export class FaultInjector implements FaultPoints {
@@ -17,7 +21,8 @@ export class FaultInjector implements FaultPoints {
   readonly #world: World;
   readonly #armed = new Set<ArmedFault>();
   #supervisors: readonly Supervisor[] = [];
-  #endMs = 0;
+  /** When each fault that has begun ends, or ends at the latest. */
+  readonly #ends = new Map<Fault, number>();
 
   constructor(world: World) {
     this.#world = world;
@@ -25,7 +30,7 @@ export class FaultInjector implements FaultPoints {
 
   /** The time at which the last of the faults that have begun ends. */
   get endMs(): number {
-    return this.#endMs;
+    return Math.max(0, ...this.#ends.values());
   }
 
   start(plan: readonly Fault[], supervisors: readonly Supervisor[]): void {
@@ -38,30 +43,30 @@ export class FaultInjector implements FaultPoints {
     }
   }
 
-  onEffect({ name }: Supervisor): void {
-    for (const fault of this.#due(name, false)) this.#inject(fault);
+  onEffect(process: string, effect: Effect): void {
+    const fault = this.#due(process, PROCESS_FAULTS, true);
+    if (fault !== undefined) this.#inject(fault, effect);
   }
 
-  losesResponse({ name }: Supervisor): boolean {
-    const due = this.#due(name, true);
-    for (const fault of due) this.#begin(fault, () => {});
-    return due.length > 0;
+  take(process: string, kinds: readonly FaultKind[], isWrite: boolean): Fault | undefined {
+    const fault = this.#due(process, kinds, isWrite);
+    if (fault !== undefined) this.#begin(fault, () => {});
+    return fault;
   }
 
-  /** Counts a side effect or a response, and returns the faults that have waited for it. */
-  #due(process: string, isResponse: boolean): Fault[] {
-    const due: Fault[] = [];
+  /** Counts a request or a response, and returns a fault that has waited for it. A second one waits for the next. */
+  #due(process: string, kinds: readonly FaultKind[], isWrite: boolean): Fault | undefined {
+    let due: ArmedFault | undefined;
     for (const armed of this.#armed) {
       const { fault } = armed;
-      if (fault.process !== process || (fault.kind === "lostResponses") !== isResponse) continue;
-      if (--armed.effectsLeft > 0) continue;
-      this.#armed.delete(armed);
-      due.push(fault);
+      if (fault.process !== process || !kinds.includes(fault.kind) || !(isWrite || fault.hitsReads)) continue;
+      if (--armed.effectsLeft <= 0) due ??= armed;
     }
-    return due;
+    if (due !== undefined) this.#armed.delete(due);
+    return due?.fault;
   }
 
-  #inject(fault: Fault): void {
+  #inject(fault: Fault, before?: Effect): void {
     const { cluster, network } = this.#world;
     if (fault.kind === "brokerCrashes") {
       const machine = cluster.machine(fault.node);
@@ -77,13 +82,33 @@ export class FaultInjector implements FaultPoints {
       const { process } = supervisor;
       if (process === null) return;
       if (fault.kind === "processCrashes") {
-        this.#begin(fault, () => supervisor.start());
+        this.#begin(fault, () => supervisor.start(), before);
         supervisor.kill();
+      } else if (fault.kind === "processTerminations") {
+        if (!supervisor.isTerminating) this.#terminate(fault, supervisor);
       } else if (!process.isPaused) {
-        this.#begin(fault, () => process.resume());
+        const durationMs = fault.durationMs + (fault.outlastsSession ? this.#sessionTimeoutOf(fault.process) : 0);
+        this.#begin({ ...fault, durationMs }, () => process.resume(), before);
         process.pause();
       }
     }
+  }
+
+  #terminate(fault: Fault, supervisor: Supervisor): void {
+    this.#announce(fault);
+    this.#ends.set(fault, this.#world.nowMs + supervisor.gracePeriodMs + fault.durationMs);
+    supervisor.terminate(() => this.#endLater(fault, () => supervisor.start()));
+  }
+
+  /** With the classic protocol the client chooses the timeout, and otherwise the broker. */
+  #sessionTimeoutOf(process: string): number {
+    for (const entry of this.#world.journal.entries.toReversed()) {
+      if (entry.kind !== "response" || entry.process !== process) continue;
+      const header = decodeRequest(entry.request);
+      if (header.api !== joinGroup) continue;
+      return (decodeRequestBody(joinGroup, entry.request, header) as RequestOf<typeof joinGroup>).sessionTimeoutMs;
+    }
+    return CONSUMER_SESSION_TIMEOUT_MS;
   }
 
   #sidesOf(fault: Extract<Fault, { kind: "networkPartitions" }>): [string, string[]] {
@@ -92,11 +117,19 @@ export class FaultInjector implements FaultPoints {
     return [hostOf(fault.node), [...brokers, ...this.#supervisors.map(({ name }) => name)]];
   }
 
-  #begin(fault: Fault, end: () => void): void {
-    const { journal, loop, nowMs } = this.#world;
+  #begin(fault: Fault, end: () => void, before?: Effect): void {
+    this.#announce(fault, before);
+    this.#endLater(fault, end);
+  }
+
+  #announce(fault: Fault, before?: Effect): void {
     this.begun.push(fault);
-    this.#endMs = Math.max(this.#endMs, nowMs + fault.durationMs);
-    journal.add({ kind: "fault", fault, phase: "begins" });
+    this.#world.journal.add({ kind: "fault", fault, phase: "begins", before });
+  }
+
+  #endLater(fault: Fault, end: () => void): void {
+    const { journal, loop, nowMs } = this.#world;
+    this.#ends.set(fault, nowMs + fault.durationMs);
     loop.queue.after(fault.durationMs, () => {
       journal.add({ kind: "fault", fault, phase: "ends" });
       end();

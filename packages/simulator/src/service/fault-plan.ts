@@ -4,13 +4,25 @@ import type { FaultOptions } from "./types.ts";
 
 export type FaultKind = keyof FaultOptions;
 
-export const FAULT_KINDS: readonly FaultKind[] = [
-  "brokerCrashes",
-  "networkPartitions",
-  "lostResponses",
-  "processCrashes",
-  "processPauses",
-];
+/** How often each kind is drawn. Bugs in services most often need a crash, an error or a lost response. */
+const WEIGHTS: Readonly<Record<FaultKind, number>> = {
+  brokerCrashes: 2,
+  networkPartitions: 2,
+  lostResponses: 3,
+  processCrashes: 4,
+  processPauses: 3,
+  processTerminations: 2,
+  databaseErrors: 2,
+  databaseDelays: 1,
+  databaseDisconnects: 1,
+  databaseLostResponses: 2,
+  httpErrors: 2,
+  httpDelays: 1,
+  httpDisconnects: 1,
+  httpLostResponses: 2,
+};
+
+export const FAULT_KINDS = Object.keys(WEIGHTS) as readonly FaultKind[];
 
 export type Fault = {
   /** Its position in the plan, from 1. Replay commands select faults by it. */
@@ -30,9 +42,13 @@ export type Fault = {
    * milliseconds between two side effects, which a fault at a random time would rarely hit.
    */
   | {
-      readonly kind: "lostResponses" | "processCrashes" | "processPauses";
+      readonly kind: Exclude<FaultKind, "brokerCrashes" | "networkPartitions">;
       readonly process: string;
       readonly effects: number;
+      /** Whether reads count as effects too. Otherwise a process that polls would attract most of these faults. */
+      readonly hitsReads?: boolean;
+      /** Whether the process's session timeout is added to the duration. */
+      readonly outlastsSession?: boolean;
     }
 );
 
@@ -46,14 +62,6 @@ export interface PlanOptions {
 
 /** Small enough for the shrinker to try every subset. */
 const FAULTS_MAX = 5;
-/** Bugs in services most often need a crash or a lost response. */
-const WEIGHTS: Readonly<Record<FaultKind, number>> = {
-  brokerCrashes: 2,
-  networkPartitions: 2,
-  lostResponses: 3,
-  processCrashes: 3,
-  processPauses: 2,
-};
 
 export function planFaults(random: SeededRandom, options: PlanOptions): Fault[] {
   const possible = options.kinds.filter(
@@ -85,11 +93,23 @@ function drawFault(
       if (processes.length === 0 || random.chance(0.4)) return { ...brief, kind, node };
       return { ...lasting, kind, process: random.pick(processes), nodes: random.chance(0.5) ? nodes : [node] };
     }
-    case "lostResponses":
-      return { ...position, durationMs: 0, kind, process: random.pick(processes), effects: 1 + random.below(4) };
     case "processCrashes":
+    case "processTerminations":
       return { ...brief, kind, process: random.pick(processes), effects: random.below(9) };
-    case "processPauses":
-      return { ...lasting, kind, process: random.pick(processes), effects: random.below(9) };
+    case "processPauses": {
+      // Long enough for another instance to take over and write.
+      const expiring = { ...position, durationMs: 6000 + random.below(6000), outlastsSession: true };
+      return {
+        ...(random.chance(0.5) ? expiring : lasting),
+        kind,
+        process: random.pick(processes),
+        effects: random.below(9),
+      };
+    }
+    default: {
+      const durationMs = kind.endsWith("Delays") ? lasting.durationMs : 0;
+      const target = { process: random.pick(processes), effects: 1 + random.below(4), hitsReads: random.chance(0.3) };
+      return { ...position, durationMs, kind, ...target };
+    }
   }
 }

@@ -3,7 +3,48 @@ import type { ReportedEvent } from "@chronik/console/timeline/reported-events";
 import type { Exit } from "../sandbox/virtual-process.ts";
 import type { Trace } from "../world/trace.ts";
 import type { Fault } from "./fault-plan.ts";
+import type { Statement } from "./postgres/requests.ts";
+import type { SqlError } from "./postgres/wire.ts";
 import type { Write } from "./store.ts";
+
+/** A statement, at the time at which the database executed it. */
+export interface QueryEvent extends Statement {
+  readonly kind: "query";
+  readonly connection: number;
+  /** Whether it is a write, or the commit of a transaction that has written. */
+  readonly isWrite: boolean;
+  /** The command tag, such as `UPDATE 1`. */
+  readonly result: string | null;
+  readonly error: SqlError | null;
+  /** The rows that a write returned. */
+  readonly returned: readonly string[];
+  /** A hash of all rows. */
+  readonly digest: string;
+  /** Time for which it waited for another connection's transaction. */
+  readonly waitedMs: number;
+  /** Whether a transaction is open afterward. */
+  readonly isInTransaction: boolean;
+  /** `none` if the connection broke before it was executed. */
+  readonly response: "received" | "lost" | "none";
+}
+
+/** A request to a handler of the test, at the time at which the handler returned. */
+export interface HttpEvent {
+  readonly kind: "http";
+  readonly method: string;
+  readonly url: string;
+  readonly body: string;
+  readonly isWrite: boolean;
+  readonly status: number | null;
+  readonly response: QueryEvent["response"];
+}
+
+/** A write that a process is about to send. */
+export type Effect =
+  | { readonly kind: "store" }
+  | { readonly kind: "kafka"; readonly api: string }
+  | { readonly kind: "query"; readonly statement: Statement }
+  | Pick<HttpEvent, "kind" | "method" | "url">;
 
 /** Frames have no length prefix. */
 export type ProcessEvent =
@@ -12,6 +53,10 @@ export type ProcessEvent =
   | { readonly kind: "output"; readonly text: string }
   /** One atomic write to the store. */
   | { readonly kind: "store"; readonly writes: readonly Write[] }
+  | QueryEvent
+  /** The database rolls back the transaction of a connection that has closed. */
+  | { readonly kind: "rollback"; readonly connection: number }
+  | HttpEvent
   | { readonly kind: "request"; readonly node: number; readonly frame: Uint8Array }
   | {
       readonly kind: "response";
@@ -24,7 +69,12 @@ export type ProcessEvent =
     };
 
 export type ClusterEntry =
-  | { readonly kind: "fault"; readonly fault: Fault; readonly phase: "begins" | "ends" }
+  | {
+      readonly kind: "fault";
+      readonly fault: Fault;
+      readonly phase: "begins" | "ends";
+      readonly before?: Effect | undefined;
+    }
   /** What a node reports. Every node reports the changes to the cluster's metadata. */
   | { readonly kind: "cluster"; readonly node: number; readonly event: ReportedEvent };
 
@@ -58,8 +108,16 @@ export function isCompared(entry: JournalEntry): boolean {
 
 /** Returns the FNV-1a hash of an entry's data. */
 export function digestOf(entry: JournalEntry): number {
-  const bytes = "frame" in entry ? entry.frame : Buffer.from(entry.kind === "store" ? entry.writes.join() : "");
+  const bytes = "frame" in entry ? entry.frame : Buffer.from(contentOf(entry));
   let hash = 0x811c9dc5;
   for (let at = 0; at < bytes.length; at++) hash = Math.imul(hash ^ bytes[at]!, 0x01000193);
   return hash;
+}
+
+/** Returns everything that a process sent to or received from the store, the database or a handler. */
+export function contentOf(entry: JournalEntry): string {
+  if (entry.kind === "store") return entry.writes.map(([key, json]) => `${key} = ${json}`).join(", ");
+  if (entry.kind === "http") return `${entry.method} ${entry.url} ${entry.body} -> ${entry.status}`;
+  if (entry.kind !== "query") return "";
+  return `${entry.sql} ${JSON.stringify(entry.parameters)} -> ${entry.error?.code ?? entry.result}, rows ${entry.digest}`;
 }

@@ -12,13 +12,12 @@ import {
 import type { ByteStream, StreamHandlers } from "@chronik/transport-tcp";
 import { systemError } from "../network/environment.ts";
 import { ADVICE } from "../sandbox/socket-advice.ts";
-import type { VirtualProcess } from "../sandbox/virtual-process.ts";
-import type { ProcessEvent } from "./journal.ts";
+import type { Caller } from "./caller.ts";
 
 /** The requests that count as side effects, at which faults strike. */
-const WRITES: ReadonlySet<number> = new Set(
+const WRITES: ReadonlyMap<number, string> = new Map(
   [produce, offsetCommit, addPartitionsToTxn, addOffsetsToTxn, txnOffsetCommit, endTxn, shareAcknowledge].map(
-    ({ key }) => key,
+    ({ key, name }) => [key, name],
   ),
 );
 
@@ -28,12 +27,7 @@ const HEADER_BYTES_MIN = 8;
 export interface KafkaStreamInit {
   readonly stream: ByteStream;
   readonly node: number;
-  readonly process: VirtualProcess;
-  /** Called before each write request. The process may be killed here. */
-  readonly onEffect: () => void;
-  /** Called for each response to a write request. Returns whether to drop it. */
-  readonly losesResponse: () => boolean;
-  readonly record: (event: ProcessEvent) => void;
+  readonly caller: Caller;
 }
 
 /** A process's connection to a broker. It passes whole frames on, records them, and lets faults act on them. */
@@ -58,15 +52,15 @@ export class KafkaStream implements ByteStream {
   }
 
   attach(handlers: StreamHandlers): void {
-    const { stream, node, losesResponse, record } = this.#init;
+    const { stream, node, caller } = this.#init;
     const data = (bytes: Uint8Array) => {
       for (const frame of this.#responses.push(bytes)) {
         const correlationId = viewOf(frame).getInt32(0);
         // Any requests before it had acks=0, and get no response.
         const index = this.#inFlight.findIndex((each) => viewOf(each).getInt32(4) === correlationId);
         const request = this.#inFlight.splice(0, index + 1).at(-1)!;
-        const isLost = WRITES.has(apiKeyOf(request)) && losesResponse();
-        record({ kind: "response", node, frame, request, isLost });
+        const isLost = WRITES.has(apiKeyOf(request)) && caller.fault(["lostResponses"], true) !== undefined;
+        caller.record({ kind: "response", node, frame, request, isLost });
         if (isLost) {
           stream.destroy();
           handlers.failed(systemError("ECONNRESET", "read"));
@@ -79,23 +73,26 @@ export class KafkaStream implements ByteStream {
   }
 
   write(buffers: readonly Uint8Array[], written: () => void): void {
-    const { stream, node, process, onEffect, record } = this.#init;
+    const { stream, node, caller } = this.#init;
+    const { process } = caller;
     const frames = this.#framesOf(buffers);
     if (frames === null) process.escape(`sent data that is not a Kafka request to broker ${node}`, ADVICE.onlyKafka);
     for (const frame of frames ?? []) {
       const apiKey = apiKeyOf(frame);
       if (apiKey === saslHandshake.key) process.escape("tried to authenticate with SASL", ADVICE.noSecurity);
-      if (WRITES.has(apiKey)) onEffect();
-      if (process.isDead) return;
-      this.#inFlight.push(frame);
-      record({ kind: "request", node, frame });
-      stream.write([withLength(frame)], () => {});
+      const api = WRITES.get(apiKey);
+      if (api !== undefined && !process.isDead) caller.onEffect({ kind: "kafka", api });
+      process.whenRunning(() => {
+        this.#inFlight.push(frame);
+        caller.record({ kind: "request", node, frame });
+        stream.write([withLength(frame)], () => {});
+      });
     }
-    stream.write([], written);
+    process.whenRunning(() => stream.write([], written));
   }
 
   end(): void {
-    this.#init.stream.end();
+    this.#init.caller.process.whenRunning(() => this.#init.stream.end());
   }
 
   destroy(): void {

@@ -5,9 +5,11 @@ import { FaultInjector } from "./fault-injector.ts";
 import { type Fault, planFaults } from "./fault-plan.ts";
 import type { JournalEntry } from "./journal.ts";
 import { type ClusterContents, Operator } from "./operator.ts";
+import type { Database } from "./postgres/database.ts";
 import type { Settings } from "./settings.ts";
 import { settle } from "./settle.ts";
 import { Supervisor } from "./supervisor.ts";
+import { unlessAborted } from "./unless-aborted.ts";
 import { NODES, World } from "./world.ts";
 
 export interface Run {
@@ -24,20 +26,27 @@ export interface Run {
   readonly simulatedMs: number;
 }
 
+/** The settings, and what all runs of a simulation share. */
+export interface Simulation extends Settings {
+  readonly database?: Database | undefined;
+}
+
 /** Returns all faults of a seed. */
 export function planOf(seed: number, { faultKinds: kinds, instances, durationMs }: Settings): Fault[] {
   const processes = instances.filter(({ hasFaults }) => hasFaults).map(({ name }) => name);
   return planFaults(new RandomStreams(seed).stream("faults"), { kinds, nodes: NODES, processes, durationMs });
 }
 
-/** Rejects only if the options are invalid or the simulation is aborted. */
+/** Rejects only if the options are invalid, `beforeRun` throws, or the simulation is aborted. */
 export async function runSeed(
   seed: number,
   plan: readonly Fault[],
-  settings: Settings,
+  settings: Simulation,
   onEntry?: (entry: JournalEntry) => void,
 ): Promise<Run> {
-  const world = new World(seed, settings);
+  await unlessAborted(settings.beforeRun({ seed }), settings.signal);
+  await settings.database?.reset(seed);
+  const world = new World(seed, settings, settings.database?.engine);
   world.journal.onEntry = onEntry;
   const operator = new Operator(world, settings);
   const injector = new FaultInjector(world);
@@ -67,6 +76,6 @@ export async function runSeed(
   } finally {
     for (const supervisor of supervisors) supervisor.kill();
     operator.close();
-    world.schemaRegistry.close();
+    world.close();
   }
 }

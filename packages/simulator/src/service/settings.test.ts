@@ -31,7 +31,9 @@ it.each([
 });
 
 it.each(FAULT_KINDS)("plans every other kind of fault if %s is switched off", (kind) => {
-  const kinds = new Set(plans({ faults: { [kind]: false } }).map((fault) => fault.kind));
+  const kinds = new Set(
+    plans({ faults: { [kind]: false }, postgres: {}, http: { "http://api": run } }).map((fault) => fault.kind),
+  );
   expect(kinds).toEqual(new Set(FAULT_KINDS.filter((other) => other !== kind)));
 });
 

@@ -2,9 +2,19 @@
 import { inspect } from "node:util";
 import { nearestName } from "@chronik/kafka-protocol/internal";
 import { FAULT_KINDS, type FaultKind } from "./fault-plan.ts";
-import type { InputRecord, ProcessFunction, SimulationOptions, TopicOptions } from "./types.ts";
+import type {
+  HttpHandler,
+  InputRecord,
+  PostgresOptions,
+  ProcessFunction,
+  ProcessOptions,
+  SimulationOptions,
+  TopicOptions,
+} from "./types.ts";
 
-export interface Settings extends Required<Pick<SimulationOptions, "check" | "store" | Limit>> {
+export interface Settings extends Required<Pick<SimulationOptions, "check" | "store" | "beforeRun" | Limit>> {
+  readonly postgres: PostgresOptions | undefined;
+  readonly http: readonly { readonly url: URL; readonly handler: HttpHandler }[];
   readonly topics: readonly ({ readonly name: string } & Required<TopicOptions>)[];
   readonly instances: readonly Instance[];
   readonly seeds: readonly number[];
@@ -18,12 +28,27 @@ export interface Instance {
   readonly name: string;
   readonly run: ProcessFunction;
   readonly hasFaults: boolean;
+  readonly gracePeriodMs: number;
 }
 
 const LIMITS = { durationMs: 5000, settleMs: 120_000, stableMs: 3000, maxEvents: 1_000_000 };
+/** As in Kubernetes. */
+const GRACE_PERIOD_MS = 30_000;
 type Limit = keyof typeof LIMITS;
 
-const OPTIONS = ["topics", "processes", "check", "store", "seeds", "faults", "timeline", "signal"];
+const OPTIONS = [
+  "topics",
+  "processes",
+  "check",
+  "store",
+  "postgres",
+  "http",
+  "beforeRun",
+  "seeds",
+  "faults",
+  "timeline",
+  "signal",
+];
 
 const SCHEMA_VALIDATION = ["confluent.key.schema.validation", "confluent.value.schema.validation"];
 
@@ -35,6 +60,14 @@ export function settingsOf(options: SimulationOptions): Settings {
   expect(isObject(store), "store", "an object of keys and values", store);
   expect(timeline === undefined || typeof timeline === "string", "timeline", "the path of an HTML file", timeline);
   expect(signal === undefined || typeof signal?.aborted === "boolean", "signal", "an AbortSignal", signal);
+  const { postgres, http = {}, beforeRun = () => {} } = options;
+  expect(typeof beforeRun === "function", "beforeRun", "a function", beforeRun);
+  if (postgres !== undefined) {
+    checkNames("postgres", postgres, ["setup"]);
+    const isValid = ["undefined", "string", "function"].includes(typeof postgres.setup);
+    expect(isValid, "postgres.setup", "SQL text or a function that runs migrations", postgres.setup);
+  }
+  const handlers = handlersOf(http);
   const limit = (name: Limit) => positive(name, options[name] ?? LIMITS[name]);
   return {
     topics: topicsOf(topics),
@@ -42,7 +75,10 @@ export function settingsOf(options: SimulationOptions): Settings {
     check,
     store,
     seeds: seedsOf(seeds),
-    faultKinds: faultKindsOf(faults),
+    postgres,
+    http: handlers,
+    beforeRun,
+    faultKinds: possibleKinds(faults, { database: postgres !== undefined, http: handlers.length > 0 }),
     durationMs: limit("durationMs"),
     settleMs: limit("settleMs"),
     stableMs: limit("stableMs"),
@@ -50,6 +86,35 @@ export function settingsOf(options: SimulationOptions): Settings {
     timeline,
     signal,
   };
+}
+
+function handlersOf(http: NonNullable<SimulationOptions["http"]>): Settings["http"] {
+  expect(isObject(http), "http", 'an object such as { "https://api.example.com": handler }', http);
+  return Object.entries(http).map(([origin, handler]) => {
+    const url = /^https?:\/\//.test(origin) && URL.canParse(origin) ? new URL(origin) : null;
+    expect(
+      url?.href === `${url?.origin}/`,
+      "a key of http",
+      "an origin without a path, such as https://api.example.com",
+      origin,
+    );
+    expect(typeof handler === "function", `http["${origin}"]`, "a function from a Request to a Response", handler);
+    return { url: url!, handler };
+  });
+}
+
+/** Drops the kinds whose dependency is absent. A list that names one is a mistake, which would test less than it says. */
+function possibleKinds(
+  faults: NonNullable<SimulationOptions["faults"]>,
+  has: { readonly database: boolean; readonly http: boolean },
+): FaultKind[] {
+  return faultKindsOf(faults).filter((kind) => {
+    const [isPossible, option] = kind.startsWith("http")
+      ? [has.http, "http"]
+      : [has.database || !kind.startsWith("database"), "postgres"];
+    if (!isPossible && isList(faults)) throw new TypeError(`the fault ${kind} needs the option ${option}`);
+    return isPossible;
+  });
 }
 
 function topicsOf(topics: NonNullable<SimulationOptions["topics"]>): Settings["topics"] {
@@ -90,13 +155,19 @@ function instancesOf(processes: SimulationOptions["processes"]): Instance[] {
     const path = `processes.${name}`;
     const isGiven = typeof process === "function" || (isObject(process) && !("then" in process));
     expect(isGiven, path, "a function that starts the process; do not call it yourself", process);
-    const options = typeof process === "function" ? { run: process } : process;
-    checkNames(path, options, ["run", "instances", "faults"]);
+    const options: ProcessOptions = typeof process === "function" ? { run: process } : process;
+    checkNames(path, options, ["run", "instances", "faults", "gracePeriodMs"]);
     const { run, instances = 1, faults = true } = options;
     expect(typeof run === "function", `${path}.run`, "a function that starts the process", run);
     expect(typeof faults === "boolean", `${path}.faults`, "true or false", faults);
     const length = positive(`${path}.instances`, instances);
-    return Array.from({ length }, (_, index) => ({ name: `${name}-${index + 1}`, run, hasFaults: faults }));
+    const gracePeriodMs = positive(`${path}.gracePeriodMs`, options.gracePeriodMs ?? GRACE_PERIOD_MS);
+    return Array.from({ length }, (_, index) => ({
+      name: `${name}-${index + 1}`,
+      run,
+      hasFaults: faults,
+      gracePeriodMs,
+    }));
   });
 }
 

@@ -4,7 +4,8 @@ import type { FaultInjector } from "./fault-injector.ts";
 import type { ClusterContents, Operator } from "./operator.ts";
 import type { Settings } from "./settings.ts";
 import type { Supervisor } from "./supervisor.ts";
-import type { RunResult } from "./types.ts";
+import type { RunResult, Sql } from "./types.ts";
+import { unlessAborted } from "./unless-aborted.ts";
 import type { World } from "./world.ts";
 
 export interface SettleInit {
@@ -22,6 +23,10 @@ const POLL_MS = 500;
 const IDLE_POLL_MS = 10_000;
 /** A process is in a crash loop if it fails this often in the second half of `settleMs`. */
 const CRASH_LOOP_FAILURES = 2;
+/** A transaction may wait for a Kafka request, which takes 30 s to time out. */
+const DATABASE_WAIT_MS_MAX = 60_000;
+
+const NO_SQL: Sql = () => Promise.reject(new TypeError("sql() needs the postgres option of simulate()"));
 
 /**
  * Resolves once the groups have caught up and the check has held for `stableMs`, without a fault or a failing process
@@ -45,9 +50,11 @@ export async function settle({
   const lastFailureMs = () => Math.max(...supervisors.map(({ failures }) => failures.at(-1)?.atMs ?? 0));
   let heldAtMs: number | null = null;
   for (;;) {
-    while (sinceFaultsMs() < 0) await operator.wait(Math.ceil(-sinceFaultsMs()));
+    while (sinceFaultsMs() < 0) await operator.wait(Math.min(POLL_MS, Math.ceil(-sinceFaultsMs())));
+    requireProgress();
     const contents = await read();
-    const runCheck = () => check(resultOf(seed, contents, world), settings);
+    const checkWith = (sql: Sql) => check(resultOf(seed, contents, world, sql), settings);
+    const runCheck = () => world.postgres?.read(checkWith, waitForDatabase) ?? checkWith(NO_SQL);
     if (sinceFaultsMs() >= settleMs) {
       const failure = crashLoop(supervisors, world.nowMs - settleMs / 2) ?? (await runCheck());
       if (failure !== null) throw failure;
@@ -58,6 +65,16 @@ export async function settle({
     if (holds && heldAtMs !== null && heldAtMs >= Math.max(injector.endMs, lastFailureMs())) return;
     heldAtMs = holds ? world.nowMs : null;
     await (holds ? operator.wait(stableMs) : waitForChange());
+  }
+
+  function requireProgress(): void {
+    const waitMs = Math.min(DATABASE_WAIT_MS_MAX, settleMs / 2);
+    if (sinceFaultsMs() >= waitMs) world.postgres?.requireProgress(world.nowMs - waitMs);
+  }
+
+  function waitForDatabase(durationMs: number): Promise<void> {
+    requireProgress();
+    return operator.wait(durationMs);
   }
 
   /** Waits until the processes have written something and then been quiet for a moment. */
@@ -79,18 +96,20 @@ function crashLoop(supervisors: readonly Supervisor[], sinceMs: number): RunFail
 
 async function check(result: RunResult, settings: Settings): Promise<RunFailure | null> {
   try {
-    if ((await settings.check(result)) !== false) return null;
+    if ((await unlessAborted(settings.check(result), settings.signal)) !== false) return null;
     return new RunFailure("check", "the check returned false");
   } catch (error) {
+    settings.signal?.throwIfAborted();
     return new RunFailure("check", (error as Error | undefined)?.message ?? String(error), error);
   }
 }
 
-function resultOf(seed: number, { topics, groups }: ClusterContents, { store }: World): RunResult {
+function resultOf(seed: number, { topics, groups }: ClusterContents, { store }: World, sql: Sql): RunResult {
   const missing = (kind: string, name: string, names: readonly string[]) =>
     new Error(`${kind} ${name} does not exist; the ${kind}s are: ${names.join(", ") || "none"}`);
   return {
     seed,
+    sql,
     records(topic) {
       const records = topics.get(topic);
       if (records === undefined) throw missing("topic", topic, [...topics.keys()]);

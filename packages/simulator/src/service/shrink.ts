@@ -6,8 +6,17 @@ import type { Run } from "./run.ts";
 /** The kinds of fault, from the most to the least likely to expose a bug in a service. */
 const SUSPECTS: readonly FaultKind[] = [
   "processCrashes",
+  "databaseErrors",
+  "httpErrors",
+  "databaseLostResponses",
+  "httpLostResponses",
   "lostResponses",
+  "databaseDisconnects",
+  "httpDisconnects",
   "processPauses",
+  "processTerminations",
+  "databaseDelays",
+  "httpDelays",
   "networkPartitions",
   "brokerCrashes",
 ];
@@ -18,7 +27,7 @@ const SUSPECTS: readonly FaultKind[] = [
  * need one fault or none, and are shrunk in two or three runs.
  */
 export async function shrink(failed: Run, runWith: (plan: readonly Fault[]) => Promise<Run>): Promise<Run> {
-  const faults = failed.plan.filter((fault) => failed.faults.includes(fault));
+  const faults = failed.plan.filter(({ id }) => failed.faults.some((begun) => begun.id === id));
   const rank = (plan: readonly Fault[]) => plan.reduce((sum, { kind }) => sum + SUSPECTS.indexOf(kind), 0);
   const subsets = Array.from({ length: 2 ** faults.length }, (_, bits) => faults.filter((_, at) => (bits >> at) & 1));
   for (const plan of subsets.sort((one, other) => one.length - other.length || rank(one) - rank(other))) {

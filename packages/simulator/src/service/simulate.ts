@@ -3,10 +3,11 @@ import { assertRealTimers } from "../sandbox/fake-timers.ts";
 import { installSandbox } from "../sandbox/install.ts";
 import { currentProcess } from "../sandbox/virtual-process.ts";
 import { errorText } from "./failure.ts";
+import { Database } from "./postgres/database.ts";
 import { type Replay, replayOf, selectFaults } from "./report/replay.ts";
 import { Reporter } from "./report/reporter.ts";
 import type { SimulationError } from "./report/simulation-error.ts";
-import { planOf, type Run, runSeed } from "./run.ts";
+import { planOf, type Run, runSeed, type Simulation } from "./run.ts";
 import { type Settings, settingsOf } from "./settings.ts";
 import { shrink } from "./shrink.ts";
 import type { RunSummary, SimulationOptions, SimulationSummary } from "./types.ts";
@@ -31,13 +32,22 @@ export async function simulate(options: SimulationOptions): Promise<SimulationSu
   assertRealTimers();
   // Test runners may have replaced objects, such as the console, since the import.
   installSandbox();
-  const simulation = watchingResources(async () => ({
-    runs: replay === undefined ? await search(settings, reporter) : [await runReplay(replay, settings, reporter)],
-  }));
-  return requireAwait(simulation);
+  return requireAwait(runAll(settings, replay, reporter));
 }
 
-async function search(settings: Settings, reporter: Reporter): Promise<RunSummary[]> {
+async function runAll(options: Settings, replay: Replay | undefined, reporter: Reporter): Promise<SimulationSummary> {
+  const database = options.postgres && (await Database.open(options.postgres, options.signal));
+  const settings = { ...options, database };
+  try {
+    return await watchingResources(async () => ({
+      runs: replay === undefined ? await search(settings, reporter) : [await runReplay(replay, settings, reporter)],
+    }));
+  } finally {
+    database?.close();
+  }
+}
+
+async function search(settings: Simulation, reporter: Reporter): Promise<RunSummary[]> {
   const runs: RunSummary[] = [];
   let first: Run | undefined;
   for (const [index, seed] of settings.seeds.entries()) {
@@ -51,7 +61,7 @@ async function search(settings: Settings, reporter: Reporter): Promise<RunSummar
 }
 
 /** Runs the seed exactly once, so that a breakpoint is hit only in the run that fails. */
-async function runReplay(replay: Replay, settings: Settings, reporter: Reporter): Promise<RunSummary> {
+async function runReplay(replay: Replay, settings: Simulation, reporter: Reporter): Promise<RunSummary> {
   const plan = selectFaults(planOf(replay.seed, settings), replay);
   const run = await runSeed(replay.seed, plan, settings, reporter.live);
   if (run.failure !== null) throw reporter.failure(run, replay.faultIds);
@@ -64,7 +74,7 @@ async function runReplay(replay: Replay, settings: Settings, reporter: Reporter)
  *
  * @param first The only run that no earlier run can have influenced.
  */
-async function explain(failed: Run, first: Run, settings: Settings, reporter: Reporter): Promise<SimulationError> {
+async function explain(failed: Run, first: Run, settings: Simulation, reporter: Reporter): Promise<SimulationError> {
   const { kind } = failed.failure!;
   // An escape names its cause and may happen only once, as a lazy import does. A limit takes long to reach.
   if (kind === "escape" || kind === "limit") return reporter.failure(failed, undefined);
@@ -81,7 +91,7 @@ async function explain(failed: Run, first: Run, settings: Settings, reporter: Re
 }
 
 /** @throws SimulationError if the run does not repeat. */
-async function repeat(run: Run, settings: Settings, reporter: Reporter): Promise<void> {
+async function repeat(run: Run, settings: Simulation, reporter: Reporter): Promise<void> {
   const again = await runSeed(run.seed, run.plan, settings);
   if (again.trace !== run.trace || again.failure?.kind !== run.failure?.kind) throw reporter.nondeterminism(run, again);
 }

@@ -49,7 +49,7 @@ export interface StoreClientInit {
   /** Draws the time that a request or a response takes. */
   readonly latencyMs: () => number;
   /**
-   * Called before each request that changes the store. The process may be killed here. Reads do not count: a crash
+   * Called before each request that changes the store. The process may be killed or paused here. Reads do not count: a crash
    * before a read leaves the same state as a crash before the next write.
    */
   readonly onEffect: () => void;
@@ -65,13 +65,14 @@ export function storeClient({ data, process, latencyMs, onEffect, onWrite }: Sto
   function request<Result>(execute: () => Result, isWrite = false): Promise<Result> {
     return new Promise((resolve) => {
       if (isWrite && !process.isDead) onEffect();
-      if (process.isDead) return;
-      let result: Result;
-      arrivalMs = Math.max(arrivalMs, process.nowMs + latencyMs());
-      process.environment.loop.queue.at(arrivalMs, () => {
-        result = execute();
+      process.whenRunning(() => {
+        let result: Result;
+        arrivalMs = Math.max(arrivalMs, process.nowMs + latencyMs());
+        process.environment.loop.queue.at(arrivalMs, () => {
+          result = execute();
+        });
+        process.complete(arrivalMs - process.nowMs + latencyMs(), () => resolve(result));
       });
-      process.complete(arrivalMs - process.nowMs + latencyMs(), () => resolve(result));
     });
   }
 

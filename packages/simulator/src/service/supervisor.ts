@@ -1,20 +1,21 @@
 import { formatAddress } from "@chronik/common";
 import type { ByteStream, PeerAddress, Sockets } from "@chronik/transport-tcp";
 import { type Exit, VirtualProcess } from "../sandbox/virtual-process.ts";
+import type { Caller } from "./caller.ts";
 import { errorText, RunFailure } from "./failure.ts";
-import type { ProcessEvent } from "./journal.ts";
+import type { Fault, FaultKind } from "./fault-plan.ts";
+import type { Effect, ProcessEvent } from "./journal.ts";
 import { KafkaStream } from "./kafka-stream.ts";
+import { PostgresStream } from "./postgres/postgres-stream.ts";
+import { POSTGRES_ADDRESS, POSTGRES_URL } from "./postgres/simulated-postgres.ts";
 import { REGISTRY_URL } from "./schema-registry.ts";
 import type { Instance } from "./settings.ts";
-import { storeClient } from "./store.ts";
 import { nodeAt, type World } from "./world.ts";
 
-/** The points at which faults act on a process. */
+/** The points at which faults act on a process. See {@link Caller}. */
 export interface FaultPoints {
-  /** Called before a write request to the store or to a broker. */
-  onEffect(supervisor: Supervisor): void;
-  /** Returns whether to drop the response to a write request. */
-  losesResponse(supervisor: Supervisor): boolean;
+  onEffect(process: string, effect: Effect): void;
+  take(process: string, kinds: readonly FaultKind[], isWrite: boolean): Fault | undefined;
 }
 
 const RESTART_MS = 1000;
@@ -26,12 +27,14 @@ export class Supervisor {
   readonly name: string;
   /** The uncaught errors and non-zero exit codes so far. */
   readonly failures: { readonly atMs: number; readonly failure: RunFailure }[] = [];
-  /** When the process last sent a write request to the store or to a broker. */
+  /** When the process last sent a write request. */
   lastWriteMs = 0;
   readonly #instance: Instance;
   readonly #world: World;
   readonly #faults: FaultPoints;
   #process: VirtualProcess | null = null;
+  /** Set between SIGTERM and the exit. */
+  #onTerminated: (() => void) | null = null;
 
   constructor(instance: Instance, world: World, faults: FaultPoints) {
     this.name = instance.name;
@@ -45,17 +48,30 @@ export class Supervisor {
     return this.#process;
   }
 
+  get gracePeriodMs(): number {
+    return this.#instance.gracePeriodMs;
+  }
+
+  get isTerminating(): boolean {
+    return this.#onTerminated !== null;
+  }
+
+  /** Does nothing if the process is running, as it is if two faults have ended it. */
   start(): void {
+    if (this.#process !== null) return;
     const { name } = this;
-    const { loop, streams, store: data } = this.#world;
+    const { loop, streams } = this.#world;
     const sockets = this.#world.sockets(name);
     const connections: ByteStream[] = [];
+    const databaseConnections = new Set<PostgresStream>();
     const process: VirtualProcess = new VirtualProcess({
       name,
       loop,
       random: streams.stream(`process ${name}`),
-      connect: (address) => {
-        const stream = this.#connect(process, sockets, address);
+      connect: (address, isTls = false) => {
+        const stream =
+          this.#world.http.connect(caller, sockets, address, isTls) ??
+          (isTls ? null : this.#connect(caller, sockets, address, databaseConnections));
         if (stream !== null) connections.push(stream);
         return stream;
       },
@@ -63,22 +79,27 @@ export class Supervisor {
       onEscape: (error) => loop.abort(new RunFailure("escape", error.message, error)),
       onExit: (exit) => {
         // Only a crash may lose bytes that are in flight.
-        if (exit.kind === "exited") for (const stream of connections) stream.destroy();
+        for (const stream of exit.kind === "exited" ? connections : [...databaseConnections]) stream.destroy();
         this.#onExit(exit);
       },
     });
-    const latency = streams.stream(`store ${name}`);
-    const store = storeClient({
-      data,
+    const caller: Caller = {
+      name,
       process,
-      latencyMs: () => 1 + latency.below(4000) / 1000,
-      onEffect: () => this.#onEffect(),
-      onWrite: (writes) => this.#record({ kind: "store", writes }),
-    });
+      onEffect: (effect) => {
+        if (process.isDead) return;
+        this.lastWriteMs = this.#world.nowMs;
+        this.#faults.onEffect(name, effect);
+      },
+      fault: (kinds, isWrite) => this.#faults.take(name, kinds, isWrite),
+      record: (event) => this.#record(event),
+    };
+    const store = this.#world.storeOf(process, () => caller.onEffect({ kind: "store" }));
     this.#process = process;
     this.#record({ kind: "start" });
     const brokers = this.#world.cluster.bootstrap.map(formatAddress);
-    process.start(() => this.#instance.run({ brokers, schemaRegistry: REGISTRY_URL, store, name }));
+    const context = { brokers, schemaRegistry: REGISTRY_URL, postgresUrl: POSTGRES_URL, store, name };
+    process.start(() => this.#instance.run(context));
   }
 
   /** SIGKILL. The caller decides whether and when the process restarts. */
@@ -86,22 +107,25 @@ export class Supervisor {
     this.#process?.exit({ kind: "killed" });
   }
 
-  #connect(process: VirtualProcess, sockets: Sockets, address: PeerAddress): ByteStream | null {
-    const node = nodeAt(address);
-    if (node === undefined) return this.#world.schemaRegistry.connect(sockets, address);
-    return new KafkaStream({
-      stream: sockets.connect(address),
-      node,
-      process,
-      onEffect: () => this.#onEffect(),
-      losesResponse: () => this.#faults.losesResponse(this),
-      record: (event) => this.#record(event),
+  /** Sends SIGTERM, and SIGKILL after the grace period. The process does not restart, whatever its exit code. */
+  terminate(onTerminated: () => void): void {
+    const process = this.#process!;
+    this.#onTerminated = onTerminated;
+    process.post(() => {
+      if (!process.events.emit("SIGTERM", "SIGTERM", 15)) process.exit({ kind: "killed", cause: "unhandledSignal" });
     });
+    this.#world.loop.queue.after(this.gracePeriodMs, () => process.exit({ kind: "killed", cause: "gracePeriod" }));
   }
 
-  #onEffect(): void {
-    this.lastWriteMs = this.#world.nowMs;
-    this.#faults.onEffect(this);
+  #connect(caller: Caller, sockets: Sockets, address: PeerAddress, siblings: Set<PostgresStream>): ByteStream | null {
+    const { postgres, schemaRegistry, streams } = this.#world;
+    const node = nodeAt(address);
+    if (node !== undefined) return new KafkaStream({ stream: sockets.connect(address), node, caller });
+    if (postgres === null || formatAddress(address) !== formatAddress(POSTGRES_ADDRESS)) {
+      return schemaRegistry.connect(sockets, address);
+    }
+    const latency = streams.stream(`postgres ${this.name}`);
+    return new PostgresStream({ postgres, caller, siblings, latencyMs: () => 0.2 + latency.below(1800) / 1000 });
   }
 
   #onExit(exit: Exit): void {
@@ -109,11 +133,14 @@ export class Supervisor {
     this.#process = null;
     network.processEnded(this.name, "killed");
     this.#record({ kind: "exit", exit });
-    if (exit.kind === "killed" || (exit.kind === "exited" && exit.code === 0)) return;
+    const onTerminated = this.#onTerminated;
+    this.#onTerminated = null;
     if (exit.kind === "threw" && isFatal(exit.error)) {
       loop.abort(new RunFailure("process", `process ${this.name} threw ${errorText(exit.error)}`, exit.error));
       return;
     }
+    if (onTerminated !== null) return onTerminated();
+    if (exit.kind === "killed" || (exit.kind === "exited" && exit.code === 0)) return;
     const [reason, cause] = exit.kind === "threw" ? [errorText(exit.error), exit.error] : [`exit code ${exit.code}`];
     const failure = new RunFailure("process", `process ${this.name} keeps failing with ${reason}`, cause);
     this.failures.push({ atMs: loop.queue.nowMs, failure });

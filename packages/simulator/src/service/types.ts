@@ -12,6 +12,12 @@ export interface SimulationOptions {
   readonly check: (result: RunResult) => unknown;
   /** The initial contents of the store. */
   readonly store?: Readonly<Record<string, unknown>>;
+  /** Adds a PostgreSQL database. It needs the package `@electric-sql/pglite`. */
+  readonly postgres?: PostgresOptions;
+  /** The HTTP services that the processes call, by origin, such as `https://api.example.com`. */
+  readonly http?: Readonly<Record<string, HttpHandler>>;
+  /** Called outside the simulation before each run, for example to reset mocks. A seed can run several times. */
+  readonly beforeRun?: (run: { readonly seed: number }) => unknown;
   /** Number of seeds, starting at 1, or a list of seeds. Default: 100. */
   readonly seeds?: number | readonly number[];
   /** Default: all kinds. An object switches some off, a list keeps only those, and `false` disables all of them. */
@@ -29,6 +35,24 @@ export interface SimulationOptions {
   /** Stops the simulation, for example when the test times out. */
   readonly signal?: AbortSignal;
 }
+
+export interface PostgresOptions {
+  /**
+   * SQL, or a function that runs migrations. It runs once, outside the simulation, and every run starts from its result.
+   * The function's `postgresUrl` is valid until it returns.
+   */
+  readonly setup?: string | ((context: { readonly postgresUrl: string }) => unknown);
+}
+
+/** Runs inside the simulation, with simulated time. It keeps its state in the `store`, where the check can read it. */
+export type HttpHandler = (request: Request, context: { readonly store: Store }) => Response | Promise<Response>;
+
+/** A row of a query result, by column name. */
+// biome-ignore lint/suspicious/noExplicitAny: as in the database drivers, a row is usable without a declared type
+export type Row = Record<string, any>;
+
+/** Runs one read-only statement with the parameters `$1`, `$2` and so on, and resolves with its rows. */
+export type Sql = <Result = Row>(text: string, parameters?: readonly unknown[]) => Promise<Result[]>;
 
 export interface TopicOptions {
   /** Default: 3. */
@@ -58,8 +82,10 @@ export interface ProcessOptions {
   readonly run: ProcessFunction;
   /** Number of copies that run at the same time. Default: 1. */
   readonly instances?: number;
-  /** `false` exempts the process from crashes, pauses, partitions and lost responses. Default: `true`. */
+  /** `false` exempts the process and its connections from all faults. Default: `true`. */
   readonly faults?: boolean;
+  /** Time between SIGTERM and SIGKILL. Default: 30,000. */
+  readonly gracePeriodMs?: number;
 }
 
 export interface ProcessContext {
@@ -67,6 +93,8 @@ export interface ProcessContext {
   readonly brokers: string[];
   /** The URL of a schema registry with Confluent's REST API. It is empty at the start of a run, and never fails. */
   readonly schemaRegistry: string;
+  /** The URL of the database. It is reachable only with the `postgres` option. */
+  readonly postgresUrl: string;
   readonly store: Store;
   /** The name of the instance, such as `billing-2`. It stays the same after a restart. */
   readonly name: string;
@@ -81,8 +109,26 @@ export interface FaultOptions {
   readonly lostResponses?: boolean;
   /** A process is killed, and restarts. */
   readonly processCrashes?: boolean;
-  /** A process is suspended, at times for longer than its session timeout. */
+  /** A process is suspended, often for longer than its session timeout. */
   readonly processPauses?: boolean;
+  /** A process receives SIGTERM, is killed if it outlasts its grace period, and restarts. */
+  readonly processTerminations?: boolean;
+  /** A statement fails with a timeout or a deadlock. */
+  readonly databaseErrors?: boolean;
+  /** A statement takes seconds. */
+  readonly databaseDelays?: boolean;
+  /** All database connections of a process are reset before a statement runs. */
+  readonly databaseDisconnects?: boolean;
+  /** The database commits, but the connection is reset before the response arrives. */
+  readonly databaseLostResponses?: boolean;
+  /** A request gets the status 503 without reaching its handler. */
+  readonly httpErrors?: boolean;
+  /** A handler runs, but its response takes seconds. */
+  readonly httpDelays?: boolean;
+  /** A connection is closed before its request reaches the handler. */
+  readonly httpDisconnects?: boolean;
+  /** A handler runs, but the connection is closed before the response arrives. */
+  readonly httpLostResponses?: boolean;
 }
 
 /** Values are stored as JSON. */
@@ -109,13 +155,15 @@ export interface StoreEntry<Value = unknown> {
   readonly value: Value;
 }
 
-/** The state of the topics, the groups and the store, as the check sees it. */
+/** The state of the topics, the groups, the database and the store, as the check sees it. */
 export interface RunResult {
   readonly seed: number;
   /** Returns a topic's committed records, by partition and offset. Throws if the topic does not exist. */
   records(topic: string): TopicRecord[];
   /** Returns a consumer group or share group. Throws if it does not exist. */
   group(id: string): GroupResult;
+  /** Reads what is committed in the database. Rejects without the `postgres` option. */
+  readonly sql: Sql;
   readonly store: {
     get<Value = unknown>(key: string): Value | undefined;
     /** See {@link StoreOperations.entries}. */
@@ -174,7 +222,7 @@ export type FailureKind =
   | "process"
   /** A process tried to use the real network, files, child processes, threads or native code. */
   | "escape"
-  /** The run did not end. */
+  /** The run did not end, or a wait for the database cannot end. */
   | "limit"
   /** Two runs of one seed differed. */
   | "nondeterminism"

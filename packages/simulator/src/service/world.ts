@@ -8,18 +8,24 @@ import { SimCluster } from "../cluster/sim-cluster.ts";
 import { UNGUARDED } from "../network/process-guard.ts";
 import { SimNetwork } from "../network/sim-network.ts";
 import { EventLoop } from "../sandbox/event-loop.ts";
-import type { VirtualProcess } from "../sandbox/virtual-process.ts";
+import { VirtualProcess } from "../sandbox/virtual-process.ts";
 import { RandomStreams } from "../world/random-streams.ts";
 import { Trace } from "../world/trace.ts";
 import { errorText, RunFailure } from "./failure.ts";
+import { HttpServices } from "./http-services.ts";
 import { Journal } from "./journal.ts";
+import type { Engine } from "./postgres/engine.ts";
+import { POSTGRES_ADDRESS, SimulatedPostgres } from "./postgres/simulated-postgres.ts";
 import { SimulatedRegistry } from "./schema-registry.ts";
 import type { Settings } from "./settings.ts";
-import { StoreData } from "./store.ts";
+import { StoreData, storeClient } from "./store.ts";
+import type { Store } from "./types.ts";
 
 export const NODES: readonly number[] = [1, 2, 3];
 /** The host and process name of the simulator's own client. */
 export const OPERATOR = "simulator";
+
+export const CONSUMER_SESSION_TIMEOUT_MS = 45_000;
 
 const { shareGroups, transactions } = defaultOptions(NODES.length);
 
@@ -28,7 +34,7 @@ const KNOBS: ClusterKnobs = {
   broker: {
     offsetsTopicPartitionCount: 2,
     groupSessionTimeoutMsMin: 6000,
-    consumerGroups: { sessionTimeoutMs: 45_000, heartbeatIntervalMs: 5000, sizeMax: 1000 },
+    consumerGroups: { sessionTimeoutMs: CONSUMER_SESSION_TIMEOUT_MS, heartbeatIntervalMs: 5000, sizeMax: 1000 },
     shareGroups: { ...shareGroups, updatesPerSnapshot: 500 },
     transactions: { ...transactions, topicPartitionCount: 2 },
     queuedRequestBytesMax: 100 * 1024 * 1024,
@@ -48,12 +54,15 @@ export class World {
   readonly cluster: SimCluster;
   readonly store: StoreData;
   readonly schemaRegistry: SimulatedRegistry;
+  readonly postgres: SimulatedPostgres | null;
+  readonly http: HttpServices;
   readonly #settings: Settings;
+  readonly #dependencies: VirtualProcess[] = [];
   /** Number of callbacks by process name. */
   readonly #steps = new Map<string, number>();
   #stepCount = 0;
 
-  constructor(seed: number, settings: Settings) {
+  constructor(seed: number, settings: Settings, engine?: Engine) {
     const onLimit = (error: Error) => this.loop.abort(new RunFailure("limit", error.message, error));
     this.loop = new EventLoop((process) => this.#onStep(process), { seed, onLimit });
     const { queue } = this.loop;
@@ -80,6 +89,12 @@ export class World {
         onThrow: onBug,
       },
     });
+    const onDatabaseBug = (error: unknown) =>
+      this.loop.abort(new RunFailure("internal", `the database failed with ${errorText(error)}`, error));
+    this.postgres = engine
+      ? new SimulatedPostgres(engine, this.startProcess(POSTGRES_ADDRESS.host, onDatabaseBug))
+      : null;
+    this.http = new HttpServices(this, settings.http);
   }
 
   get nowMs(): number {
@@ -97,6 +112,39 @@ export class World {
   /** Returns the sockets of a new process on a host. The host's kernel accepts data even if the process is paused. */
   sockets(host: string): Sockets {
     return this.network.sockets(host, UNGUARDED);
+  }
+
+  /** Creates the process of a dependency. No fault hits it, and it lives until {@link close}. */
+  startProcess(name: string, onError: (error: unknown) => void): VirtualProcess {
+    const process = new VirtualProcess({
+      name,
+      loop: this.loop,
+      random: this.streams.stream(`dependency ${name}`),
+      connect: () => null,
+      onOutput: (text) => this.journal.add({ kind: "output", text, process: name }),
+      onEscape: (error) => this.loop.abort(new RunFailure("escape", error.message, error)),
+      onExit: (exit) => exit.kind === "threw" && onError(exit.error),
+    });
+    this.#dependencies.push(process);
+    return process;
+  }
+
+  /** Returns a process's connection to the store. */
+  storeOf(process: VirtualProcess, onEffect: () => void): Store {
+    const { name } = process.environment;
+    const latency = this.streams.stream(`store ${name}`);
+    return storeClient({
+      data: this.store,
+      process,
+      latencyMs: () => 1 + latency.below(4000) / 1000,
+      onEffect,
+      onWrite: (writes) => this.journal.add({ kind: "store", writes, process: name }),
+    });
+  }
+
+  close(): void {
+    this.schemaRegistry.close();
+    for (const process of this.#dependencies) process.exit({ kind: "killed" });
   }
 
   #onStep({ environment: { name } }: VirtualProcess): void {

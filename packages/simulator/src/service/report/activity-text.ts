@@ -1,4 +1,6 @@
 import { counted } from "@chronik/common";
+import type { Effect, HttpEvent, QueryEvent } from "../journal.ts";
+import type { Statement } from "../postgres/requests.ts";
 import type { Activity, Offsets, Outcome } from "./activity.ts";
 import { clipped, durationText, exitText, faultText, listText, targetOf } from "./text.ts";
 
@@ -16,8 +18,21 @@ export function activityText(activity: Activity): string {
       return exitText(activity.exit);
     case "output":
       return `prints ${clipped(activity.text, 200)}`;
-    case "fault":
-      return `${activity.phase === "begins" ? faultText(activity.fault) : "recovers"} [fault ${activity.fault.id}]`;
+    case "fault": {
+      const { phase, fault, before } = activity;
+      const moment = before === undefined ? "" : `, just before ${effectText(before)}`;
+      return `${phase === "begins" ? faultText(fault) : "recovers"} [fault ${fault.id}]${moment}`;
+    }
+    case "query":
+      return queryText(activity);
+    case "rollback":
+      return "has its database transaction rolled back, because the connection closed";
+    case "http":
+      return httpText(activity);
+    case "leave":
+      return `leaves group ${activity.group}`;
+    case "leaders":
+      return "refreshes its metadata";
     case "store": {
       const stored = activity.writes.flatMap(([key, json]) =>
         json ? `${clipped(key, 60)} = ${clipped(json, 40)}` : [],
@@ -61,6 +76,42 @@ export function activityText(activity: Activity): string {
     case "undecodable":
       return `exchanges a message that this report cannot decode: ${activity.reason}`;
   }
+}
+
+function effectText(effect: Effect): string {
+  if (effect.kind === "query") return statementText(effect.statement);
+  if (effect.kind === "http") return `${effect.method} ${clipped(effect.url, 80)}`;
+  return effect.kind === "store" ? "a write to the store" : `its next ${effect.api} request`;
+}
+
+function statementText({ sql, parameters }: Statement): string {
+  const values = listText(
+    parameters.map((value) => clipped(value ?? "NULL", 24)),
+    4,
+  );
+  return `${clipped(sql.replace(/\s+/g, " ").trim(), 70)}${values === "" ? "" : ` [${values}]`}`;
+}
+
+function queryText(query: QueryEvent): string {
+  const { result, error, response, waitedMs } = query;
+  const wait = waitedMs < 1000 ? "" : ` after waiting ${durationText(waitedMs)} for another transaction`;
+  const text = `${statementText(query)}${wait}`;
+  if (response === "none") return `loses its connection while it sends ${text}`;
+  if (error !== null) return `runs ${text}, which fails with ${error.code}: ${clipped(error.message, 100)}`;
+  const rows = / (\d+)$/.exec(result ?? "")?.[1];
+  const isAborted = result === "ROLLBACK" && !/^\s*(rollback|abort)/i.test(query.sql);
+  const outcome = isAborted
+    ? ", which rolls back after the error"
+    : rows === undefined
+      ? ""
+      : `: ${counted(Number(rows), "row")}`;
+  return `runs ${text}${outcome}${response === "lost" ? ", but the response is lost" : ""}`;
+}
+
+function httpText({ method, url, body, status, response }: HttpEvent): string {
+  const text = `${method} ${clipped(url, 80)}${body === "" ? "" : ` ${clipped(body, 50)}`}`;
+  if (response === "none") return `loses its connection while it sends ${text}`;
+  return `sends ${text}: status ${status}${response === "lost" ? ", but the response is lost" : ""}`;
 }
 
 function offsetsText({ partition, first, last }: Offsets): string {

@@ -41,6 +41,8 @@ type KafkaEvent =
       readonly records: readonly SentRecord[];
       /** The offset of the first record, if the broker responded with one. */
       readonly offset: number | null;
+      readonly node: number;
+      readonly version: number;
       readonly acks: number;
       /** The producer id, epoch and sequence, by which the broker recognizes a retry. Null without idempotence. */
       readonly sequence: string | null;
@@ -48,6 +50,9 @@ type KafkaEvent =
     } & Outcome)
   | ({ readonly kind: "endTransaction"; readonly commits: boolean } & Outcome)
   | { readonly kind: "assignment"; readonly group: string; readonly partitions: readonly string[] }
+  | { readonly kind: "leave"; readonly group: string }
+  /** A metadata response, with the leader of each partition. */
+  | { readonly kind: "leaders"; readonly leaders: ReadonlyMap<string, number> }
   /** The coordinator no longer knows the member. */
   | {
       readonly kind: "expelled";
@@ -143,7 +148,7 @@ class ProcessDecoder {
     this.#topicNames = topicNames;
   }
 
-  *sent({ frame }: Request, response: Response | undefined): Generator<KafkaEvent> {
+  *sent({ frame, node }: Request, response: Response | undefined): Generator<KafkaEvent> {
     const exchange = new Exchange(frame, response);
     switch (exchange.header.api) {
       case kafka.fetch:
@@ -156,7 +161,14 @@ class ProcessDecoder {
         }
         return;
       case kafka.produce:
-        return yield* this.#produce(exchange);
+        return yield* this.#produce(exchange, node);
+      case kafka.leaveGroup:
+        return yield { kind: "leave", group: exchange.request(kafka.leaveGroup).groupId };
+      case kafka.consumerGroupHeartbeat: {
+        const { groupId, memberEpoch } = exchange.request(kafka.consumerGroupHeartbeat);
+        if (memberEpoch < 0) yield { kind: "leave", group: groupId };
+        return;
+      }
       case kafka.offsetCommit:
         return yield* this.#commit(exchange, kafka.offsetCommit);
       case kafka.txnOffsetCommit:
@@ -177,11 +189,14 @@ class ProcessDecoder {
     const exchange = new Exchange(response.request, response);
     if (response.isLost) return;
     switch (exchange.header.api) {
-      case kafka.metadata:
-        for (const { topicId, name } of exchange.response(kafka.metadata)!.topics) {
+      case kafka.metadata: {
+        const leaders = new Map<string, number>();
+        for (const { topicId, name, partitions } of exchange.response(kafka.metadata)!.topics) {
           if (name !== null) this.#topicNames.set(topicId, name);
+          for (const { partitionIndex, leaderId } of partitions) leaders.set(`${name}-${partitionIndex}`, leaderId);
         }
-        return;
+        return yield { kind: "leaders", leaders };
+      }
       case kafka.fetch:
         return yield* this.#fetch(exchange);
       case kafka.shareFetch:
@@ -248,7 +263,7 @@ class ProcessDecoder {
     }
   }
 
-  *#produce(exchange: Exchange): Generator<KafkaEvent> {
+  *#produce(exchange: Exchange, node: number): Generator<KafkaEvent> {
     const { acks, transactionalId, topicData } = exchange.request(kafka.produce);
     const responses = exchange.response(kafka.produce)?.responses;
     for (const topic of topicData) {
@@ -264,6 +279,8 @@ class ProcessDecoder {
           partition: this.#partition(topic, index),
           records: records.map(({ key, value }) => ({ key: textOf(key), value: textOf(value) })),
           offset: result?.errorCode === 0 ? result.baseOffset : null,
+          node,
+          version: exchange.header.apiVersion,
           acks,
           sequence: producerId === kafka.NO_PRODUCER_ID ? null : `${producerId}/${producerEpoch}/${baseSequence}`,
           isTransactional: transactionalId !== null,

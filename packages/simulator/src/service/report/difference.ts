@@ -1,7 +1,7 @@
 /** Finds the point at which two runs of one seed diverge. */
 import { inspect } from "node:util";
 import { decodeRequest, decodeRequestBody } from "@chronik/kafka-protocol";
-import { digestOf, isCompared, type JournalEntry } from "../journal.ts";
+import { contentOf, digestOf, isCompared, type JournalEntry } from "../journal.ts";
 import type { Run } from "../run.ts";
 import { activitiesOf } from "./activity.ts";
 import { activityText } from "./activity-text.ts";
@@ -40,7 +40,8 @@ function isSame(one: JournalEntry, other: JournalEntry | undefined): boolean {
 
 /** The text omits nothing, because the difference may be anywhere. */
 function entryText(entry: JournalEntry, { journal }: Run): string {
-  if (entry.kind === "store") return `stores ${entry.writes.map(([key, json]) => `${key} = ${json}`).join(", ")}`;
+  if (entry.kind === "store") return `stores ${contentOf(entry)}`;
+  if (entry.kind === "query" || entry.kind === "http") return `sends ${contentOf(entry)}`;
   if (entry.kind === "cluster") return "";
   if (entry.kind !== "request" && entry.kind !== "response") return activityText(entry);
   try {

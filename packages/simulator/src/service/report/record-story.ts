@@ -1,11 +1,10 @@
 /** Follows the records that a failed check is about through a run. */
-import { type Evidence, locationOf } from "../checks.ts";
+import { type Evidence, isEntry, isRecord, locationOf } from "../checks.ts";
 import type { Run } from "../run.ts";
 import type { TopicRecord } from "../types.ts";
 import type { Activity, SentRecord } from "./activity.ts";
 import { actorOf } from "./activity-text.ts";
-
-type Produce = Extract<Activity, { kind: "produce" }>;
+import { hasFailed, isCall, isStored, type Produce, transactionEnd } from "./calls.ts";
 
 /** What happened to one input. */
 interface Trail {
@@ -43,7 +42,8 @@ export function recordStory(run: Run, all: readonly Activity[], evidence: Eviden
     subject: subjects.map(locationOf).join(" and "),
     partitions: inputs.map(partitionOf),
     activities: new Set([...steps, ...skips, ...steps.flatMap((step) => transactionEnd(step, all) ?? [])]),
-    conclusion: trails.length === 1 ? conclusionOf(evidence, trails[0]!, results, run) : undefined,
+    conclusion:
+      trails.length === 1 ? conclusionOf(evidence, trails[0]!, results, { run, all }) : lateRetry(evidence, results),
   };
 }
 
@@ -100,16 +100,34 @@ function trailOf(input: TopicRecord, all: readonly Activity[], group?: string): 
 }
 
 /** Whether an activity wrote one of the outputs, or anything else that mentions the id of an input. */
-function isResult(activity: Activity, { outputs, id }: Evidence): boolean {
+function isResult(activity: Activity, { outputs, ids = [] }: Pick<Evidence, "outputs" | "ids">): boolean {
   const mentions = ({ key, value }: SentRecord) =>
     // In a value, a bare number is more likely an amount than an id.
-    id !== undefined && (hasWord(key, id) || (Number.isNaN(Number(id)) && hasWord(value, id)));
+    ids.some((id) => hasWord(key, id) || (Number.isNaN(Number(id)) && hasWord(value, id)));
   if (activity.kind === "store") {
-    const isOutput = (key: string) => outputs.some((output) => !("offset" in output) && output.key === key);
+    const isOutput = (key: string) => outputs.some((output) => isEntry(output) && output.key === key);
     return activity.writes.some(([key]) => isOutput(key) || mentions({ key, value: null }));
   }
+  if (activity.kind === "http") return activity.isWrite && mentions({ key: activity.url, value: activity.body });
+  if (activity.kind === "query") {
+    const { sql, parameters, returned, isWrite } = activity;
+    const value = [sql, ...parameters, ...returned].join(" ");
+    return isWrite && (mentions({ key: null, value }) || ids.some((id) => parameters.includes(id)));
+  }
   if (activity.kind !== "produce") return false;
-  return outputs.some((output) => "offset" in output && writes(activity, output)) || activity.records.some(mentions);
+  return outputs.some((output) => isRecord(output) && writes(activity, output)) || activity.records.some(mentions);
+}
+
+/** Explains two swapped inputs if the first attempt for the earlier one failed. */
+function lateRetry({ ids = [], inputs }: Evidence, results: readonly Activity[]): string | undefined {
+  const first = results.find((each) => isResult(each, { outputs: [], ids: ids.slice(0, 1) }));
+  const isFailed =
+    first?.kind === "produce"
+      ? first.error !== null || first.response === "none"
+      : first && isCall(first) && hasFailed(first);
+  if (!isFailed) return undefined;
+  const [earlier, later] = inputs.map(locationOf);
+  return `The first attempt for ${earlier} failed, and ${later} was processed before the retry. Finish the retries of a record before the next one.`;
 }
 
 function hasWord(text: string | null, word: string): boolean {
@@ -124,19 +142,11 @@ function writes({ partition, offset, records }: Produce, record: TopicRecord): b
   return candidates.some((sent) => sent?.key === record.key && sent.value === record.value);
 }
 
-function transactionEnd(step: Activity, all: readonly Activity[]): Activity | undefined {
-  if (!("isTransactional" in step && step.isTransactional)) return undefined;
-  const end = all
-    .slice(all.indexOf(step))
-    .find((each) => (each.kind === "endTransaction" || each.kind === "exit") && each.process === step.process);
-  return end?.kind === "endTransaction" ? end : undefined;
-}
-
 function conclusionOf(
   { problem, destination }: Evidence,
   trail: Trail,
   results: readonly Activity[],
-  run: Run,
+  { run, all }: { readonly run: Run; readonly all: readonly Activity[] },
 ): string | undefined {
   const { input, fetches, commits, skip } = trail;
   const name = locationOf(input);
@@ -167,15 +177,18 @@ function conclusionOf(
     return `The output was acknowledged with acks=${acks}, but is not in the log.${acks === 1 ? " Use acks=all." : ""}`;
   }
   if (results.some((each) => each.kind === "produce" && each.isTransactional)) return undefined;
-  if (destination === undefined && results.length > 0) {
+  if (destination === undefined && results.some((each) => !isCall(each) || isStored(each, all))) {
     return "The check found no output for any input, although the service wrote results. Review the check's arguments.";
   }
   const consumers = new Set(fetches.map(actorOf));
-  const relay = results.find((each) => each.atMs > fetches[0]!.atMs && !consumers.has(actorOf(each)));
+  const handlers = new Set(all.flatMap((each) => (each.kind === "http" ? new URL(each.url).host : [])));
+  const relay = results.find(
+    (each) => each.atMs > fetches[0]!.atMs && !consumers.has(actorOf(each)) && !handlers.has(actorOf(each)),
+  );
   if (relay !== undefined) return `${actorOf(relay)} took over the result of ${name}, but ${output} was never written.`;
-  const stored = results.find(({ kind }) => kind === "store");
+  const stored = results.find((each) => isStored(each, all));
   if (stored !== undefined && fetches.at(-1)!.atMs > stored.atMs) {
-    return `${name} updated the store and was delivered again, but ${output} was never written.`;
+    return `${name} updated the ${stored.kind === "store" ? "store" : "database"} and was delivered again, but ${output} was never written.`;
   }
   if (commits.length === 0) return `${deliveries}, but ${output} was never written, and it was not committed.`;
   return `${name} was committed although ${output} had not been written, so it was not delivered again.`;

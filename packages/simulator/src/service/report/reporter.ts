@@ -1,4 +1,5 @@
 /** Turns runs into what the user sees: errors, the live output of a replay, and the timeline. */
+import { inspect } from "node:util";
 import { counted, escapeLine } from "@chronik/common";
 import { ReportFile } from "@chronik/console/timeline/report-file";
 import { outside } from "../../sandbox/virtual-process.ts";
@@ -13,11 +14,10 @@ import { type Replay, variablesOf } from "./replay.ts";
 import { commandOf, currentInvocation } from "./replay-command.ts";
 import { SimulationError } from "./simulation-error.ts";
 import { type Story, storyLines, storyOf } from "./story.ts";
-import { clipped, faultText, linesOf, sourceOf, targetOf, timeText } from "./text.ts";
+import { faultText, linesOf, sourceOf, targetOf, timeText } from "./text.ts";
 import { timelineOf } from "./timeline.ts";
 
-const MESSAGE_LINES_MAX = 6;
-const SILENT_ENDS: readonly FaultKind[] = ["processCrashes", "lostResponses"];
+const PRINTED_ENDS: readonly FaultKind[] = ["brokerCrashes", "networkPartitions", "processPauses"];
 
 const NONDETERMINISM_CAUSES = [
   "Likely causes:",
@@ -78,9 +78,9 @@ export class Reporter {
   /** Prints console output, faults, starts and exits as they happen. */
   readonly live = (entry: JournalEntry): void => {
     if (entry.kind !== "output" && entry.kind !== "fault" && entry.kind !== "start" && entry.kind !== "exit") return;
-    // A kill follows a fault or the end of the run, a crash ends with a start, and a lost response has no end.
-    if (entry.kind === "exit" && entry.exit.kind === "killed") return;
-    if (entry.kind === "fault" && entry.phase === "ends" && SILENT_ENDS.includes(entry.fault.kind)) return;
+    // A kill follows a fault or the end of the run, a crash ends with a start, and a fault of a request has no end.
+    if (entry.kind === "exit" && entry.exit.kind === "killed" && entry.exit.cause === undefined) return;
+    if (entry.kind === "fault" && entry.phase === "ends" && !PRINTED_ENDS.includes(entry.fault.kind)) return;
     outside(() => {
       const prefix = `${timeText(entry.atMs).padStart(9)}  ${actorOf(entry)}`;
       if (entry.kind !== "output") print(`${prefix} ${activityText(entry)}`);
@@ -113,17 +113,27 @@ export class Reporter {
 
 function headline({ seed, failure }: Run): string[] {
   const { kind, message, cause } = failure!;
-  const [first = "", ...rest] = linesOf(message).map((line) => clipped(line, 500));
+  const [first = "", ...rest] = [...linesOf(message), ...comparedValues(cause)];
   const source = kind === "internal" ? undefined : sourceOf(cause);
   return [
     `Seed ${seed} failed${kind === "check" ? " the check" : ""}: ${first}`,
-    ...rest.slice(0, MESSAGE_LINES_MAX).map((line) => `  ${line}`),
-    ...(rest.length > MESSAGE_LINES_MAX ? ["  ..."] : []),
+    ...rest.map((line) => `  ${line}`),
     ...(source === undefined ? [] : [`Source: ${source}`]),
     ...(kind === "internal"
       ? ["This is a bug in Chronik, not in your service. Please report it with this message and your test."]
       : []),
   ];
+}
+
+/** Vitest and Chai abbreviate the values in their messages, and `node:assert` omits them from a custom message. */
+function comparedValues(error: unknown): string[] {
+  const { actual, expected, generatedMessage, showDiff } = Object(error);
+  if (showDiff !== true && generatedMessage !== false) return [];
+  if (showDiff !== true && (typeof expected === "boolean" || expected === undefined)) return [];
+  const options = { depth: null, maxArrayLength: null, maxStringLength: null };
+  return Object.entries({ actual, expected }).flatMap(([name, value]) =>
+    linesOf(`${name}: ${inspect(value, options)}`),
+  );
 }
 
 function faultLines({ faults }: Run, original: Run | undefined): string[] {

@@ -154,3 +154,25 @@ test("reports a failure despite a malformed frame, and escapes control character
   expect(message).toContain("cannot decode");
   expect(message).toContain("stores a\\u001b[2J\\nb = 1");
 });
+
+const KAFKAJS = { ...SEND, version: 7, node: 1 };
+const REJECTED = { ...KAFKAJS, offset: null, error: "NOT_LEADER_OR_FOLLOWER" };
+const SIBLING = { ...KAFKAJS, partition: "out-1", records: [recordOf("in", 6, "order-10")], node: 2, atMs: 3000 };
+const movedTo = (node: number) => ({ kind: "leaders", leaders: new Map([["out-0", node]]) });
+
+test("names the bug of KafkaJS only if the partition moved to a broker that had responded", () => {
+  const last = (send: object, leaders: object) => told(lost, [FETCH, SIBLING, send, leaders, COMMIT]).at(-1);
+  expect(last(REJECTED, movedTo(2))).toMatch(/KafkaJS 2.2.4 loses a batch/);
+  expect(last(REJECTED, movedTo(3))).toMatch(/was committed although/);
+  expect(last({ ...REJECTED, version: 11 }, movedTo(2))).toMatch(/was committed although/);
+});
+
+test("names the bug of KafkaJS if it reused a sequence number", () => {
+  const other = recordOf("out", 0, "order-10");
+  const sends = [
+    { ...KAFKAJS, sequence: "1/0/0", records: [other], response: "lost" },
+    { ...KAFKAJS, sequence: "1/0/0" },
+  ];
+  const contents = { topics: new Map([["out", [other]]]), groups: [] };
+  expect(told(lost, [FETCH, ...sends, COMMIT], { contents }).at(-1)).toMatch(/KafkaJS 2.2.4 reuses sequence numbers/);
+});

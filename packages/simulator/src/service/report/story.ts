@@ -4,8 +4,12 @@ import { CheckError } from "../checks.ts";
 import type { Run } from "../run.ts";
 import type { Activity } from "./activity.ts";
 import { activityText, actorOf } from "./activity-text.ts";
+import { isCall } from "./calls.ts";
+import { clientBugs } from "./client-bugs.ts";
+import { faultEffects } from "./fault-effects.ts";
 import { isMissingFromLog, type RecordStory, recordStory } from "./record-story.ts";
-import { clipped, exitText, linesOf, timeText } from "./text.ts";
+import { lastOutput, stopsOf } from "./stopped.ts";
+import { timeText } from "./text.ts";
 
 export interface Story {
   readonly title: string;
@@ -15,10 +19,9 @@ export interface Story {
   readonly remarks: readonly string[];
 }
 
-const LINES_MAX = 14;
+const LINES_MAX = 20;
 /** Number of activities that are shown on each side of a fault, if there is no record to follow. */
 const CONTEXT = 3;
-const OUTPUT_LINES = 3;
 const WORK: ReadonlySet<Activity["kind"]> = new Set([
   "fetch",
   "store",
@@ -34,18 +37,25 @@ export function storyOf(run: Run, all: readonly Activity[]): Story {
   const record = evidence && recordStory(run, all, evidence);
   const faults = all.filter((each) => each.kind === "fault" && each.phase === "begins");
   const details = record === undefined ? aroundFaults(run, all, faults) : aroundRecord(record, all);
-  const chosen = new Set([...faults, ...details, all.find(({ kind }) => kind === "undecodable")]);
+  // A bug of the client matters only if it lost the record that the check misses.
+  const [bug] = clientBugs(run, all).filter(
+    ({ send }) => record === undefined || (evidence?.problem === "lost" && record.activities.has(send)),
+  );
+  const findings = bug === undefined ? faultEffects(all) : [bug];
+  const found = findings.flatMap(({ activities }) => activities);
+  const chosen = new Set([...faults, ...details, ...found, all.find(({ kind }) => kind === "undecodable")]);
   const activities = all.filter((each) => chosen.has(each));
-  const stopped = stoppedProcesses(all, activities);
-  const witness = run.failure?.kind === "process" ? culpritOf(run, all) : [...stopped.keys()][0];
+  const stops = stopsOf(run, all, activities);
+  const witness = run.failure?.kind === "process" ? culpritOf(run, all) : stops[0]?.process;
   return {
     title: record === undefined ? "What happened" : `What happened to ${record.subject}`,
     activities,
     remarks: [
-      ...(record?.conclusion === undefined ? [] : [record.conclusion]),
+      ...(record?.conclusion === undefined || bug !== undefined ? [] : [record.conclusion]),
+      ...findings.flatMap(({ remark }) => remark ?? []),
       ...slowHandler(run, activities),
-      ...[...stopped.values()].slice(0, 3),
-      ...lastOutput(all, witness ?? stalledProcess(run, all, activities)),
+      ...stops.slice(0, 3).map(({ remark }) => remark),
+      ...lastOutput(all, witness ?? stalledProcess(run, all, activities), stops[0]?.atMs),
     ],
   };
 }
@@ -99,7 +109,9 @@ function aroundRecord({ activities, partitions }: RecordStory, all: readonly Act
 /** Adds the work just before and after each fault and before a fatal error, and everything that went wrong. */
 function aroundFaults(run: Run, all: readonly Activity[], faults: readonly Activity[]): Activity[] {
   const workOf = (activities: readonly Activity[], actor: string | undefined) =>
-    activities.filter((each) => WORK.has(each.kind) && (actor === undefined || actorOf(each) === actor));
+    activities.filter(
+      (each) => (isCall(each) ? each.isWrite : WORK.has(each.kind)) && (actor === undefined || actorOf(each) === actor),
+    );
   const context = faults.flatMap((fault) => {
     const actor = fault.kind === "fault" && "process" in fault.fault ? fault.fault.process : undefined;
     const at = all.indexOf(fault);
@@ -119,7 +131,8 @@ function aroundFaults(run: Run, all: readonly Activity[], faults: readonly Activ
 }
 
 function isSetback(activity: Activity): boolean {
-  return activity.kind === "expelled" || (activity.kind === "exit" && activity.exit.kind !== "killed");
+  if (activity.kind === "exit") return activity.exit.kind !== "killed" || activity.exit.cause !== undefined;
+  return activity.kind === "expelled" || activity.kind === "leave";
 }
 
 /** Returns the process that ended the run. */
@@ -136,37 +149,6 @@ function slowHandler({ faults }: Run, story: readonly Activity[]): string[] {
   return ["No fault held up the heartbeats. Look for a handler that takes longer than the session timeout."];
 }
 
-/** Returns a sentence about each process that has stopped working, by name. */
-function stoppedProcesses(all: readonly Activity[], story: readonly Activity[]): Map<string, string> {
-  const remarks = new Map<string, string>();
-  for (const [name, own] of groupBy(all, actorOf)) {
-    const exits = own.filter((each) => each.kind === "exit").filter(isSetback);
-    const last = exits.at(-1);
-    if (last?.exit.kind === "exited" && last.exit.code === 0) {
-      // A producer that has sent its records is expected to exit.
-      if (own.some(({ kind }) => kind === "produce") && !own.some(({ kind }) => kind === "position")) continue;
-      remarks.set(name, `${name} exited with code 0 at ${timeText(last.atMs)}, so it was not restarted.`);
-    } else if (last !== undefined && exits.length > 2) {
-      const reason = story.includes(last) ? "" : `: it ${exitText(last.exit)}`;
-      remarks.set(name, `${name} keeps failing (${exits.length} times)${reason}.`);
-    }
-  }
-  return remarks;
-}
-
-function lastOutput(all: readonly Activity[], name: string | undefined): string[] {
-  const output = all.filter((each) => each.kind === "output").filter(({ process }) => process === name);
-  const lines = output.slice(-OUTPUT_LINES).map(({ atMs, text }) => `${timeText(atMs).padStart(9)}  ${logText(text)}`);
-  return lines.length === 0 ? [] : [`Last output of ${name}:`, ...lines];
-}
-
-/** Returns the first line. Of a JSON log entry, such as those of KafkaJS and pino, it returns the message and error. */
-function logText(text: string): string {
-  const line = linesOf(text)[0] ?? "";
-  const fields = [...line.matchAll(/[{,]"(?:message|msg|error)":"((?:[^"\\]|\\.)*)"/g)].map(([, value]) => value);
-  return clipped(fields.join(": ") || line, 200);
-}
-
 /** If a group is lagging for no visible reason, the last messages of a client that has given up usually explain it. */
 function stalledProcess(
   { failure, contents }: Run,
@@ -175,6 +157,8 @@ function stalledProcess(
 ): string | undefined {
   if (story.some(({ kind }) => kind === "expelled" || kind === "position")) return undefined;
   const isLagging = contents?.groups.some(({ partitions }) => partitions.some(({ lag }) => lag > 0));
+  const hasNotFetched =
+    CheckError.evidenceOf(failure?.cause) !== undefined && !all.some(({ kind }) => kind === "fetch");
   const last = all.findLast(({ kind }) => kind === "output");
-  return last && (isLagging || failure?.kind === "limit") ? actorOf(last) : undefined;
+  return last && (isLagging || hasNotFetched || failure?.kind === "limit") ? actorOf(last) : undefined;
 }

@@ -59,11 +59,32 @@ export function faultText(fault: Fault): string {
       return `crashes and is down for ${duration}`;
     case "processPauses":
       return `is paused for ${duration}`;
+    case "processTerminations":
+      return "receives SIGTERM";
+    case "databaseErrors":
+      return "gets an error from the database";
+    case "databaseDelays":
+      return `waits ${duration} for a slow statement`;
+    case "databaseDisconnects":
+      return "loses its database connections";
+    case "databaseLostResponses":
+      return "loses its database connection after a commit";
+    case "httpErrors":
+      return "gets the HTTP status 503";
+    case "httpDelays":
+      return `waits ${duration} for an HTTP response`;
+    case "httpDisconnects":
+      return "loses an HTTP connection before the request arrives";
+    case "httpLostResponses":
+      return "loses an HTTP connection before the response arrives";
   }
 }
 
 export function exitText(exit: Exit): string {
-  if (exit.kind === "killed") return "is killed";
+  if (exit.kind === "killed") {
+    if (exit.cause === "unhandledSignal") return "ends at once, because it has no handler for SIGTERM";
+    return exit.cause === "gracePeriod" ? "is killed at the end of its grace period" : "is killed";
+  }
   if (exit.kind === "exited") return `exits with code ${exit.code}`;
   const chain = chainOf(exit.error);
   const [outer, root] = [chain[0], chain.at(-1)].map((error) => clipped(linesOf(errorText(error))[0] ?? "", 160));

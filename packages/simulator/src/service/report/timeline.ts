@@ -13,6 +13,7 @@ const KINDS: Readonly<Partial<Record<Activity["kind"], TimelineKind>>> = {
   start: "process",
   exit: "process",
   assignment: "rebalance",
+  leave: "rebalance",
   expelled: "rebalance",
   groupError: "rebalance",
 };
@@ -24,7 +25,9 @@ export function timelineOf(run: Run, activities: readonly Activity[], story: Sto
   const { seed, failure, simulatedMs } = run;
   const inStory = new Set(story?.activities);
   const own = activities.flatMap((each) => eventOf(each, inStory.has(each)) ?? []);
-  const work = activities.findLast(({ kind }) => kind === "fetch" || kind === "produce" || kind === "store");
+  const work = activities.findLast(
+    ({ kind }) => kind === "fetch" || kind === "produce" || kind === "store" || kind === "http",
+  );
   const cluster = clusterEvents(run);
   const lastMs = [...own, ...cluster].reduce((most, each) => Math.max(most, each.endMs ?? each.atMs), work?.atMs ?? 0);
   const toMs = Math.min(simulatedMs, lastMs + MARGIN_MS);
@@ -46,6 +49,12 @@ export function timelineOf(run: Run, activities: readonly Activity[], story: Sto
       rate("Fetched", (each) => (each.kind === "fetch" ? each.last - each.first + 1 : 0)),
       rate("Sent", (each) => (each.kind === "produce" ? each.records.length : 0)),
       rate("Stored", (each) => (each.kind === "store" ? each.writes.length : 0)),
+      ...(["query", "http"] as const)
+        .filter((kind) => activities.some((each) => each.kind === kind))
+        .map((kind) => ({
+          ...rate(kind === "query" ? "Database" : "HTTP", (each) => Number(each.kind === kind)),
+          unit: "requests/s" as const,
+        })),
     ],
   };
 }

@@ -1,0 +1,77 @@
+import assert from "node:assert/strict";
+import { get } from "node:https";
+import { text } from "node:stream/consumers";
+import { expect, test } from "vitest";
+import { type HttpHandler, type SimulationOptions, simulate } from "../index.ts";
+
+const ORIGIN = "https://api.example.com";
+const QUICK = { seeds: 1, faults: false, durationMs: 100, stableMs: 100, settleMs: 2000 } as const;
+
+async function resultOf(handler: HttpHandler, body: () => unknown, options: Partial<SimulationOptions> = {}) {
+  let result: unknown;
+  await simulate({
+    ...QUICK,
+    http: { [ORIGIN]: handler },
+    processes: { app: async ({ store }) => store.set("result", await body()) },
+    check({ store }) {
+      assert.notEqual(store.get("result"), undefined);
+      result = [store.get("result"), ...store.entries("calls/").map(({ value }) => value)];
+    },
+    ...options,
+  });
+  return result as unknown[];
+}
+
+test("passes requests of fetch and node:https to the handler, and follows redirects", async () => {
+  const handler: HttpHandler = async (request) =>
+    request.url.endsWith("/old")
+      ? Response.redirect(`${ORIGIN}/new?a=1`, 307)
+      : new Response(`${request.method} ${request.url} ${request.headers.get("x-id")} ${await request.text()}`);
+  const [result] = await resultOf(handler, async () => [
+    await (await fetch(`${ORIGIN}/old`, { method: "PUT", body: "b", headers: { "x-id": "7" } })).text(),
+    await new Promise((resolve) => get(`${ORIGIN}/x`, (response) => resolve(text(response)))),
+  ]);
+  expect(result).toEqual([`PUT ${ORIGIN}/new?a=1 7 b`, `GET ${ORIGIN}/x null `]);
+});
+
+test.for([
+  ["httpErrors", "status 503", false],
+  ["httpDisconnects", "fetch failed", false],
+  ["httpLostResponses", "fetch failed", true],
+  ["httpDelays", "The operation was aborted due to timeout", true],
+] as const)("%s ends a request with %s", async ([kind, problem, isHandled]) => {
+  const handler: HttpHandler = async (request, { store }) => {
+    await store.set(`calls/${Math.random()}`, await request.json());
+    return new Response(null, { status: 204 });
+  };
+  const send = async () => {
+    for (let n = 0; ; n++) {
+      const response = await fetch(ORIGIN, { method: "POST", body: `${n}`, signal: AbortSignal.timeout(150) }).catch(
+        (error) => error,
+      );
+      if (!response.ok) return [n, response.message ?? `status ${response.status}`];
+    }
+  };
+  const [[n, message], ...handled] = (await resultOf(handler, send, { faults: [kind] })) as [unknown[], ...unknown[]];
+  expect([message, handled.includes(n)]).toEqual([problem, isHandled]);
+});
+
+test("fails the run if a handler returns no response, or another origin is called", async () => {
+  await expect(resultOf((() => ({})) as never, () => fetch(ORIGIN))).rejects.toThrow(
+    /handler for https:.* must return a Response/,
+  );
+  await expect(
+    resultOf(
+      () => new Response(),
+      () => fetch("http://api.example.com"),
+    ),
+  ).rejects.toThrow(/the `http` option/);
+});
+
+test("rejects an origin with a path, and a fault without its dependency", async () => {
+  const options = { processes: { app() {} }, check() {} };
+  await expect(simulate({ ...options, http: { [`${ORIGIN}/v1`]: () => new Response() } })).rejects.toThrow(
+    /without a path/,
+  );
+  await expect(simulate({ ...options, faults: ["databaseErrors"] })).rejects.toThrow(/needs the option postgres/);
+});

@@ -1,0 +1,130 @@
+/** Serves the test's HTTP handlers. Each runs as a simulated process that never crashes; faults act on its requests. */
+import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
+import { buffer } from "node:stream/consumers";
+import { setTimeout as sleep } from "node:timers/promises";
+import { inspect } from "node:util";
+import type { ByteStream, PeerAddress, Sockets } from "@chronik/transport-tcp";
+import { addressOfUrl } from "../sandbox/http.ts";
+import { acceptSocket } from "../sandbox/sockets.ts";
+import { outside, type VirtualProcess } from "../sandbox/virtual-process.ts";
+import type { Caller } from "./caller.ts";
+import { errorText, RunFailure } from "./failure.ts";
+import type { HttpEvent } from "./journal.ts";
+import type { Settings } from "./settings.ts";
+import type { HttpHandler, Store } from "./types.ts";
+import type { World } from "./world.ts";
+
+const READS = /^(GET|HEAD|OPTIONS)\b/;
+const ABSOLUTE_URL = /^https?:\/\/[^/]*/;
+
+interface Service {
+  readonly url: URL;
+  readonly handler: HttpHandler;
+  readonly process: VirtualProcess;
+  readonly store: Store;
+  /** Its address in the simulated network. */
+  readonly address: PeerAddress;
+}
+
+export class HttpServices {
+  readonly #services: Service[];
+  /** The current incarnation of each process that has connected, by host. */
+  readonly #callers = new Map<string, Caller>();
+
+  constructor(world: World, handlers: Settings["http"]) {
+    // The first use loads Node.js's HTTP client, which compiles WebAssembly in the background.
+    if (handlers.length > 0) outside(() => Request);
+    this.#services = handlers.map(({ url, handler }, index) => {
+      const fail = (error: unknown): void =>
+        world.loop.abort(
+          new RunFailure("process", `the HTTP handler for ${url.origin} threw ${errorText(error)}`, error),
+        );
+      const process = world.startProcess(url.host, fail);
+      const address = { host: `http ${index}`, port: 80 };
+      const service = { url, handler, process, address, store: world.storeOf(process, () => {}) };
+      const sockets = world.sockets(address.host);
+      process.post(() => {
+        const server = createServer({ requireHostHeader: false }, (request, response) => {
+          this.#serve(service, request, response).catch(fail);
+        });
+        sockets.listen(address, {
+          listening: () => {},
+          failed: fail,
+          accepted: (stream) => acceptSocket(process, stream, (socket) => server.emit("connection", socket)),
+        });
+      });
+      return service;
+    });
+  }
+
+  /** Returns null if no handler has this address. */
+  connect(caller: Caller, sockets: Sockets, { host, port }: PeerAddress, isTls: boolean): ByteStream | null {
+    const service = this.#services.find(({ url }) => {
+      const own = addressOfUrl(url);
+      return own.host === host && own.port === port && isTls === (url.protocol === "https:");
+    });
+    if (service === undefined) return null;
+    this.#callers.set(caller.name, caller);
+    return withEffects(sockets.connect(service.address), caller, service.url.origin);
+  }
+
+  async #serve(service: Service, incoming: IncomingMessage, outgoing: ServerResponse): Promise<void> {
+    const caller = this.#callers.get(incoming.socket.remoteAddress!)!;
+    const { method = "GET" } = incoming;
+    // A request that was meant for a proxy has an absolute URL.
+    const url = service.url.origin + incoming.url!.replace(ABSOLUTE_URL, "");
+    const body = await buffer(incoming).catch(() => null);
+    // The client died or gave up before it had sent the whole request.
+    if (body === null) return;
+    const isWrite = !READS.test(method);
+    const record = (status: number | null, response: HttpEvent["response"]): void =>
+      caller.record({ kind: "http", method, url, body: body.toString(), isWrite, status, response });
+    // Node.js caches this header across runs, with a timer.
+    outgoing.sendDate = false;
+    const fault = caller.fault(["httpErrors", "httpDelays", "httpDisconnects"], isWrite);
+    if (fault?.kind === "httpDisconnects") {
+      record(null, "none");
+      return void outgoing.destroy();
+    }
+    const headers = Object.entries(incoming.headers).map(([name, value]) => [name, `${value}`] as [string, string]);
+    const request = new Request(url, { method, headers, body: isWrite && body.length > 0 ? body : null });
+    const response =
+      fault?.kind === "httpErrors"
+        ? new Response("Service Unavailable", { status: 503 })
+        : await call(service, request);
+    const bytes = Buffer.from(await response.arrayBuffer());
+    const isLost = fault === undefined && isWrite && caller.fault(["httpLostResponses"], true) !== undefined;
+    record(response.status, isLost ? "lost" : "received");
+    if (isLost) return void outgoing.destroy();
+    if (fault?.kind === "httpDelays") await sleep(fault.durationMs);
+    outgoing.writeHead(response.status, [...response.headers].flat()).end(bytes);
+  }
+}
+
+async function call({ handler, store }: Service, request: Request): Promise<Response> {
+  const response = await handler(request, { store });
+  if (typeof response?.arrayBuffer === "function") return response;
+  throw new TypeError(`a handler must return a Response, such as Response.json({}), but returned ${inspect(response)}`);
+}
+
+/** Makes each request that can change something a point at which the caller may crash or be paused. */
+function withEffects(stream: ByteStream, caller: Caller, origin: string): ByteStream {
+  const { process } = caller;
+  return {
+    remoteHost: stream.remoteHost,
+    remotePort: stream.remotePort,
+    attach: (handlers) => stream.attach(handlers),
+    write(buffers, written) {
+      const start = Buffer.from(buffers[0]!.subarray(0, 2000)).toString("latin1");
+      const [, method, path] = /^([A-Z]+) (\S+) HTTP\/1/.exec(start) ?? [];
+      if (method !== undefined && !READS.test(method)) {
+        caller.onEffect({ kind: "http", method, url: origin + path!.replace(ABSOLUTE_URL, "") });
+      }
+      process.whenRunning(() => stream.write(buffers, written));
+    },
+    end: () => process.whenRunning(() => stream.end()),
+    destroy: () => stream.destroy(),
+    pause: () => stream.pause(),
+    resume: () => stream.resume(),
+  };
+}

@@ -1,0 +1,60 @@
+/**
+ * Exclusive advisory locks. The only session would grant each of them to every connection, so their functions are
+ * replaced. SQL reaches this module by asking whether a file exists, which works in any transaction.
+ */
+
+export const LOCKS_DIRECTORY = "/locks";
+/** The SQLSTATE of a statement that must be repeated once a lock is free. */
+export const MUST_WAIT = "CK001";
+
+const KEYS = { bigint: "$1::text", "int, int": "$1 || ',' || $2" };
+
+function definition(name: string, types: string, result: "boolean" | "void", operation: string): string {
+  const succeeds = `pg_stat_file('${LOCKS_DIRECTORY}/' || ${operation}, true) IS DISTINCT FROM NULL`;
+  const body =
+    result === "boolean" ? `RETURN ${succeeds}` : `IF NOT ${succeeds} THEN RAISE SQLSTATE '${MUST_WAIT}'; END IF`;
+  // PostgreSQL calls a built-in function by its id, so replacing its body has no effect.
+  return `ALTER FUNCTION pg_catalog.${name}(${types}) RENAME TO original_${name};
+    CREATE FUNCTION pg_catalog.${name}(${types}) RETURNS ${result} LANGUAGE plpgsql STRICT SECURITY DEFINER
+      AS $$ BEGIN ${body}; END $$;`;
+}
+
+export const LOCK_FUNCTIONS: string = [
+  ...Object.entries(KEYS).flatMap(([types, key]) => [
+    definition("pg_advisory_lock", types, "void", `'lock ' || ${key}`),
+    definition("pg_try_advisory_lock", types, "boolean", `'lock ' || ${key}`),
+    definition("pg_advisory_unlock", types, "boolean", `'unlock ' || ${key}`),
+    // No other connection runs before the transaction ends, so these need only test the lock.
+    definition("pg_advisory_xact_lock", types, "void", `'test ' || ${key}`),
+    definition("pg_try_advisory_xact_lock", types, "boolean", `'test ' || ${key}`),
+  ]),
+  definition("pg_advisory_unlock_all", "", "void", "'clear'"),
+].join("\n");
+
+export class AdvisoryLocks<Holder> {
+  /** The key of the last operation that failed. */
+  deniedKey = "";
+  readonly #locks = new Map<string, { readonly holder: Holder; count: number }>();
+
+  isLocked(key: string): boolean {
+    return this.#locks.has(key);
+  }
+
+  /** Returns whether the operation succeeds. */
+  execute(holder: Holder, operation: string): boolean {
+    const [verb, key = ""] = operation.split(" ");
+    const lock = this.#locks.get(key) ?? { holder, count: 0 };
+    if (lock.holder !== holder || (verb === "unlock" && lock.count === 0)) {
+      this.deniedKey = key;
+      return false;
+    }
+    if (verb === "clear") this.clear(holder);
+    if (verb === "lock" && lock.count++ === 0) this.#locks.set(key, lock);
+    if (verb === "unlock" && --lock.count === 0) this.#locks.delete(key);
+    return true;
+  }
+
+  clear(holder: Holder): void {
+    for (const [key, lock] of this.#locks) if (lock.holder === holder) this.#locks.delete(key);
+  }
+}

@@ -1,0 +1,129 @@
+/** The database of a simulation: set up once, and restored before each run. */
+import { randomUUID } from "node:crypto";
+import { once } from "node:events";
+import { type AddressInfo, createServer, type Socket } from "node:net";
+import { errorText } from "../failure.ts";
+import type { PostgresOptions } from "../types.ts";
+import { unlessAborted } from "../unless-aborted.ts";
+import { Engine } from "./engine.ts";
+import { RequestReader } from "./requests.ts";
+import { PostgresServer, waitText } from "./server.ts";
+import { errorOf, message } from "./wire.ts";
+
+/** Real time for which a connection of the setup may wait for another. */
+const SETUP_WAIT_MS_MAX = 10_000;
+
+export class Database {
+  readonly engine: Engine;
+  readonly #restore: () => void;
+
+  private constructor(engine: Engine) {
+    this.engine = engine;
+    this.#restore = engine.snapshot();
+  }
+
+  /** @throws Error if PGlite is missing, or if the setup fails. */
+  static async open({ setup = "" }: PostgresOptions, signal: AbortSignal | undefined): Promise<Database> {
+    const engine = await unlessAborted(Engine.acquire(), signal);
+    try {
+      if (typeof setup === "string") runScript(engine, setup);
+      else await runFunction(engine, setup, signal);
+      return new Database(engine);
+    } catch (cause) {
+      engine.release();
+      signal?.throwIfAborted();
+      throw new Error(`postgres.setup failed: ${errorText(cause).replace(/^error: /i, "")}`, { cause });
+    }
+  }
+
+  /** Returns to the state after the setup. */
+  async reset(seed: number): Promise<void> {
+    this.engine.clock = () => 0;
+    this.#restore();
+    this.engine.seed(seed);
+    await this.engine.rows("SELECT");
+  }
+
+  close(): void {
+    this.engine.release();
+  }
+}
+
+function runScript(engine: Engine, sql: string): void {
+  const server = new PostgresServer(engine, "");
+  let problem: string | undefined;
+  const connection = server.connect({
+    name: "the setup",
+    send(_, execution) {
+      problem ??= errorOf(execution?.response ?? [])?.message;
+    },
+    end(rolledBack) {
+      if (rolledBack) problem ??= "it left a transaction open; add COMMIT";
+    },
+  });
+  server.submit(connection, { kind: "password", password: "" });
+  const statement = { sql, parameters: [] };
+  server.submit(connection, { kind: "commands", messages: [message("Q", sql)], statement, executes: true });
+  server.submit(connection, { kind: "end" });
+  if (problem !== undefined) throw new Error(problem);
+  server.resetSettings();
+}
+
+/** Migration tools read files and import modules, so they run outside the simulation and need a real port. */
+async function runFunction(
+  engine: Engine,
+  setup: Exclude<PostgresOptions["setup"], string | undefined>,
+  signal: AbortSignal | undefined,
+): Promise<void> {
+  const password = randomUUID();
+  const server = new PostgresServer(engine, password);
+  const closers = new Set<() => void>();
+  const listener = createServer({ noDelay: true }, (socket) => closers.add(serve(server, socket)));
+  await once(listener.listen(0, "127.0.0.1"), "listening");
+  const postgresUrl = `postgres://postgres:${password}@127.0.0.1:${(listener.address() as AddressInfo).port}/postgres`;
+  let timer: NodeJS.Timeout | undefined;
+  const stalled = new Promise<never>((_, reject) => {
+    let seen: string | undefined;
+    timer = setInterval(() => {
+      const text = server.wait && waitText(server.wait);
+      if (text !== undefined && text === seen) reject(new Error(text));
+      seen = text;
+    }, SETUP_WAIT_MS_MAX / 2);
+  });
+  try {
+    await unlessAborted(Promise.race([(async () => setup({ postgresUrl }))(), stalled]), signal);
+    if (server.isHeld) throw new Error("it left a transaction open; await the migrations");
+  } finally {
+    clearInterval(timer);
+    listener.close();
+    for (const close of closers) close();
+  }
+  server.resetSettings();
+}
+
+/** Returns a function that ends the connection. */
+function serve(server: PostgresServer, socket: Socket): () => void {
+  const reader = new RequestReader();
+  let isOver = false;
+  const connection = server.connect({
+    name: "the setup",
+    send: (bytes) => void socket.write(bytes),
+    // A pool that the setup left open would report a closed idle connection as an uncaught error.
+    end: () => void (isOver ? socket.unref() : socket.end()),
+  });
+  const end = (): void => server.submit(connection, { kind: "end" });
+  socket.on("error", end).on("close", end);
+  socket.on("data", (bytes) => {
+    if (connection.phase === "closed") return void socket.destroy();
+    try {
+      for (const request of reader.push(bytes)) server.submit(connection, request);
+    } catch (error) {
+      if (!(error instanceof RangeError)) throw error;
+      socket.destroy();
+    }
+  });
+  return () => {
+    isOver = true;
+    end();
+  };
+}

@@ -1,0 +1,174 @@
+/**
+ * PostgreSQL, as PGlite compiles it to WebAssembly, with a clock and random numbers that the simulation controls. It has
+ * one session, and executes messages synchronously.
+ */
+import { dirname } from "node:path";
+import { fileURLToPath } from "node:url";
+import type { PGlite } from "@electric-sql/pglite";
+import { WALL_START_MS } from "../../machine/sim-clock.ts";
+import { mainGlobal, sharedState } from "../../sandbox/realms.ts";
+import { RandomStreams } from "../../world/random-streams.ts";
+import { LOCK_FUNCTIONS, LOCKS_DIRECTORY } from "./advisory-locks.ts";
+import { type FileSystem, takeSnapshot } from "./snapshot.ts";
+import { errorOf, type Message, message, messagesOf, rowOf } from "./wire.ts";
+
+const PACKAGE = "@electric-sql/pglite";
+/** The modules of PGlite that `CREATE EXTENSION` can use. */
+const EXTENSIONS = "btree_gin btree_gist citext hstore ltree pg_trgm pgcrypto unaccent uuid_ossp".split(" ");
+const LIBRARIES = "/pglite/lib/postgresql";
+/** These need symbols that PGlite lacks, and a failed load breaks all later ones. */
+const REPLICATION_LIBRARY = /^(libpqwalreceiver|pgoutput|pgrepack)\./;
+/** Every run restores the memory, so it is kept small. */
+const SETTINGS = ["shared_buffers=16MB", "timezone=UTC"];
+const MONOTONIC_CLOCK = 1;
+const ENOENT = 44;
+
+/** Starting an engine takes seconds, so they are reused. Simulations that run at the same time each get their own. */
+const idle = sharedState("postgres engines", (): Engine[] => []);
+
+export class Engine {
+  /** Returns the simulated milliseconds since the start of the run. */
+  clock = (): number => 0;
+  /** Executes the operation of an advisory lock function. */
+  onLock = (_operation: string): boolean => true;
+  /** Time that statements have spent in `pg_sleep`, since the caller last set it to 0. */
+  sleptMs = 0;
+  /** The server's response to a client that has authenticated. */
+  greeting: readonly Message[] = [];
+  #pglite!: PGlite;
+  #random = new RandomStreams(0).stream("postgres");
+  #restoreEmpty = (): void => {};
+
+  /** Resolves with an empty database. @throws Error if PGlite is not installed. */
+  static async acquire(): Promise<Engine> {
+    const engine = idle.pop() ?? (await new Engine().#start());
+    engine.clock = () => 0;
+    engine.#restoreEmpty();
+    engine.seed(0);
+    return engine;
+  }
+
+  release(): void {
+    idle.push(this);
+  }
+
+  /** Returns a function that restores the current state. */
+  snapshot(): () => void {
+    return takeSnapshot(this.#pglite.Module as never);
+  }
+
+  seed(seed: number): void {
+    this.#random = new RandomStreams(seed).stream("postgres");
+    this.sleptMs = 0;
+    this.query(`SELECT setseed(${this.#random.below(2 ** 30) / 2 ** 30})`);
+  }
+
+  send({ bytes }: Message): Message[] {
+    return messagesOf(Buffer.from(this.#pglite.execProtocolRawSync(bytes)));
+  }
+
+  /** Runs SQL of the simulator's own, and returns the rows as text. @throws Error if it fails. */
+  query(sql: string): (string | null)[][] {
+    const response = this.send(message("Q", sql));
+    const error = errorOf(response);
+    if (error !== undefined) throw new Error(`${sql.slice(0, 100)} failed: ${error.message}`);
+    return response.filter(({ type }) => type === "D").map(rowOf);
+  }
+
+  /** Runs one statement of the test, and converts the values. It also frees PGlite's own copy of earlier responses. */
+  async rows<Row>(text: string, parameters: readonly unknown[] = []): Promise<Row[]> {
+    return (await this.#pglite.query<Row>(text, [...parameters])).rows;
+  }
+
+  async #start(): Promise<this> {
+    const load = loader();
+    const { PGlite: Class } = load(PACKAGE) as { PGlite: typeof PGlite };
+    const extensions = Object.fromEntries(EXTENSIONS.map((name) => [name, load(`${PACKAGE}/contrib/${name}`)[name]]));
+    const host = {
+      name: "host",
+      setup: async (_: unknown, options: never) => ({ emscriptenOpts: this.#host(options) }),
+    };
+    const startParams = [...Class.defaultStartParams, ...SETTINGS.flatMap((setting) => ["-c", setting])];
+    this.#pglite = await Class.create({ extensions: { ...extensions, host: host as never }, startParams });
+    // A snapshot does not cover the loader's state, so no library may be loaded after the first one.
+    const { FS } = this.#pglite.Module;
+    for (const name of FS.readdir(LIBRARIES).filter((each: string) => each.endsWith(".so"))) {
+      if (REPLICATION_LIBRARY.test(name)) FS.unlink(`${LIBRARIES}/${name}`);
+      else this.query(`LOAD '${name}'`);
+    }
+    this.query(LOCK_FUNCTIONS);
+    const startup = message("", Buffer.of(0, 3, 0, 0), "user", "postgres", "database", "postgres", "");
+    this.greeting = this.send(startup);
+    this.#restoreEmpty = this.snapshot();
+    return this;
+  }
+
+  /** Replaces what the WebAssembly module gets from its host. */
+  #host(options: EmscriptenOptions): EmscriptenOptions {
+    let module: EmscriptenModule;
+    const nowMs = (): number => WALL_START_MS + this.clock() + this.sleptMs;
+    const randomByte = (): number => this.#random.below(256);
+    const replacements = {
+      emscripten_date_now: nowMs,
+      emscripten_get_now: nowMs,
+      clock_time_get: (clock: number, _precision: bigint, result: number) => {
+        // `pg_sleep` reads this clock in a loop.
+        if (clock === MONOTONIC_CLOCK) this.sleptMs++;
+        new DataView(module.HEAPU8.buffer).setBigInt64(result, BigInt(Math.round(nowMs() * 1000)) * 1000n, true);
+        return 0;
+      },
+      random_get(start: number, length: number) {
+        for (let at = start; at < start + length; at++) module.HEAPU8[at] = randomByte();
+        return 0;
+      },
+      // A timer could fire only between two statements.
+      _setitimer_js: () => 0,
+    };
+    const addFiles = (started: EmscriptenModule): void => {
+      module = started;
+      const { FS } = module;
+      for (const name of ["random", "urandom"]) {
+        FS.unlink(`/dev/${name}`);
+        FS.createDevice("/dev", name, randomByte);
+      }
+      const locks = FS.mkdir(LOCKS_DIRECTORY);
+      const lookup = (_: unknown, operation: string): object => {
+        if (this.onLock(operation)) return locks;
+        throw new FS.ErrnoError(ENOENT);
+      };
+      locks.node_ops = { ...locks.node_ops, lookup };
+    };
+    return {
+      ...options,
+      preRun: [...options.preRun, addFiles],
+      instantiateWasm(imports, done) {
+        // Each import has its signature as a property.
+        for (const [name, replacement] of Object.entries(replacements)) {
+          imports.env[name] = Object.assign(replacement, imports.env[name]);
+        }
+        return options.instantiateWasm(imports, done);
+      },
+    };
+  }
+}
+
+interface EmscriptenModule {
+  readonly HEAPU8: Uint8Array;
+  readonly FS: FileSystem;
+}
+
+interface EmscriptenOptions {
+  readonly preRun: readonly ((module: EmscriptenModule) => void)[];
+  instantiateWasm(imports: { env: Record<string, unknown> }, done: unknown): unknown;
+}
+
+/** Returns Node.js's own `require`, because PGlite calls `import()`, which fails inside Jest's. */
+function loader(): NodeJS.Require {
+  const { createRequire } = mainGlobal.process.getBuiltinModule("node:module");
+  const own = import.meta.url.startsWith("file:") ? fileURLToPath(import.meta.url) : import.meta.url;
+  try {
+    return createRequire(createRequire(own).resolve(PACKAGE, { paths: [dirname(own), process.cwd()] }));
+  } catch (cause) {
+    throw new Error(`the postgres option needs PGlite; run npm install --save-dev ${PACKAGE}@0.6`, { cause });
+  }
+}

@@ -1,0 +1,174 @@
+import { createHash } from "node:crypto";
+import type { ByteStream, StreamHandlers } from "@chronik/transport-tcp";
+import { systemError } from "../../network/environment.ts";
+import { ADVICE } from "../../sandbox/socket-advice.ts";
+import type { Caller } from "../caller.ts";
+import type { QueryEvent } from "../journal.ts";
+import { type Commands, type Request, RequestReader } from "./requests.ts";
+import type { Connection, Execution } from "./server.ts";
+import { POSTGRES_ADDRESS, type SimulatedPostgres } from "./simulated-postgres.ts";
+import { kindOf } from "./sql-text.ts";
+import { errorOf, rowOf, type SqlError, tagsOf } from "./wire.ts";
+
+const TIMEOUT = { code: "57014", message: "canceling statement due to statement timeout" };
+const DEADLOCK = { code: "40P01", message: "deadlock detected" };
+/** The rows that a write returns tell a report which records it was about. */
+const RETURNED_ROWS_MAX = 100;
+
+export interface PostgresStreamInit {
+  readonly postgres: SimulatedPostgres;
+  readonly caller: Caller;
+  /** Draws the time that a request or a response takes. */
+  readonly latencyMs: () => number;
+  /** The open database connections of the process. */
+  readonly siblings: Set<PostgresStream>;
+}
+
+/** A process's connection to the database. It passes whole requests on, records them, and lets faults act on them. */
+export class PostgresStream implements ByteStream {
+  readonly remoteHost: string = POSTGRES_ADDRESS.host;
+  readonly remotePort: number = POSTGRES_ADDRESS.port;
+  readonly #init: PostgresStreamInit;
+  readonly #id: number;
+  readonly #reader = new RequestReader();
+  readonly #connection: Connection;
+  /** The writes, and the commits of transactions that have written. */
+  readonly #effects = new WeakSet<Commands["messages"]>();
+  /** Null once the connection is closed for the client. */
+  #handlers: StreamHandlers | null = null;
+  #hasUncommitted = false;
+  /** When the last request and the last response arrive. Neither overtakes another. */
+  #requestMs = 0;
+  #responseMs = 0;
+
+  constructor(init: PostgresStreamInit) {
+    this.#init = init;
+    this.#id = init.postgres.nextConnectionId();
+    this.#connection = init.postgres.server.connect({
+      name: init.caller.name,
+      send: (bytes, execution) => this.#respond(bytes, execution),
+      end: (rolledBack) => {
+        if (rolledBack) init.caller.record({ kind: "rollback", connection: this.#id });
+        this.#deliver(0, (handlers) => {
+          handlers.ended();
+          this.destroy();
+        });
+      },
+    });
+    init.siblings.add(this);
+  }
+
+  attach(handlers: StreamHandlers): void {
+    this.#handlers = handlers;
+    this.#deliver(0, () => handlers.connected());
+  }
+
+  write(buffers: readonly Uint8Array[], written: () => void): void {
+    const { process } = this.#init.caller;
+    try {
+      for (const request of this.#reader.push(Buffer.concat(buffers))) this.#request(request);
+    } catch (error) {
+      if (!(error instanceof RangeError)) throw error;
+      process.escape("sent data that is not a PostgreSQL request to the database", ADVICE.onlyPostgres);
+    }
+    process.whenRunning(() => process.environment.loop.queue.after(0, () => this.#handlers && written()));
+  }
+
+  end(): void {
+    this.#init.caller.process.whenRunning(() => this.#send({ kind: "end" }));
+  }
+
+  destroy(): void {
+    const handlers = this.#handlers;
+    if (!this.#init.siblings.delete(this)) return;
+    this.#send({ kind: "end" });
+    this.#handlers = null;
+    this.#init.caller.process.environment.loop.queue.after(0, () => handlers?.closed());
+  }
+
+  pause(): void {}
+
+  resume(): void {}
+
+  #request(request: Request): void {
+    const { caller } = this.#init;
+    const statement = request.kind === "commands" && request.executes ? request.statement : null;
+    const kind = statement === null ? null : kindOf(statement.sql);
+    const isEffect = kind === "write" || (kind === "commit" && this.#hasUncommitted);
+    if (kind === "write" || kind === "commit" || kind === "rollback") this.#hasUncommitted = kind === "write";
+    if (isEffect) {
+      this.#effects.add((request as Commands).messages);
+      caller.onEffect({ kind: "query", statement: statement! });
+    }
+    caller.process.whenRunning(() => {
+      if (this.#handlers === null) return;
+      if (kind !== "read" && !isEffect) return this.#send(request);
+      const kinds = ["databaseDelays", "databaseDisconnects", "databaseErrors"] as const;
+      const fault = caller.fault(kind === "commit" ? kinds.slice(0, 2) : kinds, isEffect);
+      if (fault?.kind === "databaseDisconnects") {
+        const none = { result: null, error: null, returned: [], digest: "", waitedMs: 0, isInTransaction: false };
+        caller.record({
+          kind: "query",
+          connection: this.#id,
+          ...statement!,
+          isWrite: isEffect,
+          ...none,
+          response: "none",
+        });
+        for (const stream of [...this.#init.siblings]) stream.#reset();
+      } else if (fault?.kind === "databaseErrors") {
+        this.#send({ ...request, error: isEffect && fault.atMs % 2 === 0 ? DEADLOCK : TIMEOUT });
+      } else this.#send(request, fault?.durationMs);
+    });
+  }
+
+  #send(request: Request & { readonly error?: SqlError }, delayMs = 0): void {
+    const { postgres, latencyMs } = this.#init;
+    const { process, server } = postgres;
+    this.#requestMs = Math.max(this.#requestMs, process.nowMs + delayMs + latencyMs());
+    const submit = (): void => process.post(() => server.submit(this.#connection, request));
+    process.environment.loop.queue.at(this.#requestMs, submit);
+  }
+
+  #respond(bytes: Buffer, execution?: Execution): void {
+    const event = execution && this.#eventOf(execution);
+    const { caller } = this.#init;
+    const isCommitted = event?.isWrite && event.error === null && !event.isInTransaction;
+    const hasChanged = isCommitted && !/^ROLLBACK$| 0$/.test(event.result ?? "");
+    const isConnected = this.#handlers !== null;
+    const isLost = isConnected && hasChanged && caller.fault(["databaseLostResponses"], true) !== undefined;
+    if (event) caller.record({ ...event, response: isLost || !isConnected ? "lost" : "received" });
+    if (isLost) this.#reset();
+    else if (bytes.length > 0) this.#deliver(execution?.sleptMs ?? 0, (handlers) => handlers.data(bytes));
+  }
+
+  #eventOf({ commands, response, isInTransaction, waitedMs }: Execution): Omit<QueryEvent, "response"> | undefined {
+    const error = errorOf(response) ?? null;
+    if (commands.statement === null || (!commands.executes && error === null)) return undefined;
+    const isWrite = this.#effects.has(commands.messages);
+    const rows = response.filter(({ type }) => type === "D");
+    return {
+      kind: "query",
+      connection: this.#id,
+      ...commands.statement,
+      isWrite,
+      result: tagsOf(response).at(-1) ?? null,
+      error,
+      returned: isWrite ? rows.slice(0, RETURNED_ROWS_MAX).map((row) => rowOf(row).join(" ")) : [],
+      digest: rows.reduce((hash, row) => hash.update(row.bytes), createHash("sha1")).digest("base64"),
+      waitedMs,
+      isInTransaction,
+    };
+  }
+
+  #deliver(delayMs: number, event: (handlers: StreamHandlers) => void): void {
+    const { postgres, latencyMs } = this.#init;
+    this.#responseMs = Math.max(this.#responseMs, postgres.process.nowMs + delayMs + latencyMs());
+    postgres.process.environment.loop.queue.at(this.#responseMs, () => this.#handlers && event(this.#handlers));
+  }
+
+  #reset(): void {
+    this.#handlers?.failed(systemError("ECONNRESET", "read"));
+    this.destroy();
+  }
+}

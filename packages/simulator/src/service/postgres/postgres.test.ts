@@ -1,0 +1,209 @@
+/** @module-tag long */
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { setTimeout as sleep } from "node:timers/promises";
+import pg from "pg";
+import postgres from "postgres";
+import { describe, expect, test } from "vitest";
+import { type ProcessContext, type RunResult, type SimulationOptions, simulate } from "../../index.ts";
+
+const TABLE = "CREATE TABLE t (n int)";
+const QUICK = { seeds: 1, faults: false, durationMs: 100, stableMs: 100, settleMs: 4000 } as const;
+
+async function connect({ postgresUrl }: Pick<ProcessContext, "postgresUrl">, options = {}) {
+  const client = new pg.Client({ connectionString: postgresUrl, ...options }).on("error", () => {});
+  await client.connect();
+  return client;
+}
+
+const first = async (client: pg.Client, sql: string) => Object.values((await client.query(sql)).rows[0])[0];
+
+/** Runs a function as a process, and resolves with its result for each seed. */
+async function resultsOf(body: (context: ProcessContext) => unknown, options: Partial<SimulationOptions> = {}) {
+  const results = new Map<number, unknown>();
+  await simulate({
+    ...QUICK,
+    postgres: { setup: TABLE },
+    processes: { app: async (context) => context.store.set("result", await body(context)) },
+    check({ store, seed }) {
+      assert.notEqual(store.get("result"), undefined);
+      results.set(seed, store.get("result"));
+    },
+    ...options,
+  });
+  return [...results.values()];
+}
+
+const resultOf = async (...args: Parameters<typeof resultsOf>) => (await resultsOf(...args))[0];
+const numbers = async ({ sql }: RunResult) => (await sql("SELECT n FROM t ORDER BY n")).map(({ n }) => n);
+
+describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
+  test("derives time and random values from the seed, whatever ran before", async () => {
+    const setup = 'CREATE EXTENSION "uuid-ossp"; CREATE EXTENSION pgcrypto; CREATE SEQUENCE s';
+    const values = async (context: ProcessContext) => {
+      const client = await connect(context);
+      await client.query("CREATE TABLE later AS SELECT generate_series(1, 100000)");
+      const sql = `SELECT random(), gen_random_uuid(), uuidv7(), uuid_generate_v4(), gen_random_bytes(8)::text,
+        now()::date::text, nextval('s'), txid_current(), 'later'::regclass::oid`;
+      return Object.values((await client.query(sql)).rows[0]);
+    };
+    const [one, two] = (await resultsOf(values, { seeds: [1, 2], postgres: { setup } })) as unknown[][];
+    expect(await resultsOf(values, { seeds: [2, 1], postgres: { setup } })).toEqual([two, one]);
+    expect(one!.map((value, index) => value === two![index])).toEqual([
+      ...Array(5).fill(false),
+      ...Array(4).fill(true),
+    ]);
+    expect(one!.slice(5, 7)).toEqual(["2023-11-14", "1"]);
+  });
+
+  test("lets pg_sleep take simulated time", async () => {
+    const elapsedMs = await resultOf(async (context) => {
+      const [client, startMs] = [await connect(context), Date.now()];
+      await client.query("SELECT pg_sleep(2)");
+      return Date.now() - startMs;
+    });
+    expect(elapsedMs).toBeCloseTo(2000, -2);
+  });
+
+  test("rolls back the open transaction of a process that dies, and keeps what it committed", async () => {
+    async function app(context: ProcessContext) {
+      const client = await connect(context);
+      if ((await first(client, "SELECT count(*) FROM t")) !== "0") return client.query("INSERT INTO t VALUES (3)");
+      await client.query("INSERT INTO t VALUES (1)");
+      await client.query("BEGIN; INSERT INTO t VALUES (2)");
+      process.kill(process.pid, "SIGKILL");
+    }
+    const check = async (result: RunResult) => assert.deepEqual(await numbers(result), [1, 3]);
+    await simulate({ ...QUICK, postgres: { setup: TABLE }, processes: { app }, check });
+  });
+
+  test("shows a check only committed rows, and does not let it write", async () => {
+    async function app(context: ProcessContext) {
+      const client = await connect(context);
+      for (;;)
+        await client
+          .query("BEGIN; INSERT INTO t VALUES (1)")
+          .then(() => sleep(300))
+          .then(() => client.query("ROLLBACK"));
+    }
+    const seen: unknown[] = [];
+    const check = async (result: RunResult) => {
+      seen.push(...(await numbers(result)));
+      await assert.rejects(result.sql("INSERT INTO t VALUES ($1)", [2]), /read-only/);
+    };
+    await simulate({ ...QUICK, postgres: { setup: TABLE }, processes: { app }, check });
+    expect(seen).toEqual([]);
+  });
+
+  test("keeps prepared statements and settings apart", async () => {
+    const result = await resultOf(async (context) => {
+      const [one, two] = [await connect(context, { options: "-c search_path=a" }), await connect(context)];
+      const named = async (client: pg.Client, text: string) => (await client.query({ name: "q", text })).rows[0].n;
+      await one.query("SET app.tenant = 'x'; SET TIME ZONE 'Asia/Tokyo'");
+      const before = [await named(one, "SELECT 1 AS n"), await named(two, "SELECT 2 AS n")];
+      await two.query("DISCARD ALL");
+      const show =
+        "SELECT concat(current_setting('app.tenant', true), ' ', current_setting('timezone'), ' ', current_setting('search_path'))";
+      return [...before, await named(one, "SELECT 1 AS n"), await first(two, show), await first(one, show)];
+    });
+    expect(result).toEqual([1, 2, 1, " UTC public", "x Asia/Tokyo a"]);
+  });
+
+  test("grants an advisory lock to one connection, until it unlocks or closes", async () => {
+    const result = await resultOf(async (context) => {
+      const [one, two] = [await connect(context), await connect(context)];
+      const tryLock = "SELECT pg_try_advisory_lock(7)";
+      const events = [
+        await first(one, tryLock),
+        await first(two, tryLock),
+        await first(two, "SELECT pg_advisory_unlock(7)"),
+      ];
+      const waiting = two.query("SELECT pg_advisory_lock($1)", [7]).then(() => events.push("locked"));
+      await sleep(500);
+      events.push(await first(one, "SELECT pg_advisory_unlock(7)"));
+      await waiting;
+      events.push(await first(one, "SELECT pg_try_advisory_xact_lock(7)"));
+      await two.end();
+      return [...events.slice(0, 3), ...events.slice(3, 5).sort(), events[5], await first(one, tryLock)];
+    });
+    expect(result).toEqual([true, false, false, "locked", true, false, true]);
+  });
+
+  test("delivers a notification to its listeners only", async () => {
+    const result = await resultOf(async (context) => {
+      const [listener, sender] = [await connect(context), await connect(context)];
+      sender.on("notification", () => assert.fail("the sender does not listen"));
+      await listener.query('LISTEN "Jobs"');
+      await sender.query("UNLISTEN *");
+      void sender.query("SELECT pg_notify('Jobs', 'hello')");
+      return (await once(listener, "notification"))[0].payload;
+    });
+    expect(result).toBe("hello");
+  });
+
+  test("serves the pipelines, transactions and errors of postgres.js", async () => {
+    const result = await resultOf(async ({ postgresUrl }) => {
+      const sql = postgres(postgresUrl, { max: 3 });
+      await Promise.all([1, 2, 3, 4, 5, 6].map((n) => sql.begin((tx) => tx`INSERT INTO t VALUES (${n})`)));
+      const queries = [sql`SELECT 1 / ${0}::int`, sql`SELECT nothing`, sql.unsafe("COPY t FROM STDIN")];
+      const codes = await Promise.all(queries.map((query) => query.catch(({ code }) => code)));
+      return [...codes, (await sql`SELECT sum(n)::int FROM t`)[0]!.sum];
+    });
+    expect(result).toEqual(["22012", "42703", "0A000", 21]);
+  });
+
+  test("reports a transaction that waits for a second connection", async () => {
+    const simulation = resultOf(async (context) => {
+      await (await connect(context)).query("BEGIN; INSERT INTO t VALUES (1)");
+      return (await connect(context)).query("SELECT 42");
+    });
+    await expect(simulation).rejects.toThrow(
+      /app-1 waits for .* its own connections[\s\S]*SELECT 42[\s\S]*INSERT INTO t/,
+    );
+  });
+
+  test.for([
+    ["databaseErrors", /57014|40P01/, 0],
+    ["databaseDisconnects", /ECONNRESET/, 0],
+    ["databaseLostResponses", /ECONNRESET/, 1],
+  ] as const)("%s fails a transaction with %s, of which %i rows remain", async ([kind, code, remaining]) => {
+    const [error, count] = (await resultOf(
+      async (context) => {
+        const client = await connect(context);
+        for (let n = 0; ; n++) {
+          try {
+            for (const sql of ["BEGIN", `INSERT INTO t VALUES (${n})`, "COMMIT"]) await client.query(sql);
+          } catch (error) {
+            await client.query("COMMIT").catch(() => {});
+            for (;;) {
+              const rows = await first(await connect(context), `SELECT count(*)::int FROM t WHERE n = ${n}`).catch(
+                () => null,
+              );
+              if (rows !== null) return [(error as { code: string }).code, rows];
+            }
+          }
+        }
+      },
+      { faults: [kind] },
+    )) as unknown[];
+    expect([error, count]).toEqual([expect.stringMatching(code), remaining]);
+  });
+
+  test("runs a setup function once, on a real port that needs the password", async () => {
+    let calls = 0;
+    async function setup({ postgresUrl }: { postgresUrl: string }) {
+      calls++;
+      await expect(connect({ postgresUrl: postgresUrl.replace(/:[\w-]+@/, ":wrong@") })).rejects.toThrow(/password/);
+      await (await connect({ postgresUrl })).query(`${TABLE}; INSERT INTO t VALUES (5); SET search_path = ''`);
+    }
+    const read = async (context: ProcessContext) => first(await connect(context), "DELETE FROM t RETURNING n");
+    expect([await resultsOf(read, { seeds: 2, postgres: { setup } }), calls]).toEqual([[5, 5], 1]);
+  });
+
+  test.for([
+    ["CREATE TABEL t", /postgres.setup failed: syntax error at or near "TABEL"/],
+    [`BEGIN; ${TABLE}`, /left a transaction open/],
+  ] as const)("rejects the setup %s", async ([setup, problem]) => {
+    await expect(resultOf(() => 1, { postgres: { setup } })).rejects.toThrow(problem);
+  });
+});

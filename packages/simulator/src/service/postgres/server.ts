@@ -1,0 +1,227 @@
+/**
+ * Serves many connections with an engine that has one session.
+ *
+ * Invariant: a connection holds the session from its first message until PostgreSQL reports that no transaction is open.
+ * The others wait, and get their turns in order.
+ */
+import { AdvisoryLocks, MUST_WAIT } from "./advisory-locks.ts";
+import type { Engine } from "./engine.ts";
+import type { Commands, Request, Statement } from "./requests.ts";
+import { Session, SessionState } from "./session.ts";
+import { copiesFromClient } from "./sql-text.ts";
+import { errorMessage, errorOf, type Message, message, type SqlError, splitString, tagsOf } from "./wire.ts";
+
+/** The client's end of a connection. */
+export interface Peer {
+  /** Such as the name of a process. */
+  readonly name: string;
+  /** @param execution Set for the response to commands. */
+  send(bytes: Buffer, execution?: Execution): void;
+  /** @param rolledBack Whether a transaction was open. */
+  end(rolledBack: boolean): void;
+}
+
+export interface Execution {
+  readonly commands: Commands;
+  readonly response: readonly Message[];
+  readonly isInTransaction: boolean;
+  /** Time spent waiting for the session. */
+  readonly waitedMs: number;
+  readonly sleptMs: number;
+}
+
+/** A connection that waits for the transaction of another. */
+export interface Wait {
+  readonly sinceMs: number;
+  readonly waiter: { readonly name: string; readonly statement: Statement | null };
+  readonly holder: { readonly name: string; readonly statement: Statement | null };
+}
+
+type Task = (Request & { readonly error?: SqlError | undefined }) | { readonly kind: "reserve"; granted(): void };
+
+export class Connection {
+  readonly peer: Peer;
+  readonly state = new SessionState();
+  readonly tasks: { readonly task: Task; atMs: number }[] = [];
+  phase: "starting" | "authenticated" | "closed" = "starting";
+  /** The advisory lock for which its next statement waits. */
+  awaitedLock: string | null = null;
+  lastStatement: Statement | null = null;
+
+  constructor(peer: Peer) {
+    this.peer = peer;
+  }
+}
+
+const NO_COPY = { code: "0A000", message: "COPY FROM STDIN is not simulated; use INSERT" };
+const LOCK_IN_TRANSACTION = {
+  code: "55P03",
+  message: "the simulation cannot wait inside a transaction for another connection's session-level advisory lock",
+};
+
+export class PostgresServer {
+  readonly #engine: Engine;
+  readonly #password: string;
+  readonly #session: Session;
+  readonly #locks = new AdvisoryLocks<Connection | null>();
+  readonly #connections = new Set<Connection>();
+  #holder: Connection | null = null;
+  #heldSinceMs = 0;
+  /** Whether the holder has begun a transaction explicitly. */
+  #isInBlock = false;
+
+  constructor(engine: Engine, password: string) {
+    this.#engine = engine;
+    this.#password = password;
+    this.#session = new Session(engine);
+    engine.onLock = (operation) => this.#locks.execute(this.#holder, operation);
+  }
+
+  connect(peer: Peer): Connection {
+    const connection = new Connection(peer);
+    this.#connections.add(connection);
+    return connection;
+  }
+
+  /** Runs a request now or later. Requests before an `end` still run, as they do if a real client dies. */
+  submit(connection: Connection, task: Task): void {
+    if (connection.phase === "closed") return;
+    connection.tasks.push({ task, atMs: this.#engine.clock() });
+    for (let next = this.#next(); next !== undefined; next = this.#next()) this.#run(next);
+  }
+
+  get isHeld(): boolean {
+    return this.#holder !== null;
+  }
+
+  /** Removes the settings of the last connection from the engine. */
+  resetSettings(): void {
+    this.#session.enter(new SessionState());
+  }
+
+  /** The wait that began first, if any. */
+  get wait(): Wait | undefined {
+    const holder = this.#holder;
+    const [waiter] = [...this.#connections]
+      .filter((each) => each !== holder && each.tasks.length > 0 && !this.#awaitsLock(each))
+      .sort((one, other) => one.tasks[0]!.atMs - other.tasks[0]!.atMs);
+    if (holder === null || waiter === undefined) return undefined;
+    const { task, atMs } = waiter.tasks[0]!;
+    return {
+      sinceMs: Math.max(atMs, this.#heldSinceMs),
+      waiter: { name: waiter.peer.name, statement: task.kind === "commands" ? task.statement : null },
+      holder: { name: holder.peer.name, statement: holder.lastStatement },
+    };
+  }
+
+  #awaitsLock({ awaitedLock, tasks }: Connection): boolean {
+    return awaitedLock !== null && this.#locks.isLocked(awaitedLock) && tasks.at(-1)!.task.kind !== "end";
+  }
+
+  #next(): Connection | undefined {
+    let first: Connection | undefined;
+    for (const each of this.#connections) {
+      const [next] = each.tasks;
+      if (next === undefined || this.#awaitsLock(each)) continue;
+      const needsSession = next.task.kind === "commands" || next.task.kind === "reserve";
+      if (needsSession && this.#holder !== null && this.#holder !== each) continue;
+      if (first === undefined || next.atMs < first.tasks[0]!.atMs) first = each;
+    }
+    return first;
+  }
+
+  #run(connection: Connection): void {
+    const { task, atMs } = connection.tasks.shift()!;
+    const { peer, state } = connection;
+    if (task.kind === "encryption") peer.send(Buffer.from("N"));
+    else if (task.kind === "startup") {
+      state.start(task.parameters);
+      peer.send(message("R", Buffer.of(0, 0, 0, 3)).bytes);
+    } else if (task.kind === "password" && task.password === this.#password) {
+      connection.phase = "authenticated";
+      peer.send(Buffer.concat(this.#engine.greeting.map(({ bytes }) => bytes)));
+    } else if (task.kind === "reserve") {
+      this.#hold(connection);
+      task.granted();
+    } else if (task.kind === "end") this.#close(connection);
+    else if (task.kind !== "commands" || connection.phase !== "authenticated") {
+      this.#close(connection, { code: "28P01", message: "password authentication failed; use the whole postgresUrl" });
+    } else {
+      const error = this.#hold(connection);
+      if (error === undefined) this.#execute(connection, task, atMs);
+      else this.#close(connection, error);
+    }
+  }
+
+  #hold(connection: Connection): SqlError | undefined {
+    if (this.#holder === connection) return undefined;
+    this.#holder = connection;
+    this.#heldSinceMs = this.#engine.clock();
+    this.#isInBlock = false;
+    return this.#session.enter(connection.state);
+  }
+
+  #execute(connection: Connection, commands: Extract<Task, Commands>, atMs: number): void {
+    const engine = this.#engine;
+    const { statement } = commands;
+    const waitedMs = connection.awaitedLock === null ? engine.clock() - atMs : 0;
+    const error = copiesFromClient(statement?.sql ?? "") ? NO_COPY : commands.error;
+    engine.sleptMs = 0;
+    let response = this.#session.execute(connection.state, commands, error);
+    const { sleptMs } = engine;
+    const status = response.findLast(({ type }) => type === "Z")?.body.toString();
+    connection.awaitedLock = null;
+    connection.lastStatement = statement ?? connection.lastStatement;
+    if (status === "I") {
+      this.#session.leave(connection.state);
+      this.#holder = null;
+    } else if (status !== undefined) this.#isInBlock = true;
+    if (errorOf(response)?.code === MUST_WAIT) {
+      if (status === "I") return this.#awaitLock(connection, commands);
+      response = response.map((each) => (each.type === "E" ? errorMessage(LOCK_IN_TRANSACTION) : each));
+    }
+    if (tagsOf(response).includes("DISCARD ALL")) this.#locks.clear(connection);
+    const bytes = Buffer.concat(response.filter(({ type }) => type !== "A").map((each) => each.bytes));
+    const isInTransaction = this.#holder !== null && this.#isInBlock;
+    connection.peer.send(bytes, { commands, response, isInTransaction, waitedMs, sleptMs });
+    for (const notification of response.filter(({ type }) => type === "A")) {
+      const [channel] = splitString(notification.body.subarray(4));
+      for (const { state, peer } of this.#connections) if (state.channels.has(channel)) peer.send(notification.bytes);
+    }
+  }
+
+  /** The statement has been rolled back, so it can be repeated. */
+  #awaitLock(connection: Connection, task: Commands): void {
+    if (connection.tasks.at(-1)?.task.kind === "end") return;
+    connection.awaitedLock = this.#locks.deniedKey;
+    connection.tasks.unshift({ task, atMs: this.#engine.clock() });
+  }
+
+  #close(connection: Connection, error?: SqlError): void {
+    const isHolder = this.#holder === connection;
+    connection.phase = "closed";
+    this.#connections.delete(connection);
+    this.#locks.clear(connection);
+    this.#session.forget(connection.state);
+    if (isHolder) {
+      this.#session.rollBack();
+      this.#session.leave(connection.state);
+      this.#holder = null;
+    }
+    if (error !== undefined) connection.peer.send(errorMessage(error, "FATAL").bytes);
+    connection.peer.end(isHolder && this.#isInBlock);
+  }
+}
+
+/** Explains a wait that does not end. */
+export function waitText({ waiter, holder }: Wait): string {
+  const quote = ({ sql }: Statement): string => sql.replace(/\s+/g, " ").trim().slice(0, 200);
+  const owner = holder.name === waiter.name ? "another of its own connections" : holder.name;
+  return [
+    `${waiter.name} waits for a database transaction of ${owner}, which does not end.`,
+    ...(waiter.statement === null ? [] : [`The waiting statement: ${quote(waiter.statement)}`]),
+    ...(holder.statement === null ? [] : [`The last statement of the transaction: ${quote(holder.statement)}`]),
+    "The simulated database runs one transaction at a time. Inside a transaction, use its client instead of the pool, " +
+      "and end the transaction on every path.",
+  ].join("\n");
+}

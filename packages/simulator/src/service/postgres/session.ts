@@ -1,0 +1,134 @@
+/** Gives each connection its own prepared statements, settings and channels in the engine's only session. */
+import type { Engine } from "./engine.ts";
+import { type Commands, isExecution } from "./requests.ts";
+import { literal, subscriptionsOf } from "./sql-text.ts";
+import { errorMessage, errorOf, type Message, message, type SqlError, splitString, tagsOf } from "./wire.ts";
+
+const NOT_SETTINGS = ["user", "database", "options", "replication"];
+/** Any error does for aborting a transaction. */
+const FAILING = { Q: message("Q", "!"), P: message("P", "", "!", Buffer.alloc(2)) };
+const SYNC = message("S");
+
+/** What PostgreSQL keeps for one connection. */
+export class SessionState {
+  readonly channels = new Set<string>();
+  /** The Parse message of each prepared statement, by the client's name for it. */
+  readonly prepared = new Map<string, Message>();
+  /** The settings from the startup message, to which `RESET` returns. */
+  readonly defaults = new Map<string, string>();
+  settings: ReadonlyMap<string, string> = new Map();
+  /** Candidates for the names of the application's own settings, which `pg_settings` omits. */
+  readonly customNames = new Set<string>();
+
+  start(parameters: ReadonlyMap<string, string>): void {
+    for (const [, name, value] of (parameters.get("options") ?? "").matchAll(/(?:-c\s*|--)([^=\s]+)=((?:\\.|\S)*)/g)) {
+      this.defaults.set(name!.replaceAll("-", "_"), value!.replace(/\\(.)/g, "$1"));
+    }
+    for (const [name, value] of parameters) if (!NOT_SETTINGS.includes(name)) this.defaults.set(name, value);
+  }
+}
+
+export class Session {
+  readonly #engine: Engine;
+  /** The names of all connections' prepared statements in the engine. */
+  readonly #names = new Map<SessionState, Map<string, string>>();
+  #nameCount = 0;
+  /** The SQL that established the engine's current settings, or null after a client has changed them. */
+  #applied: string | null = "";
+  #hasChangedSettings = false;
+  #hasDiscarded = false;
+
+  constructor(engine: Engine) {
+    this.#engine = engine;
+  }
+
+  /** Applies a connection's settings. No transaction may be open. Returns the error if one is invalid. */
+  enter({ defaults, settings }: SessionState): SqlError | undefined {
+    const sql = [...defaults, ...settings]
+      .map(([name, value]) => `SELECT pg_catalog.set_config(${literal(name)}, ${literal(value)}, false);`)
+      .join("");
+    if (sql === this.#applied) return undefined;
+    const error = errorOf(
+      this.#engine.send(message("Q", `RESET SESSION AUTHORIZATION; RESET ROLE; RESET ALL; ${sql}`)),
+    );
+    this.#applied = error === undefined ? sql : null;
+    return error;
+  }
+
+  /** Saves what a connection has changed. No transaction may be open. */
+  leave(state: SessionState): void {
+    if (this.#hasChangedSettings) {
+      const custom = [...state.customNames, "role"].map((name) => `(${literal(name)})`).join();
+      const rows = this.#engine.query(`SELECT name, setting FROM pg_catalog.pg_settings
+        WHERE source = 'session' AND name NOT LIKE 'transaction\\_%'
+        UNION ALL SELECT name, current_setting(name, true) FROM (VALUES ${custom}) AS custom (name)
+        WHERE current_setting(name, true) <> '' AND (name, current_setting(name, true)) <> ('role', 'none')`);
+      state.settings = new Map(rows as [string, string][]);
+      this.#applied = null;
+    }
+    if (this.#hasDiscarded) this.#restoreOthers();
+    this.#hasChangedSettings = false;
+    this.#hasDiscarded = false;
+  }
+
+  /** Returns the response. @param error If given, the statement fails with it instead of running. */
+  execute(state: SessionState, { messages, statement }: Commands, error?: SqlError): Message[] {
+    if (!this.#names.has(state)) this.#names.set(state, new Map());
+    const response = messages.flatMap((each) => {
+      const fails = error !== undefined && isExecution(each);
+      const parts = this.#engine.send(fails ? FAILING[each.type === "Q" ? "Q" : "P"] : this.#renamed(state, each));
+      return fails ? parts.map((part) => (part.type === "E" ? errorMessage(error) : part)) : parts;
+    });
+    const tags = tagsOf(response).join();
+    const text = `${statement?.sql} ${statement?.parameters.join(" ")}`;
+    if (/\b(SET|RESET|DISCARD)\b/.test(tags) || /\bset_config\b/i.test(text)) {
+      this.#hasChangedSettings = true;
+      for (const [name] of text.replaceAll('"', "").matchAll(/\b[a-z_]\w*(\.\w+)+/gi)) state.customNames.add(name);
+    }
+    for (const { listens, channel } of tags.includes("LISTEN") ? subscriptionsOf(statement?.sql ?? "") : []) {
+      if (channel === null) state.channels.clear();
+      else state.channels[listens ? "add" : "delete"](channel);
+    }
+    if (tags.includes("DISCARD ALL")) state.channels.clear();
+    if (/(DISCARD|DEALLOCATE) ALL/.test(tags)) state.prepared.clear();
+    this.#hasDiscarded ||= /UNLISTEN|(DISCARD|DEALLOCATE) ALL/.test(tags);
+    return response;
+  }
+
+  /** Rolls back, also between two messages of one statement. */
+  rollBack(): void {
+    for (const each of [FAILING.P, SYNC]) this.#engine.send(each);
+    this.#engine.query("ROLLBACK");
+  }
+
+  forget(state: SessionState): void {
+    this.#names.delete(state);
+  }
+
+  /** Replaces the name of a prepared statement. The unnamed one gets a name too, so that it outlives other connections'. */
+  #renamed(state: SessionState, original: Message): Message {
+    const { type, body } = original;
+    const isAboutStatement = (type === "D" || type === "C") && body.toString("latin1", 0, 1) === "S";
+    if (type !== "P" && type !== "B" && !isAboutStatement) return original;
+    const start = type === "B" ? body.indexOf(0) + 1 : Number(isAboutStatement);
+    const [name, rest] = splitString(body.subarray(start));
+    const names = this.#names.get(state)!;
+    if (!names.has(name)) names.set(name, `statement_${++this.#nameCount}`);
+    const renamed = message(type, body.subarray(0, start), names.get(name)!, rest);
+    if (type === "C") state.prepared.delete(name);
+    if (type === "P") {
+      state.prepared.set(name, renamed);
+      this.#engine.send(message("C", `S${names.get(name)}`));
+    }
+    return renamed;
+  }
+
+  /** Some commands act on the statements and channels of all connections. */
+  #restoreOthers(): void {
+    for (const { prepared, channels } of this.#names.keys()) {
+      // A statement that still exists, or was never valid, fails without harm.
+      for (const parse of prepared.values()) for (const each of [parse, SYNC]) this.#engine.send(each);
+      for (const channel of channels) this.#engine.query(`LISTEN "${channel.replaceAll('"', '""')}"`);
+    }
+  }
+}

@@ -1,0 +1,79 @@
+/** The database server of one run. It is a simulated process, so that the watchdog ends an endless statement. */
+import type { PeerAddress } from "@chronik/transport-tcp";
+import type { VirtualProcess } from "../../sandbox/virtual-process.ts";
+import { RunFailure } from "../failure.ts";
+import type { Sql } from "../types.ts";
+import type { Engine } from "./engine.ts";
+import { PostgresServer, waitText } from "./server.ts";
+
+export const POSTGRES_ADDRESS: PeerAddress = { host: "postgres", port: 5432 };
+const PASSWORD = "postgres";
+export const POSTGRES_URL: string = `postgres://postgres:${PASSWORD}@${POSTGRES_ADDRESS.host}:${POSTGRES_ADDRESS.port}/postgres`;
+
+const POLL_MS_MAX = 500;
+
+export class SimulatedPostgres {
+  readonly server: PostgresServer;
+  readonly process: VirtualProcess;
+  readonly #engine: Engine;
+  #connectionCount = 0;
+
+  constructor(engine: Engine, process: VirtualProcess) {
+    engine.clock = () => process.nowMs;
+    this.#engine = engine;
+    this.process = process;
+    this.server = new PostgresServer(engine, PASSWORD);
+  }
+
+  nextConnectionId(): number {
+    return ++this.#connectionCount;
+  }
+
+  /** @throws RunFailure if a connection has waited for the same transaction since this time. */
+  requireProgress(sinceMs: number): void {
+    const { wait } = this.server;
+    if (wait !== undefined && wait.sinceMs <= sinceMs) throw new RunFailure("limit", waitText(wait));
+  }
+
+  /**
+   * Waits until no transaction is open, and lets a check read what is committed.
+   *
+   * @param wait Advances simulated time, or throws to give up.
+   */
+  async read<Result>(body: (sql: Sql) => Promise<Result>, wait: (ms: number) => Promise<void>): Promise<Result> {
+    const { server } = this;
+    const connection = server.connect({ name: "the check", send: () => {}, end: () => {} });
+    const state = { isGranted: false, isOver: false };
+    server.submit(connection, { kind: "reserve", granted: () => Object.assign(state, { isGranted: true }) });
+    for (let delayMs = 4; !state.isGranted; delayMs = Math.min(POLL_MS_MAX, 2 * delayMs)) await wait(delayMs);
+    let last: Promise<unknown> = Promise.resolve();
+    const sql = <Row>(text: string, parameters: readonly unknown[] = []): Promise<Row[]> => {
+      const rows = last.then(() => {
+        if (state.isOver) throw new Error("sql() was called after the check had ended; await its result");
+        return this.#select<Row>(text, parameters);
+      });
+      // The caller gets the error.
+      last = rows.catch(() => {});
+      return rows;
+    };
+    try {
+      return await body(sql);
+    } finally {
+      await last;
+      state.isOver = true;
+      this.process.post(() => server.submit(connection, { kind: "end" }));
+    }
+  }
+
+  async #select<Row>(text: string, parameters: readonly unknown[]): Promise<Row[]> {
+    if (typeof text !== "string" || !Array.isArray(parameters)) {
+      throw new TypeError('sql() takes a text and an array of parameters, as in sql("SELECT $1::int", [1])');
+    }
+    this.#engine.query("BEGIN READ ONLY");
+    try {
+      return await this.#engine.rows<Row>(text, parameters);
+    } finally {
+      this.#engine.query("ROLLBACK");
+    }
+  }
+}

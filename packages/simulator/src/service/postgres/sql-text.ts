@@ -1,0 +1,37 @@
+/** What the text of a statement reveals. A wrong guess only moves a fault to another statement. */
+
+export type SqlKind = "begin" | "commit" | "rollback" | "write" | "read";
+
+const STRINGS_AND_COMMENTS = /'(?:[^']|'')*'|"(?:[^"]|"")*"|--.*|\/\*[\s\S]*?\*\//g;
+const WRITE = /\b(insert|delete|merge|truncate|call|notify)\b|(?<!\b(for|key)\s+)\bupdate\b/i;
+/** A function that is called without a table may write. */
+const FUNCTION_CALL = /^select\s+(?!pg_|now\b|version\b|current_|set_config\b)[\w."]+\s*\((?![\s\S]*\bfrom\b)/i;
+
+export function kindOf(sql: string): SqlKind {
+  const code = codeOf(sql);
+  if (WRITE.test(code) || FUNCTION_CALL.test(code)) return "write";
+  if (/^(begin|start|savepoint|release|rollback\s+to)\b/i.test(code)) return "begin";
+  if (/^(commit|end)\b/i.test(code)) return "commit";
+  return /^(rollback|abort)\b/i.test(code) ? "rollback" : "read";
+}
+
+/** The engine cannot wait for the client's data in the middle of a statement. */
+export function copiesFromClient(sql: string): boolean {
+  return /(^|;)\s*copy\b[^;]*\bfrom\s+stdin\b/i.test(codeOf(sql));
+}
+
+/** Returns the `LISTEN` and `UNLISTEN` commands in order. The channel of `UNLISTEN *` is null. */
+export function subscriptionsOf(sql: string): { readonly listens: boolean; readonly channel: string | null }[] {
+  return [...sql.matchAll(/\b(un)?listen\s*(?:"((?:[^"]|"")+)"|\b([\w$]+)|\*)/gi)].map(([, un, quoted, plain]) => ({
+    listens: un === undefined,
+    channel: quoted?.replaceAll('""', '"') ?? plain?.toLowerCase() ?? null,
+  }));
+}
+
+export function literal(text: string): string {
+  return `E'${text.replace(/['\\]/g, "$&$&")}'`;
+}
+
+function codeOf(sql: string): string {
+  return sql.replace(STRINGS_AND_COMMENTS, (text) => (/^['"]/.test(text) ? '""' : " ")).trim();
+}

@@ -1,0 +1,48 @@
+/** Questions about single activities that several parts of a report ask. */
+import type { Activity } from "./activity.ts";
+
+export type Produce = Extract<Activity, { kind: "produce" }>;
+/** A request to the database or to an HTTP handler. */
+export type Call = Extract<Activity, { kind: "query" | "http" }>;
+
+/** Activities that belong into the report, and what they show. */
+export interface Finding {
+  readonly activities: readonly Activity[];
+  readonly remark?: string | undefined;
+}
+
+export function isCall(activity: Activity): activity is Call {
+  return activity.kind === "query" || activity.kind === "http";
+}
+
+/** Whether it tries to change the database, the store or an HTTP service. */
+export function isWrite(activity: Activity): activity is Call | Extract<Activity, { kind: "store" }> {
+  return activity.kind === "store" || (isCall(activity) && activity.isWrite);
+}
+
+export function hasFailed(call: Call): boolean {
+  return call.response === "none" || (call.kind === "query" ? call.error !== null : call.status! >= 400);
+}
+
+/** Returns the commit or rollback of the Kafka or database transaction that an activity is part of. */
+export function transactionEnd(step: Activity, all: readonly Activity[]): Activity | undefined {
+  if (step.kind === "query" && step.isInTransaction) {
+    const isEnd = (each: Activity): boolean =>
+      each.kind === "rollback" || (each.kind === "query" && !each.isInTransaction && each.response !== "none");
+    return all
+      .slice(all.indexOf(step))
+      .find((each) => "connection" in each && each.connection === step.connection && isEnd(each));
+  }
+  if (!("isTransactional" in step && step.isTransactional)) return undefined;
+  const end = all
+    .slice(all.indexOf(step))
+    .find((each) => (each.kind === "endTransaction" || each.kind === "exit") && each.process === step.process);
+  return end?.kind === "endTransaction" ? end : undefined;
+}
+
+/** Whether a write to the store or to the database is durable. */
+export function isStored(step: Activity, all: readonly Activity[]): boolean {
+  if (step.kind !== "query") return step.kind === "store";
+  const end = transactionEnd(step, all);
+  return !hasFailed(step) && (!step.isInTransaction || (end?.kind === "query" && end.result === "COMMIT"));
+}

@@ -1,0 +1,82 @@
+/** Recognizes records that a known bug of the Kafka client lost, so that the report does not blame the service. */
+import { groupBy } from "@chronik/common";
+import type { Run } from "../run.ts";
+import type { Activity } from "./activity.ts";
+import type { Finding, Produce } from "./calls.ts";
+import { isMissingFromLog } from "./record-story.ts";
+import { timeText } from "./text.ts";
+
+/** The newest version of Produce that KafkaJS has. The other clients that run in the simulator use later ones. */
+const KAFKAJS_PRODUCE_VERSION = 7;
+/** The requests of one `send` leave within this time. */
+const SAME_SEND_MS = 20;
+
+/** Returns the sends that the client dropped without an error. */
+export function clientBugs(run: Run, all: readonly Activity[]): (Finding & { readonly send: Produce })[] {
+  const sends = all
+    .filter((each) => each.kind === "produce")
+    .filter(({ version }) => version === KAFKAJS_PRODUCE_VERSION);
+  const attempts = groupBy(sends, ({ process, partition, records }) => JSON.stringify([process, partition, records]));
+  return [...attempts.values()].flatMap((own) => {
+    const finding = omittedFromRetry(own, sends, all) ?? reusedSequence(own.at(-1)!, sends, run);
+    return finding === undefined ? [] : [{ ...finding, send: own.at(-1)! }];
+  });
+}
+
+function omittedFromRetry(
+  attempts: readonly Produce[],
+  sends: readonly Produce[],
+  all: readonly Activity[],
+): Finding | undefined {
+  const [first, last] = [attempts[0]!, attempts.at(-1)!];
+  const { process, partition } = last;
+  if (attempts.some(isAcknowledged) || last.acks === 0) return undefined;
+  const later = all.slice(all.indexOf(last) + 1).filter((each) => "process" in each && each.process === process);
+  const at = later.findIndex(
+    (each) =>
+      each.kind === "exit" ||
+      (each.kind === "leaders" && ![undefined, -1, last.node].includes(each.leaders.get(partition))),
+  );
+  const moved = later[at];
+  if (moved?.kind !== "leaders") return undefined;
+  const leader = moved.leaders.get(partition);
+  const siblings = sends.filter(
+    (each) =>
+      each.process === process &&
+      each.node === leader &&
+      isAcknowledged(each) &&
+      each.atMs > first.atMs - SAME_SEND_MS &&
+      each.atMs < last.atMs + SAME_SEND_MS,
+  );
+  const distanceOf = ({ atMs }: Produce): number => Math.abs(atMs - first.atMs);
+  const [sibling] = siblings.sort((one, other) => distanceOf(one) - distanceOf(other));
+  const sequel = later.slice(at).find(({ kind }) => ["exit", "leave", "commit", "store", "query"].includes(kind));
+  if (sibling === undefined || sequel === undefined || sequel.kind === "exit" || sequel.kind === "leave")
+    return undefined;
+  return {
+    activities: [sibling, last],
+    remark:
+      "A known bug in the client, KafkaJS 2.2.4, very likely lost these records, not your service. " +
+      `${partition} moved from broker ${last.node} to broker ${leader}, which had already acknowledged its part of the ` +
+      `send at ${timeText(first.atMs)}. KafkaJS then omits the partition from its retry, and send() still resolves. ` +
+      'To avoid this, send to one partition at a time. See "KafkaJS 2.2.4 loses a batch" in troubleshooting-clients.md.',
+  };
+}
+
+function reusedSequence(send: Produce, sends: readonly Produce[], run: Run): Finding | undefined {
+  if (send.sequence === null || !isAcknowledged(send)) return undefined;
+  const earlier = sends.find(({ sequence, partition }) => sequence === send.sequence && partition === send.partition)!;
+  if (JSON.stringify(earlier.records) === JSON.stringify(send.records) || !isMissingFromLog(send, run))
+    return undefined;
+  return {
+    activities: [earlier, send],
+    remark:
+      "A known bug in the client, KafkaJS 2.2.4, lost these records, not your service. After a failed send, its " +
+      "idempotent producer used the same sequence number for other records, which the broker dropped as a duplicate. " +
+      'To avoid this, do not set idempotent. See "KafkaJS 2.2.4 reuses sequence numbers" in troubleshooting-clients.md.',
+  };
+}
+
+function isAcknowledged({ error, response }: Produce): boolean {
+  return error === null && response === "received";
+}

@@ -1,0 +1,136 @@
+/** Explains how a process reacted to a fault. These findings need no record to follow, so they apply to any check. */
+import type { Effect } from "../journal.ts";
+import type { Statement } from "../postgres/requests.ts";
+import type { Activity } from "./activity.ts";
+import { type Call, type Finding, hasFailed, isCall, isWrite, transactionEnd } from "./calls.ts";
+import { timeText } from "./text.ts";
+
+/** Time that the write which a pause has held up takes to arrive. */
+const ARRIVAL_MS = 50;
+/** Writes that are closer together likely belong to one record. */
+const SAME_RECORD_MS = 100;
+
+export function faultEffects(all: readonly Activity[]): Finding[] {
+  return all.flatMap((entry, at) => {
+    if (entry.kind !== "fault" || entry.phase !== "begins" || !("effects" in entry.fault)) return [];
+    const { kind, process, durationMs } = entry.fault;
+    const later = all.slice(at + 1);
+    const own = later.filter((each) => "process" in each && each.process === process);
+    if (kind === "processPauses") return staleWrite(process, entry.atMs + durationMs, later, own) ?? [];
+    if (kind === "processCrashes") return interruptedWork(process, entry.before, all.slice(0, at), later);
+    if (kind === "processTerminations") return [];
+    if (kind === "lostResponses" || kind.endsWith("Delays")) return [];
+    const call = own.filter(isCall).find((each) => hasFailed(each) || each.response === "lost");
+    if (call === undefined) return [];
+    return [kind.endsWith("LostResponses") ? repeatedWrite(call, all) : ignoredFailure(call, own, all)];
+  });
+}
+
+function staleWrite(
+  process: string,
+  endMs: number,
+  later: readonly Activity[],
+  own: readonly Activity[],
+): Finding | undefined {
+  const takeover = later.find(
+    (each) => each.kind === "assignment" && each.process !== process && each.partitions.length > 0,
+  );
+  const write = own.find((each) => isWrite(each) && each.atMs >= endMs);
+  if (takeover?.kind !== "assignment" || write === undefined || write.atMs > endMs + ARRIVAL_MS) return undefined;
+  const newer = later.filter(
+    (each) => isWrite(each) && each.process === takeover.process && each.atMs > takeover.atMs && each.atMs < endMs,
+  );
+  if (newer.length === 0) return undefined;
+  const subject = subjectOf(write);
+  return {
+    activities: [takeover, newer.findLast((each) => subjectOf(each) === subject) ?? newer.at(-1)!, write],
+    remark:
+      `${process} sent a write at ${timeText(write.atMs)} for a record that it had fetched before its pause, although ` +
+      `${takeover.process} had taken over in the meantime. Such a stale write can overwrite or repeat a newer one. ` +
+      "Make it conditional, for example on the offset or a version.",
+  };
+}
+
+/** The key that a write most likely changes. */
+function subjectOf(write: Activity): unknown {
+  if (write.kind === "query") return write.parameters[0];
+  return write.kind === "store" ? write.writes[0]?.[0] : write.kind === "http" && write.url;
+}
+
+/** Shows how far a process had come when it crashed. */
+function interruptedWork(
+  process: string,
+  next: Effect | undefined,
+  earlier: readonly Activity[],
+  later: readonly Activity[],
+): Finding[] {
+  const write = earlier.filter(isCall).findLast((each) => each.process === process && each.isWrite);
+  if (write === undefined || write.atMs < earlier.at(-1)!.atMs - SAME_RECORD_MS) return [];
+  const isSkipped =
+    next?.kind === "query" && !later.some((each) => isSameCall(each, { ...next.statement, kind: "query" }));
+  const remark =
+    isSkipped && isRedelivered(process, earlier, later) ? skippedText("that the crash prevented") : undefined;
+  return [{ activities: [write], remark }];
+}
+
+function ignoredFailure(call: Call, own: readonly Activity[], all: readonly Activity[]): Finding {
+  const [earlier, later] = [all.slice(0, all.indexOf(call)), all.slice(all.indexOf(call) + 1)];
+  if (later.some((each) => isSameCall(each, call))) return { activities: [call] };
+  const failed = `that failed at ${timeText(call.atMs)}`;
+  if (isRedelivered(call.process, earlier, later)) return { activities: [call], remark: skippedText(failed) };
+  const next = own
+    .slice(own.indexOf(call))
+    .find(({ kind }) => ["exit", "leave", "commit", "acknowledge"].includes(kind));
+  if (next === undefined || next.kind === "exit" || next.kind === "leave") return { activities: [call] };
+  const [what, advice] =
+    call.kind === "query" ? ["statement", "catches the error"] : ["request", "catches the error or ignores the status"];
+  return {
+    activities: [call, next],
+    remark: `${call.process} never repeated the ${what} ${failed}, and committed its offset anyway. Look for code that ${advice}, and continues.`,
+  };
+}
+
+function skippedText(which: string): string {
+  return (
+    `The record was delivered again, but the call ${which} was never made with the same values. If an earlier write ` +
+    "marks the record as done, make both in one transaction."
+  );
+}
+
+/** Whether one of the records that a process fetched last is fetched again. */
+function isRedelivered(process: string, earlier: readonly Activity[], later: readonly Activity[]): boolean {
+  const fetches = earlier.filter((each) => each.kind === "fetch").filter((each) => each.process === process);
+  const ends = new Map(fetches.map(({ partition, last }) => [partition, last]));
+  return later.some((each) => each.kind === "fetch" && each.first <= (ends.get(each.partition) ?? -1));
+}
+
+function repeatedWrite(call: Call, all: readonly Activity[]): Finding {
+  const at = all.indexOf(call);
+  const parts = all
+    .slice(0, at)
+    .filter(isCall)
+    .filter((each) => each.isWrite && transactionEnd(each, all) === call);
+  const changes = all
+    .slice(at + 1)
+    .filter(isCall)
+    .filter((each) => !hasFailed(each) && !(each.kind === "query" && each.result?.endsWith(" 0")));
+  for (const write of parts.length > 0 ? parts : [call]) {
+    const again = changes.find((each) => isSameCall(each, write));
+    if (again === undefined) continue;
+    return {
+      activities: [write, call, again],
+      remark:
+        `The write at ${timeText(write.atMs)} took effect although ${call.process} got an error, and was sent again at ` +
+        `${timeText(again.atMs)}. A retry must be idempotent, for example through a unique key.`,
+    };
+  }
+  return { activities: [...parts, call] };
+}
+
+type CallIdentity = ({ readonly kind: "query" } & Statement) | Extract<Call, { kind: "http" }>;
+
+function isSameCall(one: Activity, other: CallIdentity): boolean {
+  const identity = (call: CallIdentity): string =>
+    JSON.stringify(call.kind === "query" ? [call.sql, call.parameters] : [call.method, call.url, call.body]);
+  return isCall(one) && identity(one) === identity(other);
+}

@@ -1,0 +1,96 @@
+import assert from "node:assert/strict";
+import { setTimeout as sleep } from "node:timers/promises";
+import { Kafka } from "kafkajs";
+import { expect, test } from "vitest";
+import { atLeastOnce, type ProcessContext, simulate } from "../index.ts";
+
+const QUICK = { seeds: 1, faults: false, durationMs: 100, stableMs: 100, settleMs: 1000 } as const;
+const processes = { app() {} };
+
+test("shows the whole assertion, with the values that Vitest abbreviates", async () => {
+  const list = (last: number) => Array.from({ length: 20 }, (_, n) => ({ n: n === 19 ? last : n }));
+  for (const check of [() => assert.deepEqual(list(987), list(19)), () => expect(list(987)).toEqual(list(19))]) {
+    await expect(simulate({ ...QUICK, processes, check })).rejects.toThrow(/n: 987/);
+  }
+});
+
+test.for(["check", "beforeRun"])("ends when the signal aborts during %s", async (name) => {
+  const controller = new AbortController();
+  const hang = () => new Promise(() => controller.abort(new Error("too late")));
+  const options = { ...QUICK, processes, check() {}, [name]: hang, signal: controller.signal };
+  await expect(simulate(options)).rejects.toThrow(/^too late$/);
+});
+
+test("calls beforeRun before every run, including the repetition of a seed", async () => {
+  const seeds: number[] = [];
+  await simulate({ ...QUICK, seeds: [4, 9], processes, check() {}, beforeRun: ({ seed }) => seeds.push(seed) });
+  expect(seeds).toEqual([4, 4, 9]);
+});
+
+test.for([
+  ["throws", () => JSON.parse("no price"), /consumer of app-1 in group g stopped at [\s\S]*no price/],
+  ["never returns", () => new Promise(() => {}), /consumer of app-1 in group g sent no request after/],
+] as const)("reports a consumer whose handler %s", { timeout: 60_000 }, async ([, eachMessage, report]) => {
+  async function app({ brokers }: ProcessContext) {
+    setInterval(() => console.log("running"), 2000);
+    const consumer = new Kafka({ brokers }).consumer({ groupId: "g" });
+    await consumer.subscribe({ topic: "in", fromBeginning: true });
+    await consumer.run({ eachMessage });
+  }
+  const simulation = simulate({
+    ...QUICK,
+    settleMs: 40_000,
+    topics: { in: { input: [{ key: "a", value: "b" }] } },
+    processes: { app },
+    check: ({ records }) => atLeastOnce(records("in"), []),
+  });
+  await expect(simulation).rejects.toThrow(report);
+});
+
+test("a pause holds up the write before which it begins", async () => {
+  async function app({ store }: ProcessContext) {
+    for (let n = 0; n < 30; n++) await store.set("last", Date.now());
+  }
+  async function observer({ store }: ProcessContext) {
+    for (let seen: unknown; ; await sleep(50)) {
+      const last = await store.get<number>("last");
+      if (last !== seen && Date.now() - last! > 200) await store.set("stale", true);
+      seen = last;
+    }
+  }
+  await simulate({
+    ...QUICK,
+    faults: ["processPauses"],
+    processes: { app, observer: { run: observer, faults: false } },
+    check: ({ store }) => assert.equal(store.get("stale"), true),
+  });
+});
+
+test.for([
+  [100, ["start", "drained", "start"]],
+  [5000, ["start", "start"]],
+] as const)("SIGTERM gives a handler of %i ms its grace period", async ([drainMs, expected]) => {
+  async function run({ store }: ProcessContext) {
+    const log = (event: string) => store.set(`log/${Math.random()}`, event);
+    process.once("SIGTERM", () =>
+      sleep(drainMs)
+        .then(() => log("drained"))
+        .then(() => process.exit()),
+    );
+    await log("start");
+    setInterval(() => store.set("tick", 1), 20);
+  }
+  await simulate({
+    ...QUICK,
+    faults: ["processTerminations"],
+    processes: { app: { run, gracePeriodMs: 1000 } },
+    check: ({ store }) =>
+      assert.deepEqual(
+        store
+          .entries("log/")
+          .map(({ value }) => value)
+          .slice(0, expected.length),
+        expected,
+      ),
+  });
+});
