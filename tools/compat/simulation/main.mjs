@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { exitWithUsageError, parseFlags, positiveInteger } from "../../command.mjs";
 import { Steps } from "../../docs/examples/steps.mjs";
+import { checkCorpus } from "./corpus.mjs";
 import { installProject } from "./project.mjs";
 import { checkRepeatability } from "./repeatability.mjs";
 import { checkRunners } from "./runners.mjs";
@@ -13,9 +14,10 @@ const USAGE = `Usage: npm run verify simulation -- [options]
   --only <part>  Run one part:
                    runners        vitest, Jest and node:test, each with KafkaJS and @platformatic/kafka
                    repeatability  every seed in two fresh processes, on Node.js 20 and on Node.js 24
-  --seeds <n>    Number of seeds for repeatability (default: 10)
+                   corpus         twelve services with one bug each, which must fail, and their corrected twins
+  --seeds <n>    Number of seeds for repeatability and for each twin (default: 10)
   --keep         Keep the temporary project`;
-const PARTS = { runners: checkRunners, repeatability: checkRepeatability };
+const PARTS = { runners: checkRunners, repeatability: checkRepeatability, corpus: checkCorpus };
 
 const { values } = parseFlags(USAGE, {
   options: { only: { type: "string" }, seeds: { type: "string", default: "10" }, keep: { type: "boolean" } },

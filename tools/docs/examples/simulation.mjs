@@ -1,11 +1,15 @@
-// Installs `examples/simulation` from the packed simulator, and runs all of its seeds, its demo and the guide.
+// Installs `examples/simulation` from the packed simulator, and runs all of its seeds, its demo and the guides.
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { codeBlocks } from "./markdown.mjs";
 import { installExample, pack } from "./pack.mjs";
 import { runCommand } from "./steps.mjs";
 
-const GUIDE = "docs/testing/simulation.md";
+/** Each guide, with the correction that it describes. */
+const GUIDES = {
+  "simulation.md": (service) => service.replace("  charge(", "  await charge("),
+  "simulation-postgres.md": (service) => service.replace(/console\.error\(`.*/, "$& throw error;"),
+};
 
 export async function runSimulationExample({ steps, directory, root }) {
   const project = join(directory, "simulation");
@@ -15,7 +19,12 @@ export async function runSimulationExample({ steps, directory, root }) {
     return installExample("simulation", project, { devDependencies });
   });
   if (!isInstalled) return;
-  await steps.try(`simulation: ${GUIDE}`, () => followGuide(join(root, GUIDE), join(directory, "guide"), tarball));
+  for (const [name, correct] of Object.entries(GUIDES)) {
+    const page = `docs/testing/${name}`;
+    await steps.try(`simulation: ${page}`, () =>
+      followGuide(join(root, page), join(directory, name), tarball, correct),
+    );
+  }
   await steps.try("simulation: npm run typecheck", () => runCommand("npm run typecheck", project));
   await steps.try("simulation: npm run demo fails with a report and a timeline", async () => {
     const output = await runCommand("! npm run demo", project);
@@ -26,7 +35,7 @@ export async function runSimulationExample({ steps, directory, root }) {
 }
 
 /** Installs and writes what the guide says, expects the bug, replays it, and applies the correction. */
-async function followGuide(page, project, tarball) {
+async function followGuide(page, project, tarball, correct) {
   const blocks = codeBlocks(page);
   mkdirSync(project);
   writeFileSync(join(project, "package.json"), '{ "type": "module" }');
@@ -42,6 +51,6 @@ async function followGuide(page, project, tarball) {
   const replay = await runCommand(`! ${command}`, project);
   if (!replay.includes(problem)) throw new Error(`the replay differs from the first run:\n${replay}`);
   const service = join(project, "billing.js");
-  writeFileSync(service, readFileSync(service, "utf8").replace("  charge(", "  await charge("));
+  writeFileSync(service, correct(readFileSync(service, "utf8")));
   await runCommand("npx vitest run", project);
 }

@@ -1,0 +1,28 @@
+// Checks that the simulator finds the bug of each service in project/corpus, and does not blame its corrected twin.
+import assert from "node:assert/strict";
+import { readdirSync } from "node:fs";
+import { basename, join } from "node:path";
+import { runCommand } from "../../docs/examples/steps.mjs";
+import { inParallel } from "./project.mjs";
+
+const BUG_SEEDS = 100;
+/** Number of seeds that run again in a fresh process. */
+const REPEATED_SEEDS = 5;
+
+export async function checkCorpus(steps, project, count) {
+  const names = readdirSync(join(project, "corpus/services")).map((file) => basename(file, ".mjs"));
+  const run = async (...args) =>
+    JSON.parse((await runCommand(`node corpus/run.mjs ${args.join(" ")}`, project)).split("\n")[0]);
+  const rows = {};
+  const job = (name) => () =>
+    steps.try(`${name}: the bug is found, and the twin passes ${count} seeds`, async () => {
+      const twin = await run(name, "twin", count);
+      const { seed, traces } = await run(name, "bug", BUG_SEEDS, Math.min(count, REPEATED_SEEDS));
+      assert.deepEqual(traces, twin.traces.slice(0, traces.length), "the twin's traces differ in a fresh process");
+      const times = twin.times.sort((one, other) => one - other);
+      const at = (share) => times[Math.floor(share * (times.length - 1))];
+      rows[name] = { "fails at seed": seed, "median ms per seed": at(0.5), "p95 ms": at(0.95), "maximum ms": at(1) };
+    });
+  await inParallel(names.map(job));
+  console.table(rows);
+}

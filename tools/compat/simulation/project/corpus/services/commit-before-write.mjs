@@ -1,0 +1,16 @@
+import { CHARGE, CHARGES, chargedOnce, consume, poolOf, topics, twice } from "../common.mjs";
+
+export const report = /was committed although its output in the database had not been written/;
+
+export const simulation = (isFixed) => ({
+  topics,
+  postgres: { setup: CHARGES },
+  processes: twice((context) => {
+    const pool = poolOf(context);
+    return consume(context, async (order, { commit }) => {
+      if (!isFixed) await commit();
+      await pool.query(CHARGE, [order.id, order.cents]);
+    });
+  }),
+  check: chargedOnce,
+});

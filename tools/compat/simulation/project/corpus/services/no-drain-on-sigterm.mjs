@@ -1,0 +1,30 @@
+// The service accepts that a crash loses its buffer, but a deployment must not.
+import { CHARGE, CHARGES, chargedOnce, consume, poolOf, topics, twice } from "../common.mjs";
+
+export const report = /receives SIGTERM[\s\S]*has no handler for SIGTERM[\s\S]*was committed although/;
+
+export const simulation = (isFixed) => ({
+  topics,
+  postgres: { setup: CHARGES },
+  faults: ["processTerminations", "brokerCrashes"],
+  processes: twice(async (context) => {
+    const pool = poolOf(context);
+    const buffer = [];
+    let flushed = Promise.resolve();
+    function flush() {
+      flushed = flushed.then(async () => {
+        for (const order of buffer.splice(0)) await pool.query(CHARGE, [order.id, order.cents]);
+      });
+      return flushed;
+    }
+    setInterval(flush, 1000);
+    const started = consume(context, async (order) => buffer.push(order));
+    if (!isFixed) return;
+    process.once("SIGTERM", async () => {
+      await (await started).disconnect();
+      await flush();
+      process.exit();
+    });
+  }),
+  check: chargedOnce,
+});
