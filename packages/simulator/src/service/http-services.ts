@@ -12,10 +12,17 @@ import { errorText, RunFailure } from "./failure.ts";
 import type { HttpEvent } from "./journal.ts";
 import type { Settings } from "./settings.ts";
 import type { HttpHandler, Store } from "./types.ts";
-import type { World } from "./world.ts";
 
 const READS = /^(GET|HEAD|OPTIONS)\b/;
 const ABSOLUTE_URL = /^https?:\/\/[^/]*/;
+
+/** What the handlers need from a run. */
+interface Host {
+  readonly loop: { abort(error: unknown): void };
+  startProcess(name: string, onError: (error: unknown) => void): VirtualProcess;
+  storeOf(process: VirtualProcess, onEffect: () => void): Store;
+  sockets(host: string): Sockets;
+}
 
 interface Service {
   readonly url: URL;
@@ -31,7 +38,7 @@ export class HttpServices {
   /** The current incarnation of each process that has connected, by host. */
   readonly #callers = new Map<string, Caller>();
 
-  constructor(world: World, handlers: Settings["http"]) {
+  constructor(world: Host, handlers: Settings["http"]) {
     // The first use loads Node.js's HTTP client, which compiles WebAssembly in the background.
     if (handlers.length > 0) outside(() => Request);
     this.#services = handlers.map(({ url, handler }, index) => {

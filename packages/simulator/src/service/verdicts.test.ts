@@ -29,7 +29,7 @@ test("calls beforeRun before every run, including the repetition of a seed", asy
 
 test.for([
   ["throws", () => JSON.parse("no price"), /consumer of app-1 in group g stopped at [\s\S]*no price/],
-  ["never returns", () => new Promise(() => {}), /consumer of app-1 in group g sent no request after/],
+  ["never returns", () => new Promise<void>(() => {}), /consumer of app-1 in group g sent no request after/],
 ] as const)("reports a consumer whose handler %s", { timeout: 60_000 }, async ([, eachMessage, report]) => {
   async function app({ brokers }: ProcessContext) {
     setInterval(() => console.log("running"), 2000);
