@@ -125,12 +125,20 @@ export function caughtUp(group: GroupResult): void {
   throw new CheckError(`group ${group.id} did not catch up. Its lag is ${lags.join(", ")}`, evidence);
 }
 
+const rows = new WeakSet<object>();
+
+/** Keeps rows from passing for records or store entries because of their column names. */
+export function markRows<Item>(items: Item[]): Item[] {
+  for (const item of items) rows.add(item as object);
+  return items;
+}
+
 export function isRecord(item: object): item is TopicRecord {
-  return ["topic", "partition", "offset", "key", "value"].every((name) => name in item);
+  return !rows.has(item) && ["topic", "partition", "offset", "key", "value"].every((name) => name in item);
 }
 
 export function isEntry(item: object): item is StoreEntry {
-  return Object.keys(item).join() === "key,value";
+  return !rows.has(item) && Object.keys(item).join() === "key,value";
 }
 
 /** Returns where a record or an entry is stored, such as `orders-1@17`, or the contents of a row. */

@@ -32,7 +32,9 @@ it.each([
 
 it.each(FAULT_KINDS)("plans every other kind of fault if %s is switched off", (kind) => {
   const kinds = new Set(
-    plans({ faults: { [kind]: false }, postgres: {}, http: { "http://api": run } }).map((fault) => fault.kind),
+    plans({ faults: { processTerminations: true, [kind]: false }, postgres: {}, http: { "http://api": run } }).map(
+      (fault) => fault.kind,
+    ),
   );
   expect(kinds).toEqual(new Set(FAULT_KINDS.filter((other) => other !== kind)));
 });
@@ -49,4 +51,8 @@ it("spares a process without faults", () => {
   const faults = plans({ processes: { feeder: { run, faults: false }, worker: { run, instances: 2 } } });
   const targets = new Set(faults.flatMap((fault) => ("process" in fault ? [fault.process] : [])));
   expect(targets).toEqual(new Set(["worker-1", "worker-2"]));
+});
+
+it("sends no SIGTERM by default if crashes are switched off", () => {
+  expect(plans({ faults: { processCrashes: false } }).map(({ kind }) => kind)).not.toContain("processTerminations");
 });

@@ -186,7 +186,8 @@ function faultKindsOf(faults: NonNullable<SimulationOptions["faults"]>): readonl
   expect(isObject(faults), "faults", "false, a list of kinds, or an object such as { processPauses: false }", faults);
   checkNames("faults", faults, FAULT_KINDS);
   return FAULT_KINDS.filter((kind) => {
-    const isEnabled = faults[kind] ?? true;
+    // Without a handler, SIGTERM is a crash.
+    const isEnabled = faults[kind] ?? (kind !== "processTerminations" || faults.processCrashes !== false);
     expect(typeof isEnabled === "boolean", `faults.${kind}`, "true or false", isEnabled);
     return isEnabled;
   });

@@ -116,11 +116,16 @@ export class World {
 
   /** Creates the process of a dependency. No fault hits it, and it lives until {@link close}. */
   startProcess(name: string, onError: (error: unknown) => void): VirtualProcess {
-    const process = new VirtualProcess({
+    const process: VirtualProcess = new VirtualProcess({
       name,
       loop: this.loop,
       random: this.streams.stream(`dependency ${name}`),
-      connect: () => null,
+      connect() {
+        throw process.escape(
+          "opened a connection",
+          "A handler cannot make requests. Call a function, or use its store.",
+        );
+      },
       onOutput: (text) => this.journal.add({ kind: "output", text, process: name }),
       onEscape: (error) => this.loop.abort(new RunFailure("escape", error.message, error)),
       onExit: (exit) => exit.kind === "threw" && onError(exit.error),

@@ -34,10 +34,18 @@ export const LOCK_FUNCTIONS: string = [
 export class AdvisoryLocks<Holder> {
   /** The key of the last operation that failed. */
   deniedKey = "";
-  readonly #locks = new Map<string, { readonly holder: Holder; count: number }>();
+  #locks = new Map<string, { readonly holder: Holder; count: number }>();
 
-  isLocked(key: string): boolean {
-    return this.#locks.has(key);
+  holderOf(key: string | null): Holder | undefined {
+    return key === null ? undefined : this.#locks.get(key)?.holder;
+  }
+
+  /** Returns a function that undoes the operations from now on. */
+  save(): () => void {
+    const saved = new Map([...this.#locks].map(([key, lock]) => [key, { ...lock }]));
+    return () => {
+      this.#locks = saved;
+    };
   }
 
   /** Returns whether the operation succeeds. */

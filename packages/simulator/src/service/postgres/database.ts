@@ -6,7 +6,7 @@ import { errorText } from "../failure.ts";
 import type { PostgresOptions } from "../types.ts";
 import { unlessAborted } from "../unless-aborted.ts";
 import { Engine } from "./engine.ts";
-import { RequestReader } from "./requests.ts";
+import { type Request, RequestReader } from "./requests.ts";
 import { PostgresServer, waitText } from "./server.ts";
 import { errorOf, message } from "./wire.ts";
 
@@ -78,11 +78,13 @@ async function runFunction(
   const password = randomUUID();
   const server = new PostgresServer(engine, password);
   const closers = new Set<() => void>();
-  const listener = createServer({ noDelay: true }, (socket) => closers.add(serve(server, socket)));
+  let fail: (error: unknown) => void;
+  const listener = createServer({ noDelay: true }, (socket) => closers.add(serve(server, socket, fail)));
   await once(listener.listen(0, "127.0.0.1"), "listening");
   const postgresUrl = `postgres://postgres:${password}@127.0.0.1:${(listener.address() as AddressInfo).port}/postgres`;
   let timer: NodeJS.Timeout | undefined;
   const stalled = new Promise<never>((_, reject) => {
+    fail = reject;
     let seen: string | undefined;
     timer = setInterval(() => {
       const text = server.wait && waitText(server.wait);
@@ -102,7 +104,7 @@ async function runFunction(
 }
 
 /** Returns a function that ends the connection. */
-function serve(server: PostgresServer, socket: Socket): () => void {
+function serve(server: PostgresServer, socket: Socket, fail: (error: unknown) => void): () => void {
   const reader = new RequestReader();
   let isOver = false;
   const connection = server.connect({
@@ -111,17 +113,18 @@ function serve(server: PostgresServer, socket: Socket): () => void {
     // A pool that the setup left open would report a closed idle connection as an uncaught error.
     end: () => void (isOver ? socket.unref() : socket.end()),
   });
-  const end = (): void => server.submit(connection, { kind: "end" });
-  socket.on("error", end).on("close", end);
-  socket.on("data", (bytes) => {
-    if (connection.phase === "closed") return void socket.destroy();
+  const submit = (read: () => Request[]): void => {
     try {
-      for (const request of reader.push(bytes)) server.submit(connection, request);
+      for (const request of read()) server.submit(connection, request);
     } catch (error) {
-      if (!(error instanceof RangeError)) throw error;
       socket.destroy();
+      // Any program on this machine can send invalid bytes to the port.
+      if (!(error instanceof RangeError)) fail(error);
     }
-  });
+  };
+  const end = (): void => submit(() => [{ kind: "end" }]);
+  socket.on("error", end).on("close", end);
+  socket.on("data", (bytes) => (connection.phase === "closed" ? socket.destroy() : submit(() => reader.push(bytes))));
   return () => {
     isOver = true;
     end();

@@ -4,10 +4,14 @@
  */
 import { dirname } from "node:path";
 import { fileURLToPath } from "node:url";
+import { createContext, Script } from "node:vm";
+import { systemErrorCode } from "@chronik/common";
 import type { PGlite } from "@electric-sql/pglite";
 import { WALL_START_MS } from "../../machine/sim-clock.ts";
 import { mainGlobal, sharedState } from "../../sandbox/realms.ts";
+import { execution } from "../../sandbox/virtual-process.ts";
 import { RandomStreams } from "../../world/random-streams.ts";
+import { RunFailure } from "../failure.ts";
 import { LOCK_FUNCTIONS, LOCKS_DIRECTORY } from "./advisory-locks.ts";
 import { type FileSystem, takeSnapshot } from "./snapshot.ts";
 import { errorOf, type Message, message, messagesOf, rowOf } from "./wire.ts";
@@ -18,8 +22,9 @@ const EXTENSIONS = "btree_gin btree_gist citext hstore ltree pg_trgm pgcrypto un
 const LIBRARIES = "/pglite/lib/postgresql";
 /** These need symbols that PGlite lacks, and a failed load breaks all later ones. */
 const REPLICATION_LIBRARY = /^(libpqwalreceiver|pgoutput|pgrepack)\./;
-/** Every run restores the memory, so it is kept small. */
-const SETTINGS = ["shared_buffers=16MB", "timezone=UTC"];
+/** Every run restores the memory, so it is kept small. PostgreSQL must run out of stack before JavaScript does. */
+const SETTINGS = ["shared_buffers=16MB", "max_stack_depth=100kB", "timezone=UTC"];
+const STATEMENT_MS_MAX = 20_000;
 const MONOTONIC_CLOCK = 1;
 const ENOENT = 44;
 
@@ -31,10 +36,11 @@ export class Engine {
   clock = (): number => 0;
   /** Executes the operation of an advisory lock function. */
   onLock = (_operation: string): boolean => true;
-  /** Time that statements have spent in `pg_sleep`, since the caller last set it to 0. */
-  sleptMs = 0;
   /** The server's response to a client that has authenticated. */
   greeting: readonly Message[] = [];
+  #sleptMs = 0;
+  /** Stays set if a statement is terminated, after which the engine is unusable. */
+  #isExecuting = false;
   #pglite!: PGlite;
   #random = new RandomStreams(0).stream("postgres");
   #restoreEmpty = (): void => {};
@@ -49,7 +55,14 @@ export class Engine {
   }
 
   release(): void {
-    idle.push(this);
+    if (!this.#isExecuting) idle.push(this);
+  }
+
+  /** Returns the time that statements have spent in `pg_sleep` since the last call. */
+  takeSleptMs(): number {
+    const sleptMs = this.#sleptMs;
+    this.#sleptMs = 0;
+    return sleptMs;
   }
 
   /** Returns a function that restores the current state. */
@@ -59,7 +72,7 @@ export class Engine {
 
   seed(seed: number): void {
     this.#random = new RandomStreams(seed).stream("postgres");
-    this.sleptMs = 0;
+    this.#sleptMs = 0;
     this.query(`SELECT setseed(${this.#random.below(2 ** 30) / 2 ** 30})`);
   }
 
@@ -90,6 +103,7 @@ export class Engine {
     };
     const startParams = [...Class.defaultStartParams, ...SETTINGS.flatMap((setting) => ["-c", setting])];
     this.#pglite = await Class.create({ extensions: { ...extensions, host: host as never }, startParams });
+    this.#limitStatements();
     // A snapshot does not cover the loader's state, so no library may be loaded after the first one.
     const { FS } = this.#pglite.Module;
     for (const name of FS.readdir(LIBRARIES).filter((each: string) => each.endsWith(".so"))) {
@@ -103,17 +117,39 @@ export class Engine {
     return this;
   }
 
+  /** A statement blocks the thread, so no signal can end it. In a simulated process, the watchdog does. */
+  #limitStatements(): void {
+    const execute = this.#pglite.execProtocolRawSync.bind(this.#pglite);
+    const [context, script] = [createContext({}), new Script("run()")];
+    const limit = (): RunFailure =>
+      new RunFailure("limit", `a statement of the check or the setup ran for more than ${STATEMENT_MS_MAX / 1000} s`);
+    this.#pglite.execProtocolRawSync = (bytes) => {
+      if (this.#isExecuting) throw limit();
+      this.#isExecuting = true;
+      context.run = () => execute(bytes);
+      try {
+        const response = execution.running
+          ? context.run()
+          : script.runInContext(context, { timeout: STATEMENT_MS_MAX });
+        this.#isExecuting = false;
+        return response;
+      } catch (error) {
+        throw systemErrorCode(error) === "ERR_SCRIPT_EXECUTION_TIMEOUT" ? limit() : error;
+      }
+    };
+  }
+
   /** Replaces what the WebAssembly module gets from its host. */
   #host(options: EmscriptenOptions): EmscriptenOptions {
     let module: EmscriptenModule;
-    const nowMs = (): number => WALL_START_MS + this.clock() + this.sleptMs;
+    const nowMs = (): number => WALL_START_MS + this.clock() + this.#sleptMs;
     const randomByte = (): number => this.#random.below(256);
     const replacements = {
       emscripten_date_now: nowMs,
       emscripten_get_now: nowMs,
       clock_time_get: (clock: number, _precision: bigint, result: number) => {
         // `pg_sleep` reads this clock in a loop.
-        if (clock === MONOTONIC_CLOCK) this.sleptMs++;
+        if (clock === MONOTONIC_CLOCK) this.#sleptMs++;
         new DataView(module.HEAPU8.buffer).setBigInt64(result, BigInt(Math.round(nowMs() * 1000)) * 1000n, true);
         return 0;
       },

@@ -5,13 +5,12 @@ import { ADVICE } from "../../sandbox/socket-advice.ts";
 import type { Caller } from "../caller.ts";
 import type { QueryEvent } from "../journal.ts";
 import { type Commands, type Request, RequestReader } from "./requests.ts";
-import type { Connection, Execution } from "./server.ts";
+import { type Connection, DEADLOCK, type Execution } from "./server.ts";
 import { POSTGRES_ADDRESS, type SimulatedPostgres } from "./simulated-postgres.ts";
 import { kindOf } from "./sql-text.ts";
 import { errorOf, rowOf, type SqlError, tagsOf } from "./wire.ts";
 
 const TIMEOUT = { code: "57014", message: "canceling statement due to statement timeout" };
-const DEADLOCK = { code: "40P01", message: "deadlock detected" };
 /** The rows that a write returns tell a report which records it was about. */
 const RETURNED_ROWS_MAX = 100;
 
@@ -49,7 +48,7 @@ export class PostgresStream implements ByteStream {
       send: (bytes, execution) => this.#respond(bytes, execution),
       end: (rolledBack) => {
         if (rolledBack) init.caller.record({ kind: "rollback", connection: this.#id });
-        this.#deliver(0, (handlers) => {
+        this.#deliver((handlers) => {
           handlers.ended();
           this.destroy();
         });
@@ -60,7 +59,7 @@ export class PostgresStream implements ByteStream {
 
   attach(handlers: StreamHandlers): void {
     this.#handlers = handlers;
-    this.#deliver(0, () => handlers.connected());
+    this.#deliver(() => handlers.connected());
   }
 
   write(buffers: readonly Uint8Array[], written: () => void): void {
@@ -139,7 +138,7 @@ export class PostgresStream implements ByteStream {
     const isLost = isConnected && hasChanged && caller.fault(["databaseLostResponses"], true) !== undefined;
     if (event) caller.record({ ...event, response: isLost || !isConnected ? "lost" : "received" });
     if (isLost) this.#reset();
-    else if (bytes.length > 0) this.#deliver(execution?.sleptMs ?? 0, (handlers) => handlers.data(bytes));
+    else if (bytes.length > 0) this.#deliver((handlers) => handlers.data(bytes));
   }
 
   #eventOf({ commands, response, isInTransaction, waitedMs }: Execution): Omit<QueryEvent, "response"> | undefined {
@@ -161,9 +160,9 @@ export class PostgresStream implements ByteStream {
     };
   }
 
-  #deliver(delayMs: number, event: (handlers: StreamHandlers) => void): void {
+  #deliver(event: (handlers: StreamHandlers) => void): void {
     const { postgres, latencyMs } = this.#init;
-    this.#responseMs = Math.max(this.#responseMs, postgres.process.nowMs + delayMs + latencyMs());
+    this.#responseMs = Math.max(this.#responseMs, postgres.process.nowMs + latencyMs());
     postgres.process.environment.loop.queue.at(this.#responseMs, () => this.#handlers && event(this.#handlers));
   }
 

@@ -71,7 +71,7 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
       if ((await first(client, "SELECT count(*) FROM t")) !== "0") return client.query("INSERT INTO t VALUES (3)");
       await client.query("INSERT INTO t VALUES (1)");
       await client.query("BEGIN; INSERT INTO t VALUES (2)");
-      process.kill(process.pid, "SIGKILL");
+      return process.kill(process.pid, "SIGKILL");
     }
     const check = async (result: RunResult) => assert.deepEqual(await numbers(result), [1, 3]);
     await simulate({ ...QUICK, postgres: { setup: TABLE }, processes: { app }, check });
@@ -127,6 +127,57 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
       return [...events.slice(0, 3), ...events.slice(3, 5).sort(), events[5], await first(one, tryLock)];
     });
     expect(result).toEqual([true, false, false, "locked", true, false, true]);
+  });
+
+  test("keeps apart the settings that functions change, and the session's user", async () => {
+    const setup = `CREATE ROLE bob; CREATE FUNCTION enter(id text) RETURNS text LANGUAGE sql
+      AS $$ SELECT set_config('app.tenant', id, false) $$`;
+    const body = async (context: ProcessContext) => {
+      const [one, two] = [await connect(context), await connect(context)];
+      await one.query("SELECT enter('a')");
+      await two.query("SET SESSION AUTHORIZATION bob");
+      const show = "SELECT concat(current_user, ' ', current_setting('app.tenant', true))";
+      return [await first(one, show), await first(two, show)];
+    };
+    expect(await resultOf(body, { postgres: { setup } })).toEqual(["postgres a", "bob "]);
+  });
+
+  test("fails runaway recursion and a deadlock of advisory locks as PostgreSQL does", async () => {
+    const codes = await resultOf(async (context) => {
+      const [one, two] = [await connect(context), await connect(context)];
+      const codeOf = (client: pg.Client, sql: string) =>
+        client.query(sql).then(
+          () => "ok",
+          ({ code }) => code,
+        );
+      await one.query(`CREATE FUNCTION f() RETURNS int LANGUAGE plpgsql AS $$ BEGIN RETURN f(); END $$;
+        CREATE FUNCTION g() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN INSERT INTO t VALUES (1); RETURN NEW; END $$;
+        CREATE TRIGGER g BEFORE INSERT ON t FOR EACH ROW EXECUTE FUNCTION g(); SELECT pg_advisory_lock(1)`);
+      await two.query("SELECT pg_advisory_lock(2)");
+      const waiting = codeOf(one, "SELECT pg_advisory_lock(3), pg_advisory_lock(2)");
+      await sleep(50);
+      const codes = [
+        await codeOf(two, "SELECT pg_advisory_lock(1)"),
+        await codeOf(two, "SELECT f()"),
+        await codeOf(two, "INSERT INTO t VALUES (1)"),
+      ];
+      await two.query("SELECT pg_advisory_unlock(2)");
+      await waiting;
+      await one.query("SELECT pg_advisory_unlock(3)");
+      const nested = `SELECT ${Array(200).fill("1").join(" + ")}`;
+      return [...codes, await first(two, "SELECT pg_try_advisory_lock(3)"), await first(two, nested)];
+    });
+    expect(codes).toEqual(["40P01", "54001", "54001", true, 200]);
+  });
+
+  test("does not show a row before its statement has ended", async () => {
+    const isPast = await resultOf(async (context) => {
+      const [one, two] = [await connect(context), await connect(context)];
+      void one.query("CREATE TABLE slow AS SELECT clock_timestamp() AS at FROM pg_sleep(1)");
+      await sleep(50);
+      return first(two, "SELECT at <= now() FROM slow");
+    });
+    expect(isPast).toBe(true);
   });
 
   test("delivers a notification to its listeners only", async () => {
@@ -205,5 +256,12 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
     [`BEGIN; ${TABLE}`, /left a transaction open/],
   ] as const)("rejects the setup %s", async ([setup, problem]) => {
     await expect(resultOf(() => 1, { postgres: { setup } })).rejects.toThrow(problem);
+  });
+
+  test("ends an endless statement of the check", async () => {
+    const endless = "DO $$ BEGIN LOOP END LOOP; END $$";
+    await expect(resultOf(() => 1, { check: ({ sql }) => sql(endless).catch(() => {}) })).rejects.toThrow(
+      /ran for more than 20 s/,
+    );
   });
 });

@@ -27,17 +27,20 @@ export interface Execution {
   readonly isInTransaction: boolean;
   /** Time spent waiting for the session. */
   readonly waitedMs: number;
-  readonly sleptMs: number;
 }
 
 /** A connection that waits for the transaction of another. */
 export interface Wait {
   readonly sinceMs: number;
+  /** Whether the holder has an open cursor instead of a transaction. */
+  readonly isCursor: boolean;
   readonly waiter: { readonly name: string; readonly statement: Statement | null };
   readonly holder: { readonly name: string; readonly statement: Statement | null };
 }
 
 type Task = (Request & { readonly error?: SqlError | undefined }) | { readonly kind: "reserve"; granted(): void };
+
+type Delay = (delayMs: number, callback: () => void) => void;
 
 export class Connection {
   readonly peer: Peer;
@@ -53,6 +56,7 @@ export class Connection {
   }
 }
 
+export const DEADLOCK: SqlError = { code: "40P01", message: "deadlock detected" };
 const NO_COPY = { code: "0A000", message: "COPY FROM STDIN is not simulated; use INSERT" };
 const LOCK_IN_TRANSACTION = {
   code: "55P03",
@@ -70,7 +74,13 @@ export class PostgresServer {
   /** Whether the holder has begun a transaction explicitly. */
   #isInBlock = false;
 
-  constructor(engine: Engine, password: string) {
+  /** Whether the holder's statement is in `pg_sleep`. */
+  #isSleeping = false;
+  readonly #after: Delay;
+
+  /** @param after Calls back after simulated time. By default, statements take none. */
+  constructor(engine: Engine, password: string, after: Delay = (_, callback) => callback()) {
+    this.#after = after;
     this.#engine = engine;
     this.#password = password;
     this.#session = new Session(engine);
@@ -87,7 +97,7 @@ export class PostgresServer {
   submit(connection: Connection, task: Task): void {
     if (connection.phase === "closed") return;
     connection.tasks.push({ task, atMs: this.#engine.clock() });
-    for (let next = this.#next(); next !== undefined; next = this.#next()) this.#run(next);
+    this.#runAll();
   }
 
   get isHeld(): boolean {
@@ -109,20 +119,25 @@ export class PostgresServer {
     const { task, atMs } = waiter.tasks[0]!;
     return {
       sinceMs: Math.max(atMs, this.#heldSinceMs),
+      isCursor: !this.#isInBlock,
       waiter: { name: waiter.peer.name, statement: task.kind === "commands" ? task.statement : null },
       holder: { name: holder.peer.name, statement: holder.lastStatement },
     };
   }
 
+  #runAll(): void {
+    for (let next = this.#next(); next !== undefined; next = this.#next()) this.#run(next);
+  }
+
   #awaitsLock({ awaitedLock, tasks }: Connection): boolean {
-    return awaitedLock !== null && this.#locks.isLocked(awaitedLock) && tasks.at(-1)!.task.kind !== "end";
+    return this.#locks.holderOf(awaitedLock) !== undefined && tasks.at(-1)!.task.kind !== "end";
   }
 
   #next(): Connection | undefined {
     let first: Connection | undefined;
     for (const each of this.#connections) {
       const [next] = each.tasks;
-      if (next === undefined || this.#awaitsLock(each)) continue;
+      if (next === undefined || this.#awaitsLock(each) || (this.#isSleeping && each === this.#holder)) continue;
       const needsSession = next.task.kind === "commands" || next.task.kind === "reserve";
       if (needsSession && this.#holder !== null && this.#holder !== each) continue;
       if (first === undefined || next.atMs < first.tasks[0]!.atMs) first = each;
@@ -147,8 +162,9 @@ export class PostgresServer {
     else if (task.kind !== "commands" || connection.phase !== "authenticated") {
       this.#close(connection, { code: "28P01", message: "password authentication failed; use the whole postgresUrl" });
     } else {
+      const isFirst = this.#holder === null;
       const error = this.#hold(connection);
-      if (error === undefined) this.#execute(connection, task, atMs);
+      if (error === undefined) this.#execute(connection, task, { atMs, isFirst });
       else this.#close(connection, error);
     }
   }
@@ -161,36 +177,72 @@ export class PostgresServer {
     return this.#session.enter(connection.state);
   }
 
-  #execute(connection: Connection, commands: Extract<Task, Commands>, atMs: number): void {
+  /** @param isFirst Whether the connection did not hold the session before. */
+  #execute(
+    connection: Connection,
+    commands: Extract<Task, Commands>,
+    { atMs, isFirst }: { atMs: number; isFirst: boolean },
+  ): void {
     const engine = this.#engine;
-    const { statement } = commands;
+    const { statement, messages } = commands;
     const waitedMs = connection.awaitedLock === null ? engine.clock() - atMs : 0;
     const error = copiesFromClient(statement?.sql ?? "") ? NO_COPY : commands.error;
-    engine.sleptMs = 0;
-    let response = this.#session.execute(connection.state, commands, error);
-    const { sleptMs } = engine;
-    const status = response.findLast(({ type }) => type === "Z")?.body.toString();
+    const restoreLocks = this.#locks.save();
+    const response = this.#session.execute(connection.state, commands, error);
+    const sleptMs = engine.takeSleptMs();
+    let status = response.findLast(({ type }) => type === "Z")?.body.toString();
+    const isFlushed = messages.at(-1)!.type === "H";
+    if (status === undefined && !isFlushed) throw new Error(`PGlite did not complete ${statement?.sql.slice(0, 200)}`);
+    // A driver that only asks for a statement's types must not stall the others until it executes it.
+    if (isFlushed && isFirst && errorOf(response) === undefined && !messages.some(({ type }) => type === "B")) {
+      this.#session.sync();
+      status = "I";
+    }
     connection.awaitedLock = null;
     connection.lastStatement = statement ?? connection.lastStatement;
-    if (status === "I") {
-      this.#session.leave(connection.state);
-      this.#holder = null;
-    } else if (status !== undefined) this.#isInBlock = true;
-    if (errorOf(response)?.code === MUST_WAIT) {
-      if (status === "I") return this.#awaitLock(connection, commands);
-      response = response.map((each) => (each.type === "E" ? errorMessage(LOCK_IN_TRANSACTION) : each));
-    }
+    const mustWait = errorOf(response)?.code === MUST_WAIT;
+    const cannotWait = mustWait && (status !== "I" ? LOCK_IN_TRANSACTION : this.#closesCycle(connection) && DEADLOCK);
+    const finish = (): void => {
+      this.#isSleeping = false;
+      if (status === "I") {
+        this.#session.leave(connection.state);
+        this.#holder = null;
+      } else if (status !== undefined) this.#isInBlock = true;
+      if (mustWait && !cannotWait) {
+        restoreLocks();
+        this.#awaitLock(connection, commands);
+      } else {
+        const sent = response.map((each) => (cannotWait && each.type === "E" ? errorMessage(cannotWait) : each));
+        this.#respond(connection, { commands, response: sent, waitedMs });
+      }
+    };
+    if (sleptMs === 0 || mustWait) return finish();
+    this.#isSleeping = true;
+    this.#after(sleptMs, () => {
+      finish();
+      this.#runAll();
+    });
+  }
+
+  /** Whether the holder of the lock that was just denied waits, directly or not, for a lock of this connection. */
+  #closesCycle(connection: Connection): boolean {
+    let holder = this.#locks.holderOf(this.#locks.deniedKey);
+    while (holder && holder !== connection) holder = this.#locks.holderOf(holder.awaitedLock);
+    return holder === connection;
+  }
+
+  #respond(connection: Connection, { commands, response, waitedMs }: Omit<Execution, "isInTransaction">): void {
     if (tagsOf(response).includes("DISCARD ALL")) this.#locks.clear(connection);
     const bytes = Buffer.concat(response.filter(({ type }) => type !== "A").map((each) => each.bytes));
     const isInTransaction = this.#holder !== null && this.#isInBlock;
-    connection.peer.send(bytes, { commands, response, isInTransaction, waitedMs, sleptMs });
+    connection.peer.send(bytes, { commands, response, isInTransaction, waitedMs });
     for (const notification of response.filter(({ type }) => type === "A")) {
       const [channel] = splitString(notification.body.subarray(4));
       for (const { state, peer } of this.#connections) if (state.channels.has(channel)) peer.send(notification.bytes);
     }
   }
 
-  /** The statement has been rolled back, so it can be repeated. */
+  /** The statement and its lock operations have been undone, so it can be repeated. */
   #awaitLock(connection: Connection, task: Commands): void {
     if (connection.tasks.at(-1)?.task.kind === "end") return;
     connection.awaitedLock = this.#locks.deniedKey;
@@ -214,14 +266,22 @@ export class PostgresServer {
 }
 
 /** Explains a wait that does not end. */
-export function waitText({ waiter, holder }: Wait): string {
+export function waitText({ waiter, holder, isCursor }: Wait): string {
   const quote = ({ sql }: Statement): string => sql.replace(/\s+/g, " ").trim().slice(0, 200);
   const owner = holder.name === waiter.name ? "another of its own connections" : holder.name;
+  const [what, advice] = isCursor
+    ? [
+        "cursor",
+        "An open cursor counts as one. Read all of its rows before the next statement, or read in pages with LIMIT.",
+      ]
+    : [
+        "transaction",
+        "Inside a transaction, use its client instead of the pool, and end the transaction on every path.",
+      ];
   return [
-    `${waiter.name} waits for a database transaction of ${owner}, which does not end.`,
+    `${waiter.name} waits for a database ${what} of ${owner}, which does not end.`,
     ...(waiter.statement === null ? [] : [`The waiting statement: ${quote(waiter.statement)}`]),
-    ...(holder.statement === null ? [] : [`The last statement of the transaction: ${quote(holder.statement)}`]),
-    "The simulated database runs one transaction at a time. Inside a transaction, use its client instead of the pool, " +
-      "and end the transaction on every path.",
+    ...(holder.statement === null ? [] : [`The last statement of the ${what}: ${quote(holder.statement)}`]),
+    `The simulated database runs one transaction at a time. ${advice}`,
   ].join("\n");
 }

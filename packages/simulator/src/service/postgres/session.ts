@@ -1,12 +1,13 @@
 /** Gives each connection its own prepared statements, settings and channels in the engine's only session. */
 import type { Engine } from "./engine.ts";
 import { type Commands, isExecution } from "./requests.ts";
-import { literal, subscriptionsOf } from "./sql-text.ts";
+import { literal, settingNamesIn, subscriptionsOf } from "./sql-text.ts";
 import { errorMessage, errorOf, type Message, message, type SqlError, splitString, tagsOf } from "./wire.ts";
 
 const NOT_SETTINGS = ["user", "database", "options", "replication"];
 /** Any error does for aborting a transaction. */
 const FAILING = { Q: message("Q", "!"), P: message("P", "", "!", Buffer.alloc(2)) };
+const FIRST_USER_OID = 16_384;
 const SYNC = message("S");
 
 /** What PostgreSQL keeps for one connection. */
@@ -37,6 +38,9 @@ export class Session {
   #applied: string | null = "";
   #hasChangedSettings = false;
   #hasDiscarded = false;
+  #hasCreated = true;
+  /** The source of the functions that may change a setting. If there are any, so may every statement. */
+  #setters = "";
 
   constructor(engine: Engine) {
     this.#engine = engine;
@@ -49,7 +53,7 @@ export class Session {
       .join("");
     if (sql === this.#applied) return undefined;
     const error = errorOf(
-      this.#engine.send(message("Q", `RESET SESSION AUTHORIZATION; RESET ROLE; RESET ALL; ${sql}`)),
+      this.#engine.send(message("Q", `SET SESSION AUTHORIZATION postgres; RESET ROLE; RESET ALL; ${sql}`)),
     );
     this.#applied = error === undefined ? sql : null;
     return error;
@@ -57,12 +61,17 @@ export class Session {
 
   /** Saves what a connection has changed. No transaction may be open. */
   leave(state: SessionState): void {
-    if (this.#hasChangedSettings) {
-      const custom = [...state.customNames, "role"].map((name) => `(${literal(name)})`).join();
+    if (this.#hasCreated) this.#findSetters();
+    if (this.#hasChangedSettings || this.#setters !== "") {
+      const names = [
+        ...new Set([...state.customNames, ...settingNamesIn(this.#setters)]),
+        "session_authorization",
+        "role",
+      ];
       const rows = this.#engine.query(`SELECT name, setting FROM pg_catalog.pg_settings
         WHERE source = 'session' AND name NOT LIKE 'transaction\\_%'
-        UNION ALL SELECT name, current_setting(name, true) FROM (VALUES ${custom}) AS custom (name)
-        WHERE current_setting(name, true) <> '' AND (name, current_setting(name, true)) <> ('role', 'none')`);
+        UNION ALL SELECT name, value FROM unnest(ARRAY[${names.map(literal)}]) name, current_setting(name, true) value
+        WHERE value <> '' AND (name, value) <> ('role', 'none')`);
       state.settings = new Map(rows as [string, string][]);
       this.#applied = null;
     }
@@ -81,10 +90,11 @@ export class Session {
     });
     const tags = tagsOf(response).join();
     const text = `${statement?.sql} ${statement?.parameters.join(" ")}`;
-    if (/\b(SET|RESET|DISCARD)\b/.test(tags) || /\bset_config\b/i.test(text)) {
+    if (/\b(SET|RESET|DISCARD|DO)\b/.test(tags) || /\bset_config\b/i.test(text)) {
       this.#hasChangedSettings = true;
-      for (const [name] of text.replaceAll('"', "").matchAll(/\b[a-z_]\w*(\.\w+)+/gi)) state.customNames.add(name);
+      for (const name of settingNamesIn(text)) state.customNames.add(name);
     }
+    this.#hasCreated ||= /\b(CREATE|DO)\b/.test(tags);
     for (const { listens, channel } of tags.includes("LISTEN") ? subscriptionsOf(statement?.sql ?? "") : []) {
       if (channel === null) state.channels.clear();
       else state.channels[listens ? "add" : "delete"](channel);
@@ -93,6 +103,11 @@ export class Session {
     if (/(DISCARD|DEALLOCATE) ALL/.test(tags)) state.prepared.clear();
     this.#hasDiscarded ||= /UNLISTEN|(DISCARD|DEALLOCATE) ALL/.test(tags);
     return response;
+  }
+
+  /** Ends the implicit transaction in which a statement was prepared. */
+  sync(): void {
+    this.#engine.send(SYNC);
   }
 
   /** Rolls back, also between two messages of one statement. */
@@ -121,6 +136,14 @@ export class Session {
       this.#engine.send(message("C", `S${names.get(name)}`));
     }
     return renamed;
+  }
+
+  #findSetters(): void {
+    const rows = this.#engine.query(`SELECT source FROM pg_catalog.pg_proc,
+      concat(prosrc, pg_get_function_sqlbody(oid)) source
+      WHERE oid >= ${FIRST_USER_OID} AND source ~* 'set_config|(^|;|''|\\m(begin|then|else|loop))\\s*(re)?set\\s'`);
+    this.#setters = rows.join(" ");
+    this.#hasCreated = false;
   }
 
   /** Some commands act on the statements and channels of all connections. */

@@ -1,6 +1,7 @@
 /** The database server of one run. It is a simulated process, so that the watchdog ends an endless statement. */
 import type { PeerAddress } from "@chronik/transport-tcp";
 import type { VirtualProcess } from "../../sandbox/virtual-process.ts";
+import { markRows } from "../checks.ts";
 import { RunFailure } from "../failure.ts";
 import type { Sql } from "../types.ts";
 import type { Engine } from "./engine.ts";
@@ -22,7 +23,7 @@ export class SimulatedPostgres {
     engine.clock = () => process.nowMs;
     this.#engine = engine;
     this.process = process;
-    this.server = new PostgresServer(engine, PASSWORD);
+    this.server = new PostgresServer(engine, PASSWORD, (delayMs, callback) => process.after(delayMs, callback));
   }
 
   nextConnectionId(): number {
@@ -56,13 +57,15 @@ export class SimulatedPostgres {
       last = rows.catch(() => {});
       return rows;
     };
-    try {
-      return await body(sql);
-    } finally {
+    const result = await body(sql).finally(async () => {
       await last;
       state.isOver = true;
-      this.process.post(() => server.submit(connection, { kind: "end" }));
-    }
+    });
+    // Throws if a statement was terminated, even if the check has caught the error.
+    this.#engine.query("");
+    this.#engine.takeSleptMs();
+    this.process.post(() => server.submit(connection, { kind: "end" }));
+    return result;
   }
 
   async #select<Row>(text: string, parameters: readonly unknown[]): Promise<Row[]> {
@@ -71,7 +74,7 @@ export class SimulatedPostgres {
     }
     this.#engine.query("BEGIN READ ONLY");
     try {
-      return await this.#engine.rows<Row>(text, parameters);
+      return markRows(await this.#engine.rows<Row>(text, parameters));
     } finally {
       this.#engine.query("ROLLBACK");
     }

@@ -1,4 +1,4 @@
-/** What the text of a statement reveals. A wrong guess only moves a fault to another statement. */
+/** What the text of a statement reveals. It is not parsed, so these functions can miss what a function does. */
 
 export type SqlKind = "begin" | "commit" | "rollback" | "write" | "read";
 
@@ -26,6 +26,11 @@ export function subscriptionsOf(sql: string): { readonly listens: boolean; reado
     listens: un === undefined,
     channel: quoted?.replaceAll('""', '"') ?? plain?.toLowerCase() ?? null,
   }));
+}
+
+/** Returns every dotted name, which includes those of an application's own settings. */
+export function settingNamesIn(text: string): string[] {
+  return text.replaceAll('"', "").match(/\b[a-z_]\w*(\.\w+)+/gi) ?? [];
 }
 
 export function literal(text: string): string {

@@ -2,14 +2,14 @@
 import { groupBy } from "@chronik/common";
 import type { Run } from "../run.ts";
 import type { Activity } from "./activity.ts";
-import type { Finding, Produce } from "./calls.ts";
+import { type Finding, isWrite, type Produce } from "./calls.ts";
 import { isMissingFromLog } from "./record-story.ts";
 import { timeText } from "./text.ts";
 
 /** The newest version of Produce that KafkaJS has. The other clients that run in the simulator use later ones. */
 const KAFKAJS_PRODUCE_VERSION = 7;
-/** The requests of one `send` leave within this time. */
-const SAME_SEND_MS = 20;
+/** KafkaJS waits longer than this before a retry. A send that it rejects instead ends at once. */
+const BACKOFF_MS_MIN = 20;
 
 /** Returns the sends that the client dropped without an error. */
 export function clientBugs(run: Run, all: readonly Activity[]): (Finding & { readonly send: Produce })[] {
@@ -40,19 +40,17 @@ function omittedFromRetry(
   const moved = later[at];
   if (moved?.kind !== "leaders") return undefined;
   const leader = moved.leaders.get(partition);
-  const siblings = sends.filter(
-    (each) =>
-      each.process === process &&
-      each.node === leader &&
-      isAcknowledged(each) &&
-      each.atMs > first.atMs - SAME_SEND_MS &&
-      each.atMs < last.atMs + SAME_SEND_MS,
+  // The requests of one send leave together.
+  const sibling = sends.find(
+    (each) => each.process === process && each.node === leader && isAcknowledged(each) && each.atMs === first.atMs,
   );
-  const distanceOf = ({ atMs }: Produce): number => Math.abs(atMs - first.atMs);
-  const [sibling] = siblings.sort((one, other) => distanceOf(one) - distanceOf(other));
-  const sequel = later.slice(at).find(({ kind }) => ["exit", "leave", "commit", "store", "query"].includes(kind));
-  if (sibling === undefined || sequel === undefined || sequel.kind === "exit" || sequel.kind === "leave")
-    return undefined;
+  const sequel = later.slice(at).find((each) => isWrite(each) || ["exit", "leave", "commit"].includes(each.kind));
+  const hasResolved =
+    sequel !== undefined &&
+    sequel.kind !== "exit" &&
+    sequel.kind !== "leave" &&
+    sequel.atMs > moved.atMs + BACKOFF_MS_MIN;
+  if (sibling === undefined || !hasResolved) return undefined;
   return {
     activities: [sibling, last],
     remark:

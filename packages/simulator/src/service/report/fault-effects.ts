@@ -7,6 +7,8 @@ import { timeText } from "./text.ts";
 
 /** Time that the write which a pause has held up takes to arrive. */
 const ARRIVAL_MS = 50;
+/** A date with a time, or a Unix time of the simulation. It differs between a call and its retry. */
+const TIME = /\d{4}-\d\d-\d\d[T ][\d:.]+|\b1(699|700)\d{6,9}\b/g;
 /** Writes that are closer together likely belong to one record. */
 const SAME_RECORD_MS = 100;
 
@@ -16,7 +18,7 @@ export function faultEffects(all: readonly Activity[]): Finding[] {
     const { kind, process, durationMs } = entry.fault;
     const later = all.slice(at + 1);
     const own = later.filter((each) => "process" in each && each.process === process);
-    if (kind === "processPauses") return staleWrite(process, entry.atMs + durationMs, later, own) ?? [];
+    if (kind === "processPauses") return staleWrite(own, entry.atMs + durationMs, all.slice(0, at), later) ?? [];
     if (kind === "processCrashes") return interruptedWork(process, entry.before, all.slice(0, at), later);
     if (kind === "processTerminations") return [];
     if (kind === "lostResponses" || kind.endsWith("Delays")) return [];
@@ -27,16 +29,24 @@ export function faultEffects(all: readonly Activity[]): Finding[] {
 }
 
 function staleWrite(
-  process: string,
-  endMs: number,
-  later: readonly Activity[],
   own: readonly Activity[],
+  endMs: number,
+  earlier: readonly Activity[],
+  later: readonly Activity[],
 ): Finding | undefined {
-  const takeover = later.find(
-    (each) => each.kind === "assignment" && each.process !== process && each.partitions.length > 0,
-  );
-  const write = own.find((each) => isWrite(each) && each.atMs >= endMs);
-  if (takeover?.kind !== "assignment" || write === undefined || write.atMs > endMs + ARRIVAL_MS) return undefined;
+  const write = own.filter(isWrite).find((each) => each.atMs >= endMs);
+  if (write === undefined || write.atMs > endMs + ARRIVAL_MS) return undefined;
+  const { process } = write;
+  const owned = earlier.filter((each) => each.kind === "assignment").findLast((each) => each.process === process);
+  const takeover = later
+    .filter((each) => each.kind === "assignment")
+    .find(
+      (each) =>
+        each.process !== process &&
+        each.group === owned?.group &&
+        each.partitions.some((one) => owned.partitions.includes(one)),
+    );
+  if (takeover === undefined) return undefined;
   const newer = later.filter(
     (each) => isWrite(each) && each.process === takeover.process && each.atMs > takeover.atMs && each.atMs < endMs,
   );
@@ -76,6 +86,13 @@ function interruptedWork(
 function ignoredFailure(call: Call, own: readonly Activity[], all: readonly Activity[]): Finding {
   const [earlier, later] = [all.slice(0, all.indexOf(call)), all.slice(all.indexOf(call) + 1)];
   if (later.some((each) => isSameCall(each, call))) return { activities: [call] };
+  // A generated id differs between attempts too, so the same statement just after the failure may be a retry.
+  const sequel = own
+    .slice(own.indexOf(call) + 1)
+    .find((each) => each.kind === "commit" || (isCall(each) && targetOf(each) === targetOf(call)));
+  const mayBeRetried =
+    sequel !== undefined && isCall(sequel) && valuesOf(sequel).some((value) => isFirstIn(value, call, all));
+  if (mayBeRetried) return { activities: [call] };
   const failed = `that failed at ${timeText(call.atMs)}`;
   if (isRedelivered(call.process, earlier, later)) return { activities: [call], remark: skippedText(failed) };
   const next = own
@@ -131,6 +148,24 @@ type CallIdentity = ({ readonly kind: "query" } & Statement) | Extract<Call, { k
 
 function isSameCall(one: Activity, other: CallIdentity): boolean {
   const identity = (call: CallIdentity): string =>
-    JSON.stringify(call.kind === "query" ? [call.sql, call.parameters] : [call.method, call.url, call.body]);
+    JSON.stringify(call.kind === "query" ? [call.sql, call.parameters] : [call.method, call.url, call.body]).replace(
+      TIME,
+      "",
+    );
   return isCall(one) && identity(one) === identity(other);
+}
+
+function targetOf(call: Call): string {
+  return call.kind === "query" ? call.sql : `${call.method} ${call.url}`;
+}
+
+function valuesOf(call: Call): string[] {
+  return (call.kind === "query" ? call.parameters.join(" ") : call.body).match(/[\w-]+/g) ?? [];
+}
+
+/** Whether a call is the first with its target that has this value, which may then be the id of its record. */
+function isFirstIn(value: string, call: Call, all: readonly Activity[]): boolean {
+  return (
+    all.find((each) => isCall(each) && targetOf(each) === targetOf(call) && valuesOf(each).includes(value)) === call
+  );
 }

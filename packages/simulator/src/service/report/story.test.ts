@@ -163,6 +163,9 @@ const movedTo = (node: number) => ({ kind: "leaders", leaders: new Map([["out-0"
 test("names the bug of KafkaJS only if the partition moved to a broker that had responded", () => {
   const last = (send: object, leaders: object) => told(lost, [FETCH, SIBLING, send, leaders, COMMIT]).at(-1);
   expect(last(REJECTED, movedTo(2))).toMatch(/KafkaJS 2.2.4 loses a batch/);
+  const withoutBackoff = { ...movedTo(2), atMs: 4999 };
+  expect(last(REJECTED, withoutBackoff)).toMatch(/was committed although/);
+  expect(last({ ...REJECTED, atMs: 3005 }, movedTo(2))).toMatch(/was committed although/);
   expect(last(REJECTED, movedTo(3))).toMatch(/was committed although/);
   expect(last({ ...REJECTED, version: 11 }, movedTo(2))).toMatch(/was committed although/);
 });
@@ -175,4 +178,41 @@ test("names the bug of KafkaJS if it reused a sequence number", () => {
   ];
   const contents = { topics: new Map([["out", [other]]]), groups: [] };
   expect(told(lost, [FETCH, ...sends, COMMIT], { contents }).at(-1)).toMatch(/KafkaJS 2.2.4 reuses sequence numbers/);
+});
+
+const INSERT = {
+  kind: "query",
+  sql: "INSERT",
+  isWrite: true,
+  returned: [],
+  error: null,
+  response: "received",
+  result: "INSERT 0 1",
+};
+const faultOf = (kind: string, durationMs = 0) => ({
+  ...CRASH,
+  fault: { ...CRASH.fault, kind, durationMs, effects: 1 },
+});
+const custom = () => expect.fail("wrong");
+
+test("does not call a retry with another generated id a swallowed error", () => {
+  const failed = { ...INSERT, parameters: ["order-1", "id-a"], error: { code: "57014", message: "timeout" } };
+  const after = (...parameters: string[]) =>
+    told(custom, [faultOf("databaseErrors"), failed, { ...INSERT, parameters }, COMMIT]).join();
+  expect(after("order-2", "id-b")).toMatch(/never repeated/);
+  expect(after("order-1", "id-b")).not.toMatch(/never repeated/);
+});
+
+test("calls a write stale only if the same group gave its partition to another process", () => {
+  const assigned = (process: string, group: string) => ({ kind: "assignment", process, group, partitions: ["in-0"] });
+  const story = (group: string) =>
+    told(custom, [
+      assigned("w-1", "g"),
+      faultOf("processPauses", 3000),
+      assigned("w-2", group),
+      { ...STORE, process: "w-2" },
+      STORE,
+    ]).join();
+  expect(story("g")).toMatch(/w-2 had taken over/);
+  expect(story("audit")).not.toMatch(/taken over/);
 });

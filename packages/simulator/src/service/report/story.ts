@@ -4,7 +4,7 @@ import { CheckError } from "../checks.ts";
 import type { Run } from "../run.ts";
 import type { Activity } from "./activity.ts";
 import { activityText, actorOf } from "./activity-text.ts";
-import { isCall } from "./calls.ts";
+import { type Finding, isCall } from "./calls.ts";
 import { clientBugs } from "./client-bugs.ts";
 import { faultEffects } from "./fault-effects.ts";
 import { isMissingFromLog, type RecordStory, recordStory } from "./record-story.ts";
@@ -41,7 +41,12 @@ export function storyOf(run: Run, all: readonly Activity[]): Story {
   const [bug] = clientBugs(run, all).filter(
     ({ send }) => record === undefined || (evidence?.problem === "lost" && record.activities.has(send)),
   );
-  const findings = bug === undefined ? faultEffects(all) : [bug];
+  const isAboutRecord = ({ activities }: Finding) =>
+    record === undefined || activities.some((each) => record.activities.has(each));
+  const effects = faultEffects(all).map(
+    (each): Finding => (isAboutRecord(each) ? each : { activities: each.activities }),
+  );
+  const findings = bug === undefined ? effects : [bug, ...effects];
   const found = findings.flatMap(({ activities }) => activities);
   const chosen = new Set([...faults, ...details, ...found, all.find(({ kind }) => kind === "undecodable")]);
   const activities = all.filter((each) => chosen.has(each));
