@@ -8,7 +8,8 @@ import { mainGlobal } from "./realms.ts";
 import { outside } from "./virtual-process.ts";
 
 export const USE_NO_FILES =
-  "Files are not simulated. Read them before calling simulate(), and keep durable state in the process's `store`.";
+  "Files are not simulated. Read them before calling simulate(), run migrations in `postgres.setup`, and keep durable " +
+  "state in the database or the process's `store`.";
 
 /** `assert(value)` quotes its source code in the message, and Jest resolves modules in JavaScript. */
 const TOOL_FRAME = /^(getErrMessage|getErrorSource\w*) node:|[\\/]jest-(resolve|message-util)[\\/]/m;

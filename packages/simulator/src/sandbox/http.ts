@@ -130,7 +130,7 @@ async function exchange(process: VirtualProcess, request: Request, body: Buffer 
   try {
     const message = await new Promise<IncomingMessage>((resolve, reject) => {
       const options = { method, path: url.pathname + url.search, headers, signal, createConnection: () => socket };
-      new http.ClientRequest(options, resolve).on("error", reject).end(body);
+      new (builtInRequest())(options, resolve).on("error", reject).end(body);
     });
     const bytes = await buffer(message);
     const response = new Response(bytes.length === 0 ? null : bytes, {
@@ -145,4 +145,12 @@ async function exchange(process: VirtualProcess, request: Request, body: Buffer 
   } finally {
     socket.destroy();
   }
+}
+
+/** nock and MSW replace the class with one that ignores the given socket. They have already seen the `fetch` call. */
+function builtInRequest(): typeof ClientRequest {
+  let { prototype } = http.ClientRequest;
+  while (Object.getPrototypeOf(prototype) !== http.OutgoingMessage.prototype)
+    prototype = Object.getPrototypeOf(prototype);
+  return prototype.constructor as typeof ClientRequest;
 }

@@ -99,6 +99,10 @@ export class HttpServices {
       fault?.kind === "httpErrors"
         ? new Response("Service Unavailable", { status: 503 })
         : await call(service, request);
+    if (response.type === "error") {
+      record(null, "none");
+      return void outgoing.destroy();
+    }
     const bytes = Buffer.from(await response.arrayBuffer());
     const isLost = fault === undefined && isWrite && caller.fault(["httpLostResponses"], true) !== undefined;
     record(response.status, isLost ? "lost" : "received");

@@ -66,6 +66,8 @@ export function settingsOf(options: SimulationOptions): Settings {
     checkNames("postgres", postgres, ["setup"]);
     const isValid = ["undefined", "string", "function"].includes(typeof postgres.setup);
     expect(isValid, "postgres.setup", "SQL text or a function that runs migrations", postgres.setup);
+    const isPath = typeof postgres.setup === "string" && /^\S*[./]\S*$/.test(postgres.setup);
+    expect(!isPath, "postgres.setup", "SQL text, not a path; read the file with readFileSync()", postgres.setup);
   }
   const handlers = handlersOf(http);
   const limit = (name: Limit) => positive(name, options[name] ?? LIMITS[name]);

@@ -55,7 +55,8 @@ function runScript(engine: Engine, sql: string): void {
   const connection = server.connect({
     name: "the setup",
     send(_, execution) {
-      problem ??= errorOf(execution?.response ?? [])?.message;
+      const { message: text, position } = errorOf(execution?.response ?? []) ?? {};
+      problem ??= position ? `${text} in line ${sql.slice(0, position).split("\n").length}` : text;
     },
     end(rolledBack) {
       if (rolledBack) problem ??= "it left a transaction open; add COMMIT";

@@ -203,6 +203,21 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
     expect(result).toEqual(["22012", "42703", "0A000", 21]);
   });
 
+  test("lets a loop over a cursor write through another connection", async () => {
+    const result = await resultOf(async ({ postgresUrl }) => {
+      const sql = postgres(postgresUrl);
+      const sizes: number[] = [];
+      for (const count of [5, 4]) {
+        for await (const rows of sql`SELECT generate_series(1, ${count}::int) AS n`.cursor(2)) {
+          sizes.push(rows.length);
+          for (const { n } of rows) await sql`INSERT INTO t VALUES (${n})`;
+        }
+      }
+      return [sizes, (await sql`SELECT sum(n)::int FROM t`)[0]!.sum];
+    });
+    expect(result).toEqual([[2, 2, 1, 2, 2], 25]);
+  });
+
   test("reports a transaction that waits for a second connection", async () => {
     const simulation = resultOf(async (context) => {
       await (await connect(context)).query("BEGIN; INSERT INTO t VALUES (1)");
@@ -252,7 +267,7 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
   });
 
   test.for([
-    ["CREATE TABEL t", /postgres.setup failed: syntax error at or near "TABEL"/],
+    ["CREATE TABEL t", /postgres.setup failed: syntax error at or near "TABEL" in line 1/],
     [`BEGIN; ${TABLE}`, /left a transaction open/],
   ] as const)("rejects the setup %s", async ([setup, problem]) => {
     await expect(resultOf(() => 1, { postgres: { setup } })).rejects.toThrow(problem);

@@ -5,10 +5,11 @@
  * The others wait, and get their turns in order.
  */
 import { AdvisoryLocks, MUST_WAIT } from "./advisory-locks.ts";
+import { BufferedCursor, rowLimitOf } from "./cursor.ts";
 import type { Engine } from "./engine.ts";
 import type { Commands, Request, Statement } from "./requests.ts";
 import { Session, SessionState } from "./session.ts";
-import { copiesFromClient } from "./sql-text.ts";
+import { copiesFromClient, modifiesRows } from "./sql-text.ts";
 import { errorMessage, errorOf, type Message, message, type SqlError, splitString, tagsOf } from "./wire.ts";
 
 /** The client's end of a connection. */
@@ -45,6 +46,7 @@ type Delay = (delayMs: number, callback: () => void) => void;
 export class Connection {
   readonly peer: Peer;
   readonly state = new SessionState();
+  readonly cursor = new BufferedCursor();
   readonly tasks: { readonly task: Task; atMs: number }[] = [];
   phase: "starting" | "authenticated" | "closed" = "starting";
   /** The advisory lock for which its next statement waits. */
@@ -184,22 +186,12 @@ export class PostgresServer {
     { atMs, isFirst }: { atMs: number; isFirst: boolean },
   ): void {
     const engine = this.#engine;
-    const { statement, messages } = commands;
     const waitedMs = connection.awaitedLock === null ? engine.clock() - atMs : 0;
-    const error = copiesFromClient(statement?.sql ?? "") ? NO_COPY : commands.error;
-    const restoreLocks = this.#locks.save();
-    const response = this.#session.execute(connection.state, commands, error);
-    const sleptMs = engine.takeSleptMs();
-    let status = response.findLast(({ type }) => type === "Z")?.body.toString();
-    const isFlushed = messages.at(-1)!.type === "H";
-    if (status === undefined && !isFlushed) throw new Error(`PGlite did not complete ${statement?.sql.slice(0, 200)}`);
-    // A driver that only asks for a statement's types must not stall the others until it executes it.
-    if (isFlushed && isFirst && errorOf(response) === undefined && !messages.some(({ type }) => type === "B")) {
-      this.#session.sync();
-      status = "I";
-    }
     connection.awaitedLock = null;
-    connection.lastStatement = statement ?? connection.lastStatement;
+    connection.lastStatement = commands.statement ?? connection.lastStatement;
+    const restoreLocks = this.#locks.save();
+    const { response, status } = this.#exchange(connection, commands, isFirst);
+    const sleptMs = engine.takeSleptMs();
     const mustWait = errorOf(response)?.code === MUST_WAIT;
     const cannotWait = mustWait && (status !== "I" ? LOCK_IN_TRANSACTION : this.#closesCycle(connection) && DEADLOCK);
     const finish = (): void => {
@@ -222,6 +214,28 @@ export class PostgresServer {
       finish();
       this.#runAll();
     });
+  }
+
+  /** Returns the response, and the transaction status, which is undefined in the middle of a statement. */
+  #exchange(
+    { state, cursor, lastStatement }: Connection,
+    commands: Extract<Task, Commands>,
+    isFirst: boolean,
+  ): { response: Message[]; status: string | undefined } {
+    const { messages, statement } = commands;
+    const error = copiesFromClient(statement?.sql ?? "") ? NO_COPY : commands.error;
+    const execute = (each: Commands): Message[] => this.#session.execute(state, each, error);
+    const isBuffered = !this.#isInBlock && rowLimitOf(commands) > 0 && !modifiesRows(lastStatement?.sql ?? "");
+    if (!isBuffered) cursor.close();
+    const response = isBuffered ? cursor.read(commands, execute) : execute(commands);
+    const status = response.findLast(({ type }) => type === "Z")?.body.toString();
+    if (status !== undefined) return { response, status };
+    if (messages.at(-1)!.type !== "H") throw new Error(`PGlite did not complete ${statement?.sql.slice(0, 200)}`);
+    // A driver that only asks for a statement's types must not stall the others until it executes it.
+    const onlyPrepares = isFirst && !messages.some(({ type }) => type === "B");
+    if (!(isBuffered || onlyPrepares) || errorOf(response) !== undefined) return { response, status };
+    this.#session.sync();
+    return { response, status: "I" };
   }
 
   /** Whether the holder of the lock that was just denied waits, directly or not, for a lock of this connection. */
@@ -270,10 +284,7 @@ export function waitText({ waiter, holder, isCursor }: Wait): string {
   const quote = ({ sql }: Statement): string => sql.replace(/\s+/g, " ").trim().slice(0, 200);
   const owner = holder.name === waiter.name ? "another of its own connections" : holder.name;
   const [what, advice] = isCursor
-    ? [
-        "cursor",
-        "An open cursor counts as one. Read all of its rows before the next statement, or read in pages with LIMIT.",
-      ]
+    ? ["cursor", "A cursor that writes, or is not read, counts as one. Read all of its rows before the next statement."]
     : [
         "transaction",
         "Inside a transaction, use its client instead of the pool, and end the transaction on every path.",

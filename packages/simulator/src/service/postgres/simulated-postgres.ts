@@ -1,8 +1,9 @@
 /** The database server of one run. It is a simulated process, so that the watchdog ends an endless statement. */
+import { types } from "node:util";
 import type { PeerAddress } from "@chronik/transport-tcp";
 import type { VirtualProcess } from "../../sandbox/virtual-process.ts";
 import { markRows } from "../checks.ts";
-import { RunFailure } from "../failure.ts";
+import { errorText, RunFailure } from "../failure.ts";
 import type { Sql } from "../types.ts";
 import type { Engine } from "./engine.ts";
 import { PostgresServer, waitText } from "./server.ts";
@@ -49,9 +50,13 @@ export class SimulatedPostgres {
     for (let delayMs = 4; !state.isGranted; delayMs = Math.min(POLL_MS_MAX, 2 * delayMs)) await wait(delayMs);
     let last: Promise<unknown> = Promise.resolve();
     const sql = <Row>(text: string, parameters: readonly unknown[] = []): Promise<Row[]> => {
+      const site = new Error();
       const rows = last.then(() => {
         if (state.isOver) throw new Error("sql() was called after the check had ended; await its result");
-        return this.#select<Row>(text, parameters);
+        return this.#select<Row>(text, parameters).catch((error: Error) => {
+          // The report names the line of the check.
+          throw Object.assign(error, { stack: site.stack?.replace(/^.*/, () => errorText(error)) });
+        });
       });
       // The caller gets the error.
       last = rows.catch(() => {});
@@ -74,9 +79,18 @@ export class SimulatedPostgres {
     }
     this.#engine.query("BEGIN READ ONLY");
     try {
-      return markRows(await this.#engine.rows<Row>(text, parameters));
+      return markRows(inThisRealm(await this.#engine.rows<Row>(text, parameters)) as Row[]);
     } finally {
       this.#engine.query("ROLLBACK");
     }
   }
+}
+
+/** PGlite runs in the main realm, and Jest's strict comparisons reject the objects of another realm. */
+function inThisRealm(value: unknown): unknown {
+  if (typeof value !== "object" || value === null) return value;
+  if (Array.isArray(value)) return Array.from(value, inThisRealm);
+  if (types.isDate(value)) return new Date(value);
+  if (types.isUint8Array(value)) return Buffer.from(value);
+  return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, inThisRealm(each)]));
 }

@@ -15,6 +15,11 @@ export function kindOf(sql: string): SqlKind {
   return /^(rollback|abort)\b/i.test(code) ? "rollback" : "read";
 }
 
+/** Unlike {@link kindOf}, assumes that functions only read. */
+export function modifiesRows(sql: string): boolean {
+  return WRITE.test(codeOf(sql));
+}
+
 /** The engine cannot wait for the client's data in the middle of a statement. */
 export function copiesFromClient(sql: string): boolean {
   return /(^|;)\s*copy\b[^;]*\bfrom\s+stdin\b/i.test(codeOf(sql));

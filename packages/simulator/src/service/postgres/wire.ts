@@ -12,6 +12,8 @@ export interface SqlError {
   /** The SQLSTATE. */
   readonly code: string;
   readonly message: string;
+  /** The character of the statement to which it refers, from 1, or 0 if there is none. */
+  readonly position?: number;
 }
 
 /** Builds a message. Strings get their terminating zero. */
@@ -71,7 +73,7 @@ export function errorOf(response: readonly Message[]): SqlError | undefined {
   const body = response.find(({ type }) => type === "E")?.body;
   const fields = body?.toString().split("\0");
   const field = (letter: string): string => fields?.find((each) => each[0] === letter)?.slice(1) ?? "";
-  return fields && { code: field("C"), message: field("M") };
+  return fields && { code: field("C"), message: field("M"), position: Number(field("P")) };
 }
 
 export function errorMessage({ code, message: text }: SqlError, severity = "ERROR"): Message {

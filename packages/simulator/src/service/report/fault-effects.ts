@@ -2,7 +2,7 @@
 import type { Effect } from "../journal.ts";
 import type { Statement } from "../postgres/requests.ts";
 import type { Activity } from "./activity.ts";
-import { type Call, type Finding, hasFailed, isCall, isWrite, transactionEnd } from "./calls.ts";
+import { type Call, type Finding, hasFailed, isCall, isStored, isWrite, transactionEnd } from "./calls.ts";
 import { timeText } from "./text.ts";
 
 /** Time that the write which a pause has held up takes to arrive. */
@@ -74,12 +74,14 @@ function interruptedWork(
   earlier: readonly Activity[],
   later: readonly Activity[],
 ): Finding[] {
-  const write = earlier.filter(isCall).findLast((each) => each.process === process && each.isWrite);
-  if (write === undefined || write.atMs < earlier.at(-1)!.atMs - SAME_RECORD_MS) return [];
+  const write = recentWrite(process, earlier, earlier.at(-1)?.atMs ?? 0);
+  if (write === undefined) return [];
   const isSkipped =
     next?.kind === "query" && !later.some((each) => isSameCall(each, { ...next.statement, kind: "query" }));
   const remark =
-    isSkipped && isRedelivered(process, earlier, later) ? skippedText("that the crash prevented") : undefined;
+    isSkipped && isStored(write, [...earlier, ...later]) && isRedelivered(process, earlier, later)
+      ? skippedText("that the crash prevented")
+      : undefined;
   return [{ activities: [write], remark }];
 }
 
@@ -94,7 +96,12 @@ function ignoredFailure(call: Call, own: readonly Activity[], all: readonly Acti
     sequel !== undefined && isCall(sequel) && valuesOf(sequel).some((value) => isFirstIn(value, call, all));
   if (mayBeRetried) return { activities: [call] };
   const failed = `that failed at ${timeText(call.atMs)}`;
-  if (isRedelivered(call.process, earlier, later)) return { activities: [call], remark: skippedText(failed) };
+  if (isRedelivered(call.process, earlier, later)) {
+    const write = recentWrite(call.process, earlier, call.atMs);
+    return write !== undefined && isStored(write, all)
+      ? { activities: [write, call], remark: skippedText(failed) }
+      : { activities: [call] };
+  }
   const next = own
     .slice(own.indexOf(call))
     .find(({ kind }) => ["exit", "leave", "commit", "acknowledge"].includes(kind));
@@ -105,6 +112,12 @@ function ignoredFailure(call: Call, own: readonly Activity[], all: readonly Acti
     activities: [call, next],
     remark: `${call.process} never repeated the ${what} ${failed}, and committed its offset anyway. Look for code that ${advice}, and continues.`,
   };
+}
+
+function recentWrite(process: string, earlier: readonly Activity[], nowMs: number): Call | undefined {
+  return earlier
+    .filter(isCall)
+    .findLast((each) => each.process === process && each.isWrite && each.atMs > nowMs - SAME_RECORD_MS);
 }
 
 function skippedText(which: string): string {

@@ -6,6 +6,9 @@ import type { Activity, SentRecord } from "./activity.ts";
 import { actorOf } from "./activity-text.ts";
 import { hasFailed, isCall, isStored, type Produce, transactionEnd } from "./calls.ts";
 
+/** More deliveries than the faults of a run can explain. */
+const RETRIED_FETCHES = 6;
+
 /** What happened to one input. */
 interface Trail {
   readonly input: TopicRecord;
@@ -160,8 +163,11 @@ function conclusionOf(
     );
   }
   const deliveries = `${name} was delivered ${["once", "twice"][fetches.length - 1] ?? `${fetches.length} times`}`;
+  const isRetried =
+    fetches.length > RETRIED_FETCHES && commits.length === 0 && !all.some(({ kind }) => kind === "expelled");
+  const retried = isRetried ? " The handler probably throws; the client's log shows the error." : "";
   if (problem === "lagging") {
-    return `${deliveries}, and ${commits.length === 0 ? "no process tried to commit it" : "no commit took effect"}.`;
+    return `${deliveries}, and ${commits.length === 0 ? "no process tried to commit it" : "no commit took effect"}.${retried}`;
   }
   if (problem === "duplicated") {
     const firstWrite = results[0]?.atMs ?? 0;
@@ -190,7 +196,8 @@ function conclusionOf(
   if (stored !== undefined && fetches.at(-1)!.atMs > stored.atMs) {
     return `${name} updated the ${stored.kind === "store" ? "store" : "database"} and was delivered again, but ${output} was never written.`;
   }
-  if (commits.length === 0) return `${deliveries}, but ${output} was never written, and it was not committed.`;
+  if (commits.length === 0)
+    return `${deliveries}, but ${output} was never written, and it was not committed.${retried}`;
   return `${name} was committed although ${output} had not been written, so it was not delivered again.`;
 }
 

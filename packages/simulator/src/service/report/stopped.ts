@@ -50,7 +50,7 @@ function stoppedConsumer(name: string, own: readonly Activity[], run: Run): Omit
       "this after an error that it does not retry; log the error of its CRASH event and exit.";
     return { atMs: last.atMs, remark };
   }
-  const { atMs } = run.journal.findLast((each) => each.kind === "request" && each.process === name) ?? last;
+  const { atMs } = run.journal.findLast((each) => "frame" in each && each.process === name) ?? last;
   if (atMs > endMs - SILENCE_MS) return undefined;
   const remark = `${consumer} sent no request after ${timeText(atMs)}. It has stopped, or a handler never returns.`;
   return { atMs, remark };

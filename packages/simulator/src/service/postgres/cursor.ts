@@ -1,0 +1,42 @@
+/**
+ * A driver's cursor outside a transaction. It would hold the session until its last row, while the usual loop over it
+ * writes through another connection. Its rows are therefore read at once, which matches its snapshot, and sent from here.
+ */
+import type { Commands } from "./requests.ts";
+import { errorOf, type Message, message } from "./wire.ts";
+
+const PORTAL_SUSPENDED = message("s");
+
+/** Returns the number of rows that a request reads from a cursor, or 0 if it is another request. */
+export function rowLimitOf({ messages }: Commands): number {
+  const [execute, flush] = messages.slice(-2);
+  return execute?.type === "E" && flush?.type === "H" ? execute.body.readInt32BE(execute.body.length - 4) : 0;
+}
+
+export class BufferedCursor {
+  /** The remaining rows, and the message that completes the command. */
+  #rest: Message[] = [];
+
+  /** Returns the response to a request for which {@link rowLimitOf} is positive. */
+  read(commands: Commands, execute: (commands: Commands) => Message[]): Message[] {
+    let head: Message[] = [];
+    if (this.#rest.length === 0 || commands.messages.some(({ type }) => type === "B")) {
+      const portal = commands.messages.at(-2)!.body.subarray(0, -4);
+      const response = execute({
+        ...commands,
+        messages: commands.messages.with(-2, message("E", portal, Buffer.alloc(4))),
+      });
+      if (errorOf(response) !== undefined) return response;
+      const isResult = ({ type }: Message): boolean => type === "D" || type === "C";
+      head = response.filter((each) => !isResult(each));
+      this.#rest = response.filter(isResult);
+    }
+    const limit = rowLimitOf(commands);
+    if (this.#rest.length <= limit) return [...head, ...this.#rest.splice(0)];
+    return [...head, ...this.#rest.splice(0, limit), PORTAL_SUSPENDED];
+  }
+
+  close(): void {
+    this.#rest = [];
+  }
+}
