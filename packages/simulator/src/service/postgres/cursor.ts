@@ -3,7 +3,7 @@
  * writes through another connection. Its rows are therefore read at once, which matches its snapshot, and sent from here.
  */
 import type { Commands } from "./requests.ts";
-import { errorOf, type Message, message } from "./wire.ts";
+import { errorOf, type Message, message, tagsOf } from "./wire.ts";
 
 const PORTAL_SUSPENDED = message("s");
 
@@ -32,8 +32,10 @@ export class BufferedCursor {
       this.#rest = response.filter(isResult);
     }
     const limit = rowLimitOf(commands);
-    if (this.#rest.length <= limit) return [...head, ...this.#rest.splice(0)];
-    return [...head, ...this.#rest.splice(0, limit), PORTAL_SUSPENDED];
+    if (this.#rest.length > limit) return [...head, ...this.#rest.splice(0, limit), PORTAL_SUSPENDED];
+    // The tag counts only the rows of the last read.
+    const tags = tagsOf(this.#rest).map((tag) => message("C", tag.replace(/\d+$/, `${this.#rest.length - 1}`)));
+    return [...head, ...this.#rest.splice(0).slice(0, -1), ...tags];
   }
 
   close(): void {
