@@ -42,6 +42,7 @@ export async function checkRunners(steps, project) {
   );
   const dependencies = `npx jest --testTimeout=${TIMEOUT_MS} dependencies.test.cjs`;
   jobs.push(() => steps.try("jest with PostgreSQL and nock", () => runCommand(dependencies, project)));
+  jobs.push(() => steps.try("MSW", () => runCommand("node msw.mjs", project)));
   await inParallel([...jobs, () => steps.try("TypeScript: node10, node16 and bundler", () => compile(project))]);
   for (const [client, files] of traceFiles) {
     await steps.try(`${client}: the same traces under every runner and import order`, () => {

@@ -85,7 +85,13 @@ function simulatedSocket(process: VirtualProcess, url: URL): net.Socket | null {
   const socket = new net.Socket();
   // As in `connectSocket`, the socket of a dead process never connects.
   if (process.isDead) return Object.assign(socket, { connecting: true });
-  return tryToConnect(process, socket, addressOfUrl(url), url.protocol !== "http:") ? socket : null;
+  const isTls = url.protocol !== "http:";
+  if (!tryToConnect(process, socket, addressOfUrl(url), isTls)) return null;
+  // Some clients wait for these events, or time them.
+  process.after(0, () => socket.emit("lookup", null, "127.0.0.1", 4, url.hostname));
+  if (!isTls) return socket;
+  socket.once("ready", () => socket.emit("secureConnect"));
+  return Object.assign(socket, { encrypted: true, authorized: true });
 }
 
 function connectTo(process: VirtualProcess, url: URL, call: string): net.Socket {
@@ -136,7 +142,9 @@ async function exchange(process: VirtualProcess, request: Request, body: Buffer 
     const response = new Response(bytes.length === 0 ? null : bytes, {
       status: message.statusCode!,
       statusText: message.statusMessage!,
-      headers: message.headers as Record<string, string>,
+      headers: Object.entries(message.headersDistinct).flatMap(([name, values]) =>
+        values!.map((value): [string, string] => [name, value]),
+      ),
     });
     return Object.defineProperty(response, "url", { value: request.url });
   } catch (cause) {

@@ -25,6 +25,12 @@ const PORTS: readonly (readonly [advice: string, ports: readonly number[]])[] = 
 
 /** @param address An address, or the path of an IPC socket. */
 export function adviceFor(address: PeerAddress | string, { isTls = false } = {}): string {
+  const isProxy = (name: string): boolean =>
+    /^(https?|all)_proxy$/i.test(name) &&
+    typeof address !== "string" &&
+    `${process.env[name]}`.includes(`${address.host}:${address.port}`);
+  const variable = Object.keys(process.env).find(isProxy);
+  if (variable !== undefined) return `That is the proxy in ${variable}. Unset the variable for the test.`;
   const port = typeof address === "string" ? 0 : address.port;
   const advice = PORTS.find(([, ports]) => ports.includes(port))?.[0] ?? ADVICE.other;
   const isSimulated = [ADVICE.brokers, ADVICE.schemaRegistry, ADVICE.postgres].includes(advice);

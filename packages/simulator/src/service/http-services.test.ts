@@ -56,6 +56,23 @@ test.for([
   expect([message, handled.includes(n)]).toEqual([problem, isHandled]);
 });
 
+test("emits secureConnect, for which some clients wait", async () => {
+  const connect = () =>
+    new Promise((resolve) => get(ORIGIN).on("socket", (socket) => socket.on("secureConnect", () => resolve(true))));
+  expect(await resultOf(() => new Response(), connect)).toEqual([true]);
+});
+
+test("keeps cookies apart", async () => {
+  const handler = () =>
+    new Response("", {
+      headers: [
+        ["set-cookie", "a=1"],
+        ["set-cookie", "b=2"],
+      ],
+    });
+  expect(await resultOf(handler, async () => (await fetch(ORIGIN)).headers.getSetCookie())).toEqual([["a=1", "b=2"]]);
+});
+
 test("fails the run if a handler returns no response, or another origin is called", async () => {
   await expect(resultOf((() => ({})) as never, () => fetch(ORIGIN))).rejects.toThrow(
     /handler for https:.* must return a Response/,

@@ -105,9 +105,9 @@ export class HttpServices {
     }
     const bytes = Buffer.from(await response.arrayBuffer());
     const isLost = fault === undefined && isWrite && caller.fault(["httpLostResponses"], true) !== undefined;
-    record(response.status, isLost ? "lost" : "received");
-    if (isLost) return void outgoing.destroy();
     if (fault?.kind === "httpDelays") await sleep(fault.durationMs);
+    record(response.status, isLost || outgoing.destroyed ? "lost" : "received");
+    if (isLost) return void outgoing.destroy();
     outgoing.writeHead(response.status, [...response.headers].flat()).end(bytes);
   }
 }

@@ -28,7 +28,7 @@ export interface QueryEvent extends Statement {
   readonly response: "received" | "lost" | "none";
 }
 
-/** A request to a handler of the test, at the time at which the handler returned. */
+/** A request to a handler of the test, at the time at which its response is sent. */
 export interface HttpEvent {
   readonly kind: "http";
   readonly method: string;

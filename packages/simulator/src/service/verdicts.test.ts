@@ -1,3 +1,4 @@
+/** @module-tag long */
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Kafka } from "kafkajs";
@@ -29,13 +30,16 @@ test("calls beforeRun before every run, including the repetition of a seed", asy
 
 test.for([
   ["throws", () => JSON.parse("no price"), /consumer of app-1 in group g stopped at [\s\S]*no price/],
-  ["never returns", () => new Promise<void>(() => {}), /consumer of app-1 in group g sent no request after/],
+  ["never returns", () => new Promise<void>(() => {}), /consumer of app-1 in group g sent no heartbeat after/],
 ] as const)("reports a consumer whose handler %s", { timeout: 60_000 }, async ([, eachMessage, report]) => {
   async function app({ brokers }: ProcessContext) {
     setInterval(() => console.log("running"), 2000);
     const consumer = new Kafka({ brokers }).consumer({ groupId: "g" });
     await consumer.subscribe({ topic: "in", fromBeginning: true });
     await consumer.run({ eachMessage });
+    const healthy = new Kafka({ brokers, logLevel: 0 }).consumer({ groupId: "audit" });
+    await healthy.subscribe({ topic: "in" });
+    await healthy.run({ eachMessage: async () => {} });
   }
   const simulation = simulate({
     ...QUICK,
@@ -45,6 +49,34 @@ test.for([
     check: ({ records }) => atLeastOnce(records("in"), []),
   });
   await expect(simulation).rejects.toThrow(report);
+});
+
+test("names the bug with which KafkaJS loses part of a send", { timeout: 120_000 }, async () => {
+  async function app({ brokers }: ProcessContext) {
+    const producer = new Kafka({ brokers }).producer();
+    const consumer = new Kafka({ brokers }).consumer({ groupId: "g", maxWaitTimeInMs: 500 });
+    consumer.on(consumer.events.CRASH, ({ payload }) => payload.restart || process.exit(1));
+    await producer.connect();
+    await consumer.subscribe({ topic: "in", fromBeginning: true });
+    await consumer.run({
+      eachBatch: async ({ batch }) =>
+        void (await producer.send({
+          topic: "out",
+          messages: batch.messages.map(({ key, value }) => ({ key, value })),
+        })),
+    });
+  }
+  const simulation = simulate({
+    faults: ["brokerCrashes"],
+    settleMs: 60_000,
+    topics: {
+      in: { input: Array.from({ length: 200 }, (_, n) => ({ key: `k-${n}`, value: "v" })) },
+      out: { partitions: 6 },
+    },
+    processes: { app },
+    check: ({ records }) => atLeastOnce(records("in"), records("out")),
+  });
+  await expect(simulation).rejects.toThrow(/KafkaJS 2.2.4 loses a batch/);
 });
 
 test("a pause holds up the write before which it begins", async () => {

@@ -4,15 +4,18 @@
  */
 
 export const LOCKS_DIRECTORY = "/locks";
-/** The SQLSTATE of a statement that must be repeated once a lock is free. */
-export const MUST_WAIT = "CK001";
+/** The error message of a statement that must be repeated once a lock is free. */
+export const MUST_WAIT = "waiting for an advisory lock";
 
 const KEYS = { bigint: "$1::text", "int, int": "$1 || ',' || $2" };
 
 function definition(name: string, types: string, result: "boolean" | "void", operation: string): string {
   const succeeds = `pg_stat_file('${LOCKS_DIRECTORY}/' || ${operation}, true) IS DISTINCT FROM NULL`;
+  // `WHEN OTHERS` does not catch this error.
   const body =
-    result === "boolean" ? `RETURN ${succeeds}` : `IF NOT ${succeeds} THEN RAISE SQLSTATE '${MUST_WAIT}'; END IF`;
+    result === "boolean"
+      ? `RETURN ${succeeds}`
+      : `IF NOT ${succeeds} THEN RAISE query_canceled USING MESSAGE = '${MUST_WAIT}'; END IF`;
   // PostgreSQL calls a built-in function by its id, so replacing its body has no effect.
   return `ALTER FUNCTION pg_catalog.${name}(${types}) RENAME TO original_${name};
     CREATE FUNCTION pg_catalog.${name}(${types}) RETURNS ${result} LANGUAGE plpgsql STRICT SECURITY DEFINER

@@ -135,6 +135,7 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
     const body = async (context: ProcessContext) => {
       const [one, two] = [await connect(context), await connect(context)];
       await one.query("SELECT enter('a')");
+      assert.equal(await first(two, "SELECT current_setting('app.tenant', true)"), "");
       await two.query("SET SESSION AUTHORIZATION bob");
       const show = "SELECT concat(current_user, ' ', current_setting('app.tenant', true))";
       return [await first(one, show), await first(two, show)];
@@ -161,6 +162,7 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
         await codeOf(two, "SELECT f()"),
         await codeOf(two, "INSERT INTO t VALUES (1)"),
       ];
+      assert.equal(await codeOf(two, "BEGIN; SELECT; COMMIT; SELECT pg_advisory_lock(1)"), "55P03");
       await two.query("SELECT pg_advisory_unlock(2)");
       await waiting;
       await one.query("SELECT pg_advisory_unlock(3)");
@@ -201,6 +203,25 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
       return [...codes, (await sql`SELECT sum(n)::int FROM t`)[0]!.sum];
     });
     expect(result).toEqual(["22012", "42703", "0A000", 21]);
+  });
+
+  test("answers the query for an enum that postgres.js makes during a transaction", async () => {
+    const setup = "CREATE TYPE mood AS ENUM ('ok'); CREATE TABLE t (m mood)";
+    const body = async ({ postgresUrl }: ProcessContext) => {
+      const sql = postgres(postgresUrl, { max: 1 });
+      await sql.begin((tx) => tx`INSERT INTO t VALUES (${"ok"}) RETURNING m`);
+      return [...(await sql`SELECT array_agg(m) AS moods FROM t`)];
+    };
+    expect(await resultOf(body, { postgres: { setup } })).toEqual([{ moods: ["ok"] }]);
+  });
+
+  test("warns if a failure may be due to waiting for the session", async () => {
+    const body = async (context: ProcessContext) => {
+      const [one, two] = [await connect(context), await connect(context)];
+      await one.query("BEGIN");
+      await Promise.all([two.query("SELECT"), sleep(1500).then(() => one.query("COMMIT"))]);
+    };
+    await expect(resultOf(body)).rejects.toThrow(/Statements waited up to 1.5 s/);
   });
 
   test("lets a loop over a cursor write through another connection", async () => {

@@ -2,14 +2,15 @@
  * Serves many connections with an engine that has one session.
  *
  * Invariant: a connection holds the session from its first message until PostgreSQL reports that no transaction is open.
- * The others wait, and get their turns in order.
+ * The others wait, and get their turns in order. The exception is a query for types, which postgres.js makes on a second
+ * connection while a transaction waits for the result.
  */
 import { AdvisoryLocks, MUST_WAIT } from "./advisory-locks.ts";
 import { BufferedCursor, rowLimitOf } from "./cursor.ts";
 import type { Engine } from "./engine.ts";
 import type { Commands, Request, Statement } from "./requests.ts";
 import { Session, SessionState } from "./session.ts";
-import { copiesFromClient, modifiesRows } from "./sql-text.ts";
+import { copiesFromClient, modifiesRows, readsTypes } from "./sql-text.ts";
 import { errorMessage, errorOf, type Message, message, type SqlError, splitString, tagsOf } from "./wire.ts";
 
 /** The client's end of a connection. */
@@ -62,7 +63,8 @@ export const DEADLOCK: SqlError = { code: "40P01", message: "deadlock detected" 
 const NO_COPY = { code: "0A000", message: "COPY FROM STDIN is not simulated; use INSERT" };
 const LOCK_IN_TRANSACTION = {
   code: "55P03",
-  message: "the simulation cannot wait inside a transaction for another connection's session-level advisory lock",
+  message:
+    "the simulation cannot wait inside or directly after a transaction for another connection's session-level advisory lock",
 };
 
 export class PostgresServer {
@@ -76,6 +78,8 @@ export class PostgresServer {
   /** Whether the holder has begun a transaction explicitly. */
   #isInBlock = false;
 
+  /** Whether a query would disturb the holder: it has failed, has an open portal, or may yet set its isolation level. */
+  #isFragile = true;
   /** Whether the holder's statement is in `pg_sleep`. */
   #isSleeping = false;
   readonly #after: Delay;
@@ -117,7 +121,7 @@ export class PostgresServer {
     const [waiter] = [...this.#connections]
       .filter((each) => each !== holder && each.tasks.length > 0 && !this.#awaitsLock(each))
       .sort((one, other) => one.tasks[0]!.atMs - other.tasks[0]!.atMs);
-    if (holder === null || waiter === undefined) return undefined;
+    if (holder === null || waiter === undefined || this.#isSleeping) return undefined;
     const { task, atMs } = waiter.tasks[0]!;
     return {
       sinceMs: Math.max(atMs, this.#heldSinceMs),
@@ -141,10 +145,15 @@ export class PostgresServer {
       const [next] = each.tasks;
       if (next === undefined || this.#awaitsLock(each) || (this.#isSleeping && each === this.#holder)) continue;
       const needsSession = next.task.kind === "commands" || next.task.kind === "reserve";
-      if (needsSession && this.#holder !== null && this.#holder !== each) continue;
+      if (needsSession && this.#holder !== null && this.#holder !== each && !this.#admitsGuest(next.task)) continue;
       if (first === undefined || next.atMs < first.tasks[0]!.atMs) first = each;
     }
     return first;
+  }
+
+  #admitsGuest(task: Task): boolean {
+    const isPossible = this.#isInBlock && !this.#isFragile && !this.#isSleeping;
+    return isPossible && task.kind === "commands" && readsTypes(task.statement?.sql ?? "");
   }
 
   #run(connection: Connection): void {
@@ -163,6 +172,9 @@ export class PostgresServer {
     } else if (task.kind === "end") this.#close(connection);
     else if (task.kind !== "commands" || connection.phase !== "authenticated") {
       this.#close(connection, { code: "28P01", message: "password authentication failed; use the whole postgresUrl" });
+    } else if (this.#holder !== null && this.#holder !== connection) {
+      const response = this.#session.executeAsGuest(state, task, task.error);
+      this.#respond(connection, { commands: task, response, waitedMs: 0 });
     } else {
       const isFirst = this.#holder === null;
       const error = this.#hold(connection);
@@ -192,8 +204,12 @@ export class PostgresServer {
     const restoreLocks = this.#locks.save();
     const { response, status } = this.#exchange(connection, commands, isFirst);
     const sleptMs = engine.takeSleptMs();
-    const mustWait = errorOf(response)?.code === MUST_WAIT;
-    const cannotWait = mustWait && (status !== "I" ? LOCK_IN_TRANSACTION : this.#closesCycle(connection) && DEADLOCK);
+    const hasPortal = status === undefined && commands.messages.some(({ type }) => type === "B" || type === "E");
+    const isStarting = /^\s*(begin|start|set)\b/i.test(connection.lastStatement?.sql ?? "");
+    this.#isFragile = status === "E" || errorOf(response) !== undefined || hasPortal || isStarting;
+    const mustWait = errorOf(response)?.message === MUST_WAIT;
+    const isUndone = status === "I" && !tagsOf(response).includes("COMMIT");
+    const cannotWait = mustWait && (!isUndone ? LOCK_IN_TRANSACTION : this.#closesCycle(connection) && DEADLOCK);
     const finish = (): void => {
       this.#isSleeping = false;
       if (status === "I") {
@@ -234,8 +250,8 @@ export class PostgresServer {
     // A driver that only asks for a statement's types must not stall the others until it executes it.
     const onlyPrepares = isFirst && !messages.some(({ type }) => type === "B");
     if (!(isBuffered || onlyPrepares) || errorOf(response) !== undefined) return { response, status };
-    this.#session.sync();
-    return { response, status: "I" };
+    const committed = this.#session.sync();
+    return { response: errorOf(committed) === undefined ? [...response, ...committed] : committed, status: "I" };
   }
 
   /** Whether the holder of the lock that was just denied waits, directly or not, for a lock of this connection. */
@@ -248,7 +264,7 @@ export class PostgresServer {
   #respond(connection: Connection, { commands, response, waitedMs }: Omit<Execution, "isInTransaction">): void {
     if (tagsOf(response).includes("DISCARD ALL")) this.#locks.clear(connection);
     const bytes = Buffer.concat(response.filter(({ type }) => type !== "A").map((each) => each.bytes));
-    const isInTransaction = this.#holder !== null && this.#isInBlock;
+    const isInTransaction = this.#holder === connection && this.#isInBlock;
     connection.peer.send(bytes, { commands, response, isInTransaction, waitedMs });
     for (const notification of response.filter(({ type }) => type === "A")) {
       const [channel] = splitString(notification.body.subarray(4));

@@ -90,7 +90,7 @@ export class Session {
     });
     const tags = tagsOf(response).join();
     const text = `${statement?.sql} ${statement?.parameters.join(" ")}`;
-    if (/\b(SET|RESET|DISCARD|DO)\b/.test(tags) || /\bset_config\b/i.test(text)) {
+    if (/\b(SET|RESET|DISCARD|DO)\b/.test(tags) || /\bset_config\b/i.test(text) || this.#setters !== "") {
       this.#hasChangedSettings = true;
       for (const name of settingNamesIn(text)) state.customNames.add(name);
     }
@@ -105,9 +105,18 @@ export class Session {
     return response;
   }
 
-  /** Ends the implicit transaction in which a statement was prepared. */
-  sync(): void {
-    this.#engine.send(SYNC);
+  /** Like {@link execute}, inside the transaction of another connection, which is not affected. */
+  executeAsGuest(state: SessionState, commands: Commands, error?: SqlError): Message[] {
+    this.#engine.query("SAVEPOINT guest");
+    const response = this.execute(state, commands, error);
+    this.sync();
+    this.#engine.query("ROLLBACK TO guest; RELEASE guest");
+    return response.map((each) => (each.type === "Z" ? message("Z", Buffer.from("I")) : each));
+  }
+
+  /** Commits the implicit transaction of a statement. Returns the error and the notifications that this causes. */
+  sync(): Message[] {
+    return this.#engine.send(SYNC).filter(({ type }) => type !== "Z");
   }
 
   /** Rolls back, also between two messages of one statement. */

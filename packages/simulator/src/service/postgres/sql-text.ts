@@ -5,7 +5,8 @@ export type SqlKind = "begin" | "commit" | "rollback" | "write" | "read";
 const STRINGS_AND_COMMENTS = /'(?:[^']|'')*'|"(?:[^"]|"")*"|--.*|\/\*[\s\S]*?\*\//g;
 const WRITE = /\b(insert|delete|merge|truncate|call|notify)\b|(?<!\b(for|key)\s+)\bupdate\b/i;
 /** A function that is called without a table may write. */
-const FUNCTION_CALL = /^select\s+(?!pg_|now\b|version\b|current_|set_config\b)[\w."]+\s*\((?![\s\S]*\bfrom\b)/i;
+const FUNCTION_CALL =
+  /^select\s+([^()]*\bfrom\s+)?(?!pg_|now\b|version\b|current_|set_config\b|generate_|unnest\b)[\w."]+\s*\((?![\s\S]*\bfrom\b)/i;
 
 export function kindOf(sql: string): SqlKind {
   const code = codeOf(sql);
@@ -18,6 +19,11 @@ export function kindOf(sql: string): SqlKind {
 /** Unlike {@link kindOf}, assumes that functions only read. */
 export function modifiesRows(sql: string): boolean {
   return WRITE.test(codeOf(sql));
+}
+
+/** Whether it is a driver's query for the definitions of types. */
+export function readsTypes(sql: string): boolean {
+  return /\bfrom\s+(pg_catalog\.)?pg_type\b/i.test(sql) && !modifiesRows(sql);
 }
 
 /** The engine cannot wait for the client's data in the middle of a statement. */

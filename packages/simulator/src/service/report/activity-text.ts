@@ -111,7 +111,7 @@ function queryText(query: QueryEvent): string {
 function httpText({ method, url, body, status, response }: HttpEvent): string {
   const text = `${method} ${clipped(url, 80)}${body === "" ? "" : ` ${clipped(body, 50)}`}`;
   if (response === "none") return `loses its connection while it sends ${text}`;
-  return `sends ${text}: status ${status}${response === "lost" ? ", but the response is lost" : ""}`;
+  return `sends ${text}: status ${status}${response === "lost" ? ", but the response is lost or too late" : ""}`;
 }
 
 function offsetsText({ partition, first, last }: Offsets): string {

@@ -3,7 +3,7 @@ import { groupBy } from "@chronik/common";
 import type { Run } from "../run.ts";
 import type { Activity } from "./activity.ts";
 import { type Finding, isWrite, type Produce } from "./calls.ts";
-import { isMissingFromLog } from "./record-story.ts";
+import { isInLog, isMissingFromLog } from "./record-story.ts";
 import { timeText } from "./text.ts";
 
 /** The newest version of Produce that KafkaJS has. The other clients that run in the simulator use later ones. */
@@ -18,7 +18,9 @@ export function clientBugs(run: Run, all: readonly Activity[]): (Finding & { rea
     .filter(({ version }) => version === KAFKAJS_PRODUCE_VERSION);
   const attempts = groupBy(sends, ({ process, partition, records }) => JSON.stringify([process, partition, records]));
   return [...attempts.values()].flatMap((own) => {
-    const finding = omittedFromRetry(own, sends, all) ?? reusedSequence(own.at(-1)!, sends, run);
+    const finding =
+      (isInLog(own[0]!, run) ? undefined : omittedFromRetry(own, sends, all)) ??
+      reusedSequence(own.at(-1)!, sends, run);
     return finding === undefined ? [] : [{ ...finding, send: own.at(-1)! }];
   });
 }
@@ -54,7 +56,7 @@ function omittedFromRetry(
   return {
     activities: [sibling, last],
     remark:
-      "A known bug in the client, KafkaJS 2.2.4, very likely lost these records, not your service. " +
+      "Unless your code ignores an error of send(), a known bug in the client, KafkaJS 2.2.4, lost these records. " +
       `${partition} moved from broker ${last.node} to broker ${leader}, which had already acknowledged its part of the ` +
       `send at ${timeText(first.atMs)}. KafkaJS then omits the partition from its retry, and send() still resolves. ` +
       'To avoid this, send to one partition at a time. See "KafkaJS 2.2.4 loses a batch" in troubleshooting-clients.md.',

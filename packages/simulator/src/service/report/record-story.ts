@@ -51,12 +51,17 @@ export function recordStory(run: Run, all: readonly Activity[], evidence: Eviden
 }
 
 /** Whether the broker acknowledged a send whose records the check did not find at their offsets. */
-export function isMissingFromLog(activity: Activity, { contents, simulatedMs }: Run): boolean {
+export function isMissingFromLog(activity: Activity, run: Run): boolean {
+  const { contents, simulatedMs } = run;
   if (activity.kind !== "produce" || activity.offset === null || activity.isTransactional) return false;
   // The topics were read shortly before the end.
   if (contents === null || activity.atMs > simulatedMs - 1000) return false;
-  const log = contents.topics.get(activity.partition.replace(/-\d+$/, "")) ?? [];
-  return !log.some((record) => writes(activity, record));
+  return !isInLog(activity, run);
+}
+
+/** Whether the check found any record of a send. */
+export function isInLog(send: Produce, { contents }: Run): boolean {
+  return (contents?.topics.get(send.partition.replace(/-\d+$/, "")) ?? []).some((record) => writes(send, record));
 }
 
 /** Of the first uncommitted records of the partitions, follows the one that was fetched most often. */

@@ -1,5 +1,7 @@
 /** Finds the processes and consumers that have stopped working, and the output that explains why. */
 import { groupBy } from "@chronik/common";
+import * as kafka from "@chronik/kafka-protocol";
+import type { JournalEntry } from "../journal.ts";
 import type { Run } from "../run.ts";
 import type { Activity } from "./activity.ts";
 import { actorOf } from "./activity-text.ts";
@@ -11,15 +13,15 @@ export interface Stop {
   readonly remark: string;
 }
 
-/** A consumer that runs sends heartbeats and fetch requests far more often. */
+/** A consumer that runs sends heartbeats far more often. */
 const SILENCE_MS = 20_000;
 const OUTPUT_LINES = 3;
 const ERROR_LINE = /error|crash|fatal|exception|failed/i;
 
 export function stopsOf(run: Run, all: readonly Activity[], story: readonly Activity[]): Stop[] {
   return [...groupBy(all, actorOf)].flatMap(([process, own]) => {
-    const stop = exited(process, own, story) ?? stoppedConsumer(process, own, run);
-    return stop === undefined ? [] : [{ process, ...stop }];
+    const exit = exited(process, own, story);
+    return (exit === undefined ? stoppedConsumers(process, own, run) : [exit]).map((stop) => ({ process, ...stop }));
   });
 }
 
@@ -38,22 +40,31 @@ function exited(name: string, own: readonly Activity[], story: readonly Activity
   return exits.length > 2 ? { atMs, remark: `${name} keeps failing (${exits.length} times)${reason}.` } : undefined;
 }
 
-function stoppedConsumer(name: string, own: readonly Activity[], run: Run): Omit<Stop, "process"> | undefined {
-  const last = own.findLast(({ kind }) => ["start", "exit", "assignment", "leave"].includes(kind));
-  if (last?.kind !== "leave" && last?.kind !== "assignment") return undefined;
-  const consumer = `The consumer of ${name} in group ${last.group}`;
-  const endMs = run.simulatedMs;
-  if (last.kind === "leave") {
-    if (last.atMs > endMs - SILENCE_MS / 4) return undefined;
+function stoppedConsumers(name: string, own: readonly Activity[], run: Run): Omit<Stop, "process">[] {
+  const current = own.slice(own.findLastIndex(({ kind }) => kind === "start" || kind === "exit") + 1);
+  const changes = current.filter((each) => each.kind === "assignment" || each.kind === "leave");
+  return [...new Map(changes.map((each) => [each.group, each])).values()].flatMap((last) => {
+    const consumer = `The consumer of ${name} in group ${last.group}`;
+    const sign = run.journal.findLast(
+      (each) => "frame" in each && each.process === name && groupOf(each) === last.group,
+    );
+    const { atMs } = sign ?? last;
+    if (atMs > run.simulatedMs - (last.kind === "leave" ? SILENCE_MS / 4 : SILENCE_MS)) return [];
     const remark =
-      `${consumer} stopped at ${timeText(last.atMs)} and never rejoined, but the process kept running. KafkaJS does ` +
-      "this after an error that it does not retry; log the error of its CRASH event and exit.";
-    return { atMs: last.atMs, remark };
-  }
-  const { atMs } = run.journal.findLast((each) => "frame" in each && each.process === name) ?? last;
-  if (atMs > endMs - SILENCE_MS) return undefined;
-  const remark = `${consumer} sent no request after ${timeText(atMs)}. It has stopped, or a handler never returns.`;
-  return { atMs, remark };
+      last.kind === "leave"
+        ? `${consumer} stopped at ${timeText(last.atMs)} and never rejoined, but the process kept running. If the service ` +
+          "did not disconnect it, it crashed; with KafkaJS, log the error of its CRASH event and exit."
+        : `${consumer} sent no heartbeat after ${timeText(atMs)}. It has stopped, or a handler never returns.`;
+    return [{ atMs, remark }];
+  });
+}
+
+/** Returns the group in which a request keeps its sender alive, if any. */
+function groupOf(entry: Extract<JournalEntry, { frame: unknown }>): string | undefined {
+  const frame = entry.kind === "request" ? entry.frame : entry.request;
+  const header = kafka.decodeRequest(frame);
+  const api = [kafka.heartbeat, kafka.consumerGroupHeartbeat, kafka.joinGroup].find((each) => each === header.api);
+  return api && (kafka.decodeRequestBody(api as kafka.AnyApi, frame, header) as { groupId: string }).groupId;
 }
 
 /** Returns the last errors that a process printed until it stopped, or otherwise its last lines. */

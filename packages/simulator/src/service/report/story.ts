@@ -9,7 +9,7 @@ import { clientBugs } from "./client-bugs.ts";
 import { faultEffects } from "./fault-effects.ts";
 import { isMissingFromLog, type RecordStory, recordStory } from "./record-story.ts";
 import { lastOutput, stopsOf } from "./stopped.ts";
-import { timeText } from "./text.ts";
+import { durationText, timeText } from "./text.ts";
 
 export interface Story {
   readonly title: string;
@@ -56,9 +56,10 @@ export function storyOf(run: Run, all: readonly Activity[]): Story {
     title: record === undefined ? "What happened" : `What happened to ${record.subject}`,
     activities,
     remarks: [
-      ...(record?.conclusion === undefined || bug !== undefined ? [] : [record.conclusion]),
+      ...(record?.conclusion === undefined ? [] : [record.conclusion]),
       ...findings.flatMap(({ remark }) => remark ?? []),
       ...slowHandler(run, activities),
+      ...databaseWaits(run, all),
       ...stops.slice(0, 3).map(({ remark }) => remark),
       ...lastOutput(all, witness ?? stalledProcess(run, all, activities), stops[0]?.atMs),
     ],
@@ -152,6 +153,16 @@ function slowHandler({ faults }: Run, story: readonly Activity[]): string[] {
   const expelled = story.find((each) => each.kind === "expelled" && each.silence !== null);
   if (expelled === undefined || faults.some(({ kind }) => kind !== "processCrashes")) return [];
   return ["No fault held up the heartbeats. Look for a handler that takes longer than the session timeout."];
+}
+
+/** Warns of waits that a real database might not have, unless a fault caused them. */
+function databaseWaits({ faults, failure }: Run, all: readonly Activity[]): string[] {
+  const longestMs = all.reduce((most, each) => Math.max(most, each.kind === "query" ? each.waitedMs : 0), 0);
+  if (longestMs < 1000 || faults.length > 0 || failure?.kind === "limit") return [];
+  return [
+    `Statements waited up to ${durationText(longestMs)} for other connections, because the simulated database runs one ` +
+      "transaction at a time. If that caused a timeout or slow progress, the simulation is at fault, not the service.",
+  ];
 }
 
 /** If a group is lagging for no visible reason, the last messages of a client that has given up usually explain it. */
