@@ -21,7 +21,7 @@ export interface Evidence {
   readonly inputs: readonly TopicRecord[];
   /** The ids of those inputs. */
   readonly ids?: readonly string[];
-  /** Where the outputs of the other inputs are: the name of a topic, `the store` or `the database`. */
+  /** Where the outputs of the other inputs are: the name of a topic, or a phrase such as `the store`. */
   readonly destination?: string | undefined;
   /** The outputs of those inputs. */
   readonly outputs: readonly object[];
@@ -138,7 +138,7 @@ export function isRecord(item: object): item is TopicRecord {
 }
 
 export function isEntry(item: object): item is StoreEntry {
-  return !rows.has(item) && Object.keys(item).join() === "key,value";
+  return !rows.has(item) && "key" in item && "value" in item && !isRecord(item);
 }
 
 /** Returns where a record or an entry is stored, such as `orders-1@17`, or the contents of a row. */
@@ -218,7 +218,7 @@ function requireOutputs({ pairs, unmatched: [unmatched] }: Matches): void {
       ? `. The outputs have other ids, such as ${unmatched.id}; check outputId`
       : "";
   const sample = pairs.flatMap(({ outputs }) => outputs)[0];
-  const destination = sample && (isRecord(sample) ? sample.topic : isEntry(sample) ? "the store" : "the database");
+  const destination = sample && destinationOf(sample);
   const where = destination === undefined ? "" : ` in ${destination}`;
   const message = `${share(lost, pairs)} never processed. ${nameOf(lost[0])} has no output${where}${hint}`;
   throw new CheckError(message, {
@@ -228,6 +228,12 @@ function requireOutputs({ pairs, unmatched: [unmatched] }: Matches): void {
     destination,
     outputs: [],
   });
+}
+
+function destinationOf(output: object): string {
+  if (isRecord(output)) return output.topic;
+  if (isEntry(output)) return "the store";
+  return rows.has(output) ? "the database" : "the results";
 }
 
 function share(some: readonly unknown[], all: readonly unknown[]): string {

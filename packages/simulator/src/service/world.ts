@@ -90,7 +90,11 @@ export class World {
       },
     });
     const onDatabaseBug = (error: unknown) =>
-      this.loop.abort(new RunFailure("internal", `the database failed with ${errorText(error)}`, error));
+      this.loop.abort(
+        error instanceof RunFailure
+          ? error
+          : new RunFailure("internal", `the database failed with ${errorText(error)}`, error),
+      );
     this.postgres = engine
       ? new SimulatedPostgres(engine, this.startProcess(POSTGRES_ADDRESS.host, onDatabaseBug))
       : null;

@@ -12,6 +12,8 @@ import { errorOf, message } from "./wire.ts";
 
 /** Real time for which a connection of the setup may wait for another. */
 const SETUP_WAIT_MS_MAX = 10_000;
+/** Commands for psql, with which pg_dump surrounds its output. */
+const PG_DUMP_GUARD = /^\\(un)?restrict \w+/gm;
 
 export class Database {
   readonly engine: Engine;
@@ -26,7 +28,7 @@ export class Database {
   static async open({ setup = "" }: PostgresOptions, signal: AbortSignal | undefined): Promise<Database> {
     const engine = await unlessAborted(Engine.acquire(), signal);
     try {
-      if (typeof setup === "string") runScript(engine, setup);
+      if (typeof setup === "string") runScript(engine, setup.replace(PG_DUMP_GUARD, ""));
       else await runFunction(engine, setup, signal);
       return new Database(engine);
     } catch (cause) {

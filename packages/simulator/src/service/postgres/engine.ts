@@ -20,8 +20,8 @@ const PACKAGE = "@electric-sql/pglite";
 /** The modules of PGlite that `CREATE EXTENSION` can use. */
 const EXTENSIONS = "btree_gin btree_gist citext hstore ltree pg_trgm pgcrypto unaccent uuid_ossp".split(" ");
 const LIBRARIES = "/pglite/lib/postgresql";
-/** These need symbols that PGlite lacks, and a failed load breaks all later ones. */
-const REPLICATION_LIBRARY = /^(libpqwalreceiver|pgoutput|pgrepack)\./;
+/** The other libraries, for replication and for converting encodings, need symbols that PGlite lacks. */
+const LOADED_LIBRARIES = ["plpgsql", "dict_snowball", ...EXTENSIONS.map((name) => name.replace("uuid_", "uuid-"))];
 /** Every run restores the memory, so it is kept small. PostgreSQL must run out of stack before JavaScript does. */
 const SETTINGS = ["shared_buffers=16MB", "max_stack_depth=100kB", "timezone=UTC"];
 const STATEMENT_MS_MAX = 20_000;
@@ -107,8 +107,8 @@ export class Engine {
     // A snapshot does not cover the loader's state, so no library may be loaded after the first one.
     const { FS } = this.#pglite.Module;
     for (const name of FS.readdir(LIBRARIES).filter((each: string) => each.endsWith(".so"))) {
-      if (REPLICATION_LIBRARY.test(name)) FS.unlink(`${LIBRARIES}/${name}`);
-      else this.query(`LOAD '${name}'`);
+      if (LOADED_LIBRARIES.includes(name.slice(0, -3))) this.query(`LOAD '${name}'`);
+      else FS.unlink(`${LIBRARIES}/${name}`);
     }
     this.query(LOCK_FUNCTIONS);
     const startup = message("", Buffer.of(0, 3, 0, 0), "user", "postgres", "database", "postgres", "");

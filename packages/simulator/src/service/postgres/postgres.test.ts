@@ -224,6 +224,17 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
     await expect(resultOf(body)).rejects.toThrow(/Statements waited up to 1.5 s/);
   });
 
+  test("loads a dump, applies the database's settings, and rejects a conversion", async () => {
+    const setup =
+      "\\restrict abc\nCREATE SCHEMA app; CREATE TABLE app.t (); ALTER DATABASE postgres SET search_path = app;";
+    const body = async (context: ProcessContext) => {
+      const client = await connect(context);
+      const code = await client.query("SELECT convert_to('é', 'LATIN1')").catch(({ code }) => code);
+      return [code, await first(client, "SELECT count(*) || to_tsvector('english', 'cats')::text FROM t")];
+    };
+    expect(await resultOf(body, { postgres: { setup } })).toEqual(["58P01", "0'cat':1"]);
+  });
+
   test("lets a loop over a cursor write through another connection", async () => {
     const result = await resultOf(async ({ postgresUrl }) => {
       const sql = postgres(postgresUrl);

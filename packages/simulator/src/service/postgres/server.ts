@@ -5,6 +5,7 @@
  * The others wait, and get their turns in order. The exception is a query for types, which postgres.js makes on a second
  * connection while a transaction waits for the result.
  */
+import { RunFailure } from "../failure.ts";
 import { AdvisoryLocks, MUST_WAIT } from "./advisory-locks.ts";
 import { BufferedCursor, rowLimitOf } from "./cursor.ts";
 import type { Engine } from "./engine.ts";
@@ -246,7 +247,12 @@ export class PostgresServer {
     const response = isBuffered ? cursor.read(commands, execute) : execute(commands);
     const status = response.findLast(({ type }) => type === "Z")?.body.toString();
     if (status !== undefined) return { response, status };
-    if (messages.at(-1)!.type !== "H") throw new Error(`PGlite did not complete ${statement?.sql.slice(0, 200)}`);
+    if (messages.at(-1)!.type !== "H") {
+      throw new RunFailure(
+        "limit",
+        `PGlite crashed, as it does on deeply nested input, in ${statement?.sql.slice(0, 200)}`,
+      );
+    }
     // A driver that only asks for a statement's types must not stall the others until it executes it.
     const onlyPrepares = isFirst && !messages.some(({ type }) => type === "B");
     if (!(isBuffered || onlyPrepares) || errorOf(response) !== undefined) return { response, status };

@@ -15,7 +15,7 @@ export class SessionState {
   readonly channels = new Set<string>();
   /** The Parse message of each prepared statement, by the client's name for it. */
   readonly prepared = new Map<string, Message>();
-  /** The settings from the startup message, to which `RESET` returns. */
+  /** The settings from the startup message. They apply again whenever the connection gets the session. */
   readonly defaults = new Map<string, string>();
   settings: ReadonlyMap<string, string> = new Map();
   /** Candidates for the names of the application's own settings, which `pg_settings` omits. */
@@ -31,6 +31,8 @@ export class SessionState {
 
 export class Session {
   readonly #engine: Engine;
+  /** What `ALTER DATABASE` and `ALTER ROLE` had set when the server started. */
+  readonly #stored: readonly [name: string, value: string][];
   /** The names of all connections' prepared statements in the engine. */
   readonly #names = new Map<SessionState, Map<string, string>>();
   #nameCount = 0;
@@ -44,11 +46,14 @@ export class Session {
 
   constructor(engine: Engine) {
     this.#engine = engine;
+    this.#stored = engine.query(`SELECT split_part(each, '=', 1), substr(each, strpos(each, '=') + 1)
+      FROM pg_catalog.pg_db_role_setting, unnest(setconfig) each
+      WHERE setrole IN (0, 'postgres'::regrole) ORDER BY setrole, setdatabase`) as [string, string][];
   }
 
   /** Applies a connection's settings. No transaction may be open. Returns the error if one is invalid. */
   enter({ defaults, settings }: SessionState): SqlError | undefined {
-    const sql = [...defaults, ...settings]
+    const sql = [...this.#stored, ...defaults, ...settings]
       .map(([name, value]) => `SELECT pg_catalog.set_config(${literal(name)}, ${literal(value)}, false);`)
       .join("");
     if (sql === this.#applied) return undefined;
@@ -107,7 +112,7 @@ export class Session {
 
   /** Like {@link execute}, inside the transaction of another connection, which is not affected. */
   executeAsGuest(state: SessionState, commands: Commands, error?: SqlError): Message[] {
-    this.#engine.query("SAVEPOINT guest");
+    this.#engine.query("SAVEPOINT guest; SET TRANSACTION READ ONLY");
     const response = this.execute(state, commands, error);
     this.sync();
     this.#engine.query("ROLLBACK TO guest; RELEASE guest");

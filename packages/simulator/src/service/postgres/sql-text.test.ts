@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { kindOf } from "./sql-text.ts";
+import { kindOf, readsTypes, subscriptionsOf } from "./sql-text.ts";
 
 test.for([
   ["WITH due AS (SELECT 1) UPDATE t SET n = 1", "write"],
@@ -10,3 +10,15 @@ test.for([
   ["/* delete */ COMMIT", "commit"],
   ["ROLLBACK TO SAVEPOINT a", "begin"],
 ] as const)("%s is a %s", ([sql, kind]) => expect(kindOf(sql)).toBe(kind));
+
+test.for([
+  ["select t.oid from pg_catalog.pg_type t join pg_catalog.pg_namespace n on true", true],
+  ["DO $$ BEGIN IF EXISTS (SELECT FROM pg_type) THEN CREATE TYPE a AS ENUM (); END IF; END $$", false],
+  ["SELECT (SELECT count(*) FROM t) FROM pg_type", false],
+  ["SELECT * FROM pg_type a, t", false],
+  ["SELECT FROM pg_type; COMMIT", false],
+] as const)("%s may run inside another transaction: %s", ([sql, expected]) => expect(readsTypes(sql)).toBe(expected));
+
+test("finds channels with any letters", () => {
+  expect(subscriptionsOf('LISTEN événement; UNLISTEN"A"').map(({ channel }) => channel)).toEqual(["événement", "A"]);
+});

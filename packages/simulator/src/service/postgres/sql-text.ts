@@ -21,9 +21,11 @@ export function modifiesRows(sql: string): boolean {
   return WRITE.test(codeOf(sql));
 }
 
-/** Whether it is a driver's query for the definitions of types. */
+/** Whether it is a single query for the definitions of types, which reads no other table than the catalog's. */
 export function readsTypes(sql: string): boolean {
-  return /\bfrom\s+(pg_catalog\.)?pg_type\b/i.test(sql) && !modifiesRows(sql);
+  const code = codeOf(sql);
+  const readsOthers = /\b(from|join)\s+(?!\s|pg_)|\bfrom\s+[\w.]+(\s+\w+){0,2}\s*,/i.test(code);
+  return /^select\b[^;]*\bfrom\s+(pg_catalog\.)?pg_type\b[^;]*;?$/i.test(code) && !readsOthers;
 }
 
 /** The engine cannot wait for the client's data in the middle of a statement. */
@@ -33,15 +35,17 @@ export function copiesFromClient(sql: string): boolean {
 
 /** Returns the `LISTEN` and `UNLISTEN` commands in order. The channel of `UNLISTEN *` is null. */
 export function subscriptionsOf(sql: string): { readonly listens: boolean; readonly channel: string | null }[] {
-  return [...sql.matchAll(/\b(un)?listen\s*(?:"((?:[^"]|"")+)"|\b([\w$]+)|\*)/gi)].map(([, un, quoted, plain]) => ({
-    listens: un === undefined,
-    channel: quoted?.replaceAll('""', '"') ?? plain?.toLowerCase() ?? null,
-  }));
+  return [...sql.matchAll(/\b(un)?listen\b\s*(?:"((?:[^"]|"")+)"|([\w$\u0080-\uffff]+)|\*)/gi)].map(
+    ([, un, quoted, plain]) => ({
+      listens: un === undefined,
+      channel: quoted?.replaceAll('""', '"') ?? plain?.toLowerCase() ?? null,
+    }),
+  );
 }
 
 /** Returns every dotted name, which includes those of an application's own settings. */
 export function settingNamesIn(text: string): string[] {
-  return text.replaceAll('"', "").match(/\b[a-z_]\w*(\.\w+)+/gi) ?? [];
+  return text.replaceAll('"', "").match(/\b[a-z_][\w$]*(\.[\w$]+)+/gi) ?? [];
 }
 
 export function literal(text: string): string {

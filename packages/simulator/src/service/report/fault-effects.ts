@@ -2,7 +2,7 @@
 import type { Effect } from "../journal.ts";
 import type { Statement } from "../postgres/requests.ts";
 import type { Activity } from "./activity.ts";
-import { type Call, type Finding, hasFailed, isCall, isStored, isWrite, transactionEnd } from "./calls.ts";
+import { type Call, type Finding, hasFailed, isCall, isWrite, transactionEnd } from "./calls.ts";
 import { timeText } from "./text.ts";
 
 /** Time that the write which a pause has held up takes to arrive. */
@@ -50,13 +50,13 @@ function staleWrite(
   const newer = later.filter(
     (each) => isWrite(each) && each.process === takeover.process && each.atMs > takeover.atMs && each.atMs < endMs,
   );
-  if (newer.length === 0) return undefined;
-  const subject = subjectOf(write);
+  const overwritten = newer.findLast((each) => subjectOf(each) === subjectOf(write));
+  if (overwritten === undefined) return { activities: [takeover, write] };
   return {
-    activities: [takeover, newer.findLast((each) => subjectOf(each) === subject) ?? newer.at(-1)!, write],
+    activities: [takeover, overwritten, write],
     remark:
-      `${process} sent a write at ${timeText(write.atMs)} for a record that it had fetched before its pause, although ` +
-      `${takeover.process} had taken over in the meantime. Such a stale write can overwrite or repeat a newer one. ` +
+      `${process} wrote at ${timeText(write.atMs)}, directly after its pause, although ` +
+      `${takeover.process} had taken over and written the same key. Such a stale write can overwrite or repeat a newer one. ` +
       "Make it conditional, for example on the offset or a version.",
   };
 }
@@ -79,7 +79,7 @@ function interruptedWork(
   const isSkipped =
     next?.kind === "query" && !later.some((each) => isSameCall(each, { ...next.statement, kind: "query" }));
   const remark =
-    isSkipped && isStored(write, [...earlier, ...later]) && isRedelivered(process, earlier, later)
+    isSkipped && mayBeMarker(write, next.statement.sql) && isRedelivered(process, earlier, later)
       ? skippedText("that the crash prevented")
       : undefined;
   return [{ activities: [write], remark }];
@@ -98,7 +98,7 @@ function ignoredFailure(call: Call, own: readonly Activity[], all: readonly Acti
   const failed = `that failed at ${timeText(call.atMs)}`;
   if (isRedelivered(call.process, earlier, later)) {
     const write = recentWrite(call.process, earlier, call.atMs);
-    return write !== undefined && isStored(write, all)
+    return write !== undefined && mayBeMarker(write, targetOf(call))
       ? { activities: [write, call], remark: skippedText(failed) }
       : { activities: [call] };
   }
@@ -120,6 +120,12 @@ function recentWrite(process: string, earlier: readonly Activity[], nowMs: numbe
     .findLast((each) => each.process === process && each.isWrite && each.atMs > nowMs - SAME_RECORD_MS);
 }
 
+/** Whether a write took effect on its own, and is another step than the one that followed it. */
+function mayBeMarker(write: Call, nextTarget: string): boolean {
+  const isAlone = write.kind === "query" && !write.isInTransaction && !/^(COMMIT|ROLLBACK)$/.test(write.result ?? "");
+  return isAlone && !hasFailed(write) && targetOf(write) !== nextTarget;
+}
+
 function skippedText(which: string): string {
   return (
     `The record was delivered again, but the call ${which} was never made with the same values. If an earlier write ` +
@@ -135,6 +141,7 @@ function isRedelivered(process: string, earlier: readonly Activity[], later: rea
 }
 
 function repeatedWrite(call: Call, all: readonly Activity[]): Finding {
+  if (hasFailed(call)) return { activities: [call] };
   const at = all.indexOf(call);
   const parts = all
     .slice(0, at)

@@ -49,8 +49,7 @@ export class Reporter {
     const table = storyLines(story, run);
     const message = paragraphs(
       headline(run),
-      // An escape is not caused by the faults, so they were not reduced.
-      kind === "escape" ? [] : faultLines(run, original),
+      faultLines(run, original),
       table.length === 0 ? [] : [`${story.title}:`, ...table],
       story.remarks,
       [

@@ -46,7 +46,7 @@ export function storyOf(run: Run, all: readonly Activity[]): Story {
   const effects = faultEffects(all).map(
     (each): Finding => (isAboutRecord(each) ? each : { activities: each.activities }),
   );
-  const findings = bug === undefined ? effects : [bug, ...effects];
+  const findings = [...(bug === undefined ? [] : [bug]), ...effects, ...databaseWait(run, all)];
   const found = findings.flatMap(({ activities }) => activities);
   const chosen = new Set([...faults, ...details, ...found, all.find(({ kind }) => kind === "undecodable")]);
   const activities = all.filter((each) => chosen.has(each));
@@ -59,7 +59,6 @@ export function storyOf(run: Run, all: readonly Activity[]): Story {
       ...(record?.conclusion === undefined ? [] : [record.conclusion]),
       ...findings.flatMap(({ remark }) => remark ?? []),
       ...slowHandler(run, activities),
-      ...databaseWaits(run, all),
       ...stops.slice(0, 3).map(({ remark }) => remark),
       ...lastOutput(all, witness ?? stalledProcess(run, all, activities), stops[0]?.atMs),
     ],
@@ -155,14 +154,14 @@ function slowHandler({ faults }: Run, story: readonly Activity[]): string[] {
   return ["No fault held up the heartbeats. Look for a handler that takes longer than the session timeout."];
 }
 
-/** Warns of waits that a real database might not have, unless a fault caused them. */
-function databaseWaits({ faults, failure }: Run, all: readonly Activity[]): string[] {
-  const longestMs = all.reduce((most, each) => Math.max(most, each.kind === "query" ? each.waitedMs : 0), 0);
-  if (longestMs < 1000 || faults.length > 0 || failure?.kind === "limit") return [];
-  return [
-    `Statements waited up to ${durationText(longestMs)} for other connections, because the simulated database runs one ` +
-      "transaction at a time. If that caused a timeout or slow progress, the simulation is at fault, not the service.",
-  ];
+/** Warns of the longest wait, which a real database might not have had. */
+function databaseWait({ failure }: Run, all: readonly Activity[]): Finding[] {
+  const [longest] = all.filter((each) => each.kind === "query").sort((one, other) => other.waitedMs - one.waitedMs);
+  if (longest === undefined || longest.waitedMs < 1000 || failure?.kind === "limit") return [];
+  const remark =
+    `Statements waited up to ${durationText(longest.waitedMs)} for other connections, because the simulated database runs one ` +
+    "transaction at a time. If that caused a timeout or slow progress, a real database may not have this failure.";
+  return [{ activities: [longest], remark }];
 }
 
 /** If a group is lagging for no visible reason, the last messages of a client that has given up usually explain it. */

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import postgres from "postgres";
 import { CUSTOMERS, consume, ORDERS, topics, twice } from "../common.mjs";
 
-export const report = /had fetched before its pause, although billing-\d had taken over/;
+export const report = /directly after its pause, although billing-\d had taken over/;
 
 export const simulation = (isFixed) => ({
   topics,
