@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import pg from "pg";
 import postgres from "postgres";
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { type ProcessContext, type RunResult, type SimulationOptions, simulate } from "../../index.ts";
 
 const TABLE = "CREATE TABLE t (n int)";
@@ -292,7 +292,10 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
     async function setup({ postgresUrl }: { postgresUrl: string }) {
       calls++;
       await expect(connect({ postgresUrl: postgresUrl.replace(/:[\w-]+@/, ":wrong@") })).rejects.toThrow(/password/);
-      await (await connect({ postgresUrl })).query(`${TABLE}; INSERT INTO t VALUES (5); SET search_path = ''`);
+      const client = await connect({ postgresUrl });
+      // The setup leaves it open. Other tests in this worker count the open sockets.
+      onTestFinished(() => client.end());
+      await client.query(`${TABLE}; INSERT INTO t VALUES (5); SET search_path = ''`);
     }
     const read = async (context: ProcessContext) => first(await connect(context), "DELETE FROM t RETURNING n");
     expect([await resultsOf(read, { seeds: 2, postgres: { setup } }), calls]).toEqual([[5, 5], 1]);
