@@ -35,7 +35,7 @@ export function installHttp(): void {
     const isBuiltIn = [http, https].some(
       ({ Agent }) => self.createConnection === Reflect.get(Agent.prototype, "createConnection"),
     );
-    if (isBuiltIn || process.isDead) return use(connectTo(process, url, call));
+    if (isBuiltIn) return use(connectTo(process, url, call));
     // The agents of nock and MSW return a mock. Any other agent connects, which is rejected.
     const socket = simulatedSocket(process, url) ?? self.createConnection({ ...options, ...self.options }, created);
     return socket && use(socket);

@@ -20,7 +20,7 @@ const PACKAGE = "@electric-sql/pglite";
 /** The modules of PGlite that `CREATE EXTENSION` can use. */
 const EXTENSIONS = "btree_gin btree_gist citext hstore ltree pg_trgm pgcrypto unaccent uuid_ossp".split(" ");
 const LIBRARIES = "/pglite/lib/postgresql";
-/** The other libraries, for replication and for converting encodings, need symbols that PGlite lacks. */
+/** The shared libraries to load. Those for replication and encoding conversion fail in PGlite, and are deleted. */
 const LOADED_LIBRARIES = ["plpgsql", "dict_snowball", ...EXTENSIONS.map((name) => name.replace("uuid_", "uuid-"))];
 /** Every run restores the memory, so it is kept small. PostgreSQL must run out of stack before JavaScript does. */
 const SETTINGS = ["shared_buffers=16MB", "max_stack_depth=100kB", "timezone=UTC"];
@@ -34,7 +34,7 @@ const idle = sharedState("postgres engines", (): Engine[] => []);
 export class Engine {
   /** Returns the simulated milliseconds since the start of the run. */
   clock = (): number => 0;
-  /** Executes the operation of an advisory lock function. */
+  /** Called with a request such as `lock 7` when SQL uses an advisory lock. Returns whether it succeeds. */
   onLock = (_operation: string): boolean => true;
   /** The server's response to a client that has authenticated. */
   greeting: readonly Message[] = [];
@@ -139,7 +139,7 @@ export class Engine {
     };
   }
 
-  /** Replaces what the WebAssembly module gets from its host. */
+  /** Gives PostgreSQL the simulated clock, seeded random bytes, and the directory that implements advisory locks. */
   #host(options: EmscriptenOptions): EmscriptenOptions {
     let module: EmscriptenModule;
     const nowMs = (): number => WALL_START_MS + this.clock() + this.#sleptMs;

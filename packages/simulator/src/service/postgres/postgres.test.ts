@@ -205,7 +205,7 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
     expect(result).toEqual(["22012", "42703", "0A000", 21]);
   });
 
-  test("answers the query for an enum that postgres.js makes during a transaction", async () => {
+  test("responds to the type query that postgres.js sends on a second connection during a transaction", async () => {
     const setup = "CREATE TYPE mood AS ENUM ('ok'); CREATE TABLE t (m mood)";
     const body = async ({ postgresUrl }: ProcessContext) => {
       const sql = postgres(postgresUrl, { max: 1 });

@@ -16,7 +16,7 @@ export function kindOf(sql: string): SqlKind {
   return /^(rollback|abort)\b/i.test(code) ? "rollback" : "read";
 }
 
-/** Unlike {@link kindOf}, assumes that functions only read. */
+/** Whether the text has a command such as `INSERT` or `UPDATE`. Writes inside a called function are not detected. */
 export function modifiesRows(sql: string): boolean {
   return WRITE.test(codeOf(sql));
 }

@@ -1,7 +1,7 @@
 /** Messages of PostgreSQL's protocol: https://www.postgresql.org/docs/current/protocol-message-formats.html */
 
 export interface Message {
-  /** One letter, or empty for the messages that precede authentication. */
+  /** The letter that identifies the kind of message. Empty for the startup messages, which have none. */
   readonly type: string;
   readonly body: Buffer;
   /** The whole message. */

@@ -20,8 +20,7 @@ export function faultEffects(all: readonly Activity[]): Finding[] {
     const own = later.filter((each) => "process" in each && each.process === process);
     if (kind === "processPauses") return staleWrite(own, entry.atMs + durationMs, all.slice(0, at), later) ?? [];
     if (kind === "processCrashes") return interruptedWork(process, entry.before, all.slice(0, at), later);
-    if (kind === "processTerminations") return [];
-    if (kind === "lostResponses" || kind.endsWith("Delays")) return [];
+    if (kind === "processTerminations" || kind === "lostResponses" || kind.endsWith("Delays")) return [];
     const call = own.filter(isCall).find((each) => hasFailed(each) || each.response === "lost");
     if (call === undefined) return [];
     return [kind.endsWith("LostResponses") ? repeatedWrite(call, all) : ignoredFailure(call, own, all)];
