@@ -1,3 +1,4 @@
+export { abortable } from "./abortable.ts";
 export { counted } from "./counted.ts";
 export { DescriptorSink, nonBlocking } from "./descriptor-sink.ts";
 export {

@@ -23,7 +23,10 @@ export function installHttp(): void {
   intercept(http.Agent.prototype, "addRequest", ({ process, self, args }) => {
     const [request, options] = args as [ClientRequest & { timeout?: number }, http.RequestOptions];
     const call = `called ${request.protocol.slice(0, -1)}.request() for ${request.method}`;
+    let hasSocket = false;
     const use = (socket: net.Socket): void => {
+      if (hasSocket) return;
+      hasSocket = true;
       socket.setTimeout(request.timeout ?? self.options.timeout ?? 0).once("free", () => socket.destroy());
       request.shouldKeepAlive = false;
       request.onSocket(socket);
@@ -42,7 +45,7 @@ export function installHttp(): void {
 
     function created(error: Error | null, late: net.Socket): void {
       if (error) request.destroy(error);
-      else if (request.socket === null && late !== undefined && !socket) use(late);
+      else if (late !== undefined) use(late);
     }
   });
   intercept(http2, "connect", ({ process, args: [authority] }) => {

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
-import { get } from "node:https";
+import { Agent, get } from "node:https";
+import { Duplex } from "node:stream";
 import { text } from "node:stream/consumers";
 import { expect, test } from "vitest";
 import { type HttpHandler, type SimulationOptions, simulate } from "../index.ts";
@@ -60,6 +61,17 @@ test("emits secureConnect, for which some clients wait", async () => {
   const connect = () =>
     new Promise((resolve) => get(ORIGIN).on("socket", (socket) => socket.on("secureConnect", () => resolve(true))));
   expect(await resultOf(() => new Response(), connect)).toEqual([true]);
+});
+
+test("uses the socket of a mocking agent that calls back at once", async () => {
+  const agent = new Agent();
+  agent.createConnection = (_, created) => {
+    const socket = new Duplex({ read() {}, write: (_chunk, _encoding, done) => done() });
+    socket.push("HTTP/1.1 200 OK\r\ncontent-length: 4\r\n\r\nmock");
+    created(null, Object.assign(socket, { setTimeout: () => socket }));
+  };
+  const call = () => new Promise((resolve) => get("https://mock.example.com", { agent }, (got) => resolve(text(got))));
+  expect(await resultOf(() => new Response(), call)).toEqual(["mock"]);
 });
 
 test("keeps cookies apart", async () => {

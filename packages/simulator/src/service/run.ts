@@ -1,4 +1,6 @@
 /** Runs one seed: starts the cluster and the processes, writes the input during the faults, and checks the result. */
+
+import { abortable } from "@chronik/common";
 import { RandomStreams } from "../world/random-streams.ts";
 import { RunFailure } from "./failure.ts";
 import { FaultInjector } from "./fault-injector.ts";
@@ -9,7 +11,6 @@ import type { Database } from "./postgres/database.ts";
 import type { Settings } from "./settings.ts";
 import { settle } from "./settle.ts";
 import { Supervisor } from "./supervisor.ts";
-import { unlessAborted } from "./unless-aborted.ts";
 import { NODES, World } from "./world.ts";
 
 export interface Run {
@@ -44,7 +45,7 @@ export async function runSeed(
   settings: Simulation,
   onEntry?: (entry: JournalEntry) => void,
 ): Promise<Run> {
-  await unlessAborted(settings.beforeRun({ seed }), settings.signal);
+  await abortable(settings.beforeRun({ seed }), settings.signal);
   await settings.database?.reset(seed);
   const world = new World(seed, settings, settings.database?.engine);
   world.journal.onEntry = onEntry;

@@ -1,11 +1,12 @@
 /** The last phase of a run, which decides whether it passes. */
+
+import { abortable } from "@chronik/common";
 import { RunFailure } from "./failure.ts";
 import type { FaultInjector } from "./fault-injector.ts";
 import type { ClusterContents, Operator } from "./operator.ts";
 import type { Settings } from "./settings.ts";
 import type { Supervisor } from "./supervisor.ts";
 import type { RunResult, Sql } from "./types.ts";
-import { unlessAborted } from "./unless-aborted.ts";
 import type { World } from "./world.ts";
 
 export interface SettleInit {
@@ -96,7 +97,7 @@ function crashLoop(supervisors: readonly Supervisor[], sinceMs: number): RunFail
 
 async function check(result: RunResult, settings: Settings): Promise<RunFailure | null> {
   try {
-    if ((await unlessAborted(settings.check(result), settings.signal)) !== false) return null;
+    if ((await abortable(settings.check(result), settings.signal)) !== false) return null;
     return new RunFailure("check", "the check returned false");
   } catch (error) {
     settings.signal?.throwIfAborted();

@@ -1,12 +1,12 @@
 import type { MessagePort } from "node:worker_threads";
 import { Cluster } from "@chronik/client";
+import { abortable } from "@chronik/common";
 import type { Transport } from "@chronik/schema-registry/serde";
 import { type ApiRequest, StreamedResponse } from "../api/api-request.ts";
 import { failureOf, failureOfChange } from "../api/failure.ts";
 import { MinIsr } from "../api/min-isr.ts";
 import { dispatch } from "../api/routes.ts";
 import { Semaphore } from "../api/semaphore.ts";
-import { abortable } from "./abortable.ts";
 import type { FromThread, Job, RegistryCaller, ToThread } from "./messages.ts";
 import { RequestScopedCluster } from "./request-scoped-cluster.ts";
 import { ViewerClusters } from "./viewer-clusters.ts";
@@ -111,7 +111,7 @@ class JobServer {
     const call = ++this.#lastCall;
     const response = new Promise<Response>((resolve) => this.#calls.set(call, resolve));
     this.#post(messageOf(call));
-    return abortable(signal, response).finally(() => this.#calls.delete(call));
+    return abortable(response, signal).finally(() => this.#calls.delete(call));
   }
 
   #fail(job: Job, error: unknown): void {
@@ -140,7 +140,7 @@ class JobServer {
       // Copy the chunk, because it may be a view of a much larger buffer.
       const bytes = new Uint8Array(chunk);
       this.#post({ kind: "chunk", id, bytes }, [bytes.buffer]);
-      await abortable(running.cancellation.signal, accepted);
+      await abortable(accepted, running.cancellation.signal);
     }
     this.#post({ kind: "end", id, isComplete: true });
   }

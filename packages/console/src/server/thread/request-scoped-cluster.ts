@@ -1,8 +1,7 @@
 import { ClientError, type ClientSettings, Cluster, type Destination, type RequestOptions } from "@chronik/client";
-import { nodeClock } from "@chronik/common";
+import { abortable, nodeClock } from "@chronik/common";
 import type { AnyApi, MetadataResponse, RequestInputOf, ResponseOf } from "@chronik/kafka-protocol";
 import { RetryTimeout } from "../api/failure.ts";
-import { abortable } from "./abortable.ts";
 
 export interface RequestScopeOptions {
   /**
@@ -77,7 +76,7 @@ export class RequestScopedCluster extends Cluster {
       throw new RetryTimeout(late, { cause: this.#lastFailure ?? new ClientError("TIMED_OUT", late) });
     }
     try {
-      return await abortable(signal, send());
+      return await abortable(send(), signal);
     } catch (error) {
       this.#lastFailure = error;
       throw error;

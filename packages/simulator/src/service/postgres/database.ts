@@ -2,12 +2,13 @@
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { type AddressInfo, createServer, type Socket } from "node:net";
+import { abortable } from "@chronik/common";
 import { errorText } from "../failure.ts";
 import type { PostgresOptions } from "../types.ts";
-import { unlessAborted } from "../unless-aborted.ts";
 import { Engine } from "./engine.ts";
 import { type Request, RequestReader } from "./requests.ts";
-import { PostgresServer, waitText } from "./server.ts";
+import { PostgresServer } from "./server.ts";
+import { waitText } from "./wait.ts";
 import { errorOf, message } from "./wire.ts";
 
 /** Real time for which a connection of the setup may wait for another. */
@@ -26,7 +27,15 @@ export class Database {
 
   /** @throws Error if PGlite is missing, or if the setup fails. */
   static async open({ setup = "" }: PostgresOptions, signal: AbortSignal | undefined): Promise<Database> {
-    const engine = await unlessAborted(Engine.acquire(), signal);
+    const starting = Engine.acquire();
+    const engine = await abortable(starting, signal).catch((error: unknown) => {
+      // The start cannot be canceled. If it fails, the next simulation reports that.
+      starting.then(
+        (late) => late.release(),
+        () => {},
+      );
+      throw error;
+    });
     try {
       if (typeof setup === "string") runScript(engine, setup.replace(PG_DUMP_GUARD, ""));
       else await runFunction(engine, setup, signal);
@@ -43,6 +52,7 @@ export class Database {
     this.engine.clock = () => 0;
     this.#restore();
     this.engine.seed(seed);
+    // Frees PGlite's copy of the previous run's responses.
     await this.engine.rows("SELECT");
   }
 
@@ -96,7 +106,7 @@ async function runFunction(
     }, SETUP_WAIT_MS_MAX / 2);
   });
   try {
-    await unlessAborted(Promise.race([(async () => setup({ postgresUrl }))(), stalled]), signal);
+    await abortable(Promise.race([(async () => setup({ postgresUrl }))(), stalled]), signal);
     if (server.isHeld) throw new Error("it left a transaction open; await the migrations");
   } finally {
     clearInterval(timer);

@@ -5,63 +5,19 @@
  * The others wait, and get their turns in order. The exception is a query for types, which postgres.js makes on a second
  * connection while a transaction waits for the result.
  */
-import { RunFailure } from "../failure.ts";
 import { AdvisoryLocks, MUST_WAIT } from "./advisory-locks.ts";
-import { BufferedCursor, rowLimitOf } from "./cursor.ts";
+import { Connection, type Execution, type Peer, type Task } from "./connection.ts";
 import type { Engine } from "./engine.ts";
-import type { Commands, Request, Statement } from "./requests.ts";
+import { exchange } from "./exchange.ts";
+import type { Commands } from "./requests.ts";
 import { Session, SessionState } from "./session.ts";
-import { copiesFromClient, modifiesRows, readsTypes } from "./sql-text.ts";
-import { errorMessage, errorOf, type Message, message, type SqlError, splitString, tagsOf } from "./wire.ts";
-
-/** The client's end of a connection. */
-export interface Peer {
-  /** Such as the name of a process. */
-  readonly name: string;
-  /** @param execution Set for the response to commands. */
-  send(bytes: Buffer, execution?: Execution): void;
-  /** @param rolledBack Whether a transaction was open. */
-  end(rolledBack: boolean): void;
-}
-
-export interface Execution {
-  readonly commands: Commands;
-  readonly response: readonly Message[];
-  readonly isInTransaction: boolean;
-  /** Time spent waiting for the session. */
-  readonly waitedMs: number;
-}
-
-/** A connection that waits for the transaction of another. */
-export interface Wait {
-  readonly sinceMs: number;
-  /** Whether the holder has an open cursor instead of a transaction. */
-  readonly isCursor: boolean;
-  readonly waiter: { readonly name: string; readonly statement: Statement | null };
-  readonly holder: { readonly name: string; readonly statement: Statement | null };
-}
-
-type Task = (Request & { readonly error?: SqlError | undefined }) | { readonly kind: "reserve"; granted(): void };
+import { readsTypes } from "./sql-text.ts";
+import type { Wait } from "./wait.ts";
+import { errorMessage, errorOf, message, type SqlError, splitString, tagsOf } from "./wire.ts";
 
 type Delay = (delayMs: number, callback: () => void) => void;
 
-export class Connection {
-  readonly peer: Peer;
-  readonly state = new SessionState();
-  readonly cursor = new BufferedCursor();
-  readonly tasks: { readonly task: Task; atMs: number }[] = [];
-  phase: "starting" | "authenticated" | "closed" = "starting";
-  /** The advisory lock for which its next statement waits. */
-  awaitedLock: string | null = null;
-  lastStatement: Statement | null = null;
-
-  constructor(peer: Peer) {
-    this.peer = peer;
-  }
-}
-
 export const DEADLOCK: SqlError = { code: "40P01", message: "deadlock detected" };
-const NO_COPY = { code: "0A000", message: "COPY FROM STDIN is not simulated; use INSERT" };
 const LOCK_IN_TRANSACTION = {
   code: "55P03",
   message:
@@ -203,7 +159,7 @@ export class PostgresServer {
     connection.awaitedLock = null;
     connection.lastStatement = commands.statement ?? connection.lastStatement;
     const restoreLocks = this.#locks.save();
-    const { response, status } = this.#exchange(connection, commands, isFirst);
+    const { response, status } = exchange(this.#session, connection, commands, { isFirst, isInBlock: this.#isInBlock });
     const sleptMs = engine.takeSleptMs();
     const hasPortal = status === undefined && commands.messages.some(({ type }) => type === "B" || type === "E");
     const isStarting = /^\s*(begin|start|set)\b/i.test(connection.lastStatement?.sql ?? "");
@@ -231,33 +187,6 @@ export class PostgresServer {
       finish();
       this.#runAll();
     });
-  }
-
-  /** Returns the response, and the transaction status, which is undefined in the middle of a statement. */
-  #exchange(
-    { state, cursor, lastStatement }: Connection,
-    commands: Extract<Task, Commands>,
-    isFirst: boolean,
-  ): { response: Message[]; status: string | undefined } {
-    const { messages, statement } = commands;
-    const error = copiesFromClient(statement?.sql ?? "") ? NO_COPY : commands.error;
-    const execute = (each: Commands): Message[] => this.#session.execute(state, each, error);
-    const isBuffered = !this.#isInBlock && rowLimitOf(commands) > 0 && !modifiesRows(lastStatement?.sql ?? "");
-    if (!isBuffered) cursor.close();
-    const response = isBuffered ? cursor.read(commands, execute) : execute(commands);
-    const status = response.findLast(({ type }) => type === "Z")?.body.toString();
-    if (status !== undefined) return { response, status };
-    if (messages.at(-1)!.type !== "H") {
-      throw new RunFailure(
-        "limit",
-        `PGlite crashed, as it does on deeply nested input, in ${statement?.sql.slice(0, 200)}`,
-      );
-    }
-    // A driver that only asks for a statement's types must not stall the others until it executes it.
-    const onlyPrepares = isFirst && !messages.some(({ type }) => type === "B");
-    if (!(isBuffered || onlyPrepares) || errorOf(response) !== undefined) return { response, status };
-    const committed = this.#session.sync();
-    return { response: errorOf(committed) === undefined ? [...response, ...committed] : committed, status: "I" };
   }
 
   /** Whether the holder of the lock that was just denied waits, directly or not, for a lock of this connection. */
@@ -299,22 +228,4 @@ export class PostgresServer {
     if (error !== undefined) connection.peer.send(errorMessage(error, "FATAL").bytes);
     connection.peer.end(isHolder && this.#isInBlock);
   }
-}
-
-/** Explains a wait that does not end. */
-export function waitText({ waiter, holder, isCursor }: Wait): string {
-  const quote = ({ sql }: Statement): string => sql.replace(/\s+/g, " ").trim().slice(0, 200);
-  const owner = holder.name === waiter.name ? "another of its own connections" : holder.name;
-  const [what, advice] = isCursor
-    ? ["cursor", "A cursor that writes, or is not read, counts as one. Read all of its rows before the next statement."]
-    : [
-        "transaction",
-        "Inside a transaction, use its client instead of the pool, and end the transaction on every path.",
-      ];
-  return [
-    `${waiter.name} waits for a database ${what} of ${owner}, which does not end.`,
-    ...(waiter.statement === null ? [] : [`The waiting statement: ${quote(waiter.statement)}`]),
-    ...(holder.statement === null ? [] : [`The last statement of the ${what}: ${quote(holder.statement)}`]),
-    `The simulated database runs one transaction at a time. ${advice}`,
-  ].join("\n");
 }

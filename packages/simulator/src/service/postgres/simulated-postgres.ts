@@ -6,7 +6,8 @@ import { markRows } from "../checks.ts";
 import { errorText, RunFailure } from "../failure.ts";
 import type { Sql } from "../types.ts";
 import type { Engine } from "./engine.ts";
-import { PostgresServer, waitText } from "./server.ts";
+import { PostgresServer } from "./server.ts";
+import { waitText } from "./wait.ts";
 
 export const POSTGRES_ADDRESS: PeerAddress = { host: "postgres", port: 5432 };
 const PASSWORD = "postgres";

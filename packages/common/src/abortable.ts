@@ -1,8 +1,5 @@
 /** Settles as the result does, or rejects with the signal's reason if it aborts first. */
-export function unlessAborted<Result>(
-  result: Result | Promise<Result>,
-  signal: AbortSignal | undefined,
-): Promise<Result> {
+export function abortable<Result>(result: Result | Promise<Result>, signal: AbortSignal | undefined): Promise<Result> {
   return new Promise((resolve, reject) => {
     const abort = (): void => reject(signal?.reason);
     if (signal?.aborted) abort();

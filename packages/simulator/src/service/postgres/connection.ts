@@ -1,0 +1,42 @@
+/** A client's connection to the simulated PostgreSQL server. */
+import { BufferedCursor } from "./cursor.ts";
+import type { Commands, Request, Statement } from "./requests.ts";
+import { SessionState } from "./session.ts";
+import type { Message, SqlError } from "./wire.ts";
+
+/** The client's end of a connection. */
+export interface Peer {
+  /** Such as the name of a process. */
+  readonly name: string;
+  /** @param execution Set for the response to commands. */
+  send(bytes: Buffer, execution?: Execution): void;
+  /** @param rolledBack Whether a transaction was open. */
+  end(rolledBack: boolean): void;
+}
+
+export interface Execution {
+  readonly commands: Commands;
+  readonly response: readonly Message[];
+  readonly isInTransaction: boolean;
+  /** Time spent waiting for the session. */
+  readonly waitedMs: number;
+}
+
+export type Task =
+  | (Request & { readonly error?: SqlError | undefined })
+  | { readonly kind: "reserve"; granted(): void };
+
+export class Connection {
+  readonly peer: Peer;
+  readonly state = new SessionState();
+  readonly cursor = new BufferedCursor();
+  readonly tasks: { readonly task: Task; atMs: number }[] = [];
+  phase: "starting" | "authenticated" | "closed" = "starting";
+  /** The advisory lock for which its next statement waits. */
+  awaitedLock: string | null = null;
+  lastStatement: Statement | null = null;
+
+  constructor(peer: Peer) {
+    this.peer = peer;
+  }
+}

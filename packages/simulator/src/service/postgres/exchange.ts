@@ -1,0 +1,37 @@
+import { RunFailure } from "../failure.ts";
+import type { Connection, Task } from "./connection.ts";
+import { rowLimitOf } from "./cursor.ts";
+import type { Commands } from "./requests.ts";
+import type { Session } from "./session.ts";
+import { copiesFromClient, modifiesRows } from "./sql-text.ts";
+import { errorOf, type Message } from "./wire.ts";
+
+const NO_COPY = { code: "0A000", message: "COPY FROM STDIN is not simulated; use INSERT" };
+
+/** Executes the holder's commands. The transaction status is undefined in the middle of a statement. */
+export function exchange(
+  session: Session,
+  { state, cursor, lastStatement }: Connection,
+  commands: Extract<Task, Commands>,
+  { isFirst, isInBlock }: { isFirst: boolean; isInBlock: boolean },
+): { response: Message[]; status: string | undefined } {
+  const { messages, statement } = commands;
+  const error = copiesFromClient(statement?.sql ?? "") ? NO_COPY : commands.error;
+  const execute = (each: Commands): Message[] => session.execute(state, each, error);
+  const isBuffered = !isInBlock && rowLimitOf(commands) > 0 && !modifiesRows(lastStatement?.sql ?? "");
+  if (!isBuffered) cursor.close();
+  const response = isBuffered ? cursor.read(commands, execute) : execute(commands);
+  const status = response.findLast(({ type }) => type === "Z")?.body.toString();
+  if (status !== undefined) return { response, status };
+  if (messages.at(-1)!.type !== "H") {
+    throw new RunFailure(
+      "limit",
+      `PGlite crashed, as it does on deeply nested input, in ${statement?.sql.slice(0, 200)}`,
+    );
+  }
+  // A driver that only asks for a statement's types must not stall the others until it executes it.
+  const onlyPrepares = isFirst && !messages.some(({ type }) => type === "B");
+  if (!(isBuffered || onlyPrepares) || errorOf(response) !== undefined) return { response, status };
+  const committed = session.sync();
+  return { response: errorOf(committed) === undefined ? [...response, ...committed] : committed, status: "I" };
+}
