@@ -15,6 +15,7 @@ import { at, copy, logged, reset, run, start, swap, useTemporaryRoot } from "../
 import { RecordedOutput } from "../../test/storage-directory.ts";
 import { verifyJournals } from "../commands/storage/journal-verify.ts";
 import { repairLog } from "../commands/storage/log-repair.ts";
+import { startNode } from "../index.ts";
 import { linkTarget } from "./journal-dir.ts";
 
 useTemporaryRoot();
@@ -207,5 +208,33 @@ it("finds its journal again if the link and journal.id are deleted", async () =>
 it("does not exchange its journal for a copy that differs", async () => {
   await run("data", "a", { before: () => copy("a", "b") });
   await expect(run("data", "b")).rejects.toThrow(/is not empty/);
+  expect(await run("data", "a")).toBe(2);
+});
+
+it("uses the intact copy if the linked journal is stale or has lost its files", async () => {
+  await run("data", "a", { before: () => copy("a", "stale") });
+  copy("a", "b");
+  swap("a", "stale");
+  expect(await run("data", "b")).toBe(2);
+  copy("b", "c");
+  for (const name of readdirSync(at("b/node-1"))) if (name.endsWith(".journal")) rmSync(at(`b/node-1/${name}`));
+  expect(await run("data", "c")).toBe(3);
+});
+
+it("ignores the setting in a temporary directory", async () => {
+  const node = await startNode({ configs: { "journal.dir": at("a") } });
+  await node.close();
+  expect(existsSync(at("a"))).toBe(false);
+});
+
+it("gives a fork a copy of the journal", async () => {
+  const node = await start("data", "a");
+  await node.produce("t", [{ value: "v" }]);
+  const fork = await node.fork().finally(() => node.close());
+  try {
+    expect(await fork.records("t")).toHaveLength(1);
+  } finally {
+    await fork.close();
+  }
   expect(await run("data", "a")).toBe(2);
 });

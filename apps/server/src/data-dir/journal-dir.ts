@@ -90,7 +90,7 @@ export async function openJournalDir(
     if (error !== null) throw error;
     remove(temporaryOf(journalPathOf(dataDir)));
     // Otherwise recovery reports the damage, and the pairing still protects the next start.
-    if (inspectWal(nodeDisk, dataDir, kafkaBatchFraming).damage === null) unpair(dataDir);
+    if (damageOf(dataDir) === null) unpair(dataDir);
     return null;
   } catch (cause) {
     if (!(cause instanceof Error && "syscall" in cause)) throw cause;
@@ -121,7 +121,7 @@ async function hold(
       `has stopped writing; put it back and restart the node, or run chronik journal reset ${dataDir} if it is lost`;
     return new ServerError("FOLDER_NOT_USABLE", message, { cause });
   };
-  const lock = await lockJournal(dataDir, { isIntact, onWait, onLost: (cause) => onLost(lost(cause)) });
+  const lock = await lockJournal(dataDir, { isIntact, onWait, onLost: () => onLost(lost()) });
   return {
     recovered() {
       confirmJournalEnd(dataDir);
@@ -132,8 +132,9 @@ async function hold(
     requireHeld() {
       try {
         lock?.requireHeld();
-      } catch (cause) {
-        throw lost(cause as Error);
+      } catch {
+        // The lock's own error describes a data directory.
+        throw lost();
       }
     },
     lostError: (cause) => (isIntact() ? null : lost(cause)),
@@ -215,7 +216,9 @@ function relink(dataDir: string, wanted: string): void {
   const path = journalPathOf(dataDir);
   if (isSameFile(path, wanted) || nodeDisk.list(wanted).length === 0) return;
   const hasOwn = linkTarget(dataDir) === null && nodeDisk.list(path).length > 0;
-  const hasJournal = hasOwn || (linkTarget(dataDir) !== null && journalError(dataDir) === null);
+  // If the linked journal is stale or corrupt, the wanted one may be the only intact copy. Recovery verifies it.
+  const hasJournal =
+    hasOwn || (linkTarget(dataDir) !== null && journalError(dataDir) === null && damageOf(dataDir) === null);
   const error = pairingError(dataDir, wanted);
   // A move was interrupted after the copy.
   const isCopied = hasJournal && error === null && isSameJournal(path, wanted);
@@ -267,8 +270,12 @@ async function move(dataDir: string, wanted: string | null, onWait: (message: st
   if (from !== null) for (const name of [...filesOf(from), CONFIRMED_END_FILE]) remove(join(from, name));
 }
 
+function damageOf(dataDir: string): Error | null {
+  return inspectWal(nodeDisk, dataDir, kafkaBatchFraming).damage;
+}
+
 function requireIntact(dataDir: string): void {
-  const { damage } = inspectWal(nodeDisk, dataDir, kafkaBatchFraming);
+  const damage = damageOf(dataDir);
   if (damage === null) return;
   const message = `the journal was not moved: ${damage.message}; first start the node with the previous journal.dir`;
   throw new ServerError("FOLDER_DAMAGED", message, { cause: damage });

@@ -3,16 +3,24 @@ import { tmpdir } from "node:os";
 import { readMetaProperties } from "../data-dir/meta-properties.ts";
 import { makeTemporaryDir } from "../data-dir/temporary-dir.ts";
 import type { Lifetime } from "../node/lifetime.ts";
-import { realMachine } from "../node/machine.ts";
+import { type Machine, realMachine } from "../node/machine.ts";
 import { nodeDirOf } from "./configs.ts";
 import { copyDataDir } from "./copy-data-dir.ts";
 import type { Storage, StorageLocation } from "./storage.ts";
 
+/** Ignores `journal.dir`, where the journal would outlive its temporary data directory and block the next node. */
+const temporaryMachine: Machine = {
+  ...realMachine,
+  openJournal: (dataDir, _wanted, options) => realMachine.openJournal(dataDir, null, options),
+};
+
 export class DiskStorage implements Storage {
   readonly #directories: ReadonlyMap<number, string>;
+  readonly #machine: Machine;
 
   /** @param directories The data directory of each node. */
-  constructor(directories: ReadonlyMap<number, string>) {
+  constructor(directories: ReadonlyMap<number, string>, machine: Machine = realMachine) {
+    this.#machine = machine;
     this.#directories = directories;
   }
 
@@ -21,7 +29,10 @@ export class DiskStorage implements Storage {
     // Test runners may set a temporary directory that does not exist yet.
     mkdirSync(tmpdir(), { recursive: true });
     const { path } = await lifetime.start(makeTemporaryDir, (directory) => directory.remove());
-    return new DiskStorage(new Map(Array.from(nodeIds, (nodeId) => [nodeId, nodeDirOf(path, nodeId)])));
+    return new DiskStorage(
+      new Map(Array.from(nodeIds, (nodeId) => [nodeId, nodeDirOf(path, nodeId)])),
+      temporaryMachine,
+    );
   }
 
   get clusterId(): string | null {
@@ -30,7 +41,7 @@ export class DiskStorage implements Storage {
   }
 
   locationOf(nodeId: number): StorageLocation {
-    return { machine: realMachine, dataDir: this.#directories.get(nodeId)! };
+    return { machine: this.#machine, dataDir: this.#directories.get(nodeId)! };
   }
 
   async copy(lifetime: Lifetime): Promise<DiskStorage> {

@@ -9,7 +9,7 @@ import { nodeTicker } from "./ticker.ts";
 const { sessionTimeoutMs } = CONTROLLER_DEFAULTS;
 
 /** Node 1 leads and is alone. Nodes that join never respond. */
-function setup() {
+function setup(quietTicks = 0) {
   const time = new VirtualTime();
   const metadata = new FakeMetadata();
   metadata.cluster.register(1);
@@ -19,7 +19,7 @@ function setup() {
   const state = { ticks: 0, leader: 1, voters: [1] };
   const loop = {
     tick: () => void state.ticks++,
-    quietTicks: () => 0,
+    quietTicks: () => quietTicks,
     basicStatus: () => ({ leader: state.leader }),
   };
   const quorum = {
@@ -57,8 +57,8 @@ it("never sleeps unless this node is the leader", () => {
   expect(ticksIn(1000)).toBe(1000 / TICK_MS);
 });
 
-it("monitors a node from the moment it registers", () => {
-  const { time, metadata, logger } = setup();
+it.each([0, 7, 1000])("fences a new node in time, if Raft lets it sleep for %i ticks", (quietTicks) => {
+  const { time, metadata, logger } = setup(quietTicks);
   time.advance(10_500);
   metadata.change((cluster) => cluster.register(2));
   time.advance(sessionTimeoutMs - TICK_MS);

@@ -58,6 +58,16 @@ describe("write-behind", () => {
   });
 
   test.each([
+    [47 * KIB, 0],
+    [48 * KIB, 48 * KIB],
+  ])("of a batch of %i bytes, writes %i at once", (sizeBytes, expected) => {
+    const { fixture, log, writtenBytes } = start({ inPlaceBytesMin: 512 * KIB, writeBehindBytes: 32 * KIB * KIB });
+    fixture.append(log, { payloadBytes: sizeBytes - 61 });
+    fixture.settle();
+    expect(writtenBytes()).toBe(expected);
+  });
+
+  test.each([
     ["it is switched off", { writeBehindBytes: 0 }, 1e12],
     ["the batch exceeds the budget", { writeBehindBytes: 1024 }, 1e12],
     ["the batch is synced in place", { inPlaceBytesMin: 500 }, 1e12],

@@ -119,7 +119,9 @@ function load(flags: StartFlags): Loaded {
   try {
     const topics = topicsAtStart(flags.topic ?? [], process.env);
     const data = flags.ephemeral && { data: createEphemeralDir() };
-    return { ...loadConfig(configSourcesOf({ ...flags, ...data })), topics };
+    const loaded = loadConfig(configSourcesOf({ ...flags, ...data }));
+    // A journal elsewhere would outlive a temporary data directory.
+    return { ...loaded, config: flags.ephemeral ? { ...loaded.config, journalDir: null } : loaded.config, topics };
   } catch (error) {
     return fail(error, flags);
   }
