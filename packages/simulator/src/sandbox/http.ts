@@ -135,7 +135,9 @@ async function exchange(process: VirtualProcess, request: Request, body: Buffer 
   signal.throwIfAborted();
   const url = new URL(request.url);
   const socket = connectTo(process, url, `called fetch() for ${method}`);
-  const headers = { accept: "*/*", host: url.host, ...Object.fromEntries(request.headers) };
+  // Node.js frames a body without this header only for some methods.
+  const length = body && !request.headers.has("transfer-encoding") && { "content-length": body.length };
+  const headers = { accept: "*/*", host: url.host, ...length, ...Object.fromEntries(request.headers) };
   try {
     const message = await new Promise<IncomingMessage>((resolve, reject) => {
       const options = { method, path: url.pathname + url.search, headers, signal, createConnection: () => socket };

@@ -74,6 +74,11 @@ test("uses the socket of a mocking agent that calls back at once", async () => {
   expect(await resultOf(() => new Response(), call)).toEqual(["mock"]);
 });
 
+test.for(["DELETE", "OPTIONS", "PATCH"])("passes the body of a %s request", async (method) => {
+  const echo: HttpHandler = async (request) => new Response(await request.text());
+  expect(await resultOf(echo, async () => (await fetch(ORIGIN, { method, body: "é" })).text())).toEqual(["é"]);
+});
+
 test("keeps cookies apart", async () => {
   const handler = () =>
     new Response("", {

@@ -94,13 +94,14 @@ export class HttpServices {
       return void outgoing.destroy();
     }
     const headers = Object.entries(incoming.headers).map(([name, value]) => [name, `${value}`] as [string, string]);
-    const request = new Request(url, { method, headers, body: isWrite && body.length > 0 ? body : null });
+    const hasBody = body.length > 0 && method !== "GET" && method !== "HEAD";
+    const request = new Request(url, { method, headers, body: hasBody ? body : null });
     const response =
       fault?.kind === "httpErrors"
         ? new Response("Service Unavailable", { status: 503 })
         : await call(service, request);
     if (response.type === "error") {
-      record(null, "none");
+      record(null, "lost");
       return void outgoing.destroy();
     }
     const bytes = Buffer.from(await response.arrayBuffer());

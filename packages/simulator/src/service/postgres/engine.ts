@@ -41,6 +41,8 @@ export class Engine {
   #sleptMs = 0;
   /** Stays set if a statement is terminated, after which the engine is unusable. */
   #isExecuting = false;
+  /** What terminated that statement, unless it was the simulation's watchdog. */
+  #failure: unknown;
   #pglite!: PGlite;
   #random = new RandomStreams(0).stream("postgres");
   #restoreEmpty = (): void => {};
@@ -124,7 +126,7 @@ export class Engine {
     const limit = (): RunFailure =>
       new RunFailure("limit", `a statement of the check or the setup ran for more than ${STATEMENT_MS_MAX / 1000} s`);
     this.#pglite.execProtocolRawSync = (bytes) => {
-      if (this.#isExecuting) throw limit();
+      if (this.#isExecuting) throw this.#failure ?? limit();
       this.#isExecuting = true;
       context.run = () => execute(bytes);
       try {
@@ -134,7 +136,8 @@ export class Engine {
         this.#isExecuting = false;
         return response;
       } catch (error) {
-        throw systemErrorCode(error) === "ERR_SCRIPT_EXECUTION_TIMEOUT" ? limit() : error;
+        this.#failure = systemErrorCode(error) === "ERR_SCRIPT_EXECUTION_TIMEOUT" ? limit() : error;
+        throw this.#failure;
       }
     };
   }

@@ -6,7 +6,7 @@ import type { Session } from "./session.ts";
 import { copiesFromClient, modifiesRows } from "./sql-text.ts";
 import { errorOf, type Message } from "./wire.ts";
 
-const NO_COPY = { code: "0A000", message: "COPY FROM STDIN is not simulated; use INSERT" };
+const NO_COPY = { code: "0A000", message: "COPY FROM STDIN is not simulated; use INSERT, or pg_dump --inserts" };
 
 /** Executes the holder's commands. The transaction status is undefined in the middle of a statement. */
 export function exchange(

@@ -215,6 +215,36 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
     expect(await resultOf(body, { postgres: { setup } })).toEqual([{ moods: ["ok"] }]);
   });
 
+  test("responds to a type query during a failed transaction, and hides uncommitted rows from it", async () => {
+    const body = async (context: ProcessContext) => {
+      const [one, two] = [await connect(context), await connect(context)];
+      const query = { name: "types", text: "SELECT (TABLE t) AS n FROM pg_type LIMIT $1", values: [1] };
+      const read = async () => (await two.query(query)).rows[0].n;
+      await one.query("BEGIN; INSERT INTO t VALUES (1); SAVEPOINT a");
+      const seen = [await read()];
+      await one.query("SELECT 1/0").catch(() => {});
+      seen.push(await read());
+      await one.query("ROLLBACK TO a; COMMIT");
+      return [...seen, await read()];
+    };
+    expect(await resultOf(body)).toEqual([null, null, 1]);
+  });
+
+  test("tells an emptied setting from one that is reset to the connection's default", async () => {
+    const setup = "CREATE ROLE a; CREATE ROLE b; ALTER DATABASE template1 SET app.other = 'x'";
+    const body = async (context: ProcessContext) => {
+      const client = await connect(context, { options: "-c role=a -c app.tenant=x" });
+      const seen = [];
+      for (const sql of ["SET ROLE b", "RESET ROLE", "SET app.tenant = ''", "SET ROLE NONE", "DISCARD ALL"]) {
+        await client.query(sql);
+        const settings = "current_user, current_setting('app.tenant'), current_setting('app.other', true)";
+        seen.push(await first(client, `SELECT concat(${settings})`));
+      }
+      return seen;
+    };
+    expect(await resultOf(body, { postgres: { setup } })).toEqual(["bx", "ax", "a", "postgres", "ax"]);
+  });
+
   test("warns if a failure may be due to waiting for the session", async () => {
     const body = async (context: ProcessContext) => {
       const [one, two] = [await connect(context), await connect(context)];

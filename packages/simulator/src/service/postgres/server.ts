@@ -34,9 +34,6 @@ export class PostgresServer {
   #heldSinceMs = 0;
   /** Whether the holder has begun a transaction explicitly. */
   #isInBlock = false;
-
-  /** Whether a query would disturb the holder: it has failed, has an open portal, or may yet set its isolation level. */
-  #isFragile = true;
   /** Whether the holder's statement is in `pg_sleep`. */
   #isSleeping = false;
   readonly #after: Delay;
@@ -109,8 +106,7 @@ export class PostgresServer {
   }
 
   #admitsGuest(task: Task): boolean {
-    const isPossible = this.#isInBlock && !this.#isFragile && !this.#isSleeping;
-    return isPossible && task.kind === "commands" && readsTypes(task.statement?.sql ?? "");
+    return !this.#isSleeping && task.kind === "commands" && readsTypes(task.statement?.sql ?? "");
   }
 
   #run(connection: Connection): void {
@@ -161,9 +157,6 @@ export class PostgresServer {
     const restoreLocks = this.#locks.save();
     const { response, status } = exchange(this.#session, connection, commands, { isFirst, isInBlock: this.#isInBlock });
     const sleptMs = engine.takeSleptMs();
-    const hasPortal = status === undefined && commands.messages.some(({ type }) => type === "B" || type === "E");
-    const isStarting = /^\s*(begin|start|set)\b/i.test(connection.lastStatement?.sql ?? "");
-    this.#isFragile = status === "E" || errorOf(response) !== undefined || hasPortal || isStarting;
     const mustWait = errorOf(response)?.message === MUST_WAIT;
     const isUndone = status === "I" && !tagsOf(response).includes("COMMIT");
     const cannotWait = mustWait && (!isUndone ? LOCK_IN_TRANSACTION : this.#closesCycle(connection) && DEADLOCK);

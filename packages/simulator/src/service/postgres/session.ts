@@ -1,7 +1,7 @@
 /** Gives each connection its own prepared statements, settings and channels in the engine's only session. */
 import type { Engine } from "./engine.ts";
 import { type Commands, isExecution } from "./requests.ts";
-import { literal, settingNamesIn, subscriptionsOf } from "./sql-text.ts";
+import { literal, maySet, resetNamesIn, settingNamesIn, subscriptionsOf } from "./sql-text.ts";
 import { errorMessage, errorOf, type Message, message, type SqlError, splitString, tagsOf } from "./wire.ts";
 
 const NOT_SETTINGS = ["user", "database", "options", "replication"];
@@ -39,6 +39,8 @@ export class Session {
   /** The SQL that established the engine's current settings, or null after a client has changed them. */
   #applied: string | null = "";
   #hasChangedSettings = false;
+  /** The settings that the holder has reset. */
+  #resetNames: string[] = [];
   #hasDiscarded = false;
   #hasCreated = true;
   /** The source of the functions that may change a setting. If there are any, so may every statement. */
@@ -48,7 +50,9 @@ export class Session {
     this.#engine = engine;
     this.#stored = engine.query(`SELECT split_part(each, '=', 1), substr(each, strpos(each, '=') + 1)
       FROM pg_catalog.pg_db_role_setting, unnest(setconfig) each
-      WHERE setrole IN (0, 'postgres'::regrole) ORDER BY setrole, setdatabase`) as [string, string][];
+      WHERE setrole IN (0, 'postgres'::regrole)
+        AND setdatabase IN (0, (SELECT oid FROM pg_catalog.pg_database WHERE datname = current_database()))
+      ORDER BY setrole, setdatabase`) as [string, string][];
   }
 
   /** Applies a connection's settings. No transaction may be open. Returns the error if one is invalid. */
@@ -68,18 +72,10 @@ export class Session {
   leave(state: SessionState): void {
     if (this.#hasCreated) this.#findSetters();
     if (this.#hasChangedSettings || this.#setters !== "") {
-      const names = [
-        ...new Set([...state.customNames, ...settingNamesIn(this.#setters)]),
-        "session_authorization",
-        "role",
-      ];
-      const rows = this.#engine.query(`SELECT name, setting FROM pg_catalog.pg_settings
-        WHERE source = 'session' AND name NOT LIKE 'transaction\\_%'
-        UNION ALL SELECT name, value FROM unnest(ARRAY[${names.map(literal)}]) name, current_setting(name, true) value
-        WHERE value <> '' AND (name, value) <> ('role', 'none')`);
-      state.settings = new Map(rows as [string, string][]);
+      state.settings = this.#readSettings(state);
       this.#applied = null;
     }
+    this.#resetNames = [];
     if (this.#hasDiscarded) this.#restoreOthers();
     this.#hasChangedSettings = false;
     this.#hasDiscarded = false;
@@ -97,6 +93,7 @@ export class Session {
     const text = `${statement?.sql} ${statement?.parameters.join(" ")}`;
     if (/\b(SET|RESET|DISCARD|DO)\b/.test(tags) || /\bset_config\b/i.test(text) || this.#setters !== "") {
       this.#hasChangedSettings = true;
+      this.#resetNames.push(...resetNamesIn(statement?.sql ?? ""));
       for (const name of settingNamesIn(text)) state.customNames.add(name);
     }
     this.#hasCreated ||= /\b(CREATE|DO)\b/.test(tags);
@@ -110,13 +107,24 @@ export class Session {
     return response;
   }
 
-  /** Like {@link execute}, inside the transaction of another connection, which is not affected. */
+  /**
+   * Like {@link execute}, for a read while another connection has a transaction open. The transaction is rolled back, so
+   * the read sees only committed data, and a snapshot of the engine then brings it back.
+   */
   executeAsGuest(state: SessionState, commands: Commands, error?: SqlError): Message[] {
-    this.#engine.query("SAVEPOINT guest; SET TRANSACTION READ ONLY");
-    const response = this.execute(state, commands, error);
-    this.sync();
-    this.#engine.query("ROLLBACK TO guest; RELEASE guest");
-    return response.map((each) => (each.type === "Z" ? message("Z", Buffer.from("I")) : each));
+    const restore = this.#engine.snapshot();
+    const applied = this.#applied;
+    this.rollBack();
+    this.#applied = null;
+    this.#prepareAgain(state);
+    const invalid = this.enter(state);
+    this.#engine.query("SET default_transaction_read_only = on");
+    const response = this.execute(state, commands, error ?? invalid);
+    restore();
+    this.#applied = applied;
+    // The guest's new prepared statements are gone.
+    this.#hasDiscarded = true;
+    return response;
   }
 
   /** Commits the implicit transaction of a statement. Returns the error and the notifications that this causes. */
@@ -152,20 +160,42 @@ export class Session {
     return renamed;
   }
 
+  #readSettings({ customNames, defaults }: SessionState): Map<string, string> {
+    const names = [...new Set([...customNames, ...settingNamesIn(this.#setters)]), "session_authorization", "role"];
+    const rows = this.#engine.query(`SELECT name, setting, false FROM pg_catalog.pg_settings
+      WHERE source = 'session' AND name !~ '^transaction_(isolation|read_only|deferrable)$'
+      UNION ALL SELECT lower(name), value, value = '' OR (name, value) = ('role', 'none')
+      FROM unnest(ARRAY[${names.map(literal)}]) name, current_setting(name, true) value
+      WHERE value IS NOT NULL AND (name, value) <> ('session_authorization', 'postgres')`) as [
+      string,
+      string,
+      string,
+    ][];
+    // The engine does not know a connection's defaults, so a reset leaves an empty value instead of the default.
+    const overridesDefault = (name: string): boolean =>
+      [...this.#stored, ...defaults].some(([each]) => each.toLowerCase() === name) &&
+      !this.#resetNames.some((each) => each === name || each === "all");
+    const kept = rows.filter(([name, , isEmpty]) => isEmpty === "f" || overridesDefault(name));
+    return new Map(kept.map(([name, value]) => [name, value]));
+  }
+
   #findSetters(): void {
-    const rows = this.#engine.query(`SELECT source FROM pg_catalog.pg_proc,
-      concat(prosrc, pg_get_function_sqlbody(oid)) source
-      WHERE oid >= ${FIRST_USER_OID} AND source ~* 'set_config|(^|;|''|\\m(begin|then|else|loop))\\s*(re)?set\\s'`);
-    this.#setters = rows.join(" ");
+    const rows = this.#engine.query(`SELECT concat(prosrc, pg_get_function_sqlbody(oid)) FROM pg_catalog.pg_proc
+      WHERE oid >= ${FIRST_USER_OID} AND probin IS NULL`);
+    this.#setters = rows.map(String).filter(maySet).join(" ");
     this.#hasCreated = false;
   }
 
   /** Some commands act on the statements and channels of all connections. */
   #restoreOthers(): void {
-    for (const { prepared, channels } of this.#names.keys()) {
-      // A statement that still exists, or was never valid, fails without harm.
-      for (const parse of prepared.values()) for (const each of [parse, SYNC]) this.#engine.send(each);
-      for (const channel of channels) this.#engine.query(`LISTEN "${channel.replaceAll('"', '""')}"`);
+    for (const state of this.#names.keys()) {
+      this.#prepareAgain(state);
+      for (const channel of state.channels) this.#engine.query(`LISTEN "${channel.replaceAll('"', '""')}"`);
     }
+  }
+
+  /** A statement that still exists, or was never valid, fails without harm. */
+  #prepareAgain({ prepared }: SessionState): void {
+    for (const parse of prepared.values()) for (const each of [parse, SYNC]) this.#engine.send(each);
   }
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { kindOf, readsTypes, subscriptionsOf } from "./sql-text.ts";
+import { kindOf, maySet, readsTypes, subscriptionsOf } from "./sql-text.ts";
 
 test.for([
   ["WITH due AS (SELECT 1) UPDATE t SET n = 1", "write"],
@@ -22,3 +22,10 @@ test.for([
 test("finds channels with any letters", () => {
   expect(subscriptionsOf('LISTEN événement; UNLISTEN"A"').map(({ channel }) => channel)).toEqual(["événement", "A"]);
 });
+
+test.for([
+  ["BEGIN UPDATE t AS a SET n = 1; INSERT INTO t VALUES (1) ON CONFLICT DO UPDATE SET n = 2; END", false],
+  ["BEGIN -- update path\nSET search_path = a; END", true],
+  ["BEGIN EXECUTE $f$SET ROLE a$f$; END", true],
+  ["SELECT '--', set_config('a.b', '', false)", true],
+] as const)("%s may change a setting: %s", ([source, expected]) => expect(maySet(source)).toBe(expected));

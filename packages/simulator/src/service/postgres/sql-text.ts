@@ -48,6 +48,21 @@ export function settingNamesIn(text: string): string[] {
   return text.replaceAll('"', "").match(/\b[a-z_][\w$]*(\.[\w$]+)+/gi) ?? [];
 }
 
+/** Returns the settings that return to their defaults, in lowercase. "all" stands for every setting. */
+export function resetNamesIn(sql: string): string[] {
+  const resets = /\b(?:reset|discard)\s+([\w$.]+)|\bset\s+(?:session\s+)?([\w$.]+)\s*(?:=|to)\s*default\b/g;
+  return [...sql.replaceAll('"', "").toLowerCase().matchAll(resets)].map(([, reset, set]) => (reset ?? set)!);
+}
+
+/** Whether the source of a function may change a setting. If in doubt, it may. */
+export function maySet(source: string): boolean {
+  const assignments = /\bupdate\s+(only\s+)?([\w."]+\s+(as\s+)?(\w+\s+)?)?set\b/gi;
+  // A comment can hide a command, and a string can look like a comment.
+  return [source, source.replace(/--.*/g, "")].some((text) =>
+    /\b((re)?set|set_config)\b/i.test(text.replace(assignments, "")),
+  );
+}
+
 export function literal(text: string): string {
   return `E'${text.replace(/['\\]/g, "$&$&")}'`;
 }

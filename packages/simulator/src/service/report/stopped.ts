@@ -62,9 +62,14 @@ function stoppedConsumers(name: string, own: readonly Activity[], run: Run): Omi
 /** Returns the group in which a request keeps its sender alive, if any. */
 function groupOf(entry: Extract<JournalEntry, { frame: unknown }>): string | undefined {
   const frame = entry.kind === "request" ? entry.frame : entry.request;
-  const header = kafka.decodeRequest(frame);
-  const api = [kafka.heartbeat, kafka.consumerGroupHeartbeat, kafka.joinGroup].find((each) => each === header.api);
-  return api && (kafka.decodeRequestBody(api as kafka.AnyApi, frame, header) as { groupId: string }).groupId;
+  try {
+    const header = kafka.decodeRequest(frame);
+    const api = [kafka.heartbeat, kafka.consumerGroupHeartbeat, kafka.joinGroup].find((each) => each === header.api);
+    return api && (kafka.decodeRequestBody(api as kafka.AnyApi, frame, header) as { groupId: string }).groupId;
+  } catch {
+    // The timeline shows a frame that cannot be decoded.
+    return undefined;
+  }
 }
 
 /** Returns the last errors that a process printed until it stopped, or otherwise its last lines. */
