@@ -99,8 +99,8 @@ export function pairingError(dataDir: string, journal: string): ServerError | nu
     new PairingError(`the journal directory ${journal} ${problem}`, dataDir);
   if (belongsToOther(dataDir, journal)) {
     return reject(
-      `belongs to the data directory ${owner}; give ${dataDir} its own journal with journal.dir, or rename ` +
-        `${owner} if it is no longer used`,
+      `belongs to the data directory ${owner}; give ${dataDir} its own journal (a copy must follow links, as ` +
+        `cp -aL does), or rename ${owner} if it is no longer used`,
     );
   }
   const missing = "is missing or incomplete; mount its device, or restore the previous value of journal.dir";

@@ -1,8 +1,10 @@
 import { expect, test } from "vitest";
-import { framing } from "../../test/kafka-batch.ts";
-import { WalFixture } from "../../test/wal-fixture.ts";
-import { WAL_DIRECTORY } from "../../test/wal-rig.ts";
+import { emptyBatch, framing } from "../../test/kafka-batch.ts";
+import { segmentFile, WalFixture } from "../../test/wal-fixture.ts";
+import { SMALL, WAL_DIRECTORY } from "../../test/wal-rig.ts";
+import { inspectWal } from "../inspect/wal-directory.ts";
 import { forgetJournal } from "./forget-journal.ts";
+import { planDrop } from "./plan-drop.ts";
 
 test.each([
   ["the same size", 100],
@@ -26,4 +28,59 @@ test.each([
   expect([fixture.log(0).state, fixture.log(1).state]).toEqual(["quarantined", "online"]);
   expect(fixture.offsets(fixture.log(1))).toEqual([0, 1]);
   expect(disk.list(WAL_DIRECTORY).filter((name) => /^topic-0.*stray$/.test(name))).not.toEqual([]);
+});
+
+/** Checkpoints ten batches in segments of four, appends six more, makes a change, and loses the journal. */
+function forgetAfter(change) {
+  const fixture = new WalFixture({ options: { ...SMALL, checkpointIntervalMs: 1e9 } });
+  const { disk, scheduler } = fixture;
+  const log = fixture.create();
+  for (let count = 1; count <= 16; count++) {
+    fixture.append(log, { payloadBytes: 100 });
+    fixture.settle();
+    if (count === 10) fixture.checkpoint();
+  }
+  change(log, fixture);
+  fixture.settle();
+  scheduler.clear();
+  disk.restartProcess();
+  disk.remove(`${WAL_DIRECTORY}/journal`);
+  forgetJournal({ disk, directory: WAL_DIRECTORY, framing }, []);
+  return fixture;
+}
+
+/** Merges the first two segments into batches without records. */
+function compact(log) {
+  const replacement = log.replaceable.begin({ baseOffset: 0, endOffset: 8 });
+  replacement.append(emptyBatch({ baseOffset: 0, lastOffset: 3, leaderEpoch: 0 }));
+  replacement.append(emptyBatch({ baseOffset: 4, lastOffset: 7, leaderEpoch: 0 }));
+  replacement.commit(() => {});
+}
+
+test.each([
+  ["a compaction", compact, 0, [0, 4, 8, 9, 10]],
+  ["the deletion of a segment", (log) => log.deleteBefore(4, () => {}), 4, [4, 5, 6, 7, 8, 9, 10]],
+  ["the deletion of all checkpointed segments", (log) => log.deleteBefore(12, () => {}), 10, [10]],
+])("keeps a log in service after %s", (_, change, startOffset, offsets) => {
+  const fixture = forgetAfter(change);
+  fixture.open();
+  fixture.append(fixture.log(), { payloadBytes: 100 });
+  fixture.settle();
+  fixture.kill();
+  const log = fixture.log();
+  expect([log.state, log.logStartOffset, fixture.offsets(log)]).toEqual(["online", startOffset, offsets]);
+});
+
+test("quarantines a log with a gap, and plans no drop in a segment that was compacted since", () => {
+  const { disk } = forgetAfter((log, fixture) => {
+    compact(log);
+    fixture.settle();
+    fixture.disk.remove(fixture.file(segmentFile(8)));
+  });
+  const [log] = inspectWal(disk, WAL_DIRECTORY, framing).logs;
+  expect(log.fault).not.toBeNull();
+  const scan = planDrop({ disk, framing }, log, { batch() {}, corrupt() {} });
+  let next = scan.next();
+  for (; !next.done; next = scan.next()) next.value.run(() => {});
+  expect(next.value.rewrittenFile).toContain(segmentFile(0));
 });

@@ -1,4 +1,4 @@
-import { readCheckpoint } from "../checkpoint/checkpoint.ts";
+import { type CheckpointEntry, readCheckpoint } from "../checkpoint/checkpoint.ts";
 import { assert, isDataLoss } from "../errors.ts";
 import { sizeOf } from "../file-io.ts";
 import { inspectLog, type LogFinding } from "../inspect/log.ts";
@@ -6,10 +6,13 @@ import { inspectWal, type StoredLog } from "../inspect/wal-directory.ts";
 import { JOURNAL_END_FILE } from "../journal/journal-end.ts";
 import { JOURNAL_DIRECTORY } from "../journal/layout.ts";
 import { segmentFileName } from "../log/kafka-files.ts";
+import { LeaderEpochs } from "../log/leader-epochs.ts";
+import type { SegmentState } from "../log/segment-state.ts";
 import type { LogFault } from "../log/types.ts";
 import type { BatchFraming, Disk } from "../ports.ts";
 import { keepUnknown } from "../recovery/keep-unknown.ts";
 import { keyOf, type PartitionKey } from "../replication/message.ts";
+import { rescanSegments } from "./rescan-segments.ts";
 import { replaceCheckpoint } from "./truncate-log.ts";
 import { ALL_LOGS, markTruncated } from "./truncation-marks.ts";
 
@@ -21,8 +24,8 @@ interface ForgetJournalInit {
 
 /**
  * Lets a WAL without a journal open at its last checkpoint, with every log marked as truncated. Only the journal knew
- * which segments have changed since, so all are read, and a log that differs from the checkpoint is quarantined. Can be
- * repeated after an interruption.
+ * which segments have changed since, so all are read. A log that differs from the checkpoint is quarantined, unless
+ * retention or compaction explains the difference. Can be repeated after an interruption.
  *
  * @param expected The logs that it should have, since the checkpoint lacks the newest ones.
  * @throws CorruptionError `checkpointDamaged`.
@@ -39,7 +42,9 @@ export function forgetJournal(init: ForgetJournalInit, expected: readonly Partit
   const verified = entries.map((entry) => {
     const log = logs.get(keyOf(entry))!;
     const fault = entry.fault ?? firstMismatch(init, log);
-    if (fault !== null) keepLastSegment(disk, log, entry.stream);
+    const rescanned = fault !== null && entry.fault === null ? rescannedEntry(init, log, entry) : null;
+    if (rescanned !== null) return { ...rescanned, sequence: 1 };
+    if (fault !== null) keepLongerSegments(disk, log, entry.stream);
     return { ...entry, sequence: 1, fault };
   });
   disk.remove(`${directory}/${JOURNAL_END_FILE}`);
@@ -65,11 +70,42 @@ function firstMismatch({ disk, framing }: ForgetJournalInit, stored: StoredLog):
   return fault;
 }
 
-/** Recovery truncates the segment to its checkpointed size, and keeps the rest only if a batch starts there. */
-function keepLastSegment(disk: Disk, { folder, vouched }: StoredLog, stream: number): void {
-  const last = vouched.segments.at(-1);
-  if (last === undefined) return;
-  const name = segmentFileName(last.baseOffset, "log");
-  if (!disk.exists(`${folder}/${name}`) || sizeOf(disk, `${folder}/${name}`) <= last.sizeBytes) return;
-  keepUnknown({ disk, directory: folder, stream }, [{ name, position: 1 }]);
+/** Returns an entry for the segments on disk, or null unless they are intact and have the checkpoint's leader epochs. */
+function rescannedEntry(init: ForgetJournalInit, log: StoredLog, entry: CheckpointEntry): CheckpointEntry | null {
+  let found: SegmentState[] | null = null;
+  try {
+    found = rescanSegments(init, log);
+  } catch (error) {
+    // The caller has found this fault too.
+    if (!isDataLoss(error)) throw error;
+  }
+  if (found === null) return null;
+  const known = new Map(entry.segments.map((state) => [state.baseOffset, state]));
+  const changed = found.filter(({ baseOffset, endOffset, sizeBytes }) => {
+    const state = known.get(baseOffset);
+    return state?.endOffset !== endOffset || state.sizeBytes !== sizeBytes;
+  });
+  for (const state of changed) known.set(state.baseOffset, state);
+  const segments = found.map(({ baseOffset }) => known.get(baseOffset)!);
+  const logStartOffset = Math.max(entry.logStartOffset, segments[0]!.baseOffset);
+  if (firstMismatch(init, { ...log, logStartOffset, vouched: { ...log.vouched, segments } }) !== null) return null;
+  // The indexes are rebuilt, because a replacement may have been interrupted.
+  for (const { baseOffset } of changed) {
+    for (const kind of ["index", "timeindex"] as const)
+      init.disk.remove(`${log.folder}/${segmentFileName(baseOffset, kind)}`);
+  }
+  init.disk.syncFolderNow(log.folder);
+  const epochs = new LeaderEpochs(entry.epochs);
+  epochs.truncateStart(logStartOffset);
+  return { ...entry, segments, logStartOffset, epochs: epochs.entries };
+}
+
+/** Recovery and repairs cut a segment to its checkpointed size, and keep the rest only if a batch starts there. */
+function keepLongerSegments(disk: Disk, { folder, vouched }: StoredLog, stream: number): void {
+  const parts = vouched.segments.flatMap(({ baseOffset, sizeBytes }) => {
+    const name = segmentFileName(baseOffset, "log");
+    const isLonger = disk.exists(`${folder}/${name}`) && sizeOf(disk, `${folder}/${name}`) > sizeBytes;
+    return isLonger ? [{ name, position: 1 }] : [];
+  });
+  keepUnknown({ disk, directory: folder, stream }, parts);
 }

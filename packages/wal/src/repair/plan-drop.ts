@@ -25,6 +25,11 @@ export interface DropPlan {
   readonly unrecovered: readonly CorruptStoredBatch[];
   /** See `TruncationPlan.isEndLost`. */
   readonly isEndLost: boolean;
+  /**
+   * A file whose intact batches reach the segment's last offset before its last byte, as after a compaction that only a
+   * lost journal recorded. Dropping batches cannot repair that.
+   */
+  readonly rewrittenFile?: string;
 }
 
 export interface CorruptSegment {
@@ -63,6 +68,7 @@ export function* planDrop(
     framing.verify(batch) && (lastOffset < logStartOffset || leaderEpoch === epochs.at(lastOffset));
   const salvaging = { open: (path: string) => openSalvaging(disk, path), exists: (path: string) => disk.exists(path) };
   const segments: CorruptSegment[] = [];
+  let rewrittenFile: string | undefined;
   for (const state of vouched.segments) {
     const file = `${log.folder}/${segmentFileName(state.baseOffset, "log")}`;
     const sizeBytes = disk.exists(file) ? Math.min(sizeOf(disk, file), state.sizeBytes) : 0;
@@ -70,12 +76,26 @@ export function* planDrop(
       { disk: salvaging, path: file, stepBytes: STEP_BYTES, isCurrent: () => true },
       sizeBytes,
     );
-    const segment = { file, state, sizeBytes, ranges: [], latest: { maxTimestamp: -1, maxTimestampOffset: -1 } };
+    const segment = {
+      file,
+      state,
+      sizeBytes,
+      ranges: [],
+      latest: { maxTimestamp: -1, maxTimestampOffset: -1 },
+      walkedBytes: 0,
+    };
     const verdict = yield* verdictOf(walk({ reader, framing, endOffset: state.endOffset, isIntact }, segment, visitor));
     if (typeof verdict !== "string") throw new Error(`${file}, byte ${verdict.position}: ${verdict.reason}`);
     if (segment.ranges.length > 0 || sizeBytes < state.sizeBytes) segments.push(segment);
+    if (!log.journaled && segment.walkedBytes < sizeBytes) rewrittenFile ??= file;
   }
-  return { log, segments, unrecovered: corruptInPlace(disk, log), isEndLost: isEndLost(log) };
+  return {
+    log,
+    segments,
+    unrecovered: corruptInPlace(disk, log),
+    isEndLost: isEndLost(log),
+    ...(rewrittenFile && { rewrittenFile }),
+  };
 }
 
 /** Yields the snapshots of a log that its checkpoint covers, newest first, unless they are unreadable. */
@@ -92,7 +112,12 @@ export function* storedSnapshots(disk: Disk, log: StoredLog): Generator<StateSna
 
 function* walk(
   searched: SearchedSegment,
-  found: { readonly state: SegmentState; readonly ranges: CorruptRange[]; latest: CorruptSegment["latest"] },
+  found: {
+    readonly state: SegmentState;
+    readonly ranges: CorruptRange[];
+    latest: CorruptSegment["latest"];
+    walkedBytes: number;
+  },
   visitor: DropVisitor,
 ): Scan<void> {
   let at: ScanPosition = { offset: found.state.baseOffset, position: 0 };
@@ -115,6 +140,7 @@ function* walk(
       at = end;
     }
   }
+  found.walkedBytes = at.position;
 }
 
 /** Follows the headers through a corrupt range. Returns null unless they cover it exactly. */

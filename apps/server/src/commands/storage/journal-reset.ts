@@ -91,11 +91,18 @@ async function giveUpJournal(
   // Recovery names its copies by sequence numbers, which start again.
   const names = ["journal", "journal.moving", "recovered", ...(hasCheckpoint ? [] : ["checkpoint"])];
   setAside(nodeDisk, { dataDir: directory, names, suffix: `damaged-${Date.now()}` });
+  const starts = new Map(
+    readCheckpoint(nodeDisk, directory).entries.map((log) => [`${log.topic}-${log.partition}`, log.logStartOffset]),
+  );
   forgetJournal({ disk: nodeDisk, directory, framing: kafkaBatchFraming }, expected);
   await openAndClose(directory);
   unpair(directory);
-  for (const { topic, partition, fault } of inspectWal(nodeDisk, directory, kafkaBatchFraming).logs) {
-    if (fault !== null) output.line(`${topic}-${partition} is quarantined: ${fault.reason}`);
+  for (const { topic, partition, fault, logStartOffset } of inspectWal(nodeDisk, directory, kafkaBatchFraming).logs) {
+    const name = `${topic}-${partition}`;
+    if (fault !== null) output.line(`${name} is quarantined: ${fault.reason}`);
+    else if (logStartOffset > (starts.get(name) ?? 0)) {
+      output.line(`${name} starts at offset ${logStartOffset}, because its earlier segments have been deleted.`);
+    }
   }
   output.line("Done. The data directory has a new journal. Start the node without journal.dir, or with an empty one.");
 }
@@ -147,9 +154,10 @@ function planOf(directory: string, hasCheckpoint: boolean): string[] {
     ...(kept.length > 0 ? ["  any other log: empty"] : []),
     "Later records that reached a segment are kept in stray directories, and are not served.",
     ...(hasCheckpoint
-      ? ["All segments are read, and a log that no longer matches the checkpoint is quarantined."]
+      ? ["All segments are read, and a log that was truncated or corrupted since is quarantined."]
       : []),
     "Missing records are fetched from another in-sync replica. If there is none, they are lost on all replicas.",
+    "Records that were deleted after the checkpoint may return, and transactions may be incomplete.",
     "If several replicas are reset, the one that remains in sync may not be the longest.",
   ];
 }

@@ -62,6 +62,12 @@ export async function dropCorrupt(
   const log = findLog(directory, name);
   const filler = new DroppedBatches(log.vouched.epochs, log.logStartOffset, storedSnapshots(nodeDisk, log));
   const whole = await finished(planDrop({ disk: nodeDisk, framing: kafkaBatchFraming }, log, filler));
+  if (whole.rewrittenFile !== undefined) {
+    throw new RepairRejectedError(
+      `nothing was changed, because ${whole.rewrittenFile} is not the segment that the checkpoint describes, so its ` +
+        "corrupt batches cannot be identified. Repeat the command without --drop-corrupt, or restore a backup",
+    );
+  }
   const { markers, undecided } = filler.finish();
   const plan = to === undefined ? whole : planBefore(whole, to);
   const report = reportOf(flags, plan, markers);
