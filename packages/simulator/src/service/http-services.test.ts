@@ -64,12 +64,12 @@ test("emits secureConnect, for which some clients wait", async () => {
 });
 
 test("uses the socket of a mocking agent that calls back at once", async () => {
-  const agent = new Agent();
-  agent.createConnection = (_, created) => {
+  const createConnection = (_: unknown, created: (error: null, socket: Duplex) => void) => {
     const socket = new Duplex({ read() {}, write: (_chunk, _encoding, done) => done() });
     socket.push("HTTP/1.1 200 OK\r\ncontent-length: 4\r\n\r\nmock");
     created(null, Object.assign(socket, { setTimeout: () => socket }));
   };
+  const agent = Object.assign(new Agent(), { createConnection });
   const call = () => new Promise((resolve) => get("https://mock.example.com", { agent }, (got) => resolve(text(got))));
   expect(await resultOf(() => new Response(), call)).toEqual(["mock"]);
 });

@@ -3,6 +3,7 @@ import { emptyBatch, framing } from "../../test/kafka-batch.ts";
 import { segmentFile, WalFixture } from "../../test/wal-fixture.ts";
 import { SMALL, WAL_DIRECTORY } from "../../test/wal-rig.ts";
 import { inspectWal } from "../inspect/wal-directory.ts";
+import type { PartitionLog } from "../log/partition-log.ts";
 import { forgetJournal } from "./forget-journal.ts";
 import { planDrop } from "./plan-drop.ts";
 
@@ -31,7 +32,7 @@ test.each([
 });
 
 /** Checkpoints ten batches in segments of four, appends six more, makes a change, and loses the journal. */
-function forgetAfter(change) {
+function forgetAfter(change: (log: PartitionLog, fixture: WalFixture) => void) {
   const fixture = new WalFixture({ options: { ...SMALL, checkpointIntervalMs: 1e9 } });
   const { disk, scheduler } = fixture;
   const log = fixture.create();
@@ -50,7 +51,7 @@ function forgetAfter(change) {
 }
 
 /** Merges the first two segments into batches without records. */
-function compact(log) {
+function compact(log: PartitionLog) {
   const replacement = log.replaceable.begin({ baseOffset: 0, endOffset: 8 });
   replacement.append(emptyBatch({ baseOffset: 0, lastOffset: 3, leaderEpoch: 0 }));
   replacement.append(emptyBatch({ baseOffset: 4, lastOffset: 7, leaderEpoch: 0 }));
@@ -59,8 +60,8 @@ function compact(log) {
 
 test.each([
   ["a compaction", compact, 0, [0, 4, 8, 9, 10]],
-  ["the deletion of a segment", (log) => log.deleteBefore(4, () => {}), 4, [4, 5, 6, 7, 8, 9, 10]],
-  ["the deletion of all checkpointed segments", (log) => log.deleteBefore(12, () => {}), 10, [10]],
+  ["the deletion of a segment", (log: PartitionLog) => log.deleteBefore(4, () => {}), 4, [4, 5, 6, 7, 8, 9, 10]],
+  ["the deletion of all checkpointed segments", (log: PartitionLog) => log.deleteBefore(12, () => {}), 10, [10]],
 ])("keeps a log in service after %s", (_, change, startOffset, offsets) => {
   const fixture = forgetAfter(change);
   fixture.open();
@@ -77,7 +78,7 @@ test("quarantines a log with a gap, and plans no drop in a segment that was comp
     fixture.settle();
     fixture.disk.remove(fixture.file(segmentFile(8)));
   });
-  const [log] = inspectWal(disk, WAL_DIRECTORY, framing).logs;
+  const log = inspectWal(disk, WAL_DIRECTORY, framing).logs[0]!;
   expect(log.fault).not.toBeNull();
   const scan = planDrop({ disk, framing }, log, { batch() {}, corrupt() {} });
   let next = scan.next();
