@@ -105,7 +105,7 @@ function handlersOf(http: NonNullable<SimulationOptions["http"]>): Settings["htt
   });
 }
 
-/** Drops the kinds whose dependency is absent. A list that names one is a mistake, which would test less than it says. */
+/** Drops the kinds whose dependency is absent. Asking for one is a mistake, which would test less than it says. */
 function possibleKinds(
   faults: NonNullable<SimulationOptions["faults"]>,
   has: { readonly database: boolean; readonly http: boolean },
@@ -114,7 +114,8 @@ function possibleKinds(
     const [isPossible, option] = kind.startsWith("http")
       ? [has.http, "http"]
       : [has.database || !kind.startsWith("database"), "postgres"];
-    if (!isPossible && isList(faults)) throw new TypeError(`the fault ${kind} needs the option ${option}`);
+    const isNamed = isList(faults) || (typeof faults === "object" && faults[kind] === true);
+    if (!isPossible && isNamed) throw new TypeError(`the fault ${kind} needs the option ${option}`);
     return isPossible;
   });
 }

@@ -23,7 +23,7 @@ const LIBRARIES = "/pglite/lib/postgresql";
 /** The shared libraries to load. Those for replication and encoding conversion fail in PGlite, and are deleted. */
 const LOADED_LIBRARIES = ["plpgsql", "dict_snowball", ...EXTENSIONS.map((name) => name.replace("uuid_", "uuid-"))];
 /** Every run restores the memory, so it is kept small. PostgreSQL must run out of stack before JavaScript does. */
-const SETTINGS = ["shared_buffers=16MB", "max_stack_depth=100kB", "timezone=UTC"];
+const SETTINGS = ["shared_buffers=16MB", "max_stack_depth=100kB", "timezone=UTC", 'search_path="$user", public'];
 const STATEMENT_MS_MAX = 20_000;
 const MONOTONIC_CLOCK = 1;
 const ENOENT = 44;

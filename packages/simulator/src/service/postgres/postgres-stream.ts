@@ -8,7 +8,6 @@ import type { Connection, Execution } from "./connection.ts";
 import { type Commands, type Request, RequestReader } from "./requests.ts";
 import { DEADLOCK } from "./server.ts";
 import { POSTGRES_ADDRESS, type SimulatedPostgres } from "./simulated-postgres.ts";
-import { kindOf } from "./sql-text.ts";
 import { errorOf, rowOf, type SqlError, tagsOf } from "./wire.ts";
 
 const TIMEOUT = { code: "57014", message: "canceling statement due to statement timeout" };
@@ -93,7 +92,7 @@ export class PostgresStream implements ByteStream {
   #request(request: Request): void {
     const { caller } = this.#init;
     const statement = request.kind === "commands" && request.executes ? request.statement : null;
-    const kind = statement === null ? null : kindOf(statement.sql);
+    const kind = statement === null ? null : this.#init.postgres.server.kindOf(statement);
     const isEffect = kind === "write" || (kind === "commit" && this.#hasUncommitted);
     if (kind === "write" || kind === "commit" || kind === "rollback") this.#hasUncommitted = kind === "write";
     if (isEffect) {

@@ -106,7 +106,7 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
         "SELECT concat(current_setting('app.tenant', true), ' ', current_setting('timezone'), ' ', current_setting('search_path'))";
       return [...before, await named(one, "SELECT 1 AS n"), await first(two, show), await first(one, show)];
     });
-    expect(result).toEqual([1, 2, 1, " UTC public", "x Asia/Tokyo a"]);
+    expect(result).toEqual([1, 2, 1, ' UTC "$user", public', "x Asia/Tokyo a"]);
   });
 
   test("grants an advisory lock to one connection, until it unlocks or closes", async () => {

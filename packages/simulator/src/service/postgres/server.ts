@@ -9,9 +9,9 @@ import { AdvisoryLocks, MUST_WAIT } from "./advisory-locks.ts";
 import { Connection, type Execution, type Peer, type Task } from "./connection.ts";
 import type { Engine } from "./engine.ts";
 import { exchange } from "./exchange.ts";
-import type { Commands } from "./requests.ts";
+import type { Commands, Statement } from "./requests.ts";
 import { Session, SessionState } from "./session.ts";
-import { readsTypes } from "./sql-text.ts";
+import { kindOf, readsTypes, type SqlKind } from "./sql-text.ts";
 import type { Wait } from "./wait.ts";
 import { errorMessage, errorOf, message, type SqlError, splitString, tagsOf } from "./wire.ts";
 
@@ -58,6 +58,10 @@ export class PostgresServer {
     if (connection.phase === "closed") return;
     connection.tasks.push({ task, atMs: this.#engine.clock() });
     this.#runAll();
+  }
+
+  kindOf({ sql }: Statement): SqlKind {
+    return kindOf(sql, this.#session.writers);
   }
 
   get isHeld(): boolean {

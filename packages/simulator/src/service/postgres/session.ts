@@ -1,7 +1,7 @@
 /** Gives each connection its own prepared statements, settings and channels in the engine's only session. */
 import type { Engine } from "./engine.ts";
 import { type Commands, isExecution } from "./requests.ts";
-import { literal, maySet, resetNamesIn, settingNamesIn, subscriptionsOf } from "./sql-text.ts";
+import { literal, maySet, resetNamesIn, settingNamesIn, subscriptionsOf, writersAmong } from "./sql-text.ts";
 import { errorMessage, errorOf, type Message, message, type SqlError, splitString, tagsOf } from "./wire.ts";
 
 const NOT_SETTINGS = ["user", "database", "options", "replication"];
@@ -30,6 +30,8 @@ export class SessionState {
 }
 
 export class Session {
+  /** The names of the application's functions that may write. */
+  writers: ReadonlySet<string> = new Set();
   readonly #engine: Engine;
   /** What `ALTER DATABASE` and `ALTER ROLE` had set when the server started. */
   readonly #stored: readonly [name: string, value: string][];
@@ -42,7 +44,7 @@ export class Session {
   /** The settings that the holder has reset. */
   #resetNames: string[] = [];
   #hasDiscarded = false;
-  #hasCreated = true;
+  #hasCreated = false;
   /** The source of the functions that may change a setting. If there are any, so may every statement. */
   #setters = "";
 
@@ -53,6 +55,7 @@ export class Session {
       WHERE setrole IN (0, 'postgres'::regrole)
         AND setdatabase IN (0, (SELECT oid FROM pg_catalog.pg_database WHERE datname = current_database()))
       ORDER BY setrole, setdatabase`) as [string, string][];
+    this.#readFunctions();
   }
 
   /** Applies a connection's settings. No transaction may be open. Returns the error if one is invalid. */
@@ -70,7 +73,7 @@ export class Session {
 
   /** Saves what a connection has changed. No transaction may be open. */
   leave(state: SessionState): void {
-    if (this.#hasCreated) this.#findSetters();
+    if (this.#hasCreated) this.#readFunctions();
     if (this.#hasChangedSettings || this.#setters !== "") {
       state.settings = this.#readSettings(state);
       this.#applied = null;
@@ -179,10 +182,14 @@ export class Session {
     return new Map(kept.map(([name, value]) => [name, value]));
   }
 
-  #findSetters(): void {
-    const rows = this.#engine.query(`SELECT concat(prosrc, pg_get_function_sqlbody(oid)) FROM pg_catalog.pg_proc
-      WHERE oid >= ${FIRST_USER_OID} AND probin IS NULL`);
-    this.#setters = rows.map(String).filter(maySet).join(" ");
+  #readFunctions(): void {
+    const functions = this.#engine.query(`SELECT proname, concat(prosrc, pg_get_function_sqlbody(oid))
+      FROM pg_catalog.pg_proc WHERE oid >= ${FIRST_USER_OID} AND probin IS NULL`) as [string, string][];
+    this.#setters = functions
+      .map(([, source]) => source)
+      .filter(maySet)
+      .join(" ");
+    this.writers = writersAmong(functions);
     this.#hasCreated = false;
   }
 

@@ -1,7 +1,15 @@
 import { expect, test } from "vitest";
-import { kindOf, maySet, readsTypes, subscriptionsOf } from "./sql-text.ts";
+import { kindOf, maySet, readsTypes, subscriptionsOf, writersAmong } from "./sql-text.ts";
+
+const WRITERS = writersAmong([
+  ["Pay", "SELECT charge(1)"],
+  ["charge", "BEGIN INSERT INTO t VALUES (1); END"],
+  ["total", "SELECT sum(n) FROM t"],
+]);
 
 test.for([
+  ['SELECT "Pay"(n), extract(epoch FROM now()) FROM t', "write"],
+  ["SELECT total()", "read"],
   ["WITH due AS (SELECT 1) UPDATE t SET n = 1", "write"],
   ["SELECT charge($1)", "write"],
   ["SELECT * FROM billing.charge($1)", "write"],
@@ -9,7 +17,7 @@ test.for([
   ["SELECT * FROM generate_series(1, 3)", "read"],
   ["/* delete */ COMMIT", "commit"],
   ["ROLLBACK TO SAVEPOINT a", "begin"],
-] as const)("%s is a %s", ([sql, kind]) => expect(kindOf(sql)).toBe(kind));
+] as const)("%s is a %s", ([sql, kind]) => expect(kindOf(sql, WRITERS)).toBe(kind));
 
 test.for([
   ["select t.oid from pg_catalog.pg_type t join pg_catalog.pg_namespace n on true", true],

@@ -4,16 +4,31 @@ export type SqlKind = "begin" | "commit" | "rollback" | "write" | "read";
 
 const STRINGS_AND_COMMENTS = /'(?:[^']|'')*'|"(?:[^"]|"")*"|--.*|\/\*[\s\S]*?\*\//g;
 const WRITE = /\b(insert|delete|merge|truncate|call|notify)\b|(?<!\b(for|key)\s+)\bupdate\b/i;
-/** A function that is called without a table may write. */
-const FUNCTION_CALL =
-  /^select\s+([^()]*\bfrom\s+)?(?!pg_|now\b|version\b|current_|set_config\b|generate_|unnest\b)[\w."]+\s*\((?![\s\S]*\bfrom\b)/i;
+const CALL = /([\w$\u0080-\uffff]+)"?\s*\(/g;
 
-export function kindOf(sql: string): SqlKind {
+/** @param writers See {@link writersAmong}. */
+export function kindOf(sql: string, writers: ReadonlySet<string>): SqlKind {
   const code = codeOf(sql);
-  if (WRITE.test(code) || FUNCTION_CALL.test(code)) return "write";
+  if (WRITE.test(code) || callsAny(sql, writers)) return "write";
   if (/^(begin|start|savepoint|release|rollback\s+to)\b/i.test(code)) return "begin";
   if (/^(commit|end)\b/i.test(code)) return "commit";
   return /^(rollback|abort)\b/i.test(code) ? "rollback" : "read";
+}
+
+/** Returns the lowercase names of the functions that may write, directly or through each other. */
+export function writersAmong(functions: readonly (readonly [name: string, source: string])[]): Set<string> {
+  const writers = new Set<string>();
+  const mayWrite = (source: string): boolean =>
+    modifiesRows(source) || /\bexecute\b/i.test(codeOf(source)) || callsAny(source, writers);
+  for (let count = -1; count < writers.size; ) {
+    count = writers.size;
+    for (const [name, source] of functions) if (mayWrite(source)) writers.add(name.toLowerCase());
+  }
+  return writers;
+}
+
+function callsAny(sql: string, names: ReadonlySet<string>): boolean {
+  return names.size > 0 && [...sql.matchAll(CALL)].some(([, name]) => names.has(name!.toLowerCase()));
 }
 
 /** Whether the text has a command such as `INSERT` or `UPDATE`. Writes inside a called function are not detected. */
