@@ -221,6 +221,13 @@ it("uses the intact copy if the linked journal is stale or has lost its files", 
   expect(await run("data", "c")).toBe(3);
 });
 
+it.each(["journal.end", "checkpoint"])("keeps its intact journal if %s is corrupt", async (file) => {
+  await run("data", "a", { before: () => copy("a", "b") });
+  writeFileSync(at(`data/${file}`), "corrupt");
+  await expect(run("data", "b")).rejects.toThrow(/is not empty/);
+  expect(linkTarget(at("data"))).toBe(at("a/node-1"));
+});
+
 it("ignores the setting in a temporary directory", async () => {
   const node = await startNode({ configs: { "journal.dir": at("a") } });
   await node.close();

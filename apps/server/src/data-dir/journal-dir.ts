@@ -19,7 +19,7 @@ import {
 import { basename, dirname, join, resolve, sep } from "node:path";
 import { kafkaBatchFraming } from "@chronik/broker";
 import { ServerError } from "@chronik/common";
-import { inspectWal } from "@chronik/wal/inspect";
+import { inspectWal, type StoredWal } from "@chronik/wal/inspect";
 import {
   CONFIRMED_END_FILE,
   copyFile,
@@ -216,9 +216,8 @@ function relink(dataDir: string, wanted: string): void {
   const path = journalPathOf(dataDir);
   if (isSameFile(path, wanted) || nodeDisk.list(wanted).length === 0) return;
   const hasOwn = linkTarget(dataDir) === null && nodeDisk.list(path).length > 0;
-  // If the linked journal is stale or corrupt, the wanted one may be the only intact copy. Recovery verifies it.
   const hasJournal =
-    hasOwn || (linkTarget(dataDir) !== null && journalError(dataDir) === null && damageOf(dataDir) === null);
+    hasOwn || (linkTarget(dataDir) !== null && journalError(dataDir) === null && !isReplaceable(dataDir));
   const error = pairingError(dataDir, wanted);
   // A move was interrupted after the copy.
   const isCopied = hasJournal && error === null && isSameJournal(path, wanted);
@@ -237,6 +236,13 @@ function relink(dataDir: string, wanted: string): void {
     for (const directory of [wanted, dirname(realPathOf(wanted))]) nodeDisk.syncFolderNow(directory);
   }
   link(dataDir, wanted);
+}
+
+/** Whether the linked journal is itself stale or corrupt, and recovery can verify another copy against `journal.end`. */
+function isReplaceable(dataDir: string): boolean {
+  const recorded = recordedJournalEnd(nodeDisk, dataDir);
+  const canVerify = recorded !== null && recorded.end > 0 && !Number.isNaN(recorded.confirmed);
+  return canVerify && damageOf(dataDir)?.code === "journalDamaged";
 }
 
 function isSameJournal(one: string, other: string): boolean {
@@ -270,7 +276,7 @@ async function move(dataDir: string, wanted: string | null, onWait: (message: st
   if (from !== null) for (const name of [...filesOf(from), CONFIRMED_END_FILE]) remove(join(from, name));
 }
 
-function damageOf(dataDir: string): Error | null {
+function damageOf(dataDir: string): StoredWal["damage"] {
   return inspectWal(nodeDisk, dataDir, kafkaBatchFraming).damage;
 }
 

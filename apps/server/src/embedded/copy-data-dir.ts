@@ -1,14 +1,4 @@
-import {
-  constants,
-  copyFileSync,
-  ftruncateSync,
-  mkdirSync,
-  openSync,
-  readdirSync,
-  readSync,
-  statSync,
-  writeSync,
-} from "node:fs";
+import { constants, copyFileSync, ftruncateSync, mkdirSync, openSync, readdirSync, readSync, writeSync } from "node:fs";
 import { join } from "node:path";
 import { closeFile, nodeDisk } from "@chronik/wal/node";
 
@@ -27,9 +17,8 @@ export function copyDataDir(from: string, to: string): void {
     if (OWNER_FILES.test(entry.name) || !names.has(entry.name)) continue;
     const [source, target] = [join(from, entry.name), join(to, entry.name)];
     // With `journal.dir`, the journal is a link.
-    const kind = entry.isSymbolicLink() ? (statSync(source, { throwIfNoEntry: false }) ?? entry) : entry;
-    if (kind.isDirectory()) copyDataDir(source, target);
-    else if (kind.isFile()) copyFile(source, target);
+    if (entry.isDirectory() || (entry.isSymbolicLink() && entry.name === "journal")) copyDataDir(source, target);
+    else if (entry.isFile()) copyFile(source, target);
   }
 }
 

@@ -51,10 +51,11 @@ function forgetAfter(change: (log: PartitionLog, fixture: WalFixture) => void) {
 }
 
 /** Merges the first two segments into batches without records. */
-function compact(log: PartitionLog) {
+function compact(log: PartitionLog, _?: WalFixture, baseOffsets = [0, 4]) {
   const replacement = log.replaceable.begin({ baseOffset: 0, endOffset: 8 });
-  replacement.append(emptyBatch({ baseOffset: 0, lastOffset: 3, leaderEpoch: 0 }));
-  replacement.append(emptyBatch({ baseOffset: 4, lastOffset: 7, leaderEpoch: 0 }));
+  for (const [index, baseOffset] of baseOffsets.entries()) {
+    replacement.append(emptyBatch({ baseOffset, lastOffset: (baseOffsets[index + 1] ?? 8) - 1, leaderEpoch: 0 }));
+  }
   replacement.commit(() => {});
 }
 
@@ -72,16 +73,28 @@ test.each([
   expect([log.state, log.logStartOffset, fixture.offsets(log)]).toEqual(["online", startOffset, offsets]);
 });
 
-test("quarantines a log with a gap, and plans no drop in a segment that was compacted since", () => {
-  const { disk } = forgetAfter((log, fixture) => {
-    compact(log);
-    fixture.settle();
-    fixture.disk.remove(fixture.file(segmentFile(8)));
-  });
-  const log = inspectWal(disk, WAL_DIRECTORY, framing).logs[0]!;
-  expect(log.fault).not.toBeNull();
-  const scan = planDrop({ disk, framing }, log, { batch() {}, corrupt() {} });
-  let next = scan.next();
-  for (; !next.done; next = scan.next()) next.value.run(() => {});
-  expect(next.value.rewrittenFile).toContain(segmentFile(0));
+test("quarantines a log whose first segment was being replaced, and keeps the replacement", () => {
+  const pending = `${segmentFile(0)}.19.cleaned`;
+  const fixture = forgetAfter((_, fixture) => fixture.disk.rename(fixture.file(segmentFile(0)), fixture.file(pending)));
+  fixture.open();
+  expect(fixture.log().state).toBe("quarantined");
+  const strays = fixture.disk.list(WAL_DIRECTORY).filter((name) => name.endsWith("-stray"));
+  expect(strays.flatMap((name) => fixture.disk.list(`${WAL_DIRECTORY}/${name}`))).toContain(pending);
 });
+
+test.each([[[0, 4]], [[0]]])(
+  "quarantines a log with a gap, and plans no drop in the merged batches %j",
+  (baseOffsets) => {
+    const { disk } = forgetAfter((log, fixture) => {
+      compact(log, fixture, baseOffsets);
+      fixture.settle();
+      fixture.disk.remove(fixture.file(segmentFile(8)));
+    });
+    const log = inspectWal(disk, WAL_DIRECTORY, framing).logs[0]!;
+    expect(log.fault).not.toBeNull();
+    const scan = planDrop({ disk, framing }, log, { batch() {}, corrupt() {} });
+    let next = scan.next();
+    for (; !next.done; next = scan.next()) next.value.run(() => {});
+    expect(next.value.rewrittenFile).toContain(segmentFile(0));
+  },
+);

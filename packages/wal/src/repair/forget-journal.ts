@@ -12,7 +12,7 @@ import type { LogFault } from "../log/types.ts";
 import type { BatchFraming, Disk } from "../ports.ts";
 import { keepUnknown } from "../recovery/keep-unknown.ts";
 import { keyOf, type PartitionKey } from "../replication/message.ts";
-import { rescanSegments } from "./rescan-segments.ts";
+import { replacementFiles, rescanSegments } from "./rescan-segments.ts";
 import { replaceCheckpoint } from "./truncate-log.ts";
 import { ALL_LOGS, markTruncated } from "./truncation-marks.ts";
 
@@ -44,7 +44,7 @@ export function forgetJournal(init: ForgetJournalInit, expected: readonly Partit
     const fault = entry.fault ?? firstMismatch(init, log);
     const rescanned = fault !== null && entry.fault === null ? rescannedEntry(init, log, entry) : null;
     if (rescanned !== null) return { ...rescanned, sequence: 1 };
-    if (fault !== null) keepLongerSegments(disk, log, entry.stream);
+    if (fault !== null) keepUnlisted(disk, log, entry.stream);
     return { ...entry, sequence: 1, fault };
   });
   disk.remove(`${directory}/${JOURNAL_END_FILE}`);
@@ -100,12 +100,13 @@ function rescannedEntry(init: ForgetJournalInit, log: StoredLog, entry: Checkpoi
   return { ...entry, segments, logStartOffset, epochs: epochs.entries };
 }
 
-/** Recovery and repairs cut a segment to its checkpointed size, and keep the rest only if a batch starts there. */
-function keepLongerSegments(disk: Disk, { folder, vouched }: StoredLog, stream: number): void {
+/** Copies what recovery or a repair would discard: segments beyond their checkpointed sizes, and pending replacements. */
+function keepUnlisted(disk: Disk, { folder, vouched }: StoredLog, stream: number): void {
   const parts = vouched.segments.flatMap(({ baseOffset, sizeBytes }) => {
     const name = segmentFileName(baseOffset, "log");
     const isLonger = disk.exists(`${folder}/${name}`) && sizeOf(disk, `${folder}/${name}`) > sizeBytes;
     return isLonger ? [{ name, position: 1 }] : [];
   });
-  keepUnknown({ disk, directory: folder, stream }, parts);
+  const pending = replacementFiles(disk, folder).map((name) => ({ name, position: 1 }));
+  keepUnknown({ disk, directory: folder, stream }, [...parts, ...pending]);
 }

@@ -26,8 +26,8 @@ export interface DropPlan {
   /** See `TruncationPlan.isEndLost`. */
   readonly isEndLost: boolean;
   /**
-   * A file whose intact batches reach the segment's last offset before its last byte, as after a compaction that only a
-   * lost journal recorded. Dropping batches cannot repair that.
+   * A file whose intact batches do not end where the segment does, as after a compaction that only a lost journal
+   * recorded. Dropping batches cannot repair that.
    */
   readonly rewrittenFile?: string;
 }
@@ -82,12 +82,13 @@ export function* planDrop(
       sizeBytes,
       ranges: [],
       latest: { maxTimestamp: -1, maxTimestampOffset: -1 },
-      walkedBytes: 0,
+      end: { offset: 0, position: 0 },
     };
     const verdict = yield* verdictOf(walk({ reader, framing, endOffset: state.endOffset, isIntact }, segment, visitor));
     if (typeof verdict !== "string") throw new Error(`${file}, byte ${verdict.position}: ${verdict.reason}`);
     if (segment.ranges.length > 0 || sizeBytes < state.sizeBytes) segments.push(segment);
-    if (!log.journaled && segment.walkedBytes < sizeBytes) rewrittenFile ??= file;
+    const isRewritten = segment.end.position < sizeBytes || segment.end.offset > state.endOffset;
+    if (!log.journaled && isRewritten) rewrittenFile ??= file;
   }
   return {
     log,
@@ -116,7 +117,7 @@ function* walk(
     readonly state: SegmentState;
     readonly ranges: CorruptRange[];
     latest: CorruptSegment["latest"];
-    walkedBytes: number;
+    end: ScanPosition;
   },
   visitor: DropVisitor,
 ): Scan<void> {
@@ -140,7 +141,7 @@ function* walk(
       at = end;
     }
   }
-  found.walkedBytes = at.position;
+  found.end = at;
 }
 
 /** Follows the headers through a corrupt range. Returns null unless they cover it exactly. */

@@ -1,5 +1,6 @@
 import { inspectLog } from "../inspect/log.ts";
 import type { StoredLog } from "../inspect/wal-directory.ts";
+import { isSegmentFileName } from "../log/kafka-files.ts";
 import { type SegmentState, stateOfEmpty, withBatch } from "../log/segment-state.ts";
 import type { BatchFraming, Disk } from "../ports.ts";
 
@@ -35,5 +36,13 @@ export function rescanSegments(
       },
     },
   );
-  return segments.at(-1)?.endOffset === endOffset ? segments : null;
+  if (segments.at(-1)?.endOffset !== endOffset) return null;
+  // A replacement deletes the old segments first, which must not be mistaken for retention.
+  const isEarlier = (name: string): boolean => Number.parseInt(name, 10) < segments[0]!.baseOffset;
+  return replacementFiles(disk, folder).some(isEarlier) ? null : segments;
+}
+
+/** Lists the log files of replacements that have not been renamed into place. */
+export function replacementFiles(disk: Disk, directory: string): string[] {
+  return disk.list(directory).filter((name) => isSegmentFileName(name) && name.includes(".log."));
 }

@@ -154,7 +154,7 @@ function planOf(directory: string, hasCheckpoint: boolean): string[] {
     ...(kept.length > 0 ? ["  any other log: empty"] : []),
     "Later records that reached a segment are kept in stray directories, and are not served.",
     ...(hasCheckpoint
-      ? ["All segments are read, and a log that was truncated or corrupted since is quarantined."]
+      ? ["Each log starts at its first remaining segment. One that was truncated or corrupted since is quarantined."]
       : []),
     "Missing records are fetched from another in-sync replica. If there is none, they are lost on all replicas.",
     "Records that were deleted after the checkpoint may return, and transactions may be incomplete.",
