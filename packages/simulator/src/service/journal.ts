@@ -49,7 +49,7 @@ export type Effect =
 /** Frames have no length prefix. */
 export type ProcessEvent =
   | { readonly kind: "start" }
-  | { readonly kind: "exit"; readonly exit: Exit }
+  | { readonly kind: "exit"; readonly exit: Exit; readonly followsSigterm?: true }
   | { readonly kind: "output"; readonly text: string }
   /** One atomic write to the store. */
   | { readonly kind: "store"; readonly writes: readonly Write[] }

@@ -132,7 +132,7 @@ export class Supervisor {
     const { loop, network } = this.#world;
     this.#process = null;
     network.processEnded(this.name, "killed");
-    this.#record({ kind: "exit", exit });
+    this.#record({ kind: "exit", exit, ...(this.isTerminating && { followsSigterm: true }) });
     const onTerminated = this.#onTerminated;
     this.#onTerminated = null;
     if (exit.kind === "threw" && isFatal(exit.error)) {

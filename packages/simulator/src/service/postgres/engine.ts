@@ -14,6 +14,7 @@ import { RandomStreams } from "../../world/random-streams.ts";
 import { RunFailure } from "../failure.ts";
 import { LOCK_FUNCTIONS, LOCKS_DIRECTORY } from "./advisory-locks.ts";
 import { type FileSystem, takeSnapshot } from "./snapshot.ts";
+import { arrayLiteral } from "./sql-text.ts";
 import { errorOf, type Message, message, messagesOf, rowOf } from "./wire.ts";
 
 const PACKAGE = "@electric-sql/pglite";
@@ -22,8 +23,8 @@ const EXTENSIONS = "btree_gin btree_gist citext hstore ltree pg_trgm pgcrypto un
 const LIBRARIES = "/pglite/lib/postgresql";
 /** The shared libraries to load. Those for replication and encoding conversion fail in PGlite, and are deleted. */
 const LOADED_LIBRARIES = ["plpgsql", "dict_snowball", ...EXTENSIONS.map((name) => name.replace("uuid_", "uuid-"))];
-/** Every run restores the memory, so it is kept small. PostgreSQL must run out of stack before JavaScript does. */
-const SETTINGS = ["shared_buffers=16MB", "max_stack_depth=100kB", "timezone=UTC", 'search_path="$user", public'];
+/** Every run restores the memory, so it is kept small. PostgreSQL should run out of stack before JavaScript does. */
+const SETTINGS = ["shared_buffers=16MB", "max_stack_depth=400kB", "timezone=UTC", 'search_path="$user", public'];
 const STATEMENT_MS_MAX = 20_000;
 const MONOTONIC_CLOCK = 1;
 const ENOENT = 44;
@@ -92,7 +93,11 @@ export class Engine {
 
   /** Runs one statement of the test, and converts the values. It also frees PGlite's own copy of earlier responses. */
   async rows<Row>(text: string, parameters: readonly unknown[] = []): Promise<Row[]> {
-    return (await this.#pglite.query<Row>(text, [...parameters])).rows;
+    // PGlite calls `toString` for types that it does not know, such as an array of an enum.
+    const values = parameters.map((each) =>
+      Array.isArray(each) ? Object.assign([...each], { toString: () => arrayLiteral(each) }) : each,
+    );
+    return (await this.#pglite.query<Row>(text, values)).rows;
   }
 
   async #start(): Promise<this> {

@@ -4,8 +4,12 @@ import { rowLimitOf } from "./cursor.ts";
 import type { Commands } from "./requests.ts";
 import type { Session } from "./session.ts";
 import { copiesFromClient, modifiesRows } from "./sql-text.ts";
-import { errorOf, type Message } from "./wire.ts";
+import { errorMessage, errorOf, type Message } from "./wire.ts";
 
+const SMALL_STACK = {
+  code: "54001",
+  message: "stack depth limit exceeded (the simulated database has a smaller stack than PostgreSQL)",
+};
 const NO_COPY = { code: "0A000", message: "COPY FROM STDIN is not simulated; use INSERT, or pg_dump --inserts" };
 
 /** Executes the holder's commands. The transaction status is undefined in the middle of a statement. */
@@ -21,6 +25,9 @@ export function exchange(
   const isBuffered = !isInBlock && rowLimitOf(commands) > 0 && !modifiesRows(lastStatement?.sql ?? "");
   if (!isBuffered) cursor.close();
   const response = isBuffered ? cursor.read(commands, execute) : execute(commands);
+  if (errorOf(response)?.code === SMALL_STACK.code) {
+    response[response.findIndex(({ type }) => type === "E")] = errorMessage(SMALL_STACK);
+  }
   const status = response.findLast(({ type }) => type === "Z")?.body.toString();
   if (status !== undefined) return { response, status };
   if (messages.at(-1)!.type !== "H") {

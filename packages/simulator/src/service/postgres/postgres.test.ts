@@ -245,6 +245,46 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
     expect(await resultOf(body, { postgres: { setup } })).toEqual(["bx", "ax", "a", "postgres", "ax"]);
   });
 
+  test("keeps a prepared statement in another schema when a different connection discards its own", async () => {
+    const body = async (context: ProcessContext) => {
+      const [one, two] = [await connect(context, { options: "-c search_path=app" }), await connect(context)];
+      const read = async () => (await one.query({ name: "a", text: "SELECT n FROM t" })).rows[0].n;
+      return [await read(), (await two.query("DISCARD ALL")).command, await read()];
+    };
+    const setup = "CREATE SCHEMA app; CREATE TABLE app.t AS SELECT 1 AS n";
+    expect(await resultOf(body, { postgres: { setup } })).toEqual([1, "DISCARD", 1]);
+  });
+
+  test("accepts a list of 500 row values, and an array of an enum in the check", async () => {
+    const rows = Array.from({ length: 500 }, (_, n) => `(${n}, 'ok')`);
+    const postgres = { setup: "CREATE TYPE mood AS ENUM ('ok'); CREATE TABLE t AS SELECT 7 AS n, 'ok'::mood AS m" };
+    const body = async (context: ProcessContext) =>
+      first(await connect(context), `SELECT n FROM t WHERE (n, m) IN (${rows})`);
+    await resultsOf(body, {
+      postgres,
+      async check({ store, sql }) {
+        expect([store.get("result"), await sql("SELECT n FROM t WHERE m = ANY($1)", [["ok"]])]).toEqual([
+          7,
+          [{ n: 7 }],
+        ]);
+      },
+    });
+  });
+
+  test("does not run the pipeline of a connection that closes while it waits for a lock", async () => {
+    const body = async (context: ProcessContext) => {
+      const client = await connect(context);
+      await client.query("SELECT pg_advisory_lock(1)");
+      const sql = postgres(context.postgresUrl, { max: 1 });
+      await sql`SELECT 1`;
+      const pipeline = Promise.allSettled([sql`SELECT pg_advisory_lock(1)`, sql`INSERT INTO t VALUES (1)`]);
+      await sleep(100);
+      await Promise.all([sql.end({ timeout: 0 }), pipeline, sleep(100)]);
+      return first(client, "SELECT count(*)::int FROM t");
+    };
+    expect(await resultOf(body)).toBe(0);
+  });
+
   test("warns if a failure may be due to waiting for the session", async () => {
     const body = async (context: ProcessContext) => {
       const [one, two] = [await connect(context), await connect(context)];

@@ -206,7 +206,11 @@ export class PostgresServer {
 
   /** The statement and its lock operations have been undone, so it can be repeated. */
   #awaitLock(connection: Connection, task: Commands): void {
-    if (connection.tasks.at(-1)?.task.kind === "end") return;
+    if (connection.tasks.at(-1)?.task.kind === "end") {
+      // The client has gone, and its later statements must not run without the lock.
+      connection.tasks.splice(0, connection.tasks.length - 1);
+      return;
+    }
     connection.awaitedLock = this.#locks.deniedKey;
     connection.tasks.unshift({ task, atMs: this.#engine.clock() });
   }

@@ -119,8 +119,8 @@ export class Session {
     const applied = this.#applied;
     this.rollBack();
     this.#applied = null;
-    this.#prepareAgain(state);
     const invalid = this.enter(state);
+    this.#prepareAgain(state);
     this.#engine.query("SET default_transaction_read_only = on");
     const response = this.execute(state, commands, error ?? invalid);
     restore();
@@ -196,6 +196,8 @@ export class Session {
   /** Some commands act on the statements and channels of all connections. */
   #restoreOthers(): void {
     for (const state of this.#names.keys()) {
+      // Names are resolved with the connection's own search path.
+      if (state.prepared.size > 0) this.enter(state);
       this.#prepareAgain(state);
       for (const channel of state.channels) this.#engine.query(`LISTEN "${channel.replaceAll('"', '""')}"`);
     }

@@ -3,14 +3,14 @@
 export type SqlKind = "begin" | "commit" | "rollback" | "write" | "read";
 
 const STRINGS_AND_COMMENTS = /'(?:[^']|'')*'|"(?:[^"]|"")*"|--.*|\/\*[\s\S]*?\*\//g;
-const WRITE = /\b(insert|delete|merge|truncate|call|notify)\b|(?<!\b(for|key)\s+)\bupdate\b/i;
+const WRITE = /\b(insert|delete|merge|truncate|call|notify|pg_notify)\b|(?<!\b(for|key)\s+)\bupdate\b/i;
 const CALL = /([\w$\u0080-\uffff]+)"?\s*\(/g;
 
 /** @param writers See {@link writersAmong}. */
 export function kindOf(sql: string, writers: ReadonlySet<string>): SqlKind {
   const code = codeOf(sql);
   if (WRITE.test(code) || callsAny(sql, writers)) return "write";
-  if (/^(begin|start|savepoint|release|rollback\s+to)\b/i.test(code)) return "begin";
+  if (/^(begin|start|savepoint|release|rollback(\s+(work|transaction))?\s+to)\b/i.test(code)) return "begin";
   if (/^(commit|end)\b/i.test(code)) return "commit";
   return /^(rollback|abort)\b/i.test(code) ? "rollback" : "read";
 }
@@ -80,6 +80,11 @@ export function maySet(source: string): boolean {
 
 export function literal(text: string): string {
   return `E'${text.replace(/['\\]/g, "$&$&")}'`;
+}
+
+export function arrayLiteral(value: unknown): string {
+  if (Array.isArray(value)) return `{${value.map(arrayLiteral)}}`;
+  return value === null || value === undefined ? "NULL" : `"${String(value).replace(/["\\]/g, "\\$&")}"`;
 }
 
 function codeOf(sql: string): string {

@@ -26,7 +26,9 @@ export function stopsOf(run: Run, all: readonly Activity[], story: readonly Acti
 }
 
 function exited(name: string, own: readonly Activity[], story: readonly Activity[]): Omit<Stop, "process"> | undefined {
-  const exits = own.filter((each) => each.kind === "exit").filter(({ exit }) => exit.kind !== "killed");
+  const exits = own
+    .filter((each) => each.kind === "exit")
+    .filter(({ exit, followsSigterm }) => exit.kind !== "killed" && !followsSigterm);
   const last = exits.at(-1);
   if (last === undefined) return undefined;
   const { atMs, exit } = last;
