@@ -109,7 +109,7 @@ export class HttpServices {
     if (fault?.kind === "httpDelays") await sleep(fault.durationMs);
     record(response.status, isLost || outgoing.destroyed ? "lost" : "received");
     if (isLost) return void outgoing.destroy();
-    outgoing.writeHead(response.status, [...response.headers].flat()).end(bytes);
+    outgoing.writeHead(response.status, response.statusText || undefined, [...response.headers].flat()).end(bytes);
   }
 }
 

@@ -27,6 +27,8 @@ const LOADED_LIBRARIES = ["plpgsql", "dict_snowball", ...EXTENSIONS.map((name) =
 const SETTINGS = ["shared_buffers=16MB", "max_stack_depth=400kB", "timezone=UTC", 'search_path="$user", public'];
 const STATEMENT_MS_MAX = 20_000;
 const MONOTONIC_CLOCK = 1;
+/** More than the rounding error of a time in milliseconds. */
+const WALL_STEP_US = 2;
 const ENOENT = 44;
 
 /** Starting an engine takes seconds, so they are reused. Simulations that run at the same time each get their own. */
@@ -40,6 +42,8 @@ export class Engine {
   /** The server's response to a client that has authenticated. */
   greeting: readonly Message[] = [];
   #sleptMs = 0;
+  /** The last reading of the wall clock. */
+  #wallUs = 0;
   /** Stays set if a statement is terminated, after which the engine is unusable. */
   #isExecuting = false;
   /** What terminated that statement, unless it was the simulation's watchdog. */
@@ -76,6 +80,7 @@ export class Engine {
   seed(seed: number): void {
     this.#random = new RandomStreams(seed).stream("postgres");
     this.#sleptMs = 0;
+    this.#wallUs = 0;
     this.query(`SELECT setseed(${this.#random.below(2 ** 30) / 2 ** 30})`);
   }
 
@@ -151,14 +156,20 @@ export class Engine {
   #host(options: EmscriptenOptions): EmscriptenOptions {
     let module: EmscriptenModule;
     const nowMs = (): number => WALL_START_MS + this.clock() + this.#sleptMs;
+    // Two transactions must not get the same timestamp, although no simulated time may pass between them.
+    const wallMs = (): number => {
+      this.#wallUs = Math.max(Math.round(nowMs() * 1000), this.#wallUs + WALL_STEP_US);
+      return this.#wallUs / 1000;
+    };
     const randomByte = (): number => this.#random.below(256);
     const replacements = {
-      emscripten_date_now: nowMs,
+      emscripten_date_now: wallMs,
       emscripten_get_now: nowMs,
       clock_time_get: (clock: number, _precision: bigint, result: number) => {
         // `pg_sleep` reads this clock in a loop.
         if (clock === MONOTONIC_CLOCK) this.#sleptMs++;
-        new DataView(module.HEAPU8.buffer).setBigInt64(result, BigInt(Math.round(nowMs() * 1000)) * 1000n, true);
+        const timeMs = clock === MONOTONIC_CLOCK ? nowMs() : wallMs();
+        new DataView(module.HEAPU8.buffer).setBigInt64(result, BigInt(Math.round(timeMs * 1000)) * 1000n, true);
         return 0;
       },
       random_get(start: number, length: number) {

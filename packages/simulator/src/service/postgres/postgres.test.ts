@@ -285,6 +285,15 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
     expect(await resultOf(body)).toBe(0);
   });
 
+  test("gives each transaction of a pipeline its own time", async () => {
+    const body = async ({ postgresUrl }: ProcessContext) => {
+      const sql = postgres(postgresUrl, { max: 1 });
+      const results = await Promise.all(Array.from({ length: 50 }, () => sql`SELECT now()::text`));
+      return new Set(results.map(([row]) => row!.now)).size;
+    };
+    expect(await resultOf(body)).toBe(50);
+  });
+
   test("warns if a failure may be due to waiting for the session", async () => {
     const body = async (context: ProcessContext) => {
       const [one, two] = [await connect(context), await connect(context)];
