@@ -12,7 +12,7 @@ export { isLogFileName, segmentFileName } from "./log/kafka-files.ts";
 export type { SegmentState } from "./log/segment-state.ts";
 export { copyFile } from "./move.ts";
 export { dropBatches } from "./repair/drop-batches.ts";
-export { forgetJournal } from "./repair/forget-journal.ts";
+export { forgetJournal, survivingEntries } from "./repair/forget-journal.ts";
 export { type DropPlan, planDrop, storedSnapshots } from "./repair/plan-drop.ts";
 export { ALL_LOGS, truncatedLogs, unmarkTruncated } from "./repair/truncation-marks.ts";
 export * from "./replication/divergence.ts";

@@ -4,6 +4,7 @@
  *
  * Invariant: a journal is deleted only after its copy is durable and has replaced it.
  */
+import { randomUUID } from "node:crypto";
 import {
   existsSync,
   lstatSync,
@@ -126,6 +127,7 @@ async function hold(
     recovered() {
       confirmJournalEnd(dataDir);
       remove(temporaryOf(journalPathOf(dataDir)));
+      removePartialCopies(realPathOf(wanted));
       pair(dataDir);
       owner = identityOf(ownerFile);
     },
@@ -267,9 +269,14 @@ async function move(dataDir: string, wanted: string | null, onWait: (message: st
     createDurableDirectory(dirname(to));
     createDurableDirectory(path);
     if (!isPaired(dataDir)) pair(dataDir);
-    // An empty directory may be a link to another device.
-    copyJournal(path, wanted === null ? path : realPathOf(wanted));
-    if (wanted !== null) link(dataDir, wanted);
+    if (wanted === null) copyJournal(path, path, temporaryOf(path));
+    else {
+      // An empty directory may be a link to another device.
+      const target = realPathOf(wanted);
+      // Another node may be moving its journal there too. Only the first rename of a complete copy succeeds.
+      copyJournal(path, target, `${temporaryOf(target)}-${randomUUID()}`);
+      link(dataDir, wanted);
+    }
   } finally {
     await lock?.release();
   }
@@ -287,9 +294,8 @@ function requireIntact(dataDir: string): void {
   throw new ServerError("FOLDER_DAMAGED", message, { cause: damage });
 }
 
-/** Replaces a link or an empty directory with a complete copy of a journal. */
-function copyJournal(from: string, to: string): void {
-  const copy = temporaryOf(to);
+/** Replaces a link or an empty directory with a complete copy of a journal, which is first written to `copy`. */
+function copyJournal(from: string, to: string, copy: string): void {
   remove(copy);
   try {
     createDurableDirectory(copy);
@@ -302,6 +308,12 @@ function copyJournal(from: string, to: string): void {
   } finally {
     remove(copy);
   }
+}
+
+/** Deletes what interrupted moves left beside a journal that is in place. */
+function removePartialCopies(journal: string): void {
+  const paths = nodeDisk.list(dirname(journal)).map((name) => join(dirname(journal), name));
+  for (const path of paths) if (path.startsWith(`${temporaryOf(journal)}-`)) remove(path);
 }
 
 function link(dataDir: string, target: string): void {

@@ -1,6 +1,6 @@
 /** @module-tag long */
 
-import fs, { rmSync } from "node:fs";
+import fs, { readdirSync, rmSync } from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { expect, it, vi } from "vitest";
 import { at, copy, reset, run, useTemporaryRoot } from "../../test/journal-directories.ts";
@@ -65,6 +65,27 @@ it.each([
   await run("live/data", from);
   await afterEachStep(
     async () => (await openJournalDir(at("live/data"), to && at(`${to}/node-1`)))?.release(),
-    async () => expect(await run("live/data", to)).toBe(2),
+    async () => {
+      expect(await run("live/data", to)).toBe(2);
+      if (to !== null) expect(readdirSync(at(to))).toEqual(["node-1"]);
+    },
   );
+});
+
+it("keeps both journals if two nodes move them to one directory at the same time", async () => {
+  for (const name of ["one", "two"]) await run(name, null);
+  const { renameSync } = fs;
+  // The other node has copied its journal, and renames it just before this one does.
+  const spy = vi.spyOn(fs, "renameSync").mockImplementation((from, to) => {
+    if (to === at("a/node-1")) copy("two/journal", "a/node-1");
+    renameSync(from, to);
+  });
+  syncBuiltinESMExports();
+  await expect(
+    run("one", "a").finally(() => {
+      spy.mockRestore();
+      syncBuiltinESMExports();
+    }),
+  ).rejects.toThrow(/cannot be kept/);
+  expect([await run("one", null), await run("two", null)]).toEqual([2, 2]);
 });

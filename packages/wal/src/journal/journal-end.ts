@@ -19,6 +19,7 @@ export const CONFIRMED_END_FILE = "confirmed.end";
 /** The files have a fixed size, so that overwriting them needs no free disk space. */
 export const END_FILE_BYTES = 32;
 const INTERVAL_MS = 100;
+const SYNC = "sync";
 
 /** The sequence numbers in the two files. Each is NaN if its file is corrupt. */
 export interface RecordedJournalEnd {
@@ -98,7 +99,7 @@ export class JournalEnd {
   #written = 0;
   #isSyncing = false;
   #isClosed = false;
-  /** The files whose last write failed. */
+  /** The operations that failed the last time: the write of a file, by its path, or the sync. */
   readonly #failed = new Set<string>();
 
   constructor(init: JournalEndInit) {
@@ -141,12 +142,13 @@ export class JournalEnd {
         this.#isSyncing = false;
         file.close();
         if (this.#isClosed) return;
-        if (error !== null) return this.#warn(this.#path, error);
+        if (error !== null) return this.#warn(this.#path, error, SYNC);
+        this.#failed.delete(SYNC);
         this.#write(confirmedPathOf(this.#init.directory), sequence);
         if (this.#written > sequence) this.#confirm();
       });
     } catch (error) {
-      this.#warn(this.#path, error as Error);
+      this.#warn(this.#path, error as Error, SYNC);
     }
   }
 
@@ -163,9 +165,9 @@ export class JournalEnd {
     }
   }
 
-  #warn(file: string, { message }: Error): void {
-    if (this.#failed.has(file)) return;
-    this.#failed.add(file);
+  #warn(file: string, { message }: Error, operation = file): void {
+    if (this.#failed.has(operation)) return;
+    this.#failed.add(operation);
     this.#init.log("warn", "cannot write a file that detects a stale copy", { file, error: message });
   }
 }

@@ -2,7 +2,9 @@ import { expect, test } from "vitest";
 import { emptyBatch, framing } from "../../test/kafka-batch.ts";
 import { segmentFile, WalFixture } from "../../test/wal-fixture.ts";
 import { SMALL, WAL_DIRECTORY } from "../../test/wal-rig.ts";
+import { writeFile } from "../file-io.ts";
 import { inspectWal } from "../inspect/wal-directory.ts";
+import { partitionMetadata } from "../log/kafka-files.ts";
 import type { PartitionLog } from "../log/partition-log.ts";
 import { forgetJournal } from "./forget-journal.ts";
 import { planDrop } from "./plan-drop.ts";
@@ -98,3 +100,15 @@ test.each([[[0, 4]], [[0]]])(
     expect(next.value.rewrittenFile).toContain(segmentFile(0));
   },
 );
+
+test("sets aside the directory of a topic that was created again, instead of taking it for the old one", () => {
+  const metadata = partitionMetadata("f".repeat(32));
+  const fixture = forgetAfter((_, { disk }) =>
+    writeFile(disk, `${WAL_DIRECTORY}/topic-0/partition.metadata`, metadata),
+  );
+  fixture.open();
+  expect(fixture.log()).toBeUndefined();
+  fixture.create(0, "f".repeat(32));
+  const [stray] = fixture.disk.list(WAL_DIRECTORY).filter((name) => name.endsWith("-stray"));
+  expect(fixture.disk.list(`${WAL_DIRECTORY}/${stray}`)).toContain(segmentFile(0));
+});

@@ -1,11 +1,12 @@
+import { sameBytes } from "../bytes.ts";
 import { type CheckpointEntry, readCheckpoint } from "../checkpoint/checkpoint.ts";
 import { assert, isDataLoss } from "../errors.ts";
-import { sizeOf } from "../file-io.ts";
+import { readFile, sizeOf } from "../file-io.ts";
 import { inspectLog, type LogFinding } from "../inspect/log.ts";
 import { inspectWal, type StoredLog } from "../inspect/wal-directory.ts";
 import { JOURNAL_END_FILE } from "../journal/journal-end.ts";
 import { JOURNAL_DIRECTORY } from "../journal/layout.ts";
-import { segmentFileName } from "../log/kafka-files.ts";
+import { logDirectoryName, PARTITION_METADATA, partitionMetadata, segmentFileName } from "../log/kafka-files.ts";
 import { LeaderEpochs } from "../log/leader-epochs.ts";
 import type { SegmentState } from "../log/segment-state.ts";
 import type { LogFault } from "../log/types.ts";
@@ -33,7 +34,8 @@ interface ForgetJournalInit {
 export function forgetJournal(init: ForgetJournalInit, expected: readonly PartitionKey[]): void {
   const { disk, directory, framing } = init;
   assert(!disk.exists(`${directory}/${JOURNAL_DIRECTORY}`), "sequence numbers restart only without a journal");
-  const { entries, nextStream } = readCheckpoint(disk, directory);
+  const { nextStream } = readCheckpoint(disk, directory);
+  const entries = survivingEntries(disk, directory);
   for (const log of new Map([ALL_LOGS, ...entries, ...expected].map((key) => [keyOf(key), key])).values()) {
     markTruncated(disk, directory, log);
   }
@@ -49,6 +51,18 @@ export function forgetJournal(init: ForgetJournalInit, expected: readonly Partit
   });
   disk.remove(`${directory}/${JOURNAL_END_FILE}`);
   replaceCheckpoint(disk, directory, { replayFrom: 1, nextStream, entries: verified });
+}
+
+/**
+ * Returns the checkpoint's entries, except those whose directory now belongs to a newer topic of the same name. Without
+ * an entry, such a directory is set aside when the new log is created, instead of being deleted with the old topic.
+ */
+export function survivingEntries(disk: Disk, directory: string): CheckpointEntry[] {
+  return readCheckpoint(disk, directory).entries.filter((entry) => {
+    const path = `${directory}/${logDirectoryName(entry)}/${PARTITION_METADATA}`;
+    const [own, found] = [partitionMetadata(entry.topicId), disk.exists(path) ? readFile(disk, path) : null];
+    return found?.length !== own.length || sameBytes(found, own);
+  });
 }
 
 /** Compares the offsets, sizes, leader epochs and checksums of a log's batches with its checkpoint entry. */

@@ -4,7 +4,7 @@ import { type MetaProperties, setAside, storedPartitions } from "@chronik/broker
 import type { Output } from "@chronik/cli";
 import { counted, existingDirectory } from "@chronik/common";
 import { inspectWal, type StoredWal } from "@chronik/wal/inspect";
-import { forgetJournal, hasJournalFile, readCheckpoint, recordedJournalEnd } from "@chronik/wal/internal";
+import { forgetJournal, hasJournalFile, recordedJournalEnd, survivingEntries } from "@chronik/wal/internal";
 import { nodeDisk } from "@chronik/wal/node";
 import { isMoveInterrupted, journalError, linkTarget } from "../../data-dir/journal-dir.ts";
 import {
@@ -92,7 +92,7 @@ async function giveUpJournal(
   const names = ["journal", "journal.moving", "recovered", ...(hasCheckpoint ? [] : ["checkpoint"])];
   setAside(nodeDisk, { dataDir: directory, names, suffix: `damaged-${Date.now()}` });
   const starts = new Map(
-    readCheckpoint(nodeDisk, directory).entries.map((log) => [`${log.topic}-${log.partition}`, log.logStartOffset]),
+    survivingEntries(nodeDisk, directory).map((log) => [`${log.topic}-${log.partition}`, log.logStartOffset]),
   );
   forgetJournal({ disk: nodeDisk, directory, framing: kafkaBatchFraming }, expected);
   await openAndClose(directory);
@@ -145,7 +145,7 @@ function riskOf(replicatedCount: number): string {
 }
 
 function planOf(directory: string, hasCheckpoint: boolean): string[] {
-  const kept = hasCheckpoint ? readCheckpoint(nodeDisk, directory).entries.filter((log) => log.logEndOffset > 0) : [];
+  const kept = hasCheckpoint ? survivingEntries(nodeDisk, directory).filter((log) => log.logEndOffset > 0) : [];
   return [
     kept.length > 0
       ? "The logs return to the last checkpoint:"
