@@ -245,3 +245,18 @@ it("gives a fork a copy of the journal", async () => {
   }
   expect(await run("data", "a")).toBe(2);
 });
+
+it("advises deleting only the corrupt end file, and warns if both are deleted", async () => {
+  await run("data", "a");
+  writeFileSync(at("a/node-1/confirmed.end"), "corrupt");
+  await expect(reset("data")).rejects.toThrow(/first delete \S+confirmed.end$/);
+  for (const name of ["data/journal.end", "a/node-1/confirmed.end"]) rmSync(at(name));
+  await run("data", "a");
+  expect(logged.join()).toMatch(/cannot detect a stale journal/);
+});
+
+it("does not replace a link to a device that is not mounted", async () => {
+  mkdirSync(at("a"));
+  symlinkSync(at("unmounted"), at("a/node-1"), "junction");
+  await expect(run("data", "a")).rejects.toThrow(/link to a missing directory/);
+});

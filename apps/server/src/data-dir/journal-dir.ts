@@ -80,9 +80,10 @@ export async function openJournalDir(
     if (!isInPlace) await move(dataDir, wanted, onWait);
     // The WAL looks for `journal.end` only when it is opened.
     if (wanted !== null) {
+      const wasDeleted = isInPlace && !existsSync(join(dataDir, JOURNAL_END_FILE));
       recordJournalEnd(dataDir);
       const { end, confirmed } = recordedJournalEnd(nodeDisk, dataDir)!;
-      if (end === 0 && confirmed > 0) {
+      if (wasDeleted || (end === 0 && confirmed > 0)) {
         onWait(`${join(dataDir, JOURNAL_END_FILE)} was missing or empty, so this start cannot detect a stale journal`);
       }
       return await hold(dataDir, wanted, { onLost, onWait });
@@ -215,6 +216,10 @@ function relink(dataDir: string, wanted: string): void {
     const message = `the journal directory ${wanted} overlaps the data directory ${dataDir} or its journal; change journal.dir`;
     throw new ServerError("INVALID_CONFIGURATION", message);
   }
+  if (lstatSync(wanted, { throwIfNoEntry: false }) && !existsSync(wanted)) {
+    const message = `the journal directory ${wanted} is a link to a missing directory; mount its device, or delete the link`;
+    throw new ServerError("FOLDER_NOT_USABLE", message);
+  }
   const path = journalPathOf(dataDir);
   if (isSameFile(path, wanted) || nodeDisk.list(wanted).length === 0) return;
   const hasOwn = linkTarget(dataDir) === null && nodeDisk.list(path).length > 0;
@@ -240,7 +245,7 @@ function relink(dataDir: string, wanted: string): void {
   link(dataDir, wanted);
 }
 
-/** Whether the linked journal is itself stale or corrupt, and recovery can verify another copy against `journal.end`. */
+/** Whether the linked journal is stale or corrupt, and recovery can verify another copy against `journal.end`. */
 function isReplaceable(dataDir: string): boolean {
   const recorded = recordedJournalEnd(nodeDisk, dataDir);
   const canVerify = recorded !== null && recorded.end > 0 && !Number.isNaN(recorded.confirmed);

@@ -4,8 +4,8 @@ import type { Done } from "./types.ts";
 import type { FlushTarget, WriteBehind } from "./write-behind.ts";
 
 /**
- * Parts of this average size (a leader's batches, or a follower's runs of batches) are written at once. A few of them
- * are synced in place, and that sync would have to wait for a flush. Buffering them would also save few system calls.
+ * Parts of this average size (a leader's batches, or a follower's runs of batches) are written at once. A few together
+ * are enough to be synced in place, and that sync would have to wait for a flush of the buffer.
  */
 const UNBUFFERED_BYTES_MIN = 48 * 1024;
 

@@ -6,6 +6,7 @@ import { writeFile } from "../file-io.ts";
 import { inspectWal } from "../inspect/wal-directory.ts";
 import { partitionMetadata } from "../log/kafka-files.ts";
 import type { PartitionLog } from "../log/partition-log.ts";
+import type { PartitionKey } from "../replication/message.ts";
 import { forgetJournal } from "./forget-journal.ts";
 import { planDrop } from "./plan-drop.ts";
 
@@ -34,7 +35,7 @@ test.each([
 });
 
 /** Checkpoints ten batches in segments of four, appends six more, makes a change, and loses the journal. */
-function forgetAfter(change: (log: PartitionLog, fixture: WalFixture) => void) {
+function forgetAfter(change: (log: PartitionLog, fixture: WalFixture) => void, expected: PartitionKey[] = []) {
   const fixture = new WalFixture({ options: { ...SMALL, checkpointIntervalMs: 1e9 } });
   const { disk, scheduler } = fixture;
   const log = fixture.create();
@@ -48,7 +49,7 @@ function forgetAfter(change: (log: PartitionLog, fixture: WalFixture) => void) {
   scheduler.clear();
   disk.restartProcess();
   disk.remove(`${WAL_DIRECTORY}/journal`);
-  forgetJournal({ disk, directory: WAL_DIRECTORY, framing }, []);
+  forgetJournal({ disk, directory: WAL_DIRECTORY, framing }, expected);
   return fixture;
 }
 
@@ -101,14 +102,23 @@ test.each([[[0, 4]], [[0]]])(
   },
 );
 
+const NEW_ID = "f".repeat(32);
+
+function changeTopicId(_: PartitionLog, { disk }: WalFixture) {
+  writeFile(disk, `${WAL_DIRECTORY}/topic-0/partition.metadata`, partitionMetadata(NEW_ID));
+}
+
+test("keeps a log whose partition.metadata is corrupt", () => {
+  const fixture = forgetAfter(changeTopicId);
+  fixture.open();
+  expect(fixture.log().logEndOffset).toBe(10);
+});
+
 test("sets aside the directory of a topic that was created again, instead of taking it for the old one", () => {
-  const metadata = partitionMetadata("f".repeat(32));
-  const fixture = forgetAfter((_, { disk }) =>
-    writeFile(disk, `${WAL_DIRECTORY}/topic-0/partition.metadata`, metadata),
-  );
+  const fixture = forgetAfter(changeTopicId, [{ topicId: NEW_ID, partition: 0 }]);
   fixture.open();
   expect(fixture.log()).toBeUndefined();
-  fixture.create(0, "f".repeat(32));
+  fixture.create(0, NEW_ID);
   const [stray] = fixture.disk.list(WAL_DIRECTORY).filter((name) => name.endsWith("-stray"));
   expect(fixture.disk.list(`${WAL_DIRECTORY}/${stray}`)).toContain(segmentFile(0));
 });

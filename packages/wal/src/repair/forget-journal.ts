@@ -1,4 +1,3 @@
-import { sameBytes } from "../bytes.ts";
 import { type CheckpointEntry, readCheckpoint } from "../checkpoint/checkpoint.ts";
 import { assert, isDataLoss } from "../errors.ts";
 import { readFile, sizeOf } from "../file-io.ts";
@@ -13,6 +12,7 @@ import type { LogFault } from "../log/types.ts";
 import type { BatchFraming, Disk } from "../ports.ts";
 import { keepUnknown } from "../recovery/keep-unknown.ts";
 import { keyOf, type PartitionKey } from "../replication/message.ts";
+import { asciiText } from "../text.ts";
 import { replacementFiles, rescanSegments } from "./rescan-segments.ts";
 import { replaceCheckpoint } from "./truncate-log.ts";
 import { ALL_LOGS, markTruncated } from "./truncation-marks.ts";
@@ -35,7 +35,7 @@ export function forgetJournal(init: ForgetJournalInit, expected: readonly Partit
   const { disk, directory, framing } = init;
   assert(!disk.exists(`${directory}/${JOURNAL_DIRECTORY}`), "sequence numbers restart only without a journal");
   const { nextStream } = readCheckpoint(disk, directory);
-  const entries = survivingEntries(disk, directory);
+  const entries = survivingEntries(disk, directory, expected);
   for (const log of new Map([ALL_LOGS, ...entries, ...expected].map((key) => [keyOf(key), key])).values()) {
     markTruncated(disk, directory, log);
   }
@@ -54,14 +54,15 @@ export function forgetJournal(init: ForgetJournalInit, expected: readonly Partit
 }
 
 /**
- * Returns the checkpoint's entries, except those whose directory now belongs to a newer topic of the same name. Without
- * an entry, such a directory is set aside when the new log is created, instead of being deleted with the old topic.
+ * Returns the checkpoint's entries, except those whose directory now belongs to an expected log of another topic id,
+ * because the topic was created again. That directory is then set aside, instead of being deleted with the old topic.
  */
-export function survivingEntries(disk: Disk, directory: string): CheckpointEntry[] {
+export function survivingEntries(disk: Disk, directory: string, expected: readonly PartitionKey[]): CheckpointEntry[] {
+  const topicIds = new Map(expected.map(({ topicId }) => [asciiText(partitionMetadata(topicId)), topicId]));
   return readCheckpoint(disk, directory).entries.filter((entry) => {
     const path = `${directory}/${logDirectoryName(entry)}/${PARTITION_METADATA}`;
-    const [own, found] = [partitionMetadata(entry.topicId), disk.exists(path) ? readFile(disk, path) : null];
-    return found?.length !== own.length || sameBytes(found, own);
+    const owner = disk.exists(path) ? topicIds.get(asciiText(readFile(disk, path))) : undefined;
+    return owner === undefined || owner === entry.topicId;
   });
 }
 
@@ -84,7 +85,7 @@ function firstMismatch({ disk, framing }: ForgetJournalInit, stored: StoredLog):
   return fault;
 }
 
-/** Returns an entry for the segments on disk, or null unless they are intact and have the checkpoint's leader epochs. */
+/** Returns an entry for the segments on disk, or null unless they are intact and have the checkpointed epochs. */
 function rescannedEntry(init: ForgetJournalInit, log: StoredLog, entry: CheckpointEntry): CheckpointEntry | null {
   let found: SegmentState[] | null = null;
   try {
@@ -114,7 +115,7 @@ function rescannedEntry(init: ForgetJournalInit, log: StoredLog, entry: Checkpoi
   return { ...entry, segments, logStartOffset, epochs: epochs.entries };
 }
 
-/** Copies what recovery or a repair would discard: segments beyond their checkpointed sizes, and pending replacements. */
+/** Copies what recovery or a repair would discard: segments that have grown, and pending replacements. */
 function keepUnlisted(disk: Disk, { folder, vouched }: StoredLog, stream: number): void {
   const parts = vouched.segments.flatMap(({ baseOffset, sizeBytes }) => {
     const name = segmentFileName(baseOffset, "log");

@@ -4,7 +4,14 @@ import { type MetaProperties, setAside, storedPartitions } from "@chronik/broker
 import type { Output } from "@chronik/cli";
 import { counted, existingDirectory } from "@chronik/common";
 import { inspectWal, type StoredWal } from "@chronik/wal/inspect";
-import { forgetJournal, hasJournalFile, recordedJournalEnd, survivingEntries } from "@chronik/wal/internal";
+import {
+  CONFIRMED_END_FILE,
+  forgetJournal,
+  hasJournalFile,
+  JOURNAL_END_FILE,
+  recordedJournalEnd,
+  survivingEntries,
+} from "@chronik/wal/internal";
 import { nodeDisk } from "@chronik/wal/node";
 import { isMoveInterrupted, journalError, linkTarget } from "../../data-dir/journal-dir.ts";
 import {
@@ -43,8 +50,10 @@ export async function resetJournal(argument: string, flags: JournalResetFlags, o
     }
     const recorded = recordedJournalEnd(nodeDisk, directory);
     if (problem === null && recorded !== null && Number.isNaN(recorded.end + recorded.confirmed)) {
-      const files = `${directory}/journal.end and ${journalPathOf(directory)}/confirmed.end`;
-      throw new RepairRejectedError(`nothing was changed, because the journal may be intact: first delete ${files}`);
+      const file = Number.isNaN(recorded.end)
+        ? `${directory}/${JOURNAL_END_FILE}`
+        : `${journalPathOf(directory)}/${CONFIRMED_END_FILE}`;
+      throw new RepairRejectedError(`nothing was changed, because the journal may be intact: first delete ${file}`);
     }
     const hasCheckpoint = damage?.code !== "checkpointDamaged";
     const expected = replicasOf(directory, meta);
@@ -59,7 +68,7 @@ export async function resetJournal(argument: string, flags: JournalResetFlags, o
     } else if (problem === null && replicatedCount > 0) {
       output.line("Without journal.dir, a node of a cluster needs no reset: start it, and it fetches its logs again.");
     }
-    for (const line of planOf(directory, hasCheckpoint)) output.line(line);
+    for (const line of planOf(directory, hasCheckpoint, expected)) output.line(line);
     if (!flags.yes) {
       if (risk !== null) output.line(`${risk}.`);
       if (isReadable && !isResumed) {
@@ -92,7 +101,7 @@ async function giveUpJournal(
   const names = ["journal", "journal.moving", "recovered", ...(hasCheckpoint ? [] : ["checkpoint"])];
   setAside(nodeDisk, { dataDir: directory, names, suffix: `damaged-${Date.now()}` });
   const starts = new Map(
-    survivingEntries(nodeDisk, directory).map((log) => [`${log.topic}-${log.partition}`, log.logStartOffset]),
+    survivingEntries(nodeDisk, directory, expected).map((log) => [`${log.topic}-${log.partition}`, log.logStartOffset]),
   );
   forgetJournal({ disk: nodeDisk, directory, framing: kafkaBatchFraming }, expected);
   await openAndClose(directory);
@@ -144,8 +153,10 @@ function riskOf(replicatedCount: number): string {
   );
 }
 
-function planOf(directory: string, hasCheckpoint: boolean): string[] {
-  const kept = hasCheckpoint ? survivingEntries(nodeDisk, directory).filter((log) => log.logEndOffset > 0) : [];
+function planOf(directory: string, hasCheckpoint: boolean, expected: ReturnType<typeof storedPartitions>): string[] {
+  const kept = hasCheckpoint
+    ? survivingEntries(nodeDisk, directory, expected).filter((log) => log.logEndOffset > 0)
+    : [];
   return [
     kept.length > 0
       ? "The logs return to the last checkpoint:"
