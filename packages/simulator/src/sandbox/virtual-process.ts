@@ -219,6 +219,11 @@ export class VirtualProcess {
   /** Ends the process. No-op if it is dead. */
   exit(exit: Exit): void {
     if (this.isDead) return;
+    if (this.isPaused && exit.kind !== "killed") {
+      // It ends in the callback in which it was paused, and a pause alone must not lose what it has sent.
+      this.#state = "running";
+      for (const effect of this.#unsent.splice(0)) effect();
+    }
     this.#state = "dead";
     this.#parked.length = 0;
     outside(() => {

@@ -9,9 +9,9 @@ export type Output = TopicRecord | StoreEntry;
 /** How to find the input that an output belongs to. Ids are compared as strings. */
 export interface Matching<Result extends object> {
   /** Returns the id of an input, which must be unique. Default: its key. */
-  readonly id?: (input: TopicRecord) => string | number | null;
+  readonly id?: (input: TopicRecord) => string | number | bigint | null;
   /** Returns the id of the input that an output belongs to. Default: the same function as `id`. */
-  readonly outputId?: (output: Result) => string | number | null;
+  readonly outputId?: (output: Result) => string | number | bigint | null;
 }
 
 /** What a failed check is about. The report follows these records through the run. */
@@ -179,7 +179,7 @@ function match<Result extends object>(
   }
   if (inputs.length === 0) throw new Error("there are no inputs to check; give the topic an input or a producer");
   const { id: inputId = ({ key }) => key } = matching;
-  const { outputId = inputId as (output: object) => string | number | null } = matching;
+  const { outputId = inputId as (output: object) => string | number | bigint | null } = matching;
   const pairs = new Map<string, Pair>();
   for (const input of inputs) {
     const id = idOf(input, inputId);
@@ -204,7 +204,7 @@ function match<Result extends object>(
 
 function idOf<Item extends object>(item: Item, read: (item: Item) => unknown): string {
   const id = read(item);
-  if (typeof id === "string" || typeof id === "number") return String(id);
+  if (["string", "number", "bigint"].includes(typeof id)) return String(id);
   throw new TypeError(
     `the id of ${locationOf(item)} is ${inspect(id)}; id and outputId must return a string or number`,
   );

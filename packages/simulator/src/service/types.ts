@@ -82,7 +82,7 @@ export interface ProcessOptions {
   readonly run: ProcessFunction;
   /** Number of copies that run at the same time. Default: 1. */
   readonly instances?: number;
-  /** `false` exempts the process and its connections from all faults. Default: `true`. */
+  /** `false` exempts it from the faults that target a process. Brokers still fail. Default: `true`. */
   readonly faults?: boolean;
   /** Time between SIGTERM and SIGKILL. Default: 30,000. */
   readonly gracePeriodMs?: number;

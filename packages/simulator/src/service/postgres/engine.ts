@@ -13,6 +13,7 @@ import { execution } from "../../sandbox/virtual-process.ts";
 import { RandomStreams } from "../../world/random-streams.ts";
 import { RunFailure } from "../failure.ts";
 import { LOCK_FUNCTIONS, LOCKS_DIRECTORY } from "./advisory-locks.ts";
+import { SLEEP_FUNCTIONS, sleepMsOf } from "./sleep.ts";
 import { type FileSystem, takeSnapshot } from "./snapshot.ts";
 import { arrayLiteral } from "./sql-text.ts";
 import { errorOf, type Message, message, messagesOf, rowOf } from "./wire.ts";
@@ -26,7 +27,6 @@ const LOADED_LIBRARIES = ["plpgsql", "dict_snowball", ...EXTENSIONS.map((name) =
 /** Every run restores the memory, so it is kept small. PostgreSQL should run out of stack before JavaScript does. */
 const SETTINGS = ["shared_buffers=16MB", "max_stack_depth=400kB", "timezone=UTC", 'search_path="$user", public'];
 const STATEMENT_MS_MAX = 20_000;
-const MONOTONIC_CLOCK = 1;
 /** More than the rounding error of a time in milliseconds. */
 const WALL_STEP_US = 2;
 const ENOENT = 44;
@@ -122,7 +122,7 @@ export class Engine {
       if (LOADED_LIBRARIES.includes(name.slice(0, -3))) this.query(`LOAD '${name}'`);
       else FS.unlink(`${LIBRARIES}/${name}`);
     }
-    this.query(LOCK_FUNCTIONS);
+    this.query(LOCK_FUNCTIONS + SLEEP_FUNCTIONS);
     const startup = message("", Buffer.of(0, 3, 0, 0), "user", "postgres", "database", "postgres", "");
     this.greeting = this.send(startup);
     this.#restoreEmpty = this.snapshot();
@@ -152,7 +152,7 @@ export class Engine {
     };
   }
 
-  /** Gives PostgreSQL the simulated clock, seeded random bytes, and the directory that implements advisory locks. */
+  /** Gives PostgreSQL the simulated clock, seeded random bytes, and the directory for advisory locks and sleeps. */
   #host(options: EmscriptenOptions): EmscriptenOptions {
     let module: EmscriptenModule;
     const nowMs = (): number => WALL_START_MS + this.clock() + this.#sleptMs;
@@ -165,11 +165,8 @@ export class Engine {
     const replacements = {
       emscripten_date_now: wallMs,
       emscripten_get_now: nowMs,
-      clock_time_get: (clock: number, _precision: bigint, result: number) => {
-        // `pg_sleep` reads this clock in a loop.
-        if (clock === MONOTONIC_CLOCK) this.#sleptMs++;
-        const timeMs = clock === MONOTONIC_CLOCK ? nowMs() : wallMs();
-        new DataView(module.HEAPU8.buffer).setBigInt64(result, BigInt(Math.round(timeMs * 1000)) * 1000n, true);
+      clock_time_get: (_clock: number, _precision: bigint, result: number) => {
+        new DataView(module.HEAPU8.buffer).setBigInt64(result, BigInt(Math.round(wallMs() * 1000)) * 1000n, true);
         return 0;
       },
       random_get(start: number, length: number) {
@@ -188,7 +185,9 @@ export class Engine {
       }
       const locks = FS.mkdir(LOCKS_DIRECTORY);
       const lookup = (_: unknown, operation: string): object => {
-        if (this.onLock(operation)) return locks;
+        const sleepMs = sleepMsOf(operation);
+        this.#sleptMs += sleepMs ?? 0;
+        if (sleepMs !== null || this.onLock(operation)) return locks;
         throw new FS.ErrnoError(ENOENT);
       };
       locks.node_ops = { ...locks.node_ops, lookup };

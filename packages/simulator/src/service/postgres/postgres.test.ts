@@ -294,6 +294,36 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
     expect(await resultOf(body)).toBe(50);
   });
 
+  test("lets time pass in every kind of sleep, but not in EXPLAIN ANALYZE", async () => {
+    const body = async (context: ProcessContext) => {
+      const [client, startMs] = [await connect(context), Date.now()];
+      await client.query("EXPLAIN ANALYZE SELECT generate_series(1, 5000)");
+      await client.query("SELECT pg_sleep_for('1 s'), pg_sleep_until(now() + '2 s'), pg_sleep(-1)");
+      return Math.round((Date.now() - startMs) / 100);
+    };
+    expect(await resultOf(body)).toBe(20);
+  });
+
+  test("does not repeat a procedure that has committed before it waits for a lock", async () => {
+    const setup = `${TABLE}; CREATE PROCEDURE p() LANGUAGE plpgsql
+      AS $$ BEGIN INSERT INTO t VALUES (1); COMMIT; PERFORM pg_advisory_lock(1); END $$`;
+    const body = async (context: ProcessContext) => {
+      const [one, two] = [await connect(context), await connect(context)];
+      await one.query("SELECT pg_advisory_lock(1)");
+      return [await two.query("CALL p()").catch(({ code }) => code), await first(one, "SELECT count(*)::int FROM t")];
+    };
+    expect(await resultOf(body, { postgres: { setup } })).toEqual(["55P03", 1]);
+  });
+
+  test("loses no write of a process that exits in the callback in which it is paused", async () => {
+    const app = async ({ store }: ProcessContext) => {
+      await sleep(150);
+      for (const key of ["a", "b", "result"]) store.set(key, 1);
+      process.exit(0);
+    };
+    await resultsOf(app, { seeds: 5, faults: ["processPauses"], processes: { app } });
+  });
+
   test("warns if a failure may be due to waiting for the session", async () => {
     const body = async (context: ProcessContext) => {
       const [one, two] = [await connect(context), await connect(context)];

@@ -31,6 +31,8 @@ export class RequestReader {
   #hasStarted = false;
   #messages: Message[] = [];
   #statement: Statement | null = null;
+  /** The statement that was bound and not yet executed. A cursor sends the two messages separately. */
+  #bound: Statement | null = null;
   /** The SQL of each prepared statement, by name. */
   readonly #prepared = new Map<string, string>();
 
@@ -69,7 +71,9 @@ export class RequestReader {
     if (type === "B") {
       const [name, rest] = splitString(splitString(body)[1]);
       this.#statement = { sql: this.#prepared.get(name) ?? "", parameters: parametersOf(rest) };
+      this.#bound = this.#statement;
     }
+    if (type === "E") [this.#statement, this.#bound] = [this.#statement ?? this.#bound, null];
     this.#messages.push(message);
     if (!LAST_TYPES.includes(type)) return null;
     const [messages, statement] = [this.#messages, this.#statement];

@@ -11,7 +11,7 @@ import type { Engine } from "./engine.ts";
 import { exchange } from "./exchange.ts";
 import type { Commands, Statement } from "./requests.ts";
 import { Session, SessionState } from "./session.ts";
-import { kindOf, readsTypes, type SqlKind } from "./sql-text.ts";
+import { kindOf, mayCommitInside, readsTypes, type SqlKind } from "./sql-text.ts";
 import type { Wait } from "./wait.ts";
 import { errorMessage, errorOf, message, type SqlError, splitString, tagsOf } from "./wire.ts";
 
@@ -162,7 +162,8 @@ export class PostgresServer {
     const { response, status } = exchange(this.#session, connection, commands, { isFirst, isInBlock: this.#isInBlock });
     const sleptMs = engine.takeSleptMs();
     const mustWait = errorOf(response)?.message === MUST_WAIT;
-    const isUndone = status === "I" && !tagsOf(response).includes("COMMIT");
+    const isUndone =
+      status === "I" && !tagsOf(response).includes("COMMIT") && !mayCommitInside(commands.statement?.sql ?? "");
     const cannotWait = mustWait && (!isUndone ? LOCK_IN_TRANSACTION : this.#closesCycle(connection) && DEADLOCK);
     const finish = (): void => {
       this.#isSleeping = false;

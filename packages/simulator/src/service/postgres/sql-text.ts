@@ -43,6 +43,11 @@ export function readsTypes(sql: string): boolean {
   return /^select\b[^;]*\bfrom\s+(pg_catalog\.)?pg_type\b[^;]*;?$/i.test(code) && !readsOthers;
 }
 
+/** Whether it runs a procedure or a block, whose commits have no command tag. */
+export function mayCommitInside(sql: string): boolean {
+  return /^call\b/i.test(codeOf(sql)) || (/^do\b/i.test(codeOf(sql)) && /\b(commit|call)\b/i.test(sql));
+}
+
 /** The engine cannot wait for the client's data in the middle of a statement. */
 export function copiesFromClient(sql: string): boolean {
   return /(^|;)\s*copy\b[^;]*\bfrom\s+stdin\b/i.test(codeOf(sql));

@@ -17,7 +17,7 @@ export function waitText({ waiter, holder, isCursor }: Wait): string {
     ? ["cursor", "A cursor that writes, or is not read, counts as one. Read all of its rows before the next statement."]
     : [
         "transaction",
-        "Inside a transaction, use its client instead of the pool, and end the transaction on every path.",
+        `${waiter.statement === null ? "End" : "Inside a transaction, use its client instead of the pool, and end"} the transaction on every path.`,
       ];
   return [
     `${waiter.name} waits for a database ${what} of ${owner}, which does not end.`,

@@ -10,7 +10,7 @@ export const simulation = (isFixed) => ({
   processes: twice((context) =>
     consume(context, (order) => {
       const headers = isFixed ? { "idempotency-key": order.id } : {};
-      return axios.post(`${PAYMENTS}/charges`, order, { headers, timeout: 2000 });
+      return axios.post(`${PAYMENTS}/charges`, order, { headers, timeout: 2000, proxy: false });
     }),
   ),
   check: paidOnce,
