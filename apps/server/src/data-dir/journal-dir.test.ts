@@ -260,3 +260,15 @@ it("does not replace a link to a device that is not mounted", async () => {
   symlinkSync(at("unmounted"), at("a/node-1"), "junction");
   await expect(run("data", "a")).rejects.toThrow(/link to a missing directory/);
 });
+
+it("changes nothing if the journal's files are missing when it should move", async () => {
+  await run("data", "a");
+  copy("a", "saved");
+  for (const name of readdirSync(at("a/node-1"))) if (name.endsWith(".journal")) rmSync(at(`a/node-1/${name}`));
+  await expect(run("data", null)).rejects.toThrow(/was not moved/);
+  rmSync(at("a"), { recursive: true });
+  for (const name of ["data/journal", "data/journal.id"]) rmSync(at(name));
+  await expect(run("data", "a")).rejects.toThrow(/was not moved/);
+  renameSync(at("saved"), at("a"));
+  expect(await run("data", "a")).toBe(2);
+});

@@ -267,7 +267,8 @@ async function move(dataDir: string, wanted: string | null, onWait: (message: st
   const to = wanted ?? path;
   const lock = await lockJournal(dataDir, { onWait });
   try {
-    if (hasJournalFile(nodeDisk.list(path))) {
+    // A journal whose files are missing must not be moved as if it were new.
+    if (hasJournalFile(nodeDisk.list(path)) || recordedJournalEnd(nodeDisk, dataDir)?.end) {
       requireIntact(dataDir);
       onWait(`moving the journal from ${from ?? path} to ${to}`);
     }
@@ -295,7 +296,11 @@ function damageOf(dataDir: string): StoredWal["damage"] {
 function requireIntact(dataDir: string): void {
   const damage = damageOf(dataDir);
   if (damage === null) return;
-  const message = `the journal was not moved: ${damage.message}; first start the node with the previous journal.dir`;
+  const remedy =
+    recordedJournalEnd(nodeDisk, dataDir) === null
+      ? "first start the node without journal.dir"
+      : `mount or restore the journal, or run chronik journal reset ${dataDir} to see how to continue`;
+  const message = `the journal was not moved: ${damage.message}; ${remedy}`;
   throw new ServerError("FOLDER_DAMAGED", message, { cause: damage });
 }
 

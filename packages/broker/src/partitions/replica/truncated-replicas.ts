@@ -5,7 +5,7 @@ import { type MetadataImage, partitionId, replicasOfNode, type UnsyncedReplica }
 import type { Logger } from "../../ports.ts";
 
 /**
- * The local replicas that `chronik log repair` truncated while the node was stopped. The registration reports them like
+ * The local replicas that `chronik log repair` or `chronik journal reset` truncated. The registration reports them like
  * replicas that lost unsynced records, so the metadata records a loss before any of them leads.
  *
  * Invariant: a mark is removed only after a registration has reported the log's end. Reporting it twice is harmless,
