@@ -53,19 +53,25 @@ export async function settle({
   for (;;) {
     while (sinceFaultsMs() < 0) await operator.wait(Math.min(POLL_MS, Math.ceil(-sinceFaultsMs())));
     requireProgress();
-    const contents = await read();
-    const checkWith = (sql: Sql) => check(resultOf(seed, contents, world, sql), settings);
-    const runCheck = () => world.postgres?.read(checkWith, waitForDatabase) ?? checkWith(NO_SQL);
-    if (sinceFaultsMs() >= settleMs) {
-      const failure = crashLoop(supervisors, world.nowMs - settleMs / 2) ?? (await runCheck());
-      if (failure !== null) throw failure;
-      return;
-    }
-    const hasCaughtUp = contents.groups.every(({ partitions }) => partitions.every(({ lag }) => lag === 0));
-    const holds = hasCaughtUp && (await runCheck()) === null;
+    // The database is held meanwhile, so that the check sees rows and records of the same moment.
+    const { isLast, holds, failure } = await (world.postgres?.read(observe, waitForDatabase) ?? observe(NO_SQL));
+    if (failure !== null) throw failure;
+    if (isLast) return;
     if (holds && heldAtMs !== null && heldAtMs >= Math.max(injector.endMs, lastFailureMs())) return;
     heldAtMs = holds ? world.nowMs : null;
     await (holds ? operator.wait(stableMs) : waitForChange());
+  }
+
+  /** `failure` is null unless this is the last check. */
+  async function observe(sql: Sql): Promise<{ isLast: boolean; holds: boolean; failure: RunFailure | null }> {
+    const contents = await read();
+    const runCheck = () => check(resultOf(seed, contents, world, sql), settings);
+    if (sinceFaultsMs() >= settleMs) {
+      const failure = crashLoop(supervisors, world.nowMs - settleMs / 2) ?? (await runCheck());
+      return { isLast: true, holds: failure === null, failure };
+    }
+    const hasCaughtUp = contents.groups.every(({ partitions }) => partitions.every(({ lag }) => lag === 0));
+    return { isLast: false, holds: hasCaughtUp && (await runCheck()) === null, failure: null };
   }
 
   function requireProgress(): void {

@@ -11,8 +11,8 @@ import { PostgresServer } from "./server.ts";
 import { waitText } from "./wait.ts";
 import { errorOf, message } from "./wire.ts";
 
-/** Real time for which a connection of the setup may wait for another. */
-const SETUP_WAIT_MS_MAX = 10_000;
+/** The setup fails if a connection waits, and no statement has run, from one check to the next. In real time. */
+const STALL_CHECK_MS = 10_000;
 /** Commands for psql, with which pg_dump surrounds its output. */
 const PG_DUMP_GUARD = /^\\(un)?restrict \w+/gm;
 
@@ -98,12 +98,12 @@ async function runFunction(
   let timer: NodeJS.Timeout | undefined;
   const stalled = new Promise<never>((_, reject) => {
     fail = reject;
-    let seen: string | undefined;
+    let seen: number | undefined;
     timer = setInterval(() => {
-      const text = server.wait && waitText(server.wait);
-      if (text !== undefined && text === seen) reject(new Error(text));
-      seen = text;
-    }, SETUP_WAIT_MS_MAX / 2);
+      const { wait, executionCount } = server;
+      if (wait !== undefined && executionCount === seen) reject(new Error(waitText(wait)));
+      seen = wait && executionCount;
+    }, STALL_CHECK_MS);
   });
   try {
     await abortable(Promise.race([(async () => setup({ postgresUrl }))(), stalled]), signal);

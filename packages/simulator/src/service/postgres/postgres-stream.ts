@@ -95,6 +95,8 @@ export class PostgresStream implements ByteStream {
     const kind = statement === null ? null : this.#init.postgres.server.kindOf(statement);
     const isEffect = kind === "write" || (kind === "commit" && this.#hasUncommitted);
     if (kind === "write" || kind === "commit" || kind === "rollback") this.#hasUncommitted = kind === "write";
+    // An earlier write outside a transaction has committed.
+    if (kind === "begin" && /^\s*(begin|start)\b/i.test(statement!.sql)) this.#hasUncommitted = false;
     if (isEffect) {
       this.#effects.add((request as Commands).messages);
       caller.onEffect({ kind: "query", statement: statement! });

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
+import { Kafka } from "kafkajs";
 import pg from "pg";
 import postgres from "postgres";
 import { describe, expect, onTestFinished, test } from "vitest";
@@ -322,6 +323,26 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
       process.exit(0);
     };
     await resultsOf(app, { seeds: 5, faults: ["processPauses"], processes: { app } });
+  });
+
+  test("shows the check rows and records of the same moment", async () => {
+    const app = async (context: ProcessContext) => {
+      const producer = new Kafka({ brokers: context.brokers, logLevel: 0 }).producer();
+      const [client] = [await connect(context), await producer.connect()];
+      for (;;) {
+        await client.query("BEGIN").then(() => sleep(300));
+        await producer.send({ topic: "out", messages: [{ value: "v" }] });
+        await client.query("INSERT INTO t VALUES (1); COMMIT");
+      }
+    };
+    const extraRows: number[] = [];
+    await resultsOf(app, {
+      topics: { out: {} },
+      stableMs: 2000,
+      processes: { app },
+      check: async (result) => void extraRows.push((await numbers(result)).length - result.records("out").length),
+    });
+    expect(Math.max(...extraRows)).toBe(0);
   });
 
   test("warns if a failure may be due to waiting for the session", async () => {

@@ -25,6 +25,8 @@ const LOCK_IN_TRANSACTION = {
 };
 
 export class PostgresServer {
+  /** Number of requests that have run in the session. */
+  executionCount = 0;
   readonly #engine: Engine;
   readonly #password: string;
   readonly #session: Session;
@@ -155,6 +157,7 @@ export class PostgresServer {
     { atMs, isFirst }: { atMs: number; isFirst: boolean },
   ): void {
     const engine = this.#engine;
+    this.executionCount++;
     const waitedMs = connection.awaitedLock === null ? engine.clock() - atMs : 0;
     connection.awaitedLock = null;
     connection.lastStatement = commands.statement ?? connection.lastStatement;
