@@ -44,7 +44,8 @@ export function installHttp(): void {
     return socket && use(socket);
 
     function created(error: Error | null, late: net.Socket): void {
-      if (error) request.destroy(error);
+      // Without a socket, only this undocumented argument makes the request emit the error.
+      if (error) Reflect.apply(request.onSocket, request, [undefined, error]);
       else if (late !== undefined) use(late);
     }
   });

@@ -16,7 +16,9 @@ export const ADVICE = {
   sharedClient: "Create every client inside the process function, so that each start has its own connections.",
 };
 
-/** The usual ports of brokers, the registry, and PostgreSQL, MySQL, Redis, MongoDB, SQL Server, Cassandra, memcached. */
+/**
+ * The usual ports of brokers, the registry, and PostgreSQL, MySQL, Redis, MongoDB, SQL Server, Cassandra, memcached.
+ */
 const PORTS: readonly (readonly [advice: string, ports: readonly number[]])[] = [
   [ADVICE.brokers, [9092, 9093, 9094, 19092, 29092]],
   [ADVICE.schemaRegistry, [8081]],

@@ -8,7 +8,9 @@ export interface Caller {
   readonly process: VirtualProcess;
   /** Called before each write request. The process may be killed or paused here. */
   onEffect(effect: Effect): void;
-  /** Counts a request or a response. Returns a fault of these kinds that has waited for it, which the caller executes. */
+  /**
+   * Counts a request or a response. Returns a fault of these kinds that has waited for it, which the caller executes.
+   */
   fault(kinds: readonly FaultKind[], isWrite: boolean): Fault | undefined;
   record(event: ProcessEvent): void;
 }

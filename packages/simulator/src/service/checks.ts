@@ -79,8 +79,8 @@ export function exactlyOnce<Result extends object>(
 
 /**
  * Throws unless the inputs with the same key were processed in their order. Only the first output of each input counts,
- * because redelivery repeats inputs, and missing outputs are ignored unless all are. Outputs in different partitions have no order, so
- * those of one key must share a partition.
+ * because redelivery repeats inputs, and missing outputs are ignored unless all are. Outputs in different partitions
+ * have no order, so those of one key must share a partition.
  */
 export function inOrderPerKey<Result extends object>(
   inputs: readonly TopicRecord[],

@@ -14,7 +14,9 @@ interface ArmedFault {
 
 const PROCESS_FAULTS: readonly FaultKind[] = ["processCrashes", "processPauses", "processTerminations"];
 
-/** Executes a fault plan. A fault is skipped if its target is down, or if it waits for a side effect that never comes. */
+/**
+ * Executes a fault plan. A fault is skipped if its target is down, or if it waits for a side effect that never comes.
+ */
 export class FaultInjector implements FaultPoints {
   /** The faults that have begun, in that order. */
   readonly begun: Fault[] = [];

@@ -74,6 +74,15 @@ test("uses the socket of a mocking agent that calls back at once", async () => {
   expect(await resultOf(() => new Response(), call)).toEqual(["mock"]);
 });
 
+test("passes on the error of an agent that cannot connect", async () => {
+  const createConnection = (_: unknown, created: (error: Error) => void) =>
+    void setTimeout(created, 5, new Error("no"));
+  const agent = Object.assign(new Agent(), { createConnection });
+  const call = () =>
+    new Promise((resolve) => get("https://mock.example.com", { agent }).on("error", ({ message }) => resolve(message)));
+  expect(await resultOf(() => new Response(), call)).toEqual(["no"]);
+});
+
 test.for(["DELETE", "OPTIONS", "PATCH"])("passes the body of a %s request", async (method) => {
   const echo: HttpHandler = async (request) => new Response(await request.text());
   expect(await resultOf(echo, async () => (await fetch(ORIGIN, { method, body: "é" })).text())).toEqual(["é"]);

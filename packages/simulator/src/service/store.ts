@@ -49,8 +49,8 @@ export interface StoreClientInit {
   /** Draws the time that a request or a response takes. */
   readonly latencyMs: () => number;
   /**
-   * Called before each request that changes the store. The process may be killed or paused here. Reads do not count: a crash
-   * before a read leaves the same state as a crash before the next write.
+   * Called before each request that changes the store. The process may be killed or paused here. Reads do not count: a
+   * crash before a read leaves the same state as a crash before the next write.
    */
   readonly onEffect: () => void;
   readonly onWrite: (writes: readonly Write[]) => void;

@@ -38,8 +38,8 @@ export interface SimulationOptions {
 
 export interface PostgresOptions {
   /**
-   * SQL, or a function that runs migrations. It runs once, outside the simulation, and every run starts from its result.
-   * The function's `postgresUrl` is valid until it returns.
+   * SQL, or a function that runs migrations. It runs once, outside the simulation, and every run starts from its
+   * result. The function's `postgresUrl` is valid until it returns.
    */
   readonly setup?: string | ((context: { readonly postgresUrl: string }) => unknown);
 }

@@ -1,4 +1,5 @@
 /** @module-tag long */
+import looseAssert from "node:assert";
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Kafka } from "kafkajs";
@@ -13,6 +14,12 @@ test("shows the whole assertion, with the values that Vitest abbreviates", async
   for (const check of [() => assert.deepEqual(list(987), list(19)), () => expect(list(987)).toEqual(list(19))]) {
     await expect(simulate({ ...QUICK, processes, check })).rejects.toThrow(/n: 987/);
   }
+});
+
+test("shows the values that node:assert abbreviates", async () => {
+  const text = (end: string) => "x".repeat(20_000) + end;
+  const check = () => looseAssert.deepEqual([text("seen")], [text("wanted")]);
+  await expect(simulate({ ...QUICK, processes, check })).rejects.toThrow(/xseen[\s\S]*xwanted/);
 });
 
 test.for(["check", "beforeRun"])("ends when the signal aborts during %s", async (name) => {

@@ -1,6 +1,6 @@
 /**
- * PostgreSQL, as PGlite compiles it to WebAssembly, with a clock and random numbers that the simulation controls. It has
- * one session, and executes messages synchronously.
+ * PostgreSQL, as PGlite compiles it to WebAssembly, with a clock and random numbers that the simulation controls. It
+ * has one session, and executes messages synchronously.
  */
 import { dirname } from "node:path";
 import { fileURLToPath } from "node:url";

@@ -1,9 +1,9 @@
 /**
  * Serves many connections with an engine that has one session.
  *
- * Invariant: a connection holds the session from its first message until PostgreSQL reports that no transaction is open.
- * The others wait, and get their turns in order. The exception is a query for types, which postgres.js makes on a second
- * connection while a transaction waits for the result.
+ * Invariant: a connection holds the session from its first message until PostgreSQL reports that no transaction is
+ * open. The others wait, and get their turns in order. The exception is a query for types, which postgres.js makes on a
+ * second connection while a transaction waits for the result.
  */
 import { AdvisoryLocks, MUST_WAIT } from "./advisory-locks.ts";
 import { Connection, type Execution, type Peer, type Task } from "./connection.ts";

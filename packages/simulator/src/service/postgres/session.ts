@@ -111,8 +111,8 @@ export class Session {
   }
 
   /**
-   * Like {@link execute}, for a read while another connection has a transaction open. The transaction is rolled back, so
-   * the read sees only committed data, and a snapshot of the engine then brings it back.
+   * Like {@link execute}, for a read while another connection has a transaction open. The transaction is rolled back,
+   * so the read sees only committed data, and a snapshot of the engine then brings it back.
    */
   executeAsGuest(state: SessionState, commands: Commands, error?: SqlError): Message[] {
     const restore = this.#engine.snapshot();
@@ -145,7 +145,9 @@ export class Session {
     this.#names.delete(state);
   }
 
-  /** Replaces the name of a prepared statement. The unnamed one gets a name too, so that it outlives other connections'. */
+  /**
+   * Replaces the name of a prepared statement. The unnamed one gets a name too, so that it outlives other connections'.
+   */
   #renamed(state: SessionState, original: Message): Message {
     const { type, body } = original;
     const isAboutStatement = (type === "D" || type === "C") && body.toString("latin1", 0, 1) === "S";

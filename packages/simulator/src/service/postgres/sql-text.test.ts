@@ -10,6 +10,9 @@ const WRITERS = writersAmong([
 test.for([
   ['SELECT "Pay"(n), extract(epoch FROM now()) FROM t', "write"],
   ["SELECT total()", "read"],
+  ["SELECT E'can\\'t'; INSERT INTO t VALUES ('a')", "write"],
+  ["SELECT $a$it's$a$, $1; INSERT INTO t VALUES ('a')", "write"],
+  ["DO $$ BEGIN DELETE FROM t; END $$", "write"],
   ["WITH due AS (SELECT 1) UPDATE t SET n = 1", "write"],
   ["SELECT charge($1)", "write"],
   ["SELECT * FROM billing.charge($1)", "write"],

@@ -2,7 +2,10 @@
 
 export type SqlKind = "begin" | "commit" | "rollback" | "write" | "read";
 
-const STRINGS_AND_COMMENTS = /'(?:[^']|'')*'|"(?:[^"]|"")*"|--.*|\/\*[\s\S]*?\*\//g;
+const STRING = /\be'(?:[^'\\]|''|\\[\s\S])*'|'(?:[^']|'')*'|"(?:[^"]|"")*"/;
+const DOLLAR_QUOTE = /(?<![\w$])\$([a-z_]\w*)?\$([\s\S]*?)\$\1\$/;
+const COMMENT = /--.*|\/\*[\s\S]*?\*\//;
+const QUOTED = new RegExp([STRING, DOLLAR_QUOTE, COMMENT].map(({ source }) => source).join("|"), "gi");
 const WRITE = /\b(insert|delete|merge|truncate|call|notify|pg_notify)\b|(?<!\b(for|key)\s+)\bupdate\b/i;
 const CALL = /([\w$\u0080-\uffff]+)"?\s*\(/g;
 
@@ -92,6 +95,11 @@ export function arrayLiteral(value: unknown): string {
   return value === null || value === undefined ? "NULL" : `"${String(value).replace(/["\\]/g, "\\$&")}"`;
 }
 
+/** Removes strings and comments. A dollar quote may be the code of a block, so it stays, as one statement. */
 function codeOf(sql: string): string {
-  return sql.replace(STRINGS_AND_COMMENTS, (text) => (/^['"]/.test(text) ? '""' : " ")).trim();
+  const replace = (text: string, _tag: string | undefined, body: string | undefined): string => {
+    if (body !== undefined) return ` ${codeOf(body).replaceAll(";", " ")} `;
+    return /^[-/]/.test(text) ? " " : '""';
+  };
+  return sql.replace(QUOTED, replace).trim();
 }

@@ -125,10 +125,11 @@ function headline({ seed, failure }: Run): string[] {
   ];
 }
 
-/** Vitest and Chai abbreviate the values in their messages, and `node:assert` omits them from a custom message. */
+/** Assertion libraries abbreviate the values in their messages, and `node:assert` omits them from a custom one. */
 function comparedValues(error: unknown): string[] {
-  const { actual, expected, generatedMessage, showDiff } = Object(error);
-  if (showDiff !== true && generatedMessage !== false) return [];
+  const { actual, expected, generatedMessage, showDiff, message } = Object(error);
+  const isIncomplete = generatedMessage === false || (generatedMessage === true && `${message}`.includes("..."));
+  if (showDiff !== true && !isIncomplete) return [];
   if (showDiff !== true && (typeof expected === "boolean" || expected === undefined)) return [];
   const options = { depth: null, maxArrayLength: null, maxStringLength: null };
   return Object.entries({ actual, expected }).flatMap(([name, value]) =>

@@ -6,6 +6,7 @@ import type { Run } from "../run.ts";
 import { NODES } from "../world.ts";
 import type { Activity } from "./activity.ts";
 import { activityText } from "./activity-text.ts";
+import { isWrite } from "./calls.ts";
 import type { Story } from "./story.ts";
 import { linesOf } from "./text.ts";
 
@@ -26,7 +27,7 @@ export function timelineOf(run: Run, activities: readonly Activity[], story: Sto
   const inStory = new Set(story?.activities);
   const own = activities.flatMap((each) => eventOf(each, inStory.has(each)) ?? []);
   const work = activities.findLast(
-    ({ kind }) => kind === "fetch" || kind === "produce" || kind === "store" || kind === "http",
+    (each) => each.kind === "fetch" || each.kind === "produce" || each.kind === "http" || isWrite(each),
   );
   const cluster = clusterEvents(run);
   const lastMs = [...own, ...cluster].reduce((most, each) => Math.max(most, each.endMs ?? each.atMs), work?.atMs ?? 0);
