@@ -15,7 +15,7 @@ import { RunFailure } from "../failure.ts";
 import { LOCK_FUNCTIONS, LOCKS_DIRECTORY } from "./advisory-locks.ts";
 import { SLEEP_FUNCTIONS, sleepMsOf } from "./sleep.ts";
 import { type FileSystem, takeSnapshot } from "./snapshot.ts";
-import { arrayLiteral } from "./sql-text.ts";
+import { arrayLiteral, localTimestamp } from "./sql-text.ts";
 import { errorOf, type Message, message, messagesOf, rowOf } from "./wire.ts";
 
 const PACKAGE = "@electric-sql/pglite";
@@ -29,6 +29,7 @@ const SETTINGS = ["shared_buffers=16MB", "max_stack_depth=400kB", "timezone=UTC"
 const STATEMENT_MS_MAX = 20_000;
 /** More than the rounding error of a time in milliseconds. */
 const WALL_STEP_US = 2;
+const TIMESTAMP_OID = 1114;
 const ENOENT = 44;
 
 /** Starting an engine takes seconds, so they are reused. Simulations that run at the same time each get their own. */
@@ -102,7 +103,7 @@ export class Engine {
     const values = parameters.map((each) =>
       Array.isArray(each) ? Object.assign([...each], { toString: () => arrayLiteral(each) }) : each,
     );
-    return (await this.#pglite.query<Row>(text, values)).rows;
+    return (await this.#pglite.query<Row>(text, values, { serializers: { [TIMESTAMP_OID]: localTimestamp } })).rows;
   }
 
   async #start(): Promise<this> {

@@ -5,7 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { Kafka } from "kafkajs";
 import pg from "pg";
 import postgres from "postgres";
-import { describe, expect, onTestFinished, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { type ProcessContext, type RunResult, type SimulationOptions, simulate } from "../../index.ts";
 
 const TABLE = "CREATE TABLE t (n int)";
@@ -343,6 +343,18 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
       check: async (result) => void extraRows.push((await numbers(result)).length - result.records("out").length),
     });
     expect(Math.max(...extraRows)).toBe(0);
+  });
+
+  test("finds a row by the timestamp that the check has read, in any time zone", async () => {
+    vi.stubEnv("TZ", "America/New_York");
+    onTestFinished(() => void vi.unstubAllEnvs());
+    await resultsOf(() => true, {
+      postgres: { setup: "CREATE TABLE t AS SELECT '2020-01-01 12:00'::timestamp AS at" },
+      async check({ sql }) {
+        const [row] = await sql("TABLE t");
+        expect(await sql("SELECT FROM t WHERE at = $1", [row!.at])).toHaveLength(1);
+      },
+    });
   });
 
   test("warns if a failure may be due to waiting for the session", async () => {

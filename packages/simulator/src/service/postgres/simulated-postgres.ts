@@ -59,9 +59,9 @@ export class SimulatedPostgres {
           throw Object.assign(error, { stack: site.stack?.replace(/^.*/, () => errorText(error)) });
         });
       });
-      // The caller gets the error.
       last = rows.catch(() => {});
-      return rows;
+      // The caller gets the error in a promise of its own, whose rejection is unhandled unless the caller awaits it.
+      return rows.then();
     };
     const result = await body(sql).finally(async () => {
       await last;

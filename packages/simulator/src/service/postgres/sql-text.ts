@@ -95,6 +95,13 @@ export function arrayLiteral(value: unknown): string {
   return value === null || value === undefined ? "NULL" : `"${String(value).replace(/["\\]/g, "\\$&")}"`;
 }
 
+/** Formats a `Date` in local time, in which a `timestamp` column is also read. */
+export function localTimestamp(value: unknown): string {
+  if (typeof value === "string") return value;
+  const date = new Date(value as Date);
+  return new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toISOString().slice(0, -1);
+}
+
 /** Removes strings and comments. A dollar quote may be the code of a block, so it stays, as one statement. */
 function codeOf(sql: string): string {
   const replace = (text: string, _tag: string | undefined, body: string | undefined): string => {
