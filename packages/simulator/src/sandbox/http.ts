@@ -17,6 +17,7 @@ import { connectSocket, tryToConnect } from "./sockets.ts";
 import { currentProcess, outside, type VirtualProcess } from "./virtual-process.ts";
 
 const REDIRECTS = [301, 302, 303, 307, 308];
+const BODILESS = [204, 205, 304];
 const REDIRECTS_MAX = 20;
 
 export function installHttp(): void {
@@ -145,7 +146,7 @@ async function exchange(process: VirtualProcess, request: Request, body: Buffer 
       new (builtInRequest())(options, resolve).on("error", reject).end(body);
     });
     const bytes = await buffer(message);
-    const response = new Response(bytes.length === 0 ? null : bytes, {
+    const response = new Response(method === "HEAD" || BODILESS.includes(message.statusCode!) ? null : bytes, {
       status: message.statusCode!,
       statusText: message.statusMessage!,
       headers: Object.entries(message.headersDistinct).flatMap(([name, values]) =>

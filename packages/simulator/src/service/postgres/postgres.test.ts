@@ -357,6 +357,16 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
     });
   });
 
+  test("runs the unnamed statement of a type query, not its predecessor, during a transaction", async () => {
+    const body = async (context: ProcessContext) => {
+      const sql = postgres(context.postgresUrl, { max: 1, prepare: false });
+      await sql`SELECT ${23}::text AS old`;
+      await (await connect(context)).query("BEGIN").finally(() => setTimeout(() => process.exit(0), 2000));
+      return [...(await sql`SELECT typname FROM pg_type WHERE oid = ${23}`)];
+    };
+    expect(await resultOf(body)).toEqual([{ typname: "int4" }]);
+  });
+
   test("warns if a failure may be due to waiting for the session", async () => {
     const body = async (context: ProcessContext) => {
       const [one, two] = [await connect(context), await connect(context)];

@@ -205,8 +205,10 @@ export class Session {
     }
   }
 
-  /** A statement that still exists, or was never valid, fails without harm. */
+  /** Replaces what the engine has under the same names. A statement that was never valid fails without harm. */
   #prepareAgain({ prepared }: SessionState): void {
-    for (const parse of prepared.values()) for (const each of [parse, SYNC]) this.#engine.send(each);
+    for (const parse of prepared.values()) {
+      for (const each of [message("C", `S${splitString(parse.body)[0]}`), parse, SYNC]) this.#engine.send(each);
+    }
   }
 }

@@ -49,7 +49,9 @@ function staleWrite(
   const newer = later.filter(
     (each) => isWrite(each) && each.process === takeover.process && each.atMs > takeover.atMs && each.atMs < endMs,
   );
-  const overwritten = newer.findLast((each) => subjectOf(each) === subjectOf(write));
+  const overwritten = newer.findLast(
+    (each) => subjectOf(each) === subjectOf(write) && !(isCall(each) && hasFailed(each)),
+  );
   if (overwritten === undefined) return { activities: [takeover, write] };
   return {
     activities: [takeover, overwritten, write],
@@ -60,10 +62,11 @@ function staleWrite(
   };
 }
 
-/** The key that a write most likely changes. */
+/** The key that a write most likely changes, or the write itself if it shows none. */
 function subjectOf(write: Activity): unknown {
-  if (write.kind === "query") return write.parameters[0];
-  return write.kind === "store" ? write.writes[0]?.[0] : write.kind === "http" && write.url;
+  if (write.kind === "query") return write.parameters.length > 0 ? `${write.sql} ${write.parameters[0]}` : write;
+  if (write.kind === "http") return write.method === "POST" ? `${write.url} ${write.body}` : write.url;
+  return write.kind === "store" && write.writes[0]?.[0];
 }
 
 /** Shows how far a process had come when it crashed. */

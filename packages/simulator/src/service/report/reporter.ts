@@ -127,10 +127,14 @@ function headline({ seed, failure }: Run): string[] {
 
 /** Assertion libraries abbreviate the values in their messages, and `node:assert` omits them from a custom one. */
 function comparedValues(error: unknown): string[] {
-  const { actual, expected, generatedMessage, showDiff, message } = Object(error);
+  const { actual, expected, generatedMessage, showDiff, message, operator } = Object(error);
   const isIncomplete = generatedMessage === false || (generatedMessage === true && `${message}`.includes("..."));
   if (showDiff !== true && !isIncomplete) return [];
-  if (showDiff !== true && (typeof expected === "boolean" || expected === undefined)) return [];
+  if (
+    showDiff !== true &&
+    (operator === "fail" || (operator === "==" && expected === true) || (actual ?? expected) === undefined)
+  )
+    return [];
   const options = { depth: null, maxArrayLength: null, maxStringLength: null };
   return Object.entries({ actual, expected }).flatMap(([name, value]) =>
     linesOf(`${name}: ${inspect(value, options)}`),
