@@ -99,7 +99,7 @@ export function inOrderPerKey<Result extends object>(
     latest.set(key, pair);
     if (earlier === undefined) continue;
     const [first, second] = [earlier.outputs[0]!, pair.outputs[0]!];
-    const isSplit = isRecord(first) && isRecord(second) && first.partition !== second.partition;
+    const isSplit = partitionOf(first) !== partitionOf(second);
     if (!isSplit && positions.get(first)! < positions.get(second)!) continue;
     const message = isSplit
       ? `the outputs for key ${key} have no order, because they are in different partitions: ` +
@@ -135,6 +135,10 @@ export function markRows<Item>(items: Item[]): Item[] {
 
 export function isRecord(item: object): item is TopicRecord {
   return !rows.has(item) && ["topic", "partition", "offset", "key", "value"].every((name) => name in item);
+}
+
+function partitionOf(item: object): unknown {
+  return !rows.has(item) && "partition" in item ? item.partition : undefined;
 }
 
 export function isEntry(item: object): item is StoreEntry {

@@ -3,7 +3,7 @@ import type { Connection, Task } from "./connection.ts";
 import { rowLimitOf } from "./cursor.ts";
 import type { Commands } from "./requests.ts";
 import type { Session } from "./session.ts";
-import { copiesFromClient, modifiesRows } from "./sql-text.ts";
+import { copiesFromClient, kindOf } from "./sql-text.ts";
 import { errorMessage, errorOf, type Message } from "./wire.ts";
 
 const SMALL_STACK = {
@@ -22,7 +22,8 @@ export function exchange(
   const { messages, statement } = commands;
   const error = copiesFromClient(statement?.sql ?? "") ? NO_COPY : commands.error;
   const execute = (each: Commands): Message[] => session.execute(state, each, error);
-  const isBuffered = !isInBlock && rowLimitOf(commands) > 0 && !modifiesRows(lastStatement?.sql ?? "");
+  const isBuffered =
+    !isInBlock && rowLimitOf(commands) > 0 && kindOf(lastStatement?.sql ?? "", session.writers) !== "write";
   if (!isBuffered) cursor.close();
   const response = isBuffered ? cursor.read(commands, execute) : execute(commands);
   if (errorOf(response)?.code === SMALL_STACK.code) {

@@ -8,6 +8,7 @@ import type { Connection, Execution } from "./connection.ts";
 import { type Commands, type Request, RequestReader } from "./requests.ts";
 import { DEADLOCK } from "./server.ts";
 import { POSTGRES_ADDRESS, type SimulatedPostgres } from "./simulated-postgres.ts";
+import { beginsTransaction, isPlainWrite } from "./sql-text.ts";
 import { errorOf, rowOf, type SqlError, tagsOf } from "./wire.ts";
 
 const TIMEOUT = { code: "57014", message: "canceling statement due to statement timeout" };
@@ -64,12 +65,14 @@ export class PostgresStream implements ByteStream {
 
   write(buffers: readonly Uint8Array[], written: () => void): void {
     const { process } = this.#init.caller;
+    let requests: Request[] = [];
     try {
-      for (const request of this.#reader.push(Buffer.concat(buffers))) this.#request(request);
+      requests = this.#reader.push(Buffer.concat(buffers));
     } catch (error) {
       if (!(error instanceof RangeError)) throw error;
       process.escape("sent data that is not a PostgreSQL request to the database", ADVICE.onlyPostgres);
     }
+    for (const request of requests) this.#request(request);
     process.whenRunning(() => process.environment.loop.queue.after(0, () => this.#handlers && written()));
   }
 
@@ -96,7 +99,7 @@ export class PostgresStream implements ByteStream {
     const isEffect = kind === "write" || (kind === "commit" && this.#hasUncommitted);
     if (kind === "write" || kind === "commit" || kind === "rollback") this.#hasUncommitted = kind === "write";
     // An earlier write outside a transaction has committed.
-    if (kind === "begin" && /^\s*(begin|start)\b/i.test(statement!.sql)) this.#hasUncommitted = false;
+    if (kind === "begin" && beginsTransaction(statement!.sql)) this.#hasUncommitted = false;
     if (isEffect) {
       this.#effects.add((request as Commands).messages);
       caller.onEffect({ kind: "query", statement: statement! });
@@ -105,7 +108,9 @@ export class PostgresStream implements ByteStream {
       if (this.#handlers === null) return;
       if (kind !== "read" && !isEffect) return this.#send(request);
       const kinds = ["databaseDelays", "databaseDisconnects", "databaseErrors"] as const;
-      const fault = caller.fault(kind === "commit" ? kinds.slice(0, 2) : kinds, isEffect);
+      // An error replaces the whole text, so a transaction that it begins would not be left aborted.
+      const sparesErrors = kind === "commit" || beginsTransaction(statement!.sql);
+      const fault = caller.fault(sparesErrors ? kinds.slice(0, 2) : kinds, isEffect);
       if (fault?.kind === "databaseDisconnects") {
         const none = { result: null, error: null, returned: [], digest: "", waitedMs: 0, isInTransaction: false };
         caller.record({
@@ -135,7 +140,8 @@ export class PostgresStream implements ByteStream {
     const event = execution && this.#eventOf(execution);
     const { caller } = this.#init;
     const isCommitted = event?.isWrite && event.error === null && !event.isInTransaction;
-    const hasChanged = isCommitted && !/^ROLLBACK$| 0$/.test(event.result ?? "");
+    const isEmpty = isCommitted && event.result?.endsWith(" 0") && isPlainWrite(event.sql);
+    const hasChanged = isCommitted && event.result !== "ROLLBACK" && !isEmpty;
     const isConnected = this.#handlers !== null;
     const isLost = isConnected && hasChanged && caller.fault(["databaseLostResponses"], true) !== undefined;
     if (event) caller.record({ ...event, response: isLost || !isConnected ? "lost" : "received" });

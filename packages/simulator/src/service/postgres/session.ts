@@ -176,6 +176,9 @@ export class Session {
       string,
       string,
     ][];
+    // Most candidates are not settings, such as host names in parameters.
+    const defined = new Set(rows.map(([name]) => name));
+    for (const name of customNames) if (!defined.has(name.toLowerCase())) customNames.delete(name);
     // The engine does not know a connection's defaults, so a reset leaves an empty value instead of the default.
     const overridesDefault = (name: string): boolean =>
       [...this.#stored, ...defaults].some(([each]) => each.toLowerCase() === name) &&

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { kindOf, maySet, readsTypes, subscriptionsOf, writersAmong } from "./sql-text.ts";
+import { isPlainWrite, kindOf, maySet, readsTypes, subscriptionsOf, writersAmong } from "./sql-text.ts";
 
 const WRITERS = writersAmong([
   ["Pay", "SELECT charge(1)"],
@@ -29,6 +29,20 @@ test.for([
   ["SELECT * FROM pg_type a, t", false],
   ["SELECT FROM pg_type; COMMIT", false],
 ] as const)("%s may run inside another transaction: %s", ([sql, expected]) => expect(readsTypes(sql)).toBe(expected));
+
+test("finds no channel in a comment", () => {
+  expect(subscriptionsOf("-- start to listen\nLISTEN k")).toEqual([{ listens: true, channel: "k" }]);
+});
+
+test("reads a string of 10 MB", () => {
+  expect(kindOf(`SELECT '${"x".repeat(1e7)}'`, WRITERS)).toBe("read");
+});
+
+test.for([
+  ["INSERT INTO t VALUES (';') ON CONFLICT DO NOTHING;", true],
+  ["WITH i AS (INSERT INTO t VALUES (1) RETURNING n) SELECT n FROM i WHERE n < 0", false],
+  ["INSERT INTO t VALUES (1); UPDATE t SET n = 0 WHERE false", false],
+] as const)("the tag of %s counts its changes: %s", ([sql, expected]) => expect(isPlainWrite(sql)).toBe(expected));
 
 test("finds channels with any letters", () => {
   expect(subscriptionsOf('LISTEN événement; UNLISTEN"A"').map(({ channel }) => channel)).toEqual(["événement", "A"]);

@@ -2,12 +2,13 @@
 
 export type SqlKind = "begin" | "commit" | "rollback" | "write" | "read";
 
-const STRING = /\be'(?:[^'\\]|''|\\[\s\S])*'|'(?:[^']|'')*'|"(?:[^"]|"")*"/;
+const STRING = /\be'[^'\\]*(?:(?:''|\\[\s\S])[^'\\]*)*'|'[^']*(?:''[^']*)*'|"[^"]*(?:""[^"]*)*"/;
 const DOLLAR_QUOTE = /(?<![\w$])\$([a-z_]\w*)?\$([\s\S]*?)\$\1\$/;
 const COMMENT = /--.*|\/\*[\s\S]*?\*\//;
 const QUOTED = new RegExp([STRING, DOLLAR_QUOTE, COMMENT].map(({ source }) => source).join("|"), "gi");
 const WRITE = /\b(insert|delete|merge|truncate|call|notify|pg_notify)\b|(?<!\b(for|key)\s+)\bupdate\b/i;
-const CALL = /([\w$\u0080-\uffff]+)"?\s*\(/g;
+/** The lookbehind keeps the time linear in the length of a word. */
+const CALL = /(?<![\w$\u0080-\uffff])([\w$\u0080-\uffff]+)"?\s*\(/g;
 
 /** @param writers See {@link writersAmong}. */
 export function kindOf(sql: string, writers: ReadonlySet<string>): SqlKind {
@@ -35,7 +36,7 @@ function callsAny(sql: string, names: ReadonlySet<string>): boolean {
 }
 
 /** Whether the text has a command such as `INSERT` or `UPDATE`. Writes inside a called function are not detected. */
-export function modifiesRows(sql: string): boolean {
+function modifiesRows(sql: string): boolean {
   return WRITE.test(codeOf(sql));
 }
 
@@ -44,6 +45,15 @@ export function readsTypes(sql: string): boolean {
   const code = codeOf(sql);
   const readsOthers = /\b(from|join)\s+(?!\s|pg_)|\bfrom\s+[\w.]+(\s+\w+){0,2}\s*,/i.test(code);
   return /^select\b[^;]*\bfrom\s+(pg_catalog\.)?pg_type\b[^;]*;?$/i.test(code) && !readsOthers;
+}
+
+/** Whether it is a single `INSERT`, `UPDATE` or `DELETE`, whose command tag counts the rows that it changes. */
+export function isPlainWrite(sql: string): boolean {
+  return /^(insert|update|delete)\b[^;]*;?$/i.test(codeOf(sql));
+}
+
+export function beginsTransaction(sql: string): boolean {
+  return /^(begin|start)\b/i.test(codeOf(sql));
 }
 
 /** Whether it runs a procedure or a block, whose commits have no command tag. */
@@ -58,7 +68,8 @@ export function copiesFromClient(sql: string): boolean {
 
 /** Returns the `LISTEN` and `UNLISTEN` commands in order. The channel of `UNLISTEN *` is null. */
 export function subscriptionsOf(sql: string): { readonly listens: boolean; readonly channel: string | null }[] {
-  return [...sql.matchAll(/\b(un)?listen\b\s*(?:"((?:[^"]|"")+)"|([\w$\u0080-\uffff]+)|\*)/gi)].map(
+  const code = sql.replace(QUOTED, (text) => (text.startsWith('"') ? text : " "));
+  return [...code.matchAll(/\b(un)?listen\b\s*(?:"((?:[^"]|"")+)"|([\w$\u0080-\uffff]+)|\*)/gi)].map(
     ([, un, quoted, plain]) => ({
       listens: un === undefined,
       channel: quoted?.replaceAll('""', '"') ?? plain?.toLowerCase() ?? null,

@@ -1,4 +1,4 @@
-/** Questions about single activities that several parts of a report ask. */
+/** Predicates on single activities, shared by the parts of a report. */
 import type { Activity } from "./activity.ts";
 
 export type Produce = Extract<Activity, { kind: "produce" }>;
@@ -21,7 +21,10 @@ export function isWrite(activity: Activity): activity is Call | Extract<Activity
 }
 
 export function hasFailed(call: Call): boolean {
-  return call.response === "none" || (call.kind === "query" ? call.error !== null : call.status! >= 400);
+  return (
+    call.response === "none" ||
+    (call.kind === "query" ? call.error !== null : call.status === null || call.status >= 400)
+  );
 }
 
 /** Returns the commit or rollback of the Kafka or database transaction that an activity is part of. */

@@ -57,7 +57,7 @@ function staleWrite(
     activities: [takeover, overwritten, write],
     remark:
       `${process} wrote at ${timeText(write.atMs)}, directly after its pause, although ` +
-      `${takeover.process} had taken over and written the same key. Such a stale write can overwrite or repeat a newer one. ` +
+      `${takeover.process} had taken over and made a similar write. If both have the same key, the stale one can overwrite or repeat the newer one. ` +
       "Make it conditional, for example on the offset or a version.",
   };
 }
