@@ -272,3 +272,13 @@ it("changes nothing if the journal's files are missing when it should move", asy
   renameSync(at("saved"), at("a"));
   expect(await run("data", "a")).toBe(2);
 });
+
+it("does not move a journal whose files are missing together with journal.end", async () => {
+  await run("data", "a");
+  copy("a", "saved");
+  for (const name of readdirSync(at("a/node-1"))) if (name.endsWith(".journal")) rmSync(at(`a/node-1/${name}`));
+  rmSync(at("data/journal.end"));
+  for (const setting of ["b", null]) await expect(run("data", setting)).rejects.toThrow(/was not moved.*restore/);
+  swap("a", "saved");
+  expect(await run("data", "a")).toBe(2);
+});

@@ -268,10 +268,8 @@ async function move(dataDir: string, wanted: string | null, onWait: (message: st
   const lock = await lockJournal(dataDir, { onWait });
   try {
     // A journal whose files are missing must not be moved as if it were new.
-    if (hasJournalFile(nodeDisk.list(path)) || recordedJournalEnd(nodeDisk, dataDir)?.end) {
-      requireIntact(dataDir);
-      onWait(`moving the journal from ${from ?? path} to ${to}`);
-    }
+    requireIntact(dataDir);
+    if (hasJournalFile(nodeDisk.list(path))) onWait(`moving the journal from ${from ?? path} to ${to}`);
     createDurableDirectory(dirname(to));
     createDurableDirectory(path);
     if (!isPaired(dataDir)) pair(dataDir);
@@ -297,7 +295,7 @@ function requireIntact(dataDir: string): void {
   const damage = damageOf(dataDir);
   if (damage === null) return;
   const remedy =
-    recordedJournalEnd(nodeDisk, dataDir) === null
+    linkTarget(dataDir) === null && recordedJournalEnd(nodeDisk, dataDir) === null
       ? "first start the node without journal.dir"
       : `mount or restore the journal, or run chronik journal reset ${dataDir} to see how to continue`;
   const message = `the journal was not moved: ${damage.message}; ${remedy}`;
