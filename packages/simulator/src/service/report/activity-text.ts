@@ -115,7 +115,7 @@ function httpText({ method, url, body, status, response }: HttpEvent): string {
   return `sends ${text}: status ${status}${response === "lost" ? ", but the response is lost or too late" : ""}`;
 }
 
-function offsetsText({ partition, first, last }: Offsets): string {
+export function offsetsText({ partition, first, last }: Offsets): string {
   return `${partition}@${first}${last > first ? `..${last}` : ""}`;
 }
 

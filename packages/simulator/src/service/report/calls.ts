@@ -1,9 +1,15 @@
 /** Predicates on single activities, shared by the parts of a report. */
+import type { Statement } from "../postgres/requests.ts";
 import type { Activity } from "./activity.ts";
 
 export type Produce = Extract<Activity, { kind: "produce" }>;
 /** A request to the database or to an HTTP handler. */
 export type Call = Extract<Activity, { kind: "query" | "http" }>;
+
+export type CallIdentity = ({ readonly kind: "query" } & Statement) | Extract<Call, { kind: "http" }>;
+
+/** A date with a time, or a Unix time of the simulation. It differs between a call and its retry. */
+const TIME = /\d{4}-\d\d-\d\d[T ][\d:.]+|\b1(699|700)\d{6,9}\b/g;
 
 /** Activities that belong into the report, and what they show. */
 export interface Finding {
@@ -25,6 +31,16 @@ export function hasFailed(call: Call): boolean {
     call.response === "none" ||
     (call.kind === "query" ? call.error !== null : call.status === null || call.status >= 400)
   );
+}
+
+/** Returns a text that is the same for a call and its retry. */
+export function identityOf(call: CallIdentity): string {
+  const parts = call.kind === "query" ? [call.sql, call.parameters] : [call.method, call.url, call.body];
+  return JSON.stringify(parts).replace(TIME, "");
+}
+
+export function targetOf(call: Call): string {
+  return call.kind === "query" ? call.sql : `${call.method} ${call.url}`;
 }
 
 /** Returns the commit or rollback of the Kafka or database transaction that an activity is part of. */

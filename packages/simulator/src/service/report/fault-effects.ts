@@ -1,14 +1,21 @@
 /** Explains how a process reacted to a fault. These findings need no record to follow, so they apply to any check. */
 import type { Effect } from "../journal.ts";
-import type { Statement } from "../postgres/requests.ts";
 import type { Activity } from "./activity.ts";
-import { type Call, type Finding, hasFailed, isCall, isWrite, transactionEnd } from "./calls.ts";
+import {
+  type Call,
+  type CallIdentity,
+  type Finding,
+  hasFailed,
+  identityOf,
+  isCall,
+  isWrite,
+  targetOf,
+} from "./calls.ts";
+import { retriedWrites } from "./repeated-writes.ts";
 import { timeText } from "./text.ts";
 
 /** Time that the write which a pause has held up takes to arrive. */
 const ARRIVAL_MS = 50;
-/** A date with a time, or a Unix time of the simulation. It differs between a call and its retry. */
-const TIME = /\d{4}-\d\d-\d\d[T ][\d:.]+|\b1(699|700)\d{6,9}\b/g;
 /** Writes that are closer together likely belong to one record. */
 const SAME_RECORD_MS = 100;
 
@@ -20,10 +27,12 @@ export function faultEffects(all: readonly Activity[]): Finding[] {
     const own = later.filter((each) => "process" in each && each.process === process);
     if (kind === "processPauses") return staleWrite(own, entry.atMs + durationMs, all.slice(0, at), later) ?? [];
     if (kind === "processCrashes") return interruptedWork(process, entry.before, all.slice(0, at), later);
-    if (kind === "processTerminations" || kind === "lostResponses" || kind.endsWith("Delays")) return [];
+    if (kind === "processTerminations" || kind === "lostResponses") return [];
     const call = own.filter(isCall).find((each) => hasFailed(each) || each.response === "lost");
     if (call === undefined) return [];
-    return [kind.endsWith("LostResponses") ? repeatedWrite(call, all) : ignoredFailure(call, own, all)];
+    // A client that gives up on a slow call loses its response too.
+    if (kind.endsWith("Delays")) return hasFailed(call) ? [] : [retriedWrites(call, all)];
+    return [kind.endsWith("LostResponses") ? retriedWrites(call, all) : ignoredFailure(call, own, all)];
   });
 }
 
@@ -142,43 +151,8 @@ function isRedelivered(process: string, earlier: readonly Activity[], later: rea
   return later.some((each) => each.kind === "fetch" && each.first <= (ends.get(each.partition) ?? -1));
 }
 
-function repeatedWrite(call: Call, all: readonly Activity[]): Finding {
-  if (hasFailed(call)) return { activities: [call] };
-  const at = all.indexOf(call);
-  const parts = all
-    .slice(0, at)
-    .filter(isCall)
-    .filter((each) => each.isWrite && transactionEnd(each, all) === call);
-  const changes = all
-    .slice(at + 1)
-    .filter(isCall)
-    .filter((each) => !hasFailed(each) && !(each.kind === "query" && each.result?.endsWith(" 0")));
-  for (const write of parts.length > 0 ? parts : [call]) {
-    const again = changes.find((each) => isSameCall(each, write));
-    if (again === undefined) continue;
-    return {
-      activities: [write, call, again],
-      remark:
-        `The write at ${timeText(write.atMs)} took effect although ${call.process} got an error, and was sent again at ` +
-        `${timeText(again.atMs)}. A retry must be idempotent, for example through a unique key.`,
-    };
-  }
-  return { activities: [...parts, call] };
-}
-
-type CallIdentity = ({ readonly kind: "query" } & Statement) | Extract<Call, { kind: "http" }>;
-
 function isSameCall(one: Activity, other: CallIdentity): boolean {
-  const identity = (call: CallIdentity): string =>
-    JSON.stringify(call.kind === "query" ? [call.sql, call.parameters] : [call.method, call.url, call.body]).replace(
-      TIME,
-      "",
-    );
-  return isCall(one) && identity(one) === identity(other);
-}
-
-function targetOf(call: Call): string {
-  return call.kind === "query" ? call.sql : `${call.method} ${call.url}`;
+  return isCall(one) && identityOf(one) === identityOf(other);
 }
 
 function valuesOf(call: Call): string[] {

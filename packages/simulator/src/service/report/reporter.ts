@@ -129,12 +129,9 @@ function headline({ seed, failure }: Run): string[] {
 function comparedValues(error: unknown): string[] {
   const { actual, expected, generatedMessage, showDiff, message, operator } = Object(error);
   const isIncomplete = generatedMessage === false || (generatedMessage === true && `${message}`.includes("..."));
-  if (showDiff !== true && !isIncomplete) return [];
-  if (
-    showDiff !== true &&
-    (operator === "fail" || (operator === "==" && expected === true) || (actual ?? expected) === undefined)
-  )
-    return [];
+  const hasValues =
+    operator !== "fail" && !(operator === "==" && expected === true) && (actual ?? expected) !== undefined;
+  if (showDiff !== true && !(isIncomplete && hasValues)) return [];
   const options = { depth: null, maxArrayLength: null, maxStringLength: null };
   return Object.entries({ actual, expected }).flatMap(([name, value]) =>
     linesOf(`${name}: ${inspect(value, options)}`),

@@ -185,6 +185,7 @@ const INSERT = {
   sql: "INSERT",
   isWrite: true,
   returned: [],
+  waitedMs: 0,
   error: null,
   response: "received",
   result: "INSERT 0 1",
@@ -201,6 +202,20 @@ test("does not call a retry with another generated id a swallowed error", () => 
     told(custom, [faultOf("databaseErrors"), failed, { ...INSERT, parameters }, COMMIT]).join();
   expect(after("order-2", "id-b")).toMatch(/never repeated/);
   expect(after("order-1", "id-b")).not.toMatch(/never repeated/);
+});
+
+test("shows a custom check each write that a redelivery or a retry has repeated", () => {
+  const [upsert, add] = ["UPSERT", "ADD"].map((sql) => ({ ...INSERT, sql, parameters: ["a"] }));
+  const ignored = { ...INSERT, parameters: [], result: "INSERT 0 0" };
+  const writes = [upsert!, add!, ignored];
+  expect(told(custom, [FETCH, ...writes, faultOf("processTerminations"), FETCH, ...writes]).at(-1)).toMatch(
+    /^The writes at 2.000 s, 3.000 s took effect before the redelivery of in-0@4..6, and were sent again at 7.000 s, 8.000 s/,
+  );
+  const other = [FETCH, ...writes].map((each) => ({ ...each, process: "audit-1" }));
+  expect(told(custom, [FETCH, ...writes, ...other]).join()).not.toMatch(/sent again/);
+  expect(told(custom, [faultOf("databaseDelays"), { ...add, response: "lost" }, add!]).at(-1)).toMatch(
+    /^The write at 2.000 s took effect although w-1 got an error, and was sent again at 3.000 s/,
+  );
 });
 
 test("calls a write stale only if the same group gave its partition to another process", () => {

@@ -8,6 +8,7 @@ import { type Finding, isCall } from "./calls.ts";
 import { clientBugs } from "./client-bugs.ts";
 import { faultEffects } from "./fault-effects.ts";
 import { isMissingFromLog, type RecordStory, recordStory } from "./record-story.ts";
+import { redeliveredWrites } from "./repeated-writes.ts";
 import { lastOutput, stopsOf } from "./stopped.ts";
 import { durationText, timeText } from "./text.ts";
 
@@ -46,7 +47,9 @@ export function storyOf(run: Run, all: readonly Activity[]): Story {
   const effects = faultEffects(all).map(
     (each): Finding => (isAboutRecord(each) ? each : { activities: each.activities }),
   );
-  const findings = [...(bug === undefined ? [] : [bug]), ...effects, ...databaseWait(run, all)];
+  const isUnexplained = run.failure?.kind === "check" && record === undefined && !effects.some(({ remark }) => remark);
+  const repeated = isUnexplained ? redeliveredWrites(all) : [];
+  const findings = [...(bug === undefined ? [] : [bug]), ...effects, ...repeated, ...databaseWait(run, all)];
   const found = findings.flatMap(({ activities }) => activities);
   const chosen = new Set([...faults, ...details, ...found, all.find(({ kind }) => kind === "undecodable")]);
   const activities = all.filter((each) => chosen.has(each));
@@ -57,7 +60,7 @@ export function storyOf(run: Run, all: readonly Activity[]): Story {
     activities,
     remarks: [
       ...(record?.conclusion === undefined ? [] : [record.conclusion]),
-      ...findings.flatMap(({ remark }) => remark ?? []),
+      ...new Set(findings.flatMap(({ remark }) => remark ?? [])),
       ...slowHandler(run, activities),
       ...stops.slice(0, 3).map(({ remark }) => remark),
       ...lastOutput(all, witness ?? stalledProcess(run, all, activities), stops[0]?.atMs),

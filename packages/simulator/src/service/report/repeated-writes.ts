@@ -1,0 +1,88 @@
+/** Finds writes that took effect twice with the same values. Whether they are idempotent is unknown. */
+import { groupBy } from "@chronik/common";
+import type { Activity } from "./activity.ts";
+import { offsetsText } from "./activity-text.ts";
+import { type Call, type Finding, hasFailed, identityOf, isCall, isStored, targetOf, transactionEnd } from "./calls.ts";
+import { listText, timeText } from "./text.ts";
+
+type Fetch = Extract<Activity, { kind: "fetch" }>;
+type Repetition = readonly [first: Call, again: Call];
+
+const REPETITIONS_MAX = 3;
+const ADVICE = "must be idempotent, for example through a unique key.";
+
+/** @param call A call whose response was lost. */
+export function retriedWrites(call: Call, all: readonly Activity[]): Finding {
+  if (hasFailed(call)) return { activities: [call] };
+  const at = all.indexOf(call);
+  const parts = all
+    .slice(0, at)
+    .filter(isCall)
+    .filter((each) => each.isWrite && transactionEnd(each, all) === call);
+  const repetitions = repetitionsOf([...parts, call], all.slice(at + 1), all);
+  if (repetitions.length === 0) return { activities: [...parts, call] };
+  return {
+    activities: [call, ...repetitions.flat()],
+    remark: `${subjectOf(repetitions)} took effect although ${call.process} got an error, ${againText(repetitions)}. A retry ${ADVICE}`,
+  };
+}
+
+/** Returns at most one finding, for the first redelivery after which a write was repeated. */
+export function redeliveredWrites(all: readonly Activity[]): Finding[] {
+  const fetches = all.filter((each) => each.kind === "fetch");
+  // Different services may read the same partition.
+  for (const own of groupBy(fetches, ({ process, partition }) => `${serviceOf(process)} ${partition}`).values()) {
+    for (const [index, again] of own.entries()) {
+      const first = own.slice(0, index).findLast((each) => each.first <= again.first && again.first <= each.last);
+      const finding = first && repeatedAfter(first, again, all);
+      if (finding !== undefined) return [finding];
+    }
+  }
+  return [];
+}
+
+function repeatedAfter(first: Fetch, again: Fetch, all: readonly Activity[]): Finding | undefined {
+  const [start, at] = [all.indexOf(first), all.indexOf(again)];
+  const callsOf = ({ process }: Fetch, activities: readonly Activity[]): Call[] =>
+    activities.filter(isCall).filter((each) => each.process === process);
+  const repetitions = repetitionsOf(callsOf(first, all.slice(start, at)), callsOf(again, all.slice(at)), all);
+  if (repetitions.length === 0) return undefined;
+  return {
+    activities: [first, again, ...repetitions.flat()],
+    remark: `${subjectOf(repetitions)} took effect before the redelivery of ${offsetsText(again)}, ${againText(repetitions)}. A handler ${ADVICE}`,
+  };
+}
+
+/** Returns one repetition per statement or URL. */
+function repetitionsOf(earlier: readonly Call[], later: readonly Activity[], all: readonly Activity[]): Repetition[] {
+  const candidates = groupBy(later.filter(isCall).filter(mayChange), identityOf);
+  const tookEffect = (call: Call): boolean => call.kind === "http" || isStored(call, all);
+  const found = new Map<string, Repetition>();
+  for (const first of earlier.filter(mayChange)) {
+    if (found.has(targetOf(first))) continue;
+    const again = candidates.get(identityOf(first))?.find(tookEffect);
+    if (again !== undefined && tookEffect(first)) found.set(targetOf(first), [first, again]);
+    if (found.size === REPETITIONS_MAX) break;
+  }
+  return [...found.values()];
+}
+
+function mayChange(call: Call): boolean {
+  const isEmpty = call.kind === "query" && (call.result?.endsWith(" 0") || /^\s*(commit|end)\b/i.test(call.sql));
+  return call.isWrite && !hasFailed(call) && !isEmpty;
+}
+
+function subjectOf(repetitions: readonly Repetition[]): string {
+  const times = listText(repetitions.map(([first]) => timeText(first.atMs)));
+  return `The ${repetitions.length === 1 ? "write" : "writes"} at ${times}`;
+}
+
+function againText(repetitions: readonly Repetition[]): string {
+  const times = listText(repetitions.map(([, again]) => timeText(again.atMs)));
+  return `and ${repetitions.length === 1 ? "was" : "were"} sent again at ${times}`;
+}
+
+/** Removes the number of the instance. */
+function serviceOf(process: string): string {
+  return process.replace(/-\d+$/, "");
+}
