@@ -117,7 +117,7 @@ async function fetchIn(process: VirtualProcess, input: string | URL | Request, i
     const { status } = response;
     const location = REDIRECTS.includes(status) ? response.headers.get("location") : null;
     if (location === null || first.redirect === "manual") {
-      return Object.defineProperty(response, "redirected", { value: count > 0 });
+      return withOrigin(response, request.url, count > 0);
     }
     if (first.redirect === "error") break;
     const url = new URL(location, request.url);
@@ -130,6 +130,16 @@ async function fetchIn(process: VirtualProcess, input: string | URL | Request, i
     request = new Request(url, { method: becomesGet ? "GET" : request.method, headers, signal: first.signal });
   }
   throw new TypeError("fetch failed", { cause: new Error("unexpected redirect") });
+}
+
+/** Sets the properties that the constructor cannot, also in clones. */
+function withOrigin(response: Response, url: string, redirected: boolean): Response {
+  const clone = response.clone.bind(response);
+  return Object.defineProperties(response, {
+    url: { value: url },
+    redirected: { value: redirected },
+    clone: { value: () => withOrigin(clone(), url, redirected) },
+  });
 }
 
 async function exchange(process: VirtualProcess, request: Request, body: Buffer | undefined): Promise<Response> {
@@ -146,14 +156,13 @@ async function exchange(process: VirtualProcess, request: Request, body: Buffer 
       new (builtInRequest())(options, resolve).on("error", reject).end(body);
     });
     const bytes = await buffer(message);
-    const response = new Response(method === "HEAD" || BODILESS.includes(message.statusCode!) ? null : bytes, {
+    return new Response(method === "HEAD" || BODILESS.includes(message.statusCode!) ? null : bytes, {
       status: message.statusCode!,
       statusText: message.statusMessage!,
       headers: Object.entries(message.headersDistinct).flatMap(([name, values]) =>
         values!.map((value): [string, string] => [name, value]),
       ),
     });
-    return Object.defineProperty(response, "url", { value: request.url });
   } catch (cause) {
     // Reading `request` here keeps it from being collected, after which its signal would not follow the caller's.
     throw request.signal.aborted ? signal.reason : new TypeError("fetch failed", { cause });

@@ -88,6 +88,14 @@ test.for(["DELETE", "OPTIONS", "PATCH"])("passes the body of a %s request", asyn
   expect(await resultOf(echo, async () => (await fetch(ORIGIN, { method, body: "é" })).text())).toEqual(["é"]);
 });
 
+test("gives a response its length, and a clone its URL", async () => {
+  const read = async () => {
+    const { headers, url, statusText } = (await fetch(`${ORIGIN}/a`)).clone();
+    return [headers.get("content-length"), url, statusText];
+  };
+  expect(await resultOf(() => new Response("é"), read)).toEqual([["2", `${ORIGIN}/a`, "OK"]]);
+});
+
 test("keeps cookies apart", async () => {
   const handler = () =>
     new Response("", {

@@ -109,7 +109,10 @@ export class HttpServices {
     if (fault?.kind === "httpDelays") await sleep(fault.durationMs);
     record(response.status, isLost || outgoing.destroyed ? "lost" : "received");
     if (isLost) return void outgoing.destroy();
-    outgoing.writeHead(response.status, response.statusText || undefined, [...response.headers].flat()).end(bytes);
+    // Unlike after `writeHead`, Node.js then adds the content length.
+    Object.assign(outgoing, { statusCode: response.status, statusMessage: response.statusText });
+    for (const [name, value] of response.headers) outgoing.appendHeader(name, value);
+    outgoing.end(bytes);
   }
 }
 

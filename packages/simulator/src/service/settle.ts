@@ -54,24 +54,24 @@ export async function settle({
     while (sinceFaultsMs() < 0) await operator.wait(Math.min(POLL_MS, Math.ceil(-sinceFaultsMs())));
     requireProgress();
     // The database is held meanwhile, so that the check sees rows and records of the same moment.
-    const { isLast, holds, failure } = await (world.postgres?.read(observe, waitForDatabase) ?? observe(NO_SQL));
-    if (failure !== null) throw failure;
-    if (isLast) return;
+    const outcome = await (world.postgres?.read(observe, waitForDatabase) ?? observe(NO_SQL));
+    if (outcome instanceof RunFailure) throw outcome;
+    if (outcome === "passed") return;
+    const holds = outcome === "holds";
     if (holds && heldAtMs !== null && heldAtMs >= Math.max(injector.endMs, lastFailureMs())) return;
     heldAtMs = holds ? world.nowMs : null;
     await (holds ? operator.wait(stableMs) : waitForChange());
   }
 
-  /** `failure` is null unless this is the last check. */
-  async function observe(sql: Sql): Promise<{ isLast: boolean; holds: boolean; failure: RunFailure | null }> {
+  /** Only the last check passes or fails the run. */
+  async function observe(sql: Sql): Promise<RunFailure | "passed" | "holds" | "pending"> {
     const contents = await read();
     const runCheck = () => check(resultOf(seed, contents, world, sql), settings);
     if (sinceFaultsMs() >= settleMs) {
-      const failure = crashLoop(supervisors, world.nowMs - settleMs / 2) ?? (await runCheck());
-      return { isLast: true, holds: failure === null, failure };
+      return crashLoop(supervisors, world.nowMs - settleMs / 2) ?? (await runCheck()) ?? "passed";
     }
     const hasCaughtUp = contents.groups.every(({ partitions }) => partitions.every(({ lag }) => lag === 0));
-    return { isLast: false, holds: hasCaughtUp && (await runCheck()) === null, failure: null };
+    return hasCaughtUp && (await runCheck()) === null ? "holds" : "pending";
   }
 
   function requireProgress(): void {

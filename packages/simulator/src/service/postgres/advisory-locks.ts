@@ -34,21 +34,25 @@ export const LOCK_FUNCTIONS: string = [
   definition("pg_advisory_unlock_all", "", "void", "'clear'"),
 ].join("\n");
 
+export type LockCounts = ReadonlyMap<string, number>;
+
 export class AdvisoryLocks<Holder> {
   /** The key of the last operation that failed. */
   deniedKey = "";
-  #locks = new Map<string, { readonly holder: Holder; count: number }>();
+  readonly #locks = new Map<string, { readonly holder: Holder; count: number }>();
 
   holderOf(key: string | null): Holder | undefined {
     return key === null ? undefined : this.#locks.get(key)?.holder;
   }
 
-  /** Returns a function that undoes the operations from now on. */
-  save(): () => void {
-    const saved = new Map([...this.#locks].map(([key, lock]) => [key, { ...lock }]));
-    return () => {
-      this.#locks = saved;
-    };
+  /** Returns how many times the holder has taken each of its locks. */
+  countsOf(holder: Holder): LockCounts {
+    return new Map([...this.#locks].flatMap(([key, lock]) => (lock.holder === holder ? [[key, lock.count]] : [])));
+  }
+
+  hasReleased(holder: Holder, before: LockCounts): boolean {
+    const counts = this.countsOf(holder);
+    return [...before].some(([key, count]) => (counts.get(key) ?? 0) < count);
   }
 
   /** Returns whether the operation succeeds. */
@@ -65,7 +69,12 @@ export class AdvisoryLocks<Holder> {
     return true;
   }
 
-  clear(holder: Holder): void {
-    for (const [key, lock] of this.#locks) if (lock.holder === holder) this.#locks.delete(key);
+  /** Releases the holder's locks. @param kept Those that it keeps, from {@link countsOf}. */
+  clear(holder: Holder, kept?: LockCounts): void {
+    for (const [key, lock] of this.#locks) {
+      if (lock.holder !== holder) continue;
+      lock.count = kept?.get(key) ?? 0;
+      if (lock.count === 0) this.#locks.delete(key);
+    }
   }
 }

@@ -1,4 +1,5 @@
 /** A client's connection to the simulated PostgreSQL server. */
+import type { LockCounts } from "./advisory-locks.ts";
 import { BufferedCursor } from "./cursor.ts";
 import type { Commands, Request, Statement } from "./requests.ts";
 import { SessionState } from "./session.ts";
@@ -6,7 +7,7 @@ import type { Message, SqlError } from "./wire.ts";
 
 /** The client's end of a connection. */
 export interface Peer {
-  /** Such as the name of a process. */
+  /** Names the client in reports: a process, the setup or the check. */
   readonly name: string;
   /** @param execution Set for the response to commands. */
   send(bytes: Buffer, execution?: Execution): void;
@@ -18,6 +19,8 @@ export interface Execution {
   readonly commands: Commands;
   readonly response: readonly Message[];
   readonly isInTransaction: boolean;
+  /** Whether the commands committed a change. */
+  readonly hasCommitted: boolean;
   /** Time spent waiting for the session. */
   readonly waitedMs: number;
 }
@@ -34,6 +37,8 @@ export class Connection {
   phase: "starting" | "authenticated" | "closed" = "starting";
   /** The advisory lock for which its next statement waits. */
   awaitedLock: string | null = null;
+  /** The advisory locks that it held before its last statement. */
+  earlierLocks: LockCounts = new Map();
   lastStatement: Statement | null = null;
 
   constructor(peer: Peer) {

@@ -8,17 +8,23 @@ import { errorOf, type Message, message, tagsOf } from "./wire.ts";
 
 const PORTAL_SUSPENDED = message("s");
 
-/** Returns the number of rows that a request reads from a cursor, or 0 if it is another request. */
-export function rowLimitOf({ messages }: Commands): number {
+/** Returns the number of rows that a request reads from a cursor, which is 0 for all, or null for another request. */
+function rowLimitOf({ messages }: Commands): number | null {
   const [execute, flush] = messages.slice(-2);
-  return execute?.type === "E" && flush?.type === "H" ? execute.body.readInt32BE(execute.body.length - 4) : 0;
+  return execute?.type === "E" && flush?.type === "H" ? execute.body.readInt32BE(execute.body.length - 4) : null;
 }
 
 export class BufferedCursor {
   /** The remaining rows, and the message that completes the command. */
   #rest: Message[] = [];
 
-  /** Returns the response to a request for which {@link rowLimitOf} is positive. */
+  /** Whether a request opens a cursor, or continues this one. */
+  accepts(commands: Commands): boolean {
+    const limit = rowLimitOf(commands);
+    return limit !== null && (limit > 0 || this.#rest.length > 0);
+  }
+
+  /** Returns the response to a request that it {@link accepts}. */
   read(commands: Commands, execute: (commands: Commands) => Message[]): Message[] {
     let head: Message[] = [];
     if (this.#rest.length === 0 || commands.messages.some(({ type }) => type === "B")) {
@@ -32,7 +38,7 @@ export class BufferedCursor {
       head = response.filter((each) => !isResult(each));
       this.#rest = response.filter(isResult);
     }
-    const limit = rowLimitOf(commands);
+    const limit = rowLimitOf(commands) || Infinity;
     if (this.#rest.length > limit) return [...head, ...this.#rest.splice(0, limit), PORTAL_SUSPENDED];
     // The tag counts only the rows of the last read.
     const tags = tagsOf(this.#rest).map((tag) => message("C", tag.replace(/\d+$/, `${this.#rest.length - 1}`)));

@@ -11,7 +11,7 @@ import { PostgresServer } from "./server.ts";
 import { waitText } from "./wait.ts";
 import { errorOf, message } from "./wire.ts";
 
-/** The setup fails if a connection waits, and no statement has run, from one check to the next. In real time. */
+/** Real time between checks for a stalled setup: one in which a connection waits and no statement runs. */
 const STALL_CHECK_MS = 10_000;
 /** Commands for psql, with which pg_dump surrounds its output. */
 const PG_DUMP_GUARD = /^\\(un)?restrict \w+/gm;

@@ -13,9 +13,9 @@ import { execution } from "../../sandbox/virtual-process.ts";
 import { RandomStreams } from "../../world/random-streams.ts";
 import { RunFailure } from "../failure.ts";
 import { LOCK_FUNCTIONS, LOCKS_DIRECTORY } from "./advisory-locks.ts";
+import { arrayLiteral, localTimestamp } from "./literals.ts";
 import { SLEEP_FUNCTIONS, sleepMsOf } from "./sleep.ts";
 import { type FileSystem, takeSnapshot } from "./snapshot.ts";
-import { arrayLiteral, localTimestamp } from "./sql-text.ts";
 import { errorOf, type Message, message, messagesOf, rowOf } from "./wire.ts";
 
 const PACKAGE = "@electric-sql/pglite";
@@ -27,7 +27,7 @@ const LOADED_LIBRARIES = ["plpgsql", "dict_snowball", ...EXTENSIONS.map((name) =
 /** Every run restores the memory, so it is kept small. PostgreSQL should run out of stack before JavaScript does. */
 const SETTINGS = ["shared_buffers=16MB", "max_stack_depth=400kB", "timezone=UTC", 'search_path="$user", public'];
 const STATEMENT_MS_MAX = 20_000;
-/** More than the rounding error of a time in milliseconds. */
+/** Minimum step between two readings of the clock. Rounding can cancel a step of 1 µs. */
 const WALL_STEP_US = 2;
 const TIMESTAMP_OID = 1114;
 const ENOENT = 44;
@@ -45,6 +45,8 @@ export class Engine {
   #sleptMs = 0;
   /** The last reading of the wall clock. */
   #wallUs = 0;
+  /** The first transaction id whose outcome {@link takeHasCommitted} has not reported. */
+  #unreportedXid = 0;
   /** Stays set if a statement is terminated, after which the engine is unusable. */
   #isExecuting = false;
   /** What terminated that statement, unless it was the simulation's watchdog. */
@@ -73,6 +75,18 @@ export class Engine {
     return sleptMs;
   }
 
+  /** Returns whether a transaction that changed or locked rows has committed since the last call. */
+  takeHasCommitted(): boolean {
+    // PostgreSQL assigns an id only to such a transaction.
+    const module = this.#transactions;
+    const nextXid = Number(module._ReadNextFullTransactionId());
+    let hasCommitted = false;
+    while (this.#unreportedXid < nextXid && !module._TransactionIdIsInProgress(this.#unreportedXid)) {
+      if (module._TransactionIdDidCommit(this.#unreportedXid++)) hasCommitted = true;
+    }
+    return hasCommitted;
+  }
+
   /** Returns a function that restores the current state. */
   snapshot(): () => void {
     return takeSnapshot(this.#pglite.Module as never);
@@ -82,6 +96,7 @@ export class Engine {
     this.#random = new RandomStreams(seed).stream("postgres");
     this.#sleptMs = 0;
     this.#wallUs = 0;
+    this.#unreportedXid = Number(this.#transactions._ReadNextFullTransactionId());
     this.query(`SELECT setseed(${this.#random.below(2 ** 30) / 2 ** 30})`);
   }
 
@@ -104,6 +119,10 @@ export class Engine {
       Array.isArray(each) ? Object.assign([...each], { toString: () => arrayLiteral(each) }) : each,
     );
     return (await this.#pglite.query<Row>(text, values, { serializers: { [TIMESTAMP_OID]: localTimestamp } })).rows;
+  }
+
+  get #transactions(): TransactionFunctions {
+    return this.#pglite.Module as never;
   }
 
   async #start(): Promise<this> {
@@ -205,6 +224,13 @@ export class Engine {
       },
     };
   }
+}
+
+/** PostgreSQL's C functions, which PGlite exports for extensions. Unlike SQL, they work in any transaction state. */
+interface TransactionFunctions {
+  _ReadNextFullTransactionId(): bigint;
+  _TransactionIdIsInProgress(xid: number): number;
+  _TransactionIdDidCommit(xid: number): number;
 }
 
 interface EmscriptenModule {

@@ -1,6 +1,5 @@
 import { RunFailure } from "../failure.ts";
 import type { Connection, Task } from "./connection.ts";
-import { rowLimitOf } from "./cursor.ts";
 import type { Commands } from "./requests.ts";
 import type { Session } from "./session.ts";
 import { copiesFromClient, kindOf } from "./sql-text.ts";
@@ -23,7 +22,7 @@ export function exchange(
   const error = copiesFromClient(statement?.sql ?? "") ? NO_COPY : commands.error;
   const execute = (each: Commands): Message[] => session.execute(state, each, error);
   const isBuffered =
-    !isInBlock && rowLimitOf(commands) > 0 && kindOf(lastStatement?.sql ?? "", session.writers) !== "write";
+    !isInBlock && cursor.accepts(commands) && kindOf(lastStatement?.sql ?? "", session.writers) !== "write";
   if (!isBuffered) cursor.close();
   const response = isBuffered ? cursor.read(commands, execute) : execute(commands);
   if (errorOf(response)?.code === SMALL_STACK.code) {

@@ -8,10 +8,12 @@ import type { Connection, Execution } from "./connection.ts";
 import { type Commands, type Request, RequestReader } from "./requests.ts";
 import { DEADLOCK } from "./server.ts";
 import { POSTGRES_ADDRESS, type SimulatedPostgres } from "./simulated-postgres.ts";
-import { beginsTransaction, isPlainWrite } from "./sql-text.ts";
+import { beginsTransaction } from "./sql-text.ts";
 import { errorOf, rowOf, type SqlError, tagsOf } from "./wire.ts";
 
 const TIMEOUT = { code: "57014", message: "canceling statement due to statement timeout" };
+/** A write that is read through a cursor commits with a later request. */
+const IMPLICIT_COMMIT = { sql: "COMMIT (implicit)", parameters: [] };
 /** The rows that a write returns tell a report which records it was about. */
 const RETURNED_ROWS_MAX = 100;
 
@@ -139,27 +141,28 @@ export class PostgresStream implements ByteStream {
   #respond(bytes: Buffer, execution?: Execution): void {
     const event = execution && this.#eventOf(execution);
     const { caller } = this.#init;
-    const isCommitted = event?.isWrite && event.error === null && !event.isInTransaction;
-    const isEmpty = isCommitted && event.result?.endsWith(" 0") && isPlainWrite(event.sql);
-    const hasChanged = isCommitted && event.result !== "ROLLBACK" && !isEmpty;
     const isConnected = this.#handlers !== null;
-    const isLost = isConnected && hasChanged && caller.fault(["databaseLostResponses"], true) !== undefined;
+    const isLost =
+      isConnected && execution?.hasCommitted && caller.fault(["databaseLostResponses"], true) !== undefined;
     if (event) caller.record({ ...event, response: isLost || !isConnected ? "lost" : "received" });
     if (isLost) this.#reset();
     else if (bytes.length > 0) this.#deliver((handlers) => handlers.data(bytes));
   }
 
-  #eventOf({ commands, response, isInTransaction, waitedMs }: Execution): Omit<QueryEvent, "response"> | undefined {
+  #eventOf(execution: Execution): Omit<QueryEvent, "response"> | undefined {
+    const { commands, response, isInTransaction, hasCommitted, waitedMs } = execution;
     const error = errorOf(response) ?? null;
-    if (commands.statement === null || (!commands.executes && error === null)) return undefined;
-    const isWrite = this.#effects.has(commands.messages);
+    const isImplicitCommit = hasCommitted && !commands.executes;
+    const statement = isImplicitCommit ? IMPLICIT_COMMIT : commands.statement;
+    if (statement === null || !(commands.executes || isImplicitCommit || error !== null)) return undefined;
+    const isWrite = hasCommitted || this.#effects.has(commands.messages);
     const rows = response.filter(({ type }) => type === "D");
     return {
       kind: "query",
       connection: this.#id,
-      ...commands.statement,
+      ...statement,
       isWrite,
-      result: tagsOf(response).at(-1) ?? null,
+      result: isImplicitCommit ? "COMMIT" : (tagsOf(response).at(-1) ?? null),
       error,
       returned: isWrite ? rows.slice(0, RETURNED_ROWS_MAX).map((row) => rowOf(row).join(" ")) : [],
       digest: rows.reduce((hash, row) => hash.update(row.bytes), createHash("sha1")).digest("base64"),

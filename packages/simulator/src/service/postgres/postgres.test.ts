@@ -173,6 +173,20 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
     expect(codes).toEqual(["40P01", "54001", "54001", true, 200]);
   });
 
+  test("keeps the locks of a statement while it waits, and does not repeat one that has released a lock", async () => {
+    const result = await resultOf(async (context) => {
+      const [one, two] = [await connect(context), await connect(context)];
+      await two.query("SELECT pg_advisory_lock(2), pg_advisory_lock(3)");
+      const waiting = one.query("SELECT pg_advisory_lock(1), pg_advisory_lock(2), pg_advisory_lock(3)");
+      await sleep(50);
+      const seen = [await first(two, "SELECT pg_try_advisory_lock(1)")];
+      seen.push(await two.query("SELECT pg_advisory_unlock(2), pg_advisory_lock(1)").catch(({ code }) => code));
+      await Promise.all([two.query("SELECT pg_advisory_unlock(3)"), waiting]);
+      return [...seen, await first(one, "SELECT ARRAY[pg_advisory_unlock(1), pg_advisory_unlock(1)]")];
+    });
+    expect(result).toEqual([false, "55P03", [true, false]]);
+  });
+
   test("does not show a row before its statement has ended", async () => {
     const isPast = await resultOf(async (context) => {
       const [one, two] = [await connect(context), await connect(context)];
@@ -437,6 +451,45 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
       { faults: [kind] },
     )) as unknown[];
     expect([error, count]).toEqual([expect.stringMatching(code), remaining]);
+  });
+
+  test("loses only the response of a statement that commits a change, whatever its text", async () => {
+    const setup = `${TABLE}; CREATE FUNCTION f() RETURNS int LANGUAGE sql AS 'INSERT INTO t VALUES (1) RETURNING n';
+      CREATE VIEW v AS SELECT f()`;
+    const statements = ["DELETE FROM t WHERE false", "BEGIN; SELECT f(); SAVEPOINT a", "ROLLBACK", "TABLE v"];
+    const body = async (context: ProcessContext) => {
+      const client = await connect(context);
+      for (;;) for (const sql of statements) if (!(await client.query(sql).catch(() => null))) return sql;
+    };
+    const options = { seeds: 4, postgres: { setup }, faults: ["databaseLostResponses"] } as const;
+    expect(await resultsOf(body, options)).toEqual(Array(4).fill("TABLE v"));
+  });
+
+  test("commits a write that is read through a cursor before it loses the response", async () => {
+    const app = async (context: ProcessContext) => {
+      const client = await connect(context);
+      const insert = { text: "INSERT INTO t VALUES (1) RETURNING n", rows: 10 };
+      for (let count = 0; ; await context.store.set("count", count)) {
+        if (!(await client.query(insert).catch(() => null))) return;
+        count++;
+      }
+    };
+    const check = async (result: RunResult) => {
+      expect((await numbers(result)).length).toBeGreaterThan(result.store.get<number>("count") ?? 0);
+    };
+    await resultsOf(app, { faults: ["databaseLostResponses"], processes: { app }, check });
+  });
+
+  test("sends the statement before which a process is paused, although it destroys the socket", async () => {
+    const app = async (context: ProcessContext) => {
+      for (let n = 0; n < 40; n++) {
+        const client = await connect(context);
+        client.query(`INSERT INTO t VALUES (${n})`).catch(() => {});
+        client.connection.stream.destroy();
+      }
+    };
+    const check = async (result: RunResult) => assert.equal((await numbers(result)).length, 40);
+    await resultsOf(app, { seeds: 3, faults: ["processPauses"], processes: { app }, check });
   });
 
   test("runs a setup function once, on a real port that needs the password", async () => {

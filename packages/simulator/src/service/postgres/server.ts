@@ -11,17 +11,18 @@ import type { Engine } from "./engine.ts";
 import { exchange } from "./exchange.ts";
 import type { Commands, Statement } from "./requests.ts";
 import { Session, SessionState } from "./session.ts";
-import { kindOf, mayCommitInside, readsTypes, type SqlKind } from "./sql-text.ts";
+import { kindOf, readsTypes, type SqlKind } from "./sql-text.ts";
 import type { Wait } from "./wait.ts";
 import { errorMessage, errorOf, message, type SqlError, splitString, tagsOf } from "./wire.ts";
 
 type Delay = (delayMs: number, callback: () => void) => void;
 
 export const DEADLOCK: SqlError = { code: "40P01", message: "deadlock detected" };
-const LOCK_IN_TRANSACTION = {
+const NOT_REPEATABLE = {
   code: "55P03",
   message:
-    "the simulation cannot wait inside or directly after a transaction for another connection's session-level advisory lock",
+    "the simulation cannot wait for another connection's session-level advisory lock in a transaction, or in a query " +
+    "that has committed or has released a lock",
 };
 
 export class PostgresServer {
@@ -133,7 +134,7 @@ export class PostgresServer {
       this.#close(connection, { code: "28P01", message: "password authentication failed; use the whole postgresUrl" });
     } else if (this.#holder !== null && this.#holder !== connection) {
       const response = this.#session.executeAsGuest(state, task, task.error);
-      this.#respond(connection, { commands: task, response, waitedMs: 0 });
+      this.#respond(connection, { commands: task, response, hasCommitted: false, waitedMs: 0 });
     } else {
       const isFirst = this.#holder === null;
       const error = this.#hold(connection);
@@ -159,27 +160,28 @@ export class PostgresServer {
     const engine = this.#engine;
     this.executionCount++;
     const waitedMs = connection.awaitedLock === null ? engine.clock() - atMs : 0;
+    // The repeated statement takes again the locks that it has held while it waited.
+    if (connection.awaitedLock !== null) this.#locks.clear(connection, connection.earlierLocks);
     connection.awaitedLock = null;
+    connection.earlierLocks = this.#locks.countsOf(connection);
     connection.lastStatement = commands.statement ?? connection.lastStatement;
-    const restoreLocks = this.#locks.save();
     const { response, status } = exchange(this.#session, connection, commands, { isFirst, isInBlock: this.#isInBlock });
     const sleptMs = engine.takeSleptMs();
     const mustWait = errorOf(response)?.message === MUST_WAIT;
-    const isUndone =
-      status === "I" && !tagsOf(response).includes("COMMIT") && !mayCommitInside(commands.statement?.sql ?? "");
-    const cannotWait = mustWait && (!isUndone ? LOCK_IN_TRANSACTION : this.#closesCycle(connection) && DEADLOCK);
+    const hasCommitted = engine.takeHasCommitted();
+    const isUndone = status === "I" && !hasCommitted && !tagsOf(response).includes("COMMIT");
+    const canRepeat = isUndone && !this.#locks.hasReleased(connection, connection.earlierLocks);
+    const cannotWait = mustWait && (!canRepeat ? NOT_REPEATABLE : this.#closesCycle(connection) && DEADLOCK);
     const finish = (): void => {
       this.#isSleeping = false;
       if (status === "I") {
         this.#session.leave(connection.state);
         this.#holder = null;
       } else if (status !== undefined) this.#isInBlock = true;
-      if (mustWait && !cannotWait) {
-        restoreLocks();
-        this.#awaitLock(connection, commands);
-      } else {
+      if (mustWait && !cannotWait) this.#awaitLock(connection, commands);
+      else {
         const sent = response.map((each) => (cannotWait && each.type === "E" ? errorMessage(cannotWait) : each));
-        this.#respond(connection, { commands, response: sent, waitedMs });
+        this.#respond(connection, { commands, response: sent, hasCommitted, waitedMs });
       }
     };
     if (sleptMs === 0 || mustWait) return finish();
@@ -197,18 +199,18 @@ export class PostgresServer {
     return holder === connection;
   }
 
-  #respond(connection: Connection, { commands, response, waitedMs }: Omit<Execution, "isInTransaction">): void {
+  #respond(connection: Connection, execution: Omit<Execution, "isInTransaction">): void {
+    const { response } = execution;
     if (tagsOf(response).includes("DISCARD ALL")) this.#locks.clear(connection);
     const bytes = Buffer.concat(response.filter(({ type }) => type !== "A").map((each) => each.bytes));
-    const isInTransaction = this.#holder === connection && this.#isInBlock;
-    connection.peer.send(bytes, { commands, response, isInTransaction, waitedMs });
+    connection.peer.send(bytes, { ...execution, isInTransaction: this.#holder === connection });
     for (const notification of response.filter(({ type }) => type === "A")) {
       const [channel] = splitString(notification.body.subarray(4));
       for (const { state, peer } of this.#connections) if (state.channels.has(channel)) peer.send(notification.bytes);
     }
   }
 
-  /** The statement and its lock operations have been undone, so it can be repeated. */
+  /** The statement has been rolled back, so it can be repeated. */
   #awaitLock(connection: Connection, task: Commands): void {
     if (connection.tasks.at(-1)?.task.kind === "end") {
       // The client has gone, and its later statements must not run without the lock.

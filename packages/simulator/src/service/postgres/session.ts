@@ -1,7 +1,8 @@
 /** Gives each connection its own prepared statements, settings and channels in the engine's only session. */
 import type { Engine } from "./engine.ts";
+import { literal } from "./literals.ts";
 import { type Commands, isExecution } from "./requests.ts";
-import { literal, maySet, resetNamesIn, settingNamesIn, subscriptionsOf, writersAmong } from "./sql-text.ts";
+import { maySet, resetNamesIn, settingNamesIn, subscriptionsOf, writersAmong } from "./sql-text.ts";
 import { errorMessage, errorOf, type Message, message, type SqlError, splitString, tagsOf } from "./wire.ts";
 
 const NOT_SETTINGS = ["user", "database", "options", "replication"];
@@ -94,7 +95,7 @@ export class Session {
     });
     const tags = tagsOf(response).join();
     const text = `${statement?.sql} ${statement?.parameters.join(" ")}`;
-    if (/\b(SET|RESET|DISCARD|DO)\b/.test(tags) || /\bset_config\b/i.test(text) || this.#setters !== "") {
+    if (/\b(SET|RESET|DISCARD|DO)\b/.test(tags) || /\b(set_config|pg_settings)\b/i.test(text) || this.#setters !== "") {
       this.#hasChangedSettings = true;
       this.#resetNames.push(...resetNamesIn(statement?.sql ?? ""));
       for (const name of settingNamesIn(text)) state.customNames.add(name);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { isPlainWrite, kindOf, maySet, readsTypes, subscriptionsOf, writersAmong } from "./sql-text.ts";
+import { kindOf, maySet, readsTypes, subscriptionsOf, writersAmong } from "./sql-text.ts";
 
 const WRITERS = writersAmong([
   ["Pay", "SELECT charge(1)"],
@@ -14,6 +14,7 @@ test.for([
   ["SELECT $a$it's$a$, $1; INSERT INTO t VALUES ('a')", "write"],
   ["DO $$ BEGIN DELETE FROM t; END $$", "write"],
   ["WITH due AS (SELECT 1) UPDATE t SET n = 1", "write"],
+  ["EXECUTE charge_order", "write"],
   ["SELECT charge($1)", "write"],
   ["SELECT * FROM billing.charge($1)", "write"],
   ["SELECT count(*) FROM t WHERE note = 'insert' FOR UPDATE", "read"],
@@ -38,14 +39,9 @@ test("reads a string of 10 MB", () => {
   expect(kindOf(`SELECT '${"x".repeat(1e7)}'`, WRITERS)).toBe("read");
 });
 
-test.for([
-  ["INSERT INTO t VALUES (';') ON CONFLICT DO NOTHING;", true],
-  ["WITH i AS (INSERT INTO t VALUES (1) RETURNING n) SELECT n FROM i WHERE n < 0", false],
-  ["INSERT INTO t VALUES (1); UPDATE t SET n = 0 WHERE false", false],
-] as const)("the tag of %s counts its changes: %s", ([sql, expected]) => expect(isPlainWrite(sql)).toBe(expected));
-
 test("finds channels with any letters", () => {
   expect(subscriptionsOf('LISTEN événement; UNLISTEN"A"').map(({ channel }) => channel)).toEqual(["événement", "A"]);
+  expect(subscriptionsOf(`LISTEN ${"É".repeat(40)}`)[0]!.channel).toBe("É".repeat(31));
 });
 
 test.for([

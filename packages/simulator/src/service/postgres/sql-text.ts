@@ -6,7 +6,7 @@ const STRING = /\be'[^'\\]*(?:(?:''|\\[\s\S])[^'\\]*)*'|'[^']*(?:''[^']*)*'|"[^"
 const DOLLAR_QUOTE = /(?<![\w$])\$([a-z_]\w*)?\$([\s\S]*?)\$\1\$/;
 const COMMENT = /--.*|\/\*[\s\S]*?\*\//;
 const QUOTED = new RegExp([STRING, DOLLAR_QUOTE, COMMENT].map(({ source }) => source).join("|"), "gi");
-const WRITE = /\b(insert|delete|merge|truncate|call|notify|pg_notify)\b|(?<!\b(for|key)\s+)\bupdate\b/i;
+const WRITE = /\b(insert|delete|merge|truncate|call|execute|notify|pg_notify)\b|(?<!\b(for|key)\s+)\bupdate\b/i;
 /** The lookbehind keeps the time linear in the length of a word. */
 const CALL = /(?<![\w$\u0080-\uffff])([\w$\u0080-\uffff]+)"?\s*\(/g;
 
@@ -22,22 +22,15 @@ export function kindOf(sql: string, writers: ReadonlySet<string>): SqlKind {
 /** Returns the lowercase names of the functions that may write, directly or through each other. */
 export function writersAmong(functions: readonly (readonly [name: string, source: string])[]): Set<string> {
   const writers = new Set<string>();
-  const mayWrite = (source: string): boolean =>
-    modifiesRows(source) || /\bexecute\b/i.test(codeOf(source)) || callsAny(source, writers);
   for (let count = -1; count < writers.size; ) {
     count = writers.size;
-    for (const [name, source] of functions) if (mayWrite(source)) writers.add(name.toLowerCase());
+    for (const [name, source] of functions) if (kindOf(source, writers) === "write") writers.add(name.toLowerCase());
   }
   return writers;
 }
 
 function callsAny(sql: string, names: ReadonlySet<string>): boolean {
   return names.size > 0 && [...sql.matchAll(CALL)].some(([, name]) => names.has(name!.toLowerCase()));
-}
-
-/** Whether the text has a command such as `INSERT` or `UPDATE`. Writes inside a called function are not detected. */
-function modifiesRows(sql: string): boolean {
-  return WRITE.test(codeOf(sql));
 }
 
 /** Whether it is a single query for the definitions of types, which reads no other table than the catalog's. */
@@ -47,18 +40,8 @@ export function readsTypes(sql: string): boolean {
   return /^select\b[^;]*\bfrom\s+(pg_catalog\.)?pg_type\b[^;]*;?$/i.test(code) && !readsOthers;
 }
 
-/** Whether it is a single `INSERT`, `UPDATE` or `DELETE`, whose command tag counts the rows that it changes. */
-export function isPlainWrite(sql: string): boolean {
-  return /^(insert|update|delete)\b[^;]*;?$/i.test(codeOf(sql));
-}
-
 export function beginsTransaction(sql: string): boolean {
   return /^(begin|start)\b/i.test(codeOf(sql));
-}
-
-/** Whether it runs a procedure or a block, whose commits have no command tag. */
-export function mayCommitInside(sql: string): boolean {
-  return /^call\b/i.test(codeOf(sql)) || (/^do\b/i.test(codeOf(sql)) && /\b(commit|call)\b/i.test(sql));
 }
 
 /** The engine cannot wait for the client's data in the middle of a statement. */
@@ -72,9 +55,15 @@ export function subscriptionsOf(sql: string): { readonly listens: boolean; reado
   return [...code.matchAll(/\b(un)?listen\b\s*(?:"((?:[^"]|"")+)"|([\w$\u0080-\uffff]+)|\*)/gi)].map(
     ([, un, quoted, plain]) => ({
       listens: un === undefined,
-      channel: quoted?.replaceAll('""', '"') ?? plain?.toLowerCase() ?? null,
+      channel: quoted || plain ? identifierOf(quoted, plain) : null,
     }),
   );
+}
+
+/** PostgreSQL folds only ASCII letters, and keeps the whole characters of the first 63 bytes. */
+function identifierOf(quoted: string | undefined, plain = ""): string {
+  const name = quoted?.replaceAll('""', '"') ?? plain.replace(/[A-Z]/g, (letter) => letter.toLowerCase());
+  return name.slice(0, new TextEncoder().encodeInto(name, new Uint8Array(63)).read);
 }
 
 /** Returns every dotted name, which includes those of an application's own settings. */
@@ -95,22 +84,6 @@ export function maySet(source: string): boolean {
   return [source, source.replace(/--.*/g, "")].some((text) =>
     /\b((re)?set|set_config)\b/i.test(text.replace(assignments, "")),
   );
-}
-
-export function literal(text: string): string {
-  return `E'${text.replace(/['\\]/g, "$&$&")}'`;
-}
-
-export function arrayLiteral(value: unknown): string {
-  if (Array.isArray(value)) return `{${value.map(arrayLiteral)}}`;
-  return value === null || value === undefined ? "NULL" : `"${String(value).replace(/["\\]/g, "\\$&")}"`;
-}
-
-/** Formats a `Date` in local time, in which a `timestamp` column is also read. */
-export function localTimestamp(value: unknown): string {
-  if (typeof value === "string") return value;
-  const date = new Date(value as Date);
-  return new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toISOString().slice(0, -1);
 }
 
 /** Removes strings and comments. A dollar quote may be the code of a block, so it stays, as one statement. */
