@@ -119,10 +119,21 @@ function ignoredFailure(call: Call, own: readonly Activity[], all: readonly Acti
   if (next === undefined || next.kind === "exit" || next.kind === "leave") return { activities: [call] };
   const [what, advice] =
     call.kind === "query" ? ["statement", "catches the error"] : ["request", "catches the error or ignores the status"];
-  return {
-    activities: [call, next],
-    remark: `${call.process} never repeated the ${what} ${failed}, and committed its offset anyway. Look for code that ${advice}, and continues.`,
-  };
+  const remark = (consequence: string): string =>
+    `${call.process} never repeated the ${what} ${failed}${consequence}. Look for code that ${advice}, and continues.`;
+  return hasUncommittedRecords(call.process, earlier)
+    ? { activities: [call, next], remark: remark(", and committed its offset anyway") }
+    : { activities: [call], remark: remark("") };
+}
+
+/** False if a process can only be doing background work. */
+function hasUncommittedRecords(process: string, earlier: readonly Activity[]): boolean {
+  const ends = new Map<string, number>();
+  for (const each of earlier) {
+    if (each.kind === "fetch" && each.process === process) ends.set(each.partition, each.last);
+    if (each.kind === "commit" && each.offset > (ends.get(each.partition) ?? -1)) ends.delete(each.partition);
+  }
+  return ends.size > 0;
 }
 
 function recentWrite(process: string, earlier: readonly Activity[], nowMs: number): Call | undefined {

@@ -198,11 +198,15 @@ function conclusionOf(
   );
   if (relay !== undefined) return `${actorOf(relay)} took over the result of ${name}, but ${output} was never written.`;
   const stored = results.find((each) => isStored(each, all));
+  const target = stored?.kind === "store" ? "store" : "database";
   if (stored !== undefined && fetches.at(-1)!.atMs > stored.atMs) {
-    return `${name} updated the ${stored.kind === "store" ? "store" : "database"} and was delivered again, but ${output} was never written.`;
+    return `${name} updated the ${target} and was delivered again, but ${output} was never written.`;
   }
   if (commits.length === 0)
     return `${deliveries}, but ${output} was never written, and it was not committed.${retried}`;
+  if (stored !== undefined && stored.atMs < commits[0]!.atMs) {
+    return `${name} updated the ${target} and was committed, but ${output} was never written. Review the step that follows this update.`;
+  }
   return `${name} was committed although ${output} had not been written, so it was not delivered again.`;
 }
 

@@ -60,7 +60,7 @@ function repetitionsOf(earlier: readonly Call[], later: readonly Activity[], all
   const found = new Map<string, Repetition>();
   for (const first of earlier.filter(mayChange)) {
     if (found.has(targetOf(first))) continue;
-    const again = candidates.get(identityOf(first))?.find(tookEffect);
+    const again = candidates.get(identityOf(first))?.find((each) => !isNextPoll(first, each) && tookEffect(each));
     if (again !== undefined && tookEffect(first)) found.set(targetOf(first), [first, again]);
     if (found.size === REPETITIONS_MAX) break;
   }
@@ -70,6 +70,12 @@ function repetitionsOf(earlier: readonly Call[], later: readonly Activity[], all
 function mayChange(call: Call): boolean {
   const isEmpty = call.kind === "query" && (call.result?.endsWith(" 0") || /^\s*(commit|end)\b/i.test(call.sql));
   return call.isWrite && !hasFailed(call) && !isEmpty;
+}
+
+/** Whether the same statement has deleted other rows, as that of an outbox relay does. */
+function isNextPoll(first: Call, again: Call): boolean {
+  if (first.kind !== "query" || again.kind !== "query") return false;
+  return first.result?.startsWith("DELETE") === true && first.digest !== again.digest;
 }
 
 function subjectOf(repetitions: readonly Repetition[]): string {

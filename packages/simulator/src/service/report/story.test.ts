@@ -218,6 +218,23 @@ test("shows a custom check each write that a redelivery or a retry has repeated"
   );
 });
 
+test("does not blame the commit of an offset for what a background task does later", () => {
+  expect(told(lost, [FETCH, STORE, COMMIT]).at(-1)).toMatch(/updated the store and was committed, but its output/);
+  const failed = { ...INSERT, parameters: [], error: { code: "57014", message: "timeout" } };
+  const after = (...earlier: object[]) => told(custom, [...earlier, faultOf("databaseErrors"), failed, COMMIT]).at(-1);
+  expect(after(FETCH)).toMatch(/never repeated .* committed its offset anyway/);
+  expect(after(FETCH, { ...COMMIT, offset: 7 })).toMatch(/never repeated the statement that failed at 4.000 s\. Look/);
+});
+
+test("does not call the next poll of an outbox a retry", () => {
+  const poll = { ...INSERT, parameters: [], result: "DELETE 1" };
+  const polls = [
+    { ...poll, digest: "a", response: "lost" },
+    { ...poll, digest: "b" },
+  ];
+  expect(told(custom, [faultOf("databaseLostResponses"), ...polls]).join()).not.toMatch(/sent again/);
+});
+
 test("calls a write stale only if the same group gave its partition to another process", () => {
   const assigned = (process: string, group: string) => ({ kind: "assignment", process, group, partitions: ["in-0"] });
   const story = (group: string) =>
