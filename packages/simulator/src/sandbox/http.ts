@@ -10,6 +10,7 @@ import https from "node:https";
 import net from "node:net";
 import { buffer } from "node:stream/consumers";
 import type { PeerAddress } from "@chronik/transport-tcp";
+import { whenAgentIsFree } from "./agent-queue.ts";
 import { intercept, replace } from "./intercept.ts";
 import { GLOBALS } from "./realms.ts";
 import { ADVICE, adviceFor } from "./socket-advice.ts";
@@ -39,10 +40,13 @@ export function installHttp(): void {
     const isBuiltIn = [http, https].some(
       ({ Agent }) => self.createConnection === Reflect.get(Agent.prototype, "createConnection"),
     );
-    if (isBuiltIn) return use(connectTo(process, url, call));
-    // The agents of nock and MSW return a mock. Any other agent connects, which is rejected.
-    const socket = simulatedSocket(process, url) ?? self.createConnection({ ...options, ...self.options }, created);
-    return socket && use(socket);
+    return whenAgentIsFree(process, self, url.origin, (release) => {
+      request.once("close", release);
+      if (isBuiltIn) return use(connectTo(process, url, call));
+      // The agents of nock and MSW return a mock. Any other agent connects, which is rejected.
+      const socket = simulatedSocket(process, url) ?? self.createConnection({ ...options, ...self.options }, created);
+      return socket && use(socket);
+    });
 
     function created(error: Error | null, late: net.Socket): void {
       // Without a socket, only this undocumented argument makes the request emit the error.

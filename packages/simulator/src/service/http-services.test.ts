@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { Agent, get } from "node:https";
 import { Duplex } from "node:stream";
 import { text } from "node:stream/consumers";
+import { setTimeout as sleep } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { type HttpHandler, type SimulationOptions, simulate } from "../index.ts";
 
@@ -94,6 +95,22 @@ test("gives a response its length, and a clone its URL", async () => {
     return [headers.get("content-length"), url, statusText];
   };
   expect(await resultOf(() => new Response("é"), read)).toEqual([["2", `${ORIGIN}/a`, "OK"]]);
+});
+
+test.for(["maxSockets", "maxTotalSockets"])("obeys an agent's %s, also after a canceled request", async (option) => {
+  const agent = new Agent({ [option]: 1, keepAlive: true });
+  const handler: HttpHandler = async ({ url }, { store }) => {
+    await sleep(50 - 10 * Number(url.at(-1)));
+    await store.set(`calls/${url}`, url.at(-1));
+    return new Response();
+  };
+  const call = (n: number) =>
+    new Promise((resolve) => {
+      const request = get(`${ORIGIN}/${n}`, { agent }, (response) => resolve(text(response))).on("error", resolve);
+      if (n === 2) request.destroy();
+    });
+  const body = async () => (await Promise.all([1, 2, 3, 4].map(call))).length;
+  expect(await resultOf(handler, body)).toEqual([4, "1", "3", "4"]);
 });
 
 test("keeps cookies apart", async () => {

@@ -19,7 +19,7 @@ export interface Execution {
   readonly commands: Commands;
   readonly response: readonly Message[];
   readonly isInTransaction: boolean;
-  /** Whether the commands committed a change. */
+  /** Whether the commands committed a transaction that changed or locked rows. */
   readonly hasCommitted: boolean;
   /** Time spent waiting for the session. */
   readonly waitedMs: number;

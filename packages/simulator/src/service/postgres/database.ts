@@ -100,7 +100,8 @@ async function runFunction(
     fail = reject;
     let seen: number | undefined;
     timer = setInterval(() => {
-      const { wait, executionCount } = server;
+      const { executionCount } = server;
+      const wait = server.wait ?? server.lockWait;
       if (wait !== undefined && executionCount === seen) reject(new Error(waitText(wait)));
       seen = wait && executionCount;
     }, STALL_CHECK_MS);

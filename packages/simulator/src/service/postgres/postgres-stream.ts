@@ -155,7 +155,7 @@ export class PostgresStream implements ByteStream {
     const isImplicitCommit = hasCommitted && !commands.executes;
     const statement = isImplicitCommit ? IMPLICIT_COMMIT : commands.statement;
     if (statement === null || !(commands.executes || isImplicitCommit || error !== null)) return undefined;
-    const isWrite = hasCommitted || this.#effects.has(commands.messages);
+    const isWrite = isImplicitCommit || this.#effects.has(commands.messages);
     const rows = response.filter(({ type }) => type === "D");
     return {
       kind: "query",

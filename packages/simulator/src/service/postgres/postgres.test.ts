@@ -9,7 +9,7 @@ import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { type ProcessContext, type RunResult, type SimulationOptions, simulate } from "../../index.ts";
 
 const TABLE = "CREATE TABLE t (n int)";
-const QUICK = { seeds: 1, faults: false, durationMs: 100, stableMs: 100, settleMs: 4000 } as const;
+const QUICK = { seeds: 1, faults: false, durationMs: 100, stableMs: 100, settleMs: 5000 } as const;
 
 async function connect({ postgresUrl }: Pick<ProcessContext, "postgresUrl">, options = {}) {
   const client = new pg.Client({ connectionString: postgresUrl, ...options }).on("error", () => {});
@@ -511,6 +511,21 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
     [`BEGIN; ${TABLE}`, /left a transaction open/],
   ] as const)("rejects the setup %s", async ([setup, problem]) => {
     await expect(resultOf(() => 1, { postgres: { setup } })).rejects.toThrow(problem);
+  });
+
+  test("reports a setup that waits for its own advisory lock", async () => {
+    async function setup(context: { postgresUrl: string }) {
+      for (const client of [await connect(context), await connect(context)]) {
+        onTestFinished(() => client.end());
+        await client.query("SELECT pg_advisory_lock(1)");
+      }
+    }
+    await expect(resultOf(() => 1, { postgres: { setup } })).rejects.toThrow(/the setup waits for a database lock/);
+  });
+
+  test("reports a sleep that outlasts the run", async () => {
+    const simulation = resultOf(async (context) => (await connect(context)).query("SELECT pg_sleep(86400)"));
+    await expect(simulation).rejects.toThrow(/the check waits for a database statement of app-1[\s\S]*86400/);
   });
 
   test("ends an endless statement of the check", async () => {

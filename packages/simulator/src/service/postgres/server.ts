@@ -82,11 +82,21 @@ export class PostgresServer {
     const [waiter] = [...this.#connections]
       .filter((each) => each !== holder && each.tasks.length > 0 && !this.#awaitsLock(each))
       .sort((one, other) => one.tasks[0]!.atMs - other.tasks[0]!.atMs);
-    if (holder === null || waiter === undefined || this.#isSleeping) return undefined;
+    if (holder === null || waiter === undefined) return undefined;
+    return this.#waitOf(waiter, holder, this.#isSleeping ? "statement" : this.#isInBlock ? "transaction" : "cursor");
+  }
+
+  /** A wait for an advisory lock, if any. In a run it may last forever, as it does for a standby instance. */
+  get lockWait(): Wait | undefined {
+    const waiter = [...this.#connections].find((each) => this.#awaitsLock(each));
+    return waiter && this.#waitOf(waiter, this.#locks.holderOf(waiter.awaitedLock)!, "lock");
+  }
+
+  #waitOf(waiter: Connection, holder: Connection, cause: Wait["cause"]): Wait {
     const { task, atMs } = waiter.tasks[0]!;
     return {
       sinceMs: Math.max(atMs, this.#heldSinceMs),
-      isCursor: !this.#isInBlock,
+      cause,
       waiter: { name: waiter.peer.name, statement: task.kind === "commands" ? task.statement : null },
       holder: { name: holder.peer.name, statement: holder.lastStatement },
     };
