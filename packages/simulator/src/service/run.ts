@@ -8,6 +8,7 @@ import { type Fault, planFaults } from "./fault-plan.ts";
 import type { JournalEntry } from "./journal.ts";
 import { type ClusterContents, Operator } from "./operator.ts";
 import type { Database } from "./postgres/database.ts";
+import type { Wait } from "./postgres/wait.ts";
 import type { Settings } from "./settings.ts";
 import { settle } from "./settle.ts";
 import { Supervisor } from "./supervisor.ts";
@@ -23,6 +24,8 @@ export interface Run {
   readonly journal: readonly JournalEntry[];
   /** What the check saw last. Null if the run ended before that. */
   readonly contents: ClusterContents | null;
+  /** A wait for an advisory lock that had not ended. */
+  readonly lockWait?: Wait | undefined;
   readonly trace: string;
   readonly simulatedMs: number;
 }
@@ -61,7 +64,8 @@ export async function runSeed(
   const runOf = (failure: RunFailure | null): Run => {
     const journal = [...world.journal.entries];
     const { nowMs: simulatedMs } = world;
-    return { seed, failure, plan, faults: injector.begun, journal, contents, trace: world.trace.hash(), simulatedMs };
+    const [trace, lockWait] = [world.trace.hash(), world.postgres?.server.lockWait];
+    return { seed, failure, plan, faults: injector.begun, journal, contents, lockWait, trace, simulatedMs };
   };
   try {
     world.startCluster();

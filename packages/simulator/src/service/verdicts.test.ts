@@ -133,3 +133,18 @@ test.for([
       ),
   });
 });
+
+test("loses no write of a process that exits in the callback in which it is paused", async () => {
+  const app = async ({ store }: ProcessContext) => {
+    await sleep(150);
+    for (const key of ["a", "b", "c"]) store.set(key, 1);
+    process.exit(0);
+  };
+  await simulate({
+    ...QUICK,
+    seeds: 5,
+    faults: ["processPauses"],
+    processes: { app },
+    check: ({ store }) => assert.equal(store.entries().length, 3),
+  });
+});

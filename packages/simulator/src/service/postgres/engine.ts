@@ -29,6 +29,8 @@ const SETTINGS = ["shared_buffers=16MB", "max_stack_depth=400kB", "timezone=UTC"
 const STATEMENT_MS_MAX = 20_000;
 /** Minimum step between two readings of the clock. Rounding can cancel a step of 1 µs. */
 const WALL_STEP_US = 2;
+/** The time of the setup. Readings of the clock advance it, and its rows must not be newer than a run. */
+const SETUP_MS = -1000;
 const TIMESTAMP_OID = 1114;
 const ENOENT = 44;
 
@@ -58,7 +60,7 @@ export class Engine {
   /** Resolves with an empty database. @throws Error if PGlite is not installed. */
   static async acquire(): Promise<Engine> {
     const engine = idle.pop() ?? (await new Engine().#start());
-    engine.clock = () => 0;
+    engine.clock = () => SETUP_MS;
     engine.#restoreEmpty();
     engine.seed(0);
     return engine;
@@ -118,7 +120,7 @@ export class Engine {
     const values = parameters.map((each) =>
       Array.isArray(each) ? Object.assign([...each], { toString: () => arrayLiteral(each) }) : each,
     );
-    return (await this.#pglite.query<Row>(text, values, { serializers: { [TIMESTAMP_OID]: localTimestamp } })).rows;
+    return (await this.#pglite.query<Row>(text, values)).rows;
   }
 
   get #transactions(): TransactionFunctions {
@@ -134,7 +136,8 @@ export class Engine {
       setup: async (_: unknown, options: never) => ({ emscriptenOpts: this.#host(options) }),
     };
     const startParams = [...Class.defaultStartParams, ...SETTINGS.flatMap((setting) => ["-c", setting])];
-    this.#pglite = await Class.create({ extensions: { ...extensions, host: host as never }, startParams });
+    const serializers = { [TIMESTAMP_OID]: localTimestamp };
+    this.#pglite = await Class.create({ extensions: { ...extensions, host: host as never }, startParams, serializers });
     this.#limitStatements();
     // A snapshot does not cover the loader's state, so no library may be loaded after the first one.
     const { FS } = this.#pglite.Module;

@@ -144,7 +144,7 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
     expect(await resultOf(body, { postgres: { setup } })).toEqual(["postgres a", "bob "]);
   });
 
-  test("fails runaway recursion and a deadlock of advisory locks as PostgreSQL does", async () => {
+  test("fails runaway recursion and a deadlock of advisory locks", async () => {
     const codes = await resultOf(async (context) => {
       const [one, two] = [await connect(context), await connect(context)];
       const codeOf = (client: pg.Client, sql: string) =>
@@ -185,6 +185,45 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
       return [...seen, await first(one, "SELECT ARRAY[pg_advisory_unlock(1), pg_advisory_unlock(1)]")];
     });
     expect(result).toEqual([false, "55P03", [true, false]]);
+  });
+
+  test("fails a commit whose deferred trigger would wait for a lock", async () => {
+    const setup = `${TABLE}; CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql
+        AS $$ BEGIN PERFORM pg_advisory_xact_lock(1); RETURN NEW; END $$;
+      CREATE CONSTRAINT TRIGGER f AFTER INSERT ON t INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION f()`;
+    const body = async (context: ProcessContext) => {
+      const [one, two] = [await connect(context), await connect(context)];
+      await one.query("SELECT pg_advisory_lock(1)");
+      await two.query("BEGIN; INSERT INTO t VALUES (1)");
+      return two.query("COMMIT").catch(({ code }) => code);
+    };
+    expect(await resultOf(body, { postgres: { setup } })).toBe("55P03");
+  });
+
+  test("names a lock for which a process still waits when the check fails", async () => {
+    const simulation = resultOf(async (context) => {
+      for (;;) await (await connect(context)).query("SELECT pg_advisory_lock(1)");
+    });
+    await expect(simulation).rejects.toThrow(/app-1 was waiting for an advisory lock that app-1 held/);
+  });
+
+  test("delivers the notification of a chained commit if its connection then closes", async () => {
+    const result = await resultOf(async (context) => {
+      const [listener, sender] = [await connect(context), await connect(context)];
+      await listener.query("LISTEN jobs");
+      void sender.query("BEGIN; NOTIFY jobs, 'hello'; COMMIT AND CHAIN").then(() => sender.end());
+      return (await once(listener, "notification"))[0].payload;
+    });
+    expect(result).toBe("hello");
+  });
+
+  test("keeps a privileged setting of a connection whose default role lacks the privilege", async () => {
+    const body = async (context: ProcessContext) => {
+      const client = await connect(context, { options: "-c role=bob" });
+      await client.query("SET ROLE postgres; SET session_replication_role = replica; SET app.größe = 'x'");
+      return first(client, "SELECT current_setting('session_replication_role') || current_setting('app.größe')");
+    };
+    expect(await resultOf(body, { postgres: { setup: "CREATE ROLE bob" } })).toBe("replicax");
   });
 
   test("does not show a row before its statement has ended", async () => {
@@ -264,10 +303,14 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
     const body = async (context: ProcessContext) => {
       const [one, two] = [await connect(context, { options: "-c search_path=app" }), await connect(context)];
       const read = async () => (await one.query({ name: "a", text: "SELECT n FROM t" })).rows[0].n;
-      return [await read(), (await two.query("DISCARD ALL")).command, await read()];
+      const before = await read();
+      for (const sql of ["ALTER TABLE app.t RENAME TO u", "DISCARD ALL"]) await two.query(sql);
+      const code = await read().catch(({ code }) => code);
+      await two.query("ALTER TABLE app.u RENAME TO t");
+      return [before, code, await read()];
     };
     const setup = "CREATE SCHEMA app; CREATE TABLE app.t AS SELECT 1 AS n";
-    expect(await resultOf(body, { postgres: { setup } })).toEqual([1, "DISCARD", 1]);
+    expect(await resultOf(body, { postgres: { setup } })).toEqual([1, "42P01", 1]);
   });
 
   test("accepts a list of 500 row values, and an array of an enum in the check", async () => {
@@ -330,15 +373,6 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
     expect(await resultOf(body, { postgres: { setup } })).toEqual(["55P03", 1]);
   });
 
-  test("loses no write of a process that exits in the callback in which it is paused", async () => {
-    const app = async ({ store }: ProcessContext) => {
-      await sleep(150);
-      for (const key of ["a", "b", "result"]) store.set(key, 1);
-      process.exit(0);
-    };
-    await resultsOf(app, { seeds: 5, faults: ["processPauses"], processes: { app } });
-  });
-
   test("shows the check rows and records of the same moment", async () => {
     const app = async (context: ProcessContext) => {
       const producer = new Kafka({ brokers: context.brokers, logLevel: 0 }).producer();
@@ -367,6 +401,7 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
       async check({ sql }) {
         const [row] = await sql("TABLE t");
         expect(await sql("SELECT FROM t WHERE at = $1", [row!.at])).toHaveLength(1);
+        expect(await sql("SELECT FROM t WHERE at = ANY($1)", [[row!.at]])).toHaveLength(1);
       },
     });
   });

@@ -13,7 +13,7 @@ import type { Commands, Statement } from "./requests.ts";
 import { Session, SessionState } from "./session.ts";
 import { kindOf, readsTypes, type SqlKind } from "./sql-text.ts";
 import type { Wait } from "./wait.ts";
-import { errorMessage, errorOf, message, type SqlError, splitString, tagsOf } from "./wire.ts";
+import { errorMessage, errorOf, type Message, message, type SqlError, splitString, tagsOf } from "./wire.ts";
 
 type Delay = (delayMs: number, callback: () => void) => void;
 
@@ -179,7 +179,7 @@ export class PostgresServer {
     const sleptMs = engine.takeSleptMs();
     const mustWait = errorOf(response)?.message === MUST_WAIT;
     const hasCommitted = engine.takeHasCommitted();
-    const isUndone = status === "I" && !hasCommitted && !tagsOf(response).includes("COMMIT");
+    const isUndone = isFirst && status === "I" && !hasCommitted && !tagsOf(response).includes("COMMIT");
     const canRepeat = isUndone && !this.#locks.hasReleased(connection, connection.earlierLocks);
     const cannotWait = mustWait && (!canRepeat ? NOT_REPEATABLE : this.#closesCycle(connection) && DEADLOCK);
     const finish = (): void => {
@@ -214,6 +214,10 @@ export class PostgresServer {
     if (tagsOf(response).includes("DISCARD ALL")) this.#locks.clear(connection);
     const bytes = Buffer.concat(response.filter(({ type }) => type !== "A").map((each) => each.bytes));
     connection.peer.send(bytes, { ...execution, isInTransaction: this.#holder === connection });
+    this.#notify(response);
+  }
+
+  #notify(response: readonly Message[]): void {
     for (const notification of response.filter(({ type }) => type === "A")) {
       const [channel] = splitString(notification.body.subarray(4));
       for (const { state, peer } of this.#connections) if (state.channels.has(channel)) peer.send(notification.bytes);
@@ -238,7 +242,7 @@ export class PostgresServer {
     this.#locks.clear(connection);
     this.#session.forget(connection.state);
     if (isHolder) {
-      this.#session.rollBack();
+      this.#notify(this.#session.rollBack());
       this.#session.leave(connection.state);
       this.#holder = null;
     }

@@ -1,11 +1,13 @@
 /** Gives each connection its own prepared statements, settings and channels in the engine's only session. */
 import type { Engine } from "./engine.ts";
 import { literal } from "./literals.ts";
+import { type Prepared, PreparedStatements } from "./prepared-statements.ts";
 import { type Commands, isExecution } from "./requests.ts";
 import { maySet, resetNamesIn, settingNamesIn, subscriptionsOf, writersAmong } from "./sql-text.ts";
-import { errorMessage, errorOf, type Message, message, type SqlError, splitString, tagsOf } from "./wire.ts";
+import { errorMessage, errorOf, type Message, message, type SqlError, tagsOf } from "./wire.ts";
 
 const NOT_SETTINGS = ["user", "database", "options", "replication"];
+const USER_SETTINGS = ["session_authorization", "role"];
 /** Any error does for aborting a transaction. */
 const FAILING = { Q: message("Q", "!"), P: message("P", "", "!", Buffer.alloc(2)) };
 const FIRST_USER_OID = 16_384;
@@ -14,8 +16,7 @@ const SYNC = message("S");
 /** What PostgreSQL keeps for one connection. */
 export class SessionState {
   readonly channels = new Set<string>();
-  /** The Parse message of each prepared statement, by the client's name for it. */
-  readonly prepared = new Map<string, Message>();
+  readonly prepared: Prepared = new Map();
   /** The settings from the startup message. They apply again whenever the connection gets the session. */
   readonly defaults = new Map<string, string>();
   settings: ReadonlyMap<string, string> = new Map();
@@ -36,21 +37,21 @@ export class Session {
   readonly #engine: Engine;
   /** What `ALTER DATABASE` and `ALTER ROLE` had set when the server started. */
   readonly #stored: readonly [name: string, value: string][];
-  /** The names of all connections' prepared statements in the engine. */
-  readonly #names = new Map<SessionState, Map<string, string>>();
-  #nameCount = 0;
+  readonly #statements: PreparedStatements;
+  readonly #states = new Set<SessionState>();
   /** The SQL that established the engine's current settings, or null after a client has changed them. */
   #applied: string | null = "";
   #hasChangedSettings = false;
   /** The settings that the holder has reset. */
   #resetNames: string[] = [];
-  #hasDiscarded = false;
+  #hasUnlistened = false;
   #hasCreated = false;
   /** The source of the functions that may change a setting. If there are any, so may every statement. */
   #setters = "";
 
   constructor(engine: Engine) {
     this.#engine = engine;
+    this.#statements = new PreparedStatements(engine);
     this.#stored = engine.query(`SELECT split_part(each, '=', 1), substr(each, strpos(each, '=') + 1)
       FROM pg_catalog.pg_db_role_setting, unnest(setconfig) each
       WHERE setrole IN (0, 'postgres'::regrole)
@@ -61,7 +62,10 @@ export class Session {
 
   /** Applies a connection's settings. No transaction may be open. Returns the error if one is invalid. */
   enter({ defaults, settings }: SessionState): SqlError | undefined {
-    const sql = [...this.#stored, ...defaults, ...settings]
+    const all = [...this.#stored, ...defaults, ...settings];
+    // The user may lack the privilege for the other settings, so it changes last.
+    const users = USER_SETTINGS.flatMap((user) => all.filter(([name]) => name === user).slice(-1));
+    const sql = [...all.filter(([name]) => !USER_SETTINGS.includes(name)), ...users]
       .map(([name, value]) => `SELECT pg_catalog.set_config(${literal(name)}, ${literal(value)}, false);`)
       .join("");
     if (sql === this.#applied) return undefined;
@@ -80,18 +84,18 @@ export class Session {
       this.#applied = null;
     }
     this.#resetNames = [];
-    if (this.#hasDiscarded) this.#restoreOthers();
+    if (this.#hasUnlistened) this.#listenAgain();
     this.#hasChangedSettings = false;
-    this.#hasDiscarded = false;
+    this.#hasUnlistened = false;
   }
 
   /** Returns the response. @param error If given, the statement fails with it instead of running. */
   execute(state: SessionState, { messages, statement }: Commands, error?: SqlError): Message[] {
-    if (!this.#names.has(state)) this.#names.set(state, new Map());
+    this.#states.add(state);
     const response = messages.flatMap((each) => {
-      const fails = error !== undefined && isExecution(each);
-      const parts = this.#engine.send(fails ? FAILING[each.type === "Q" ? "Q" : "P"] : this.#renamed(state, each));
-      return fails ? parts.map((part) => (part.type === "E" ? errorMessage(error) : part)) : parts;
+      if (error === undefined || !isExecution(each)) return this.#statements.send(state.prepared, each);
+      const parts = this.#engine.send(FAILING[each.type === "Q" ? "Q" : "P"]);
+      return parts.map((part) => (part.type === "E" ? errorMessage(error) : part));
     });
     const tags = tagsOf(response).join();
     const text = `${statement?.sql} ${statement?.parameters.join(" ")}`;
@@ -106,8 +110,11 @@ export class Session {
       else state.channels[listens ? "add" : "delete"](channel);
     }
     if (tags.includes("DISCARD ALL")) state.channels.clear();
-    if (/(DISCARD|DEALLOCATE) ALL/.test(tags)) state.prepared.clear();
-    this.#hasDiscarded ||= /UNLISTEN|(DISCARD|DEALLOCATE) ALL/.test(tags);
+    if (/(DISCARD|DEALLOCATE) ALL/.test(tags)) {
+      state.prepared.clear();
+      this.#statements.forgetAll();
+    }
+    this.#hasUnlistened ||= /UNLISTEN|DISCARD ALL/.test(tags);
     return response;
   }
 
@@ -116,18 +123,15 @@ export class Session {
    * so the read sees only committed data, and a snapshot of the engine then brings it back.
    */
   executeAsGuest(state: SessionState, commands: Commands, error?: SqlError): Message[] {
-    const restore = this.#engine.snapshot();
+    const restores = [this.#engine.snapshot(), this.#statements.save()];
     const applied = this.#applied;
     this.rollBack();
     this.#applied = null;
     const invalid = this.enter(state);
-    this.#prepareAgain(state);
     this.#engine.query("SET default_transaction_read_only = on");
     const response = this.execute(state, commands, error ?? invalid);
-    restore();
+    for (const restore of restores) restore();
     this.#applied = applied;
-    // The guest's new prepared statements are gone.
-    this.#hasDiscarded = true;
     return response;
   }
 
@@ -136,38 +140,19 @@ export class Session {
     return this.#engine.send(SYNC).filter(({ type }) => type !== "Z");
   }
 
-  /** Rolls back, also between two messages of one statement. */
-  rollBack(): void {
-    for (const each of [FAILING.P, SYNC]) this.#engine.send(each);
-    this.#engine.query("ROLLBACK");
+  /** Rolls back, also in the middle of a statement. Returns the pending notifications of earlier transactions. */
+  rollBack(): Message[] {
+    return [FAILING.P, SYNC, message("Q", "ROLLBACK")]
+      .flatMap((each) => this.#engine.send(each))
+      .filter(({ type }) => type === "A");
   }
 
   forget(state: SessionState): void {
-    this.#names.delete(state);
-  }
-
-  /**
-   * Replaces the name of a prepared statement. The unnamed one gets a name too, so that it outlives other connections'.
-   */
-  #renamed(state: SessionState, original: Message): Message {
-    const { type, body } = original;
-    const isAboutStatement = (type === "D" || type === "C") && body.toString("latin1", 0, 1) === "S";
-    if (type !== "P" && type !== "B" && !isAboutStatement) return original;
-    const start = type === "B" ? body.indexOf(0) + 1 : Number(isAboutStatement);
-    const [name, rest] = splitString(body.subarray(start));
-    const names = this.#names.get(state)!;
-    if (!names.has(name)) names.set(name, `statement_${++this.#nameCount}`);
-    const renamed = message(type, body.subarray(0, start), names.get(name)!, rest);
-    if (type === "C") state.prepared.delete(name);
-    if (type === "P") {
-      state.prepared.set(name, renamed);
-      this.#engine.send(message("C", `S${names.get(name)}`));
-    }
-    return renamed;
+    this.#states.delete(state);
   }
 
   #readSettings({ customNames, defaults }: SessionState): Map<string, string> {
-    const names = [...new Set([...customNames, ...settingNamesIn(this.#setters)]), "session_authorization", "role"];
+    const names = [...new Set([...customNames, ...settingNamesIn(this.#setters)]), ...USER_SETTINGS];
     const rows = this.#engine.query(`SELECT name, setting, false FROM pg_catalog.pg_settings
       WHERE source = 'session' AND name !~ '^transaction_(isolation|read_only|deferrable)$'
       UNION ALL SELECT lower(name), value, value = '' OR (name, value) = ('role', 'none')
@@ -189,30 +174,20 @@ export class Session {
   }
 
   #readFunctions(): void {
-    const functions = this.#engine.query(`SELECT proname, concat(prosrc, pg_get_function_sqlbody(oid))
-      FROM pg_catalog.pg_proc WHERE oid >= ${FIRST_USER_OID} AND probin IS NULL`) as [string, string][];
+    const functions = this.#engine.query(`SELECT proname, concat(prosrc, pg_get_function_sqlbody(oid)), provolatile
+      FROM pg_catalog.pg_proc WHERE oid >= ${FIRST_USER_OID} AND probin IS NULL`) as [string, string, string][];
     this.#setters = functions
       .map(([, source]) => source)
       .filter(maySet)
       .join(" ");
-    this.writers = writersAmong(functions);
+    this.writers = writersAmong(functions.filter(([, , volatility]) => volatility === "v"));
     this.#hasCreated = false;
   }
 
-  /** Some commands act on the statements and channels of all connections. */
-  #restoreOthers(): void {
-    for (const state of this.#names.keys()) {
-      // Names are resolved with the connection's own search path.
-      if (state.prepared.size > 0) this.enter(state);
-      this.#prepareAgain(state);
-      for (const channel of state.channels) this.#engine.query(`LISTEN "${channel.replaceAll('"', '""')}"`);
-    }
-  }
-
-  /** Replaces what the engine has under the same names. A statement that was never valid fails without harm. */
-  #prepareAgain({ prepared }: SessionState): void {
-    for (const parse of prepared.values()) {
-      for (const each of [message("C", `S${splitString(parse.body)[0]}`), parse, SYNC]) this.#engine.send(each);
+  /** `UNLISTEN` acts on the channels of all connections. */
+  #listenAgain(): void {
+    for (const { channels } of this.#states) {
+      for (const channel of channels) this.#engine.query(`LISTEN "${channel.replaceAll('"', '""')}"`);
     }
   }
 }

@@ -7,8 +7,9 @@ const DOLLAR_QUOTE = /(?<![\w$])\$([a-z_]\w*)?\$([\s\S]*?)\$\1\$/;
 const COMMENT = /--.*|\/\*[\s\S]*?\*\//;
 const QUOTED = new RegExp([STRING, DOLLAR_QUOTE, COMMENT].map(({ source }) => source).join("|"), "gi");
 const WRITE = /\b(insert|delete|merge|truncate|call|execute|notify|pg_notify)\b|(?<!\b(for|key)\s+)\bupdate\b/i;
-/** The lookbehind keeps the time linear in the length of a word. */
+/** The lookbehinds keep the time linear in the length of a word. */
 const CALL = /(?<![\w$\u0080-\uffff])([\w$\u0080-\uffff]+)"?\s*\(/g;
+const DOTTED_NAME = /(?<![\w$\u0080-\uffff])[a-z_\u0080-\uffff][\w$\u0080-\uffff]*(\.[\w$\u0080-\uffff]+)+/gi;
 
 /** @param writers See {@link writersAmong}. */
 export function kindOf(sql: string, writers: ReadonlySet<string>): SqlKind {
@@ -20,7 +21,9 @@ export function kindOf(sql: string, writers: ReadonlySet<string>): SqlKind {
 }
 
 /** Returns the lowercase names of the functions that may write, directly or through each other. */
-export function writersAmong(functions: readonly (readonly [name: string, source: string])[]): Set<string> {
+export function writersAmong(
+  functions: readonly (readonly [name: string, source: string, ...unknown[]])[],
+): Set<string> {
   const writers = new Set<string>();
   for (let count = -1; count < writers.size; ) {
     count = writers.size;
@@ -68,7 +71,7 @@ function identifierOf(quoted: string | undefined, plain = ""): string {
 
 /** Returns every dotted name, which includes those of an application's own settings. */
 export function settingNamesIn(text: string): string[] {
-  return text.replaceAll('"', "").match(/\b[a-z_][\w$]*(\.[\w$]+)+/gi) ?? [];
+  return text.replaceAll('"', "").match(DOTTED_NAME) ?? [];
 }
 
 /** Returns the settings that return to their defaults, in lowercase. "all" stands for every setting. */

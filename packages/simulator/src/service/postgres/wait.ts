@@ -19,7 +19,6 @@ const ADVICE = {
 
 /** Explains a wait that does not end. */
 export function waitText({ waiter, holder, cause }: Wait): string {
-  const quote = ({ sql }: Statement): string => sql.replace(/\s+/g, " ").trim().slice(0, 200);
   const owner = holder.name === waiter.name ? "another of its own connections" : holder.name;
   return [
     `${waiter.name} waits for a database ${cause} of ${owner}, which does not end.`,
@@ -27,4 +26,13 @@ export function waitText({ waiter, holder, cause }: Wait): string {
     ...(holder.statement === null ? [] : [`The holder's last statement: ${quote(holder.statement)}`]),
     ADVICE[cause],
   ].join("\n");
+}
+
+/** Describes a wait for an advisory lock at the end of a failed run. It may be intended. */
+export function lockWaitText({ waiter, holder }: Wait): string {
+  return `When the run ended, ${waiter.name} was waiting for an advisory lock that ${holder.name} held, in ${quote(waiter.statement!)}`;
+}
+
+function quote({ sql }: Statement): string {
+  return sql.replace(/\s+/g, " ").trim().slice(0, 200);
 }

@@ -1,6 +1,7 @@
 /** Selects the few activities that explain a failure. */
 import { groupBy } from "@chronik/common";
 import { CheckError } from "../checks.ts";
+import { lockWaitText } from "../postgres/wait.ts";
 import type { Run } from "../run.ts";
 import type { Activity } from "./activity.ts";
 import { activityText, actorOf } from "./activity-text.ts";
@@ -61,6 +62,7 @@ export function storyOf(run: Run, all: readonly Activity[]): Story {
     remarks: [
       ...(record?.conclusion === undefined ? [] : [record.conclusion]),
       ...new Set(findings.flatMap(({ remark }) => remark ?? [])),
+      ...(run.lockWait === undefined ? [] : [lockWaitText(run.lockWait)]),
       ...slowHandler(run, activities),
       ...stops.slice(0, 3).map(({ remark }) => remark),
       ...lastOutput(all, witness ?? stalledProcess(run, all, activities), stops[0]?.atMs),
