@@ -9,6 +9,7 @@ import http2 from "node:http2";
 import https from "node:https";
 import net from "node:net";
 import { buffer } from "node:stream/consumers";
+import { systemErrorCode } from "@chronik/common";
 import type { PeerAddress } from "@chronik/transport-tcp";
 import { whenAgentIsFree } from "./agent-queue.ts";
 import { intercept, replace } from "./intercept.ts";
@@ -121,7 +122,7 @@ async function fetchIn(process: VirtualProcess, input: string | URL | Request, i
     const { status } = response;
     const location = REDIRECTS.includes(status) ? response.headers.get("location") : null;
     if (location === null || first.redirect === "manual") {
-      return withOrigin(response, request.url, count > 0);
+      return withOrigin(response, request.url.replace(/#.*/, ""), count > 0);
     }
     if (first.redirect === "error") break;
     const url = new URL(location, request.url);
@@ -169,10 +170,16 @@ async function exchange(process: VirtualProcess, request: Request, body: Buffer 
     });
   } catch (cause) {
     // Reading `request` here keeps it from being collected, after which its signal would not follow the caller's.
-    throw request.signal.aborted ? signal.reason : new TypeError("fetch failed", { cause });
+    throw request.signal.aborted ? signal.reason : new TypeError("fetch failed", { cause: asUndiciError(cause) });
   } finally {
     socket.destroy();
   }
+}
+
+/** The two clients have different codes for a connection that the peer closes, and retry logic may test them. */
+function asUndiciError(error: unknown): unknown {
+  if (systemErrorCode(error) !== "ECONNRESET" || "syscall" in Object(error)) return error;
+  return Object.assign(new Error("other side closed"), { name: "SocketError", code: "UND_ERR_SOCKET" });
 }
 
 /** nock and MSW replace the class with one that ignores the given socket. They have already seen the `fetch` call. */

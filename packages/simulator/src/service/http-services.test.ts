@@ -113,6 +113,11 @@ test.for(["maxSockets", "maxTotalSockets"])("obeys an agent's %s, also after a c
   expect(await resultOf(handler, body)).toEqual([4, "1", "3", "4"]);
 });
 
+test("gives a closed connection the code that Node.js's fetch has", async () => {
+  const call = () => fetch(ORIGIN).catch(({ cause }) => cause.code);
+  expect(await resultOf(() => Response.error(), call)).toEqual(["UND_ERR_SOCKET"]);
+});
+
 test("keeps cookies apart", async () => {
   const handler = () =>
     new Response("", {

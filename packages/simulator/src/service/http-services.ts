@@ -88,6 +88,8 @@ export class HttpServices {
       caller.record({ kind: "http", method, url, body: body.toString(), isWrite, status, response });
     // Node.js caches this header across runs, with a timer.
     outgoing.sendDate = false;
+    // A `Request` cannot represent these.
+    if (method === "TRACE" || incoming.url === "*") return void outgoing.writeHead(501).end();
     const fault = caller.fault(["httpErrors", "httpDelays", "httpDisconnects"], isWrite);
     if (fault?.kind === "httpDisconnects") {
       record(null, "none");

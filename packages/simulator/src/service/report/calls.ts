@@ -11,6 +11,9 @@ export type CallIdentity = ({ readonly kind: "query" } & Statement) | Extract<Ca
 /** A date with a time, or a Unix time of the simulation. It differs between a call and its retry. */
 const TIME = /\d{4}-\d\d-\d\d[T ][\d:.]+|\b1(699|700)\d{6,9}\b/g;
 
+/** Computed once per run, because a handler that keeps failing causes many thousands of transactions. */
+const transactionEnds = new WeakMap<readonly Activity[], ReadonlyMap<Activity, Activity | undefined>>();
+
 /** Activities that belong into the report, and what they show. */
 export interface Finding {
   readonly activities: readonly Activity[];
@@ -39,24 +42,30 @@ export function identityOf(call: CallIdentity): string {
   return JSON.stringify(parts).replace(TIME, "");
 }
 
-export function targetOf(call: Call): string {
+/** Returns the statement, or the method and the URL. */
+export function endpointOf(call: Call): string {
   return call.kind === "query" ? call.sql : `${call.method} ${call.url}`;
 }
 
 /** Returns the commit or rollback of the Kafka or database transaction that an activity is part of. */
 export function transactionEnd(step: Activity, all: readonly Activity[]): Activity | undefined {
-  if (step.kind === "query" && step.isInTransaction) {
-    const isEnd = (each: Activity): boolean =>
-      each.kind === "rollback" || (each.kind === "query" && !each.isInTransaction && each.response !== "none");
-    return all
-      .slice(all.indexOf(step))
-      .find((each) => "connection" in each && each.connection === step.connection && isEnd(each));
+  if (!transactionEnds.has(all)) transactionEnds.set(all, transactionEndsOf(all));
+  return transactionEnds.get(all)!.get(step);
+}
+
+function transactionEndsOf(all: readonly Activity[]): Map<Activity, Activity | undefined> {
+  const ends = new Map<Activity, Activity | undefined>();
+  /** By database connection, or by process for Kafka. */
+  const next = new Map<number | string, Activity | undefined>();
+  for (const each of all.toReversed()) {
+    if (each.kind === "query" && each.isInTransaction) ends.set(each, next.get(each.connection));
+    else if ("isTransactional" in each && each.isTransactional) ends.set(each, next.get(each.process));
+    else if (each.kind === "rollback" || (each.kind === "query" && each.response !== "none")) {
+      next.set(each.connection, each);
+    } else if (each.kind === "endTransaction") next.set(each.process, each);
+    else if (each.kind === "exit") next.delete(each.process);
   }
-  if (!("isTransactional" in step && step.isTransactional)) return undefined;
-  const end = all
-    .slice(all.indexOf(step))
-    .find((each) => (each.kind === "endTransaction" || each.kind === "exit") && each.process === step.process);
-  return end?.kind === "endTransaction" ? end : undefined;
+  return ends;
 }
 
 /** Whether a write to the store or to the database is durable. */

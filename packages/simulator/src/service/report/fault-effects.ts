@@ -4,12 +4,12 @@ import type { Activity } from "./activity.ts";
 import {
   type Call,
   type CallIdentity,
+  endpointOf,
   type Finding,
   hasFailed,
   identityOf,
   isCall,
   isWrite,
-  targetOf,
 } from "./calls.ts";
 import { retriedWrites } from "./repeated-writes.ts";
 import { timeText } from "./text.ts";
@@ -28,7 +28,8 @@ export function faultEffects(all: readonly Activity[]): Finding[] {
     if (kind === "processPauses") return staleWrite(own, entry.atMs + durationMs, all.slice(0, at), later) ?? [];
     if (kind === "processCrashes") return interruptedWork(process, entry.before, all.slice(0, at), later);
     if (kind === "processTerminations" || kind === "lostResponses") return [];
-    const call = own.filter(isCall).find((each) => hasFailed(each) || each.response === "lost");
+    const calls = own.filter(isCall).filter((each) => (each.kind === "http") === kind.startsWith("http"));
+    const call = calls.find((each) => hasFailed(each) || each.response === "lost");
     if (call === undefined) return [];
     // A client that gives up on a slow call loses its response too.
     if (kind.endsWith("Delays")) return hasFailed(call) ? [] : [retriedWrites(call, all)];
@@ -102,14 +103,14 @@ function ignoredFailure(call: Call, own: readonly Activity[], all: readonly Acti
   // A generated id differs between attempts too, so the same statement just after the failure may be a retry.
   const sequel = own
     .slice(own.indexOf(call) + 1)
-    .find((each) => each.kind === "commit" || (isCall(each) && targetOf(each) === targetOf(call)));
+    .find((each) => each.kind === "commit" || (isCall(each) && endpointOf(each) === endpointOf(call)));
   const mayBeRetried =
     sequel !== undefined && isCall(sequel) && valuesOf(sequel).some((value) => isFirstIn(value, call, all));
   if (mayBeRetried) return { activities: [call] };
   const failed = `that failed at ${timeText(call.atMs)}`;
   if (isRedelivered(call.process, earlier, later)) {
     const write = recentWrite(call.process, earlier, call.atMs);
-    return write !== undefined && mayBeMarker(write, targetOf(call))
+    return write !== undefined && mayBeMarker(write, endpointOf(call))
       ? { activities: [write, call], remark: skippedText(failed) }
       : { activities: [call] };
   }
@@ -143,9 +144,9 @@ function recentWrite(process: string, earlier: readonly Activity[], nowMs: numbe
 }
 
 /** Whether a write took effect on its own, and is another step than the one that followed it. */
-function mayBeMarker(write: Call, nextTarget: string): boolean {
+function mayBeMarker(write: Call, nextEndpoint: string): boolean {
   const isAlone = write.kind === "query" && !write.isInTransaction && !/^(COMMIT|ROLLBACK)$/.test(write.result ?? "");
-  return isAlone && !hasFailed(write) && targetOf(write) !== nextTarget;
+  return isAlone && !hasFailed(write) && endpointOf(write) !== nextEndpoint;
 }
 
 function skippedText(which: string): string {
@@ -166,13 +167,15 @@ function isSameCall(one: Activity, other: CallIdentity): boolean {
   return isCall(one) && identityOf(one) === identityOf(other);
 }
 
+/** Returns the words of the parameters or the body, each with its position. */
 function valuesOf(call: Call): string[] {
-  return (call.kind === "query" ? call.parameters.join(" ") : call.body).match(/[\w-]+/g) ?? [];
+  const words = (call.kind === "query" ? call.parameters.join(" ") : call.body).match(/[\w-]+/g) ?? [];
+  return words.map((word, index) => `${index} ${word}`);
 }
 
-/** Whether a call is the first with its target that has this value, which may then be the id of its record. */
+/** Whether a call is the first with its endpoint that has this value, which may then be the id of its record. */
 function isFirstIn(value: string, call: Call, all: readonly Activity[]): boolean {
   return (
-    all.find((each) => isCall(each) && targetOf(each) === targetOf(call) && valuesOf(each).includes(value)) === call
+    all.find((each) => isCall(each) && endpointOf(each) === endpointOf(call) && valuesOf(each).includes(value)) === call
   );
 }

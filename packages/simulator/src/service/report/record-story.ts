@@ -41,12 +41,15 @@ export function recordStory(run: Run, all: readonly Activity[], evidence: Eviden
   if (subjects.length === 0) return undefined;
   const steps = [...sources, ...results, ...trails.flatMap(({ fetches, commits }) => [...fetches, ...commits])];
   const skips = evidence.problem === "duplicated" ? [] : trails.flatMap(({ skip }) => skip ?? []);
+  // A parameter that equals a numeric id may be another record's amount, so no conclusion rests on it.
+  const isNumeric = evidence.ids?.some((id) => !Number.isNaN(Number(id)));
+  const certain = results.filter((each) => !(isNumeric && each.kind === "query" && each.parameters.length > 1));
   return {
     subject: subjects.map(locationOf).join(" and "),
     partitions: inputs.map(partitionOf),
     activities: new Set([...steps, ...skips, ...steps.flatMap((step) => transactionEnd(step, all) ?? [])]),
     conclusion:
-      trails.length === 1 ? conclusionOf(evidence, trails[0]!, results, { run, all }) : lateRetry(evidence, results),
+      trails.length === 1 ? conclusionOf(evidence, trails[0]!, certain, { run, all }) : lateRetry(evidence, results),
   };
 }
 
@@ -197,7 +200,7 @@ function conclusionOf(
     (each) => each.atMs > fetches[0]!.atMs && !consumers.has(actorOf(each)) && !handlers.has(actorOf(each)),
   );
   if (relay !== undefined) return `${actorOf(relay)} took over the result of ${name}, but ${output} was never written.`;
-  const stored = results.find((each) => isStored(each, all));
+  const stored = results.find((each) => each.atMs > fetches[0]!.atMs && isStored(each, all));
   const target = stored?.kind === "store" ? "store" : "database";
   if (stored !== undefined && fetches.at(-1)!.atMs > stored.atMs) {
     return `${name} updated the ${target} and was delivered again, but ${output} was never written.`;

@@ -2,13 +2,24 @@
 import { groupBy } from "@chronik/common";
 import type { Activity } from "./activity.ts";
 import { offsetsText } from "./activity-text.ts";
-import { type Call, type Finding, hasFailed, identityOf, isCall, isStored, targetOf, transactionEnd } from "./calls.ts";
+import {
+  type Call,
+  endpointOf,
+  type Finding,
+  hasFailed,
+  identityOf,
+  isCall,
+  isStored,
+  transactionEnd,
+} from "./calls.ts";
 import { listText, timeText } from "./text.ts";
 
 type Fetch = Extract<Activity, { kind: "fetch" }>;
 type Repetition = readonly [first: Call, again: Call];
 
 const REPETITIONS_MAX = 3;
+/** Each one takes a pass over the run, and a handler that keeps failing causes thousands. */
+const REDELIVERIES_MAX = 20;
 const ADVICE = "must be idempotent, for example through a unique key.";
 
 /** @param call A call whose response was lost. */
@@ -31,12 +42,13 @@ export function retriedWrites(call: Call, all: readonly Activity[]): Finding {
 export function redeliveredWrites(all: readonly Activity[]): Finding[] {
   const fetches = all.filter((each) => each.kind === "fetch");
   // Different services may read the same partition.
-  for (const own of groupBy(fetches, ({ process, partition }) => `${serviceOf(process)} ${partition}`).values()) {
-    for (const [index, again] of own.entries()) {
-      const first = own.slice(0, index).findLast((each) => each.first <= again.first && again.first <= each.last);
-      const finding = first && repeatedAfter(first, again, all);
-      if (finding !== undefined) return [finding];
-    }
+  const groups = groupBy(fetches, ({ process, partition }) => `${serviceOf(process)} ${partition}`);
+  const redeliveries = [...groups.values()]
+    .flatMap((own) => own.slice(1).map((again, index) => [own[index]!, again] as const))
+    .filter(([first, again]) => again.first <= first.last);
+  for (const [first, again] of redeliveries.slice(0, REDELIVERIES_MAX)) {
+    const finding = repeatedAfter(first, again, all);
+    if (finding !== undefined) return [finding];
   }
   return [];
 }
@@ -55,13 +67,13 @@ function repeatedAfter(first: Fetch, again: Fetch, all: readonly Activity[]): Fi
 
 /** Returns one repetition per statement or URL. */
 function repetitionsOf(earlier: readonly Call[], later: readonly Activity[], all: readonly Activity[]): Repetition[] {
-  const candidates = groupBy(later.filter(isCall).filter(mayChange), identityOf);
-  const tookEffect = (call: Call): boolean => call.kind === "http" || isStored(call, all);
+  const tookEffect = (call: Call): boolean => mayChange(call) && (call.kind === "http" || isStored(call, all));
+  const candidates = groupBy(later.filter(isCall).filter(tookEffect), identityOf);
   const found = new Map<string, Repetition>();
-  for (const first of earlier.filter(mayChange)) {
-    if (found.has(targetOf(first))) continue;
-    const again = candidates.get(identityOf(first))?.find((each) => !isNextPoll(first, each) && tookEffect(each));
-    if (again !== undefined && tookEffect(first)) found.set(targetOf(first), [first, again]);
+  for (const first of earlier.filter(tookEffect)) {
+    if (found.has(endpointOf(first))) continue;
+    const again = candidates.get(identityOf(first))?.find((each) => !isNextPoll(first, each));
+    if (again !== undefined) found.set(endpointOf(first), [first, again]);
     if (found.size === REPETITIONS_MAX) break;
   }
   return [...found.values()];

@@ -235,6 +235,25 @@ test("does not call the next poll of an outbox a retry", () => {
   expect(told(custom, [faultOf("databaseLostResponses"), ...polls]).join()).not.toMatch(/sent again/);
 });
 
+test("does not take another record's amount for a numeric id", () => {
+  const lostNumber = () => atLeastOnce([recordOf("in", 5, "4"), recordOf("in", 6, "5")], [recordOf("out", 0, "5")]);
+  const failed = { ...INSERT, parameters: ["4", "5"], error: { code: "57014", message: "timeout" } };
+  const [before, after] = [
+    ["3", "4"],
+    ["5", "6"],
+  ].map((parameters) => ({ ...INSERT, parameters }));
+  expect(told(lostNumber, [FETCH, before!, faultOf("databaseErrors"), failed, after!, COMMIT]).slice(-2)).toEqual([
+    expect.stringMatching(/was committed although/),
+    expect.stringMatching(/never repeated/),
+  ]);
+});
+
+test("reports a run in which a transaction is rolled back 10,000 times", () => {
+  const write = { ...INSERT, connection: 1, parameters: [], isInTransaction: true };
+  const rollback = { ...write, sql: "ROLLBACK", result: "ROLLBACK", isWrite: false, isInTransaction: false };
+  expect(told(custom, Array(10_000).fill([FETCH, write, rollback]).flat()).join()).not.toMatch(/sent again/);
+});
+
 test("calls a write stale only if the same group gave its partition to another process", () => {
   const assigned = (process: string, group: string) => ({ kind: "assignment", process, group, partitions: ["in-0"] });
   const story = (group: string) =>

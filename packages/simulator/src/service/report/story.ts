@@ -40,8 +40,8 @@ export function storyOf(run: Run, all: readonly Activity[]): Story {
   const faults = all.filter((each) => each.kind === "fault" && each.phase === "begins");
   const details = record === undefined ? aroundFaults(run, all, faults) : aroundRecord(record, all);
   // A bug of the client matters only if it lost the record that the check misses.
-  const [bug] = clientBugs(run, all).filter(
-    ({ send }) => record === undefined || (evidence?.problem === "lost" && record.activities.has(send)),
+  const [bug] = clientBugs(run, all).filter(({ send }) =>
+    record === undefined ? run.failure?.kind === "check" : evidence?.problem === "lost" && record.activities.has(send),
   );
   const isAboutRecord = ({ activities }: Finding) =>
     record === undefined || activities.some((each) => record.activities.has(each));
