@@ -142,6 +142,11 @@ export class Pipe implements LinkWaiter, PowerWaiter {
     this.#written = [];
   }
 
+  /** Sends all waiting writes now, even if they exceed the buffer. */
+  flush(): void {
+    if (this.#isOpen) this.#transmitWaiting(Infinity);
+  }
+
   /** Called when the writer dies. Its last writes are randomly either sent or dropped. */
   takeAllOrDrop(): void {
     if (this.#isOpen && this.#environment.random.chance(0.5)) this.#transmitWaiting();
@@ -219,10 +224,10 @@ export class Pipe implements LinkWaiter, PowerWaiter {
     this.#written.shift()?.();
   };
 
-  #transmitWaiting(): void {
+  #transmitWaiting(bufferBytes = this.#environment.bufferBytes): void {
     while (this.#waiting.length > 0) {
       const write = this.#waiting[0]!;
-      const freeBytes = this.#environment.bufferBytes - this.#unacknowledgedBytes;
+      const freeBytes = bufferBytes - this.#unacknowledgedBytes;
       if (freeBytes <= 0) return;
       const byteCount = Math.min(freeBytes, write.remainingBytes);
       if (byteCount > 0) this.#transmit(write.take(byteCount));

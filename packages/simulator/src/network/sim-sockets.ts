@@ -70,6 +70,14 @@ export class SimSockets implements Sockets {
     });
   }
 
+  /** Closes every stream after sending all that was written to it. */
+  flushAndClose(): void {
+    for (const stream of this.#streams) {
+      stream.outbound.flush();
+      stream.destroy();
+    }
+  }
+
   /**
    * Cuts the host's power without notifying peers. The next call of `SimNetwork.sockets` powers it on, after which it
    * resets this incarnation's connections.

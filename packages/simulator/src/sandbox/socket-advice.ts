@@ -9,7 +9,7 @@ export const ADVICE = {
   other:
     "Only the `brokers`, the `schemaRegistry` and the `postgresUrl` that the process function receives are reachable, " +
     "and the origins in the `http` option of simulate(). Add a handler there, or use a mock. Handlers serve the global " +
-    "fetch, node:http and node:https, but not clients that open their own sockets, such as undici.",
+    "fetch, node:http and node:https, but not clients that open their own TLS sockets, such as undici.",
   noSecurity: "The simulation has no TLS or SASL. Leave them out of the client's options in the simulation.",
   onlyKafka: "Use `brokers` only with a Kafka client, and `schemaRegistry` for the schema registry.",
   onlyPostgres: "Use `postgresUrl` only with a PostgreSQL client, and without TLS.",

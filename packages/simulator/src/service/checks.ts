@@ -210,7 +210,7 @@ function idOf<Item extends object>(item: Item, read: (item: Item) => unknown): s
   const id = read(item);
   if (["string", "number", "bigint"].includes(typeof id)) return String(id);
   throw new TypeError(
-    `the id of ${locationOf(item)} is ${inspect(id)}; id and outputId must return a string or number`,
+    `the id of ${locationOf(item)} is ${inspect(id)}; id and outputId must return a string, number or bigint`,
   );
 }
 

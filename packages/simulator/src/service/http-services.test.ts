@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { Agent, get } from "node:https";
+import { Agent, get, request } from "node:https";
 import { Duplex } from "node:stream";
 import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -106,8 +106,8 @@ test.for(["maxSockets", "maxTotalSockets"])("obeys an agent's %s, also after a c
   };
   const call = (n: number) =>
     new Promise((resolve) => {
-      const request = get(`${ORIGIN}/${n}`, { agent }, (response) => resolve(text(response))).on("error", resolve);
-      if (n === 2) request.destroy();
+      const sent = get(`${ORIGIN}/${n}`, { agent }, (response) => resolve(text(response))).on("error", resolve);
+      if (n === 2) sent.destroy();
     });
   const body = async () => (await Promise.all([1, 2, 3, 4].map(call))).length;
   expect(await resultOf(handler, body)).toEqual([4, "1", "3", "4"]);
@@ -116,6 +116,22 @@ test.for(["maxSockets", "maxTotalSockets"])("obeys an agent's %s, also after a c
 test("gives a closed connection the code that Node.js's fetch has", async () => {
   const call = () => fetch(ORIGIN).catch(({ cause }) => cause.code);
   expect(await resultOf(() => Response.error(), call)).toEqual(["UND_ERR_SOCKET"]);
+});
+
+test.for([1, 1_000_000])("delivers a request of %i bytes whose sender exits at once", async (length) => {
+  const handler: HttpHandler = async (received, { store }) => {
+    await store.set("result", (await received.text()).length);
+    return new Response();
+  };
+  const app = () => request(ORIGIN, { method: "POST" }).end("x".repeat(length), () => process.exit(0));
+  expect(await resultOf(handler, app, { seeds: 3, processes: { app } })).toEqual([length]);
+});
+
+test("rejects two handlers for one origin", async () => {
+  const http = { "http://a.test": () => new Response(), "http://A.test:80/": () => new Response() };
+  await expect(simulate({ processes: { app() {} }, check() {}, http })).rejects.toThrow(
+    /two handlers for http:..a.test/,
+  );
 });
 
 test("keeps cookies apart", async () => {

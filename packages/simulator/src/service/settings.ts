@@ -92,6 +92,7 @@ export function settingsOf(options: SimulationOptions): Settings {
 
 function handlersOf(http: NonNullable<SimulationOptions["http"]>): Settings["http"] {
   expect(isObject(http), "http", 'an object such as { "https://api.example.com": handler }', http);
+  const origins = new Set<string>();
   return Object.entries(http).map(([origin, handler]) => {
     const url = /^https?:\/\//.test(origin) && URL.canParse(origin) ? new URL(origin) : null;
     expect(
@@ -101,6 +102,8 @@ function handlersOf(http: NonNullable<SimulationOptions["http"]>): Settings["htt
       origin,
     );
     expect(typeof handler === "function", `http["${origin}"]`, "a function from a Request to a Response", handler);
+    if (origins.has(url!.origin)) throw new TypeError(`http has two handlers for ${url!.origin}; remove one`);
+    origins.add(url!.origin);
     return { url: url!, handler };
   });
 }

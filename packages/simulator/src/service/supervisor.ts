@@ -62,24 +62,20 @@ export class Supervisor {
     const { name } = this;
     const { loop, streams } = this.#world;
     const sockets = this.#world.sockets(name);
-    const connections: ByteStream[] = [];
     const databaseConnections = new Set<PostgresStream>();
     const process: VirtualProcess = new VirtualProcess({
       name,
       loop,
       random: streams.stream(`process ${name}`),
-      connect: (address, isTls = false) => {
-        const stream =
-          this.#world.http.connect(caller, sockets, address, isTls) ??
-          (isTls ? null : this.#connect(caller, sockets, address, databaseConnections));
-        if (stream !== null) connections.push(stream);
-        return stream;
-      },
+      connect: (address, isTls = false) =>
+        this.#world.http.connect(caller, sockets, address, isTls) ??
+        (isTls ? null : this.#connect(caller, sockets, address, databaseConnections)),
       onOutput: (text) => this.#record({ kind: "output", text }),
       onEscape: (error) => loop.abort(new RunFailure("escape", error.message, error)),
       onExit: (exit) => {
-        // Only a crash may lose bytes that are in flight.
-        for (const stream of exit.kind === "exited" ? connections : [...databaseConnections]) stream.destroy();
+        // Only a kill may lose bytes that the process has written.
+        if (exit.kind !== "killed") sockets.flushAndClose();
+        for (const stream of [...databaseConnections]) stream.destroy();
         this.#onExit(exit);
       },
     });

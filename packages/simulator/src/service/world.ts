@@ -1,12 +1,13 @@
 import { gzipSync } from "node:zlib";
 import { nodeDecompression } from "@chronik/common/compression";
-import type { PeerAddress, Sockets } from "@chronik/transport-tcp";
+import type { PeerAddress } from "@chronik/transport-tcp";
 import { hostOf, KAFKA_PORT } from "../cluster/addresses.ts";
 import { type ClusterKnobs, defaultOptions, SMALL_STORAGE } from "../cluster/knobs.ts";
 import { reportedEvent } from "../cluster/reported-event.ts";
 import { SimCluster } from "../cluster/sim-cluster.ts";
 import { UNGUARDED } from "../network/process-guard.ts";
 import { SimNetwork } from "../network/sim-network.ts";
+import type { SimSockets } from "../network/sim-sockets.ts";
 import { EventLoop } from "../sandbox/event-loop.ts";
 import { VirtualProcess } from "../sandbox/virtual-process.ts";
 import { RandomStreams } from "../world/random-streams.ts";
@@ -114,7 +115,7 @@ export class World {
   }
 
   /** Returns the sockets of a new process on a host. The host's kernel accepts data even if the process is paused. */
-  sockets(host: string): Sockets {
+  sockets(host: string): SimSockets {
     return this.network.sockets(host, UNGUARDED);
   }
 

@@ -68,9 +68,10 @@ function transactionEndsOf(all: readonly Activity[]): Map<Activity, Activity | u
   return ends;
 }
 
-/** Whether a write to the store or to the database is durable. */
+/** Whether a write to the store or to the database is durable. One that reports no rows is not. */
 export function isStored(step: Activity, all: readonly Activity[]): boolean {
   if (step.kind !== "query") return step.kind === "store";
+  if (step.result?.endsWith(" 0")) return false;
   const end = transactionEnd(step, all);
   return !hasFailed(step) && (!step.isInTransaction || (end?.kind === "query" && end.result === "COMMIT"));
 }

@@ -200,7 +200,9 @@ function conclusionOf(
     (each) => each.atMs > fetches[0]!.atMs && !consumers.has(actorOf(each)) && !handlers.has(actorOf(each)),
   );
   if (relay !== undefined) return `${actorOf(relay)} took over the result of ${name}, but ${output} was never written.`;
-  const stored = results.find((each) => each.atMs > fetches[0]!.atMs && isStored(each, all));
+  const stored = results.find(
+    (each) => each.atMs > fetches[0]!.atMs && consumers.has(actorOf(each)) && isStored(each, all),
+  );
   const target = stored?.kind === "store" ? "store" : "database";
   if (stored !== undefined && fetches.at(-1)!.atMs > stored.atMs) {
     return `${name} updated the ${target} and was delivered again, but ${output} was never written.`;

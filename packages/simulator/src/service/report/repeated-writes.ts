@@ -80,8 +80,8 @@ function repetitionsOf(earlier: readonly Call[], later: readonly Activity[], all
 }
 
 function mayChange(call: Call): boolean {
-  const isEmpty = call.kind === "query" && (call.result?.endsWith(" 0") || /^\s*(commit|end)\b/i.test(call.sql));
-  return call.isWrite && !hasFailed(call) && !isEmpty;
+  const isCommit = call.kind === "query" && /^\s*(commit|end)\b/i.test(call.sql);
+  return call.isWrite && !hasFailed(call) && !isCommit;
 }
 
 /** Whether the same statement has deleted other rows, as that of an outbox relay does. */

@@ -56,7 +56,7 @@ function stoppedConsumers(name: string, own: readonly Activity[], run: Run): Omi
       last.kind === "leave"
         ? `${consumer} stopped at ${timeText(last.atMs)} and never rejoined, but the process kept running. If the service ` +
           "did not disconnect it, it crashed; with KafkaJS, log the error of its CRASH event and exit."
-        : `${consumer} sent no heartbeat after ${timeText(atMs)}. It has stopped, or a handler never returns.`;
+        : `${consumer} sent no heartbeat after ${timeText(atMs)}. Unless its heartbeat interval is that long, it has stopped, or a handler never returns.`;
     return [{ atMs, remark }];
   });
 }
