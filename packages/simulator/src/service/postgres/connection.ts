@@ -2,7 +2,7 @@
 import type { LockCounts } from "./advisory-locks.ts";
 import { BufferedCursor } from "./cursor.ts";
 import type { Commands, Request, Statement } from "./requests.ts";
-import { SessionState } from "./session.ts";
+import type { SessionState } from "./session.ts";
 import type { Message, SqlError } from "./wire.ts";
 
 /** The client's end of a connection. */
@@ -31,7 +31,7 @@ export type Task =
 
 export class Connection {
   readonly peer: Peer;
-  readonly state = new SessionState();
+  readonly state: SessionState;
   readonly cursor = new BufferedCursor();
   readonly tasks: { readonly task: Task; atMs: number }[] = [];
   phase: "starting" | "authenticated" | "closed" = "starting";
@@ -41,7 +41,8 @@ export class Connection {
   earlierLocks: LockCounts = new Map();
   lastStatement: Statement | null = null;
 
-  constructor(peer: Peer) {
+  constructor(peer: Peer, state: SessionState) {
+    this.state = state;
     this.peer = peer;
   }
 }

@@ -28,7 +28,7 @@ export function exchange(
   if (errorOf(response)?.code === SMALL_STACK.code) {
     response[response.findIndex(({ type }) => type === "E")] = errorMessage(SMALL_STACK);
   }
-  const status = response.findLast(({ type }) => type === "Z")?.body.toString();
+  const status = statusOf(response);
   if (status !== undefined) return { response, status };
   if (messages.at(-1)!.type !== "H") {
     throw new RunFailure(
@@ -39,6 +39,12 @@ export function exchange(
   // A driver that only asks for a statement's types must not stall the others until it executes it.
   const onlyPrepares = isFirst && !messages.some(({ type }) => type === "B");
   if (!(isBuffered || onlyPrepares) || errorOf(response) !== undefined) return { response, status };
-  const committed = session.sync();
-  return { response: errorOf(committed) === undefined ? [...response, ...committed] : committed, status: "I" };
+  // The client has not sent this Sync, so it gets only the error and the notifications of the implicit commit.
+  const synced = session.sync();
+  const effects = synced.filter(({ type }) => type !== "Z");
+  return { response: errorOf(effects) === undefined ? [...response, ...effects] : effects, status: statusOf(synced) };
+}
+
+function statusOf(response: readonly Message[]): string | undefined {
+  return response.findLast(({ type }) => type === "Z")?.body.toString();
 }

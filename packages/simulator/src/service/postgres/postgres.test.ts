@@ -226,6 +226,28 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
     expect(await resultOf(body, { postgres: { setup: "CREATE ROLE bob" } })).toBe("replicax");
   });
 
+  test("holds the session for a transaction whose statements are read through cursors", async () => {
+    const result = await resultOf(async (context) => {
+      const [one, two] = [await connect(context), await connect(context)];
+      const run = (text: string) => one.query({ text, rows: 10 } as pg.QueryConfig);
+      await run("BEGIN");
+      await Promise.all([two.query("INSERT INTO t VALUES (1)"), sleep(50).then(() => run("ROLLBACK"))]);
+      return first(one, "SELECT count(*)::int FROM t");
+    });
+    expect(result).toBe(1);
+  });
+
+  test("gives a new connection the database's defaults, and its own notification before the result", async () => {
+    const result = await resultOf(async (context) => {
+      const [old, seen] = [await connect(context), [] as unknown[]];
+      await old.query("ALTER DATABASE postgres SET search_path = app");
+      const client = (await connect(context)).on("notification", ({ channel }) => seen.push(channel));
+      for (const sql of ["LISTEN own", "NOTIFY own"]) await client.query(sql);
+      return [...seen, await first(old, "SHOW search_path"), await first(client, "SHOW search_path")];
+    });
+    expect(result).toEqual(["own", '"$user", public', "app"]);
+  });
+
   test("does not show a row before its statement has ended", async () => {
     const isPast = await resultOf(async (context) => {
       const [one, two] = [await connect(context), await connect(context)];
@@ -390,7 +412,7 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
       processes: { app },
       check: async (result) => void extraRows.push((await numbers(result)).length - result.records("out").length),
     });
-    expect(Math.max(...extraRows)).toBe(0);
+    expect(new Set(extraRows)).toEqual(new Set([0]));
   });
 
   test("finds a row by the timestamp that the check has read, in any time zone", async () => {

@@ -13,7 +13,7 @@ import type { Commands, Statement } from "./requests.ts";
 import { Session, SessionState } from "./session.ts";
 import { kindOf, readsTypes, type SqlKind } from "./sql-text.ts";
 import type { Wait } from "./wait.ts";
-import { errorMessage, errorOf, type Message, message, type SqlError, splitString, tagsOf } from "./wire.ts";
+import { channelOf, errorMessage, errorOf, type Message, message, type SqlError, tagsOf } from "./wire.ts";
 
 type Delay = (delayMs: number, callback: () => void) => void;
 
@@ -21,8 +21,8 @@ export const DEADLOCK: SqlError = { code: "40P01", message: "deadlock detected" 
 const NOT_REPEATABLE = {
   code: "55P03",
   message:
-    "the simulation cannot wait for another connection's session-level advisory lock in a transaction, or in a query " +
-    "that has committed or has released a lock",
+    "the simulation cannot wait for another connection's session-level advisory lock in a transaction or a cursor, " +
+    "or in a query that has committed or has released a lock",
 };
 
 export class PostgresServer {
@@ -51,7 +51,7 @@ export class PostgresServer {
   }
 
   connect(peer: Peer): Connection {
-    const connection = new Connection(peer);
+    const connection = new Connection(peer, new SessionState(this.#session.stored));
     this.#connections.add(connection);
     return connection;
   }
@@ -212,15 +212,17 @@ export class PostgresServer {
   #respond(connection: Connection, execution: Omit<Execution, "isInTransaction">): void {
     const { response } = execution;
     if (tagsOf(response).includes("DISCARD ALL")) this.#locks.clear(connection);
-    const bytes = Buffer.concat(response.filter(({ type }) => type !== "A").map((each) => each.bytes));
+    const own = response.filter((each) => each.type !== "A" || connection.state.channels.has(channelOf(each)));
+    const bytes = Buffer.concat(own.map((each) => each.bytes));
     connection.peer.send(bytes, { ...execution, isInTransaction: this.#holder === connection });
-    this.#notify(response);
+    this.#notifyOthers(connection, response);
   }
 
-  #notify(response: readonly Message[]): void {
+  #notifyOthers(sender: Connection, response: readonly Message[]): void {
     for (const notification of response.filter(({ type }) => type === "A")) {
-      const [channel] = splitString(notification.body.subarray(4));
-      for (const { state, peer } of this.#connections) if (state.channels.has(channel)) peer.send(notification.bytes);
+      for (const each of this.#connections) {
+        if (each !== sender && each.state.channels.has(channelOf(notification))) each.peer.send(notification.bytes);
+      }
     }
   }
 
@@ -242,7 +244,7 @@ export class PostgresServer {
     this.#locks.clear(connection);
     this.#session.forget(connection.state);
     if (isHolder) {
-      this.#notify(this.#session.rollBack());
+      this.#notifyOthers(connection, this.#session.rollBack());
       this.#session.leave(connection.state);
       this.#holder = null;
     }

@@ -13,30 +13,36 @@ const FAILING = { Q: message("Q", "!"), P: message("P", "", "!", Buffer.alloc(2)
 const FIRST_USER_OID = 16_384;
 const SYNC = message("S");
 
+type Setting = readonly [name: string, value: string];
+
 /** What PostgreSQL keeps for one connection. */
 export class SessionState {
   readonly channels = new Set<string>();
   readonly prepared: Prepared = new Map();
-  /** The settings from the startup message. They apply again whenever the connection gets the session. */
-  readonly defaults = new Map<string, string>();
+  /** The stored defaults and the startup message's. They apply again whenever the connection gets the session. */
+  readonly defaults: Setting[];
   settings: ReadonlyMap<string, string> = new Map();
   /** Candidates for the names of the application's own settings, which `pg_settings` omits. */
   readonly customNames = new Set<string>();
 
+  constructor(stored: readonly Setting[] = []) {
+    this.defaults = [...stored];
+  }
+
   start(parameters: ReadonlyMap<string, string>): void {
     for (const [, name, value] of (parameters.get("options") ?? "").matchAll(/(?:-c\s*|--)([^=\s]+)=((?:\\.|\S)*)/g)) {
-      this.defaults.set(name!.replaceAll("-", "_"), value!.replace(/\\(.)/g, "$1"));
+      this.defaults.push([name!.replaceAll("-", "_"), value!.replace(/\\(.)/g, "$1")]);
     }
-    for (const [name, value] of parameters) if (!NOT_SETTINGS.includes(name)) this.defaults.set(name, value);
+    for (const [name, value] of parameters) if (!NOT_SETTINGS.includes(name)) this.defaults.push([name, value]);
   }
 }
 
 export class Session {
   /** The names of the application's functions that may write. */
   writers: ReadonlySet<string> = new Set();
+  /** The defaults for new connections, from `ALTER DATABASE` and `ALTER ROLE`. */
+  stored: readonly Setting[] = [];
   readonly #engine: Engine;
-  /** What `ALTER DATABASE` and `ALTER ROLE` had set when the server started. */
-  readonly #stored: readonly [name: string, value: string][];
   readonly #statements: PreparedStatements;
   readonly #states = new Set<SessionState>();
   /** The SQL that established the engine's current settings, or null after a client has changed them. */
@@ -45,24 +51,19 @@ export class Session {
   /** The settings that the holder has reset. */
   #resetNames: string[] = [];
   #hasUnlistened = false;
-  #hasCreated = false;
+  #hasChangedCatalog = false;
   /** The source of the functions that may change a setting. If there are any, so may every statement. */
   #setters = "";
 
   constructor(engine: Engine) {
     this.#engine = engine;
     this.#statements = new PreparedStatements(engine);
-    this.#stored = engine.query(`SELECT split_part(each, '=', 1), substr(each, strpos(each, '=') + 1)
-      FROM pg_catalog.pg_db_role_setting, unnest(setconfig) each
-      WHERE setrole IN (0, 'postgres'::regrole)
-        AND setdatabase IN (0, (SELECT oid FROM pg_catalog.pg_database WHERE datname = current_database()))
-      ORDER BY setrole, setdatabase`) as [string, string][];
-    this.#readFunctions();
+    this.#readCatalog();
   }
 
   /** Applies a connection's settings. No transaction may be open. Returns the error if one is invalid. */
   enter({ defaults, settings }: SessionState): SqlError | undefined {
-    const all = [...this.#stored, ...defaults, ...settings];
+    const all = [...defaults, ...settings];
     // The user may lack the privilege for the other settings, so it changes last.
     const users = USER_SETTINGS.flatMap((user) => all.filter(([name]) => name === user).slice(-1));
     const sql = [...all.filter(([name]) => !USER_SETTINGS.includes(name)), ...users]
@@ -78,7 +79,7 @@ export class Session {
 
   /** Saves what a connection has changed. No transaction may be open. */
   leave(state: SessionState): void {
-    if (this.#hasCreated) this.#readFunctions();
+    if (this.#hasChangedCatalog) this.#readCatalog();
     if (this.#hasChangedSettings || this.#setters !== "") {
       state.settings = this.#readSettings(state);
       this.#applied = null;
@@ -104,7 +105,7 @@ export class Session {
       this.#resetNames.push(...resetNamesIn(statement?.sql ?? ""));
       for (const name of settingNamesIn(text)) state.customNames.add(name);
     }
-    this.#hasCreated ||= /\b(CREATE|DO)\b/.test(tags);
+    this.#hasChangedCatalog ||= /\b(CREATE|ALTER|DO|CALL)\b/.test(tags);
     for (const { listens, channel } of tags.includes("LISTEN") ? subscriptionsOf(statement?.sql ?? "") : []) {
       if (channel === null) state.channels.clear();
       else state.channels[listens ? "add" : "delete"](channel);
@@ -135,9 +136,9 @@ export class Session {
     return response;
   }
 
-  /** Commits the implicit transaction of a statement. Returns the error and the notifications that this causes. */
+  /** Commits the implicit transaction of a statement, if it has one. */
   sync(): Message[] {
-    return this.#engine.send(SYNC).filter(({ type }) => type !== "Z");
+    return this.#engine.send(SYNC);
   }
 
   /** Rolls back, also in the middle of a statement. Returns the pending notifications of earlier transactions. */
@@ -167,13 +168,18 @@ export class Session {
     for (const name of customNames) if (!defined.has(name.toLowerCase())) customNames.delete(name);
     // The engine does not know a connection's defaults, so a reset leaves an empty value instead of the default.
     const overridesDefault = (name: string): boolean =>
-      [...this.#stored, ...defaults].some(([each]) => each.toLowerCase() === name) &&
+      defaults.some(([each]) => each.toLowerCase() === name) &&
       !this.#resetNames.some((each) => each === name || each === "all");
     const kept = rows.filter(([name, , isEmpty]) => isEmpty === "f" || overridesDefault(name));
     return new Map(kept.map(([name, value]) => [name, value]));
   }
 
-  #readFunctions(): void {
+  #readCatalog(): void {
+    this.stored = this.#engine.query(`SELECT split_part(each, '=', 1), substr(each, strpos(each, '=') + 1)
+      FROM pg_catalog.pg_db_role_setting, unnest(setconfig) each
+      WHERE setrole IN (0, 'postgres'::regrole)
+        AND setdatabase IN (0, (SELECT oid FROM pg_catalog.pg_database WHERE datname = current_database()))
+      ORDER BY setrole, setdatabase`) as [string, string][];
     const functions = this.#engine.query(`SELECT proname, concat(prosrc, pg_get_function_sqlbody(oid)), provolatile
       FROM pg_catalog.pg_proc WHERE oid >= ${FIRST_USER_OID} AND probin IS NULL`) as [string, string, string][];
     this.#setters = functions
@@ -181,7 +187,7 @@ export class Session {
       .filter(maySet)
       .join(" ");
     this.writers = writersAmong(functions.filter(([, , volatility]) => volatility === "v"));
-    this.#hasCreated = false;
+    this.#hasChangedCatalog = false;
   }
 
   /** `UNLISTEN` acts on the channels of all connections. */

@@ -28,8 +28,9 @@ test.for([
   ["DO $$ BEGIN IF EXISTS (SELECT FROM pg_type) THEN CREATE TYPE a AS ENUM (); END IF; END $$", false],
   ["SELECT (SELECT count(*) FROM t) FROM pg_type", false],
   ["SELECT * FROM pg_type a, t", false],
+  ["SELECT pg_try_advisory_lock(1) FROM pg_type", false],
   ["SELECT FROM pg_type; COMMIT", false],
-] as const)("%s may run inside another transaction: %s", ([sql, expected]) => expect(readsTypes(sql)).toBe(expected));
+] as const)("%s need not wait for a transaction: %s", ([sql, expected]) => expect(readsTypes(sql)).toBe(expected));
 
 test("finds no channel in a comment", () => {
   expect(subscriptionsOf("-- start to listen\nLISTEN k")).toEqual([{ listens: true, channel: "k" }]);

@@ -40,7 +40,11 @@ function callsAny(sql: string, names: ReadonlySet<string>): boolean {
 export function readsTypes(sql: string): boolean {
   const code = codeOf(sql);
   const readsOthers = /\b(from|join)\s+(?!\s|pg_)|\bfrom\s+[\w.]+(\s+\w+){0,2}\s*,/i.test(code);
-  return /^select\b[^;]*\bfrom\s+(pg_catalog\.)?pg_type\b[^;]*;?$/i.test(code) && !readsOthers;
+  return (
+    /^select\b[^;]*\bfrom\s+(pg_catalog\.)?pg_type\b[^;]*;?$/i.test(code) &&
+    !readsOthers &&
+    !/advisory|sleep/i.test(sql)
+  );
 }
 
 export function beginsTransaction(sql: string): boolean {
@@ -49,7 +53,8 @@ export function beginsTransaction(sql: string): boolean {
 
 /** The engine cannot wait for the client's data in the middle of a statement. */
 export function copiesFromClient(sql: string): boolean {
-  return /(^|;)\s*copy\b[^;]*\bfrom\s+stdin\b/i.test(codeOf(sql));
+  const code = codeOf(sql);
+  return /\bcopy\b/i.test(code) && /\bfrom\s+std(in|out)\b/i.test(code);
 }
 
 /** Returns the `LISTEN` and `UNLISTEN` commands in order. The channel of `UNLISTEN *` is null. */

@@ -79,3 +79,7 @@ export function errorOf(response: readonly Message[]): SqlError | undefined {
 export function errorMessage({ code, message: text }: SqlError, severity = "ERROR"): Message {
   return message("E", `S${severity}`, `V${severity}`, `C${code}`, `M${text}`, "");
 }
+
+export function channelOf(notification: Message): string {
+  return splitString(notification.body.subarray(4))[0];
+}
