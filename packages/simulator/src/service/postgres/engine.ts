@@ -29,7 +29,7 @@ const SETTINGS = ["shared_buffers=16MB", "max_stack_depth=400kB", "timezone=UTC"
 const STATEMENT_MS_MAX = 20_000;
 /** Minimum step between two readings of the clock. Rounding can cancel a step of 1 µs. */
 const WALL_STEP_US = 2;
-/** The time of the setup. Readings of the clock advance it, and its rows must not be newer than a run. */
+/** The time of the setup. Readings of the clock advance it, which should not delay the clock of a run. */
 const SETUP_MS = -1000;
 const TIMESTAMP_OID = 1114;
 const ENOENT = 44;
@@ -45,7 +45,7 @@ export class Engine {
   /** The server's response to a client that has authenticated. */
   greeting: readonly Message[] = [];
   #sleptMs = 0;
-  /** The last reading of the wall clock. */
+  /** The last reading of the wall clock. It is part of a snapshot, so that no row is dated in the future. */
   #wallUs = 0;
   /** The first transaction id whose outcome {@link takeHasCommitted} has not reported. */
   #unreportedXid = 0;
@@ -62,6 +62,7 @@ export class Engine {
     const engine = idle.pop() ?? (await new Engine().#start());
     engine.clock = () => SETUP_MS;
     engine.#restoreEmpty();
+    engine.#wallUs = 0;
     engine.seed(0);
     return engine;
   }
@@ -91,13 +92,16 @@ export class Engine {
 
   /** Returns a function that restores the current state. */
   snapshot(): () => void {
-    return takeSnapshot(this.#pglite.Module as never);
+    const [restore, wallUs] = [takeSnapshot(this.#pglite.Module as never), this.#wallUs];
+    return () => {
+      restore();
+      this.#wallUs = wallUs;
+    };
   }
 
   seed(seed: number): void {
     this.#random = new RandomStreams(seed).stream("postgres");
     this.#sleptMs = 0;
-    this.#wallUs = 0;
     this.#unreportedXid = Number(this.#transactions._ReadNextFullTransactionId());
     this.query(`SELECT setseed(${this.#random.below(2 ** 30) / 2 ** 30})`);
   }

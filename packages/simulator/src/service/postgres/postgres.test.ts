@@ -585,6 +585,37 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
     await expect(simulation).rejects.toThrow(/the check waits for a database statement of app-1[\s\S]*86400/);
   });
 
+  test("ends a check that polls, by the signal or by a limit", async () => {
+    const controller = new AbortController();
+    const poll = async ({ sql }: RunResult) => {
+      while ((await sql("TABLE t")).length === 0);
+    };
+    const check = (result: RunResult) => {
+      setTimeout(() => controller.abort(new Error("too late")), 100);
+      return poll(result);
+    };
+    await expect(resultOf(() => 1, { check, signal: controller.signal })).rejects.toThrow(/^too late$/);
+    await expect(resultOf(() => 1, { check: poll })).rejects.toThrow(/the check repeated a statement/);
+  });
+
+  test("does not date a row of the setup in the future", async () => {
+    const setup = "SELECT pg_sleep(5); CREATE TABLE t AS SELECT clock_timestamp() AS at, $$copy from stdin$$";
+    const body = async (context: ProcessContext) => first(await connect(context), "SELECT at < now() FROM t");
+    expect(await resultOf(body, { postgres: { setup } })).toBe(true);
+  });
+
+  test("databaseDelays holds up one statement, which then succeeds", async () => {
+    const body = async (context: ProcessContext) => {
+      const client = await connect(context);
+      for (;;) {
+        const startMs = Date.now();
+        const { rowCount } = await client.query("INSERT INTO t VALUES (1)");
+        if (Date.now() - startMs >= 200) return rowCount;
+      }
+    };
+    expect(await resultOf(body, { faults: ["databaseDelays"] })).toBe(1);
+  });
+
   test("ends an endless statement of the check", async () => {
     const endless = "DO $$ BEGIN LOOP END LOOP; END $$";
     await expect(resultOf(() => 1, { check: ({ sql }) => sql(endless).catch(() => {}) })).rejects.toThrow(

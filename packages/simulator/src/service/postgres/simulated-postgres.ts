@@ -1,5 +1,6 @@
 /** The database server of one run. It is a simulated process, so that the watchdog ends an endless statement. */
-import { types } from "node:util";
+import { setImmediate } from "node:timers/promises";
+import { inspect, types } from "node:util";
 import type { PeerAddress } from "@chronik/transport-tcp";
 import type { VirtualProcess } from "../../sandbox/virtual-process.ts";
 import { markRows } from "../checks.ts";
@@ -14,6 +15,11 @@ const PASSWORD = "postgres";
 export const POSTGRES_URL: string = `postgres://postgres:${PASSWORD}@${POSTGRES_ADDRESS.host}:${POSTGRES_ADDRESS.port}/postgres`;
 
 const POLL_MS_MAX = 500;
+/** Real time after which a check that repeats a statement is taken to wait for a change. */
+const REPEAT_MS_MAX = 20_000;
+const POLLING =
+  `the check repeated a statement for more than ${REPEAT_MS_MAX / 1000} s. The database does not change during a ` +
+  "check, so assert once; the simulator calls the check again later.";
 
 export class SimulatedPostgres {
   readonly server: PostgresServer;
@@ -46,13 +52,20 @@ export class SimulatedPostgres {
   async read<Result>(body: (sql: Sql) => Promise<Result>, wait: (ms: number) => Promise<void>): Promise<Result> {
     const { server } = this;
     const connection = server.connect({ name: "the check", send: () => {}, end: () => {} });
-    const state = { isGranted: false, isOver: false };
+    const state = { isGranted: false, isOver: false, isPolling: false };
+    const firstRunsMs = new Map<string, number>();
     server.submit(connection, { kind: "reserve", granted: () => Object.assign(state, { isGranted: true }) });
     for (let delayMs = 4; !state.isGranted; delayMs = Math.min(POLL_MS_MAX, 2 * delayMs)) await wait(delayMs);
     let last: Promise<unknown> = Promise.resolve();
     const sql = <Row>(text: string, parameters: readonly unknown[] = []): Promise<Row[]> => {
       const site = new Error();
-      const rows = last.then(() => {
+      const rows = last.then(async () => {
+        // Lets the signal's timer fire.
+        await setImmediate();
+        const key = inspect([text, parameters], { depth: null, maxArrayLength: null, maxStringLength: null });
+        if (!firstRunsMs.has(key)) firstRunsMs.set(key, performance.now());
+        state.isPolling ||= performance.now() - firstRunsMs.get(key)! > REPEAT_MS_MAX;
+        if (state.isPolling) throw new Error(POLLING);
         if (state.isOver) throw new Error("sql() was called after the check had ended; await its result");
         return this.#select<Row>(text, parameters).catch((error: Error) => {
           // The report names the line of the check.
@@ -67,6 +80,7 @@ export class SimulatedPostgres {
       await last;
       state.isOver = true;
     });
+    if (state.isPolling) throw new RunFailure("limit", POLLING);
     // Throws if a statement was terminated, even if the check has caught the error.
     this.#engine.query("");
     this.#engine.takeSleptMs();

@@ -53,7 +53,7 @@ export function beginsTransaction(sql: string): boolean {
 
 /** The engine cannot wait for the client's data in the middle of a statement. */
 export function copiesFromClient(sql: string): boolean {
-  const code = codeOf(sql);
+  const code = sql.replace(QUOTED, " ");
   return /\bcopy\b/i.test(code) && /\bfrom\s+std(in|out)\b/i.test(code);
 }
 
