@@ -47,16 +47,17 @@ function omittedFromRetry(
     (each) => each.process === process && each.node === leader && isAcknowledged(each) && each.atMs === first.atMs,
   );
   const sequel = later.slice(at).find((each) => isWrite(each) || ["exit", "leave", "commit"].includes(each.kind));
-  const hasResolved =
-    sequel !== undefined &&
-    sequel.kind !== "exit" &&
-    sequel.kind !== "leave" &&
-    sequel.atMs > moved.atMs + BACKOFF_MS_MIN;
-  if (sibling === undefined || !hasResolved) return undefined;
+  if (sibling === undefined || sequel === undefined || sequel.kind === "exit" || sequel.kind === "leave")
+    return undefined;
+  // An early sequel is either the handling of an error or unrelated work, such as a consumer beside an outbox relay.
+  const condition =
+    sequel.atMs > moved.atMs + BACKOFF_MS_MIN
+      ? "Unless your code ignores an error of send(),"
+      : "First check whether your code ignores an error of send(). If it does not,";
   return {
     activities: [sibling, last],
     remark:
-      "Unless your code ignores an error of send(), a known bug in the client, KafkaJS 2.2.4, lost these records. " +
+      `${condition} a known bug in the client, KafkaJS 2.2.4, lost these records. ` +
       `${partition} moved from broker ${last.node} to broker ${leader}, which had already acknowledged its part of the ` +
       `send at ${timeText(first.atMs)}. KafkaJS then omits the partition from its retry, and send() still resolves. ` +
       'To avoid this, send to one partition at a time. See "KafkaJS 2.2.4 loses a batch" in troubleshooting-clients.md.',

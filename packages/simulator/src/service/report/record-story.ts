@@ -210,7 +210,7 @@ function conclusionOf(
   if (commits.length === 0)
     return `${deliveries}, but ${output} was never written, and it was not committed.${retried}`;
   if (stored !== undefined && stored.atMs < commits[0]!.atMs) {
-    return `${name} updated the ${target} and was committed, but ${output} was never written. Review the step that follows this update.`;
+    return `${name} updated the ${target} and was committed, but ${output} was never written.`;
   }
   return `${name} was committed although ${output} had not been written, so it was not delivered again.`;
 }

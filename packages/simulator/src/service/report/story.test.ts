@@ -164,7 +164,7 @@ test("names the bug of KafkaJS only if the partition moved to a broker that had 
   const last = (send: object, leaders: object) => told(lost, [FETCH, SIBLING, send, leaders, COMMIT]).at(-1);
   expect(last(REJECTED, movedTo(2))).toMatch(/KafkaJS 2.2.4 loses a batch/);
   const withoutBackoff = { ...movedTo(2), atMs: 4999 };
-  expect(last(REJECTED, withoutBackoff)).toMatch(/was committed although/);
+  expect(last(REJECTED, withoutBackoff)).toMatch(/^First check whether your code ignores an error/);
   expect(last({ ...REJECTED, atMs: 3005 }, movedTo(2))).toMatch(/was committed although/);
   expect(last(REJECTED, movedTo(3))).toMatch(/was committed although/);
   expect(last({ ...REJECTED, version: 11 }, movedTo(2))).toMatch(/was committed although/);
