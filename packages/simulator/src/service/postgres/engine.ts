@@ -4,18 +4,15 @@
  */
 import { dirname } from "node:path";
 import { fileURLToPath } from "node:url";
-import { createContext, Script } from "node:vm";
-import { systemErrorCode } from "@chronik/common";
 import type { PGlite } from "@electric-sql/pglite";
 import { WALL_START_MS } from "../../machine/sim-clock.ts";
 import { mainGlobal, sharedState } from "../../sandbox/realms.ts";
-import { execution } from "../../sandbox/virtual-process.ts";
 import { RandomStreams } from "../../world/random-streams.ts";
-import { RunFailure } from "../failure.ts";
 import { LOCK_FUNCTIONS, LOCKS_DIRECTORY } from "./advisory-locks.ts";
 import { arrayLiteral, localTimestamp } from "./literals.ts";
 import { SLEEP_FUNCTIONS, sleepMsOf } from "./sleep.ts";
 import { type FileSystem, takeSnapshot } from "./snapshot.ts";
+import { StatementGuard } from "./statement-guard.ts";
 import { errorOf, type Message, message, messagesOf, rowOf } from "./wire.ts";
 
 const PACKAGE = "@electric-sql/pglite";
@@ -26,7 +23,6 @@ const LIBRARIES = "/pglite/lib/postgresql";
 const LOADED_LIBRARIES = ["plpgsql", "dict_snowball", ...EXTENSIONS.map((name) => name.replace("uuid_", "uuid-"))];
 /** Every run restores the memory, so it is kept small. PostgreSQL should run out of stack before JavaScript does. */
 const SETTINGS = ["shared_buffers=16MB", "max_stack_depth=400kB", "timezone=UTC", 'search_path="$user", public'];
-const STATEMENT_MS_MAX = 20_000;
 /** Minimum step between two readings of the clock. Rounding can cancel a step of 1 µs. */
 const WALL_STEP_US = 2;
 /** The time of the setup. Readings of the clock advance it, which should not delay the clock of a run. */
@@ -44,15 +40,12 @@ export class Engine {
   onLock = (_operation: string): boolean => true;
   /** The server's response to a client that has authenticated. */
   greeting: readonly Message[] = [];
+  readonly guard = new StatementGuard();
   #sleptMs = 0;
   /** The last reading of the wall clock. It is part of a snapshot, so that no row is dated in the future. */
   #wallUs = 0;
   /** The first transaction id whose outcome {@link takeHasCommitted} has not reported. */
   #unreportedXid = 0;
-  /** Stays set if a statement is terminated, after which the engine is unusable. */
-  #isExecuting = false;
-  /** What terminated that statement, unless it was the simulation's watchdog. */
-  #failure: unknown;
   #pglite!: PGlite;
   #random = new RandomStreams(0).stream("postgres");
   #restoreEmpty = (): void => {};
@@ -68,7 +61,7 @@ export class Engine {
   }
 
   release(): void {
-    if (!this.#isExecuting) idle.push(this);
+    if (this.guard.isUsable) idle.push(this);
   }
 
   /** Returns the time that statements have spent in `pg_sleep` since the last call. */
@@ -124,7 +117,14 @@ export class Engine {
     const values = parameters.map((each) =>
       Array.isArray(each) ? Object.assign([...each], { toString: () => arrayLiteral(each) }) : each,
     );
-    return (await this.#pglite.query<Row>(text, values)).rows;
+    const wallUs = this.#wallUs;
+    this.guard.sql = text;
+    try {
+      return (await this.#pglite.query<Row>(text, values)).rows;
+    } finally {
+      // A sleep of the test must not move the clock of the run.
+      [this.#wallUs, this.#sleptMs] = [wallUs, 0];
+    }
   }
 
   get #transactions(): TransactionFunctions {
@@ -142,7 +142,7 @@ export class Engine {
     const startParams = [...Class.defaultStartParams, ...SETTINGS.flatMap((setting) => ["-c", setting])];
     const serializers = { [TIMESTAMP_OID]: localTimestamp };
     this.#pglite = await Class.create({ extensions: { ...extensions, host: host as never }, startParams, serializers });
-    this.#limitStatements();
+    this.guard.install(this.#pglite);
     // A snapshot does not cover the loader's state, so no library may be loaded after the first one.
     const { FS } = this.#pglite.Module;
     for (const name of FS.readdir(LIBRARIES).filter((each: string) => each.endsWith(".so"))) {
@@ -154,29 +154,6 @@ export class Engine {
     this.greeting = this.send(startup);
     this.#restoreEmpty = this.snapshot();
     return this;
-  }
-
-  /** A statement blocks the thread, so no signal can end it. In a simulated process, the watchdog does. */
-  #limitStatements(): void {
-    const execute = this.#pglite.execProtocolRawSync.bind(this.#pglite);
-    const [context, script] = [createContext({}), new Script("run()")];
-    const limit = (): RunFailure =>
-      new RunFailure("limit", `a statement of the check or the setup ran for more than ${STATEMENT_MS_MAX / 1000} s`);
-    this.#pglite.execProtocolRawSync = (bytes) => {
-      if (this.#isExecuting) throw this.#failure ?? limit();
-      this.#isExecuting = true;
-      context.run = () => execute(bytes);
-      try {
-        const response = execution.running
-          ? context.run()
-          : script.runInContext(context, { timeout: STATEMENT_MS_MAX });
-        this.#isExecuting = false;
-        return response;
-      } catch (error) {
-        this.#failure = systemErrorCode(error) === "ERR_SCRIPT_EXECUTION_TIMEOUT" ? limit() : error;
-        throw this.#failure;
-      }
-    };
   }
 
   /** Gives PostgreSQL the simulated clock, seeded random bytes, and the directory for advisory locks and sleeps. */

@@ -1,4 +1,3 @@
-import { RunFailure } from "../failure.ts";
 import type { Connection, Task } from "./connection.ts";
 import type { Commands } from "./requests.ts";
 import type { Session } from "./session.ts";
@@ -30,12 +29,6 @@ export function exchange(
   }
   const status = statusOf(response);
   if (status !== undefined) return { response, status };
-  if (messages.at(-1)!.type !== "H") {
-    throw new RunFailure(
-      "limit",
-      `PGlite crashed, as it does on deeply nested input, in ${statement?.sql.slice(0, 200)}`,
-    );
-  }
   // A driver that only asks for a statement's types must not stall the others until it executes it.
   const onlyPrepares = isFirst && !messages.some(({ type }) => type === "B");
   if (!(isBuffered || onlyPrepares) || errorOf(response) !== undefined) return { response, status };

@@ -39,6 +39,8 @@ export class PostgresStream implements ByteStream {
   /** Null once the connection is closed for the client. */
   #handlers: StreamHandlers | null = null;
   #hasUncommitted = false;
+  /** Time waited since the last recorded statement. A driver may prepare a statement in a request of its own. */
+  #waitedMs = 0;
   /** When the last request and the last response arrive. Neither overtakes another. */
   #requestMs = 0;
   #responseMs = 0;
@@ -150,11 +152,14 @@ export class PostgresStream implements ByteStream {
   }
 
   #eventOf(execution: Execution): Omit<QueryEvent, "response"> | undefined {
-    const { commands, response, isInTransaction, hasCommitted, waitedMs } = execution;
+    const { commands, response, isInTransaction, hasCommitted } = execution;
+    const waitedMs = this.#waitedMs + execution.waitedMs;
+    this.#waitedMs = waitedMs;
     const error = errorOf(response) ?? null;
     const isImplicitCommit = hasCommitted && !commands.executes;
     const statement = isImplicitCommit ? IMPLICIT_COMMIT : commands.statement;
     if (statement === null || !(commands.executes || isImplicitCommit || error !== null)) return undefined;
+    this.#waitedMs = 0;
     const isWrite = isImplicitCommit || this.#effects.has(commands.messages);
     const rows = response.filter(({ type }) => type === "D");
     return {

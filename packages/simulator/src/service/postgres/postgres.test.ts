@@ -335,11 +335,19 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
     expect(await resultOf(body, { postgres: { setup } })).toEqual([1, "42P01", 1]);
   });
 
-  test("accepts a list of 500 row values, and an array of an enum in the check", async () => {
-    const rows = Array.from({ length: 500 }, (_, n) => `(${n}, 'ok')`);
+  test("ends the run if a statement overflows PGlite's stack, in a process or in a check", async () => {
+    const text = `SELECT FROM t WHERE (n, $1::int) IN (${Array.from({ length: 2000 }, (_, n) => `(${n}, 1)`)})`;
+    const body = async (context: ProcessContext) => (await (await connect(context)).query(text, [1])).rowCount;
+    const crash = /PGlite crashed with RangeError.* in SELECT FROM t/;
+    await expect(resultOf(body)).rejects.toThrow(crash);
+    await expect(resultOf(() => 1, { check: ({ sql }) => sql(text, [1]).catch(() => {}) })).rejects.toThrow(crash);
+  });
+
+  test("accepts a list of 200 row values with parameters, and an array of an enum in the check", async () => {
+    const rows = Array.from({ length: 200 }, (_, n) => `(${n}, $1::mood)`);
     const postgres = { setup: "CREATE TYPE mood AS ENUM ('ok'); CREATE TABLE t AS SELECT 7 AS n, 'ok'::mood AS m" };
     const body = async (context: ProcessContext) =>
-      first(await connect(context), `SELECT n FROM t WHERE (n, m) IN (${rows})`);
+      (await (await connect(context)).query(`SELECT n FROM t WHERE (n, m) IN (${rows})`, ["ok"])).rows[0].n;
     await resultsOf(body, {
       postgres,
       async check({ store, sql }) {
@@ -440,11 +448,12 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
 
   test("warns if a failure may be due to waiting for the session", async () => {
     const body = async (context: ProcessContext) => {
-      const [one, two] = [await connect(context), await connect(context)];
+      const [one, sql] = [await connect(context), postgres(context.postgresUrl, { max: 1 })];
+      await sql`SELECT`;
       await one.query("BEGIN");
-      await Promise.all([two.query("SELECT"), sleep(1500).then(() => one.query("COMMIT"))]);
+      await Promise.all([sql`SELECT ${1}::int`, sleep(500).then(() => one.query("COMMIT"))]);
     };
-    await expect(resultOf(body)).rejects.toThrow(/Statements waited up to 1.5 s/);
+    await expect(resultOf(body)).rejects.toThrow(/Statements waited up to 0\.[56] s/);
   });
 
   test("loads a dump, applies the database's settings, and rejects a conversion", async () => {

@@ -93,6 +93,7 @@ export class Session {
   /** Returns the response. @param error If given, the statement fails with it instead of running. */
   execute(state: SessionState, { messages, statement }: Commands, error?: SqlError): Message[] {
     this.#states.add(state);
+    if (statement !== null) this.#engine.guard.sql = statement.sql;
     const response = messages.flatMap((each) => {
       if (error === undefined || !isExecution(each)) return this.#statements.send(state.prepared, each);
       const parts = this.#engine.send(FAILING[each.type === "Q" ? "Q" : "P"]);

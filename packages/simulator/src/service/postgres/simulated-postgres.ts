@@ -83,7 +83,6 @@ export class SimulatedPostgres {
     if (state.isPolling) throw new RunFailure("limit", POLLING);
     // Throws if a statement was terminated, even if the check has caught the error.
     this.#engine.query("");
-    this.#engine.takeSleptMs();
     this.process.post(() => server.submit(connection, { kind: "end" }));
     return result;
   }

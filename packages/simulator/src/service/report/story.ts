@@ -22,6 +22,8 @@ export interface Story {
 }
 
 const LINES_MAX = 20;
+/** Shorter waits occur in most runs, because the check holds the database while it reads the topics. */
+const DATABASE_WAIT_MS_MIN = 300;
 /** Number of activities that are shown on each side of a fault, if there is no record to follow. */
 const CONTEXT = 3;
 const WORK: ReadonlySet<Activity["kind"]> = new Set([
@@ -162,7 +164,7 @@ function slowHandler({ faults }: Run, story: readonly Activity[]): string[] {
 /** Warns of the longest wait, which a real database might not have had. */
 function databaseWait({ failure }: Run, all: readonly Activity[]): Finding[] {
   const [longest] = all.filter((each) => each.kind === "query").sort((one, other) => other.waitedMs - one.waitedMs);
-  if (longest === undefined || longest.waitedMs < 1000 || failure?.kind === "limit") return [];
+  if (longest === undefined || longest.waitedMs < DATABASE_WAIT_MS_MIN || failure?.kind === "limit") return [];
   const remark =
     `Statements waited up to ${durationText(longest.waitedMs)} for other connections, because the simulated database runs one ` +
     "transaction at a time. If that caused a timeout or slow progress, a real database may not have this failure.";
