@@ -114,7 +114,7 @@ export function digestOf(entry: JournalEntry): number {
   return hash;
 }
 
-/** Returns everything that a process sent to or received from the store, the database or a handler. */
+/** Returns the data of a store write or a statement, or the request and the status of an HTTP call. */
 export function contentOf(entry: JournalEntry): string {
   if (entry.kind === "store") return entry.writes.map(([key, json]) => `${key} = ${json}`).join(", ");
   if (entry.kind === "http") return `${entry.method} ${entry.url} ${entry.body} -> ${entry.status}`;

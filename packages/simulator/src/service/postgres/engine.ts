@@ -25,7 +25,7 @@ const LOADED_LIBRARIES = ["plpgsql", "dict_snowball", ...EXTENSIONS.map((name) =
 const SETTINGS = ["shared_buffers=16MB", "max_stack_depth=400kB", "timezone=UTC", 'search_path="$user", public'];
 /** Minimum step between two readings of the clock. Rounding can cancel a step of 1 µs. */
 const WALL_STEP_US = 2;
-/** The time of the setup. Readings of the clock advance it, which should not delay the clock of a run. */
+/** The time of the setup. Sleeps and readings advance its clock, but only until the time at which a run starts. */
 const SETUP_MS = -1000;
 const TIMESTAMP_OID = 1114;
 const ENOENT = 44;
@@ -42,7 +42,7 @@ export class Engine {
   greeting: readonly Message[] = [];
   readonly guard = new StatementGuard();
   #sleptMs = 0;
-  /** The last reading of the wall clock. It is part of a snapshot, so that no row is dated in the future. */
+  /** The last reading of the wall clock. */
   #wallUs = 0;
   /** The first transaction id whose outcome {@link takeHasCommitted} has not reported. */
   #unreportedXid = 0;
@@ -55,7 +55,6 @@ export class Engine {
     const engine = idle.pop() ?? (await new Engine().#start());
     engine.clock = () => SETUP_MS;
     engine.#restoreEmpty();
-    engine.#wallUs = 0;
     engine.seed(0);
     return engine;
   }
@@ -64,9 +63,9 @@ export class Engine {
     if (this.guard.isUsable) idle.push(this);
   }
 
-  /** Returns the time that statements have spent in `pg_sleep` since the last call. */
+  /** Returns the time that statements have spent since the last call, in `pg_sleep` or by reading the clock often. */
   takeSleptMs(): number {
-    const sleptMs = this.#sleptMs;
+    const sleptMs = Math.max(this.#sleptMs, Math.floor(this.#wallUs / 1000 - WALL_START_MS - this.clock()));
     this.#sleptMs = 0;
     return sleptMs;
   }
@@ -85,16 +84,13 @@ export class Engine {
 
   /** Returns a function that restores the current state. */
   snapshot(): () => void {
-    const [restore, wallUs] = [takeSnapshot(this.#pglite.Module as never), this.#wallUs];
-    return () => {
-      restore();
-      this.#wallUs = wallUs;
-    };
+    return takeSnapshot(this.#pglite.Module as never);
   }
 
   seed(seed: number): void {
     this.#random = new RandomStreams(seed).stream("postgres");
     this.#sleptMs = 0;
+    this.#wallUs = 0;
     this.#unreportedXid = Number(this.#transactions._ReadNextFullTransactionId());
     this.query(`SELECT setseed(${this.#random.below(2 ** 30) / 2 ** 30})`);
   }
@@ -163,6 +159,7 @@ export class Engine {
     // Two transactions must not get the same timestamp, although no simulated time may pass between them.
     const wallMs = (): number => {
       this.#wallUs = Math.max(Math.round(nowMs() * 1000), this.#wallUs + WALL_STEP_US);
+      if (this.clock() === SETUP_MS) this.#wallUs = Math.min(this.#wallUs, WALL_START_MS * 1000);
       return this.#wallUs / 1000;
     };
     const randomByte = (): number => this.#random.below(256);

@@ -110,10 +110,10 @@ export class PostgresStream implements ByteStream {
     }
     caller.process.whenRunning(() => {
       if (this.#handlers === null) return;
-      if (kind !== "read" && !isEffect) return this.#send(request);
+      if (kind === null) return this.#send(request);
       const kinds = ["databaseDelays", "databaseDisconnects", "databaseErrors"] as const;
       // An error replaces the whole text, so a transaction that it begins would not be left aborted.
-      const sparesErrors = kind === "commit" || beginsTransaction(statement!.sql);
+      const sparesErrors = (kind !== "read" && kind !== "write") || beginsTransaction(statement!.sql);
       const fault = caller.fault(sparesErrors ? kinds.slice(0, 2) : kinds, isEffect);
       if (fault?.kind === "databaseDisconnects") {
         const none = { result: null, error: null, returned: [], digest: "", waitedMs: 0, isInTransaction: false };

@@ -359,7 +359,7 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
     });
   });
 
-  test("does not run the pipeline of a connection that closes while it waits for a lock", async () => {
+  test("runs the statements of a connection that closes while it waits for a lock, once the lock is free", async () => {
     const body = async (context: ProcessContext) => {
       const client = await connect(context);
       await client.query("SELECT pg_advisory_lock(1)");
@@ -368,9 +368,12 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
       const pipeline = Promise.allSettled([sql`SELECT pg_advisory_lock(1)`, sql`INSERT INTO t VALUES (1)`]);
       await sleep(100);
       await Promise.all([sql.end({ timeout: 0 }), pipeline, sleep(100)]);
-      return first(client, "SELECT count(*)::int FROM t");
+      const count = () => first(client, "SELECT count(*)::int FROM t");
+      const before = await count();
+      await client.query("SELECT pg_advisory_unlock(1)");
+      return [before, await count(), await first(client, "SELECT pg_try_advisory_lock(1)")];
     };
-    expect(await resultOf(body)).toBe(0);
+    expect(await resultOf(body)).toEqual([0, 1, true]);
   });
 
   test("gives each transaction of a pipeline its own time", async () => {
@@ -604,13 +607,19 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
       return poll(result);
     };
     await expect(resultOf(() => 1, { check, signal: controller.signal })).rejects.toThrow(/^too late$/);
-    await expect(resultOf(() => 1, { check: poll })).rejects.toThrow(/the check repeated a statement/);
+    const retry = (result: RunResult): Promise<void> => poll(result).catch(() => retry(result));
+    await expect(resultOf(() => 1, { check: retry })).rejects.toThrow(/the check was still running statements/);
   });
 
-  test("does not date a row of the setup in the future", async () => {
+  test("keeps its clock with the process's after a setup that sleeps, and after many readings", async () => {
     const setup = "SELECT pg_sleep(5); CREATE TABLE t AS SELECT clock_timestamp() AS at, $$copy from stdin$$";
-    const body = async (context: ProcessContext) => first(await connect(context), "SELECT at < now() FROM t");
-    expect(await resultOf(body, { postgres: { setup } })).toBe(true);
+    const body = async (context: ProcessContext) => {
+      const client = await connect(context);
+      const isPast = await first(client, "SELECT at < now() FROM t");
+      await client.query("SELECT max(clock_timestamp()) FROM generate_series(1, 100000)");
+      return [isPast, Math.abs(Number(await first(client, "SELECT now()")) - Date.now()) < 10];
+    };
+    expect(await resultOf(body, { postgres: { setup } })).toEqual([true, true]);
   });
 
   test("databaseDelays holds up one statement, which then succeeds", async () => {

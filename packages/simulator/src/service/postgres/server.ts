@@ -106,8 +106,8 @@ export class PostgresServer {
     for (let next = this.#next(); next !== undefined; next = this.#next()) this.#run(next);
   }
 
-  #awaitsLock({ awaitedLock, tasks }: Connection): boolean {
-    return this.#locks.holderOf(awaitedLock) !== undefined && tasks.at(-1)!.task.kind !== "end";
+  #awaitsLock({ awaitedLock }: Connection): boolean {
+    return this.#locks.holderOf(awaitedLock) !== undefined;
   }
 
   #next(): Connection | undefined {
@@ -226,13 +226,8 @@ export class PostgresServer {
     }
   }
 
-  /** The statement has been rolled back, so it can be repeated. */
+  /** The statement has been rolled back, so it can be repeated. As in PostgreSQL, it waits even if its client dies. */
   #awaitLock(connection: Connection, task: Commands): void {
-    if (connection.tasks.at(-1)?.task.kind === "end") {
-      // The client has gone, and its later statements must not run without the lock.
-      connection.tasks.splice(0, connection.tasks.length - 1);
-      return;
-    }
     connection.awaitedLock = this.#locks.deniedKey;
     connection.tasks.unshift({ task, atMs: this.#engine.clock() });
   }

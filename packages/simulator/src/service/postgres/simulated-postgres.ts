@@ -1,6 +1,7 @@
 /** The database server of one run. It is a simulated process, so that the watchdog ends an endless statement. */
 import { setImmediate } from "node:timers/promises";
-import { inspect, types } from "node:util";
+import { types } from "node:util";
+import { abortable } from "@chronik/common";
 import type { PeerAddress } from "@chronik/transport-tcp";
 import type { VirtualProcess } from "../../sandbox/virtual-process.ts";
 import { markRows } from "../checks.ts";
@@ -15,11 +16,11 @@ const PASSWORD = "postgres";
 export const POSTGRES_URL: string = `postgres://postgres:${PASSWORD}@${POSTGRES_ADDRESS.host}:${POSTGRES_ADDRESS.port}/postgres`;
 
 const POLL_MS_MAX = 500;
-/** Real time after which a check that repeats a statement is taken to wait for a change. */
-const REPEAT_MS_MAX = 20_000;
+/** Real time after which a check that still runs statements is taken to wait for a change. */
+const CHECK_MS_MAX = 30_000;
 const POLLING =
-  `the check repeated a statement for more than ${REPEAT_MS_MAX / 1000} s. The database does not change during a ` +
-  "check, so assert once; the simulator calls the check again later.";
+  `the check was still running statements after ${CHECK_MS_MAX / 1000} s. The database does not change during a ` +
+  "check, so assert once instead of polling; the simulator calls the check again later.";
 
 export class SimulatedPostgres {
   readonly server: PostgresServer;
@@ -52,21 +53,22 @@ export class SimulatedPostgres {
   async read<Result>(body: (sql: Sql) => Promise<Result>, wait: (ms: number) => Promise<void>): Promise<Result> {
     const { server } = this;
     const connection = server.connect({ name: "the check", send: () => {}, end: () => {} });
-    const state = { isGranted: false, isOver: false, isPolling: false };
-    const firstRunsMs = new Map<string, number>();
+    const state = { isGranted: false, isOver: false };
     server.submit(connection, { kind: "reserve", granted: () => Object.assign(state, { isGranted: true }) });
     for (let delayMs = 4; !state.isGranted; delayMs = Math.min(POLL_MS_MAX, 2 * delayMs)) await wait(delayMs);
+    const [polling, endMs] = [new AbortController(), performance.now() + CHECK_MS_MAX];
     let last: Promise<unknown> = Promise.resolve();
     const sql = <Row>(text: string, parameters: readonly unknown[] = []): Promise<Row[]> => {
       const site = new Error();
       const rows = last.then(async () => {
         // Lets the signal's timer fire.
         await setImmediate();
-        const key = inspect([text, parameters], { depth: null, maxArrayLength: null, maxStringLength: null });
-        if (!firstRunsMs.has(key)) firstRunsMs.set(key, performance.now());
-        state.isPolling ||= performance.now() - firstRunsMs.get(key)! > REPEAT_MS_MAX;
-        if (state.isPolling) throw new Error(POLLING);
         if (state.isOver) throw new Error("sql() was called after the check had ended; await its result");
+        if (performance.now() > endMs) {
+          polling.abort(new RunFailure("limit", POLLING));
+          // The check might catch an error and try again.
+          return new Promise<never>(() => {});
+        }
         return this.#select<Row>(text, parameters).catch((error: Error) => {
           // The report names the line of the check.
           throw Object.assign(error, { stack: site.stack?.replace(/^.*/, () => errorText(error)) });
@@ -76,11 +78,11 @@ export class SimulatedPostgres {
       // The caller gets the error in a promise of its own, whose rejection is unhandled unless the caller awaits it.
       return rows.then();
     };
-    const result = await body(sql).finally(async () => {
+    const end = async (): Promise<void> => {
       await last;
       state.isOver = true;
-    });
-    if (state.isPolling) throw new RunFailure("limit", POLLING);
+    };
+    const result = await abortable(body(sql).finally(end), polling.signal);
     // Throws if a statement was terminated, even if the check has caught the error.
     this.#engine.query("");
     this.process.post(() => server.submit(connection, { kind: "end" }));
