@@ -154,7 +154,7 @@ async function exchange(process: VirtualProcess, request: Request, body: Buffer 
   const socket = connectTo(process, url, `called fetch() for ${method}`);
   // Node.js frames a body without this header only for some methods.
   const length = body && !request.headers.has("transfer-encoding") && { "content-length": body.length };
-  const headers = { accept: "*/*", host: url.host, ...length, ...Object.fromEntries(request.headers) };
+  const headers = { accept: "*/*", ...length, ...Object.fromEntries(request.headers), host: url.host };
   try {
     const message = await new Promise<IncomingMessage>((resolve, reject) => {
       const options = { method, path: url.pathname + url.search, headers, signal, createConnection: () => socket };

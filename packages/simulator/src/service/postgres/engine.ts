@@ -25,7 +25,7 @@ const LOADED_LIBRARIES = ["plpgsql", "dict_snowball", ...EXTENSIONS.map((name) =
 const SETTINGS = ["shared_buffers=16MB", "max_stack_depth=400kB", "timezone=UTC", 'search_path="$user", public'];
 /** Minimum step between two readings of the clock. Rounding can cancel a step of 1 µs. */
 const WALL_STEP_US = 2;
-/** The time of the setup. Sleeps and readings advance its clock, but only until the time at which a run starts. */
+/** The time of the setup. Readings advance its clock, but only until the time at which a run starts. */
 const SETUP_MS = -1000;
 const TIMESTAMP_OID = 1114;
 const ENOENT = 44;
@@ -187,7 +187,7 @@ export class Engine {
       const locks = FS.mkdir(LOCKS_DIRECTORY);
       const lookup = (_: unknown, operation: string): object => {
         const sleepMs = sleepMsOf(operation);
-        this.#sleptMs += sleepMs ?? 0;
+        if (this.clock() !== SETUP_MS) this.#sleptMs += sleepMs ?? 0;
         if (sleepMs !== null || this.onLock(operation)) return locks;
         throw new FS.ErrnoError(ENOENT);
       };

@@ -8,7 +8,7 @@ import type { Connection, Execution } from "./connection.ts";
 import { type Commands, type Request, RequestReader } from "./requests.ts";
 import { DEADLOCK } from "./server.ts";
 import { POSTGRES_ADDRESS, type SimulatedPostgres } from "./simulated-postgres.ts";
-import { beginsTransaction } from "./sql-text.ts";
+import { beginsTransaction, controlsTransaction } from "./sql-text.ts";
 import { errorOf, rowOf, type SqlError, tagsOf } from "./wire.ts";
 
 const TIMEOUT = { code: "57014", message: "canceling statement due to statement timeout" };
@@ -112,8 +112,8 @@ export class PostgresStream implements ByteStream {
       if (this.#handlers === null) return;
       if (kind === null) return this.#send(request);
       const kinds = ["databaseDelays", "databaseDisconnects", "databaseErrors"] as const;
-      // An error replaces the whole text, so a transaction that it begins would not be left aborted.
-      const sparesErrors = (kind !== "read" && kind !== "write") || beginsTransaction(statement!.sql);
+      // An error replaces the whole text, including a transaction command that PostgreSQL would have completed.
+      const sparesErrors = controlsTransaction(statement!.sql);
       const fault = caller.fault(sparesErrors ? kinds.slice(0, 2) : kinds, isEffect);
       if (fault?.kind === "databaseDisconnects") {
         const none = { result: null, error: null, returned: [], digest: "", waitedMs: 0, isInTransaction: false };

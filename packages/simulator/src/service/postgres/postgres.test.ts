@@ -622,6 +622,23 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
     expect(await resultOf(body, { postgres: { setup } })).toEqual([true, true]);
   });
 
+  test("databaseErrors does not undo the savepoint with which a query starts", async () => {
+    const body = async (context: ProcessContext) => {
+      const client = await connect(context);
+      await client.query("BEGIN");
+      for (let n = 0; n < 100; n++) {
+        await client.query("SAVEPOINT s; INSERT INTO t VALUES (1)");
+        await client.query("UPDATE t SET n = 2").catch(() => client.query("ROLLBACK TO s; INSERT INTO t VALUES (1)"));
+      }
+      return client.query("COMMIT").then(() => true);
+    };
+    await resultsOf(body, {
+      seeds: 3,
+      faults: ["databaseErrors"],
+      check: async (result) => assert.equal((await numbers(result)).length, 100),
+    });
+  });
+
   test("databaseDelays holds up one statement, which then succeeds", async () => {
     const body = async (context: ProcessContext) => {
       const client = await connect(context);

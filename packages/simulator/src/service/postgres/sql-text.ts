@@ -51,6 +51,11 @@ export function beginsTransaction(sql: string): boolean {
   return /^(begin|start)\b/i.test(codeOf(sql));
 }
 
+/** Whether its first command begins, ends or subdivides a transaction. */
+export function controlsTransaction(sql: string): boolean {
+  return /^[\s;]*(begin|start|savepoint|release|commit|end|rollback|abort)\b/i.test(codeOf(sql));
+}
+
 /** The engine cannot wait for the client's data in the middle of a statement. */
 export function copiesFromClient(sql: string): boolean {
   const code = sql.replace(QUOTED, " ");

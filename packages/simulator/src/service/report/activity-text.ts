@@ -4,6 +4,9 @@ import type { Statement } from "../postgres/requests.ts";
 import type { Activity, Offsets, Outcome } from "./activity.ts";
 import { clipped, durationText, exitText, faultText, listText, targetOf } from "./text.ts";
 
+/** Shorter waits occur in most runs, because the check holds the database while it reads the topics. */
+export const DATABASE_WAIT_MS_MIN = 300;
+
 /** Returns the name of the process or broker that acts. */
 export function actorOf(activity: Activity): string {
   return activity.kind === "fault" ? targetOf(activity.fault) : activity.process;
@@ -94,7 +97,8 @@ function statementText({ sql, parameters }: Statement): string {
 
 function queryText(query: QueryEvent): string {
   const { result, error, response, waitedMs } = query;
-  const wait = waitedMs < 1000 ? "" : ` after waiting ${durationText(waitedMs)} for another transaction`;
+  const wait =
+    waitedMs < DATABASE_WAIT_MS_MIN ? "" : ` after waiting ${durationText(waitedMs)} for another transaction`;
   const text = `${statementText(query)}${wait}`;
   if (response === "none") return `loses its connection while it sends ${text}`;
   if (error !== null) return `runs ${text}, which fails with ${error.code}: ${clipped(error.message, 100)}`;

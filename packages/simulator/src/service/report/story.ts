@@ -4,7 +4,7 @@ import { CheckError } from "../checks.ts";
 import { lockWaitText } from "../postgres/wait.ts";
 import type { Run } from "../run.ts";
 import type { Activity } from "./activity.ts";
-import { activityText, actorOf } from "./activity-text.ts";
+import { activityText, actorOf, DATABASE_WAIT_MS_MIN } from "./activity-text.ts";
 import { type Finding, isCall } from "./calls.ts";
 import { clientBugs } from "./client-bugs.ts";
 import { faultEffects } from "./fault-effects.ts";
@@ -22,8 +22,6 @@ export interface Story {
 }
 
 const LINES_MAX = 20;
-/** Shorter waits occur in most runs, because the check holds the database while it reads the topics. */
-const DATABASE_WAIT_MS_MIN = 300;
 /** Number of activities that are shown on each side of a fault, if there is no record to follow. */
 const CONTEXT = 3;
 const WORK: ReadonlySet<Activity["kind"]> = new Set([
