@@ -9,7 +9,7 @@ import http2 from "node:http2";
 import https from "node:https";
 import net from "node:net";
 import { buffer } from "node:stream/consumers";
-import { systemErrorCode } from "@chronik/common";
+import { abortable, systemErrorCode } from "@chronik/common";
 import type { PeerAddress } from "@chronik/transport-tcp";
 import { whenAgentIsFree } from "./agent-queue.ts";
 import { intercept, replace } from "./intercept.ts";
@@ -116,7 +116,7 @@ async function fetchIn(process: VirtualProcess, input: string | URL | Request, i
   let request = new Request(input, init);
   // A request's signal follows the caller's only while the request is reachable.
   const first = request;
-  let body = request.body === null ? undefined : Buffer.from(await request.arrayBuffer());
+  let body = request.body === null ? undefined : Buffer.from(await abortable(request.arrayBuffer(), request.signal));
   for (let count = 0; count <= REDIRECTS_MAX; count++) {
     const response = await exchange(process, request, body);
     const { status } = response;

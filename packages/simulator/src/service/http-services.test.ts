@@ -134,6 +134,16 @@ test("rejects two handlers for one origin", async () => {
   );
 });
 
+test("aborts a fetch whose request body stalls", async () => {
+  const call = () => {
+    const controller = new AbortController();
+    setTimeout(() => controller.abort("too late"), 200);
+    const init = { method: "POST", body: new ReadableStream(), duplex: "half", signal: controller.signal } as const;
+    return fetch(ORIGIN, init).catch((reason) => reason);
+  };
+  expect(await resultOf(() => new Response(), call)).toEqual(["too late"]);
+});
+
 test("keeps cookies apart", async () => {
   const handler = () =>
     new Response("", {

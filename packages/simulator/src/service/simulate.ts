@@ -2,7 +2,7 @@ import { watchingResources } from "../sandbox/async-resources.ts";
 import { assertRealTimers } from "../sandbox/fake-timers.ts";
 import { installSandbox } from "../sandbox/install.ts";
 import { currentProcess } from "../sandbox/virtual-process.ts";
-import { errorText } from "./failure.ts";
+import { errorText, RunFailure } from "./failure.ts";
 import { Database } from "./postgres/database.ts";
 import { type Replay, replayOf, selectFaults } from "./report/replay.ts";
 import { Reporter } from "./report/reporter.ts";
@@ -85,7 +85,8 @@ async function explain(failed: Run, first: Run, settings: Simulation, reporter: 
     const faultIds = shrunk.plan.map(({ id }) => id);
     return reporter.failure(shrunk, faultIds, failed);
   } catch (error) {
-    if (!settings.signal?.aborted) throw error;
+    // A run with fewer faults may have crashed the database, after which no other can start.
+    if (!settings.signal?.aborted && !(error instanceof RunFailure)) throw error;
     return reporter.failure(failed, undefined);
   }
 }

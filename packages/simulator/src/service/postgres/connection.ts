@@ -39,6 +39,8 @@ export class Connection {
   awaitedLock: string | null = null;
   /** The advisory locks that it held before its last statement. */
   earlierLocks: LockCounts = new Map();
+  /** When its last response was sent. Until then, a pipelined request waits only for its own connection. */
+  respondedMs = 0;
   lastStatement: Statement | null = null;
 
   constructor(peer: Peer, state: SessionState) {

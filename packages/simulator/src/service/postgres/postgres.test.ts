@@ -343,6 +343,20 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
     await expect(resultOf(() => 1, { check: ({ sql }) => sql(text, [1]).catch(() => {}) })).rejects.toThrow(crash);
   });
 
+  test("reports the original failure if PGlite crashes while the faults are reduced", async () => {
+    let runCount = 0;
+    const rows = Array.from({ length: 2000 }, (_, n) => `(${n}, 1)`);
+    const simulation = resultOf(() => 1, {
+      faults: ["brokerCrashes"],
+      beforeRun: () => runCount++,
+      async check({ sql }) {
+        if (runCount > 1) await sql(`SELECT FROM t WHERE (n, n) IN (${rows})`);
+        assert.fail("wrong");
+      },
+    });
+    await expect(simulation).rejects.toThrow(/^Seed 1 failed the check: wrong/);
+  });
+
   test("accepts a list of 200 row values with parameters, and an array of an enum in the check", async () => {
     const rows = Array.from({ length: 200 }, (_, n) => `(${n}, $1::mood)`);
     const postgres = { setup: "CREATE TYPE mood AS ENUM ('ok'); CREATE TABLE t AS SELECT 7 AS n, 'ok'::mood AS m" };

@@ -169,7 +169,7 @@ export class PostgresServer {
   ): void {
     const engine = this.#engine;
     this.executionCount++;
-    const waitedMs = connection.awaitedLock === null ? engine.clock() - atMs : 0;
+    const waitedMs = connection.awaitedLock === null ? engine.clock() - Math.max(atMs, connection.respondedMs) : 0;
     // The repeated statement takes again the locks that it has held while it waited.
     if (connection.awaitedLock !== null) this.#locks.clear(connection, connection.earlierLocks);
     connection.awaitedLock = null;
@@ -211,6 +211,7 @@ export class PostgresServer {
 
   #respond(connection: Connection, execution: Omit<Execution, "isInTransaction">): void {
     const { response } = execution;
+    connection.respondedMs = this.#engine.clock();
     if (tagsOf(response).includes("DISCARD ALL")) this.#locks.clear(connection);
     const own = response.filter((each) => each.type !== "A" || connection.state.channels.has(channelOf(each)));
     const bytes = Buffer.concat(own.map((each) => each.bytes));

@@ -97,8 +97,7 @@ function statementText({ sql, parameters }: Statement): string {
 
 function queryText(query: QueryEvent): string {
   const { result, error, response, waitedMs } = query;
-  const wait =
-    waitedMs < DATABASE_WAIT_MS_MIN ? "" : ` after waiting ${durationText(waitedMs)} for another transaction`;
+  const wait = waitedMs < DATABASE_WAIT_MS_MIN ? "" : ` after waiting ${durationText(waitedMs)} for the session`;
   const text = `${statementText(query)}${wait}`;
   if (response === "none") return `loses its connection while it sends ${text}`;
   if (error !== null) return `runs ${text}, which fails with ${error.code}: ${clipped(error.message, 100)}`;

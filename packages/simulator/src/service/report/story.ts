@@ -164,7 +164,7 @@ function databaseWait({ failure }: Run, all: readonly Activity[]): Finding[] {
   const [longest] = all.filter((each) => each.kind === "query").sort((one, other) => other.waitedMs - one.waitedMs);
   if (longest === undefined || longest.waitedMs < DATABASE_WAIT_MS_MIN || failure?.kind === "limit") return [];
   const remark =
-    `Statements waited up to ${durationText(longest.waitedMs)} for other connections, because the simulated database runs one ` +
+    `Statements waited up to ${durationText(longest.waitedMs)} for other connections or the check, because the simulated database runs one ` +
     "transaction at a time. If that caused a timeout or slow progress, a real database may not have this failure.";
   return [{ activities: [longest], remark }];
 }
