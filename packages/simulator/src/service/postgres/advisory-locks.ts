@@ -17,8 +17,9 @@ function definition(name: string, types: string, result: "boolean" | "void", ope
       ? `RETURN ${succeeds}`
       : `IF NOT ${succeeds} THEN RAISE query_canceled USING MESSAGE = '${MUST_WAIT}'; END IF`;
   // PostgreSQL calls a built-in function by its id, so replacing its body has no effect.
+  // With the original's cost, the planner keeps the order of conditions, and thus which rows are locked.
   return `ALTER FUNCTION pg_catalog.${name}(${types}) RENAME TO original_${name};
-    CREATE FUNCTION pg_catalog.${name}(${types}) RETURNS ${result} LANGUAGE plpgsql STRICT SECURITY DEFINER
+    CREATE FUNCTION pg_catalog.${name}(${types}) RETURNS ${result} LANGUAGE plpgsql STRICT SECURITY DEFINER COST 1
       AS $$ BEGIN ${body}; END $$;`;
 }
 

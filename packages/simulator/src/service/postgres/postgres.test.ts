@@ -248,6 +248,17 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
     expect(result).toEqual(["own", '"$user", public', "app"]);
   });
 
+  test("takes a lock in a condition before it evaluates the next one", async () => {
+    const body = async (context: ProcessContext) => {
+      const [one, two] = [await connect(context), await connect(context)];
+      await one.query(
+        "INSERT INTO t VALUES (1), (2); SELECT FROM t WHERE pg_try_advisory_lock(n::bigint) AND n + 0 = 2",
+      );
+      return first(two, "SELECT pg_try_advisory_lock(1)");
+    };
+    expect(await resultOf(body)).toBe(false);
+  });
+
   test("does not show a row before its statement has ended", async () => {
     const isPast = await resultOf(async (context) => {
       const [one, two] = [await connect(context), await connect(context)];
