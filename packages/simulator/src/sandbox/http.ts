@@ -20,6 +20,7 @@ import { currentProcess, outside, type VirtualProcess } from "./virtual-process.
 
 const REDIRECTS = [301, 302, 303, 307, 308];
 const BODILESS = [204, 205, 304];
+const FORBIDDEN_HEADERS = ["transfer-encoding", "keep-alive", "upgrade", "expect"];
 const REDIRECTS_MAX = 20;
 
 export function installHttp(): void {
@@ -134,7 +135,8 @@ async function fetchIn(process: VirtualProcess, input: string | URL | Request, i
     if (becomesGet) body = undefined;
     request = new Request(url, { method: becomesGet ? "GET" : request.method, headers, signal: first.signal });
   }
-  throw new TypeError("fetch failed", { cause: new Error("unexpected redirect") });
+  const problem = first.redirect === "error" ? "unexpected redirect" : "redirect count exceeded";
+  throw new TypeError("fetch failed", { cause: new Error(problem) });
 }
 
 /** Sets the properties that the constructor cannot, also in clones. */
@@ -151,9 +153,10 @@ async function exchange(process: VirtualProcess, request: Request, body: Buffer 
   const { method, signal } = request;
   signal.throwIfAborted();
   const url = new URL(request.url);
+  requireValidHeaders(request, body);
   const socket = connectTo(process, url, `called fetch() for ${method}`);
   // Node.js frames a body without this header only for some methods.
-  const length = body && !request.headers.has("transfer-encoding") && { "content-length": body.length };
+  const length = body && { "content-length": body.length };
   const headers = { accept: "*/*", ...length, ...Object.fromEntries(request.headers), host: url.host };
   try {
     const message = await new Promise<IncomingMessage>((resolve, reject) => {
@@ -174,6 +177,15 @@ async function exchange(process: VirtualProcess, request: Request, body: Buffer 
   } finally {
     socket.destroy();
   }
+}
+
+/** Rejects what Node.js's `fetch` does not send. */
+function requireValidHeaders({ headers }: Request, body: Buffer | undefined): void {
+  const invalid = FORBIDDEN_HEADERS.find((name) => headers.has(name));
+  const hasWrongLength = body !== undefined && Number(headers.get("content-length") ?? body.length) !== body.length;
+  if (invalid === undefined && !hasWrongLength) return;
+  const problem = invalid ? `invalid ${invalid} header` : "Request body length does not match content-length header";
+  throw new TypeError("fetch failed", { cause: new Error(problem) });
 }
 
 /** The two clients have different codes for a connection that the peer closes, and retry logic may test them. */

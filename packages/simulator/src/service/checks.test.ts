@@ -60,6 +60,11 @@ describe("inOrderPerKey", () => {
     );
   });
 
+  it("ignores a column that is named partition", () => {
+    const rows = ["1", "3"].map((id) => ({ id, partition: `2023-0${id}` }));
+    expect(() => inOrderPerKey(inputs, rows, { ...byValue, outputId: (row) => row.id })).not.toThrow();
+  });
+
   it("rejects outputs of one key in different partitions", () => {
     const outputs = [...out("a:1"), ...records("out", ["a:3"], 1)];
     expect(() => inOrderPerKey(inputs, outputs, byValue)).toThrow("they are in different partitions");

@@ -138,7 +138,7 @@ export function isRecord(item: object): item is TopicRecord {
 }
 
 function partitionOf(item: object): unknown {
-  return !rows.has(item) && "partition" in item ? item.partition : undefined;
+  return !rows.has(item) && "partition" in item && typeof item.partition === "number" ? item.partition : undefined;
 }
 
 export function isEntry(item: object): item is StoreEntry {

@@ -144,6 +144,15 @@ test("aborts a fetch whose request body stalls", async () => {
   expect(await resultOf(() => new Response(), call)).toEqual(["too late"]);
 });
 
+test.for([
+  ["content-length", "2"],
+  ["transfer-encoding", "chunked"],
+] as const)("does not send a fetch with the invalid header %s: %s", async ([name, value]) => {
+  const init = { method: "POST", body: "éé", headers: { [name]: value } };
+  const call = () => fetch(ORIGIN, init).catch(({ cause }) => cause.message);
+  expect(await resultOf(() => new Response(), call)).toEqual([expect.stringContaining(name)]);
+});
+
 test("keeps cookies apart", async () => {
   const handler = () =>
     new Response("", {

@@ -259,6 +259,18 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
     expect(await resultOf(body)).toBe(false);
   });
 
+  test("lets a cursor over types wait for a transaction, and keeps apart what a failed block has set", async () => {
+    const body = async (context: ProcessContext) => {
+      const [one, two] = [await connect(context), await connect(context)];
+      await one.query("DO $$ BEGIN SET search_path = x; COMMIT; PERFORM 1/0; END $$").catch(() => {});
+      await one.query("BEGIN");
+      const reading = two.query({ text: "SELECT FROM pg_type LIMIT 3", rows: 2 } as pg.QueryConfig);
+      await sleep(50).then(() => one.query("COMMIT"));
+      return [(await reading).rows.length, await first(two, "SHOW search_path"), await first(one, "SHOW search_path")];
+    };
+    expect(await resultOf(body)).toEqual([3, '"$user", public', "x"]);
+  });
+
   test("does not show a row before its statement has ended", async () => {
     const isPast = await resultOf(async (context) => {
       const [one, two] = [await connect(context), await connect(context)];

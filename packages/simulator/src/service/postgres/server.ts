@@ -123,7 +123,10 @@ export class PostgresServer {
   }
 
   #admitsGuest(task: Task): boolean {
-    return !this.#isSleeping && task.kind === "commands" && readsTypes(task.statement?.sql ?? "");
+    if (this.#isSleeping || task.kind !== "commands") return false;
+    // A guest's portal does not outlive its request.
+    const isCursor = task.messages.at(-1)!.type === "H" && task.messages.some(({ type }) => type === "B");
+    return !isCursor && readsTypes(task.statement?.sql ?? "");
   }
 
   #run(connection: Connection): void {

@@ -101,7 +101,14 @@ export class Session {
     });
     const tags = tagsOf(response).join();
     const text = `${statement?.sql} ${statement?.parameters.join(" ")}`;
-    if (/\b(SET|RESET|DISCARD|DO)\b/.test(tags) || /\b(set_config|pg_settings)\b/i.test(text) || this.#setters !== "") {
+    // A block that fails has no tag, but may have committed a setting.
+    const isFailedBlock = errorOf(response) !== undefined && /\bdo\b/i.test(text) && /\bcommit\b/i.test(text);
+    if (
+      isFailedBlock ||
+      /\b(SET|RESET|DISCARD|DO)\b/.test(tags) ||
+      /\b(set_config|pg_settings)\b/i.test(text) ||
+      this.#setters !== ""
+    ) {
       this.#hasChangedSettings = true;
       this.#resetNames.push(...resetNamesIn(statement?.sql ?? ""));
       for (const name of settingNamesIn(text)) state.customNames.add(name);

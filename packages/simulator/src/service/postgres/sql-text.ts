@@ -43,7 +43,7 @@ export function readsTypes(sql: string): boolean {
   return (
     /^select\b[^;]*\bfrom\s+(pg_catalog\.)?pg_type\b[^;]*;?$/i.test(code) &&
     !readsOthers &&
-    !/advisory|sleep/i.test(sql)
+    !/advisory|sleep|set_config/i.test(sql)
   );
 }
 
