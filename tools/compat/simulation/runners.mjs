@@ -40,7 +40,9 @@ export async function checkRunners(steps, project) {
       );
     }),
   );
-  const dependencies = `npx jest --testTimeout=${TIMEOUT_MS} dependencies.test.cjs`;
+  // The second file reuses the first one's database engine, from another realm.
+  cpSync(join(project, "dependencies.test.cjs"), join(project, "second-dependencies.test.cjs"));
+  const dependencies = `npx jest --runInBand --testTimeout=${TIMEOUT_MS} dependencies.test.cjs`;
   jobs.push(() => steps.try("jest with PostgreSQL and nock", () => runCommand(dependencies, project)));
   jobs.push(() => steps.try("MSW", () => runCommand("node msw.mjs", project)));
   await inParallel([...jobs, () => steps.try("TypeScript: node10, node16 and bundler", () => compile(project))]);

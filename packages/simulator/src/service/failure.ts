@@ -1,5 +1,7 @@
 import type { FailureKind } from "./types.ts";
 
+const BRAND = Symbol.for("chronik.simulator.RunFailure");
+
 /** Ends a run. */
 export class RunFailure extends Error {
   readonly kind: FailureKind;
@@ -7,6 +9,12 @@ export class RunFailure extends Error {
   constructor(kind: FailureKind, message: string, cause?: unknown) {
     super(message, { cause });
     this.kind = kind;
+    Object.defineProperty(this, BRAND, { value: true });
+  }
+
+  /** Under Jest, each test file has its own copy of this class, and a database engine outlives its file. */
+  static override [Symbol.hasInstance](value: unknown): value is RunFailure {
+    return BRAND in Object(value);
   }
 }
 

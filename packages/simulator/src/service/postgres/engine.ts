@@ -53,10 +53,15 @@ export class Engine {
   /** Resolves with an empty database. @throws Error if PGlite is not installed. */
   static async acquire(): Promise<Engine> {
     const engine = idle.pop() ?? (await new Engine().#start());
-    engine.clock = () => SETUP_MS;
-    engine.#restoreEmpty();
-    engine.seed(0);
+    engine.clear();
     return engine;
+  }
+
+  /** Not private, because under Jest an idle engine may belong to another test file's copy of this class. */
+  clear(): void {
+    this.clock = () => SETUP_MS;
+    this.#restoreEmpty();
+    this.seed(0);
   }
 
   release(): void {

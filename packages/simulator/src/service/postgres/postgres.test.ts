@@ -463,11 +463,14 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
     expect(new Set(extraRows)).toEqual(new Set([0]));
   });
 
-  test("finds a row by the timestamp that the check has read, in any time zone", async () => {
+  test("finds a row by the timestamp that the check has read, in any time zone and date style", async () => {
     vi.stubEnv("TZ", "America/New_York");
     onTestFinished(() => void vi.unstubAllEnvs());
     await resultsOf(() => true, {
-      postgres: { setup: "CREATE TABLE t AS SELECT '2020-01-01 12:00'::timestamp AS at" },
+      postgres: {
+        setup: `CREATE TABLE t AS SELECT '2020-01-21 12:00'::timestamp AS at;
+          ALTER DATABASE postgres SET datestyle = 'SQL, DMY'`,
+      },
       async check({ sql }) {
         const [row] = await sql("TABLE t");
         expect(await sql("SELECT FROM t WHERE at = $1", [row!.at])).toHaveLength(1);

@@ -126,7 +126,9 @@ export class PostgresServer {
     if (this.#isSleeping || task.kind !== "commands") return false;
     // A guest's portal does not outlive its request.
     const isCursor = task.messages.at(-1)!.type === "H" && task.messages.some(({ type }) => type === "B");
-    return !isCursor && readsTypes(task.statement?.sql ?? "");
+    return (
+      !isCursor && task.statement !== null && readsTypes(task.statement.sql) && this.kindOf(task.statement) === "read"
+    );
   }
 
   #run(connection: Connection): void {

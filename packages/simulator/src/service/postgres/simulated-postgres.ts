@@ -93,7 +93,8 @@ export class SimulatedPostgres {
     if (typeof text !== "string" || !Array.isArray(parameters)) {
       throw new TypeError('sql() takes a text and an array of parameters, as in sql("SELECT $1::int", [1])');
     }
-    this.#engine.query("BEGIN READ ONLY");
+    // PGlite converts only these formats.
+    this.#engine.query("BEGIN READ ONLY; SET LOCAL datestyle = ISO; SET LOCAL bytea_output = hex");
     try {
       return markRows(inThisRealm(await this.#engine.rows<Row>(text, parameters)) as Row[]);
     } finally {

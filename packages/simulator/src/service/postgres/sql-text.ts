@@ -43,7 +43,7 @@ export function readsTypes(sql: string): boolean {
   return (
     /^select\b[^;]*\bfrom\s+(pg_catalog\.)?pg_type\b[^;]*;?$/i.test(code) &&
     !readsOthers &&
-    !/advisory|sleep|set_config/i.test(sql)
+    !/advisory|sleep|set_config|nextval|\bfor\s+(update|share|no|key)\b/i.test(sql)
   );
 }
 
@@ -81,7 +81,7 @@ function identifierOf(quoted: string | undefined, plain = ""): string {
 
 /** Returns every dotted name, which includes those of an application's own settings. */
 export function settingNamesIn(text: string): string[] {
-  return text.replaceAll('"', "").match(DOTTED_NAME) ?? [];
+  return text.replace(/"|\s(?=\.)|(?<=\.)\s/g, "").match(DOTTED_NAME) ?? [];
 }
 
 /** Returns the settings that return to their defaults, in lowercase. "all" stands for every setting. */

@@ -50,7 +50,13 @@ export function storyOf(run: Run, all: readonly Activity[]): Story {
   );
   const isUnexplained = run.failure?.kind === "check" && record === undefined && !effects.some(({ remark }) => remark);
   const repeated = isUnexplained ? redeliveredWrites(all) : [];
-  const findings = [...(bug === undefined ? [] : [bug]), ...effects, ...repeated, ...databaseWait(run, all)];
+  const caveat = record === undefined ? "The client dropped records, which may be why the check failed. " : "";
+  const findings = [
+    ...(bug === undefined ? [] : [{ ...bug, remark: caveat + bug.remark }]),
+    ...effects,
+    ...repeated,
+    ...databaseWait(run, all),
+  ];
   const found = findings.flatMap(({ activities }) => activities);
   const chosen = new Set([...faults, ...details, ...found, all.find(({ kind }) => kind === "undecodable")]);
   const activities = all.filter((each) => chosen.has(each));
