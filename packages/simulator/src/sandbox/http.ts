@@ -126,11 +126,14 @@ async function fetchIn(process: VirtualProcess, input: string | URL | Request, i
       return withOrigin(response, request.url.replace(/#.*/, ""), count > 0);
     }
     if (first.redirect === "error") break;
-    const url = new URL(location, request.url);
+    const url = URL.canParse(location, request.url) ? new URL(location, request.url) : null;
+    if (url === null || !/^https?:$/.test(url.protocol)) {
+      throw new TypeError("fetch failed", { cause: new Error("the redirect's location is not an HTTP URL") });
+    }
     const headers = new Headers(request.headers);
     const becomesGet = status === 303 ? request.method !== "HEAD" : status < 303 && request.method === "POST";
     if (url.origin !== new URL(request.url).origin)
-      for (const name of ["authorization", "cookie"]) headers.delete(name);
+      for (const name of ["authorization", "proxy-authorization", "cookie"]) headers.delete(name);
     if (becomesGet) for (const name of ["content-type", "content-length"]) headers.delete(name);
     if (becomesGet) body = undefined;
     request = new Request(url, { method: becomesGet ? "GET" : request.method, headers, signal: first.signal });

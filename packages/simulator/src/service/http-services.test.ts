@@ -153,6 +153,11 @@ test.for([
   expect(await resultOf(() => new Response(), call)).toEqual([expect.stringContaining(name)]);
 });
 
+test("rejects a redirect to another scheme", async () => {
+  const call = () => fetch(ORIGIN).catch(({ message }) => message);
+  expect(await resultOf(() => Response.redirect("mailto:a@b.test"), call)).toEqual(["fetch failed"]);
+});
+
 test("keeps cookies apart", async () => {
   const handler = () =>
     new Response("", {

@@ -70,7 +70,7 @@ export class Engine {
 
   /** Returns the time that statements have spent since the last call, in `pg_sleep` or by reading the clock often. */
   takeSleptMs(): number {
-    const sleptMs = Math.max(this.#sleptMs, Math.floor(this.#wallUs / 1000 - WALL_START_MS - this.clock()));
+    const sleptMs = Math.max(this.#sleptMs, Math.floor(this.#aheadMs));
     this.#sleptMs = 0;
     return sleptMs;
   }
@@ -126,6 +126,11 @@ export class Engine {
       // A sleep of the test must not move the clock of the run.
       [this.#wallUs, this.#sleptMs] = [wallUs, 0];
     }
+  }
+
+  /** Time by which the last reading of the clock is later than the simulation's. */
+  get #aheadMs(): number {
+    return this.#wallUs / 1000 - WALL_START_MS - this.clock();
   }
 
   get #transactions(): TransactionFunctions {
@@ -192,7 +197,9 @@ export class Engine {
       const locks = FS.mkdir(LOCKS_DIRECTORY);
       const lookup = (_: unknown, operation: string): object => {
         const sleepMs = sleepMsOf(operation);
-        if (this.clock() !== SETUP_MS) this.#sleptMs += sleepMs ?? 0;
+        if (sleepMs && this.clock() !== SETUP_MS) {
+          this.#sleptMs = Math.max(this.#sleptMs, this.#aheadMs + WALL_STEP_US / 1000) + sleepMs;
+        }
         if (sleepMs !== null || this.onLock(operation)) return locks;
         throw new FS.ErrnoError(ENOENT);
       };

@@ -334,14 +334,23 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
     const body = async (context: ProcessContext) => {
       const client = await connect(context, { options: "-c role=a -c app.tenant=x" });
       const seen = [];
-      for (const sql of ["SET ROLE b", "RESET ROLE", "SET app.tenant = ''", "SET ROLE NONE", "DISCARD ALL"]) {
+      const emptying = ["SET app.tenant = ''", "SET app.note = 'reset all'", "SET ROLE NONE"];
+      for (const sql of ["SET ROLE b", "RESET ROLE", ...emptying, "RESET ALL", "DISCARD ALL"]) {
         await client.query(sql);
         const settings = "current_user, current_setting('app.tenant'), current_setting('app.other', true)";
         seen.push(await first(client, `SELECT concat(${settings})`));
       }
       return seen;
     };
-    expect(await resultOf(body, { postgres: { setup } })).toEqual(["bx", "ax", "a", "postgres", "ax"]);
+    expect(await resultOf(body, { postgres: { setup } })).toEqual([
+      "bx",
+      "ax",
+      "a",
+      "a",
+      "postgres",
+      "postgresx",
+      "ax",
+    ]);
   });
 
   test("keeps a prepared statement in another schema when a different connection discards its own", async () => {
@@ -426,8 +435,11 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
     const body = async (context: ProcessContext) => {
       const [client, startMs] = [await connect(context), Date.now()];
       await client.query("EXPLAIN ANALYZE SELECT generate_series(1, 5000)");
-      await client.query("SELECT pg_sleep_for('1 s'), pg_sleep_until(now() + '2 s'), pg_sleep(-1)");
-      return Math.round((Date.now() - startMs) / 100);
+      await client.query("SELECT pg_sleep_for('1 s'), pg_sleep_until(now() + '2 s'), pg_sleep(-1), pg_sleep('NaN')");
+      const elapsedMs = Date.now() - startMs;
+      const until = "SELECT clock_timestamp() >= now() + '5 ms' FROM pg_sleep_until(now() + '5 ms')";
+      for (let count = 0; count < 20; count++) assert.equal(await first(client, until), true);
+      return Math.round(elapsedMs / 100);
     };
     expect(await resultOf(body)).toBe(20);
   });

@@ -118,7 +118,10 @@ export class Session {
       if (channel === null) state.channels.clear();
       else state.channels[listens ? "add" : "delete"](channel);
     }
-    if (tags.includes("DISCARD ALL")) state.channels.clear();
+    if (tags.includes("DISCARD ALL")) {
+      state.channels.clear();
+      this.#resetNames.push(...USER_SETTINGS);
+    }
     if (/(DISCARD|DEALLOCATE) ALL/.test(tags)) {
       state.prepared.clear();
       this.#statements.forgetAll();
@@ -177,7 +180,7 @@ export class Session {
     // The engine does not know a connection's defaults, so a reset leaves an empty value instead of the default.
     const overridesDefault = (name: string): boolean =>
       defaults.some(([each]) => each.toLowerCase() === name) &&
-      !this.#resetNames.some((each) => each === name || each === "all");
+      !this.#resetNames.some((each) => each === name || (each === "all" && !USER_SETTINGS.includes(name)));
     const kept = rows.filter(([name, , isEmpty]) => isEmpty === "f" || overridesDefault(name));
     return new Map(kept.map(([name, value]) => [name, value]));
   }

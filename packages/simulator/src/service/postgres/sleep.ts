@@ -12,7 +12,7 @@ const SLEEP_MS_MAX = 1e9;
 
 export const SLEEP_FUNCTIONS: string = Object.entries(SECONDS)
   .map(([signature, seconds]) => {
-    const ms = `ceil(least(greatest((${seconds}) * 1000, 0), ${SLEEP_MS_MAX}))`;
+    const ms = `ceil(least(greatest(nullif(${seconds}, 'NaN') * 1000, 0), ${SLEEP_MS_MAX}))`;
     return `ALTER FUNCTION pg_catalog.${signature} RENAME TO original_${signature.split("(")[0]};
       CREATE FUNCTION pg_catalog.${signature} RETURNS void LANGUAGE plpgsql STRICT SECURITY DEFINER COST 1
         AS $$ BEGIN PERFORM pg_stat_file('${LOCKS_DIRECTORY}/sleep ' || ${ms}, true); END $$;`;

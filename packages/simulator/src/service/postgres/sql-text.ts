@@ -64,8 +64,7 @@ export function copiesFromClient(sql: string): boolean {
 
 /** Returns the `LISTEN` and `UNLISTEN` commands in order. The channel of `UNLISTEN *` is null. */
 export function subscriptionsOf(sql: string): { readonly listens: boolean; readonly channel: string | null }[] {
-  const code = sql.replace(QUOTED, (text) => (text.startsWith('"') ? text : " "));
-  return [...code.matchAll(/\b(un)?listen\b\s*(?:"((?:[^"]|"")+)"|([\w$\u0080-\uffff]+)|\*)/gi)].map(
+  return [...withoutLiterals(sql).matchAll(/\b(un)?listen\b\s*(?:"((?:[^"]|"")+)"|([\w$\u0080-\uffff]+)|\*)/gi)].map(
     ([, un, quoted, plain]) => ({
       listens: un === undefined,
       channel: quoted || plain ? identifierOf(quoted, plain) : null,
@@ -84,10 +83,12 @@ export function settingNamesIn(text: string): string[] {
   return text.replace(/"|\s(?=\.)|(?<=\.)\s/g, "").match(DOTTED_NAME) ?? [];
 }
 
-/** Returns the settings that return to their defaults, in lowercase. "all" stands for every setting. */
+/** Returns the settings that return to their defaults, in lowercase. "all" stands for every setting but the user's. */
 export function resetNamesIn(sql: string): string[] {
   const resets = /\b(?:reset|discard)\s+([\w$.]+)|\bset\s+(?:session\s+)?([\w$.]+)\s*(?:=|to)\s*default\b/g;
-  return [...sql.replaceAll('"', "").toLowerCase().matchAll(resets)].map(([, reset, set]) => (reset ?? set)!);
+  return [...withoutLiterals(sql).replaceAll('"', "").toLowerCase().matchAll(resets)].map(
+    ([, reset, set]) => (reset ?? set)!,
+  );
 }
 
 /** Whether the source of a function may change a setting. If in doubt, it may. */
@@ -97,6 +98,11 @@ export function maySet(source: string): boolean {
   return [source, source.replace(/--.*/g, "")].some((text) =>
     /\b((re)?set|set_config)\b/i.test(text.replace(assignments, "")),
   );
+}
+
+/** Removes strings and comments, but keeps quoted identifiers. */
+function withoutLiterals(sql: string): string {
+  return sql.replace(QUOTED, (text) => (text.startsWith('"') ? text : " "));
 }
 
 /** Removes strings and comments. A dollar quote may be the code of a block, so it stays, as one statement. */
