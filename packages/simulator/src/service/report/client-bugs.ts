@@ -10,6 +10,7 @@ import { timeText } from "./text.ts";
 const KAFKAJS_PRODUCE_VERSION = 7;
 /** KafkaJS waits longer than this before a retry. A send that it rejects instead ends at once. */
 const BACKOFF_MS_MIN = 20;
+const KAFKAJS_FETCH_LOOP = /in one callback, at .*kafkajs.src.consumer.(runner|fetcher|fetchManager)\.js/;
 
 /** Returns the sends that the client dropped without an error. */
 export function clientBugs(run: Run, all: readonly Activity[]): (Finding & { readonly send: Produce })[] {
@@ -23,6 +24,16 @@ export function clientBugs(run: Run, all: readonly Activity[]): (Finding & { rea
       reusedSequence(own.at(-1)!, sends, run);
     return finding === undefined ? [] : [{ ...finding, send: own.at(-1)! }];
   });
+}
+
+/** Returns a remark if the run ended in the endless loop of a KafkaJS consumer. */
+export function clientLoop({ failure }: Run): string[] {
+  if (failure?.kind !== "limit" || !KAFKAJS_FETCH_LOOP.test(failure.message)) return [];
+  return [
+    "This loop is a bug in the client, KafkaJS 2.2.4, and would hang in production too. If the list of brokers " +
+      "changes while a consumer stops, it restarts its fetch loop, which then never waits. To avoid this, finish " +
+      "your own work without awaiting disconnect() or stop(), and exit.",
+  ];
 }
 
 function omittedFromRetry(

@@ -180,6 +180,18 @@ test("names the bug of KafkaJS if it reused a sequence number", () => {
   expect(told(lost, [FETCH, ...sends, COMMIT], { contents }).at(-1)).toMatch(/KafkaJS 2.2.4 reuses sequence numbers/);
 });
 
+test("names the endless loop of a KafkaJS consumer that stops", () => {
+  const remarksFor = (file: string) => {
+    const failure = new RunFailure(
+      "limit",
+      `made more than 1000000 promises in one callback, at fetch (${file}:341:14)`,
+    );
+    return storyOf(runOf({ failure }), []).remarks.join();
+  };
+  expect(remarksFor("node_modules/kafkajs/src/consumer/runner.js")).toMatch(/a bug in the client/);
+  expect(remarksFor("src/consumer/runner.js")).toBe("");
+});
+
 const INSERT = {
   kind: "query",
   sql: "INSERT",

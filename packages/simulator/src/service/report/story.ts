@@ -6,7 +6,7 @@ import type { Run } from "../run.ts";
 import type { Activity } from "./activity.ts";
 import { activityText, actorOf, DATABASE_WAIT_MS_MIN } from "./activity-text.ts";
 import { type Finding, isCall } from "./calls.ts";
-import { clientBugs } from "./client-bugs.ts";
+import { clientBugs, clientLoop } from "./client-bugs.ts";
 import { faultEffects } from "./fault-effects.ts";
 import { isMissingFromLog, type RecordStory, recordStory } from "./record-story.ts";
 import { redeliveredWrites } from "./repeated-writes.ts";
@@ -69,6 +69,7 @@ export function storyOf(run: Run, all: readonly Activity[]): Story {
       ...(record?.conclusion === undefined ? [] : [record.conclusion]),
       ...new Set(findings.flatMap(({ remark }) => remark ?? [])),
       ...(run.lockWait === undefined ? [] : [lockWaitText(run.lockWait)]),
+      ...clientLoop(run),
       ...slowHandler(run, activities),
       ...stops.slice(0, 3).map(({ remark }) => remark),
       ...lastOutput(all, witness ?? stalledProcess(run, all, activities), stops[0]?.atMs),

@@ -18,10 +18,12 @@ export const simulation = (isFixed) => ({
       return flushed;
     }
     setInterval(flush, 1000);
-    const started = consume(context, async (order) => buffer.push(order));
+    let isDraining = false;
+    // A handler that never returns keeps its offset from being committed. KafkaJS's disconnect() can loop forever.
+    consume(context, async (order) => (isDraining ? new Promise(() => {}) : buffer.push(order)));
     if (!isFixed) return;
     process.once("SIGTERM", async () => {
-      await (await started).disconnect();
+      isDraining = true;
       await flush();
       process.exit();
     });
