@@ -155,7 +155,7 @@ test.for([
 
 test("rejects a redirect to another scheme", async () => {
   const call = () => fetch(ORIGIN).catch(({ message }) => message);
-  expect(await resultOf(() => Response.redirect("mailto:a@b.test"), call)).toEqual(["fetch failed"]);
+  expect(await resultOf(() => Response.redirect("mailto:a@b.test", 302), call)).toEqual(["fetch failed"]);
 });
 
 test("keeps cookies apart", async () => {
