@@ -39,7 +39,7 @@ export class Connection {
   awaitedLock: string | null = null;
   /** The advisory locks that it held before its last statement. */
   earlierLocks: LockCounts = new Map();
-  /** When its last response was sent. Until then, a pipelined request waits only for its own connection. */
+  /** When its last response was sent. The wait of a pipelined request for the session is measured from then. */
   respondedMs = 0;
   lastStatement: Statement | null = null;
 

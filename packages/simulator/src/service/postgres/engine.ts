@@ -133,6 +133,10 @@ export class Engine {
     return this.#wallUs / 1000 - WALL_START_MS - this.clock();
   }
 
+  get #isInSetup(): boolean {
+    return this.clock() === SETUP_MS;
+  }
+
   get #transactions(): TransactionFunctions {
     return this.#pglite.Module as never;
   }
@@ -169,7 +173,7 @@ export class Engine {
     // Two transactions must not get the same timestamp, although no simulated time may pass between them.
     const wallMs = (): number => {
       this.#wallUs = Math.max(Math.round(nowMs() * 1000), this.#wallUs + WALL_STEP_US);
-      if (this.clock() === SETUP_MS) this.#wallUs = Math.min(this.#wallUs, WALL_START_MS * 1000);
+      if (this.#isInSetup) this.#wallUs = Math.min(this.#wallUs, WALL_START_MS * 1000);
       return this.#wallUs / 1000;
     };
     const randomByte = (): number => this.#random.below(256);
@@ -197,7 +201,7 @@ export class Engine {
       const locks = FS.mkdir(LOCKS_DIRECTORY);
       const lookup = (_: unknown, operation: string): object => {
         const sleepMs = sleepMsOf(operation);
-        if (sleepMs && this.clock() !== SETUP_MS) {
+        if (sleepMs && !this.#isInSetup) {
           this.#sleptMs = Math.max(this.#sleptMs, this.#aheadMs + WALL_STEP_US / 1000) + sleepMs;
         }
         if (sleepMs !== null || this.onLock(operation)) return locks;

@@ -8,11 +8,11 @@ import type { Connection, Execution } from "./connection.ts";
 import { type Commands, type Request, RequestReader } from "./requests.ts";
 import { DEADLOCK } from "./server.ts";
 import { POSTGRES_ADDRESS, type SimulatedPostgres } from "./simulated-postgres.ts";
-import { beginsTransaction, controlsTransaction } from "./sql-text.ts";
+import { transactionCommandOf } from "./sql-text.ts";
 import { errorOf, rowOf, type SqlError, tagsOf } from "./wire.ts";
 
 const TIMEOUT = { code: "57014", message: "canceling statement due to statement timeout" };
-/** A write that is read through a cursor commits with a later request. */
+/** What a report shows for a request that commits without a statement, as the one that closes a cursor does. */
 const IMPLICIT_COMMIT = { sql: "COMMIT (implicit)", parameters: [] };
 /** The rows that a write returns tell a report which records it was about. */
 const RETURNED_ROWS_MAX = 100;
@@ -101,9 +101,8 @@ export class PostgresStream implements ByteStream {
     const statement = request.kind === "commands" && request.executes ? request.statement : null;
     const kind = statement === null ? null : this.#init.postgres.server.kindOf(statement);
     const isEffect = kind === "write" || (kind === "commit" && this.#hasUncommitted);
-    if (kind === "write" || kind === "commit" || kind === "rollback") this.#hasUncommitted = kind === "write";
-    // An earlier write outside a transaction has committed.
-    if (kind === "begin" && beginsTransaction(statement!.sql)) this.#hasUncommitted = false;
+    // A write before BEGIN was outside a transaction, so it has committed.
+    if (kind !== null && kind !== "read" && kind !== "savepoint") this.#hasUncommitted = kind === "write";
     if (isEffect) {
       this.#effects.add((request as Commands).messages);
       caller.onEffect({ kind: "query", statement: statement! });
@@ -113,7 +112,7 @@ export class PostgresStream implements ByteStream {
       if (kind === null) return this.#send(request);
       const kinds = ["databaseDelays", "databaseDisconnects", "databaseErrors"] as const;
       // An error replaces the whole text, including a transaction command that PostgreSQL would have completed.
-      const sparesErrors = controlsTransaction(statement!.sql);
+      const sparesErrors = transactionCommandOf(statement!.sql) !== undefined;
       const fault = caller.fault(sparesErrors ? kinds.slice(0, 2) : kinds, isEffect);
       if (fault?.kind === "databaseDisconnects") {
         const none = { result: null, error: null, returned: [], digest: "", waitedMs: 0, isInTransaction: false };

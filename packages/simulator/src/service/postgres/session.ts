@@ -197,7 +197,8 @@ export class Session {
       .map(([, source]) => source)
       .filter(maySet)
       .join(" ");
-    this.writers = writersAmong(functions.filter(([, , volatility]) => volatility === "v"));
+    const volatile = functions.filter(([, , volatility]) => volatility === "v");
+    this.writers = writersAmong(volatile.map(([name, source]) => [name, source]));
     this.#hasChangedCatalog = false;
   }
 

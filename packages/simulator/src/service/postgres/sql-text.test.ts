@@ -20,7 +20,8 @@ test.for([
   ["SELECT count(*) FROM t WHERE note = 'insert' FOR UPDATE", "read"],
   ["SELECT * FROM generate_series(1, 3)", "read"],
   ["/* delete */ COMMIT", "commit"],
-  ["ROLLBACK TO SAVEPOINT a", "begin"],
+  ["ROLLBACK TO SAVEPOINT a", "savepoint"],
+  ["; BEGIN", "begin"],
 ] as const)("%s is a %s", ([sql, kind]) => expect(kindOf(sql, WRITERS)).toBe(kind));
 
 test.for([

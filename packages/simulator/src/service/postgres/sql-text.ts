@@ -1,7 +1,15 @@
 /** What the text of a statement reveals. It is not parsed, so these functions can miss what a function does. */
 
-export type SqlKind = "begin" | "commit" | "rollback" | "write" | "read";
+export type TransactionCommand = "begin" | "savepoint" | "commit" | "rollback";
+export type SqlKind = TransactionCommand | "write" | "read";
 
+/** In the order in which they are tried. */
+const TRANSACTION_COMMANDS: readonly (readonly [TransactionCommand, RegExp])[] = [
+  ["begin", /^(begin|start)\b/i],
+  ["savepoint", /^(savepoint|release|rollback(\s+(work|transaction))?\s+to)\b/i],
+  ["commit", /^(commit|end)\b/i],
+  ["rollback", /^(rollback|abort)\b/i],
+];
 const STRING = /\be'[^'\\]*(?:(?:''|\\[\s\S])[^'\\]*)*'|'[^']*(?:''[^']*)*'|"[^"]*(?:""[^"]*)*"/;
 const DOLLAR_QUOTE = /(?<![\w$])\$([a-z_]\w*)?\$([\s\S]*?)\$\1\$/;
 const COMMENT = /--.*|\/\*[\s\S]*?\*\//;
@@ -13,17 +21,17 @@ const DOTTED_NAME = /(?<![\w$\u0080-\uffff])[a-z_\u0080-\uffff][\w$\u0080-\uffff
 
 /** @param writers See {@link writersAmong}. */
 export function kindOf(sql: string, writers: ReadonlySet<string>): SqlKind {
-  const code = codeOf(sql);
-  if (WRITE.test(code) || callsAny(sql, writers)) return "write";
-  if (/^(begin|start|savepoint|release|rollback(\s+(work|transaction))?\s+to)\b/i.test(code)) return "begin";
-  if (/^(commit|end)\b/i.test(code)) return "commit";
-  return /^(rollback|abort)\b/i.test(code) ? "rollback" : "read";
+  return WRITE.test(codeOf(sql)) || callsAny(sql, writers) ? "write" : (transactionCommandOf(sql) ?? "read");
+}
+
+/** Classifies the first command, if it begins, subdivides or ends a transaction. */
+export function transactionCommandOf(sql: string): TransactionCommand | undefined {
+  const code = codeOf(sql).replace(/^[\s;]+/, "");
+  return TRANSACTION_COMMANDS.find(([, pattern]) => pattern.test(code))?.[0];
 }
 
 /** Returns the lowercase names of the functions that may write, directly or through each other. */
-export function writersAmong(
-  functions: readonly (readonly [name: string, source: string, ...unknown[]])[],
-): Set<string> {
+export function writersAmong(functions: readonly (readonly [name: string, source: string])[]): Set<string> {
   const writers = new Set<string>();
   for (let count = -1; count < writers.size; ) {
     count = writers.size;
@@ -45,15 +53,6 @@ export function readsTypes(sql: string): boolean {
     !readsOthers &&
     !/advisory|sleep|set_config|nextval|\bfor\s+(update|share|no|key)\b/i.test(sql)
   );
-}
-
-export function beginsTransaction(sql: string): boolean {
-  return /^(begin|start)\b/i.test(codeOf(sql));
-}
-
-/** Whether its first command begins, ends or subdivides a transaction. */
-export function controlsTransaction(sql: string): boolean {
-  return /^[\s;]*(begin|start|savepoint|release|commit|end|rollback|abort)\b/i.test(codeOf(sql));
 }
 
 /** The engine cannot wait for the client's data in the middle of a statement. */

@@ -12,13 +12,13 @@ const SQL_ERROR_STATUS = 100;
 export class StatementGuard {
   /** The statement that a report of a crash names. */
   sql = "";
-  /** Stays set if a statement is terminated. */
-  #isExecuting = false;
+  /** Whether a statement has started and not ended normally. Nothing can run after one that was terminated. */
+  #hasUnfinished = false;
   /** What terminated that statement, unless it was the simulation's watchdog. */
   #failure: unknown;
 
   get isUsable(): boolean {
-    return !this.#isExecuting;
+    return !this.#hasUnfinished;
   }
 
   install(pglite: PGlite): void {
@@ -26,16 +26,16 @@ export class StatementGuard {
     const execute = pglite.execProtocolRawSync.bind(pglite);
     const [context, script] = [createContext({}), new Script("run()")];
     pglite.execProtocolRawSync = (bytes) => {
-      if (this.#isExecuting) throw this.#failure ?? timeout();
-      this.#isExecuting = true;
+      if (this.#hasUnfinished) throw this.#failure ?? timeout();
+      this.#hasUnfinished = true;
       context.run = () => execute(bytes);
       try {
         // A statement blocks the thread, so no signal can end it. In a simulated process, the watchdog does.
         const response = execution.running
           ? context.run()
           : script.runInContext(context, { timeout: STATEMENT_MS_MAX });
-        this.#isExecuting = this.#failure !== undefined;
-        if (!this.#isExecuting) return response;
+        this.#hasUnfinished = this.#failure !== undefined;
+        if (!this.#hasUnfinished) return response;
       } catch (error) {
         this.#failure ??= systemErrorCode(error) === "ERR_SCRIPT_EXECUTION_TIMEOUT" ? timeout() : error;
       }

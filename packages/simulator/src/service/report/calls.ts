@@ -8,7 +8,10 @@ export type Call = Extract<Activity, { kind: "query" | "http" }>;
 
 export type CallIdentity = ({ readonly kind: "query" } & Statement) | Extract<Call, { kind: "http" }>;
 
-/** A date with a time, or a Unix time of the simulation. It differs between a call and its retry. */
+/**
+ * Matches timestamps, which differ between a call and its retry: a date with a time, or a Unix time in seconds or
+ * milliseconds near the start of a simulation, which is 1,700,000,000.
+ */
 const TIME = /\d{4}-\d\d-\d\d[T ][\d:.]+|\b1(699|700)\d{6,9}\b/g;
 
 /** Computed once per run, because a handler that keeps failing causes many thousands of transactions. */
@@ -55,15 +58,15 @@ export function transactionEnd(step: Activity, all: readonly Activity[]): Activi
 
 function transactionEndsOf(all: readonly Activity[]): Map<Activity, Activity | undefined> {
   const ends = new Map<Activity, Activity | undefined>();
-  /** By database connection, or by process for Kafka. */
-  const next = new Map<number | string, Activity | undefined>();
+  /** The nearest later activity that can end a transaction, by database connection, or by process for Kafka. */
+  const nextEnds = new Map<number | string, Activity | undefined>();
   for (const each of all.toReversed()) {
-    if (each.kind === "query" && each.isInTransaction) ends.set(each, next.get(each.connection));
-    else if ("isTransactional" in each && each.isTransactional) ends.set(each, next.get(each.process));
+    if (each.kind === "query" && each.isInTransaction) ends.set(each, nextEnds.get(each.connection));
+    else if ("isTransactional" in each && each.isTransactional) ends.set(each, nextEnds.get(each.process));
     else if (each.kind === "rollback" || (each.kind === "query" && each.response !== "none")) {
-      next.set(each.connection, each);
-    } else if (each.kind === "endTransaction") next.set(each.process, each);
-    else if (each.kind === "exit") next.delete(each.process);
+      nextEnds.set(each.connection, each);
+    } else if (each.kind === "endTransaction") nextEnds.set(each.process, each);
+    else if (each.kind === "exit") nextEnds.delete(each.process);
   }
   return ends;
 }

@@ -1,5 +1,6 @@
 /** Finds writes that took effect twice with the same values. Whether they are idempotent is unknown. */
 import { groupBy } from "@chronik/common";
+import { transactionCommandOf } from "../postgres/sql-text.ts";
 import type { Activity } from "./activity.ts";
 import { offsetsText } from "./activity-text.ts";
 import {
@@ -80,11 +81,11 @@ function repetitionsOf(earlier: readonly Call[], later: readonly Activity[], all
 }
 
 function mayChange(call: Call): boolean {
-  const isCommit = call.kind === "query" && /^\s*(commit|end)\b/i.test(call.sql);
+  const isCommit = call.kind === "query" && transactionCommandOf(call.sql) === "commit";
   return call.isWrite && !hasFailed(call) && !isCommit;
 }
 
-/** Whether the same statement has deleted other rows, as that of an outbox relay does. */
+/** A polling `DELETE … RETURNING` has the same text every time. It repeats a write only if it returns the same rows. */
 function isNextPoll(first: Call, again: Call): boolean {
   if (first.kind !== "query" || again.kind !== "query") return false;
   return first.result?.startsWith("DELETE") === true && first.digest !== again.digest;
