@@ -34,6 +34,16 @@ describe("the watchdog", () => {
     }, tooMany);
   });
 
+  it("names every function of a loop in the stack", async () => {
+    const [one, two] = [async function first() {}, async function second() {}];
+    const loop = async () => {
+      for (;;) await one().then(two);
+    };
+    const { stack } = await runProcess(loop).catch((error) => error);
+    expect(stack).toMatch(/at first/);
+    expect(stack).toMatch(/at second/);
+  });
+
   it("counts each callback separately", async () => {
     const { exit } = await runProcess(async () => {
       for (let count = 0; count < 1_100_000; count++) {

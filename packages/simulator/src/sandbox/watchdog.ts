@@ -13,11 +13,13 @@ export interface WatchdogOptions {
   readonly seed: number;
   /** Default: {@link CPU_MS_MAX}. */
   readonly cpuMsMax?: number | undefined;
-  /** Called when a callback has exceeded a limit. The run must fail. The error has the callback's stack. */
+  /** Called when a callback has exceeded a limit. The run must fail. The error has stack frames of the loop. */
   onLimit(error: Error): void;
 }
 
 const OPERATIONS_MAX = 1_000_000;
+/** The last operations before the limit show where the loop is. A single one may have no stack. */
+const SAMPLED_OPERATIONS = 200;
 const CPU_MS_MAX = 10_000;
 const LABEL_BYTES = 1024;
 const ADVICE =
@@ -32,6 +34,8 @@ const state = sharedState("watchdog", () => ({
   watchdog: undefined as Watchdog | undefined,
   callbackCount: 0,
   operationCount: 0,
+  /** The innermost stack frames of the sampled operations. */
+  samples: new Set<string>(),
 }));
 
 Reflect.set(mainGlobal.process, Symbol.for(INTERRUPT_KEY), (callback: number) => state.watchdog?.interrupt(callback));
@@ -42,8 +46,12 @@ Reflect.set(mainGlobal.process, Symbol.for(INTERRUPT_KEY), (callback: number) =>
  * @returns An error once the running callback has exceeded the limit.
  */
 export function countOperation(): Error | undefined {
-  if (execution.running === undefined || ++state.operationCount <= OPERATIONS_MAX) return undefined;
-  return state.watchdog!.exceedOperations();
+  if (execution.running === undefined || ++state.operationCount <= OPERATIONS_MAX - SAMPLED_OPERATIONS)
+    return undefined;
+  if (state.operationCount > OPERATIONS_MAX) return state.watchdog!.exceedOperations();
+  const [frame] = outside(callerFrames);
+  if (frame !== undefined) state.samples.add(frame);
+  return undefined;
 }
 
 /** Watches the callbacks of one event loop. */
@@ -111,7 +119,7 @@ export class Watchdog {
     const error = new Error();
     this.#error = error;
     outside(() => {
-      const frames = callerFrames();
+      const frames = [...new Set([...callerFrames(), ...state.samples])];
       const location = frames[0] === undefined ? "" : `, ${frames[0].trim()}`;
       error.message = `process ${process.environment.name} ${problem}${location}. ${ADVICE}`;
       error.stack = [`Error: ${error.message}`, ...frames].join("\n");
@@ -131,6 +139,7 @@ export class Watchdog {
 }
 
 function restart(): void {
+  if (state.samples.size > 0) state.samples.clear();
   state.operationCount = 0;
   state.callbackCount = (state.callbackCount % 2 ** 30) + 1;
   Atomics.store(state.slots, Slot.callback, state.callbackCount);

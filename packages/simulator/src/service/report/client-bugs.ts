@@ -4,13 +4,13 @@ import type { Run } from "../run.ts";
 import type { Activity } from "./activity.ts";
 import { type Finding, isWrite, type Produce } from "./calls.ts";
 import { isInLog, isMissingFromLog } from "./record-story.ts";
-import { timeText } from "./text.ts";
+import { sourceOf, timeText } from "./text.ts";
 
 /** The newest version of Produce that KafkaJS has. The other clients that run in the simulator use later ones. */
 const KAFKAJS_PRODUCE_VERSION = 7;
 /** KafkaJS waits longer than this before a retry. A send that it rejects instead ends at once. */
 const BACKOFF_MS_MIN = 20;
-const KAFKAJS_FETCH_LOOP = /in one callback, at .*kafkajs.src.consumer.(runner|fetcher|fetchManager)\.js/;
+const KAFKAJS_FETCH_LOOP = /kafkajs.src.consumer.fetchManager\.js/;
 
 /** Returns the sends that the client dropped without an error. */
 export function clientBugs(run: Run, all: readonly Activity[]): (Finding & { readonly send: Produce })[] {
@@ -28,7 +28,9 @@ export function clientBugs(run: Run, all: readonly Activity[]): (Finding & { rea
 
 /** Returns a remark if the run ended in the endless loop of a KafkaJS consumer. */
 export function clientLoop({ failure }: Run): string[] {
-  if (failure?.kind !== "limit" || !KAFKAJS_FETCH_LOOP.test(failure.message)) return [];
+  if (failure?.kind !== "limit" || !KAFKAJS_FETCH_LOOP.test(`${Object(failure.cause).stack}`)) return [];
+  // The loop runs none of the service's code.
+  if (sourceOf(failure.cause) !== undefined) return [];
   return [
     "This loop is a bug in the client, KafkaJS 2.2.4, and would hang in production too. If the list of brokers " +
       "changes while a consumer stops, it restarts its fetch loop, which then never waits. To avoid this, finish " +

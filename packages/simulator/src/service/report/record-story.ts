@@ -49,7 +49,7 @@ export function recordStory(run: Run, all: readonly Activity[], evidence: Eviden
     partitions: inputs.map(partitionOf),
     activities: new Set([...steps, ...skips, ...steps.flatMap((step) => transactionEnd(step, all) ?? [])]),
     conclusion:
-      trails.length === 1 ? conclusionOf(evidence, trails[0]!, certain, { run, all }) : lateRetry(evidence, results),
+      trails.length === 1 ? conclusionOf(evidence, trails[0]!, certain, { run, all }) : lateRetry(evidence, certain),
   };
 }
 

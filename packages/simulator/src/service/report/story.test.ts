@@ -181,15 +181,14 @@ test("names the bug of KafkaJS if it reused a sequence number", () => {
 });
 
 test("names the endless loop of a KafkaJS consumer that stops", () => {
-  const remarksFor = (file: string) => {
-    const failure = new RunFailure(
-      "limit",
-      `made more than 1000000 promises in one callback, at fetch (${file}:341:14)`,
-    );
-    return storyOf(runOf({ failure }), []).remarks.join();
+  const remarksFor = (...files: string[]) => {
+    const stack = files.map((file) => `    at fetch (${file}:55:16)`).join("\n");
+    return storyOf(runOf({ failure: new RunFailure("limit", "endless", { stack }) }), []).remarks.join();
   };
-  expect(remarksFor("node_modules/kafkajs/src/consumer/runner.js")).toMatch(/a bug in the client/);
-  expect(remarksFor("src/consumer/runner.js")).toBe("");
+  const [runner, manager] = ["runner", "fetchManager"].map((name) => `node_modules/kafkajs/src/consumer/${name}.js`);
+  expect(remarksFor(runner!, manager!)).toMatch(/a bug in the client/);
+  expect(remarksFor(runner!)).toBe("");
+  expect(remarksFor(manager!, "src/handler.js")).toBe("");
 });
 
 const INSERT = {
