@@ -644,6 +644,15 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
     await expect(resultOf(() => 1, { postgres: { setup } })).rejects.toThrow(/the setup waits for a database lock/);
   });
 
+  test("reports every statement of the holder's process that waits", async () => {
+    const simulation = resultOf(async (context) => {
+      const [holder, one, two] = [await connect(context), await connect(context), await connect(context)];
+      await holder.query("BEGIN");
+      await Promise.all([one.query("SELECT 'one'"), sleep(10).then(() => two.query("SELECT 'two'"))]);
+    });
+    await expect(simulation).rejects.toThrow(/statement: SELECT 'one'\s+A waiting statement: SELECT 'two'/);
+  });
+
   test("reports a sleep that outlasts the run", async () => {
     const simulation = resultOf(async (context) => (await connect(context)).query("SELECT pg_sleep(86400)"));
     await expect(simulation).rejects.toThrow(/the check waits for a database statement of app-1[\s\S]*86400/);

@@ -76,28 +76,33 @@ export class PostgresServer {
     this.#session.enter(new SessionState());
   }
 
-  /** The wait that began first, if any. */
+  /** The wait for the session, if any. It names the holder's own client if that waits too, as the likely cause. */
   get wait(): Wait | undefined {
     const holder = this.#holder;
-    const [waiter] = [...this.#connections]
+    const waiters = [...this.#connections]
       .filter((each) => each !== holder && each.tasks.length > 0 && !this.#awaitsLock(each))
       .sort((one, other) => one.tasks[0]!.atMs - other.tasks[0]!.atMs);
-    if (holder === null || waiter === undefined) return undefined;
-    return this.#waitOf(waiter, holder, this.#isSleeping ? "statement" : this.#isInBlock ? "transaction" : "cursor");
+    if (holder === null || waiters.length === 0) return undefined;
+    return this.#waitOf(waiters, holder, this.#isSleeping ? "statement" : this.#isInBlock ? "transaction" : "cursor");
   }
 
   /** A wait for an advisory lock, if any. In a run it may last forever, as it does for a standby instance. */
   get lockWait(): Wait | undefined {
     const waiter = [...this.#connections].find((each) => this.#awaitsLock(each));
-    return waiter && this.#waitOf(waiter, this.#locks.holderOf(waiter.awaitedLock)!, "lock");
+    return waiter && this.#waitOf([waiter], this.#locks.holderOf(waiter.awaitedLock)!, "lock");
   }
 
-  #waitOf(waiter: Connection, holder: Connection, cause: Wait["cause"]): Wait {
-    const { task, atMs } = waiter.tasks[0]!;
+  /** @param waiters In the order in which they began to wait. */
+  #waitOf(waiters: readonly Connection[], holder: Connection, cause: Wait["cause"]): Wait {
+    const { name } = (waiters.find(({ peer }) => peer.name === holder.peer.name) ?? waiters[0]!).peer;
+    const statements = waiters
+      .filter(({ peer }) => peer.name === name)
+      .map(({ tasks }) => tasks[0]!.task)
+      .flatMap((task) => (task.kind === "commands" ? (task.statement ?? []) : []));
     return {
-      sinceMs: Math.max(atMs, this.#heldSinceMs),
+      sinceMs: Math.max(waiters[0]!.tasks[0]!.atMs, this.#heldSinceMs),
       cause,
-      waiter: { name: waiter.peer.name, statement: task.kind === "commands" ? task.statement : null },
+      waiter: { name, statements },
       holder: { name: holder.peer.name, statement: holder.lastStatement },
     };
   }

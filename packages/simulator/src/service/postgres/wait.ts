@@ -1,11 +1,11 @@
 import type { Statement } from "./requests.ts";
 
-/** A connection that waits for another. */
+/** Connections of one client that wait for another connection. */
 export interface Wait {
   readonly sinceMs: number;
   /** What the holder has. */
   readonly cause: keyof typeof ADVICE;
-  readonly waiter: { readonly name: string; readonly statement: Statement | null };
+  readonly waiter: { readonly name: string; readonly statements: readonly Statement[] };
   readonly holder: { readonly name: string; readonly statement: Statement | null };
 }
 
@@ -22,7 +22,7 @@ export function waitText({ waiter, holder, cause }: Wait): string {
   const owner = holder.name === waiter.name ? "another of its own connections" : holder.name;
   return [
     `${waiter.name} waits for a database ${cause} of ${owner}, which does not end.`,
-    ...(waiter.statement === null ? [] : [`The waiting statement: ${quote(waiter.statement)}`]),
+    ...[...new Set(waiter.statements.map(quote))].map((sql) => `A waiting statement: ${sql}`),
     ...(holder.statement === null ? [] : [`The holder's last statement: ${quote(holder.statement)}`]),
     ADVICE[cause],
   ].join("\n");
@@ -30,7 +30,7 @@ export function waitText({ waiter, holder, cause }: Wait): string {
 
 /** Describes a wait for an advisory lock at the end of a failed run. It may be intended. */
 export function lockWaitText({ waiter, holder }: Wait): string {
-  return `When the run ended, ${waiter.name} was waiting for an advisory lock that ${holder.name} held, in ${quote(waiter.statement!)}`;
+  return `When the run ended, ${waiter.name} was waiting for an advisory lock that ${holder.name} held, in ${quote(waiter.statements[0]!)}`;
 }
 
 function quote({ sql }: Statement): string {

@@ -85,9 +85,10 @@ function reusedSequence(send: Produce, sends: readonly Produce[], run: Run): Fin
   return {
     activities: [earlier, send],
     remark:
-      "A known bug in the client, KafkaJS 2.2.4, lost these records, not your service. After a failed send, its " +
+      "A known bug in the client, KafkaJS 2.2.4, lost these records. After a failed send, its " +
       "idempotent producer used the same sequence number for other records, which the broker dropped as a duplicate. " +
-      'To avoid this, do not set idempotent. See "KafkaJS 2.2.4 reuses sequence numbers" in troubleshooting-clients.md.',
+      "To avoid this, do not set idempotent. Also check that your code awaits send() and handles its errors. " +
+      'See "KafkaJS 2.2.4 reuses sequence numbers" in troubleshooting-clients.md.',
   };
 }
 

@@ -21,7 +21,9 @@ type Repetition = readonly [first: Call, again: Call];
 const REPETITIONS_MAX = 3;
 /** Each one takes a pass over the run, and a handler that keeps failing causes thousands. */
 const REDELIVERIES_MAX = 20;
-const ADVICE = "must be idempotent, for example through a unique key.";
+const ADVICE =
+  "This repetition may be harmless, but every write that can be repeated must be idempotent, for example through a " +
+  "unique key.";
 
 /** @param call A call whose response was lost. */
 export function retriedWrites(call: Call, all: readonly Activity[]): Finding {
@@ -35,7 +37,7 @@ export function retriedWrites(call: Call, all: readonly Activity[]): Finding {
   if (repetitions.length === 0) return { activities: [...parts, call] };
   return {
     activities: [call, ...repetitions.flat()],
-    remark: `${subjectOf(repetitions)} took effect although ${call.process} got an error, ${againText(repetitions)}. A retry ${ADVICE}`,
+    remark: `${subjectOf(repetitions)} took effect although ${call.process} got an error, ${againText(repetitions)}. ${ADVICE}`,
   };
 }
 
@@ -62,7 +64,7 @@ function repeatedAfter(first: Fetch, again: Fetch, all: readonly Activity[]): Fi
   if (repetitions.length === 0) return undefined;
   return {
     activities: [first, again, ...repetitions.flat()],
-    remark: `${subjectOf(repetitions)} took effect before the redelivery of ${offsetsText(again)}, ${againText(repetitions)}. A handler ${ADVICE}`,
+    remark: `${subjectOf(repetitions)} took effect before the redelivery of ${offsetsText(again)}, ${againText(repetitions)}. ${ADVICE}`,
   };
 }
 
