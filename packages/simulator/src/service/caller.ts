@@ -1,6 +1,6 @@
 import type { VirtualProcess } from "../sandbox/virtual-process.ts";
 import type { Fault, FaultKind } from "./fault-plan.ts";
-import type { Effect, ProcessEvent } from "./journal.ts";
+import type { Effect, JournalEntry, ProcessEvent } from "./journal.ts";
 
 /** A process, as its connections see it. */
 export interface Caller {
@@ -12,5 +12,5 @@ export interface Caller {
    * Counts a request or a response. Returns a fault of these kinds that has waited for it, which the caller executes.
    */
   fault(kinds: readonly FaultKind[], isWrite: boolean): Fault | undefined;
-  record(event: ProcessEvent): void;
+  record(event: ProcessEvent): JournalEntry;
 }

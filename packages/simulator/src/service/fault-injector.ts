@@ -102,15 +102,17 @@ export class FaultInjector implements FaultPoints {
     supervisor.terminate(() => this.#endLater(fault, () => supervisor.start()));
   }
 
-  /** With the classic protocol the client chooses the timeout, and otherwise the broker. */
+  /** Returns the longest of its groups. With the classic protocol the client chooses it, and otherwise the broker. */
   #sessionTimeoutOf(process: string): number {
-    for (const entry of this.#world.journal.entries.toReversed()) {
+    let longestMs = 0;
+    for (const entry of this.#world.journal.entries) {
       if (entry.kind !== "response" || entry.process !== process) continue;
       const header = decodeRequest(entry.request);
       if (header.api !== joinGroup) continue;
-      return (decodeRequestBody(joinGroup, entry.request, header) as RequestOf<typeof joinGroup>).sessionTimeoutMs;
+      const request = decodeRequestBody(joinGroup, entry.request, header) as RequestOf<typeof joinGroup>;
+      longestMs = Math.max(longestMs, request.sessionTimeoutMs);
     }
-    return CONSUMER_SESSION_TIMEOUT_MS;
+    return longestMs || CONSUMER_SESSION_TIMEOUT_MS;
   }
 
   #sidesOf(fault: Extract<Fault, { kind: "networkPartitions" }>): [string, string[]] {

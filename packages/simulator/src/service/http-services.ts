@@ -9,7 +9,7 @@ import { acceptSocket } from "../sandbox/sockets.ts";
 import { outside, type VirtualProcess } from "../sandbox/virtual-process.ts";
 import type { Caller } from "./caller.ts";
 import { errorText, RunFailure } from "./failure.ts";
-import type { HttpEvent } from "./journal.ts";
+import type { HttpEvent, JournalEntry } from "./journal.ts";
 import type { Settings } from "./settings.ts";
 import type { HttpHandler, Store } from "./types.ts";
 
@@ -84,7 +84,7 @@ export class HttpServices {
     // The client died or gave up before it had sent the whole request.
     if (body === null) return;
     const isWrite = !READS.test(method);
-    const record = (status: number | null, response: HttpEvent["response"]): void =>
+    const record = (status: number | null, response: HttpEvent["response"]): JournalEntry =>
       caller.record({ kind: "http", method, url, body: body.toString(), isWrite, status, response });
     // Node.js caches this header across runs, with a timer.
     outgoing.sendDate = false;
@@ -108,9 +108,11 @@ export class HttpServices {
     }
     const bytes = Buffer.from(await response.arrayBuffer());
     const isLost = fault === undefined && isWrite && caller.fault(["httpLostResponses"], true) !== undefined;
-    if (fault?.kind === "httpDelays") await sleep(fault.durationMs);
-    record(response.status, isLost || outgoing.destroyed ? "lost" : "received");
+    // The request has taken effect now, although the fate of a delayed response is known only later.
+    const entry = record(response.status, "lost");
     if (isLost) return void outgoing.destroy();
+    if (fault?.kind === "httpDelays") await sleep(fault.durationMs);
+    if (!outgoing.destroyed) Object.assign(entry, { response: "received" });
     // Unlike after `writeHead`, Node.js then adds the content length.
     Object.assign(outgoing, { statusCode: response.status, statusMessage: response.statusText });
     for (const [name, value] of response.headers) outgoing.appendHeader(name, value);

@@ -93,11 +93,12 @@ export class Journal {
     this.#trace = trace;
   }
 
-  add(event: (ProcessEvent & { readonly process: string }) | ClusterEntry): void {
+  add(event: (ProcessEvent & { readonly process: string }) | ClusterEntry): JournalEntry {
     const entry = { atMs: this.#clock.nowMs, ...event };
     this.entries.push(entry);
     this.onEntry?.(entry);
     if (isCompared(entry)) this.#trace.event(0, entry.kind, digestOf(entry));
+    return entry;
   }
 }
 

@@ -50,12 +50,17 @@ async function runAll(options: Settings, replay: Replay | undefined, reporter: R
 async function search(settings: Simulation, reporter: Reporter): Promise<RunSummary[]> {
   const runs: RunSummary[] = [];
   let first: Run | undefined;
-  for (const [index, seed] of settings.seeds.entries()) {
-    const run = await runSeed(seed, planOf(seed, settings), settings);
-    first ??= run;
-    if (run.failure !== null) throw await explain(run, first, settings, reporter);
-    if (index % REPEAT_EVERY === 0) await repeat(run, settings, reporter);
-    runs.push(summaryOf(run));
+  try {
+    for (const [index, seed] of settings.seeds.entries()) {
+      const run = await runSeed(seed, planOf(seed, settings), settings);
+      first ??= run;
+      if (run.failure !== null) throw await explain(run, first, settings, reporter);
+      if (index % REPEAT_EVERY === 0) await repeat(run, settings, reporter);
+      runs.push(summaryOf(run));
+    }
+  } catch (error) {
+    if (settings.signal?.aborted && error === settings.signal.reason) reporter.aborted(runs.length, settings.seeds);
+    throw error;
   }
   return runs;
 }

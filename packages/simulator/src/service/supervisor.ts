@@ -4,7 +4,7 @@ import { type Exit, VirtualProcess } from "../sandbox/virtual-process.ts";
 import type { Caller } from "./caller.ts";
 import { errorText, RunFailure } from "./failure.ts";
 import type { Fault, FaultKind } from "./fault-plan.ts";
-import type { Effect, ProcessEvent } from "./journal.ts";
+import type { Effect, JournalEntry, ProcessEvent } from "./journal.ts";
 import { KafkaStream } from "./kafka-stream.ts";
 import { PostgresStream } from "./postgres/postgres-stream.ts";
 import { POSTGRES_ADDRESS, POSTGRES_URL } from "./postgres/simulated-postgres.ts";
@@ -143,8 +143,8 @@ export class Supervisor {
     loop.queue.after(RESTART_MS, () => this.start());
   }
 
-  #record(event: ProcessEvent): void {
-    this.#world.journal.add({ ...event, process: this.name });
+  #record(event: ProcessEvent): JournalEntry {
+    return this.#world.journal.add({ ...event, process: this.name });
   }
 }
 

@@ -3,7 +3,7 @@ import looseAssert from "node:assert";
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Kafka } from "kafkajs";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { atLeastOnce, type ProcessContext, simulate } from "../index.ts";
 
 const QUICK = { seeds: 1, faults: false, durationMs: 100, stableMs: 100, settleMs: 1000 } as const;
@@ -27,6 +27,40 @@ test.for(["check", "beforeRun"])("ends when the signal aborts during %s", async 
   const hang = () => new Promise(() => controller.abort(new Error("too late")));
   const options = { ...QUICK, processes, check() {}, [name]: hang, signal: controller.signal };
   await expect(simulate(options)).rejects.toThrow(/^too late$/);
+});
+
+test("prints how many seeds had passed when the signal aborted", async () => {
+  const write = vi.spyOn(process.stderr, "write").mockReturnValue(true);
+  onTestFinished(() => write.mockRestore());
+  const controller = new AbortController();
+  const beforeRun = ({ seed }: { seed: number }) => seed === 9 && controller.abort(new Error("too late"));
+  const options = { ...QUICK, seeds: [4, 9, 2], processes, check() {}, beforeRun, signal: controller.signal };
+  await expect(simulate(options)).rejects.toThrow(/^too late$/);
+  expect(write).toHaveBeenCalledWith("The signal stopped the simulation in seed 9, after 1 of 3 seeds had passed.\n");
+});
+
+test("shows a request with a delayed response before its retry", async () => {
+  const post = (n: number) =>
+    fetch("https://pay.test", { method: "POST", body: `${n}`, signal: AbortSignal.timeout(150) });
+  const simulation = simulate({
+    ...QUICK,
+    seeds: 20,
+    faults: ["httpDelays"],
+    durationMs: 1000,
+    settleMs: 10_000,
+    http: { "https://pay.test": (_, { store }) => store.set(crypto.randomUUID(), 1).then(() => new Response()) },
+    processes: {
+      async app({ store }) {
+        for (let n = 0; n < 50; n++)
+          await post(n)
+            .catch(() => post(n))
+            .then(() => sleep(20));
+        await store.set("done", 1);
+      },
+    },
+    check: ({ store }) => assert.equal(store.entries().length, 51),
+  });
+  await expect(simulation).rejects.toThrow(/took effect although app-1 got an error, and was sent again/);
 });
 
 test("calls beforeRun before every run, including the repetition of a seed", async () => {

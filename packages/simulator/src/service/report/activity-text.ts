@@ -92,7 +92,7 @@ function statementText({ sql, parameters }: Statement): string {
     parameters.map((value) => clipped(value ?? "NULL", 24)),
     4,
   );
-  return `${clipped(sql.replace(/\s+/g, " ").trim(), 70)}${values === "" ? "" : ` [${values}]`}`;
+  return `${clipped(sql.replace(/\s+/g, " ").trim().replace(/;$/, ""), 70)}${values === "" ? "" : ` [${values}]`}`;
 }
 
 function queryText(query: QueryEvent): string {

@@ -98,6 +98,14 @@ export class Reporter {
     if (this.#file !== undefined) print(this.#timeline(run, activitiesOf(run.journal)));
   }
 
+  /** Prints the progress, because the simulation rejects with the signal's own reason. */
+  aborted(passedCount: number, seeds: readonly number[]): void {
+    print(
+      `The signal stopped the simulation in seed ${seeds[passedCount]}, ` +
+        `after ${passedCount} of ${counted(seeds.length, "seed")} had passed.`,
+    );
+  }
+
   /** Writes the timeline if one was requested, and returns a line about it. */
   #timeline(run: Run, activities: readonly Activity[], story?: Story): string {
     if (this.#file === undefined) return "For an HTML timeline, also set SIMULATION_TIMELINE=timeline.html.";

@@ -5,6 +5,7 @@ import type { JournalEntry } from "../journal.ts";
 import type { Run } from "../run.ts";
 import type { Activity } from "./activity.ts";
 import { actorOf } from "./activity-text.ts";
+import { hasFailed, isCall } from "./calls.ts";
 import { clipped, exitText, linesOf, timeText } from "./text.ts";
 
 export interface Stop {
@@ -15,6 +16,8 @@ export interface Stop {
 
 /** A consumer that runs sends heartbeats far more often. */
 const SILENCE_MS = 20_000;
+/** Time within which a process logs the error of a call. */
+const LOG_DELAY_MS = 100;
 const OUTPUT_LINES = 3;
 const ERROR_LINE = /error|crash|fatal|exception|failed/i;
 
@@ -85,6 +88,20 @@ export function lastOutput(all: readonly Activity[], name: string | undefined, s
     .filter((each) => chosen.has(each))
     .map(({ atMs, text }) => `${timeText(atMs).padStart(9)}  ${logText(text)}`);
   return lines.length === 0 ? [] : [`Last output of ${name}:`, ...lines];
+}
+
+/** Returns the error that a process printed directly after the first of the story's calls that went wrong. */
+export function loggedError(all: readonly Activity[], story: readonly Activity[]): string[] {
+  const call = story.filter(isCall).find((each) => hasFailed(each) || each.response === "lost");
+  if (call === undefined) return [];
+  return all
+    .slice(all.indexOf(call))
+    .filter((each) => each.kind === "output")
+    .filter(
+      ({ process, atMs, text }) => process === call.process && atMs < call.atMs + LOG_DELAY_MS && ERROR_LINE.test(text),
+    )
+    .slice(0, 1)
+    .map(({ process, atMs, text }) => `${process} printed at ${timeText(atMs)}: ${logText(text)}`);
 }
 
 /** Returns the first line. Of a JSON log entry, such as those of KafkaJS and pino, it returns the message and error. */

@@ -246,6 +246,23 @@ test("does not call the next poll of an outbox a retry", () => {
   expect(told(custom, [faultOf("databaseLostResponses"), ...polls]).join()).not.toMatch(/sent again/);
 });
 
+test("shows a failed statement that names no record, and the error that the process printed", () => {
+  const error = { code: "42P01", message: "no table" };
+  const failed = { ...INSERT, sql: "SELECT 1;", isWrite: false, parameters: [], error };
+  const log = { kind: "output", atMs: 2010, text: "lookup failed" };
+  for (const check of [lost, custom]) {
+    const lines = told(check, [FETCH, failed, log, COMMIT]);
+    expect(lines).toContain("2.000 s  w-1  runs SELECT 1, which fails with 42P01: no table");
+    expect(lines.at(-1)).toBe("w-1 printed at 2.010 s: lookup failed");
+  }
+});
+
+test("shows the statement with which a relay marks a record whose send got no response", () => {
+  const send = { ...SEND, process: "relay-1", offset: null, response: "none" };
+  const mark = { ...INSERT, process: "relay-1", sql: "UPDATE outbox", parameters: ["7"] };
+  expect(told(lost, [FETCH, STORE, COMMIT, send, mark]).join()).toMatch(/relay-1 {2}runs UPDATE outbox/);
+});
+
 test("does not take another record's amount for a numeric id", () => {
   const lostNumber = () => atLeastOnce([recordOf("in", 5, "4"), recordOf("in", 6, "5")], [recordOf("out", 0, "5")]);
   const failed = { ...INSERT, parameters: ["4", "5"], error: { code: "57014", message: "timeout" } };

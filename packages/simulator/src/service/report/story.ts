@@ -5,12 +5,12 @@ import { lockWaitText } from "../postgres/wait.ts";
 import type { Run } from "../run.ts";
 import type { Activity } from "./activity.ts";
 import { activityText, actorOf, DATABASE_WAIT_MS_MIN } from "./activity-text.ts";
-import { type Finding, isCall } from "./calls.ts";
+import { type Finding, isCall, isWrite } from "./calls.ts";
 import { clientBugs, clientLoop } from "./client-bugs.ts";
 import { faultEffects } from "./fault-effects.ts";
 import { isMissingFromLog, type RecordStory, recordStory } from "./record-story.ts";
 import { redeliveredWrites } from "./repeated-writes.ts";
-import { lastOutput, stopsOf } from "./stopped.ts";
+import { lastOutput, loggedError, stopsOf } from "./stopped.ts";
 import { durationText, timeText } from "./text.ts";
 
 export interface Story {
@@ -62,6 +62,7 @@ export function storyOf(run: Run, all: readonly Activity[]): Story {
   const activities = all.filter((each) => chosen.has(each));
   const stops = stopsOf(run, all, activities);
   const witness = run.failure?.kind === "process" ? culpritOf(run, all) : stops[0]?.process;
+  const output = lastOutput(all, witness ?? stalledProcess(run, all, activities), stops[0]?.atMs);
   return {
     title: record === undefined ? "What happened" : `What happened to ${record.subject}`,
     activities,
@@ -72,7 +73,7 @@ export function storyOf(run: Run, all: readonly Activity[]): Story {
       ...clientLoop(run),
       ...slowHandler(run, activities),
       ...stops.slice(0, 3).map(({ remark }) => remark),
-      ...lastOutput(all, witness ?? stalledProcess(run, all, activities), stops[0]?.atMs),
+      ...(output.length > 0 ? output : loggedError(all, activities)),
     ],
   };
 }
@@ -119,8 +120,21 @@ function aroundRecord({ activities, partitions }: RecordStory, all: readonly Act
   });
   // The error that ends the story, such as the expulsion that a rejected commit reveals, comes after the last step.
   const last = steps.at(-1);
-  const sequel = last && all.slice(all.indexOf(last) + 1).find((each) => actorOf(each) === actorOf(last));
-  return [...steps, ...interruptions, ...(sequel !== undefined && isSetback(sequel) ? [sequel] : [])];
+  const later = last ? all.slice(all.indexOf(last) + 1).filter((each) => actorOf(each) === actorOf(last)) : [];
+  // An outbox relay marks its rows as sent by their own ids, which do not name the record.
+  const marks = last?.kind === "produce" ? later.filter((each) => each.kind === "query" && isWrite(each)) : [];
+  return [
+    ...steps,
+    ...interruptions,
+    ...firstSqlError(between.filter((each) => actors.has(actorOf(each)))),
+    ...later.slice(0, 1).filter(isSetback),
+    ...marks.slice(0, 1),
+  ];
+}
+
+/** A failed statement need not name a record or count as a write, for example if it could not be prepared. */
+function firstSqlError(activities: readonly Activity[]): Activity[] {
+  return activities.filter((each) => each.kind === "query" && each.error !== null).slice(0, 1);
 }
 
 /** Adds the work just before and after each fault and before a fatal error, and everything that went wrong. */
@@ -144,7 +158,13 @@ function aroundFaults(run: Run, all: readonly Activity[], faults: readonly Activ
   const culprit = culpritOf(run, all);
   const ending = culprit !== undefined || faults.length === 0 ? workOf(all, culprit).slice(-CONTEXT) : [];
   const missing = all.find((each) => isMissingFromLog(each, run));
-  return [...context, ...ending, ...(missing === undefined ? [] : [missing]), ...all.filter(isSetback)];
+  return [
+    ...context,
+    ...ending,
+    ...(missing === undefined ? [] : [missing]),
+    ...firstSqlError(all),
+    ...all.filter(isSetback),
+  ];
 }
 
 function isSetback(activity: Activity): boolean {
@@ -172,7 +192,8 @@ function databaseWait({ failure }: Run, all: readonly Activity[]): Finding[] {
   if (longest === undefined || longest.waitedMs < DATABASE_WAIT_MS_MIN || failure?.kind === "limit") return [];
   const remark =
     `Statements waited up to ${durationText(longest.waitedMs)} for other connections or the check, because the simulated database runs one ` +
-    "transaction at a time. If that caused a timeout or slow progress, a real database may not have this failure.";
+    "transaction at a time. If that caused a timeout or slow progress, a real database may not have this failure. " +
+    "Such a wait also occurs if code inside a transaction uses the pool instead of the transaction's client.";
   return [{ activities: [longest], remark }];
 }
 
