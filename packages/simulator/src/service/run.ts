@@ -41,7 +41,7 @@ export function planOf(seed: number, { faultKinds: kinds, instances, durationMs 
   return planFaults(new RandomStreams(seed).stream("faults"), { kinds, nodes: NODES, processes, durationMs });
 }
 
-/** Rejects only if the options are invalid, `beforeRun` throws, or the simulation is aborted. */
+/** Rejects only if the options are invalid, `beforeRun` throws, the signal aborts, or the database has crashed before. */
 export async function runSeed(
   seed: number,
   plan: readonly Fault[],

@@ -78,10 +78,9 @@ function omittedFromRetry(
 }
 
 function reusedSequence(send: Produce, sends: readonly Produce[], run: Run): Finding | undefined {
-  if (send.sequence === null || !isAcknowledged(send)) return undefined;
+  if (send.sequence === null || !isAcknowledged(send) || !isMissingFromLog(send, run)) return undefined;
   const earlier = sends.find(({ sequence, partition }) => sequence === send.sequence && partition === send.partition)!;
-  if (JSON.stringify(earlier.records) === JSON.stringify(send.records) || !isMissingFromLog(send, run))
-    return undefined;
+  if (JSON.stringify(earlier.records) === JSON.stringify(send.records)) return undefined;
   return {
     activities: [earlier, send],
     remark:

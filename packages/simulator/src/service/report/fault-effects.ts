@@ -59,9 +59,8 @@ function staleWrite(
   const newer = later.filter(
     (each) => isWrite(each) && each.process === takeover.process && each.atMs > takeover.atMs && each.atMs < endMs,
   );
-  const overwritten = newer.findLast(
-    (each) => subjectOf(each) === subjectOf(write) && !(isCall(each) && hasFailed(each)),
-  );
+  const subject = subjectOf(write);
+  const overwritten = newer.findLast((each) => subjectOf(each) === subject && !(isCall(each) && hasFailed(each)));
   if (overwritten === undefined) return { activities: [takeover, write] };
   return {
     activities: [takeover, overwritten, write],
@@ -88,8 +87,7 @@ function interruptedWork(
 ): Finding[] {
   const write = recentWrite(process, earlier, earlier.at(-1)?.atMs ?? 0);
   if (write === undefined) return [];
-  const isSkipped =
-    next?.kind === "query" && !later.some((each) => isSameCall(each, { ...next.statement, kind: "query" }));
+  const isSkipped = next?.kind === "query" && !includesCall(later, { ...next.statement, kind: "query" });
   const remark =
     isSkipped && mayBeMarker(write, next.statement.sql) && isRedelivered(process, earlier, later)
       ? skippedText("that the crash prevented")
@@ -99,14 +97,12 @@ function interruptedWork(
 
 function ignoredFailure(call: Call, own: readonly Activity[], all: readonly Activity[]): Finding {
   const [earlier, later] = [all.slice(0, all.indexOf(call)), all.slice(all.indexOf(call) + 1)];
-  if (later.some((each) => isSameCall(each, call))) return { activities: [call] };
+  if (includesCall(later, call)) return { activities: [call] };
   // A generated id differs between attempts too, so the same statement just after the failure may be a retry.
   const sequel = own
     .slice(own.indexOf(call) + 1)
     .find((each) => each.kind === "commit" || (isCall(each) && endpointOf(each) === endpointOf(call)));
-  const mayBeRetried =
-    sequel !== undefined && isCall(sequel) && valuesOf(sequel).some((value) => isFirstIn(value, call, all));
-  if (mayBeRetried) return { activities: [call] };
+  if (sequel !== undefined && isCall(sequel) && repeatsNewValue(sequel, call, earlier)) return { activities: [call] };
   const failed = `that failed at ${timeText(call.atMs)}`;
   if (isRedelivered(call.process, earlier, later)) {
     const write = recentWrite(call.process, earlier, call.atMs);
@@ -163,8 +159,9 @@ function isRedelivered(process: string, earlier: readonly Activity[], later: rea
   return later.some((each) => each.kind === "fetch" && each.first <= (ends.get(each.partition) ?? -1));
 }
 
-function isSameCall(one: Activity, other: CallIdentity): boolean {
-  return isCall(one) && identityOf(one) === identityOf(other);
+function includesCall(activities: readonly Activity[], call: CallIdentity): boolean {
+  const identity = identityOf(call);
+  return activities.some((each) => isCall(each) && identityOf(each) === identity);
 }
 
 /** Returns the words of the parameters or the body, each with its position. */
@@ -173,9 +170,11 @@ function valuesOf(call: Call): string[] {
   return words.map((word, index) => `${index} ${word}`);
 }
 
-/** Whether a call is the first with its endpoint that has this value, which may then be the id of its record. */
-function isFirstIn(value: string, call: Call, all: readonly Activity[]): boolean {
-  return (
-    all.find((each) => isCall(each) && endpointOf(each) === endpointOf(call) && valuesOf(each).includes(value)) === call
-  );
+/** Whether a sequel has a value that `call` was the first to send to its endpoint, such as the id of its record. */
+function repeatsNewValue(sequel: Call, call: Call, earlier: readonly Activity[]): boolean {
+  const fresh = new Set(valuesOf(call));
+  for (const each of earlier.filter(isCall)) {
+    if (endpointOf(each) === endpointOf(call)) for (const value of valuesOf(each)) fresh.delete(value);
+  }
+  return valuesOf(sequel).some((value) => fresh.has(value));
 }

@@ -1,4 +1,5 @@
 /** Follows the records that a failed check is about through a run. */
+import { groupBy } from "@chronik/common";
 import { type Evidence, isEntry, isRecord, locationOf } from "../checks.ts";
 import type { Run } from "../run.ts";
 import type { TopicRecord } from "../types.ts";
@@ -27,6 +28,9 @@ export interface RecordStory {
   /** What the activities show, in one sentence. */
   readonly conclusion: string | undefined;
 }
+
+/** Computed once per topic, because a run can have many thousands of sends. */
+const logsByValue = new WeakMap<readonly TopicRecord[], ReadonlyMap<string | null, readonly TopicRecord[]>>();
 
 /** Returns undefined if the evidence names no record. */
 export function recordStory(run: Run, all: readonly Activity[], evidence: Evidence): RecordStory | undefined {
@@ -64,7 +68,16 @@ export function isMissingFromLog(activity: Activity, run: Run): boolean {
 
 /** Whether the check found any record of a send. */
 export function isInLog(send: Produce, { contents }: Run): boolean {
-  return (contents?.topics.get(send.partition.replace(/-\d+$/, "")) ?? []).some((record) => writes(send, record));
+  const log = contents?.topics.get(send.partition.replace(/-\d+$/, "")) ?? [];
+  if (!logsByValue.has(log))
+    logsByValue.set(
+      log,
+      groupBy(log, ({ value }) => value),
+    );
+  const byValue = logsByValue.get(log)!;
+  return [...new Set(send.records.map(({ value }) => value))].some((value) =>
+    byValue.get(value)?.some((record) => writes(send, record)),
+  );
 }
 
 /** Of the first uncommitted records of the partitions, follows the one that was fetched most often. */
@@ -192,6 +205,9 @@ function conclusionOf(
   }
   if (results.some((each) => each.kind === "produce" && each.isTransactional)) return undefined;
   if (destination === undefined && results.some((each) => !isCall(each) || isStored(each, all))) {
+    const hasFailedCall = all.some((each) => isCall(each) && hasFailed(each));
+    if (hasFailedCall)
+      return "The check found no output for any input. Review the failed calls, and the check's arguments.";
     return "The check found no output for any input, although the service wrote results. Review the check's arguments.";
   }
   const consumers = new Set(fetches.map(actorOf));

@@ -282,6 +282,22 @@ test("reports a run in which a transaction is rolled back 10,000 times", () => {
   expect(told(custom, Array(10_000).fill([FETCH, write, rollback]).flat()).join()).not.toMatch(/sent again/);
 });
 
+test("reports a failed statement with 20,000 values", () => {
+  const bulk = (batch: number) => ({
+    ...INSERT,
+    parameters: Array.from({ length: 20_000 }, (_, n) => `${batch}-${n}`),
+  });
+  const failed = { ...bulk(2), error: { code: "57014", message: "timeout" } };
+  expect(told(custom, [bulk(1), faultOf("databaseErrors"), failed, bulk(3), COMMIT]).join()).toMatch(/never repeated/);
+});
+
+test("does not blame only the check if a statement of the service fails", () => {
+  const failed = { ...INSERT, parameters: ["order-1"], error: { code: "42703", message: "no column" } };
+  expect(told(() => atLeastOnce([INPUT], []), [FETCH, STORE, failed, COMMIT]).at(-1)).toMatch(
+    /Review the failed calls/,
+  );
+});
+
 test("calls a write stale only if the same group gave its partition to another process", () => {
   const assigned = (process: string, group: string) => ({ kind: "assignment", process, group, partitions: ["in-0"] });
   const story = (group: string) =>

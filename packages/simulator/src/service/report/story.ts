@@ -22,6 +22,7 @@ export interface Story {
 }
 
 const LINES_MAX = 20;
+const UNIQUE_VIOLATION = "23505";
 /** Number of activities that are shown on each side of a fault, if there is no record to follow. */
 const CONTEXT = 3;
 const WORK: ReadonlySet<Activity["kind"]> = new Set([
@@ -132,9 +133,14 @@ function aroundRecord({ activities, partitions }: RecordStory, all: readonly Act
   ];
 }
 
-/** A failed statement need not name a record or count as a write, for example if it could not be prepared. */
+/**
+ * A failed statement need not name a record or count as a write, for example if it could not be prepared. Unique
+ * violations are omitted, because many services cause them on purpose.
+ */
 function firstSqlError(activities: readonly Activity[]): Activity[] {
-  return activities.filter((each) => each.kind === "query" && each.error !== null).slice(0, 1);
+  return activities
+    .filter((each) => each.kind === "query" && each.error !== null && each.error.code !== UNIQUE_VIOLATION)
+    .slice(0, 1);
 }
 
 /** Adds the work just before and after each fault and before a fatal error, and everything that went wrong. */
