@@ -30,7 +30,7 @@ export interface RecordStory {
 }
 
 /** Computed once per topic, because a run can have many thousands of sends. */
-const logsByValue = new WeakMap<readonly TopicRecord[], ReadonlyMap<string | null, readonly TopicRecord[]>>();
+const logsByContent = new WeakMap<readonly TopicRecord[], ReadonlyMap<string, readonly TopicRecord[]>>();
 
 /** Returns undefined if the evidence names no record. */
 export function recordStory(run: Run, all: readonly Activity[], evidence: Evidence): RecordStory | undefined {
@@ -69,15 +69,15 @@ export function isMissingFromLog(activity: Activity, run: Run): boolean {
 /** Whether the check found any record of a send. */
 export function isInLog(send: Produce, { contents }: Run): boolean {
   const log = contents?.topics.get(send.partition.replace(/-\d+$/, "")) ?? [];
-  if (!logsByValue.has(log))
-    logsByValue.set(
-      log,
-      groupBy(log, ({ value }) => value),
-    );
-  const byValue = logsByValue.get(log)!;
-  return [...new Set(send.records.map(({ value }) => value))].some((value) =>
-    byValue.get(value)?.some((record) => writes(send, record)),
+  if (!logsByContent.has(log)) logsByContent.set(log, groupBy(log, contentOf));
+  const byContent = logsByContent.get(log)!;
+  return [...new Set(send.records.map(contentOf))].some((content) =>
+    byContent.get(content)?.some((record) => writes(send, record)),
   );
+}
+
+function contentOf({ key, value }: SentRecord): string {
+  return `${key} ${value}`;
 }
 
 /** Of the first uncommitted records of the partitions, follows the one that was fetched most often. */
@@ -161,9 +161,11 @@ function hasWord(text: string | null, word: string): boolean {
 
 /** Whether a send wrote the record. Without an offset in the response, the contents decide. */
 function writes({ partition, offset, records }: Produce, record: TopicRecord): boolean {
-  if (partition !== partitionOf(record)) return false;
   const candidates = offset === null ? records : [records[record.offset - offset]];
-  return candidates.some((sent) => sent?.key === record.key && sent.value === record.value);
+  return (
+    candidates.some((sent) => sent?.key === record.key && sent.value === record.value) &&
+    partition === partitionOf(record)
+  );
 }
 
 function conclusionOf(

@@ -259,7 +259,14 @@ test("shows a failed statement that names no record, and the error that the proc
 
 test("shows the statement with which a relay marks a record whose send got no response", () => {
   const send = { ...SEND, process: "relay-1", offset: null, response: "none" };
-  const mark = { ...INSERT, process: "relay-1", sql: "UPDATE outbox", parameters: ["7"] };
+  const mark = {
+    ...INSERT,
+    process: "relay-1",
+    sql: "UPDATE outbox",
+    parameters: ["7"],
+    result: "UPDATE 1",
+    atMs: 3990,
+  };
   expect(told(lost, [FETCH, STORE, COMMIT, send, mark]).join()).toMatch(/relay-1 {2}runs UPDATE outbox/);
 });
 

@@ -5,7 +5,7 @@ import { lockWaitText } from "../postgres/wait.ts";
 import type { Run } from "../run.ts";
 import type { Activity } from "./activity.ts";
 import { activityText, actorOf, DATABASE_WAIT_MS_MIN } from "./activity-text.ts";
-import { type Finding, isCall, isWrite } from "./calls.ts";
+import { type Finding, isCall } from "./calls.ts";
 import { clientBugs, clientLoop } from "./client-bugs.ts";
 import { faultEffects } from "./fault-effects.ts";
 import { isMissingFromLog, type RecordStory, recordStory } from "./record-story.ts";
@@ -22,6 +22,7 @@ export interface Story {
 }
 
 const LINES_MAX = 20;
+const MARK_DISTANCE_MS = 1000;
 const UNIQUE_VIOLATION = "23505";
 /** Number of activities that are shown on each side of a fault, if there is no record to follow. */
 const CONTEXT = 3;
@@ -121,16 +122,29 @@ function aroundRecord({ activities, partitions }: RecordStory, all: readonly Act
   });
   // The error that ends the story, such as the expulsion that a rejected commit reveals, comes after the last step.
   const last = steps.at(-1);
-  const later = last ? all.slice(all.indexOf(last) + 1).filter((each) => actorOf(each) === actorOf(last)) : [];
-  // An outbox relay marks its rows as sent by their own ids, which do not name the record.
-  const marks = last?.kind === "produce" ? later.filter((each) => each.kind === "query" && isWrite(each)) : [];
+  const sequel = last && all.slice(all.indexOf(last) + 1).find((each) => actorOf(each) === actorOf(last));
   return [
     ...steps,
     ...interruptions,
     ...firstSqlError(between.filter((each) => actors.has(actorOf(each)))),
-    ...later.slice(0, 1).filter(isSetback),
-    ...marks.slice(0, 1),
+    ...(sequel !== undefined && isSetback(sequel) ? [sequel] : []),
+    ...outboxMark(steps, all),
   ];
+}
+
+/** An outbox relay marks its rows by their own ids, which do not name the record. Returns the write beside its send. */
+function outboxMark(steps: readonly Activity[], all: readonly Activity[]): Activity[] {
+  const send = steps.findLast((each) => each.kind === "produce");
+  if (send === undefined || send.response === "received") return [];
+  const distanceOf = ({ atMs }: Activity): number => Math.abs(atMs - send.atMs);
+  return all
+    .filter(
+      (each) =>
+        each.kind === "query" && each.process === send.process && /^(UPDATE|DELETE) [1-9]/.test(each.result ?? ""),
+    )
+    .filter((each) => distanceOf(each) < MARK_DISTANCE_MS)
+    .sort((one, other) => distanceOf(one) - distanceOf(other))
+    .slice(0, 1);
 }
 
 /**
@@ -153,12 +167,20 @@ function aroundFaults(run: Run, all: readonly Activity[], faults: readonly Activ
     const actor = fault.kind === "fault" && "process" in fault.fault ? fault.fault.process : undefined;
     const at = all.indexOf(fault);
     const after = workOf(all.slice(at), actor);
-    const fetches = after.filter(({ kind }) => kind === "fetch");
-    const writes = after.filter(({ kind }) => kind !== "fetch");
+    const fetch = after.find(({ kind }) => kind === "fetch");
+    const writesOf = (work: readonly Activity[]) => work.filter(({ kind }) => kind !== "fetch");
     return [
       ...workOf(all.slice(0, at), actor).slice(-CONTEXT),
-      ...fetches.slice(0, 1),
-      ...writes.slice(0, CONTEXT - 1),
+      ...writesOf(after).slice(0, CONTEXT - 1),
+      // The next fetch often delivers the interrupted record again.
+      ...(fetch === undefined
+        ? []
+        : [
+            fetch,
+            ...writesOf(after.slice(after.indexOf(fetch)))
+              .filter(isCall)
+              .slice(0, CONTEXT),
+          ]),
     ];
   });
   const culprit = culpritOf(run, all);
