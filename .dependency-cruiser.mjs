@@ -18,7 +18,7 @@ function boundary(directory, mayImport) {
 }
 
 /** Core packages depend only on their ports: no direct I/O, clock or process access. */
-const core = "^packages/(kafka-protocol|raft-core|wal|broker)/src/";
+const core = "^packages/(kafka-protocol|raft-core|wal|broker|backup)/src/";
 /** Node.js adapters for the core's ports, each exported as a subpath of its package. */
 const nodeAdapters = "^packages/[^/]+/src/nodejs/";
 
@@ -39,6 +39,7 @@ const brokerLayers = [
   "transactions",
   "coordinator",
   "health",
+  "backup",
   "partitions",
   "controller",
   "security",
@@ -202,6 +203,7 @@ export default {
     boundary("packages/broker", ["kafka-protocol", "raft-core", "wal"]),
     boundary("packages/simulator", [
       "testkit",
+      "backup",
       "client",
       "common",
       "console",
@@ -225,9 +227,11 @@ export default {
     boundary("packages/security", ["credentials", "common", "broker", "transport-tcp", "kafka-protocol"]),
     boundary("packages/client", ["credentials", "common", "kafka-protocol"]),
     boundary("packages/queue", ["client", "common", "kafka-protocol"]),
-    boundary("packages/cli", ["client", "common", "broker", "kafka-protocol", "schema-registry"]),
+    boundary("packages/cli", ["backup", "client", "common", "broker", "kafka-protocol", "schema-registry"]),
     boundary("packages/kafka-import", ["common", "broker", "wal", "kafka-protocol"]),
+    boundary("packages/backup", ["broker", "wal", "kafka-protocol", "crc32c"]),
     boundary("apps/server", [
+      "backup",
       "kafka-import",
       "schema-registry",
       "cli",

@@ -35,6 +35,12 @@ function licenseIn(directory: string): string {
 
 /** The licenses of packages that declare one but do not ship its text. */
 const WITHOUT_FILE: Readonly<Record<string, (directory: string) => string>> = {
+  ...Object.fromEntries(
+    ["credential-provider-http", "credential-provider-login", "nested-clients"].map((name) => [
+      `@aws-sdk/${name}`,
+      () => `Copyright Amazon.com, Inc. or its affiliates.\n${APACHE}`,
+    ]),
+  ),
   "@bufbuild/protobuf": (directory) =>
     ["index.js", "wire/varint.js"].map((file) => headerOf(join(directory, "dist/esm", file))).join("\n") + APACHE,
   "@cfworker/json-schema": () => `Copyright (c) Jeremy Danyow\n${MIT}`,

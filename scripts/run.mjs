@@ -46,6 +46,11 @@ const benchmarks = {
     package: "@chronik/server",
     file: "tools/bench/cluster/growth.ts",
   },
+  backup: {
+    what: "Measure the cost of the backup for producers, and reads of tiered records, with MinIO",
+    package: "@chronik/server",
+    file: "tools/bench/cluster/backup.ts",
+  },
   fetch: {
     what: "Measure the event loop cost of small, large and many-partition fetches",
     file: "tools/bench/node/fetch.ts",

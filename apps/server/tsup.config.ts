@@ -44,7 +44,7 @@ export default defineConfig({
   esbuildPlugins: [lazySerde, licenses, requiredBuiltins],
   plugins: [{ name: "ascii-comments", renderChunk: async (code) => ({ code: await withAsciiComments(code) }) }],
   onSuccess: async () => {
-    await Promise.all([writeCommonJs(), writeTelemetrySdk(), writeSerde(), writeDeclarations(), buildConsolePage()]);
+    await Promise.all([writeCommonJs(), writeSdks(), writeSerde(), writeDeclarations(), buildConsolePage()]);
   },
 });
 
@@ -62,11 +62,16 @@ async function writeCommonJs(): Promise<void> {
   });
 }
 
-/** Built as CommonJS, because much of the SDK loads Node.js modules with `require`. */
-async function writeTelemetrySdk(): Promise<void> {
+/** The SDKs of OpenTelemetry and AWS are built as CommonJS, because they load Node.js modules with `require`. */
+async function writeSdks(): Promise<void> {
   await build({
-    entryPoints: ["src/telemetry/otlp/sdk.ts"],
-    outfile: "dist/opentelemetry.cjs",
+    entryPoints: {
+      opentelemetry: "src/telemetry/otlp/sdk.ts",
+      "object-store-worker": "../../packages/backup/src/nodejs/store-worker.ts",
+    },
+    outdir: "dist",
+    outExtension: { ".js": ".cjs" },
+    conditions: ["source"],
     bundle: true,
     minify: true,
     format: "cjs",

@@ -146,6 +146,13 @@ groups:
           severity: warning
         annotations:
           summary: "Scheduled jobs of {{ $labels.topic }} are {{ $value | humanizeDuration }} late; run chronik status"
+      - alert: ChronikBackupLate
+        expr: chronik_health_problems{kind="lateBackup"} > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The backup is older than remote.backup.max.age.ms; run chronik status"
       - alert: ChronikProducersFail
         expr: >-
           sum by (job, instance) (rate(kafka_network_requestmetrics_errors_total{request="Produce",error!="NONE"}[5m]))

@@ -2,6 +2,7 @@ export { connect } from "./embedded/connect.ts";
 export { startCluster, startNode } from "./embedded/start.ts";
 export type {
   ApiName,
+  BackupSource,
   ClientSettings,
   ClusterOptions,
   ConnectOptions,

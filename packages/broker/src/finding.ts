@@ -1,9 +1,11 @@
 /** The kinds of findings. They are the values of a metric label and of a JSON field, so they must stay stable. */
 export const FINDING_KINDS = [
+  "corruptBackup",
   "corruptJournal",
   "corruptReplica",
   "failedReplica",
   "hangingTransaction",
+  "lateBackup",
   "lateSchedule",
   "lostReplica",
   "missingNodes",
@@ -14,8 +16,10 @@ export const FINDING_KINDS = [
   "pausedCopy",
   "stalledDeadLetters",
   "stalledMove",
+  "stalledRestore",
   "stalledSharePartition",
   "throttle",
+  "unreadableTier",
 ] as const;
 
 export type FindingKind = (typeof FINDING_KINDS)[number];

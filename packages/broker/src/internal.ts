@@ -1,5 +1,6 @@
 /** Internals that other Chronik packages use. They have no stability guarantee and may change in any release. */
 
+export type { BackupHost, BackupService, BackupStatus } from "./backup/ports.ts";
 export { EXPECTED_SIZE } from "./config/cluster-size-config.ts";
 export type { ConfigDefinition, ConfigType, ConfigValue } from "./config/config-definition.ts";
 export { ConfigError } from "./config/config-error.ts";
@@ -42,14 +43,19 @@ export {
   planMoves,
 } from "./controller/balance/plan-moves.ts";
 export { connectionIncarnation } from "./controller/quorum/incarnation.ts";
+export { command, type Finding, problem } from "./finding.ts";
 export { checkVoters, toleratedFailures } from "./health/quorum-rules.ts";
 export { LEADER_EPOCH_GAP } from "./inspect/advance-counters.ts";
+export { decodeBackupImage, encodeBackupImage } from "./inspect/backup-image.ts";
 export { DroppedBatches, type RestoredMarker, type UndecidedMarker } from "./inspect/dropped-batches.ts";
 export { storedPartitions } from "./inspect/stored-nodes.ts";
 export { type TruncatedTransaction, TruncatedTransactions } from "./inspect/truncated-transactions.ts";
 export { SAFE_VOTER_COUNT } from "./metadata/cluster-size.ts";
-export { FEATURE_LEVEL } from "./metadata/feature-level.ts";
+export { FEATURE_LEVEL, LEVELS } from "./metadata/feature-level.ts";
+export { ALL_NODES, type MetadataImage, NO_LEADER, type TopicImage, topicNamed } from "./metadata/image.ts";
+export { isProtectedByDefault, SCHEMAS_TOPIC, TRANSACTIONS_TOPIC } from "./metadata/internal-topics.ts";
 export { LimitedLog } from "./metadata/limited-log.ts";
+export { scheduleTarget } from "./metadata/schedule-topics.ts";
 export { type GivenTopicConfig, validateTopicConfigs } from "./metadata/validate-topic-configs.ts";
 export { DurationHistogram } from "./metrics/duration-histogram.ts";
 export { counter, gauge } from "./metrics/metric.ts";
@@ -66,8 +72,14 @@ export {
 } from "./nodejs/directory-identity.ts";
 export { SocketConnection } from "./nodejs/socket-connection.ts";
 export { runBatchJob } from "./partitions/compaction/batch-job.ts";
+export { emptyBatch } from "./partitions/replica/batch-framing.ts";
+export type { LogPin } from "./partitions/replica/log-pin.ts";
 export { addLostMarkers, readLostMarkers } from "./partitions/replica/lost-markers.ts";
+export type { Partition } from "./partitions/replica/partition.ts";
+export type { BatchSearch, RemoteBatches, RemoteTier } from "./partitions/replica/remote-tier.ts";
+export { hasRemovedTombstones } from "./partitions/replica/removed-tombstones.ts";
 export { restoreRetained } from "./partitions/replica/retained-restore.ts";
+export { expiredPart, type Retention } from "./partitions/replica/retention.ts";
 export { ConnectionPace } from "./requests/quotas/connection-pace.ts";
 export { aclProblem } from "./security/authorization/acl-problems.ts";
 export { SUBJECT_PREFIX } from "./security/authorization/acls.ts";

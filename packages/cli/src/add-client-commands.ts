@@ -1,5 +1,6 @@
 import type { Command } from "commander";
 import { addAclCommands } from "./acls/commands.ts";
+import { addBackupCommands } from "./backup/commands.ts";
 import { addRebalanceCommand } from "./balance/commands.ts";
 import { addCompletionCommand } from "./completion/commands.ts";
 import { addConfigCommands } from "./configs/commands.ts";
@@ -35,5 +36,6 @@ export function addClientCommands(program: Command): { readonly member: Command 
   addStatusCommand(program);
   addRebalanceCommand(program);
   addFeatureCommands(program);
+  addBackupCommands(program);
   return { member: addMemberCommands(program) };
 }

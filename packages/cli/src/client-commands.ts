@@ -1,6 +1,8 @@
 /** Commands that act as Kafka clients. They are bundled separately so that starting a node does not load them. */
 
 export * from "./acls/acl-commands.ts";
+export { backUpNow, listBackup, verifyBackup } from "./backup/backup-commands.ts";
+export { restoreTopic } from "./backup/restore-topic.ts";
 export { electLeadersCommand } from "./balance/elect.ts";
 export { movePartitions } from "./balance/move.ts";
 export { cancelMoves, listMoves } from "./balance/moves-in-progress.ts";

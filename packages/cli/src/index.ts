@@ -5,13 +5,17 @@
 
 // Command definitions.
 export { addClientCommands } from "./add-client-commands.ts";
+export { addPointOptions } from "./backup/commands.ts";
 // Output and prompts.
-export { askYesOrNo } from "./confirm.ts";
+export { byteProgress } from "./backup/progress.ts";
+export { askYesOrNo, type ConfirmFlags, confirm } from "./confirm.ts";
 export { applyConventions, findCommand } from "./conventions.ts";
+export { lazyAction } from "./load-client-commands.ts";
 export { note } from "./note.ts";
 // Running a command and parsing its options.
-export { collecting } from "./options.ts";
+export { addConfirmOptions, clientCommand, collecting, parsePair } from "./options.ts";
 export { type JsonFlag, type Output, printOutcome } from "./output.ts";
 export { parseNumber, run } from "./run-command.ts";
-export { type Columns, printTable } from "./table.ts";
+export { formatBytes } from "./status/status-lines.ts";
+export { type Columns, printTable, table } from "./table.ts";
 export { usageOutput } from "./usage-output.ts";

@@ -92,3 +92,18 @@ export function formatFinding(
   });
   return { kind, isProblem, message, advice, commands: lines };
 }
+
+export interface BackupReport {
+  readonly location: string;
+  /** Everything that was committed longer ago is in the backup. Null if it has no complete restore point. */
+  readonly ageMs: number | null;
+  /** `remote.backup.max.age.ms` */
+  readonly ageMsMax: number;
+}
+
+/** Returns null if backup is off. Each node reports an upper bound of the age, so the lowest one counts. */
+export function backupOf(reports: readonly HealthReport[]): BackupReport | null {
+  const all = reports.flatMap(({ backup }) => backup ?? []);
+  const ages = all.map(({ ageMs }) => ageMs).filter((ageMs) => ageMs >= 0);
+  return all.length === 0 ? null : { ...all[0]!, ageMs: ages.length === 0 ? null : Math.min(...ages) };
+}

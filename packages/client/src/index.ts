@@ -57,6 +57,8 @@ export {
 export { findGroups, groupsOn, hasOfflineGroups, type ListedGroup, OFFSETS_TOPIC } from "./groups/groups.ts";
 // Cluster health.
 export {
+  type BackupReport,
+  backupOf,
   type DiskUsage,
   diskOf,
   failedDirectory,

@@ -7,4 +7,5 @@ export { type ImportOptions, planImport, requireComplete } from "./plan/plan-imp
 export { printPlan, printResult } from "./report.ts";
 export { untilNextCheckpoint } from "./source/kafka-running.ts";
 export { openKafkaLogDirs } from "./source/kafka-source.ts";
+export { syncTree } from "./write/sync-tree.ts";
 export { writeImport } from "./write/write-import.ts";

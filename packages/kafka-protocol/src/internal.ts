@@ -10,6 +10,7 @@ export {
   crcOfWholeBatch,
   OFFSET_ATTRIBUTES,
   OFFSET_CRC,
+  removeProducer,
   stampExactTimestamp,
   stampFrame,
 } from "./records/batch-header.ts";

@@ -7,6 +7,7 @@ export { readFile, withFile } from "./file-io.ts";
 export { CONFIRMED_END_FILE, END_FILE_BYTES, JOURNAL_END_FILE, recordedJournalEnd } from "./journal/journal-end.ts";
 export { hasJournalFile } from "./journal/layout.ts";
 export type { CorruptRange } from "./log/corrupt-ranges.ts";
+export { DirectoryNames } from "./log/directory-names.ts";
 export { isLogFileName, segmentFileName } from "./log/kafka-files.ts";
 export type { SegmentState } from "./log/segment-state.ts";
 export { copyFile } from "./move.ts";

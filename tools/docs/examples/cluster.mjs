@@ -35,10 +35,14 @@ export class Cluster {
     };
   }
 
-  /** @param dataDirOf Returns a node's data directory. */
+  /**
+   * Starts the nodes that are not running.
+   *
+   * @param dataDirOf Returns a node's data directory.
+   */
   async start(dataDirOf = (node) => `data${node}`) {
     const voters = INITIAL_VOTERS.map((node) => `${node}@host${node}:9192`).join(",");
-    for (const node of INITIAL_VOTERS) {
+    for (const node of INITIAL_VOTERS.filter((each) => !this.#terminals.has(each))) {
       const listeners = `listeners=PLAINTEXT://host${node}:9092,CONTROLLER://host${node}:9192`;
       const identity = `--node-id ${node} --cluster-id orders --voters ${voters} --data ${dataDirOf(node)}`;
       const environment = { ...this.environment, KAFKA_CHRONIK_ADMIN_PORT: this.port(node, 9292) };
@@ -46,6 +50,11 @@ export class Cluster {
       this.#terminals.set(node, new Terminal(command, this.#project, environment));
     }
     await Promise.all([...this.#terminals.values()].map((node) => node.prints("…node is ready…", (output) => output)));
+  }
+
+  async kill(nodes = INITIAL_VOTERS) {
+    await Promise.all(nodes.map((node) => this.#terminals.get(node).interrupt("SIGKILL")));
+    for (const node of nodes) this.#terminals.delete(node);
   }
 
   run(command) {

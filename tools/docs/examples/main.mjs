@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { ensureInstalled, root, run } from "../../../scripts/bootstrap.mjs";
 import { parseFlags } from "../../command.mjs";
+import { drillBackup } from "./backup.mjs";
 import { checkDeployFiles } from "./deploy.mjs";
 import { followFirstCluster } from "./first-cluster.mjs";
 import { installFromGit } from "./git.mjs";
@@ -23,7 +24,7 @@ import { followTutorial } from "./tutorial.mjs";
 const HELP = `npm run verify examples -- [--only <name>] [--confluent] [--keep]
 
   --only <name>  Run one of vitest, jest, node-test, queue, simulation, git, tutorial, first-cluster, operations,
-                 security, grow-and-shrink, image, deploy
+                 backup, security, grow-and-shrink, image, deploy
   --confluent    Also test @confluentinc/kafka-javascript. npm downloads its native addon from GitHub, or compiles
                  it in a few minutes with npm_config_build_from_source=true and CKJS_LINKING=dynamic
   --keep         Keep the working directories`;
@@ -47,6 +48,7 @@ try {
     tutorial: followTutorial,
     "first-cluster": followFirstCluster,
     operations: followOperations,
+    backup: drillBackup,
     security: followSecurity,
     "grow-and-shrink": growAndShrink,
     image: tryImage,

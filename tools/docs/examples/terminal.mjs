@@ -60,10 +60,10 @@ export class Terminal {
     throw this.#error(`exited with code ${outcome}; expected output:\n${expected}\nactual output:`);
   }
 
-  /** Sends Ctrl-C. */
-  async interrupt() {
+  /** Sends Ctrl-C, or another signal. */
+  async interrupt(signal = "SIGINT") {
     if (this.#child.exitCode !== null || this.#child.signalCode !== null) return;
-    process.kill(-this.#child.pid, "SIGINT");
+    process.kill(-this.#child.pid, signal);
     await this.#within(this.#end);
   }
 

@@ -6,6 +6,7 @@ import { addCommonFlags, parseBasePort } from "./flags.ts";
 import { addForkCommand } from "./fork/commands.ts";
 import { addImportCommand } from "./import/commands.ts";
 import { addRecoverCommand } from "./recover/commands.ts";
+import { addRestoreCommand } from "./restore/commands.ts";
 import { start } from "./start/start.ts";
 import { addStorageCommands } from "./storage/commands.ts";
 
@@ -85,6 +86,7 @@ export function createProgram(version: string): Command {
   addRecoverCommand(addClientCommands(program).member);
   addStorageCommands(program);
   addImportCommand(program);
+  addRestoreCommand(program);
   addForkCommand(program);
   return applyConventions(program);
 }

@@ -259,8 +259,8 @@ describe("reports all problems at once, one sentence each", () => {
     ["num.partitions=many", "--override: num.partitions=many must be an integer from 1 to 2147483647"],
     ["node.id=-1", "--override: node.id=-1 must be an integer from 0 to 2147483647"],
     [
-      "remote.log.storage.system.enable=true",
-      "--override: remote.log.storage.system.enable is not supported: Chronik has no tiered storage; remove it",
+      "principal.builder.class=org.example.Builder",
+      "--override: principal.builder.class is not supported: Java classes cannot be loaded; remove it",
     ],
     ["log.retention.ms=-2", "--override: log.retention.ms=-2 must be an integer from -1 to 9223372036854775807"],
     ["listeners=9092", '--override: listeners: "9092" is not name://host:port'],

@@ -18,6 +18,7 @@ import { checkPrefixedSettings, type ListenerSecurity, type NamedListener } from
 import { readMetaProperties } from "../data-dir/meta-properties.ts";
 import { type Access, ADMIN_LISTENER, resolveAccess } from "./access.ts";
 import { aclOptions, checkAcls } from "./acl-options.ts";
+import { type BackupConfig, resolveBackup } from "./backup.ts";
 import { type ConnectionLimits, clientWindows, connectionLimits } from "./connection-limits.ts";
 import { variableOf } from "./environment.ts";
 import { type Identities, resolveIdentities } from "./identities.ts";
@@ -59,6 +60,8 @@ export interface NodeConfig {
   readonly adminListener: Address | null;
   /** Null if disabled. */
   readonly schemaRegistry: SchemaRegistryConfig | null;
+  /** Null if disabled. */
+  readonly backup: BackupConfig | null;
   /** Number of nodes on this machine, including this one. */
   readonly nodeCount: number;
   /** Whether the admin listener serves the test control routes. */
@@ -113,6 +116,7 @@ export function resolveNodeConfig(
   checkReplicaSelector(values, parser);
   const access = resolveAccess(values, { parser, workingDir, listeners, settings: all });
   const schemaRegistry = listeners ? resolveSchemaRegistry(values, { parser, listeners, settings: all }) : null;
+  const backup = resolveBackup(values, parser);
   checkAcls(values, parser);
   const identities = resolveIdentities(values, parser, { workingDir, dataDir });
   parser.checkPrefixed(prefixed);
@@ -126,7 +130,7 @@ export function resolveNodeConfig(
     return { config: undefined, problems, warnings };
   }
   const resolved = { values, settings, kept, prefixed, voters, joins, listeners, dataDir, workingDir, identities };
-  const config = { clusterId, access, schemaRegistry, ...assemble({ ...resolved, bootstrapServers: others }) };
+  const config = { clusterId, access, schemaRegistry, backup, ...assemble({ ...resolved, bootstrapServers: others }) };
   return { config, problems, warnings };
 }
 
@@ -233,7 +237,7 @@ interface Resolved extends Pick<MergedSettings, "settings" | "kept" | "prefixed"
   readonly identities: Identities;
 }
 
-function assemble(resolved: Resolved): Omit<NodeConfig, "clusterId" | "access" | "schemaRegistry"> {
+function assemble(resolved: Resolved): Omit<NodeConfig, "clusterId" | "access" | "schemaRegistry" | "backup"> {
   const { values, settings, kept, prefixed, bootstrapServers, listeners, dataDir, identities } = resolved;
   const nodeId = values["node.id"];
   const initialVoters = initialVotersOf(resolved);
@@ -340,6 +344,8 @@ function brokerOptions(
       },
       retentionMs,
       retentionBytes: values["log.retention.bytes"],
+      localRetentionMs: values["log.local.retention.ms"],
+      localRetentionBytes: values["log.local.retention.bytes"],
       compression: {
         type: values["compression.type"],
         gzipLevel: values["compression.gzip.level"],

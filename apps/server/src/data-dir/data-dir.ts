@@ -66,9 +66,16 @@ function checkOwner(meta: MetaProperties, { path, nodeId, clusterId }: DataDirOp
   }
 }
 
+/** Marks a directory that `chronik restore` has not completed. */
+export const RESTORE_MARKER = "restore.unfinished";
+
 /** Formats an empty directory for this node. */
 function claim({ path, nodeId, clusterId }: DataDirOptions): MetaProperties {
-  const [foreign] = foreignEntries(path);
+  const entries = foreignEntries(path);
+  if (entries.includes(RESTORE_MARKER)) {
+    throw new ServerError("FOLDER_DAMAGED", `the restore into ${path} has not finished; run chronik restore again`);
+  }
+  const [foreign] = entries;
   if (foreign !== undefined) {
     const message =
       `${path} is not a data directory: it is not empty (${foreign}) and has no ${META_FILE}; choose ` +

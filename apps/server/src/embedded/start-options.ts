@@ -20,6 +20,8 @@ export function expectStartOptions(
     throw invalid(`logger must have the methods ${LOG_LEVELS.join(", ")}, like console; got ${formatValue(logger)}`);
   if (dataDir !== undefined && (typeof dataDir !== "string" || dataDir === ""))
     throw invalid(`dataDir must be the path of a directory, not ${formatValue(dataDir)}`);
+  if (dataDir !== undefined && "from" in options && options.from !== undefined)
+    throw invalid("from cannot be combined with dataDir; to restore into a directory, run chronik restore");
   if (typeof httpControls !== "boolean")
     throw invalid(`httpControls must be true or false, not ${formatValue(httpControls)}`);
   if (typeof schemaRegistry !== "boolean")

@@ -15,6 +15,7 @@ import { Forks, withLifetime } from "./forks.ts";
 import { type ConfigValues, Member } from "./member.ts";
 import { openStorage } from "./open-storage.ts";
 import { RestartableNode } from "./restartable-node.ts";
+import { restoreFrom, WITHOUT_EXPIRATION } from "./restore-from.ts";
 import { EmbeddedCluster, EmbeddedNode, type RunningParts } from "./running.ts";
 import { registryConfigs, resolveSecurity, securityConfigs, storeScramUser } from "./security.ts";
 import { silentLogger } from "./silent-logger.ts";
@@ -37,7 +38,12 @@ const NODES_DEFAULT = 3;
  */
 export async function startNode(options: NodeOptions = {}): Promise<RunningNode> {
   expectStartOptions("startNode()", options);
-  return launch(options, (environment) => runNode(options, environment));
+  const { from } = options;
+  if (from === undefined) return launch(options, (environment) => runNode(options, environment));
+  return launch(options, async (environment) => {
+    await restoreFrom(from, environment.storage.locationOf(1));
+    return runNode({ ...options, configs: { ...WITHOUT_EXPIRATION, ...options.configs } }, environment);
+  });
 }
 
 /**
@@ -88,7 +94,7 @@ async function runNode(options: NodeOptions, environment: Environment): Promise<
   const configs = nodeConfigs({ nodeId: 1, port: options.port ?? 0, raftPort: 0, dataDir, protocol });
   const { member, node } = createMember(environment, configs, { options, machine });
   await startAll(environment.lifetime, [{ member, node }]);
-  const runFork = (fork: Environment) => runNode({ ...options, port: 0 }, fork);
+  const runFork = (fork: Environment) => runNode({ ...forFork(options), port: 0 }, fork);
   return new EmbeddedNode([node], await finishStartup(environment, [member], options, runFork));
 }
 
@@ -120,8 +126,14 @@ async function runCluster(
   await startAll(lifetime, created);
   const members = created.map(({ member }) => member);
   const nodes = created.map(({ node }) => node);
-  const runFork = (fork: Environment) => runCluster(nodeIds, options, fork);
+  const runFork = (fork: Environment) => runCluster(nodeIds, forFork(options), fork);
   return new EmbeddedCluster(nodes, await finishStartup(environment, members, options, runFork));
+}
+
+/** A fork has the identity of its original, so it must not write to the same backup. */
+function forFork<Options extends KafkaOptions>(options: Options): Options {
+  const { "remote.storage.url": _url, ...configs } = options.configs ?? {};
+  return { ...options, configs };
 }
 
 /** Prepares the started nodes for clients, and starts the parts that they share. */

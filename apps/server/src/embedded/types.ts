@@ -238,6 +238,18 @@ export interface NodeOptions extends KafkaOptions, StorageOptions {
    * directory that is deleted on close.
    */
   readonly dataDir?: string;
+  /** Start with the contents of a backup, which is only read. Cannot be combined with `dataDir`. Default: empty. */
+  readonly from?: BackupSource;
+}
+
+/** A restore point of a cluster's continuous backup. Retention is off, so that old records stay. */
+export interface BackupSource {
+  /** The cluster's `remote.storage.url`, such as `"s3://backups/chronik"` or `"file:///mnt/backup"`. */
+  readonly url: string | URL;
+  /** Use the last restore point up to this time: a `Date`, milliseconds or ISO 8601. Default: the latest point. */
+  readonly at?: Date | number | string;
+  /** The topics to restore. Groups, schemas, users and ACLs are always restored. Default: all topics. */
+  readonly topics?: readonly string[];
 }
 
 /** Options of `startCluster`. */

@@ -1,5 +1,7 @@
 import type { RequestListener } from "node:http";
 import { gzipSync } from "node:zlib";
+import { Backup } from "@chronik/backup";
+import { ThreadStore } from "@chronik/backup/node";
 import { BrokerNode, type BrokerNodeInit, type ForgottenError, type Logger } from "@chronik/broker";
 import { nodeHashing } from "@chronik/broker/node";
 import { type Address, formatAddress } from "@chronik/common";
@@ -224,6 +226,8 @@ export class Assembly {
       recompressor: await membership.start(() => recompressionThread({ logger }), close),
       compactionThread: await membership.start(() => compactionThread({ logger }), close),
     };
+    const { backup } = config;
+    const store = backup && (await membership.start(() => new ThreadStore(backup.location), close));
     const toBroker = { config, raftPort, ...own, logger, privateNetwork, broker: () => broker };
     const isAlone = () => isOnlyNode(config, this.machine.diskOf(directory));
     const guards = [...listeners.guards, ...(this.#registry?.guards ?? [])];
@@ -253,6 +257,7 @@ export class Assembly {
           ...storage?.wal,
         },
       },
+      createBackup: store === null ? undefined : (host) => new Backup(host, { ...backup!, store }),
       onFatal: (error) => onFatal(journal?.lostError(error) ?? error),
       onForgotten,
     });

@@ -71,7 +71,7 @@ describe("foreignNodeConfig", () => {
   it.each([
     ["ssl.engine.factory.class", "org.example.Factory", "unsupported"],
     ["listener.name.a.b.principal.builder.class", "org.example.Builder", "unsupported"],
-    ["remote.log.storage.system.enable", "true", "unsupported"],
+    ["remote.log.storage.system.enable", "true", "ignored"],
     ["zookeeper.connect", "zookeeper:2181", "unsupported"],
     ["metadata.log.dir", "/disk2", "ignored"],
     ["sasl.kerberos.min.time.before.relogin", "200", "kept"],

@@ -50,7 +50,7 @@ const DYNAMIC_ONLY: ReadonlyMap<string, ConfigDefinition<unknown>> = new Map(
   }),
 );
 
-const TIERS = "Accepted for compatibility but has no effect: tiered storage is not supported.";
+const TIERS = "Accepted for compatibility but has no effect: tiered storage needs no such tuning.";
 const UNKNOWN = stringConfig({
   default: null,
   doc: "Stored but has no effect: Chronik does not " + "recognize this configuration.",
@@ -74,8 +74,6 @@ const KEPT_NAMES: readonly NodeConfigName[] = [
   "log.flush.interval.ms",
   "log.index.interval.bytes",
   "log.index.size.max.bytes",
-  "log.local.retention.bytes",
-  "log.local.retention.ms",
   "log.preallocate",
   "log.roll.jitter.ms",
   "log.segment.delete.delay.ms",

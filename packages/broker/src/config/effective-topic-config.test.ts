@@ -42,6 +42,8 @@ describe("effectiveTopicConfig", () => {
       retentionMs: -1,
       retentionBytes: 4096,
       flushMessages: 1000,
+      localRetentionMs: -2,
+      localRetentionBytes: -2,
       compression: { type: "gzip", gzipLevel: 9, zstdLevel: 3 },
     });
   });

@@ -14,6 +14,8 @@ export const STANDARD_TOPIC_CONFIG: Required<TopicConfig> = {
   messageTimestampBeforeMaxMs: standard("message.timestamp.before.max.ms"),
   retentionMs: standard("retention.ms"),
   retentionBytes: standard("retention.bytes"),
+  localRetentionMs: standard("local.retention.ms"),
+  localRetentionBytes: standard("local.retention.bytes"),
   cleanupPolicy: standard("cleanup.policy"),
   compaction: {
     dirtyRatioMin: standard("min.cleanable.dirty.ratio"),
@@ -55,6 +57,8 @@ export function effectiveTopicConfig(nodeDefaults: TopicConfig, overrides: Reado
     flushMessages: ownTopicConfig("flush.messages", overrides) ?? nodeDefaults.flushMessages,
     retentionMs: ownTopicConfig("retention.ms", overrides) ?? nodeDefaults.retentionMs,
     retentionBytes: ownTopicConfig("retention.bytes", overrides) ?? nodeDefaults.retentionBytes,
+    localRetentionMs: ownTopicConfig("local.retention.ms", overrides) ?? nodeDefaults.localRetentionMs ?? -2,
+    localRetentionBytes: ownTopicConfig("local.retention.bytes", overrides) ?? nodeDefaults.localRetentionBytes ?? -2,
     messageTimestampType: ownTopicConfig("message.timestamp.type", overrides) ?? nodeDefaults.messageTimestampType,
     messageTimestampAfterMaxMs:
       ownTopicConfig("message.timestamp.after.max.ms", overrides) ??

@@ -16,7 +16,7 @@ type Classification = readonly [kind: ForeignConfig["kind"], reason: string];
 const OPENSSL = "Chronik uses the TLS implementation of Node.js (OpenSSL)";
 const NO_ZOOKEEPER = "Chronik uses a Raft quorum instead of ZooKeeper; set controller.quorum.voters";
 const NO_CLASSES = "Java classes cannot be loaded";
-const NO_TIERS = "Chronik has no tiered storage";
+const TIER_TUNING = "tiered storage needs only remote.storage.url";
 const NO_METRICS = "Chronik has no JMX metrics";
 const DYNAMIC_ONLY = "it is a dynamic configuration; set it with chronik configs set";
 const SHARE_TUNING = "share groups need no such tuning";
@@ -36,7 +36,7 @@ const NAMES: ReadonlyMap<string, Classification> = new Map<string, Classificatio
   ["create.topic.policy.class.name", ["unsupported", NO_CLASSES]],
   ["deletion.protection.enable", ["unsupported", "it protects one topic; set it with chronik topics alter"]],
   ["feature.level.hold", ["unsupported", "a hold applies to the whole cluster; run chronik features hold"]],
-  ["follower.fetch.last.tiered.offset.enable", ["kept", NO_TIERS]],
+  ["follower.fetch.last.tiered.offset.enable", ["kept", TIER_TUNING]],
   ["follower.replication.throttled.rate", ["ignored", DYNAMIC_ONLY]],
   ["group.consumer.assignment.interval.ms", ["kept", "assignments are computed without delay"]],
   ["group.consumer.assignor.offload.enable", ["kept", "assignments are computed on the event loop"]],
@@ -49,7 +49,7 @@ const NAMES: ReadonlyMap<string, Classification> = new Map<string, Classificatio
   ["metric.reporters", ["ignored", NO_METRICS]],
   ["port", ["ignored", "use listeners instead"]],
   ["principal.builder.class", ["unsupported", NO_CLASSES]],
-  ["remote.log.storage.system.enable", ["unsupported", NO_TIERS]],
+  ["remote.log.storage.system.enable", ["ignored", TIER_TUNING]],
   ["replica.alter.log.dirs.io.max.bytes.per.second", ["kept", "a node has one data directory"]],
   ["sasl.client.callback.handler.class", ["unsupported", NO_CLASSES]],
   ["sasl.login.callback.handler.class", ["unsupported", NO_CLASSES]],
@@ -91,7 +91,7 @@ const FAMILIES: readonly (readonly [prefix: string, classification: Classificati
   ["group.streams.", ["kept", "streams groups are not supported"]],
   ["internal.", ["kept", "only Kafka's own tests set it"]],
   ["password.encoder.", ["ignored", FORMER]],
-  ["remote.", ["kept", NO_TIERS]],
+  ["remote.", ["kept", TIER_TUNING]],
   ["sasl.kerberos.", ["ignored", "Kerberos (GSSAPI) authentication is not supported"]],
   ["share.coordinator.", ["kept", SHARE_TUNING]],
   ["zookeeper.", ["unsupported", NO_ZOOKEEPER]],

@@ -1,6 +1,6 @@
 import { booleanConfig, intConfig, keptConfig, limitConfig, longConfig, stringConfig } from "./config-definition.ts";
 
-const NO_TIERS = "tiered storage is not supported.";
+const UPLOADS = "remote.backup.max.age.ms determines when records are uploaded.";
 
 /**
  * Kafka topic configurations that are safe to ignore. They are accepted because tools write them back along with the
@@ -15,16 +15,12 @@ export const KEPT_TOPIC_CONFIGS = {
   ),
   "flush.ms": keptConfig(limitConfig({ min: 0, doc: "every batch is submitted to disk immediately." })),
   "index.interval.bytes": keptConfig(intConfig({ default: 4096, min: 0, doc: "indexes use their own interval." })),
-  "local.retention.bytes": keptConfig(longConfig({ default: -2, min: -2, doc: NO_TIERS })),
-  "local.retention.ms": keptConfig(longConfig({ default: -2, min: -2, doc: NO_TIERS })),
   "max.decompressed.message.bytes": keptConfig(
     intConfig({ default: 2_147_483_639, min: 1, doc: "a compressed batch may decompress to at most 256 MiB." }),
   ),
   preallocate: keptConfig(booleanConfig({ default: false, doc: "the journal preallocates its own files." })),
-  "remote.copy.lag.bytes": keptConfig(longConfig({ default: -1, min: -1, doc: NO_TIERS })),
-  "remote.copy.lag.ms": keptConfig(longConfig({ default: 0, min: -1, doc: NO_TIERS })),
-  "remote.log.copy.disable": keptConfig(booleanConfig({ default: false, doc: NO_TIERS })),
-  "remote.log.delete.on.disable": keptConfig(booleanConfig({ default: false, doc: NO_TIERS })),
+  "remote.copy.lag.bytes": keptConfig(longConfig({ default: -1, min: -1, doc: UPLOADS })),
+  "remote.copy.lag.ms": keptConfig(longConfig({ default: 0, min: -1, doc: UPLOADS })),
   "segment.index.bytes": keptConfig(intConfig({ default: 10_485_760, min: 4, doc: "indexes grow as needed." })),
   "segment.jitter.ms": keptConfig(
     longConfig({ default: 0, min: 0, doc: "rolling many segments at the same time has no extra cost." }),

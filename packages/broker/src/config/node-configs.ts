@@ -1,6 +1,7 @@
 import { ACCESS_CONFIGS } from "./access-configs.ts";
 import { ACL_CONFIGS } from "./acl-configs.ts";
 import { assignorsConfig } from "./assignors-config.ts";
+import { BACKUP_CONFIGS } from "./backup-configs.ts";
 import {
   booleanConfig,
   type ConfigDefinition,
@@ -547,6 +548,7 @@ export const NODE_CONFIGS = {
   ...SASL_CONFIGS,
   ...ACCESS_CONFIGS,
   ...SCHEMA_REGISTRY_CONFIGS,
+  ...BACKUP_CONFIGS,
   ...IDENTITY_CONFIGS,
 } as const;
 

@@ -1,4 +1,5 @@
 import { DELETION_PROTECTION } from "@chronik/kafka-protocol/internal";
+import { TIERING_CONFIGS } from "./backup-configs.ts";
 import { type CleanupPolicy, cleanupPolicyConfig } from "./cleanup-policy.ts";
 import type { CompactionConfig } from "./compaction-config.ts";
 import {
@@ -7,7 +8,6 @@ import {
   type ConfigValue,
   choiceConfig,
   doubleConfig,
-  fixedConfig,
   intConfig,
   limitConfig,
   longConfig,
@@ -121,12 +121,7 @@ const IMPLEMENTED = {
       "The minimum number of in-sync replicas, including the leader, that must have a batch for a produce " +
       "request with acks=all to succeed.",
   }),
-  "remote.storage.enable": fixedConfig({
-    type: "boolean",
-    value: "false",
-    meaning: "Chronik has no tiered storage, so all records stay on the nodes' disks",
-    doc: "Whether old log segments are moved to remote storage. Only false is supported.",
-  }),
+  ...TIERING_CONFIGS,
   "retention.bytes": longConfig({
     default: -1,
     min: -Number.MAX_SAFE_INTEGER,
@@ -224,6 +219,9 @@ export interface TopicConfig {
   readonly retentionMs: number;
   /** −1 for no size limit. */
   readonly retentionBytes: number;
+  /** What a tiered topic keeps on the nodes' disks. Default: −2, which means the total retention. */
+  readonly localRetentionMs?: number;
+  readonly localRetentionBytes?: number;
   readonly messageTimestampType: ConfigValue<(typeof TOPIC_CONFIGS)["message.timestamp.type"]>;
   /** How far a record's timestamp may be from the leader's clock. Default: Kafka's. */
   readonly messageTimestampAfterMaxMs?: number;

@@ -3,6 +3,7 @@
  * DescribeLogDirs, and the metrics count it, so all three show the same.
  */
 import type { NodeId } from "@chronik/raft-core";
+import type { BackupService, BackupStatus } from "../backup/index.ts";
 import { type Finding, problem } from "../finding.ts";
 import type { ImageDelta } from "../metadata/index.ts";
 import type { Partition, StorageFinding } from "../partitions/index.ts";
@@ -36,6 +37,8 @@ export interface NodeHealthOptions extends LocalNode, MoveWatchOptions {
   readonly stalledDeadLetters: () => readonly StalledDeadLetters[];
   readonly stalledSharePartitions: () => readonly StalledSharePartition[];
   readonly schedules: () => readonly ScheduleHealth[];
+  /** Default: backup is off. */
+  readonly backup?: () => Pick<BackupService, "findings" | "status"> | null;
   /** Whether the replica waits for disk space. */
   readonly isPaused: (partition: Partition) => boolean;
   readonly corruption: () => readonly StorageFinding[];
@@ -49,6 +52,7 @@ export interface HealthReport {
   readonly voters: readonly NodeId[];
   readonly toleratedFailures: number;
   readonly findings: readonly Finding[];
+  readonly backup: Pick<BackupStatus, "location" | "ageMs" | "ageMsMax"> | null;
 }
 
 export class NodeHealth {
@@ -101,6 +105,7 @@ export class NodeHealth {
     // A node without a quorum may be isolated, and then no longer leads the partitions that it cannot serve.
     if (options.hasLeader()) yield* checkSharePartitions(options.stalledSharePartitions(), image);
     for (const schedule of options.schedules()) yield* checkSchedule(schedule, image);
+    yield* options.backup?.()?.findings() ?? [];
     yield* checkScheduleSources(image);
     yield* this.#moves.check();
     yield* checkSize(image);
@@ -151,6 +156,7 @@ export class NodeHealth {
       voters: voters(),
       toleratedFailures: this.toleratedFailures,
       findings,
+      backup: this.#options.backup?.()?.status() ?? null,
     };
   }
 }

@@ -1,6 +1,6 @@
 import { errorCodes, ProtocolError } from "@chronik/kafka-protocol";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { TimestampLookup } from "../partitions/index.ts";
+import { TieredLookup } from "../partitions/index.ts";
 import { ShareRig } from "../share/handlers/testing/share-rig.ts";
 import { ShareCoordinator } from "../share/index.ts";
 import { inspectNode } from "../testing/index.ts";
@@ -38,7 +38,7 @@ it("reports a share group whose start offset cannot be found because a batch can
   const rig = new ShareRig();
   rig.configure({ "share.auto.offset.reset": "by_duration:PT1H" });
   rig.resetOffset(-1);
-  const first = vi.spyOn(TimestampLookup.prototype, "first").mockImplementation(() => {
+  const first = vi.spyOn(TieredLookup.prototype, "first").mockImplementation(() => {
     throw new ProtocolError("COMPRESSION_FAILED", "invalid gzip data");
   });
   onTestFinished(() => first.mockRestore());

@@ -5,7 +5,8 @@
 
 import { errorCodes } from "@chronik/kafka-protocol";
 import { encodeConfiguration, type NodeId } from "@chronik/raft-core";
-import type { Defer, Disk, Timers } from "@chronik/wal";
+import { type Defer, type Disk, type JournalOptions, type Timers, Wal } from "@chronik/wal";
+import { type AdoptedLog, adoptLogs } from "@chronik/wal/internal";
 import { dynamicNodeConfig, isDynamicListenerConfig, isUnknownConfig, validateGroupConfig } from "../config/index.ts";
 import { openRaftLog, validateAlteration } from "../controller/index.ts";
 import { dataDirOf, type WithDataDir } from "../deprecated-options.ts";
@@ -19,14 +20,18 @@ import {
   isCoordinatorTopic,
   METADATA_RULES,
   type MetadataImage,
+  mapPartitions,
   mechanismOf,
+  REMOTE_STORAGE,
   raftIdOf,
   scramChanges,
   type TopicId,
   validateTopicConfigs,
 } from "../metadata/index.ts";
-import type { ScramCredential } from "../ports.ts";
+import { kafkaBatchFraming } from "../partitions/index.ts";
+import type { BrokerPorts, ScramCredential } from "../ports.ts";
 import { type Acl, aclProblem, writeAcl } from "../security/index.ts";
+import { advanceCounters } from "./advance-counters.ts";
 
 /** A topic imported from another broker. */
 export interface AdoptedTopic {
@@ -51,6 +56,12 @@ export interface AdoptingNode {
   readonly directoryId: string;
   /** A new UUID. If the WAL is closed with the same one, the first start sees a clean shutdown. */
   readonly incarnation: string;
+}
+
+export interface AdoptionTarget extends Pick<BrokerPorts, "disk" | "timers" | "clock"> {
+  readonly dataDir: string;
+  /** Default: the WAL's defaults. */
+  readonly journal?: Partial<JournalOptions> | undefined;
 }
 
 /** The Raft term of the imported snapshot. */
@@ -141,6 +152,18 @@ export class AdoptedMetadata {
     );
   }
 
+  /**
+   * Takes over the metadata of a backup (`backup-image.ts`). Its counters are advanced past those that the original
+   * cluster may have used since (ADR 42).
+   */
+  restore(backup: MetadataImage): void {
+    const self = [this.#node.nodeId];
+    const own = mapPartitions(backup, (partition) => ({ ...partition, replicas: self, isr: self, leader: self[0]! }));
+    const { nodes, desiredRoles, featureLevel, clusterInstanceId, appliedIndex } = this.#image;
+    const identity = { nodes, desiredRoles, featureLevel, ...(clusterInstanceId && { clusterInstanceId }) };
+    this.#image = advanceCounters({ ...own, ...identity }, appliedIndex);
+  }
+
   /** Ensures that no producer id below `next` is allocated. */
   beginProducerIdsAt(next: number): void {
     this.#image = { ...this.#image, nextProducerId: Math.max(next, this.#image.nextProducerId) };
@@ -175,6 +198,30 @@ export class AdoptedMetadata {
     );
   }
 
+  /**
+   * Completes a data directory whose logs are durable, with the metadata and a cleanly closed WAL, so that the first
+   * start needs no recovery. Calls `done` once.
+   */
+  complete(at: AdoptionTarget, logs: readonly AdoptedLog[], done: (error: Error | null) => void): void {
+    const { disk, dataDir: directory, timers, clock: wallClock, journal = {} } = at;
+    const defer = (callback: () => void) => timers.defer(callback);
+    let isDone = false;
+    const finish = (error: Error | null) => {
+      if (!isDone) done(error);
+      isDone = true;
+    };
+    this.write({ disk, dataFolder: directory, defer, timers }, (error) => {
+      if (error !== null) return finish(error);
+      try {
+        adoptLogs({ disk, directory }, logs);
+        const ports = { disk, directory, timers, wallClock, defer, framing: kafkaBatchFraming };
+        Wal.open({ ...ports, options: { journal }, onFailure: finish }).close(finish, this.#node.incarnation);
+      } catch (cause) {
+        finish(cause as Error);
+      }
+    });
+  }
+
   #change(changes: readonly AccessChange[]): string | null {
     return this.#apply({ kind: "alterAccess", changes });
   }
@@ -198,7 +245,10 @@ function supportedConfigs(given: ReadonlyMap<string, string>): {
   const configs: { name: string; value: string }[] = [];
   const dropped: DroppedConfig[] = [];
   for (const [name, value] of given) {
-    const reason = validateTopicConfigs([...configs, { name, value }], FEATURE_LEVEL);
+    const reason =
+      name === REMOTE_STORAGE && value !== "false"
+        ? "records in the other broker's tiered storage are not imported; set it again with remote.storage.url"
+        : validateTopicConfigs([...configs, { name, value }], FEATURE_LEVEL);
     if (reason === null) configs.push({ name, value });
     else dropped.push({ name, value, reason });
   }

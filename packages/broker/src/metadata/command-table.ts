@@ -10,6 +10,7 @@ import { applyAlterGroupConfigs } from "./apply/alter-group-configs.ts";
 import { applyAlterNodeConfigs } from "./apply/alter-node-configs.ts";
 import { applyAlterReassignments } from "./apply/alter-reassignments.ts";
 import { applyAlterTopicConfigs } from "./apply/alter-topic-configs.ts";
+import { applyFinishRestore, applyRecordBackup } from "./apply/backup.ts";
 import { applyChangeIsr, applyChangeIsrs } from "./apply/change-isr.ts";
 import { applyCompleteReassignment } from "./apply/complete-reassignment.ts";
 import { applyCreatePartitions } from "./apply/create-partitions.ts";
@@ -63,6 +64,7 @@ import {
   writeRepairReplica,
 } from "./replica-codec.ts";
 import { applyRecordSchemaId } from "./schema-ids.ts";
+import { applyAdvanceTieredStart } from "./tiered-storage.ts";
 import { readCreatePartitions, readCreateTopic, writeCreatePartitions, writeCreateTopic } from "./topic-codec.ts";
 import {
   corrupt,
@@ -129,7 +131,8 @@ const COMMANDS: { readonly [Kind in CommandKind]: CommandDefinition<Kind> } = {
     apply: applySetDiskFull,
   },
   createTopic: {
-    level: ({ internal, replicationFactorMin, overRacks, configs }) => {
+    level: ({ internal, replicationFactorMin, overRacks, configs, restore }) => {
+      if (restore !== undefined) return LEVELS.backup;
       if (internal) return LEVELS.transactions;
       if (replicationFactorMin !== undefined) return LEVELS.accidents;
       return overRacks ? LEVELS.operations : levelOfConfigs(configs);
@@ -257,6 +260,35 @@ const COMMANDS: { readonly [Kind in CommandKind]: CommandDefinition<Kind> } = {
       highestId: highestId ?? 0,
     }),
     apply: applyRecordSchemaId,
+  },
+  recordBackup: {
+    level: () => LEVELS.backup,
+    write: ({ previous, head }) => ({ previous, head }),
+    read: ({ previous, head }) => ({ kind: "recordBackup", previous: previous ?? "", head: head ?? "" }),
+    apply: applyRecordBackup,
+  },
+  finishRestore: {
+    level: () => LEVELS.backup,
+    write: ({ topicId }) => ({ topicId: writeTopicId(topicId) }),
+    read: ({ topicId }) => ({ kind: "finishRestore", topicId: readTopicId(topicId) }),
+    apply: applyFinishRestore,
+  },
+  advanceTieredStart: {
+    level: () => LEVELS.backup,
+    write: ({ topicId, partition, leaderEpoch, offset }) => ({
+      topicId: writeTopicId(topicId),
+      partition: uint32(partition, "partition"),
+      leaderEpoch: uint32(leaderEpoch, "leader epoch"),
+      offset: uint64(offset, "offset"),
+    }),
+    read: ({ topicId, partition, leaderEpoch, offset }) => ({
+      kind: "advanceTieredStart",
+      topicId: readTopicId(topicId),
+      partition: partition ?? 0,
+      leaderEpoch: leaderEpoch ?? 0,
+      offset: readInteger(offset),
+    }),
+    apply: applyAdvanceTieredStart,
   },
   setFeatureLevel: {
     level: ({ level }) => level,

@@ -23,6 +23,9 @@ export type MetadataCommand =
   | ChangeIsrs
   | AllocateProducerIds
   | RecordSchemaId
+  | RecordBackup
+  | FinishRestore
+  | AdvanceTieredStart
   | FailReplicas
   | SetDiskFull
   | RepairReplica
@@ -122,6 +125,8 @@ export interface CreateTopic {
   readonly overRacks?: true;
   /** Marks a topic that a coordinator creates for itself. Requires feature level `transactions`. */
   readonly internal?: true;
+  /** See `TopicImage.restore`. Requires feature level `backup`. */
+  readonly restore?: string;
   /** … or the replicas of each partition, by partition number. */
   readonly assignments: readonly (readonly NodeId[])[] | null;
   readonly configs: readonly { readonly name: string; readonly value: string }[];
@@ -332,6 +337,30 @@ export interface RecordSchemaId {
   /** The result of `schemaHistoryOf` for the log that the registry has read. */
   readonly history: string;
   readonly highestId: number;
+}
+
+/** Commits a restore point. */
+export interface RecordBackup {
+  readonly kind: "recordBackup";
+  /** Applies only if this is the current head; empty for none. */
+  readonly previous: string;
+  readonly head: string;
+}
+
+/** Sets or raises the first offset of a tiered partition. See `tiered-storage.ts`. */
+export interface AdvanceTieredStart {
+  readonly kind: "advanceTieredStart";
+  readonly topicId: TopicId;
+  readonly partition: number;
+  /** Applies in this epoch only, because another leader's offsets may refer to other records. */
+  readonly leaderEpoch: number;
+  readonly offset: number;
+}
+
+/** Opens a restored topic to clients. */
+export interface FinishRestore {
+  readonly kind: "finishRestore";
+  readonly topicId: TopicId;
 }
 
 export interface AllocateProducerIds {

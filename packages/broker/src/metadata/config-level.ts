@@ -56,6 +56,7 @@ export function levelOfConfigs(configs: Iterable<{ readonly name: string; readon
 }
 
 function levelOfConfig(name: string, value: string): number {
+  if (name === "remote.storage.enable" && value.toLowerCase() === "true") return LEVELS.backup;
   if (isScheduleConfig(name)) return LEVELS.scheduling;
   if (name === DELETION_PROTECTION) return LEVELS.safeOperations;
   if (isSchemaValidationConfig(name)) return LEVELS.schemaRegistry;

@@ -45,10 +45,12 @@ export const LEVELS = {
   schemaIds: 20,
   /** A reassignment that copies nothing removes replicas only after a remaining one has verified its log. */
   verifiedRemovals: 21,
+  /** Restore points, topics that are being restored, tiered storage, and the peer requests of the backup. */
+  backup: 22,
 } as const;
 
 /** The highest feature level that this version supports. Sent in every peer connection handshake. */
-export const FEATURE_LEVEL: number = LEVELS.verifiedRemovals;
+export const FEATURE_LEVEL: number = LEVELS.backup;
 
 /** Assumed for clusters that have never set a level and for nodes that send none. */
 export const IMPLICIT_LEVEL: number = LEVELS.failedReplicas;

@@ -47,6 +47,8 @@ export interface MetadataImage extends DeprecatedImageFields {
   readonly pendingRebalance?: PendingRebalance;
   /** The highest id that the schema registry has issued or served. Never decreases. See `schema-ids.ts`. */
   readonly highestSchemaId?: number;
+  /** The name of the latest restore point. Only the backup service interprets it. */
+  readonly backupHead?: string;
 }
 
 export interface PendingRebalance {
@@ -129,6 +131,8 @@ export interface TopicImage {
    * names that coordinators now use.
    */
   readonly internal?: true;
+  /** Present while the backup service fills the topic, which clients cannot use until then. Describes the source. */
+  readonly restore?: string;
 }
 
 export interface PartitionImage {
@@ -184,6 +188,8 @@ export interface PartitionImage {
    * creation, or the size of the last manual reassignment. Absent if neither happened since feature level `accidents`.
    */
   readonly replicasWanted?: number;
+  /** The first offset of a tiered partition, once its logs may start later. See `tiered-storage.ts`. */
+  readonly tieredStartOffset?: number;
 }
 
 /** An ongoing reassignment (KIP-455). Both lists are subsets of the replicas, in replica order; one may be empty. */

@@ -40,6 +40,7 @@ export {
 export { expectedSize, missingVoters, SAFE_VOTER_COUNT } from "./cluster-size.ts";
 export { brokerOn, brokersOn } from "./cluster-view.ts";
 export {
+  type AdvanceTieredStart,
   type AlterGroupConfigs,
   type AlterNodeConfigs,
   type AlterTopicConfigs,
@@ -141,7 +142,8 @@ export {
   scramUsers,
   usersDeletedBy,
 } from "./scram-credentials.ts";
-export { encodeSnapshot } from "./snapshot-codec.ts";
+export { decodeSnapshot, encodeSnapshot } from "./snapshot-codec.ts";
+export { isTiered, REMOTE_STORAGE } from "./tiered-storage.ts";
 export { type TokenPasswords, tokenPasswords } from "./token-passwords.ts";
 export { TopicCreator } from "./topic-creator.ts";
 export type { TopicRequest } from "./topic-request.ts";

@@ -37,7 +37,9 @@ export function withLoss(
   // A replica that missed a loss brings the lost records back, in place of those that were written since.
   const endOffset = lastEpoch < 0 ? log.endOffset : Math.min(log.endOffset, firstLostOffset(partition, lastEpoch));
   const earlier = losses.filter((loss) => loss.endOffset < endOffset);
-  return { ...partition, unclean, losses: bounded([...earlier, { leaderEpoch, endOffset }]) };
+  // New records reuse the lost offsets, and must not count as deleted.
+  const start = (partition.tieredStartOffset ?? 0) > endOffset && { tieredStartOffset: endOffset };
+  return { ...partition, ...start, unclean, losses: bounded([...earlier, { leaderEpoch, endOffset }]) };
 }
 
 /** Merges the two closest losses. A position between them is then rewound a little too far, which skips nothing. */

@@ -73,6 +73,7 @@ export function encodeSnapshot(
       configs: writeConfigs(configs),
     })),
     ...(image.highestSchemaId !== undefined && { highestSchemaId: uint32(image.highestSchemaId, "schema id") }),
+    ...(image.backupHead && { backupHead: image.backupHead }),
   };
   const topics = [...image.topics.values()].map(topicBytes);
   const parts = [wire.Snapshot.encode(before).finish(), ...topics, wire.Snapshot.encode(after).finish()];
@@ -85,9 +86,10 @@ export function encodeTopic(
   topic: TopicImage,
   partitionBytes: (partition: PartitionImage) => Uint8Array = encodePartition,
 ): Uint8Array {
-  const { topicId, name, partitions, configs, internal } = topic;
+  const { topicId, name, partitions, configs, internal, restore } = topic;
   const before = wire.Topic.encode({ topicId: writeTopicId(topicId), name }).finish();
-  const after = wire.Topic.encode({ configs: writeConfigs(configs), ...(internal && { internal }) }).finish();
+  const marks = { ...(internal && { internal }), ...(restore && { restore }) };
+  const after = wire.Topic.encode({ configs: writeConfigs(configs), ...marks }).finish();
   return wire.Snapshot.encode({ topics: [{ $unknowns: [before, ...partitions.map(partitionBytes), after] }] }).finish();
 }
 
@@ -132,6 +134,7 @@ export function decodeSnapshot(bytes: Uint8Array): MetadataSnapshot {
           ),
           access: readAccess(message.access),
           ...(message.highestSchemaId > 0 && { highestSchemaId: message.highestSchemaId }),
+          ...(message.backupHead && { backupHead: message.backupHead }),
           ...(message.pendingRebalance && {
             pendingRebalance: {
               joined: message.pendingRebalance.joined ?? [],
@@ -170,6 +173,7 @@ function readTopic(message: chronik.metadata.v1.Topic.$Properties): TopicImage {
     partitions: (message.partitions ?? []).map(readPartition),
     configs: readConfigs(message.configs),
     ...(message.internal && { internal: true }),
+    ...(message.restore && { restore: message.restore }),
   };
 }
 
@@ -189,7 +193,7 @@ function readConfigs(
 
 function writePartition(partition: PartitionImage): WirePartition {
   const { awaitsDirectoryId, failed = [], elr = [], unclean, reassignment } = partition;
-  const { unproven = [], replicasWanted, leaderSinceEpoch, losses = [] } = partition;
+  const { unproven = [], replicasWanted, leaderSinceEpoch, losses = [], tieredStartOffset } = partition;
   return {
     replicas: partition.replicas.map(writeNodeId),
     isr: partition.isr.map(writeNodeId),
@@ -206,6 +210,7 @@ function writePartition(partition: PartitionImage): WirePartition {
     ...(unclean === undefined ? {} : { uncleanElection: writeUnclean(unclean) }),
     unproven: unproven.map(writeNodeId),
     ...(replicasWanted === undefined ? {} : { replicasWanted: uint32(replicasWanted, "replicas wanted") }),
+    ...(tieredStartOffset === undefined ? {} : { tieredStartOffset: uint64(tieredStartOffset, "start offset") }),
     losses: losses.map(({ leaderEpoch, endOffset }) => ({
       leaderEpoch: uint32(leaderEpoch, "leader epoch"),
       endOffset: uint64(endOffset, "end offset"),
@@ -233,6 +238,7 @@ function readPartition(message: WirePartition, partition: number): PartitionImag
     ...(message.uncleanElection ? { unclean: readUnclean(message.uncleanElection) } : {}),
     ...(message.unproven?.length ? { unproven: message.unproven.map(readNodeId) } : {}),
     ...(message.replicasWanted ? { replicasWanted: message.replicasWanted } : {}),
+    ...(typeof message.tieredStartOffset === "number" && { tieredStartOffset: readInteger(message.tieredStartOffset) }),
     ...(message.losses?.length ? { losses: message.losses.map(readLoss) } : {}),
   };
 }

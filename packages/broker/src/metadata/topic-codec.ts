@@ -14,6 +14,7 @@ export function writeCreateTopic(command: CreateTopic): chronik.metadata.v1.Crea
     }),
     ...(command.overRacks ? { overRacks: true } : {}),
     ...(command.internal ? { internal: true } : {}),
+    ...(command.restore ? { restore: command.restore } : {}),
     ...writeAssignments(command),
     configs: command.configs.map(({ name, value }) => ({ name, value })),
   };
@@ -30,6 +31,7 @@ export function readCreateTopic(message: chronik.metadata.v1.CreateTopic.$Proper
     ...(message.replicationFactorMin ? { replicationFactorMin: message.replicationFactorMin } : {}),
     ...(message.overRacks ? { overRacks: true } : {}),
     ...(message.internal ? { internal: true } : {}),
+    ...(message.restore ? { restore: message.restore } : {}),
     assignments: readAssignments(message),
     configs: (message.configs ?? []).map(({ name, value }) => ({ name: name ?? "", value: value ?? "" })),
   };

@@ -55,12 +55,6 @@ describe("validateTopicConfigs", () => {
     ["min.cleanable.dirty.ratio", "1.5", "min.cleanable.dirty.ratio=1.5 must be a number from 0 to 1"],
     ["retention.ms", "-2", "retention.ms=-2 must be an integer from -1 to 9223372036854775807"],
     [
-      "remote.storage.enable",
-      "true",
-      "remote.storage.enable=true is not supported yet: only false is (Chronik has no tiered storage, so all " +
-        "records stay on the nodes' disks)",
-    ],
-    [
       "compression.type",
       "brotli",
       "compression.type=brotli must be producer or uncompressed or gzip or snappy or lz4 or zstd",

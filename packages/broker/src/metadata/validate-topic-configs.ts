@@ -3,6 +3,7 @@ import { isTopicConfigName, NO_LIMIT, ownTopicConfig, TOPIC_CONFIGS } from "../c
 import { levelOfConfigs } from "./config-level.ts";
 import { LEVELS } from "./feature-level.ts";
 import { scheduleConflict } from "./schedule-topics.ts";
+import { tieringConflict } from "./tiered-storage.ts";
 
 /** A topic configuration as a client sends it. */
 export interface GivenTopicConfig {
@@ -34,7 +35,7 @@ function conflictIn(configs: readonly GivenTopicConfig[]): string | null {
   const own = new Map(configs.map(({ name, value }) => [name, value ?? ""]));
   const min = ownTopicConfig("min.compaction.lag.ms", own) ?? 0;
   const max = ownTopicConfig("max.compaction.lag.ms", own) ?? NO_LIMIT;
-  if (min <= max) return scheduleConflict(own);
+  if (min <= max) return scheduleConflict(own) ?? tieringConflict(own);
   return `min.compaction.lag.ms=${min} is more than max.compaction.lag.ms=${max}: no record could be compacted in time`;
 }
 

@@ -7,6 +7,7 @@ import { type Leadership, membersOf, type NodeId } from "@chronik/raft-core";
 import type { Wal } from "@chronik/wal";
 import { InvariantError } from "@chronik/wal/internal";
 import type { DurableRaftLog } from "@chronik/wal/raft";
+import type { BackupHost, BackupService } from "../backup/index.ts";
 import type { BrokerOptions } from "../config/index.ts";
 import { listenerSettings } from "../config/index.ts";
 import type { NodeMemory, PeerConnections } from "../controller/index.ts";
@@ -76,6 +77,7 @@ import { intercepted } from "../requests/index.ts";
 import { Scheduler } from "../schedule/index.ts";
 import { SchemaLogService } from "../schema-log/index.ts";
 import type { PeerTransactionHandler, TransactionCoordinator } from "../transactions/index.ts";
+import { backupHost } from "./backup-host.ts";
 import type { BrokerStats } from "./broker-stats.ts";
 import type { DirectoryFormat } from "./directory-format.ts";
 import { DiskSpaceWarning, volumeOf } from "./disk-space-warning.ts";
@@ -97,6 +99,8 @@ const SNAPSHOT_BYTES_MAX = 64 * 1024 * 1024;
 /** Under load, a batch for the follower comes along within this time and carries the high watermark. */
 const HIGH_WATERMARK_DELAY_MS = 10;
 
+const TIERED_START_TIMEOUT_MS = 10_000;
+
 /** The inputs of {@link assembleNode}. */
 export interface AssemblyInit {
   readonly ports: BrokerPorts;
@@ -104,6 +108,7 @@ export interface AssemblyInit {
   readonly connections: PeerConnections;
   readonly storage: StorageTuning;
   readonly stats: BrokerStats;
+  readonly createBackup?: ((host: BackupHost) => BackupService) | undefined;
   readonly onLeadership: (leadership: Leadership) => void;
   readonly onFailure: (code: BrokerErrorCode, error: Error) => void;
   /** Called when the cluster knows a newer state of the data directory. */
@@ -150,6 +155,8 @@ export interface NodeAssembly {
   /** Null if log compaction is disabled. */
   readonly cleaner: LogCleaner | null;
   readonly scrubber: Scrubber;
+  /** Null if backup is off. */
+  readonly backup: BackupService | null;
   readonly health: NodeHealth;
   readonly diskSpaceWarning: DiskSpaceWarning;
   readonly handlers: ReadonlyMap<number, Handler>;
@@ -202,7 +209,14 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
   const { network } = ports;
   const clocks = new ClockExchange({ clock, others, addressOf, network, timers: ports.timers });
   formerProducers.connect(producerSearch({ self: options.nodeId, image: () => metadata.image, addressOf, network }));
-  const replicas = makeReplicas(init, { config, wal, metadata, formerProducers, scrubber: () => scrubber });
+  const replicas = makeReplicas(init, {
+    config,
+    wal,
+    metadata,
+    formerProducers,
+    scrubber: () => scrubber,
+    backup: () => backup,
+  });
   const health: NodeHealth = new NodeHealth({
     ...ports,
     self: options.nodeId,
@@ -219,11 +233,14 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     stalledDeadLetters: () => shareGroups.deadLetters.stalled(),
     stalledSharePartitions: () => shareGroups.stalls.stalled(),
     schedules: () => scheduler.summaries(),
+    backup: () => backup,
   });
   const services = makeServices(
     { ...init, ports: { ...ports, clock } },
-    { config, metadata, loop, replicas, quorum, health },
+    { config, metadata, loop, replicas, quorum, health, hasBackup: init.createBackup !== undefined },
   );
+  const backup: BackupService | null =
+    init.createBackup?.(backupHost(services, { addressOf, retentionNowMs: () => retentionTime.nowMs() })) ?? null;
   const diskReport = new DiskReport({
     ...options,
     ...ports,
@@ -275,6 +292,9 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     scrubber.removals.imageChanged(delta);
     shareGroups.delivery.imageChanged(delta);
     health.imageChanged(delta);
+    backup?.topicsChanged(
+      [...delta.topicsCreated, ...delta.topicsDeleted, ...delta.configsChanged].map(({ topicId }) => topicId),
+    );
     if (delta.nodeConfigsChanged.includes(options.nodeId)) {
       ports.listenerSettings?.use(listenerSettings(config.dynamic.node));
     }
@@ -339,6 +359,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     schemaLog: new SchemaLogService({ ...services, addressOf }),
     cleaner: makeCleaner(services, { retentionTime, wal }),
     scrubber,
+    backup,
     health,
     diskSpaceWarning: new DiskSpaceWarning(ports, options.dataFolder, options.diskFreeWarningPercent ?? 0),
     ticker,
@@ -392,7 +413,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     handlers: intercepted(
       handlerTable(
         { ...services, replicaConditions: scrubber.conditions },
-        { groups, transactions, links, shareGroups, scheduler },
+        { groups, transactions, links, shareGroups, scheduler, backup },
         directories,
       ),
       ports.intercept,
@@ -440,6 +461,7 @@ function makeReplicas(
     metadata: MetadataLog;
     formerProducers: FormerProducers;
     scrubber: () => Scrubber;
+    backup: () => BackupService | null;
   },
 ): ReplicaManager {
   const { config, wal, metadata, formerProducers, scrubber } = parts;
@@ -461,6 +483,11 @@ function makeReplicas(
     rebalanceBytesPerS: () => config.autoRebalance.bytesPerS,
     volume: () => volumeOf(ports, options.dataFolder),
     awaitsRepair: (partition) => scrubber().awaitsRepair(partition),
+    tier: () => parts.backup()?.tier,
+    proposeTieredStart: (start, done) =>
+      metadata.propose({ kind: "advanceTieredStart", ...start }, { timeoutMs: TIERED_START_TIMEOUT_MS }, ({ error }) =>
+        done(error),
+      ),
     partitionConfig: (topic) => partitionConfig(config, topic),
     proposeIsr: (change, done) => isrProposals.propose(change, done),
     proposeFailed: ({ nodeEpoch, failed }, done) =>

@@ -1,5 +1,6 @@
 import { type Leadership, type Message, membersOf } from "@chronik/raft-core";
 import type { ReplicationMessage } from "@chronik/wal";
+import { type BackupHost, type BackupService, handleBackupPeer } from "../backup/index.ts";
 import type { BrokerOptions } from "../config/index.ts";
 import { PeerConnections } from "../controller/index.ts";
 import { dataDirOf, type WithDataDir } from "../deprecated-options.ts";
@@ -30,6 +31,8 @@ export interface BrokerNodeInit {
   readonly ports: BrokerPorts;
   readonly options: WithDataDir<BrokerOptions>;
   readonly storage?: StorageTuning;
+  /** Creates the node's backup service. For Chronik's own server; it may change in any release. Default: no backup. */
+  readonly createBackup?: ((host: BackupHost) => BackupService) | undefined;
   /** Called at most once, on a fatal error. The node acknowledges nothing afterward; exit the process. */
   readonly onFatal: (error: BrokerError) => void;
   /**
@@ -63,6 +66,7 @@ export class BrokerNode {
   readonly #ports: BrokerPorts;
   readonly #options: BrokerOptions;
   readonly #storage: StorageTuning;
+  readonly #createBackup: BrokerNodeInit["createBackup"];
   readonly #onFatal: (error: BrokerError) => void;
   readonly #onForgotten: ((error: ForgottenError) => void) | undefined;
   readonly #connections = new PeerConnections();
@@ -84,6 +88,7 @@ export class BrokerNode {
     this.#ports = init.ports;
     this.#options = { ...init.options, dataFolder: dataDirOf(init.options) };
     this.#storage = init.storage ?? {};
+    this.#createBackup = init.createBackup;
     this.#onFatal = init.onFatal;
     this.#onForgotten = init.onForgotten;
     const { queuedRequestBytesMax: requestBytesMax, queuedResponseBytesMax: responseBytesMax } = init.options;
@@ -102,6 +107,7 @@ export class BrokerNode {
       connections: this.#connections,
       storage: this.#storage,
       stats: this.stats,
+      createBackup: this.#createBackup,
       onLeadership: (leadership) => this.#onLeadership(leadership),
       onFailure: (code, error) => this.#fail(code, error),
       onOutdated: () => this.#reportOutdated(),
@@ -143,7 +149,8 @@ export class BrokerNode {
       appender.asked(request, respond) ||
       this.metrics.asked(request, respond) ||
       schemaLog.asked(request, respond) ||
-      scrubber.asked(request, respond);
+      scrubber.asked(request, respond) ||
+      handleBackupPeer(this.#opened.backup, request, respond);
     if (!isHandled) quorum.asked(request, respond);
   }
 
@@ -183,7 +190,7 @@ export class BrokerNode {
   register(endpoints: readonly Endpoint[], done: () => void): void {
     const { registration, replicas, retention, producerExpiration, metadata, quorum, cleaner, bootstrapUsers } =
       this.#open();
-    const { scrubber, diskSpaceWarning } = this.#open();
+    const { scrubber, diskSpaceWarning, backup } = this.#open();
     this.#whenReady(() => {
       if (quorum.isOutdated) return this.#reportOutdated();
       const { nodeId, directoryId } = this.#options;
@@ -197,6 +204,7 @@ export class BrokerNode {
           cleaner?.start();
           scrubber.start();
           diskSpaceWarning.start();
+          backup?.start();
           if (this.#options.peering.autoJoin) quorum.autoJoin.start();
           quorum.whenAddressesConfirmed(() => bootstrapUsers.whenCreated(done));
         });
@@ -278,6 +286,7 @@ export class BrokerNode {
    */
   shutdown(done: (error: Error | null) => void, handedOver: (stop: () => void) => void = (stop) => stop()): void {
     const opened = this.#opened;
+    if (this.#failed) opened?.backup?.stop();
     if (opened === null || this.#failed) return done(null);
     this.#isLeaving = true;
     this.#leave(opened, () => handedOver(() => this.#stop(opened, done)));
@@ -339,6 +348,7 @@ export class BrokerNode {
       metadata.leaderChanged();
       this.#notifyLeaderWaiters();
     }
+    if (leadership.ready !== before.ready) this.#open().backup?.controllerChanged(leadership.ready);
     if (leadership.ready && !before.ready) {
       controller.start(leadership.term);
       leaderBalance.start();
@@ -421,6 +431,7 @@ export class BrokerNode {
     // A process that never registered changed nothing, so the previous clean-shutdown marker still applies.
     const isRegistered = metadata.image.nodes.get(nodeId)?.incarnation === incarnation;
     const shutdownMarker = isRegistered ? incarnation : (wal.shutdownMarker ?? "");
+    opened.backup?.stop();
     registration.stop();
     opened.diskReport.stop();
     opened.health.stop();
@@ -511,6 +522,7 @@ export class BrokerNode {
     this.#opened?.wal.halt(error);
     this.#opened?.raftLog.halt(error);
     this.#opened?.loop.stop();
+    this.#opened?.backup?.stop();
   }
 
   #open(): NodeAssembly {

@@ -1,4 +1,5 @@
-import { listOffsets } from "@chronik/kafka-protocol";
+import { alterReplicaLogDirs, listOffsets } from "@chronik/kafka-protocol";
+import { type BackupService, withBackupRequests } from "../backup/index.ts";
 import { addControllerHandlers, type ReplicaConditionSource } from "../controller/index.ts";
 import type { GroupCoordinator, ShareOffsetSources } from "../groups/index.ts";
 import { addGroupHandlers } from "../groups/index.ts";
@@ -26,6 +27,8 @@ export interface Coordinators {
   readonly transactions: TransactionCoordinator;
   readonly links: TransactionPaths;
   readonly scheduler: Scheduler;
+  /** Default: backup is off. */
+  readonly backup?: BackupService | null;
   readonly shareGroups: ShareOffsetSources & { readonly delivery: ShareDelivery };
 }
 
@@ -43,7 +46,7 @@ export interface TransactionPaths {
  */
 export function handlerTable(
   services: NodeServices & { readonly replicaConditions: ReplicaConditionSource },
-  { groups, transactions, links, shareGroups, scheduler }: Coordinators,
+  { groups, transactions, links, shareGroups, scheduler, backup = null }: Coordinators,
   directories: Omit<CoordinatorDirectories, "offered" | "self" | "hasShareGroups">,
 ): ReadonlyMap<number, Handler> {
   const { image, options, ports } = services;
@@ -60,6 +63,7 @@ export function handlerTable(
   addPartitionHandlers(add, services, { coordinators: links.coordinators, disk, schedules: scheduler });
   const offsets = table.get(listOffsets.key) as Handler<typeof listOffsets>;
   add(withQueueState(offsets, { image, scheduler, delivery: shareGroups.delivery }));
+  add(withBackupRequests(table.get(alterReplicaLogDirs.key) as Handler<typeof alterReplicaLogDirs>, backup));
   add(describeLogDirsHandler(services, authorizerOf(services)));
   addTransactionHandlers(add, services, { transactions, offered, partitions: links.partitions });
   addShareHandlers(add, services, { delivery: shareGroups.delivery, disk });

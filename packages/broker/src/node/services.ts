@@ -19,6 +19,7 @@ export function makeServices(
     replicas: ReplicaManager;
     quorum: Quorum;
     health: NodeServices["health"];
+    hasBackup?: boolean;
   },
 ): NodeServices {
   const { config, metadata, loop, replicas, quorum, health } = parts;
@@ -31,6 +32,7 @@ export function makeServices(
     stats,
     quorum,
     health,
+    hasBackup: parts.hasBackup === true,
     metadataRules: METADATA_RULES,
     producerIds: new ProducerIds({ propose, image: () => metadata.image, clock: ports.clock, random: ports.random }),
     topics: new TopicCreator({

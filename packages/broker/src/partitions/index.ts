@@ -26,7 +26,6 @@ export {
   type TransactionOutcome,
 } from "./replica/in-doubt-transactions.ts";
 export { IsrProposals } from "./replica/isr-proposals.ts";
-export type { Portions } from "./replica/latest-batch.ts";
 export type { AbortedTransaction } from "./replica/log-transactions.ts";
 export { type LostMarker, readLostMarkers } from "./replica/lost-markers.ts";
 export { OrderedWork } from "./replica/ordered-work.ts";
@@ -43,11 +42,12 @@ export {
 export { ProducerExpiration } from "./replica/producer-expiration.ts";
 export { producerSearch } from "./replica/producer-search.ts";
 export { ProducerStates } from "./replica/producer-state.ts";
+export { type RemoteTier, RemoteTierError } from "./replica/remote-tier.ts";
 export { ReplicaManager } from "./replica/replica-manager.ts";
 export type { ReplicaStats } from "./replica/replica-manager-options.ts";
 export { RetentionSchedule } from "./replica/retention-schedule.ts";
 export { configuredLimits, throttledFlows } from "./replica/throttle/throttled-flows.ts";
-export { TimestampLookup } from "./replica/timestamp-lookup.ts";
+export { TieredLookup, type TieredPortions } from "./replica/tiered-lookup.ts";
 export type { TransactionEnd } from "./replica/transaction-end.ts";
 export { TruncatedReplicas } from "./replica/truncated-replicas.ts";
 export type { Verification } from "./replica/verifications.ts";

@@ -62,6 +62,7 @@ export function findReplica(
   if ("error" in topic) return { error: topic.error, image: null };
   const image = topic.partitions[wanted.partition];
   if (image === undefined) return { error: errorCodes.UNKNOWN_TOPIC_OR_PARTITION, image: null };
+  if (topic.restore !== undefined) return { error: errorCodes.LEADER_NOT_AVAILABLE, image: null };
   const partition = services.replicas.partition(topic.topicId, wanted.partition);
   const error = replicaError(
     partition,

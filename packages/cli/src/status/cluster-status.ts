@@ -1,4 +1,4 @@
-import type { HealthFinding } from "@chronik/client";
+import type { BackupReport, HealthFinding } from "@chronik/client";
 import type { Address } from "@chronik/common";
 import type { Member } from "../members/members.ts";
 
@@ -12,6 +12,8 @@ export interface ClusterStatus {
   readonly metadataLeader: number | null;
   /** Null if the voters are unknown. */
   readonly quorum: QuorumStatus | null;
+  /** Absent if backup is off. */
+  readonly backup?: BackupReport;
   /** Risks to the cluster and how to resolve them. The messages of those that are problems are also in `problems`. */
   readonly findings: readonly HealthFinding[];
   readonly nodes: readonly NodeStatus[];

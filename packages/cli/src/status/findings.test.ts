@@ -27,7 +27,10 @@ function reporting(metadataIndex: number, ...findings: Partial<HealthReport["fin
     commands: [],
   };
   const completed = findings.map((finding) => ({ ...defaults, ...finding }));
-  return { ...OLDER, health: { metadataIndex, voters: [1, 2, 3], toleratedFailures: 1, findings: completed } };
+  return {
+    ...OLDER,
+    health: { metadataIndex, voters: [1, 2, 3], toleratedFailures: 1, findings: completed, backup: null },
+  };
 }
 
 test("nodes that send no report are a note, so that a rolling upgrade can wait for a healthy cluster", () => {

@@ -1,5 +1,12 @@
 import { checkVoters, toleratedFailures } from "@chronik/broker/internal";
-import { failedDirectory, findingsOf, formatFinding, type HealthFinding, newestReport } from "@chronik/client";
+import {
+  backupOf,
+  failedDirectory,
+  findingsOf,
+  formatFinding,
+  type HealthFinding,
+  newestReport,
+} from "@chronik/client";
 import type { ClusterStatus, NodeStatus } from "./cluster-status.ts";
 import type { LogDirs } from "./log-dirs.ts";
 
@@ -13,7 +20,7 @@ export function assessSafety(
   nodes: readonly NodeStatus[],
   logDirs: ReadonlyMap<number, LogDirs | null>,
   connectionArgs: readonly string[],
-): Pick<ClusterStatus, "quorum" | "findings"> {
+): Pick<ClusterStatus, "quorum" | "backup" | "findings"> {
   const reports = [...logDirs.values()].flatMap((response) => response?.health ?? []);
   const described = nodes.filter(({ role }) => role === "leader" || role === "voter").map(({ nodeId }) => nodeId);
   // Without a leader, DescribeQuorum lists no voters.
@@ -24,7 +31,9 @@ export function assessSafety(
   const unchecked = nodesThat(({ health }) => health === undefined);
   // Without a leader, the metadata still lists failed nodes as up.
   const tolerated = described.length > 0 ? toleratedFailures(voters, isUp) : 0;
+  const backup = backupOf(reports);
   return {
+    ...(backup && { backup }),
     quorum: voters.length === 0 ? null : { voters, toleratedFailures: tolerated },
     findings: [
       ...nodesThat(({ hasFailed }) => hasFailed === true).map(failedDirectory),

@@ -31,6 +31,7 @@ export function statusLines(status: ClusterStatus): readonly StatusLine[] {
     { ...line("groups", groupsText(status.groups)), changeKey: "" },
     line("features", featuresText(status)),
     line("quorum", quorumText(status.quorum)),
+    ...(status.backup ? [{ ...line("backup", backupText(status.backup)), changeKey: "" }] : []),
     findingsLine(status),
   ];
 }
@@ -68,6 +69,11 @@ function quorumText(quorum: QuorumStatus | null): string {
   const { voters, toleratedFailures: count } = quorum;
   const tolerance = count === 0 ? "no failure" : counted(count, "failure");
   return `${voters.length === 1 ? "voter" : "voters"} ${voters.join(", ")}; tolerates ${tolerance}`;
+}
+
+function backupText({ location, ageMs }: NonNullable<ClusterStatus["backup"]>): string {
+  const age = ageMs === null ? "NO complete restore point" : `at most ${Math.ceil(ageMs / 1000)} s behind`;
+  return `${age}, in ${location}`;
 }
 
 function findingsLine({ findings, nodes }: ClusterStatus): StatusLine {

@@ -1,7 +1,4 @@
-import { kafkaBatchFraming } from "@chronik/broker";
 import { nodeClock } from "@chronik/common";
-import { Wal } from "@chronik/wal";
-import { type AdoptedLog, adoptLogs } from "@chronik/wal/internal";
 import { nodeDisk as disk, nodeTimers as timers } from "@chronik/wal/node";
 import { ImportRejectedError } from "../import-rejected-error.ts";
 import type { ImportPlan } from "../plan/plan-import.ts";
@@ -28,22 +25,12 @@ export async function writeImport(plan: ImportPlan, onProgress: (message: string
   const onRead = progressReporter(plan.totalBytes, onProgress);
   const acceptLoss = options.acceptLoss === true;
   const imported = await importLogs(source, { dataDir, placer, acceptLoss, coordinators, onRead });
-  await complete(plan, imported.logs);
-  return { ...imported, sharedBytes: placer.sharedBytes, copiedBytes: placer.copiedBytes };
-}
-
-/** Writes the metadata log and a cleanly closed WAL, so that the first start needs no recovery. */
-async function complete({ path: directory, cluster, node }: ImportPlan, logs: readonly AdoptedLog[]): Promise<void> {
-  const defer = (callback: () => void) => timers.defer(callback);
-  const at = { disk, dataFolder: directory, defer, timers };
-  await new Promise<void>((done, failed) => cluster.metadata.write(at, (error) => (error ? failed(error) : done())));
-  await syncTree(directory);
-  adoptLogs({ disk, directory }, logs);
-  await new Promise<void>((done, onFailure) => {
-    const ports = { disk, timers, wallClock: nodeClock, defer };
-    const wal = Wal.open({ ...ports, directory, framing: kafkaBatchFraming, onFailure });
-    wal.close((error) => (error ? onFailure(error) : done()), node.incarnation);
+  await syncTree(dataDir);
+  await new Promise<void>((done, failed) => {
+    const target = { disk, dataDir, timers, clock: nodeClock };
+    plan.cluster.metadata.complete(target, imported.logs, (error) => (error ? failed(error) : done()));
   });
+  return { ...imported, sharedBytes: placer.sharedBytes, copiedBytes: placer.copiedBytes };
 }
 
 function requireFreeSpace({ copiedBytesMax, freeBytes, path }: ImportPlan): void {

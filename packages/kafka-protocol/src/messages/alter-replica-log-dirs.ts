@@ -1,7 +1,11 @@
 import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, type ResponseOf } from "../api.ts";
-import { array, int16, int32, string } from "../schema/field.ts";
+import { array, int16, int32, string, struct } from "../schema/field.ts";
+import { CHRONIK_TAG } from "./chronik-tag.ts";
 
-/** Moves replicas between the log directories of a broker (KIP-113). */
+/**
+ * Moves replicas between the log directories of a broker (KIP-113). `backup` is Chronik's extension for
+ * `chronik backup now` and `chronik restore --topic`.
+ */
 export const alterReplicaLogDirs = defineApi({
   key: 34,
   name: "AlterReplicaLogDirs",
@@ -19,6 +23,7 @@ export const alterReplicaLogDirs = defineApi({
         }),
       },
     }),
+    backup: string({ versions: "2+", tag: CHRONIK_TAG, nullable: true, default: null }),
   },
   response: {
     throttleTimeMs: int32(),
@@ -32,6 +37,13 @@ export const alterReplicaLogDirs = defineApi({
           },
         }),
       },
+    }),
+    backup: struct({
+      versions: "2+",
+      tag: CHRONIK_TAG,
+      nullable: true,
+      default: null,
+      of: { errorCode: int16(), response: string(), change: string() },
     }),
   },
 });

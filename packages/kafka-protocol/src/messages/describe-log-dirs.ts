@@ -67,6 +67,12 @@ export const describeLogDirs = defineApi({
             commands: array({ of: { args: array({ of: string() }) } }),
           },
         }),
+        backup: struct({
+          tag: 0,
+          nullable: true,
+          default: null,
+          of: { location: string(), ageMs: int64(), ageMsMax: int64() },
+        }),
       },
     }),
   },

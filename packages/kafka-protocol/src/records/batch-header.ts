@@ -30,6 +30,8 @@ export const OFFSET_ATTRIBUTES = 21;
 const OFFSET_LAST_OFFSET_DELTA = 23;
 const OFFSET_BASE_TIMESTAMP = 27;
 const OFFSET_MAX_TIMESTAMP = 35;
+/** The producer id, its epoch and the base sequence, each of which is −1 if absent. */
+const PRODUCER_FIELDS = { from: 43, to: 57 };
 
 const ATTRIBUTE_CODEC = 0x07;
 const ATTRIBUTE_LOG_APPEND_TIME = 0x08;
@@ -146,6 +148,13 @@ export function stampFrame(
   stampPartitionLeaderEpoch(batch, 0, leaderEpoch);
   batch[OFFSET_MAGIC] = BATCH_MAGIC;
   setInt32At(batch, OFFSET_LAST_OFFSET_DELTA, lastOffset - baseOffset);
+}
+
+/** Turns a whole batch of records into one that is neither idempotent nor transactional. */
+export function removeProducer(batch: Uint8Array): void {
+  batch.fill(0xff, PRODUCER_FIELDS.from, PRODUCER_FIELDS.to);
+  batch[OFFSET_ATTRIBUTES + 1]! &= ~ATTRIBUTE_TRANSACTIONAL;
+  stampCrc(batch, 0, batch.length);
 }
 
 /**

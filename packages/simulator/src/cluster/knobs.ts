@@ -1,4 +1,4 @@
-import { type BrokerOptions, type BrokerPorts, STANDARD_TOPIC_CONFIG } from "@chronik/broker";
+import { type BrokerNodeInit, type BrokerOptions, type BrokerPorts, STANDARD_TOPIC_CONFIG } from "@chronik/broker";
 import type { StorageTuning } from "@chronik/broker/testing";
 import type { DiskLatency } from "../machine/latency-device.ts";
 
@@ -20,6 +20,8 @@ export interface ClusterKnobs {
   readonly broker?: Partial<BrokerOptions>;
   /** Default {@link SMALL_STORAGE}. */
   readonly storage?: StorageTuning;
+  /** Default: no backup. */
+  readonly createBackup?: BrokerNodeInit["createBackup"];
   /** Default: the codec in `run-length-codec.ts`. */
   readonly codecs?: Pick<BrokerPorts, "decompression" | "gzip">;
   /** Default: 0.5 to 1.5 ms. */

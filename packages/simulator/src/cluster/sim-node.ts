@@ -129,6 +129,7 @@ export class SimNode implements Program {
         },
       },
       storage: knobs.storage ?? SMALL_STORAGE,
+      createBackup: knobs.createBackup,
       onFatal: (error) => this.fail(error),
       onForgotten: (error) => this.#forget(error),
     });

@@ -34,6 +34,8 @@ export interface SeedWork {
   readonly onlyShare?: true;
   /** Likewise for a schedule topic. */
   readonly onlySchedule?: true;
+  /** Likewise for a backup. */
+  readonly onlyBackup?: true;
 }
 
 export type PlanSource =
@@ -51,6 +53,7 @@ export const HELP = `Run simulated clusters with injected faults.
       --only-faults <kind,kind>          Inject only these kinds of fault, in every run
       --only-share                       Count and run only the seeds that have a share group
       --only-schedule                    Count and run only the seeds that have a schedule topic
+      --only-backup                      Count and run only the seeds that have a backup
   npm run sim -- --seed 17               Replay one seed (repeat any --only-faults of the original run)
   npm run sim -- --plan plan.json        Run a saved plan
       --trace                            Print a timeline of each node's last events
@@ -73,6 +76,7 @@ const OPTIONS = {
   "only-faults": TEXT,
   "only-share": SWITCH,
   "only-schedule": SWITCH,
+  "only-backup": SWITCH,
   seed: TEXT,
   plan: TEXT,
   trace: SWITCH,
@@ -95,6 +99,7 @@ const SEEDS_FLAGS: readonly Name[] = [
   "only-faults",
   "only-share",
   "only-schedule",
+  "only-backup",
 ];
 const SINGLE_RUN_FLAGS: readonly Name[] = ["seed", "plan", "trace", "report", "shrink", "only-faults"];
 const BUGS_FLAGS: readonly Name[] = ["bugs", "only", "seeds", "jobs"];
@@ -145,6 +150,7 @@ export function parseFlags(args: readonly string[]): Command {
       ...faults,
       ...(values["only-share"] && { onlyShare: true }),
       ...(values["only-schedule"] && { onlySchedule: true }),
+      ...(values["only-backup"] && { onlyBackup: true }),
     },
   };
 }

@@ -13,17 +13,19 @@ export const SEED_MS_MAX = 900_000;
 export interface SeedFilter extends Pick<SeedTask, "onlyFaults"> {
   readonly onlyShare?: boolean | undefined;
   readonly onlySchedule?: boolean | undefined;
+  readonly onlyBackup?: boolean | undefined;
 }
 
-/** Yields `count` consecutive seeds. It skips those that lack a required share group or schedule topic. */
+/** Yields `count` consecutive seeds. It skips those that lack a required share group, schedule or backup. */
 export function* seedsFrom(
   first: number,
   count: number,
-  { onlyShare, onlySchedule, onlyFaults }: SeedFilter,
+  { onlyShare, onlySchedule, onlyBackup, onlyFaults }: SeedFilter,
 ): Generator<number> {
   for (let seed = first, left = count; left > 0; seed++) {
     if (onlyShare && !hasShareGroup(seed)) continue;
     if (onlySchedule && schedulePlanOf(generate(seed, onlyFaults)) === undefined) continue;
+    if (onlyBackup && generate(seed, onlyFaults).knobs.backup === undefined) continue;
     left--;
     yield seed;
   }

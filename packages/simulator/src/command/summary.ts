@@ -22,6 +22,7 @@ export class Summary {
   readonly #violations: { readonly seed: number; readonly violation: ViolationReport }[] = [];
   readonly #share = { seeds: 0, deliveries: 0, acknowledged: 0, deadLetters: 0 };
   readonly #schedule = { seeds: 0, jobs: 0 };
+  readonly #backup = { seeds: 0, records: 0 };
   #seeds = 0;
   #simulatedMs = 0;
   #cpuMs = 0;
@@ -49,7 +50,11 @@ export class Summary {
     this.#recordsAcked += outcome.stats.recordsAcked;
     this.#recordsConsumed += outcome.stats.recordsConsumed;
     this.#faultsBegun += outcome.stats.faultsBegun;
-    const { share, scheduledJobs } = outcome.stats;
+    const { share, scheduledJobs, restoredRecords } = outcome.stats;
+    if (restoredRecords !== undefined) {
+      this.#backup.seeds++;
+      this.#backup.records += restoredRecords;
+    }
     if (scheduledJobs !== undefined) {
       this.#schedule.seeds++;
       this.#schedule.jobs += scheduledJobs;
@@ -101,6 +106,7 @@ export class Summary {
         `${this.#recordsAcked} records acknowledged, ${this.#recordsConsumed} consumed`,
       `${this.#share.seeds} seeds with a share group: ${describeShareStats(this.#share)}`,
       `${this.#schedule.seeds} seeds with a schedule topic: ${this.#schedule.jobs} jobs delivered`,
+      `${this.#backup.seeds} seeds with a backup: ${this.#backup.records} records restored`,
       `${simulatedS.toFixed(0)} simulated seconds in ${wallS.toFixed(1)} s: ${rate.toFixed(0)} per second ` +
         `(${(rate / jobs).toFixed(0)} for each of ${jobs} processes), ` +
         `${(this.#simulatedMs / this.#cpuMs).toFixed(0)} per CPU second`,

@@ -160,8 +160,8 @@ export const BROKER_BUGS: readonly InjectedBug[] = [
   {
     name: "retention passes the high watermark (KAFKA-5634, KAFKA-13194)",
     package: "broker",
-    find: "    const offset = Math.min(logStartOffset, highWatermark);",
-    replace: "    const offset = Math.min(logStartOffset, Math.max(highWatermark, replica.logEndOffset));",
+    find: "    const wanted = Math.min(logStartOffset, highWatermark);",
+    replace: "    const wanted = Math.min(logStartOffset, Math.max(highWatermark, replica.logEndOffset));",
     also: [
       {
         find: "segments: replica.log.segments(), highWatermark }",
@@ -252,8 +252,8 @@ export const BROKER_BUGS: readonly InjectedBug[] = [
   {
     name: "compaction passes the high watermark (KAFKA-13194, KAFKA-5634)",
     package: "broker",
-    find: "  const endOffsetMax = Math.min(partition.lastStableOffset, replaceableEndOffset);",
-    replace: "  const endOffsetMax = replaceableEndOffset;",
+    find: "  const endOffsetMax = Math.min(partition.lastStableOffset, replaceableEndOffset,",
+    replace: "  const endOffsetMax = Math.min(replaceableEndOffset,",
   },
   {
     name: "compaction also removes the last record of a key",

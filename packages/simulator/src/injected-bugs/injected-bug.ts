@@ -10,6 +10,8 @@ export interface InjectedBug extends SourceBug, MayHang {
   readonly needsShareGroup?: boolean;
   /** Likewise for a schedule topic. */
   readonly needsSchedule?: boolean;
+  /** Likewise for a backup. */
+  readonly needsBackup?: boolean;
   /**
    * Number of seeds to try for a bug that needs several rare events, unless the command line overrides it. Default:
    * `SEEDS_MAX`.

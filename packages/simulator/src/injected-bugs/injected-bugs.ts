@@ -1,3 +1,4 @@
+import { BACKUP_BUGS } from "./backup-bugs.ts";
 import { BROKER_BUGS } from "./broker-bugs.ts";
 import type { InjectedBug } from "./injected-bug.ts";
 import { LOST_RECORD_BUGS } from "./lost-record-bugs.ts";
@@ -16,6 +17,7 @@ export const INJECTED_BUGS: readonly InjectedBug[] = [
   ...BROKER_BUGS,
   ...SHARE_BUGS,
   ...SCHEDULE_BUGS,
+  ...BACKUP_BUGS,
   ...LOST_RECORD_BUGS,
   ...TESTED_BUGS,
 ];

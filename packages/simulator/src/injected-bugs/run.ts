@@ -33,7 +33,12 @@ async function tryBug(bug: InjectedBug, seeds: number, jobs: number): Promise<Ou
     worker: WORKER,
     openFields: true,
     tasks: Array.from(
-      seedsFrom(1, seeds, { onlyShare: bug.needsShareGroup, onlySchedule: bug.needsSchedule, onlyFaults }),
+      seedsFrom(1, seeds, {
+        onlyShare: bug.needsShareGroup,
+        onlySchedule: bug.needsSchedule,
+        onlyBackup: bug.needsBackup,
+        onlyFaults,
+      }),
       (seed) => ({ seed, times: 1, onlyFaults }),
     ),
     jobs,

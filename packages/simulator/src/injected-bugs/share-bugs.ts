@@ -54,7 +54,7 @@ const BUGS: readonly Omit<InjectedBug, "package">[] = [
   },
   {
     name: "the start offset stays behind when retention passes it",
-    find: "records.skip(0, this.partition.replica.logStartOffset - 1);",
+    find: "records.skip(0, this.partition.startOffset - 1);",
     replace: ";",
   },
   {

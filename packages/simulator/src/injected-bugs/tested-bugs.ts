@@ -689,8 +689,8 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
   {
     name: "compaction passes the last stable offset (KAFKA-13194)",
     package: "broker",
-    find: "Math.min(partition.lastStableOffset, replaceableEndOffset)",
-    replace: "Math.min(partition.highWatermark, replaceableEndOffset)",
+    find: "Math.min(partition.lastStableOffset, replaceableEndOffset,",
+    replace: "Math.min(partition.highWatermark, replaceableEndOffset,",
     test: {
       file: "packages/broker/src/partitions/compaction/log-cleaner.test.ts",
       name: "stops at the last stable offset, since open transactions may still abort",

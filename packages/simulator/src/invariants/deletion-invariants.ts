@@ -13,6 +13,16 @@ interface Deletions {
   promisedOffset: number;
   /** Highest epoch in which any replica has led. */
   leaderEpoch: number;
+  /** Of a tiered partition, since its last deletion. Deletions are committed later than they are decided. */
+  readonly formerRetentions: Retention[];
+}
+
+type Retention = ObservedReplica["config"]["retention"];
+
+interface Observation {
+  readonly deletedOffset: number;
+  readonly leadingEpoch: number | undefined;
+  readonly retention: Retention;
 }
 
 export const SHARE_STATE_TOPIC = "__share_group_state";
@@ -31,8 +41,7 @@ const CLOCK_STEP_MS = 100;
  */
 export class DeletionInvariants {
   readonly #partitions = new Map<string, Deletions>();
-  /** Each replica's last observed deletion offset and leader epoch. */
-  readonly #seen = new Map<ObservedReplica, { deletedOffset: number; leadingEpoch: number | undefined }>();
+  readonly #seen = new Map<ObservedReplica, Observation>();
   readonly #shadowOf: (log: PartitionLog) => LogShadow | undefined;
 
   constructor(shadowOf: (log: PartitionLog) => LogShadow | undefined) {
@@ -64,17 +73,23 @@ export class DeletionInvariants {
   /** @param wallMs Returns the latest time that the node may use to compute the age of records. */
   afterStep(node: number, replicas: Iterable<ObservedReplica>, wallMs: () => number): void {
     for (const replica of replicas) {
-      const deletedOffset = this.#shadowOf(replica.replica.log)?.deletedOffset ?? 0;
+      const { tieredStartOffset = Number.POSITIVE_INFINITY } = replica.image;
+      // The records of a tiered partition that leave its logs are not deleted.
+      const deletedOffset = Math.min(this.#shadowOf(replica.replica.log)?.deletedOffset ?? 0, tieredStartOffset);
       const before = this.#seen.get(replica);
       const { leadingEpoch } = replica;
-      if (before !== undefined && before.deletedOffset === deletedOffset && before.leadingEpoch === leadingEpoch)
-        continue;
+      const { retention } = replica.config;
+      const isSame = before?.deletedOffset === deletedOffset && before.leadingEpoch === leadingEpoch;
+      if (isSame && before.retention === retention) continue;
       const partition = this.#partition(keyOf(replica.key));
+      if (replica.config.localRetention !== undefined && before !== undefined && before.retention !== retention) {
+        partition.formerRetentions.push(before.retention);
+      }
       if (before !== undefined && deletedOffset > before.deletedOffset) {
         this.#deleted(node, replica, { partition, deletedOffset, wallMs: wallMs() });
       }
       if (leadingEpoch !== undefined && leadingEpoch !== before?.leadingEpoch) {
-        const { logStartOffset } = replica.replica.log;
+        const logStartOffset = Math.min(replica.replica.log.logStartOffset, tieredStartOffset);
         // A deposed leader that learns of its election late cannot delete or commit anything.
         const isDeposed = leadingEpoch < partition.leaderEpoch;
         partition.leaderEpoch = Math.max(partition.leaderEpoch, leadingEpoch);
@@ -85,7 +100,7 @@ export class DeletionInvariants {
             `${nameOf(node, replica)} leads with start offset ${logStartOffset}, expected ${partition.promisedOffset}`,
         );
       }
-      this.#seen.set(replica, { deletedOffset, leadingEpoch });
+      this.#seen.set(replica, { deletedOffset, leadingEpoch, retention });
     }
   }
 
@@ -107,8 +122,10 @@ export class DeletionInvariants {
       () => `${nameOf(node, replica)}: ${deletedOffset}`,
     );
     const keptFrom = Math.max(partition.startOffset, partition.requestedOffset);
-    const wrong =
-      deletedOffset > keptFrom ? this.#keptBatch(replica, { from: keptFrom, to: deletedOffset, wallMs }) : null;
+    const range = { from: keptFrom, to: deletedOffset, wallMs };
+    const retentions = [replica.config.retention, ...partition.formerRetentions.splice(0)];
+    const reasons = retentions.map((retention) => this.#keptBatch(replica, retention, range));
+    const wrong = deletedOffset <= keptFrom || reasons.includes(null) ? null : reasons[0]!;
     demand(
       topic === SHARE_STATE_TOPIC || (wrong === null && !topic.startsWith("__")),
       "retained records are deleted",
@@ -122,7 +139,8 @@ export class DeletionInvariants {
    * log is not fully known.
    */
   #keptBatch(
-    { replica, config: { retention } }: ObservedReplica,
+    { replica }: ObservedReplica,
+    retention: Retention,
     { from, to, wallMs }: { from: number; to: number; wallMs: number },
   ): string | null {
     const shadow = this.#shadowOf(replica.log);
@@ -147,7 +165,7 @@ export class DeletionInvariants {
   #partition(key: string): Deletions {
     let partition = this.#partitions.get(key);
     if (partition === undefined) {
-      partition = { startOffset: 0, requestedOffset: 0, promisedOffset: 0, leaderEpoch: -1 };
+      partition = { startOffset: 0, requestedOffset: 0, promisedOffset: 0, leaderEpoch: -1, formerRetentions: [] };
       this.#partitions.set(key, partition);
     }
     return partition;

@@ -60,6 +60,8 @@ export interface ObservedPartition {
   readonly leader: number;
   readonly leaderEpoch: number;
   readonly partitionEpoch: number;
+  /** Set if the partition is tiered. */
+  readonly tieredStartOffset?: number;
   /** Replicas whose logs cannot be used. */
   readonly failed?: readonly number[];
   /** Set during a reassignment. */
@@ -108,6 +110,8 @@ export interface ObservedReplica {
     readonly minInsyncReplicas: number;
     /** Retention limits; null for unlimited retention. */
     readonly retention: { readonly ageMs: number; readonly sizeBytes: number } | null;
+    /** Set if the topic is tiered. */
+    readonly localRetention?: unknown;
   };
   readonly replica: {
     readonly logEndOffset: number;

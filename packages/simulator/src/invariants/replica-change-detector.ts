@@ -13,6 +13,7 @@ class ReplicaState {
   #isr: readonly number[] | null = null;
   #replacements: number | undefined;
   #deletedOffset: number | undefined;
+  #tieredStartOffset: number | undefined;
 
   constructor(replica: ObservedReplica) {
     this.#replica = replica;
@@ -30,6 +31,7 @@ class ReplicaState {
       replica.isr === this.#isr &&
       shadow?.replacements === this.#replacements &&
       shadow?.deletedOffset === this.#deletedOffset &&
+      replica.image.tieredStartOffset === this.#tieredStartOffset &&
       shadow?.problem == null
     );
   }
@@ -42,6 +44,7 @@ class ReplicaState {
     this.#ackableEndOffset = replica.ackableEndOffset;
     this.#leadingEpoch = leadingEpoch;
     this.#isr = isr;
+    this.#tieredStartOffset = this.#replica.image.tieredStartOffset;
     this.#replacements = this.#shadow?.replacements;
     this.#deletedOffset = this.#shadow?.deletedOffset;
   }

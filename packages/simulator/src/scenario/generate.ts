@@ -1,4 +1,5 @@
 import { SeededRandom } from "@chronik/wal/testing";
+import { withBackup } from "./backup/backup-plan.ts";
 import { between } from "./between.ts";
 import type { FaultKind, FaultPlan } from "./fault-plan.ts";
 import { DAY_MS, generateFaults, makeFault } from "./generate-faults.ts";
@@ -45,7 +46,7 @@ export function generate(seed: number, only?: readonly FaultKind[]): Plan {
   const dated = hasWrongClock ? { ...knobs, compacted: false, retention: keepDays(random, knobs.retention) } : knobs;
   const plan = withBalancing({ seed, knobs: dated, clients, faults, safetyMs, healMs: HEAL_MS });
   const faulty = withLostTail(withBatchRot(withSnapshots(withScrubber(plan, only), only), only), only);
-  return withinGuarantees(withSchedule(withShareGroup(faulty)));
+  return withBackup(withinGuarantees(withSchedule(withShareGroup(faulty))));
 }
 
 /**

@@ -21,6 +21,8 @@ export interface RunStats {
   readonly share?: ShareStats;
   /** Number of scheduled jobs that were delivered. Set only if the run has a schedule topic. */
   readonly scheduledJobs?: number;
+  /** Number of records in the restores that were checked. Set only if the run has a backup. */
+  readonly restoredRecords?: number;
 }
 
 /** Counts of records. */

@@ -33,6 +33,7 @@ export function planFromJson(text: string): Plan {
     scrubStepBytes: _4,
     raftSnapshotEntries: _5,
     reportsFreeSpace: _6,
+    backup: _7,
     ...required
   } = generate(1).knobs;
   requireKeys(plan.knobs, required, "knobs");

@@ -54,6 +54,8 @@ export interface Knobs {
   readonly autoRebalanceMovesMax?: number;
   /** If set, nodes run the scrubber, which reads at most this much at a time. */
   readonly scrubStepBytes?: number;
+  /** If set, the cluster is backed up, and the run ends with restores. */
+  readonly backup?: BackupKnobs;
   /** Number of empty files that a journal preallocates. */
   readonly journalReadyFilesMax: number;
   /** Size of the journal's queue at which appends are rejected. */
@@ -90,6 +92,21 @@ export function mayLoseRecords({ uncleanElections, flushMessages }: Pick<Knobs, 
 /** Returns whether an operator or the controller reassigns partitions. */
 export function movesPartitions({ knobs, clients }: Pick<Plan, "knobs" | "clients">): boolean {
   return knobs.autoRebalanceMovesMax !== undefined || clients.some(({ kind }) => kind === "mover");
+}
+
+export interface BackupKnobs {
+  readonly ageMsMax: number;
+  readonly retentionMs: number;
+  readonly spanBytes: number;
+  readonly fanOut: number;
+  /** Average duration of a request to the object store. */
+  readonly latencyMs: number;
+  /** Probability that a request fails, hangs, is repeated or returns wrong data, until the faults end. */
+  readonly faultPercent: number;
+  /** Average duration of an outage of the store; 0 for none. */
+  readonly outageMs: number;
+  /** If set, the clients' topic is tiered, with this `local.retention.bytes`. */
+  readonly localBytes?: number;
 }
 
 /** Default retention of topics. */

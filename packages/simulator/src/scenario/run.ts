@@ -1,6 +1,8 @@
 import { Admin, LogReader, type LogReaderOptions, OffsetsReader, TimeReader, type TopicSpec } from "../client/index.ts";
 import { checkHistory, type Evidence, type FinalLog, History, timeQueries, whyTimeIsWrong } from "../history/index.ts";
 import { demand, Violation } from "../invariants/index.ts";
+import { tieringConfigs } from "./backup/backup-plan.ts";
+import { checkRestores } from "./backup/check-restores.ts";
 import { THROTTLED_TOPIC_CONFIGS, throttleUntil } from "./balancing.ts";
 import { ClusterView, TOPIC } from "./cluster-view.ts";
 import { FaultInjector } from "./fault-injector.ts";
@@ -48,6 +50,8 @@ export class Run {
   readonly #scheduledJobs: ScheduledJobs | undefined;
   /** Id of the clients' topic; null until it exists. */
   #topicId: string | null = null;
+  #hasRecoveredQuorum = false;
+  #restoredRecords: number | undefined;
   #checkedAtMs = -1;
   #eventsAtMs = 0;
 
@@ -91,6 +95,7 @@ export class Run {
       recordsAcked,
       recordsConsumed,
       ...(this.#scheduledJobs && { scheduledJobs: this.#scheduledJobs.deliveredCount }),
+      ...(this.#restoredRecords !== undefined && { restoredRecords: this.#restoredRecords }),
     };
     if (this.#shareGroup === undefined) return stats;
     const { shareDeliveries: deliveries, shareAcknowledged: acknowledged } = this.history;
@@ -102,10 +107,20 @@ export class Run {
     this.#start();
     this.#underFaults();
     this.#injector.heal();
+    this.world.backup?.store.heal();
     this.#workload.settle();
     if (this.#waitsForOperator()) this.#recoverQuorum();
     this.#heal();
-    this.#check();
+    const committedLogs = this.#check();
+    if (this.world.backup !== null) {
+      this.#restoredRecords = checkRestores(this.world.backup, {
+        ...{ plan: this.#plan, world: this.world, view: this.#view, history: this.history, committedLogs },
+        groupIds: this.#workload.groupIds,
+        wasRolledBack: this.#hasRecoveredQuorum,
+        until: (rule, missing) => this.#until(rule, missing),
+        read: (...what) => this.#readUnrecorded(...what),
+      });
+    }
     const { rollback } = this.#plan;
     if (rollback === undefined) return;
     rollBack(rollback, {
@@ -144,6 +159,7 @@ export class Run {
       "unclean.leader.election.enable": `${knobs.uncleanElections}`,
       ...(knobs.flushMessages > 1 && { "flush.messages": `${knobs.flushMessages}` }),
       ...(knobs.throttle && THROTTLED_TOPIC_CONFIGS),
+      ...tieringConfigs(knobs),
     };
     return { name: TOPIC, partitions, replicationFactor, configs };
   }
@@ -202,6 +218,7 @@ export class Run {
       intactNodes.map((id) => cluster.machine(id)),
       streams.stream("operator"),
     );
+    this.#hasRecoveredQuorum = true;
     this.#view.recoveredFrom(intactNodes);
   }
 
@@ -269,8 +286,8 @@ export class Run {
     admin.stop();
   }
 
-  /** Checks that the clients' observations are consistent with each other and with the final logs. */
-  #check(): void {
+  /** Checks that the clients' observations are consistent with each other and with the final logs. Returns the committed ones. */
+  #check(): readonly FinalLog[] {
     const logs = this.#readLogs("reader");
     const committedLogs = this.#readLogs("committed reader", true);
     this.#readCommitted();
@@ -289,7 +306,10 @@ export class Run {
       compacted,
       ...this.#leaderEvidence(),
     });
-    if (first === undefined) return this.#lookUpTimes(logs);
+    if (first === undefined) {
+      this.#lookUpTimes(logs);
+      return committedLogs;
+    }
     const { operations } = first;
     const shown = operations.slice(0, 6).map((operation) => JSON.stringify(operation));
     throw new Violation(first.name, [first.detail, ...shown].join("\n    "));

@@ -8,6 +8,7 @@ import { Invariants, SHARE_STATE_TOPIC, Violation } from "../invariants/index.ts
 import { retentionTimeMax } from "../machine/retention-time-max.ts";
 import { SimNetwork } from "../network/index.ts";
 import { EventQueue, RandomStreams, Trace } from "../world/index.ts";
+import { SimBackup } from "./backup/sim-backup.ts";
 import { autoRebalanceConfigs } from "./balancing.ts";
 import type { Knobs, Plan, SharePlan } from "./plan.ts";
 import { RunRecorder } from "./run-recorder.ts";
@@ -53,6 +54,8 @@ export class SimWorld {
   readonly network: SimNetwork;
   readonly cluster: SimCluster;
   readonly invariants: Invariants;
+  /** Null unless the cluster is backed up. */
+  readonly backup: SimBackup | null;
   /** Null unless a report was requested. */
   readonly recorder: RunRecorder | null;
   /** Set once the cluster has healed. Clients then no longer die, stall or restart at random. */
@@ -86,12 +89,13 @@ export class SimWorld {
       ...knobs.network,
       onDelivered: (host, byteCount) => this.trace.event(nodeOf(host), "data", byteCount),
     });
+    this.backup = knobs.backup === undefined ? null : new SimBackup(knobs.backup, queue, this.streams);
     this.cluster = new SimCluster({
       streams: this.streams,
       queue,
       trace: this.trace,
       network: this.network,
-      knobs: clusterKnobs(knobs, sharePlanOf({ clients })),
+      knobs: { ...clusterKnobs(knobs, sharePlanOf({ clients })), createBackup: this.backup?.createService },
       hooks: {
         ...recorder?.hooks,
         onStep: (node) => this.#observe(node),
@@ -179,7 +183,7 @@ function nodeOf(host: string): number {
   return host.startsWith("node") ? Number(host.slice(4)) : 0;
 }
 
-function clusterKnobs(knobs: Knobs, share: SharePlan | undefined) {
+export function clusterKnobs(knobs: Knobs, share: SharePlan | undefined) {
   const { nodeCount, replicationFactor, minInsyncReplicas, segmentBytes, journalFileBytes, raftJournalFileBytes } =
     knobs;
   const { scrubStepBytes: stepBytes } = knobs;

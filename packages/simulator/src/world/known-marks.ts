@@ -28,6 +28,7 @@ export const KNOWN_MARKS: readonly string[] = [
   "a fenced node requests to be unfenced",
   "a fetch is out of range",
   "a fetch reads from the disk",
+  "a fetch reads from the remote tier",
   "a fetch that waited is satisfied",
   "a file changes while it is scrubbed",
   "a follower appends a large batch over several turns",

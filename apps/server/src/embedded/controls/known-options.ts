@@ -1,5 +1,6 @@
 import { DEPRECATED_OPTIONS } from "../deprecated.ts";
 import type {
+  BackupSource,
   ClusterOptions,
   ConnectOptions,
   DecodeOptions,
@@ -26,7 +27,8 @@ const START = {
   schemaRegistry: true,
   ...DEPRECATED_OPTIONS,
 } as const;
-const NODE: Names<NodeOptions> = { ...START, port: true };
+const NODE: Names<NodeOptions> = { ...START, port: true, from: true };
+const FROM: Names<BackupSource> = { url: true, at: true, topics: true };
 const CLUSTER: Names<ClusterOptions> = { ...START, nodes: true };
 const TOPIC: Names<TopicOptions> = {
   name: true,
@@ -54,6 +56,7 @@ const OPTIONS = {
   "startNode()": NODE,
   "startCluster()": CLUSTER,
   "connect()": CONNECT,
+  from: FROM,
   security: SECURITY,
   "a topic": TOPIC,
   "a record": RECORD,

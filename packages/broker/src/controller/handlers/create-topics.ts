@@ -17,6 +17,7 @@ import {
 import { overMutationQuota } from "./mutation-quota.ts";
 import { costOfPartitions, whyTooManyPartitions } from "./partition-limits.ts";
 import type { CreationServices } from "./services.ts";
+import { checkRemoteStorage } from "./tiering-rule.ts";
 
 /** For requests with more topics, the response omits their details: 10,000 topics have 300,000 configurations. */
 const DESCRIBED_MAX = 1000;
@@ -87,6 +88,8 @@ function createOne(
   const partitions = assignments?.length ?? command.partitionCount;
   const unfit = services.ports.subjects === undefined ? null : unfitForRegistry(topic, partitions);
   if (unfit !== null) return done(rejected(name, unfit));
+  const untierable = checkRemoteStorage(services, topic.configs);
+  if (untierable !== null) return done(rejected(name, untierable));
   const exceeded = overMutationQuota(services, options.context, command, partitions);
   if (exceeded !== null) return done(rejected(name, exceeded));
   if (options.validateOnly) {

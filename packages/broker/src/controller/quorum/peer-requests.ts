@@ -11,7 +11,8 @@
  * `markers` and `partitions` serve transactions (see `transactions/delivery/`), `highWatermarks` and `traffic` serve
  * monitoring (see `node/telemetry/`), `batchCopies` and `verifyLog` serve repairs (see `partitions/scrubber/`),
  * `replicaConditions` serves reassignments (see `controller/handlers/reassignments/`), `schemaLog` serves the schema
- * registry (see `schema-log/`), and `shareState` and `deadLetters` serve share groups (see `share/`).
+ * registry (see `schema-log/`), `shareState` and `deadLetters` serve share groups (see `share/`), and `backup` serves
+ * the backup service (see `backup/`).
  *
  * A node does not respond to a kind that it does not know.
  */
@@ -103,6 +104,7 @@ export const KINDS = {
   deliveryCounts: 15,
   batchCopies: 20,
   replicaConditions: 21,
+  backup: 22,
 } as const;
 
 /** Prefixes the body with its kind, one of {@link KINDS}. */

@@ -7,6 +7,7 @@ import { checkRetention, isEnforcedByLog, retentionToPin } from "../deletion-pro
 import { LEVELS } from "../feature-level.ts";
 import type { MetadataImage } from "../image.ts";
 import { scheduleChangeProblem } from "../schedule-topics.ts";
+import { tieringChangeProblem, withoutTieredStarts } from "../tiered-storage.ts";
 import { changeConfig, isSameConfigs } from "./change-config.ts";
 import { withConfigs } from "./election.ts";
 import { accept, type Outcome, reject } from "./outcome.ts";
@@ -35,12 +36,14 @@ export function applyAlterTopicConfigs(
   for (const { name, value } of retentionToPin({ ...topic, configs }, inherited)) configs.set(name, value);
   const wanted = Array.from(configs, ([name, value]) => ({ name, value }));
   const invalid =
-    rules.validateTopicConfigs(wanted, image.featureLevel) ?? scheduleChangeProblem(topic.configs, configs);
+    rules.validateTopicConfigs(wanted, image.featureLevel) ??
+    scheduleChangeProblem(topic.configs, configs) ??
+    tieringChangeProblem(topic, configs);
   if (invalid !== null) return reject(image, errorCodes.INVALID_CONFIG, invalid);
   const denied = isEnforcedByLog(image) ? checkRetention(image, topic, configs, inherited) : null;
   if (denied !== null) return { image, result: denied };
   rememberEarlyAcks(image, configs, topic.configs);
   if (isSameConfigs(configs, topic.configs)) return accept(image);
-  const topics = image.topics.with(topic.topicId, withConfigs(image, topic, configs));
+  const topics = image.topics.with(topic.topicId, withoutTieredStarts(withConfigs(image, topic, configs)));
   return accept({ ...image, topics });
 }

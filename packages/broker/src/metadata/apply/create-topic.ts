@@ -3,6 +3,7 @@ import { rememberEarlyAcks } from "../acknowledged-early.ts";
 import type { CreateTopic } from "../command.ts";
 import type { MetadataImage, PartitionImage, TopicImage } from "../image.ts";
 import { checkSchedulePartitions } from "../schedule-topics.ts";
+import { tieringChangeProblem } from "../tiered-storage.ts";
 import {
   checkAssignments,
   newPartition,
@@ -33,6 +34,7 @@ export function applyCreateTopic(image: MetadataImage, command: CreateTopic, rul
     ),
     configs,
     ...(command.internal && { internal: true }),
+    ...(command.restore && { restore: command.restore }),
   };
   return accept({
     ...image,
@@ -59,6 +61,8 @@ function validateCommand(image: MetadataImage, command: CreateTopic, rules: Meta
   const invalidConfig = rules.validateTopicConfigs(command.configs, image.featureLevel);
   if (invalidConfig !== null) return { error: errorCodes.INVALID_CONFIG, message: invalidConfig };
   const configs = new Map(command.configs.map(({ name, value }) => [name, value ?? ""]));
+  const untierable = tieringChangeProblem({ ...command, configs: new Map() }, configs);
+  if (untierable !== null) return { error: errorCodes.INVALID_CONFIG, message: untierable };
   return checkSchedulePartitions(configs, command.assignments?.length ?? command.partitionCount);
 }
 

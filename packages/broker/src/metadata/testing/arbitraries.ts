@@ -62,6 +62,7 @@ const newTopic = {
 };
 const createTopic = withPlacement(fc.record(newTopic));
 const createInternalTopic = withPlacement(fc.record({ ...newTopic, internal: fc.constant(true as const) }));
+const createRestoredTopic = withPlacement(fc.record({ ...newTopic, restore: fc.string({ minLength: 1 }) }));
 const createSmallTopic = withPlacement(
   fc.record({ ...newTopic, replicationFactorMin: fc.integer({ min: 1, max: 0x7fff_ffff }) }),
 );
@@ -135,7 +136,7 @@ const commands: { readonly [Kind in CommandKind]: Variants<CommandOf<Kind>> } = 
       ),
     }),
   ],
-  createTopic: [createTopic, createSmallTopic, createInternalTopic],
+  createTopic: [createTopic, createSmallTopic, createInternalTopic, createRestoredTopic],
   deleteTopic: [fc.record({ kind: fc.constant("deleteTopic" as const), topicId })],
   createPartitions: [createPartitions],
   electLeaders: [
@@ -207,6 +208,17 @@ const commands: { readonly [Kind in CommandKind]: Variants<CommandOf<Kind>> } = 
       { requiredKeys: ["kind", "count"] },
     ),
   ],
+  advanceTieredStart: [
+    fc.record({
+      kind: fc.constant("advanceTieredStart" as const),
+      topicId,
+      partition: uint32,
+      leaderEpoch: uint32,
+      offset: uint32,
+    }),
+  ],
+  recordBackup: [fc.record({ kind: fc.constant("recordBackup" as const), previous: name, head: name })],
+  finishRestore: [fc.record({ kind: fc.constant("finishRestore" as const), topicId })],
   recordSchemaId: [
     fc.record({
       kind: fc.constant("recordSchemaId" as const),

@@ -7,6 +7,7 @@ import type { BrokerPorts } from "../../ports.ts";
 import type { NodeAssembly } from "../assembly.ts";
 import type { BrokerStats } from "../broker-stats.ts";
 import { volumeOf } from "../disk-space-warning.ts";
+import { backupMetrics } from "./backup-metrics.ts";
 import { ClusterTally } from "./cluster-tally.ts";
 import { controllerMetrics } from "./controller-metrics.ts";
 import { deadLetterMetric } from "./dead-letter-metric.ts";
@@ -91,6 +92,7 @@ export class NodeMetrics implements MetricSource {
         isLow: () => opened()?.diskSpaceWarning.isLow,
       }),
       ...scrubberMetrics(() => opened()?.scrubber),
+      ...backupMetrics(() => opened()?.backup?.status()),
       ...this.#health.metrics,
     ];
   }
@@ -164,6 +166,6 @@ export class NodeMetrics implements MetricSource {
   #offsets(topicId: string, partition: number): LogOffsets | undefined {
     const replica = this.#options.opened()?.replicas.partition(topicId, partition);
     if (replica === undefined) return this.#remotePartitions.offsets(topicId, partition);
-    return { highWatermark: replica.highWatermark, logStartOffset: replica.replica.logStartOffset };
+    return { highWatermark: replica.highWatermark, logStartOffset: replica.startOffset };
   }
 }

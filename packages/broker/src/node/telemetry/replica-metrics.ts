@@ -76,7 +76,7 @@ export function replicaMetrics({ stats, tally, replicas, monotonicMs }: ReplicaS
       "kafka_log_log_logstartoffset",
       "Log start offset of a replica",
       replicas,
-      ({ replica }) => replica.logStartOffset,
+      ({ startOffset }) => startOffset,
     ),
     logMetric(
       "kafka_log_log_logendoffset",

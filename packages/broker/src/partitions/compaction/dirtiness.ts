@@ -29,10 +29,15 @@ export function awaitsCheckpoint(partition: Partition, nowMs: number): boolean {
   return dirtinessBelow(partition, sealedEndOffset, nowMs) !== null;
 }
 
+/** The limit that a backup sets for a new pass. */
+export function compactableEndOffset({ isCompactionHeld, logStart }: Partition): number {
+  return isCompactionHeld ? 0 : (logStart.pin?.endOffset ?? Number.POSITIVE_INFINITY);
+}
+
 function dirtinessBelow(partition: Partition, replaceableEndOffset: number, nowMs: number): Dirtiness | null {
   // A follower may have to read its log to find the last stable offset, so do the cheap check first.
   if (dirtinessUpTo(partition, replaceableEndOffset, nowMs) === null) return null;
-  const endOffsetMax = Math.min(partition.lastStableOffset, replaceableEndOffset);
+  const endOffsetMax = Math.min(partition.lastStableOffset, replaceableEndOffset, compactableEndOffset(partition));
   return dirtinessUpTo(partition, endOffsetMax, nowMs);
 }
 

@@ -65,6 +65,7 @@ function partitionOf(topic: string): Partition {
   const partition = {
     ...{ topic, key: { topicId, partition: 0 }, replica, fault: null, isr: [1], image: { replicas: [1] } },
     config: { compaction, segmentBytes: SEGMENT_BYTES },
+    logStart: { pin: null },
     get highWatermark() {
       return replica.durableEndOffset;
     },

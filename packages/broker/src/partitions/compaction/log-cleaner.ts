@@ -3,7 +3,7 @@ import type { TimerHandle } from "@chronik/wal";
 import { isCorruptBatch } from "@chronik/wal/internal";
 import type { BatchJobRunner, Clock, Logger, Random, Timers } from "../../ports.ts";
 import type { Partition } from "../replica/partition.ts";
-import { awaitsCheckpoint, type Dirtiness, dirtinessOf } from "./dirtiness.ts";
+import { awaitsCheckpoint, compactableEndOffset, type Dirtiness, dirtinessOf } from "./dirtiness.ts";
 import { KeyHash } from "./key-hash.ts";
 import { LogCompaction, type Progress } from "./log-compaction.ts";
 
@@ -75,12 +75,12 @@ export class LogCleaner {
 
   /**
    * Starts a pass over a log now, regardless of its dirty ratio and of `min.compaction.lag.ms`. Returns false if
-   * another pass is running. `done` is not called if the cleaner stops first.
+   * another pass is running or a backup reads the log. `done` is not called if the cleaner stops first.
    *
    * @param endOffset A segment boundary, at or below both the last stable offset and the end of the replaceable range.
    */
   compactNow(partition: Partition, endOffset: number, done: (error: Error | null) => void): boolean {
-    if (this.#compaction !== null || this.#stopped) return false;
+    if (this.#compaction !== null || this.#stopped || endOffset > compactableEndOffset(partition)) return false;
     this.#timer?.cancel();
     this.#begin(partition, { endOffset }, done);
     return true;
@@ -101,6 +101,8 @@ export class LogCleaner {
         if (dirtiness !== null && dirtiness.ratio > (best?.dirtiness.ratio ?? -1)) best = { partition, dirtiness };
       }
       if (next < partitions.length) this.#later(PAUSE_MS, some);
+      // A backup may have pinned the log since it was checked.
+      else if (best !== null && best.dirtiness.endOffset > compactableEndOffset(best.partition)) this.start();
       else if (best !== null) this.#begin(best.partition, best.dirtiness);
       else {
         this.#failed.clear();
@@ -170,9 +172,11 @@ export class LogCleaner {
       },
     });
     this.#compaction = compaction;
+    replica.compacted.isRunning = true;
     const { sizeBytes } = replica.log;
     this.#slice(compaction, (error) => {
       this.#compaction = null;
+      replica.compacted.isRunning = false;
       const fields = { topic: partition.topic, partition: partition.key.partition };
       if (error === null) {
         SIMULATION: globalThis.chronikSometimes?.("a log is compacted");

@@ -169,7 +169,7 @@ class System {
     const { log } = this.#replica;
     const config = { compaction, segmentBytes: SEGMENT_BYTES };
     const lastStableOffset = Math.min(this.#highWatermark, this.#replica.firstUnstableOffset);
-    const partition = { config, replica: this.#replica, lastStableOffset, fault: null };
+    const partition = { config, replica: this.#replica, lastStableOffset, fault: null, logStart: { pin: null } };
     const dirtiness = dirtinessOf(partition as unknown as Partition, this.#nowMs);
     if (dirtiness === null) return;
     const before = log.sizeBytes;

@@ -6,6 +6,7 @@ import type { PartitionLookup } from "../partition-lookup.ts";
 import { abortedAmong, readForConsumer } from "../replica/consumer-read.ts";
 import type { AbortedTransaction } from "../replica/log-transactions.ts";
 import type { Partition } from "../replica/partition.ts";
+import type { RemoteBatches } from "../replica/remote-tier.ts";
 import { epochEnd } from "./epoch-end.ts";
 
 type TopicRequest = ElementOf<RequestOf<typeof fetch>["topics"]>;
@@ -49,6 +50,8 @@ export class FetchedPartition implements PartitionResponse {
   /** The leader epoch; undefined if this node is a follower. */
   #leaderEpoch: number | undefined;
   #loaded: LoadedPart | null = null;
+  /** Set while the requested records precede the log and are cached. */
+  #remote: RemoteBatches | null = null;
   /** Exclusive limit of what the client may read. */
   #endOffset = 0;
   /** Bytes available to the client; `Infinity` if waiting cannot increase what it gets. */
@@ -65,9 +68,15 @@ export class FetchedPartition implements PartitionResponse {
     return this.errorCode !== errorCodes.NONE || this.divergingEpoch !== undefined;
   }
 
-  /** Whether the requested records are probably in the page cache. */
+  /** Whether the requested records are being loaded from the remote tier. The partition wakes its fetches then. */
+  get awaitsTier(): boolean {
+    const isRemote = this.wanted.fetchOffset < (this.partition?.replica.logStartOffset ?? 0);
+    return isRemote && this.availableBytes === 0 && !this.isUrgent;
+  }
+
+  /** Whether the requested records are probably in memory. */
   get isRecent(): boolean {
-    return this.partition?.replica.log.isRecent(this.wanted.fetchOffset) !== false;
+    return this.#remote !== null || this.partition?.replica.log.isRecent(this.wanted.fetchOffset) !== false;
   }
 
   /**
@@ -76,6 +85,7 @@ export class FetchedPartition implements PartitionResponse {
    */
   update(found: PartitionLookup, rules: FetchRules): void {
     this.availableBytes = 0;
+    this.#remote = null;
     if ("error" in found) {
       this.rejectedImage = found.image;
       return this.#fail(found.error);
@@ -87,13 +97,13 @@ export class FetchedPartition implements PartitionResponse {
     this.partition = partition;
     this.#leaderEpoch = partition.leadingEpoch;
     this.highWatermark = highWatermark;
-    this.logStartOffset = replica.logStartOffset;
+    this.logStartOffset = partition.startOffset;
     const lastRead = lastFetchedEpoch < 0 ? null : epochEnd(replica, lastFetchedEpoch);
     // As in Kafka, a leader tells a client that sent its last epoch where to resume, even beyond the end of the log.
     const isPastEnd = fetchOffset > replica.logEndOffset && (lastRead === null || this.#leaderEpoch === undefined);
     // If the log never had such an early epoch, it has none of the records that the client read, so the client must
     // reset.
-    if (fetchOffset < replica.logStartOffset || isPastEnd || lastRead === undefined) {
+    if (fetchOffset < this.logStartOffset || isPastEnd || lastRead === undefined) {
       SIMULATION: globalThis.chronikSometimes?.("a fetch is out of range");
       this.errorCode = errorCodes.OFFSET_OUT_OF_RANGE;
       return this.drop();
@@ -109,7 +119,8 @@ export class FetchedPartition implements PartitionResponse {
       this.divergingEpoch = lastRead;
       return;
     }
-    if (fetchOffset < this.#endOffset) this.#measure(partition, rules.minBytes);
+    if (fetchOffset < replica.logStartOffset) this.#findRemote(partition, rules.minBytes);
+    else if (fetchOffset < this.#endOffset) this.#measure(partition, rules.minBytes);
   }
 
   /** Redirects the client to a closer replica; -1 keeps it on this node. */
@@ -137,15 +148,19 @@ export class FetchedPartition implements PartitionResponse {
   read({ bytesLeft, isFirst }: { readonly bytesLeft: number; readonly isFirst: boolean }): number {
     const { partition, wanted } = this;
     const loaded = this.#loaded;
+    const remote = this.#remote;
     this.#loaded = null;
+    this.#remote = null;
     const bytesMax = Math.min(wanted.partitionMaxBytes, bytesLeft);
     if (partition === null || this.availableBytes === 0 || (bytesMax <= 0 && !isFirst)) return 0;
     try {
       const range = { offset: wanted.fetchOffset, bytesMax: Math.max(1, bytesMax), endOffset: this.#endOffset };
-      const records = readForConsumer(partition.replica, loaded === null ? range : { ...range, loaded });
+      const records =
+        remote?.read(range.bytesMax, range.endOffset) ??
+        readForConsumer(partition.replica, loaded === null ? range : { ...range, loaded });
       // The log returns at least one batch, but only the first partition may exceed the limits.
       if (records.byteLength > bytesMax && !isFirst) return 0;
-      if (this.abortedTransactions !== null) this.abortedTransactions = abortedAmong(partition, records);
+      if (this.abortedTransactions !== null) this.abortedTransactions = abortedAmong(remote ?? partition, records);
       this.records = records;
       return records.byteLength;
     } catch (error) {
@@ -173,6 +188,14 @@ export class FetchedPartition implements PartitionResponse {
     } catch (error) {
       this.#failLog(partition, error);
     }
+  }
+
+  #findRemote(partition: Partition, minBytes: number): void {
+    SIMULATION: globalThis.chronikSometimes?.("a fetch reads from the remote tier");
+    const remote = partition.tier.read(partition, this.wanted.fetchOffset);
+    if (remote instanceof Error) return this.#fail(errorCodes.KAFKA_STORAGE_ERROR);
+    this.#remote = remote;
+    if (remote !== null) this.availableBytes = Math.max(1, minBytes);
   }
 
   #failLog(partition: Partition, error: unknown): void {

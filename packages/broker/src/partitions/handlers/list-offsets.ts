@@ -1,11 +1,12 @@
 import { errorCodes, listOffsets, ProtocolError, type RequestOf, type ResponseInputOf } from "@chronik/kafka-protocol";
-import type { ReadRange } from "@chronik/wal";
 import { mapConcurrently } from "../../map-concurrently.ts";
 import { type ElementOf, type Handler, handler } from "../../requests/index.ts";
 import { findLed, findTopic } from "../partition-lookup.ts";
-import type { Portions } from "../replica/latest-batch.ts";
+import { leaderEpochAt } from "../replica/in-doubt-transactions.ts";
 import type { Partition } from "../replica/partition.ts";
-import { type TimestampedOffset, TimestampLookup } from "../replica/timestamp-lookup.ts";
+import { RemoteTierError } from "../replica/remote-tier.ts";
+import { fromTier, TieredLookup, type TieredPortions } from "../replica/tiered-lookup.ts";
+import type { TimestampedOffset } from "../replica/timestamp-lookup.ts";
 import type { PartitionServices } from "../services.ts";
 
 type TopicRequest = RequestOf<typeof listOffsets>["topics"][number];
@@ -38,7 +39,7 @@ const READ_COMMITTED = 1;
 const LEADER_EPOCH_VERSION = 4;
 
 interface SearchOptions {
-  readonly lookup: TimestampLookup;
+  readonly lookup: TieredLookup;
   readonly wanted: PartitionRequest;
   readonly version: number;
   readonly isolationLevel: number;
@@ -52,7 +53,7 @@ class OffsetSearch {
   readonly #isolationLevel: number;
   readonly #onResult: OnResult;
   readonly #leaderEpoch: number | undefined;
-  readonly #portions: Portions<PartitionResponse>;
+  readonly #portions: TieredPortions<PartitionResponse>;
 
   constructor(partition: Partition, { lookup, wanted, version, isolationLevel }: SearchOptions, onResult: OnResult) {
     this.#partition = partition;
@@ -71,16 +72,18 @@ class OffsetSearch {
     const portion = this.#next();
     if (portion.done) this.#onResult(portion.value);
     else if (portion.value === undefined) timers.set(0, () => this.run(timers));
+    else if (typeof portion.value === "function") portion.value(() => timers.defer(() => this.run(timers)));
     else {
       SIMULATION: globalThis.chronikSometimes?.("a timestamp lookup waits for the disk");
       this.#partition.replica.readAhead(portion.value, () => this.run(timers));
     }
   }
 
-  #next(): IteratorResult<ReadRange | undefined, PartitionResponse> {
+  #next(): ReturnType<TieredPortions<PartitionResponse>["next"]> {
     try {
       return this.#portions.next();
     } catch (error) {
+      if (error instanceof RemoteTierError) return { done: true, value: this.#failed(errorCodes.KAFKA_STORAGE_ERROR) };
       // Records that fail to decompress are the producer's fault, not the disk's.
       const isDiskFault = !(error instanceof ProtocolError);
       if (isDiskFault) this.#partition.fail(error as Error);
@@ -89,25 +92,37 @@ class OffsetSearch {
     }
   }
 
-  *#search(lookup: TimestampLookup): Portions<PartitionResponse> {
+  *#search(lookup: TieredLookup): TieredPortions<PartitionResponse> {
     const { replica, highWatermark, lastStableOffset, epochStartOffset = 0 } = this.#partition;
     const endOffset = this.#isolationLevel === READ_COMMITTED ? lastStableOffset : highWatermark;
     const { timestamp } = this.#wanted;
     const leaderEpoch = this.#leaderEpoch ?? -1;
     if (timestamp === EARLIEST || timestamp === EARLIEST_LOCAL) {
       const epoch = replica.endOffsetForEpoch(0)?.epoch ?? leaderEpoch;
-      return this.#found({ offset: replica.logStartOffset, leaderEpoch: epoch });
+      const offset = timestamp === EARLIEST ? this.#partition.startOffset : replica.logStartOffset;
+      // The log does not know the epochs of the records before it.
+      return this.#found({ offset, leaderEpoch: offset < replica.logStartOffset ? -1 : epoch });
     }
-    if (timestamp === LATEST_TIERED || timestamp === EARLIEST_PENDING_UPLOAD) return this.#found(undefined);
+    if (timestamp === LATEST_TIERED || timestamp === EARLIEST_PENDING_UPLOAD) return this.#found(yield* this.#tiered());
     const isHighWatermarkKnown = highWatermark >= epochStartOffset;
     if (isHighWatermarkKnown && timestamp === LATEST) return this.#found({ offset: endOffset, leaderEpoch });
     // Records that are committed but not yet known to be can only yield a later match, never an earlier one.
     if (timestamp >= 0) {
-      const found = yield* lookup.first(replica, timestamp, endOffset);
+      const found = yield* lookup.first(this.#partition, timestamp, endOffset);
       if (found !== undefined || isHighWatermarkKnown) return this.#found(found);
     }
-    if (isHighWatermarkKnown) return this.#found(yield* lookup.latest(replica, endOffset));
+    if (isHighWatermarkKnown) return this.#found(yield* lookup.latest(this.#partition, endOffset));
     return this.#failed(this.#version >= 5 ? errorCodes.OFFSET_NOT_AVAILABLE : errorCodes.LEADER_NOT_AVAILABLE);
+  }
+
+  *#tiered(): TieredPortions<Found | undefined> {
+    const partition = this.#partition;
+    if (!partition.logStart.isTiered) return undefined;
+    const uploaded = yield* fromTier<number>((done) => partition.tier.uploadedEndOffset(partition, done));
+    const { startOffset, replica } = partition;
+    if (uploaded <= startOffset) return undefined;
+    const offset = this.#wanted.timestamp === LATEST_TIERED ? uploaded - 1 : uploaded;
+    return { offset, leaderEpoch: leaderEpochAt(replica, offset) };
   }
 
   #found(found: Found | undefined): PartitionResponse {
@@ -131,12 +146,12 @@ class OffsetSearch {
  * timestamp or a later one, or offset -1. A duplicate partition is INVALID_REQUEST.
  *
  * Version notes: before v5, LEADER_NOT_AVAILABLE replaces OFFSET_NOT_AVAILABLE. Special timestamps: -3 from v7
- * (KIP-734), -4 from v8 (KIP-405), -5 from v9 (KIP-1005), -6 from v11 (KIP-1023). There is no tiered storage, so the
- * earliest local offset is the earliest offset, and -5 and -6 find nothing. Other negative values, and these in earlier
- * versions, are UNSUPPORTED_VERSION.
+ * (KIP-734), -4 from v8 (KIP-405), -5 from v9 (KIP-1005), -6 from v11 (KIP-1023). -5 and -6 find nothing unless
+ * the topic is tiered and has uploaded records. Other negative values, and these in earlier versions,
+ * are UNSUPPORTED_VERSION.
  */
 export function listOffsetsHandler(services: PartitionServices): Handler<typeof listOffsets> {
-  const lookup = new TimestampLookup(services.ports.decompression);
+  const lookup = new TieredLookup(services.ports.decompression);
   return handler(listOffsets, (request, { apiVersion }, respond) => {
     const isDuplicate = duplicates(request.topics);
     const { isolationLevel } = request;

@@ -252,7 +252,7 @@ class ProduceRequest {
       this.#advance();
     });
     // Also set on rejection: after UNKNOWN_PRODUCER_ID the Java client needs it to start a new epoch.
-    response.logStartOffset = partition.replica.logStartOffset;
+    response.logStartOffset = partition.startOffset;
     partition.traffic.produced++;
     if (outcome.kind === "refused") {
       partition.traffic.produceFailures++;

@@ -3,6 +3,8 @@
  * truncated or reset range becomes dirty again, even during a pass.
  */
 export class CompactedPart {
+  /** Whether a pass over the log is in progress. */
+  isRunning = false;
   #endOffset = 0;
   /** The highest offset that the running pass may mark as compacted. */
   #claimable = 0;

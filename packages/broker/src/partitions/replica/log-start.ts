@@ -3,6 +3,7 @@ import type { NodeId } from "@chronik/raft-core";
 import type { PartitionKey } from "@chronik/wal";
 import { assert } from "@chronik/wal/internal";
 import type { PartitionImage } from "../../metadata/index.ts";
+import type { LogPin } from "./log-pin.ts";
 import type { PartitionConfig, PartitionHost } from "./partition-host.ts";
 import type { ReplicaState } from "./replica-state.ts";
 import { expiredPart } from "./retention.ts";
@@ -14,6 +15,7 @@ export interface LogStartOwner {
   readonly config: PartitionConfig;
   readonly image: PartitionImage;
   readonly highWatermark: number;
+  readonly startOffset: number;
   readonly leadingEpoch: number | undefined;
   fail(error: Error): void;
 }
@@ -53,6 +55,9 @@ export class LogStart {
   /** Each follower's reported log start offset, and the incarnation that reported it. */
   readonly #followers = new Map<NodeId, { readonly incarnation: number; readonly offset: number }>();
   #waiting: readonly DeletionWaiter[] = [];
+  #pin: LogPin | null = null;
+  /** The log start offset that the pin has postponed. */
+  #postponedOffset = 0;
 
   /** @param changed Called when the log start offset advances, locally or on a follower. */
   constructor(owner: LogStartOwner, host: PartitionHost, changed: () => void) {
@@ -65,13 +70,49 @@ export class LogStart {
     return this.#waiting.length > 0;
   }
 
+  get pin(): LogPin | null {
+    return this.#pin;
+  }
+
+  /** Whether records are deleted through the metadata, because the log may start later than the partition. */
+  get isTiered(): boolean {
+    const { config, image } = this.#owner;
+    if (config.localRetention === undefined) return false;
+    return image.tieredStartOffset !== undefined || this.#host.tier?.() !== undefined;
+  }
+
+  /** As leader of a tiered partition: raises its start to at least the offset, and calls `done` with an error code. */
+  advanceTiered(offset: number, done: (error: number) => void): void {
+    const { key, image, startOffset } = this.#owner;
+    // A deletion from before the topic was tiered may be waiting for the pin.
+    const start = Math.max(offset, image.tieredStartOffset ?? Math.max(startOffset, this.#postponedOffset));
+    if (start === image.tieredStartOffset) return done(errorCodes.NONE);
+    this.#host.proposeTieredStart!({ ...key, leaderEpoch: image.leaderEpoch, offset: start }, done);
+  }
+
+  /** As leader: sets the pin, which ends with the leader epoch. */
+  setPin(pin: LogPin): void {
+    this.#pin = pin;
+  }
+
+  /** Does nothing if the pin has already ended. */
+  releasePin(pin: LogPin): void {
+    if (this.#pin !== pin) return;
+    const offset = this.#postponedOffset;
+    this.#pin = null;
+    this.#postponedOffset = 0;
+    this.follow(offset);
+  }
+
   /** As leader: applies the topic's retention. Returns null if there is nothing to delete. */
   deleteExpired(nowMs: number): RetentionDeletion | null {
     const { replica, highWatermark, config, leadingEpoch } = this.#owner;
     if (leadingEpoch === undefined || config.retention === null) return null;
     const from = replica.logStartOffset;
     const expired = expiredPart({ segments: replica.log.segments(), highWatermark }, config.retention, nowMs);
-    const { endOffset: to, surplusEndOffset } = expired;
+    const { surplusEndOffset } = expired;
+    // What is pinned is left to a later check, because the retention may change until then.
+    const to = Math.min(expired.endOffset, this.#pin?.fromOffset ?? expired.endOffset);
     if (to <= from) return null;
     this.follow(to);
     const isSurplus = surplusEndOffset > from;
@@ -84,6 +125,16 @@ export class LogStart {
     const { highWatermark, leadingEpoch } = this.#owner;
     if (leadingEpoch === undefined) return wanted.done(errorCodes.NOT_LEADER_OR_FOLLOWER, -1);
     if (wanted.offset > highWatermark) return wanted.done(errorCodes.OFFSET_OUT_OF_RANGE, -1);
+    if (!this.isTiered) return this.#deleteFromLogs(wanted);
+    const done: DeletionWaiter["done"] = (error, low) => wanted.done(error, Math.min(low, this.#owner.startOffset));
+    this.advanceTiered(wanted.offset, (error) => {
+      const code = this.#owner.leadingEpoch === leadingEpoch ? error : errorCodes.NOT_LEADER_OR_FOLLOWER;
+      if (code === errorCodes.NONE) this.#deleteFromLogs({ ...wanted, done });
+      else wanted.done(code, -1);
+    });
+  }
+
+  #deleteFromLogs(wanted: DeletionWaiter): void {
     this.#waiting = [...this.#waiting, wanted];
     this.#host.deletionWaits();
     this.follow(wanted.offset);
@@ -93,7 +144,9 @@ export class LogStart {
   /** Advances the log start offset, at most to the high watermark. Does nothing if it is already higher. */
   follow(logStartOffset: number): void {
     const { key, replica, highWatermark } = this.#owner;
-    const offset = Math.min(logStartOffset, highWatermark);
+    const wanted = Math.min(logStartOffset, highWatermark);
+    const offset = Math.min(wanted, this.#pin?.fromOffset ?? wanted);
+    if (offset < wanted) this.#postponedOffset = Math.max(this.#postponedOffset, wanted);
     if (offset <= replica.logStartOffset) return;
     assert(offset <= this.#owner.highWatermark, "only committed records are deleted");
     SIMULATION: globalThis.chronikSometimes?.("records are deleted from the start of a log");
@@ -145,6 +198,8 @@ export class LogStart {
   /** Fails all pending deletions when this node stops leading. */
   resign(error: number): void {
     this.#followers.clear();
+    this.#pin = null;
+    this.#postponedOffset = 0;
     for (const { done } of this.#take(() => true)) done(error, -1);
   }
 

@@ -3,6 +3,7 @@ import {
   NO_LIMIT,
   ownTopicConfig,
   STANDARD_TOPIC_CONFIG as STANDARD,
+  type TopicConfig,
 } from "../../config/index.ts";
 import type { TopicImage } from "../../metadata/index.ts";
 import {
@@ -10,6 +11,7 @@ import {
   isInternalTopic,
   isPrunedTopic,
   isStrict,
+  isTiered,
   scheduleSource,
   scheduleTarget,
   topicDefaults,
@@ -29,7 +31,10 @@ export function partitionConfig(options: InternalTopicOptions, topic: TopicImage
   const deleteRetentionMs = Math.min(config.compaction.deleteRetentionMs, DELETE_RETENTION_MS_MAX);
   const key = ownTopicConfig("confluent.key.schema.validation", topic.configs) ?? false;
   const value = ownTopicConfig("confluent.value.schema.validation", topic.configs) ?? false;
+  const isRestoring = topic.restore !== undefined;
   return {
+    isRestoring,
+    localRetention: isTiered(topic.configs) && !isRestoring ? localRetention(config, topic) : undefined,
     minInsyncReplicas: config.minInsyncReplicas,
     maxMessageBytes: config.messageBytesMax,
     unsyncedRecordsMax: isInternalTopic(topic) || isStrict(config.flushMessages) ? 0 : config.flushMessages - 1,
@@ -39,10 +44,12 @@ export function partitionConfig(options: InternalTopicOptions, topic: TopicImage
     timestampAfterMaxMs: distance(config.messageTimestampAfterMaxMs ?? STANDARD.messageTimestampAfterMaxMs),
     timestampBeforeMaxMs: distance(config.messageTimestampBeforeMaxMs ?? STANDARD.messageTimestampBeforeMaxMs),
     compaction:
-      config.cleanupPolicy.has("compact") && !isPrunedTopic(topic) ? { ...config.compaction, deleteRetentionMs } : null,
+      config.cleanupPolicy.has("compact") && !isPrunedTopic(topic) && !isTiered(topic.configs)
+        ? { ...config.compaction, deleteRetentionMs }
+        : null,
     // Records of internal topics stay valid until they are superseded, so retention does not apply.
     retention:
-      isInternalTopic(topic) || !config.cleanupPolicy.has("delete")
+      isRestoring || isInternalTopic(topic) || !config.cleanupPolicy.has("delete")
         ? null
         : { ageMs: limit(config.retentionMs), sizeBytes: limit(config.retentionBytes) },
     compression: config.compression ?? STANDARD.compression,
@@ -50,6 +57,12 @@ export function partitionConfig(options: InternalTopicOptions, topic: TopicImage
     scheduleTarget: scheduleTarget(topic.configs),
     scheduleSource: scheduleSource(topic.configs),
   };
+}
+
+function localRetention(config: TopicConfig, { configs }: TopicImage): PartitionConfig["localRetention"] {
+  if (ownTopicConfig("remote.log.copy.disable", configs) === true) return null;
+  // The total retention applies anyway.
+  return { ageMs: limit(config.localRetentionMs ?? -2), sizeBytes: limit(config.localRetentionBytes ?? -2) };
 }
 
 function limit(value: number): number {

@@ -2,9 +2,10 @@ import type { SchemaIdRules } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import type { BatchRun, PartitionKey } from "@chronik/wal";
 import type { CompactionConfig, StoredCompression } from "../../config/index.ts";
-import type { CommandResult } from "../../metadata/index.ts";
+import type { AdvanceTieredStart, CommandResult } from "../../metadata/index.ts";
 import type { Logger } from "../../ports.ts";
 import type { FormerProducers } from "./former-producers.ts";
+import type { RemoteTier } from "./remote-tier.ts";
 import type { ReplicaState } from "./replica-state.ts";
 import type { Retention } from "./retention.ts";
 
@@ -33,6 +34,10 @@ export interface PartitionConfig {
   readonly scheduleTarget?: string | undefined;
   /** Set for a topic to which a schedule topic delivers. */
   readonly scheduleSource?: string | undefined;
+  /** Whether the topic is being restored from a backup. It then accepts no other batches. Default: false. */
+  readonly isRestoring?: boolean;
+  /** Set for a tiered topic: what its logs retain. Null if they retain everything. */
+  readonly localRetention?: Retention | null | undefined;
 }
 
 /** The node services that a partition uses. */
@@ -42,6 +47,12 @@ export interface PartitionHost {
   readonly lagMaxMs: number;
   /** Producers of deleted topics. */
   readonly formerProducers: FormerProducers;
+  /** Default: the node has no backup service. */
+  tier?(): RemoteTier<unknown> | undefined;
+  /** Calls `done` with a Kafka error code, once the partition's image shows the result. */
+  proposeTieredStart?(start: Omit<AdvanceTieredStart, "kind">, done: (error: number) => void): void;
+  /** Whether leaders must not advance their high watermarks now. Default: false. */
+  isPaused?(): boolean;
   monotonicMs(): number;
   /** Wall-clock time in milliseconds since the Unix epoch. */
   nowMs(): number;

@@ -22,6 +22,7 @@ import { mustStartOver } from "./lost-history.ts";
 import { markerBatch } from "./marker-batch.ts";
 import type { PartitionConfig, PartitionHost } from "./partition-host.ts";
 import type { SequenceVerdict } from "./producer-state.ts";
+import { type RemoteTier, UNREACHABLE_TIER } from "./remote-tier.ts";
 import type { LeaderBatch, ReplicaState } from "./replica-state.ts";
 import type { TransactionEnd } from "./transaction-end.ts";
 import { type BatchSequence, UnknownProducers } from "./unknown-producers.ts";
@@ -49,6 +50,7 @@ export interface FollowerLog {
  *   early (`flush.messages`). A follower adopts the leader's once the logs agree, capped at its own log end.
  * - The high watermark does not advance while the ISR is below `min.insync.replicas` (KIP-966) or has an unproven
  *   member (`metadata/apply/unproven-replicas.ts`).
+ * - It does not advance while the host is paused, which lets a backup take a consistent cut of all partitions.
  * - An acks=all append succeeds only once the high watermark covers it, and only if this node led throughout.
  * - All waiters are completed when leadership ends. Only fetches wait on a non-leader.
  * - Waiting fetches are woken by any change to the high watermark, the log start offset or the partition's image.
@@ -61,6 +63,8 @@ export class Partition {
   readonly logStart: LogStart;
   /** Shared by the replicas of the topic on this node. */
   readonly traffic: TopicTraffic;
+  /** Set while a backup copies the whole log, which a compaction pass would invalidate. No pass starts meanwhile. */
+  isCompactionHeld = false;
   #config: PartitionConfig;
   readonly #host: PartitionHost;
   readonly #appendWaiters = new AppendWaiters(() => this.#highWatermark);
@@ -122,6 +126,16 @@ export class Partition {
 
   get highWatermark(): number {
     return this.#highWatermark;
+  }
+
+  /** The first offset that consumers can read. In a tiered partition, it may precede the log. */
+  get startOffset(): number {
+    return Math.min(this.#image.tieredStartOffset ?? Number.POSITIVE_INFINITY, this.replica.logStartOffset);
+  }
+
+  /** Has the records between {@link startOffset} and the log. */
+  get tier(): RemoteTier<Partition> {
+    return this.#host.tier?.() ?? UNREACHABLE_TIER;
   }
 
   /**
@@ -206,7 +220,8 @@ export class Partition {
     }
     this.#membership.dismissUnproven();
     this.#advanceHighWatermark();
-    if (image.partitionEpoch !== before.partitionEpoch) this.#fetchWaiters.wakeAll(this);
+    if (image.partitionEpoch !== before.partitionEpoch || image.tieredStartOffset !== before.tieredStartOffset)
+      this.#fetchWaiters.wakeAll(this);
   }
 
   /**
@@ -235,6 +250,10 @@ export class Partition {
     if (this.#fault !== null) return { kind: "refused", error: errorCodes.KAFKA_STORAGE_ERROR };
     const leadership = this.#leadership;
     if (leadership === null) return { kind: "refused", error: errorCodes.NOT_LEADER_OR_FOLLOWER };
+    // Any other batch would shift the offsets of the restored ones.
+    if ((batch.origin === "restore") !== (this.#config.isRestoring === true)) {
+      return { kind: "refused", error: errorCodes.LEADER_NOT_AVAILABLE };
+    }
     if (wait.acks === "all" && this.#underMinIsr()) {
       SIMULATION: globalThis.chronikSometimes?.("a batch is rejected because of too few in-sync replicas");
       // A node with a full disk leads only if all disks are full; report that cause instead of the small ISR.
@@ -322,6 +341,8 @@ export class Partition {
   endTransaction(end: TransactionEnd, done: (error: number) => void): void {
     const wait = { acks: "all", deadlineMs: Number.POSITIVE_INFINITY } as const;
     const complete = (error: number) => this.#host.defer(() => done(error));
+    // The transaction wrote to a deleted topic of the same name.
+    if (this.#config.isRestoring === true) return complete(errorCodes.NONE);
     const outcome = this.#append(markerBatch(end, this.#host.nowMs()), wait, complete);
     if (outcome.kind === "refused") complete(outcome.error);
   }
@@ -419,6 +440,10 @@ export class Partition {
     this.#membership.dismissUnproven();
     this.#membership.shrink(nowMs);
     this.#membership.expand();
+  }
+
+  wakeFetches(): void {
+    this.#fetchWaiters.wakeAll(this);
   }
 
   addFetchWaiter(waiter: FetchWaiter<Partition>): void {
@@ -539,7 +564,7 @@ export class Partition {
     }
     if (this.#image.isr.some((node) => isUnproven(this.#image, node))) return;
     const least = leadership.inSync.leastDurable(this.replica.ackableEndOffset, this.#incarnationOf);
-    if (this.#raiseHighWatermark(least)) this.#host.highWatermarkAdvanced(this.key);
+    if (this.#host.isPaused?.() !== true && this.#raiseHighWatermark(least)) this.#host.highWatermarkAdvanced(this.key);
     this.#appendWaiters.committed(this.#highWatermark);
   }
 

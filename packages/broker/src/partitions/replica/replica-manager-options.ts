@@ -6,7 +6,7 @@ import type { BrokerPorts } from "../../ports.ts";
 import type { FormerProducers } from "./former-producers.ts";
 import type { IsrCounts } from "./isr-counts.ts";
 import type { Partition } from "./partition.ts";
-import type { IsrChange, PartitionConfig } from "./partition-host.ts";
+import type { IsrChange, PartitionConfig, PartitionHost } from "./partition-host.ts";
 import type { ThrottleMeters } from "./throttle/replication-throttle.ts";
 
 /** The storage of a node's replica logs. */
@@ -35,6 +35,8 @@ export interface ReplicaManagerOptions {
   readonly volume?: () => DiskVolume | undefined;
   /** Whether the replica has known or suspected corruption. Default: never. */
   readonly awaitsRepair?: (partition: Partition) => boolean;
+  readonly tier?: PartitionHost["tier"];
+  readonly proposeTieredStart?: PartitionHost["proposeTieredStart"];
   /** Returns a topic's effective configuration. */
   readonly partitionConfig: (topic: TopicImage) => PartitionConfig;
   readonly proposeIsr: (change: IsrChange, done: (result: CommandResult) => void) => void;

@@ -85,6 +85,7 @@ export class ReplicaManager {
   /** The epoch of this process's registration. */
   #nodeEpoch = 0;
   #starting = true;
+  #isPaused = false;
   readonly #ticker: PartitionTicker;
 
   constructor(options: ReplicaManagerOptions) {
@@ -225,6 +226,15 @@ export class ReplicaManager {
 
   all(): readonly Partition[] {
     return this.#partitions.list();
+  }
+
+  /** Stops or resumes the advance of all high watermarks that this node decides. */
+  pauseCommits(isPaused: boolean): void {
+    this.#isPaused = isPaused;
+    if (isPaused) return;
+    for (const partition of this.all()) {
+      if (partition.highWatermark < partition.replica.logEndOffset) partition.durableAdvanced();
+    }
   }
 
   /** Whether the replica has stopped copying for lack of disk space. */
@@ -479,6 +489,10 @@ export class ReplicaManager {
       logger: ports.logger,
       lagMaxMs: replicaLagMaxMs,
       formerProducers: this.#options.formerProducers ?? new FormerProducers(),
+      isPaused: () => this.#isPaused,
+      tier: () => this.#options.tier?.(),
+      proposeTieredStart: (start, done) =>
+        this.#options.proposeTieredStart!(start, (error) => this.afterChanges(() => done(error))),
       monotonicMs: () => ports.clock.monotonicMs(),
       nowMs: () => ports.clock.nowMs(),
       defer: (callback) => ports.timers.defer(callback),

@@ -21,9 +21,10 @@ import type { TransactionEnd } from "./transaction-end.ts";
 import { type Verification, Verifications } from "./verifications.ts";
 
 /**
- * The writer of a batch: a client, or a local coordinator, whose batches have no sequences and need no verification.
+ * The writer of a batch: a client; a local coordinator, whose batches have no sequences and need no verification; or
+ * the restore of a topic.
  */
-export type AppendOrigin = "client" | "coordinator";
+export type AppendOrigin = "client" | "coordinator" | "restore";
 
 /** A validated record batch for a log that this node leads. */
 export interface LeaderBatch {

@@ -54,6 +54,10 @@ export class RetentionSchedule {
 
   #deleteExpired(partition: Partition): void {
     const { config, topic, key } = partition;
+    if (partition.logStart.isTiered) {
+      if (partition.leadingEpoch !== undefined) partition.tier.applyRetention(partition, this.#options.time);
+      return;
+    }
     if (config.retention === null) return;
     const { ageMs, sizeBytes } = config.retention;
     const deletion = partition.logStart.deleteExpired(this.#options.time.nowMs(ageMs));

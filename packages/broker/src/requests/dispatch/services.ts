@@ -17,6 +17,8 @@ export interface Services {
   readonly config: LiveConfig;
   readonly ports: BrokerPorts;
   readonly topics: TopicCreator;
+  /** Whether the node has a backup service, which tiered topics need. Default: false. */
+  readonly hasBackup?: boolean;
   /** The rules for applying commands, used to validate one without proposing it. */
   readonly metadataRules: MetadataRules;
   /** The latest metadata that this node has applied. */

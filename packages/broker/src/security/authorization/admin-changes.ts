@@ -4,6 +4,7 @@ import {
   alterClientQuotas,
   alterConfigs,
   alterPartitionReassignments,
+  alterReplicaLogDirs,
   alterShareGroupOffsets,
   alterUserScramCredentials,
   createAcls,
@@ -92,6 +93,7 @@ export const ADMIN_CHANGES: ReadonlyMap<number, Describe> = new Map<number, Desc
       ? []
       : done([response]).flatMap(() => featureUpdates.map((one) => `${one.feature} to ${one.maxVersionLevel}`)),
   ),
+  entry(alterReplicaLogDirs, (_request, { backup }) => (backup?.change ? [backup.change] : [])),
   entry(alterClientQuotas, describeQuotas),
   // A token's HMAC is its password.
   entry(createDelegationToken, (_request, response) =>

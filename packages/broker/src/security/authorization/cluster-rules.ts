@@ -66,7 +66,8 @@ export const CLUSTER_RULES = [
     whole(electLeaders, onCluster("alter"), electionsDenied),
   ),
   both(whole(describeLogDirs, onCluster("describe")), open(describeLogDirs, withoutHiddenTopics)),
-  whole(alterReplicaLogDirs, onCluster("alter"), ({ dirs }, errorCode) => ({
+  whole(alterReplicaLogDirs, onCluster("alter"), ({ dirs, backup }, errorCode) => ({
+    ...(backup !== null && { backup: { errorCode } }),
     results: dirs.flatMap(({ topics }) =>
       topics.map(({ name, partitions }) => ({
         topicName: name,

@@ -59,7 +59,12 @@ function write({
     if (offset === unreadableOffset) throw new Error("the batch is corrupt");
     return log.find((one) => [...readBatches(one)].some(({ header: h }) => offset <= h.baseOffset + h.lastOffsetDelta));
   };
-  const partition = { leadingSinceEpoch: 1, fail: () => {}, replica: { logStartOffset, isRecent: () => true, read } };
+  const partition = {
+    startOffset: logStartOffset,
+    leadingSinceEpoch: 1,
+    fail: () => {},
+    replica: { logStartOffset, isRecent: () => true, read },
+  };
   const recompressor: BatchRecompressor = {
     recompress: (batch, { codec }, done) => {
       const { header } = [...readBatches(batch)][0]!;

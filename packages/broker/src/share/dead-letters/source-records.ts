@@ -77,7 +77,7 @@ export class SourceRecords {
       }
       this.#batch = null;
       const { replica } = this.#partition;
-      if (firstOffset < replica.logStartOffset) return done({ records: [], nextOffset: replica.logStartOffset });
+      if (firstOffset < replica.logStartOffset) return this.#openRemote(firstOffset, done);
       if (replica.isRecent(firstOffset)) this.#open(firstOffset, null, done);
       else replica.readAhead({ offset: firstOffset, bytesMax: 1 }, (loaded) => this.#open(firstOffset, loaded, done));
     });
@@ -91,7 +91,7 @@ export class SourceRecords {
   #open(offset: number, loaded: LoadedPart | null, done: (result: SourcePage | number) => void): void {
     if (!this.#isLeader()) return done(errorCodes.NOT_LEADER_OR_FOLLOWER);
     const { replica } = this.#partition;
-    if (offset < replica.logStartOffset) return done({ records: [], nextOffset: replica.logStartOffset });
+    if (offset < replica.logStartOffset) return this.#openRemote(offset, done);
     let bytes: Uint8Array;
     try {
       bytes = replica.read({ offset, bytesMax: 1, ...(loaded && { loaded }) });
@@ -99,6 +99,21 @@ export class SourceRecords {
       this.#partition.fail(error as Error);
       return done(errorCodes.KAFKA_STORAGE_ERROR);
     }
+    this.#openBatch(offset, bytes, done);
+  }
+
+  /** Like {@link #open}, for an offset that precedes the log. It has been deleted unless the topic is tiered. */
+  #openRemote(offset: number, done: (result: SourcePage | number) => void): void {
+    const partition = this.#partition;
+    if (offset < partition.startOffset) return done({ records: [], nextOffset: partition.startOffset });
+    const search = { fromOffset: offset, endOffset: offset + 1, timestampMs: Number.NEGATIVE_INFINITY };
+    partition.tier.findBatch(partition, search, (batch) => {
+      if (batch instanceof Uint8Array) this.#openBatch(offset, batch, done);
+      else done(errorCodes.KAFKA_STORAGE_ERROR);
+    });
+  }
+
+  #openBatch(offset: number, bytes: Uint8Array, done: (result: SourcePage | number) => void): void {
     const first = readBatchHeader(bytes);
     if (!first.ok) return done(errorCodes.OFFSET_NOT_AVAILABLE);
     const { header } = first;

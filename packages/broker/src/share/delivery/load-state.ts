@@ -1,6 +1,6 @@
 import { errorCodes, ProtocolError } from "@chronik/kafka-protocol";
-import type { Portions } from "../../partitions/index.ts";
-import { TimestampLookup } from "../../partitions/index.ts";
+import type { TieredPortions } from "../../partitions/index.ts";
+import { RemoteTierError, TieredLookup } from "../../partitions/index.ts";
 import type { ShareState } from "../ports.ts";
 import { coordinatorKey } from "../state/coordinator-key.ts";
 import type { PartitionContext } from "./context.ts";
@@ -58,25 +58,26 @@ function findStartOffset(context: PartitionContext, fail: (error: number) => voi
       portion = portions.next();
     } catch (error) {
       if (error instanceof ProtocolError) return fail(errorCodes.CORRUPT_MESSAGE);
-      partition.fail(error as Error);
+      if (!(error instanceof RemoteTierError)) partition.fail(error as Error);
       return fail(errorCodes.KAFKA_STORAGE_ERROR);
     }
     if (portion.done) done(portion.value);
+    else if (typeof portion.value === "function") portion.value(() => ports.timers.defer(step));
     else if (portion.value !== undefined) partition.replica.readAhead(portion.value, step);
     else ports.timers.set(isHighWatermarkKnown(context) ? 0 : HIGH_WATERMARK_POLL_MS, step);
   };
   step();
 }
 
-function* search(context: PartitionContext): Portions<number> {
+function* search(context: PartitionContext): TieredPortions<number> {
   const { ports, key, partition } = context;
   const { offsetReset } = ports.settings(key.groupId);
-  if (offsetReset === "earliest") return partition.replica.logStartOffset;
+  if (offsetReset === "earliest") return partition.startOffset;
   while (!isHighWatermarkKnown(context)) yield;
   const { highWatermark } = partition;
   if (offsetReset === "latest") return highWatermark;
   const timestampMs = Math.max(0, ports.clientClock.nowMs() - offsetReset.durationMs);
-  const found = yield* new TimestampLookup(ports.decompression).first(partition.replica, timestampMs, highWatermark);
+  const found = yield* new TieredLookup(ports.decompression).first(partition, timestampMs, highWatermark);
   return found?.offset ?? highWatermark;
 }
 

@@ -149,7 +149,7 @@ export class SharePartition implements PartitionContext, SharePartitionView {
     const { records } = this.#loaded;
     const { partition } = this;
     const { isReadCommitted, deliveryCountLimit } = this.#settings();
-    const { firstOffset: offset, lastOffset, deliveryCount } = records.nextAvailable(partition.replica.logStartOffset);
+    const { firstOffset: offset, lastOffset, deliveryCount } = records.nextAvailable(partition.startOffset);
     const limitOffset = Math.max(records.windowEndOffset, deliveryCount > 0 ? lastOffset + 1 : 0);
     const endOffset = isReadCommitted ? partition.lastStableOffset : partition.highWatermark;
     const count = Math.min(lastOffset + 1, limitOffset, endOffset) - offset;
@@ -237,7 +237,7 @@ export class SharePartition implements PartitionContext, SharePartitionView {
   }
 
   get #isBehindLogStart(): boolean {
-    return this.#loaded !== null && this.#loaded.records.ranges.startOffset < this.partition.replica.logStartOffset;
+    return this.#loaded !== null && this.#loaded.records.ranges.startOffset < this.partition.startOffset;
   }
 
   #onLoaded(state: ShareState): void {
@@ -259,7 +259,7 @@ export class SharePartition implements PartitionContext, SharePartitionView {
     if (loaded !== null) {
       const { records, writer, archiver } = loaded;
       // Acquired records can still be acknowledged after they were deleted, and `archiving` ones still need a letter.
-      if (this.#isBehindLogStart) records.skip(0, this.partition.replica.logStartOffset - 1);
+      if (this.#isBehindLogStart) records.skip(0, this.partition.startOffset - 1);
       records.joinComplete();
       archiver.resume();
       writer.flush();

@@ -132,7 +132,10 @@ export class PendingShareFetch {
       source.lastError = errorCodes.NONE;
       const offer = recordsLeft > 0 ? share.offer() : null;
       if (offer === null || (offer.isIsolated && parts.length > 0)) continue;
-      parts.push(new OfferedRecords(source, share, offer, recordsLeft, rules));
+      const part = new OfferedRecords(source, share, offer, recordsLeft, rules);
+      // A slow object store must not keep the other partitions from being served.
+      if (part.awaitsTier) continue;
+      parts.push(part);
       recordsLeft = offer.isIsolated ? 0 : recordsLeft - offer.count;
     }
     return parts;

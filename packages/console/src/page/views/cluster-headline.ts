@@ -102,3 +102,8 @@ export function quorumText({ voters, toleratedFailures }: NonNullable<Health["qu
 export function nodesOf(ids: readonly number[]): string {
   return ids.length === 1 ? `Node ${ids[0]}` : `Nodes ${ids.slice(0, -1).join(", ")} and ${ids.at(-1)}`;
 }
+
+export function backupText({ ageMs }: NonNullable<Health["backup"]>): string {
+  if (ageMs === null) return "The backup has no complete restore point.";
+  return `The backup is at most ${Math.ceil(ageMs / 1000)} s behind.`;
+}

@@ -9,7 +9,7 @@ import { type Column, Table } from "../parts/table.tsx";
 import { Untrusted } from "../parts/text.tsx";
 import { LatestEvents } from "./cluster-events.tsx";
 import { Findings } from "./cluster-findings.tsx";
-import { currentHealth, headlineOf, quorumText } from "./cluster-headline.ts";
+import { backupText, currentHealth, headlineOf, quorumText } from "./cluster-headline.ts";
 import { GroupLags } from "./cluster-lags.tsx";
 import { Throughput } from "./cluster-throughput.tsx";
 
@@ -80,6 +80,7 @@ function Headline({ overview, health }: { overview: Overview; health: Health | u
         {counted(overview.nodes.length, "node")}, {counted(overview.topicCount - overview.internalTopicCount, "topic")}
         {overview.controller === null ? "." : `, node ${overview.controller} is the controller.`}
         {health?.quorum && !health.isQuorumLost && ` ${quorumText(health.quorum)}`}
+        {health?.backup && ` ${backupText(health.backup)}`}
       </p>
     </div>
   );

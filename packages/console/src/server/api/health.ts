@@ -1,4 +1,5 @@
 import {
+  backupOf,
   ClientError,
   type Cluster,
   type DiskUsage,
@@ -33,7 +34,9 @@ export async function readHealth({ cluster }: ApiRequest): Promise<Health> {
   // A missing permission is the same on every node.
   const failures = new Map(results.filter((result) => "message" in result).map((each) => [each.message, each]));
   const newest = newestReport(reports);
+  const backup = backupOf(reports);
   return {
+    ...(backup && { backup: { ageMs: backup.ageMs } }),
     quorum: newest === undefined ? null : { voters: newest.voters, toleratedFailures: newest.toleratedFailures },
     isQuorumLost:
       reports.length > 0 && reports.every(({ findings }) => findings.some(({ kind }) => kind === "noQuorum")),

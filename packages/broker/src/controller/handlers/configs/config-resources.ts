@@ -6,11 +6,13 @@ import {
   inheritedRetention,
   isEnforcedByLog,
   isProtected,
+  isTiered,
   namedTwice,
   topicNamed,
 } from "../../../metadata/index.ts";
 import type { Services } from "../../../requests/index.ts";
 import { dryRun, mapThrottled, type ProposeInTime, proposerFor } from "../../../requests/index.ts";
+import { checkRemoteStorage } from "../tiering-rule.ts";
 import { alterGroup } from "./alter-group.ts";
 import { alterNode, replacesDefaults } from "./alter-node.ts";
 import type { ResourceChanges } from "./resource-changes.ts";
@@ -95,6 +97,8 @@ function alterTopic(
   const topic = topicNamed(image, resourceName);
   const unknown = { error: errorCodes.UNKNOWN_TOPIC_OR_PARTITION, message: `topic ${resourceName} does not exist` };
   if (topic === undefined) return done(unknown);
+  const untierable = isTiered(topic.configs) ? null : checkRemoteStorage(services, changes);
+  if (untierable !== null) return done(untierable);
   const inherited = inheritedRetention(services.config.topicDefaults);
   const command: AlterTopicConfigs = {
     kind: "alterTopicConfigs",

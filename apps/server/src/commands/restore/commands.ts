@@ -1,0 +1,63 @@
+import {
+  addConfirmOptions,
+  addPointOptions,
+  clientCommand,
+  collecting,
+  lazyAction,
+  parseNumber,
+  parsePair,
+  run,
+} from "@chronik/cli";
+import { UsageError } from "@chronik/common";
+import type { Command } from "commander";
+import { type RestoreFlags, restoreDirectory } from "./restore-directory.ts";
+
+const HELP = `
+With --from, this writes the data directory of a new single-node cluster, which other nodes can then join. It only
+reads the backup. If it is interrupted, run it again.
+With --topic, a running cluster restores the topic from its own backup, by default as it was last backed up.
+
+Examples:
+  chronik restore --from s3://backups/chronik --data /var/lib/chronik
+  chronik restore --from file:///mnt/backup --at 2026-03-01T12:00Z --dry-run
+  chronik restore --topic orders
+  chronik restore --topic orders --at 2h --as orders-earlier`;
+
+/** Adds `chronik restore`. */
+export function addRestoreCommand(program: Command): void {
+  const command = clientCommand(program, "restore")
+    .description("Build a new cluster from a backup, or restore one topic into a running cluster")
+    .option("--from <url>", "Restore the whole cluster from the backup at this URL")
+    .option("-d, --data <directory>", "With --from: data directory to create (default: .chronik/node-<id>)")
+    .option("--node-id <id>", "With --from: id of the new node (default: 1)", parseNumber)
+    .option("--topic <topic>", "Restore this topic into the running cluster")
+    .option("--as <name>", "With --topic: give the restored topic this name")
+    .option("--config <name=value>", "With --topic: override a topic setting (repeatable)", collecting(parsePair), []);
+  addConfirmOptions(addPointOptions(command))
+    .option("--json", "Print one JSON object")
+    .addHelpText("after", HELP)
+    .action((flags: Flags) => {
+      const problem = usageProblem(flags, command);
+      if (problem !== null) return run(() => Promise.reject(new UsageError(problem)));
+      if (flags.topic !== undefined) return lazyAction("restoreTopic")(flags, command);
+      return run((output) => restoreDirectory(flags as RestoreFlags, output));
+    });
+}
+
+type Flags = Partial<RestoreFlags> & { readonly topic?: string };
+
+function usageProblem({ from, topic }: Flags, command: Command): string | null {
+  if (from === undefined && topic === undefined) {
+    return "specify --from <url> to build a new cluster, or --topic <topic> to restore a topic into a running one";
+  }
+  if (from !== undefined && topic !== undefined) {
+    return "--topic cannot be combined with --from: a running cluster restores topics only from its own backup";
+  }
+  const [mode, others] =
+    topic === undefined ? ["--topic", ["as", "config", "bootstrapServer"]] : ["--from", ["data", "nodeId"]];
+  const misplaced = command.options.find(
+    (option) =>
+      others.includes(option.attributeName()) && command.getOptionValueSource(option.attributeName()) === "cli",
+  );
+  return misplaced === undefined ? null : `${misplaced.long} applies only with ${mode}`;
+}

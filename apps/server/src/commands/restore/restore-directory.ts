@@ -1,0 +1,136 @@
+/** `chronik restore --from`. The directory gets its identity last, so that no node starts from a partial restore. */
+import { resolve } from "node:path";
+import {
+  describeTopic,
+  expiryWarnings,
+  findBackup,
+  planRestore,
+  type RestorePlan,
+  restoreCluster,
+  timeText,
+} from "@chronik/backup";
+import { parseStoreUrl, withStore } from "@chronik/backup/node";
+import { drawKafkaUuid, nodeRandom } from "@chronik/broker/node";
+import {
+  byteProgress,
+  type ConfirmFlags,
+  confirm,
+  formatBytes,
+  type JsonFlag,
+  type Output,
+  printOutcome,
+  table,
+} from "@chronik/cli";
+import { counted, nodeClock, shellWord, systemErrorCode, UsageError } from "@chronik/common";
+import { syncTree } from "@chronik/kafka-import";
+import { nodeDisk } from "@chronik/wal/node";
+import { RestoreDirectory } from "./restore-marker.ts";
+
+const NODE_ID_MAX = 2 ** 31 - 1;
+
+export interface RestoreFlags extends ConfirmFlags, JsonFlag {
+  readonly from: string;
+  readonly data?: string;
+  readonly nodeId?: number;
+  readonly at?: number;
+  readonly allowPartial?: true;
+}
+
+/** Returns the exit code. */
+export async function restoreDirectory(flags: RestoreFlags, output: Output): Promise<number> {
+  const { nodeId = 1, at: atMs, allowPartial } = flags;
+  if (nodeId > NODE_ID_MAX) throw new UsageError(`--node-id must be at most ${NODE_ID_MAX}`);
+  const location = parseStoreUrl(flags.from);
+  if ("problem" in location) throw new UsageError(`--from ${location.problem}`);
+  const path = resolve(flags.data ?? `.chronik/node-${nodeId}`);
+  const directory = new RestoreDirectory(path);
+  const interrupted = directory.interrupted();
+  return withStore(location, async (store, run) => {
+    const bucket = await run(findBackup(store));
+    // Without a time, newer points must not displace the one that was begun.
+    const object = atMs === undefined && interrupted?.backup === bucket.url ? interrupted.point : undefined;
+    const plan = await run(planRestore(bucket, { atMs, allowPartial, object }));
+    const source = { backup: bucket.url, point: plan.name.object };
+    directory.requireFor(source);
+    const summary = summarize(plan, path);
+    const lines = planLines(summary, interrupted !== null);
+    if (flags.dryRun) {
+      printOutcome(output, flags, [...lines, "Dry run: nothing was written."], { ...summary, result: "wouldRestore" });
+      return 0;
+    }
+    if (!flags.json) for (const line of lines) output.line(line);
+    output.flush?.();
+    await confirm("Start the restore?", flags, { proceedsInScripts: true });
+    await directory.begin(source);
+    const node = { nodeId, directoryId: drawKafkaUuid(), incarnation: nodeRandom.uuid() };
+    const sync = (done: (error: Error | null) => void) => void syncTree(path).then(() => done(null), done);
+    const onRestored = byteProgress("restored", summary.bytes);
+    await run(restoreCluster(plan, { disk: nodeDisk, dataDir: path, node, clock: nodeClock, sync, onRestored })).catch(
+      (error: Error) => Promise.reject(withAdvice(error)),
+    );
+    const clusterId = drawKafkaUuid();
+    await directory.finish({ clusterId, nodeId, directoryId: node.directoryId });
+    const next = [
+      `Restored as cluster ${clusterId}. Start it with: chronik start --node-id ${nodeId} --data ${shellWord(path)}`,
+      "Further nodes need that id as --cluster-id. Restart all clients that were connected to the original cluster.",
+    ];
+    printOutcome(output, flags, next, { ...summary, clusterId, nodeId, result: "restored" });
+    return 0;
+  });
+}
+
+function summarize(plan: RestorePlan, dataDir: string) {
+  const { bucket, name, point, unfinished, skipped } = plan;
+  const topics = plan.topics.map((topic) => {
+    const { dataBytes: bytes, ...counts } = describeTopic(point, topic);
+    return { name: topic.name, ...counts, bytes };
+  });
+  const newer = skipped.at(-1);
+  const warnings = [
+    ...point.header.gaps.map((gap) => `the restore point is partial, so transactions may be incomplete: ${gap}`),
+    ...(newer ? [`a partial restore point of ${timeText(newer.timeMs)} is newer; --allow-partial selects it`] : []),
+    ...unfinished.map((topic) => `topic ${topic} was itself being restored, and is left out`),
+    ...expiryWarnings(plan, nodeClock.nowMs()).map(
+      (warning) => `${warning}; to keep them, start with a high log.retention.check.interval.ms and alter the topic`,
+    ),
+  ];
+  const bytes = topics.reduce((sum, topic) => sum + topic.bytes, 0);
+  const { clusterId: originalClusterId, topicDefaults } = point.header;
+  return {
+    backup: bucket.url,
+    originalClusterId,
+    time: timeText(name.timeMs),
+    dataDir,
+    topics,
+    bytes,
+    topicDefaults,
+    warnings,
+  };
+}
+
+function planLines(summary: ReturnType<typeof summarize>, isResumed: boolean): string[] {
+  const { backup, originalClusterId, time, dataDir, topics, bytes, topicDefaults, warnings } = summary;
+  const defaults = Object.entries(topicDefaults).map(([name, value]) => `${name}=${value}`);
+  return [
+    `Backup: ${backup}, of cluster ${originalClusterId}`,
+    `Restore point: ${time}`,
+    ...table(topics, {
+      TOPIC: ({ name }) => name,
+      PARTITIONS: ({ partitions }) => partitions,
+      OFFSETS: ({ offsets }) => offsets,
+      SIZE: (topic) => formatBytes(topic.bytes),
+    }),
+    ...(defaults.length > 0
+      ? [`Topic defaults of the original nodes, kept as cluster settings: ${defaults.join(", ")}`]
+      : []),
+    ...warnings.map((warning) => `Warning: ${warning}`),
+    `${isResumed ? "Resuming to write" : "Writing"} ${counted(topics.length, "topic")}, about ${formatBytes(bytes)}, to ${dataDir}`,
+  ];
+}
+
+function withAdvice(error: Error): Error {
+  const code = systemErrorCode(error) ?? "";
+  if (["ENOSPC", "EDQUOT", "STORE_FAILED"].includes(code)) error.message += "; run the command again to resume";
+  else if (code.startsWith("OBJECT_")) error.message += "; chronik backup verify --at checks earlier restore points";
+  return error;
+}

@@ -1,0 +1,72 @@
+import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { foreignEntries, type MetaProperties, writeMetaProperties } from "@chronik/broker/internal";
+import { UsageError } from "@chronik/common";
+import { createDurableDirectory, nodeDisk } from "@chronik/wal/node";
+import { RESTORE_MARKER } from "../../data-dir/data-dir.ts";
+import { DirectoryLock } from "../../data-dir/directory-lock.ts";
+import { readMetaProperties } from "../../data-dir/meta-properties.ts";
+
+/** The contents of the marker. */
+export interface RestoreSource {
+  readonly backup: string;
+  readonly point: string;
+}
+
+/** The destination of a restore. A marker file names the restore point until the directory is complete. */
+export class RestoreDirectory {
+  readonly #path: string;
+  readonly #marker: string;
+  #lock: DirectoryLock | undefined;
+
+  constructor(path: string) {
+    this.#path = path;
+    this.#marker = join(path, RESTORE_MARKER);
+  }
+
+  /**
+   * Returns the source of an interrupted restore, or null if the directory is empty.
+   *
+   * @throws UsageError if it holds anything else.
+   */
+  interrupted(): RestoreSource | null {
+    const path = this.#path;
+    if (!existsSync(path)) return null;
+    const reject = (problem: string) => new UsageError(`${path} ${problem}; choose another directory with --data`);
+    if (!statSync(path).isDirectory()) throw reject("is not a directory");
+    const meta = readMetaProperties(path);
+    if (meta !== null) throw reject(`already contains the data of node ${meta.nodeId}`);
+    const [backup, point] = existsSync(this.#marker) ? readFileSync(this.#marker, "utf8").split("\n") : [];
+    if (backup && point) return { backup, point };
+    // The marker is synced before anything else is written, so a torn one is alone.
+    const foreign = foreignEntries(path).find((name) => name !== RESTORE_MARKER);
+    if (foreign !== undefined) throw reject(`is not empty (${foreign})`);
+    return null;
+  }
+
+  /** @throws UsageError unless the directory is empty or holds a part of this source. */
+  requireFor({ backup, point }: RestoreSource): void {
+    const known = this.interrupted();
+    if (known === null || (known.backup === backup && known.point === point)) return;
+    throw new UsageError(
+      `${this.#path} holds an interrupted restore of another restore point; to resume it, use --from ` +
+        `${known.backup} without --at; otherwise remove the directory`,
+    );
+  }
+
+  async begin(source: RestoreSource): Promise<void> {
+    createDurableDirectory(this.#path);
+    this.#lock = await DirectoryLock.acquire(this.#path);
+    this.requireFor(source);
+    if (this.interrupted() !== null) return;
+    writeFileSync(this.#marker, `${source.backup}\n${source.point}\n`, { flush: true });
+    nodeDisk.syncFolderNow(this.#path);
+  }
+
+  async finish(meta: MetaProperties): Promise<void> {
+    writeMetaProperties(this.#path, meta);
+    rmSync(this.#marker);
+    nodeDisk.syncFolderNow(this.#path);
+    await this.#lock!.release();
+  }
+}

@@ -1,0 +1,27 @@
+import { parseStoreUrl, type StoreLocation } from "@chronik/backup/node";
+import type { NodeConfigValues } from "@chronik/broker/internal";
+import type { SettingsParser } from "./parse-settings.ts";
+
+export interface BackupConfig {
+  readonly location: StoreLocation;
+  readonly ageMsMax: number;
+  readonly retentionMs: number;
+  readonly cacheBytes: number;
+}
+
+/** Returns null if backup is off, or if its URL is invalid, which the parser then reports. */
+export function resolveBackup(values: NodeConfigValues, parser: SettingsParser): BackupConfig | null {
+  const url = values["remote.storage.url"]?.trim();
+  if (!url) return null;
+  const location = parseStoreUrl(url);
+  if ("problem" in location) {
+    parser.problem("remote.storage.url", location.problem);
+    return null;
+  }
+  return {
+    location,
+    ageMsMax: values["remote.backup.max.age.ms"],
+    retentionMs: values["remote.backup.retention.ms"],
+    cacheBytes: values["remote.fetch.cache.bytes"],
+  };
+}

@@ -1,0 +1,47 @@
+import { findBackup, planRestore, restoreCluster } from "@chronik/backup";
+import { parseStoreUrl, withStore } from "@chronik/backup/node";
+import { parseTime } from "@chronik/common";
+import { formatValue, invalid } from "./controls/control-error.ts";
+import { expectOptions } from "./controls/known-options.ts";
+import type { ConfigValues } from "./member.ts";
+import type { StorageLocation } from "./storage.ts";
+import type { BackupSource } from "./types.ts";
+
+/** Retention would empty an old backup as soon as the node starts. */
+export const WITHOUT_EXPIRATION: ConfigValues = {
+  "log.retention.check.interval.ms": 2 ** 31 - 1,
+  "offsets.retention.minutes": 2 ** 31 - 1,
+};
+
+/** Fills the empty data directory of node 1 from a backup, which it only reads. */
+export async function restoreFrom(from: BackupSource, { machine, dataDir }: StorageLocation): Promise<void> {
+  expectOptions("from", from);
+  const { url, at, topics } = from;
+  const location = parseStoreUrl(typeof url === "string" || url instanceof URL ? String(url) : "");
+  if ("problem" in location) throw invalid(`from.url ${location.problem}`);
+  if (topics !== undefined && !(Array.isArray(topics) && topics.every((topic) => typeof topic === "string"))) {
+    throw invalid(`from.topics must be an array of topic names, not ${formatValue(topics)}`);
+  }
+  const atMs = at === undefined ? undefined : timeOf(at);
+  const directory = await machine.openDirectory({ path: dataDir, nodeId: 1, clusterId: null });
+  try {
+    await withStore(location, async (store, run) => {
+      const plan = await run(planRestore(await run(findBackup(store)), { atMs, topics }));
+      const node = { nodeId: 1, directoryId: directory.directoryId, incarnation: machine.random.uuid() };
+      const target = { disk: machine.diskOf(directory), dataDir, node, clock: machine.clock };
+      // The directory is temporary, so it need not survive a power failure.
+      await run(restoreCluster(plan, { ...target, journal: machine.storage?.journal, sync: (done) => done(null) }));
+    });
+  } finally {
+    await directory.release();
+  }
+}
+
+function timeOf(at: NonNullable<BackupSource["at"]>): number {
+  const parsed = typeof at === "string" ? parseTime(at) : null;
+  if (parsed?.ok === false) throw invalid(`from.at is ${formatValue(at)}: ${parsed.problem}`);
+  // A test runner's `Date` may come from another realm.
+  const timeMs = parsed?.value ?? (typeof at === "number" ? at : (at as Date | null)?.getTime?.());
+  if (timeMs !== undefined && !Number.isNaN(new Date(timeMs).getTime())) return timeMs;
+  throw invalid(`from.at must be a Date, milliseconds since the epoch or an ISO 8601 time, not ${formatValue(at)}`);
+}

@@ -1,0 +1,121 @@
+/** @module-tag long */
+
+import * as fs from "node:fs";
+import { createRequire } from "node:module";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { afterEach, beforeEach, expect, onTestFinished, test } from "vitest";
+import type { NodeOptions } from "../src/embedded/types.ts";
+import { ChronikProcess, eventually } from "./chronik-process.ts";
+import { KafkaUser } from "./kafka-user.ts";
+
+// Only the bundle has the worker thread of the object store.
+const built: typeof import("../src/embedded/start.ts") = createRequire(import.meta.url)("../dist/index.cjs");
+
+let cwd: string;
+let url: string;
+let moved: Set<unknown>;
+let kafka: Awaited<ReturnType<typeof built.startNode>>;
+beforeEach(async () => {
+  cwd = fs.mkdtempSync(join(tmpdir(), "chronik-backup-"));
+  url = pathToFileURL(join(cwd, "bucket")).href;
+  const configs = { "remote.storage.url": url, "log.retention.check.interval.ms": 100 };
+  moved = new Set();
+  const ignore = () => {};
+  const info = (message: string, fields?: Record<string, unknown>) =>
+    message === "records moved to remote storage" && moved.add(fields?.topic);
+  const logger = { debug: ignore, info, warn: ignore, error: ignore };
+  kafka = await built.startNode({ memory: true, configs, logger, topics: ["orders", "users"] });
+  await kafka.produce("orders", ["one", "two"]);
+});
+afterEach(async () => {
+  await kafka.close();
+  fs.rmSync(cwd, { recursive: true });
+});
+
+async function chronik(command: string): Promise<{ code: number | null; output: string }> {
+  const child = new ChronikProcess(command.split(" "), { cwd, env: { CHRONIK_BOOTSTRAP_SERVER: kafka.brokers[0]! } });
+  return { code: await child.exited(), output: child.stdout + child.stderr };
+}
+
+async function backUp(flags = ""): Promise<string> {
+  return JSON.parse((await chronik(`backup now --json${flags}`)).output).time;
+}
+
+async function start(options: NodeOptions) {
+  const node = await built.startNode({ memory: true, ...options } as never);
+  onTestFinished(() => node.close());
+  return node;
+}
+
+const values = async (node: typeof kafka, topic: string) => (await node.records(topic)).map(({ value }) => value);
+
+function files(): string[] {
+  const all = fs.readdirSync(join(cwd, "bucket"), { recursive: true, withFileTypes: true });
+  return all.filter((entry) => entry.isFile()).map((entry) => join(entry.parentPath, entry.name));
+}
+
+const objectWith = (text: string) => files().find((file) => fs.readFileSync(file).includes(text))!;
+
+test("a node starts from the chosen topics at the chosen time, and does not write to the backup", async () => {
+  await KafkaUser.of(kafka, (user) => user.commit("billing", "orders", 1));
+  const at = await backUp();
+  await kafka.produce("orders", ["three"]);
+  await backUp();
+  const before = files();
+  const earlier = await start({ from: { url, at, topics: ["orders"] } });
+  await earlier.produce("orders", ["other"]);
+  expect(await values(earlier, "orders")).toEqual(["one", "two", "other"]);
+  await KafkaUser.of(earlier, async ({ admin }) => {
+    expect(await admin.listTopics()).not.toContain("users");
+    expect(await admin.fetchOffsets({ groupId: "billing" })).toMatchObject([{ partitions: [{ offset: "1" }] }]);
+  });
+  expect(await values(await start({ from: { url } }), "orders")).toEqual(["one", "two", "three"]);
+  expect(files()).toEqual(before);
+  await expect(start({ from: { url, topics: ["absent"] } })).rejects.toThrow("absent");
+});
+
+test("a damaged object is named, a restore resumes once it is back, and a full backup replaces it", async () => {
+  await kafka.produce("orders", ["precious"]);
+  await backUp();
+  const object = objectWith("precious");
+  const intact = fs.readFileSync(object);
+  const damage = () => fs.writeFileSync(object, intact.with(intact.indexOf("precious"), 0));
+  const named = { code: 1, output: expect.stringContaining(object.slice(-20)) };
+  damage();
+  expect(await chronik("backup verify")).toEqual(named);
+  expect(await chronik(`restore --from ${url} --data new`)).toEqual(named);
+  expect((await chronik("start --data new")).output).toContain("restore");
+  fs.writeFileSync(object, intact);
+  expect((await chronik(`restore --from ${url} --data new`)).output).toMatch(/Resuming.*Restored as cluster/s);
+  damage();
+  await backUp(" --full");
+  expect((await chronik("backup verify")).code).toBe(0);
+});
+
+test("tiered records are read and found by time, and a lost object is reported instead of skipped", async () => {
+  const configs = { "remote.storage.enable": true, "local.retention.ms": 1, "retention.ms": -1 };
+  const records = [1000, 3000, 2000].map((timestamp) => ({ value: `click ${timestamp}`, timestamp }));
+  for (const name of ["clicks", "lost"]) {
+    await kafka.createTopic({
+      name,
+      configs,
+      records: name === "lost" ? [{ value: "unique", timestamp: 1 }] : records,
+    });
+    await backUp();
+    await eventually(`${name} to be moved`, async () => moved.has(name));
+  }
+  expect(await values(kafka, "clicks")).toEqual(records.map(({ value }) => value));
+  await KafkaUser.of(kafka, async ({ admin }) => {
+    const offsetAt = async (time: number) => (await admin.fetchTopicOffsetsByTimestamp("clicks", time))[0]!.offset;
+    expect([await offsetAt(-2), await offsetAt(1500), await offsetAt(3001)]).toEqual(["0", "1", "3"]);
+  });
+  expect((await chronik("topics alter clicks --config remote.storage.enable=false --yes")).output).toContain(
+    "remote.log.delete.on.disable",
+  );
+  const object = objectWith("unique");
+  fs.rmSync(object);
+  expect((await chronik("consume lost --timeout 2s")).code).toBe(1);
+  expect(await chronik("status")).toEqual({ code: 1, output: expect.stringContaining(object.slice(-20)) });
+});

@@ -1,0 +1,159 @@
+import { crc32c } from "@chronik/crc32c";
+import { BackupError } from "../error.ts";
+import type { Abort, ByteRange, ObjectStore } from "../ports.ts";
+import { DEFAULT_TUNING } from "../settings.ts";
+import { type Task, wait } from "../task.ts";
+
+/** The slowest transfer that meets its deadline. */
+const BYTES_PER_MS_MIN = 200;
+/** S3 returns no more per request. */
+const LIST_LIMIT = 1000;
+
+/** A checksummed range of a data object. */
+export interface Extent extends ByteRange {
+  /** `<round>-<random>`. No name is used for two different contents. */
+  readonly object: string;
+  readonly crc: number;
+}
+
+/** The counters of one node. */
+export interface BucketStats {
+  uploadedBytes: number;
+  failedRequests: number;
+}
+
+/** A directory of an object store, with deadlines, checksums, and errors that name the object. */
+export class Bucket {
+  readonly #store: ObjectStore;
+  readonly #directory: string;
+  readonly #timeoutMs: number;
+  readonly #stats: BucketStats;
+
+  /** @param directory Empty, or ends with `/`. */
+  constructor(
+    store: ObjectStore,
+    directory: string,
+    timeoutMs: number = DEFAULT_TUNING.requestTimeoutMs,
+    stats: BucketStats = { uploadedBytes: 0, failedRequests: 0 },
+  ) {
+    this.#store = store;
+    this.#directory = directory;
+    this.#timeoutMs = timeoutMs;
+    this.#stats = stats;
+  }
+
+  get url(): string {
+    return this.urlOf("").slice(0, -1);
+  }
+
+  /** The URL with the parameters that are needed to open it. */
+  get location(): string {
+    return this.url + (this.#store.parameters ?? "");
+  }
+
+  urlOf(key: string): string {
+    return `${this.#store.url}/${this.#directory}${key}`;
+  }
+
+  /** Takes ownership of the chunks. */
+  *put(key: string, chunks: readonly Uint8Array[]): Task {
+    const size = chunks.reduce((sum, { length }) => sum + length, 0);
+    yield* this.#request<null>("write", key, size, (done) => this.#store.put(this.#directory + key, chunks, done));
+    this.#stats.uploadedBytes += size;
+  }
+
+  /** Reads an extent and verifies its checksum. */
+  read(extent: Extent): Task<Uint8Array> {
+    const { position, size, crc } = extent;
+    const isIntact = (bytes: Uint8Array) => bytes.length === size && crc32c(bytes) === crc;
+    return this.get(dataKey(extent.object), { position, size }, isIntact);
+  }
+
+  /** Reads again once if the bytes are not intact, because they may have been corrupted in transit. */
+  *get(key: string, range: ByteRange | null, isIntact: (bytes: Uint8Array) => boolean): Task<Uint8Array> {
+    for (let tries = 0; tries < 2; tries++) {
+      const bytes = yield* this.#request<Uint8Array | null>("read", key, range?.size ?? 0, (done) =>
+        this.#store.get(this.#directory + key, range, done),
+      );
+      if (bytes === null) throw this.missing(key);
+      if (isIntact(bytes)) return bytes;
+    }
+    throw this.corrupt(key, `wrong checksum${range === null ? "" : ` of the bytes from position ${range.position}`}`);
+  }
+
+  /** Lists the keys below a directory that are greater than `after`. Returns fewer than `limit` only at the end. */
+  *list(directory: string, after = "", limit = Number.POSITIVE_INFINITY): Task<string[]> {
+    const own = this.#directory;
+    const keys: string[] = [];
+    while (keys.length < limit) {
+      const page = { after: own + (keys.at(-1) ?? after), limit: Math.min(LIST_LIMIT, limit - keys.length) };
+      const found = yield* this.#request<readonly string[]>("list", directory, 0, (done) =>
+        this.#store.list(own + directory, page, done),
+      );
+      if (found.length === 0) break;
+      for (const key of found) keys.push(key.slice(own.length));
+    }
+    return keys;
+  }
+
+  *delete(key: string): Task {
+    yield* this.#request<null>("delete", key, 0, (done) => this.#store.delete(this.#directory + key, done));
+  }
+
+  missing(key: string): BackupError {
+    return new BackupError("OBJECT_MISSING", `${this.urlOf(key)} is missing`);
+  }
+
+  corrupt(key: string, problem: string): BackupError {
+    return new BackupError("OBJECT_CORRUPT", `${this.urlOf(key)} is corrupt: ${problem}`);
+  }
+
+  #request<Value>(
+    verb: string,
+    key: string,
+    sizeBytes: number,
+    send: (done: (result: Value | Error) => void) => Abort,
+  ): Task<Value> {
+    return wait<Value>((done, { timers }) => {
+      let isOver = false;
+      const end = (result: Value | Error): void => {
+        if (isOver) return;
+        isOver = true;
+        timer.cancel();
+        if (!(result instanceof Error)) return done(result);
+        this.#stats.failedRequests++;
+        done(new BackupError("STORE_FAILED", `cannot ${verb} ${this.urlOf(key)}: ${result.message}`));
+      };
+      const timeoutMs = Math.ceil(this.#timeoutMs + sizeBytes / BYTES_PER_MS_MIN);
+      const timer = timers.set(timeoutMs, () => {
+        abort();
+        end(new Error(`no response within ${Math.round(timeoutMs / 1000)} s`));
+      });
+      const abort = send(end);
+      return () => {
+        isOver = true;
+        timer.cancel();
+        abort();
+      };
+    });
+  }
+}
+
+export const DATA = "data/";
+/** Rounds are padded in keys, so that listings are in their order. */
+export const ROUND_DIGITS = 10;
+
+/** @param uuid 32 random hexadecimal digits. */
+export function objectName(round: number, uuid: string): string {
+  return `${round}-${uuid.slice(0, 12)}`;
+}
+
+export function dataKey(object: string): string {
+  return DATA + "0".repeat(ROUND_DIGITS - object.indexOf("-")) + object;
+}
+
+/** Returns null for a key that the backup has not written. */
+export function roundOfDataKey(key: string): number | null {
+  const match = /^data\/(\d{10})-[0-9a-f]{12}$/.exec(key);
+  return match === null ? null : Number(match[1]);
+}

@@ -1,0 +1,107 @@
+/**
+ * Names, lists and selects restore points. A point is published by a small object under `points/`, which is written
+ * only after the metadata log has committed it. The name of that object says all that is needed to choose a point.
+ */
+import type { MetadataImage } from "@chronik/broker/internal";
+import { rejected } from "../error.ts";
+import type { ObjectStore } from "../ports.ts";
+import type { Task } from "../task.ts";
+import { Bucket, DATA, dataKey, ROUND_DIGITS } from "./bucket.ts";
+
+const POINTS = "points/";
+const POINT_KEY = /^points\/(\d{10})-(-?\d+)-([0-9a-f]{12})(-partial)?$/;
+/** Number of directories that are searched for backups. */
+const DIRECTORIES_MAX = 1000;
+
+export interface PointName {
+  readonly round: number;
+  /** The time of the cut. */
+  readonly timeMs: number;
+  /** The data object that holds the point. */
+  readonly object: string;
+  readonly isComplete: boolean;
+}
+
+export function pointKey({ round, timeMs, object, isComplete }: PointName): string {
+  const random = object.slice(object.indexOf("-") + 1);
+  return `${roundPrefix(round)}${timeMs}-${random}${isComplete ? "" : "-partial"}`;
+}
+
+export function parsePointKey(key: string): PointName | null {
+  const match = POINT_KEY.exec(key);
+  if (match === null) return null;
+  const round = Number(match[1]);
+  return { round, timeMs: Number(match[2]), object: `${round}-${match[3]}`, isComplete: match[4] === undefined };
+}
+
+function roundPrefix(round: number): string {
+  return `${POINTS}${String(round).padStart(ROUND_DIGITS, "0")}-`;
+}
+
+/** The directory of a cluster's backup. The instance id separates clusters that were given the same cluster id. */
+export function clusterDirectory(clusterId: string, { clusterInstanceId = "" }: MetadataImage): string {
+  return `${clusterId.replace(/[^\w-]/g, "_")}.${clusterInstanceId.slice(0, 8)}/`;
+}
+
+/** Returns the latest committed point. A cluster that was forked under a new id does not inherit its original's. */
+export function headOf({ backupHead }: MetadataImage, directory: string): PointName | null {
+  return backupHead?.startsWith(directory) ? parsePointKey(backupHead.slice(directory.length)) : null;
+}
+
+export function publishPoint(bucket: Bucket, point: PointName): Task {
+  return bucket.put(pointKey(point), [new TextEncoder().encode(`${dataKey(point.object)}\n`)]);
+}
+
+/** Lists the points from a round on, oldest first. */
+export function* listPoints(bucket: Bucket, fromRound = 0): Task<PointName[]> {
+  return (yield* bucket.list(POINTS, roundPrefix(fromRound))).flatMap((key) => parsePointKey(key) ?? []);
+}
+
+/** Finds the backup that a URL names: either its own directory, or the directory of a single cluster below it. */
+export function* findBackup(store: ObjectStore): Task<Bucket> {
+  const root = new Bucket(store, "");
+  const found: { readonly bucket: Bucket; readonly first: PointName }[] = [];
+  for (let after = "", count = 0; count < DIRECTORIES_MAX; count++) {
+    const [key] = yield* root.list("", after, 1);
+    if (key === undefined) break;
+    const directory = key.slice(0, key.indexOf("/") + 1);
+    // No key in a directory sorts after this character.
+    after = directory === "" ? key : `${directory}\u{10ffff}`;
+    if (directory === DATA) continue;
+    const bucket = directory === POINTS ? root : new Bucket(store, directory);
+    const first = parsePointKey((yield* bucket.list(POINTS, "", 1))[0] ?? "");
+    if (first !== null && bucket === root) return root;
+    if (first !== null) found.push({ bucket, first });
+  }
+  if (found.length === 1) return found[0]!.bucket;
+  if (found.length === 0) {
+    throw rejected(`${store.url} has no restore points; specify the value of the cluster's remote.storage.url`);
+  }
+  const choices = found.map(({ bucket, first }) => `${bucket.url} (from ${timeText(first.timeMs)})`);
+  throw rejected(`${store.url} has the backups of several clusters; append one to the path: ${choices.join(", ")}`);
+}
+
+export interface PointChoice {
+  /** The latest time of the point. Default: no limit. */
+  readonly atMs?: number | undefined;
+  readonly allowPartial?: boolean | undefined;
+}
+
+export function choosePoint(points: readonly PointName[], { atMs, allowPartial }: PointChoice): PointName {
+  const usable = points.filter(({ isComplete }) => isComplete || allowPartial === true);
+  const chosen = usable.findLast(({ timeMs }) => atMs === undefined || timeMs <= atMs);
+  if (chosen !== undefined) return chosen;
+  if (usable.length > 0) {
+    const oldest = timeText(usable[0]!.timeMs);
+    throw rejected(`there is no restore point at or before ${timeText(atMs!)}; the oldest is from ${oldest}`);
+  }
+  throw rejected(
+    points.length === 0
+      ? "the backup has no restore point yet"
+      : "the backup has only partial restore points; chronik restore accepts one with --allow-partial",
+  );
+}
+
+export function timeText(timeMs: number): string {
+  return new Date(timeMs).toISOString();
+}

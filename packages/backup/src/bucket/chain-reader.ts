@@ -1,0 +1,86 @@
+import { emptyBatch, hasRemovedTombstones } from "@chronik/broker/internal";
+import { type BatchHeader, NO_PRODUCER_ID, readBatches, readBatchHeader } from "@chronik/kafka-protocol";
+import { fork, type Task } from "../task.ts";
+import { type Bucket, dataKey } from "./bucket.ts";
+import { type Chain, clip, decodePage, type Span, spansThrough } from "./chain.ts";
+
+/** Limits of the reads that are in flight ahead of the caller. */
+const AHEAD_BYTES = 16 * 1024 * 1024;
+const AHEAD_SPANS = 8;
+
+export interface Batch {
+  readonly header: BatchHeader;
+  readonly bytes: Uint8Array;
+}
+
+export function endOffsetOf({ baseOffset, lastOffsetDelta }: BatchHeader): number {
+  return baseOffset + lastOffsetDelta + 1;
+}
+
+export function* readPage(bucket: Bucket, page: Span): Task<Span[]> {
+  return spansThrough(page, decodePage(yield* bucket.read(page)));
+}
+
+/** Reads a chain from an offset to its end, a span at a time. */
+export class ChainReader {
+  readonly #bucket: Bucket;
+  readonly #startOffset: number;
+  /** The spans that have not been requested, last first. */
+  readonly #stack: Span[];
+  readonly #ahead: { readonly span: Span; readonly bytes: Task<Uint8Array> }[] = [];
+  #offset: number;
+
+  /** @param fromOffset The chain's start offset, or the end of a batch. */
+  constructor(bucket: Bucket, chain: Chain, fromOffset: number = chain.startOffset) {
+    this.#bucket = bucket;
+    this.#startOffset = chain.startOffset;
+    this.#offset = fromOffset;
+    this.#stack = clip(chain.spans, fromOffset, chain.endOffset).reverse();
+  }
+
+  /** Returns the next batches and their span, or null at the end. Only the very first may begin before the start. */
+  *next(): Task<{ readonly span: Span; readonly batches: readonly Batch[] } | null> {
+    yield* this.#readAhead();
+    const next = this.#ahead.shift();
+    if (next === undefined) return null;
+    const { span } = next;
+    const batches = batchesOf(span, yield* next.bytes);
+    for (const { header } of batches) {
+      const isFirst = this.#offset === this.#startOffset && header.baseOffset < this.#offset;
+      if (header.baseOffset !== this.#offset && !isFirst) break;
+      this.#offset = endOffsetOf(header);
+    }
+    if (this.#offset === span.endOffset) return { span, batches };
+    throw this.#bucket.corrupt(dataKey(span.object), `it has no batch that begins at offset ${this.#offset}`);
+  }
+
+  *#readAhead(): Task {
+    const aheadBytes = () => this.#ahead.reduce((sum, { span }) => sum + span.size, 0);
+    while (this.#stack.length > 0 && this.#ahead.length < AHEAD_SPANS && aheadBytes() < AHEAD_BYTES) {
+      const span = this.#stack.pop()!;
+      if (span.isPage) this.#stack.push(...(yield* readPage(this.#bucket, span)).reverse());
+      else this.#ahead.push({ span, bytes: yield* fork(this.#bucket.read(span)) });
+    }
+  }
+}
+
+/** Returns the batches within a span's offsets. The empty batches that compaction leaves are cut to fit. */
+function batchesOf(span: Span, bytes: Uint8Array): Batch[] {
+  const batches: Batch[] = [];
+  for (const { header, position } of readBatches(bytes)) {
+    const baseOffset = Math.max(header.baseOffset, span.baseOffset);
+    const endOffset = Math.min(endOffsetOf(header), span.endOffset);
+    if (baseOffset >= endOffset) continue;
+    const isCut = endOffset - baseOffset <= header.lastOffsetDelta;
+    if (isCut && header.recordsCount === 0 && header.producerId === NO_PRODUCER_ID) {
+      batches.push(filler(baseOffset, endOffset, header.partitionLeaderEpoch, hasRemovedTombstones(header)));
+    } else batches.push({ header, bytes: bytes.subarray(position, position + header.sizeBytes) });
+  }
+  return batches;
+}
+
+/** Returns a batch without records that covers the offsets. */
+export function filler(baseOffset: number, endOffset: number, leaderEpoch: number, hadTombstones = false): Batch {
+  const bytes = emptyBatch({ baseOffset, lastOffset: endOffset - 1, leaderEpoch, hadTombstones });
+  return { header: (readBatchHeader(bytes) as { header: BatchHeader }).header, bytes };
+}

@@ -1,0 +1,108 @@
+/**
+ * The backup of one partition. A chain is a short list of spans, each of which is either a run of batches or a page
+ * that lists further spans. Older spans are folded into pages, so the list grows with the logarithm of the data.
+ */
+import type { Extent } from "./bucket.ts";
+
+/** A producer id, the first offset of its transaction, and the offset of the abort marker. */
+export type Abort = readonly [producerId: number, firstOffset: number, lastOffset: number];
+
+export interface Span extends Extent {
+  /** The offsets that the span contributes. Its batches or its page may cover more, which readers ignore. */
+  readonly baseOffset: number;
+  readonly endOffset: number;
+  /** The time of the upload if no batch has a timestamp. */
+  readonly maxTimestamp: number;
+  /** How often its contents have been merged or folded. Never increases along a chain. */
+  readonly level: number;
+  readonly isPage: boolean;
+  /** Total size of the batches. It is an estimate once the span has been clipped. */
+  readonly dataBytes: number;
+  /** The aborted transactions that have batches in the span, and their markers after it. */
+  readonly aborts: readonly Abort[];
+}
+
+export interface Chain {
+  readonly startOffset: number;
+  readonly endOffset: number;
+  /** The epoch of the leader that last confirmed that the chain agrees with its log. */
+  readonly leaderEpoch: number;
+  /** The leader epoch of the last batch; −1 if it is not known. */
+  readonly lastEpoch: number;
+  /** When the chain was begun. */
+  readonly sinceMs: number;
+  /** The producer id and first offset of each transaction that has no marker yet. */
+  readonly open: readonly (readonly [producerId: number, firstOffset: number])[];
+  /** They cover `[startOffset, endOffset)` without gaps. */
+  readonly spans: readonly Span[];
+}
+
+export function emptyChain(offset: number, sinceMs = 0): Chain {
+  return { startOffset: offset, endOffset: offset, leaderEpoch: -1, lastEpoch: -1, sinceMs, open: [], spans: [] };
+}
+
+/** Returns the parts of the spans that are within the offsets. */
+export function clip(spans: readonly Span[], baseOffset: number, endOffset: number): Span[] {
+  return spans
+    .filter((span) => span.endOffset > baseOffset && span.baseOffset < endOffset)
+    .map((span) => {
+      const part = {
+        baseOffset: Math.max(span.baseOffset, baseOffset),
+        endOffset: Math.min(span.endOffset, endOffset),
+      };
+      const share = (part.endOffset - part.baseOffset) / (span.endOffset - span.baseOffset);
+      return { ...span, ...part, dataBytes: Math.ceil(span.dataBytes * share) };
+    });
+}
+
+export function dataBytesOf(spans: readonly Span[]): number {
+  return spans.reduce((sum, { dataBytes }) => sum + dataBytes, 0);
+}
+
+/** The offset below which the outcome of every transaction is in the chain. */
+export function stableOffsetOf({ endOffset, open }: Chain): number {
+  return open.reduce((least, [, firstOffset]) => Math.min(least, firstOffset), endOffset);
+}
+
+type Numbers = [number, number, number, number, number, number, number, number, number];
+type StoredSpan = [object: string, ...Numbers, ...Abort[]];
+
+/** Spans are stored as arrays, because a restore point repeats thousands of them. */
+function storeSpan(span: Span): StoredSpan {
+  const { object, position, size, crc, baseOffset, endOffset, maxTimestamp, level, isPage, dataBytes, aborts } = span;
+  return [object, position, size, crc, baseOffset, endOffset, maxTimestamp, level, +isPage, dataBytes, ...aborts];
+}
+
+function loadSpan(stored: StoredSpan): Span {
+  const [object, position, size, crc, baseOffset, endOffset, maxTimestamp, level, page, dataBytes, ...aborts] = stored;
+  const isPage = page === 1;
+  return { object, position, size, crc, baseOffset, endOffset, maxTimestamp, level, isPage, dataBytes, aborts };
+}
+
+export function encodeChain(chain: Chain): string {
+  return JSON.stringify({ ...chain, spans: chain.spans.map(storeSpan) });
+}
+
+export function decodeChain(text: string): Chain {
+  const stored = JSON.parse(text) as Omit<Chain, "spans"> & { spans: StoredSpan[] };
+  return { ...stored, spans: stored.spans.map(loadSpan) };
+}
+
+export function encodePage(spans: readonly Span[]): Uint8Array {
+  return new TextEncoder().encode(JSON.stringify(spans.map(storeSpan)));
+}
+
+export function decodePage(bytes: Uint8Array): Span[] {
+  return (JSON.parse(new TextDecoder().decode(bytes)) as StoredSpan[]).map(loadSpan);
+}
+
+/** Returns the spans of a page as they apply through the span that refers to it. */
+export function spansThrough(page: Span, spans: readonly Span[]): Span[] {
+  return clip(spans, page.baseOffset, page.endOffset).map((span) => withAborts(span, page.aborts));
+}
+
+/** Adds those of the transactions, all of which end after the span, that began before its end. */
+export function withAborts(span: Span, aborts: readonly Abort[]): Span {
+  const own = aborts.filter(([, firstOffset]) => firstOffset < span.endOffset);
+  return own.length === 0 ? span : { ...span, aborts: [...span.aborts, ...own] };
+}

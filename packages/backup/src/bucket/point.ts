@@ -1,0 +1,92 @@
+/**
+ * A restore point is the committed state of the whole cluster at one instant. It is a text object: a checksum, a line
+ * of JSON, and a line for each partition that has had records. A line is parsed only when it is needed.
+ */
+import { decodeBackupImage, type MetadataImage } from "@chronik/broker/internal";
+import { crc32c } from "@chronik/crc32c";
+import { rejected } from "../error.ts";
+import type { Task } from "../task.ts";
+import { type Bucket, dataKey, type Extent } from "./bucket.ts";
+import { type Chain, decodeChain, emptyChain } from "./chain.ts";
+
+const FORMAT = 1;
+const CRC_BYTES = 9;
+
+export interface PointHeader {
+  readonly clusterId: string;
+  /** Later points refer to an object of an earlier round than this only if this point does. */
+  readonly floor: number;
+  /** Why the point is partial. Empty if it is complete. */
+  readonly gaps: readonly string[];
+  readonly metadata: Extent;
+  /** See `BackupHost.topicDefaults`. */
+  readonly topicDefaults: Readonly<Record<string, string>>;
+  readonly hasSchemaRegistry: boolean;
+}
+
+/** Encoded chains by {@link chainKey}. */
+export type Lines = ReadonlyMap<string, string>;
+
+export function chainKey({ topicId, partition }: { readonly topicId: string; readonly partition: number }): string {
+  return `${topicId}/${partition}`;
+}
+
+export class Point {
+  readonly header: PointHeader;
+  readonly lines: Lines;
+  readonly #chains = new Map<string, Chain>();
+
+  constructor(header: PointHeader, lines: Lines) {
+    this.header = header;
+    this.lines = lines;
+  }
+
+  static *read(bucket: Bucket, object: string): Task<Point> {
+    const { header, lines } = yield* readListing<PointHeader>(bucket, object);
+    return new Point(header, lines);
+  }
+
+  chain(key: string): Chain {
+    let chain = this.#chains.get(key);
+    if (chain === undefined) {
+      const line = this.lines.get(key);
+      chain = line === undefined ? emptyChain(0) : decodeChain(line);
+      this.#chains.set(key, chain);
+    }
+    return chain;
+  }
+
+  *image(bucket: Bucket): Task<MetadataImage> {
+    const bytes = yield* bucket.read(this.header.metadata);
+    try {
+      return decodeBackupImage(bytes);
+    } catch (error) {
+      throw rejected(`cannot read ${bucket.urlOf(dataKey(this.header.metadata.object))}: ${(error as Error).message}`);
+    }
+  }
+}
+
+/** Writes a point, or the chains that one node has changed. */
+export function* writeListing(bucket: Bucket, object: string, header: object, lines: Lines): Task {
+  const rows = [JSON.stringify({ format: FORMAT, ...header }), ...Array.from(lines, ([key, line]) => `${key} ${line}`)];
+  const body = new TextEncoder().encode(rows.join("\n"));
+  yield* bucket.put(dataKey(object), [new TextEncoder().encode(checksumLine(body)), body]);
+}
+
+export function* readListing<Header>(bucket: Bucket, object: string): Task<{ header: Header; lines: Lines }> {
+  const decode = (bytes: Uint8Array) => new TextDecoder().decode(bytes);
+  const isIntact = (bytes: Uint8Array) =>
+    decode(bytes.subarray(0, CRC_BYTES)) === checksumLine(bytes.subarray(CRC_BYTES));
+  const [first, ...rows] = decode((yield* bucket.get(dataKey(object), null, isIntact)).subarray(CRC_BYTES)).split("\n");
+  const { format, ...header } = JSON.parse(first!) as { format: number };
+  if (format !== FORMAT) {
+    throw rejected(`${bucket.urlOf(dataKey(object))} has format ${format}; use a newer version of Chronik`);
+  }
+  const lines = new Map<string, string>();
+  for (const row of rows) lines.set(row.slice(0, row.indexOf(" ")), row.slice(row.indexOf(" ") + 1));
+  return { header: header as Header, lines };
+}
+
+function checksumLine(body: Uint8Array): string {
+  return `${crc32c(body).toString(16).padStart(8, "0")}\n`;
+}

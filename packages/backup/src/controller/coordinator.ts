@@ -1,0 +1,180 @@
+import { LEVELS } from "@chronik/broker/internal";
+import { hasCode } from "../error.ts";
+import type { NowRequest, NowResponse } from "../messages.ts";
+import { type BackupNode, liveNodes } from "../node.ts";
+import { sourcesInUse } from "../restore/topic-source.ts";
+import { roundIntervalMs } from "../settings.ts";
+import { attempt, fork, Scope, sleep, type Task, wait } from "../task.ts";
+import { type RoundResult, Rounds, requireOwn } from "./rounds.ts";
+import { sweep } from "./sweep.ts";
+
+/** The limit of the first pause, and of one after several attempts that failed. */
+const PAUSE_MS = { first: 100, max: 1000 };
+const RETRY_MS = 250;
+/** Fewer consecutive failures are usual while leaders change, and are not logged. */
+const FAILURES_LOGGED_FROM = 4;
+const FAILURES_PER_LOG_LINE = 15;
+/** A client's request fails after this many rounds that stored nothing complete and were not merely behind. */
+const REQUEST_FAILURES_MAX = 6;
+const REQUESTS_MAX = 100;
+const SWEEPS_PER_RETENTION = 28;
+const SWEEP_INTERVAL_MS = { first: 600_000, max: 6 * 3_600_000 };
+
+/** A `chronik backup now`. */
+interface Request {
+  /** Cleared once a round has applied them. */
+  flags: Pick<NowRequest, "full" | "takeOver">;
+  failures: number;
+  result: NowResponse | { readonly error: string };
+}
+
+/** Schedules the rounds and the sweeps while this node is the controller. */
+export class Coordinator {
+  /** The damage that the last sweep found in the latest point. */
+  damage: string | null = null;
+  readonly #node: BackupNode;
+  readonly #scope: Scope;
+  readonly #rounds: Rounds;
+  readonly #requests = new Map<string, Request>();
+  #wake: (() => void) | null = null;
+  /** Consecutive rounds without a complete point. */
+  #failures = 0;
+
+  constructor(node: BackupNode) {
+    this.#node = node;
+    this.#scope = new Scope(node.host.ports.timers);
+    this.#rounds = new Rounds(node);
+    for (const task of [this.#runRounds(), this.#runSweeps()]) {
+      this.#scope.run(task, (error) => error instanceof Error && node.describe(error));
+    }
+  }
+
+  stop(): void {
+    this.#scope.close();
+  }
+
+  /** Starts a round for a new request, and returns the state of a known one. */
+  request({ id, full, takeOver }: NowRequest): Request["result"] {
+    if (!this.#requests.has(id)) {
+      if (this.#requests.size >= REQUESTS_MAX) this.#requests.delete(this.#requests.keys().next().value!);
+      this.#requests.set(id, { flags: { full, takeOver }, failures: 0, result: { timeMs: null, waitsFor: null } });
+      this.#wake?.();
+    }
+    return this.#requests.get(id)!.result;
+  }
+
+  get #pending(): Request[] {
+    return [...this.#requests.values()].filter(({ result }) => "timeMs" in result && result.timeMs === null);
+  }
+
+  *#runRounds(): Task {
+    const { clock } = this.#node.host.ports;
+    const intervalMs = roundIntervalMs(this.#node.settings);
+    // The caller may be inside the Raft message loop.
+    yield* sleep(0);
+    for (;;) {
+      const startMs = clock.monotonicMs();
+      const requests = this.#pending;
+      const isBehind = yield* this.#round(requests);
+      const pending = this.#pending;
+      const failures = Math.min(this.#failures, ...pending.map((request) => request.failures));
+      const retryMs = Math.min(intervalMs, RETRY_MS * 2 ** Math.min(failures - 1, 10));
+      const delayMs = this.#failures > 0 ? retryMs : intervalMs - (clock.monotonicMs() - startMs);
+      yield* this.#idle(isBehind || pending.some((request) => !requests.includes(request)) ? 0 : delayMs);
+    }
+  }
+
+  #idle(delayMs: number): Task {
+    return wait((done, { timers }) => {
+      const resume = () => {
+        this.#wake = null;
+        done();
+      };
+      let timer = timers.set(Math.max(0, delayMs), resume);
+      this.#wake = () => {
+        timer.cancel();
+        timer = timers.set(0, resume);
+      };
+      return () => timer.cancel();
+    });
+  }
+
+  /** Returns whether nodes ran out of time. */
+  *#round(requests: readonly Request[]): Task<boolean> {
+    const node = this.#node;
+    const id = node.host.ports.random.uuid();
+    const full = requests.some(({ flags }) => flags.full === true);
+    const takeOver = requests.some(({ flags }) => flags.takeOver === true);
+    const pauseMsMax = Math.min(PAUSE_MS.max, PAUSE_MS.first * 2 ** Math.floor(this.#failures / 2));
+    let result: RoundResult = { timeMs: 0, gaps: [UPGRADE], isBehind: false };
+    try {
+      if (node.host.image().featureLevel >= LEVELS.backup) {
+        result = yield* this.#rounds.run({ attempt: id, pauseMsMax, full, takeOver });
+        for (const request of requests) request.flags = {};
+        if (full) this.damage = null;
+      }
+    } catch (error) {
+      result = { timeMs: 0, gaps: [node.describe(error as Error)], isBehind: false };
+    }
+    const problem = result.gaps.length === 0 ? null : result.gaps.join("; ");
+    const nodes = problem === UPGRADE ? [node.host.nodeId] : liveNodes(node.host.image());
+    // A node that misses the outcome reports a higher age, and releases its logs after a timeout.
+    for (const each of nodes) yield* fork(attempt(node.ask(each, { kind: "outcome", attempt: id, problem })));
+    this.#log(problem, result.isBehind);
+    for (const request of requests) {
+      request.failures = result.isBehind ? 0 : request.failures + 1;
+      if (problem === null) request.result = { timeMs: result.timeMs, waitsFor: null };
+      else if (request.failures >= REQUEST_FAILURES_MAX) request.result = { error: problem };
+      else request.result = { timeMs: null, waitsFor: problem };
+    }
+    return result.isBehind;
+  }
+
+  #log(problem: string | null, isBehind: boolean): void {
+    const { logger } = this.#node.host.ports;
+    if (problem === null && this.#failures >= FAILURES_LOGGED_FROM) logger.info("the backup is up to date again");
+    this.#failures = problem === null ? 0 : this.#failures + 1;
+    if (problem === null || (this.#failures - FAILURES_LOGGED_FROM) % FAILURES_PER_LOG_LINE !== 0) return;
+    if (isBehind) logger.info("the backup is catching up", { reason: problem });
+    else logger.warn("cannot store a complete restore point; retrying", { reason: problem });
+  }
+
+  *#runSweeps(): Task {
+    const node = this.#node;
+    const { host, settings } = node;
+    const wantedMs = Math.max(settings.retentionMs / SWEEPS_PER_RETENTION, settings.ageMsMax);
+    const intervalMs = Math.min(SWEEP_INTERVAL_MS.max, wantedMs);
+    const retryMs = Math.min(intervalMs, SWEEP_INTERVAL_MS.first);
+    for (let delayMs = retryMs; ; ) {
+      yield* sleep(delayMs);
+      try {
+        yield* this.#sweep();
+        this.damage = null;
+        delayMs = intervalMs;
+      } catch (error) {
+        const reason = node.describe(error as Error);
+        if (hasCode(error, "OBJECT_MISSING") || hasCode(error, "OBJECT_CORRUPT")) this.damage = reason;
+        host.ports.logger.warn("cannot delete the expired part of the backup; retrying later", { reason });
+        delayMs = retryMs;
+      }
+    }
+  }
+
+  *#sweep(): Task {
+    const node = this.#node;
+    const { host, bucket, settings, head } = node;
+    if (head === null) return;
+    const objects = yield* sweep({
+      ...{ bucket, settings, head, nowMs: host.retentionNowMs() },
+      inUse: () => sourcesInUse(host.image()),
+      *requireOwn(points) {
+        // Rounds continue meanwhile, and each of their points was committed before it was listed.
+        yield* node.syncMetadata();
+        requireOwn(points, node.head, bucket.url);
+      },
+    });
+    if (objects > 0) host.ports.logger.info("deleted expired objects of the backup", { objects });
+  }
+}
+
+const UPGRADE = "backup needs a higher feature level; upgrade all nodes, and run chronik features finalize";

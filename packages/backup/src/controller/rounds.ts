@@ -1,0 +1,190 @@
+import { encodeBackupImage, type MetadataImage } from "@chronik/broker/internal";
+import { crc32c } from "@chronik/crc32c";
+import { dataKey, type Extent, objectName } from "../bucket/bucket.ts";
+import { listPoints, type PointName, pointKey, publishPoint } from "../bucket/catalog.ts";
+import { Point, type PointHeader, readListing, writeListing } from "../bucket/point.ts";
+import { BackupError, hasCode, rejected } from "../error.ts";
+import type { BackupNode } from "../node.ts";
+import { attempt, mapTasks, type Task } from "../task.ts";
+import type { PartHeader } from "../upload/node-upload.ts";
+import { type Cut, poll, takeCut } from "./cut.ts";
+
+export interface RoundOptions {
+  readonly attempt: string;
+  readonly pauseMsMax: number;
+  readonly full: boolean;
+  readonly takeOver: boolean;
+}
+
+export interface RoundResult {
+  /** The time of the cut. */
+  readonly timeMs: number;
+  /** Empty if the cut is in a complete point. */
+  readonly gaps: readonly string[];
+  readonly isBehind: boolean;
+}
+
+interface Uploaded {
+  readonly changes: Map<string, string>;
+  readonly gaps: string[];
+  isBehind: boolean;
+}
+
+/**
+ * The rounds of one controller. A round takes a cut, lets the leaders upload up to it, writes a point, commits its name
+ * to the metadata log, and publishes it. If nothing has changed, it sends no request to the store.
+ *
+ * Invariant: a point refers only to objects that its predecessor refers to, or that are at least as new as the
+ * predecessor's floor. The commit fails if there is another predecessor, so the metadata log is the only fence.
+ */
+export class Rounds {
+  readonly #node: BackupNode;
+  /** The head that is known to be published. */
+  #published: string | null = null;
+  #encoded: { readonly image: MetadataImage; readonly bytes: Uint8Array } | null = null;
+  /** The stored metadata of the last point. */
+  #stored: { readonly object: string; readonly bytes: Uint8Array } | null = null;
+
+  constructor(node: BackupNode) {
+    this.#node = node;
+  }
+
+  *run({ attempt: id, pauseMsMax, full, takeOver }: RoundOptions): Task<RoundResult> {
+    const node = this.#node;
+    const { host } = node;
+    const { head } = node;
+    const previous = host.image().backupHead ?? "";
+    const base = yield* this.#readBase(head, full);
+    const others = takeOver ? yield* listPoints(node.bucket, head?.round) : [];
+    const round = Math.max(head?.round ?? 0, others.at(-1)?.round ?? 0) + 1;
+    const prepare = { kind: "prepare", attempt: id, round, base: base && head!.object, full } as const;
+    const cut = yield* takeCut(node, prepare, pauseMsMax);
+    const { timeMs } = cut;
+    if (full && cut.gaps.length > 0) throw rejected(cut.gaps.join("; "));
+    // Only a controller that is still in office can be sure that it knew all leaders. Any other is stopped by now.
+    yield* node.syncMetadata();
+    const busy = [...cut.reports].filter(([, { hasWork }]) => hasWork).map(([each]) => each);
+    const settings = { topicDefaults: host.topicDefaults(), hasSchemaRegistry: host.hasSchemaRegistry() };
+    const isSame = base !== null && !full && !takeOver && (yield* this.#hasMetadataOf(base, cut.image, settings));
+    const isCurrent = (gaps: readonly string[]) => isSame && (head!.isComplete || gaps.length > 0);
+    if (!takeOver && (busy.length > 0 || !isCurrent(cut.gaps) || this.#published !== previous)) {
+      yield* this.#checkCatalog(head, full);
+      this.#published = previous;
+    }
+    const { changes, gaps, isBehind } = yield* this.#upload(id, busy, cut);
+    if (changes.size === 0 && isCurrent(gaps)) return { timeMs, gaps, isBehind };
+    const floor = Math.min(round, ...Array.from(cut.reports.values(), (report) => report.floor));
+    const metadata = isSame ? base.header.metadata : yield* this.#writeMetadata(round, cut.image);
+    const header: PointHeader = { clusterId: host.clusterId, floor, gaps, metadata, ...settings };
+    const kept = [...(base?.lines ?? [])].filter(([key]) => cut.image.topics.has(key.slice(0, key.indexOf("/"))));
+    const name = { round, timeMs, object: this.#newName(round), isComplete: gaps.length === 0 };
+    yield* writeListing(node.bucket, name.object, header, new Map([...kept, ...changes]));
+    const committed = node.directory + pointKey(name);
+    yield* node.propose({ kind: "recordBackup", previous, head: committed });
+    yield* publishPoint(node.bucket, name);
+    this.#published = committed;
+    return { timeMs, gaps, isBehind };
+  }
+
+  *#readBase(head: PointName | null, full: boolean): Task<Point | null> {
+    if (head === null) return null;
+    const point = yield* attempt(full ? Point.read(this.#node.bucket, head.object) : this.#node.point(head.object));
+    if (point instanceof Point) return point;
+    if (!hasCode(point, "OBJECT_MISSING") && !hasCode(point, "OBJECT_CORRUPT")) throw point;
+    if (full) return null;
+    throw lostHead(point);
+  }
+
+  /** Detects a second writer and a store that was emptied, and publishes the head if its controller could not. */
+  *#checkCatalog(head: PointName | null, full: boolean): Task {
+    const { bucket } = this.#node;
+    const points = yield* listPoints(bucket, head?.round);
+    requireOwn(points, head, bucket.url);
+    if (head === null || points.length > 0 || full) return;
+    const point = yield* attempt(Point.read(bucket, head.object));
+    if (point instanceof BackupError) throw hasCode(point, "STORE_FAILED") ? point : lostHead(point);
+    yield* publishPoint(bucket, head);
+  }
+
+  *#upload(id: string, nodes: readonly number[], { image, gaps }: Cut): Task<Uploaded> {
+    const node = this.#node;
+    const uploaded: Uploaded = { changes: new Map(), gaps: [...gaps], isBehind: false };
+    function* upload(leader: number): Task {
+      const { part } = yield* poll(node, leader, { kind: "upload", attempt: id }, ({ part }) => part !== null);
+      const listing = yield* attempt(readListing<PartHeader>(node.bucket, part!));
+      if (hasCode(listing, "OBJECT_MISSING")) {
+        const advice = "all nodes need the same remote.storage.url, and a directory must be shared between them";
+        throw rejected(`node ${leader} has written an object, but ${listing.message}; ${advice}`);
+      }
+      if (listing instanceof BackupError) throw listing;
+      for (const [key, line] of listing.lines) {
+        const [topicId, partition] = key.split("/");
+        const led = image.topics.get(topicId!)?.partitions[Number(partition)];
+        if (led?.leader === leader && led.leaderEpoch === listing.header.epochs[key]) uploaded.changes.set(key, line);
+      }
+      uploaded.gaps.push(...listing.header.gaps);
+      uploaded.isBehind ||= listing.header.isBehind;
+    }
+    for (const result of yield* mapTasks(nodes, nodes.length, (leader) => attempt(upload(leader)))) {
+      if (result instanceof BackupError) uploaded.gaps.push(result.message);
+    }
+    return uploaded;
+  }
+
+  *#hasMetadataOf(
+    { header }: Point,
+    image: MetadataImage,
+    settings: Pick<PointHeader, "topicDefaults" | "hasSchemaRegistry">,
+  ): Task<boolean> {
+    const { metadata, topicDefaults, hasSchemaRegistry } = header;
+    if (JSON.stringify({ topicDefaults, hasSchemaRegistry }) !== JSON.stringify(settings)) return false;
+    const bytes = this.#encode(image);
+    if (bytes.length !== metadata.size || crc32c(bytes) !== metadata.crc) return false;
+    if (this.#stored?.object !== metadata.object) {
+      const stored = yield* attempt(this.#node.bucket.read(metadata));
+      if (hasCode(stored, "STORE_FAILED")) throw stored;
+      if (stored instanceof BackupError) return false;
+      this.#stored = { object: metadata.object, bytes: stored };
+    }
+    const stored = this.#stored.bytes;
+    return stored === bytes || stored.every((byte, at) => byte === bytes[at]);
+  }
+
+  *#writeMetadata(round: number, image: MetadataImage): Task<Extent> {
+    const bytes = this.#encode(image);
+    const object = this.#newName(round);
+    yield* this.#node.bucket.put(dataKey(object), [new Uint8Array(bytes)]);
+    this.#stored = { object, bytes };
+    return { object, position: 0, size: bytes.length, crc: crc32c(bytes) };
+  }
+
+  /** Encoding many partitions takes a while, so it is skipped if only the head has changed. */
+  #encode(image: MetadataImage): Uint8Array {
+    const fields = ["topics", "access", "groupConfigs", "nodeConfigs", "nextProducerId", "highestSchemaId"] as const;
+    const last = this.#encoded;
+    if (last !== null && fields.every((field) => last.image[field] === image[field])) return last.bytes;
+    this.#encoded = { image, bytes: encodeBackupImage(image) };
+    return this.#encoded.bytes;
+  }
+
+  #newName(round: number): string {
+    return objectName(round, this.#node.host.ports.random.uuid());
+  }
+}
+
+/** Throws if a point of the head's round or a later one was not committed by this cluster. */
+export function requireOwn(points: readonly PointName[], head: PointName | null, url: string): void {
+  const foreign = points.find(({ round, object }) => round >= (head?.round ?? 0) && object !== head?.object);
+  if (foreign === undefined) return;
+  throw rejected(
+    `${url}/${pointKey(foreign)} was not written by this cluster, so either a copy of the cluster is using the same ` +
+      "backup, or this cluster was rolled back; stop any copy, and then run chronik backup now --take-over",
+  );
+}
+
+function lostHead({ message }: BackupError): BackupError {
+  return rejected(
+    `the latest restore point is lost: ${message}; correct remote.storage.url, or run chronik backup now --full to ` +
+      "upload everything again",
+  );
+}

@@ -1,0 +1,32 @@
+import { expect, it } from "vitest";
+import type { PointName } from "../bucket/catalog.ts";
+import { DEFAULT_TUNING } from "../settings.ts";
+import { retainedPoints } from "./sweep.ts";
+
+const HOUR_MS = 3_600_000;
+const settings = { ...DEFAULT_TUNING, ageMsMax: 60_000, retentionMs: 100 * HOUR_MS, cacheBytes: 0 };
+
+/** A negative hour stands for a partial point. */
+function retained(hours: readonly number[], nowHour: number): number[] {
+  const points = hours.map(
+    (hour, round): PointName => ({ round, object: `${round}`, timeMs: Math.abs(hour) * HOUR_MS, isComplete: hour > 0 }),
+  );
+  const kept = retainedPoints(points, { settings, nowMs: nowHour * HOUR_MS });
+  return hours.filter((_, at) => kept.has(points[at]!));
+}
+
+it("keeps the point that was current at the start of the retention period, however old it is", () => {
+  expect(retained([1, 2, 950], 1000)).toEqual([2, 950]);
+});
+
+it("keeps the last complete point while only partial ones follow", () => {
+  expect(retained([1, 2, -3], 1000)).toEqual([2, -3]);
+});
+
+it("keeps the last point of each hour after a day", () => {
+  expect(retained([10.1, 10.5, 10.9, 11.5, 49.1, 49.2], 50)).toEqual([10.9, 11.5, 49.1, 49.2]);
+});
+
+it("keeps all points while the clock is not trusted", () => {
+  expect(retained([1, 1.1, -2, 3], Number.NEGATIVE_INFINITY)).toEqual([1, 1.1, -2, 3]);
+});

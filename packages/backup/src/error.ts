@@ -1,0 +1,38 @@
+/**
+ * - `OBJECT_MISSING`, `OBJECT_CORRUPT`: the backup is damaged; the message names the object
+ * - `STORE_FAILED`: a request to the object store failed or timed out
+ * - `BACKUP_REJECTED`: the operation is not possible as requested
+ * - `CLUSTER_UNAVAILABLE`: a node or the controller does not respond, which usually passes
+ */
+export type BackupErrorCode =
+  | "OBJECT_MISSING"
+  | "OBJECT_CORRUPT"
+  | "STORE_FAILED"
+  | "BACKUP_REJECTED"
+  | "CLUSTER_UNAVAILABLE";
+
+/** An expected failure. Any other error that a task throws is a bug. */
+export class BackupError extends Error {
+  override readonly name = "BackupError";
+  readonly code: BackupErrorCode;
+
+  constructor(code: BackupErrorCode, message: string) {
+    super(message);
+    this.code = code;
+  }
+}
+
+export function rejected(message: string): BackupError {
+  return new BackupError("BACKUP_REJECTED", message);
+}
+
+export function unavailable(message: string): BackupError {
+  return new BackupError("CLUSTER_UNAVAILABLE", message);
+}
+
+export function hasCode<Code extends BackupErrorCode>(
+  error: unknown,
+  code: Code,
+): error is BackupError & { code: Code } {
+  return error instanceof BackupError && error.code === code;
+}

@@ -1,0 +1,10 @@
+export { Bucket } from "./bucket/bucket.ts";
+export { findBackup, listPoints, type PointName, timeText } from "./bucket/catalog.ts";
+export { BackupError } from "./error.ts";
+export type { AdminRequest, ResponseTo, TopicRestorePlan } from "./messages.ts";
+export type * from "./ports.ts";
+export { describeTopic, expiryWarnings, planRestore, type RestoreChoice, type RestorePlan } from "./restore/plan.ts";
+export { type RestoreTarget, restoreCluster } from "./restore/restore-cluster.ts";
+export { type Damage, verifyPoint } from "./restore/verify.ts";
+export { Backup, type BackupOptions } from "./service.ts";
+export { Scope, type Task } from "./task.ts";

@@ -1,0 +1,91 @@
+/** The requests to a backup service, as JSON. Any response may be a {@link Failure} instead. */
+
+export interface Failure {
+  readonly error: string;
+  /** Whether the client should repeat the request. */
+  readonly isTransient?: boolean;
+}
+
+export interface NowRequest {
+  readonly kind: "now";
+  /** Chosen by the client, which repeats the request until it is done. */
+  readonly id: string;
+  /** Whether to upload everything again. */
+  readonly full?: boolean | undefined;
+  /** Whether to continue although another copy of the cluster has written to the backup. */
+  readonly takeOver?: boolean | undefined;
+}
+
+export interface RestoreTopicRequest {
+  readonly kind: "restoreTopic";
+  readonly topic: string;
+  /** The name of the new topic. */
+  readonly name: string;
+  readonly atMs?: number | undefined;
+  readonly allowPartial?: boolean | undefined;
+  /** Overrides of the stored configurations. */
+  readonly configs: Readonly<Record<string, string>>;
+  readonly dryRun: boolean;
+}
+
+export interface RestoreProgress {
+  /** The partitions that are complete. */
+  readonly finished: readonly number[];
+  readonly restoredBytes: number;
+  /** Why a partition is being retried. */
+  readonly problem: string | null;
+}
+
+/** Each request with its response. The first five are the steps of a round, which the controller sends in order. */
+interface PeerExchanges {
+  /** Loads the point that the round extends. Repeated until `isReady`. */
+  prepare: [{ attempt: string; round: number; base: string | null; full: boolean }, { isReady: boolean }];
+  /** Stops the high watermarks for at most `limitMs`, and takes the cut. */
+  pause: [{ attempt: string; limitMs: number }, object];
+  /** `digest` covers the leader epochs of the cut. `floor` is the oldest round whose objects the node still needs. */
+  resume: [{ attempt: string }, { wasPaused: boolean; digest: number; hasWork: boolean; floor: number }];
+  /** Starts the upload. Repeated until the response names the object that lists the changed chains. */
+  upload: [{ attempt: string }, { part: string | null }];
+  /** `problem` is null if the cut is in a complete point. */
+  outcome: [{ attempt: string; problem: string | null }, object];
+  now: [NowRequest, NowResponse];
+  restoreProgress: [{ topicId: string }, RestoreProgress];
+}
+
+/** `timeMs` is that of the point once it is stored. Until then, `waitsFor` may give the reason. */
+export interface NowResponse {
+  readonly timeMs: number | null;
+  readonly waitsFor: string | null;
+}
+
+export interface TopicRestorePlan {
+  readonly timeMs: number;
+  readonly gaps: readonly string[];
+  readonly partitions: number;
+  readonly offsets: number;
+  readonly dataBytes: number;
+  readonly warnings: readonly string[];
+}
+
+/** The requests of `chronik backup` and `chronik restore`. */
+interface AdminExchanges {
+  now: [NowRequest, NowResponse];
+  restoreTopic: [RestoreTopicRequest, TopicRestorePlan];
+  restoreStatus: [{ name: string }, RestoreProgress & { isDone: boolean }];
+}
+
+type RequestIn<Exchanges> = {
+  [Kind in keyof Exchanges]: Exchanges[Kind] extends [infer Request, unknown] ? { kind: Kind } & Request : never;
+}[keyof Exchanges];
+
+export type PeerRequest = RequestIn<PeerExchanges>;
+export type AdminRequest = RequestIn<AdminExchanges>;
+export type ResponseTo<Request extends PeerRequest | AdminRequest> = (PeerExchanges &
+  AdminExchanges)[Request["kind"]][1];
+
+/** Adds a partition to an order-independent digest of leader epochs. */
+export function withEpoch(digest: number, key: { topicId: string; partition: number }, leaderEpoch: number): number {
+  let hash = Number.parseInt(key.topicId.slice(0, 8), 16);
+  for (const word of [key.partition, leaderEpoch, 0]) hash = Math.imul((hash ^ (hash >>> 15)) + word, 0x9e3779b1);
+  return (digest + (hash >>> 0) + 1) % 2 ** 48;
+}

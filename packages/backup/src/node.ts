@@ -1,0 +1,102 @@
+/** What the parts of one node's backup service share. */
+import type { BackupHost, MetadataImage } from "@chronik/broker/internal";
+import { errorCodes } from "@chronik/kafka-protocol";
+import { Bucket, type BucketStats } from "./bucket/bucket.ts";
+import { clusterDirectory, headOf, type PointName } from "./bucket/catalog.ts";
+import { Point } from "./bucket/point.ts";
+import { BackupError, rejected, unavailable } from "./error.ts";
+import type { Failure, PeerRequest, ResponseTo } from "./messages.ts";
+import type { ObjectStore } from "./ports.ts";
+import type { BackupSettings } from "./settings.ts";
+import { type Task, wait } from "./task.ts";
+
+/** Every peer request is answered at once, so a longer wait means that the node is unresponsive. */
+const PEER_TIMEOUT_MS = 2000;
+const PROPOSAL_TIMEOUT_MS = 10_000;
+
+export interface BackupNodeInit {
+  readonly host: BackupHost;
+  readonly store: ObjectStore;
+  readonly settings: BackupSettings;
+  /** Handles a request that the node sends to itself. */
+  readonly handle: (request: PeerRequest) => object;
+  /** Called with an error that is not a {@link BackupError}. */
+  readonly onBug: (error: Error) => void;
+}
+
+export class BackupNode {
+  readonly host: BackupHost;
+  readonly settings: BackupSettings;
+  readonly stats: BucketStats = { uploadedBytes: 0, failedRequests: 0 };
+  readonly #init: BackupNodeInit;
+  #cached: { readonly object: string; readonly point: Point } | null = null;
+
+  constructor(init: BackupNodeInit) {
+    this.host = init.host;
+    this.settings = init.settings;
+    this.#init = init;
+  }
+
+  get directory(): string {
+    return clusterDirectory(this.host.clusterId, this.host.image());
+  }
+
+  get bucket(): Bucket {
+    return new Bucket(this.#init.store, this.directory, this.settings.requestTimeoutMs, this.stats);
+  }
+
+  get head(): PointName | null {
+    return headOf(this.host.image(), this.directory);
+  }
+
+  /** Reads a point. The last one is cached. */
+  *point(object: string): Task<Point> {
+    if (this.#cached?.object === object) return this.#cached.point;
+    const point = yield* Point.read(this.bucket, object);
+    this.#cached = { object, point };
+    return point;
+  }
+
+  /** Throws if the node does not respond, or responds with an error. */
+  *ask<Request extends PeerRequest>(node: number, request: Request): Task<ResponseTo<Request>> {
+    const response = node === this.host.nodeId ? this.#init.handle(request) : yield* this.#askOther(node, request);
+    if (!("error" in response)) return response as ResponseTo<Request>;
+    const { error, isTransient } = response as Failure;
+    throw (isTransient ? unavailable : rejected)(request.kind === "now" ? error : `node ${node}: ${error}`);
+  }
+
+  *propose(command: Parameters<BackupHost["propose"]>[0]): Task {
+    yield* wait((done) =>
+      this.host.propose(command, { timeoutMs: PROPOSAL_TIMEOUT_MS }, ({ error, message }) =>
+        done(error === 0 ? undefined : (error === errorCodes.REQUEST_TIMED_OUT ? unavailable : rejected)(`${message}`)),
+      ),
+    );
+  }
+
+  /** Returns once the image has everything that was committed before the call. */
+  syncMetadata(): Task {
+    return wait((done) => this.host.syncMetadata((ok) => done(ok ? undefined : unavailable("no controller is known"))));
+  }
+
+  /** Returns the message of a task's error. A bug is also reported, and the task is retried like after any failure. */
+  describe(error: Error): string {
+    if (!(error instanceof BackupError)) this.#init.onBug(error);
+    return error.message;
+  }
+
+  #askOther(node: number, request: PeerRequest): Task<object> {
+    return wait<object>((done) =>
+      this.host.ask(node, JSON.stringify(request), PEER_TIMEOUT_MS, (response) =>
+        done(
+          typeof response === "string"
+            ? JSON.parse(response)
+            : { error: `no response (${response.message})`, isTransient: true },
+        ),
+      ),
+    );
+  }
+}
+
+export function liveNodes({ nodes }: MetadataImage): number[] {
+  return [...nodes.values()].filter(({ fenced }) => !fenced).map(({ nodeId }) => nodeId);
+}

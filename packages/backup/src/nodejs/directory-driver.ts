@@ -1,0 +1,95 @@
+import { randomUUID } from "node:crypto";
+import * as fs from "node:fs";
+import { dirname, join } from "node:path";
+import { createDurableDirectory, nodeDisk } from "@chronik/wal/node";
+import type { ListPage } from "../ports.ts";
+import type { Driver } from "./driver.ts";
+
+/** Holds the files that are being written. Listings omit it. */
+const INCOMING = ".incoming";
+/** A file that has been incoming for this long belongs to a process that was killed. */
+const ABANDONED_MS = 24 * 3_600_000;
+
+/**
+ * Stores each object as a file, which is synced and then renamed. Only the owner and the group can read the files.
+ *
+ * All calls are synchronous. Asynchronous ones would share the process's thread pool with the journal, so a file system
+ * that hangs would stop producers.
+ */
+export function directoryDriver(root: string): Driver {
+  let hasCleaned = false;
+  return {
+    async put(key, chunks) {
+      const [incoming, path] = [join(root, INCOMING), join(root, key)];
+      for (const directory of [incoming, dirname(path)]) createDurableDirectory(directory);
+      if (!hasCleaned) removeAbandoned(incoming);
+      hasCleaned = true;
+      const temporary = join(incoming, randomUUID());
+      try {
+        withFile(fs.openSync(temporary, "wx", 0o640), (fd) => {
+          for (const chunk of chunks) fs.writeFileSync(fd, chunk);
+          fs.fdatasyncSync(fd);
+        });
+        fs.renameSync(temporary, path);
+      } finally {
+        fs.rmSync(temporary, { force: true });
+      }
+      nodeDisk.syncFolderNow(dirname(path));
+      return null;
+    },
+    async get(key, range) {
+      const opened = unlessMissing(() => fs.openSync(join(root, key), "r"));
+      if (opened === null) return null;
+      return withFile(opened, (fd) => {
+        const { position, size } = range ?? { position: 0, size: fs.fstatSync(fd).size };
+        const bytes = Buffer.allocUnsafeSlow(size);
+        let filled = 0;
+        for (let count = 1; count > 0 && filled < size; filled += count) {
+          count = fs.readSync(fd, bytes, filled, size - filled, position + filled);
+        }
+        return bytes.subarray(0, filled);
+      });
+    },
+    list: async (directory, page) => listFiles(root, directory, page, []),
+    async delete(key) {
+      fs.rmSync(join(root, key), { force: true });
+      return null;
+    },
+  };
+}
+
+function listFiles(root: string, directory: string, page: ListPage, keys: string[]): string[] {
+  const entries = unlessMissing(() => fs.readdirSync(join(root, directory), { withFileTypes: true })) ?? [];
+  const own = entries.filter(({ name }) => name !== INCOMING && name !== "lost+found");
+  for (const key of own.map((entry) => `${directory}${entry.name}${entry.isDirectory() ? "/" : ""}`).sort()) {
+    if (keys.length === page.limit) break;
+    if (!key.endsWith("/") && key > page.after) keys.push(key);
+    if (key.endsWith("/") && (key > page.after || page.after.startsWith(key))) listFiles(root, key, page, keys);
+  }
+  return keys;
+}
+
+function withFile<Result>(fd: number, use: (fd: number) => Result): Result {
+  try {
+    return use(fd);
+  } finally {
+    fs.closeSync(fd);
+  }
+}
+
+function unlessMissing<Result>(read: () => Result): Result | null {
+  try {
+    return read();
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === "ENOENT") return null;
+    throw error;
+  }
+}
+
+function removeAbandoned(directory: string): void {
+  for (const name of fs.readdirSync(directory)) {
+    const file = fs.statSync(join(directory, name), { throwIfNoEntry: false });
+    if (file !== undefined && Date.now() - file.mtimeMs > ABANDONED_MS)
+      fs.rmSync(join(directory, name), { force: true });
+  }
+}

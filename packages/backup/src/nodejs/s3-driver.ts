@@ -1,0 +1,105 @@
+import type { Readable } from "node:stream";
+import {
+  DeleteObjectCommand,
+  GetObjectCommand,
+  ListObjectsV2Command,
+  PutObjectCommand,
+  S3Client,
+} from "@aws-sdk/client-s3";
+import type { Driver } from "./driver.ts";
+import type { StoreLocation } from "./store-url.ts";
+
+const HTTP_PARTIAL_CONTENT = 206;
+const HTTP_RANGE_NOT_SATISFIABLE = 416;
+
+/** Uses AWS's SDK, which finds credentials in variables, files and roles, and retries transient errors. */
+export async function s3Driver(location: Extract<StoreLocation, { kind: "s3" }>): Promise<Driver> {
+  const { bucket: Bucket, prefix } = location;
+  const client = await createClient(location);
+  const driver: Driver = {
+    async put(key, chunks, abortSignal) {
+      const Body = Buffer.concat(chunks);
+      await client.send(new PutObjectCommand({ Bucket, Key: prefix + key, Body }), { abortSignal });
+      return null;
+    },
+    async get(key, range, abortSignal) {
+      const Range = range === null ? undefined : `bytes=${range.position}-${range.position + range.size - 1}`;
+      try {
+        const response = await client.send(new GetObjectCommand({ Bucket, Key: prefix + key, Range }), { abortSignal });
+        const bytes = await readBody(response.Body as Readable, response.ContentLength);
+        const isWhole = response.$metadata.httpStatusCode !== HTTP_PARTIAL_CONTENT && !response.ContentRange;
+        // Some servers ignore the range.
+        return range !== null && isWhole && bytes.length > range.size
+          ? bytes.subarray(range.position, range.position + range.size)
+          : bytes;
+      } catch (error) {
+        const { name, $metadata } = error as SdkError;
+        if (name === "NoSuchKey") return null;
+        if ($metadata?.httpStatusCode === HTTP_RANGE_NOT_SATISFIABLE) return new Uint8Array(0);
+        throw error;
+      }
+    },
+    async list(directory, { after, limit }, abortSignal) {
+      const StartAfter = after > directory ? prefix + after : undefined;
+      const query = { Bucket, Prefix: prefix + directory, StartAfter, MaxKeys: limit };
+      for (let ContinuationToken: string | undefined; ; ) {
+        const page = await client.send(new ListObjectsV2Command({ ...query, ContinuationToken }), { abortSignal });
+        const keys = (page.Contents ?? []).map(({ Key }) => Key!.slice(prefix.length)).filter((key) => key > after);
+        ContinuationToken = page.NextContinuationToken;
+        if (keys.length > 0 || ContinuationToken === undefined || !page.IsTruncated) return keys;
+      }
+    },
+    async delete(key, _unused, abortSignal) {
+      await client.send(new DeleteObjectCommand({ Bucket, Key: prefix + key }), { abortSignal });
+      return null;
+    },
+  };
+  const explained =
+    <Arguments extends unknown[], Value>(operation: (...all: Arguments) => Promise<Value>) =>
+    (...all: Arguments) =>
+      operation(...all).catch((error: SdkError) => Promise.reject(new Error(explain(error))));
+  const { put, get, list, delete: remove } = driver;
+  return { put: explained(put), get: explained(get), list: explained(list), delete: explained(remove) };
+}
+
+async function createClient({ endpoint, region }: Extract<StoreLocation, { kind: "s3" }>): Promise<S3Client> {
+  const hasEndpoint = (endpoint ?? process.env.AWS_ENDPOINT_URL_S3 ?? process.env.AWS_ENDPOINT_URL) !== undefined;
+  // Without a region, the SDK rejects requests. S3 redirects them, and other servers accept this one.
+  const configured = region ?? (await new S3Client({}).config.region().catch(() => "us-east-1"));
+  return new S3Client({
+    ...{ region: configured, followRegionRedirects: true, forcePathStyle: hasEndpoint },
+    ...(endpoint !== undefined && { endpoint }),
+    // Many servers reject the SDK's optional checksums. The signature covers a hash of the body instead.
+    requestChecksumCalculation: "WHEN_REQUIRED",
+    responseChecksumValidation: "WHEN_REQUIRED",
+    expectContinueHeader: false,
+  });
+}
+
+async function readBody(body: Readable, sizeBytes: number | undefined): Promise<Uint8Array> {
+  if (sizeBytes === undefined) return new Uint8Array(Buffer.concat(await body.toArray()));
+  const bytes = Buffer.allocUnsafeSlow(sizeBytes);
+  let filled = 0;
+  for await (const chunk of body) filled += (chunk as Buffer).copy(bytes, filled);
+  return bytes.subarray(0, filled);
+}
+
+type SdkError = Error & { readonly code?: string; readonly $metadata?: { readonly httpStatusCode?: number } };
+
+const ADVICE: Readonly<Record<string, string>> = {
+  AccessDenied: "allow s3:GetObject, s3:PutObject, s3:DeleteObject and s3:ListBucket",
+  InvalidAccessKeyId: "check the access key",
+  NoSuchBucket: "create the bucket",
+  SignatureDoesNotMatch: "check the secret key",
+};
+
+/** Uses only the kind of a server's or a credential provider's error, because its text may repeat a key or a token. */
+function explain({ name, code, message, $metadata }: SdkError): string {
+  if (name === "CredentialsProviderError") {
+    return "no AWS credentials were found; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or use a profile or a role";
+  }
+  const status = $metadata?.httpStatusCode;
+  if (status === undefined) return code === undefined ? name : message || code;
+  const kind = /^\w{1,64}$/.test(name) ? name : "an error";
+  return `the server responded with ${kind} (HTTP ${status})${Object.hasOwn(ADVICE, name) ? `; ${ADVICE[name]}` : ""}`;
+}

@@ -1,0 +1,106 @@
+import { Worker } from "node:worker_threads";
+import type { Abort, ByteRange, ListPage, ObjectStore } from "../ports.ts";
+import type { Driver, FromThread, ToThread } from "./driver.ts";
+import type { StoreLocation } from "./store-url.ts";
+
+/** Bounds the memory that requests hold while the thread is blocked, for example by a network file system. */
+const UNANSWERED_BYTES_MAX = 256 * 1024 * 1024;
+/** What a request without a body counts for. */
+const REQUEST_BYTES = 16 * 1024;
+
+interface Request {
+  /** Null once it is aborted. */
+  done: ((result: never) => void) | null;
+  readonly bytes: number;
+}
+
+/** An object store that runs on a worker thread. The thread starts on first use, and again after it has failed. */
+export class ThreadStore implements ObjectStore {
+  readonly url: string;
+  readonly parameters: string;
+  readonly #location: StoreLocation;
+  readonly #requests = new Map<number, Request>();
+  #worker: Worker | null = null;
+  #nextId = 0;
+  #unansweredBytes = 0;
+
+  constructor(location: StoreLocation) {
+    this.url = location.url;
+    const { endpoint, region } = location.kind === "s3" ? location : {};
+    const pairs = [endpoint && `endpoint=${endpoint}`, region && `region=${region}`].filter((pair) => pair);
+    this.parameters = pairs.length === 0 ? "" : `?${pairs.join("&")}`;
+    this.#location = location;
+  }
+
+  put(key: string, chunks: readonly Uint8Array[], done: (error: Error | null) => void): Abort {
+    return this.#send({ operation: "put", key, argument: chunks }, done, chunks);
+  }
+
+  get(key: string, range: ByteRange | null, done: (result: Uint8Array | null | Error) => void): Abort {
+    return this.#send({ operation: "get", key, argument: range }, done);
+  }
+
+  list(directory: string, page: ListPage, done: (result: readonly string[] | Error) => void): Abort {
+    return this.#send({ operation: "list", key: directory, argument: page }, done);
+  }
+
+  delete(key: string, done: (error: Error | null) => void): Abort {
+    return this.#send({ operation: "delete", key, argument: null }, done);
+  }
+
+  /** Ends the thread without waiting for it, because it may be blocked. Requests in flight never complete. */
+  close(): void {
+    void this.#worker?.terminate();
+    this.#worker = null;
+    this.#requests.clear();
+  }
+
+  #send(
+    message: { readonly operation: keyof Driver; readonly key: string; readonly argument: unknown },
+    done: (result: never) => void,
+    chunks: readonly Uint8Array[] = [],
+  ): Abort {
+    if (this.#unansweredBytes > UNANSWERED_BYTES_MAX) {
+      const immediate = setImmediate(() => done(new Error("earlier requests have not completed") as never));
+      return () => clearImmediate(immediate);
+    }
+    const id = this.#nextId++;
+    const request: Request = { done, bytes: chunks.reduce((sum, { length }) => sum + length, REQUEST_BYTES) };
+    this.#worker ??= this.#start();
+    this.#requests.set(id, request);
+    this.#unansweredBytes += request.bytes;
+    const buffers = chunks.map(({ buffer }) => buffer as ArrayBuffer);
+    this.#worker.postMessage({ id, ...message } satisfies ToThread, buffers);
+    return () => {
+      request.done = null;
+      this.#worker?.postMessage({ id, operation: "abort" } satisfies ToThread);
+    };
+  }
+
+  #start(): Worker {
+    const worker = new Worker(new URL("./object-store-worker.cjs", import.meta.url), {
+      workerData: this.#location,
+      // Otherwise the SDK prints a warning about the end of its support for Node.js 20.
+      env: { ...process.env, AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED: "true" },
+    });
+    worker.on("message", (response: FromThread) => {
+      this.#complete(response.id, "error" in response ? new Error(response.error) : response.value);
+    });
+    worker.on("error", (error: Error) => {
+      if (this.#worker !== worker) return;
+      this.#worker = null;
+      for (const id of [...this.#requests.keys()]) this.#complete(id, new Error(`its thread failed: ${error.message}`));
+    });
+    // The deadline of a request keeps the process alive.
+    worker.unref();
+    return worker;
+  }
+
+  #complete(id: number, result: unknown): void {
+    const request = this.#requests.get(id);
+    if (request === undefined) return;
+    this.#requests.delete(id);
+    this.#unansweredBytes -= request.bytes;
+    request.done?.(result as never);
+  }
+}

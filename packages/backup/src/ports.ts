@@ -1,0 +1,36 @@
+/** Aborts a request whose result is no longer needed. A write may still take effect. */
+export type Abort = () => void;
+
+/**
+ * A bucket or a directory. Keys are relative to its URL, and consist of names that are separated by `/`. Each method
+ * calls `done` at most once, asynchronously. The caller enforces a deadline. Errors must not contain credentials.
+ */
+export interface ObjectStore {
+  /** For messages. It has no final slash, and contains no credentials. */
+  readonly url: string;
+  /** What follows a path in the store's URL: empty, or a query that begins with `?`. Default: empty. */
+  readonly parameters?: string;
+  /** Stores an object atomically and durably. Takes ownership of the chunks, none of which may share its buffer. */
+  put(key: string, chunks: readonly Uint8Array[], done: (error: Error | null) => void): Abort;
+  /** Reads an object, or a range of it. The result is null if the object does not exist. */
+  get(key: string, range: ByteRange | null, done: (result: Uint8Array | null | Error) => void): Abort;
+  /**
+   * Lists the keys below a directory that are greater than `after`, in ascending order. It returns at most `limit`, and
+   * none only if there are no more.
+   *
+   * @param directory Empty, or ends with `/`.
+   */
+  list(directory: string, page: ListPage, done: (result: readonly string[] | Error) => void): Abort;
+  /** Succeeds if the object does not exist. */
+  delete(key: string, done: (error: Error | null) => void): Abort;
+}
+
+export interface ByteRange {
+  readonly position: number;
+  readonly size: number;
+}
+
+export interface ListPage {
+  readonly after: string;
+  readonly limit: number;
+}

@@ -1,0 +1,129 @@
+import {
+  ALL_NODES,
+  isProtectedByDefault,
+  type MetadataImage,
+  NODE_SYNONYMS,
+  SCHEMAS_TOPIC,
+  TOPIC_CONFIGS,
+  type TopicImage,
+  topicNamed,
+} from "@chronik/broker/internal";
+import type { Bucket } from "../bucket/bucket.ts";
+import { choosePoint, listPoints, type PointChoice, type PointName } from "../bucket/catalog.ts";
+import { type Chain, dataBytesOf } from "../bucket/chain.ts";
+import { chainKey, Point } from "../bucket/point.ts";
+import { BackupError, hasCode, rejected } from "../error.ts";
+import { attempt, type Task } from "../task.ts";
+
+export interface RestoreChoice extends PointChoice {
+  /** The topics to restore, in addition to the internal ones and `_schemas`. Default: all. */
+  readonly topics?: readonly string[] | undefined;
+  /** The object of a point that was chosen earlier. */
+  readonly object?: string | undefined;
+}
+
+export interface RestorePlan {
+  readonly bucket: Bucket;
+  readonly name: PointName;
+  readonly point: Point;
+  /** Has only the chosen topics. */
+  readonly image: MetadataImage;
+  readonly topics: readonly TopicImage[];
+  /** The topics that were themselves being restored. They are left out. */
+  readonly unfinished: readonly string[];
+  /** Partial points that are newer, and within the requested time. */
+  readonly skipped: readonly PointName[];
+}
+
+/** Chooses a point and reads its metadata. */
+export function* planRestore(bucket: Bucket, choice: RestoreChoice): Task<RestorePlan> {
+  const points = yield* listPoints(bucket);
+  const name = choice.object === undefined ? choosePoint(points, choice) : findPoint(points, choice.object);
+  const point = yield* Point.read(bucket, name.object);
+  const stored = yield* point.image(bucket);
+  const unknown = choice.topics?.find((topic) => topicNamed(stored, topic) === undefined);
+  if (unknown !== undefined) throw rejected(`the restore point has no topic ${unknown}`);
+  const all = [...stored.topics.values()].sort((one, other) => (one.name < other.name ? -1 : 1));
+  const wanted = all.filter((topic) => isProtectedByDefault(topic) || (choice.topics?.includes(topic.name) ?? true));
+  const topics = wanted.filter(({ restore }) => restore === undefined);
+  const latest = points.at(-1) === name ? stored : yield* latestImage(bucket, points.at(-1)!);
+  const image = withCounters(withOnly(stored, topics), latest ?? stored, point);
+  const unfinished = wanted.filter(({ restore }) => restore !== undefined).map((topic) => topic.name);
+  const skipped = points.filter(({ round, timeMs }) => round > name.round && timeMs <= (choice.atMs ?? timeMs));
+  return { bucket, name, point, image, topics, unfinished, skipped };
+}
+
+function findPoint(points: readonly PointName[], object: string): PointName {
+  const found = points.find((point) => point.object === object);
+  if (found === undefined) throw rejected("the restore point has expired; remove the directory, and start again");
+  return found;
+}
+
+/** Returns null if the point is damaged, which may be why an earlier one is restored. */
+function* latestImage(bucket: Bucket, { object }: PointName): Task<MetadataImage | null> {
+  const point = yield* attempt(Point.read(bucket, object));
+  const image = point instanceof BackupError ? point : yield* attempt(point.image(bucket));
+  if (hasCode(image, "STORE_FAILED")) throw image;
+  return image instanceof BackupError ? null : image;
+}
+
+function withOnly(image: MetadataImage, topics: readonly TopicImage[]): MetadataImage {
+  const kept = new Set(topics);
+  let { topics: byId, topicIdByName, topicNameByMetricName } = image;
+  for (const topic of image.topics.values()) {
+    if (kept.has(topic)) continue;
+    byId = byId.without(topic.topicId);
+    topicIdByName = topicIdByName.without(topic.name);
+  }
+  for (const [metricName, name] of image.topicNameByMetricName) {
+    if (!topicIdByName.has(name)) topicNameByMetricName = topicNameByMetricName.without(metricName);
+  }
+  return { ...image, topics: byId, topicIdByName, topicNameByMetricName };
+}
+
+/** Takes the counters of the latest point, so that no id that was issued after the restored one is issued again. */
+function withCounters(image: MetadataImage, latest: MetadataImage, { header }: Point): MetadataImage {
+  const ids = [image.highestSchemaId, latest.highestSchemaId].filter((id) => id !== undefined);
+  // The built-in registry may have issued its first ids after the last point.
+  if (header.hasSchemaRegistry && topicNamed(latest, SCHEMAS_TOPIC) === undefined) ids.push(0);
+  return {
+    ...image,
+    nextProducerId: Math.max(image.nextProducerId, latest.nextProducerId),
+    ...(ids.length > 0 && { highestSchemaId: Math.max(...ids) }),
+  };
+}
+
+export function chainsOf(point: Point, { topicId, partitions }: TopicImage): Chain[] {
+  return partitions.map(({ partition }) => point.chain(chainKey({ topicId, partition })));
+}
+
+export function describeTopic(point: Point, topic: TopicImage): Record<"partitions" | "offsets" | "dataBytes", number> {
+  const chains = chainsOf(point, topic);
+  return {
+    partitions: chains.length,
+    offsets: chains.reduce((sum, { startOffset, endOffset }) => sum + endOffset - startOffset, 0),
+    dataBytes: chains.reduce((sum, { spans }) => sum + dataBytesOf(spans), 0),
+  };
+}
+
+/** The value that a configuration of a topic had in the original cluster. */
+export function configOf(
+  { point, image }: Pick<RestorePlan, "point" | "image">,
+  topic: TopicImage,
+  name: keyof typeof NODE_SYNONYMS,
+): string {
+  const synonym = NODE_SYNONYMS[name];
+  const inherited = image.nodeConfigs.get(ALL_NODES)?.get(synonym) ?? point.header.topicDefaults[synonym];
+  return topic.configs.get(name) ?? inherited ?? TOPIC_CONFIGS[name].default;
+}
+
+/** Names the topics in which retention would delete restored records at once. */
+export function expiryWarnings(plan: Pick<RestorePlan, "point" | "image" | "topics">, nowMs: number): string[] {
+  return plan.topics.flatMap((topic) => {
+    const retentionMs = Number(configOf(plan, topic, "retention.ms"));
+    const expires = retentionMs >= 0 && configOf(plan, topic, "cleanup.policy").includes("delete");
+    const isOld = ({ spans }: Chain) => spans.length > 0 && spans[0]!.maxTimestamp < nowMs - retentionMs;
+    if (isProtectedByDefault(topic) || !expires || !chainsOf(plan.point, topic).some(isOld)) return [];
+    return `topic ${topic.name} has records older than its retention.ms=${retentionMs}, which retention will delete`;
+  });
+}

@@ -1,0 +1,54 @@
+import type { Clock } from "@chronik/broker";
+import { ALL_NODES } from "@chronik/broker/internal";
+import { AdoptedMetadata, type AdoptingNode } from "@chronik/broker/recovery";
+import type { Disk, JournalOptions } from "@chronik/wal";
+import { DirectoryNames } from "@chronik/wal/internal";
+import { mapTasks, type Task, wait } from "../task.ts";
+import { LogRestore } from "./log-restore.ts";
+import { chainsOf, configOf, type RestorePlan } from "./plan.ts";
+
+const PARTITIONS_AT_ONCE = 8;
+/** Retention deletes whole segments, so restored ones are not as large as they may be. */
+const SEGMENT_BYTES_MAX = 128 * 1024 * 1024;
+/** What the last step writes. It is repeated after an interruption. */
+const LAST_FILES = ["raft", "journal", "checkpoint", "checkpoint.next"];
+
+export interface RestoreTarget {
+  readonly disk: Disk;
+  /** Is empty, or holds an interrupted restore of the same plan. The caller locks it and gives it its identity. */
+  readonly dataDir: string;
+  readonly node: AdoptingNode;
+  readonly clock: Clock;
+  /** Makes all files in the directory durable. */
+  readonly sync: (done: (error: Error | null) => void) => void;
+  readonly journal?: Partial<JournalOptions> | undefined;
+  readonly onRestored?: (bytes: number) => void;
+}
+
+/** Writes the data directory of a single-node cluster. It only reads the backup. */
+export function* restoreCluster(plan: RestorePlan, target: RestoreTarget): Task {
+  const { bucket, point, image } = plan;
+  const { disk, dataDir, clock, journal, onRestored = () => {} } = target;
+  for (const name of LAST_FILES) disk.remove(`${dataDir}/${name}`);
+  // The directory may be case-insensitive.
+  const names = new DirectoryNames(true);
+  let stream = 0;
+  const restores = plan.topics.flatMap((topic) => {
+    const segmentBytes = Math.min(SEGMENT_BYTES_MAX, Number(configOf(plan, topic, "segment.bytes")));
+    return chainsOf(point, topic).map((chain, partition) => {
+      const folderName = names.choose({ topic: topic.name, partition }, ++stream);
+      const identity = { topicId: topic.topicId, topic: topic.name, partition, ...(folderName && { folderName }) };
+      names.add(identity);
+      return { bucket, chain, identity, disk, dataDir, segmentBytes, nowMs: plan.name.timeMs, onRestored };
+    });
+  });
+  const logs = yield* mapTasks(restores, PARTITIONS_AT_ONCE, (init) => new LogRestore(init).run());
+  yield* wait<null>((done) => target.sync(done));
+  const metadata = new AdoptedMetadata(target.node);
+  metadata.restore(image);
+  // Otherwise a node without the original's configuration file could delete what the original retained.
+  for (const [name, value] of Object.entries(point.header.topicDefaults)) {
+    if (!image.nodeConfigs.get(ALL_NODES)?.has(name)) metadata.setNodeConfig("all", name, value);
+  }
+  yield* wait<null>((done, { timers }) => metadata.complete({ disk, dataDir, timers, clock, journal }, logs, done));
+}

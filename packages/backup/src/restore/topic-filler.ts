@@ -1,0 +1,100 @@
+/**
+ * Appends the backup of a partition to its new leader, at the original offsets. The batches lose their producers, and
+ * those of aborted transactions their records, because no coordinator of this cluster knows the transactions any more.
+ *
+ * The result depends only on the source, so any leader can continue at its log end.
+ */
+import type { Partition } from "@chronik/broker/internal";
+import { errorCodes, isControlBatch, isTransactionalBatch, NO_PRODUCER_ID } from "@chronik/kafka-protocol";
+import { removeProducer } from "@chronik/kafka-protocol/internal";
+import type { Bucket } from "../bucket/bucket.ts";
+import type { Abort, Chain } from "../bucket/chain.ts";
+import { type Batch, ChainReader, endOffsetOf, filler } from "../bucket/chain-reader.ts";
+import { TransactionScan } from "../bucket/transactions.ts";
+import { type BackupError, rejected } from "../error.ts";
+import { type Task, wait } from "../task.ts";
+
+/** Limits of what is appended before its commit is awaited. */
+const PORTION = { bytes: 1024 * 1024, batches: 500 };
+/** The largest range that one batch can cover. */
+const OFFSETS_PER_BATCH_MAX = 2 ** 31 - 1;
+const NO_DEADLINE = { acks: "all", deadlineMs: Number.POSITIVE_INFINITY } as const;
+
+export interface FillSource {
+  readonly bucket: Bucket;
+  readonly chain: Chain;
+  /** See `TopicSource.committed`. */
+  readonly committed: readonly number[];
+  readonly onRestored: (bytes: number) => void;
+}
+
+/** Throws if the store fails or the leader rejects a batch. The caller may retry. */
+export function* fillPartition(partition: Partition, { bucket, chain, committed, onRestored }: FillSource): Task {
+  const { replica, leadingEpoch } = partition;
+  const unfinished = chain.open
+    .filter(([producerId]) => !committed.includes(producerId))
+    .map(([producerId, firstOffset]): Abort => [producerId, firstOffset, chain.endOffset]);
+  const reader = new ChainReader(bucket, chain, Math.max(replica.logEndOffset, chain.startOffset));
+  for (let next = yield* reader.next(); next !== null; next = yield* reader.next()) {
+    const { span, batches } = next;
+    const scan = new TransactionScan();
+    for (const { header, bytes } of batches) scan.add(header, bytes);
+    const aborts = [...scan.aborts, ...span.aborts, ...unfinished];
+    yield* skipTo(partition, batches[0]!.header.baseOffset);
+    yield* append(partition, batches.map(withoutProducers(aborts)));
+    onRestored(span.dataBytes);
+  }
+  yield* skipTo(partition, chain.endOffset);
+  yield* wait((done) => partition.whenCommitted(leadingEpoch!, (error) => done(failure(error))));
+  if (chain.startOffset === 0) return;
+  yield* wait((done) =>
+    partition.logStart.deleteRecords({
+      ...NO_DEADLINE,
+      offset: chain.startOffset,
+      done: (code) => done(failure(code)),
+    }),
+  );
+}
+
+function withoutProducers(aborts: readonly Abort[]): (batch: Batch) => Batch {
+  const byProducer = new Map<number, Abort[]>();
+  for (const abort of aborts) byProducer.set(abort[0], [...(byProducer.get(abort[0]) ?? []), abort]);
+  return ({ header, bytes }) => {
+    const { attributes, baseOffset, producerId, recordsCount } = header;
+    const own = isTransactionalBatch(attributes) ? byProducer.get(producerId) : undefined;
+    const isAborted = own?.some(([, first, last]) => first <= baseOffset && baseOffset <= last) === true;
+    if (isAborted || isControlBatch(attributes) || recordsCount === 0)
+      return filler(baseOffset, endOffsetOf(header), 0);
+    if (producerId !== NO_PRODUCER_ID) removeProducer(bytes);
+    return { header, bytes };
+  };
+}
+
+/** Covers the offsets that were deleted before the point. */
+function* skipTo(partition: Partition, offset: number): Task {
+  for (let end = partition.replica.logEndOffset; end < offset; end = partition.replica.logEndOffset) {
+    yield* append(partition, [filler(end, Math.min(offset, end + OFFSETS_PER_BATCH_MAX), 0)]);
+  }
+}
+
+function* append(partition: Partition, batches: readonly Batch[]): Task {
+  for (let at = 0; at < batches.length; ) {
+    for (let bytes = 0, count = 0; at < batches.length && bytes < PORTION.bytes && count < PORTION.batches; count++) {
+      const { header, bytes: batch } = batches[at++]!;
+      if (header.baseOffset !== partition.replica.logEndOffset) throw rejected("the log has changed");
+      const producer = { producerId: NO_PRODUCER_ID, producerEpoch: -1, baseSequence: -1, origin: "restore" } as const;
+      const { maxTimestamp, lastOffsetDelta } = header;
+      const appended = { bytes: batch, recordCount: lastOffsetDelta + 1, maxTimestamp, ...producer };
+      const outcome = partition.append(appended, NO_DEADLINE, () => {});
+      if (outcome.kind === "refused") throw failure(outcome.error);
+      bytes += batch.length;
+    }
+    yield* wait((done) => partition.whenCommitted(partition.leadingEpoch!, (error) => done(failure(error))));
+  }
+}
+
+function failure(code: number): BackupError | undefined {
+  if (code === errorCodes.NONE) return undefined;
+  const name = Object.entries(errorCodes).find(([, known]) => known === code)?.[0];
+  return rejected(`the partition rejects records (${name})`);
+}

@@ -1,0 +1,132 @@
+import { command, type Finding, type Partition, problem, type TopicImage } from "@chronik/broker/internal";
+import { chainKey, Point } from "../bucket/point.ts";
+import { BackupError } from "../error.ts";
+import type { RestoreProgress } from "../messages.ts";
+import { type BackupNode, liveNodes } from "../node.ts";
+import { attempt, mapTasks, Scope, sleep, type Task } from "../task.ts";
+import { fillPartition } from "./topic-filler.ts";
+import { sourceOf } from "./topic-source.ts";
+
+const POLL_MS = 200;
+const RETRY_MS = 2000;
+const PARTITIONS_AT_ONCE = 4;
+
+/** This node's work on one topic. */
+interface Work {
+  readonly scope: Scope;
+  /** The leader epoch in which each partition was completed. */
+  readonly finished: Map<Partition, number>;
+  restoredBytes: number;
+  problem: string | null;
+}
+
+/** Fills the partitions that this node leads of the topics being restored. The controller opens a complete topic. */
+export class TopicRestorer {
+  readonly #node: BackupNode;
+  readonly #work = new Map<string, Work>();
+
+  constructor(node: BackupNode) {
+    this.#node = node;
+  }
+
+  /** Call this with every topic that is created or changed, and with the id of every deleted one. */
+  topicChanged(topicId: string): void {
+    const { host } = this.#node;
+    const topic = host.image().topics.get(topicId);
+    if (topic?.restore === undefined) {
+      this.#work.get(topicId)?.scope.close();
+      this.#work.delete(topicId);
+    } else if (!this.#work.has(topicId)) {
+      const work: Work = { scope: new Scope(host.ports.timers), finished: new Map(), restoredBytes: 0, problem: null };
+      this.#work.set(topicId, work);
+      for (const task of [this.#fill(topic, work), this.#finish(topicId)]) {
+        work.scope.run(task, (error) => error instanceof Error && this.#node.describe(error));
+      }
+    }
+  }
+
+  stop(): void {
+    for (const { scope } of this.#work.values()) scope.close();
+  }
+
+  localProgress(topicId: string): RestoreProgress {
+    const {
+      finished = new Map<Partition, number>(),
+      restoredBytes = 0,
+      problem = null,
+    } = this.#work.get(topicId) ?? {};
+    const current = [...finished].filter(([partition, epoch]) => partition.leadingEpoch === epoch);
+    return { finished: current.map(([{ key }]) => key.partition), restoredBytes, problem };
+  }
+
+  *progress(topicId: string): Task<RestoreProgress> {
+    const node = this.#node;
+    const nodes = liveNodes(node.host.image());
+    const results = yield* mapTasks(nodes, nodes.length, (id) =>
+      attempt(node.ask(id, { kind: "restoreProgress", topicId })),
+    );
+    const all = results.map((result) =>
+      result instanceof BackupError ? { finished: [], restoredBytes: 0, problem: result.message } : result,
+    );
+    return {
+      finished: [...new Set(all.flatMap(({ finished }) => finished))],
+      restoredBytes: all.reduce((sum, { restoredBytes }) => sum + restoredBytes, 0),
+      problem: all.find((each) => each.problem !== null)?.problem ?? null,
+    };
+  }
+
+  *findings(): Iterable<Finding> {
+    const { host } = this.#node;
+    for (const [topicId, work] of this.#work) {
+      const topic = host.image().topics.get(topicId)?.name;
+      if (work.problem === null || topic === undefined) continue;
+      yield problem("stalledRestore", {
+        ...{ isLocal: true, topic, commands: [command("topics", "delete", topic)] },
+        message: `node ${host.nodeId} cannot restore topic ${topic}: ${work.problem}`,
+        advice: "the restore continues when the cause is resolved; to give up, delete the topic",
+      });
+    }
+  }
+
+  *#fill(topic: TopicImage, work: Work): Task {
+    const node = this.#node;
+    const { bucket } = node;
+    const { point: object, topicId, committed } = sourceOf(topic)!;
+    const onRestored = (bytes: number) => {
+      work.restoredBytes += bytes;
+      work.problem = null;
+    };
+    const isDue = (partition: Partition) =>
+      partition.leadingEpoch !== undefined && work.finished.get(partition) !== partition.leadingEpoch;
+    for (let point: Point | undefined; ; ) {
+      yield* sleep(work.problem === null ? POLL_MS : RETRY_MS);
+      const led = node.host.partitions().filter((each) => each.key.topicId === topic.topicId && isDue(each));
+      try {
+        if (led.length > 0) point ??= yield* Point.read(bucket, object);
+        yield* mapTasks(led, PARTITIONS_AT_ONCE, function* (partition) {
+          const { leadingEpoch, key } = partition;
+          if (leadingEpoch === undefined) return;
+          const chain = point!.chain(chainKey({ topicId, partition: key.partition }));
+          yield* fillPartition(partition, { bucket, chain, committed, onRestored });
+          work.finished.set(partition, leadingEpoch);
+        });
+        work.problem = null;
+      } catch (error) {
+        work.problem = node.describe(error as Error);
+      }
+    }
+  }
+
+  *#finish(topicId: string): Task {
+    const node = this.#node;
+    const { host } = node;
+    for (;;) {
+      yield* sleep(POLL_MS);
+      if (host.controllerId() !== host.nodeId) continue;
+      const { finished } = yield* this.progress(topicId);
+      if (finished.length !== host.image().topics.get(topicId)?.partitions.length) continue;
+      // If it fails, the next check proposes it again.
+      yield* attempt(node.propose({ kind: "finishRestore", topicId }));
+    }
+  }
+}

@@ -1,0 +1,151 @@
+/** Finds a topic in the cluster's backup, and creates the topic into which it is restored. */
+import {
+  isProtectedByDefault,
+  isTopicConfigName,
+  type MetadataImage,
+  scheduleTarget,
+  type TopicImage,
+  TRANSACTIONS_TOPIC,
+  topicNamed,
+} from "@chronik/broker/internal";
+import { type Decompression, decodeRecords, transactionLogKey, transactionLogValue } from "@chronik/kafka-protocol";
+import type { Bucket } from "../bucket/bucket.ts";
+import { choosePoint, listPoints, type PointName, timeText } from "../bucket/catalog.ts";
+import { ChainReader } from "../bucket/chain-reader.ts";
+import { chainKey, Point } from "../bucket/point.ts";
+import { rejected } from "../error.ts";
+import type { RestoreTopicRequest, TopicRestorePlan } from "../messages.ts";
+import type { BackupNode } from "../node.ts";
+import { nextTurn, type Task } from "../task.ts";
+import { chainsOf, describeTopic, expiryWarnings } from "./plan.ts";
+
+/** Kafka's status code of a transaction whose commit is decided. */
+const PREPARE_COMMIT = 2;
+/** Number of points that are read one by one in search of a deleted topic, before the steps double. */
+const DENSE_STEPS = 64;
+
+/** The value of `TopicImage.restore`. */
+export interface TopicSource {
+  /** The object of the point. */
+  readonly point: string;
+  readonly topicId: string;
+  /** The producers whose transactions have no marker in some partition, although they were committed. */
+  readonly committed: readonly number[];
+  readonly plan: TopicRestorePlan;
+}
+
+export function sourceOf({ restore }: TopicImage): TopicSource | null {
+  return restore === undefined ? null : (JSON.parse(restore) as TopicSource);
+}
+
+export function sourcesInUse({ topics }: MetadataImage): Set<string> {
+  return new Set([...topics.values()].flatMap((topic) => sourceOf(topic)?.point ?? []));
+}
+
+/** Returns the plan, and starts the restore unless this is a dry run. Repeating the request is harmless. */
+export function* beginTopicRestore(node: BackupNode, request: RestoreTopicRequest): Task<TopicRestorePlan> {
+  const { host, bucket } = node;
+  const { name } = request;
+  yield* node.syncMetadata();
+  const existing = topicNamed(host.image(), name);
+  const running = existing === undefined ? null : sourceOf(existing);
+  if (existing !== undefined && running === null) {
+    throw rejected(`topic ${name} exists; restore it under another name with --as, or delete it first`);
+  }
+  const { name: pointName, point, image, topic } = yield* findTopic(bucket, request);
+  if (running !== null) {
+    if (running.topicId === topic.topicId && (request.atMs === undefined || running.point === pointName.object)) {
+      return running.plan;
+    }
+    throw rejected(`topic ${name} is being restored from ${timeText(running.plan.timeMs)}; delete it to start over`);
+  }
+  if (isProtectedByDefault(topic) || scheduleTarget(topic.configs) !== undefined) {
+    throw rejected(`topic ${topic.name} holds the state of a coordinator or a schedule; restore the whole cluster`);
+  }
+  // The metadata keeps marks of its own among the configurations.
+  const stored = [...topic.configs].filter(([key]) => isTopicConfigName(key));
+  const configs = new Map([...stored, ...Object.entries(request.configs)]);
+  const { partitions, offsets, dataBytes } = describeTopic(point, topic);
+  const warnings = expiryWarnings({ point, image, topics: [{ ...topic, configs }] }, host.ports.clock.nowMs());
+  const plan = { timeMs: pointName.timeMs, gaps: point.header.gaps, partitions, offsets, dataBytes, warnings };
+  const open = new Set(chainsOf(point, topic).flatMap((chain) => chain.open.map(([producerId]) => producerId)));
+  const committed = request.dryRun ? [] : yield* committedAmong(open, { bucket, point, image }, host.ports);
+  const source: TopicSource = { point: pointName.object, topicId: topic.topicId, committed, plan };
+  const command = {
+    ...({ kind: "createTopic", name, topicId: host.ports.random.uuid(), assignments: null } as const),
+    ...{ partitionCount: partitions, placementSeed: host.ports.random.below(2 ** 31), restore: JSON.stringify(source) },
+    ...{ replicationFactor: topic.partitions[0]!.replicasWanted ?? 1, replicationFactorMin: 1 },
+    ...([...host.image().nodes.values()].some(({ rack }) => rack !== null) && { overRacks: true as const }),
+    configs: Array.from(configs, ([key, value]) => ({ name: key, value })),
+  };
+  const problem = host.validate(command);
+  if (problem !== null) throw rejected(problem);
+  if (!request.dryRun) yield* node.propose(command);
+  return plan;
+}
+
+interface Found {
+  readonly name: PointName;
+  readonly point: Point;
+  readonly image: MetadataImage;
+  readonly topic: TopicImage;
+}
+
+/** Without a time, finds the last point that has the topic, which is the last one before its deletion. */
+function* findTopic(bucket: Bucket, request: RestoreTopicRequest): Task<Found> {
+  const all = yield* listPoints(bucket);
+  const latest = choosePoint(all, request);
+  const points = all.filter(({ isComplete, round }) => (isComplete || request.allowPartial) && round <= latest.round);
+  function* read(at: number): Task<Found | null> {
+    const name = points[at]!;
+    const point = yield* Point.read(bucket, name.object);
+    const image = yield* point.image(bucket);
+    const topic = topicNamed(image, request.topic);
+    return topic === undefined || topic.restore !== undefined ? null : { name, point, image, topic };
+  }
+  let lacking = points.length - 1;
+  let found = yield* read(lacking);
+  if (found !== null) return found;
+  if (request.atMs !== undefined) {
+    throw rejected(`the restore point of ${timeText(latest.timeMs)} has no topic ${request.topic}`);
+  }
+  for (let count = 1; lacking > 0; count++) {
+    let having = Math.max(0, lacking - 2 ** Math.max(0, Math.floor((count - DENSE_STEPS) / 8)));
+    found = yield* read(having);
+    while (found !== null && lacking - having > 1) {
+      const middle = (having + lacking) >>> 1;
+      const later = yield* read(middle);
+      if (later === null) lacking = middle;
+      else [having, found] = [middle, later];
+    }
+    if (found !== null) return found;
+    lacking = having;
+  }
+  throw rejected(`no restore point with topic ${request.topic} was found; if it existed only briefly, specify --at`);
+}
+
+/** Returns those of the producers whose coordinator had decided to commit. The other open transactions are aborted. */
+function* committedAmong(
+  producers: ReadonlySet<number>,
+  { bucket, point, image }: { readonly bucket: Bucket; readonly point: Point; readonly image: MetadataImage },
+  { decompression }: { readonly decompression: Decompression },
+): Task<number[]> {
+  const topic = producers.size === 0 ? undefined : topicNamed(image, TRANSACTIONS_TOPIC);
+  const committing = new Map<string, number>();
+  for (const { partition } of topic?.partitions ?? []) {
+    const reader = new ChainReader(bucket, point.chain(chainKey({ topicId: topic!.topicId, partition })));
+    for (let next = yield* reader.next(); next !== null; next = yield* reader.next()) {
+      for (const [at, { bytes }] of next.batches.entries()) {
+        if (at % 500 === 0) yield* nextTurn();
+        for (const { key, value } of decodeRecords(bytes, 0, { compression: decompression })) {
+          if (key === null || !transactionLogKey.accepts(key)) continue;
+          const { transactionalId } = transactionLogKey.decode(key);
+          const state = value === null ? null : transactionLogValue.decode(value).value;
+          if (state?.transactionStatus === PREPARE_COMMIT) committing.set(transactionalId, state.producerId);
+          else committing.delete(transactionalId);
+        }
+      }
+    }
+  }
+  return [...committing.values()].filter((producerId) => producers.has(producerId));
+}

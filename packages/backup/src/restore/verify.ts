@@ -1,0 +1,38 @@
+import { verifyBatchCrc } from "@chronik/kafka-protocol";
+import { dataKey } from "../bucket/bucket.ts";
+import type { Chain } from "../bucket/chain.ts";
+import { ChainReader } from "../bucket/chain-reader.ts";
+import { BackupError, hasCode } from "../error.ts";
+import { attempt, mapTasks, type Task } from "../task.ts";
+import { chainsOf, type RestorePlan } from "./plan.ts";
+
+const PARTITIONS_AT_ONCE = 8;
+
+export interface Damage {
+  readonly topic: string;
+  readonly partition: number;
+  /** Names the object. */
+  readonly message: string;
+}
+
+/** Reads everything that a restore would, and returns the first damage in each partition. Throws if the store fails. */
+export function* verifyPoint(plan: RestorePlan, onRead: (bytes: number) => void): Task<Damage[]> {
+  const { bucket, point } = plan;
+  function* verify(chain: Chain): Task {
+    const reader = new ChainReader(bucket, chain);
+    for (let next = yield* reader.next(); next !== null; next = yield* reader.next()) {
+      const invalid = next.batches.find(({ bytes }) => !verifyBatchCrc(bytes, 0))?.header.baseOffset;
+      if (invalid !== undefined) throw bucket.corrupt(dataKey(next.span.object), `invalid batch at offset ${invalid}`);
+      onRead(next.span.dataBytes);
+    }
+  }
+  const logs = plan.topics.flatMap((topic) =>
+    chainsOf(point, topic).map((chain, partition) => ({ topic: topic.name, partition, chain })),
+  );
+  const results = yield* mapTasks(logs, PARTITIONS_AT_ONCE, function* ({ topic, partition, chain }): Task<Damage[]> {
+    const error = yield* attempt(verify(chain));
+    if (hasCode(error, "STORE_FAILED")) throw error;
+    return error instanceof BackupError ? [{ topic, partition, message: error.message }] : [];
+  });
+  return results.flat();
+}

@@ -1,0 +1,39 @@
+const MIB = 1024 * 1024;
+const HOUR_MS = 3_600_000;
+
+/** Sizes and times that only the simulator and tests change. */
+export const DEFAULT_TUNING = {
+  /** Target size of a run of batches, which is the unit of checksums and of reads. */
+  spanBytes: 4 * MIB,
+  /** Target size of an object. */
+  objectBytes: 16 * MIB,
+  /** Number of spans that are merged or folded into one. */
+  fanOut: 8,
+  /** Minimum time that a node uploads in one round before it reports what it has. */
+  uploadMsMin: 10_000,
+  /** Deadline of a request, in addition to the time for its bytes. */
+  requestTimeoutMs: 20_000,
+  /** A compacted log is uploaded again once its backup exceeds twice its size by this much. */
+  rebaseSlackBytes: MIB,
+  /** All complete restore points are kept for this long. Afterward one per `thinnedStepMs` remains. */
+  thinningAfterMs: 24 * HOUR_MS,
+  thinnedStepMs: HOUR_MS,
+  /** Number of objects that a sweep considers at a time, which bounds its memory. */
+  sweepObjectsMax: 200_000,
+};
+
+export type Tuning = Readonly<typeof DEFAULT_TUNING>;
+
+export interface BackupSettings extends Tuning {
+  /** `remote.backup.max.age.ms` */
+  readonly ageMsMax: number;
+  /** `remote.backup.retention.ms` */
+  readonly retentionMs: number;
+  /** `remote.fetch.cache.bytes` */
+  readonly cacheBytes: number;
+}
+
+/** Data that misses one round is stored by the end of the next. A third of the limit leaves time for a retry. */
+export function roundIntervalMs({ ageMsMax }: BackupSettings): number {
+  return ageMsMax / 3;
+}

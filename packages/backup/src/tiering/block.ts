@@ -1,0 +1,97 @@
+import type { RemoteBatches } from "@chronik/broker/internal";
+import { readBatches } from "@chronik/kafka-protocol";
+import { type Abort, decodePage, type Span } from "../bucket/chain.ts";
+import { endOffsetOf } from "../bucket/chain-reader.ts";
+import { TransactionScan } from "../bucket/transactions.ts";
+import { nextTurn, type Task } from "../task.ts";
+
+const BATCHES_PER_TURN = 2000;
+/** The numbers that the index has for each batch. */
+const [END_POSITION, END_OFFSET, MAX_TIMESTAMP, COLUMNS] = [0, 1, 2, 3];
+
+/** The contents of a span in memory: the spans of a page, or batches with an index. */
+export class Block {
+  readonly spans: readonly Span[];
+  readonly #bytes: Uint8Array;
+  readonly #index: Float64Array;
+  /** The transactions whose abort markers are in the block. */
+  readonly #aborts: readonly Abort[];
+
+  private constructor(bytes: Uint8Array, spans: readonly Span[], index: readonly number[], aborts: readonly Abort[]) {
+    this.spans = spans;
+    this.#bytes = bytes;
+    this.#index = Float64Array.from(index);
+    this.#aborts = aborts;
+  }
+
+  static *decode(bytes: Uint8Array, { isPage }: Span): Task<Block> {
+    if (isPage) return new Block(bytes, decodePage(bytes), [], []);
+    const index: number[] = [];
+    const scan = new TransactionScan();
+    for (const { header, position } of readBatches(bytes)) {
+      const end = position + header.sizeBytes;
+      scan.add(header, bytes.subarray(position, end));
+      if (index.push(end, endOffsetOf(header), header.maxTimestamp) % (COLUMNS * BATCHES_PER_TURN) === 0) {
+        yield* nextTurn();
+      }
+    }
+    return new Block(bytes, [], index, scan.aborts);
+  }
+
+  /** Returns the batches of a span from an offset on. Calls `onEnd` if a read returns the last one. */
+  batchesFrom(span: Span, offset: number, onEnd: () => void): RemoteBatches {
+    const first = this.#batchAt(offset);
+    return {
+      read: (bytesMax, endOffset) => {
+        const start = this.#startOf(first);
+        const fits = (batch: number) =>
+          this.#at(batch, END_OFFSET) <= Math.min(endOffset, span.endOffset) &&
+          this.#at(batch, END_POSITION) - start <= bytesMax;
+        // An empty batch may reach beyond its span.
+        let last = Math.min(this.#at(first, END_OFFSET), span.endOffset) <= endOffset ? first : first - 1;
+        while (last >= first && last + 1 < this.#count && fits(last + 1)) last++;
+        if (last >= first && this.#at(last, END_OFFSET) >= span.endOffset) onEnd();
+        // A view would keep the whole block in memory for as long as a client is slow.
+        return new Uint8Array(this.#bytes.subarray(start, this.#startOf(last + 1)));
+      },
+      abortedTransactions: (fromOffset, endOffset) =>
+        [...this.#aborts.filter(([, , lastOffset]) => lastOffset < span.endOffset), ...span.aborts]
+          .filter(([, firstOffset, lastOffset]) => firstOffset < endOffset && lastOffset >= fromOffset)
+          .map(([producerId, firstOffset, lastOffset]) => ({ producerId, firstOffset, lastOffset }))
+          .sort((one, other) => one.firstOffset - other.firstOffset),
+    };
+  }
+
+  /** Yields the batches that have offsets of a span and a maximum timestamp that `matches` accepts. */
+  *search(span: Span, matches: (maxTimestamp: number) => boolean): Iterable<{ timestamp: number; bytes: Uint8Array }> {
+    for (let batch = this.#batchAt(span.baseOffset); batch < this.#count; batch++) {
+      const timestamp = this.#at(batch, MAX_TIMESTAMP);
+      const [start, end] = [this.#startOf(batch), this.#startOf(batch + 1)];
+      if (matches(timestamp)) yield { timestamp, bytes: this.#bytes.subarray(start, end) };
+      if (this.#at(batch, END_OFFSET) >= span.endOffset) return;
+    }
+  }
+
+  get #count(): number {
+    return this.#index.length / COLUMNS;
+  }
+
+  #at(batch: number, column: number): number {
+    return this.#index[batch * COLUMNS + column]!;
+  }
+
+  #startOf(batch: number): number {
+    return batch === 0 ? 0 : this.#at(batch - 1, END_POSITION);
+  }
+
+  /** The first batch that ends after the offset. */
+  #batchAt(offset: number): number {
+    let [low, high] = [0, this.#count - 1];
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      if (this.#at(middle, END_OFFSET) <= offset) low = middle + 1;
+      else high = middle;
+    }
+    return low;
+  }
+}

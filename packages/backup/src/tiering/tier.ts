@@ -1,0 +1,240 @@
+import {
+  type BatchSearch,
+  type Finding,
+  type Partition,
+  problem,
+  type RemoteBatches,
+  type RemoteTier,
+} from "@chronik/broker/internal";
+import { type Chain, clip, emptyChain, type Span, spansThrough } from "../bucket/chain.ts";
+import { chainKey, type Point } from "../bucket/point.ts";
+import { BackupError, hasCode } from "../error.ts";
+import type { BackupNode } from "../node.ts";
+import { type Scope, sleep, type Task } from "../task.ts";
+import { agrees, gapText } from "../upload/cut-log.ts";
+import { Block } from "./block.ts";
+import { BlockCache, RETRY_MS } from "./block-cache.ts";
+import { TieredRetention } from "./tiered-retention.ts";
+
+/** Limits of what is loaded ahead of a reader. */
+const AHEAD = { spans: 6, shareOfCache: 1 / 4 };
+/** How long a failure is reported, and not logged again. */
+const REPORTED_MS = 60_000;
+const REACHED_MAX = 32;
+
+interface LoadedPoint {
+  readonly object: string;
+  readonly point: Point;
+  /** The spans to which the readers of a partition have last descended. */
+  readonly reached: WeakMap<Partition, Span[]>;
+}
+
+/** Serves the records of tiered partitions that are only in the backup. No read waits for the store. */
+export class Tier implements RemoteTier<Partition> {
+  readonly #node: BackupNode;
+  readonly #scope: Scope;
+  readonly #cache: BlockCache;
+  readonly #retention: TieredRetention;
+  /** The last point that was loaded. It serves reads while a newer one is loading. */
+  #loaded: LoadedPoint | null = null;
+  /** The partitions that wait for the head; null unless it is loading. */
+  #awaitingHead: Set<Partition> | null = null;
+  /** The partitions that are woken shortly, to repeat a request that has failed. */
+  readonly #retrying = new Set<Partition>();
+  readonly #failures = new Map<Partition, { readonly message: string; readonly loggedMs: number; atMs: number }>();
+
+  /** @param fullRound See `Uploader.fullRound`. */
+  constructor(node: BackupNode, scope: Scope, fullRound: () => number) {
+    this.#node = node;
+    this.#scope = scope;
+    this.#cache = new BlockCache(node, scope);
+    const onFailure = (partition: Partition, error: Error) => this.#report(partition, error);
+    this.#retention = new TieredRetention({ node, scope, fullRound, onFailure, chainOf: (of) => this.#chainOf(of) });
+  }
+
+  read(partition: Partition, offset: number): RemoteBatches | Error | null {
+    const chain = this.#loadedChain(partition, offset);
+    const found = chain === null || chain instanceof Error ? chain : this.#find(chain, offset, partition);
+    if (found === null) return null;
+    if (found instanceof Error) {
+      this.#report(partition, found);
+      if (!hasCode(found, "STORE_FAILED")) return found;
+      // An error would make clients give up on the whole fetch, or repeat it at once.
+      this.#retryLater(partition);
+      return null;
+    }
+    const { span, block } = found;
+    this.#readAhead(chain as Chain, span.endOffset, partition.replica.logStartOffset);
+    return block.batchesFrom(span, offset, () => this.#cache.release(span));
+  }
+
+  findBatch(partition: Partition, search: BatchSearch, done: (batch: Uint8Array | null | Error) => void): void {
+    this.#run(partition, this.#search(partition, search), done);
+  }
+
+  uploadedEndOffset(partition: Partition, done: (offset: number | Error) => void): void {
+    this.#run(partition, this.#chainOf(partition), (chain) => {
+      if (chain instanceof Error) done(chain);
+      else
+        done(agrees(partition, chain) ? chain.endOffset : Math.min(chain.endOffset, partition.replica.logStartOffset));
+    });
+  }
+
+  applyRetention(partition: Partition, time: { nowMs(ageMs: number): number }): void {
+    this.#retention.add(partition, time);
+  }
+
+  *findings(): Iterable<Finding> {
+    this.#forgetOldFailures();
+    for (const [{ topic, key }, { message }] of this.#failures) {
+      yield problem("unreadableTier", {
+        ...{ isLocal: true, topic, advice: "restore access to the object store, or the object that is named" },
+        message: `node ${this.#node.host.nodeId} cannot read ${topic}-${key.partition} from remote storage: ${message}`,
+      });
+    }
+  }
+
+  #run<Value>(partition: Partition, task: Task<Value>, done: (result: Value | Error) => void): void {
+    this.#scope.run(task, (result) => {
+      if (result instanceof Error) this.#report(partition, result);
+      done(result);
+    });
+  }
+
+  /** Returns the partition's chain in the latest point. */
+  *#chainOf({ key }: Partition): Task<Chain> {
+    const { head } = this.#node;
+    if (head === null) return emptyChain(0);
+    const point = yield* this.#node.point(head.object);
+    if (this.#loaded?.object !== head.object) this.#loaded = { object: head.object, point, reached: new WeakMap() };
+    return point.chain(chainKey(key));
+  }
+
+  /** Returns a chain that has the offset, or null if it is being loaded. */
+  #loadedChain(partition: Partition, offset: number): Chain | Error | null {
+    const isCurrent = this.#loaded?.object === this.#node.head?.object;
+    const chain = this.#loaded?.point.chain(chainKey(partition.key)) ?? emptyChain(0);
+    const lossEpoch = partition.image.unclean?.last?.leaderEpoch ?? -1;
+    const hasOffset = chain.startOffset <= offset && offset < chain.endOffset;
+    if (!isCurrent) this.#loadHead(partition);
+    if (hasOffset && (isCurrent || chain.leaderEpoch >= lossEpoch)) return chain;
+    if (!isCurrent) return null;
+    if (partition.leadingEpoch !== undefined) return gap(partition, chain, offset);
+    // A follower may have deleted its records before it has applied the commit of the point that has them.
+    this.#retryLater(partition);
+    return null;
+  }
+
+  #loadHead(partition: Partition): void {
+    if (this.#awaitingHead !== null) return void this.#awaitingHead.add(partition);
+    const waiting = new Set([partition]);
+    this.#awaitingHead = waiting;
+    const end = () => {
+      this.#awaitingHead = null;
+      for (const each of waiting) each.wakeFetches();
+    };
+    // The caller is in the middle of a fetch, so it must not be woken synchronously.
+    this.#run(partition, this.#chainOf(partition), (chain) => {
+      this.#scope.run(sleep(chain instanceof Error ? RETRY_MS : 0), end);
+    });
+  }
+
+  #retryLater(partition: Partition): void {
+    if (this.#retrying.has(partition)) return;
+    this.#retrying.add(partition);
+    this.#scope.run(sleep(RETRY_MS), () => {
+      this.#retrying.delete(partition);
+      partition.wakeFetches();
+    });
+  }
+
+  /** Descends to the batches that have the offset, as far as the pages are cached. */
+  #find(chain: Chain, offset: number, waiter: Partition | null): { span: Span; block: Block } | Error | null {
+    const span = this.#locate(chain.spans, offset, waiter);
+    if (span === null || span instanceof Error) return span;
+    const block = this.#cache.get(span, waiter);
+    return block instanceof Block ? { span, block } : block;
+  }
+
+  /** Resumes an earlier descent, so that no reader needs several pages in the cache at once. */
+  #locate(spans: readonly Span[], offset: number, waiter: Partition | null): Span | Error | null {
+    const isAround = ({ baseOffset, endOffset }: Span) => baseOffset <= offset && offset < endOffset;
+    const reached = (waiter && this.#loaded!.reached.get(waiter)) ?? [];
+    let span = reached.findLast(isAround) ?? spans.find(({ endOffset }) => endOffset > offset)!;
+    while (span.isPage) {
+      const page = this.#cache.get(span, waiter);
+      if (!(page instanceof Block)) return page;
+      this.#cache.release(span);
+      span = spansThrough(span, page.spans).find(({ endOffset }) => endOffset > offset)!;
+      if (reached.push(span) > REACHED_MAX) reached.shift();
+      if (waiter !== null) this.#loaded!.reached.set(waiter, reached);
+    }
+    return span;
+  }
+
+  #readAhead(chain: Chain, fromOffset: number, localOffset: number): void {
+    let bytesLeft = this.#node.settings.cacheBytes * AHEAD.shareOfCache;
+    for (let offset = fromOffset, count = 0; count < AHEAD.spans; count++) {
+      const span = offset < Math.min(localOffset, chain.endOffset) ? this.#locate(chain.spans, offset, null) : null;
+      if (span === null || span instanceof Error || span.size > bytesLeft) return;
+      this.#cache.get(span, null);
+      bytesLeft -= span.size;
+      offset = span.endOffset;
+    }
+  }
+
+  *#search(partition: Partition, search: BatchSearch): Task<Uint8Array | null> {
+    const chain = yield* this.#chainOf(partition);
+    const fromOffset = Math.max(search.fromOffset, partition.startOffset);
+    if (fromOffset >= search.endOffset) return null;
+    const lacking = fromOffset < chain.startOffset ? fromOffset : chain.endOffset;
+    if (lacking < search.endOffset) throw gap(partition, chain, lacking);
+    const cache = this.#cache;
+    let best: { readonly timestamp: number; readonly offset: number; readonly bytes: Uint8Array } | undefined;
+    const mayImprove = (timestamp: number, offset: number) => {
+      if (best === undefined) return timestamp >= search.timestampMs;
+      return search.isLatest === true && (timestamp - best.timestamp || best.offset - offset) > 0;
+    };
+    function* visit(spans: Span[]): Task {
+      if (search.isLatest) spans.sort((one, other) => other.maxTimestamp - one.maxTimestamp);
+      for (const span of spans) {
+        const { maxTimestamp, baseOffset: offset } = span;
+        if (!mayImprove(maxTimestamp, offset)) continue;
+        const block = yield* cache.load(span);
+        cache.release(span);
+        if (span.isPage) yield* visit(spansThrough(span, block.spans));
+        else for (const batch of block.search(span, (each) => mayImprove(each, offset))) best = { ...batch, offset };
+      }
+    }
+    yield* visit(clip(chain.spans, fromOffset, search.endOffset));
+    return best?.bytes ?? null;
+  }
+
+  #report(partition: Partition, error: Error): void {
+    const { clock, logger } = this.#node.host.ports;
+    const nowMs = clock.monotonicMs();
+    const known = this.#failures.get(partition);
+    if (known !== undefined && nowMs - known.loggedMs < REPORTED_MS) {
+      known.atMs = nowMs;
+      return;
+    }
+    this.#forgetOldFailures();
+    const message = this.#node.describe(error);
+    this.#failures.set(partition, { message, loggedMs: nowMs, atMs: nowMs });
+    const fields = { topic: partition.topic, partition: partition.key.partition, reason: message };
+    logger.warn("cannot read a tiered partition from remote storage", fields);
+  }
+
+  #forgetOldFailures(): void {
+    const nowMs = this.#node.host.ports.clock.monotonicMs();
+    for (const [partition, { atMs }] of this.#failures)
+      if (nowMs - atMs > REPORTED_MS) this.#failures.delete(partition);
+  }
+}
+
+function gap({ replica }: Partition, { startOffset }: Chain, offset: number): BackupError {
+  return new BackupError(
+    "OBJECT_MISSING",
+    gapText(offset, offset < startOffset ? startOffset : replica.logStartOffset),
+  );
+}

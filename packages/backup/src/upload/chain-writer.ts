@@ -1,0 +1,97 @@
+import type { Abort, Chain, Span } from "../bucket/chain.ts";
+import { dataBytesOf, encodePage, withAborts } from "../bucket/chain.ts";
+import type { Tuning } from "../settings.ts";
+import type { Task } from "../task.ts";
+import type { CutLog, Run } from "./cut-log.ts";
+import type { Packs } from "./packs.ts";
+
+/** The group of all pages. */
+const PAGES = "pages";
+
+export interface ChainWriterInit {
+  readonly packs: Packs;
+  readonly tuning: Tuning;
+  readonly nowMs: number;
+}
+
+/** Appends the batches of logs to their chains. */
+export class ChainWriter {
+  readonly #init: ChainWriterInit;
+
+  constructor(init: ChainWriterInit) {
+    this.#init = init;
+  }
+
+  /**
+   * Extends a chain toward the cut, until `mayContinue` returns false or the log cannot be read.
+   *
+   * @param isBase Whether the whole chain comes from this log, which has not been compacted meanwhile. Otherwise the
+   * chain cannot be extended past removed tombstones, and `needsBase` is set.
+   */
+  *extend(
+    log: CutLog,
+    from: Chain,
+    { isBase, mayContinue }: { readonly isBase: boolean; readonly mayContinue: () => boolean },
+  ): Task<{ readonly chain: Chain; readonly needsBase: boolean }> {
+    let chain = from;
+    while (chain.endOffset < log.endOffset && mayContinue()) {
+      const run = yield* log.read(chain.endOffset, log.endOffset, this.#init.tuning.spanBytes, chain.open);
+      if (run === null) break;
+      if (run.lacksTombstones && !isBase) return { chain, needsBase: true };
+      const { endOffset, lastEpoch, transactions } = run;
+      const earlier = chain.spans.map((span) => withAborts(span, transactions.aborts));
+      const spans = yield* this.#fold(log, [...earlier, yield* this.#store(log, run, chain.endOffset)]);
+      chain = { ...chain, endOffset, lastEpoch, open: [...transactions.open], spans };
+    }
+    return { chain, needsBase: false };
+  }
+
+  *#store(log: CutLog, run: Run, baseOffset: number, level = 0, aborts: readonly Abort[] = []): Task<Span> {
+    const { packs, tuning, nowMs } = this.#init;
+    const { endOffset, sizeBytes: dataBytes } = run;
+    const { retention, compaction } = log.partition.config;
+    const lifetime = `${retention?.ageMs} ${retention?.sizeBytes} ${compaction !== null}`;
+    const extent = yield* packs.add(isSmall(dataBytes, tuning) ? lifetime : log.partition.key.topicId, run.chunks);
+    const maxTimestamp = run.maxTimestamp < 0 ? nowMs : run.maxTimestamp;
+    return { ...extent, baseOffset, endOffset, maxTimestamp, level, isPage: false, dataBytes, aborts };
+  }
+
+  /** Replaces the last spans with one of the next level whenever a level is full, like the carry of a counter. */
+  *#fold(log: CutLog, all: readonly Span[]): Task<readonly Span[]> {
+    const { fanOut } = this.#init.tuning;
+    let spans = all;
+    while (spans.length >= fanOut && spans.at(-fanOut)!.level === spans.at(-1)!.level) {
+      const last = spans.slice(-fanOut);
+      spans = [...spans.slice(0, -fanOut), (yield* this.#merge(log, last)) ?? (yield* this.#page(last))];
+    }
+    return spans;
+  }
+
+  /** Uploads small spans again as one, so that a restore needs few requests and their objects can be deleted. */
+  *#merge(log: CutLog, spans: readonly Span[]): Task<Span | null> {
+    const { baseOffset, level } = spans[0]!;
+    const { endOffset } = spans.at(-1)!;
+    const { tuning } = this.#init;
+    if (!isSmall(dataBytesOf(spans), tuning) || baseOffset < log.partition.replica.logStartOffset) return null;
+    const run = yield* log.read(baseOffset, endOffset, tuning.spanBytes, []);
+    if (run === null || run.lacksTombstones || run.endOffset < endOffset) return null;
+    // Those that end within the merged span are found by reading it.
+    const aborts = spans.flatMap((span) => span.aborts).filter(([, , lastOffset]) => lastOffset >= endOffset);
+    const distinct = new Map(aborts.map((abort) => [abort[2], abort]));
+    return yield* this.#store(log, run, baseOffset, level + 1, [...distinct.values()]);
+  }
+
+  *#page(spans: readonly Span[]): Task<Span> {
+    const { baseOffset, level } = spans[0]!;
+    return {
+      ...(yield* this.#init.packs.add(PAGES, [encodePage(spans)])),
+      ...{ baseOffset, endOffset: spans.at(-1)!.endOffset, level: level + 1, isPage: true, aborts: [] },
+      maxTimestamp: Math.max(...spans.map(({ maxTimestamp }) => maxTimestamp)),
+      dataBytes: dataBytesOf(spans),
+    };
+  }
+}
+
+function isSmall(dataBytes: number, { spanBytes }: Tuning): boolean {
+  return dataBytes < spanBytes / 4;
+}

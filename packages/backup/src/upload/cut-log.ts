@@ -1,0 +1,144 @@
+import { hasRemovedTombstones, type LogPin, type Partition } from "@chronik/broker/internal";
+import { readBatches } from "@chronik/kafka-protocol";
+import { type LoadedPart, OffsetOutOfRangeError, WalError } from "@chronik/wal";
+import { type Chain, clip, emptyChain } from "../bucket/chain.ts";
+import { endOffsetOf } from "../bucket/chain-reader.ts";
+import { chainKey } from "../bucket/point.ts";
+import { TransactionScan } from "../bucket/transactions.ts";
+import { nextTurn, type Task, wait } from "../task.ts";
+
+/** Bytes read per event loop turn. */
+const READ_BYTES = 256 * 1024;
+
+/** Consecutive batches of a log. The first and the last may reach beyond the requested offsets. */
+export interface Run {
+  readonly chunks: readonly Uint8Array[];
+  readonly sizeBytes: number;
+  readonly endOffset: number;
+  readonly lastEpoch: number;
+  readonly maxTimestamp: number;
+  /** Whether compaction has removed a tombstone or a marker here, whose effect earlier spans would then lack. */
+  readonly lacksTombstones: boolean;
+  readonly transactions: TransactionScan;
+}
+
+/** A leader's log as it was at the cut. It is pinned until it is released or the leader epoch ends. */
+export class CutLog {
+  readonly partition: Partition;
+  readonly key: string;
+  readonly leaderEpoch: number;
+  readonly startOffset: number;
+  /** Greater than the start offset only in a tiered partition. */
+  readonly localStartOffset: number;
+  readonly endOffset: number;
+  /** Why the last read failed. */
+  problem: string | null = null;
+  readonly #pin: LogPin;
+
+  constructor(partition: Partition) {
+    this.partition = partition;
+    this.key = chainKey(partition.key);
+    this.leaderEpoch = partition.image.leaderEpoch;
+    this.startOffset = partition.startOffset;
+    this.localStartOffset = partition.replica.logStartOffset;
+    this.endOffset = partition.highWatermark;
+    this.#pin = { fromOffset: this.localStartOffset, endOffset: this.endOffset };
+    partition.logStart.setPin(this.#pin);
+  }
+
+  /** Whether a partition can be part of a cut. A new leader's high watermark may be behind its predecessor's. */
+  static isReady({ highWatermark, epochStartOffset }: Partition): boolean {
+    return epochStartOffset !== undefined && highWatermark >= epochStartOffset;
+  }
+
+  /** Lets the records below the offset be deleted. */
+  pinFrom(offset: number): void {
+    this.#pin.fromOffset = offset;
+  }
+
+  release(): void {
+    this.partition.logStart.releasePin(this.#pin);
+  }
+
+  /**
+   * Returns the part of a chain that this log continues, without the deleted records. If the partition has lost records
+   * since, that is only what precedes the log. Returns the same object if it is the whole chain.
+   *
+   * @param startsOver Whether to drop everything that can be uploaded again.
+   */
+  validPart(chain: Chain, nowMs: number, startsOver = false): Chain {
+    const { localStartOffset } = this;
+    // Deletions by retention are not waited for, so a new leader may start earlier than the previous one.
+    const startOffset = Math.max(this.startOffset, chain.startOffset);
+    const isValid = !startsOver && chain.endOffset <= this.endOffset && agrees(this.partition, chain);
+    const endOffset = isValid ? chain.endOffset : Math.min(chain.endOffset, localStartOffset);
+    // A tiered partition whose chain ends before its log has a gap, which only an operator may accept.
+    const isLost = endOffset < localStartOffset && (startsOver || this.startOffset === localStartOffset);
+    if (isLost || endOffset < startOffset) return emptyChain(startsOver ? localStartOffset : this.startOffset, nowMs);
+    if (isValid && startOffset === chain.startOffset) return chain;
+    const spans = clip(chain.spans, startOffset, endOffset);
+    return { ...(isValid ? chain : emptyChain(endOffset, nowMs)), startOffset, spans };
+  }
+
+  /** Reads about `bytesMax`. Returns null and sets {@link problem} if the log cannot be read. */
+  *read(offset: number, endOffset: number, bytesMax: number, open: Chain["open"]): Task<Run | null> {
+    if (offset < this.localStartOffset) {
+      this.problem = gapText(offset, this.localStartOffset);
+      return null;
+    }
+    const chunks: Uint8Array[] = [];
+    const transactions = new TransactionScan(open);
+    const run = { sizeBytes: 0, endOffset: offset, lastEpoch: -1, maxTimestamp: -1, lacksTombstones: false };
+    while (run.endOffset < endOffset && run.sizeBytes < bytesMax) {
+      const bytes = yield* this.#readAt(run.endOffset, Math.min(READ_BYTES, bytesMax - run.sizeBytes));
+      if (bytes === null) return null;
+      let size = 0;
+      for (const { header, position } of readBatches(bytes)) {
+        if (header.baseOffset >= endOffset) break;
+        size = position + header.sizeBytes;
+        transactions.add(header, bytes.subarray(position, size));
+        run.endOffset = Math.min(endOffsetOf(header), endOffset);
+        run.lastEpoch = header.partitionLeaderEpoch;
+        run.maxTimestamp = Math.max(run.maxTimestamp, header.maxTimestamp);
+        run.lacksTombstones ||= hasRemovedTombstones(header);
+      }
+      // The log may reuse the memory of a read.
+      chunks.push(new Uint8Array(bytes.subarray(0, size)));
+      run.sizeBytes += size;
+    }
+    return { ...run, chunks, transactions };
+  }
+
+  *#readAt(offset: number, bytesMax: number): Task<Uint8Array | null> {
+    const { replica, logStart } = this.partition;
+    const range = { offset, bytesMax, endOffset: this.endOffset };
+    let loaded: LoadedPart | null = null;
+    if (logStart.pin !== this.#pin || replica.isRecent(offset)) yield* nextTurn();
+    else loaded = yield* wait<LoadedPart | null>((done) => replica.readAhead(range, done));
+    try {
+      const bytes = logStart.pin === this.#pin ? replica.read(loaded === null ? range : { ...range, loaded }) : null;
+      if (bytes !== null && bytes.length > 0) return bytes;
+      this.problem = bytes === null ? "its leader has changed" : "its log is not readable yet";
+    } catch (error) {
+      if (!(error instanceof WalError || error instanceof OffsetOutOfRangeError)) throw error;
+      this.problem = error.message;
+    }
+    return null;
+  }
+}
+
+/** Whether the records of a chain are those of the partition, as far as its leader can tell. */
+export function agrees({ image, replica }: Partition, { endOffset, leaderEpoch, lastEpoch }: Chain): boolean {
+  if (endOffset === 0) return true;
+  if ((image.unclean?.last?.leaderEpoch ?? -1) > leaderEpoch) return false;
+  if (endOffset <= replica.logStartOffset || lastEpoch < 0) return true;
+  const end = replica.endOffsetForEpoch(lastEpoch);
+  return end?.epoch === lastEpoch && end.endOffset >= endOffset;
+}
+
+export function gapText(fromOffset: number, endOffset: number): string {
+  return (
+    `offsets ${fromOffset} to ${endOffset - 1} are neither on the nodes nor in the latest restore point; to give up ` +
+    `all records before offset ${endOffset}, run chronik topics trim`
+  );
+}

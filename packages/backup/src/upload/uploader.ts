@@ -1,0 +1,177 @@
+import type { TimerHandle } from "@chronik/wal";
+import { chainKey, type Point } from "../bucket/point.ts";
+import { type PeerRequest, type ResponseTo, withEpoch } from "../messages.ts";
+import type { BackupNode } from "../node.ts";
+import { nextTurn, Scope, type Task } from "../task.ts";
+import { Bases } from "./bases.ts";
+import { CutLog } from "./cut-log.ts";
+import { NodeUpload } from "./node-upload.ts";
+
+/** An attempt about which the controller has been silent for this long, beyond a request to the store, is given up. */
+const SILENCE_MS = 10_000;
+const CHAINS_PER_TURN = 200;
+
+type RoundRequest = Extract<PeerRequest, { attempt: string }>;
+type RequestOf<Kind> = Extract<RoundRequest, { kind: Kind }>;
+
+/** This node's part in one attempt at a round. */
+interface Attempt {
+  readonly request: RequestOf<"prepare">;
+  readonly scope: Scope;
+  /** Undefined while it is loading. */
+  point?: Point | null;
+  cut?: { readonly monotonicMs: number; readonly logs: readonly CutLog[] };
+  upload?: NodeUpload;
+  /** Null while the upload is running. */
+  part?: string | null;
+  error?: string;
+}
+
+/**
+ * Follows the controller through the steps of a round (`controller/round.ts`).
+ *
+ * Invariant: commits are paused for no longer than the controller's limit, and never while the store is accessed.
+ */
+export class Uploader {
+  /** When the last cut that is known to be in a complete point was taken, by the monotonic clock. */
+  coveredMs: number | null = null;
+  /** Why the last round stored no complete point. */
+  problem: string | null = null;
+  /** When the controller last sent a request. */
+  contactMs = Number.NEGATIVE_INFINITY;
+  /** The last round that was to upload everything again, which it can do only with what the logs still have. */
+  fullRound = 0;
+  readonly #node: BackupNode;
+  readonly #bases: Bases;
+  #attempt: Attempt | null = null;
+  #pauseTimer: TimerHandle | null = null;
+  #silenceTimer: TimerHandle | null = null;
+
+  constructor(node: BackupNode) {
+    this.#node = node;
+    this.#bases = new Bases(() => node.host.ports.clock.monotonicMs());
+  }
+
+  handle(request: RoundRequest): object {
+    this.contactMs = this.#node.host.ports.clock.monotonicMs();
+    if (request.kind === "prepare" && request.attempt !== this.#attempt?.request.attempt) this.#begin(request);
+    const attempt = request.attempt === this.#attempt?.request.attempt ? this.#attempt : null;
+    if (request.kind === "outcome") return this.#conclude(attempt, request.problem);
+    if (attempt === null) return { error: "it has restarted or given up the round" };
+    this.#awaitController();
+    if (attempt.error !== undefined) return { error: attempt.error };
+    switch (request.kind) {
+      case "prepare":
+        return { isReady: attempt.point !== undefined };
+      case "pause":
+        return this.#pause(attempt, request.limitMs);
+      case "resume":
+        return this.#resume(attempt);
+      case "upload":
+        return this.#upload(attempt);
+    }
+  }
+
+  stop(): void {
+    this.#end();
+    this.#bases.dropInvalid(Number.POSITIVE_INFINITY);
+  }
+
+  #begin(request: RequestOf<"prepare">): void {
+    this.#end();
+    const attempt: Attempt = { request, scope: new Scope(this.#node.host.ports.timers) };
+    this.#attempt = attempt;
+    if (request.full) this.fullRound = request.round;
+    attempt.scope.run(this.#load(request), (point) => {
+      if (point instanceof Error) attempt.error = this.#node.describe(point);
+      else attempt.point = point;
+    });
+  }
+
+  *#load({ base, full }: RequestOf<"prepare">): Task<Point | null> {
+    this.#bases.dropInvalid(full || base === null ? Number.POSITIVE_INFINITY : 0);
+    if (base === null) return null;
+    const point = yield* this.#node.point(base);
+    this.#bases.dropInvalid(point.header.floor);
+    const led = this.#node.host.partitions().filter(({ leadingEpoch }) => leadingEpoch !== undefined);
+    for (const [at, { key }] of led.entries()) {
+      point.chain(chainKey(key));
+      if (at % CHAINS_PER_TURN === CHAINS_PER_TURN - 1) yield* nextTurn();
+    }
+    return point;
+  }
+
+  #pause(attempt: Attempt, limitMs: number): object {
+    if (attempt.cut !== undefined) return {};
+    const { host } = this.#node;
+    host.pauseCommits(true);
+    this.#pauseTimer = host.ports.timers.set(limitMs, () => this.#unpause());
+    const ready = host.partitions().filter(CutLog.isReady);
+    attempt.cut = { monotonicMs: host.ports.clock.monotonicMs(), logs: ready.map((each) => new CutLog(each)) };
+    return {};
+  }
+
+  /** Returns whether commits were paused. */
+  #unpause(): boolean {
+    if (this.#pauseTimer === null) return false;
+    this.#pauseTimer.cancel();
+    this.#pauseTimer = null;
+    this.#node.host.pauseCommits(false);
+    return true;
+  }
+
+  #resume(attempt: Attempt): ResponseTo<RequestOf<"resume">> {
+    const wasPaused = this.#unpause();
+    const { round, full } = attempt.request;
+    // A log whose leader epoch has ended may have been truncated, so it cannot be compared with its chain.
+    const logs = (attempt.cut?.logs ?? []).filter((log) => log.partition.leadingEpoch === log.leaderEpoch);
+    const bases = this.#bases;
+    bases.dropInvalid();
+    attempt.upload ??= new NodeUpload({ node: this.#node, bases, round, full, point: attempt.point ?? null }, logs);
+    const digest = logs.reduce((sum, { partition, leaderEpoch }) => withEpoch(sum, partition.key, leaderEpoch), 0);
+    return { wasPaused, digest, hasWork: attempt.upload.hasWork, floor: bases.floor(round) };
+  }
+
+  #upload(attempt: Attempt): ResponseTo<RequestOf<"upload">> {
+    if (attempt.part === undefined) {
+      attempt.part = null;
+      attempt.scope.run(attempt.upload!.run(), (part) => {
+        if (part instanceof Error) attempt.error = this.#node.describe(part);
+        else attempt.part = part;
+        release(attempt);
+      });
+    }
+    return { part: attempt.part };
+  }
+
+  #conclude(attempt: Attempt | null, problem: string | null): object {
+    this.problem = problem;
+    if (attempt === null) return {};
+    if (problem === null && attempt.cut !== undefined) this.coveredMs = attempt.cut.monotonicMs;
+    this.#end();
+    return {};
+  }
+
+  /** A finished upload holds nothing, so it may wait for the outcome while other nodes upload. */
+  #awaitController(): void {
+    const { host, settings } = this.#node;
+    this.#silenceTimer?.cancel();
+    this.#silenceTimer = host.ports.timers.set(SILENCE_MS + settings.requestTimeoutMs, () => {
+      const attempt = this.#attempt!;
+      if (attempt.upload?.hasWork !== false && typeof attempt.part !== "string") this.#end();
+    });
+  }
+
+  #end(): void {
+    const attempt = this.#attempt;
+    this.#attempt = null;
+    this.#silenceTimer?.cancel();
+    this.#unpause();
+    attempt?.scope.close();
+    if (attempt !== null) release(attempt);
+  }
+}
+
+function release({ cut }: Attempt): void {
+  for (const log of cut?.logs ?? []) log.release();
+}

@@ -1,0 +1,59 @@
+import type { NodeId } from "@chronik/raft-core";
+import type { Finding } from "../finding.ts";
+import type { CommandResult, MetadataCommand, MetadataImage } from "../metadata/index.ts";
+import type { Partition, RemoteTier } from "../partitions/index.ts";
+import type { BrokerPorts } from "../ports.ts";
+
+/** What a node offers to its {@link BackupService}. It has no stability guarantee. */
+export interface BackupHost {
+  readonly nodeId: NodeId;
+  readonly clusterId: string;
+  /** The clock is that of the cluster. */
+  readonly ports: Pick<BrokerPorts, "clock" | "timers" | "random" | "logger" | "decompression">;
+  image(): MetadataImage;
+  /** The time against which data may expire; −Infinity while the clock is not trusted. */
+  retentionNowMs(): number;
+  /** The node's own settings that determine what topics retain or accept, under their dynamic names. */
+  topicDefaults(): Readonly<Record<string, string>>;
+  hasSchemaRegistry(): boolean;
+  partitions(): readonly Partition[];
+  /** While paused, no high watermark of a led partition advances. */
+  pauseCommits(isPaused: boolean): void;
+  /** The metadata leader, or this node if it knows none. */
+  controllerId(): NodeId;
+  /** Calls back once the image has everything that was committed before the call, or with false. */
+  syncMetadata(done: (ok: boolean) => void): void;
+  propose(command: MetadataCommand, limits: { timeoutMs: number }, done: (result: CommandResult) => void): void;
+  /** Returns why the current image would reject a command, or null. */
+  validate(command: MetadataCommand): string | null;
+  /** Sends a request to the service of another node. Calls `done` once, asynchronously. */
+  ask(node: NodeId, request: string, timeoutMs: number, done: (response: string | Error) => void): void;
+}
+
+export interface BackupStatus {
+  /** The URL of this cluster's backup. It contains no credentials. */
+  readonly location: string;
+  /** Everything that was committed longer ago than this is in a complete restore point; −1 if there is none. */
+  readonly ageMs: number;
+  readonly ageMsMax: number;
+  readonly uploadedBytes: number;
+  readonly failedRequests: number;
+}
+
+/** Copies a cluster to object storage. `@chronik/backup` implements it. It has no stability guarantee. */
+export interface BackupService {
+  readonly tier: RemoteTier<Partition>;
+  /** Called when the node is registered and its replicas are open. */
+  start(): void;
+  stop(): void;
+  /** Called when this node becomes the controller, or stops being it. */
+  controllerChanged(isController: boolean): void;
+  /** Called with the topics that were created, deleted or configured. */
+  topicsChanged(topicIds: readonly string[]): void;
+  /** Handles a request from {@link BackupHost.ask}. */
+  handlePeer(request: string, respond: (response: string) => void): void;
+  /** Handles a request from a client that may alter the cluster. `change` is for the audit log. */
+  handleAdmin(request: string, respond: (result: { response: string; change?: string }) => void): void;
+  status(): BackupStatus;
+  findings(): Iterable<Finding>;
+}

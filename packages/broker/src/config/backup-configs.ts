@@ -1,0 +1,57 @@
+import { booleanConfig, intConfig, longConfig, stringConfig } from "./config-definition.ts";
+
+/** Continuous backup to object storage. */
+export const BACKUP_CONFIGS = {
+  "remote.storage.url": stringConfig({
+    default: null,
+    doc:
+      "The location of the cluster's continuous backup: s3://bucket/prefix, optionally with the parameters endpoint " +
+      "and region, or file:///directory. Set the same value on every node. If not set, backup is off.",
+  }),
+  "remote.backup.max.age.ms": intConfig({
+    default: 60_000,
+    min: 1000,
+    doc:
+      "The maximum age in milliseconds of committed data that is not in the backup yet. The cluster starts a restore " +
+      "point three times within this time, and reports a problem if the age is exceeded.",
+  }),
+  "remote.backup.retention.ms": longConfig({
+    default: 604_800_000,
+    min: 1000,
+    doc:
+      "How far back in milliseconds the cluster can be restored. After one day, only one restore point per hour " +
+      "is kept.",
+  }),
+  "remote.fetch.cache.bytes": longConfig({
+    default: 134_217_728,
+    min: 16_777_216,
+    doc: "The memory in bytes in which a node caches the records of tiered topics that it reads from remote storage.",
+  }),
+} as const;
+
+const localRetention = (name: string, doc: string) =>
+  longConfig({ default: -2, min: -2, doc: `${doc} -1 means no limit, and -2 the value of ${name}.` });
+
+/** The topic configurations of tiered storage (KIP-405). */
+export const TIERING_CONFIGS = {
+  "local.retention.bytes": localRetention(
+    "retention.bytes",
+    "With remote.storage.enable, the size to which a partition is reduced on the nodes' disks.",
+  ),
+  "local.retention.ms": localRetention(
+    "retention.ms",
+    "With remote.storage.enable, how long in milliseconds records stay on the nodes' disks.",
+  ),
+  "remote.log.copy.disable": booleanConfig({
+    default: false,
+    doc: "Whether the nodes stop removing records of a tiered topic from their disks. The backup continues.",
+  }),
+  "remote.log.delete.on.disable": booleanConfig({
+    default: false,
+    doc: "Whether remote.storage.enable may be turned off, which deletes the records that are only in remote storage.",
+  }),
+  "remote.storage.enable": booleanConfig({
+    default: false,
+    doc: "Whether records beyond local.retention.ms or local.retention.bytes are kept only at remote.storage.url.",
+  }),
+} as const;

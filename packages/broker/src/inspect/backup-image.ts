@@ -1,0 +1,46 @@
+/** The part of the metadata that a backup stores, and the single-node cluster that is restored from it. */
+import type { MetadataImage, PartitionImage, TopicImage } from "../metadata/index.ts";
+import {
+  ALL_NODES,
+  decodeSnapshot,
+  EMPTY_IMAGE,
+  encodeSnapshot,
+  NO_LEADER,
+  PersistentMap,
+  targetReplicas,
+} from "../metadata/index.ts";
+
+/** A restore needs only an upper bound of each leader epoch. */
+const EPOCH_STEP = 1000;
+
+/** Encodes what does not depend on the nodes, so that the result stays the same when a leader or an ISR changes. */
+export function encodeBackupImage(image: MetadataImage): Uint8Array {
+  const { featureLevel, nextProducerId, highestSchemaId, groupConfigs, access } = image;
+  const defaults = image.nodeConfigs.get(ALL_NODES);
+  const topics = Array.from(image.topics, ([id, topic]): [string, TopicImage] => {
+    return [id, { ...topic, partitions: topic.partitions.map(withoutNodes) }];
+  });
+  const stored = {
+    ...{ ...EMPTY_IMAGE, featureLevel, nextProducerId, groupConfigs, access, topics: PersistentMap.of(topics) },
+    nodeConfigs: new Map(defaults === undefined ? [] : [[ALL_NODES, defaults]]),
+    ...(highestSchemaId !== undefined && { highestSchemaId }),
+  };
+  return encodeSnapshot({ image: stored, appliedRequests: [] });
+}
+
+/** @throws MetadataError if the bytes are corrupt or from a newer version. */
+export function decodeBackupImage(bytes: Uint8Array): MetadataImage {
+  return decodeSnapshot(bytes).image;
+}
+
+/** Keeps the record of losses, by which stored positions in the log are interpreted. */
+function withoutNodes(image: PartitionImage): PartitionImage {
+  const { partition, leaderEpoch, losses, unclean, replicasWanted = 0 } = image;
+  return {
+    leaderEpoch: (Math.floor(leaderEpoch / EPOCH_STEP) + 1) * EPOCH_STEP,
+    ...{ partition, replicas: [1], isr: [1], leader: NO_LEADER, partitionEpoch: 0 },
+    replicasWanted: Math.max(replicasWanted, targetReplicas(image).length),
+    ...(losses && { losses }),
+    ...(unclean?.last && { unclean: { requested: false, offers: [], last: unclean.last } }),
+  };
+}

@@ -1,0 +1,19 @@
+import { errorCodes } from "@chronik/kafka-protocol";
+import type { FinishRestore, RecordBackup } from "../command.ts";
+import type { MetadataImage } from "../image.ts";
+import { accept, type Outcome, reject } from "./outcome.ts";
+
+/** Commits a restore point. The comparison fences a former controller, whose point may refer to deleted objects. */
+export function applyRecordBackup(image: MetadataImage, { previous, head }: RecordBackup): Outcome {
+  if ((image.backupHead ?? "") === previous) return accept({ ...image, backupHead: head });
+  return reject(image, errorCodes.INVALID_UPDATE_VERSION, "another restore point was committed in the meantime");
+}
+
+export function applyFinishRestore(image: MetadataImage, { topicId }: FinishRestore): Outcome {
+  const topic = image.topics.get(topicId);
+  if (topic === undefined) return reject(image, errorCodes.UNKNOWN_TOPIC_ID, `no topic with id ${topicId}`);
+  const { restore, ...restored } = topic;
+  if (restore === undefined) return accept(image);
+  // A new map makes the replicas derive their configuration again.
+  return accept({ ...image, topics: image.topics.with(topicId, { ...restored, configs: new Map(topic.configs) }) });
+}

@@ -1,0 +1,43 @@
+import type { NodeId } from "@chronik/raft-core";
+import { askBackupPeer, type BackupHost } from "../backup/index.ts";
+import { NODE_SYNONYMS, STANDARD_TOPIC_CONFIG } from "../config/index.ts";
+import { applyCommand, inheritedRetention, METADATA_RULES } from "../metadata/index.ts";
+import type { Address } from "../ports.ts";
+import type { NodeServices } from "./services.ts";
+
+/** Connects a backup service to the components of a node. */
+export function backupHost(
+  services: NodeServices,
+  parts: { readonly addressOf: (node: NodeId) => Address | undefined; readonly retentionNowMs: () => number },
+): BackupHost {
+  const { ports, options, replicas, image, controllerId, syncMetadata, propose } = services;
+  return {
+    ...{ ports, image, controllerId, syncMetadata, propose, retentionNowMs: parts.retentionNowMs },
+    nodeId: options.nodeId,
+    clusterId: options.clusterId,
+    topicDefaults: () => ownTopicDefaults(services),
+    hasSchemaRegistry: () => ports.subjects !== undefined,
+    partitions: () => replicas.all(),
+    pauseCommits: (isPaused) => replicas.pauseCommits(isPaused),
+    validate: (command) => applyCommand(image(), command, image().appliedIndex + 1, METADATA_RULES).result.message,
+    ask(node, request, timeoutMs, done) {
+      const address = parts.addressOf(node);
+      if (address === undefined) ports.timers.defer(() => done(new Error("its address is not known")));
+      else askBackupPeer(ports.network, { address, request, timeoutMs }, done);
+    },
+  };
+}
+
+/** Retention is taken from its effective value, because it may be set in hours or minutes. */
+function ownTopicDefaults({ options }: NodeServices): Record<string, string> {
+  const defaults: Record<string, string> = {};
+  for (const name of Object.values(NODE_SYNONYMS)) {
+    const setting = options.nodeConfigs.get(name);
+    if (setting?.source === "static") defaults[name] = setting.value;
+  }
+  const standard = inheritedRetention(STANDARD_TOPIC_CONFIG);
+  for (const [at, { name, value }] of inheritedRetention(options.topicDefaults).entries()) {
+    if (value !== standard[at]!.value) defaults[NODE_SYNONYMS[name as keyof typeof NODE_SYNONYMS]] = value;
+  }
+  return defaults;
+}

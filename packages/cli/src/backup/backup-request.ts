@@ -1,0 +1,47 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import type { AdminRequest, ResponseTo } from "@chronik/backup";
+import { ClientError, type Cluster, isRetriableError } from "@chronik/client";
+import { alterReplicaLogDirs } from "@chronik/kafka-protocol";
+
+const POLL_MS = 200;
+const RETRY_MS = 1000;
+/** Long enough for a node or the controller to be replaced. */
+const RETRIES_MAX = 20;
+
+/** Sends a request to the backup service of any node, and repeats it while nodes fail. All requests are idempotent. */
+export async function requestBackup<Request extends AdminRequest>(
+  cluster: Cluster,
+  request: Request,
+): Promise<ResponseTo<Request>> {
+  for (let retries = 0; ; retries++) {
+    try {
+      return await send(cluster, request);
+    } catch (error) {
+      if (!isRetriableError(error) || retries === RETRIES_MAX) throw error;
+      await sleep(RETRY_MS);
+    }
+  }
+}
+
+/** Repeats a request until `isFinal` accepts its response. */
+export async function pollBackup<Request extends AdminRequest>(
+  cluster: Cluster,
+  request: Request,
+  isFinal: (response: ResponseTo<Request>) => boolean,
+): Promise<ResponseTo<Request>> {
+  for (;;) {
+    const response = await requestBackup(cluster, request);
+    if (isFinal(response)) return response;
+    await sleep(POLL_MS);
+  }
+}
+
+async function send<Request extends AdminRequest>(cluster: Cluster, request: Request): Promise<ResponseTo<Request>> {
+  const body = { dirs: [], backup: JSON.stringify(request) };
+  const { backup } = await cluster.request("any", alterReplicaLogDirs, body, { versionMin: 2 });
+  if (backup === null) throw new ClientError("REFUSED", "this broker has no continuous backup; upgrade it");
+  cluster.checkResponse(alterReplicaLogDirs, "the backup", backup);
+  const response = JSON.parse(backup.response);
+  if (typeof response.error !== "string") return response;
+  throw new ClientError(response.isTransient === true ? "NOT_NOW" : "REFUSED", response.error);
+}

@@ -1,0 +1,55 @@
+import { parseDuration } from "@chronik/client";
+import { parseTime } from "@chronik/common";
+import { type Command, InvalidArgumentError } from "commander";
+import { lazyAction } from "../load-client-commands.ts";
+import { clientCommand } from "../options.ts";
+
+const FROM = "Read the backup at this URL (default: ask the cluster where its backup is)";
+
+/** Adds `chronik backup`. */
+export function addBackupCommands(program: Command): void {
+  const backup = program
+    .command("backup")
+    .description("Create, list and verify the restore points of a cluster's continuous backup")
+    .addHelpText("after", HELP);
+  clientCommand(backup, "now")
+    .description("Store a restore point now, and wait until it is complete")
+    .option("--full", "Upload everything again, to replace a damaged or lost backup")
+    .option("--take-over", "Continue the backup although a copy of the cluster has written to it")
+    .option("--json", "Print one JSON object")
+    .action(lazyAction("backUpNow"));
+  clientCommand(backup, "list")
+    .description("List the restore points, oldest first")
+    .option("--from <url>", FROM)
+    .option("--json", "Print one JSON object per restore point")
+    .action(lazyAction("listBackup"));
+  addPointOptions(clientCommand(backup, "verify"))
+    .description("Read a whole restore point and check it (exit code 0 if it is intact, 1 if not)")
+    .option("--from <url>", FROM)
+    .option("--json", "Print one JSON object")
+    .action(lazyAction("verifyBackup"));
+}
+
+/** Adds the options that choose a restore point. */
+export function addPointOptions(command: Command): Command {
+  return command
+    .option("--at <time>", "Use the last restore point up to this time or age, such as 2026-03-01T12:00Z or 2h", toTime)
+    .option("--allow-partial", "Accept a restore point in which some partitions are older than the others");
+}
+
+function toTime(text: string): number {
+  const ageMs = parseDuration(text.replace(/^-/, ""));
+  const time = ageMs === null ? parseTime(text) : ({ ok: true, value: Math.max(0, Date.now() - ageMs) } as const);
+  if (time?.ok) return time.value;
+  throw new InvalidArgumentError(
+    time === null ? "It must be a time such as 2026-03-01T12:00Z, or an age such as 2h." : `Invalid: ${time.problem}.`,
+  );
+}
+
+const HELP = `
+Set remote.storage.url on every node to enable the backup. To restore from it, see chronik restore --help.
+
+Examples:
+  chronik backup now
+  chronik backup list --from s3://backups/chronik
+  chronik backup verify --from file:///mnt/backup --at 1d`;

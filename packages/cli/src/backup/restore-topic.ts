@@ -1,0 +1,52 @@
+import { timeText } from "@chronik/backup";
+import { counted } from "@chronik/common";
+import { type ConfirmFlags, confirm } from "../confirm.ts";
+import { DRY_RUN } from "../destructive-change.ts";
+import { type Output, printOutcome } from "../output.ts";
+import { formatBytes } from "../status/status-lines.ts";
+import { type CommandFlags, withCluster } from "../with-cluster.ts";
+import type { PointFlags } from "./backup-commands.ts";
+import { pollBackup, requestBackup } from "./backup-request.ts";
+import { occasionalNotes } from "./progress.ts";
+
+export interface RestoreTopicFlags extends CommandFlags, ConfirmFlags, PointFlags {
+  readonly topic: string;
+  readonly as?: string;
+  readonly config: readonly { readonly name: string; readonly value: string }[];
+}
+
+/** `chronik restore --topic`. The cluster does the work, and continues if the command is interrupted. */
+export function restoreTopic(flags: RestoreTopicFlags, output: Output): Promise<number> {
+  return withCluster(flags, async (cluster) => {
+    const { topic, as: name = topic, at: atMs, allowPartial } = flags;
+    const configs = Object.fromEntries(flags.config.map((each) => [each.name, each.value]));
+    const request = { kind: "restoreTopic", topic, name, allowPartial, configs } as const;
+    const plan = await requestBackup(cluster, { ...request, atMs, dryRun: true });
+    const { timeMs, partitions, offsets, dataBytes, gaps, warnings } = plan;
+    const time = timeText(timeMs);
+    const lines = [
+      `Restore point: ${time}`,
+      `Topic ${topic}${name === topic ? "" : `, as ${name}`}: ${counted(partitions, "partition")}, ` +
+        `${counted(offsets, "offset")}, about ${formatBytes(dataBytes)}`,
+      ...gaps.map((gap) => `Warning: the restore point is partial: ${gap}`),
+      ...warnings.map((warning) => `Warning: ${warning}; add --config retention.ms=-1 to keep them`),
+    ];
+    const fields = { time, topic, name, partitions, offsets, bytes: dataBytes, gaps, warnings };
+    if (flags.dryRun) {
+      printOutcome(output, flags, [...lines, DRY_RUN], { ...fields, result: "wouldRestore" });
+      return 0;
+    }
+    if (!flags.json) for (const line of lines) output.line(line);
+    output.flush?.();
+    await confirm(`Create topic ${name} from this restore point?`, flags, { proceedsInScripts: true });
+    await requestBackup(cluster, { ...request, atMs: timeMs, dryRun: false });
+    const report = occasionalNotes();
+    await pollBackup(cluster, { kind: "restoreStatus", name }, ({ isDone, finished, restoredBytes, problem }) => {
+      const state = `restored ${finished.length} of ${counted(partitions, "partition")}, ${formatBytes(restoredBytes)}`;
+      if (!isDone) report(problem === null ? state : `${state}; retrying: ${problem}`);
+      return isDone;
+    });
+    printOutcome(output, flags, `restored topic ${name}`, { ...fields, result: "restored" });
+    return 0;
+  });
+}

@@ -1,0 +1,29 @@
+import { SeededRandom } from "@chronik/wal/testing";
+import { type BackupKnobs, mayLoseRecords, type Plan } from "../plan.ts";
+
+/** A quarter of the plans back the cluster up. The sizes are small enough that chains get several levels of pages. */
+export function withBackup(plan: Plan): Plan {
+  const random = new SeededRandom(Math.imul(plan.seed, 0x45d9f3b1));
+  if (!random.chance(1 / 4)) return plan;
+  const backup: BackupKnobs = {
+    ageMsMax: random.pick([300, 900, 3000]),
+    retentionMs: random.pick([1500, 20_000, 20_000]),
+    spanBytes: random.pick([200, 2000, 50_000]),
+    fanOut: random.pick([2, 3, 8]),
+    latencyMs: random.pick([1, 10, 60]),
+    faultPercent: random.pick([0, 2, 10]),
+    outageMs: random.pick([0, 0, 1000]),
+    ...(random.chance(0.7) && mayTier(plan) && { localBytes: random.pick([0, 1000]) }),
+  };
+  return { ...plan, knobs: { ...plan.knobs, backup } };
+}
+
+/** Losses are tracked by offset in complete logs. */
+function mayTier({ knobs }: Plan): boolean {
+  return !knobs.compacted && !mayLoseRecords(knobs);
+}
+
+export function tieringConfigs({ backup }: Pick<Plan["knobs"], "backup">): Record<string, string> {
+  if (backup?.localBytes === undefined) return {};
+  return { "remote.storage.enable": "true", "local.retention.bytes": `${backup.localBytes}` };
+}

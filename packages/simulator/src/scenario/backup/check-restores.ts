@@ -1,0 +1,179 @@
+/** The last phase of a run with a backup: restores of the latest point, of an earlier one, and of one topic. */
+import {
+  type AdminRequest,
+  listPoints,
+  type PointName,
+  planRestore,
+  type ResponseTo,
+  verifyPoint,
+} from "@chronik/backup";
+import type { FinalLog, History } from "../../history/index.ts";
+import { demand } from "../../invariants/index.ts";
+import { type ClusterView, TOPIC } from "../cluster-view.ts";
+import { mayLoseRecords, type Plan } from "../plan.ts";
+import type { SimWorld } from "../sim-world.ts";
+import { TABLE_TOPIC } from "../workload.ts";
+import { checkPoint, differenceOf } from "./point-checks.ts";
+import { RestoredCluster } from "./restored-cluster.ts";
+import type { SimBackup } from "./sim-backup.ts";
+
+const RESTORED_TOPIC = "restored";
+/** Number of points that are read in full, in addition to those that are restored. */
+const VERIFIED_POINTS = 3;
+
+export interface RestoreContext {
+  readonly plan: Plan;
+  readonly world: SimWorld;
+  readonly view: ClusterView;
+  readonly history: History;
+  /** The clients' topic at the end, as a read_committed consumer sees it. */
+  readonly committedLogs: readonly FinalLog[];
+  readonly groupIds: readonly string[];
+  /** Whether the metadata may have lost the commit of a point. */
+  readonly wasRolledBack: boolean;
+  until(rule: string, missing: () => string | null): void;
+  read(topic: string, partitions: number): readonly FinalLog[];
+}
+
+/** Returns the number of restored records. */
+export function checkRestores(backup: SimBackup, context: RestoreContext): number {
+  const { plan, world, view, committedLogs } = context;
+  const table = view.partitionsOf(TABLE_TOPIC).length === 0 ? [] : context.read(TABLE_TOPIC, 1);
+  const now = { kind: "now", takeOver: context.wasRolledBack } as const;
+  let failures = 0;
+  administer<typeof now & { id: string }>(context, "no complete restore point follows the faults", (error) => {
+    if (error !== null) failures++;
+    return [{ ...now, id: `final ${failures}` }, ({ timeMs }) => timeMs !== null];
+  });
+  const directory = view.image!.backupHead!.replace(/points\/.*/, "");
+  const source = { plan, store: backup.store, directory, nowMs: world.queue.nowMs };
+  const latest = new RestoredCluster(source);
+  // The sweep may be under way, but it removes a point from the catalog before its objects.
+  const listed = latest.run("the points cannot be listed", (bucket) => listPoints(bucket));
+  const points = listed.filter(({ object }) => !backup.store.deleted.has(backup.cutOf(object).key));
+  const random = world.streams.stream("restores");
+  for (let count = 0; count < VERIFIED_POINTS; count++) {
+    const { object } = random.pick(points);
+    const damage = latest.run("a retained point is damaged", function* (bucket) {
+      return yield* verifyPoint(yield* planRestore(bucket, { object }), () => {});
+    });
+    demand(damage.length === 0, "a retained point is damaged", () => damage[0]!.message);
+  }
+  const complete = points.filter(({ isComplete }) => isComplete);
+  const last = restore(latest, complete.at(-1)!, backup, context);
+  requireSame("the latest restore point differs from the cluster", committedLogs, last, plan.knobs.compacted);
+  requireSame("a restored table differs", table, latest.read(TABLE_TOPIC), true);
+  checkFinalOffsets(latest, context);
+  const earlier = random.pick(complete);
+  const logs = restore(new RestoredCluster(source), earlier, backup, context);
+  restoreTopic(earlier, logs, backup, context);
+  return [...last, ...logs].reduce((sum, { records }) => sum + records.length, 0);
+}
+
+function restore(cluster: RestoredCluster, { object }: PointName, backup: SimBackup, context: RestoreContext) {
+  const { plan, world, view, history } = context;
+  const { replicas, deletions } = world.invariants;
+  const topicId = view.image!.topicIdByName.get(TOPIC)!;
+  cluster.start(object);
+  const logs = cluster.read(TOPIC);
+  checkPoint({
+    ...{ topic: TOPIC, logs, cut: backup.cutOf(object), history, isCompacted: plan.knobs.compacted },
+    isDiscarded: (partition, offset) => replicas.isDiscarded({ topicId, partition }, offset),
+    deletedOffset: (partition) => deletions.startOffset({ topicId, partition }),
+  });
+  // After a loss of records, the original has such offsets too.
+  for (const group of logs.length === 0 || mayLoseRecords(plan.knobs) ? [] : context.groupIds) {
+    for (const [partition, offset] of cluster.committedOffsets(group, TOPIC, logs.length)) {
+      const { endOffset } = logs[partition]!;
+      // Transactions commit a counter instead of a position.
+      const isPosition = history.of("commit").some((commit) => commit.group === group && commit.generation >= 0);
+      demand(!isPosition || offset <= endOffset, "a restored offset is beyond its log", () => `${group}: ${offset}`);
+    }
+  }
+  return logs;
+}
+
+/** The groups keep running, but have consumed everything, so their offsets can only have advanced to the end. */
+function checkFinalOffsets(cluster: RestoredCluster, { plan, history, groupIds }: RestoreContext): void {
+  const reads = history.of("committed").filter(({ type, generation }) => type === "ok" && generation === null);
+  for (const group of mayLoseRecords(plan.knobs) ? [] : groupIds) {
+    const restored = cluster.committedOffsets(group, TOPIC, plan.knobs.partitionCount);
+    for (const [partition, offset] of restored) {
+      const known = reads.findLast((read) => read.group === group && read.partition === partition)?.offset ?? -1;
+      demand(offset >= known, "a committed offset is not restored", () => `${group}: ${offset} instead of ${known}`);
+    }
+  }
+}
+
+/** Restores the topic into the original cluster, through a crash, and compares it with the restore of the cluster. */
+function restoreTopic(point: PointName, logs: readonly FinalLog[], backup: SimBackup, context: RestoreContext): void {
+  const { plan, world, view } = context;
+  if (logs.length === 0) return;
+  const configs = { "retention.ms": "-1", "retention.bytes": "-1", "flush.messages": "1" };
+  const request = {
+    kind: "restoreTopic",
+    topic: TOPIC,
+    name: RESTORED_TOPIC,
+    atMs: point.timeMs,
+    dryRun: false,
+  } as const;
+  const all = { ...configs, "unclean.leader.election.enable": "false" };
+  let isExpired = false;
+  const started = administer(context, "the restore of a topic does not start", () => {
+    isExpired ||= backup.store.deleted.has(backup.cutOf(point.object).key);
+    return [{ ...request, configs: all, ...(isExpired && { atMs: undefined }) }, () => true];
+  });
+  const topicId = view.image!.topicIdByName.get(RESTORED_TOPIC) ?? "";
+  for (const { partition } of logs) world.invariants.deletions.requested({ topicId, partition }, Number.MAX_VALUE);
+  const random = world.streams.stream("restores");
+  const victim = world.cluster.machine(random.pick(world.cluster.ids));
+  world.queue.runFor(200 + random.below(100));
+  victim.kill();
+  world.queue.after(random.below(1000), () => victim.start());
+  administer(context, "the restore of a topic does not finish", () => [
+    { kind: "restoreStatus", name: RESTORED_TOPIC },
+    ({ isDone }) => isDone,
+  ]);
+  // The point may have expired, or a clock that was set back may make another one the last before that time.
+  if (started.timeMs !== point.timeMs) return;
+  const restored = context.read(RESTORED_TOPIC, logs.length).map((log, partition) => {
+    const { startOffset, endOffset } = logs[partition]!;
+    demand(log.startOffset === startOffset, "a restored topic starts elsewhere", () => `at ${log.startOffset}`);
+    // The restored cluster has appended the markers of the open transactions.
+    return { ...log, endOffset: Math.max(log.endOffset, endOffset) };
+  });
+  requireSame("a restored topic differs from its restore point", logs, restored, plan.knobs.compacted);
+}
+
+function requireSame(rule: string, ...logs: Parameters<typeof differenceOf>): void {
+  const difference = differenceOf(...logs);
+  demand(difference === null, rule, () => difference!);
+}
+
+/** Repeats a request, as the command line does, until its response is final. */
+function administer<Request extends AdminRequest>(
+  { world, until }: RestoreContext,
+  rule: string,
+  next: (error: string | null) => readonly [Request, (response: ResponseTo<Request>) => boolean],
+): ResponseTo<Request> {
+  const { cluster, queue } = world;
+  let state = { sentMs: Number.NEGATIVE_INFINITY, text: "no response", error: null as string | null };
+  let final: ResponseTo<Request> | undefined;
+  until(rule, () => {
+    const [node] = cluster.readyNodes;
+    if (final !== undefined) return null;
+    // A node that is killed never responds.
+    if (node === undefined || queue.nowMs < state.sentMs + 15_000) return state.text;
+    const [request, isFinal] = next(state.error);
+    state = { ...state, sentMs: queue.nowMs };
+    cluster.simNode(node)!.post(() =>
+      cluster.inspect(node)!.backup!.handleAdmin(JSON.stringify(request), ({ response: text }) => {
+        const response = JSON.parse(text);
+        state = { sentMs: Number.NEGATIVE_INFINITY, text, error: response.error ?? null };
+        if (state.error === null && isFinal(response)) final = response;
+      }),
+    );
+    return state.text;
+  });
+  return final!;
+}

@@ -1,0 +1,130 @@
+// Follows the backup guide against MinIO, as two drills: a topic is deleted and restored, and a three-node cluster is
+// destroyed under transactional load and restored. The tiered topic of the other page is part of both.
+import assert from "node:assert/strict";
+import { mkdirSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { hasMinio, NO_MINIO, startMinio } from "../../minio.mjs";
+import { Cluster } from "./cluster.mjs";
+import { installCommand } from "./command.mjs";
+import { followPage } from "./follow.mjs";
+import { Terminal } from "./terminal.mjs";
+import { RECORDS_PER_TRANSACTION, TransactionalLoad } from "./transactional-load.mjs";
+
+const AGE_MS_MAX = 6000;
+const NODES = [1, 2, 3];
+const CLICKS = 20_000;
+
+export async function drillBackup({ steps, directory, tarball, root }) {
+  if (!hasMinio()) return steps.notTried("backup", NO_MINIO);
+  const project = join(directory, "backup");
+  mkdirSync(project);
+  const installed = await installCommand({ directory, tarball });
+  const minio = await startMinio(join(project, "minio"));
+  const cluster = await Cluster.prepare(project, {
+    ...{ ...installed, ...minio.environment, KAFKA_REMOTE_STORAGE_URL: minio.url },
+    ...{ KAFKA_REMOTE_BACKUP_MAX_AGE_MS: AGE_MS_MAX, KAFKA_LOG_RETENTION_CHECK_INTERVAL_MS: 500 },
+  });
+  // The restored node takes the address of node 1.
+  const start = "--override listeners=PLAINTEXT://host1:9092,CONTROLLER://host1:9192";
+  const adapt = (code) =>
+    cluster.toOwn(code.replace("s3://backups/chronik", `'${minio.url}'`).replace(/chronik start .*/, `$& ${start}`));
+  const follow = (name, sections) => {
+    const page = join(root, `docs/operations/${name}.md`);
+    return followPage({ page, sections, project, environment: cluster.environment, toOwn: adapt });
+  };
+  const drill = { cluster, project, follow, adapt };
+  try {
+    await cluster.start();
+    await steps.try("backup: records are read from tiered storage", () => tier(drill));
+    await steps.try("backup: a deleted topic is restored", () => restoreTopic(drill));
+    await steps.try("backup: a destroyed cluster is restored", () => restoreCluster(drill));
+  } finally {
+    await cluster.stop();
+    await minio.stop();
+  }
+}
+
+async function tier({ cluster, follow }) {
+  await follow("tiered-storage");
+  await cluster.run("chronik topics alter clicks --config local.retention.ms=1 --yes");
+  await cluster.run(`seq ${CLICKS} | chronik produce clicks`);
+  const isMoved = () => NODES.some((node) => cluster.log(node).includes("records moved to remote storage"));
+  await until("records are moved", isMoved);
+  await requireClicks(cluster);
+}
+
+function requireClicks(cluster) {
+  return cluster.run(`seq ${CLICKS} > clicks.txt && chronik consume clicks | sort -n | cmp clicks.txt`);
+}
+
+async function restoreTopic({ cluster, follow }) {
+  const dump = (file) => cluster.run(`chronik consume orders --json | sort > ${file}`);
+  await cluster.run("chronik topics create orders --partitions 12 && seq 1000 | chronik produce orders");
+  await cluster.run("chronik consume orders --group billing > /dev/null");
+  await dump("before.txt");
+  await follow("backup-and-restore", ["Check the backup"]);
+  await cluster.run("chronik topics delete orders --yes && chronik backup now");
+  await follow("backup-and-restore", ["Restore a topic"]);
+  await dump("after.txt");
+  await cluster.run("test $(wc -l < after.txt) = 1000 && cmp before.txt after.txt");
+}
+
+async function restoreCluster({ cluster, project, follow, adapt }) {
+  await cluster.run(`chronik topics create payments --partitions ${RECORDS_PER_TRANSACTION}`);
+  const brokers = NODES.map((node) => `localhost:${cluster.port(node, 9092)}`);
+  const load = new TransactionalLoad(brokers, "payments");
+  let destroyedMs;
+  try {
+    for (const node of NODES) {
+      const count = load.committed.size;
+      await until("transactions are committed", () => load.committed.size > count + 20);
+      await cluster.kill([node]);
+      await cluster.start();
+    }
+    await sleep(2 * AGE_MS_MAX);
+    destroyedMs = Date.now();
+    await cluster.kill();
+  } finally {
+    await load.stop();
+  }
+  for (const node of NODES) rmSync(join(project, `data${node}`), { recursive: true });
+  await follow("backup-and-restore", ["Restore a cluster"]);
+  const node = new Terminal(adapt("chronik start --node-id 1 --data /var/lib/chronik"), project, cluster.environment);
+  try {
+    await node.prints("…node is ready…", (output) => output);
+    await requireClicks(cluster);
+    // The transaction that was open at the restore point hides what follows it only until its timeout.
+    await until(
+      "the open transaction ends",
+      async () => !/Ongoing/.test(await cluster.run("chronik transactions list")),
+    );
+    const values = await cluster.run("chronik consume payments --isolation-level read_committed 2> /dev/null");
+    checkTransactions(values.trim().split("\n"), load, destroyedMs - AGE_MS_MAX);
+  } finally {
+    await node.interrupt();
+  }
+}
+
+function checkTransactions(values, { committed, aborted }, boundMs) {
+  assert.equal(new Set(values).size, values.length, "records are duplicated");
+  const counts = new Map();
+  for (const id of values.map((value) => Number.parseInt(value, 10))) counts.set(id, (counts.get(id) ?? 0) + 1);
+  for (const [id, count] of counts) {
+    assert.equal(count, RECORDS_PER_TRANSACTION, `transaction ${id} is incomplete`);
+    assert(!aborted.has(id), `transaction ${id} was aborted`);
+  }
+  const due = [...committed].filter(([, timeMs]) => timeMs <= boundMs).map(([id]) => id);
+  assert(due.length > 60, "too few transactions were committed");
+  assert.deepEqual(
+    due.filter((id) => !counts.has(id)),
+    [],
+    "acknowledged transactions are missing",
+  );
+}
+
+async function until(what, isTrue) {
+  for (const startMs = Date.now(); !(await isTrue()); await sleep(200)) {
+    assert(Date.now() - startMs < 120_000, `timed out waiting until ${what}`);
+  }
+}
