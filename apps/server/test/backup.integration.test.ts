@@ -116,6 +116,6 @@ test("tiered records are read and found by time, and a lost object is reported i
   );
   const object = objectWith("unique");
   fs.rmSync(object);
-  expect((await chronik("consume lost --timeout 2s")).code).toBe(1);
+  expect((await chronik("consume lost")).code).toBe(1);
   expect(await chronik("status")).toEqual({ code: 1, output: expect.stringContaining(object.slice(-20)) });
 });
