@@ -119,3 +119,25 @@ test("tiered records are read and found by time, and a lost object is reported i
   expect((await chronik("consume lost")).code).toBe(1);
   expect(await chronik("status")).toEqual({ code: 1, output: expect.stringContaining(object.slice(-20)) });
 });
+
+test("a full backup keeps tiered records when the latest point is lost", async () => {
+  const configs = { "remote.storage.enable": true, "local.retention.ms": 1 };
+  await kafka.createTopic({ name: "clicks", configs, records: ["old"] });
+  await backUp();
+  await eventually("clicks to be moved", async () => moved.has("clicks"));
+  await kafka.produce("orders", ["three"]);
+  await backUp();
+  const marker = files()
+    .filter((file) => file.includes("points"))
+    .sort()
+    .at(-1)!;
+  fs.rmSync(join(marker, "../..", fs.readFileSync(marker, "utf8").trim()));
+  await backUp(" --full");
+  expect(await values(await start({ from: { url } }), "clicks")).toEqual(["old"]);
+});
+
+test("a topic is not restored under the name of an internal one", async () => {
+  await backUp();
+  const rejected = { code: 1, output: expect.stringContaining("reserved") };
+  expect(await chronik("restore --topic orders --as __transaction_state")).toEqual(rejected);
+});

@@ -53,9 +53,15 @@ export { type TruncatedTransaction, TruncatedTransactions } from "./inspect/trun
 export { SAFE_VOTER_COUNT } from "./metadata/cluster-size.ts";
 export { FEATURE_LEVEL, LEVELS } from "./metadata/feature-level.ts";
 export { ALL_NODES, type MetadataImage, NO_LEADER, type TopicImage, topicNamed } from "./metadata/image.ts";
-export { isProtectedByDefault, SCHEMAS_TOPIC, TRANSACTIONS_TOPIC } from "./metadata/internal-topics.ts";
+export {
+  isCoordinatorTopic,
+  isProtectedByDefault,
+  SCHEMAS_TOPIC,
+  TRANSACTIONS_TOPIC,
+} from "./metadata/internal-topics.ts";
 export { LimitedLog } from "./metadata/limited-log.ts";
 export { scheduleTarget } from "./metadata/schedule-topics.ts";
+export { isTiered } from "./metadata/tiered-storage.ts";
 export { type GivenTopicConfig, validateTopicConfigs } from "./metadata/validate-topic-configs.ts";
 export { DurationHistogram } from "./metrics/duration-histogram.ts";
 export { counter, gauge } from "./metrics/metric.ts";

@@ -38,19 +38,23 @@ export class ChainReader {
     this.#stack = clip(chain.spans, fromOffset, chain.endOffset).reverse();
   }
 
-  /** Returns the next batches and their span, or null at the end. Only the very first may begin before the start. */
-  *next(): Task<{ readonly span: Span; readonly batches: readonly Batch[] } | null> {
+  /**
+   * Returns the next span, its batches and its stored bytes, which may have further batches; null at the end. Only the
+   * very first batch may begin before the start.
+   */
+  *next(): Task<{ readonly span: Span; readonly batches: readonly Batch[]; readonly stored: Uint8Array } | null> {
     yield* this.#readAhead();
     const next = this.#ahead.shift();
     if (next === undefined) return null;
     const { span } = next;
-    const batches = batchesOf(span, yield* next.bytes);
+    const stored = yield* next.bytes;
+    const batches = batchesOf(span, stored);
     for (const { header } of batches) {
       const isFirst = this.#offset === this.#startOffset && header.baseOffset < this.#offset;
       if (header.baseOffset !== this.#offset && !isFirst) break;
       this.#offset = endOffsetOf(header);
     }
-    if (this.#offset === span.endOffset) return { span, batches };
+    if (this.#offset === span.endOffset) return { span, batches, stored };
     throw this.#bucket.corrupt(dataKey(span.object), `it has no batch that begins at offset ${this.#offset}`);
   }
 

@@ -54,10 +54,10 @@ export class Rounds {
     const { host } = node;
     const { head } = node;
     const previous = host.image().backupHead ?? "";
-    const base = yield* this.#readBase(head, full);
+    const { point: base, object } = (yield* this.#readBase(head, full)) ?? { point: null, object: null };
     const others = takeOver ? yield* listPoints(node.bucket, head?.round) : [];
     const round = Math.max(head?.round ?? 0, others.at(-1)?.round ?? 0) + 1;
-    const prepare = { kind: "prepare", attempt: id, round, base: base && head!.object, full } as const;
+    const prepare = { kind: "prepare", attempt: id, round, base: object, full } as const;
     const cut = yield* takeCut(node, prepare, pauseMsMax);
     const { timeMs } = cut;
     if (full && cut.gaps.length > 0) throw rejected(cut.gaps.join("; "));
@@ -71,7 +71,7 @@ export class Rounds {
       yield* this.#checkCatalog(head, full);
       this.#published = previous;
     }
-    const { changes, gaps, isBehind } = yield* this.#upload(id, busy, cut);
+    const { changes, gaps, isBehind } = yield* this.#upload(id, busy, cut, full);
     if (changes.size === 0 && isCurrent(gaps)) return { timeMs, gaps, isBehind };
     const floor = Math.min(round, ...Array.from(cut.reports.values(), (report) => report.floor));
     const metadata = isSame ? base.header.metadata : yield* this.#writeMetadata(round, cut.image);
@@ -86,13 +86,17 @@ export class Rounds {
     return { timeMs, gaps, isBehind };
   }
 
-  *#readBase(head: PointName | null, full: boolean): Task<Point | null> {
+  /** A full round needs a base only for tiered records. If the head is lost, the newest readable point may have them. */
+  *#readBase(head: PointName | null, full: boolean): Task<{ point: Point; object: string } | null> {
     if (head === null) return null;
-    const point = yield* attempt(full ? Point.read(this.#node.bucket, head.object) : this.#node.point(head.object));
-    if (point instanceof Point) return point;
-    if (!hasCode(point, "OBJECT_MISSING") && !hasCode(point, "OBJECT_CORRUPT")) throw point;
-    if (full) return null;
-    throw lostHead(point);
+    const { bucket } = this.#node;
+    for (const { object } of full ? [head, ...(yield* listPoints(bucket)).reverse()] : [head]) {
+      const point = yield* attempt(full ? Point.read(bucket, object) : this.#node.point(object));
+      if (point instanceof Point) return { point, object };
+      if (!hasCode(point, "OBJECT_MISSING") && !hasCode(point, "OBJECT_CORRUPT")) throw point;
+      if (!full) throw lostHead(point);
+    }
+    return null;
   }
 
   /** Detects a second writer and a store that was emptied, and publishes the head if its controller could not. */
@@ -106,7 +110,7 @@ export class Rounds {
     yield* publishPoint(bucket, head);
   }
 
-  *#upload(id: string, nodes: readonly number[], { image, gaps }: Cut): Task<Uploaded> {
+  *#upload(id: string, nodes: readonly number[], { image, gaps }: Cut, full: boolean): Task<Uploaded> {
     const node = this.#node;
     const uploaded: Uploaded = { changes: new Map(), gaps: [...gaps], isBehind: false };
     function* upload(leader: number): Task {
@@ -126,6 +130,8 @@ export class Rounds {
       uploaded.isBehind ||= listing.header.isBehind;
     }
     for (const result of yield* mapTasks(nodes, nodes.length, (leader) => attempt(upload(leader)))) {
+      // The point would keep that node's old chains, and later rounds would only extend them.
+      if (result instanceof BackupError && full) throw result;
       if (result instanceof BackupError) uploaded.gaps.push(result.message);
     }
     return uploaded;

@@ -23,6 +23,10 @@ it("keeps the last complete point while only partial ones follow", () => {
   expect(retained([1, 2, -3], 1000)).toEqual([2, -3]);
 });
 
+it("lets partial points expire although no complete one follows", () => {
+  expect(retained([1, -2, -3, -950, -951], 1000)).toEqual([1, -3, -950, -951]);
+});
+
 it("keeps the last point of each hour after a day", () => {
   expect(retained([10.1, 10.5, 10.9, 11.5, 49.1, 49.2], 50)).toEqual([10.9, 11.5, 49.1, 49.2]);
 });

@@ -9,7 +9,7 @@ import { listPoints, type PointName, pointKey } from "../bucket/catalog.ts";
 import { decodeChain, type Span } from "../bucket/chain.ts";
 import { readPage } from "../bucket/chain-reader.ts";
 import { Point } from "../bucket/point.ts";
-import { BackupError, hasCode } from "../error.ts";
+import { BackupError, hasCode, rejected } from "../error.ts";
 import type { BackupSettings } from "../settings.ts";
 import { attempt, mapTasks, nextTurn, type Task } from "../task.ts";
 
@@ -65,18 +65,17 @@ export function retainedPoints(
 ): Set<PointName> {
   const { retentionMs, thinningAfterMs, thinnedStepMs } = settings;
   const kept = new Set(points.slice(-1));
-  let next: PointName | undefined;
-  for (const point of points.toReversed()) {
-    // A point is the state of the cluster until the next complete one, however old it is.
+  const stepOf = ({ timeMs }: PointName) => Math.floor(timeMs / thinnedStepMs);
+  let nextComplete: PointName | undefined;
+  for (let at = points.length - 1; at >= 0; at--) {
+    const point = points[at]!;
+    // A complete point is the state of the cluster until the next complete one, however old it is.
+    const next = nextComplete ?? (point.isComplete ? undefined : points[at + 1]);
     const supersededMs = next === undefined ? Number.NEGATIVE_INFINITY : nowMs - next.timeMs;
-    if (!point.isComplete) {
-      if (next === undefined || supersededMs <= Math.min(thinnedStepMs, retentionMs)) kept.add(point);
-      continue;
-    }
-    const stepOf = ({ timeMs }: PointName) => Math.floor(timeMs / thinnedStepMs);
     const isThinned = supersededMs > thinningAfterMs && stepOf(point) === stepOf(next!);
-    if (supersededMs <= retentionMs && !isThinned) kept.add(point);
-    next = point;
+    const isObsolete = !point.isComplete && nextComplete !== undefined && supersededMs > thinnedStepMs;
+    if (supersededMs <= retentionMs && !isThinned && !isObsolete) kept.add(point);
+    if (point.isComplete) nextComplete = point;
   }
   return kept;
 }
@@ -136,7 +135,8 @@ function* tolerate<Value>(read: Task<Value>, isHead: boolean): Task<Value | null
   const result = yield* attempt(read);
   if (!(result instanceof BackupError)) return result;
   if (hasCode(result, "OBJECT_MISSING") && !isHead) return null;
-  throw result;
+  // The corruption may be in transit only, so the sweep stops. A full backup would not help.
+  throw isHead || !hasCode(result, "OBJECT_CORRUPT") ? result : rejected(`an earlier restore point: ${result.message}`);
 }
 
 function contains(one: Span, other: Span): boolean {

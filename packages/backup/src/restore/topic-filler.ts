@@ -5,7 +5,7 @@
  * The result depends only on the source, so any leader can continue at its log end.
  */
 import type { Partition } from "@chronik/broker/internal";
-import { errorCodes, isControlBatch, isTransactionalBatch, NO_PRODUCER_ID } from "@chronik/kafka-protocol";
+import { errorCodes, isControlBatch, isTransactionalBatch, NO_PRODUCER_ID, readBatches } from "@chronik/kafka-protocol";
 import { removeProducer } from "@chronik/kafka-protocol/internal";
 import type { Bucket } from "../bucket/bucket.ts";
 import type { Abort, Chain } from "../bucket/chain.ts";
@@ -36,9 +36,11 @@ export function* fillPartition(partition: Partition, { bucket, chain, committed,
     .map(([producerId, firstOffset]): Abort => [producerId, firstOffset, chain.endOffset]);
   const reader = new ChainReader(bucket, chain, Math.max(replica.logEndOffset, chain.startOffset));
   for (let next = yield* reader.next(); next !== null; next = yield* reader.next()) {
-    const { span, batches } = next;
+    const { span, batches, stored } = next;
     const scan = new TransactionScan();
-    for (const { header, bytes } of batches) scan.add(header, bytes);
+    for (const { header, position } of readBatches(stored)) {
+      scan.add(header, stored.subarray(position, position + header.sizeBytes));
+    }
     const aborts = [...scan.aborts, ...span.aborts, ...unfinished];
     yield* skipTo(partition, batches[0]!.header.baseOffset);
     yield* append(partition, batches.map(withoutProducers(aborts)));
@@ -56,13 +58,17 @@ export function* fillPartition(partition: Partition, { bucket, chain, committed,
   );
 }
 
+/** The result must be called with the batches in order. */
 function withoutProducers(aborts: readonly Abort[]): (batch: Batch) => Batch {
   const byProducer = new Map<number, Abort[]>();
-  for (const abort of aborts) byProducer.set(abort[0], [...(byProducer.get(abort[0]) ?? []), abort]);
+  for (const abort of aborts.toSorted((one, other) => other[2] - one[2])) {
+    if (!byProducer.get(abort[0])?.push(abort)) byProducer.set(abort[0], [abort]);
+  }
   return ({ header, bytes }) => {
     const { attributes, baseOffset, producerId, recordsCount } = header;
-    const own = isTransactionalBatch(attributes) ? byProducer.get(producerId) : undefined;
-    const isAborted = own?.some(([, first, last]) => first <= baseOffset && baseOffset <= last) === true;
+    const own = (isTransactionalBatch(attributes) && byProducer.get(producerId)) || [];
+    while (own.length > 0 && own.at(-1)![2] < baseOffset) own.pop();
+    const isAborted = own.length > 0 && own.at(-1)![1] <= baseOffset;
     if (isAborted || isControlBatch(attributes) || recordsCount === 0)
       return filler(baseOffset, endOffsetOf(header), 0);
     if (producerId !== NO_PRODUCER_ID) removeProducer(bytes);

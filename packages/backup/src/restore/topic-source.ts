@@ -1,8 +1,11 @@
 /** Finds a topic in the cluster's backup, and creates the topic into which it is restored. */
 import {
+  isCoordinatorTopic,
   isProtectedByDefault,
+  isTiered,
   isTopicConfigName,
   type MetadataImage,
+  SCHEMAS_TOPIC,
   scheduleTarget,
   type TopicImage,
   TRANSACTIONS_TOPIC,
@@ -59,14 +62,18 @@ export function* beginTopicRestore(node: BackupNode, request: RestoreTopicReques
     }
     throw rejected(`topic ${name} is being restored from ${timeText(running.plan.timeMs)}; delete it to start over`);
   }
-  if (isProtectedByDefault(topic) || scheduleTarget(topic.configs) !== undefined) {
-    throw rejected(`topic ${topic.name} holds the state of a coordinator or a schedule; restore the whole cluster`);
-  }
   // The metadata keeps marks of its own among the configurations.
   const stored = [...topic.configs].filter(([key]) => isTopicConfigName(key));
   const configs = new Map([...stored, ...Object.entries(request.configs)]);
+  if (isProtectedByDefault(topic) || [topic.configs, configs].some((each) => scheduleTarget(each) !== undefined)) {
+    throw rejected(`topic ${topic.name} holds the state of a coordinator or a schedule; restore the whole cluster`);
+  }
+  if (isCoordinatorTopic(name) || name === SCHEMAS_TOPIC)
+    throw rejected(`the name ${name} is reserved; choose another`);
   const { partitions, offsets, dataBytes } = describeTopic(point, topic);
-  const warnings = expiryWarnings({ point, image, topics: [{ ...topic, configs }] }, host.ports.clock.nowMs());
+  const expiring = expiryWarnings({ point, image, topics: [{ ...topic, configs }] }, host.ports.clock.nowMs());
+  const warnings = expiring.map((warning) => `${warning}; add --config retention.ms=-1 to keep them`);
+  if (isTiered(topic.configs)) warnings.push("each replica needs disk space for its tiered records during the restore");
   const plan = { timeMs: pointName.timeMs, gaps: point.header.gaps, partitions, offsets, dataBytes, warnings };
   const open = new Set(chainsOf(point, topic).flatMap((chain) => chain.open.map(([producerId]) => producerId)));
   const committed = request.dryRun ? [] : yield* committedAmong(open, { bucket, point, image }, host.ports);

@@ -14,7 +14,7 @@ export class Block {
   readonly spans: readonly Span[];
   readonly #bytes: Uint8Array;
   readonly #index: Float64Array;
-  /** The transactions whose abort markers are in the block. */
+  /** The transactions whose abort markers are in the block, even if a span is clipped before them. */
   readonly #aborts: readonly Abort[];
 
   private constructor(bytes: Uint8Array, spans: readonly Span[], index: readonly number[], aborts: readonly Abort[]) {
@@ -55,7 +55,7 @@ export class Block {
         return new Uint8Array(this.#bytes.subarray(start, this.#startOf(last + 1)));
       },
       abortedTransactions: (fromOffset, endOffset) =>
-        [...this.#aborts.filter(([, , lastOffset]) => lastOffset < span.endOffset), ...span.aborts]
+        [...this.#aborts, ...span.aborts]
           .filter(([, firstOffset, lastOffset]) => firstOffset < endOffset && lastOffset >= fromOffset)
           .map(([producerId, firstOffset, lastOffset]) => ({ producerId, firstOffset, lastOffset }))
           .sort((one, other) => one.firstOffset - other.firstOffset),

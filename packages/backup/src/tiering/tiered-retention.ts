@@ -81,7 +81,9 @@ export class TieredRetention {
   *#expiredEnd(partition: Partition, chain: Chain | null, time: Time): Task<number> {
     const { config, replica, highWatermark } = partition;
     const { retention } = config;
-    let offset = Math.max(partition.startOffset, Math.min(chain?.startOffset ?? 0, highWatermark));
+    // An earlier leader may have deleted more. But tiered records that the chain lacks are lost rather than deleted.
+    const deletedOffset = partition.startOffset === replica.logStartOffset ? (chain?.startOffset ?? 0) : 0;
+    let offset = Math.max(partition.startOffset, Math.min(deletedOffset, highWatermark));
     if (retention === null) return offset;
     const nowMs = time.nowMs(retention.ageMs);
     const segments = replica.log.segments();

@@ -73,8 +73,7 @@ export class CutLog {
     const isValid = !startsOver && chain.endOffset <= this.endOffset && agrees(this.partition, chain);
     const endOffset = isValid ? chain.endOffset : Math.min(chain.endOffset, localStartOffset);
     // A tiered partition whose chain ends before its log has a gap, which only an operator may accept.
-    const isLost = endOffset < localStartOffset && (startsOver || this.startOffset === localStartOffset);
-    if (isLost || endOffset < startOffset) return emptyChain(startsOver ? localStartOffset : this.startOffset, nowMs);
+    if (endOffset < startOffset) return emptyChain(this.startOffset, nowMs);
     if (isValid && startOffset === chain.startOffset) return chain;
     const spans = clip(chain.spans, startOffset, endOffset);
     return { ...(isValid ? chain : emptyChain(endOffset, nowMs)), startOffset, spans };
@@ -138,7 +137,7 @@ export function agrees({ image, replica }: Partition, { endOffset, leaderEpoch, 
 
 export function gapText(fromOffset: number, endOffset: number): string {
   return (
-    `offsets ${fromOffset} to ${endOffset - 1} are neither on the nodes nor in the latest restore point; to give up ` +
-    `all records before offset ${endOffset}, run chronik topics trim`
+    `offsets ${fromOffset} to ${endOffset - 1} are neither on the nodes nor in the latest restore point; restore ` +
+    `the backup's objects, or give up all records before offset ${endOffset} with chronik topics trim`
   );
 }

@@ -28,7 +28,7 @@ interface Attempt {
 }
 
 /**
- * Follows the controller through the steps of a round (`controller/round.ts`).
+ * Follows the controller through the steps of a round (`controller/rounds.ts`).
  *
  * Invariant: commits are paused for no longer than the controller's limit, and never while the store is accessed.
  */
@@ -146,6 +146,7 @@ export class Uploader {
 
   #conclude(attempt: Attempt | null, problem: string | null): object {
     this.problem = problem;
+    this.#bases.dropInvalid();
     if (attempt === null) return {};
     if (problem === null && attempt.cut !== undefined) this.coveredMs = attempt.cut.monotonicMs;
     this.#end();

@@ -29,7 +29,7 @@ export function restoreTopic(flags: RestoreTopicFlags, output: Output): Promise<
       `Topic ${topic}${name === topic ? "" : `, as ${name}`}: ${counted(partitions, "partition")}, ` +
         `${counted(offsets, "offset")}, about ${formatBytes(dataBytes)}`,
       ...gaps.map((gap) => `Warning: the restore point is partial: ${gap}`),
-      ...warnings.map((warning) => `Warning: ${warning}; add --config retention.ms=-1 to keep them`),
+      ...warnings.map((warning) => `Warning: ${warning}`),
     ];
     const fields = { time, topic, name, partitions, offsets, bytes: dataBytes, gaps, warnings };
     if (flags.dryRun) {

@@ -39,19 +39,23 @@ export interface RestoreContext {
 export function checkRestores(backup: SimBackup, context: RestoreContext): number {
   const { plan, world, view, committedLogs } = context;
   const table = view.partitionsOf(TABLE_TOPIC).length === 0 ? [] : context.read(TABLE_TOPIC, 1);
-  const now = { kind: "now", takeOver: context.wasRolledBack } as const;
+  const random = world.streams.stream("restores");
+  const now = { kind: "now", takeOver: context.wasRolledBack, full: random.chance(0.3) } as const;
   let failures = 0;
   administer<typeof now & { id: string }>(context, "no complete restore point follows the faults", (error) => {
     if (error !== null) failures++;
     return [{ ...now, id: `final ${failures}` }, ({ timeMs }) => timeMs !== null];
   });
+  if (now.full && plan.knobs.backup?.localBytes !== undefined) {
+    const logs = context.read(TOPIC, committedLogs.length);
+    requireSame("a full backup changes a tiered topic", committedLogs, logs, false);
+  }
   const directory = view.image!.backupHead!.replace(/points\/.*/, "");
   const source = { plan, store: backup.store, directory, nowMs: world.queue.nowMs };
   const latest = new RestoredCluster(source);
   // The sweep may be under way, but it removes a point from the catalog before its objects.
   const listed = latest.run("the points cannot be listed", (bucket) => listPoints(bucket));
   const points = listed.filter(({ object }) => !backup.store.deleted.has(backup.cutOf(object).key));
-  const random = world.streams.stream("restores");
   for (let count = 0; count < VERIFIED_POINTS; count++) {
     const { object } = random.pick(points);
     const damage = latest.run("a retained point is damaged", function* (bucket) {

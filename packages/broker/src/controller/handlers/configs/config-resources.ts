@@ -97,7 +97,7 @@ function alterTopic(
   const topic = topicNamed(image, resourceName);
   const unknown = { error: errorCodes.UNKNOWN_TOPIC_OR_PARTITION, message: `topic ${resourceName} does not exist` };
   if (topic === undefined) return done(unknown);
-  const untierable = isTiered(topic.configs) ? null : checkRemoteStorage(services, changes);
+  const untierable = isTiered(topic.configs) ? null : checkRemoteStorage(services, changes, topic.configs);
   if (untierable !== null) return done(untierable);
   const inherited = inheritedRetention(services.config.topicDefaults);
   const command: AlterTopicConfigs = {
