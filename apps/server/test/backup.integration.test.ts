@@ -5,6 +5,8 @@ import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { errorCodes } from "@chronik/kafka-protocol";
+import { Kafka, logLevel } from "kafkajs";
 import { afterEach, beforeEach, expect, onTestFinished, test } from "vitest";
 import type { NodeOptions } from "../src/embedded/types.ts";
 import { ChronikProcess, eventually } from "./chronik-process.ts";
@@ -116,7 +118,9 @@ test("tiered records are read and found by time, and a lost object is reported i
   );
   const object = objectWith("unique");
   fs.rmSync(object);
-  expect((await chronik("consume lost")).code).toBe(1);
+  await KafkaUser.of(kafka, async (user) =>
+    eventually("an error", async () => (await user.read("lost")) === errorCodes.KAFKA_STORAGE_ERROR),
+  );
   expect(await chronik("status")).toEqual({ code: 1, output: expect.stringContaining(object.slice(-20)) });
 });
 
@@ -140,4 +144,56 @@ test("a topic is not restored under the name of an internal one", async () => {
   await backUp();
   const rejected = { code: 1, output: expect.stringContaining("reserved") };
   expect(await chronik("restore --topic orders --as __transaction_state")).toEqual(rejected);
+});
+
+test("an emptied store fails a request for a restore point, although the cluster is idle", async () => {
+  await backUp();
+  fs.rmSync(join(cwd, "bucket"), { recursive: true });
+  expect(await chronik("backup now")).toEqual({ code: 1, output: expect.stringContaining("is lost") });
+});
+
+test("the plan names a previous topic of the same name", async () => {
+  const time = await backUp();
+  await kafka.deleteTopic("orders");
+  await kafka.createTopic("orders");
+  await backUp();
+  expect((await chronik("restore --topic orders --as copy --dry-run")).output).toContain(`--at ${time}`);
+});
+
+test("KafkaJS reads a restored and tiered topic past its markers and aborted records", async () => {
+  const client = new Kafka({ brokers: kafka.brokers, logLevel: logLevel.NOTHING });
+  const producer = client.producer({ transactionalId: "t", idempotent: true, maxInFlightRequests: 1 });
+  await producer.connect();
+  for (const end of ["commit", "abort"] as const) {
+    const transaction = await producer.transaction();
+    await transaction.send({ topic: "orders", messages: [{ value: end }] });
+    await transaction[end]();
+  }
+  await producer.disconnect();
+  await backUp();
+  await chronik("restore --topic orders --as copy --config remote.storage.enable=true --config local.retention.ms=1");
+  await backUp();
+  await eventually("copy to be moved", async () => moved.has("copy"));
+  await kafka.produce("copy", ["later"]);
+  const consumer = client.consumer({ groupId: "g", maxWaitTimeInMs: 100 });
+  const read: string[] = [];
+  await consumer.subscribe({ topics: ["copy"], fromBeginning: true });
+  await consumer.run({ eachMessage: async ({ message }) => void read.push(`${message.value}`) });
+  await eventually("the last record", async () => read.includes("later")).finally(() => consumer.disconnect());
+  expect(read).toEqual(["one", "two", "commit", "later"]);
+});
+
+test("a consumer waits for tiered records while the store is unavailable", async () => {
+  const configs = { "remote.storage.enable": true, "local.retention.ms": 1 };
+  await kafka.createTopic({ name: "clicks", configs, records: ["precious"] });
+  await backUp();
+  await eventually("clicks to be moved", async () => moved.has("clicks"));
+  const object = objectWith("precious");
+  fs.renameSync(object, join(cwd, "object"));
+  fs.mkdirSync(object);
+  const consumer = new ChronikProcess(["consume", "clicks", "-b", kafka.brokers[0]!], { cwd });
+  await eventually("a note", async () => consumer.stderr.includes("waiting for remote storage"));
+  fs.rmdirSync(object);
+  fs.renameSync(join(cwd, "object"), object);
+  expect([await consumer.exited(), consumer.stdout]).toEqual([0, "precious\n"]);
 });

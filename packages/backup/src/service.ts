@@ -7,6 +7,7 @@ import {
   problem,
   topicNamed,
 } from "@chronik/broker/internal";
+import { timeText } from "./bucket/catalog.ts";
 import { Coordinator } from "./controller/coordinator.ts";
 import { hasCode, rejected } from "./error.ts";
 import type { AdminRequest, PeerRequest } from "./messages.ts";
@@ -120,7 +121,8 @@ export class Backup implements BackupService {
     yield* this.tier.findings();
     const damage = this.#coordinator?.damage;
     if (damage) {
-      const advice = "find out what changes the bucket, such as a lifecycle rule, and then upload everything again";
+      const advice =
+        "find out what changes the bucket, such as a lifecycle rule; trim any lost tiered records, and upload the rest again";
       const commands = [command("backup", "now", "--full")];
       yield problem("corruptBackup", { isLocal: true, message: `the backup is damaged: ${damage}`, advice, commands });
     }
@@ -155,7 +157,9 @@ export class Backup implements BackupService {
     }
     if (request.kind === "restoreTopic") {
       const response = yield* beginTopicRestore(node, request);
-      return { response, change: !request.dryRun && `restore of topic ${request.topic} as ${request.name}` };
+      const configs = Object.entries(request.configs).map(([name, value]) => `, ${name}=${value}`);
+      const change = `restore of topic ${request.topic} of ${timeText(response.timeMs)} as ${request.name}`;
+      return { response, change: !request.dryRun && change + configs.join("") };
     }
     yield* node.syncMetadata();
     const topic = topicNamed(node.host.image(), request.name);

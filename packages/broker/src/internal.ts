@@ -82,7 +82,7 @@ export { emptyBatch } from "./partitions/replica/batch-framing.ts";
 export type { LogPin } from "./partitions/replica/log-pin.ts";
 export { addLostMarkers, readLostMarkers } from "./partitions/replica/lost-markers.ts";
 export type { Partition } from "./partitions/replica/partition.ts";
-export type { BatchSearch, RemoteBatches, RemoteTier } from "./partitions/replica/remote-tier.ts";
+export { type BatchSearch, ONLY_EMPTY, type RemoteBatches, type RemoteTier } from "./partitions/replica/remote-tier.ts";
 export { hasRemovedTombstones } from "./partitions/replica/removed-tombstones.ts";
 export { restoreRetained } from "./partitions/replica/retained-restore.ts";
 export { expiredPart, type Retention } from "./partitions/replica/retention.ts";

@@ -7,6 +7,7 @@ import type { ClientSettings } from "./client-settings.ts";
 const OPERATIONS: Readonly<Record<string, string>> = {
   AddRaftVoter: "alter",
   AlterPartitionReassignments: "alter",
+  AlterReplicaLogDirs: "alter",
   AlterShareGroupOffsets: "read",
   AlterClientQuotas: "alter the configurations of",
   AlterUserScramCredentials: "alter",

@@ -71,7 +71,12 @@ const table = [
   [53, "TRANSACTIONAL_ID_AUTHORIZATION_FAILED", false, "Not authorized for the transactional id."],
   [54, "SECURITY_DISABLED", false, "No authorizer is configured."],
   [55, "OPERATION_NOT_ATTEMPTED", false, "The operation was not attempted because another part of the request failed."],
-  [56, "KAFKA_STORAGE_ERROR", true, "The replica has corrupt data, or its disk is full or has failed."],
+  [
+    56,
+    "KAFKA_STORAGE_ERROR",
+    true,
+    "The replica has corrupt data, or its disk or remote storage is full or has failed.",
+  ],
   [57, "LOG_DIR_NOT_FOUND", false, "The log directory was not found."],
   [58, "SASL_AUTHENTICATION_FAILED", false, "Authentication failed."],
   [59, "UNKNOWN_PRODUCER_ID", false, "The partition has no state for this producer id."],

@@ -109,9 +109,11 @@ export class Coordinator {
     let result: RoundResult = { timeMs: 0, gaps: [UPGRADE], isBehind: false };
     try {
       if (node.host.image().featureLevel >= LEVELS.backup) {
-        result = yield* this.#rounds.run({ attempt: id, pauseMsMax, full, takeOver });
+        result = yield* this.#rounds.run({ attempt: id, pauseMsMax, full, takeOver, isRequested: requests.length > 0 });
         for (const request of requests) request.flags = {};
         if (full) this.damage = null;
+        // Tiered records are not uploaded again, so damage may remain.
+        if (full) yield* fork(this.#sweep());
       }
     } catch (error) {
       result = { timeMs: 0, gaps: [node.describe(error as Error)], isBehind: false };
@@ -140,27 +142,31 @@ export class Coordinator {
   }
 
   *#runSweeps(): Task {
-    const node = this.#node;
-    const { host, settings } = node;
+    const { settings } = this.#node;
     const wantedMs = Math.max(settings.retentionMs / SWEEPS_PER_RETENTION, settings.ageMsMax);
     const intervalMs = Math.min(SWEEP_INTERVAL_MS.max, wantedMs);
     const retryMs = Math.min(intervalMs, SWEEP_INTERVAL_MS.first);
     for (let delayMs = retryMs; ; ) {
       yield* sleep(delayMs);
-      try {
-        yield* this.#sweep();
-        this.damage = null;
-        delayMs = intervalMs;
-      } catch (error) {
-        const reason = node.describe(error as Error);
-        if (hasCode(error, "OBJECT_MISSING") || hasCode(error, "OBJECT_CORRUPT")) this.damage = reason;
-        host.ports.logger.warn("cannot delete the expired part of the backup; retrying later", { reason });
-        delayMs = retryMs;
-      }
+      delayMs = (yield* this.#sweep()) ? intervalMs : retryMs;
     }
   }
 
-  *#sweep(): Task {
+  /** Returns whether it succeeded. */
+  *#sweep(): Task<boolean> {
+    try {
+      yield* this.#deleteExpired();
+      this.damage = null;
+      return true;
+    } catch (error) {
+      const reason = this.#node.describe(error as Error);
+      if (hasCode(error, "OBJECT_MISSING") || hasCode(error, "OBJECT_CORRUPT")) this.damage = reason;
+      this.#node.host.ports.logger.warn("cannot delete the expired part of the backup; retrying later", { reason });
+      return false;
+    }
+  }
+
+  *#deleteExpired(): Task {
     const node = this.#node;
     const { host, bucket, settings, head } = node;
     if (head === null) return;

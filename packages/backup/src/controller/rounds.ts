@@ -9,11 +9,16 @@ import { attempt, mapTasks, type Task } from "../task.ts";
 import type { PartHeader } from "../upload/node-upload.ts";
 import { type Cut, poll, takeCut } from "./cut.ts";
 
+/** How often an idle cluster checks that the store still has its latest point. */
+const IDLE_CHECK_MS = 30_000;
+
 export interface RoundOptions {
   readonly attempt: string;
   readonly pauseMsMax: number;
   readonly full: boolean;
   readonly takeOver: boolean;
+  /** Whether a client waits for the round. */
+  readonly isRequested: boolean;
 }
 
 export interface RoundResult {
@@ -32,7 +37,7 @@ interface Uploaded {
 
 /**
  * The rounds of one controller. A round takes a cut, lets the leaders upload up to it, writes a point, commits its name
- * to the metadata log, and publishes it. If nothing has changed, it sends no request to the store.
+ * to the metadata log, and publishes it. If nothing has changed, it writes nothing.
  *
  * Invariant: a point refers only to objects that its predecessor refers to, or that are at least as new as the
  * predecessor's floor. The commit fails if there is another predecessor, so the metadata log is the only fence.
@@ -41,6 +46,7 @@ export class Rounds {
   readonly #node: BackupNode;
   /** The head that is known to be published. */
   #published: string | null = null;
+  #checkedMs = 0;
   #encoded: { readonly image: MetadataImage; readonly bytes: Uint8Array } | null = null;
   /** The stored metadata of the last point. */
   #stored: { readonly object: string; readonly bytes: Uint8Array } | null = null;
@@ -49,7 +55,7 @@ export class Rounds {
     this.#node = node;
   }
 
-  *run({ attempt: id, pauseMsMax, full, takeOver }: RoundOptions): Task<RoundResult> {
+  *run({ attempt: id, pauseMsMax, full, takeOver, isRequested }: RoundOptions): Task<RoundResult> {
     const node = this.#node;
     const { host } = node;
     const { head } = node;
@@ -67,9 +73,13 @@ export class Rounds {
     const settings = { topicDefaults: host.topicDefaults(), hasSchemaRegistry: host.hasSchemaRegistry() };
     const isSame = base !== null && !full && !takeOver && (yield* this.#hasMetadataOf(base, cut.image, settings));
     const isCurrent = (gaps: readonly string[]) => isSame && (head!.isComplete || gaps.length > 0);
-    if (!takeOver && (busy.length > 0 || !isCurrent(cut.gaps) || this.#published !== previous)) {
+    const nowMs = host.ports.clock.monotonicMs();
+    const isCheckDue = isRequested || this.#published !== previous || nowMs - this.#checkedMs >= IDLE_CHECK_MS;
+    if (!takeOver && (busy.length > 0 || !isCurrent(cut.gaps) || isCheckDue)) {
+      this.#published = null;
       yield* this.#checkCatalog(head, full);
       this.#published = previous;
+      this.#checkedMs = nowMs;
     }
     const { changes, gaps, isBehind } = yield* this.#upload(id, busy, cut, full);
     if (changes.size === 0 && isCurrent(gaps)) return { timeMs, gaps, isBehind };

@@ -26,12 +26,14 @@ export async function s3Driver(location: Extract<StoreLocation, { kind: "s3" }>)
       const Range = range === null ? undefined : `bytes=${range.position}-${range.position + range.size - 1}`;
       try {
         const response = await client.send(new GetObjectCommand({ Bucket, Key: prefix + key, Range }), { abortSignal });
-        const bytes = await readBody(response.Body as Readable, response.ContentLength);
-        const isWhole = response.$metadata.httpStatusCode !== HTTP_PARTIAL_CONTENT && !response.ContentRange;
         // Some servers ignore the range.
-        return range !== null && isWhole && bytes.length > range.size
-          ? bytes.subarray(range.position, range.position + range.size)
-          : bytes;
+        const isWhole = response.$metadata.httpStatusCode !== HTTP_PARTIAL_CONTENT && !response.ContentRange;
+        const skipped = range !== null && isWhole && response.ContentLength !== range.size ? range.position : 0;
+        const body = response.Body as Readable;
+        const size = range?.size ?? response.ContentLength;
+        return size === undefined
+          ? new Uint8Array(Buffer.concat(await body.toArray()))
+          : await readBody(body, skipped, size);
       } catch (error) {
         const { name, $metadata } = error as SdkError;
         if (name === "NoSuchKey") return null;
@@ -45,6 +47,9 @@ export async function s3Driver(location: Extract<StoreLocation, { kind: "s3" }>)
       for (let ContinuationToken: string | undefined; ; ) {
         const page = await client.send(new ListObjectsV2Command({ ...query, ContinuationToken }), { abortSignal });
         const keys = (page.Contents ?? []).map(({ Key }) => Key!.slice(prefix.length)).filter((key) => key > after);
+        const isStuck =
+          page.IsTruncated && ContinuationToken !== undefined && page.NextContinuationToken === ContinuationToken;
+        if (isStuck) throw Object.assign(new Error("the server repeats a page of the listing"), { code: "ELOOP" });
         ContinuationToken = page.NextContinuationToken;
         if (keys.length > 0 || ContinuationToken === undefined || !page.IsTruncated) return keys;
       }
@@ -76,12 +81,16 @@ async function createClient({ endpoint, region }: Extract<StoreLocation, { kind:
   });
 }
 
-async function readBody(body: Readable, sizeBytes: number | undefined): Promise<Uint8Array> {
-  if (sizeBytes === undefined) return new Uint8Array(Buffer.concat(await body.toArray()));
+/** Closes the connection if the body continues beyond the wanted bytes. */
+async function readBody(body: Readable, skippedBytes: number, sizeBytes: number): Promise<Uint8Array> {
   const bytes = Buffer.allocUnsafeSlow(sizeBytes);
-  let filled = 0;
-  for await (const chunk of body) filled += (chunk as Buffer).copy(bytes, filled);
-  return bytes.subarray(0, filled);
+  let position = -skippedBytes;
+  for await (const chunk of body as AsyncIterable<Buffer>) {
+    if (position + chunk.length > 0) chunk.copy(bytes, Math.max(0, position), Math.max(0, -position));
+    position += chunk.length;
+    if (position > sizeBytes) break;
+  }
+  return bytes.subarray(0, Math.max(0, position));
 }
 
 type SdkError = Error & { readonly code?: string; readonly $metadata?: { readonly httpStatusCode?: number } };
@@ -89,7 +98,7 @@ type SdkError = Error & { readonly code?: string; readonly $metadata?: { readonl
 const ADVICE: Readonly<Record<string, string>> = {
   AccessDenied: "allow s3:GetObject, s3:PutObject, s3:DeleteObject and s3:ListBucket",
   InvalidAccessKeyId: "check the access key",
-  NoSuchBucket: "create the bucket",
+  NoSuchBucket: "check the name of the bucket, or create it",
   SignatureDoesNotMatch: "check the secret key",
 };
 
@@ -98,6 +107,7 @@ function explain({ name, code, message, $metadata }: SdkError): string {
   if (name === "CredentialsProviderError") {
     return "no AWS credentials were found; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or use a profile or a role";
   }
+  if (code === "EPROTO") return "the TLS handshake has failed; if the server has no TLS, use an http:// endpoint";
   const status = $metadata?.httpStatusCode;
   if (status === undefined) return code === undefined ? name : message || code;
   const kind = /^\w{1,64}$/.test(name) ? name : "an error";

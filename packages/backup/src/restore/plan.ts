@@ -4,6 +4,7 @@ import {
   type MetadataImage,
   NODE_SYNONYMS,
   SCHEMAS_TOPIC,
+  scheduleTarget,
   TOPIC_CONFIGS,
   type TopicImage,
   topicNamed,
@@ -16,8 +17,10 @@ import { BackupError, hasCode, rejected } from "../error.ts";
 import { attempt, type Task } from "../task.ts";
 
 export interface RestoreChoice extends PointChoice {
-  /** The topics to restore, in addition to the internal ones and `_schemas`. Default: all. */
+  /** The topics to restore, in addition to their schedule topics, the internal ones and `_schemas`. Default: all. */
   readonly topics?: readonly string[] | undefined;
+  /** The topics to leave out. */
+  readonly excluded?: readonly string[] | undefined;
   /** The object of a point that was chosen earlier. */
   readonly object?: string | undefined;
 }
@@ -41,10 +44,15 @@ export function* planRestore(bucket: Bucket, choice: RestoreChoice): Task<Restor
   const name = choice.object === undefined ? choosePoint(points, choice) : findPoint(points, choice.object);
   const point = yield* Point.read(bucket, name.object);
   const stored = yield* point.image(bucket);
-  const unknown = choice.topics?.find((topic) => topicNamed(stored, topic) === undefined);
+  const { topics: chosen, excluded = [] } = choice;
+  const unknown = [...(chosen ?? []), ...excluded].find((topic) => topicNamed(stored, topic) === undefined);
   if (unknown !== undefined) throw rejected(`the restore point has no topic ${unknown}`);
   const all = [...stored.topics.values()].sort((one, other) => (one.name < other.name ? -1 : 1));
-  const wanted = all.filter((topic) => isProtectedByDefault(topic) || (choice.topics?.includes(topic.name) ?? true));
+  const needed = all.find((topic) => isProtectedByDefault(topic) && excluded.includes(topic.name));
+  if (needed !== undefined) throw rejected(`topic ${needed.name} cannot be excluded, because the cluster needs it`);
+  const isChosen = ({ name, configs }: TopicImage) =>
+    !excluded.includes(name) && (chosen?.some((each) => each === name || each === scheduleTarget(configs)) ?? true);
+  const wanted = all.filter((topic) => isProtectedByDefault(topic) || isChosen(topic));
   const topics = wanted.filter(({ restore }) => restore === undefined);
   const latest = points.at(-1) === name ? stored : yield* latestImage(bucket, points.at(-1)!);
   const image = withCounters(withOnly(stored, topics), latest ?? stored, point);

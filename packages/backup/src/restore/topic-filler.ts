@@ -5,7 +5,18 @@
  * The result depends only on the source, so any leader can continue at its log end.
  */
 import type { Partition } from "@chronik/broker/internal";
-import { errorCodes, isControlBatch, isTransactionalBatch, NO_PRODUCER_ID, readBatches } from "@chronik/kafka-protocol";
+import {
+  type BatchHeader,
+  decodeRecords,
+  encodeBatch,
+  encodeEndTxnMarker,
+  errorCodes,
+  isControlBatch,
+  isTransactionalBatch,
+  NO_PRODUCER_ID,
+  readBatches,
+  readBatchHeader,
+} from "@chronik/kafka-protocol";
 import { removeProducer } from "@chronik/kafka-protocol/internal";
 import type { Bucket } from "../bucket/bucket.ts";
 import type { Abort, Chain } from "../bucket/chain.ts";
@@ -43,7 +54,7 @@ export function* fillPartition(partition: Partition, { bucket, chain, committed,
     }
     const aborts = [...scan.aborts, ...span.aborts, ...unfinished];
     yield* skipTo(partition, batches[0]!.header.baseOffset);
-    yield* append(partition, batches.map(withoutProducers(aborts)));
+    yield* append(partition, batches.map(withoutProducers(aborts, chain.endOffset)));
     onRestored(span.dataBytes);
   }
   yield* skipTo(partition, chain.endOffset);
@@ -59,7 +70,7 @@ export function* fillPartition(partition: Partition, { bucket, chain, committed,
 }
 
 /** The result must be called with the batches in order. */
-function withoutProducers(aborts: readonly Abort[]): (batch: Batch) => Batch {
+function withoutProducers(aborts: readonly Abort[], endOffset: number): (batch: Batch) => Batch {
   const byProducer = new Map<number, Abort[]>();
   for (const abort of aborts.toSorted((one, other) => other[2] - one[2])) {
     if (!byProducer.get(abort[0])?.push(abort)) byProducer.set(abort[0], [abort]);
@@ -69,11 +80,19 @@ function withoutProducers(aborts: readonly Abort[]): (batch: Batch) => Batch {
     const own = (isTransactionalBatch(attributes) && byProducer.get(producerId)) || [];
     while (own.length > 0 && own.at(-1)![2] < baseOffset) own.pop();
     const isAborted = own.length > 0 && own.at(-1)![1] <= baseOffset;
-    if (isAborted || isControlBatch(attributes) || recordsCount === 0)
-      return filler(baseOffset, endOffsetOf(header), 0);
+    if (isControlBatch(attributes) || (isAborted && endOffsetOf(header) === endOffset)) return neutralMarker(header);
+    if (isAborted || recordsCount === 0) return filler(baseOffset, endOffsetOf(header), 0);
     if (producerId !== NO_PRODUCER_ID) removeProducer(bytes);
     return { header, bytes };
   };
+}
+
+/** Replaces a batch with a marker of no producer. KafkaJS does not advance past an empty batch at the end of a log. */
+function neutralMarker({ baseOffset, lastOffsetDelta: offsetDelta, maxTimestamp: timestamp }: BatchHeader): Batch {
+  const marker = { producerId: NO_PRODUCER_ID, producerEpoch: -1, coordinatorEpoch: 0, timestamp };
+  const [record] = decodeRecords(encodeEndTxnMarker({ ...marker, result: "commit" }));
+  const bytes = encodeBatch({ baseOffset, control: true, records: [{ ...record!, offsetDelta }] });
+  return { header: (readBatchHeader(bytes) as { header: BatchHeader }).header, bytes };
 }
 
 /** Covers the offsets that were deleted before the point. */

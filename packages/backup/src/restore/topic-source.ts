@@ -12,20 +12,22 @@ import {
   topicNamed,
 } from "@chronik/broker/internal";
 import { type Decompression, decodeRecords, transactionLogKey, transactionLogValue } from "@chronik/kafka-protocol";
+import { SCHEDULE_SOURCE } from "@chronik/kafka-protocol/internal";
 import type { Bucket } from "../bucket/bucket.ts";
 import { choosePoint, listPoints, type PointName, timeText } from "../bucket/catalog.ts";
 import { ChainReader } from "../bucket/chain-reader.ts";
 import { chainKey, Point } from "../bucket/point.ts";
-import { rejected } from "../error.ts";
+import { BackupError, rejected } from "../error.ts";
 import type { RestoreTopicRequest, TopicRestorePlan } from "../messages.ts";
 import type { BackupNode } from "../node.ts";
-import { nextTurn, type Task } from "../task.ts";
+import { attempt, nextTurn, type Task } from "../task.ts";
 import { chainsOf, describeTopic, expiryWarnings } from "./plan.ts";
 
 /** Kafka's status code of a transaction whose commit is decided. */
 const PREPARE_COMMIT = 2;
 /** Number of points that are read one by one in search of a deleted topic, before the steps double. */
 const DENSE_STEPS = 64;
+const NAMESAKE_STEPS = 16;
 
 /** The value of `TopicImage.restore`. */
 export interface TopicSource {
@@ -55,15 +57,17 @@ export function* beginTopicRestore(node: BackupNode, request: RestoreTopicReques
   if (existing !== undefined && running === null) {
     throw rejected(`topic ${name} exists; restore it under another name with --as, or delete it first`);
   }
-  const { name: pointName, point, image, topic } = yield* findTopic(bucket, request);
+  const { name: pointName, point, image, topic, namesake } = yield* findTopic(bucket, request);
   if (running !== null) {
     if (running.topicId === topic.topicId && (request.atMs === undefined || running.point === pointName.object)) {
       return running.plan;
     }
     throw rejected(`topic ${name} is being restored from ${timeText(running.plan.timeMs)}; delete it to start over`);
   }
-  // The metadata keeps marks of its own among the configurations.
-  const stored = [...topic.configs].filter(([key]) => isTopicConfigName(key));
+  // The metadata keeps marks of its own among the configurations. A schedule topic delivers to one name only.
+  const stored = [...topic.configs].filter(
+    ([key]) => isTopicConfigName(key) && (key !== SCHEDULE_SOURCE || name === topic.name),
+  );
   const configs = new Map([...stored, ...Object.entries(request.configs)]);
   if (isProtectedByDefault(topic) || [topic.configs, configs].some((each) => scheduleTarget(each) !== undefined)) {
     throw rejected(`topic ${topic.name} holds the state of a coordinator or a schedule; restore the whole cluster`);
@@ -74,6 +78,9 @@ export function* beginTopicRestore(node: BackupNode, request: RestoreTopicReques
   const expiring = expiryWarnings({ point, image, topics: [{ ...topic, configs }] }, host.ports.clock.nowMs());
   const warnings = expiring.map((warning) => `${warning}; add --config retention.ms=-1 to keep them`);
   if (isTiered(topic.configs)) warnings.push("each replica needs disk space for its tiered records during the restore");
+  if (namesake !== undefined) {
+    warnings.push(`this topic was re-created; to restore the previous one, add --at ${timeText(namesake.timeMs)}`);
+  }
   const plan = { timeMs: pointName.timeMs, gaps: point.header.gaps, partitions, offsets, dataBytes, warnings };
   const open = new Set(chainsOf(point, topic).flatMap((chain) => chain.open.map(([producerId]) => producerId)));
   const committed = request.dryRun ? [] : yield* committedAmong(open, { bucket, point, image }, host.ports);
@@ -96,6 +103,8 @@ interface Found {
   readonly point: Point;
   readonly image: MetadataImage;
   readonly topic: TopicImage;
+  /** The last point of a topic that had the same name shortly before. */
+  readonly namesake?: PointName | undefined;
 }
 
 /** Without a time, finds the last point that has the topic, which is the last one before its deletion. */
@@ -110,9 +119,28 @@ function* findTopic(bucket: Bucket, request: RestoreTopicRequest): Task<Found> {
     const topic = topicNamed(image, request.topic);
     return topic === undefined || topic.restore !== undefined ? null : { name, point, image, topic };
   }
+  // A producer may have created the topic again just after its deletion.
+  function* withNamesake(found: Found): Task<Found> {
+    if (request.atMs !== undefined) return found;
+    // A damaged point must not prevent the restore of a later one.
+    const idAt = function* (at: number): Task<string | undefined> {
+      const earlier = yield* attempt(read(at));
+      return earlier instanceof BackupError ? undefined : earlier?.topic.topicId;
+    };
+    let first = points.indexOf(found.name);
+    for (let low = 0; low < first; ) {
+      const middle = (low + first) >>> 1;
+      if ((yield* idAt(middle)) === found.topic.topicId) first = middle;
+      else low = middle + 1;
+    }
+    for (let at = first - 1; at >= Math.max(0, first - NAMESAKE_STEPS); at--) {
+      if (((yield* idAt(at)) ?? found.topic.topicId) !== found.topic.topicId) return { ...found, namesake: points[at] };
+    }
+    return found;
+  }
   let lacking = points.length - 1;
   let found = yield* read(lacking);
-  if (found !== null) return found;
+  if (found !== null) return yield* withNamesake(found);
   if (request.atMs !== undefined) {
     throw rejected(`the restore point of ${timeText(latest.timeMs)} has no topic ${request.topic}`);
   }
@@ -125,7 +153,7 @@ function* findTopic(bucket: Bucket, request: RestoreTopicRequest): Task<Found> {
       if (later === null) lacking = middle;
       else [having, found] = [middle, later];
     }
-    if (found !== null) return found;
+    if (found !== null) return yield* withNamesake(found);
     lacking = having;
   }
   throw rejected(`no restore point with topic ${request.topic} was found; if it existed only briefly, specify --at`);

@@ -7,7 +7,7 @@ import { nextTurn, type Task } from "../task.ts";
 
 const BATCHES_PER_TURN = 2000;
 /** The numbers that the index has for each batch. */
-const [END_POSITION, END_OFFSET, MAX_TIMESTAMP, COLUMNS] = [0, 1, 2, 3];
+const [END_POSITION, END_OFFSET, MAX_TIMESTAMP, RECORDS, COLUMNS] = [0, 1, 2, 3, 4];
 
 /** The contents of a span in memory: the spans of a page, or batches with an index. */
 export class Block {
@@ -31,11 +31,19 @@ export class Block {
     for (const { header, position } of readBatches(bytes)) {
       const end = position + header.sizeBytes;
       scan.add(header, bytes.subarray(position, end));
-      if (index.push(end, endOffsetOf(header), header.maxTimestamp) % (COLUMNS * BATCHES_PER_TURN) === 0) {
-        yield* nextTurn();
-      }
+      index.push(end, endOffsetOf(header), header.maxTimestamp, header.recordsCount);
+      if (index.length % (COLUMNS * BATCHES_PER_TURN) === 0) yield* nextTurn();
     }
     return new Block(bytes, [], index, scan.aborts);
+  }
+
+  /** Returns the first offset of the span, from the given one on, that is not in an empty batch; or the span's end. */
+  skipEmpty(span: Span, fromOffset: number): number {
+    let offset = fromOffset;
+    for (let batch = this.#batchAt(offset); offset < span.endOffset && this.#at(batch, RECORDS) === 0; batch++) {
+      offset = this.#at(batch, END_OFFSET);
+    }
+    return Math.min(offset, span.endOffset);
   }
 
   /** Returns the batches of a span from an offset on. Calls `onEnd` if a read returns the last one. */

@@ -1,6 +1,7 @@
 import {
   type BatchSearch,
   type Finding,
+  ONLY_EMPTY,
   type Partition,
   problem,
   type RemoteBatches,
@@ -10,7 +11,7 @@ import { type Chain, clip, emptyChain, type Span, spansThrough } from "../bucket
 import { chainKey, type Point } from "../bucket/point.ts";
 import { BackupError, hasCode } from "../error.ts";
 import type { BackupNode } from "../node.ts";
-import { type Scope, sleep, type Task } from "../task.ts";
+import { attempt, type Scope, sleep, type Task } from "../task.ts";
 import { agrees, gapText } from "../upload/cut-log.ts";
 import { Block } from "./block.ts";
 import { BlockCache, RETRY_MS } from "./block-cache.ts";
@@ -21,6 +22,12 @@ const AHEAD = { spans: 6, shareOfCache: 1 / 4 };
 /** How long a failure is reported, and not logged again. */
 const REPORTED_MS = 60_000;
 const REACHED_MAX = 32;
+
+interface Failure {
+  readonly message: string;
+  readonly isOutage: boolean;
+  readonly atMs: number;
+}
 
 interface LoadedPoint {
   readonly object: string;
@@ -37,11 +44,13 @@ export class Tier implements RemoteTier<Partition> {
   readonly #retention: TieredRetention;
   /** The last point that was loaded. It serves reads while a newer one is loading. */
   #loaded: LoadedPoint | null = null;
+  #headFailure: { readonly object: string; readonly error: Error; readonly atMs: number } | null = null;
+  #logged = { message: "", atMs: 0 };
   /** The partitions that wait for the head; null unless it is loading. */
   #awaitingHead: Set<Partition> | null = null;
   /** The partitions that are woken shortly, to repeat a request that has failed. */
   readonly #retrying = new Set<Partition>();
-  readonly #failures = new Map<Partition, { readonly message: string; readonly loggedMs: number; atMs: number }>();
+  readonly #failures = new Map<Partition, Failure>();
 
   /** @param fullRound See `Uploader.fullRound`. */
   constructor(node: BackupNode, scope: Scope, fullRound: () => number) {
@@ -52,7 +61,7 @@ export class Tier implements RemoteTier<Partition> {
     this.#retention = new TieredRetention({ node, scope, fullRound, onFailure, chainOf: (of) => this.#chainOf(of) });
   }
 
-  read(partition: Partition, offset: number): RemoteBatches | Error | null {
+  read(partition: Partition, offset: number): RemoteBatches | typeof ONLY_EMPTY | Error | null {
     const chain = this.#loadedChain(partition, offset);
     const found = chain === null || chain instanceof Error ? chain : this.#find(chain, offset, partition);
     if (found === null) return null;
@@ -64,8 +73,16 @@ export class Tier implements RemoteTier<Partition> {
       return null;
     }
     const { span, block } = found;
-    this.#readAhead(chain as Chain, span.endOffset, partition.replica.logStartOffset);
-    return block.batchesFrom(span, offset, () => this.#cache.release(span));
+    // Damage remains a problem although other records can be read.
+    if (this.#failures.get(partition)?.isOutage) this.#failures.delete(partition);
+    const firstOffset = block.skipEmpty(span, offset);
+    const { logStartOffset } = partition.replica;
+    if (firstOffset === span.endOffset && firstOffset < logStartOffset) return this.read(partition, firstOffset);
+    if (firstOffset >= logStartOffset && logStartOffset < partition.lastStableOffset) return ONLY_EMPTY;
+    this.#readAhead(chain as Chain, span.endOffset, logStartOffset);
+    return block.batchesFrom(span, firstOffset < Math.min(span.endOffset, logStartOffset) ? firstOffset : offset, () =>
+      this.#cache.release(span),
+    );
   }
 
   findBatch(partition: Partition, search: BatchSearch, done: (batch: Uint8Array | null | Error) => void): void {
@@ -105,7 +122,15 @@ export class Tier implements RemoteTier<Partition> {
   *#chainOf({ key }: Partition): Task<Chain> {
     const { head } = this.#node;
     if (head === null) return emptyChain(0);
-    const point = yield* this.#node.point(head.object);
+    const { clock } = this.#node.host.ports;
+    const failed = this.#headFailure;
+    // Every tiered partition asks for the head.
+    if (failed?.object === head.object && clock.monotonicMs() - failed.atMs < RETRY_MS) throw failed.error;
+    const point = yield* attempt(this.#node.point(head.object));
+    if (point instanceof BackupError) {
+      this.#headFailure = { object: head.object, error: point, atMs: clock.monotonicMs() };
+      throw point;
+    }
     if (this.#loaded?.object !== head.object) this.#loaded = { object: head.object, point, reached: new WeakMap() };
     return point.chain(chainKey(key));
   }
@@ -213,14 +238,12 @@ export class Tier implements RemoteTier<Partition> {
   #report(partition: Partition, error: Error): void {
     const { clock, logger } = this.#node.host.ports;
     const nowMs = clock.monotonicMs();
-    const known = this.#failures.get(partition);
-    if (known !== undefined && nowMs - known.loggedMs < REPORTED_MS) {
-      known.atMs = nowMs;
-      return;
-    }
-    this.#forgetOldFailures();
+    const isKnown = nowMs - (this.#failures.get(partition)?.atMs ?? -REPORTED_MS) < REPORTED_MS;
     const message = this.#node.describe(error);
-    this.#failures.set(partition, { message, loggedMs: nowMs, atMs: nowMs });
+    this.#failures.set(partition, { message, isOutage: hasCode(error, "STORE_FAILED"), atMs: nowMs });
+    if ((isKnown || message === this.#logged.message) && nowMs - this.#logged.atMs < REPORTED_MS) return;
+    this.#logged = { message, atMs: nowMs };
+    this.#forgetOldFailures();
     const fields = { topic: partition.topic, partition: partition.key.partition, reason: message };
     logger.warn("cannot read a tiered partition from remote storage", fields);
   }

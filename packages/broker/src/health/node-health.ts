@@ -17,7 +17,7 @@ import {
   type StalledDeadLetters,
   type StalledSharePartition,
 } from "./share-rules.ts";
-import { describeCorruption, describeFault, describePause, type LocalNode } from "./storage-rules.ts";
+import { checkTierless, describeCorruption, describeFault, describePause, type LocalNode } from "./storage-rules.ts";
 import { topicRules } from "./topic-rules.ts";
 import { checkLostMarkers, checkTransactions } from "./transaction-rules.ts";
 
@@ -105,7 +105,7 @@ export class NodeHealth {
     // A node without a quorum may be isolated, and then no longer leads the partitions that it cannot serve.
     if (options.hasLeader()) yield* checkSharePartitions(options.stalledSharePartitions(), image);
     for (const schedule of options.schedules()) yield* checkSchedule(schedule, image);
-    yield* options.backup?.()?.findings() ?? [];
+    yield* options.backup?.()?.findings() ?? checkTierless(options.self, options.partitions());
     yield* checkScheduleSources(image);
     yield* this.#moves.check();
     yield* checkSize(image);

@@ -71,7 +71,7 @@ export async function verifyBackup(flags: SourceFlags & PointFlags, output: Outp
   });
 }
 
-const REPAIR = "if the cluster is running, run chronik backup now --full";
+const REPAIR = "if the cluster is running, trim any damaged tiered records, and run chronik backup now --full";
 
 /** @throws UsageError if the text is not the URL of a backup. */
 function locationOf(url: string): StoreLocation {

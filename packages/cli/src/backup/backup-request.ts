@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { AdminRequest, ResponseTo } from "@chronik/backup";
 import { ClientError, type Cluster, isRetriableError } from "@chronik/client";
-import { alterReplicaLogDirs } from "@chronik/kafka-protocol";
+import { alterReplicaLogDirs, errorCodes } from "@chronik/kafka-protocol";
 
 const POLL_MS = 200;
 const RETRY_MS = 1000;
@@ -40,6 +40,12 @@ async function send<Request extends AdminRequest>(cluster: Cluster, request: Req
   const body = { dirs: [], backup: JSON.stringify(request) };
   const { backup } = await cluster.request("any", alterReplicaLogDirs, body, { versionMin: 2 });
   if (backup === null) throw new ClientError("REFUSED", "this broker has no continuous backup; upgrade it");
+  if (backup.errorCode === errorCodes.TOPIC_AUTHORIZATION_FAILED) {
+    throw new ClientError(
+      "REFUSED",
+      "authorization failed: a restore needs Read on the topic, and Create on its new name",
+    );
+  }
   cluster.checkResponse(alterReplicaLogDirs, "the backup", backup);
   const response = JSON.parse(backup.response);
   if (typeof response.error !== "string") return response;

@@ -67,6 +67,8 @@ export class PartitionReader {
   #hasReportedFailure = false;
   /** Number of consecutive empty responses. */
   #emptyResponses = 0;
+  /** Likewise for those that are throttled. */
+  #withheldResponses = 0;
 
   constructor(cluster: Cluster, positions: readonly Position[], options: PartitionReaderOptions) {
     this.#cluster = cluster;
@@ -140,7 +142,7 @@ export class PartitionReader {
     if (errorCode !== errorCodes.NONE) throw this.#cluster.responseError(fetch, "fetch", errorCode);
     const positions = new Map(requested.map((position) => [keyOf(position), position]));
     const records: ConsumedRecord[] = [];
-    this.#emptyResponses = isEmpty(response) ? this.#emptyResponses + 1 : 0;
+    this.#countEmpty(response);
     const results = responses.flatMap(({ topic, partitions }) =>
       partitions.map((found) => ({
         found,
@@ -158,6 +160,15 @@ export class PartitionReader {
         position.offset = position.end;
     }
     return records;
+  }
+
+  /** A throttled response may be empty too, but does not show that the log has no more records. */
+  #countEmpty({ throttleTimeMs, responses }: FetchResponse): void {
+    const isEmpty = responses.every(({ partitions }) => partitions.every(({ records }) => !records?.length));
+    this.#emptyResponses = isEmpty && throttleTimeMs === 0 ? this.#emptyResponses + 1 : 0;
+    this.#withheldResponses = isEmpty && throttleTimeMs > 0 ? this.#withheldResponses + 1 : 0;
+    if (this.#withheldResponses !== ROUTINE_FAILURE_MS / WAIT_MS_MAX) return;
+    this.#options.onNote("the broker is waiting for remote storage or a quota; chronik status shows any problem");
   }
 
   /** Resets to the log start offset after retention or topic re-creation has removed the next offset. */
@@ -187,13 +198,6 @@ export class PartitionReader {
     await sleep(retryDelayMs(failingMs));
     return [];
   }
-}
-
-/** A throttled response is also empty, but does not show that the log has no more records. */
-function isEmpty({ throttleTimeMs, responses }: FetchResponse): boolean {
-  return (
-    throttleTimeMs === 0 && responses.every(({ partitions }) => partitions.every(({ records }) => !records?.length))
-  );
 }
 
 function isRead({ offset, end }: Position): boolean {

@@ -22,8 +22,8 @@ const BUGS: readonly InjectedBug[] = [
   {
     name: "a restored topic has the records of aborted transactions",
     package: "backup",
-    find: "if (isAborted || isControlBatch(attributes)",
-    replace: "if (isControlBatch(attributes)",
+    find: "if (isAborted || recordsCount === 0)",
+    replace: "if (recordsCount === 0)",
   },
   {
     name: "a segment is removed before its upload",

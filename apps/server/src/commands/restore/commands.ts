@@ -30,6 +30,7 @@ export function addRestoreCommand(program: Command): void {
     .option("--from <url>", "Restore the whole cluster from the backup at this URL")
     .option("-d, --data <directory>", "With --from: data directory to create (default: .chronik/node-<id>)")
     .option("--node-id <id>", "With --from: id of the new node (default: 1)", parseNumber)
+    .option("--exclude <topic>", "With --from: leave out this topic (repeatable)", collecting(String), [])
     .option("--topic <topic>", "Restore this topic into the running cluster")
     .option("--as <name>", "With --topic: give the restored topic this name")
     .option("--config <name=value>", "With --topic: override a topic setting (repeatable)", collecting(parsePair), []);
@@ -54,7 +55,7 @@ function usageProblem({ from, topic }: Flags, command: Command): string | null {
     return "--topic cannot be combined with --from: a running cluster restores topics only from its own backup";
   }
   const [mode, others] =
-    topic === undefined ? ["--topic", ["as", "config", "bootstrapServer"]] : ["--from", ["data", "nodeId"]];
+    topic === undefined ? ["--topic", ["as", "config", "bootstrapServer"]] : ["--from", ["data", "nodeId", "exclude"]];
   const misplaced = command.options.find(
     (option) =>
       others.includes(option.attributeName()) && command.getOptionValueSource(option.attributeName()) === "cli",

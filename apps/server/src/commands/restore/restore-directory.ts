@@ -34,6 +34,7 @@ export interface RestoreFlags extends ConfirmFlags, JsonFlag {
   readonly nodeId?: number;
   readonly at?: number;
   readonly allowPartial?: true;
+  readonly exclude: readonly string[];
 }
 
 /** Returns the exit code. */
@@ -49,7 +50,7 @@ export async function restoreDirectory(flags: RestoreFlags, output: Output): Pro
     const bucket = await run(findBackup(store));
     // Without a time, newer points must not displace the one that was begun.
     const object = atMs === undefined && interrupted?.backup === bucket.url ? interrupted.point : undefined;
-    const plan = await run(planRestore(bucket, { atMs, allowPartial, object }));
+    const plan = await run(planRestore(bucket, { atMs, allowPartial, object, excluded: flags.exclude }));
     const source = { backup: bucket.url, point: plan.name.object };
     directory.requireFor(source);
     const summary = summarize(plan, path);
@@ -131,6 +132,7 @@ function planLines(summary: ReturnType<typeof summarize>, isResumed: boolean): s
 function withAdvice(error: Error): Error {
   const code = systemErrorCode(error) ?? "";
   if (["ENOSPC", "EDQUOT", "STORE_FAILED"].includes(code)) error.message += "; run the command again to resume";
-  else if (code.startsWith("OBJECT_")) error.message += "; chronik backup verify --at checks earlier restore points";
+  else if (code.startsWith("OBJECT_"))
+    error.message += "; chronik backup verify names the damaged topics, which --exclude leaves out";
   return error;
 }

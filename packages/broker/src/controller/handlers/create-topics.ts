@@ -88,7 +88,7 @@ function createOne(
   const partitions = assignments?.length ?? command.partitionCount;
   const unfit = services.ports.subjects === undefined ? null : unfitForRegistry(topic, partitions);
   if (unfit !== null) return done(rejected(name, unfit));
-  const untierable = checkRemoteStorage(services, topic.configs);
+  const untierable = checkRemoteStorage(services, new Map(command.configs.map((each) => [each.name, each.value])));
   if (untierable !== null) return done(rejected(name, untierable));
   const exceeded = overMutationQuota(services, options.context, command, partitions);
   if (exceeded !== null) return done(rejected(name, exceeded));

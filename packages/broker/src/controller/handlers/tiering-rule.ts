@@ -2,26 +2,25 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import { type CommandResult, REMOTE_STORAGE } from "../../metadata/index.ts";
 import type { Services } from "../../requests/index.ts";
 
-/**
- * Rejects a request for tiered storage that this node's own settings rule out.
- *
- * @param stored The topic's configurations before the change.
- */
-export function checkRemoteStorage(
-  { hasBackup, config }: Services,
-  changes: readonly { readonly name: string; readonly value: string | null }[],
-  stored: ReadonlyMap<string, string> = new Map(),
-): CommandResult | null {
-  const configs = new Map<string, string | null>([
-    ...stored,
-    ...changes.map(({ name, value }) => [name, value] as const),
-  ]);
-  if (configs.get(REMOTE_STORAGE)?.trim().toLowerCase() !== "true") return null;
-  const reject = (need: string) => ({
-    error: errorCodes.INVALID_CONFIG,
-    message: `${REMOTE_STORAGE}=true requires ${need}`,
-  });
-  if (hasBackup !== true) return reject("remote storage; set remote.storage.url on every node");
-  const inheritsCompaction = !configs.get("cleanup.policy") && config.topicDefaults.cleanupPolicy.has("compact");
-  return inheritsCompaction ? reject("cleanup.policy=delete, but the nodes' default is to compact") : null;
+/** Rejects the configurations of a tiered topic that this node's own settings rule out. */
+export function checkRemoteStorage(services: Services, configs: ReadonlyMap<string, string>): CommandResult | null {
+  const need = unmetNeed(services, configs);
+  return need === null
+    ? null
+    : { error: errorCodes.INVALID_CONFIG, message: `${REMOTE_STORAGE}=true requires ${need}` };
+}
+
+function unmetNeed({ hasBackup, config }: Services, own: ReadonlyMap<string, string>): string | null {
+  if (own.get(REMOTE_STORAGE)?.trim().toLowerCase() !== "true") return null;
+  if (hasBackup !== true) return "remote storage; set remote.storage.url on every node";
+  const { cleanupPolicy, retentionMs, retentionBytes } = config.topicDefaults;
+  if (!own.get("cleanup.policy") && cleanupPolicy.has("compact")) {
+    return "cleanup.policy=delete, but the nodes' default is to compact";
+  }
+  for (const [name, total] of Object.entries({ "retention.ms": retentionMs, "retention.bytes": retentionBytes })) {
+    const local = Number(own.get(`local.${name}`) ?? -2);
+    if (own.get(name) || total < 0 || (local !== -1 && local <= total) || Number.isNaN(local)) continue;
+    return `a ${name} of at least local.${name}=${local}, but the nodes' default is ${total}`;
+  }
+  return null;
 }

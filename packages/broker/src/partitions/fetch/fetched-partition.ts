@@ -6,7 +6,7 @@ import type { PartitionLookup } from "../partition-lookup.ts";
 import { abortedAmong, readForConsumer } from "../replica/consumer-read.ts";
 import type { AbortedTransaction } from "../replica/log-transactions.ts";
 import type { Partition } from "../replica/partition.ts";
-import type { RemoteBatches } from "../replica/remote-tier.ts";
+import { ONLY_EMPTY, type RemoteBatches } from "../replica/remote-tier.ts";
 import { epochEnd } from "./epoch-end.ts";
 
 type TopicRequest = ElementOf<RequestOf<typeof fetch>["topics"]>;
@@ -98,7 +98,7 @@ export class FetchedPartition implements PartitionResponse {
     this.#leaderEpoch = partition.leadingEpoch;
     this.highWatermark = highWatermark;
     this.logStartOffset = partition.startOffset;
-    const lastRead = lastFetchedEpoch < 0 ? null : epochEnd(replica, lastFetchedEpoch);
+    const lastRead = lastFetchedEpoch < 0 ? null : epochEnd(partition, lastFetchedEpoch);
     // As in Kafka, a leader tells a client that sent its last epoch where to resume, even beyond the end of the log.
     const isPastEnd = fetchOffset > replica.logEndOffset && (lastRead === null || this.#leaderEpoch === undefined);
     // If the log never had such an early epoch, it has none of the records that the client read, so the client must
@@ -194,7 +194,7 @@ export class FetchedPartition implements PartitionResponse {
     SIMULATION: globalThis.chronikSometimes?.("a fetch reads from the remote tier");
     const remote = partition.tier.read(partition, this.wanted.fetchOffset);
     if (remote instanceof Error) return this.#fail(errorCodes.KAFKA_STORAGE_ERROR);
-    this.#remote = remote;
+    this.#remote = remote === ONLY_EMPTY ? fromLogStart(partition) : remote;
     if (remote !== null) this.availableBytes = Math.max(1, minBytes);
   }
 
@@ -217,4 +217,12 @@ export class FetchedPartition implements PartitionResponse {
     this.records = EMPTY;
     this.abortedTransactions = null;
   }
+}
+
+function fromLogStart(partition: Partition): RemoteBatches {
+  const { replica } = partition;
+  return {
+    read: (bytesMax, endOffset) => readForConsumer(replica, { offset: replica.logStartOffset, bytesMax, endOffset }),
+    abortedTransactions: (fromOffset, endOffset) => partition.abortedTransactions(fromOffset, endOffset),
+  };
 }

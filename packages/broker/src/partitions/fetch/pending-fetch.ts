@@ -156,7 +156,9 @@ export abstract class PendingFetch implements FetchResults {
       partition.traffic.fetched++;
       if (errorCode !== errorCodes.NONE) partition.traffic.fetchFailures++;
     }
-    const response = { errorCode: errorCodes.NONE, sessionId, responses };
+    // Otherwise a client could conclude from empty responses that compaction has removed the records.
+    const throttleTimeMs = this.parts.some(({ awaitsTier }) => awaitsTier) && this.#recordsBytes() === 0 ? 1 : 0;
+    const response = { throttleTimeMs, errorCode: errorCodes.NONE, sessionId, responses };
     if (!this.#isUrgent || context.apiVersion < LEADER_HINT_VERSION) return respond(response);
     const hints = new LeaderHints(this.node.services.image(), context.listener);
     for (const part of this.parts) {

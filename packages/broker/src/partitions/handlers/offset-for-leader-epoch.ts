@@ -21,7 +21,7 @@ export function offsetForLeaderEpochHandler(services: PartitionServices): Handle
         partitions: partitions.map((wanted) => {
           const led = findLed(services, topic, wanted);
           if ("error" in led) return { partition: wanted.partition, errorCode: led.error };
-          const found = epochEnd(led.partition.replica, wanted.leaderEpoch);
+          const found = epochEnd(led.partition, wanted.leaderEpoch);
           return {
             partition: wanted.partition,
             errorCode: errorCodes.NONE,

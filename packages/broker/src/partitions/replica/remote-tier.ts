@@ -8,6 +8,9 @@ export interface RemoteBatches {
   abortedTransactions(fromOffset: number, endOffset: number): readonly AbortedTransaction[];
 }
 
+/** The tier has only empty batches from the requested offset on, and the log has readable ones. */
+export const ONLY_EMPTY = "onlyEmpty";
+
 export interface BatchSearch {
   readonly fromOffset: number;
   readonly endOffset: number;
@@ -22,8 +25,11 @@ export interface BatchSearch {
  * the object store, so they must not take a replica offline. It logs and reports them itself.
  */
 export interface RemoteTier<Partition> {
-  /** Returns null until the batches are loaded, and then wakes the partition's fetches. An error means damage. */
-  read(partition: Partition, offset: number): RemoteBatches | Error | null;
+  /**
+   * Skips leading empty batches, like `readForConsumer`. Returns null until the batches are loaded, and then wakes the
+   * partition's fetches. An error means damage.
+   */
+  read(partition: Partition, offset: number): RemoteBatches | typeof ONLY_EMPTY | Error | null;
   /** Calls `done` once, possibly synchronously, with a batch or with null if none matches. */
   findBatch(partition: Partition, search: BatchSearch, done: (batch: Uint8Array | null | Error) => void): void;
   /** Calls `done` once, possibly synchronously, with the first offset that is not in the backup. */

@@ -66,7 +66,7 @@ export const CLUSTER_RULES = [
     whole(electLeaders, onCluster("alter"), electionsDenied),
   ),
   both(whole(describeLogDirs, onCluster("describe")), open(describeLogDirs, withoutHiddenTopics)),
-  whole(alterReplicaLogDirs, onCluster("alter"), ({ dirs, backup }, errorCode) => ({
+  whole(alterReplicaLogDirs, logDirsError, ({ dirs, backup }, errorCode) => ({
     ...(backup !== null && { backup: { errorCode } }),
     results: dirs.flatMap(({ topics }) =>
       topics.map(({ name, partitions }) => ({
@@ -107,6 +107,23 @@ export const CLUSTER_RULES = [
     }),
   }),
 ] as const;
+
+/** The restore of a topic reads one topic and creates another. */
+function logDirsError(rights: Rights, { backup }: RequestOf<typeof alterReplicaLogDirs>): number {
+  const error = rights.error("alter", "cluster");
+  if (error !== errorCodes.NONE || backup === null) return error;
+  let request: { kind?: unknown; topic?: unknown; name?: unknown } | null;
+  try {
+    request = JSON.parse(backup);
+  } catch {
+    // The handler rejects it.
+    return error;
+  }
+  const { kind, topic, name } = request ?? {};
+  if (kind !== "restoreTopic" || typeof topic !== "string" || typeof name !== "string") return error;
+  const mayCreate = rights.may("create", "cluster");
+  return rights.error("read", "topic", topic) || (mayCreate ? error : rights.error("create", "topic", name));
+}
 
 function withoutHiddenTopics(
   response: ResponseInputOf<typeof describeLogDirs>,

@@ -8,6 +8,7 @@ import {
   isProtected,
   isTiered,
   namedTwice,
+  REMOTE_STORAGE,
   topicNamed,
 } from "../../../metadata/index.ts";
 import type { Services } from "../../../requests/index.ts";
@@ -97,8 +98,6 @@ function alterTopic(
   const topic = topicNamed(image, resourceName);
   const unknown = { error: errorCodes.UNKNOWN_TOPIC_OR_PARTITION, message: `topic ${resourceName} does not exist` };
   if (topic === undefined) return done(unknown);
-  const untierable = isTiered(topic.configs) ? null : checkRemoteStorage(services, changes, topic.configs);
-  if (untierable !== null) return done(untierable);
   const inherited = inheritedRetention(services.config.topicDefaults);
   const command: AlterTopicConfigs = {
     kind: "alterTopicConfigs",
@@ -107,6 +106,11 @@ function alterTopic(
     changes: changes.map(({ name, operation, value }) => ({ name, operation, value: value ?? "" })),
     ...(isEnforcedByLog(image) && { inherited }),
   };
+  if (isTiered(topic.configs) || changes.some(({ name }) => name === REMOTE_STORAGE)) {
+    const { image: outcome, result } = dryRun(services, command);
+    const untierable = checkRemoteStorage(services, outcome.topics.get(topic.topicId)!.configs);
+    if (result.error === errorCodes.NONE && untierable !== null) return done(untierable);
+  }
   if (!isEnforcedByLog(image) && isProtected(topic)) {
     const { configs } = dryRun(services, command).image.topics.get(topic.topicId)!;
     const denied = checkRetention(image, topic, configs, inherited);

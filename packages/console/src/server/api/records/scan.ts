@@ -87,9 +87,9 @@ export class Scan {
       return true;
     }
     const { partitions, isThrottled } = await fetchMarked(cluster, leader, ranges, { topic, waitMs: 0 });
-    const isSilent = !isThrottled && partitions.every(({ records }) => !records?.length);
-    this.#emptyResponses = isSilent ? this.#emptyResponses + 1 : 0;
-    if (isSilent && partitions.every(({ errorCode }) => errorCode === errorCodes.NONE)) await sleep(WAIT_MS);
+    const isEmpty = partitions.every(({ records }) => !records?.length);
+    this.#emptyResponses = isEmpty && !isThrottled ? this.#emptyResponses + 1 : 0;
+    if (isEmpty && partitions.every(({ errorCode }) => errorCode === errorCodes.NONE)) await sleep(WAIT_MS);
     const budget = new TimeBudget(this.#options.untilMs);
     let isLeaderValid = true;
     for (const found of partitions) {
