@@ -3,6 +3,7 @@ import { execFile } from "node:child_process";
 import { once } from "node:events";
 import { readdirSync, readFileSync } from "node:fs";
 import { type AddressInfo, connect, createServer } from "node:net";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
@@ -26,11 +27,13 @@ the same objects. MinIO has the lowest CPU priority. Needs minio and curl on the
   --only <case>     Run one of produce, read, idle
   --seconds <n>     Duration of each turn, and of the interval between restore points (default 10)
   --rounds <n>      Measured rounds (default 3)
-  --megabytes <n>   Size of the tiered topic (default 2000)`;
+  --megabytes <n>   Size of the tiered topic (default 2000)
+  --store <path>    Parent of MinIO's directory, which should not share the nodes' disk (default: a temporary one)`;
 
 const { values } = parseFlags(HELP, {
   options: {
     only: { type: "string" },
+    store: { type: "string", default: tmpdir() },
     seconds: { type: "string", default: "10" },
     rounds: { type: "string", default: "3" },
     megabytes: { type: "string", default: "2000" },
@@ -44,7 +47,8 @@ const BATCH_RECORDS = 1000;
 const IDLE_MS = 60_000;
 
 interface Setup {
-  readonly directory: string;
+  /** MinIO's directory. */
+  readonly store: string;
   readonly signal: AbortSignal;
   readonly minio: Minio;
   start(name: string, settings: readonly string[], nodeCount?: number): Promise<Cluster>;
@@ -85,7 +89,7 @@ async function produce({ minio, start, signal }: Setup): Promise<void> {
   });
 }
 
-async function read({ directory, minio, start, signal }: Setup): Promise<void> {
+async function read({ store, minio, start, signal }: Setup): Promise<void> {
   const url = minio.url.replace("/chronik", "/read");
   const cluster = await start("read", [`remote.storage.url=${url}`, "log.retention.check.interval.ms=1000"]);
   await chronik(cluster, "topics create cold --config remote.storage.enable=true --config local.retention.ms=1");
@@ -101,7 +105,7 @@ async function read({ directory, minio, start, signal }: Setup): Promise<void> {
     );
     memory.push(Math.round(cluster.usage(1)!.residentBytes / 1e6));
   }
-  const bucket = join(directory, "minio/backups");
+  const bucket = join(store, "backups");
   const data = `read/${readdirSync(join(bucket, "read"))[0]}/data`;
   const urls = readdirSync(join(bucket, data)).map((name) => `${minio.endpoint}/backups/${data}/${name}`);
   const curl = async () => {
@@ -157,11 +161,11 @@ function print(what: string, figures: string, ratio: number): void {
   console.log(`${what}: ${ratio.toFixed(2)}× (${figures})`);
 }
 
-async function main(directory: string, signal: AbortSignal): Promise<void> {
+async function main(directory: string, store: string, signal: AbortSignal): Promise<void> {
   const cases = Object.entries({ produce, read, idle }).filter(([name]) => name === (values.only ?? name));
   if (cases.length === 0) throw new Error("--only must be produce, read or idle");
   if (!hasMinio()) throw new Error(NO_MINIO);
-  const minio = await startMinio(join(directory, "minio"), { niceness: 19 });
+  const minio = await startMinio(store, { niceness: 19 });
   Object.assign(process.env, minio.environment);
   const clusters: Cluster[] = [];
   const start: Setup["start"] = async (name, settings, nodeCount = 1) => {
@@ -175,7 +179,7 @@ async function main(directory: string, signal: AbortSignal): Promise<void> {
   console.log(ENVIRONMENT_TEXT);
   try {
     for (const [, measure] of cases) {
-      await measure({ directory, signal, minio, start }).finally(() =>
+      await measure({ store, signal, minio, start }).finally(() =>
         Promise.all(clusters.splice(0).map((cluster) => cluster.killAll())),
       );
     }
@@ -184,4 +188,6 @@ async function main(directory: string, signal: AbortSignal): Promise<void> {
   }
 }
 
-await inTempDir({ name: "bench", keep: false }, main);
+await inTempDir({ name: "bench", keep: false }, (directory, signal) =>
+  inTempDir({ name: "store", parent: values.store, keep: false }, (store) => main(directory, store, signal)),
+);

@@ -6,20 +6,30 @@ import {
   PutObjectCommand,
   S3Client,
 } from "@aws-sdk/client-s3";
+import { crc32c } from "@chronik/crc32c";
 import type { Driver } from "./driver.ts";
 import type { StoreLocation } from "./store-url.ts";
 
 const HTTP_PARTIAL_CONTENT = 206;
+/** How servers reject a header that they do not know. */
+const HTTP_UNSUPPORTED = [400, 403, 501];
 const HTTP_RANGE_NOT_SATISFIABLE = 416;
 
 /** Uses AWS's SDK, which finds credentials in variables, files and roles, and retries transient errors. */
 export async function s3Driver(location: Extract<StoreLocation, { kind: "s3" }>): Promise<Driver> {
   const { bucket: Bucket, prefix } = location;
   const client = await createClient(location);
+  let acceptsCrc = true;
   const driver: Driver = {
     async put(key, chunks, abortSignal) {
-      const Body = Buffer.concat(chunks);
-      await client.send(new PutObjectCommand({ Bucket, Key: prefix + key, Body }), { abortSignal });
+      const input = { Bucket, Key: prefix + key, Body: Buffer.concat(chunks) };
+      try {
+        if (acceptsCrc) return await client.send(putWithCrc(input), { abortSignal }).then(() => null);
+      } catch (error) {
+        if (!HTTP_UNSUPPORTED.includes((error as SdkError).$metadata?.httpStatusCode ?? 0)) throw error;
+      }
+      await client.send(new PutObjectCommand(input), { abortSignal });
+      acceptsCrc = false;
       return null;
     },
     async get(key, range, abortSignal) {
@@ -67,6 +77,21 @@ export async function s3Driver(location: Extract<StoreLocation, { kind: "s3" }>)
   return { put: explained(put), get: explained(get), list: explained(list), delete: explained(remove) };
 }
 
+/** Protects the body with a CRC instead of the signature, whose SHA-256 would cost more than the rest of the backup. */
+function putWithCrc(input: { Bucket: string; Key: string; Body: Buffer }): PutObjectCommand {
+  const crc = Buffer.alloc(4);
+  crc.writeUInt32BE(crc32c(input.Body));
+  const command = new PutObjectCommand({ ...input, ChecksumCRC32C: crc.toString("base64") });
+  command.middlewareStack.add(
+    (next) => (args) => {
+      (args.request as { headers: Record<string, string> }).headers["x-amz-content-sha256"] = "UNSIGNED-PAYLOAD";
+      return next(args);
+    },
+    { step: "build" },
+  );
+  return command;
+}
+
 async function createClient({ endpoint, region }: Extract<StoreLocation, { kind: "s3" }>): Promise<S3Client> {
   const hasEndpoint = (endpoint ?? process.env.AWS_ENDPOINT_URL_S3 ?? process.env.AWS_ENDPOINT_URL) !== undefined;
   // Without a region, the SDK rejects requests. S3 redirects them, and other servers accept this one.
@@ -74,7 +99,7 @@ async function createClient({ endpoint, region }: Extract<StoreLocation, { kind:
   return new S3Client({
     ...{ region: configured, followRegionRedirects: true, forcePathStyle: hasEndpoint },
     ...(endpoint !== undefined && { endpoint }),
-    // Many servers reject the SDK's optional checksums. The signature covers a hash of the body instead.
+    // Many servers reject the SDK's optional checksums.
     requestChecksumCalculation: "WHEN_REQUIRED",
     responseChecksumValidation: "WHEN_REQUIRED",
     expectContinueHeader: false,

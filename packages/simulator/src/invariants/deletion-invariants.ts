@@ -13,7 +13,7 @@ interface Deletions {
   promisedOffset: number;
   /** Highest epoch in which any replica has led. */
   leaderEpoch: number;
-  /** Of a tiered partition, since its last deletion. Deletions are committed later than they are decided. */
+  /** Of a tiered partition, since its last deletion. One that was proposed under them may still be committed. */
   readonly formerRetentions: Retention[];
 }
 
@@ -23,6 +23,13 @@ interface Observation {
   readonly deletedOffset: number;
   readonly leadingEpoch: number | undefined;
   readonly retention: Retention;
+  readonly tieredStartOffset: number;
+}
+
+interface Deletion {
+  readonly partition: Deletions;
+  readonly deletedOffset: number;
+  readonly wallMs: number;
 }
 
 export const SHARE_STATE_TOPIC = "__share_group_state";
@@ -80,10 +87,20 @@ export class DeletionInvariants {
       const { leadingEpoch } = replica;
       const { retention } = replica.config;
       const isSame = before?.deletedOffset === deletedOffset && before.leadingEpoch === leadingEpoch;
-      if (isSame && before.retention === retention) continue;
+      if (isSame && before.retention === retention && before.tieredStartOffset === tieredStartOffset) continue;
       const partition = this.#partition(keyOf(replica.key));
       if (replica.config.localRetention !== undefined && before !== undefined && before.retention !== retention) {
         partition.formerRetentions.push(before.retention);
+      }
+      if (leadingEpoch !== undefined && tieredStartOffset > partition.requestedOffset && tieredStartOffset < Infinity) {
+        // The metadata deletes the records, and the logs follow later.
+        const retentions = [retention, ...partition.formerRetentions.splice(0)];
+        this.#requireExpired(node, replica, retentions, {
+          partition,
+          deletedOffset: tieredStartOffset,
+          wallMs: wallMs(),
+        });
+        partition.requestedOffset = tieredStartOffset;
       }
       if (before !== undefined && deletedOffset > before.deletedOffset) {
         this.#deleted(node, replica, { partition, deletedOffset, wallMs: wallMs() });
@@ -100,16 +117,13 @@ export class DeletionInvariants {
             `${nameOf(node, replica)} leads with start offset ${logStartOffset}, expected ${partition.promisedOffset}`,
         );
       }
-      this.#seen.set(replica, { deletedOffset, leadingEpoch, retention });
+      this.#seen.set(replica, { deletedOffset, leadingEpoch, retention, tieredStartOffset });
     }
   }
 
-  #deleted(
-    node: number,
-    replica: ObservedReplica,
-    { partition, deletedOffset, wallMs }: { partition: Deletions; deletedOffset: number; wallMs: number },
-  ): void {
-    const { highWatermark, leadingEpoch, topic } = replica;
+  #deleted(node: number, replica: ObservedReplica, deletion: Deletion): void {
+    const { partition, deletedOffset } = deletion;
+    const { highWatermark, leadingEpoch } = replica;
     demand(
       deletedOffset <= highWatermark,
       "uncommitted records are deleted",
@@ -121,9 +135,15 @@ export class DeletionInvariants {
       "a follower deletes records before its leader",
       () => `${nameOf(node, replica)}: ${deletedOffset}`,
     );
+    this.#requireExpired(node, replica, [replica.config.retention], deletion);
+    partition.startOffset = deletedOffset;
+  }
+
+  #requireExpired(node: number, replica: ObservedReplica, retentions: readonly Retention[], deletion: Deletion): void {
+    const { partition, deletedOffset, wallMs } = deletion;
+    const { topic } = replica;
     const keptFrom = Math.max(partition.startOffset, partition.requestedOffset);
     const range = { from: keptFrom, to: deletedOffset, wallMs };
-    const retentions = [replica.config.retention, ...partition.formerRetentions.splice(0)];
     const reasons = retentions.map((retention) => this.#keptBatch(replica, retention, range));
     const wrong = deletedOffset <= keptFrom || reasons.includes(null) ? null : reasons[0]!;
     demand(
@@ -131,7 +151,6 @@ export class DeletionInvariants {
       "retained records are deleted",
       () => `${nameOf(node, replica)} starts at ${deletedOffset}; ${wrong ?? "internal topics must be retained"}`,
     );
-    partition.startOffset = deletedOffset;
   }
 
   /**

@@ -118,7 +118,12 @@ export class Run {
         groupIds: this.#workload.groupIds,
         wasRolledBack: this.#hasRecoveredQuorum,
         until: (rule, missing) => this.#until(rule, missing),
-        read: (...what) => this.#readUnrecorded(...what),
+        read: (topic, partitions, readCommitted = false) => {
+          const history = new History(this.world.queue);
+          return readCommitted
+            ? this.#read("tier reader", { topic, partitions, readCommitted, history })
+            : this.#readUnrecorded(topic, partitions);
+        },
       });
     }
     const { rollback } = this.#plan;

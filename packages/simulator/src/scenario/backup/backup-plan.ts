@@ -23,7 +23,8 @@ function mayTier({ knobs }: Plan): boolean {
   return !knobs.compacted && !mayLoseRecords(knobs);
 }
 
-export function tieringConfigs({ backup }: Pick<Plan["knobs"], "backup">): Record<string, string> {
+export function tieringConfigs({ backup, retention }: Plan["knobs"]): Record<string, string> {
   if (backup?.localBytes === undefined) return {};
-  return { "remote.storage.enable": "true", "local.retention.bytes": `${backup.localBytes}` };
+  const bytes = retention.sizeBytes < 0 ? backup.localBytes : Math.min(backup.localBytes, retention.sizeBytes);
+  return { "remote.storage.enable": "true", "local.retention.bytes": `${bytes}` };
 }

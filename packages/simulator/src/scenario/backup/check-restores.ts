@@ -32,7 +32,7 @@ export interface RestoreContext {
   /** Whether the metadata may have lost the commit of a point. */
   readonly wasRolledBack: boolean;
   until(rule: string, missing: () => string | null): void;
-  read(topic: string, partitions: number): readonly FinalLog[];
+  read(topic: string, partitions: number, readCommitted?: boolean): readonly FinalLog[];
 }
 
 /** Returns the number of restored records. */
@@ -47,7 +47,7 @@ export function checkRestores(backup: SimBackup, context: RestoreContext): numbe
     return [{ ...now, id: `final ${failures}` }, ({ timeMs }) => timeMs !== null];
   });
   if (now.full && plan.knobs.backup?.localBytes !== undefined) {
-    const logs = context.read(TOPIC, committedLogs.length);
+    const logs = context.read(TOPIC, committedLogs.length, true);
     requireSame("a full backup changes a tiered topic", committedLogs, logs, false);
   }
   const directory = view.image!.backupHead!.replace(/points\/.*/, "");
