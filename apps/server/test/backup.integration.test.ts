@@ -89,6 +89,8 @@ test("a damaged object is named, a restore resumes once it is back, and a full b
   expect(await chronik("backup verify")).toEqual(named);
   expect(await chronik(`restore --from ${url} --data new`)).toEqual(named);
   expect((await chronik("start --data new")).output).toContain("restore");
+  expect((await chronik(`restore --from ${url} --data new --exclude orders`)).output).toContain("another --exclude");
+  expect((await chronik(`restore --from ${url} --data other --exclude orders`)).code).toBe(0);
   fs.writeFileSync(object, intact);
   expect((await chronik(`restore --from ${url} --data new`)).output).toMatch(/Resuming.*Restored as cluster/s);
   damage();
@@ -137,7 +139,14 @@ test("a full backup keeps tiered records when the latest point is lost", async (
     .at(-1)!;
   fs.rmSync(join(marker, "../..", fs.readFileSync(marker, "utf8").trim()));
   await backUp(" --full");
-  expect(await values(await start({ from: { url } }), "clicks")).toEqual(["old"]);
+  const restored = await start({ from: { url } });
+  expect(await values(restored, "clicks")).toEqual(["old"]);
+  expect((await chronik(`topics alter clicks --config retention.ms=-1 -b ${restored.brokers[0]}`)).code).toBe(0);
+  fs.renameSync(join(cwd, "bucket"), join(cwd, "away"));
+  expect(await chronik("backup now --full")).toEqual({ code: 1, output: expect.stringContaining("offsets 0 to 0") });
+  fs.renameSync(join(cwd, "away"), join(cwd, "bucket"));
+  await backUp();
+  expect(await values(kafka, "clicks")).toEqual(["old"]);
 });
 
 test("a topic is not restored under the name of an internal one", async () => {
@@ -196,4 +205,19 @@ test("a consumer waits for tiered records while the store is unavailable", async
   fs.rmdirSync(object);
   fs.renameSync(join(cwd, "object"), object);
   expect([await consumer.exited(), consumer.stdout]).toEqual([0, "precious\n"]);
+});
+
+test("a tiered read has no records of a transaction that aborted after the latest point", async () => {
+  const configs = { "remote.storage.enable": true, "local.retention.ms": 1, "segment.ms": 1 };
+  await kafka.createTopic({ name: "clicks", configs, records: ["old"] });
+  const client = new Kafka({ brokers: kafka.brokers, logLevel: logLevel.NOTHING });
+  const producer = client.producer({ transactionalId: "t", idempotent: true, maxInFlightRequests: 1 });
+  await producer.connect();
+  const transaction = await producer.transaction();
+  await transaction.send({ topic: "clicks", messages: [{ value: "aborted" }] });
+  await backUp();
+  await eventually("clicks to be moved", async () => moved.has("clicks"));
+  await transaction.abort();
+  await producer.disconnect();
+  expect((await chronik("consume clicks --isolation-level read_committed")).output).toBe("old\n");
 });

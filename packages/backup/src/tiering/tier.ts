@@ -22,6 +22,8 @@ const AHEAD = { spans: 6, shareOfCache: 1 / 4 };
 /** How long a failure is reported, and not logged again. */
 const REPORTED_MS = 60_000;
 const REACHED_MAX = 32;
+/** Number of spans of empty batches that are skipped for one response. */
+const SKIPPED_SPANS_MAX = 16;
 
 interface Failure {
   readonly message: string;
@@ -61,7 +63,7 @@ export class Tier implements RemoteTier<Partition> {
     this.#retention = new TieredRetention({ node, scope, fullRound, onFailure, chainOf: (of) => this.#chainOf(of) });
   }
 
-  read(partition: Partition, offset: number): RemoteBatches | typeof ONLY_EMPTY | Error | null {
+  read(partition: Partition, offset: number, skipped = 0): RemoteBatches | typeof ONLY_EMPTY | Error | null {
     const chain = this.#loadedChain(partition, offset);
     const found = chain === null || chain instanceof Error ? chain : this.#find(chain, offset, partition);
     if (found === null) return null;
@@ -72,15 +74,20 @@ export class Tier implements RemoteTier<Partition> {
       this.#retryLater(partition);
       return null;
     }
-    const { span, block } = found;
+    const { block } = found;
     // Damage remains a problem although other records can be read.
     if (this.#failures.get(partition)?.isOutage) this.#failures.delete(partition);
-    const firstOffset = block.skipEmpty(span, offset);
     const { logStartOffset } = partition.replica;
-    if (firstOffset === span.endOffset && firstOffset < logStartOffset) return this.read(partition, firstOffset);
-    if (firstOffset >= logStartOffset && logStartOffset < partition.lastStableOffset) return ONLY_EMPTY;
+    // Only the log knows the outcome of later transactions, and whether later records were lost.
+    const span = { ...found.span, endOffset: Math.min(found.span.endOffset, logStartOffset) };
+    const firstOffset = block.skipEmpty(span, offset);
+    if (firstOffset === logStartOffset && logStartOffset < partition.lastStableOffset) return ONLY_EMPTY;
+    if (firstOffset === span.endOffset && firstOffset < logStartOffset && skipped < SKIPPED_SPANS_MAX) {
+      this.#cache.release(span);
+      return this.read(partition, firstOffset, skipped + 1);
+    }
     this.#readAhead(chain as Chain, span.endOffset, logStartOffset);
-    return block.batchesFrom(span, firstOffset < Math.min(span.endOffset, logStartOffset) ? firstOffset : offset, () =>
+    return block.batchesFrom(span, firstOffset < span.endOffset ? firstOffset : offset, () =>
       this.#cache.release(span),
     );
   }

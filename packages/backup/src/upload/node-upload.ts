@@ -6,7 +6,7 @@ import { roundIntervalMs } from "../settings.ts";
 import type { Task } from "../task.ts";
 import type { Bases } from "./bases.ts";
 import { ChainWriter } from "./chain-writer.ts";
-import type { CutLog } from "./cut-log.ts";
+import { type CutLog, gapText } from "./cut-log.ts";
 import { Packs } from "./packs.ts";
 
 /** Number of partitions that a part names as incomplete. */
@@ -62,6 +62,14 @@ export class NodeUpload {
 
   get hasWork(): boolean {
     return this.#items.length > 0;
+  }
+
+  /** Describes tiered records that the point lacks, or is null. */
+  get tieredGap(): string | null {
+    const item = this.#items.find(({ chain, log }) => chain.endOffset < log.localStartOffset);
+    if (item === undefined) return null;
+    const { partition, localStartOffset } = item.log;
+    return `${partition.topic}-${partition.key.partition}: ${gapText(item.chain.endOffset, localStartOffset)}`;
   }
 
   /** Uploads until the cut is reached or the time is up. Returns the name of the part. */

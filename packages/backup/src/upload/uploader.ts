@@ -1,6 +1,6 @@
 import type { TimerHandle } from "@chronik/wal";
 import { chainKey, type Point } from "../bucket/point.ts";
-import { type PeerRequest, type ResponseTo, withEpoch } from "../messages.ts";
+import { type Failure, type PeerRequest, type ResponseTo, withEpoch } from "../messages.ts";
 import type { BackupNode } from "../node.ts";
 import { nextTurn, Scope, type Task } from "../task.ts";
 import { Bases } from "./bases.ts";
@@ -120,7 +120,7 @@ export class Uploader {
     return true;
   }
 
-  #resume(attempt: Attempt): ResponseTo<RequestOf<"resume">> {
+  #resume(attempt: Attempt): ResponseTo<RequestOf<"resume">> | Failure {
     const wasPaused = this.#unpause();
     const { round, full } = attempt.request;
     // A log whose leader epoch has ended may have been truncated, so it cannot be compared with its chain.
@@ -128,6 +128,9 @@ export class Uploader {
     const bases = this.#bases;
     bases.dropInvalid();
     attempt.upload ??= new NodeUpload({ node: this.#node, bases, round, full, point: attempt.point ?? null }, logs);
+    // A new point would not refer to those records, even if their objects were put back.
+    const gap = full ? attempt.upload.tieredGap : null;
+    if (gap !== null) return { error: gap };
     const digest = logs.reduce((sum, { partition, leaderEpoch }) => withEpoch(sum, partition.key, leaderEpoch), 0);
     return { wasPaused, digest, hasWork: attempt.upload.hasWork, floor: bases.floor(round) };
   }

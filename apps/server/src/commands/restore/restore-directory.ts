@@ -51,7 +51,7 @@ export async function restoreDirectory(flags: RestoreFlags, output: Output): Pro
     // Without a time, newer points must not displace the one that was begun.
     const object = atMs === undefined && interrupted?.backup === bucket.url ? interrupted.point : undefined;
     const plan = await run(planRestore(bucket, { atMs, allowPartial, object, excluded: flags.exclude }));
-    const source = { backup: bucket.url, point: plan.name.object };
+    const source = { backup: bucket.url, point: plan.name.object, excluded: flags.exclude.toSorted().join() };
     directory.requireFor(source);
     const summary = summarize(plan, path);
     const lines = planLines(summary, interrupted !== null);

@@ -11,6 +11,8 @@ import { readMetaProperties } from "../../data-dir/meta-properties.ts";
 export interface RestoreSource {
   readonly backup: string;
   readonly point: string;
+  /** The excluded topics, separated by commas. */
+  readonly excluded: string;
 }
 
 /** The destination of a restore. A marker file names the restore point until the directory is complete. */
@@ -36,8 +38,10 @@ export class RestoreDirectory {
     if (!statSync(path).isDirectory()) throw reject("is not a directory");
     const meta = readMetaProperties(path);
     if (meta !== null) throw reject(`already contains the data of node ${meta.nodeId}`);
-    const [backup, point] = existsSync(this.#marker) ? readFileSync(this.#marker, "utf8").split("\n") : [];
-    if (backup && point) return { backup, point };
+    const [backup, point, excluded = ""] = existsSync(this.#marker)
+      ? readFileSync(this.#marker, "utf8").split("\n")
+      : [];
+    if (backup && point) return { backup, point, excluded };
     // The marker is synced before anything else is written, so a torn one is alone.
     const foreign = foreignEntries(path).find((name) => name !== RESTORE_MARKER);
     if (foreign !== undefined) throw reject(`is not empty (${foreign})`);
@@ -45,8 +49,11 @@ export class RestoreDirectory {
   }
 
   /** @throws UsageError unless the directory is empty or holds a part of this source. */
-  requireFor({ backup, point }: RestoreSource): void {
+  requireFor({ backup, point, excluded }: RestoreSource): void {
     const known = this.interrupted();
+    if (known !== null && known.excluded !== excluded) {
+      throw new UsageError(`${this.#path} holds an interrupted restore with another --exclude; remove the directory`);
+    }
     if (known === null || (known.backup === backup && known.point === point)) return;
     throw new UsageError(
       `${this.#path} holds an interrupted restore of another restore point; to resume it, use --from ` +
@@ -59,7 +66,7 @@ export class RestoreDirectory {
     this.#lock = await DirectoryLock.acquire(this.#path);
     this.requireFor(source);
     if (this.interrupted() !== null) return;
-    writeFileSync(this.#marker, `${source.backup}\n${source.point}\n`, { flush: true });
+    writeFileSync(this.#marker, `${source.backup}\n${source.point}\n${source.excluded}\n`, { flush: true });
     nodeDisk.syncFolderNow(this.#path);
   }
 

@@ -11,7 +11,7 @@ export function epochEnd(partition: Partition, epoch: number): { epoch: number; 
   const { logStartOffset } = replica;
   const found =
     replica.endOffsetForEpoch(epoch) ?? (logStartOffset > 0 ? { epoch, endOffset: logStartOffset } : undefined);
-  if (found === undefined || startOffset === logStartOffset) return found;
+  if (found === undefined || found.endOffset > logStartOffset || startOffset === logStartOffset) return found;
   // The log does not know the epochs of tiered records. But what a consumer has read can change only by a loss.
   return {
     epoch: found.epoch,

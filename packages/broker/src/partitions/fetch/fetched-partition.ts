@@ -221,8 +221,11 @@ export class FetchedPartition implements PartitionResponse {
 
 function fromLogStart(partition: Partition): RemoteBatches {
   const { replica } = partition;
+  const offset = replica.logStartOffset;
   return {
-    read: (bytesMax, endOffset) => readForConsumer(replica, { offset: replica.logStartOffset, bytesMax, endOffset }),
+    // The log may start later by the time of the read.
+    read: (bytesMax, endOffset) =>
+      offset < replica.logStartOffset ? new Uint8Array() : readForConsumer(replica, { offset, bytesMax, endOffset }),
     abortedTransactions: (fromOffset, endOffset) => partition.abortedTransactions(fromOffset, endOffset),
   };
 }

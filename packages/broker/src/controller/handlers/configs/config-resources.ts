@@ -108,7 +108,11 @@ function alterTopic(
   };
   if (isTiered(topic.configs) || changes.some(({ name }) => name === REMOTE_STORAGE)) {
     const { image: outcome, result } = dryRun(services, command);
-    const untierable = checkRemoteStorage(services, outcome.topics.get(topic.topicId)!.configs);
+    const untierable = checkRemoteStorage(
+      services,
+      outcome.topics.get(topic.topicId)!.configs,
+      isTiered(topic.configs),
+    );
     if (result.error === errorCodes.NONE && untierable !== null) return done(untierable);
   }
   if (!isEnforcedByLog(image) && isProtected(topic)) {
