@@ -221,3 +221,15 @@ test("a tiered read has no records of a transaction that aborted after the lates
   await producer.disconnect();
   expect((await chronik("consume clicks --isolation-level read_committed")).output).toBe("old\n");
 });
+
+test("tiering does not bring back the records that compaction has removed", async () => {
+  const records = ["old", "new"].map((value) => ({ key: "key", value }));
+  await kafka.createTopic({ name: "table", configs: { "cleanup.policy": "compact" }, records });
+  await backUp();
+  await kafka.compactTopic("table");
+  const configs = ["cleanup.policy=delete", "remote.storage.enable=true", "local.retention.ms=1"];
+  await chronik(`topics alter table --yes --config ${configs.join(" --config ")}`);
+  await backUp();
+  await eventually("table to be moved", async () => moved.has("table"));
+  expect(await values(kafka, "table")).toEqual(["new"]);
+});

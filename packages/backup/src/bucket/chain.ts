@@ -29,6 +29,8 @@ export interface Chain {
   readonly leaderEpoch: number;
   /** The leader epoch of the last batch; −1 if it is not known. */
   readonly lastEpoch: number;
+  /** Set if it may have records that compaction has removed from the log. */
+  readonly isCompacted?: true;
   /** When the chain was begun. */
   readonly sinceMs: number;
   /** The producer id and first offset of each transaction that has no marker yet. */

@@ -201,6 +201,6 @@ export function requireOwn(points: readonly PointName[], head: PointName | null,
 function lostHead({ message }: BackupError): BackupError {
   return rejected(
     `the latest restore point is lost: ${message}; correct remote.storage.url, or run chronik backup now --full to ` +
-      "upload everything again",
+      "upload everything again, together with --take-over if the cluster was rolled back",
   );
 }

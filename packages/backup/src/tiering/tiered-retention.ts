@@ -111,7 +111,11 @@ export class TieredRetention {
     const { endOffset } = segments.find((segment) => segment.endOffset > fromOffset) ?? { endOffset: Infinity };
     if (expiredPart({ segments, highWatermark }, config.localRetention, nowMs).endOffset < endOffset) return false;
     const covers = (chain: Chain) =>
-      isCurrent() && agrees(partition, chain) && chain.startOffset <= fromOffset && endOffset <= stableOffsetOf(chain);
+      isCurrent() &&
+      !chain.isCompacted &&
+      agrees(partition, chain) &&
+      chain.startOffset <= fromOffset &&
+      endOffset <= stableOffsetOf(chain);
     const verifiedRound = node.head?.round ?? 0;
     const chain = yield* chainOf(partition);
     if (!covers(chain)) return false;

@@ -51,7 +51,7 @@ export class NodeUpload {
     this.#nowMs = init.node.host.ports.clock.nowMs();
     for (const log of logs) {
       const stored = init.point?.chain(log.key) ?? emptyChain(0);
-      const chain = log.validPart(stored, this.#nowMs, init.full);
+      const chain = marked(log.validPart(stored, this.#nowMs, init.full), log);
       const wantsBase = init.bases.has(log.partition) || this.#hasOutgrown(chain, log);
       if (!wantsBase) log.pinFrom(chain.endOffset);
       if (wantsBase || chain !== stored || chain.endOffset < log.endOffset) {
@@ -138,19 +138,27 @@ export class NodeUpload {
       }
       if (chain === stored) continue;
       const { leaderEpoch } = log;
-      lines.set(log.key, encodeChain({ ...chain, leaderEpoch, sinceMs: chain.sinceMs || this.#nowMs }));
+      lines.set(log.key, encodeChain({ ...marked(chain, log), leaderEpoch, sinceMs: chain.sinceMs || this.#nowMs }));
       epochs[log.key] = leaderEpoch;
     }
     const header: PartHeader = { epochs, gaps, isBehind: mayBeBehind && gaps.length > 0 };
     yield* writeListing(this.#init.node.bucket, object, header, lines);
   }
 
-  /** A chain keeps the records that compaction removes. They must neither pile up nor outlive the backup's retention. */
+  /**
+   * A chain keeps the records that compaction removes. They must not pile up, or outlive the backup's retention or the
+   * compaction of the topic.
+   */
   #hasOutgrown(chain: Chain, { partition }: CutLog): boolean {
-    if (partition.config.compaction === null) return false;
+    if (partition.config.compaction === null) return chain.isCompacted === true;
     const { rebaseSlackBytes, retentionMs } = this.#init.node.settings;
     const { sizeBytes } = partition.replica.log;
     const isOld = this.#nowMs - chain.sinceMs > retentionMs;
     return dataBytesOf(chain.spans) > (isOld ? sizeBytes : 2 * sizeBytes + rebaseSlackBytes);
   }
+}
+
+function marked(chain: Chain, { partition }: CutLog): Chain {
+  const isNeeded = partition.config.compaction !== null && !chain.isCompacted && chain.spans.length > 0;
+  return isNeeded ? { ...chain, isCompacted: true } : chain;
 }
