@@ -48,9 +48,7 @@ export class SessionClient {
   /** Removes the partitions that match the predicate. */
   forget(matches: (topic: string, partition: number) => boolean): void {
     for (const [key, { topic, partition }] of this.#wanted) {
-      if (!matches(topic, partition)) continue;
-      this.#wanted.delete(key);
-      this.view.delete(key);
+      if (matches(topic, partition)) this.#wanted.delete(key);
     }
   }
 
@@ -100,6 +98,8 @@ export class SessionClient {
   #request(options: Partial<FetchRequestInput>): FetchRequestInput {
     const isFull = this.epoch === 0;
     if (isFull) this.#sentOffsets.clear();
+    // A partition that is removed and added again between two requests stays in the session.
+    for (const key of this.view.keys()) if (!this.#wanted.has(key)) this.view.delete(key);
     const changed = [...this.#wanted].filter(([key, { offset }]) => this.#sentOffsets.get(key) !== offset);
     const forgotten = [...this.#sentOffsets.keys()].filter((key) => !this.#wanted.has(key));
     for (const [key, { offset }] of changed) this.#sentOffsets.set(key, offset);
