@@ -41,6 +41,9 @@ importers:
       '@arethetypeswrong/cli':
         specifier: 0.18.5
         version: 0.18.5
+      '@aws-sdk/client-s3':
+        specifier: 3.1199.0
+        version: 3.1199.0
       '@balena/dockerignore':
         specifier: 1.0.2
         version: 1.0.2
