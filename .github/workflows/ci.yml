@@ -28,6 +28,8 @@ jobs:
           node-version: 20
       - name: Allow the user namespaces in which the examples run the container image
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+      # The script installs MinIO with it.
+      - uses: mamba-org/setup-micromamba@v2
       # The script installs missing system packages, so it runs as root.
       - run: sudo env "PATH=$PATH" CI=true .ci/run
 

@@ -23,7 +23,10 @@ function mayTier({ knobs }: Plan): boolean {
   return !knobs.compacted && !mayLoseRecords(knobs);
 }
 
-export function tieringConfigs({ backup, retention }: Pick<Plan["knobs"], "backup" | "retention">): Record<string, string> {
+export function tieringConfigs({
+  backup,
+  retention,
+}: Pick<Plan["knobs"], "backup" | "retention">): Record<string, string> {
   if (backup?.localBytes === undefined) return {};
   const bytes = retention.sizeBytes < 0 ? backup.localBytes : Math.min(backup.localBytes, retention.sizeBytes);
   return { "remote.storage.enable": "true", "local.retention.bytes": `${bytes}` };
