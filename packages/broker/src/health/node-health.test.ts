@@ -69,7 +69,8 @@ class Scene {
     const hangingTransactions = (sinceMs: number) => (this.lastWriteMs < sinceMs ? [idle] : []);
     const key = { topicId: TOPIC_ID, partition: image.partition };
     const state = { image, fault: this.fault, followerEndOffset: () => (key.partition === 0 ? this.copiedOffset : 0) };
-    return { key, topic: "orders", leadingEpoch: 0, hangingTransactions, ...state } as unknown as Partition;
+    const log = { startOffset: 0, replica: { logStartOffset: 0 } };
+    return { key, topic: "orders", leadingEpoch: 0, hangingTransactions, ...log, ...state } as unknown as Partition;
   }
 }
 
