@@ -10,7 +10,7 @@ import type { ObjectStore } from "./ports.ts";
 import type { BackupSettings } from "./settings.ts";
 import { type Task, wait } from "./task.ts";
 
-/** Every peer request is answered at once, so a longer wait means that the node is unresponsive. */
+/** A node responds to every peer request immediately, so a longer wait means that it is unresponsive. */
 const PEER_TIMEOUT_MS = 2000;
 const PROPOSAL_TIMEOUT_MS = 10_000;
 

@@ -6,7 +6,7 @@ import { type Task, wait } from "../task.ts";
 
 /** The slowest transfer that meets its deadline. */
 const BYTES_PER_MS_MIN = 200;
-/** S3 returns no more per request. */
+/** The maximum number of keys that S3 lists in one response. */
 const LIST_LIMIT = 1000;
 
 /** A checksummed range of a data object. */

@@ -58,7 +58,7 @@ export function* sweep(init: SweepInit): Task<number> {
   }
 }
 
-/** Keeps the head, and the points that are needed to restore to any time within the retention period. */
+/** Returns the latest restore point, and those that are needed to restore to any time in the retention period. */
 export function retainedPoints(
   points: readonly PointName[],
   { settings, nowMs }: Pick<SweepInit, "settings" | "nowMs">,

@@ -15,7 +15,7 @@ const LAST_FILES = ["raft", "journal", "checkpoint", "checkpoint.next"];
 
 export interface RestoreTarget {
   readonly disk: Disk;
-  /** Is empty, or holds an interrupted restore of the same plan. The caller locks it and gives it its identity. */
+  /** Must be empty or hold an interrupted restore of this plan. The caller locks it and writes `meta.properties`. */
   readonly dataDir: string;
   readonly node: AdoptingNode;
   readonly clock: Clock;

@@ -21,6 +21,7 @@ import { TieredRetention } from "./tiered-retention.ts";
 const AHEAD = { spans: 6, shareOfCache: 1 / 4 };
 /** How long a failure is reported, and not logged again. */
 const REPORTED_MS = 60_000;
+/** Maximum length of each list in `LoadedPoint.reached`. */
 const REACHED_MAX = 32;
 /** Number of spans of empty batches that are skipped for one response. */
 const SKIPPED_SPANS_MAX = 16;

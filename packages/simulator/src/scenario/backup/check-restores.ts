@@ -53,7 +53,7 @@ export function checkRestores(backup: SimBackup, context: RestoreContext): numbe
   const directory = view.image!.backupHead!.replace(/points\/.*/, "");
   const source = { plan, store: backup.store, directory, nowMs: world.queue.nowMs };
   const latest = new RestoredCluster(source);
-  // The sweep may be under way, but it removes a point from the catalog before its objects.
+  // A sweep may be running, but it removes a point from the catalog before its objects.
   const listed = latest.run("the points cannot be listed", (bucket) => listPoints(bucket));
   const points = listed.filter(({ object }) => !backup.store.deleted.has(backup.cutOf(object).key));
   for (let count = 0; count < VERIFIED_POINTS; count++) {
