@@ -14,6 +14,8 @@ export interface ObjectStore {
   put(key: string, chunks: readonly Uint8Array[], done: (error: Error | null) => void): Abort;
   /** Reads an object, or a range of it. The result is null if the object does not exist. */
   get(key: string, range: ByteRange | null, done: (result: Uint8Array | null | Error) => void): Abort;
+  /** Frees a result of {@link get} sooner than the garbage collector would. The bytes must not be used afterward. */
+  free?(bytes: Uint8Array): void;
   /**
    * Lists the keys below a directory that are greater than `after`, in ascending order. It returns at most `limit`, and
    * none only if there are no more.

@@ -1,8 +1,6 @@
 /* Measures the cost of the backup and the speed of tiered reads: `npm run bench -- backup`. */
 import { execFile } from "node:child_process";
-import { once } from "node:events";
 import { readdirSync, readFileSync } from "node:fs";
-import { type AddressInfo, connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -18,11 +16,13 @@ import { takeTurns } from "../shared/turns.ts";
 import { exchange } from "./exchange.ts";
 import { sendPaced } from "./kafka/paced.ts";
 import { prebuiltRequest, RECORD_BYTES, sendPrebuilt } from "./kafka/prebuilt.ts";
+import { startStoreProxy } from "./store-proxy.ts";
 
 const HELP = `npm run bench -- backup [options]
 
 Compare a node that backs up to MinIO with one that does not, and its reads of tiered records with curl's downloads of
-the same objects. MinIO has the lowest CPU priority. Needs minio and curl on the PATH.
+the same objects. MinIO has the lowest CPU priority, and in the produce case a proxy discards the uploaded records.
+Needs minio and curl on the PATH.
 
   --only <case>     Run one of produce, read, idle
   --seconds <n>     Duration of each turn, and of the interval between restore points (default 10)
@@ -44,6 +44,8 @@ const rounds = positiveInteger("rounds", values.rounds);
 const run = promisify(execFile);
 const [NODE_PROGRAM, ...CHRONIK] = findChronik(undefined);
 const BATCH_RECORDS = 1000;
+/** Long enough that no response is empty, because the offsets of the fetches are fixed in advance. */
+const FETCH_WAIT_MS = 10_000;
 const IDLE_MS = 60_000;
 
 interface Setup {
@@ -59,7 +61,9 @@ function chronik(cluster: Cluster, command: string): Promise<unknown> {
 }
 
 async function produce({ minio, start, signal }: Setup): Promise<void> {
-  const backup = [`remote.storage.url=${minio.url}`, `remote.backup.max.age.ms=${3000 * seconds}`];
+  const { endpoint, counts } = await startStoreProxy(minio.endpoint);
+  const url = `s3://backups/produce?endpoint=${endpoint}`;
+  const backup = [`remote.storage.url=${url}`, `remote.backup.max.age.ms=${3000 * seconds}`];
   const systems = [
     { name: "off", cluster: await start("off", []) },
     { name: "on", cluster: await start("on", backup) },
@@ -70,7 +74,10 @@ async function produce({ minio, start, signal }: Setup): Promise<void> {
       await chronik(cluster, "topics create load --partitions 4");
       // A round must have as much to upload as it would under a steady load.
       await load(cluster);
+      const before = counts.discardedBytes;
       const result = await load(cluster);
+      if (name === "on")
+        console.log(`uploaded: ${formatNumber((counts.discardedBytes - before) / 1e6 / seconds)} MB/s`);
       await chronik(cluster, "topics delete load --yes");
       if (name === "on") await chronik(cluster, "backup now");
       await run("sync");
@@ -117,7 +124,7 @@ async function read({ store, minio, start, signal }: Setup): Promise<void> {
   };
   const fetch = async () => {
     let batch = 0;
-    const next = () => encodeCommittedFetch("cold", 0, batch++ * BATCH_RECORDS);
+    const next = () => encodeCommittedFetch("cold", 0, batch++ * BATCH_RECORDS, FETCH_WAIT_MS);
     const { received } = await exchange(cluster.address(1), { next }, (count) => count < batches);
     if (received < batches * BATCH_RECORDS * RECORD_BYTES)
       throw new Error(`the fetches returned only ${received} bytes`);
@@ -136,25 +143,15 @@ async function read({ store, minio, start, signal }: Setup): Promise<void> {
 }
 
 async function idle({ minio, start }: Setup): Promise<void> {
-  let requests = 0;
-  const proxy = createServer((client) => {
-    const server = connect(Number(new URL(minio.endpoint).port), "127.0.0.1");
-    client.on("data", (bytes) => {
-      if (/^(GET|PUT|POST|HEAD|DELETE) \/backups/.test(bytes.toString("latin1", 0, 20))) requests++;
-    });
-    for (const socket of [client, server]) socket.unref().on("error", () => [client.destroy(), server.destroy()]);
-    client.pipe(server).pipe(client);
-  });
-  await once(proxy.listen(0, "127.0.0.1").unref(), "listening");
-  const endpoint = `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`;
+  const { endpoint, counts } = await startStoreProxy(minio.endpoint);
   const cluster = await start("idle", [`remote.storage.url=s3://backups/idle?endpoint=${endpoint}`], 3);
   await chronik(cluster, "topics create quiet --partitions 1000");
   await cluster.waitForSync("quiet");
   await chronik(cluster, "backup now");
-  const before = requests;
+  const before = counts.requests;
   if (before === 0) throw new Error("the proxy has counted no request");
   await sleep(IDLE_MS);
-  console.log(`three idle nodes with 1,000 partitions: ${requests - before} requests in a minute`);
+  console.log(`three idle nodes with 1,000 partitions: ${counts.requests - before} requests in a minute`);
 }
 
 function print(what: string, figures: string, ratio: number): void {

@@ -69,6 +69,11 @@ export class Bucket {
     return this.get(dataKey(extent.object), { position, size }, isIntact);
   }
 
+  /** See {@link ObjectStore.free}. */
+  free(bytes: Uint8Array): void {
+    this.#store.free?.(bytes);
+  }
+
   /** Reads again once if the bytes are not intact, because they may have been corrupted in transit. */
   *get(key: string, range: ByteRange | null, isIntact: (bytes: Uint8Array) => boolean): Task<Uint8Array> {
     for (let tries = 0; tries < 2; tries++) {

@@ -1,4 +1,5 @@
-import type { Readable } from "node:stream";
+import { Readable } from "node:stream";
+import { finished } from "node:stream/promises";
 import {
   DeleteObjectCommand,
   GetObjectCommand,
@@ -14,6 +15,8 @@ const HTTP_PARTIAL_CONTENT = 206;
 /** How servers reject a header that they do not know. */
 const HTTP_UNSUPPORTED = [400, 403, 501];
 const HTTP_RANGE_NOT_SATISFIABLE = 416;
+/** Far more than a page of a listing needs. */
+const DOCUMENT_BYTES_MAX = 8 * 1024 * 1024;
 
 /** Uses AWS's SDK, which finds credentials in variables, files and roles, and retries transient errors. */
 export async function s3Driver(location: Extract<StoreLocation, { kind: "s3" }>): Promise<Driver> {
@@ -22,13 +25,13 @@ export async function s3Driver(location: Extract<StoreLocation, { kind: "s3" }>)
   let acceptsCrc = true;
   const driver: Driver = {
     async put(key, chunks, abortSignal) {
-      const input = { Bucket, Key: prefix + key, Body: Buffer.concat(chunks) };
+      const input = { Bucket, Key: prefix + key };
       try {
-        if (acceptsCrc) return await client.send(putWithCrc(input), { abortSignal }).then(() => null);
+        if (acceptsCrc) return await client.send(putWithCrc(input, chunks), { abortSignal }).then(() => null);
       } catch (error) {
         if (!HTTP_UNSUPPORTED.includes((error as SdkError).$metadata?.httpStatusCode ?? 0)) throw error;
       }
-      await client.send(new PutObjectCommand(input), { abortSignal });
+      await client.send(new PutObjectCommand({ ...input, Body: Buffer.concat(chunks) }), { abortSignal });
       acceptsCrc = false;
       return null;
     },
@@ -78,10 +81,19 @@ export async function s3Driver(location: Extract<StoreLocation, { kind: "s3" }>)
 }
 
 /** Protects the body with a CRC instead of the signature, whose SHA-256 would cost more than the rest of the backup. */
-function putWithCrc(input: { Bucket: string; Key: string; Body: Buffer }): PutObjectCommand {
+function putWithCrc(input: { Bucket: string; Key: string }, chunks: readonly Uint8Array[]): PutObjectCommand {
   const crc = Buffer.alloc(4);
-  crc.writeUInt32BE(crc32c(input.Body));
-  const command = new PutObjectCommand({ ...input, ChecksumCRC32C: crc.toString("base64") });
+  crc.writeUInt32BE(chunks.reduce((sum, chunk) => crc32c(chunk, sum), 0));
+  const ContentLength = chunks.reduce((sum, { length }) => sum + length, 0);
+  const command = new PutObjectCommand({ ...input, ContentLength, ChecksumCRC32C: crc.toString("base64") });
+  // The SDK does not retry a request whose body is a stream, so each attempt gets its own just before it is sent.
+  command.middlewareStack.add(
+    (next) => (args) => {
+      const request = Object.assign(Object.create(Object.getPrototypeOf(args.request)), args.request);
+      return next({ ...args, request: Object.assign(request, { body: Readable.from(chunks) }) });
+    },
+    { step: "deserialize" },
+  );
   command.middlewareStack.add(
     (next) => (args) => {
       (args.request as { headers: Record<string, string> }).headers["x-amz-content-sha256"] = "UNSIGNED-PAYLOAD";
@@ -103,18 +115,33 @@ async function createClient({ endpoint, region }: Extract<StoreLocation, { kind:
     requestChecksumCalculation: "WHEN_REQUIRED",
     responseChecksumValidation: "WHEN_REQUIRED",
     expectContinueHeader: false,
+    streamCollector: collect,
   });
+}
+
+/** Reads a listing or an error. */
+async function collect(body: Readable): Promise<Uint8Array> {
+  const chunks: Buffer[] = [];
+  let size = 0;
+  for await (const chunk of body as AsyncIterable<Buffer>) {
+    size += chunk.length;
+    if (size > DOCUMENT_BYTES_MAX) throw Object.assign(new Error("the response is too large"), { code: "E2BIG" });
+    chunks.push(chunk);
+  }
+  return Buffer.concat(chunks);
 }
 
 /** Closes the connection if the body continues beyond the wanted bytes. */
 async function readBody(body: Readable, skippedBytes: number, sizeBytes: number): Promise<Uint8Array> {
   const bytes = Buffer.allocUnsafeSlow(sizeBytes);
   let position = -skippedBytes;
-  for await (const chunk of body as AsyncIterable<Buffer>) {
-    if (position + chunk.length > 0) chunk.copy(bytes, Math.max(0, position), Math.max(0, -position));
+  body.on("data", (chunk: Buffer) => {
+    if (position + chunk.length > 0 && position < sizeBytes)
+      chunk.copy(bytes, Math.max(0, position), Math.max(0, -position));
     position += chunk.length;
-    if (position > sizeBytes) break;
-  }
+    if (position > sizeBytes) body.destroy();
+  });
+  await finished(body).catch((error: Error) => position > sizeBytes || Promise.reject(error));
   return bytes.subarray(0, Math.max(0, position));
 }
 

@@ -40,6 +40,11 @@ export class ThreadStore implements ObjectStore {
     return this.#send({ operation: "get", key, argument: range }, done);
   }
 
+  /** A buffer that has outlived a few minor collections would need a major one, and 64 MiB of them cause one. */
+  free({ buffer }: Uint8Array): void {
+    structuredClone(buffer, { transfer: [buffer as ArrayBuffer] });
+  }
+
   list(directory: string, page: ListPage, done: (result: readonly string[] | Error) => void): Abort {
     return this.#send({ operation: "list", key: directory, argument: page }, done);
   }

@@ -64,7 +64,7 @@ export class BlockCache {
     return entry.result;
   }
 
-  /** Throws if the block cannot be loaded. */
+  /** Throws if the block cannot be loaded. The caller must use it before it waits or releases it. */
   *load(span: Span): Task<Block> {
     let result: Block | Error | null = null;
     yield* wait((done) => {
@@ -141,7 +141,8 @@ export class BlockCache {
     return fits();
   }
 
-  #evict({ key, span }: Entry): void {
+  #evict({ key, span, result }: Entry): void {
+    if (result instanceof Block) this.#node.bucket.free(result.evict());
     this.#entries.delete(key);
     this.#bytes -= bytesOf(span);
   }

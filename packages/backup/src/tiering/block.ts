@@ -12,7 +12,8 @@ const [END_POSITION, END_OFFSET, MAX_TIMESTAMP, RECORDS, COLUMNS] = [0, 1, 2, 3,
 /** The contents of a span in memory: the spans of a page, or batches with an index. */
 export class Block {
   readonly spans: readonly Span[];
-  readonly #bytes: Uint8Array;
+  /** Null once the block is evicted. */
+  #bytes: Uint8Array | null;
   readonly #index: Float64Array;
   /** The transactions whose abort markers are in the block, even if a span is clipped before them. */
   readonly #aborts: readonly Abort[];
@@ -37,6 +38,13 @@ export class Block {
     return new Block(bytes, [], index, scan.aborts);
   }
 
+  /** Gives up the bytes. Later reads of batches return null. */
+  evict(): Uint8Array {
+    const bytes = this.#bytes!;
+    this.#bytes = null;
+    return bytes;
+  }
+
   /** Returns the first offset of the span, from the given one on, that is not in an empty batch; or the span's end. */
   skipEmpty(span: Span, fromOffset: number): number {
     let offset = fromOffset;
@@ -51,6 +59,7 @@ export class Block {
     const first = this.#batchAt(offset);
     return {
       read: (bytesMax, endOffset) => {
+        if (this.#bytes === null) return null;
         const start = this.#startOf(first);
         const fits = (batch: number) =>
           this.#at(batch, END_OFFSET) <= Math.min(endOffset, span.endOffset) &&
@@ -58,9 +67,9 @@ export class Block {
         // An empty batch may reach beyond its span.
         let last = Math.min(this.#at(first, END_OFFSET), span.endOffset) <= endOffset ? first : first - 1;
         while (last >= first && last + 1 < this.#count && fits(last + 1)) last++;
+        const batches = this.#copy(first, last);
         if (last >= first && this.#at(last, END_OFFSET) >= span.endOffset) onEnd();
-        // A view would keep the whole block in memory for as long as a client is slow.
-        return new Uint8Array(this.#bytes.subarray(start, this.#startOf(last + 1)));
+        return batches;
       },
       abortedTransactions: (fromOffset, endOffset) =>
         [...this.#aborts, ...span.aborts]
@@ -74,10 +83,14 @@ export class Block {
   *search(span: Span, matches: (maxTimestamp: number) => boolean): Iterable<{ timestamp: number; bytes: Uint8Array }> {
     for (let batch = this.#batchAt(span.baseOffset); batch < this.#count; batch++) {
       const timestamp = this.#at(batch, MAX_TIMESTAMP);
-      const [start, end] = [this.#startOf(batch), this.#startOf(batch + 1)];
-      if (matches(timestamp)) yield { timestamp, bytes: this.#bytes.subarray(start, end) };
+      if (matches(timestamp)) yield { timestamp, bytes: this.#copy(batch, batch) };
       if (this.#at(batch, END_OFFSET) >= span.endOffset) return;
     }
+  }
+
+  /** A view would become invalid when the block is evicted. */
+  #copy(first: number, last: number): Uint8Array {
+    return new Uint8Array(this.#bytes!.subarray(this.#startOf(first), this.#startOf(last + 1)));
   }
 
   get #count(): number {

@@ -3,7 +3,6 @@ import {
   type Finding,
   ONLY_EMPTY,
   type Partition,
-  problem,
   type RemoteBatches,
   type RemoteTier,
 } from "@chronik/broker/internal";
@@ -15,22 +14,15 @@ import { attempt, type Scope, sleep, type Task } from "../task.ts";
 import { agrees, gapText } from "../upload/cut-log.ts";
 import { Block } from "./block.ts";
 import { BlockCache, RETRY_MS } from "./block-cache.ts";
+import { TierFailures } from "./tier-failures.ts";
 import { TieredRetention } from "./tiered-retention.ts";
 
 /** Limits of what is loaded ahead of a reader. */
 const AHEAD = { spans: 6, shareOfCache: 1 / 4 };
-/** How long a failure is reported, and not logged again. */
-const REPORTED_MS = 60_000;
 /** Maximum length of each list in `LoadedPoint.reached`. */
 const REACHED_MAX = 32;
 /** Number of spans of empty batches that are skipped for one response. */
 const SKIPPED_SPANS_MAX = 16;
-
-interface Failure {
-  readonly message: string;
-  readonly isOutage: boolean;
-  readonly atMs: number;
-}
 
 interface LoadedPoint {
   readonly object: string;
@@ -48,19 +40,19 @@ export class Tier implements RemoteTier<Partition> {
   /** The last point that was loaded. It serves reads while a newer one is loading. */
   #loaded: LoadedPoint | null = null;
   #headFailure: { readonly object: string; readonly error: Error; readonly atMs: number } | null = null;
-  #logged = { message: "", atMs: 0 };
   /** The partitions that wait for the head; null unless it is loading. */
   #awaitingHead: Set<Partition> | null = null;
   /** The partitions that are woken shortly, to repeat a request that has failed. */
   readonly #retrying = new Set<Partition>();
-  readonly #failures = new Map<Partition, Failure>();
+  readonly #failures: TierFailures;
 
   /** @param fullRound See `Uploader.fullRound`. */
   constructor(node: BackupNode, scope: Scope, fullRound: () => number) {
     this.#node = node;
     this.#scope = scope;
     this.#cache = new BlockCache(node, scope);
-    const onFailure = (partition: Partition, error: Error) => this.#report(partition, error);
+    this.#failures = new TierFailures(node);
+    const onFailure = (partition: Partition, error: Error) => this.#failures.add(partition, error);
     this.#retention = new TieredRetention({ node, scope, fullRound, onFailure, chainOf: (of) => this.#chainOf(of) });
   }
 
@@ -69,15 +61,14 @@ export class Tier implements RemoteTier<Partition> {
     const found = chain === null || chain instanceof Error ? chain : this.#find(chain, offset, partition);
     if (found === null) return null;
     if (found instanceof Error) {
-      this.#report(partition, found);
+      this.#failures.add(partition, found);
       if (!hasCode(found, "STORE_FAILED")) return found;
       // An error would make clients give up on the whole fetch, or repeat it at once.
       this.#retryLater(partition);
       return null;
     }
     const { block } = found;
-    // Damage remains a problem although other records can be read.
-    if (this.#failures.get(partition)?.isOutage) this.#failures.delete(partition);
+    this.#failures.endOutage(partition);
     const { logStartOffset } = partition.replica;
     // Only the log knows the outcome of later transactions, and whether later records were lost.
     const span = { ...found.span, endOffset: Math.min(found.span.endOffset, logStartOffset) };
@@ -109,19 +100,13 @@ export class Tier implements RemoteTier<Partition> {
     this.#retention.add(partition, time);
   }
 
-  *findings(): Iterable<Finding> {
-    this.#forgetOldFailures();
-    for (const [{ topic, key }, { message }] of this.#failures) {
-      yield problem("unreadableTier", {
-        ...{ isLocal: true, topic, advice: "restore access to the object store, or the object that is named" },
-        message: `node ${this.#node.host.nodeId} cannot read ${topic}-${key.partition} from remote storage: ${message}`,
-      });
-    }
+  findings(): Iterable<Finding> {
+    return this.#failures.findings();
   }
 
   #run<Value>(partition: Partition, task: Task<Value>, done: (result: Value | Error) => void): void {
     this.#scope.run(task, (result) => {
-      if (result instanceof Error) this.#report(partition, result);
+      if (result instanceof Error) this.#failures.add(partition, result);
       done(result);
     });
   }
@@ -182,7 +167,7 @@ export class Tier implements RemoteTier<Partition> {
   }
 
   /** Descends to the batches that have the offset, as far as the pages are cached. */
-  #find(chain: Chain, offset: number, waiter: Partition | null): { span: Span; block: Block } | Error | null {
+  #find(chain: Chain, offset: number, waiter: Partition): { span: Span; block: Block } | Error | null {
     const span = this.#locate(chain.spans, offset, waiter);
     if (span === null || span instanceof Error) return span;
     const block = this.#cache.get(span, waiter);
@@ -234,32 +219,13 @@ export class Tier implements RemoteTier<Partition> {
         const { maxTimestamp, baseOffset: offset } = span;
         if (!mayImprove(maxTimestamp, offset)) continue;
         const block = yield* cache.load(span);
+        for (const batch of block.search(span, (each) => mayImprove(each, offset))) best = { ...batch, offset };
         cache.release(span);
         if (span.isPage) yield* visit(spansThrough(span, block.spans));
-        else for (const batch of block.search(span, (each) => mayImprove(each, offset))) best = { ...batch, offset };
       }
     }
     yield* visit(clip(chain.spans, fromOffset, search.endOffset));
     return best?.bytes ?? null;
-  }
-
-  #report(partition: Partition, error: Error): void {
-    const { clock, logger } = this.#node.host.ports;
-    const nowMs = clock.monotonicMs();
-    const isKnown = nowMs - (this.#failures.get(partition)?.atMs ?? -REPORTED_MS) < REPORTED_MS;
-    const message = this.#node.describe(error);
-    this.#failures.set(partition, { message, isOutage: hasCode(error, "STORE_FAILED"), atMs: nowMs });
-    if ((isKnown || message === this.#logged.message) && nowMs - this.#logged.atMs < REPORTED_MS) return;
-    this.#logged = { message, atMs: nowMs };
-    this.#forgetOldFailures();
-    const fields = { topic: partition.topic, partition: partition.key.partition, reason: message };
-    logger.warn("cannot read a tiered partition from remote storage", fields);
-  }
-
-  #forgetOldFailures(): void {
-    const nowMs = this.#node.host.ports.clock.monotonicMs();
-    for (const [partition, { atMs }] of this.#failures)
-      if (nowMs - atMs > REPORTED_MS) this.#failures.delete(partition);
   }
 }
 

@@ -1,3 +1,4 @@
+import { crc32c } from "@chronik/crc32c";
 import type { Abort, Chain, Span } from "../bucket/chain.ts";
 import { dataBytesOf, encodePage, withAborts } from "../bucket/chain.ts";
 import type { Tuning } from "../settings.ts";
@@ -51,7 +52,7 @@ export class ChainWriter {
     const { endOffset, sizeBytes: dataBytes } = run;
     const { retention, compaction } = log.partition.config;
     const lifetime = `${retention?.ageMs} ${retention?.sizeBytes} ${compaction !== null}`;
-    const extent = yield* packs.add(isSmall(dataBytes, tuning) ? lifetime : log.partition.key.topicId, run.chunks);
+    const extent = yield* packs.add(isSmall(dataBytes, tuning) ? lifetime : log.partition.key.topicId, run);
     const maxTimestamp = run.maxTimestamp < 0 ? nowMs : run.maxTimestamp;
     return { ...extent, baseOffset, endOffset, maxTimestamp, level, isPage: false, dataBytes, aborts };
   }
@@ -83,8 +84,9 @@ export class ChainWriter {
 
   *#page(spans: readonly Span[]): Task<Span> {
     const { baseOffset, level } = spans[0]!;
+    const page = encodePage(spans);
     return {
-      ...(yield* this.#init.packs.add(PAGES, [encodePage(spans)])),
+      ...(yield* this.#init.packs.add(PAGES, { chunks: [page], crc: crc32c(page) })),
       ...{ baseOffset, endOffset: spans.at(-1)!.endOffset, level: level + 1, isPage: true, aborts: [] },
       maxTimestamp: Math.max(...spans.map(({ maxTimestamp }) => maxTimestamp)),
       dataBytes: dataBytesOf(spans),

@@ -1,19 +1,30 @@
+import type { Clock } from "@chronik/broker";
 import { hasRemovedTombstones, type LogPin, type Partition } from "@chronik/broker/internal";
+import { crc32c, crc32cConcat } from "@chronik/crc32c";
 import { readBatches } from "@chronik/kafka-protocol";
-import { type LoadedPart, OffsetOutOfRangeError, WalError } from "@chronik/wal";
+import { type LoadedPart, OffsetOutOfRangeError, type ReadRange, WalError } from "@chronik/wal";
 import { type Chain, clip, emptyChain } from "../bucket/chain.ts";
 import { endOffsetOf } from "../bucket/chain-reader.ts";
 import { chainKey } from "../bucket/point.ts";
 import { TransactionScan } from "../bucket/transactions.ts";
 import { nextTurn, type Task, wait } from "../task.ts";
 
-/** Bytes read per event loop turn. */
-const READ_BYTES = 256 * 1024;
+/** Limits of the bytes read in one event loop turn. */
+const READ_BYTES = { min: 32 * 1024, max: 512 * 1024 };
+/**
+ * The cost of a read depends on its number of batches, and every request waits for several reads. A node with short
+ * turns therefore reads few batches at a time. A busy one reads more, so that the backup keeps up.
+ */
+const READ_BATCHES = { min: 16, perMsOfOtherWork: 128 };
+/** The position in a batch from which its own checksum covers it. */
+const CHECKED_POSITION = 21;
 
 /** Consecutive batches of a log. The first and the last may reach beyond the requested offsets. */
 export interface Run {
   readonly chunks: readonly Uint8Array[];
   readonly sizeBytes: number;
+  /** The CRC-32C of the chunks. */
+  readonly crc: number;
   readonly endOffset: number;
   readonly lastEpoch: number;
   readonly maxTimestamp: number;
@@ -35,7 +46,11 @@ export class CutLog {
   problem: string | null = null;
   readonly #pin: LogPin;
 
-  constructor(partition: Partition) {
+  readonly #clock: Pick<Clock, "monotonicMs">;
+  #readBytes = READ_BYTES.min;
+
+  constructor(partition: Partition, clock: Pick<Clock, "monotonicMs">) {
+    this.#clock = clock;
     this.partition = partition;
     this.key = chainKey(partition.key);
     this.leaderEpoch = partition.image.leaderEpoch;
@@ -88,34 +103,51 @@ export class CutLog {
     const chunks: Uint8Array[] = [];
     const transactions = new TransactionScan(open);
     const run = { sizeBytes: 0, endOffset: offset, lastEpoch: -1, maxTimestamp: -1, lacksTombstones: false };
+    let crc = 0;
     while (run.endOffset < endOffset && run.sizeBytes < bytesMax) {
-      const bytes = yield* this.#readAt(run.endOffset, Math.min(READ_BYTES, bytesMax - run.sizeBytes));
+      const startMs = this.#clock.monotonicMs();
+      const range = { offset: run.endOffset, bytesMax: Math.min(this.#readBytes, bytesMax - run.sizeBytes) };
+      const loaded = yield* this.#prefetch(range);
+      const wanted = READ_BATCHES.min + READ_BATCHES.perMsOfOtherWork * (this.#clock.monotonicMs() - startMs);
+      const bytes = this.#readNow(loaded === null ? range : { ...range, loaded });
       if (bytes === null) return null;
-      let size = 0;
+      let [size, count] = [0, 0];
       for (const { header, position } of readBatches(bytes)) {
         if (header.baseOffset >= endOffset) break;
         size = position + header.sizeBytes;
+        count++;
         transactions.add(header, bytes.subarray(position, size));
+        // The log has just verified the batch's checksum, so its records need not be read again.
+        crc = crc32c(bytes.subarray(position, position + CHECKED_POSITION), crc);
+        crc = crc32cConcat(crc, header.crc, header.sizeBytes - CHECKED_POSITION);
         run.endOffset = Math.min(endOffsetOf(header), endOffset);
         run.lastEpoch = header.partitionLeaderEpoch;
         run.maxTimestamp = Math.max(run.maxTimestamp, header.maxTimestamp);
         run.lacksTombstones ||= hasRemovedTombstones(header);
       }
-      // The log may reuse the memory of a read.
-      chunks.push(new Uint8Array(bytes.subarray(0, size)));
+      // A small part must not keep a large buffer in memory.
+      const chunk = bytes.subarray(0, size);
+      chunks.push(size < bytes.buffer.byteLength / 2 ? new Uint8Array(chunk) : chunk);
       run.sizeBytes += size;
+      this.#readBytes = Math.min(READ_BYTES.max, Math.max(READ_BYTES.min, Math.ceil((wanted * size) / (count || 1))));
     }
-    return { ...run, chunks, transactions };
+    return { ...run, crc, chunks, transactions };
   }
 
-  *#readAt(offset: number, bytesMax: number): Task<Uint8Array | null> {
+  /** Always takes at least one turn. */
+  *#prefetch(range: ReadRange): Task<LoadedPart | null> {
     const { replica, logStart } = this.partition;
-    const range = { offset, bytesMax, endOffset: this.endOffset };
-    let loaded: LoadedPart | null = null;
-    if (logStart.pin !== this.#pin || replica.isRecent(offset)) yield* nextTurn();
-    else loaded = yield* wait<LoadedPart | null>((done) => replica.readAhead(range, done));
+    if (logStart.pin === this.#pin && !replica.isRecent(range.offset)) {
+      return yield* wait<LoadedPart | null>((done) => replica.readAhead({ ...range, endOffset: this.endOffset }, done));
+    }
+    yield* nextTurn();
+    return null;
+  }
+
+  #readNow(range: ReadRange): Uint8Array | null {
+    const { replica, logStart } = this.partition;
     try {
-      const bytes = logStart.pin === this.#pin ? replica.read(loaded === null ? range : { ...range, loaded }) : null;
+      const bytes = logStart.pin === this.#pin ? replica.read({ ...range, endOffset: this.endOffset }) : null;
       if (bytes !== null && bytes.length > 0) return bytes;
       this.problem = bytes === null ? "its leader has changed" : "its log is not readable yet";
     } catch (error) {

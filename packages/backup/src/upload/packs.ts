@@ -1,6 +1,6 @@
-import { crc32c } from "@chronik/crc32c";
 import { type Bucket, dataKey, type Extent } from "../bucket/bucket.ts";
 import { fork, type Task } from "../task.ts";
+import type { Run } from "./cut-log.ts";
 
 const UPLOADS_MAX = 3;
 /** The open packs together hold at most this many times the size of an object. */
@@ -31,13 +31,11 @@ export class Packs {
   }
 
   /** Takes ownership of the chunks. The extent is stored only once {@link flush} has succeeded. */
-  *add(group: string, chunks: readonly Uint8Array[]): Task<Extent> {
+  *add(group: string, { chunks, crc }: Pick<Run, "chunks" | "crc">): Task<Extent> {
     const pack = this.#open.get(group) ?? { object: this.#newName(), chunks: [], size: 0 };
     this.#open.set(group, pack);
     const position = pack.size;
-    let crc = 0;
     for (const chunk of chunks) {
-      crc = crc32c(chunk, crc);
       pack.chunks.push(chunk);
       pack.size += chunk.length;
     }

@@ -107,7 +107,8 @@ export class Uploader {
     host.pauseCommits(true);
     this.#pauseTimer = host.ports.timers.set(limitMs, () => this.#unpause());
     const ready = host.partitions().filter(CutLog.isReady);
-    attempt.cut = { monotonicMs: host.ports.clock.monotonicMs(), logs: ready.map((each) => new CutLog(each)) };
+    const { clock } = host.ports;
+    attempt.cut = { monotonicMs: clock.monotonicMs(), logs: ready.map((each) => new CutLog(each, clock)) };
     return {};
   }
 

@@ -24,8 +24,8 @@ export interface BackupHost {
   /** Calls back once the image has everything that was committed before the call, or with false. */
   syncMetadata(done: (ok: boolean) => void): void;
   propose(command: MetadataCommand, limits: { timeoutMs: number }, done: (result: CommandResult) => void): void;
-  /** Returns why the current image would reject a command, or null. */
-  validate(command: MetadataCommand): string | null;
+  /** Returns why the current image or the node's defaults rule out the creation of a topic, or null. */
+  validate(command: Extract<MetadataCommand, { kind: "createTopic" }>): string | null;
   /** Sends a request to the service of another node. Calls `done` once, asynchronously. */
   ask(node: NodeId, request: string, timeoutMs: number, done: (response: string | Error) => void): void;
 }

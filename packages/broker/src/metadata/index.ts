@@ -143,7 +143,7 @@ export {
   usersDeletedBy,
 } from "./scram-credentials.ts";
 export { decodeSnapshot, encodeSnapshot } from "./snapshot-codec.ts";
-export { isTiered, REMOTE_STORAGE } from "./tiered-storage.ts";
+export { isTiered, REMOTE_STORAGE, tieringConflict } from "./tiered-storage.ts";
 export { type TokenPasswords, tokenPasswords } from "./token-passwords.ts";
 export { TopicCreator } from "./topic-creator.ts";
 export type { TopicRequest } from "./topic-request.ts";

@@ -3,7 +3,7 @@
  * start later than the partition does. The start of the partition is `PartitionImage.tieredStartOffset`.
  */
 import { errorCodes } from "@chronik/kafka-protocol";
-import { ownTopicConfig } from "../config/index.ts";
+import { ownTopicConfig, type TopicConfig } from "../config/index.ts";
 import { accept, type Outcome, reject } from "./apply/outcome.ts";
 import type { AdvanceTieredStart } from "./command.ts";
 import { isProtected } from "./deletion-protection.ts";
@@ -18,15 +18,27 @@ export function isTiered(configs: Configs): boolean {
   return ownTopicConfig(REMOTE_STORAGE, configs) === true;
 }
 
-/** Finds configurations that conflict with tiered storage. Each value must be valid. */
-export function tieringConflict(configs: Configs): string | null {
+/**
+ * Finds configurations that conflict with tiered storage. Each value must be valid.
+ *
+ * @param defaults A node's defaults. The state machine has none, because they may differ between nodes.
+ */
+export function tieringConflict(configs: Configs, defaults?: TopicConfig): string | null {
   if (!isTiered(configs)) return null;
-  if (ownTopicConfig("cleanup.policy", configs)?.has("compact")) {
-    return `a compacted topic is backed up, but cannot have ${REMOTE_STORAGE}=true`;
+  const origin = (name: string) =>
+    configs.has(name) ? "" : `; set the topic's ${name} to override the nodes' default`;
+  if ((ownTopicConfig("cleanup.policy", configs) ?? defaults?.cleanupPolicy)?.has("compact")) {
+    return `a compacted topic is backed up, but cannot have ${REMOTE_STORAGE}=true${origin("cleanup.policy")}`;
   }
   for (const name of ["retention.ms", "retention.bytes"] as const) {
-    const [total = -1, local = -2] = [ownTopicConfig(name, configs), ownTopicConfig(`local.${name}`, configs)];
-    if (total >= 0 && (local === -1 || local > total)) return `local.${name}=${local} is more than ${name}=${total}`;
+    const inherited = name === "retention.ms" ? defaults?.retentionMs : defaults?.retentionBytes;
+    const [total = inherited ?? -1, local = -2] = [
+      ownTopicConfig(name, configs),
+      ownTopicConfig(`local.${name}`, configs),
+    ];
+    if (total >= 0 && (local === -1 || local > total)) {
+      return `local.${name}=${local} is more than ${name}=${total}${origin(name)}`;
+    }
   }
   return null;
 }

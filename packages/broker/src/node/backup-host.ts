@@ -1,7 +1,7 @@
 import type { NodeId } from "@chronik/raft-core";
 import { askBackupPeer, type BackupHost } from "../backup/index.ts";
 import { NODE_SYNONYMS, STANDARD_TOPIC_CONFIG } from "../config/index.ts";
-import { applyCommand, inheritedRetention, METADATA_RULES } from "../metadata/index.ts";
+import { applyCommand, inheritedRetention, METADATA_RULES, tieringConflict } from "../metadata/index.ts";
 import type { Address } from "../ports.ts";
 import type { NodeServices } from "./services.ts";
 
@@ -19,7 +19,9 @@ export function backupHost(
     hasSchemaRegistry: () => ports.subjects !== undefined,
     partitions: () => replicas.all(),
     pauseCommits: (isPaused) => replicas.pauseCommits(isPaused),
-    validate: (command) => applyCommand(image(), command, image().appliedIndex + 1, METADATA_RULES).result.message,
+    validate: (command) =>
+      applyCommand(image(), command, image().appliedIndex + 1, METADATA_RULES).result.message ??
+      tieringConflict(new Map(command.configs.map(({ name, value }) => [name, value])), services.options.topicDefaults),
     ask(node, request, timeoutMs, done) {
       const address = parts.addressOf(node);
       if (address === undefined) ports.timers.defer(() => done(new Error("its address is not known")));

@@ -35,9 +35,14 @@ interface AbortedTransaction {
   readonly firstOffset: number;
 }
 
-export function encodeCommittedFetch(topic: string, partition: number, offset: number): Buffer {
+export function encodeCommittedFetch(
+  topic: string,
+  partition: number,
+  offset: number,
+  maxWaitMs = WAIT_MS_MAX,
+): Buffer {
   return encodeRequest(FETCH, {
-    maxWaitMs: WAIT_MS_MAX,
+    maxWaitMs,
     minBytes: 1,
     maxBytes: PARTITION_BYTES_MAX,
     isolationLevel: READ_COMMITTED,

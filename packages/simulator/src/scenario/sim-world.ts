@@ -89,7 +89,8 @@ export class SimWorld {
       ...knobs.network,
       onDelivered: (host, byteCount) => this.trace.event(nodeOf(host), "data", byteCount),
     });
-    this.backup = knobs.backup === undefined ? null : new SimBackup(knobs.backup, queue, this.streams);
+    this.backup =
+      knobs.backup === undefined ? null : new SimBackup(knobs.backup, queue, this.streams, this.invariants.replicas);
     this.cluster = new SimCluster({
       streams: this.streams,
       queue,

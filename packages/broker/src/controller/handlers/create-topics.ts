@@ -2,7 +2,7 @@ import { createTopics, errorCodes, type RequestOf, type ResponseInputOf, ZERO_UU
 import { SCHEDULE_TARGET } from "@chronik/kafka-protocol/internal";
 import { describeTopicConfigs } from "../../config/index.ts";
 import type { CommandResult } from "../../metadata/index.ts";
-import { isCoordinatorTopic, namedTwice, SCHEMAS_TOPIC } from "../../metadata/index.ts";
+import { isCoordinatorTopic, namedTwice, SCHEMAS_TOPIC, validateTopicConfigs } from "../../metadata/index.ts";
 import type { RequestContext } from "../../ports.ts";
 import type { Services } from "../../requests/index.ts";
 import {
@@ -88,7 +88,9 @@ function createOne(
   const partitions = assignments?.length ?? command.partitionCount;
   const unfit = services.ports.subjects === undefined ? null : unfitForRegistry(topic, partitions);
   if (unfit !== null) return done(rejected(name, unfit));
-  const untierable = checkRemoteStorage(services, new Map(command.configs.map((each) => [each.name, each.value])));
+  const isValid = validateTopicConfigs(command.configs, services.image().featureLevel) === null;
+  const configs = new Map(command.configs.map((each) => [each.name, each.value]));
+  const untierable = isValid ? checkRemoteStorage(services, configs) : null;
   if (untierable !== null) return done(rejected(name, untierable));
   const exceeded = overMutationQuota(services, options.context, command, partitions);
   if (exceeded !== null) return done(rejected(name, exceeded));

@@ -156,8 +156,13 @@ export class FetchedPartition implements PartitionResponse {
     try {
       const range = { offset: wanted.fetchOffset, bytesMax: Math.max(1, bytesMax), endOffset: this.#endOffset };
       const records =
-        remote?.read(range.bytesMax, range.endOffset) ??
-        readForConsumer(partition.replica, loaded === null ? range : { ...range, loaded });
+        remote === null
+          ? readForConsumer(partition.replica, loaded === null ? range : { ...range, loaded })
+          : remote.read(range.bytesMax, range.endOffset);
+      if (records === null) {
+        this.availableBytes = 0;
+        return 0;
+      }
       // The log returns at least one batch, but only the first partition may exceed the limits.
       if (records.byteLength > bytesMax && !isFirst) return 0;
       if (this.abortedTransactions !== null) this.abortedTransactions = abortedAmong(remote ?? partition, records);

@@ -2,8 +2,11 @@ import type { AbortedTransaction } from "./log-transactions.ts";
 
 /** Cached batches of a tiered partition, from a requested offset on. */
 export interface RemoteBatches {
-  /** Returns a copy of the batches that fit, or of the first one. None reaches `endOffset`. */
-  read(bytesMax: number, endOffset: number): Uint8Array;
+  /**
+   * Returns a copy of the batches that fit, or of the first one. None reaches `endOffset`. Returns null if they have
+   * left the cache meanwhile.
+   */
+  read(bytesMax: number, endOffset: number): Uint8Array | null;
   /** See `Partition.abortedTransactions`. */
   abortedTransactions(fromOffset: number, endOffset: number): readonly AbortedTransaction[];
 }

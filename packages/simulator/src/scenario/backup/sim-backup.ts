@@ -1,7 +1,9 @@
 import { Backup } from "@chronik/backup";
 import type { BackupHost } from "@chronik/broker/internal";
+import type { Invariants } from "../../invariants/index.ts";
 import type { EventQueue, RandomStreams } from "../../world/index.ts";
 import type { BackupKnobs } from "../plan.ts";
+import { CutBounds } from "./cut-bounds.ts";
 import { SimStore } from "./sim-store.ts";
 
 export const REQUEST_TIMEOUT_MS = 400;
@@ -17,10 +19,12 @@ export class SimBackup {
   readonly store: SimStore;
   readonly #knobs: BackupKnobs;
   readonly #queue: EventQueue;
+  readonly #replicas: Invariants["replicas"];
   /** By the key that publishes the point. */
   readonly #cuts = new Map<string, CutTime>();
 
-  constructor(knobs: BackupKnobs, queue: EventQueue, streams: RandomStreams) {
+  constructor(knobs: BackupKnobs, queue: EventQueue, streams: RandomStreams, replicas: Invariants["replicas"]) {
+    this.#replicas = replicas;
     this.store = new SimStore(knobs, queue, streams.stream("object store"));
     this.#knobs = knobs;
     this.#queue = queue;
@@ -44,22 +48,41 @@ export class SimBackup {
     });
   };
 
+  #textOfPoint(head: string): string {
+    const random = head.replace(/-partial$/, "").slice(-12);
+    const [, { bytes }] = [...this.store.objects].findLast(([key]) => key.endsWith(random))!;
+    return Buffer.from(bytes).toString();
+  }
+
   /** A cut is taken after the controller has asked the last node to pause, and before it proposes the point. */
   #watched(host: BackupHost): BackupHost {
-    let fromMs = 0;
+    let cut: { readonly fromMs: number; readonly bounds: CutBounds } | undefined;
+    const begin = () => {
+      cut = { fromMs: this.#queue.nowMs, bounds: new CutBounds(this.#replicas, host.image()) };
+    };
+    // The invariants learn the high watermarks at the end of the current event.
+    const end = (bounds = cut?.bounds) => this.#queue.after(0, () => bounds?.close());
+    const isSingle = () => host.image().nodes.size === 1;
     return {
       ...host,
       // A single node asks no other.
       pauseCommits: (isPaused) => {
-        if (isPaused && host.image().nodes.size === 1) fromMs = this.#queue.nowMs;
+        if (isPaused && isSingle()) begin();
+        if (!isPaused && isSingle()) end();
         host.pauseCommits(isPaused);
       },
       ask: (node, request, timeoutMs, done) => {
-        if (JSON.parse(request).kind === "pause") fromMs = this.#queue.nowMs;
+        const { kind } = JSON.parse(request);
+        if (kind === "pause") begin();
+        if (kind === "resume") end();
         host.ask(node, request, timeoutMs, done);
       },
       propose: (command, limits, done) => {
-        if (command.kind === "recordBackup") this.#cuts.set(command.head, { fromMs, untilMs: this.#queue.nowMs });
+        if (command.kind === "recordBackup") {
+          this.#cuts.set(command.head, { fromMs: cut?.fromMs ?? 0, untilMs: this.#queue.nowMs });
+          cut?.bounds.check(this.#textOfPoint(command.head), host.image());
+          cut = undefined;
+        }
         host.propose(command, limits, done);
       },
     };

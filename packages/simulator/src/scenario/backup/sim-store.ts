@@ -66,6 +66,7 @@ export class SimStore {
           if (isWrong && bytes?.length) bytes[this.#random.below(bytes.length)]! ^= 1;
           return bytes ?? null;
         }, done),
+      free: (bytes) => bytes.fill(0),
       list: (directory, { after, limit }, done) =>
         send((isStale) => {
           const asOfMs = this.#queue.nowMs - (isStale ? LATE_MS : 0);

@@ -1,0 +1,58 @@
+import { type Finding, type Partition, problem } from "@chronik/broker/internal";
+import { hasCode } from "../error.ts";
+import type { BackupNode } from "../node.ts";
+
+/** How long a failure is reported, and not logged again. */
+const REPORTED_MS = 60_000;
+
+interface Failure {
+  readonly message: string;
+  readonly isOutage: boolean;
+  readonly atMs: number;
+}
+
+/** Logs and reports the failed reads of tiered partitions. */
+export class TierFailures {
+  readonly #node: BackupNode;
+  readonly #failures = new Map<Partition, Failure>();
+  #logged = { message: "", atMs: 0 };
+
+  constructor(node: BackupNode) {
+    this.#node = node;
+  }
+
+  add(partition: Partition, error: Error): void {
+    const { clock, logger } = this.#node.host.ports;
+    const nowMs = clock.monotonicMs();
+    const isKnown = nowMs - (this.#failures.get(partition)?.atMs ?? -REPORTED_MS) < REPORTED_MS;
+    const message = this.#node.describe(error);
+    this.#failures.set(partition, { message, isOutage: hasCode(error, "STORE_FAILED"), atMs: nowMs });
+    if ((isKnown || message === this.#logged.message) && nowMs - this.#logged.atMs < REPORTED_MS) return;
+    this.#logged = { message, atMs: nowMs };
+    this.#forgetOld();
+    const fields = { topic: partition.topic, partition: partition.key.partition, reason: message };
+    logger.warn("cannot read a tiered partition from remote storage", fields);
+  }
+
+  /** Call this after a successful read. Damage remains a problem although other records can be read. */
+  endOutage(partition: Partition): void {
+    if (this.#failures.get(partition)?.isOutage) this.#failures.delete(partition);
+  }
+
+  *findings(): Iterable<Finding> {
+    this.#forgetOld();
+    for (const [{ topic, key }, { message }] of this.#failures) {
+      yield problem("unreadableTier", {
+        ...{ isLocal: true, topic, advice: "restore access to the object store, or the object that is named" },
+        message: `node ${this.#node.host.nodeId} cannot read ${topic}-${key.partition} from remote storage: ${message}`,
+      });
+    }
+  }
+
+  #forgetOld(): void {
+    const nowMs = this.#node.host.ports.clock.monotonicMs();
+    for (const [partition, { atMs }] of this.#failures) {
+      if (nowMs - atMs > REPORTED_MS) this.#failures.delete(partition);
+    }
+  }
+}
