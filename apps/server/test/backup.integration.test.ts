@@ -233,3 +233,40 @@ test("tiering does not bring back the records that compaction has removed", asyn
   await eventually("table to be moved", async () => moved.has("table"));
   expect(await values(kafka, "table")).toEqual(["new"]);
 });
+
+test("a restored cluster has the schemas, users, ACLs, share groups and scheduled jobs", async () => {
+  await kafka.close();
+  const configs = { "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer" };
+  const shared = { schemaRegistry: true, configs: { ...configs, "allow.everyone.if.no.acl.found": true } };
+  fs.rmSync(join(cwd, "bucket"), { recursive: true, force: true });
+  const topics = [
+    { name: "jobs", configs: { "chronik.schedule.source": "later" }, records: ["done"] },
+    { name: "later", configs: { "chronik.schedule.target": "jobs", "cleanup.policy": "compact" } },
+  ];
+  kafka = await start({ ...shared, topics, configs: { ...shared.configs, "remote.storage.url": url } });
+  const register = async (name: string) => {
+    fs.writeFileSync(join(cwd, "schema.avsc"), JSON.stringify({ type: "record", name, fields: [] }));
+    return JSON.parse((await chronik(`schemas register ${name} schema.avsc --json`)).output).id;
+  };
+  const id = await register("First");
+  await chronik("users create ada --password secret");
+  await chronik("acls create --principal ada --operation read --topic private");
+  expect((await chronik("consume jobs --group workers --share -n 1")).output).toContain("done");
+  await kafka.produce("later", [{ value: "due", headers: { "chronik-delay-ms": "3600000" } }]);
+  await backUp();
+  kafka = await start({ ...shared, from: { url } });
+  expect([await register("Second"), await register("First")]).toEqual([expect.toSatisfy((next) => next > id), id]);
+  expect((await chronik("users list")).output).toContain("ada");
+  expect((await chronik("acls list")).output).toContain("private");
+  await kafka.advanceTime(3_600_000);
+  await kafka.untilRecords("jobs", 2);
+  expect((await chronik("consume jobs --group workers --share -n 1")).output).toMatch(/^due$/m);
+});
+
+test("a topic is not restored with a local retention beyond the nodes' default retention", async () => {
+  await backUp();
+  const configs = "--config remote.storage.enable=true --config local.retention.ms=-1";
+  const rejected = { code: 1, output: expect.stringContaining("nodes' default") };
+  expect(await chronik(`restore --topic orders --as copy ${configs}`)).toEqual(rejected);
+  expect(await chronik(`topics create copy ${configs}`)).toEqual(rejected);
+});

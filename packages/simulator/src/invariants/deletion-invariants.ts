@@ -7,8 +7,8 @@ import { demand } from "./violation.ts";
 interface Deletions {
   /** Highest log start offset that a deletion has produced on any replica. */
   startOffset: number;
-  /** Highest offset that a client has requested. */
-  requestedOffset: number;
+  /** Highest offset that a client has requested, or that the metadata of a tiered partition has rightly reached. */
+  allowedOffset: number;
   /** Highest offset whose deletion was acknowledged to a client. */
   promisedOffset: number;
   /** Highest epoch in which any replica has led. */
@@ -63,7 +63,7 @@ export class DeletionInvariants {
   /** Records a client's deletion request. */
   requested(key: PartitionKey, offset: number): void {
     const deletions = this.#partition(keyOf(key));
-    deletions.requestedOffset = Math.max(deletions.requestedOffset, offset);
+    deletions.allowedOffset = Math.max(deletions.allowedOffset, offset);
   }
 
   /** Records that a deletion was acknowledged to a client. */
@@ -92,7 +92,7 @@ export class DeletionInvariants {
       if (replica.config.localRetention !== undefined && before !== undefined && before.retention !== retention) {
         partition.formerRetentions.push(before.retention);
       }
-      if (leadingEpoch !== undefined && tieredStartOffset > partition.requestedOffset && tieredStartOffset < Infinity) {
+      if (leadingEpoch !== undefined && tieredStartOffset > partition.allowedOffset && tieredStartOffset < Infinity) {
         // The metadata deletes the records, and the logs follow later.
         const retentions = [retention, ...partition.formerRetentions.splice(0)];
         this.#requireExpired(node, replica, retentions, {
@@ -100,7 +100,7 @@ export class DeletionInvariants {
           deletedOffset: tieredStartOffset,
           wallMs: wallMs(),
         });
-        partition.requestedOffset = tieredStartOffset;
+        partition.allowedOffset = tieredStartOffset;
       }
       if (before !== undefined && deletedOffset > before.deletedOffset) {
         this.#deleted(node, replica, { partition, deletedOffset, wallMs: wallMs() });
@@ -142,7 +142,7 @@ export class DeletionInvariants {
   #requireExpired(node: number, replica: ObservedReplica, retentions: readonly Retention[], deletion: Deletion): void {
     const { partition, deletedOffset, wallMs } = deletion;
     const { topic } = replica;
-    const keptFrom = Math.max(partition.startOffset, partition.requestedOffset);
+    const keptFrom = Math.max(partition.startOffset, partition.allowedOffset);
     const range = { from: keptFrom, to: deletedOffset, wallMs };
     const reasons = retentions.map((retention) => this.#keptBatch(replica, retention, range));
     const wrong = deletedOffset <= keptFrom || reasons.includes(null) ? null : reasons[0]!;
@@ -184,7 +184,7 @@ export class DeletionInvariants {
   #partition(key: string): Deletions {
     let partition = this.#partitions.get(key);
     if (partition === undefined) {
-      partition = { startOffset: 0, requestedOffset: 0, promisedOffset: 0, leaderEpoch: -1, formerRetentions: [] };
+      partition = { startOffset: 0, allowedOffset: 0, promisedOffset: 0, leaderEpoch: -1, formerRetentions: [] };
       this.#partitions.set(key, partition);
     }
     return partition;

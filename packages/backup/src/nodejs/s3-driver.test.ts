@@ -1,0 +1,56 @@
+import { once } from "node:events";
+import { createServer, type RequestListener } from "node:http";
+import type { AddressInfo } from "node:net";
+import { buffer } from "node:stream/consumers";
+import { crc32c } from "@chronik/crc32c";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { s3Driver } from "./s3-driver.ts";
+
+const { signal } = new AbortController();
+
+async function driverOf(listener: RequestListener) {
+  vi.stubEnv("AWS_ACCESS_KEY_ID", "key");
+  vi.stubEnv("AWS_SECRET_ACCESS_KEY", "secret");
+  vi.stubEnv("AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED", "true");
+  const server = createServer(listener).listen(0, "127.0.0.1");
+  await once(server, "listening");
+  onTestFinished(() => {
+    vi.unstubAllEnvs();
+    server.close().closeAllConnections();
+  });
+  const endpoint = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  return s3Driver({ kind: "s3", url: "s3://bucket", bucket: "bucket", prefix: "", endpoint, region: "us-east-1" });
+}
+
+it("sends the whole body again when it retries an upload", async () => {
+  const received: unknown[] = [];
+  const driver = await driverOf(async (request, response) => {
+    const crc = Buffer.from(`${request.headers["x-amz-checksum-crc32c"]}`, "base64").readUInt32BE();
+    received.push([[...(await buffer(request))], crc]);
+    response.writeHead(received.length === 1 ? 500 : 200).end();
+  });
+  await driver.put("key", [Uint8Array.of(1, 2), Uint8Array.of(3)], signal);
+  expect(received).toEqual(Array(2).fill([[1, 2, 3], crc32c(Uint8Array.of(1, 2, 3))]));
+});
+
+it("reads a range from a server that ignores ranges", async () => {
+  const object = Uint8Array.from({ length: 1_000_000 }, (_, at) => at % 251);
+  const driver = await driverOf((_request, response) => response.end(object));
+  expect([...(await driver.get("key", { position: 251_000 - 1, size: 2 }, signal))!]).toEqual([250, 0]);
+});
+
+it("fails if a download is cut off", async () => {
+  const driver = await driverOf((request, response) => {
+    response.writeHead(206, { "content-length": 10 }).write("half", () => request.socket.end());
+  });
+  await expect(driver.get("key", { position: 0, size: 10 }, signal)).rejects.toThrow("aborted");
+});
+
+it("does not read an endless listing", async () => {
+  const driver = await driverOf((_request, response) => {
+    const write = () => response.write(Buffer.alloc(1 << 20, " "));
+    response.on("drain", write);
+    write();
+  });
+  await expect(driver.list("", { after: "", limit: 1 }, signal)).rejects.toThrow("too large");
+});
