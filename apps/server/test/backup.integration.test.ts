@@ -18,15 +18,18 @@ const built: typeof import("../src/embedded/start.ts") = createRequire(import.me
 let cwd: string;
 let url: string;
 let moved: Set<unknown>;
+let deleted: Set<unknown>;
 let kafka: Awaited<ReturnType<typeof built.startNode>>;
 beforeEach(async () => {
   cwd = fs.mkdtempSync(join(tmpdir(), "chronik-backup-"));
   url = pathToFileURL(join(cwd, "bucket")).href;
   const configs = { "remote.storage.url": url, "log.retention.check.interval.ms": 100 };
-  moved = new Set();
+  [moved, deleted] = [new Set(), new Set()];
   const ignore = () => {};
-  const info = (message: string, fields?: Record<string, unknown>) =>
-    message === "records moved to remote storage" && moved.add(fields?.topic);
+  const info = (message: string, fields?: Record<string, unknown>) => {
+    if (message === "records moved to remote storage") moved.add(fields?.topic);
+    if (message === "records deleted by retention") deleted.add(fields?.topic);
+  };
   const logger = { debug: ignore, info, warn: ignore, error: ignore };
   kafka = await built.startNode({ memory: true, configs, logger, topics: ["orders", "users"] });
   await kafka.produce("orders", ["one", "two"]);
@@ -269,4 +272,52 @@ test("a topic is not restored with a local retention beyond the nodes' default r
   const rejected = { code: 1, output: expect.stringContaining("nodes' default") };
   expect(await chronik(`restore --topic orders --as copy ${configs}`)).toEqual(rejected);
   expect(await chronik(`topics create copy ${configs}`)).toEqual(rejected);
+});
+
+test("records leave the disk in the same check in which retention deletes others", async () => {
+  const configs = { "remote.storage.enable": true, "local.retention.ms": 1, "segment.ms": 1, "retention.ms": -1 };
+  await kafka.createTopic({ name: "clicks", configs, records: [{ value: "expired", timestamp: 1 }] });
+  await backUp();
+  await eventually("clicks to be moved", async () => moved.has("clicks"));
+  await chronik("topics alter clicks --yes --config retention.ms=3600000");
+  await eventually("the deletion to be logged", async () => deleted.has("clicks"));
+});
+
+test("a full backup does not make size retention delete tiered records", async () => {
+  const sizes = { "segment.bytes": 1_048_576, "local.retention.bytes": 2_000_000, "retention.bytes": 4_000_000 };
+  await kafka.createTopic({ name: "clicks", configs: { "remote.storage.enable": true, ...sizes } });
+  await kafka.produce("clicks", ["x".repeat(500_000)]);
+  await backUp();
+  await kafka.produce("clicks", Array(5000).fill("x"));
+  for (const _ of [1, 2, 3]) await kafka.produce("clicks", ["x".repeat(900_000)]);
+  await backUp();
+  await eventually("clicks to be moved", async () => moved.has("clicks"));
+  await backUp(" --full");
+  await backUp();
+  expect(await kafka.records("clicks")).toHaveLength(5004);
+});
+
+test("the plan warns of expired records that share a span with recent ones", async () => {
+  await kafka.createTopic({ name: "clicks", configs: { "segment.ms": 1, "retention.ms": -1 } });
+  for (const timestamp of [1, Date.now()]) await kafka.produce("clicks", [{ value: "click", timestamp }]);
+  await backUp();
+  const { output } = await chronik("restore --topic clicks --as copy --config retention.ms=3600000 --dry-run");
+  expect(output).toContain("older than its retention.ms");
+});
+
+test("a test node has the dead letters of a chosen queue, and its own settings override the original's", async () => {
+  await kafka.createTopic({ name: "dlq.orders", configs: { "errors.deadletterqueue.group.enable": true } });
+  await kafka.configureGroup("orders", { "errors.deadletterqueue.topic.name": "dlq.orders" });
+  expect((await chronik("configs set --cluster log.retention.ms=3600000")).code).toBe(0);
+  await backUp();
+  const node = await start({ from: { url, topics: ["orders"] }, configs: { "log.retention.hours": 3 } });
+  await node.advanceTime(2 * 3_600_000);
+  expect([await values(node, "orders"), await values(node, "dlq.orders")]).toEqual([["one", "two"], []]);
+});
+
+test("the plan names the dynamic configurations of a node, which are not restored", async () => {
+  await backUp();
+  await chronik("configs set --broker 1 log.cleaner.backoff.ms=60000");
+  await backUp();
+  expect((await chronik(`restore --from ${url} --data new --dry-run`)).output).toContain("log.cleaner.backoff.ms");
 });

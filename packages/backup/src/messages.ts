@@ -56,9 +56,13 @@ interface PeerExchanges {
 export interface NowResponse {
   readonly timeMs: number | null;
   readonly waitsFor: string | null;
+  /** Set in the first response to a request. */
+  readonly isNew?: true;
 }
 
 export interface TopicRestorePlan {
+  /** The id of the new topic, once it is created. */
+  readonly topicId?: string;
   readonly timeMs: number;
   readonly gaps: readonly string[];
   readonly partitions: number;
@@ -71,7 +75,7 @@ export interface TopicRestorePlan {
 interface AdminExchanges {
   now: [NowRequest, NowResponse];
   restoreTopic: [RestoreTopicRequest, TopicRestorePlan];
-  restoreStatus: [{ name: string }, RestoreProgress & { isDone: boolean }];
+  restoreStatus: [{ name: string; topicId?: string | undefined }, RestoreProgress & { isDone: boolean }];
 }
 
 type RequestIn<Exchanges> = {

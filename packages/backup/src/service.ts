@@ -153,7 +153,7 @@ export class Backup implements BackupService {
     if (request.kind === "now") {
       const response = yield* node.ask(node.host.controllerId(), request);
       const flags = `${request.full ? " --full" : ""}${request.takeOver ? " --take-over" : ""}`;
-      return { response, change: response.timeMs !== null && `backup now${flags}` };
+      return { response, change: response.isNew === true && `backup now${flags}` };
     }
     if (request.kind === "restoreTopic") {
       const response = yield* beginTopicRestore(node, request);
@@ -163,7 +163,10 @@ export class Backup implements BackupService {
     }
     yield* node.syncMetadata();
     const topic = topicNamed(node.host.image(), request.name);
-    if (topic === undefined) throw rejected(`topic ${request.name} was deleted`);
+    // A client may have created another topic of that name.
+    if (topic === undefined || topic.topicId !== (request.topicId ?? topic.topicId)) {
+      throw rejected(`topic ${request.name} was deleted`);
+    }
     return { response: { ...(yield* this.#restorer.progress(topic.topicId)), isDone: topic.restore === undefined } };
   }
 }

@@ -56,6 +56,7 @@ export { ALL_NODES, type MetadataImage, NO_LEADER, type TopicImage, topicNamed }
 export {
   isCoordinatorTopic,
   isProtectedByDefault,
+  OFFSETS_TOPIC,
   SCHEMAS_TOPIC,
   TRANSACTIONS_TOPIC,
 } from "./metadata/internal-topics.ts";

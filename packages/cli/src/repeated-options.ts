@@ -1,8 +1,9 @@
 import type { Command, Option } from "commander";
 import { note } from "./note.ts";
 
-/** The commands that delete data or move offsets. They must not guess which of two values the user meant. */
+/** The commands that delete or restore data, or move offsets. They must not guess which of two values the user meant. */
 const DESTRUCTIVE_COMMANDS: ReadonlySet<string> = new Set([
+  "chronik restore",
   "groups delete",
   "groups delete-offsets",
   "groups reset",

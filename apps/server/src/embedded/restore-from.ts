@@ -14,7 +14,11 @@ export const WITHOUT_EXPIRATION: ConfigValues = {
 };
 
 /** Fills the empty data directory of node 1 from a backup, which it only reads. */
-export async function restoreFrom(from: BackupSource, { machine, dataDir }: StorageLocation): Promise<void> {
+export async function restoreFrom(
+  from: BackupSource,
+  configs: ConfigValues,
+  { machine, dataDir }: StorageLocation,
+): Promise<void> {
   expectOptions("from", from);
   const { url, at, topics } = from;
   const location = parseStoreUrl(typeof url === "string" || url instanceof URL ? String(url) : "");
@@ -28,7 +32,9 @@ export async function restoreFrom(from: BackupSource, { machine, dataDir }: Stor
     await withStore(location, async (store, run) => {
       const plan = await run(planRestore(await run(findBackup(store)), { atMs, topics }));
       const node = { nodeId: 1, directoryId: directory.directoryId, incarnation: machine.random.uuid() };
-      const target = { disk: machine.diskOf(directory), dataDir, node, clock: machine.clock };
+      const own = new Set(Object.keys(configs).map((name) => name.replace(/\.(hours|minutes)$/, ".ms")));
+      const isOverridden = (name: string) => own.has(name);
+      const target = { disk: machine.diskOf(directory), dataDir, node, clock: machine.clock, isOverridden };
       // The directory is temporary, so it need not survive a power failure.
       await run(restoreCluster(plan, { ...target, journal: machine.storage?.journal, sync: (done) => done(null) }));
     });

@@ -41,7 +41,7 @@ export async function startNode(options: NodeOptions = {}): Promise<RunningNode>
   const { from } = options;
   if (from === undefined) return launch(options, (environment) => runNode(options, environment));
   return launch(options, async (environment) => {
-    await restoreFrom(from, environment.storage.locationOf(1));
+    await restoreFrom(from, options.configs ?? {}, environment.storage.locationOf(1));
     return runNode({ ...options, configs: { ...WITHOUT_EXPIRATION, ...options.configs } }, environment);
   });
 }

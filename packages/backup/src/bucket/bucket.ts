@@ -52,7 +52,7 @@ export class Bucket {
   }
 
   urlOf(key: string): string {
-    return `${this.#store.url}/${this.#directory}${key}`;
+    return `${this.#store.url}/${encodeURI(this.#directory)}${key}`;
   }
 
   /** Takes ownership of the chunks. */
@@ -76,12 +76,20 @@ export class Bucket {
 
   /** Reads again once if the bytes are not intact, because they may have been corrupted in transit. */
   *get(key: string, range: ByteRange | null, isIntact: (bytes: Uint8Array) => boolean): Task<Uint8Array> {
+    let size = 0;
     for (let tries = 0; tries < 2; tries++) {
       const bytes = yield* this.#request<Uint8Array | null>("read", key, range?.size ?? 0, (done) =>
         this.#store.get(this.#directory + key, range, done),
       );
       if (bytes === null) throw this.missing(key);
       if (isIntact(bytes)) return bytes;
+      size = bytes.length;
+    }
+    if (range !== null && size < range.size) {
+      throw this.corrupt(
+        key,
+        `the store returns only ${size} of the ${range.size} bytes from position ${range.position}`,
+      );
     }
     throw this.corrupt(key, `wrong checksum${range === null ? "" : ` of the bytes from position ${range.position}`}`);
   }
@@ -130,11 +138,11 @@ export class Bucket {
         done(new BackupError("STORE_FAILED", `cannot ${verb} ${this.urlOf(key)}: ${result.message}`));
       };
       const timeoutMs = Math.ceil(this.#timeoutMs + sizeBytes / BYTES_PER_MS_MIN);
+      const abort = send(end);
       const timer = timers.set(timeoutMs, () => {
         abort();
         end(new Error(`no response within ${Math.round(timeoutMs / 1000)} s`));
       });
-      const abort = send(end);
       return () => {
         isOver = true;
         timer.cancel();

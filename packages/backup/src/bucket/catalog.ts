@@ -9,7 +9,7 @@ import type { Task } from "../task.ts";
 import { Bucket, DATA, dataKey, ROUND_DIGITS } from "./bucket.ts";
 
 const POINTS = "points/";
-const POINT_KEY = /^points\/(\d{10})-(-?\d+)-([0-9a-f]{12})(-partial)?$/;
+const POINT_KEY = /^points\/(\d{10})-(-?\d{1,15})-([0-9a-f]{12})(-partial)?$/;
 /** Number of directories that are searched for backups. */
 const DIRECTORIES_MAX = 1000;
 
@@ -77,8 +77,8 @@ export function* findBackup(store: ObjectStore): Task<Bucket> {
   if (found.length === 0) {
     throw rejected(`${store.url} has no restore points; specify the value of the cluster's remote.storage.url`);
   }
-  const choices = found.map(({ bucket, first }) => `${bucket.url} (from ${timeText(first.timeMs)})`);
-  throw rejected(`${store.url} has the backups of several clusters; append one to the path: ${choices.join(", ")}`);
+  const choices = found.map(({ bucket, first }) => `${bucket.location} (from ${timeText(first.timeMs)})`);
+  throw rejected(`${store.url} has the backups of several clusters; specify one of ${choices.join(", ")}`);
 }
 
 export interface PointChoice {

@@ -31,6 +31,8 @@ export interface Chain {
   readonly lastEpoch: number;
   /** Set if it may have records that compaction has removed from the log. */
   readonly isCompacted?: true;
+  /** The largest timestamp of the log's oldest segment, which retention deletes first. A lower bound if it is tiered. */
+  readonly oldestMs?: number | undefined;
   /** When the chain was begun. */
   readonly sinceMs: number;
   /** The producer id and first offset of each transaction that has no marker yet. */
@@ -52,6 +54,8 @@ export function clip(spans: readonly Span[], baseOffset: number, endOffset: numb
         baseOffset: Math.max(span.baseOffset, baseOffset),
         endOffset: Math.min(span.endOffset, endOffset),
       };
+      // Retention deletes what is followed by enough bytes, so the bytes before a cut must not be overestimated.
+      if (part.endOffset < span.endOffset && !span.isPage) return { ...span, ...part, dataBytes: 0 };
       const share = (part.endOffset - part.baseOffset) / (span.endOffset - span.baseOffset);
       return { ...span, ...part, dataBytes: Math.ceil(span.dataBytes * share) };
     });

@@ -22,6 +22,8 @@ export interface PointHeader {
   /** See `BackupHost.topicDefaults`. */
   readonly topicDefaults: Readonly<Record<string, string>>;
   readonly hasSchemaRegistry: boolean;
+  /** The names of the dynamic configurations of single nodes, which are not restored. Absent if there are none. */
+  readonly nodeConfigNames?: readonly string[] | undefined;
 }
 
 /** Encoded chains by {@link chainKey}. */

@@ -55,12 +55,13 @@ export class Coordinator {
 
   /** Starts a round for a new request, and returns the state of a known one. */
   request({ id, full, takeOver }: NowRequest): Request["result"] {
-    if (!this.#requests.has(id)) {
-      if (this.#requests.size >= REQUESTS_MAX) this.#requests.delete(this.#requests.keys().next().value!);
-      this.#requests.set(id, { flags: { full, takeOver }, failures: 0, result: { timeMs: null, waitsFor: null } });
-      this.#wake?.();
-    }
-    return this.#requests.get(id)!.result;
+    const known = this.#requests.get(id);
+    if (known !== undefined) return known.result;
+    if (this.#requests.size >= REQUESTS_MAX) this.#requests.delete(this.#requests.keys().next().value!);
+    const result = { timeMs: null, waitsFor: null };
+    this.#requests.set(id, { flags: { full, takeOver }, failures: 0, result });
+    this.#wake?.();
+    return { ...result, isNew: true };
   }
 
   get #pending(): Request[] {

@@ -1,4 +1,4 @@
-import { encodeBackupImage, type MetadataImage } from "@chronik/broker/internal";
+import { ALL_NODES, encodeBackupImage, type MetadataImage } from "@chronik/broker/internal";
 import { crc32c } from "@chronik/crc32c";
 import { dataKey, type Extent, objectName } from "../bucket/bucket.ts";
 import { listPoints, type PointName, pointKey, publishPoint } from "../bucket/catalog.ts";
@@ -29,6 +29,8 @@ export interface RoundResult {
   readonly isBehind: boolean;
 }
 
+type Settings = Pick<PointHeader, "topicDefaults" | "hasSchemaRegistry" | "nodeConfigNames">;
+
 interface Uploaded {
   readonly changes: Map<string, string>;
   readonly gaps: string[];
@@ -47,6 +49,8 @@ export class Rounds {
   /** The head that is known to be published. */
   #published: string | null = null;
   #checkedMs = 0;
+  /** Whether the last round was a full one that could not be completed from the head. */
+  #headHadGaps = false;
   #encoded: { readonly image: MetadataImage; readonly bytes: Uint8Array } | null = null;
   /** The stored metadata of the last point. */
   #stored: { readonly object: string; readonly bytes: Uint8Array } | null = null;
@@ -60,17 +64,24 @@ export class Rounds {
     const { host } = node;
     const { head } = node;
     const previous = host.image().backupHead ?? "";
-    const { point: base, object } = (yield* this.#readBase(head, full)) ?? { point: null, object: null };
     const others = takeOver ? yield* listPoints(node.bucket, head?.round) : [];
+    // After a rollback of the metadata alone, only the later points have the records that were tiered since.
+    const first = (full && this.#headHadGaps ? others.at(-1) : undefined) ?? head;
+    const { point: base, object } = (yield* this.#readBase(first, full)) ?? { point: null, object: null };
     const round = Math.max(head?.round ?? 0, others.at(-1)?.round ?? 0) + 1;
     const prepare = { kind: "prepare", attempt: id, round, base: object, full } as const;
     const cut = yield* takeCut(node, prepare, pauseMsMax);
     const { timeMs } = cut;
+    this.#headHadGaps = full && first === head && cut.gaps.length > 0;
     if (full && cut.gaps.length > 0) throw rejected(cut.gaps.join("; "));
     // Only a controller that is still in office can be sure that it knew all leaders. Any other is stopped by now.
     yield* node.syncMetadata();
     const busy = [...cut.reports].filter(([, { hasWork }]) => hasWork).map(([each]) => each);
-    const settings = { topicDefaults: host.topicDefaults(), hasSchemaRegistry: host.hasSchemaRegistry() };
+    const settings: Settings = {
+      topicDefaults: host.topicDefaults(),
+      hasSchemaRegistry: host.hasSchemaRegistry(),
+      nodeConfigNames: nodeConfigNamesOf(cut.image),
+    };
     const isSame = base !== null && !full && !takeOver && (yield* this.#hasMetadataOf(base, cut.image, settings));
     const isCurrent = (gaps: readonly string[]) => isSame && (head!.isComplete || gaps.length > 0);
     const nowMs = host.ports.clock.monotonicMs();
@@ -147,13 +158,10 @@ export class Rounds {
     return uploaded;
   }
 
-  *#hasMetadataOf(
-    { header }: Point,
-    image: MetadataImage,
-    settings: Pick<PointHeader, "topicDefaults" | "hasSchemaRegistry">,
-  ): Task<boolean> {
-    const { metadata, topicDefaults, hasSchemaRegistry } = header;
-    if (JSON.stringify({ topicDefaults, hasSchemaRegistry }) !== JSON.stringify(settings)) return false;
+  *#hasMetadataOf({ header }: Point, image: MetadataImage, settings: Settings): Task<boolean> {
+    const { metadata, topicDefaults, hasSchemaRegistry, nodeConfigNames } = header;
+    if (JSON.stringify({ topicDefaults, hasSchemaRegistry, nodeConfigNames }) !== JSON.stringify(settings))
+      return false;
     const bytes = this.#encode(image);
     if (bytes.length !== metadata.size || crc32c(bytes) !== metadata.crc) return false;
     if (this.#stored?.object !== metadata.object) {
@@ -196,6 +204,11 @@ export function requireOwn(points: readonly PointName[], head: PointName | null,
     `${url}/${pointKey(foreign)} was not written by this cluster, so either a copy of the cluster is using the same ` +
       "backup, or this cluster was rolled back; stop any copy, and then run chronik backup now --take-over",
   );
+}
+
+function nodeConfigNamesOf({ nodeConfigs }: MetadataImage): string[] | undefined {
+  const names = [...nodeConfigs].flatMap(([node, configs]) => (node === ALL_NODES ? [] : [...configs.keys()]));
+  return names.length === 0 ? undefined : [...new Set(names)].sort();
 }
 
 function lostHead({ message }: BackupError): BackupError {

@@ -1,6 +1,9 @@
 import { once } from "node:events";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer, type RequestListener } from "node:http";
 import type { AddressInfo } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { crc32c } from "@chronik/crc32c";
 import { expect, it, onTestFinished, vi } from "vitest";
@@ -8,14 +11,22 @@ import { s3Driver } from "./s3-driver.ts";
 
 const { signal } = new AbortController();
 
+let file: string;
+const setKey = (key: string) => writeFileSync(file, `[test]\naws_access_key_id=${key}\naws_secret_access_key=secret\n`);
+
 async function driverOf(listener: RequestListener) {
-  vi.stubEnv("AWS_ACCESS_KEY_ID", "key");
-  vi.stubEnv("AWS_SECRET_ACCESS_KEY", "secret");
+  const directory = mkdtempSync(join(tmpdir(), "chronik-s3-"));
+  file = join(directory, "credentials");
+  setKey("first");
+  vi.stubEnv("AWS_SHARED_CREDENTIALS_FILE", file);
+  vi.stubEnv("AWS_PROFILE", "test");
+  vi.stubEnv("AWS_EC2_METADATA_DISABLED", "true");
   vi.stubEnv("AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED", "true");
   const server = createServer(listener).listen(0, "127.0.0.1");
   await once(server, "listening");
   onTestFinished(() => {
     vi.unstubAllEnvs();
+    rmSync(directory, { recursive: true });
     server.close().closeAllConnections();
   });
   const endpoint = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
@@ -39,11 +50,31 @@ it("reads a range from a server that ignores ranges", async () => {
   expect([...(await driver.get("key", { position: 251_000 - 1, size: 2 }, signal))!]).toEqual([250, 0]);
 });
 
-it("fails if a download is cut off", async () => {
+it("repeats a download that is cut off, a few times", async () => {
+  let cuts = 4;
   const driver = await driverOf((request, response) => {
-    response.writeHead(206, { "content-length": 10 }).write("half", () => request.socket.end());
+    response.writeHead(206, { "content-length": 8 }).write("half", () => {
+      if (cuts-- > 0) request.socket.end();
+      else response.end("more");
+    });
   });
-  await expect(driver.get("key", { position: 0, size: 10 }, signal)).rejects.toThrow("aborted");
+  const get = () => driver.get("key", { position: 0, size: 8 }, signal);
+  await expect(get()).rejects.toThrow("aborted");
+  expect(Buffer.from((await get())!).toString()).toBe("halfmore");
+});
+
+it("reads the credentials file again after the server has rejected its key", async () => {
+  const driver = await driverOf(({ headers }, response) => {
+    response.writeHead(headers.authorization!.includes("second") ? 204 : 403).end();
+  });
+  await expect(driver.delete("key", null, signal)).rejects.toThrow("403");
+  setKey("second");
+  await vi.waitFor(() => driver.delete("key", null, signal), { timeout: 4000 });
+});
+
+it("does not take a web page for an empty listing", async () => {
+  const driver = await driverOf((_request, response) => response.end("<html><body>Sign in</body></html>"));
+  await expect(driver.list("", { after: "", limit: 1 }, signal)).rejects.toThrow("not a listing");
 });
 
 it("does not read an endless listing", async () => {

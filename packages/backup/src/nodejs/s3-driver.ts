@@ -6,8 +6,10 @@ import {
   ListObjectsV2Command,
   PutObjectCommand,
   S3Client,
+  type S3ClientConfig,
 } from "@aws-sdk/client-s3";
 import { crc32c } from "@chronik/crc32c";
+import type { ByteRange } from "../ports.ts";
 import type { Driver } from "./driver.ts";
 import type { StoreLocation } from "./store-url.ts";
 
@@ -15,13 +17,22 @@ const HTTP_PARTIAL_CONTENT = 206;
 /** How servers reject a header that they do not know. */
 const HTTP_UNSUPPORTED = [400, 403, 501];
 const HTTP_RANGE_NOT_SATISFIABLE = 416;
-/** Far more than a page of a listing needs. */
+/** Far more than an error or a page of a listing needs. */
 const DOCUMENT_BYTES_MAX = 8 * 1024 * 1024;
+/** The limit of an object that is read whole. It suffices for the restore point of 100,000 partitions. */
+const WHOLE_BYTES_MAX = 256 * 1024 * 1024;
+/** The SDK retries only until a response begins. */
+const DOWNLOAD_TRIES_MAX = 3;
+/** How servers reject expired and revoked credentials. */
+const HTTP_UNAUTHORIZED = [400, 401, 403];
+const CREDENTIALS_RELOAD_MS = 1000;
 
 /** Uses AWS's SDK, which finds credentials in variables, files and roles, and retries transient errors. */
 export async function s3Driver(location: Extract<StoreLocation, { kind: "s3" }>): Promise<Driver> {
   const { bucket: Bucket, prefix } = location;
-  const client = await createClient(location);
+  const config = await configOf(location);
+  let client = new S3Client(config);
+  let createdMs = performance.now();
   let acceptsCrc = true;
   const driver: Driver = {
     async put(key, chunks, abortSignal) {
@@ -36,22 +47,15 @@ export async function s3Driver(location: Extract<StoreLocation, { kind: "s3" }>)
       return null;
     },
     async get(key, range, abortSignal) {
-      const Range = range === null ? undefined : `bytes=${range.position}-${range.position + range.size - 1}`;
-      try {
-        const response = await client.send(new GetObjectCommand({ Bucket, Key: prefix + key, Range }), { abortSignal });
-        // Some servers ignore the range.
-        const isWhole = response.$metadata.httpStatusCode !== HTTP_PARTIAL_CONTENT && !response.ContentRange;
-        const skipped = range !== null && isWhole && response.ContentLength !== range.size ? range.position : 0;
-        const body = response.Body as Readable;
-        const size = range?.size ?? response.ContentLength;
-        return size === undefined
-          ? new Uint8Array(Buffer.concat(await body.toArray()))
-          : await readBody(body, skipped, size);
-      } catch (error) {
-        const { name, $metadata } = error as SdkError;
-        if (name === "NoSuchKey") return null;
-        if ($metadata?.httpStatusCode === HTTP_RANGE_NOT_SATISFIABLE) return new Uint8Array(0);
-        throw error;
+      for (let tries = 1; ; tries++) {
+        try {
+          return await download(client, { Bucket, Key: prefix + key }, range, abortSignal);
+        } catch (error) {
+          const { name, code, $metadata } = error as SdkError;
+          if (name === "NoSuchKey") return null;
+          if ($metadata?.httpStatusCode === HTTP_RANGE_NOT_SATISFIABLE) return new Uint8Array(0);
+          if (code !== "ECONNRESET" || $metadata !== undefined || tries === DOWNLOAD_TRIES_MAX) throw error;
+        }
       }
     },
     async list(directory, { after, limit }, abortSignal) {
@@ -59,10 +63,13 @@ export async function s3Driver(location: Extract<StoreLocation, { kind: "s3" }>)
       const query = { Bucket, Prefix: prefix + directory, StartAfter, MaxKeys: limit };
       for (let ContinuationToken: string | undefined; ; ) {
         const page = await client.send(new ListObjectsV2Command({ ...query, ContinuationToken }), { abortSignal });
+        if (page.IsTruncated === undefined && page.Contents === undefined && page.Name === undefined) {
+          throw failure("the response is not a listing; check the endpoint");
+        }
         const keys = (page.Contents ?? []).map(({ Key }) => Key!.slice(prefix.length)).filter((key) => key > after);
         const isStuck =
           page.IsTruncated && ContinuationToken !== undefined && page.NextContinuationToken === ContinuationToken;
-        if (isStuck) throw Object.assign(new Error("the server repeats a page of the listing"), { code: "ELOOP" });
+        if (isStuck) throw failure("the server repeats a page of the listing");
         ContinuationToken = page.NextContinuationToken;
         if (keys.length > 0 || ContinuationToken === undefined || !page.IsTruncated) return keys;
       }
@@ -72,12 +79,37 @@ export async function s3Driver(location: Extract<StoreLocation, { kind: "s3" }>)
       return null;
     },
   };
+  /** A client keeps credentials that have no expiration time, although their file may have been replaced. */
+  const reloadCredentials = ({ $metadata }: SdkError) => {
+    const isRejected = HTTP_UNAUTHORIZED.includes($metadata?.httpStatusCode ?? 0);
+    if (!isRejected || performance.now() - createdMs < CREDENTIALS_RELOAD_MS) return;
+    client = new S3Client({ ...config, requestHandler: client.config.requestHandler });
+    createdMs = performance.now();
+  };
   const explained =
     <Arguments extends unknown[], Value>(operation: (...all: Arguments) => Promise<Value>) =>
     (...all: Arguments) =>
-      operation(...all).catch((error: SdkError) => Promise.reject(new Error(explain(error))));
+      operation(...all).catch((error: SdkError) => {
+        reloadCredentials(error);
+        throw new Error(explain(error));
+      });
   const { put, get, list, delete: remove } = driver;
   return { put: explained(put), get: explained(get), list: explained(list), delete: explained(remove) };
+}
+
+async function download(
+  client: S3Client,
+  input: { Bucket: string; Key: string },
+  range: ByteRange | null,
+  abortSignal: AbortSignal,
+): Promise<Uint8Array> {
+  const Range = range === null ? undefined : `bytes=${range.position}-${range.position + range.size - 1}`;
+  const response = await client.send(new GetObjectCommand({ ...input, Range }), { abortSignal });
+  const body = response.Body as Readable;
+  if (range === null) return new Uint8Array(await collect(body, WHOLE_BYTES_MAX));
+  // Some servers ignore the range.
+  const isWhole = response.$metadata.httpStatusCode !== HTTP_PARTIAL_CONTENT && !response.ContentRange;
+  return readBody(body, isWhole && response.ContentLength !== range.size ? range.position : 0, range.size);
 }
 
 /** Protects the body with a CRC instead of the signature, whose SHA-256 would cost more than the rest of the backup. */
@@ -104,28 +136,29 @@ function putWithCrc(input: { Bucket: string; Key: string }, chunks: readonly Uin
   return command;
 }
 
-async function createClient({ endpoint, region }: Extract<StoreLocation, { kind: "s3" }>): Promise<S3Client> {
+async function configOf({ endpoint, region }: Extract<StoreLocation, { kind: "s3" }>): Promise<S3ClientConfig> {
   const hasEndpoint = (endpoint ?? process.env.AWS_ENDPOINT_URL_S3 ?? process.env.AWS_ENDPOINT_URL) !== undefined;
   // Without a region, the SDK rejects requests. S3 redirects them, and other servers accept this one.
   const configured = region ?? (await new S3Client({}).config.region().catch(() => "us-east-1"));
-  return new S3Client({
+  return {
+    // The credential providers receive this too. They would keep the contents of files for the life of the thread.
+    ...{ ignoreCache: true },
     ...{ region: configured, followRegionRedirects: true, forcePathStyle: hasEndpoint },
     ...(endpoint !== undefined && { endpoint }),
     // Many servers reject the SDK's optional checksums.
     requestChecksumCalculation: "WHEN_REQUIRED",
     responseChecksumValidation: "WHEN_REQUIRED",
     expectContinueHeader: false,
-    streamCollector: collect,
-  });
+    streamCollector: (body: Readable) => collect(body, DOCUMENT_BYTES_MAX),
+  };
 }
 
-/** Reads a listing or an error. */
-async function collect(body: Readable): Promise<Uint8Array> {
+async function collect(body: Readable, bytesMax: number): Promise<Uint8Array> {
   const chunks: Buffer[] = [];
   let size = 0;
   for await (const chunk of body as AsyncIterable<Buffer>) {
     size += chunk.length;
-    if (size > DOCUMENT_BYTES_MAX) throw Object.assign(new Error("the response is too large"), { code: "E2BIG" });
+    if (size > bytesMax) throw failure("the response is too large");
     chunks.push(chunk);
   }
   return Buffer.concat(chunks);
@@ -143,6 +176,11 @@ async function readBody(body: Readable, skippedBytes: number, sizeBytes: number)
   });
   await finished(body).catch((error: Error) => position > sizeBytes || Promise.reject(error));
   return bytes.subarray(0, Math.max(0, position));
+}
+
+/** Has a code, so that {@link explain} keeps its message. */
+function failure(message: string): SdkError {
+  return Object.assign(new Error(message), { code: "EBADMSG" });
 }
 
 type SdkError = Error & { readonly code?: string; readonly $metadata?: { readonly httpStatusCode?: number } };

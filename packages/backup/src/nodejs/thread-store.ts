@@ -1,8 +1,11 @@
+import { existsSync } from "node:fs";
 import { Worker } from "node:worker_threads";
+import { rejected } from "../error.ts";
 import type { Abort, ByteRange, ListPage, ObjectStore } from "../ports.ts";
 import type { Driver, FromThread, ToThread } from "./driver.ts";
 import type { StoreLocation } from "./store-url.ts";
 
+const WORKER_FILE = "./object-store-worker.cjs";
 /** Bounds the memory that requests hold while the thread is blocked, for example by a network file system. */
 const UNANSWERED_BYTES_MAX = 256 * 1024 * 1024;
 /** What a request without a body counts for. */
@@ -83,7 +86,11 @@ export class ThreadStore implements ObjectStore {
   }
 
   #start(): Worker {
-    const worker = new Worker(new URL("./object-store-worker.cjs", import.meta.url), {
+    const file = URL.canParse(WORKER_FILE, import.meta.url) ? new URL(WORKER_FILE, import.meta.url) : null;
+    if (file === null || !existsSync(file)) {
+      throw rejected("the code of the backup's thread is missing; in a bundler, mark @chronik/server as external");
+    }
+    const worker = new Worker(file, {
       workerData: this.#location,
       // Otherwise the SDK prints a warning about the end of its support for Node.js 20.
       env: { ...process.env, AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED: "true" },

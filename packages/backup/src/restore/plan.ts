@@ -16,8 +16,10 @@ import { chainKey, Point } from "../bucket/point.ts";
 import { BackupError, hasCode, rejected } from "../error.ts";
 import { attempt, type Task } from "../task.ts";
 
+const DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
+
 export interface RestoreChoice extends PointChoice {
-  /** The topics to restore, in addition to their schedule topics, the internal ones and `_schemas`. Default: all. */
+  /** The topics to restore, besides their schedule and dead-letter topics, and the internal ones. Default: all. */
   readonly topics?: readonly string[] | undefined;
   /** The topics to leave out. */
   readonly excluded?: readonly string[] | undefined;
@@ -34,7 +36,7 @@ export interface RestorePlan {
   readonly topics: readonly TopicImage[];
   /** The topics that were themselves being restored. They are left out. */
   readonly unfinished: readonly string[];
-  /** Partial points that are newer, and within the requested time. */
+  /** The points that are newer, and within the requested time. */
   readonly skipped: readonly PointName[];
 }
 
@@ -50,8 +52,12 @@ export function* planRestore(bucket: Bucket, choice: RestoreChoice): Task<Restor
   const all = [...stored.topics.values()].sort((one, other) => (one.name < other.name ? -1 : 1));
   const needed = all.find((topic) => isProtectedByDefault(topic) && excluded.includes(topic.name));
   if (needed !== undefined) throw rejected(`topic ${needed.name} cannot be excluded, because the cluster needs it`);
-  const isChosen = ({ name, configs }: TopicImage) =>
-    !excluded.includes(name) && (chosen?.some((each) => each === name || each === scheduleTarget(configs)) ?? true);
+  // The share group of a queue has the name of its topic by default.
+  const deadLettersOf = (topic: string) => stored.groupConfigs.get(topic)?.configs.get(DEAD_LETTER_TOPIC);
+  const belongsTo = (topic: string, { name, configs }: TopicImage) =>
+    topic === name || topic === scheduleTarget(configs) || deadLettersOf(topic) === name;
+  const isChosen = (topic: TopicImage) =>
+    !excluded.includes(topic.name) && (chosen?.some((each) => belongsTo(each, topic)) ?? true);
   const wanted = all.filter((topic) => isProtectedByDefault(topic) || isChosen(topic));
   const topics = wanted.filter(({ restore }) => restore === undefined);
   const latest = points.at(-1) === name ? stored : yield* latestImage(bucket, points.at(-1)!);
@@ -130,7 +136,8 @@ export function expiryWarnings(plan: Pick<RestorePlan, "point" | "image" | "topi
   return plan.topics.flatMap((topic) => {
     const retentionMs = Number(configOf(plan, topic, "retention.ms"));
     const expires = retentionMs >= 0 && configOf(plan, topic, "cleanup.policy").includes("delete");
-    const isOld = ({ spans }: Chain) => spans.length > 0 && spans[0]!.maxTimestamp < nowMs - retentionMs;
+    const isOld = ({ spans, oldestMs = nowMs }: Chain) =>
+      spans.length > 0 && Math.min(oldestMs, spans[0]!.maxTimestamp) < nowMs - retentionMs;
     if (isProtectedByDefault(topic) || !expires || !chainsOf(plan.point, topic).some(isOld)) return [];
     return `topic ${topic.name} has records older than its retention.ms=${retentionMs}, which retention will delete`;
   });

@@ -22,13 +22,15 @@ export interface RestoreTarget {
   /** Makes all files in the directory durable. */
   readonly sync: (done: (error: Error | null) => void) => void;
   readonly journal?: Partial<JournalOptions> | undefined;
+  /** Whether the new node has its own value for a setting, over which the original's must not take precedence. */
+  readonly isOverridden?: (name: string) => boolean;
   readonly onRestored?: (bytes: number) => void;
 }
 
 /** Writes the data directory of a single-node cluster. It only reads the backup. */
 export function* restoreCluster(plan: RestorePlan, target: RestoreTarget): Task {
   const { bucket, point, image } = plan;
-  const { disk, dataDir, clock, journal, onRestored = () => {} } = target;
+  const { disk, dataDir, clock, journal, onRestored = () => {}, isOverridden = () => false } = target;
   for (const name of LAST_FILES) disk.remove(`${dataDir}/${name}`);
   // The directory may be case-insensitive.
   const names = new DirectoryNames(true);
@@ -45,10 +47,11 @@ export function* restoreCluster(plan: RestorePlan, target: RestoreTarget): Task 
   const logs = yield* mapTasks(restores, PARTITIONS_AT_ONCE, (init) => new LogRestore(init).run());
   yield* wait<null>((done) => target.sync(done));
   const metadata = new AdoptedMetadata(target.node);
-  metadata.restore(image);
+  const dynamic = new Map([...(image.nodeConfigs.get(ALL_NODES) ?? [])].filter(([name]) => !isOverridden(name)));
+  metadata.restore({ ...image, nodeConfigs: new Map(dynamic.size === 0 ? [] : [[ALL_NODES, dynamic]]) });
   // Otherwise a node without the original's configuration file could delete what the original retained.
   for (const [name, value] of Object.entries(point.header.topicDefaults)) {
-    if (!image.nodeConfigs.get(ALL_NODES)?.has(name)) metadata.setNodeConfig("all", name, value);
+    if (!dynamic.has(name) && !isOverridden(name)) metadata.setNodeConfig("all", name, value);
   }
   yield* wait<null>((done, { timers }) => metadata.complete({ disk, dataDir, timers, clock, journal }, logs, done));
 }

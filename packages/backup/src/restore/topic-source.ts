@@ -59,10 +59,13 @@ export function* beginTopicRestore(node: BackupNode, request: RestoreTopicReques
   }
   const { name: pointName, point, image, topic, namesake } = yield* findTopic(bucket, request);
   if (running !== null) {
-    if (running.topicId === topic.topicId && (request.atMs === undefined || running.point === pointName.object)) {
-      return running.plan;
+    const state = `topic ${name} is being restored from ${timeText(running.plan.timeMs)}`;
+    if (running.topicId !== topic.topicId || (request.atMs !== undefined && running.point !== pointName.object)) {
+      throw rejected(`${state}; delete it to start over`);
     }
-    throw rejected(`topic ${name} is being restored from ${timeText(running.plan.timeMs)}; delete it to start over`);
+    const other = Object.entries(request.configs).find(([key, value]) => existing!.configs.get(key) !== value);
+    if (other === undefined) return { ...running.plan, topicId: existing!.topicId };
+    throw rejected(`${state} without ${other.join("=")}; set that with chronik topics alter, or delete the topic`);
   }
   // The metadata keeps marks of its own among the configurations. A schedule topic delivers to one name only.
   const stored = [...topic.configs].filter(
@@ -94,8 +97,9 @@ export function* beginTopicRestore(node: BackupNode, request: RestoreTopicReques
   };
   const problem = host.validate(command);
   if (problem !== null) throw rejected(problem);
-  if (!request.dryRun) yield* node.propose(command);
-  return plan;
+  if (request.dryRun) return plan;
+  yield* node.propose(command);
+  return { ...plan, topicId: command.topicId };
 }
 
 interface Found {

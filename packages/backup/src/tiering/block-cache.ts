@@ -5,6 +5,7 @@ import { type Scope, sleep, type Task, wait } from "../task.ts";
 import { Block } from "./block.ts";
 
 const LOADS_MAX = 8;
+const LOAD_TRIES_MAX = 4;
 /** A block is not evicted this soon after its last use, unless it was read to its end. */
 const IN_USE_MS = 1000;
 /** How long a failure is remembered before the block is loaded again. */
@@ -66,14 +67,18 @@ export class BlockCache {
 
   /** Throws if the block cannot be loaded. The caller must use it before it waits or releases it. */
   *load(span: Span): Task<Block> {
-    let result: Block | Error | null = null;
-    yield* wait((done) => {
-      result = this.get(span, { wakeFetches: () => done() });
-      if (result !== null) done();
-    });
-    result ??= this.#entries.get(keyOf(span))?.result ?? rejected("the cache of remote records is overloaded");
-    if (result instanceof Error) throw result;
-    return result;
+    // Another waiter may release the block, and thereby evict it, before this one is woken.
+    for (let tries = 0; tries < LOAD_TRIES_MAX; tries++) {
+      let result = null as Block | Error | null;
+      yield* wait((done) => {
+        result = this.get(span, { wakeFetches: () => done() });
+        if (result !== null) done();
+      });
+      result ??= this.#entries.get(keyOf(span))?.result ?? null;
+      if (result instanceof Error) throw result;
+      if (result !== null) return result;
+    }
+    throw rejected("the cache of remote records is overloaded");
   }
 
   /** Allows a block to be evicted at once. */

@@ -6,7 +6,7 @@ import {
   type RemoteBatches,
   type RemoteTier,
 } from "@chronik/broker/internal";
-import { type Chain, clip, emptyChain, type Span, spansThrough } from "../bucket/chain.ts";
+import { type Chain, clip, emptyChain, type Span, spansThrough, stableOffsetOf } from "../bucket/chain.ts";
 import { chainKey, type Point } from "../bucket/point.ts";
 import { BackupError, hasCode } from "../error.ts";
 import type { BackupNode } from "../node.ts";
@@ -70,8 +70,9 @@ export class Tier implements RemoteTier<Partition> {
     const { block } = found;
     this.#failures.endOutage(partition);
     const { logStartOffset } = partition.replica;
-    // Only the log knows the outcome of later transactions, and whether later records were lost.
-    const span = { ...found.span, endOffset: Math.min(found.span.endOffset, logStartOffset) };
+    // Only the log or a later point knows the outcome of later transactions, and whether later records were lost.
+    const endOffset = Math.min(found.span.endOffset, logStartOffset, stableOffsetOf(chain as Chain));
+    const span = { ...found.span, endOffset };
     const firstOffset = block.skipEmpty(span, offset);
     if (firstOffset === logStartOffset && logStartOffset < partition.lastStableOffset) return ONLY_EMPTY;
     if (firstOffset === span.endOffset && firstOffset < logStartOffset && skipped < SKIPPED_SPANS_MAX) {
@@ -133,7 +134,7 @@ export class Tier implements RemoteTier<Partition> {
     const isCurrent = this.#loaded?.object === this.#node.head?.object;
     const chain = this.#loaded?.point.chain(chainKey(partition.key)) ?? emptyChain(0);
     const lossEpoch = partition.image.unclean?.last?.leaderEpoch ?? -1;
-    const hasOffset = chain.startOffset <= offset && offset < chain.endOffset;
+    const hasOffset = chain.startOffset <= offset && offset < stableOffsetOf(chain) && !chain.isCompacted;
     if (!isCurrent) this.#loadHead(partition);
     if (hasOffset && (isCurrent || chain.leaderEpoch >= lossEpoch)) return chain;
     if (!isCurrent) return null;

@@ -59,9 +59,13 @@ export class TieredRetention {
   }
 
   *#apply(partition: Partition, time: Time): Task {
-    const { leadingEpoch, logStart, config } = partition;
+    const { leadingEpoch, logStart } = partition;
     if (leadingEpoch === undefined || !logStart.isTiered) return;
-    const isCurrent = () => partition.leadingEpoch === leadingEpoch && partition.config === config;
+    // Any change of the partition's metadata replaces its configuration object, even a change of its start.
+    const limitsOf = ({ config }: Partition) => JSON.stringify([config.retention, config.localRetention ?? false]);
+    const limits = limitsOf(partition);
+    const isCurrent = () =>
+      partition.leadingEpoch === leadingEpoch && logStart.isTiered && limitsOf(partition) === limits;
     const chain = yield* attempt(this.#init.chainOf(partition));
     if (!isCurrent()) return;
     const usable = chain instanceof BackupError || !agrees(partition, chain) ? null : chain;

@@ -2,6 +2,7 @@ import type { Clock } from "@chronik/broker";
 import { hasRemovedTombstones, type LogPin, type Partition } from "@chronik/broker/internal";
 import { crc32c, crc32cConcat } from "@chronik/crc32c";
 import { readBatches } from "@chronik/kafka-protocol";
+import { OFFSET_ATTRIBUTES } from "@chronik/kafka-protocol/internal";
 import { type LoadedPart, OffsetOutOfRangeError, type ReadRange, WalError } from "@chronik/wal";
 import { type Chain, clip, emptyChain } from "../bucket/chain.ts";
 import { endOffsetOf } from "../bucket/chain-reader.ts";
@@ -16,8 +17,6 @@ const READ_BYTES = { min: 32 * 1024, max: 512 * 1024 };
  * turns therefore reads few batches at a time. A busy one reads more, so that the backup keeps up.
  */
 const READ_BATCHES = { min: 16, perMsOfOtherWork: 128 };
-/** The position in a batch from which its own checksum covers it. */
-const CHECKED_POSITION = 21;
 
 /** Consecutive batches of a log. The first and the last may reach beyond the requested offsets. */
 export interface Run {
@@ -91,7 +90,22 @@ export class CutLog {
     if (endOffset < startOffset) return emptyChain(this.startOffset, nowMs);
     if (isValid && startOffset === chain.startOffset) return chain;
     const spans = clip(chain.spans, startOffset, endOffset);
-    return { ...(isValid ? chain : emptyChain(endOffset, nowMs)), startOffset, spans };
+    if (isValid) return { ...chain, startOffset, spans };
+    const last = spans.pop();
+    if (last !== undefined) {
+      // The whole log may have been in this span. Its bytes are uploaded again, and must not count twice.
+      const whole = chain.spans.find((span) => span.endOffset >= endOffset)!;
+      const most = whole.dataBytes - (whole.endOffset > endOffset ? this.partition.replica.log.sizeBytes : 0);
+      spans.push({ ...last, dataBytes: Math.max(0, Math.min(last.dataBytes, most)) });
+    }
+    return { ...emptyChain(endOffset, nowMs), startOffset, spans, oldestMs: chain.oldestMs };
+  }
+
+  /** See {@link Chain.oldestMs}. */
+  oldestMs(chain: Chain): number | undefined {
+    if (this.startOffset < this.localStartOffset) return chain.oldestMs;
+    const timestamp = this.partition.replica.log.segments()[0]?.maxTimestamp ?? -1;
+    return timestamp < 0 ? undefined : timestamp;
   }
 
   /** Reads about `bytesMax`. Returns null and sets {@link problem} if the log cannot be read. */
@@ -118,8 +132,8 @@ export class CutLog {
         count++;
         transactions.add(header, bytes.subarray(position, size));
         // The log has just verified the batch's checksum, so its records need not be read again.
-        crc = crc32c(bytes.subarray(position, position + CHECKED_POSITION), crc);
-        crc = crc32cConcat(crc, header.crc, header.sizeBytes - CHECKED_POSITION);
+        crc = crc32c(bytes.subarray(position, position + OFFSET_ATTRIBUTES), crc);
+        crc = crc32cConcat(crc, header.crc, header.sizeBytes - OFFSET_ATTRIBUTES);
         run.endOffset = Math.min(endOffsetOf(header), endOffset);
         run.lastEpoch = header.partitionLeaderEpoch;
         run.maxTimestamp = Math.max(run.maxTimestamp, header.maxTimestamp);

@@ -36,6 +36,7 @@ interface Item {
   readonly stored: Chain;
   chain: Chain;
   wantsBase: boolean;
+  readonly oldestMs: number | undefined;
 }
 
 /** What one node uploads in one round. */
@@ -55,7 +56,7 @@ export class NodeUpload {
       const wantsBase = init.bases.has(log.partition) || this.#hasOutgrown(chain, log);
       if (!wantsBase) log.pinFrom(chain.endOffset);
       if (wantsBase || chain !== stored || chain.endOffset < log.endOffset) {
-        this.#items.push({ log, stored, chain, wantsBase });
+        this.#items.push({ log, stored, chain, wantsBase, oldestMs: log.oldestMs(chain) });
       } else log.release();
     }
   }
@@ -131,14 +132,15 @@ export class NodeUpload {
     const lines = new Map<string, string>();
     const epochs: Record<string, number> = {};
     const gaps: string[] = [];
-    for (const { log, chain, stored } of this.#items) {
+    for (const { log, chain, stored, oldestMs } of this.#items) {
       const { topic, key } = log.partition;
       if (chain.endOffset < log.endOffset && gaps.length < GAPS_MAX) {
         gaps.push(`${topic}-${key.partition} is not fully uploaded${log.problem === null ? "" : `: ${log.problem}`}`);
       }
       if (chain === stored) continue;
       const { leaderEpoch } = log;
-      lines.set(log.key, encodeChain({ ...marked(chain, log), leaderEpoch, sinceMs: chain.sinceMs || this.#nowMs }));
+      const sinceMs = chain.sinceMs || this.#nowMs;
+      lines.set(log.key, encodeChain({ ...marked(chain, log), leaderEpoch, sinceMs, oldestMs }));
       epochs[log.key] = leaderEpoch;
     }
     const header: PartHeader = { epochs, gaps, isBehind: mayBeBehind && gaps.length > 0 };

@@ -25,7 +25,7 @@ const UNOBSERVABLE: Readonly<Record<string, RegExp>> = {
   "concerns JMX or client telemetry": /^(kafka\.)?metrics?\.|^telemetry\.|^controller\.performance\./,
   "concerns the Java security providers": /^ssl\.(keymanager|trustmanager|secure\.random)\./,
   "concerns message formats that no supported client uses": /^message\.(downconversion|format)\./,
-  "tunes tiered storage, which cannot be enabled": /remote\.|local\.retention|tiered/,
+  "tunes Kafka's implementation of tiered storage": /remote\.|local\.retention|tiered/,
   "tunes streams groups, which clients cannot join": /^(group\.)?streams\./,
   "concerns how share group state is stored": /^share\.coordinator\.|^group\.share\.(persister|initialize)\./,
   "selects an assignor, of which Kafka has only one": /^group\.share\.assignors$/,

@@ -39,14 +39,19 @@ export function restoreTopic(flags: RestoreTopicFlags, output: Output): Promise<
     if (!flags.json) for (const line of lines) output.line(line);
     output.flush?.();
     await confirm(`Create topic ${name} from this restore point?`, flags, { proceedsInScripts: true });
-    await requestBackup(cluster, { ...request, atMs: timeMs, dryRun: false });
+    const { topicId } = await requestBackup(cluster, { ...request, atMs: timeMs, dryRun: false });
     const report = occasionalNotes();
-    await pollBackup(cluster, { kind: "restoreStatus", name }, ({ isDone, finished, restoredBytes, problem }) => {
-      const state = `restored ${finished.length} of ${counted(partitions, "partition")}, ${formatBytes(restoredBytes)}`;
-      if (!isDone) report(problem === null ? state : `${state}; retrying: ${problem}`);
-      return isDone;
-    });
-    printOutcome(output, flags, `restored topic ${name}`, { ...fields, result: "restored" });
+    await pollBackup(
+      cluster,
+      { kind: "restoreStatus", name, topicId },
+      ({ isDone, finished, restoredBytes, problem }) => {
+        const state = `restored ${finished.length} of ${counted(partitions, "partition")}, ${formatBytes(restoredBytes)}`;
+        if (!isDone) report(problem === null ? state : `${state}; retrying: ${problem}`);
+        return isDone;
+      },
+    );
+    const done = [`restored topic ${name}`, "Committed offsets are not restored; set them with chronik groups reset."];
+    printOutcome(output, flags, done, { ...fields, result: "restored" });
     return 0;
   });
 }

@@ -257,8 +257,10 @@ export class ReplicaInvariants {
       "a replica with a failed log leads",
       () => `${at()}, epoch ${leadingEpoch}: ${replica.replica.log.fault?.message}`,
     );
+    // A follower that has tiered the records that an unclean election discards cannot truncate them, so it starts over.
+    const isReset = leadingEpoch === undefined && logEndOffset === replica.replica.log.logStartOffset;
     demand(
-      highWatermark >= watched.highWatermark,
+      highWatermark >= watched.highWatermark || (isReset && this.isDiscarded(replica.key, watched.highWatermark - 1)),
       "the high watermark decreases",
       () => `${at()}, from ${watched.highWatermark} to ${highWatermark}`,
     );

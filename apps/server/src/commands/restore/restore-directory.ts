@@ -4,12 +4,14 @@ import {
   describeTopic,
   expiryWarnings,
   findBackup,
+  type PointName,
   planRestore,
   type RestorePlan,
   restoreCluster,
   timeText,
 } from "@chronik/backup";
 import { parseStoreUrl, withStore } from "@chronik/backup/node";
+import { OFFSETS_TOPIC } from "@chronik/broker/internal";
 import { drawKafkaUuid, nodeRandom } from "@chronik/broker/node";
 import {
   byteProgress,
@@ -27,6 +29,7 @@ import { nodeDisk } from "@chronik/wal/node";
 import { RestoreDirectory } from "./restore-marker.ts";
 
 const NODE_ID_MAX = 2 ** 31 - 1;
+const DAY_MS = 86_400_000;
 
 export interface RestoreFlags extends ConfirmFlags, JsonFlag {
   readonly from: string;
@@ -86,10 +89,17 @@ function summarize(plan: RestorePlan, dataDir: string) {
     const { dataBytes: bytes, ...counts } = describeTopic(point, topic);
     return { name: topic.name, ...counts, bytes };
   });
-  const newer = skipped.at(-1);
+  const newer = skipped.findLast(({ isComplete }) => isComplete) ?? skipped.at(-1);
+  const ageDays = Math.floor((nodeClock.nowMs() - name.timeMs) / DAY_MS);
   const warnings = [
     ...point.header.gaps.map((gap) => `the restore point is partial, so transactions may be incomplete: ${gap}`),
-    ...(newer ? [`a partial restore point of ${timeText(newer.timeMs)} is newer; --allow-partial selects it`] : []),
+    ...(newer ? [newerPointWarning(newer)] : []),
+    ...(ageDays > 0 && topics.some((topic) => topic.name === OFFSETS_TOPIC)
+      ? [`groups have been idle for ${counted(ageDays, "day")}; to keep their offsets, raise offsets.retention.minutes`]
+      : []),
+    ...(point.header.nodeConfigNames ?? []).map(
+      (config) => `${config} was changed at runtime for a node, and is not restored; put its current value in the file`,
+    ),
     ...unfinished.map((topic) => `topic ${topic} was itself being restored, and is left out`),
     ...expiryWarnings(plan, nodeClock.nowMs()).map(
       (warning) => `${warning}; to keep them, start with a high log.retention.check.interval.ms and alter the topic`,
@@ -98,7 +108,7 @@ function summarize(plan: RestorePlan, dataDir: string) {
   const bytes = topics.reduce((sum, topic) => sum + topic.bytes, 0);
   const { clusterId: originalClusterId, topicDefaults } = point.header;
   return {
-    backup: bucket.url,
+    backup: bucket.location,
     originalClusterId,
     time: timeText(name.timeMs),
     dataDir,
@@ -107,6 +117,13 @@ function summarize(plan: RestorePlan, dataDir: string) {
     topicDefaults,
     warnings,
   };
+}
+
+/** A complete point is passed over only by a restore that resumes. */
+function newerPointWarning({ timeMs, isComplete }: PointName): string {
+  return isComplete
+    ? `the restore point of ${timeText(timeMs)} is newer; to select it, remove the directory and start again`
+    : `a partial restore point of ${timeText(timeMs)} is newer; --allow-partial selects it in a new restore`;
 }
 
 function planLines(summary: ReturnType<typeof summarize>, isResumed: boolean): string[] {

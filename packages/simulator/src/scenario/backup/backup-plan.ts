@@ -1,5 +1,5 @@
 import { SeededRandom } from "@chronik/wal/testing";
-import { type BackupKnobs, mayLoseRecords, type Plan } from "../plan.ts";
+import type { BackupKnobs, Plan } from "../plan.ts";
 
 /** A quarter of the plans back the cluster up. The sizes are small enough that chains get several levels of pages. */
 export function withBackup(plan: Plan): Plan {
@@ -13,14 +13,9 @@ export function withBackup(plan: Plan): Plan {
     latencyMs: random.pick([1, 10, 60]),
     faultPercent: random.pick([0, 2, 10]),
     outageMs: random.pick([0, 0, 1000]),
-    ...(random.chance(0.7) && mayTier(plan) && { localBytes: random.pick([0, 1000]) }),
+    ...(random.chance(0.7) && !plan.knobs.compacted && { localBytes: random.pick([0, 1000]) }),
   };
   return { ...plan, knobs: { ...plan.knobs, backup } };
-}
-
-/** Losses are tracked by offset in complete logs. */
-function mayTier({ knobs }: Plan): boolean {
-  return !knobs.compacted && !mayLoseRecords(knobs);
 }
 
 export function tieringConfigs({

@@ -57,6 +57,8 @@ export class SimStore {
       url: "sim://bucket",
       put: (key, chunks, done) => {
         const bytes = new Uint8Array(Buffer.concat(chunks));
+        // The real store moves the buffers to its thread.
+        for (const { buffer } of chunks) new Uint8Array(buffer).fill(0);
         return send(() => this.#put(key, bytes), done);
       },
       get: (key, range, done) =>
