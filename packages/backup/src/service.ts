@@ -137,7 +137,7 @@ export class Backup implements BackupService {
     const reason = this.#coordinator === null ? silence : (this.#uploader.problem ?? "the upload is in progress");
     yield problem("lateBackup", {
       ...{ isLocal: true, message: `the backup ${state}: ${reason}`, commands: [command("backup", "now")] },
-      advice: "check that every node has the same remote.storage.url and can write to it",
+      advice: "bring all partitions online, and check that every node can write to the same remote.storage.url",
     });
   }
 

@@ -33,6 +33,11 @@ export interface Chain {
   readonly isCompacted?: true;
   /** The largest timestamp of the log's oldest segment, which retention deletes first. A lower bound if it is tiered. */
   readonly oldestMs?: number | undefined;
+  /**
+   * Where the tiered records of an earlier chain end. All transactions with batches before it had ended, and the spans
+   * record how, but the log may have lost their markers since.
+   */
+  readonly seamOffset?: number;
   /** When the chain was begun. */
   readonly sinceMs: number;
   /** The producer id and first offset of each transaction that has no marker yet. */

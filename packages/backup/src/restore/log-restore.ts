@@ -15,6 +15,7 @@ import type { Bucket } from "../bucket/bucket.ts";
 import type { Chain } from "../bucket/chain.ts";
 import { type Batch, ChainReader, endOffsetOf } from "../bucket/chain-reader.ts";
 import { nextTurn, type Task } from "../task.ts";
+import { withoutProducers } from "./without-producers.ts";
 
 /** Relative offsets within a segment are signed 32-bit integers. */
 const INT32_MAX = 2 ** 31 - 1;
@@ -56,7 +57,9 @@ export class LogRestore {
       yield* this.#resume();
       const reader = new ChainReader(bucket, chain, this.#offset);
       for (let next = yield* reader.next(); next !== null; next = yield* reader.next()) {
-        for (const batch of next.batches) this.#append(batch);
+        const { seamOffset = 0 } = chain;
+        const settle = next.span.baseOffset < seamOffset ? withoutProducers(next, [], chain.endOffset) : null;
+        for (const batch of next.batches) this.#append(batch.header.baseOffset < seamOffset ? settle!(batch) : batch);
         this.#write();
         onRestored(next.span.dataBytes);
       }

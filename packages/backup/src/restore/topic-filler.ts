@@ -5,25 +5,13 @@
  * The result depends only on the source, so any leader can continue at its log end.
  */
 import type { Partition } from "@chronik/broker/internal";
-import {
-  type BatchHeader,
-  decodeRecords,
-  encodeBatch,
-  encodeEndTxnMarker,
-  errorCodes,
-  isControlBatch,
-  isTransactionalBatch,
-  NO_PRODUCER_ID,
-  readBatches,
-  readBatchHeader,
-} from "@chronik/kafka-protocol";
-import { removeProducer } from "@chronik/kafka-protocol/internal";
+import { errorCodes, NO_PRODUCER_ID } from "@chronik/kafka-protocol";
 import type { Bucket } from "../bucket/bucket.ts";
 import type { Abort, Chain } from "../bucket/chain.ts";
-import { type Batch, ChainReader, endOffsetOf, filler } from "../bucket/chain-reader.ts";
-import { TransactionScan } from "../bucket/transactions.ts";
+import { type Batch, ChainReader, filler } from "../bucket/chain-reader.ts";
 import { type BackupError, rejected } from "../error.ts";
 import { type Task, wait } from "../task.ts";
+import { withoutProducers } from "./without-producers.ts";
 
 /** Limits of what is appended before its commit is awaited. */
 const PORTION = { bytes: 1024 * 1024, batches: 500 };
@@ -47,14 +35,9 @@ export function* fillPartition(partition: Partition, { bucket, chain, committed,
     .map(([producerId, firstOffset]): Abort => [producerId, firstOffset, chain.endOffset]);
   const reader = new ChainReader(bucket, chain, Math.max(replica.logEndOffset, chain.startOffset));
   for (let next = yield* reader.next(); next !== null; next = yield* reader.next()) {
-    const { span, batches, stored } = next;
-    const scan = new TransactionScan();
-    for (const { header, position } of readBatches(stored)) {
-      scan.add(header, stored.subarray(position, position + header.sizeBytes));
-    }
-    const aborts = [...scan.aborts, ...span.aborts, ...unfinished];
+    const { span, batches } = next;
     yield* skipTo(partition, batches[0]!.header.baseOffset);
-    yield* append(partition, batches.map(withoutProducers(aborts, chain.endOffset)));
+    yield* append(partition, batches.map(withoutProducers(next, unfinished, chain.endOffset)));
     onRestored(span.dataBytes);
   }
   yield* skipTo(partition, chain.endOffset);
@@ -67,32 +50,6 @@ export function* fillPartition(partition: Partition, { bucket, chain, committed,
       done: (code) => done(failure(code)),
     }),
   );
-}
-
-/** The result must be called with the batches in order. */
-function withoutProducers(aborts: readonly Abort[], endOffset: number): (batch: Batch) => Batch {
-  const byProducer = new Map<number, Abort[]>();
-  for (const abort of aborts.toSorted((one, other) => other[2] - one[2])) {
-    if (!byProducer.get(abort[0])?.push(abort)) byProducer.set(abort[0], [abort]);
-  }
-  return ({ header, bytes }) => {
-    const { attributes, baseOffset, producerId, recordsCount } = header;
-    const own = (isTransactionalBatch(attributes) && byProducer.get(producerId)) || [];
-    while (own.length > 0 && own.at(-1)![2] < baseOffset) own.pop();
-    const isAborted = own.length > 0 && own.at(-1)![1] <= baseOffset;
-    if (isControlBatch(attributes) || (isAborted && endOffsetOf(header) === endOffset)) return neutralMarker(header);
-    if (isAborted || recordsCount === 0) return filler(baseOffset, endOffsetOf(header), 0);
-    if (producerId !== NO_PRODUCER_ID) removeProducer(bytes);
-    return { header, bytes };
-  };
-}
-
-/** Replaces a batch with a marker of no producer. KafkaJS does not advance past an empty batch at the end of a log. */
-function neutralMarker({ baseOffset, lastOffsetDelta: offsetDelta, maxTimestamp: timestamp }: BatchHeader): Batch {
-  const marker = { producerId: NO_PRODUCER_ID, producerEpoch: -1, coordinatorEpoch: 0, timestamp };
-  const [record] = decodeRecords(encodeEndTxnMarker({ ...marker, result: "commit" }));
-  const bytes = encodeBatch({ baseOffset, control: true, records: [{ ...record!, offsetDelta }] });
-  return { header: (readBatchHeader(bytes) as { header: BatchHeader }).header, bytes };
 }
 
 /** Covers the offsets that were deleted before the point. */

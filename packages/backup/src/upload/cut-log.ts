@@ -4,7 +4,7 @@ import { crc32c, crc32cConcat } from "@chronik/crc32c";
 import { readBatches } from "@chronik/kafka-protocol";
 import { OFFSET_ATTRIBUTES } from "@chronik/kafka-protocol/internal";
 import { type LoadedPart, OffsetOutOfRangeError, type ReadRange, WalError } from "@chronik/wal";
-import { type Chain, clip, emptyChain } from "../bucket/chain.ts";
+import { type Chain, clip, emptyChain, stableOffsetOf } from "../bucket/chain.ts";
 import { endOffsetOf } from "../bucket/chain-reader.ts";
 import { chainKey } from "../bucket/point.ts";
 import { TransactionScan } from "../bucket/transactions.ts";
@@ -98,7 +98,8 @@ export class CutLog {
       const most = whole.dataBytes - (whole.endOffset > endOffset ? this.partition.replica.log.sizeBytes : 0);
       spans.push({ ...last, dataBytes: Math.max(0, Math.min(last.dataBytes, most)) });
     }
-    return { ...emptyChain(endOffset, nowMs), startOffset, spans, oldestMs: chain.oldestMs };
+    const seam = spans.length > 0 && { seamOffset: Math.min(endOffset, stableOffsetOf(chain)) };
+    return { ...emptyChain(endOffset, nowMs), startOffset, spans, oldestMs: chain.oldestMs, ...seam };
   }
 
   /** See {@link Chain.oldestMs}. */

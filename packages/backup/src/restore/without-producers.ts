@@ -1,0 +1,62 @@
+import {
+  type BatchHeader,
+  decodeRecords,
+  encodeBatch,
+  encodeEndTxnMarker,
+  isControlBatch,
+  isTransactionalBatch,
+  NO_PRODUCER_ID,
+  readBatches,
+  readBatchHeader,
+} from "@chronik/kafka-protocol";
+import { removeProducer } from "@chronik/kafka-protocol/internal";
+import type { Abort, Span } from "../bucket/chain.ts";
+import { type Batch, endOffsetOf, filler } from "../bucket/chain-reader.ts";
+import { TransactionScan } from "../bucket/transactions.ts";
+
+/**
+ * Returns a function that makes the batches of a span independent of any marker. They lose their producers, and those
+ * of aborted transactions their records. It must be called with the batches in order.
+ *
+ * @param unfinished The open transactions that count as aborted.
+ * @param endOffset The end of the log.
+ */
+export function withoutProducers(
+  { span, stored }: { readonly span: Span; readonly stored: Uint8Array },
+  unfinished: readonly Abort[],
+  endOffset: number,
+): (batch: Batch) => Batch {
+  const scan = new TransactionScan();
+  for (const { header, position } of readBatches(stored)) {
+    scan.add(header, stored.subarray(position, position + header.sizeBytes));
+  }
+  const aborts = [...scan.aborts, ...span.aborts, ...unfinished];
+  const byProducer = new Map<number, Abort[]>();
+  for (const abort of aborts.toSorted((one, other) => other[2] - one[2])) {
+    if (!byProducer.get(abort[0])?.push(abort)) byProducer.set(abort[0], [abort]);
+  }
+  return ({ header, bytes }) => {
+    const { attributes, baseOffset, producerId, recordsCount } = header;
+    const own = (isTransactionalBatch(attributes) && byProducer.get(producerId)) || [];
+    while (own.length > 0 && own.at(-1)![2] < baseOffset) own.pop();
+    const isAborted = own.length > 0 && own.at(-1)![1] <= baseOffset;
+    if (isControlBatch(attributes) || (isAborted && endOffsetOf(header) === endOffset)) return neutralMarker(header);
+    if (isAborted || recordsCount === 0) return filler(baseOffset, endOffsetOf(header), header.partitionLeaderEpoch);
+    if (producerId !== NO_PRODUCER_ID) removeProducer(bytes);
+    return { header, bytes };
+  };
+}
+
+/** Replaces a batch with a marker of no producer. KafkaJS does not advance past an empty batch at the end of a log. */
+function neutralMarker(header: BatchHeader): Batch {
+  const { baseOffset, lastOffsetDelta: offsetDelta, maxTimestamp: timestamp, partitionLeaderEpoch } = header;
+  const marker = { producerId: NO_PRODUCER_ID, producerEpoch: -1, coordinatorEpoch: 0, timestamp };
+  const [record] = decodeRecords(encodeEndTxnMarker({ ...marker, result: "commit" }));
+  const bytes = encodeBatch({
+    baseOffset,
+    partitionLeaderEpoch,
+    control: true,
+    records: [{ ...record!, offsetDelta }],
+  });
+  return { header: (readBatchHeader(bytes) as { header: BatchHeader }).header, bytes };
+}
