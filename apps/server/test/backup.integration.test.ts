@@ -8,7 +8,7 @@ import { pathToFileURL } from "node:url";
 import { errorCodes } from "@chronik/kafka-protocol";
 import { Kafka, logLevel } from "kafkajs";
 import { afterEach, beforeEach, expect, onTestFinished, test } from "vitest";
-import type { NodeOptions } from "../src/embedded/types.ts";
+import type { KafkaLogger, NodeOptions } from "../src/embedded/types.ts";
 import { ChronikProcess, eventually } from "./chronik-process.ts";
 import { KafkaUser } from "./kafka-user.ts";
 
@@ -19,6 +19,7 @@ let cwd: string;
 let url: string;
 let moved: Set<unknown>;
 let deleted: Set<unknown>;
+let logger: KafkaLogger;
 let kafka: Awaited<ReturnType<typeof built.startNode>>;
 beforeEach(async () => {
   cwd = fs.mkdtempSync(join(tmpdir(), "chronik-backup-"));
@@ -30,7 +31,7 @@ beforeEach(async () => {
     if (message === "records moved to remote storage") moved.add(fields?.topic);
     if (message === "records deleted by retention") deleted.add(fields?.topic);
   };
-  const logger = { debug: ignore, info, warn: ignore, error: ignore };
+  logger = { debug: ignore, info, warn: ignore, error: ignore };
   kafka = await built.startNode({ memory: true, configs, logger, topics: ["orders", "users"] });
   await kafka.produce("orders", ["one", "two"]);
 });
@@ -320,4 +321,37 @@ test("the plan names the dynamic configurations of a node, which are not restore
   await chronik("configs set --broker 1 log.cleaner.backoff.ms=60000");
   await backUp();
   expect((await chronik(`restore --from ${url} --data new --dry-run`)).output).toContain("log.cleaner.backoff.ms");
+});
+
+test("a tiered transaction keeps its outcome in a restored cluster after a repair has removed its marker", async () => {
+  const dataDir = join(cwd, "data");
+  const configs = { "remote.storage.url": url, "log.retention.check.interval.ms": 100 };
+  await kafka.close();
+  fs.rmSync(join(cwd, "bucket"), { recursive: true, force: true });
+  const node = await start({ memory: false, dataDir, configs, logger });
+  kafka = node;
+  const tiered = { "remote.storage.enable": true, "local.retention.ms": 1, "segment.ms": 1 };
+  await node.createTopic({ name: "clicks", configs: tiered });
+  const client = new Kafka({ brokers: node.brokers, logLevel: logLevel.NOTHING });
+  const producer = client.producer({ transactionalId: "t", idempotent: true, maxInFlightRequests: 1 });
+  await producer.connect();
+  const first = await producer.transaction();
+  await first.send({ topic: "clicks", messages: [{ value: "aborted" }] });
+  // Its timestamp keeps this record and the marker on disk.
+  await node.produce("clicks", [{ value: "plain", timestamp: Date.now() + 600_000 }]);
+  await first.abort();
+  expect((await chronik("consume clicks --isolation-level read_committed")).output).toBe("plain\n");
+  await backUp();
+  await eventually("clicks to be moved", async () => moved.has("clicks"));
+  await node.stop();
+  expect((await chronik(`log repair ${dataDir} -p clicks-0 --to 2 --yes`)).code).toBe(0);
+  await node.start();
+  const second = await producer.transaction();
+  await second.send({ topic: "clicks", messages: [{ value: "committed" }] });
+  await second.commit();
+  await producer.disconnect();
+  await backUp();
+  await node.close();
+  kafka = await start({ from: { url } });
+  expect((await chronik("consume clicks --isolation-level read_committed")).output).toBe("plain\ncommitted\n");
 });
