@@ -273,9 +273,11 @@ test("a topic is not restored with a local retention beyond the nodes' default r
   const rejected = { code: 1, output: expect.stringContaining("nodes' default") };
   expect(await chronik(`restore --topic orders --as copy ${configs}`)).toEqual(rejected);
   expect(await chronik(`topics create copy ${configs}`)).toEqual(rejected);
+  await chronik("configs set --cluster log.retention.ms=-1");
+  expect((await chronik(`restore --topic orders --as copy ${configs}`)).code).toBe(0);
 });
 
-test("records leave the disk in the same check in which retention deletes others", async () => {
+test("retention completes the check in which it advances the start of a tiered partition", async () => {
   const configs = { "remote.storage.enable": true, "local.retention.ms": 1, "segment.ms": 1, "retention.ms": -1 };
   await kafka.createTopic({ name: "clicks", configs, records: [{ value: "expired", timestamp: 1 }] });
   await backUp();
@@ -354,4 +356,25 @@ test("a tiered transaction keeps its outcome in a restored cluster after a repai
   await node.close();
   kafka = await start({ from: { url } });
   expect((await chronik("consume clicks --isolation-level read_committed")).output).toBe("plain\ncommitted\n");
+});
+
+test("a full backup that follows a trim within a batch can be restored", async () => {
+  await backUp();
+  expect((await chronik("topics trim orders --before 1 --yes")).code).toBe(0);
+  await backUp(" --full");
+  expect(await values(await start({ from: { url } }), "orders")).toEqual(["two"]);
+  await chronik("restore --topic orders --as copy");
+  expect(await values(kafka, "copy")).toEqual(["two"]);
+});
+
+test("the plan warns if an earlier point brings back a deleted user", async () => {
+  const plan = async (at: string) => (await chronik(`restore --from ${url} --data new --at ${at} --dry-run`)).output;
+  await chronik("users create ada --password secret");
+  const at = await backUp();
+  await kafka.createTopic("other");
+  await backUp();
+  expect(await plan(at)).not.toContain("revocation");
+  await chronik("users delete ada --yes");
+  await backUp();
+  expect(await plan(at)).toContain("revocation");
 });

@@ -1,3 +1,6 @@
+/** The limit of an object that is read without a range. It suffices for the restore point of 100,000 partitions. */
+export const WHOLE_BYTES_MAX = 256 * 1024 * 1024;
+
 /** Aborts a request whose result is no longer needed. A write may still take effect. */
 export type Abort = () => void;
 

@@ -20,8 +20,8 @@ import { Scope, type Task } from "./task.ts";
 import { Tier } from "./tiering/tier.ts";
 import { Uploader } from "./upload/uploader.ts";
 
-/** Each may read restore points, so their number is limited. */
-const ADMIN_REQUESTS_MAX = 16;
+/** Limits of the requests in progress. The search for a topic decodes many restore points. */
+const ADMIN_REQUESTS_MAX = { now: 16, restoreStatus: 16, restoreTopic: 2 };
 
 export interface BackupOptions
   extends Pick<BackupSettings, "ageMsMax" | "retentionMs" | "cacheBytes">,
@@ -43,7 +43,7 @@ export class Backup implements BackupService {
   /** When the service started, by the monotonic clock; null while it is not running. */
   #startedMs: number | null = null;
   #isStopped = false;
-  #adminRequests = 0;
+  readonly #adminRequests = { now: 0, restoreStatus: 0, restoreTopic: 0 };
 
   constructor(host: BackupHost, { store, onBug, ...given }: BackupOptions) {
     const log = (error: Error) => host.ports.logger.error("internal error in the backup", { error });
@@ -97,10 +97,11 @@ export class Backup implements BackupService {
     const fail = (error: string, isTransient = false) => respond({ response: JSON.stringify({ error, isTransient }) });
     if (request === null) return fail("the request is malformed, or this version does not support it");
     if (this.#startedMs === null) return fail("the node is starting or stopping", true);
-    if (this.#adminRequests >= ADMIN_REQUESTS_MAX) return fail("too many requests are in progress", true);
-    this.#adminRequests++;
+    const { kind } = request;
+    if (this.#adminRequests[kind] >= ADMIN_REQUESTS_MAX[kind]) return fail("too many requests are in progress", true);
+    this.#adminRequests[kind]++;
     this.#scope.run(this.#administer(request), (result) => {
-      this.#adminRequests--;
+      this.#adminRequests[kind]--;
       if (result instanceof Error) return fail(this.#node.describe(result), hasCode(result, "CLUSTER_UNAVAILABLE"));
       respond({ response: JSON.stringify(result.response), ...(result.change && { change: result.change }) });
     });
@@ -126,13 +127,22 @@ export class Backup implements BackupService {
       const commands = [command("backup", "now", "--full")];
       yield problem("corruptBackup", { isLocal: true, message: `the backup is damaged: ${damage}`, advice, commands });
     }
+    const sweepProblem = this.#coordinator?.sweepProblem;
+    if (sweepProblem) {
+      yield problem("lateBackup", {
+        ...{ isLocal: true, message: `expired data stays in the backup: ${sweepProblem}` },
+        advice: "allow the nodes to delete objects, or repair the backup; the next attempt is within ten minutes",
+      });
+    }
     const nowMs = this.#node.host.ports.clock.monotonicMs();
     const { ageMs, ageMsMax } = this.status();
     if (nowMs - this.#startedMs <= ageMsMax || (ageMs >= 0 && ageMs <= ageMsMax)) return;
     const isContacted = nowMs - this.#uploader.contactMs <= ageMsMax;
     // The controller reports for all nodes that hear from it.
     if (isContacted && this.#coordinator === null) return;
-    const state = ageMs < 0 ? "has no complete restore point" : `is ${Math.round(ageMs / 1000)} s behind`;
+    // The metadata names only the latest point, so a node that has restarted does not know the last complete one.
+    const unknown = this.#node.head === null ? "has no restore point" : "has a partial latest restore point";
+    const state = ageMs < 0 ? unknown : `is ${Math.round(ageMs / 1000)} s behind`;
     const silence = `node ${this.#node.host.nodeId} receives no requests from the controller`;
     const reason = this.#coordinator === null ? silence : (this.#uploader.problem ?? "the upload is in progress");
     yield problem("lateBackup", {

@@ -248,7 +248,10 @@ export interface BackupSource {
   readonly url: string | URL;
   /** Use the last restore point up to this time: a `Date`, milliseconds or ISO 8601. Default: the latest point. */
   readonly at?: Date | number | string;
-  /** The topics to restore. Groups, schemas, users and ACLs are always restored. Default: all topics. */
+  /**
+   * The topics to restore, with the schedule and dead-letter topics of queues. Groups, schemas, users and ACLs are
+   * always restored. Default: all topics.
+   */
   readonly topics?: readonly string[];
 }
 

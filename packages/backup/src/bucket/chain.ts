@@ -16,7 +16,7 @@ export interface Span extends Extent {
   /** How often its contents have been merged or folded. Never increases along a chain. */
   readonly level: number;
   readonly isPage: boolean;
-  /** Total size of the batches. It is an estimate once the span has been clipped. */
+  /** Total size of the batches. An estimate if the start is clipped, and a lower bound if the end is. */
   readonly dataBytes: number;
   /** The aborted transactions that have batches in the span, and their markers after it. */
   readonly aborts: readonly Abort[];
@@ -53,14 +53,14 @@ export function emptyChain(offset: number, sinceMs = 0): Chain {
 /** Returns the parts of the spans that are within the offsets. */
 export function clip(spans: readonly Span[], baseOffset: number, endOffset: number): Span[] {
   return spans
-    .filter((span) => span.endOffset > baseOffset && span.baseOffset < endOffset)
+    .filter((span) => Math.max(span.baseOffset, baseOffset) < Math.min(span.endOffset, endOffset))
     .map((span) => {
       const part = {
         baseOffset: Math.max(span.baseOffset, baseOffset),
         endOffset: Math.min(span.endOffset, endOffset),
       };
       // Retention deletes what is followed by enough bytes, so the bytes before a cut must not be overestimated.
-      if (part.endOffset < span.endOffset && !span.isPage) return { ...span, ...part, dataBytes: 0 };
+      if (part.endOffset < span.endOffset) return { ...span, ...part, dataBytes: 0 };
       const share = (part.endOffset - part.baseOffset) / (span.endOffset - span.baseOffset);
       return { ...span, ...part, dataBytes: Math.ceil(span.dataBytes * share) };
     });

@@ -5,6 +5,7 @@
 import { decodeBackupImage, type MetadataImage } from "@chronik/broker/internal";
 import { crc32c } from "@chronik/crc32c";
 import { rejected } from "../error.ts";
+import { WHOLE_BYTES_MAX } from "../ports.ts";
 import type { Task } from "../task.ts";
 import { type Bucket, dataKey, type Extent } from "./bucket.ts";
 import { type Chain, decodeChain, emptyChain } from "./chain.ts";
@@ -72,6 +73,7 @@ export class Point {
 export function* writeListing(bucket: Bucket, object: string, header: object, lines: Lines): Task {
   const rows = [JSON.stringify({ format: FORMAT, ...header }), ...Array.from(lines, ([key, line]) => `${key} ${line}`)];
   const body = new TextEncoder().encode(rows.join("\n"));
+  if (CRC_BYTES + body.length > WHOLE_BYTES_MAX) throw rejected("the cluster has too many partitions for a backup");
   yield* bucket.put(dataKey(object), [new TextEncoder().encode(checksumLine(body)), body]);
 }
 

@@ -18,6 +18,7 @@ const FAILURES_PER_LOG_LINE = 15;
 const REQUEST_FAILURES_MAX = 6;
 const REQUESTS_MAX = 100;
 const SWEEPS_PER_RETENTION = 28;
+const SWEEP_FAILURES_REPORTED_FROM = 3;
 const SWEEP_INTERVAL_MS = { first: 600_000, max: 6 * 3_600_000 };
 
 /** A `chronik backup now`. */
@@ -32,6 +33,8 @@ interface Request {
 export class Coordinator {
   /** The damage that the last sweep found in the latest point. */
   damage: string | null = null;
+  /** Why several consecutive sweeps have failed. */
+  sweepProblem: string | null = null;
   readonly #node: BackupNode;
   readonly #scope: Scope;
   readonly #rounds: Rounds;
@@ -39,6 +42,7 @@ export class Coordinator {
   #wake: (() => void) | null = null;
   /** Consecutive rounds without a complete point. */
   #failures = 0;
+  #sweepFailures = 0;
 
   constructor(node: BackupNode) {
     this.#node = node;
@@ -158,10 +162,13 @@ export class Coordinator {
     try {
       yield* this.#deleteExpired();
       this.damage = null;
+      this.sweepProblem = null;
+      this.#sweepFailures = 0;
       return true;
     } catch (error) {
       const reason = this.#node.describe(error as Error);
       if (hasCode(error, "OBJECT_MISSING") || hasCode(error, "OBJECT_CORRUPT")) this.damage = reason;
+      if (++this.#sweepFailures >= SWEEP_FAILURES_REPORTED_FROM) this.sweepProblem = reason;
       this.#node.host.ports.logger.warn("cannot delete the expired part of the backup; retrying later", { reason });
       return false;
     }

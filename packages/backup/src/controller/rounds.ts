@@ -49,8 +49,6 @@ export class Rounds {
   /** The head that is known to be published. */
   #published: string | null = null;
   #checkedMs = 0;
-  /** Whether the last round was a full one that could not be completed from the head. */
-  #headHadGaps = false;
   #encoded: { readonly image: MetadataImage; readonly bytes: Uint8Array } | null = null;
   /** The stored metadata of the last point. */
   #stored: { readonly object: string; readonly bytes: Uint8Array } | null = null;
@@ -65,14 +63,11 @@ export class Rounds {
     const { head } = node;
     const previous = host.image().backupHead ?? "";
     const others = takeOver ? yield* listPoints(node.bucket, head?.round) : [];
-    // After a rollback of the metadata alone, only the later points have the records that were tiered since.
-    const first = (full && this.#headHadGaps ? others.at(-1) : undefined) ?? head;
-    const { point: base, object } = (yield* this.#readBase(first, full)) ?? { point: null, object: null };
+    const { point: base, object } = (yield* this.#readBase(head, full)) ?? { point: null, object: null };
     const round = Math.max(head?.round ?? 0, others.at(-1)?.round ?? 0) + 1;
     const prepare = { kind: "prepare", attempt: id, round, base: object, full } as const;
     const cut = yield* takeCut(node, prepare, pauseMsMax);
     const { timeMs } = cut;
-    this.#headHadGaps = full && first === head && cut.gaps.length > 0;
     if (full && cut.gaps.length > 0) throw rejected(cut.gaps.join("; "));
     // Only a controller that is still in office can be sure that it knew all leaders. Any other is stopped by now.
     yield* node.syncMetadata();

@@ -9,7 +9,7 @@ import {
   type S3ClientConfig,
 } from "@aws-sdk/client-s3";
 import { crc32c } from "@chronik/crc32c";
-import type { ByteRange } from "../ports.ts";
+import { type ByteRange, WHOLE_BYTES_MAX } from "../ports.ts";
 import type { Driver } from "./driver.ts";
 import type { StoreLocation } from "./store-url.ts";
 
@@ -19,8 +19,6 @@ const HTTP_UNSUPPORTED = [400, 403, 501];
 const HTTP_RANGE_NOT_SATISFIABLE = 416;
 /** Far more than an error or a page of a listing needs. */
 const DOCUMENT_BYTES_MAX = 8 * 1024 * 1024;
-/** The limit of an object that is read whole. It suffices for the restore point of 100,000 partitions. */
-const WHOLE_BYTES_MAX = 256 * 1024 * 1024;
 /** The SDK retries only until a response begins. */
 const DOWNLOAD_TRIES_MAX = 3;
 /** How servers reject expired and revoked credentials. */

@@ -59,7 +59,9 @@ export class LogRestore {
       for (let next = yield* reader.next(); next !== null; next = yield* reader.next()) {
         const { seamOffset = 0 } = chain;
         const settle = next.span.baseOffset < seamOffset ? withoutProducers(next, [], chain.endOffset) : null;
-        for (const batch of next.batches) this.#append(batch.header.baseOffset < seamOffset ? settle!(batch) : batch);
+        for (const batch of next.batches) {
+          this.#append(settle !== null && batch.header.baseOffset < seamOffset ? settle(batch) : batch);
+        }
         this.#write();
         onRestored(next.span.dataBytes);
       }

@@ -1,5 +1,6 @@
 import {
   ALL_NODES,
+  encodeBackupImage,
   isProtectedByDefault,
   type MetadataImage,
   NODE_SYNONYMS,
@@ -38,6 +39,8 @@ export interface RestorePlan {
   readonly unfinished: readonly string[];
   /** The points that are newer, and within the requested time. */
   readonly skipped: readonly PointName[];
+  /** Whether users, tokens, ACLs or quotas differ in the latest point, or may because that is damaged. */
+  readonly hasOutdatedAccess: boolean;
 }
 
 /** Chooses a point and reads its metadata. */
@@ -64,7 +67,14 @@ export function* planRestore(bucket: Bucket, choice: RestoreChoice): Task<Restor
   const image = withCounters(withOnly(stored, topics), latest ?? stored, point);
   const unfinished = wanted.filter(({ restore }) => restore !== undefined).map((topic) => topic.name);
   const skipped = points.filter(({ round, timeMs }) => round > name.round && timeMs <= (choice.atMs ?? timeMs));
-  return { bucket, name, point, image, topics, unfinished, skipped };
+  const hasOutdatedAccess = latest === null || (latest !== stored && !haveSameAccess(stored, latest));
+  return { bucket, name, point, image, topics, unfinished, skipped, hasOutdatedAccess };
+}
+
+function haveSameAccess(one: MetadataImage, other: MetadataImage): boolean {
+  const rest = withOnly(other, []);
+  const [first, second] = [one, other].map(({ access }) => encodeBackupImage({ ...rest, access }));
+  return first!.length === second!.length && first!.every((byte, at) => byte === second![at]);
 }
 
 function findPoint(points: readonly PointName[], object: string): PointName {

@@ -91,12 +91,16 @@ export class CutLog {
     if (isValid && startOffset === chain.startOffset) return chain;
     const spans = clip(chain.spans, startOffset, endOffset);
     if (isValid) return { ...chain, startOffset, spans };
-    const last = spans.pop();
-    if (last !== undefined) {
-      // The whole log may have been in this span. Its bytes are uploaded again, and must not count twice.
-      const whole = chain.spans.find((span) => span.endOffset >= endOffset)!;
-      const most = whole.dataBytes - (whole.endOffset > endOffset ? this.partition.replica.log.sizeBytes : 0);
-      spans.push({ ...last, dataBytes: Math.max(0, Math.min(last.dataBytes, most)) });
+    const last = spans.at(-1);
+    const whole = last && chain.spans.find((span) => span.endOffset >= endOffset);
+    if (whole?.isPage && whole.endOffset > endOffset) {
+      // A page may be most of the partition. At most the whole log has been clipped from it, and is uploaded again.
+      const share = (endOffset - last!.baseOffset) / (whole.endOffset - whole.baseOffset);
+      const least = Math.min(
+        Math.floor(whole.dataBytes * share),
+        whole.dataBytes - this.partition.replica.log.sizeBytes,
+      );
+      spans[spans.length - 1] = { ...last!, dataBytes: Math.max(0, least) };
     }
     const seam = spans.length > 0 && { seamOffset: Math.min(endOffset, stableOffsetOf(chain)) };
     return { ...emptyChain(endOffset, nowMs), startOffset, spans, oldestMs: chain.oldestMs, ...seam };

@@ -85,6 +85,10 @@ describe("foreignNodeConfig", () => {
     ["sasl.login.callback.handler.class", "com.example.OAuthBearerLoginCallbackHandler", "unsupported"],
   ])("%s=%s is %s", (name, value, kind) => expect(foreignNodeConfig(name, value)).toMatchObject({ kind }));
 
+  it("does not take a mistyped setting of the backup for one of Kafka's", () => {
+    expect(foreignNodeConfig("remote.storage.uri")).toBeUndefined();
+  });
+
   it("treats an unspecified value as a non-default value", () => {
     expect(foreignNodeConfig("ssl.provider")).toMatchObject({ kind: "ignored" });
   });

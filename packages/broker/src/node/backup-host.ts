@@ -21,7 +21,7 @@ export function backupHost(
     pauseCommits: (isPaused) => replicas.pauseCommits(isPaused),
     validate: (command) =>
       applyCommand(image(), command, image().appliedIndex + 1, METADATA_RULES).result.message ??
-      tieringConflict(new Map(command.configs.map(({ name, value }) => [name, value])), services.options.topicDefaults),
+      tieringConflict(new Map(command.configs.map(({ name, value }) => [name, value])), services.config.topicDefaults),
     ask(node, request, timeoutMs, done) {
       const address = parts.addressOf(node);
       if (address === undefined) ports.timers.defer(() => done(new Error("its address is not known")));

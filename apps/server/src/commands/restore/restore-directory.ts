@@ -100,6 +100,9 @@ function summarize(plan: RestorePlan, dataDir: string) {
     ...(point.header.nodeConfigNames ?? []).map(
       (config) => `${config} was changed at runtime for a node, and is not restored; put its current value in the file`,
     ),
+    ...(plan.hasOutdatedAccess
+      ? ["users, tokens, ACLs or quotas have changed since; repeat any revocation before clients can connect"]
+      : []),
     ...unfinished.map((topic) => `topic ${topic} was itself being restored, and is left out`),
     ...expiryWarnings(plan, nodeClock.nowMs()).map(
       (warning) => `${warning}; to keep them, start with a high log.retention.check.interval.ms and alter the topic`,
