@@ -85,6 +85,10 @@ function batchesOf(span: Span, bytes: Uint8Array): Batch[] {
 
 /** Returns a batch without records that covers the offsets. */
 export function filler(baseOffset: number, endOffset: number, leaderEpoch: number, hadTombstones = false): Batch {
-  const bytes = emptyBatch({ baseOffset, lastOffset: endOffset - 1, leaderEpoch, hadTombstones });
+  return batchOf(emptyBatch({ baseOffset, lastOffset: endOffset - 1, leaderEpoch, hadTombstones }));
+}
+
+/** @param bytes One valid batch. */
+export function batchOf(bytes: Uint8Array): Batch {
   return { header: (readBatchHeader(bytes) as { header: BatchHeader }).header, bytes };
 }

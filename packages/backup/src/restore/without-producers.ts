@@ -7,11 +7,10 @@ import {
   isTransactionalBatch,
   NO_PRODUCER_ID,
   readBatches,
-  readBatchHeader,
 } from "@chronik/kafka-protocol";
 import { removeProducer } from "@chronik/kafka-protocol/internal";
 import type { Abort, Span } from "../bucket/chain.ts";
-import { type Batch, endOffsetOf, filler } from "../bucket/chain-reader.ts";
+import { type Batch, batchOf, endOffsetOf, filler } from "../bucket/chain-reader.ts";
 import { TransactionScan } from "../bucket/transactions.ts";
 
 /**
@@ -42,8 +41,9 @@ export function withoutProducers(
     const isAborted = own.length > 0 && own.at(-1)![1] <= baseOffset;
     if (isControlBatch(attributes) || (isAborted && endOffsetOf(header) === endOffset)) return neutralMarker(header);
     if (isAborted || recordsCount === 0) return filler(baseOffset, endOffsetOf(header), header.partitionLeaderEpoch);
-    if (producerId !== NO_PRODUCER_ID) removeProducer(bytes);
-    return { header, bytes };
+    if (producerId === NO_PRODUCER_ID) return { header, bytes };
+    removeProducer(bytes);
+    return batchOf(bytes);
   };
 }
 
@@ -52,11 +52,12 @@ function neutralMarker(header: BatchHeader): Batch {
   const { baseOffset, lastOffsetDelta: offsetDelta, maxTimestamp: timestamp, partitionLeaderEpoch } = header;
   const marker = { producerId: NO_PRODUCER_ID, producerEpoch: -1, coordinatorEpoch: 0, timestamp };
   const [record] = decodeRecords(encodeEndTxnMarker({ ...marker, result: "commit" }));
-  const bytes = encodeBatch({
-    baseOffset,
-    partitionLeaderEpoch,
-    control: true,
-    records: [{ ...record!, offsetDelta }],
-  });
-  return { header: (readBatchHeader(bytes) as { header: BatchHeader }).header, bytes };
+  return batchOf(
+    encodeBatch({
+      baseOffset,
+      partitionLeaderEpoch,
+      control: true,
+      records: [{ ...record!, offsetDelta }],
+    }),
+  );
 }

@@ -95,11 +95,12 @@ export class RestoredCluster {
     machine.rollBackTo({ disk });
     machine.start();
     this.#until("a restored node does not start", () => this.#cluster.readyNodes.length === 1);
-    this.#until("a restored transaction stays open", () =>
-      this.#cluster
-        .inspect(1)!
-        .replicas.all()
-        .every(({ lastStableOffset, replica }) => lastStableOffset === replica.logEndOffset),
+    const replicas = () => this.#cluster.inspect(1)!.replicas.all();
+    const open = () => replicas().find(({ lastStableOffset, replica }) => lastStableOffset < replica.logEndOffset);
+    demand(
+      this.#queue.runUntil(() => open() === undefined, LIMIT_MS),
+      "a restored transaction stays open",
+      () => `${open()!.topic}-${open()!.key.partition}: ${JSON.stringify(open()!.replica.activeProducers())}`,
     );
   }
 

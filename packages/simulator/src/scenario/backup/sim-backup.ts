@@ -22,6 +22,7 @@ export class SimBackup {
   readonly #replicas: Invariants["replicas"];
   /** By the key that publishes the point. */
   readonly #cuts = new Map<string, CutTime>();
+  #isPeerRequest = false;
 
   constructor(knobs: BackupKnobs, queue: EventQueue, streams: RandomStreams, replicas: Invariants["replicas"]) {
     this.#replicas = replicas;
@@ -38,7 +39,7 @@ export class SimBackup {
 
   readonly createService = (host: BackupHost): Backup => {
     const { ageMsMax, retentionMs, spanBytes, fanOut } = this.#knobs;
-    return new Backup(this.#watched(host), {
+    const service = new Backup(this.#watched(host), {
       ...{ store: this.store.client(host.ports.timers), ageMsMax, retentionMs, spanBytes, fanOut },
       ...{ objectBytes: 4 * spanBytes, uploadMsMin: 300, requestTimeoutMs: REQUEST_TIMEOUT_MS, rebaseSlackBytes: 500 },
       ...{ thinningAfterMs: 2000, thinnedStepMs: 1000, sweepObjectsMax: 150, cacheBytes: 30_000 + 4 * spanBytes },
@@ -46,6 +47,13 @@ export class SimBackup {
         throw error;
       },
     });
+    const handlePeer = service.handlePeer.bind(service);
+    service.handlePeer = (request, respond) => {
+      this.#isPeerRequest = true;
+      handlePeer(request, respond);
+      this.#isPeerRequest = false;
+    };
+    return service;
   };
 
   #textOfPoint(head: string): string {
@@ -62,13 +70,12 @@ export class SimBackup {
     };
     // The invariants learn the high watermarks at the end of the current event.
     const end = (bounds = cut?.bounds) => this.#queue.after(0, () => bounds?.close());
-    const isSingle = () => host.image().nodes.size === 1;
     return {
       ...host,
-      // A single node asks no other.
+      // A controller may be the only node that pauses.
       pauseCommits: (isPaused) => {
-        if (isPaused && isSingle()) begin();
-        if (!isPaused && isSingle()) end();
+        if (!isPaused) end();
+        else if (!this.#isPeerRequest) begin();
         host.pauseCommits(isPaused);
       },
       ask: (node, request, timeoutMs, done) => {
