@@ -378,3 +378,35 @@ test("the plan warns if an earlier point brings back a deleted user", async () =
   await backUp();
   expect(await plan(at)).toContain("revocation");
 });
+
+test("a former leader does not serve an aborted transaction from the point that it has cached", async () => {
+  await kafka.close();
+  // A periodic retention check would load the latest point.
+  const configs = { "remote.storage.url": `${url}2` };
+  kafka = (await built.startCluster({ nodes: 2, memory: true, configs, logger })) as never;
+  const tiered = { "remote.storage.enable": true, "local.retention.ms": 1, "segment.ms": 1 };
+  await kafka.createTopic({ name: "clicks", replicationFactor: 2, configs: tiered, records: ["old"] });
+  const lead = (replicas: string) => chronik(`partitions move clicks 0 --to ${replicas} --yes`);
+  const read = async () => (await chronik("consume clicks --isolation-level read_committed")).output;
+  const move = async () => {
+    moved.clear();
+    await backUp();
+    await kafka.advanceTime(10);
+    await eventually("clicks to be moved", async () => moved.has("clicks"));
+  };
+  const client = new Kafka({ brokers: kafka.brokers, logLevel: logLevel.NOTHING });
+  const producer = client.producer({ transactionalId: "t", idempotent: true, maxInFlightRequests: 1 });
+  await producer.connect();
+  const transaction = await producer.transaction();
+  await transaction.send({ topic: "clicks", messages: [{ value: "aborted" }] });
+  await lead("1,2");
+  await move();
+  expect(await read()).toMatch(/^old$/m);
+  await lead("2,1");
+  await transaction.abort();
+  await producer.disconnect();
+  await kafka.produce("clicks", ["new"]);
+  await move();
+  await lead("1,2");
+  expect(await read()).toBe("old\nnew\n");
+});

@@ -101,7 +101,7 @@ function summarize(plan: RestorePlan, dataDir: string) {
       (config) => `${config} was changed at runtime for a node, and is not restored; put its current value in the file`,
     ),
     ...(plan.hasOutdatedAccess
-      ? ["users, tokens, ACLs or quotas have changed since; repeat any revocation before clients can connect"]
+      ? ["users, tokens, ACLs or quotas may be outdated; repeat any later revocation before clients can connect"]
       : []),
     ...unfinished.map((topic) => `topic ${topic} was itself being restored, and is left out`),
     ...expiryWarnings(plan, nodeClock.nowMs()).map(
