@@ -391,8 +391,7 @@ test("a former leader does not serve an aborted transaction from the point that 
   const move = async () => {
     moved.clear();
     await backUp();
-    await kafka.advanceTime(10);
-    await eventually("clicks to be moved", async () => moved.has("clicks"));
+    await eventually("clicks to be moved", () => kafka.advanceTime(10).then(() => moved.has("clicks")));
   };
   const client = new Kafka({ brokers: kafka.brokers, logLevel: logLevel.NOTHING });
   const producer = client.producer({ transactionalId: "t", idempotent: true, maxInFlightRequests: 1 });
