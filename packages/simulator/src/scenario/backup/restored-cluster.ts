@@ -96,7 +96,7 @@ export class RestoredCluster {
     machine.start();
     this.#until("a restored node does not start", () => this.#cluster.readyNodes.length === 1);
     const replicas = () => this.#cluster.inspect(1)!.replicas.all();
-    const open = () => replicas().find(({ lastStableOffset, replica }) => lastStableOffset < replica.logEndOffset);
+    const open = () => replicas().find(({ lastStableOffset, replica }) => lastStableOffset !== replica.logEndOffset);
     demand(
       this.#queue.runUntil(() => open() === undefined, LIMIT_MS),
       "a restored transaction stays open",

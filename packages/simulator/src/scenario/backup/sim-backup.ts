@@ -64,12 +64,14 @@ export class SimBackup {
 
   /** A cut is taken after the controller has asked the last node to pause, and before it proposes the point. */
   #watched(host: BackupHost): BackupHost {
-    let cut: { readonly fromMs: number; readonly bounds: CutBounds } | undefined;
+    let fromMs = 0;
+    let bounds: CutBounds | undefined;
     const begin = () => {
-      cut = { fromMs: this.#queue.nowMs, bounds: new CutBounds(this.#replicas, host.image()) };
+      fromMs = this.#queue.nowMs;
+      bounds = new CutBounds(this.#replicas, host.image());
     };
     // The invariants learn the high watermarks at the end of the current event.
-    const end = (bounds = cut?.bounds) => this.#queue.after(0, () => bounds?.close());
+    const end = (current = bounds) => this.#queue.after(0, () => current?.close());
     return {
       ...host,
       // A controller may be the only node that pauses.
@@ -86,9 +88,9 @@ export class SimBackup {
       },
       propose: (command, limits, done) => {
         if (command.kind === "recordBackup") {
-          this.#cuts.set(command.head, { fromMs: cut?.fromMs ?? 0, untilMs: this.#queue.nowMs });
-          cut?.bounds.check(this.#textOfPoint(command.head), host.image());
-          cut = undefined;
+          this.#cuts.set(command.head, { fromMs, untilMs: this.#queue.nowMs });
+          bounds?.check(this.#textOfPoint(command.head), host.image());
+          bounds = undefined;
         }
         host.propose(command, limits, done);
       },
