@@ -1,5 +1,6 @@
 import { ALL_NODES, encodeBackupImage, type MetadataImage } from "@chronik/broker/internal";
 import { crc32c } from "@chronik/crc32c";
+import { sameBytes } from "@chronik/wal/internal";
 import { dataKey, type Extent, objectName } from "../bucket/bucket.ts";
 import { listPoints, type PointName, pointKey, publishPoint } from "../bucket/catalog.ts";
 import { Point, type PointHeader, readListing, writeListing } from "../bucket/point.ts";
@@ -166,7 +167,7 @@ export class Rounds {
       this.#stored = { object: metadata.object, bytes: stored };
     }
     const stored = this.#stored.bytes;
-    return stored === bytes || stored.every((byte, at) => byte === bytes[at]);
+    return stored === bytes || sameBytes(stored, bytes);
   }
 
   *#writeMetadata(round: number, image: MetadataImage): Task<Extent> {

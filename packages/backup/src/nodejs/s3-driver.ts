@@ -17,9 +17,9 @@ const HTTP_PARTIAL_CONTENT = 206;
 /** How servers reject a header that they do not know. */
 const HTTP_UNSUPPORTED = [400, 403, 501];
 const HTTP_RANGE_NOT_SATISFIABLE = 416;
-/** Far more than an error or a page of a listing needs. */
+/** Maximum size of an error response, or of a page of a listing. */
 const DOCUMENT_BYTES_MAX = 8 * 1024 * 1024;
-/** The SDK retries only until a response begins. */
+/** Maximum attempts at a download whose connection breaks during the body, which the SDK does not retry. */
 const DOWNLOAD_TRIES_MAX = 3;
 /** How servers reject expired and revoked credentials. */
 const HTTP_UNAUTHORIZED = [400, 401, 403];

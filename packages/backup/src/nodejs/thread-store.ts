@@ -43,7 +43,10 @@ export class ThreadStore implements ObjectStore {
     return this.#send({ operation: "get", key, argument: range }, done);
   }
 
-  /** A buffer that has outlived a few minor collections would need a major one, and 64 MiB of them cause one. */
+  /**
+   * Moves the memory to a new object, which the next minor garbage collection frees. Otherwise every 64 MiB of evicted
+   * blocks would cause a full collection.
+   */
   free({ buffer }: Uint8Array): void {
     structuredClone(buffer, { transfer: [buffer as ArrayBuffer] });
   }

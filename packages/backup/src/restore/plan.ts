@@ -10,6 +10,7 @@ import {
   type TopicImage,
   topicNamed,
 } from "@chronik/broker/internal";
+import { sameBytes } from "@chronik/wal/internal";
 import type { Bucket } from "../bucket/bucket.ts";
 import { choosePoint, listPoints, type PointChoice, type PointName } from "../bucket/catalog.ts";
 import { type Chain, dataBytesOf } from "../bucket/chain.ts";
@@ -73,8 +74,7 @@ export function* planRestore(bucket: Bucket, choice: RestoreChoice): Task<Restor
 
 function haveSameAccess(one: MetadataImage, other: MetadataImage): boolean {
   const rest = withOnly(other, []);
-  const [first, second] = [one, other].map(({ access }) => encodeBackupImage({ ...rest, access }));
-  return first!.length === second!.length && first!.every((byte, at) => byte === second![at]);
+  return sameBytes(encodeBackupImage({ ...rest, access: one.access }), encodeBackupImage(rest));
 }
 
 function findPoint(points: readonly PointName[], object: string): PointName {

@@ -65,7 +65,7 @@ export class BlockCache {
     return entry.result;
   }
 
-  /** Throws if the block cannot be loaded. The caller must use it before it waits or releases it. */
+  /** Throws if the block cannot be loaded. The block may be evicted once the caller yields or calls {@link release}. */
   *load(span: Span): Task<Block> {
     // Another waiter may release the block, and thereby evict it, before this one is woken.
     for (let tries = 0; tries < LOAD_TRIES_MAX; tries++) {

@@ -88,7 +88,7 @@ export class Block {
     }
   }
 
-  /** A view would become invalid when the block is evicted. */
+  /** Copies a range of batches, because eviction frees the memory of the block. */
   #copy(first: number, last: number): Uint8Array {
     return new Uint8Array(this.#bytes!.subarray(this.#startOf(first), this.#startOf(last + 1)));
   }

@@ -122,7 +122,7 @@ function summarize(plan: RestorePlan, dataDir: string) {
   };
 }
 
-/** A complete point is passed over only by a restore that resumes. */
+/** A newer complete point exists only if the restore resumes, because it then keeps its original point. */
 function newerPointWarning({ timeMs, isComplete }: PointName): string {
   return isComplete
     ? `the restore point of ${timeText(timeMs)} is newer; to select it, remove the directory and start again`
