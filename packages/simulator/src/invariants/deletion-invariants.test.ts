@@ -51,6 +51,17 @@ describe("deletions are allowed", () => {
     deleteBefore(leader, 2);
   });
 
+  test("by a tiered start that a follower applies first, which is checked when the leader applies it", () => {
+    [leader.tieredStartOffset, follower.tieredStartOffset] = [0, 0];
+    deleteBefore(leader, 3);
+    deleteBefore(follower, 3);
+    follower.tieredStartOffset = 2;
+    check();
+    expect(invariants.startOffset(KEY)).toBe(2);
+    leader.tieredStartOffset = 2;
+    expect(check).toThrow("retained records are deleted");
+  });
+
   test("on a client's request, if the next leader knows about them", () => {
     invariants.requested(KEY, 3);
     deleteBefore(leader, 3);
@@ -93,6 +104,11 @@ describe("a violation is reported if", () => {
 
   test("a follower deletes records that its leader still has", () => {
     wallMs = 2000;
+    expect(() => deleteBefore(follower, 1)).toThrow("a follower deletes records before its leader");
+  });
+
+  test("a follower tiers records that its leader still has", () => {
+    [leader.tieredStartOffset, follower.tieredStartOffset] = [0, 0];
     expect(() => deleteBefore(follower, 1)).toThrow("a follower deletes records before its leader");
   });
 

@@ -7,6 +7,10 @@ import { demand } from "./violation.ts";
 interface Deletions {
   /** Highest log start offset that a deletion has produced on any replica. */
   startOffset: number;
+  /** Highest start offset that was compared with the retention. Followers may apply a tiered start before the leader. */
+  checkedOffset: number;
+  /** Highest offset below which a leader has removed records from its log, by deletion or by tiering. */
+  removedOffset: number;
   /** Highest offset that a client has requested, or that the metadata of a tiered partition has rightly reached. */
   allowedOffset: number;
   /** Highest offset whose deletion was acknowledged to a client. */
@@ -20,6 +24,7 @@ interface Deletions {
 type Retention = ObservedReplica["config"]["retention"];
 
 interface Observation {
+  readonly removedOffset: number;
   readonly deletedOffset: number;
   readonly leadingEpoch: number | undefined;
   readonly retention: Retention;
@@ -82,11 +87,12 @@ export class DeletionInvariants {
     for (const replica of replicas) {
       const { tieredStartOffset = Number.POSITIVE_INFINITY } = replica.image;
       // The records of a tiered partition that leave its logs are not deleted.
-      const deletedOffset = Math.min(this.#shadowOf(replica.replica.log)?.deletedOffset ?? 0, tieredStartOffset);
+      const removedOffset = this.#shadowOf(replica.replica.log)?.deletedOffset ?? 0;
+      const deletedOffset = Math.min(removedOffset, tieredStartOffset);
       const before = this.#seen.get(replica);
       const { leadingEpoch } = replica;
       const { retention } = replica.config;
-      const isSame = before?.deletedOffset === deletedOffset && before.leadingEpoch === leadingEpoch;
+      const isSame = before?.removedOffset === removedOffset && before.leadingEpoch === leadingEpoch;
       if (isSame && before.retention === retention && before.tieredStartOffset === tieredStartOffset) continue;
       const partition = this.#partition(keyOf(replica.key));
       if (replica.config.localRetention !== undefined && before !== undefined && before.retention !== retention) {
@@ -103,6 +109,22 @@ export class DeletionInvariants {
         partition.allowedOffset = tieredStartOffset;
       }
       if (before !== undefined && deletedOffset > before.deletedOffset) {
+        demand(
+          deletedOffset <= replica.highWatermark,
+          "uncommitted records are deleted",
+          () => `${nameOf(node, replica)} starts at ${deletedOffset}, and ${replica.highWatermark} are committed`,
+        );
+      }
+      if (before !== undefined && removedOffset > Math.max(before.removedOffset, partition.removedOffset)) {
+        // A node that stops applies a postponed deletion and resigns in one step.
+        demand(
+          (leadingEpoch ?? before.leadingEpoch) !== undefined,
+          "a follower deletes records before its leader",
+          () => `${nameOf(node, replica)}: ${removedOffset}`,
+        );
+        partition.removedOffset = removedOffset;
+      }
+      if (before !== undefined && deletedOffset > before.deletedOffset) {
         this.#deleted(node, replica, { partition, deletedOffset, wallMs: wallMs() });
       }
       if (leadingEpoch !== undefined && leadingEpoch !== before?.leadingEpoch) {
@@ -117,32 +139,24 @@ export class DeletionInvariants {
             `${nameOf(node, replica)} leads with start offset ${logStartOffset}, expected ${partition.promisedOffset}`,
         );
       }
-      this.#seen.set(replica, { deletedOffset, leadingEpoch, retention, tieredStartOffset });
+      this.#seen.set(replica, { removedOffset, deletedOffset, leadingEpoch, retention, tieredStartOffset });
     }
   }
 
   #deleted(node: number, replica: ObservedReplica, deletion: Deletion): void {
     const { partition, deletedOffset } = deletion;
-    const { highWatermark, leadingEpoch } = replica;
-    demand(
-      deletedOffset <= highWatermark,
-      "uncommitted records are deleted",
-      () => `${nameOf(node, replica)} starts at ${deletedOffset}, and ${highWatermark} are committed`,
-    );
-    if (deletedOffset <= partition.startOffset) return;
-    demand(
-      leadingEpoch !== undefined,
-      "a follower deletes records before its leader",
-      () => `${nameOf(node, replica)}: ${deletedOffset}`,
-    );
+    partition.startOffset = Math.max(partition.startOffset, deletedOffset);
+    // A tiered start is checked when a leader applies it, because the leader's clock and log have decided it.
+    const awaitsLeader = replica.leadingEpoch === undefined && replica.image.tieredStartOffset !== undefined;
+    if (deletedOffset <= partition.checkedOffset || awaitsLeader) return;
     this.#requireExpired(node, replica, [replica.config.retention], deletion);
-    partition.startOffset = deletedOffset;
+    partition.checkedOffset = deletedOffset;
   }
 
   #requireExpired(node: number, replica: ObservedReplica, retentions: readonly Retention[], deletion: Deletion): void {
     const { partition, deletedOffset, wallMs } = deletion;
     const { topic } = replica;
-    const keptFrom = Math.max(partition.startOffset, partition.allowedOffset);
+    const keptFrom = Math.max(partition.checkedOffset, partition.allowedOffset);
     const range = { from: keptFrom, to: deletedOffset, wallMs };
     const reasons = retentions.map((retention) => this.#keptBatch(replica, retention, range));
     const wrong = deletedOffset <= keptFrom || reasons.includes(null) ? null : reasons[0]!;
@@ -184,7 +198,8 @@ export class DeletionInvariants {
   #partition(key: string): Deletions {
     let partition = this.#partitions.get(key);
     if (partition === undefined) {
-      partition = { startOffset: 0, allowedOffset: 0, promisedOffset: 0, leaderEpoch: -1, formerRetentions: [] };
+      const offsets = { startOffset: 0, checkedOffset: 0, removedOffset: 0, allowedOffset: 0, promisedOffset: 0 };
+      partition = { ...offsets, leaderEpoch: -1, formerRetentions: [] };
       this.#partitions.set(key, partition);
     }
     return partition;

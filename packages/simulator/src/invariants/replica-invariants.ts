@@ -257,10 +257,8 @@ export class ReplicaInvariants {
       "a replica with a failed log leads",
       () => `${at()}, epoch ${leadingEpoch}: ${replica.replica.log.fault?.message}`,
     );
-    // A follower that has tiered the records that an unclean election discards cannot truncate them, so it starts over.
-    const isReset = leadingEpoch === undefined && logEndOffset === replica.replica.log.logStartOffset;
     demand(
-      highWatermark >= watched.highWatermark || (isReset && this.isDiscarded(replica.key, watched.highWatermark - 1)),
+      highWatermark >= watched.highWatermark || hasStartedOver(node, replica, watched),
       "the high watermark decreases",
       () => `${at()}, from ${watched.highWatermark} to ${highWatermark}`,
     );
@@ -403,6 +401,7 @@ export class ReplicaInvariants {
       node,
       key: keyOf(replica.key),
       shadow,
+      firstStartOffset: log.logStartOffset,
       highWatermark: 0,
       logEndOffset: -1,
       durableEndOffset: -1,
@@ -452,4 +451,16 @@ export class ReplicaInvariants {
     }
     return partition;
   }
+}
+
+/**
+ * After an unclean election, a follower outside the ISR and the ELR empties its log if it has nothing to compare with
+ * the leader's. Its high watermark, which until then was only the start of that log, follows.
+ */
+function hasStartedOver(node: number, { image, leadingEpoch, replica }: ObservedReplica, watched: Watched): boolean {
+  const isMember = leadingEpoch !== undefined || image.isr.includes(node) || image.elr?.includes(node) === true;
+  const isEmpty = replica.logEndOffset === replica.log.logStartOffset;
+  return (
+    image.unclean?.last !== undefined && !isMember && isEmpty && watched.highWatermark === watched.firstStartOffset
+  );
 }

@@ -9,6 +9,8 @@ export interface Watched {
   readonly node: number;
   readonly key: string;
   readonly shadow: LogShadow;
+  /** The log start offset at the first observation. */
+  readonly firstStartOffset: number;
   highWatermark: number;
   logEndOffset: number;
   durableEndOffset: number;

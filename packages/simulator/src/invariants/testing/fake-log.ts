@@ -95,12 +95,14 @@ export class FakeReplica implements ObservedReplica {
   partitionEpoch = 1;
   leaderEpoch = 1;
   unclean: NonNullable<ObservedPartition["unclean"]> = { requested: false, last: null };
+  tieredStartOffset: number | undefined = undefined;
   producers: { readonly bytes: Uint8Array } | null = null;
 
   get image() {
     const replicas = [1, 2, 3];
     const { isr, failed, elr, partitionEpoch, leaderEpoch, unclean } = this;
-    return { partition: 0, replicas, isr, leader: 1, leaderEpoch, partitionEpoch, failed, elr, unclean };
+    const tiered = this.tieredStartOffset !== undefined && { tieredStartOffset: this.tieredStartOffset };
+    return { partition: 0, replicas, isr, leader: 1, leaderEpoch, partitionEpoch, failed, elr, unclean, ...tiered };
   }
 
   get replica() {
