@@ -21,6 +21,13 @@ export function* readPage(bucket: Bucket, page: Span): Task<Span[]> {
   return spansThrough(page, decodePage(yield* bucket.read(page)));
 }
 
+/** Returns the end of the last whole batch of a span, which may have been clipped within a batch. */
+export function* lastBatchEnd(bucket: Bucket, span: Span): Task<number> {
+  if (span.isPage) return yield* lastBatchEnd(bucket, (yield* readPage(bucket, span)).at(-1)!);
+  const ends = batchesOf(span, yield* bucket.read(span)).map(({ header }) => endOffsetOf(header));
+  return ends.findLast((endOffset) => endOffset <= span.endOffset) ?? span.baseOffset;
+}
+
 /** Reads a chain from an offset to its end, a span at a time. */
 export class ChainReader {
   readonly #bucket: Bucket;
@@ -68,13 +75,18 @@ export class ChainReader {
   }
 }
 
-/** Returns the batches within a span's offsets. The empty batches that compaction leaves are cut to fit. */
+/**
+ * Returns the batches within a span's offsets. The empty batches that compaction leaves are cut to fit. One may also
+ * overlap the batches before it, if the log was compacted while the span was read from it.
+ */
 function batchesOf(span: Span, bytes: Uint8Array): Batch[] {
   const batches: Batch[] = [];
+  let nextOffset = span.baseOffset;
   for (const { header, position } of readBatches(bytes)) {
-    const baseOffset = Math.max(header.baseOffset, span.baseOffset);
+    const baseOffset = Math.max(header.baseOffset, nextOffset);
     const endOffset = Math.min(endOffsetOf(header), span.endOffset);
     if (baseOffset >= endOffset) continue;
+    nextOffset = endOffset;
     const isCut = endOffset - baseOffset <= header.lastOffsetDelta;
     if (isCut && header.recordsCount === 0 && header.producerId === NO_PRODUCER_ID) {
       batches.push(filler(baseOffset, endOffset, header.partitionLeaderEpoch, hasRemovedTombstones(header)));

@@ -1,0 +1,36 @@
+import { encodeBatch } from "@chronik/kafka-protocol";
+import { nodeTimers } from "@chronik/wal/node";
+import { expect, it } from "vitest";
+import { Scope, type Task, wait } from "../task.ts";
+import type { Bucket } from "./bucket.ts";
+import { emptyChain, type Span } from "./chain.ts";
+import { ChainReader, endOffsetOf, filler, lastBatchEnd } from "./chain-reader.ts";
+
+const run = <Value>(task: Task<Value>) => new Promise<Value | Error>((done) => new Scope(nodeTimers).run(task, done));
+const records = (baseOffset: number, count: number) =>
+  encodeBatch({ baseOffset, records: Array.from({ length: count }, () => ({ key: null, value: null, timestamp: 0 })) });
+
+function stored(endOffset: number, ...batches: Uint8Array[]) {
+  const bucket = { read: () => wait<Uint8Array>((done) => done(Buffer.concat(batches))) } as unknown as Bucket;
+  return { bucket, span: { object: "1-a", size: 1, baseOffset: 0, endOffset, isPage: false } as Span };
+}
+
+it("cuts an empty batch that overlaps the records read before a compaction", async () => {
+  const { bucket, span } = stored(6, records(0, 2), filler(0, 6, 1).bytes);
+  const next = await run(new ChainReader(bucket, { ...emptyChain(0), endOffset: 6, spans: [span] }).next());
+  if (next instanceof Error) throw next;
+  expect(next!.batches.map(({ header }) => [header.baseOffset, endOffsetOf(header), header.recordsCount])).toEqual([
+    [0, 2, 2],
+    [2, 6, 0],
+  ]);
+});
+
+it.each([
+  [1, 0],
+  [2, 2],
+  [4, 2],
+  [5, 5],
+])("finds that a span clipped at %i has whole batches up to %i", async (endOffset, expected) => {
+  const { bucket, span } = stored(endOffset, records(0, 2), records(2, 3));
+  expect(await run(lastBatchEnd(bucket, span))).toBe(expected);
+});
