@@ -53,6 +53,7 @@ export { type TruncatedTransaction, TruncatedTransactions } from "./inspect/trun
 export { SAFE_VOTER_COUNT } from "./metadata/cluster-size.ts";
 export { FEATURE_LEVEL, LEVELS } from "./metadata/feature-level.ts";
 export { ALL_NODES, type MetadataImage, NO_LEADER, type TopicImage, topicNamed } from "./metadata/image.ts";
+export { firstLostOffset } from "./metadata/index.ts";
 export {
   isCoordinatorTopic,
   isProtectedByDefault,

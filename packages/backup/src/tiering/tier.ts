@@ -11,7 +11,7 @@ import { chainKey, type Point } from "../bucket/point.ts";
 import { BackupError, hasCode } from "../error.ts";
 import type { BackupNode } from "../node.ts";
 import { attempt, type Scope, sleep, type Task } from "../task.ts";
-import { agrees, gapText } from "../upload/cut-log.ts";
+import { agrees, gapText, predatesLoss, survivingEnd } from "../upload/cut-log.ts";
 import { Block } from "./block.ts";
 import { BlockCache, RETRY_MS } from "./block-cache.ts";
 import { TierFailures } from "./tier-failures.ts";
@@ -71,7 +71,7 @@ export class Tier implements RemoteTier<Partition> {
     this.#failures.endOutage(partition);
     const { logStartOffset } = partition.replica;
     // Only the log or a later point knows the outcome of later transactions, and whether later records were lost.
-    const endOffset = Math.min(found.span.endOffset, logStartOffset, stableOffsetOf(chain as Chain));
+    const endOffset = Math.min(found.span.endOffset, logStartOffset, readableEnd(partition, chain as Chain));
     const span = { ...found.span, endOffset };
     const firstOffset = block.skipEmpty(span, offset);
     if (firstOffset === logStartOffset && logStartOffset < partition.lastStableOffset) return ONLY_EMPTY;
@@ -91,9 +91,9 @@ export class Tier implements RemoteTier<Partition> {
 
   uploadedEndOffset(partition: Partition, done: (offset: number | Error) => void): void {
     this.#run(partition, this.#chainOf(partition), (chain) => {
-      if (chain instanceof Error) done(chain);
-      else
-        done(agrees(partition, chain) ? chain.endOffset : Math.min(chain.endOffset, partition.replica.logStartOffset));
+      if (chain instanceof Error) return done(chain);
+      const endOffset = survivingEnd(partition, chain);
+      done(agrees(partition, chain) ? endOffset : Math.min(endOffset, partition.replica.logStartOffset));
     });
   }
 
@@ -133,13 +133,14 @@ export class Tier implements RemoteTier<Partition> {
   #loadedChain(partition: Partition, offset: number): Chain | Error | null {
     const isCurrent = this.#loaded?.object === this.#node.head?.object;
     const chain = this.#loaded?.point.chain(chainKey(partition.key)) ?? emptyChain(0);
-    const lossEpoch = partition.image.unclean?.last?.leaderEpoch ?? -1;
-    const hasOffset = chain.startOffset <= offset && offset < stableOffsetOf(chain) && !chain.isCompacted;
+    const isOutdated = predatesLoss(partition, chain);
+    const hasOffset = chain.startOffset <= offset && offset < readableEnd(partition, chain) && !chain.isCompacted;
     if (!isCurrent) this.#loadHead(partition);
-    if (hasOffset && (isCurrent || chain.leaderEpoch >= lossEpoch)) return chain;
+    if (hasOffset && (isCurrent || !isOutdated)) return chain;
     if (!isCurrent) return null;
-    if (partition.leadingEpoch !== undefined) return gap(partition, chain, offset);
-    // A follower may have deleted its records before it has applied the commit of the point that has them.
+    if (partition.leadingEpoch !== undefined && !isOutdated) return gap(partition, chain, offset);
+    // A follower may have deleted its records before it has applied the commit of the point that has them. The gap that
+    // a loss has left is closed by the next point.
     this.#retryLater(partition);
     return null;
   }
@@ -206,7 +207,7 @@ export class Tier implements RemoteTier<Partition> {
     const chain = yield* this.#chainOf(partition);
     const fromOffset = Math.max(search.fromOffset, partition.startOffset);
     if (fromOffset >= search.endOffset) return null;
-    const lacking = fromOffset < chain.startOffset ? fromOffset : chain.endOffset;
+    const lacking = fromOffset < chain.startOffset ? fromOffset : survivingEnd(partition, chain);
     if (lacking < search.endOffset) throw gap(partition, chain, lacking);
     const cache = this.#cache;
     let best: { readonly timestamp: number; readonly offset: number; readonly bytes: Uint8Array } | undefined;
@@ -228,6 +229,10 @@ export class Tier implements RemoteTier<Partition> {
     yield* visit(clip(chain.spans, fromOffset, search.endOffset));
     return best?.bytes ?? null;
   }
+}
+
+function readableEnd(partition: Partition, chain: Chain): number {
+  return Math.min(stableOffsetOf(chain), survivingEnd(partition, chain));
 }
 
 function gap({ replica }: Partition, { startOffset }: Chain, offset: number): BackupError {

@@ -1,6 +1,9 @@
 import { crc32c } from "@chronik/crc32c";
+import type { Bucket } from "../bucket/bucket.ts";
 import type { Abort, Chain, Span } from "../bucket/chain.ts";
-import { dataBytesOf, encodePage, withAborts } from "../bucket/chain.ts";
+import { clip, dataBytesOf, encodePage, withAborts } from "../bucket/chain.ts";
+import { filler, lastBatchEnd } from "../bucket/chain-reader.ts";
+import { rejected } from "../error.ts";
 import type { Tuning } from "../settings.ts";
 import type { Task } from "../task.ts";
 import type { CutLog, Run } from "./cut-log.ts";
@@ -8,8 +11,13 @@ import type { Packs } from "./packs.ts";
 
 /** The group of all pages. */
 const PAGES = "pages";
+/** The offsets of a batch differ by a signed 32-bit integer. */
+const BATCH_OFFSETS_MAX = 2 ** 31 - 1;
+
+type StoredRun = Pick<Run, "chunks" | "crc" | "sizeBytes" | "endOffset" | "maxTimestamp">;
 
 export interface ChainWriterInit {
+  readonly bucket: Bucket;
   readonly packs: Packs;
   readonly tuning: Tuning;
   readonly nowMs: number;
@@ -47,7 +55,31 @@ export class ChainWriter {
     return { chain, needsBase: false };
   }
 
-  *#store(log: CutLog, run: Run, baseOffset: number, level = 0, aborts: readonly Abort[] = []): Task<Span> {
+  /**
+   * Extends a clipped chain to the start of the log with empty batches. A replica that missed a loss brings its log back
+   * when it is elected, but not the records that it had tiered. Transactions without a known outcome are left out too.
+   */
+  *bridge(log: CutLog, chain: Chain): Task<{ readonly chain: Chain; readonly firstOffset: number }> {
+    const { startOffset, seamOffset = startOffset } = chain;
+    const last = clip(chain.spans, startOffset, seamOffset).at(-1);
+    const firstOffset = last === undefined ? startOffset : yield* lastBatchEnd(this.#init.bucket, last);
+    const endOffset = log.localStartOffset;
+    // A restored log must have ascending epochs.
+    const next = endOffset < log.endOffset ? yield* log.read(endOffset, endOffset + 1, 1, []) : undefined;
+    if (next === null) throw rejected(`${log.partition.topic}-${log.partition.key.partition}: ${log.problem}`);
+    const chunks: Uint8Array[] = [];
+    for (let offset = firstOffset; offset < endOffset; offset += BATCH_OFFSETS_MAX) {
+      const end = Math.min(endOffset, offset + BATCH_OFFSETS_MAX);
+      chunks.push(new Uint8Array(filler(offset, end, next?.lastEpoch ?? log.leaderEpoch).bytes));
+    }
+    const crc = chunks.reduce((sum, chunk) => crc32c(chunk, sum), 0);
+    const sizeBytes = chunks.reduce((sum, { length }) => sum + length, 0);
+    const span = yield* this.#store(log, { chunks, crc, sizeBytes, endOffset, maxTimestamp: 0 }, firstOffset);
+    const spans = [...clip(chain.spans, startOffset, firstOffset), span];
+    return { chain: { ...chain, endOffset, spans }, firstOffset };
+  }
+
+  *#store(log: CutLog, run: StoredRun, baseOffset: number, level = 0, aborts: readonly Abort[] = []): Task<Span> {
     const { packs, tuning, nowMs } = this.#init;
     const { endOffset, sizeBytes: dataBytes } = run;
     const { retention, compaction } = log.partition.config;

@@ -1,5 +1,5 @@
 import type { Clock } from "@chronik/broker";
-import { hasRemovedTombstones, type LogPin, type Partition } from "@chronik/broker/internal";
+import { firstLostOffset, hasRemovedTombstones, type LogPin, type Partition } from "@chronik/broker/internal";
 import { crc32c, crc32cConcat } from "@chronik/crc32c";
 import { readBatches } from "@chronik/kafka-protocol";
 import { OFFSET_ATTRIBUTES } from "@chronik/kafka-protocol/internal";
@@ -85,8 +85,9 @@ export class CutLog {
     // Deletions by retention are not waited for, so a new leader may start earlier than the previous one.
     const startOffset = Math.max(this.startOffset, chain.startOffset);
     const isValid = !startsOver && chain.endOffset <= this.endOffset && agrees(this.partition, chain);
-    const endOffset = isValid ? chain.endOffset : Math.min(chain.endOffset, localStartOffset);
-    // A tiered partition whose chain ends before its log has a gap, which only an operator may accept.
+    const endOffset = isValid ? chain.endOffset : Math.min(survivingEnd(this.partition, chain), localStartOffset);
+    // A tiered partition whose chain ends before its log has a gap. Unless a loss explains it, only an operator may
+    // accept it.
     if (endOffset < startOffset) return emptyChain(this.startOffset, nowMs);
     if (isValid && startOffset === chain.startOffset) return chain;
     const spans = clip(chain.spans, startOffset, endOffset);
@@ -184,6 +185,16 @@ export function agrees({ image, replica }: Partition, { endOffset, leaderEpoch, 
   if (endOffset <= replica.logStartOffset || lastEpoch < 0) return true;
   const end = replica.endOffsetForEpoch(lastEpoch);
   return end?.epoch === lastEpoch && end.endOffset >= endOffset;
+}
+
+/** Whether the partition has lost records since a leader last confirmed the chain. */
+export function predatesLoss({ image }: Partition, { leaderEpoch }: Chain): boolean {
+  return leaderEpoch >= 0 && (image.unclean?.last?.leaderEpoch ?? -1) > leaderEpoch;
+}
+
+/** Returns the offset from which a later loss has discarded the records of a chain, or its end. */
+export function survivingEnd({ image }: Partition, { endOffset, leaderEpoch }: Chain): number {
+  return Math.min(endOffset, firstLostOffset(image, leaderEpoch));
 }
 
 export function gapText(fromOffset: number, endOffset: number): string {

@@ -6,7 +6,7 @@ import { roundIntervalMs } from "../settings.ts";
 import type { Task } from "../task.ts";
 import type { Bases } from "./bases.ts";
 import { ChainWriter } from "./chain-writer.ts";
-import { type CutLog, gapText } from "./cut-log.ts";
+import { type CutLog, gapText, predatesLoss } from "./cut-log.ts";
 import { Packs } from "./packs.ts";
 
 /** Number of partitions that a part names as incomplete. */
@@ -67,7 +67,7 @@ export class NodeUpload {
 
   /** Describes tiered records that the point lacks, or is null. */
   get tieredGap(): string | null {
-    const item = this.#items.find(({ chain, log }) => chain.endOffset < log.localStartOffset);
+    const item = this.#items.find((each) => hasGap(each) && !predatesLoss(each.log.partition, each.stored));
     if (item === undefined) return null;
     const { partition, localStartOffset } = item.log;
     return `${partition.topic}-${partition.key.partition}: ${gapText(item.chain.endOffset, localStartOffset)}`;
@@ -80,7 +80,7 @@ export class NodeUpload {
     const { clock, random } = node.host.ports;
     const newName = () => objectName(round, random.uuid());
     const packs = new Packs(bucket, settings.objectBytes, newName);
-    const writer = new ChainWriter({ packs, tuning: settings, nowMs: this.#nowMs });
+    const writer = new ChainWriter({ bucket, packs, tuning: settings, nowMs: this.#nowMs });
     const timeLimit = (ms: number) => {
       const deadlineMs = clock.monotonicMs() + ms;
       return () => clock.monotonicMs() < deadlineMs;
@@ -89,6 +89,7 @@ export class NodeUpload {
     const hasTime = timeLimit(uploadMs);
     const backlog = ({ log, chain }: Item) => log.endOffset - chain.endOffset;
     for (const item of this.#items.sort((one, other) => backlog(one) - backlog(other))) {
+      if (hasGap(item) && predatesLoss(item.log.partition, item.stored)) yield* this.#bridge(writer, item);
       // The log of a tiered partition is not compacted, and a base could not cover what precedes it.
       const isBase = item.log.startOffset < item.log.localStartOffset;
       const { chain, needsBase } = yield* writer.extend(item.log, item.chain, { isBase, mayContinue: hasTime });
@@ -110,6 +111,14 @@ export class NodeUpload {
     const hasGrown = [...grown.keys()].some((item) => backlog(item) > 0 && item.log.problem === null);
     yield* this.#writePart(part, !hasTime() || hasGrown);
     return part;
+  }
+
+  *#bridge(writer: ChainWriter, item: Item): Task {
+    const { chain, firstOffset } = yield* writer.bridge(item.log, item.chain);
+    item.chain = chain;
+    const { topic, key } = item.log.partition;
+    const fields = { topic, partition: key.partition, firstOffset, lastOffset: chain.endOffset - 1 };
+    this.#init.node.host.ports.logger.error("tiered records are lost after an unclean leader election", fields);
   }
 
   *#extendBases(writer: ChainWriter, mayContinue: () => boolean): Task<Map<Item, Chain>> {
@@ -158,6 +167,10 @@ export class NodeUpload {
     const isOld = this.#nowMs - chain.sinceMs > retentionMs;
     return dataBytesOf(chain.spans) > (isOld ? sizeBytes : 2 * sizeBytes + rebaseSlackBytes);
   }
+}
+
+function hasGap({ chain, log }: Item): boolean {
+  return chain.endOffset < log.localStartOffset;
 }
 
 function marked(chain: Chain, { partition }: CutLog): Chain {

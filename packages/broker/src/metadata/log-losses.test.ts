@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { LEVELS } from "./feature-level.ts";
 import type { PartitionImage } from "./image.ts";
-import { firstLostOffset, LOSSES_MAX, lastLossEpoch, withLoss } from "./log-losses.ts";
+import { epochLimit, firstLostOffset, LOSSES_MAX, lastLossEpoch, withLoss } from "./log-losses.ts";
 
 const INTACT: PartitionImage = { partition: 0, replicas: [1], isr: [1], leader: 1, leaderEpoch: 0, partitionEpoch: 0 };
 
@@ -35,6 +35,12 @@ test.each([
   const partition = elect(afterLosses([10]), { lastEpoch, endOffset: 30 });
   expect(firstLostOffset(partition, 2)).toBe(offset);
   expect(partition.unclean?.last).toEqual({ leaderEpoch: 4, endOffset: 30 });
+});
+
+test("an epoch's limit covers the records that have come back, until they are lost again", () => {
+  const back = withLoss({ ...afterLosses([10]), leaderEpoch: 4 }, { lastEpoch: 0, endOffset: 30 }, LEVELS.backup);
+  expect([firstLostOffset(back, 0), epochLimit(back, 0), epochLimit(back, 4)]).toEqual([10, 30, Infinity]);
+  expect(epochLimit(elect(back, { lastEpoch: 4, endOffset: 20 }), 0)).toBe(20);
 });
 
 test("a full history merges its closest losses, and rewinds no position less far", () => {

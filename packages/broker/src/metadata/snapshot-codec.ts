@@ -211,9 +211,10 @@ function writePartition(partition: PartitionImage): WirePartition {
     unproven: unproven.map(writeNodeId),
     ...(replicasWanted === undefined ? {} : { replicasWanted: uint32(replicasWanted, "replicas wanted") }),
     ...(tieredStartOffset === undefined ? {} : { tieredStartOffset: uint64(tieredStartOffset, "start offset") }),
-    losses: losses.map(({ leaderEpoch, endOffset }) => ({
+    losses: losses.map(({ leaderEpoch, endOffset, keptEndOffset }) => ({
       leaderEpoch: uint32(leaderEpoch, "leader epoch"),
       endOffset: uint64(endOffset, "end offset"),
+      ...(keptEndOffset === undefined ? {} : { keptEndOffset: uint64(keptEndOffset, "end offset") }),
     })),
   };
 }
@@ -243,8 +244,9 @@ function readPartition(message: WirePartition, partition: number): PartitionImag
   };
 }
 
-function readLoss({ leaderEpoch, endOffset }: chronik.metadata.v1.LogLoss.$Properties): LogLoss {
-  return { leaderEpoch: leaderEpoch ?? 0, endOffset: readInteger(endOffset) };
+function readLoss({ leaderEpoch, endOffset, keptEndOffset }: chronik.metadata.v1.LogLoss.$Properties): LogLoss {
+  const kept = typeof keptEndOffset === "number" && { keptEndOffset: readInteger(keptEndOffset) };
+  return { leaderEpoch: leaderEpoch ?? 0, endOffset: readInteger(endOffset), ...kept };
 }
 
 function writeUnclean({ requested, offers, last }: UncleanElections): chronik.metadata.v1.UncleanElection.$Properties {

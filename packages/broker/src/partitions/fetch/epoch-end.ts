@@ -1,4 +1,4 @@
-import { firstLostOffset } from "../../metadata/index.ts";
+import { epochLimit } from "../../metadata/index.ts";
 import type { Partition } from "../replica/partition.ts";
 
 /**
@@ -15,6 +15,6 @@ export function epochEnd(partition: Partition, epoch: number): { epoch: number; 
   // The log does not know the epochs of tiered records. But what a consumer has read can change only by a loss.
   return {
     epoch: found.epoch,
-    endOffset: Math.min(found.endOffset, Math.max(startOffset, firstLostOffset(image, epoch))),
+    endOffset: Math.min(found.endOffset, Math.max(startOffset, epochLimit(image, epoch))),
   };
 }
