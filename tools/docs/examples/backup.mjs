@@ -1,7 +1,7 @@
 // Follows the backup guide against MinIO, as two drills: a topic is deleted and restored, and a three-node cluster is
-// destroyed under transactional load and restored. The tiered topic of the other page is part of both.
+// destroyed under transactional load, restored and expanded. The tiered topic of the other page is part of both.
 import assert from "node:assert/strict";
-import { mkdirSync, rmSync } from "node:fs";
+import { mkdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { hasMinio, NO_MINIO, startMinio } from "../../minio.mjs";
@@ -101,8 +101,31 @@ async function restoreCluster({ cluster, project, follow, adapt }) {
     );
     const values = await cluster.run("chronik consume payments --isolation-level read_committed 2> /dev/null");
     checkTransactions(values.trim().split("\n"), load, destroyedMs - AGE_MS_MAX);
+    await growBack(cluster, project);
   } finally {
     await node.interrupt();
+  }
+}
+
+async function growBack(cluster, project) {
+  const [, clusterId] = /^cluster\.id=(.+)$/m.exec(
+    readFileSync(cluster.toOwn("/var/lib/chronik/meta.properties"), "utf8"),
+  );
+  const nodes = NODES.slice(1).map((node) => {
+    const identity = `--node-id ${node} --cluster-id=${clusterId} --join host1:9192 --data data${node}`;
+    const listeners = `listeners=PLAINTEXT://host${node}:9092,CONTROLLER://host${node}:9192`;
+    const environment = { ...cluster.environment, KAFKA_CHRONIK_ADMIN_PORT: cluster.port(node, 9292) };
+    return new Terminal(cluster.toOwn(`chronik start ${identity} --override ${listeners}`), project, environment);
+  });
+  try {
+    await Promise.all(nodes.map((node) => node.prints("…node is ready…", (output) => output)));
+    await until("all partitions have three in-sync replicas", async () => {
+      const lines = (await cluster.run("chronik partitions list --internal --json")).trim().split("\n");
+      return lines.every((line) => JSON.parse(line).isr.length === NODES.length);
+    });
+    await requireClicks(cluster);
+  } finally {
+    await Promise.all(nodes.map((node) => node.interrupt()));
   }
 }
 

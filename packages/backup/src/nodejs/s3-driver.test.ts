@@ -72,6 +72,20 @@ it("reads the credentials file again after the server has rejected its key", asy
   await vi.waitFor(() => driver.delete("key", null, signal), { timeout: 4000 });
 });
 
+it("gives up on a credential process that does not respond, and runs it again", async () => {
+  const driver = await driverOf((_request, response) => response.writeHead(204).end());
+  writeFileSync(file, `[test]\ncredential_process="${process.execPath}" -e "setTimeout(() => {}, 3000)"\n`);
+  vi.useFakeTimers({ toFake: ["setTimeout", "performance"] });
+  onTestFinished(() => void vi.useRealTimers());
+  vi.advanceTimersByTime(600_000);
+  const first = expect(driver.delete("key", null, signal)).rejects.toThrow("credential provider has not responded");
+  await vi.advanceTimersByTimeAsync(15_000);
+  await first;
+  vi.useRealTimers();
+  setKey("second");
+  expect(await driver.delete("key", null, signal)).toBeNull();
+});
+
 it("does not take a web page for an empty listing", async () => {
   const driver = await driverOf((_request, response) => response.end("<html><body>Sign in</body></html>"));
   await expect(driver.list("", { after: "", limit: 1 }, signal)).rejects.toThrow("not a listing");

@@ -23,7 +23,11 @@ const DOCUMENT_BYTES_MAX = 8 * 1024 * 1024;
 const DOWNLOAD_TRIES_MAX = 3;
 /** How servers reject expired and revoked credentials. */
 const HTTP_UNAUTHORIZED = [400, 401, 403];
-const CREDENTIALS_RELOAD_MS = 1000;
+/** Minimum time before credentials are loaded again. A slow provider must have time to finish. */
+const RELOAD_MS = { rejected: 1000, unresponsive: 120_000 };
+/** Less than the deadline of a request, so that the error names the cause. */
+const CREDENTIALS_MS_MAX = 15_000;
+const NO_CREDENTIALS_IN_TIME = "ECREDENTIALS";
 
 /** Uses AWS's SDK, which finds credentials in variables, files and roles, and retries transient errors. */
 export async function s3Driver(location: Extract<StoreLocation, { kind: "s3" }>): Promise<Driver> {
@@ -78,21 +82,44 @@ export async function s3Driver(location: Extract<StoreLocation, { kind: "s3" }>)
     },
   };
   /** A client keeps credentials that have no expiration time, although their file may have been replaced. */
-  const reloadCredentials = ({ $metadata }: SdkError) => {
-    const isRejected = HTTP_UNAUTHORIZED.includes($metadata?.httpStatusCode ?? 0);
-    if (!isRejected || performance.now() - createdMs < CREDENTIALS_RELOAD_MS) return;
+  const reloadCredentials = ({ $metadata, code }: SdkError) => {
+    const ageMs = performance.now() - createdMs;
+    const isRejected = HTTP_UNAUTHORIZED.includes($metadata?.httpStatusCode ?? 0) && ageMs >= RELOAD_MS.rejected;
+    if (!isRejected && !(code === NO_CREDENTIALS_IN_TIME && ageMs >= RELOAD_MS.unresponsive)) return;
     client = new S3Client({ ...config, requestHandler: client.config.requestHandler });
     createdMs = performance.now();
   };
   const explained =
-    <Arguments extends unknown[], Value>(operation: (...all: Arguments) => Promise<Value>) =>
-    (...all: Arguments) =>
-      operation(...all).catch((error: SdkError) => {
-        reloadCredentials(error);
-        throw new Error(explain(error));
-      });
+    <Argument, Value>(operation: (key: string, argument: Argument, signal: AbortSignal) => Promise<Value>) =>
+    async (key: string, argument: Argument, signal: AbortSignal) => {
+      try {
+        await loadCredentials(client);
+        return await operation(key, argument, signal);
+      } catch (error) {
+        reloadCredentials(error as SdkError);
+        throw new Error(explain(error as SdkError));
+      }
+    };
   const { put, get, list, delete: remove } = driver;
   return { put: explained(put), get: explained(get), list: explained(list), delete: explained(remove) };
+}
+
+/** The SDK would make all requests wait forever for a provider that does not respond, even those that are aborted. */
+function loadCredentials(client: S3Client): Promise<unknown> {
+  return new Promise((resolve, reject) => {
+    const giveUp = () =>
+      reject(
+        failure(
+          `the credential provider has not responded within ${CREDENTIALS_MS_MAX / 1000} s`,
+          NO_CREDENTIALS_IN_TIME,
+        ),
+      );
+    const timer = setTimeout(giveUp, CREDENTIALS_MS_MAX);
+    client.config
+      .credentials()
+      .then(resolve, reject)
+      .finally(() => clearTimeout(timer));
+  });
 }
 
 async function download(
@@ -177,8 +204,8 @@ async function readBody(body: Readable, skippedBytes: number, sizeBytes: number)
 }
 
 /** Has a code, so that {@link explain} keeps its message. */
-function failure(message: string): SdkError {
-  return Object.assign(new Error(message), { code: "EBADMSG" });
+function failure(message: string, code = "EBADMSG"): SdkError {
+  return Object.assign(new Error(message), { code });
 }
 
 type SdkError = Error & { readonly code?: string; readonly $metadata?: { readonly httpStatusCode?: number } };
