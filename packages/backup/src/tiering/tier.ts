@@ -11,7 +11,7 @@ import { chainKey, type Point } from "../bucket/point.ts";
 import { BackupError, hasCode } from "../error.ts";
 import type { BackupNode } from "../node.ts";
 import { attempt, type Scope, sleep, type Task } from "../task.ts";
-import { agrees, gapText, predatesLoss, survivingEnd } from "../upload/cut-log.ts";
+import { agrees, awaitsRepair, gapText, predatesLoss, survivingEnd } from "../upload/cut-log.ts";
 import { Block } from "./block.ts";
 import { BlockCache, RETRY_MS } from "./block-cache.ts";
 import { TierFailures } from "./tier-failures.ts";
@@ -133,12 +133,11 @@ export class Tier implements RemoteTier<Partition> {
   #loadedChain(partition: Partition, offset: number): Chain | Error | null {
     const isCurrent = this.#loaded?.object === this.#node.head?.object;
     const chain = this.#loaded?.point.chain(chainKey(partition.key)) ?? emptyChain(0);
-    const isOutdated = predatesLoss(partition, chain);
     const hasOffset = chain.startOffset <= offset && offset < readableEnd(partition, chain) && !chain.isCompacted;
     if (!isCurrent) this.#loadHead(partition);
-    if (hasOffset && (isCurrent || !isOutdated)) return chain;
+    if (hasOffset && (isCurrent || !predatesLoss(partition, chain))) return chain;
     if (!isCurrent) return null;
-    if (partition.leadingEpoch !== undefined && !isOutdated) return gap(partition, chain, offset);
+    if (partition.leadingEpoch !== undefined && !awaitsRepair(partition, chain)) return gap(partition, chain, offset);
     // A follower may have deleted its records before it has applied the commit of the point that has them. The gap that
     // a loss has left is closed by the next point.
     this.#retryLater(partition);

@@ -1,11 +1,14 @@
 import type { Partition } from "@chronik/broker/internal";
-import { type Chain, emptyChain } from "../bucket/chain.ts";
+import type { Chain } from "../bucket/chain.ts";
 import type { CutLog } from "./cut-log.ts";
 
 /** A base that has not grown for this long is given up, so that an outage of the store does not stop compaction. */
 const STALLED_MS = 600_000;
 
-/** A new chain that replaces the backup of a compacted log once it has reached a cut. It may take many rounds. */
+/**
+ * A new chain that replaces the backup of a compacted log, or of a tiered one after a loss, once it has reached a cut.
+ * It may take many rounds.
+ */
 interface Base {
   /** The round of its oldest object. */
   readonly round: number;
@@ -33,17 +36,15 @@ export class Bases {
     return this.#bases.has(partition);
   }
 
-  /** Returns what has been uploaded of the log's base, and begins one if necessary. Null if it cannot be read yet. */
-  resume(log: CutLog, round: number, nowMs: number): Chain | null {
+  /** Returns the log's base so far, or begins one with `first`. Null if the log cannot be read yet. */
+  resume(log: CutLog, first: Chain, round: number, nowMs: number): Chain | null {
     const { partition } = log;
     const { leadingSinceEpoch, replica } = partition;
     const base = this.#bases.get(partition) ?? { round, leadingSinceEpoch, chain: null, grownMs: this.#monotonicMs() };
     this.#bases.set(partition, base);
     partition.isCompactionHeld = true;
     if (replica.compacted.isRunning) return null;
-    return base.chain === null
-      ? emptyChain(log.startOffset, nowMs)
-      : log.validPart({ ...base.chain, leaderEpoch: log.leaderEpoch }, nowMs);
+    return base.chain === null ? first : log.validPart({ ...base.chain, leaderEpoch: log.leaderEpoch }, nowMs);
   }
 
   /** Call this once the objects of the chain are stored. */

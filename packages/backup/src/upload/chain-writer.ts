@@ -2,7 +2,7 @@ import { crc32c } from "@chronik/crc32c";
 import type { Bucket } from "../bucket/bucket.ts";
 import type { Abort, Chain, Span } from "../bucket/chain.ts";
 import { clip, dataBytesOf, encodePage, withAborts } from "../bucket/chain.ts";
-import { filler, lastBatchEnd } from "../bucket/chain-reader.ts";
+import { batchOf, filler, lastBatchEnd } from "../bucket/chain-reader.ts";
 import { rejected } from "../error.ts";
 import type { Tuning } from "../settings.ts";
 import type { Task } from "../task.ts";
@@ -56,27 +56,39 @@ export class ChainWriter {
   }
 
   /**
-   * Extends a clipped chain to the start of the log with empty batches. A replica that missed a loss brings its log back
-   * when it is elected, but not the records that it had tiered. Transactions without a known outcome are left out too.
+   * Joins the part of a chain that a loss has left to the log. A replica that missed an earlier loss brings its log back
+   * when it is elected, but not the records that it had tiered. Empty batches take their place.
+   *
+   * @returns `lost` has the first and the last offset of the empty batches, if there are any.
    */
-  *bridge(log: CutLog, chain: Chain): Task<{ readonly chain: Chain; readonly firstOffset: number }> {
-    const { startOffset, seamOffset = startOffset } = chain;
-    const last = clip(chain.spans, startOffset, seamOffset).at(-1);
-    const firstOffset = last === undefined ? startOffset : yield* lastBatchEnd(this.#init.bucket, last);
-    const endOffset = log.localStartOffset;
-    // A restored log must have ascending epochs.
-    const next = endOffset < log.endOffset ? yield* log.read(endOffset, endOffset + 1, 1, []) : undefined;
-    if (next === null) throw rejected(`${log.partition.topic}-${log.partition.key.partition}: ${log.problem}`);
+  *join(log: CutLog, chain: Chain): Task<{ readonly chain: Chain; readonly lost?: readonly [number, number] }> {
+    const { startOffset } = chain;
+    const { localStartOffset } = log;
+    if (startOffset >= localStartOffset) return { chain };
+    const next = localStartOffset < log.endOffset ? yield* log.read(localStartOffset, log.endOffset, 1, []) : undefined;
+    if (next === null) throw rejected(log.problem!);
+    // The log may have been trimmed within a batch.
+    const first = next && batchOf(next.chunks[0]!).header;
+    const lostEnd = first?.baseOffset ?? localStartOffset;
+    const last = clip(chain.spans, startOffset, lostEnd).at(-1);
+    const keptEnd = last === undefined ? startOffset : yield* lastBatchEnd(this.#init.bucket, last);
+    if (keptEnd === localStartOffset) return { chain };
     const chunks: Uint8Array[] = [];
-    for (let offset = firstOffset; offset < endOffset; offset += BATCH_OFFSETS_MAX) {
-      const end = Math.min(endOffset, offset + BATCH_OFFSETS_MAX);
-      chunks.push(new Uint8Array(filler(offset, end, next?.lastEpoch ?? log.leaderEpoch).bytes));
+    for (let offset = keptEnd; offset < lostEnd; offset += BATCH_OFFSETS_MAX) {
+      // A restored log must have ascending epochs.
+      const epoch = first?.partitionLeaderEpoch ?? log.leaderEpoch;
+      chunks.push(new Uint8Array(filler(offset, Math.min(lostEnd, offset + BATCH_OFFSETS_MAX), epoch).bytes));
     }
+    chunks.push(...(next?.chunks ?? []));
+    const { endOffset = lostEnd, maxTimestamp = -1, lastEpoch = -1 } = next ?? {};
     const crc = chunks.reduce((sum, chunk) => crc32c(chunk, sum), 0);
     const sizeBytes = chunks.reduce((sum, { length }) => sum + length, 0);
-    const span = yield* this.#store(log, { chunks, crc, sizeBytes, endOffset, maxTimestamp: 0 }, firstOffset);
-    const spans = [...clip(chain.spans, startOffset, firstOffset), span];
-    return { chain: { ...chain, endOffset, spans }, firstOffset };
+    const span = yield* this.#store(log, { chunks, crc, sizeBytes, endOffset, maxTimestamp }, keptEnd);
+    const spans = [...clip(chain.spans, startOffset, keptEnd), span];
+    return {
+      chain: { ...chain, endOffset, lastEpoch, spans, seamOffset: keptEnd, open: [...(next?.transactions.open ?? [])] },
+      ...(keptEnd < lostEnd && { lost: [keptEnd, lostEnd - 1] as const }),
+    };
   }
 
   *#store(log: CutLog, run: StoredRun, baseOffset: number, level = 0, aborts: readonly Abort[] = []): Task<Span> {

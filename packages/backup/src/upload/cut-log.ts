@@ -4,7 +4,7 @@ import { crc32c, crc32cConcat } from "@chronik/crc32c";
 import { readBatches } from "@chronik/kafka-protocol";
 import { OFFSET_ATTRIBUTES } from "@chronik/kafka-protocol/internal";
 import { type LoadedPart, OffsetOutOfRangeError, type ReadRange, WalError } from "@chronik/wal";
-import { type Chain, clip, emptyChain, stableOffsetOf } from "../bucket/chain.ts";
+import { type Abort, type Chain, clip, emptyChain, stableOffsetOf, withAborts } from "../bucket/chain.ts";
 import { endOffsetOf } from "../bucket/chain-reader.ts";
 import { chainKey } from "../bucket/point.ts";
 import { TransactionScan } from "../bucket/transactions.ts";
@@ -85,7 +85,10 @@ export class CutLog {
     // Deletions by retention are not waited for, so a new leader may start earlier than the previous one.
     const startOffset = Math.max(this.startOffset, chain.startOffset);
     const isValid = !startsOver && chain.endOffset <= this.endOffset && agrees(this.partition, chain);
-    const endOffset = isValid ? chain.endOffset : Math.min(survivingEnd(this.partition, chain), localStartOffset);
+    // Tiered transactions have ended. The chain lacks such an outcome only if it is outdated, or from another history.
+    const knownOffset = awaitsRepair(this.partition, chain) ? chain.endOffset : stableOffsetOf(chain);
+    const keptOffset = Math.min(survivingEnd(this.partition, chain), knownOffset, localStartOffset);
+    const endOffset = isValid ? chain.endOffset : keptOffset;
     // A tiered partition whose chain ends before its log has a gap. Unless a loss explains it, only an operator may
     // accept it.
     if (endOffset < startOffset) return emptyChain(this.startOffset, nowMs);
@@ -103,8 +106,12 @@ export class CutLog {
       );
       spans[spans.length - 1] = { ...last!, dataBytes: Math.max(0, least) };
     }
-    const seam = spans.length > 0 && { seamOffset: Math.min(endOffset, stableOffsetOf(chain)) };
-    return { ...emptyChain(endOffset, nowMs), startOffset, spans, oldestMs: chain.oldestMs, ...seam };
+    const undecided = chain.open.map(([producerId, firstOffset]): Abort => [producerId, firstOffset, endOffset]);
+    return {
+      ...{ ...emptyChain(endOffset, nowMs), startOffset, oldestMs: chain.oldestMs },
+      spans: spans.map((span) => withAborts(span, undecided)),
+      ...(spans.length > 0 && { seamOffset: endOffset }),
+    };
   }
 
   /** See {@link Chain.oldestMs}. */
@@ -190,6 +197,16 @@ export function agrees({ image, replica }: Partition, { endOffset, leaderEpoch, 
 /** Whether the partition has lost records since a leader last confirmed the chain. */
 export function predatesLoss({ image }: Partition, { leaderEpoch }: Chain): boolean {
   return leaderEpoch >= 0 && (image.unclean?.last?.leaderEpoch ?? -1) > leaderEpoch;
+}
+
+/**
+ * Whether a tiered partition has had a loss since the chain, which explains any gap between the chain and the log.
+ * Nothing is tiered between a loss and the next chain.
+ */
+export function awaitsRepair(partition: Partition, chain: Chain): boolean {
+  const { image, replica } = partition;
+  if (image.tieredStartOffset === undefined || !predatesLoss(partition, chain)) return false;
+  return replica.logStartOffset <= image.unclean!.last!.endOffset;
 }
 
 /** Returns the offset from which a later loss has discarded the records of a chain, or its end. */

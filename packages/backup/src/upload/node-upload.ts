@@ -1,12 +1,13 @@
 import { objectName } from "../bucket/bucket.ts";
 import { type Chain, dataBytesOf, emptyChain, encodeChain } from "../bucket/chain.ts";
 import { type Point, writeListing } from "../bucket/point.ts";
+import { BackupError, hasCode } from "../error.ts";
 import type { BackupNode } from "../node.ts";
 import { roundIntervalMs } from "../settings.ts";
-import type { Task } from "../task.ts";
+import { attempt, type Task } from "../task.ts";
 import type { Bases } from "./bases.ts";
 import { ChainWriter } from "./chain-writer.ts";
-import { type CutLog, gapText, predatesLoss } from "./cut-log.ts";
+import { awaitsRepair, type CutLog, gapText } from "./cut-log.ts";
 import { Packs } from "./packs.ts";
 
 /** Number of partitions that a part names as incomplete. */
@@ -36,6 +37,11 @@ interface Item {
   readonly stored: Chain;
   chain: Chain;
   wantsBase: boolean;
+  /**
+   * Whether the stored chain predates a loss, but stays until a base replaces it. A replica that leads next may have
+   * tiered more than this one, and then needs the records that this one would upload again.
+   */
+  isKept: boolean;
   readonly oldestMs: number | undefined;
 }
 
@@ -53,10 +59,11 @@ export class NodeUpload {
     for (const log of logs) {
       const stored = init.point?.chain(log.key) ?? emptyChain(0);
       const chain = marked(log.validPart(stored, this.#nowMs, init.full), log);
-      const wantsBase = init.bases.has(log.partition) || this.#hasOutgrown(chain, log);
+      const isKept = awaitsRepair(log.partition, stored);
+      const wantsBase = isKept || init.bases.has(log.partition) || this.#hasOutgrown(chain, log);
       if (!wantsBase) log.pinFrom(chain.endOffset);
       if (wantsBase || chain !== stored || chain.endOffset < log.endOffset) {
-        this.#items.push({ log, stored, chain, wantsBase, oldestMs: log.oldestMs(chain) });
+        this.#items.push({ log, stored, chain, wantsBase, isKept, oldestMs: log.oldestMs(chain) });
       } else log.release();
     }
   }
@@ -67,7 +74,7 @@ export class NodeUpload {
 
   /** Describes tiered records that the point lacks, or is null. */
   get tieredGap(): string | null {
-    const item = this.#items.find((each) => hasGap(each) && !predatesLoss(each.log.partition, each.stored));
+    const item = this.#items.find(({ chain, log, isKept }) => !isKept && chain.endOffset < log.localStartOffset);
     if (item === undefined) return null;
     const { partition, localStartOffset } = item.log;
     return `${partition.topic}-${partition.key.partition}: ${gapText(item.chain.endOffset, localStartOffset)}`;
@@ -89,7 +96,7 @@ export class NodeUpload {
     const hasTime = timeLimit(uploadMs);
     const backlog = ({ log, chain }: Item) => log.endOffset - chain.endOffset;
     for (const item of this.#items.sort((one, other) => backlog(one) - backlog(other))) {
-      if (hasGap(item) && predatesLoss(item.log.partition, item.stored)) yield* this.#bridge(writer, item);
+      if (item.isKept) continue;
       // The log of a tiered partition is not compacted, and a base could not cover what precedes it.
       const isBase = item.log.startOffset < item.log.localStartOffset;
       const { chain, needsBase } = yield* writer.extend(item.log, item.chain, { isBase, mayContinue: hasTime });
@@ -104,6 +111,7 @@ export class NodeUpload {
       if (base.endOffset < item.log.endOffset) bases.save(item.log.partition, base);
       else {
         item.chain = base;
+        item.isKept = false;
         bases.drop(item.log.partition);
       }
     }
@@ -113,12 +121,20 @@ export class NodeUpload {
     return part;
   }
 
-  *#bridge(writer: ChainWriter, item: Item): Task {
-    const { chain, firstOffset } = yield* writer.bridge(item.log, item.chain);
-    item.chain = chain;
-    const { topic, key } = item.log.partition;
-    const fields = { topic, partition: key.partition, firstOffset, lastOffset: chain.endOffset - 1 };
-    this.#init.node.host.ports.logger.error("tiered records are lost after an unclean leader election", fields);
+  /** Returns null if the log or its tiered records cannot be read, which must not stop the other partitions. */
+  *#join(writer: ChainWriter, log: CutLog, from: Chain): Task<Chain | null> {
+    const joined = yield* attempt(writer.join(log, from));
+    if (hasCode(joined, "STORE_FAILED")) throw joined;
+    if (joined instanceof BackupError) {
+      log.problem = joined.message;
+      return null;
+    }
+    if (joined.lost !== undefined) {
+      const [firstOffset, lastOffset] = joined.lost;
+      const fields = { topic: log.partition.topic, partition: log.partition.key.partition, firstOffset, lastOffset };
+      this.#init.node.host.ports.logger.error("tiered records are lost after an unclean leader election", fields);
+    }
+    return joined.chain;
   }
 
   *#extendBases(writer: ChainWriter, mayContinue: () => boolean): Task<Map<Item, Chain>> {
@@ -127,7 +143,9 @@ export class NodeUpload {
     const items = this.#items.filter(({ wantsBase }) => wantsBase);
     for (const item of items.sort((one, other) => isNeeded(other) - isNeeded(one))) {
       const { log } = item;
-      const from = mayContinue() ? this.#init.bases.resume(log, this.#init.round, this.#nowMs) : null;
+      const first = item.isKept ? item.chain : emptyChain(log.startOffset, this.#nowMs);
+      let from = mayContinue() ? this.#init.bases.resume(log, first, this.#init.round, this.#nowMs) : null;
+      if (item.isKept && from === first) from = yield* this.#join(writer, log, first);
       if (from !== null) {
         log.pinFrom(from.endOffset);
         grown.set(item, (yield* writer.extend(log, from, { isBase: true, mayContinue })).chain);
@@ -141,12 +159,12 @@ export class NodeUpload {
     const lines = new Map<string, string>();
     const epochs: Record<string, number> = {};
     const gaps: string[] = [];
-    for (const { log, chain, stored, oldestMs } of this.#items) {
+    for (const { log, chain, stored, isKept, oldestMs } of this.#items) {
       const { topic, key } = log.partition;
-      if (chain.endOffset < log.endOffset && gaps.length < GAPS_MAX) {
+      if ((isKept || chain.endOffset < log.endOffset) && gaps.length < GAPS_MAX) {
         gaps.push(`${topic}-${key.partition} is not fully uploaded${log.problem === null ? "" : `: ${log.problem}`}`);
       }
-      if (chain === stored) continue;
+      if (chain === stored || isKept) continue;
       const { leaderEpoch } = log;
       const sinceMs = chain.sinceMs || this.#nowMs;
       lines.set(log.key, encodeChain({ ...marked(chain, log), leaderEpoch, sinceMs, oldestMs }));
@@ -167,10 +185,6 @@ export class NodeUpload {
     const isOld = this.#nowMs - chain.sinceMs > retentionMs;
     return dataBytesOf(chain.spans) > (isOld ? sizeBytes : 2 * sizeBytes + rebaseSlackBytes);
   }
-}
-
-function hasGap({ chain, log }: Item): boolean {
-  return chain.endOffset < log.localStartOffset;
 }
 
 function marked(chain: Chain, { partition }: CutLog): Chain {

@@ -223,8 +223,8 @@ export interface LogLoss {
   readonly leaderEpoch: number;
   /** The first offset that may hold another record than before. */
   readonly endOffset: number;
-  /** Set if records of earlier epochs continue beyond `endOffset`, up to at most this offset. */
-  readonly keptEndOffset?: number;
+  /** The end of the elected log, if it has brought back records that an earlier loss had discarded. */
+  readonly returned?: { readonly lastEpoch: number; readonly endOffset: number };
 }
 
 /** The end of a replica's log. */

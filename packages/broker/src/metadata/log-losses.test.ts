@@ -39,7 +39,12 @@ test.each([
 
 test("an epoch's limit covers the records that have come back, until they are lost again", () => {
   const back = withLoss({ ...afterLosses([10]), leaderEpoch: 4 }, { lastEpoch: 0, endOffset: 30 }, LEVELS.backup);
-  expect([firstLostOffset(back, 0), epochLimit(back, 0), epochLimit(back, 4)]).toEqual([10, 30, Infinity]);
+  expect([firstLostOffset(back, 0), ...[0, 2, 4].map((epoch) => epochLimit(back, epoch))]).toEqual([
+    10,
+    30,
+    10,
+    Infinity,
+  ]);
   expect(epochLimit(elect(back, { lastEpoch: 4, endOffset: 20 }), 0)).toBe(20);
 });
 

@@ -20,11 +20,9 @@ export function firstLostOffset({ losses }: Losses, leaderEpoch: number): number
  * {@link firstLostOffset} if lost records have come back.
  */
 export function epochLimit({ losses = [] }: Losses, leaderEpoch: number): number {
-  return Math.min(...losses.filter((loss) => loss.leaderEpoch > leaderEpoch).map(keptEndOf));
-}
-
-function keptEndOf({ endOffset, keptEndOffset = endOffset }: LogLoss): number {
-  return keptEndOffset;
+  const limitOf = ({ endOffset, returned }: LogLoss) =>
+    returned !== undefined && leaderEpoch <= returned.lastEpoch ? returned.endOffset : endOffset;
+  return Math.min(...losses.filter((loss) => loss.leaderEpoch > leaderEpoch).map(limitOf));
 }
 
 /** Returns the leader epoch that began with the last loss, or -1. */
@@ -51,19 +49,16 @@ export function withLoss(
   const earlier = losses.filter((loss) => loss.endOffset < endOffset);
   // New records reuse the lost offsets, and must not count as deleted.
   const start = (partition.tieredStartOffset ?? 0) > endOffset && { tieredStartOffset: endOffset };
-  const loss = keeping({ leaderEpoch, endOffset }, log.endOffset, featureLevel);
-  return { ...partition, ...start, unclean, losses: bounded([...earlier, loss], featureLevel) };
-}
-
-function keeping(loss: LogLoss, keptEndOffset: number, featureLevel: number): LogLoss {
-  return keptEndOffset > loss.endOffset && featureLevel >= LEVELS.backup ? { ...loss, keptEndOffset } : loss;
+  const hasReturned = endOffset < log.endOffset && featureLevel >= LEVELS.backup;
+  const loss = { leaderEpoch, endOffset, ...(hasReturned && { returned: { lastEpoch, endOffset: log.endOffset } }) };
+  return { ...partition, ...start, unclean, losses: bounded([...earlier, loss]) };
 }
 
 /** Merges the two closest losses. A position between them is then rewound a little too far, which skips nothing. */
-function bounded(losses: readonly LogLoss[], featureLevel: number): readonly LogLoss[] {
+function bounded(losses: readonly LogLoss[]): readonly LogLoss[] {
   if (losses.length <= LOSSES_MAX) return losses;
   const gaps = losses.slice(1).map(({ endOffset }, index) => endOffset - losses[index]!.endOffset);
   const at = gaps.indexOf(Math.min(...gaps));
   const merged = { leaderEpoch: losses[at + 1]!.leaderEpoch, endOffset: losses[at]!.endOffset };
-  return [...losses.slice(0, at), keeping(merged, keptEndOf(losses[at + 1]!), featureLevel), ...losses.slice(at + 2)];
+  return [...losses.slice(0, at), merged, ...losses.slice(at + 2)];
 }

@@ -211,10 +211,13 @@ function writePartition(partition: PartitionImage): WirePartition {
     unproven: unproven.map(writeNodeId),
     ...(replicasWanted === undefined ? {} : { replicasWanted: uint32(replicasWanted, "replicas wanted") }),
     ...(tieredStartOffset === undefined ? {} : { tieredStartOffset: uint64(tieredStartOffset, "start offset") }),
-    losses: losses.map(({ leaderEpoch, endOffset, keptEndOffset }) => ({
+    losses: losses.map(({ leaderEpoch, endOffset, returned }) => ({
       leaderEpoch: uint32(leaderEpoch, "leader epoch"),
       endOffset: uint64(endOffset, "end offset"),
-      ...(keptEndOffset === undefined ? {} : { keptEndOffset: uint64(keptEndOffset, "end offset") }),
+      ...(returned && {
+        returnedEndOffset: uint64(returned.endOffset, "end offset"),
+        returnedLastEpoch: uint32(returned.lastEpoch, "leader epoch"),
+      }),
     })),
   };
 }
@@ -244,9 +247,11 @@ function readPartition(message: WirePartition, partition: number): PartitionImag
   };
 }
 
-function readLoss({ leaderEpoch, endOffset, keptEndOffset }: chronik.metadata.v1.LogLoss.$Properties): LogLoss {
-  const kept = typeof keptEndOffset === "number" && { keptEndOffset: readInteger(keptEndOffset) };
-  return { leaderEpoch: leaderEpoch ?? 0, endOffset: readInteger(endOffset), ...kept };
+function readLoss(message: chronik.metadata.v1.LogLoss.$Properties): LogLoss {
+  const { leaderEpoch, endOffset, returnedEndOffset, returnedLastEpoch } = message;
+  const loss = { leaderEpoch: leaderEpoch ?? 0, endOffset: readInteger(endOffset) };
+  if (typeof returnedLastEpoch !== "number") return loss;
+  return { ...loss, returned: { lastEpoch: returnedLastEpoch, endOffset: readInteger(returnedEndOffset) } };
 }
 
 function writeUnclean({ requested, offers, last }: UncleanElections): chronik.metadata.v1.UncleanElection.$Properties {

@@ -12,6 +12,6 @@ it("reports a loss among tiered records, whose epochs the log no longer has", ()
 
 it("reports no loss of tiered records that a later election has brought back", () => {
   const replica = { logStartOffset: 70, endOffsetForEpoch: () => undefined };
-  const image = { losses: [{ leaderEpoch: 4, endOffset: 7, keptEndOffset: 65 }] };
+  const image = { losses: [{ leaderEpoch: 4, endOffset: 7, returned: { lastEpoch: 0, endOffset: 65 } }] };
   expect(epochEnd({ replica, image, startOffset: 0 } as unknown as Partition, 0)).toEqual({ epoch: 0, endOffset: 65 });
 });
