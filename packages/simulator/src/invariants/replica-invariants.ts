@@ -181,7 +181,8 @@ export class ReplicaInvariants {
       this.#checkStableOffset(node, replica, watched);
       if (leadingEpoch !== undefined) this.#noteLeader(leadingEpoch, replica, watched);
       partition.discarded.committed(highWatermark, isPast);
-      if (!isPast) partition.highWatermark = Math.max(partition.highWatermark, highWatermark);
+      const isCommitted = !isPast && !mayStartOver(replica, watched, highWatermark);
+      if (isCommitted) partition.highWatermark = Math.max(partition.highWatermark, highWatermark);
       watched.highWatermark = highWatermark;
       watched.logEndOffset = logEndOffset;
       watched.leadingEpoch = leadingEpoch;
@@ -257,8 +258,10 @@ export class ReplicaInvariants {
       "a replica with a failed log leads",
       () => `${at()}, epoch ${leadingEpoch}: ${replica.replica.log.fault?.message}`,
     );
+    const isEmpty = logEndOffset === replica.replica.log.logStartOffset;
+    watched.comparedEndOffset = Math.min(watched.comparedEndOffset, highWatermark);
     demand(
-      highWatermark >= watched.highWatermark || hasStartedOver(node, replica, watched),
+      highWatermark >= watched.highWatermark || (isEmpty && mayStartOver(replica, watched, watched.highWatermark)),
       "the high watermark decreases",
       () => `${at()}, from ${watched.highWatermark} to ${highWatermark}`,
     );
@@ -455,12 +458,10 @@ export class ReplicaInvariants {
 
 /**
  * After an unclean election, a follower outside the ISR and the ELR empties its log if it has nothing to compare with
- * the leader's. Its high watermark, which until then was only the start of that log, follows.
+ * the leader's. Until then its high watermark is only the start of that log, and may cover discarded offsets.
  */
-function hasStartedOver(node: number, { image, leadingEpoch, replica }: ObservedReplica, watched: Watched): boolean {
+function mayStartOver({ image, leadingEpoch }: ObservedReplica, watched: Watched, highWatermark: number): boolean {
+  const { node, firstStartOffset } = watched;
   const isMember = leadingEpoch !== undefined || image.isr.includes(node) || image.elr?.includes(node) === true;
-  const isEmpty = replica.logEndOffset === replica.log.logStartOffset;
-  return (
-    image.unclean?.last !== undefined && !isMember && isEmpty && watched.highWatermark === watched.firstStartOffset
-  );
+  return Boolean(image.unclean?.last) && !isMember && highWatermark === firstStartOffset;
 }
