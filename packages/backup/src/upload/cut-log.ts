@@ -56,7 +56,8 @@ export class CutLog {
     this.startOffset = partition.startOffset;
     this.localStartOffset = partition.replica.logStartOffset;
     this.endOffset = partition.highWatermark;
-    this.#pin = { fromOffset: this.localStartOffset, endOffset: this.endOffset };
+    // A transaction that is open at the cut may commit, but a restore aborts it, so it must not supersede anything.
+    this.#pin = { fromOffset: this.localStartOffset, endOffset: partition.lastStableOffset };
     partition.logStart.setPin(this.#pin);
   }
 
