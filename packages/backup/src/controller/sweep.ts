@@ -40,16 +40,16 @@ export function* sweep(init: SweepInit): Task<number> {
   const { floor } = (yield* Point.read(bucket, head.object)).header;
   const expired = points.filter((point) => !kept.has(point));
   yield* mapTasks(expired, DELETES_IN_FLIGHT, function* (point) {
-    if (init.inUse().has(point.object)) kept.add(point);
-    else yield* bucket.delete(pointKey(point));
+    if (!init.inUse().has(point.object)) yield* bucket.delete(pointKey(point));
   });
-  const roots = points.filter((point) => kept.has(point));
+  // A restore that starts later checks that its point is still listed.
+  const roots = new Set([...init.inUse(), ...points.filter((point) => kept.has(point)).map(({ object }) => object)]);
   let deleted = 0;
   for (let after = ""; ; ) {
     const keys = yield* bucket.list(DATA, after, settings.sweepObjectsMax);
     const isLast = keys.length < settings.sweepObjectsMax;
     const marks = new Marks(bucket, keys, (key) => key > after && (isLast || key <= keys.at(-1)!));
-    for (const point of roots) yield* marks.addPoint(point, point === head);
+    for (const object of roots) yield* marks.addPoint(object, object === head.object);
     const garbage = [...marks.unmarked].filter((key) => (roundOfDataKey(key) ?? floor) < floor);
     yield* mapTasks(garbage, DELETES_IN_FLIGHT, (key) => bucket.delete(key));
     deleted += garbage.length;
@@ -97,7 +97,7 @@ class Marks {
   }
 
   /** The head is walked in full, to find objects that it lacks. What an older point lacks is already out of reach. */
-  *addPoint({ object }: PointName, isHead: boolean): Task {
+  *addPoint(object: string, isHead: boolean): Task {
     yield* this.#mark(object, isHead);
     const point = yield* tolerate(Point.read(this.#bucket, object), isHead);
     if (point === null) return;

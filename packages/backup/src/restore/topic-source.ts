@@ -99,6 +99,11 @@ export function* beginTopicRestore(node: BackupNode, request: RestoreTopicReques
   if (problem !== null) throw rejected(problem);
   if (request.dryRun) return plan;
   yield* node.propose(command);
+  // A sweep may have removed the point meanwhile. From now on, sweeps keep it.
+  if (!(yield* listPoints(bucket, pointName.round)).some(({ object }) => object === pointName.object)) {
+    yield* node.propose({ kind: "deleteTopic", topicId: command.topicId });
+    throw rejected(`the restore point of ${timeText(pointName.timeMs)} has just expired; choose a later one`);
+  }
   return { ...plan, topicId: command.topicId };
 }
 

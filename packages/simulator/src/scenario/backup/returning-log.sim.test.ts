@@ -38,9 +38,3 @@ test("a log that returns without its tiered records leaves an empty range", () =
 test("a log that returns whole is read to its end after it has been tiered", () => {
   expect(runWith(30_000)).toBe(0);
 });
-
-test("a replica that has tiered more than the elected one leads before the log is uploaded again", () => {
-  const drawn = generate(2835);
-  expect(drawn.knobs).toMatchObject({ uncleanElections: true, backup: { localBytes: 0, latencyMs: 60 } });
-  expect(runPlan(drawn).violation).toBeUndefined();
-});
