@@ -7,6 +7,8 @@ import { type Chain, clip, decodePage, type Span, spansThrough } from "./chain.t
 /** Limits of the reads that are in flight ahead of the caller. */
 const AHEAD_BYTES = 16 * 1024 * 1024;
 const AHEAD_SPANS = 8;
+/** The largest range that one batch can cover. */
+export const OFFSETS_PER_BATCH_MAX = 2 ** 31 - 1;
 
 export interface Batch {
   readonly header: BatchHeader;

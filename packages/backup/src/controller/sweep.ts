@@ -40,7 +40,8 @@ export function* sweep(init: SweepInit): Task<number> {
   const { floor } = (yield* Point.read(bucket, head.object)).header;
   const expired = points.filter((point) => !kept.has(point));
   yield* mapTasks(expired, DELETES_IN_FLIGHT, function* (point) {
-    if (!init.inUse().has(point.object)) yield* bucket.delete(pointKey(point));
+    if (init.inUse().has(point.object)) kept.add(point);
+    else yield* bucket.delete(pointKey(point));
   });
   // A restore that starts later checks that its point is still listed.
   const roots = new Set([...init.inUse(), ...points.filter((point) => kept.has(point)).map(({ object }) => object)]);

@@ -8,15 +8,13 @@ import type { Partition } from "@chronik/broker/internal";
 import { errorCodes, NO_PRODUCER_ID } from "@chronik/kafka-protocol";
 import type { Bucket } from "../bucket/bucket.ts";
 import type { Abort, Chain } from "../bucket/chain.ts";
-import { type Batch, ChainReader, filler } from "../bucket/chain-reader.ts";
+import { type Batch, ChainReader, filler, OFFSETS_PER_BATCH_MAX } from "../bucket/chain-reader.ts";
 import { type BackupError, rejected } from "../error.ts";
 import { type Task, wait } from "../task.ts";
 import { withoutProducers } from "./without-producers.ts";
 
 /** Limits of what is appended before its commit is awaited. */
 const PORTION = { bytes: 1024 * 1024, batches: 500 };
-/** The largest range that one batch can cover. */
-const OFFSETS_PER_BATCH_MAX = 2 ** 31 - 1;
 const NO_DEADLINE = { acks: "all", deadlineMs: Number.POSITIVE_INFINITY } as const;
 
 export interface FillSource {

@@ -101,8 +101,9 @@ export function* beginTopicRestore(node: BackupNode, request: RestoreTopicReques
   yield* node.propose(command);
   // A sweep may have removed the point meanwhile. From now on, sweeps keep it.
   if (!(yield* listPoints(bucket, pointName.round)).some(({ object }) => object === pointName.object)) {
-    yield* node.propose({ kind: "deleteTopic", topicId: command.topicId });
-    throw rejected(`the restore point of ${timeText(pointName.timeMs)} has just expired; choose a later one`);
+    const kept = (yield* attempt(node.propose({ kind: "deleteTopic", topicId: command.topicId }))) instanceof Error;
+    const advice = `${kept ? `delete topic ${name}, and ` : ""}choose a later one`;
+    throw rejected(`the restore point of ${timeText(pointName.timeMs)} has just expired; ${advice}`);
   }
   return { ...plan, topicId: command.topicId };
 }

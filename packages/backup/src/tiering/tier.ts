@@ -8,7 +8,7 @@ import {
 } from "@chronik/broker/internal";
 import { type Chain, clip, emptyChain, type Span, spansThrough, stableOffsetOf } from "../bucket/chain.ts";
 import { chainKey, type Point } from "../bucket/point.ts";
-import { BackupError, hasCode } from "../error.ts";
+import { BackupError, hasCode, rejected } from "../error.ts";
 import type { BackupNode } from "../node.ts";
 import { attempt, type Scope, sleep, type Task } from "../task.ts";
 import { agrees, awaitsRepair, gapText, predatesLoss, survivingEnd } from "../upload/cut-log.ts";
@@ -139,7 +139,7 @@ export class Tier implements RemoteTier<Partition> {
     if (!isCurrent) return null;
     if (partition.leadingEpoch !== undefined && !awaitsRepair(partition, chain)) return gap(partition, chain, offset);
     // A follower may have deleted its records before it has applied the commit of the point that has them. The gap that
-    // a loss has left is closed by the next point.
+    // a loss has left is closed once the log has been uploaded again.
     this.#retryLater(partition);
     return null;
   }
@@ -234,7 +234,9 @@ function readableEnd(partition: Partition, chain: Chain): number {
   return Math.min(stableOffsetOf(chain), survivingEnd(partition, chain));
 }
 
-function gap({ replica }: Partition, { startOffset }: Chain, offset: number): BackupError {
+function gap(partition: Partition, chain: Chain, offset: number): BackupError {
+  if (awaitsRepair(partition, chain)) return rejected("its log is being uploaded again after a loss of records");
+  const [{ replica }, { startOffset }] = [partition, chain];
   return new BackupError(
     "OBJECT_MISSING",
     gapText(offset, offset < startOffset ? startOffset : replica.logStartOffset),

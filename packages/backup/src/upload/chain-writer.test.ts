@@ -9,7 +9,7 @@ import type { ObjectStore } from "../ports.ts";
 import { DEFAULT_TUNING } from "../settings.ts";
 import { Scope, type Task } from "../task.ts";
 import { ChainWriter } from "./chain-writer.ts";
-import { CutLog } from "./cut-log.ts";
+import { awaitsRepair, CutLog } from "./cut-log.ts";
 import { Packs } from "./packs.ts";
 
 const PRODUCER_ID = 7;
@@ -25,7 +25,7 @@ function logOf(batches: readonly Uint8Array[], logStartOffset = 0, lostOffset?: 
   const endOf = (bytes: Uint8Array) => endOffsetOf(batchOf(bytes).header);
   const highWatermark = endOf(batches.at(-1)!);
   const loss = lostOffset !== undefined && {
-    losses: [{ leaderEpoch: 4, endOffset: lostOffset }],
+    losses: [{ leaderEpoch: 4, endOffset: lostOffset, returned: { lastEpoch: 0, endOffset: highWatermark } }],
     unclean: { last: { leaderEpoch: 4, endOffset: highWatermark } },
   };
   const logStart = { pin: null as unknown, setPin: (pin: unknown) => Object.assign(logStart, { pin }) };
@@ -56,7 +56,7 @@ async function joined(before: CutLog, after: CutLog) {
     return { ...chain, leaderEpoch: log.leaderEpoch };
   }
   function* run(): Task<unknown[]> {
-    const { chain } = yield* writer.join(after, after.validPart(yield* upload(before, emptyChain(0)), 0));
+    const { chain } = (yield* writer.join(after, after.validPart(yield* upload(before, emptyChain(0)), 0)))!;
     const reader = new ChainReader(bucket, yield* upload(after, chain));
     const rows: unknown[] = [];
     for (let next = yield* reader.next(); next !== null; next = yield* reader.next()) {
@@ -104,4 +104,10 @@ it("keeps the records around a transaction without a known outcome, and counts i
     [4, 5, 1],
     [5, 6, 1],
   ]);
+});
+
+it("does not blame a loss for the records that an outdated chain lacks before it", () => {
+  const { partition } = logOf([batch(8, 10)], 8, 6);
+  const isExplained = (endOffset: number) => awaitsRepair(partition, { ...emptyChain(0), leaderEpoch: 0, endOffset });
+  expect([5, 6].map(isExplained)).toEqual([false, true]);
 });

@@ -2,19 +2,23 @@ import { crc32c } from "@chronik/crc32c";
 import type { Bucket } from "../bucket/bucket.ts";
 import type { Abort, Chain, Span } from "../bucket/chain.ts";
 import { clip, dataBytesOf, encodePage, withAborts } from "../bucket/chain.ts";
-import { batchOf, filler, lastBatchEnd } from "../bucket/chain-reader.ts";
-import { rejected } from "../error.ts";
+import { batchOf, filler, lastBatchEnd, OFFSETS_PER_BATCH_MAX } from "../bucket/chain-reader.ts";
+import { BackupError } from "../error.ts";
 import type { Tuning } from "../settings.ts";
-import type { Task } from "../task.ts";
+import { attempt, type Task } from "../task.ts";
 import type { CutLog, Run } from "./cut-log.ts";
 import type { Packs } from "./packs.ts";
 
 /** The group of all pages. */
 const PAGES = "pages";
-/** The offsets of a batch differ by a signed 32-bit integer. */
-const BATCH_OFFSETS_MAX = 2 ** 31 - 1;
 
 type StoredRun = Pick<Run, "chunks" | "crc" | "sizeBytes" | "endOffset" | "maxTimestamp">;
+
+interface Joined {
+  readonly chain: Chain;
+  /** The first and the last offset of the empty batches, if there are any. */
+  readonly lost?: readonly [number, number];
+}
 
 export interface ChainWriterInit {
   readonly bucket: Bucket;
@@ -59,25 +63,31 @@ export class ChainWriter {
    * Joins the part of a chain that a loss has left to the log. A replica that missed an earlier loss brings its log back
    * when it is elected, but not the records that it had tiered. Empty batches take their place.
    *
-   * @returns `lost` has the first and the last offset of the empty batches, if there are any.
+   * @returns Null if the log or the chain cannot be read. `log.problem` then has the reason.
    */
-  *join(log: CutLog, chain: Chain): Task<{ readonly chain: Chain; readonly lost?: readonly [number, number] }> {
+  *join(log: CutLog, chain: Chain): Task<Joined | null> {
     const { startOffset } = chain;
     const { localStartOffset } = log;
-    if (startOffset >= localStartOffset) return { chain };
+    const { losses = [] } = log.partition.image;
+    const hasOneHistory = losses.length === 1 && losses[0]!.returned === undefined;
+    if (startOffset >= localStartOffset || hasOneHistory) return { chain };
     const next = localStartOffset < log.endOffset ? yield* log.read(localStartOffset, log.endOffset, 1, []) : undefined;
-    if (next === null) throw rejected(log.problem!);
+    if (next === null) return null;
     // The log may have been trimmed within a batch.
     const first = next && batchOf(next.chunks[0]!).header;
     const lostEnd = first?.baseOffset ?? localStartOffset;
     const last = clip(chain.spans, startOffset, lostEnd).at(-1);
-    const keptEnd = last === undefined ? startOffset : yield* lastBatchEnd(this.#init.bucket, last);
+    const keptEnd = last === undefined ? startOffset : yield* attempt(lastBatchEnd(this.#init.bucket, last));
+    if (keptEnd instanceof BackupError) {
+      log.problem = keptEnd.message;
+      return null;
+    }
     if (keptEnd === localStartOffset) return { chain };
     const chunks: Uint8Array[] = [];
-    for (let offset = keptEnd; offset < lostEnd; offset += BATCH_OFFSETS_MAX) {
+    for (let offset = keptEnd; offset < lostEnd; offset += OFFSETS_PER_BATCH_MAX) {
       // A restored log must have ascending epochs.
       const epoch = first?.partitionLeaderEpoch ?? log.leaderEpoch;
-      chunks.push(new Uint8Array(filler(offset, Math.min(lostEnd, offset + BATCH_OFFSETS_MAX), epoch).bytes));
+      chunks.push(new Uint8Array(filler(offset, Math.min(lostEnd, offset + OFFSETS_PER_BATCH_MAX), epoch).bytes));
     }
     chunks.push(...(next?.chunks ?? []));
     const { endOffset = lostEnd, maxTimestamp = -1, lastEpoch = -1 } = next ?? {};

@@ -201,13 +201,15 @@ export function predatesLoss({ image }: Partition, { leaderEpoch }: Chain): bool
 }
 
 /**
- * Whether a tiered partition has had a loss since the chain, which explains any gap between the chain and the log.
- * Nothing is tiered between a loss and the next chain.
+ * Whether a tiered partition has had a loss since the chain, and nothing else separates the chain from the log. An
+ * outdated chain may end before the loss, or the log may have been tiered beyond it since.
  */
 export function awaitsRepair(partition: Partition, chain: Chain): boolean {
   const { image, replica } = partition;
   if (image.tieredStartOffset === undefined || !predatesLoss(partition, chain)) return false;
-  return replica.logStartOffset <= image.unclean!.last!.endOffset;
+  const { logStartOffset } = replica;
+  const reachedOffset = Math.min(logStartOffset, firstLostOffset(image, chain.leaderEpoch));
+  return logStartOffset <= image.unclean!.last!.endOffset && chain.endOffset >= reachedOffset;
 }
 
 /** Returns the offset from which a later loss has discarded the records of a chain, or its end. */

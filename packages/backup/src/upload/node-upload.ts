@@ -1,10 +1,9 @@
 import { objectName } from "../bucket/bucket.ts";
 import { type Chain, dataBytesOf, emptyChain, encodeChain } from "../bucket/chain.ts";
 import { type Point, writeListing } from "../bucket/point.ts";
-import { BackupError, hasCode } from "../error.ts";
 import type { BackupNode } from "../node.ts";
 import { roundIntervalMs } from "../settings.ts";
-import { attempt, type Task } from "../task.ts";
+import type { Task } from "../task.ts";
 import type { Bases } from "./bases.ts";
 import { ChainWriter } from "./chain-writer.ts";
 import { awaitsRepair, type CutLog, gapText } from "./cut-log.ts";
@@ -121,20 +120,14 @@ export class NodeUpload {
     return part;
   }
 
-  /** Returns null if the log or its tiered records cannot be read, which must not stop the other partitions. */
   *#join(writer: ChainWriter, log: CutLog, from: Chain): Task<Chain | null> {
-    const joined = yield* attempt(writer.join(log, from));
-    if (hasCode(joined, "STORE_FAILED")) throw joined;
-    if (joined instanceof BackupError) {
-      log.problem = joined.message;
-      return null;
-    }
-    if (joined.lost !== undefined) {
+    const joined = yield* writer.join(log, from);
+    if (joined?.lost !== undefined) {
       const [firstOffset, lastOffset] = joined.lost;
       const fields = { topic: log.partition.topic, partition: log.partition.key.partition, firstOffset, lastOffset };
       this.#init.node.host.ports.logger.error("tiered records are lost after an unclean leader election", fields);
     }
-    return joined.chain;
+    return joined?.chain ?? null;
   }
 
   *#extendBases(writer: ChainWriter, mayContinue: () => boolean): Task<Map<Item, Chain>> {
