@@ -16,12 +16,12 @@ import { takeTurns } from "../shared/turns.ts";
 import { exchange } from "./exchange.ts";
 import { sendPaced } from "./kafka/paced.ts";
 import { prebuiltRequest, RECORD_BYTES, sendPrebuilt } from "./kafka/prebuilt.ts";
-import { startStoreProxy } from "./store-proxy.ts";
+import { type StoreProxy, startStoreProxy } from "./store-proxy.ts";
 
 const HELP = `npm run bench -- backup [options]
 
 Compare a node that backs up to MinIO with one that does not, and its reads of tiered records with curl's downloads of
-the same objects. MinIO has the lowest CPU priority, and in the produce case a proxy discards the uploaded records.
+the same objects. In the produce case a proxy discards the uploaded records. It and MinIO have the lowest CPU priority.
 Needs minio and curl on the PATH.
 
   --only <case>     Run one of produce, read, idle
@@ -53,6 +53,7 @@ interface Setup {
   readonly store: string;
   readonly signal: AbortSignal;
   readonly minio: Minio;
+  readonly proxy: StoreProxy;
   start(name: string, settings: readonly string[], nodeCount?: number): Promise<Cluster>;
 }
 
@@ -60,8 +61,8 @@ function chronik(cluster: Cluster, command: string): Promise<unknown> {
   return run(NODE_PROGRAM, [...CHRONIK, ...command.split(" "), "--bootstrap-server", cluster.bootstrapServers[0]!]);
 }
 
-async function produce({ minio, start, signal }: Setup): Promise<void> {
-  const { endpoint, counts } = await startStoreProxy(minio.endpoint);
+async function produce({ proxy, start, signal }: Setup): Promise<void> {
+  const { endpoint, counts } = proxy;
   const url = `s3://backups/produce?endpoint=${endpoint}`;
   const backup = [`remote.storage.url=${url}`, `remote.backup.max.age.ms=${3000 * seconds}`];
   const systems = [
@@ -74,10 +75,10 @@ async function produce({ minio, start, signal }: Setup): Promise<void> {
       await chronik(cluster, "topics create load --partitions 4");
       // A round must have as much to upload as it would under a steady load.
       await load(cluster);
-      const before = counts.discardedBytes;
+      const before = (await counts()).discardedBytes;
       const result = await load(cluster);
       if (name === "on")
-        console.log(`uploaded: ${formatNumber((counts.discardedBytes - before) / 1e6 / seconds)} MB/s`);
+        console.log(`uploaded: ${formatNumber(((await counts()).discardedBytes - before) / 1e6 / seconds)} MB/s`);
       await chronik(cluster, "topics delete load --yes");
       if (name === "on") await chronik(cluster, "backup now");
       await run("sync");
@@ -142,16 +143,16 @@ async function read({ store, minio, start, signal }: Setup): Promise<void> {
   console.log(`memory after each quarter of the ${batches} MB: ${memory.join(", ")} MB`);
 }
 
-async function idle({ minio, start }: Setup): Promise<void> {
-  const { endpoint, counts } = await startStoreProxy(minio.endpoint);
+async function idle({ proxy, start }: Setup): Promise<void> {
+  const { endpoint, counts } = proxy;
   const cluster = await start("idle", [`remote.storage.url=s3://backups/idle?endpoint=${endpoint}`], 3);
   await chronik(cluster, "topics create quiet --partitions 1000");
   await cluster.waitForSync("quiet");
   await chronik(cluster, "backup now");
-  const before = counts.requests;
+  const before = (await counts()).requests;
   if (before === 0) throw new Error("the proxy has counted no request");
   await sleep(IDLE_MS);
-  console.log(`three idle nodes with 1,000 partitions: ${counts.requests - before} requests in a minute`);
+  console.log(`three idle nodes with 1,000 partitions: ${(await counts()).requests - before} requests in a minute`);
 }
 
 function print(what: string, figures: string, ratio: number): void {
@@ -176,9 +177,11 @@ async function main(directory: string, store: string, signal: AbortSignal): Prom
   console.log(ENVIRONMENT_TEXT);
   try {
     for (const [, measure] of cases) {
-      await measure({ store, signal, minio, start }).finally(() =>
-        Promise.all(clusters.splice(0).map((cluster) => cluster.killAll())),
-      );
+      const proxy = await startStoreProxy(minio.endpoint);
+      await measure({ store, signal, minio, proxy, start }).finally(() => {
+        proxy.stop();
+        return Promise.all(clusters.splice(0).map((cluster) => cluster.killAll()));
+      });
     }
   } finally {
     await minio.stop();

@@ -1,34 +1,55 @@
+import { fork } from "node:child_process";
 import { once } from "node:events";
 import { createServer, request } from "node:http";
 import type { AddressInfo } from "node:net";
+import { constants, setPriority } from "node:os";
+import { fileURLToPath } from "node:url";
 
 /** Restore points and their other small objects are read back, so they must be stored. */
 const STORED_BYTES_MAX = 1024 * 1024;
+const THIS_FILE = fileURLToPath(import.meta.url);
 
 export interface StoreProxy {
   readonly endpoint: string;
-  readonly counts: { requests: number; discardedBytes: number };
+  counts(): Promise<{ requests: number; discardedBytes: number }>;
+  stop(): void;
 }
 
 /**
- * Forwards requests to an S3 server and counts them. It acknowledges large uploads itself and discards them, so that
- * the server's CPU time is not part of a measurement. It does not keep the process alive.
+ * Starts a process that forwards requests to an S3 server and counts them. It acknowledges large uploads itself and
+ * discards them, and has the lowest CPU priority, so that a measurement includes little of the server's work.
  */
-export async function startStoreProxy(endpoint: string): Promise<StoreProxy> {
+export async function startStoreProxy(target: string): Promise<StoreProxy> {
+  const child = fork(THIS_FILE, [target]);
+  const [endpoint] = await once(child, "message");
+  const counts: StoreProxy["counts"] = async () => {
+    child.send("counts");
+    return (await once(child, "message"))[0];
+  };
+  return { endpoint, counts, stop: () => child.disconnect() };
+}
+
+async function serve(target: string): Promise<void> {
   const counts = { requests: 0, discardedBytes: 0 };
   const server = createServer((incoming, outgoing) => {
     const { url, method, headers } = incoming;
     const sizeBytes = Number(headers["content-length"] ?? 0);
     counts.requests++;
     if (sizeBytes > STORED_BYTES_MAX) {
-      counts.discardedBytes += sizeBytes;
-      return void incoming.resume().on("end", () => outgoing.end());
+      return void incoming.resume().on("end", () => {
+        counts.discardedBytes += sizeBytes;
+        outgoing.end();
+      });
     }
-    const forwarded = request(`${endpoint}${url}`, { method, headers }, (response) => {
+    const forwarded = request(`${target}${url}`, { method, headers }, (response) => {
       response.pipe(outgoing.writeHead(response.statusCode!, response.headers));
     });
     incoming.pipe(forwarded).on("error", () => outgoing.destroy());
   });
-  await once(server.listen(0, "127.0.0.1").unref(), "listening");
-  return { endpoint: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, counts };
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  setPriority(constants.priority.PRIORITY_LOW);
+  process.on("message", () => process.send!(counts)).on("disconnect", () => process.exit());
+  process.send!(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
 }
+
+if (process.argv[1] === THIS_FILE) await serve(process.argv[2]!);
