@@ -121,7 +121,7 @@ async function growBack(cluster, project) {
     await Promise.all(nodes.map((node) => node.prints("…node is ready…", (output) => output)));
     await until("all partitions have three in-sync replicas", async () => {
       const lines = (await cluster.run("chronik partitions list --internal --json")).trim().split("\n");
-      return lines.every((line) => JSON.parse(line).isr.length === NODES.length);
+      return lines.every((line) => JSON.parse(line).inSync.length === NODES.length);
     });
     await requireClicks(cluster);
   } finally {
