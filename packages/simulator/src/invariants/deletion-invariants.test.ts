@@ -62,6 +62,14 @@ describe("deletions are allowed", () => {
     expect(check).toThrow("retained records are deleted");
   });
 
+  test("by tiering on a follower that does not know the tiered start yet", () => {
+    Object.assign(follower.config, { localRetention: FOREVER });
+    leader.tieredStartOffset = 0;
+    deleteBefore(leader, 2);
+    deleteBefore(follower, 2);
+    expect(invariants.startOffset(KEY)).toBe(0);
+  });
+
   test("on a client's request, if the next leader knows about them", () => {
     invariants.requested(KEY, 3);
     deleteBefore(leader, 3);

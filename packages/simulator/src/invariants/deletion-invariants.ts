@@ -85,7 +85,9 @@ export class DeletionInvariants {
   /** @param wallMs Returns the latest time that the node may use to compute the age of records. */
   afterStep(node: number, replicas: Iterable<ObservedReplica>, wallMs: () => number): void {
     for (const replica of replicas) {
-      const { tieredStartOffset = Number.POSITIVE_INFINITY } = replica.image;
+      // A follower may learn its leader's log start offset before it applies the partition's first tiered start.
+      const mayLag = replica.config.localRetention !== undefined && replica.leadingEpoch === undefined;
+      const { tieredStartOffset = mayLag ? 0 : Number.POSITIVE_INFINITY } = replica.image;
       // The records of a tiered partition that leave its logs are not deleted.
       const removedOffset = this.#shadowOf(replica.replica.log)?.deletedOffset ?? 0;
       const deletedOffset = Math.min(removedOffset, tieredStartOffset);
