@@ -15,7 +15,9 @@ export function withBackup(plan: Plan): Plan {
     outageMs: random.pick([0, 0, 1000]),
     ...(random.chance(0.7) && !plan.knobs.compacted && { localBytes: random.pick([0, 1000]) }),
   };
-  return { ...plan, knobs: { ...plan.knobs, backup } };
+  // If every batch is a span of its own, reading a log from a slow store takes a round trip or more for each.
+  const isSlow = backup.spanBytes === 200 && backup.latencyMs === 60;
+  return { ...plan, healMs: plan.healMs * (isSlow ? 10 : 1), knobs: { ...plan.knobs, backup } };
 }
 
 export function tieringConfigs({
