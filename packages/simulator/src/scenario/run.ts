@@ -1,7 +1,7 @@
 import { Admin, LogReader, type LogReaderOptions, OffsetsReader, TimeReader, type TopicSpec } from "../client/index.ts";
 import { checkHistory, type Evidence, type FinalLog, History, timeQueries, whyTimeIsWrong } from "../history/index.ts";
 import { demand, Violation } from "../invariants/index.ts";
-import { tieringConfigs } from "./backup/backup-plan.ts";
+import { readLimitMs, tieringConfigs } from "./backup/backup-plan.ts";
 import { checkRestores } from "./backup/check-restores.ts";
 import { THROTTLED_TOPIC_CONFIGS, throttleUntil } from "./balancing.ts";
 import { ClusterView, TOPIC } from "./cluster-view.ts";
@@ -117,7 +117,7 @@ export class Run {
         ...{ plan: this.#plan, world: this.world, view: this.#view, history: this.history, committedLogs },
         groupIds: this.#workload.groupIds,
         wasRolledBack: this.#hasRecoveredQuorum,
-        until: (rule, missing) => this.#until(rule, missing),
+        until: (rule, missing) => this.#until(rule, missing, readLimitMs(this.#plan)),
         read: (topic, partitions, readCommitted = false) => {
           const history = new History(this.world.queue);
           return readCommitted
@@ -375,7 +375,8 @@ export class Run {
       },
     });
     reader.start();
-    this.#until("the logs cannot be read to their ends", () => (logs === null ? "the reader is not done" : null));
+    const missing = () => (logs === null ? "the reader is not done" : null);
+    this.#until("the logs cannot be read to their ends", missing, readLimitMs(this.#plan));
     return logs!;
   }
 
@@ -438,10 +439,9 @@ export class Run {
   }
 
   /** Advances time until `missing` returns null, and reports a violation of `rule` if it never does. */
-  #until(rule: string, missing: () => string | null): void {
-    const { healMs } = this.#plan;
-    const why = this.#missingAfter(healMs, missing);
-    demand(why === null, rule, () => `after ${healMs} ms: ${why}`);
+  #until(rule: string, missing: () => string | null, limitMs = this.#plan.healMs): void {
+    const why = this.#missingAfter(limitMs, missing);
+    demand(why === null, rule, () => `after ${limitMs} ms: ${why}`);
   }
 
   /** Advances time until `missing` returns null or `limitMs` has passed, and returns its last result. */

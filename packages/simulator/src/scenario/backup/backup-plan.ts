@@ -15,9 +15,12 @@ export function withBackup(plan: Plan): Plan {
     outageMs: random.pick([0, 0, 1000]),
     ...(random.chance(0.7) && !plan.knobs.compacted && { localBytes: random.pick([0, 1000]) }),
   };
-  // If every batch is a span of its own, reading a log from a slow store takes a round trip or more for each.
-  const isSlow = backup.spanBytes === 200 && backup.latencyMs === 60;
-  return { ...plan, healMs: plan.healMs * (isSlow ? 10 : 1), knobs: { ...plan.knobs, backup } };
+  return { ...plan, knobs: { ...plan.knobs, backup } };
+}
+
+/** The time limit for reading a whole log. If each batch is a span, a slow store needs a round trip or more for each. */
+export function readLimitMs({ knobs: { backup }, healMs }: Plan): number {
+  return backup?.spanBytes === 200 && backup.latencyMs === 60 ? 10 * healMs : healMs;
 }
 
 export function tieringConfigs({
