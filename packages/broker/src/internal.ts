@@ -53,7 +53,6 @@ export { type TruncatedTransaction, TruncatedTransactions } from "./inspect/trun
 export { SAFE_VOTER_COUNT } from "./metadata/cluster-size.ts";
 export { FEATURE_LEVEL, LEVELS } from "./metadata/feature-level.ts";
 export { ALL_NODES, type MetadataImage, NO_LEADER, type TopicImage, topicNamed } from "./metadata/image.ts";
-export { firstLostOffset } from "./metadata/index.ts";
 export {
   isCoordinatorTopic,
   isProtectedByDefault,
@@ -62,6 +61,7 @@ export {
   TRANSACTIONS_TOPIC,
 } from "./metadata/internal-topics.ts";
 export { LimitedLog } from "./metadata/limited-log.ts";
+export { firstLostOffset } from "./metadata/log-losses.ts";
 export { scheduleTarget } from "./metadata/schedule-topics.ts";
 export { isTiered } from "./metadata/tiered-storage.ts";
 export { type GivenTopicConfig, validateTopicConfigs } from "./metadata/validate-topic-configs.ts";

@@ -101,22 +101,18 @@ async function restoreCluster({ cluster, project, follow, adapt }) {
     );
     const values = await cluster.run("chronik consume payments --isolation-level read_committed 2> /dev/null");
     checkTransactions(values.trim().split("\n"), load, destroyedMs - AGE_MS_MAX);
-    await growBack(cluster, project);
+    await growBack(cluster);
   } finally {
     await node.interrupt();
   }
 }
 
-async function growBack(cluster, project) {
+async function growBack(cluster) {
   const [, clusterId] = /^cluster\.id=(.+)$/m.exec(
     readFileSync(cluster.toOwn("/var/lib/chronik/meta.properties"), "utf8"),
   );
-  const nodes = NODES.slice(1).map((node) => {
-    const identity = `--node-id ${node} --cluster-id=${clusterId} --join host1:9192 --data data${node}`;
-    const listeners = `listeners=PLAINTEXT://host${node}:9092,CONTROLLER://host${node}:9192`;
-    const environment = { ...cluster.environment, KAFKA_CHRONIK_ADMIN_PORT: cluster.port(node, 9292) };
-    return new Terminal(cluster.toOwn(`chronik start ${identity} --override ${listeners}`), project, environment);
-  });
+  const flags = `--cluster-id=${clusterId} --join host1:9192`;
+  const nodes = NODES.slice(1).map((node) => cluster.launch(node, `${flags} --data data${node}`));
   try {
     await Promise.all(nodes.map((node) => node.prints("…node is ready…", (output) => output)));
     await until("all partitions have three in-sync replicas", async () => {

@@ -43,13 +43,17 @@ export class Cluster {
   async start(dataDirOf = (node) => `data${node}`) {
     const voters = INITIAL_VOTERS.map((node) => `${node}@host${node}:9192`).join(",");
     for (const node of INITIAL_VOTERS.filter((each) => !this.#terminals.has(each))) {
-      const listeners = `listeners=PLAINTEXT://host${node}:9092,CONTROLLER://host${node}:9192`;
-      const identity = `--node-id ${node} --cluster-id orders --voters ${voters} --data ${dataDirOf(node)}`;
-      const environment = { ...this.environment, KAFKA_CHRONIK_ADMIN_PORT: this.port(node, 9292) };
-      const command = this.toOwn(`chronik start ${identity} --override ${listeners}`);
-      this.#terminals.set(node, new Terminal(command, this.#project, environment));
+      this.#terminals.set(node, this.launch(node, `--cluster-id orders --voters ${voters} --data ${dataDirOf(node)}`));
     }
     await Promise.all([...this.#terminals.values()].map((node) => node.prints("…node is ready…", (output) => output)));
+  }
+
+  /** Runs a node on its own ports. The caller waits for it and stops it. */
+  launch(node, flags) {
+    const listeners = `listeners=PLAINTEXT://host${node}:9092,CONTROLLER://host${node}:9192`;
+    const environment = { ...this.environment, KAFKA_CHRONIK_ADMIN_PORT: this.port(node, 9292) };
+    const command = this.toOwn(`chronik start --node-id ${node} ${flags} --override ${listeners}`);
+    return new Terminal(command, this.#project, environment);
   }
 
   async kill(nodes = INITIAL_VOTERS) {

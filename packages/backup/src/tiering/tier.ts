@@ -236,9 +236,6 @@ function readableEnd(partition: Partition, chain: Chain): number {
 
 function gap(partition: Partition, chain: Chain, offset: number): BackupError {
   if (awaitsRepair(partition, chain)) return rejected("its log is being uploaded again after a loss of records");
-  const [{ replica }, { startOffset }] = [partition, chain];
-  return new BackupError(
-    "OBJECT_MISSING",
-    gapText(offset, offset < startOffset ? startOffset : replica.logStartOffset),
-  );
+  const endOffset = offset < chain.startOffset ? chain.startOffset : partition.replica.logStartOffset;
+  return new BackupError("OBJECT_MISSING", gapText(offset, endOffset));
 }

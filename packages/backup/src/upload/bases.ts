@@ -36,7 +36,7 @@ export class Bases {
     return this.#bases.has(partition);
   }
 
-  /** Returns the log's base so far, or begins one with `first`. Null if the log cannot be read yet. */
+  /** Returns what has been uploaded of the log's base, or `first` if nothing has. Null while the log is compacted. */
   resume(log: CutLog, first: Chain, round: number, nowMs: number): Chain | null {
     const { partition } = log;
     const { leadingSinceEpoch, replica } = partition;

@@ -187,9 +187,11 @@ export class CutLog {
 }
 
 /** Whether the records of a chain are those of the partition, as far as its leader can tell. */
-export function agrees({ image, replica }: Partition, { endOffset, leaderEpoch, lastEpoch }: Chain): boolean {
+export function agrees(partition: Partition, chain: Chain): boolean {
+  const { replica } = partition;
+  const { endOffset, lastEpoch } = chain;
   if (endOffset === 0) return true;
-  if ((image.unclean?.last?.leaderEpoch ?? -1) > leaderEpoch) return false;
+  if (predatesLoss(partition, chain)) return false;
   if (endOffset <= replica.logStartOffset || lastEpoch < 0) return true;
   const end = replica.endOffsetForEpoch(lastEpoch);
   return end?.epoch === lastEpoch && end.endOffset >= endOffset;
@@ -212,7 +214,7 @@ export function awaitsRepair(partition: Partition, chain: Chain): boolean {
   return logStartOffset <= image.unclean!.last!.endOffset && chain.endOffset >= reachedOffset;
 }
 
-/** Returns the offset from which a later loss has discarded the records of a chain, or its end. */
+/** Returns the end offset of a chain, without the records that the partition has lost since it was written. */
 export function survivingEnd({ image }: Partition, { endOffset, leaderEpoch }: Chain): number {
   return Math.min(endOffset, firstLostOffset(image, leaderEpoch));
 }

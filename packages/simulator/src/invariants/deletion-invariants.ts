@@ -110,13 +110,6 @@ export class DeletionInvariants {
         });
         partition.allowedOffset = tieredStartOffset;
       }
-      if (before !== undefined && deletedOffset > before.deletedOffset) {
-        demand(
-          deletedOffset <= replica.highWatermark,
-          "uncommitted records are deleted",
-          () => `${nameOf(node, replica)} starts at ${deletedOffset}, and ${replica.highWatermark} are committed`,
-        );
-      }
       if (before !== undefined && removedOffset > Math.max(before.removedOffset, partition.removedOffset)) {
         // A node that stops applies a postponed deletion and resigns in one step.
         demand(
@@ -147,6 +140,11 @@ export class DeletionInvariants {
 
   #deleted(node: number, replica: ObservedReplica, deletion: Deletion): void {
     const { partition, deletedOffset } = deletion;
+    demand(
+      deletedOffset <= replica.highWatermark,
+      "uncommitted records are deleted",
+      () => `${nameOf(node, replica)} starts at ${deletedOffset}, and ${replica.highWatermark} are committed`,
+    );
     partition.startOffset = Math.max(partition.startOffset, deletedOffset);
     // A tiered start is checked when a leader applies it, because the leader's clock and log have decided it.
     const awaitsLeader = replica.leadingEpoch === undefined && replica.image.tieredStartOffset !== undefined;

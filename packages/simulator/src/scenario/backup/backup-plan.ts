@@ -18,7 +18,7 @@ export function withBackup(plan: Plan): Plan {
   return { ...plan, knobs: { ...plan.knobs, backup } };
 }
 
-/** The time limit for reading a whole log. If each batch is a span, a slow store needs a round trip or more for each. */
+/** The time limit for reading a whole log. It is higher if each batch takes its own request to a slow store. */
 export function readLimitMs({ knobs: { backup }, healMs }: Plan): number {
   return backup?.spanBytes === 200 && backup.latencyMs === 60 ? 10 * healMs : healMs;
 }
