@@ -57,6 +57,29 @@ describe("LeaderBalance", () => {
     expect(metadata.proposed).toHaveLength(1);
   });
 
+  it("does not elect a preferred leader for five minutes after its log has failed again", () => {
+    const [time, metadata] = [new VirtualTime(), new FakeMetadata()];
+    metadata.cluster.register(1, 2).topicOn(1, 2);
+    const balance = new LeaderBalance({ metadata, timers: time, logger: new FakeLogger(), intervalMs: INTERVAL_MS });
+    const handOverAndRejoin = () => {
+      metadata.change((cluster) => cluster.fail(1));
+      metadata.change((cluster) => cluster.changeIsr(1, 2));
+    };
+    balance.start();
+    handOverAndRejoin();
+    time.advance(INTERVAL_MS);
+    metadata.commit();
+    expect(metadata.cluster.partition().leader).toBe(1);
+    handOverAndRejoin();
+    time.advance(300_000 - INTERVAL_MS);
+    expect(metadata.proposed).toEqual([]);
+    time.advance(2 * INTERVAL_MS);
+    metadata.commit();
+    expect(metadata.cluster.partition().leader).toBe(1);
+    balance.stop();
+    expect(metadata.listenerCount).toBe(0);
+  });
+
   it("does nothing when stopped or disabled", () => {
     const { time, metadata, balance, leaveAndReturn } = setup();
     leaveAndReturn();

@@ -5,11 +5,13 @@
  * Invariants:
  * - It acts only between `start` and `stop`, with at most one proposal in flight.
  * - One check moves at most {@link ELECTIONS_MAX} leaders, because each move makes clients refresh their metadata.
+ * - A preferred leader whose log keeps failing is not elected for a while (`failed-leaders.ts`).
  */
-import type { TimerHandle } from "@chronik/wal";
+import type { PartitionKey, TimerHandle } from "@chronik/wal";
 import type { CommandResult, Metadata, MetadataImage, TopicPartitions } from "../../metadata/index.ts";
 import { awaitsPreferredLeader } from "../../metadata/index.ts";
 import type { Logger, Timers } from "../../ports.ts";
+import { FailedLeaders } from "./failed-leaders.ts";
 
 /** Same batch size as Kafka's controller. */
 const ELECTIONS_MAX = 1000;
@@ -25,36 +27,43 @@ export interface LeaderBalanceOptions {
 
 export class LeaderBalance {
   readonly #options: LeaderBalanceOptions;
+  readonly #failedLeaders: FailedLeaders;
   #timer: TimerHandle | null = null;
+  #unsubscribe: (() => void) | null = null;
 
   constructor(options: LeaderBalanceOptions) {
     this.#options = options;
+    this.#failedLeaders = new FailedLeaders(options.timers);
   }
 
   /** Called once this node leads the Raft group and has applied all earlier entries. */
   start(): void {
     this.stop();
-    this.#schedule();
+    const { metadata, intervalMs } = this.#options;
+    if (intervalMs === null) return;
+    this.#unsubscribe = metadata.onChange((before, after) => this.#failedLeaders.imageChanged(before, after));
+    this.#schedule(intervalMs);
   }
 
   /** Called when this node loses Raft leadership. */
   stop(): void {
     this.#timer?.cancel();
     this.#timer = null;
+    this.#unsubscribe?.();
+    this.#unsubscribe = null;
+    this.#failedLeaders.clear();
   }
 
-  #schedule(): void {
-    const { intervalMs, timers } = this.#options;
-    if (intervalMs === null) return;
-    const timer = timers.set(intervalMs, () => this.#check(timer));
+  #schedule(intervalMs: number): void {
+    const timer = this.#options.timers.set(intervalMs, () => this.#check(timer, intervalMs));
     this.#timer = timer;
   }
 
-  #check(timer: TimerHandle): void {
+  #check(timer: TimerHandle, intervalMs: number): void {
     const { metadata } = this.#options;
-    const partitions = partitionsToMove(metadata.image);
+    const partitions = partitionsToMove(metadata.image, (key) => this.#failedLeaders.isRepeated(key));
     const scheduleNext = () => {
-      if (this.#timer === timer) this.#schedule();
+      if (this.#timer === timer) this.#schedule(intervalMs);
     };
     if (partitions.length === 0) return scheduleNext();
     metadata.propose({ kind: "electLeaders", partitions }, { timeoutMs: PROPOSAL_TIMEOUT_MS }, (result) => {
@@ -72,11 +81,14 @@ export class LeaderBalance {
 }
 
 /** Lists the partitions for one preferred leader election. */
-export function partitionsToMove(image: MetadataImage): TopicPartitions[] {
+export function partitionsToMove(image: MetadataImage, isExcluded?: (key: PartitionKey) => boolean): TopicPartitions[] {
   const found: TopicPartitions[] = [];
   let remaining = ELECTIONS_MAX;
   for (const { topicId, partitions } of image.topics.values()) {
-    const awaiting = partitions.filter((partition) => awaitsPreferredLeader(image, partition)).slice(0, remaining);
+    const awaiting = partitions
+      .filter((partition) => awaitsPreferredLeader(image, partition))
+      .filter(({ partition }) => isExcluded?.({ topicId, partition }) !== true)
+      .slice(0, remaining);
     if (awaiting.length === 0) continue;
     remaining -= awaiting.length;
     found.push({ topicId, partitions: awaiting.map(({ partition }) => partition) });

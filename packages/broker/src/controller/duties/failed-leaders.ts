@@ -1,0 +1,43 @@
+import type { PartitionKey, TimerHandle } from "@chronik/wal";
+import { imageDelta, type MetadataImage, partitionId } from "../../metadata/index.ts";
+import type { Timers } from "../../ports.ts";
+
+/** How long a failure is remembered. The same as the default interval between preferred leader elections. */
+const MEMORY_MS = 300_000;
+
+/**
+ * The preferred leaders whose logs have recently failed while they led. A corrupt replica that cannot be repaired hands
+ * its partition over and rejoins the ISR at once (`partitions/scrubber/repairs.ts`). If it were elected again at every
+ * check, a short check interval would leave the intact replica no time to serve the partition.
+ */
+export class FailedLeaders {
+  readonly #timers: Timers;
+  /** Keyed by partition id. */
+  readonly #failures = new Map<string, { readonly isRepeated: boolean; readonly expiry: TimerHandle }>();
+
+  constructor(timers: Timers) {
+    this.#timers = timers;
+  }
+
+  /** Whether the partition's preferred leader has failed more than once. After one failure, it is usually repaired. */
+  isRepeated(key: PartitionKey): boolean {
+    return this.#failures.get(partitionId(key))?.isRepeated === true;
+  }
+
+  imageChanged(earlier: MetadataImage, later: MetadataImage): void {
+    for (const { topic, before, after } of imageDelta(earlier, later).partitionsChanged) {
+      const preferred = after.replicas[0]!;
+      if (before?.leader !== preferred || after.failed?.includes(preferred) !== true) continue;
+      const id = partitionId({ topicId: topic.topicId, partition: after.partition });
+      const previous = this.#failures.get(id);
+      previous?.expiry.cancel();
+      const expiry = this.#timers.set(MEMORY_MS, () => this.#failures.delete(id));
+      this.#failures.set(id, { isRepeated: previous !== undefined, expiry });
+    }
+  }
+
+  clear(): void {
+    for (const { expiry } of this.#failures.values()) expiry.cancel();
+    this.#failures.clear();
+  }
+}
