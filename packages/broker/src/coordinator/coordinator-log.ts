@@ -149,7 +149,10 @@ function loggedBatch(header: BatchHeader, decoded: readonly DecodedRecord[]): Lo
     return marker === null ? null : { kind: "end", end: { ...producer, ...marker } };
   }
   const records = decoded.flatMap(({ key, value }) => (key === null ? [] : [{ key, value }]));
-  return { kind: "records", baseOffset, records, producer: isTransactionalBatch(attributes) ? producer : null };
+  return {
+    ...{ kind: "records", baseOffset, records, producer: isTransactionalBatch(attributes) ? producer : null },
+    ...(decoded.length <= header.lastOffsetDelta && { hasGaps: true }),
+  };
 }
 
 /**

@@ -37,6 +37,8 @@ export type LoggedBatch =
   | {
       readonly kind: "records";
       readonly baseOffset?: number;
+      /** Present if compaction has removed records from the batch. Empty batches replace those that it removes. */
+      readonly hasGaps?: true;
       readonly records: readonly CoordinatorRecord[];
       /** Null for non-transactional records. */
       readonly producer: TransactionalProducer | null;

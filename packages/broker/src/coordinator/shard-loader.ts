@@ -100,6 +100,7 @@ export class ShardLoader<Stored, State extends ShardState<Stored>> {
 
   #apply(batch: LoggedBatch): void {
     if (batch.kind === "end") return this.#state.applyEnd(batch.end);
+    if (batch.hasGaps) this.#state.applyGap?.();
     for (const record of batch.records) {
       const stored = this.#kind.decode(record);
       if (stored === null) this.#unknownCount++;

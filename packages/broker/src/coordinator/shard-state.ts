@@ -11,4 +11,6 @@ export interface ShardState<Stored> {
   apply(record: Stored, producer: TransactionalProducer | null, offset?: number): void;
   /** Commits or discards the records of the producer's transaction. */
   applyEnd(end: LoggedEnd): void;
+  /** Called during loading, before a batch from which compaction has removed records. */
+  applyGap?(): void;
 }

@@ -117,7 +117,7 @@ function setup(transactionVersion: number, fragile: string) {
     const findings = health!.findings.filter(({ kind }) => kind === "hangingTransaction");
     return findings.map(({ commands, message }) => commands[0]?.args.join(" ") ?? message);
   };
-  return { world, producer, loseWrites, committedValues, stableOffset, transact, killCoordinator, hanging };
+  return { world, client, producer, loseWrites, committedValues, stableOffset, transact, killCoordinator, hanging };
 }
 
 const VERSIONS = [2, 1].slice(0, runs(2));
@@ -200,6 +200,34 @@ it("leaves a transaction open, and reports it, if transactions that share its ep
   producer.init();
   transact("next", "commit");
   expect([committedValues(), hanging()]).toEqual([["committed", "next"], []]);
+});
+
+it("does not take the outcome from a later transaction if compaction has left a gap in the coordinator's log", () => {
+  const { world, client, producer, loseWrites, committedValues, transact, killCoordinator, hanging } = setup(2, TOPIC);
+  const configure = (name: string, value: string) => {
+    const resources = [
+      { resourceType: TOPIC_RESOURCE, resourceName: STATE, configs: [{ name, configOperation: 0, value }] },
+    ];
+    expect(client.request(3, incrementalAlterConfigs, { resources })!.responses[0]!.errorCode).toBe(errorCodes.NONE);
+  };
+  configure("segment.ms", "1000");
+  configure("min.cleanable.dirty.ratio", "0");
+  const successor = world.cluster.machine(producer.coordinator() === 1 ? 2 : 1);
+  producer.send(TOPIC, "aborted");
+  loseWrites(() => {
+    successor.kill();
+    producer.end("abort");
+    for (const value of ["first", "second", "third"]) {
+      transact(value, "commit");
+      world.queue.runFor(16_000);
+    }
+    // The successor must not compact its older records.
+    configure("min.compaction.lag.ms", "3600000");
+    successor.start();
+    world.queue.runFor(1000);
+    transact("last", "commit");
+  }, killCoordinator);
+  expect([committedValues(), hanging().length]).toEqual([[], 1]);
 });
 
 it("starts although lost-markers is corrupt, reports it, and decides no transaction until it is deleted", () => {

@@ -1,4 +1,4 @@
-import type { ShardState } from "../../coordinator/index.ts";
+import type { ShardState, TransactionalProducer } from "../../coordinator/index.ts";
 import { OutcomeHistory } from "./outcome-history.ts";
 import type { StoredTransaction } from "./stored-transaction.ts";
 import type { TransactionMetadata } from "./transaction-metadata.ts";
@@ -7,6 +7,8 @@ import type { TransactionMetadata } from "./transaction-metadata.ts";
 export class TransactionState implements ShardState<StoredTransaction> {
   readonly outcomes = new OutcomeHistory();
   readonly #transactions = new Map<string, TransactionMetadata>();
+  /** The ids that have had a record since the last gap in the loaded log. */
+  readonly #sinceGap = new Set<string>();
   /** Called after each change of an id. */
   onChange: (transactionalId: string) => void = () => undefined;
 
@@ -14,11 +16,25 @@ export class TransactionState implements ShardState<StoredTransaction> {
     return this.#transactions;
   }
 
-  apply({ transactionalId, value }: StoredTransaction): void {
-    this.outcomes.changed(this.#transactions.get(transactionalId), value);
+  apply(
+    { transactionalId, value }: StoredTransaction,
+    _producer?: TransactionalProducer | null,
+    offset?: number,
+  ): void {
+    const before = this.#transactions.get(transactionalId);
+    if (offset !== undefined && !this.#sinceGap.has(transactionalId)) {
+      // A follower that catches up keeps its older records, so whole transactions may be missing between two records.
+      this.outcomes.changed(before, null);
+      this.#sinceGap.add(transactionalId);
+    }
+    this.outcomes.changed(before, value);
     if (value === null) this.#transactions.delete(transactionalId);
     else this.#transactions.set(transactionalId, value);
     this.onChange(transactionalId);
+  }
+
+  applyGap(): void {
+    this.#sinceGap.clear();
   }
 
   /** This topic has no transactional records. */
