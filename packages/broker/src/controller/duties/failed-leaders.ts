@@ -1,5 +1,11 @@
-import type { PartitionKey, TimerHandle } from "@chronik/wal";
-import { imageDelta, type MetadataImage, partitionId } from "../../metadata/index.ts";
+import type { TimerHandle } from "@chronik/wal";
+import {
+  imageDelta,
+  type MetadataImage,
+  type PartitionImage,
+  partitionId,
+  type TopicId,
+} from "../../metadata/index.ts";
 import type { Timers } from "../../ports.ts";
 
 /** How long a failure is remembered. The same as the default interval between preferred leader elections. */
@@ -12,7 +18,7 @@ const MEMORY_MS = 300_000;
  */
 export class FailedLeaders {
   readonly #timers: Timers;
-  /** Keyed by partition id. */
+  /** Keyed by {@link keyOf}. */
   readonly #failures = new Map<string, { readonly isRepeated: boolean; readonly expiry: TimerHandle }>();
 
   constructor(timers: Timers) {
@@ -20,15 +26,15 @@ export class FailedLeaders {
   }
 
   /** Whether the partition's preferred leader has failed more than once. After one failure, it is usually repaired. */
-  isRepeated(key: PartitionKey): boolean {
-    return this.#failures.get(partitionId(key))?.isRepeated === true;
+  isRepeated(topicId: TopicId, partition: PartitionImage): boolean {
+    return this.#failures.get(keyOf(topicId, partition))?.isRepeated === true;
   }
 
   imageChanged(earlier: MetadataImage, later: MetadataImage): void {
     for (const { topic, before, after } of imageDelta(earlier, later).partitionsChanged) {
       const preferred = after.replicas[0]!;
       if (before?.leader !== preferred || after.failed?.includes(preferred) !== true) continue;
-      const id = partitionId({ topicId: topic.topicId, partition: after.partition });
+      const id = keyOf(topic.topicId, after);
       const previous = this.#failures.get(id);
       previous?.expiry.cancel();
       const expiry = this.#timers.set(MEMORY_MS, () => this.#failures.delete(id));
@@ -40,4 +46,9 @@ export class FailedLeaders {
     for (const { expiry } of this.#failures.values()) expiry.cancel();
     this.#failures.clear();
   }
+}
+
+/** Includes the preferred leader, because a reassignment may replace it. */
+function keyOf(topicId: TopicId, { partition, replicas }: PartitionImage): string {
+  return `${partitionId({ topicId, partition })} ${replicas[0]}`;
 }

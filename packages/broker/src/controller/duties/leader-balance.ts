@@ -7,7 +7,7 @@
  * - One check moves at most {@link ELECTIONS_MAX} leaders, because each move makes clients refresh their metadata.
  * - A preferred leader whose log keeps failing is not elected for a while (`failed-leaders.ts`).
  */
-import type { PartitionKey, TimerHandle } from "@chronik/wal";
+import type { TimerHandle } from "@chronik/wal";
 import type { CommandResult, Metadata, MetadataImage, TopicPartitions } from "../../metadata/index.ts";
 import { awaitsPreferredLeader } from "../../metadata/index.ts";
 import type { Logger, Timers } from "../../ports.ts";
@@ -61,7 +61,7 @@ export class LeaderBalance {
 
   #check(timer: TimerHandle, intervalMs: number): void {
     const { metadata } = this.#options;
-    const partitions = partitionsToMove(metadata.image, (key) => this.#failedLeaders.isRepeated(key));
+    const partitions = partitionsToMove(metadata.image, this.#failedLeaders);
     const scheduleNext = () => {
       if (this.#timer === timer) this.#schedule(intervalMs);
     };
@@ -81,13 +81,12 @@ export class LeaderBalance {
 }
 
 /** Lists the partitions for one preferred leader election. */
-export function partitionsToMove(image: MetadataImage, isExcluded?: (key: PartitionKey) => boolean): TopicPartitions[] {
+export function partitionsToMove(image: MetadataImage, failedLeaders?: FailedLeaders): TopicPartitions[] {
   const found: TopicPartitions[] = [];
   let remaining = ELECTIONS_MAX;
   for (const { topicId, partitions } of image.topics.values()) {
     const awaiting = partitions
-      .filter((partition) => awaitsPreferredLeader(image, partition))
-      .filter(({ partition }) => isExcluded?.({ topicId, partition }) !== true)
+      .filter((partition) => awaitsPreferredLeader(image, partition) && !failedLeaders?.isRepeated(topicId, partition))
       .slice(0, remaining);
     if (awaiting.length === 0) continue;
     remaining -= awaiting.length;
