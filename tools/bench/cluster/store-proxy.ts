@@ -21,12 +21,16 @@ export interface StoreProxy {
  */
 export async function startStoreProxy(target: string): Promise<StoreProxy> {
   const child = fork(THIS_FILE, [target]);
-  const [endpoint] = await once(child, "message");
+  const exited = new AbortController();
+  child.once("exit", () => exited.abort(new Error("the store's proxy has exited")));
+  const { signal } = exited;
+  const [endpoint] = await once(child, "message", { signal });
   const counts: StoreProxy["counts"] = async () => {
+    signal.throwIfAborted();
     child.send("counts");
-    return (await once(child, "message"))[0];
+    return (await once(child, "message", { signal }))[0];
   };
-  return { endpoint, counts, stop: () => child.disconnect() };
+  return { endpoint, counts, stop: () => void child.kill() };
 }
 
 async function serve(target: string): Promise<void> {
