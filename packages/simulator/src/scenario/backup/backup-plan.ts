@@ -18,7 +18,10 @@ export function withBackup(plan: Plan): Plan {
   return { ...plan, knobs: { ...plan.knobs, backup } };
 }
 
-/** The time limit for reading a whole log. It is higher if each batch takes its own request to a slow store. */
+/**
+ * The time limit for reading a whole log, and for each step of the final backup and restore. It is higher if each batch
+ * takes its own request to a slow store.
+ */
 export function readLimitMs({ knobs: { backup }, healMs }: Plan): number {
   return backup?.spanBytes === 200 && backup.latencyMs === 60 ? 10 * healMs : healMs;
 }
