@@ -111,17 +111,3 @@ it("does not blame a loss for the records that an outdated chain lacks before it
   const isExplained = (endOffset: number) => awaitsRepair(partition, { ...emptyChain(0), leaderEpoch: 0, endOffset });
   expect([5, 6].map(isExplained)).toEqual([false, true]);
 });
-
-it("joins a chain to an empty log that has missed the loss before the chain", async () => {
-  const after = logOf([batch(8, 10)], 8, 8);
-  const last = { leaderEpoch: 4, endOffset: 8 };
-  Object.assign(after.partition.image, { losses: [{ leaderEpoch: 2, endOffset: 3 }, last], unclean: { last } });
-  const isExplained = (endOffset: number) =>
-    awaitsRepair(after.partition, { ...emptyChain(0), leaderEpoch: 2, endOffset });
-  expect([2, 4].map(isExplained)).toEqual([false, true]);
-  expect(await joined(logOf([batch(0, 4)]), after)).toEqual([
-    [0, 4, 4],
-    [4, 8, 0],
-    [8, 10, 2],
-  ]);
-});

@@ -210,11 +210,8 @@ export function awaitsRepair(partition: Partition, chain: Chain): boolean {
   const { image, replica } = partition;
   if (image.tieredStartOffset === undefined || !predatesLoss(partition, chain)) return false;
   const { logStartOffset } = replica;
-  const electedEnd = image.unclean!.last!.endOffset;
-  // An empty log has no epoch, so its election does not record whether it has missed the previous loss.
-  const missedOffset = logStartOffset === electedEnd ? image.losses?.at(-2)?.endOffset : undefined;
-  const reachedOffset = Math.min(missedOffset ?? logStartOffset, firstLostOffset(image, chain.leaderEpoch));
-  return logStartOffset <= electedEnd && chain.endOffset >= reachedOffset;
+  const reachedOffset = Math.min(logStartOffset, firstLostOffset(image, chain.leaderEpoch));
+  return logStartOffset <= image.unclean!.last!.endOffset && chain.endOffset >= reachedOffset;
 }
 
 /** Returns the end offset of a chain, without the records that the partition has lost since it was written. */
