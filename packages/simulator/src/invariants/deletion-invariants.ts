@@ -54,6 +54,7 @@ const CLOCK_STEP_MS = 100;
 export class DeletionInvariants {
   readonly #partitions = new Map<string, Deletions>();
   readonly #seen = new Map<ObservedReplica, Observation>();
+  readonly #restoredTopics = new Set<string>();
   readonly #shadowOf: (log: PartitionLog) => LogShadow | undefined;
 
   constructor(shadowOf: (log: PartitionLog) => LogShadow | undefined) {
@@ -69,6 +70,11 @@ export class DeletionInvariants {
   requested(key: PartitionKey, offset: number): void {
     const deletions = this.#partition(keyOf(key));
     deletions.allowedOffset = Math.max(deletions.allowedOffset, offset);
+  }
+
+  /** Records that a topic is about to be restored, which moves its start offsets. The caller checks where they end. */
+  restoring(topic: string): void {
+    this.#restoredTopics.add(topic);
   }
 
   /** Records that a deletion was acknowledged to a client. */
@@ -97,6 +103,7 @@ export class DeletionInvariants {
       const isSame = before?.removedOffset === removedOffset && before.leadingEpoch === leadingEpoch;
       if (isSame && before.retention === retention && before.tieredStartOffset === tieredStartOffset) continue;
       const partition = this.#partition(keyOf(replica.key));
+      if (this.#restoredTopics.has(replica.topic)) this.requested(replica.key, Number.MAX_VALUE);
       if (replica.config.localRetention !== undefined && before !== undefined && before.retention !== retention) {
         partition.formerRetentions.push(before.retention);
       }

@@ -111,7 +111,7 @@ function checkFinalOffsets(cluster: RestoredCluster, { plan, history, groupIds }
 
 /** Restores the topic into the original cluster, through a crash, and compares it with the restore of the cluster. */
 function restoreTopic(point: PointName, logs: readonly FinalLog[], backup: SimBackup, context: RestoreContext): void {
-  const { plan, world, view } = context;
+  const { plan, world } = context;
   if (logs.length === 0) return;
   const configs = { "retention.ms": "-1", "retention.bytes": "-1", "flush.messages": "1" };
   const request = {
@@ -123,12 +123,11 @@ function restoreTopic(point: PointName, logs: readonly FinalLog[], backup: SimBa
   } as const;
   const all = { ...configs, "unclean.leader.election.enable": "false" };
   let isExpired = false;
+  world.invariants.deletions.restoring(RESTORED_TOPIC);
   const started = administer(context, "the restore of a topic does not start", () => {
     isExpired ||= backup.store.deleted.has(backup.cutOf(point.object).key);
     return [{ ...request, configs: all, ...(isExpired && { atMs: undefined }) }, () => true];
   });
-  const topicId = view.image!.topicIdByName.get(RESTORED_TOPIC) ?? "";
-  for (const { partition } of logs) world.invariants.deletions.requested({ topicId, partition }, Number.MAX_VALUE);
   const random = world.streams.stream("restores");
   const victim = world.cluster.machine(random.pick(world.cluster.ids));
   world.queue.runFor(200 + random.below(100));
