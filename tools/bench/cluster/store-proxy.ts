@@ -22,7 +22,7 @@ export interface StoreProxy {
 export async function startStoreProxy(target: string): Promise<StoreProxy> {
   const child = fork(THIS_FILE, [target]);
   const exited = new AbortController();
-  child.once("exit", () => exited.abort(new Error("the store's proxy has exited")));
+  child.once("exit", () => exited.abort(new Error("the proxy in front of the S3 server has exited")));
   const { signal } = exited;
   const [endpoint] = await once(child, "message", { signal });
   const counts: StoreProxy["counts"] = async () => {

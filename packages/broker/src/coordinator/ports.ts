@@ -37,7 +37,7 @@ export type LoggedBatch =
   | {
       readonly kind: "records";
       readonly baseOffset?: number;
-      /** Present if compaction has removed records from the batch. Empty batches replace those that it removes. */
+      /** Present if compaction has removed some or all records of the batch. */
       readonly hasGaps?: true;
       readonly records: readonly CoordinatorRecord[];
       /** Null for non-transactional records. */

@@ -72,7 +72,7 @@ export class DeletionInvariants {
     deletions.allowedOffset = Math.max(deletions.allowedOffset, offset);
   }
 
-  /** Records that a topic is about to be restored, which moves its start offsets. The caller checks where they end. */
+  /** Allows any log start offset in a topic that is about to be restored. The restore check verifies the offsets. */
   restoring(topic: string): void {
     this.#restoredTopics.add(topic);
   }

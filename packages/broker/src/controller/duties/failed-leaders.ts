@@ -18,14 +18,14 @@ const MEMORY_MS = 300_000;
  */
 export class FailedLeaders {
   readonly #timers: Timers;
-  /** Keyed by {@link keyOf}. */
+  /** Keyed by partition and preferred leader. */
   readonly #failures = new Map<string, { readonly isRepeated: boolean; readonly expiry: TimerHandle }>();
 
   constructor(timers: Timers) {
     this.#timers = timers;
   }
 
-  /** Whether the partition's preferred leader has failed more than once. After one failure, it is usually repaired. */
+  /** Whether the preferred leader's log has recently failed twice. A log that fails once is usually repaired. */
   isRepeated(topicId: TopicId, partition: PartitionImage): boolean {
     return this.#failures.get(keyOf(topicId, partition))?.isRepeated === true;
   }
@@ -48,7 +48,7 @@ export class FailedLeaders {
   }
 }
 
-/** Includes the preferred leader, because a reassignment may replace it. */
+/** The key includes the node, so that a reassignment to another preferred leader starts without failures. */
 function keyOf(topicId: TopicId, { partition, replicas }: PartitionImage): string {
   return `${partitionId({ topicId, partition })} ${replicas[0]}`;
 }

@@ -7,7 +7,7 @@ import type { TransactionMetadata } from "./transaction-metadata.ts";
 export class TransactionState implements ShardState<StoredTransaction> {
   readonly outcomes = new OutcomeHistory();
   readonly #transactions = new Map<string, TransactionMetadata>();
-  /** The ids that have had a record since the last gap in the loaded log. */
+  /** The transactional ids that were loaded after the last batch from which compaction has removed records. */
   readonly #sinceGap = new Set<string>();
   /** Called after each change of an id. */
   onChange: (transactionalId: string) => void = () => undefined;
