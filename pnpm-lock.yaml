@@ -591,6 +591,9 @@ importers:
       '@chronik/console':
         specifier: workspace:^
         version: link:../console
+      '@chronik/crc32c':
+        specifier: workspace:^
+        version: link:../crc32c
       '@chronik/kafka-protocol':
         specifier: workspace:^
         version: link:../kafka-protocol

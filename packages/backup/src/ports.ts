@@ -14,7 +14,7 @@ export interface ObjectStore {
   /** What follows a path in the store's URL: empty, or a query that begins with `?`. Default: empty. */
   readonly parameters?: string;
   /** Stores an object atomically and durably. Takes ownership of the chunks, none of which may share its buffer. */
-  put(key: string, chunks: readonly Uint8Array[], done: (error: Error | null) => void): Abort;
+  put(key: string, content: Content, done: (error: Error | null) => void): Abort;
   /** Reads an object, or a range of it. The result is null if the object does not exist. */
   get(key: string, range: ByteRange | null, done: (result: Uint8Array | null | Error) => void): Abort;
   /** Frees a result of {@link get} sooner than the garbage collector would. The bytes must not be used afterward. */
@@ -28,6 +28,12 @@ export interface ObjectStore {
   list(directory: string, page: ListPage, done: (result: readonly string[] | Error) => void): Abort;
   /** Succeeds if the object does not exist. */
   delete(key: string, done: (error: Error | null) => void): Abort;
+}
+
+export interface Content {
+  readonly chunks: readonly Uint8Array[];
+  /** The CRC-32C of the chunks, if the caller knows it. The store then does not need to compute it. */
+  readonly crc?: number | undefined;
 }
 
 export interface ByteRange {

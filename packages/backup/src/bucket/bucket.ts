@@ -1,6 +1,6 @@
 import { crc32c } from "@chronik/crc32c";
 import { BackupError } from "../error.ts";
-import type { Abort, ByteRange, ObjectStore } from "../ports.ts";
+import type { Abort, ByteRange, Content, ObjectStore } from "../ports.ts";
 import { DEFAULT_TUNING } from "../settings.ts";
 import { type Task, wait } from "../task.ts";
 
@@ -55,10 +55,11 @@ export class Bucket {
     return `${this.#store.url}/${encodeURI(this.#directory)}${key}`;
   }
 
-  /** Takes ownership of the chunks. */
-  *put(key: string, chunks: readonly Uint8Array[]): Task {
+  /** Takes ownership of the chunks. See {@link Content.crc}. */
+  *put(key: string, chunks: readonly Uint8Array[], crc?: number): Task {
+    const content: Content = { chunks, crc };
     const size = chunks.reduce((sum, { length }) => sum + length, 0);
-    yield* this.#request<null>("write", key, size, (done) => this.#store.put(this.#directory + key, chunks, done));
+    yield* this.#request<null>("write", key, size, (done) => this.#store.put(this.#directory + key, content, done));
     this.#stats.uploadedBytes += size;
   }
 

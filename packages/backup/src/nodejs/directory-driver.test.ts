@@ -10,7 +10,7 @@ it("reads ranges, and lists keys in pages in the order of S3", async () => {
   const driver = directoryDriver(join(root, "new"));
   const { signal } = new AbortController();
   const keys = ["a-b", "a/b", "a/c/d", "b"];
-  for (const key of keys) await driver.put(key, [Uint8Array.of(1, 2), Uint8Array.of(3)], signal);
+  for (const key of keys) await driver.put(key, { chunks: [Uint8Array.of(1, 2), Uint8Array.of(3)] }, signal);
   expect(await driver.list("", { after: "", limit: 10 }, signal)).toEqual(keys);
   expect(await driver.list("", { after: "a/b", limit: 1 }, signal)).toEqual(["a/c/d"]);
   expect([...(await driver.get("b", { position: 1, size: 5 }, signal))!]).toEqual([2, 3]);

@@ -19,7 +19,7 @@ const ABANDONED_MS = 24 * 3_600_000;
 export function directoryDriver(root: string): Driver {
   let hasCleaned = false;
   return {
-    async put(key, chunks) {
+    async put(key, { chunks }) {
       const [incoming, path] = [join(root, INCOMING), join(root, key)];
       for (const directory of [incoming, dirname(path)]) createDurableDirectory(directory);
       if (!hasCleaned) removeAbandoned(incoming);

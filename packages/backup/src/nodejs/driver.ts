@@ -1,8 +1,8 @@
-import type { ByteRange, ListPage } from "../ports.ts";
+import type { ByteRange, Content, ListPage } from "../ports.ts";
 
 /** The operations of an `ObjectStore`, as its thread performs them. */
 export interface Driver {
-  put(key: string, chunks: readonly Uint8Array[], signal: AbortSignal): Promise<null>;
+  put(key: string, content: Content, signal: AbortSignal): Promise<null>;
   get(key: string, range: ByteRange | null, signal: AbortSignal): Promise<Uint8Array | null>;
   list(directory: string, page: ListPage, signal: AbortSignal): Promise<readonly string[]>;
   delete(key: string, unused: null, signal: AbortSignal): Promise<null>;

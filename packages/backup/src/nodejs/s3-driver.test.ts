@@ -40,8 +40,26 @@ it("sends the whole body again when it retries an upload", async () => {
     received.push([[...(await buffer(request))], crc]);
     response.writeHead(received.length === 1 ? 500 : 200).end();
   });
-  await driver.put("key", [Uint8Array.of(1, 2), Uint8Array.of(3)], signal);
+  await driver.put("key", { chunks: [Uint8Array.of(1, 2), Uint8Array.of(3)] }, signal);
   expect(received).toEqual(Array(2).fill([[1, 2, 3], crc32c(Uint8Array.of(1, 2, 3))]));
+});
+
+it.each([
+  ["stores an object without its checksum", 0, [[1, 2, 3]]],
+  ["does not store an object that differs from its checksum", 1, []],
+])("%s if the server rejects the checksum", async (_name, flippedBits, expected) => {
+  const stored: unknown[] = [];
+  const driver = await driverOf(async (request, response) => {
+    const body = [...(await buffer(request))];
+    const isRejected = "x-amz-checksum-crc32c" in request.headers;
+    if (!isRejected) stored.push(body);
+    response.writeHead(isRejected ? 400 : 200).end();
+  });
+  const bytes = Uint8Array.of(1, 2, 3);
+  const put = driver.put("key", { chunks: [bytes], crc: (crc32c(bytes) ^ flippedBits) >>> 0 }, signal);
+  if (flippedBits === 0) await put;
+  else await expect(put).rejects.toThrow("corrupted in memory");
+  expect(stored).toEqual(expected);
 });
 
 it("reads a range from a server that ignores ranges", async () => {

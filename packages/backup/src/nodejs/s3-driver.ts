@@ -37,13 +37,15 @@ export async function s3Driver(location: Extract<StoreLocation, { kind: "s3" }>)
   let createdMs = performance.now();
   let acceptsCrc = true;
   const driver: Driver = {
-    async put(key, chunks, abortSignal) {
+    async put(key, { chunks, crc = crcOf(chunks) }, abortSignal) {
       const input = { Bucket, Key: prefix + key };
       try {
-        if (acceptsCrc) return await client.send(putWithCrc(input, chunks), { abortSignal }).then(() => null);
+        if (acceptsCrc) return await client.send(putWithCrc(input, chunks, crc), { abortSignal }).then(() => null);
       } catch (error) {
         if (!HTTP_UNSUPPORTED.includes((error as SdkError).$metadata?.httpStatusCode ?? 0)) throw error;
       }
+      // A server that knows the header responds to a wrong checksum with one of the same status codes.
+      if (crcOf(chunks) !== crc) throw failure("the bytes have been corrupted in memory");
       await client.send(new PutObjectCommand({ ...input, Body: Buffer.concat(chunks) }), { abortSignal });
       acceptsCrc = false;
       return null;
@@ -138,11 +140,15 @@ async function download(
 }
 
 /** Protects the body with a CRC instead of the signature, whose SHA-256 would cost more than the rest of the backup. */
-function putWithCrc(input: { Bucket: string; Key: string }, chunks: readonly Uint8Array[]): PutObjectCommand {
-  const crc = Buffer.alloc(4);
-  crc.writeUInt32BE(chunks.reduce((sum, chunk) => crc32c(chunk, sum), 0));
+function putWithCrc(
+  input: { Bucket: string; Key: string },
+  chunks: readonly Uint8Array[],
+  crc: number,
+): PutObjectCommand {
+  const checksum = Buffer.alloc(4);
+  checksum.writeUInt32BE(crc);
   const ContentLength = chunks.reduce((sum, { length }) => sum + length, 0);
-  const command = new PutObjectCommand({ ...input, ContentLength, ChecksumCRC32C: crc.toString("base64") });
+  const command = new PutObjectCommand({ ...input, ContentLength, ChecksumCRC32C: checksum.toString("base64") });
   // The SDK does not retry a request whose body is a stream, so each attempt gets its own just before it is sent.
   command.middlewareStack.add(
     (next) => (args) => {
@@ -159,6 +165,10 @@ function putWithCrc(input: { Bucket: string; Key: string }, chunks: readonly Uin
     { step: "build" },
   );
   return command;
+}
+
+function crcOf(chunks: readonly Uint8Array[]): number {
+  return chunks.reduce((sum, chunk) => crc32c(chunk, sum), 0);
 }
 
 async function configOf({ endpoint, region }: Extract<StoreLocation, { kind: "s3" }>): Promise<S3ClientConfig> {

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { Worker } from "node:worker_threads";
 import { rejected } from "../error.ts";
-import type { Abort, ByteRange, ListPage, ObjectStore } from "../ports.ts";
+import type { Abort, ByteRange, Content, ListPage, ObjectStore } from "../ports.ts";
 import type { Driver, FromThread, ToThread } from "./driver.ts";
 import type { StoreLocation } from "./store-url.ts";
 
@@ -35,8 +35,8 @@ export class ThreadStore implements ObjectStore {
     this.#location = location;
   }
 
-  put(key: string, chunks: readonly Uint8Array[], done: (error: Error | null) => void): Abort {
-    return this.#send({ operation: "put", key, argument: chunks }, done, chunks);
+  put(key: string, content: Content, done: (error: Error | null) => void): Abort {
+    return this.#send({ operation: "put", key, argument: content }, done, content.chunks);
   }
 
   get(key: string, range: ByteRange | null, done: (result: Uint8Array | null | Error) => void): Abort {

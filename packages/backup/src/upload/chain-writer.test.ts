@@ -44,7 +44,7 @@ async function joined(before: CutLog, after: CutLog) {
   const later = (work: () => void) => clearImmediate.bind(null, setImmediate(work));
   const store: Pick<ObjectStore, "url" | "put" | "get"> = {
     url: "test:",
-    put: (key, chunks, done) => later(() => done(objects.set(key, Buffer.concat(chunks)) && null)),
+    put: (key, { chunks }, done) => later(() => done(objects.set(key, Buffer.concat(chunks)) && null)),
     get: (key, range, done) => later(() => done(objects.get(key)!.subarray(range!.position).subarray(0, range!.size))),
   };
   const bucket = new Bucket(store as ObjectStore, "");

@@ -1,3 +1,4 @@
+import { crc32cConcat } from "@chronik/crc32c";
 import { type Bucket, dataKey, type Extent } from "../bucket/bucket.ts";
 import { fork, type Task } from "../task.ts";
 import type { Run } from "./cut-log.ts";
@@ -10,6 +11,7 @@ interface Pack {
   readonly object: string;
   readonly chunks: Uint8Array[];
   size: number;
+  crc: number;
 }
 
 /**
@@ -32,7 +34,7 @@ export class Packs {
 
   /** Takes ownership of the chunks. The extent is stored only once {@link flush} has succeeded. */
   *add(group: string, { chunks, crc }: Pick<Run, "chunks" | "crc">): Task<Extent> {
-    const pack = this.#open.get(group) ?? { object: this.#newName(), chunks: [], size: 0 };
+    const pack = this.#open.get(group) ?? { object: this.#newName(), chunks: [], size: 0, crc: 0 };
     this.#open.set(group, pack);
     const position = pack.size;
     for (const chunk of chunks) {
@@ -40,6 +42,7 @@ export class Packs {
       pack.size += chunk.length;
     }
     const extent = { object: pack.object, position, size: pack.size - position, crc };
+    pack.crc = crc32cConcat(pack.crc, crc, extent.size);
     this.#openBytes += extent.size;
     if (pack.size >= this.#objectBytes) yield* this.#upload(group);
     while (this.#openBytes > OPEN_OBJECTS_MAX * this.#objectBytes) {
@@ -55,10 +58,10 @@ export class Packs {
   }
 
   *#upload(group: string): Task {
-    const { object, chunks, size } = this.#open.get(group)!;
+    const { object, chunks, size, crc } = this.#open.get(group)!;
     this.#open.delete(group);
     this.#openBytes -= size;
     if (this.#uploads.length === UPLOADS_MAX) yield* this.#uploads.shift()!;
-    this.#uploads.push(yield* fork(this.#bucket.put(dataKey(object), chunks)));
+    this.#uploads.push(yield* fork(this.#bucket.put(dataKey(object), chunks, crc)));
   }
 }

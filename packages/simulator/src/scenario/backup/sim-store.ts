@@ -1,5 +1,6 @@
 import type { ObjectStore } from "@chronik/backup";
 import type { Timers } from "@chronik/broker";
+import { crc32c } from "@chronik/crc32c";
 import type { SeededRandom } from "@chronik/wal/testing";
 import { demand } from "../../invariants/index.ts";
 import type { EventQueue } from "../../world/index.ts";
@@ -55,8 +56,9 @@ export class SimStore {
     };
     return {
       url: "sim://bucket",
-      put: (key, chunks, done) => {
+      put: (key, { chunks, crc }, done) => {
         const bytes = new Uint8Array(Buffer.concat(chunks));
+        demand(crc === undefined || crc === crc32c(bytes), "an object is uploaded with a wrong checksum", () => key);
         // The real store moves the buffers to its thread.
         for (const { buffer } of chunks) new Uint8Array(buffer).fill(0);
         return send(() => this.#put(key, bytes), done);
