@@ -12,6 +12,7 @@ import { waitFor } from "../../../packages/chaos-cli/src/wait-for.ts";
 import { inTempDir, parseFlags, positiveInteger } from "../../command.mjs";
 import { hasMinio, type Minio, NO_MINIO, startMinio } from "../../minio.mjs";
 import { ENVIRONMENT_TEXT, formatNumber } from "../shared/output.ts";
+import { median } from "../shared/statistics.ts";
 import { takeTurns } from "../shared/turns.ts";
 import { exchange } from "./exchange.ts";
 import { sendPaced } from "./kafka/paced.ts";
@@ -22,10 +23,10 @@ const HELP = `npm run bench -- backup [options]
 
 Compare a node that backs up to MinIO with one that does not, and its reads of tiered records with curl's downloads of
 the same objects. In the produce case a proxy discards the uploaded records. It and MinIO have the lowest CPU priority.
-Needs minio and curl on the PATH.
+Needs minio and curl on the PATH, and chrt on Linux.
 
   --only <case>     Run one of produce, read, idle
-  --seconds <n>     Duration of each turn, and of the interval between restore points (default 10)
+  --seconds <n>     Duration of each turn, and of the interval between restore points (default 20, as in a node)
   --rounds <n>      Measured rounds (default 3)
   --megabytes <n>   Size of the tiered topic (default 2000)
   --store <path>    Parent of MinIO's directory, which should not share the nodes' disk (default: a temporary one)`;
@@ -34,7 +35,7 @@ const { values } = parseFlags(HELP, {
   options: {
     only: { type: "string" },
     store: { type: "string", default: tmpdir() },
-    seconds: { type: "string", default: "10" },
+    seconds: { type: "string", default: "20" },
     rounds: { type: "string", default: "3" },
     megabytes: { type: "string", default: "2000" },
   },
@@ -71,20 +72,21 @@ async function produce({ proxy, start, signal }: Setup): Promise<void> {
   ];
   const request = prebuiltRequest("load", { partitions: [0, 1, 2, 3], batchBytes: 64_000 });
   const compare = async (what: string, unit: string, load: (cluster: Cluster) => Promise<number>) => {
+    const uploadRates: number[] = [];
     const [off, on] = await takeTurns(systems, { rounds, unit }, async ({ name, cluster }) => {
       await chronik(cluster, "topics create load --partitions 4");
       // A round must have as much to upload as it would under a steady load.
       await load(cluster);
       const before = (await counts()).discardedBytes;
       const result = await load(cluster);
-      if (name === "on")
-        console.log(`uploaded: ${formatNumber(((await counts()).discardedBytes - before) / 1e6 / seconds)} MB/s`);
+      if (name === "on") uploadRates.push(((await counts()).discardedBytes - before) / 1e6 / seconds);
       await chronik(cluster, "topics delete load --yes");
       if (name === "on") await chronik(cluster, "backup now");
       await run("sync");
       return result;
     });
     print(what, `${formatNumber(on!)} ${unit} with the backup, ${formatNumber(off!)} without`, on! / off!);
+    console.log(`uploaded meanwhile: ${formatNumber(median(uploadRates.slice(-rounds)))} MB/s`);
   };
   await compare(
     "throughput",

@@ -1,4 +1,4 @@
-import { fork } from "node:child_process";
+import { execFileSync, fork } from "node:child_process";
 import { once } from "node:events";
 import { createServer, request } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -51,7 +51,9 @@ async function serve(target: string): Promise<void> {
     incoming.pipe(forwarded).on("error", () => outgoing.destroy());
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
-  setPriority(constants.priority.PRIORITY_LOW);
+  // With only a low priority, Linux lets a running thread finish its time slice while a node's thread waits.
+  if (process.platform === "linux") execFileSync("chrt", ["--all-tasks", "--idle", "--pid", "0", `${process.pid}`]);
+  else setPriority(constants.priority.PRIORITY_LOW);
   process.on("message", () => process.send!(counts)).on("disconnect", () => process.exit());
   process.send!(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
 }
