@@ -213,6 +213,7 @@ export default {
       "wal",
       "raft-core",
       "kafka-protocol",
+      "crc32c",
     ]),
     {
       name: "simulator-publishes-no-test-code",

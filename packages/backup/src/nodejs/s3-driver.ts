@@ -44,8 +44,8 @@ export async function s3Driver(location: Extract<StoreLocation, { kind: "s3" }>)
       } catch (error) {
         if (!HTTP_UNSUPPORTED.includes((error as SdkError).$metadata?.httpStatusCode ?? 0)) throw error;
       }
-      // A server that knows the header responds to a wrong checksum with one of the same status codes.
-      if (crcOf(chunks) !== crc) throw failure("the bytes have been corrupted in memory");
+      // The server cannot check this upload against the CRC, and may have rejected the first one because of it.
+      if (crcOf(chunks) !== crc) throw failure("the bytes have been corrupted in memory; check this host's RAM");
       await client.send(new PutObjectCommand({ ...input, Body: Buffer.concat(chunks) }), { abortSignal });
       acceptsCrc = false;
       return null;
