@@ -12,7 +12,6 @@ import { waitFor } from "../../../packages/chaos-cli/src/wait-for.ts";
 import { inTempDir, parseFlags, positiveInteger } from "../../command.mjs";
 import { hasMinio, type Minio, NO_MINIO, startMinio } from "../../minio.mjs";
 import { ENVIRONMENT_TEXT, formatNumber } from "../shared/output.ts";
-import { median } from "../shared/statistics.ts";
 import { takeTurns } from "../shared/turns.ts";
 import { exchange } from "./exchange.ts";
 import { sendPaced } from "./kafka/paced.ts";
@@ -22,7 +21,7 @@ import { type StoreProxy, startStoreProxy } from "./store-proxy.ts";
 const HELP = `npm run bench -- backup [options]
 
 Compare a node that backs up to MinIO with one that does not, and its reads of tiered records with curl's downloads of
-the same objects. In the produce case a proxy discards the uploaded records. It and MinIO have the lowest CPU priority.
+the same objects. In the produce case a proxy discards the uploaded records. It and MinIO have a low CPU priority.
 Needs minio and curl on the PATH, and chrt on Linux.
 
   --only <case>     Run one of produce, read, idle
@@ -58,6 +57,16 @@ interface Setup {
   start(name: string, settings: readonly string[], nodeCount?: number): Promise<Cluster>;
 }
 
+interface Comparison {
+  readonly what: string;
+  readonly unit: string;
+  /**
+   * Unmeasured turns, so that every upload that overlaps the measured turn is as large as under a steady load. An upload
+   * of a saturated node lasts for most of a turn, so it may have begun in the previous one.
+   */
+  readonly leadTurns: number;
+}
+
 function chronik(cluster: Cluster, command: string): Promise<unknown> {
   return run(NODE_PROGRAM, [...CHRONIK, ...command.split(" "), "--bootstrap-server", cluster.bootstrapServers[0]!]);
 }
@@ -71,12 +80,11 @@ async function produce({ proxy, start, signal }: Setup): Promise<void> {
     { name: "on", cluster: await start("on", backup) },
   ];
   const request = prebuiltRequest("load", { partitions: [0, 1, 2, 3], batchBytes: 64_000 });
-  const compare = async (what: string, unit: string, load: (cluster: Cluster) => Promise<number>) => {
+  const compare = async ({ what, unit, leadTurns }: Comparison, load: (cluster: Cluster) => Promise<number>) => {
     const uploadRates: number[] = [];
     const [off, on] = await takeTurns(systems, { rounds, unit }, async ({ name, cluster }) => {
       await chronik(cluster, "topics create load --partitions 4");
-      // A round must have as much to upload as it would under a steady load.
-      await load(cluster);
+      for (let turn = 0; turn < leadTurns; turn++) await load(cluster);
       const before = (await counts()).discardedBytes;
       const result = await load(cluster);
       if (name === "on") uploadRates.push(((await counts()).discardedBytes - before) / 1e6 / seconds);
@@ -86,14 +94,15 @@ async function produce({ proxy, start, signal }: Setup): Promise<void> {
       return result;
     });
     print(what, `${formatNumber(on!)} ${unit} with the backup, ${formatNumber(off!)} without`, on! / off!);
-    console.log(`uploaded meanwhile: ${formatNumber(median(uploadRates.slice(-rounds)))} MB/s`);
+    // The ratio is too favorable if these are well below the rates of the producer.
+    const measured = uploadRates.slice(-rounds).map((rate) => formatNumber(rate));
+    console.log(`uploaded in each round: ${measured.join(", ")} MB/s`);
   };
   await compare(
-    "throughput",
-    "MB/s",
+    { what: "throughput", unit: "MB/s", leadTurns: 2 },
     async (cluster) => (await sendPrebuilt(cluster.address(1), request, seconds)) / 1e6,
   );
-  await compare("p99 at 2,000 requests/s", "ms", async (cluster) => {
+  await compare({ what: "p99 at 2,000 requests/s", unit: "ms", leadTurns: 1 }, async (cluster) => {
     const leaders = Array.from({ length: 4 }, () => cluster.address(1));
     return (await sendPaced({ topic: "load", leaders, requestsPerS: 2000, seconds, signal })).latency.p99;
   });
