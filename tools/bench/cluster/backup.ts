@@ -94,7 +94,7 @@ async function produce({ proxy, start, signal }: Setup): Promise<void> {
       return result;
     });
     print(what, `${formatNumber(on!)} ${unit} with the backup, ${formatNumber(off!)} without`, on! / off!);
-    // The ratio is too favorable if these are well below the rates of the producer.
+    // The ratio is too favorable if the node uploads much less than it receives.
     const measured = uploadRates.slice(-rounds).map((rate) => formatNumber(rate));
     console.log(`uploaded in each round: ${measured.join(", ")} MB/s`);
   };

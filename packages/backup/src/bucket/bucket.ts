@@ -55,7 +55,7 @@ export class Bucket {
     return `${this.#store.url}/${encodeURI(this.#directory)}${key}`;
   }
 
-  /** Takes ownership of the chunks. See {@link Content.crc}. */
+  /** The caller must not use the chunks afterward. `crc` is their CRC-32C, if it is already known. */
   *put(key: string, chunks: readonly Uint8Array[], crc?: number): Task {
     const content: Content = { chunks, crc };
     const size = chunks.reduce((sum, { length }) => sum + length, 0);
