@@ -62,6 +62,21 @@ it.each([
   expect(stored).toEqual(expected);
 });
 
+it("sends checksums again some time after the server has rejected one", async () => {
+  const hasCrc: boolean[] = [];
+  const driver = await driverOf(async (request, response) => {
+    await buffer(request);
+    response.writeHead(hasCrc.push("x-amz-checksum-crc32c" in request.headers) === 1 ? 400 : 200).end();
+  });
+  vi.useFakeTimers({ toFake: ["performance"] });
+  onTestFinished(() => void vi.useRealTimers());
+  for (const _ of [1, 2, 3]) {
+    await driver.put("key", { chunks: [Uint8Array.of(1)] }, signal);
+    vi.advanceTimersByTime(300_000);
+  }
+  expect(hasCrc).toEqual([true, false, false, true]);
+});
+
 it("reads a range from a server that ignores ranges", async () => {
   const object = Uint8Array.from({ length: 1_000_000 }, (_, at) => at % 251);
   const driver = await driverOf((_request, response) => response.end(object));

@@ -16,6 +16,8 @@ import type { StoreLocation } from "./store-url.ts";
 const HTTP_PARTIAL_CONTENT = 206;
 /** How servers reject a header that they do not know. */
 const HTTP_UNSUPPORTED = [400, 403, 501];
+/** How long uploads go without a CRC after such a rejection, which may have had another, transient cause. */
+const WITHOUT_CRC_MS = 600_000;
 const HTTP_RANGE_NOT_SATISFIABLE = 416;
 /** Maximum size of an error response, or of a page of a listing. */
 const DOCUMENT_BYTES_MAX = 8 * 1024 * 1024;
@@ -35,19 +37,25 @@ export async function s3Driver(location: Extract<StoreLocation, { kind: "s3" }>)
   const config = await configOf(location);
   let client = new S3Client(config);
   let createdMs = performance.now();
-  let acceptsCrc = true;
+  let crcRejectedMs = Number.NEGATIVE_INFINITY;
   const driver: Driver = {
-    async put(key, { chunks, crc = crcOf(chunks) }, abortSignal) {
+    async put(key, { chunks, crc }, abortSignal) {
       const input = { Bucket, Key: prefix + key };
+      const sendsCrc = performance.now() - crcRejectedMs >= WITHOUT_CRC_MS;
       try {
-        if (acceptsCrc) return await client.send(putWithCrc(input, chunks, crc), { abortSignal }).then(() => null);
+        if (sendsCrc) {
+          await client.send(putWithCrc(input, chunks, crc ?? crcOf(chunks)), { abortSignal });
+          return null;
+        }
       } catch (error) {
         if (!HTTP_UNSUPPORTED.includes((error as SdkError).$metadata?.httpStatusCode ?? 0)) throw error;
       }
       // The server cannot check this upload against the CRC, and may have rejected the first one because of it.
-      if (crcOf(chunks) !== crc) throw failure("the bytes have been corrupted in memory; check this host's RAM");
+      if (crc !== undefined && crcOf(chunks) !== crc) {
+        throw failure("the bytes have been corrupted in memory; check this host's RAM");
+      }
       await client.send(new PutObjectCommand({ ...input, Body: Buffer.concat(chunks) }), { abortSignal });
-      acceptsCrc = false;
+      if (sendsCrc) crcRejectedMs = performance.now();
       return null;
     },
     async get(key, range, abortSignal) {
