@@ -5,6 +5,7 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
+import { setTimeout as delay } from "node:timers/promises";
 import { crc32c } from "@chronik/crc32c";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { s3Driver } from "./s3-driver.ts";
@@ -94,6 +95,24 @@ it("repeats a download that is cut off, a few times", async () => {
   const get = () => driver.get("key", { position: 0, size: 8 }, signal);
   await expect(get()).rejects.toThrow("aborted");
   expect(Buffer.from((await get())!).toString()).toBe("halfmore");
+});
+
+it.each([
+  ["headers", { position: 0, size: 8 }],
+  ["body", { position: 0, size: 8 }],
+  ["body", null],
+])("repeats a download that stalls before the end of its %s", async (part, range) => {
+  let requests = 0;
+  const driver = await driverOf(async (_request, response) => {
+    response.writeHead(206, { "content-length": 8 });
+    if (requests++ > 0) return void response.end("halfmore");
+    if (part === "body") response.write("half");
+    await delay(50);
+    vi.advanceTimersByTime(15_000);
+  });
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  onTestFinished(() => void vi.useRealTimers());
+  expect(Buffer.from((await driver.get("key", range, signal))!).toString()).toBe("halfmore");
 });
 
 it("reads the credentials file again after the server has rejected its key", async () => {

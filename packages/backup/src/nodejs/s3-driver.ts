@@ -21,8 +21,10 @@ const WITHOUT_CRC_MS = 600_000;
 const HTTP_RANGE_NOT_SATISFIABLE = 416;
 /** Maximum size of an error response, or of a page of a listing. */
 const DOCUMENT_BYTES_MAX = 8 * 1024 * 1024;
-/** Maximum attempts at a download whose connection breaks during the body, which the SDK does not retry. */
+/** Maximum attempts at a download that stalls or whose connection breaks during the body. The SDK retries neither. */
 const DOWNLOAD_TRIES_MAX = 3;
+/** A download that receives nothing for this long has stalled. The deadline of a large one is much later. */
+const STALLED_MS = 15_000;
 /** How servers reject expired and revoked credentials. */
 const HTTP_UNAUTHORIZED = [400, 401, 403];
 /** Minimum time before credentials are loaded again. A slow provider must have time to finish. */
@@ -30,6 +32,7 @@ const RELOAD_MS = { rejected: 1000, unresponsive: 120_000 };
 /** Less than the deadline of a request, so that the error names the cause. */
 const CREDENTIALS_MS_MAX = 15_000;
 const NO_CREDENTIALS_IN_TIME = "ECREDENTIALS";
+const STALLED = "ESTALLED";
 
 /** Uses AWS's SDK, which finds credentials in variables, files and roles, and retries transient errors. */
 export async function s3Driver(location: Extract<StoreLocation, { kind: "s3" }>): Promise<Driver> {
@@ -61,12 +64,15 @@ export async function s3Driver(location: Extract<StoreLocation, { kind: "s3" }>)
     async get(key, range, abortSignal) {
       for (let tries = 1; ; tries++) {
         try {
-          return await download(client, { Bucket, Key: prefix + key }, range, abortSignal);
+          return await unlessStalled(abortSignal, (watch) =>
+            download(client, { Bucket, Key: prefix + key }, range, watch),
+          );
         } catch (error) {
           const { name, code, $metadata } = error as SdkError;
           if (name === "NoSuchKey") return null;
           if ($metadata?.httpStatusCode === HTTP_RANGE_NOT_SATISFIABLE) return new Uint8Array(0);
-          if (code !== "ECONNRESET" || $metadata !== undefined || tries === DOWNLOAD_TRIES_MAX) throw error;
+          const isBroken = code === STALLED || (code === "ECONNRESET" && $metadata === undefined);
+          if (!isBroken || tries === DOWNLOAD_TRIES_MAX) throw error;
         }
       }
     },
@@ -132,16 +138,40 @@ function loadCredentials(client: S3Client): Promise<unknown> {
   });
 }
 
+interface Watch {
+  readonly abortSignal: AbortSignal;
+  readonly onData: () => void;
+}
+
+/** Aborts a transfer when the signal does, or when it has not called `onData` for too long. */
+async function unlessStalled<Value>(signal: AbortSignal, transfer: (watch: Watch) => Promise<Value>): Promise<Value> {
+  signal.throwIfAborted();
+  const own = new AbortController();
+  const abort = () => own.abort();
+  const timer = setTimeout(abort, STALLED_MS);
+  signal.addEventListener("abort", abort);
+  try {
+    return await transfer({ abortSignal: own.signal, onData: () => void timer.refresh() });
+  } catch (error) {
+    if (!own.signal.aborted || signal.aborted) throw error;
+    throw failure(`the server has sent nothing for ${STALLED_MS / 1000} s`, STALLED);
+  } finally {
+    clearTimeout(timer);
+    signal.removeEventListener("abort", abort);
+  }
+}
+
 async function download(
   client: S3Client,
   input: { Bucket: string; Key: string },
   range: ByteRange | null,
-  abortSignal: AbortSignal,
+  { abortSignal, onData }: Watch,
 ): Promise<Uint8Array> {
   const Range = range === null ? undefined : `bytes=${range.position}-${range.position + range.size - 1}`;
   const response = await client.send(new GetObjectCommand({ ...input, Range }), { abortSignal });
   const body = response.Body as Readable;
-  if (range === null) return new Uint8Array(await collect(body, WHOLE_BYTES_MAX));
+  if (range === null) return new Uint8Array(await collect(body, WHOLE_BYTES_MAX, onData));
+  body.on("data", onData);
   // Some servers ignore the range.
   const isWhole = response.$metadata.httpStatusCode !== HTTP_PARTIAL_CONTENT && !response.ContentRange;
   return readBody(body, isWhole && response.ContentLength !== range.size ? range.position : 0, range.size);
@@ -196,10 +226,11 @@ async function configOf({ endpoint, region }: Extract<StoreLocation, { kind: "s3
   };
 }
 
-async function collect(body: Readable, bytesMax: number): Promise<Uint8Array> {
+async function collect(body: Readable, bytesMax: number, onData?: () => void): Promise<Uint8Array> {
   const chunks: Buffer[] = [];
   let size = 0;
   for await (const chunk of body as AsyncIterable<Buffer>) {
+    onData?.();
     size += chunk.length;
     if (size > bytesMax) throw failure("the response is too large");
     chunks.push(chunk);

@@ -19,6 +19,7 @@ it.each([
   "file:hunter2",
   "file://host/hunter2",
   "/mnt/hunter2",
+  "file:///mnt/hunter2%",
 ])("rejects %s without repeating it", (url) => {
   expect(parseStoreUrl(url)).toEqual({ problem: expect.not.stringContaining("hunter2") });
 });

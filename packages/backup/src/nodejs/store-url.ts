@@ -24,6 +24,7 @@ export function parseStoreUrl(text: string): StoreLocation | { readonly problem:
     const url = new URL(text.trim());
     if (url.username !== "" || url.password !== "") return { problem: NO_CREDENTIALS };
     if (url.hash !== "") return { problem: "must not contain #; write it as %23" };
+    if (/%(?![\da-f]{2})/i.test(url.pathname)) return { problem: "must not contain a bare %; write it as %25" };
     if (url.protocol === "s3:") return parseS3(url);
     if (url.protocol !== "file:") return { problem: FORMS };
     if (url.search !== "") return { problem: "must not contain ?; write it as %3F" };
