@@ -6,8 +6,8 @@ import type { Testbed } from "./controls/testbed.ts";
 const LEAVE_EPOCH = -1;
 
 /**
- * Removes all members from the groups of a fork. They are connected to the original and never contact the
- * fork, so a new member would otherwise wait for their partitions until their sessions expire.
+ * Removes all members from the groups of a fork or a restored node. They are connected to the original and never
+ * contact the copy, so a new member would otherwise wait for their partitions until their sessions expire.
  */
 export function removeAbsentMembers({ nodes, signal }: Pick<Testbed, "nodes" | "signal">): Promise<void> {
   return withRetries(signal, async () => {

@@ -1,8 +1,12 @@
 import { findBackup, planRestore, restoreCluster } from "@chronik/backup";
-import { parseStoreUrl, withStore } from "@chronik/backup/node";
+import { parseStoreUrl, type StoreLocation, withStore } from "@chronik/backup/node";
 import { parseTime } from "@chronik/common";
+import { listTransactions } from "@chronik/kafka-protocol";
+import { removeAbsentMembers } from "./absent-members.ts";
 import { formatValue, invalid } from "./controls/control-error.ts";
 import { expectOptions } from "./controls/known-options.ts";
+import { expectNoError, withRetries } from "./controls/retry.ts";
+import type { Testbed } from "./controls/testbed.ts";
 import type { ConfigValues } from "./member.ts";
 import type { StorageLocation } from "./storage.ts";
 import type { BackupSource } from "./types.ts";
@@ -12,6 +16,9 @@ export const WITHOUT_EXPIRATION: ConfigValues = {
   "log.retention.check.interval.ms": 2 ** 31 - 1,
   "offsets.retention.minutes": 2 ** 31 - 1,
 };
+
+/** With these, the node would not open what was restored, and might open the original's files instead. */
+const FIXED_CONFIGS = ["log.dirs", "log.dir", "journal.dir", "node.id", "broker.id", "controller.quorum.voters"];
 
 /** Fills the empty data directory of node 1 from a backup, which it only reads. */
 export async function restoreFrom(
@@ -23,6 +30,7 @@ export async function restoreFrom(
   const { url, at, topics } = from;
   const location = parseStoreUrl(typeof url === "string" || url instanceof URL ? String(url) : "");
   if ("problem" in location) throw invalid(`from.url ${location.problem}`);
+  expectSeparate(location, configs);
   if (topics !== undefined && !(Array.isArray(topics) && topics.every((topic) => typeof topic === "string"))) {
     throw invalid(`from.topics must be an array of topic names, not ${formatValue(topics)}`);
   }
@@ -40,6 +48,27 @@ export async function restoreFrom(
     });
   } finally {
     await directory.release();
+  }
+}
+
+/** Resolves when the coordinators have loaded their state, and the groups have none of the original's members. */
+export async function settleRestored(testbed: Testbed): Promise<void> {
+  await removeAbsentMembers(testbed);
+  await withRetries(testbed.signal, async () =>
+    expectNoError("cannot list the transactions", await testbed.nodes.request(1, listTransactions, {})),
+  );
+}
+
+/** Rejects the settings of an original's file by which the test node would interfere with it. */
+function expectSeparate(source: StoreLocation, configs: ConfigValues): void {
+  const fixed = FIXED_CONFIGS.filter((name) => Object.hasOwn(configs, name));
+  if (fixed.length > 0) {
+    throw invalid(`from restores node 1 into a temporary directory; remove ${fixed.join(" and ")} from configs`);
+  }
+  const target = parseStoreUrl(String(configs["remote.storage.url"] ?? ""));
+  if ("problem" in target) return;
+  if (`${source.url}/`.startsWith(`${target.url}/`) || `${target.url}/`.startsWith(`${source.url}/`)) {
+    throw invalid("the node would write beside the backup in from.url; remove or change remote.storage.url in configs");
   }
 }
 

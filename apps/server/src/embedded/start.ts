@@ -15,7 +15,7 @@ import { Forks, withLifetime } from "./forks.ts";
 import { type ConfigValues, Member } from "./member.ts";
 import { openStorage } from "./open-storage.ts";
 import { RestartableNode } from "./restartable-node.ts";
-import { restoreFrom, WITHOUT_EXPIRATION } from "./restore-from.ts";
+import { restoreFrom, settleRestored, WITHOUT_EXPIRATION } from "./restore-from.ts";
 import { EmbeddedCluster, EmbeddedNode, type RunningParts } from "./running.ts";
 import { registryConfigs, resolveSecurity, securityConfigs, storeScramUser } from "./security.ts";
 import { silentLogger } from "./silent-logger.ts";
@@ -42,7 +42,9 @@ export async function startNode(options: NodeOptions = {}): Promise<RunningNode>
   if (from === undefined) return launch(options, (environment) => runNode(options, environment));
   return launch(options, async (environment) => {
     await restoreFrom(from, options.configs ?? {}, environment.storage.locationOf(1));
-    return runNode({ ...options, configs: { ...WITHOUT_EXPIRATION, ...options.configs } }, environment);
+    const node = await runNode({ ...options, configs: { ...WITHOUT_EXPIRATION, ...options.configs } }, environment);
+    await settleRestored(environment.testbed);
+    return node;
   });
 }
 
