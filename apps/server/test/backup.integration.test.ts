@@ -3,7 +3,7 @@
 import * as fs from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { errorCodes } from "@chronik/kafka-protocol";
 import { Kafka, logLevel } from "kafkajs";
@@ -14,6 +14,11 @@ import { KafkaUser } from "./kafka-user.ts";
 
 // Only the bundle has the worker thread of the object store.
 const built: typeof import("../src/embedded/start.ts") = createRequire(import.meta.url)("../dist/index.cjs");
+
+const WITH_AUTHORIZER = {
+  "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+  "allow.everyone.if.no.acl.found": true,
+};
 
 let cwd: string;
 let url: string;
@@ -80,6 +85,38 @@ test("a node starts from the chosen topics at the chosen time, and does not writ
   expect(await values(await start({ from: { url } }), "orders")).toEqual(["one", "two", "three"]);
   expect(files()).toEqual(before);
   await expect(start({ from: { url, topics: ["absent"] } })).rejects.toThrow("absent");
+});
+
+test("a test node rejects the settings by which it would use the original's files or backup", async () => {
+  await backUp();
+  const settings = { "log.dirs": cwd, "journal.dir": cwd, "node.id": 5, "remote.storage.url": `${url}/` };
+  for (const [name, value] of Object.entries(settings)) {
+    await expect(start({ from: { url }, configs: { [name]: value } })).rejects.toThrow(name);
+  }
+  await start({ from: { url }, configs: { "remote.storage.url": `${url}2` } });
+});
+
+test("a test node has none of the original's members, and its open transactions expire at once with time", async () => {
+  const client = new Kafka({ brokers: kafka.brokers, logLevel: logLevel.NOTHING });
+  const consumer = client.consumer({ groupId: "billing", maxWaitTimeInMs: 100 });
+  await consumer.subscribe({ topics: ["orders"], fromBeginning: true });
+  await consumer.run({ eachMessage: async () => {} });
+  await kafka.untilConsumed("billing");
+  const producer = client.producer({ transactionalId: "t", idempotent: true, maxInFlightRequests: 1 });
+  await producer.connect();
+  await (await producer.transaction()).send({ topic: "users", messages: [{ value: "open" }] });
+  await kafka.produce("users", ["later"]);
+  await backUp();
+  await Promise.all([consumer.disconnect(), producer.disconnect()]);
+  const skipped = await start({ from: { url } });
+  await skipped.advanceTime(3_600_000);
+  await eventually(
+    "the abort",
+    async () => (await skipped.records("users", { isolationLevel: "read_committed" })).length === 1,
+  );
+  await KafkaUser.of(await start({ from: { url } }), async ({ admin }) => {
+    expect((await admin.describeGroups(["billing"])).groups).toMatchObject([{ state: "Empty", members: [] }]);
+  });
 });
 
 test("a damaged object is named, a restore resumes once it is back, and a full backup replaces it", async () => {
@@ -163,6 +200,32 @@ test("an emptied store fails a request for a restore point, although the cluster
   await backUp();
   fs.rmSync(join(cwd, "bucket"), { recursive: true });
   expect(await chronik("backup now")).toEqual({ code: 1, output: expect.stringContaining("is lost") });
+  expect(await chronik("status")).toEqual({ code: 1, output: expect.stringContaining("is lost") });
+  await backUp(" --full");
+  expect((await chronik("status")).code).toBe(0);
+});
+
+test("files of other programs do not hide a backup", async () => {
+  await backUp();
+  const points = dirname(files().find((file) => file.includes("points"))!);
+  for (const directory of [points, dirname(points), join(cwd, "bucket")]) {
+    for (const name of [".DS_Store", "0000000000-copy"]) fs.writeFileSync(join(directory, name), "");
+  }
+  expect(await values(await start({ from: { url } }), "orders")).toEqual(["one", "two"]);
+  for (let count = 0; count < 1000; count++) fs.writeFileSync(join(cwd, "bucket", `~${count}`), "");
+  await expect(start({ from: { url } })).rejects.toThrow("specify the directory of a cluster, such as");
+});
+
+test("a restored topic keeps the defaults of its point if the current ones would delete its records", async () => {
+  await chronik("configs set --cluster log.retention.bytes=1000000");
+  const at = await backUp();
+  for (const config of ["log.retention.ms=1", "log.cleanup.policy=compact,delete", "log.retention.bytes=2000000"]) {
+    expect((await chronik(`configs set --cluster ${config}`)).code).toBe(0);
+  }
+  const { output } = await chronik(`restore --topic orders --at ${at} --as copy`);
+  expect(output.match(/(?<=the topic gets ).*/g)).toEqual(["retention.ms=604800000", "cleanup.policy=delete"]);
+  await kafka.advanceTime(60_000);
+  expect([await values(kafka, "orders"), await values(kafka, "copy")]).toEqual([[], ["one", "two"]]);
 });
 
 test("the plan names a previous topic of the same name", async () => {
@@ -171,6 +234,37 @@ test("the plan names a previous topic of the same name", async () => {
   await kafka.createTopic("orders");
   await backUp();
   expect((await chronik("restore --topic orders --as copy --dry-run")).output).toContain(`--at ${time}`);
+});
+
+test("the plan of a topic names a newer partial point", async () => {
+  await backUp();
+  const marker = files()
+    .filter((file) => file.includes("points"))
+    .sort()
+    .at(-1)!;
+  await kafka.produce("orders", ["three"]);
+  const time = await backUp();
+  for (const file of files()) if (file.includes("points") && file > marker) fs.renameSync(file, `${file}-partial`);
+  const plan = async (flag: string) => (await chronik(`restore --topic orders --as copy --dry-run${flag}`)).output;
+  expect(await plan("")).toContain(`a partial restore point of ${time} is newer`);
+  expect(await plan(" --allow-partial")).not.toContain("is newer");
+});
+
+test("a topic's restore succeeds and is audited although the store fails just after the topic is created", async () => {
+  await kafka.close();
+  fs.rmSync(join(cwd, "bucket"), { recursive: true, force: true });
+  kafka = await start({ topics: ["orders"], logger, configs: { ...WITH_AUTHORIZER, "remote.storage.url": url } });
+  await backUp();
+  const points = dirname(files().find((file) => file.includes("points"))!);
+  const changes: string[] = [];
+  logger.info = (message, fields) => {
+    if (message === "admin change") changes.push(JSON.stringify(fields));
+    if (message !== "topic created") return;
+    fs.renameSync(points, `${points}-away`);
+    fs.writeFileSync(points, "");
+  };
+  expect((await chronik("restore --topic orders --as copy")).code).toBe(0);
+  expect([fs.statSync(points).isFile(), changes]).toEqual([true, [expect.stringContaining("restore of topic orders")]]);
 });
 
 test("KafkaJS reads a restored and tiered topic past its markers and aborted records", async () => {
@@ -240,8 +334,7 @@ test("tiering does not bring back the records that compaction has removed", asyn
 
 test("a restored cluster has the schemas, users, ACLs, share groups and scheduled jobs", async () => {
   await kafka.close();
-  const configs = { "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer" };
-  const shared = { schemaRegistry: true, configs: { ...configs, "allow.everyone.if.no.acl.found": true } };
+  const shared = { schemaRegistry: true, configs: WITH_AUTHORIZER };
   fs.rmSync(join(cwd, "bucket"), { recursive: true, force: true });
   const topics = [
     { name: "jobs", configs: { "chronik.schedule.source": "later" }, records: ["done"] },
@@ -306,6 +399,23 @@ test("the plan warns of expired records that share a span with recent ones", asy
   await backUp();
   const { output } = await chronik("restore --topic clicks --as copy --config retention.ms=3600000 --dry-run");
   expect(output).toContain("older than its retention.ms");
+});
+
+test("the plan warns of a topic that exceeds its size limit", async () => {
+  await backUp();
+  const { output } = await chronik("restore --topic orders --as copy --config retention.bytes=10 --dry-run");
+  expect(output).toContain("add --config retention.bytes=-1");
+});
+
+test("a restored cluster expires its records by the original's segment.ms", async () => {
+  const dayMs = 86_400_000;
+  await kafka.createTopic({ name: "daily", configs: { "segment.ms": dayMs / 2, "retention.ms": 3.5 * dayMs } });
+  for (const days of [3, 2, 1])
+    await kafka.produce("daily", [{ value: `${days}`, timestamp: Date.now() - days * dayMs }]);
+  await backUp();
+  const node = await start({ from: { url } });
+  await node.advanceTime(2 * dayMs);
+  expect(await values(node, "daily")).toEqual(["1"]);
 });
 
 test("a test node has the dead letters of a chosen queue, and its own settings override the original's", async () => {

@@ -36,3 +36,7 @@ export function hasCode<Code extends BackupErrorCode>(
 ): error is BackupError & { code: Code } {
   return error instanceof BackupError && error.code === code;
 }
+
+export function isDamage(error: unknown): error is BackupError & { code: "OBJECT_MISSING" | "OBJECT_CORRUPT" } {
+  return hasCode(error, "OBJECT_MISSING") || hasCode(error, "OBJECT_CORRUPT");
+}

@@ -10,7 +10,7 @@ import {
 import { timeText } from "./bucket/catalog.ts";
 import { Coordinator } from "./controller/coordinator.ts";
 import { hasCode, rejected } from "./error.ts";
-import type { AdminRequest, PeerRequest } from "./messages.ts";
+import type { AdminRequest, PeerRequest, TopicRestorePlan } from "./messages.ts";
 import { BackupNode } from "./node.ts";
 import type { ObjectStore } from "./ports.ts";
 import { TopicRestorer } from "./restore/topic-restorer.ts";
@@ -94,13 +94,21 @@ export class Backup implements BackupService {
 
   handleAdmin(text: string, respond: (result: { response: string; change?: string }) => void): void {
     const request = parseAdminRequest(text);
-    const fail = (error: string, isTransient = false) => respond({ response: JSON.stringify({ error, isTransient }) });
+    let attempted: string | undefined;
+    const fail = (error: string, isTransient = false) =>
+      respond({
+        response: JSON.stringify({ error, isTransient }),
+        ...(attempted && { change: `attempted ${attempted}` }),
+      });
     if (request === null) return fail("the request is malformed, or this version does not support it");
     if (this.#startedMs === null) return fail("the node is starting or stopping", true);
     const { kind } = request;
     if (this.#adminRequests[kind] >= ADMIN_REQUESTS_MAX[kind]) return fail("too many requests are in progress", true);
     this.#adminRequests[kind]++;
-    this.#scope.run(this.#administer(request), (result) => {
+    const onAttempt = (change: string) => {
+      attempted = change;
+    };
+    this.#scope.run(this.#administer(request, onAttempt), (result) => {
       this.#adminRequests[kind]--;
       if (result instanceof Error) return fail(this.#node.describe(result), hasCode(result, "CLUSTER_UNAVAILABLE"));
       respond({ response: JSON.stringify(result.response), ...(result.change && { change: result.change }) });
@@ -147,7 +155,8 @@ export class Backup implements BackupService {
     const reason = this.#coordinator === null ? silence : (this.#uploader.problem ?? "the upload is in progress");
     yield problem("lateBackup", {
       ...{ isLocal: true, message: `the backup ${state}: ${reason}`, commands: [command("backup", "now")] },
-      advice: "bring all partitions online, and check that every node can write to the same remote.storage.url",
+      advice:
+        "remove that cause; all partitions must be online, and every node must write to the same remote.storage.url",
     });
   }
 
@@ -158,7 +167,11 @@ export class Backup implements BackupService {
     return this.#coordinator?.request(request) ?? { error: "no controller is ready", isTransient: true };
   }
 
-  *#administer(request: AdminRequest): Task<{ readonly response: object; readonly change?: string | false }> {
+  /** @param onAttempt Receives a change that may take effect although the request fails. */
+  *#administer(
+    request: AdminRequest,
+    onAttempt: (change: string) => void,
+  ): Task<{ readonly response: object; readonly change?: string | false }> {
     const node = this.#node;
     if (request.kind === "now") {
       const response = yield* node.ask(node.host.controllerId(), request);
@@ -166,10 +179,11 @@ export class Backup implements BackupService {
       return { response, change: response.isNew === true && `backup now${flags}` };
     }
     if (request.kind === "restoreTopic") {
-      const response = yield* beginTopicRestore(node, request);
       const configs = Object.entries(request.configs).map(([name, value]) => `, ${name}=${value}`);
-      const change = `restore of topic ${request.topic} of ${timeText(response.timeMs)} as ${request.name}`;
-      return { response, change: !request.dryRun && change + configs.join("") };
+      const changeOf = ({ timeMs }: TopicRestorePlan) =>
+        `restore of topic ${request.topic} of ${timeText(timeMs)} as ${request.name}${configs.join("")}`;
+      const response = yield* beginTopicRestore(node, request, (plan) => onAttempt(changeOf(plan)));
+      return { response, change: !request.dryRun && changeOf(response) };
     }
     yield* node.syncMetadata();
     const topic = topicNamed(node.host.image(), request.name);

@@ -95,7 +95,7 @@ export function formatFinding(
 
 export interface BackupReport {
   readonly location: string;
-  /** Everything that was committed longer ago is in the backup. Null if it has no complete restore point. */
+  /** Everything that was committed longer ago is in the backup. Null if no complete restore point is known. */
   readonly ageMs: number | null;
   /** `remote.backup.max.age.ms` */
   readonly ageMsMax: number;

@@ -98,7 +98,7 @@ export interface Freshness {
 export interface Health {
   /** Null if no node reported it. */
   readonly quorum: { readonly voters: readonly number[]; readonly toleratedFailures: number } | null;
-  /** Absent if backup is off. `ageMs` bounds the age of what it lacks, and is null if it has no complete point. */
+  /** Absent if backup is off. `ageMs` bounds the age of what it lacks, and is null if no complete point is known. */
   readonly backup?: { readonly ageMs: number | null };
   /** Whether all nodes that responded know no metadata leader. The overview is then outdated. */
   readonly isQuorumLost: boolean;

@@ -10,8 +10,8 @@ import { Bucket, DATA, dataKey, ROUND_DIGITS } from "./bucket.ts";
 
 const POINTS = "points/";
 const POINT_KEY = /^points\/(\d{10})-(-?\d{1,15})-([0-9a-f]{12})(-partial)?$/;
-/** Number of directories that are searched for backups. */
-const DIRECTORIES_MAX = 1000;
+/** Number of directories and other entries that are searched for backups. */
+const ENTRIES_MAX = 1000;
 
 export interface PointName {
   readonly round: number;
@@ -61,17 +61,21 @@ export function* listPoints(bucket: Bucket, fromRound = 0): Task<PointName[]> {
 export function* findBackup(store: ObjectStore): Task<Bucket> {
   const root = new Bucket(store, "");
   const found: { readonly bucket: Bucket; readonly first: PointName }[] = [];
-  for (let after = "", count = 0; count < DIRECTORIES_MAX; count++) {
+  for (let after = "", count = 0; ; count++) {
     const [key] = yield* root.list("", after, 1);
     if (key === undefined) break;
+    if (count === ENTRIES_MAX) {
+      const example = found.length === 0 ? "" : `, such as ${found[0]!.bucket.location}`;
+      throw rejected(`${store.url} has more than ${ENTRIES_MAX} entries; specify the directory of a cluster${example}`);
+    }
     const directory = key.slice(0, key.indexOf("/") + 1);
     // No key in a directory sorts after this character.
     after = directory === "" ? key : `${directory}\u{10ffff}`;
     if (directory === DATA) continue;
     const bucket = directory === POINTS ? root : new Bucket(store, directory);
-    const first = parsePointKey((yield* bucket.list(POINTS, "", 1))[0] ?? "");
-    if (first !== null && bucket === root) return root;
-    if (first !== null) found.push({ bucket, first });
+    const [first] = directory === "" ? [] : yield* listPoints(bucket);
+    if (first !== undefined && bucket === root) return root;
+    if (first !== undefined) found.push({ bucket, first });
   }
   if (found.length === 1) return found[0]!.bucket;
   if (found.length === 0) {

@@ -1,5 +1,5 @@
 import { LEVELS } from "@chronik/broker/internal";
-import { hasCode } from "../error.ts";
+import { isDamage } from "../error.ts";
 import type { NowRequest, NowResponse } from "../messages.ts";
 import { type BackupNode, liveNodes } from "../node.ts";
 import { sourcesInUse } from "../restore/topic-source.ts";
@@ -31,8 +31,6 @@ interface Request {
 
 /** Schedules the rounds and the sweeps while this node is the controller. */
 export class Coordinator {
-  /** The damage that the last sweep found in the latest point. */
-  damage: string | null = null;
   /** Why several consecutive sweeps have failed. */
   sweepProblem: string | null = null;
   readonly #node: BackupNode;
@@ -43,6 +41,7 @@ export class Coordinator {
   /** Consecutive rounds without a complete point. */
   #failures = 0;
   #sweepFailures = 0;
+  readonly #damage: Record<"round" | "sweep", string | null> = { round: null, sweep: null };
 
   constructor(node: BackupNode) {
     this.#node = node;
@@ -51,6 +50,11 @@ export class Coordinator {
     for (const task of [this.#runRounds(), this.#runSweeps()]) {
       this.#scope.run(task, (error) => error instanceof Error && node.describe(error));
     }
+  }
+
+  /** The damage that the last round or sweep found in the latest point. */
+  get damage(): string | null {
+    return this.#damage.round ?? this.#damage.sweep;
   }
 
   stop(): void {
@@ -116,12 +120,14 @@ export class Coordinator {
       if (node.host.image().featureLevel >= LEVELS.backup) {
         result = yield* this.#rounds.run({ attempt: id, pauseMsMax, full, takeOver, isRequested: requests.length > 0 });
         for (const request of requests) request.flags = {};
-        if (full) this.damage = null;
+        this.#damage.round = null;
+        if (full) this.#damage.sweep = null;
         // Tiered records are not uploaded again, so damage may remain.
         if (full) yield* fork(this.#sweep());
       }
     } catch (error) {
       result = { timeMs: 0, gaps: [node.describe(error as Error)], isBehind: false };
+      if (isDamage(error)) this.#damage.round = error.message;
     }
     const problem = result.gaps.length === 0 ? null : result.gaps.join("; ");
     const nodes = problem === UPGRADE ? [node.host.nodeId] : liveNodes(node.host.image());
@@ -161,13 +167,13 @@ export class Coordinator {
   *#sweep(): Task<boolean> {
     try {
       yield* this.#deleteExpired();
-      this.damage = null;
+      this.#damage.sweep = null;
       this.sweepProblem = null;
       this.#sweepFailures = 0;
       return true;
     } catch (error) {
       const reason = this.#node.describe(error as Error);
-      if (hasCode(error, "OBJECT_MISSING") || hasCode(error, "OBJECT_CORRUPT")) this.damage = reason;
+      if (isDamage(error)) this.#damage.sweep = reason;
       if (++this.#sweepFailures >= SWEEP_FAILURES_REPORTED_FROM) this.sweepProblem = reason;
       this.#node.host.ports.logger.warn("cannot delete the expired part of the backup; retrying later", { reason });
       return false;

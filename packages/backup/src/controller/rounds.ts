@@ -4,7 +4,7 @@ import { sameBytes } from "@chronik/wal/internal";
 import { dataKey, type Extent, objectName } from "../bucket/bucket.ts";
 import { listPoints, type PointName, pointKey, publishPoint } from "../bucket/catalog.ts";
 import { Point, type PointHeader, readListing, writeListing } from "../bucket/point.ts";
-import { BackupError, hasCode, rejected } from "../error.ts";
+import { BackupError, hasCode, isDamage, rejected } from "../error.ts";
 import type { BackupNode } from "../node.ts";
 import { attempt, mapTasks, type Task } from "../task.ts";
 import type { PartHeader } from "../upload/node-upload.ts";
@@ -110,7 +110,7 @@ export class Rounds {
     for (const { object } of full ? [head, ...(yield* listPoints(bucket)).reverse()] : [head]) {
       const point = yield* attempt(full ? Point.read(bucket, object) : this.#node.point(object));
       if (point instanceof Point) return { point, object };
-      if (!hasCode(point, "OBJECT_MISSING") && !hasCode(point, "OBJECT_CORRUPT")) throw point;
+      if (!isDamage(point)) throw point;
       if (!full) throw lostHead(point);
     }
     return null;
@@ -207,8 +207,9 @@ function nodeConfigNamesOf({ nodeConfigs }: MetadataImage): string[] | undefined
   return names.length === 0 ? undefined : [...new Set(names)].sort();
 }
 
-function lostHead({ message }: BackupError): BackupError {
-  return rejected(
+function lostHead({ code, message }: BackupError): BackupError {
+  return new BackupError(
+    code,
     `the latest restore point is lost: ${message}; correct remote.storage.url, or run chronik backup now --full to ` +
       "upload everything again, together with --take-over if the cluster was rolled back",
   );

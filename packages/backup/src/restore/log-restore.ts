@@ -20,6 +20,8 @@ import { withoutProducers } from "./without-producers.ts";
 /** Relative offsets within a segment are signed 32-bit integers. */
 const INT32_MAX = 2 ** 31 - 1;
 const SCAN_BYTES = 1024 * 1024;
+/** A segment may cover this share of its age, so that a long history with a low `segment.ms` needs few files. */
+const SEGMENT_SHARE_OF_AGE = 0.01;
 
 export interface LogRestoreInit {
   readonly bucket: Bucket;
@@ -28,6 +30,7 @@ export interface LogRestoreInit {
   readonly disk: Disk;
   readonly dataDir: string;
   readonly segmentBytes: number;
+  readonly segmentMs: number;
   readonly nowMs: number;
   readonly onRestored: (bytes: number) => void;
 }
@@ -43,6 +46,8 @@ export class LogRestore {
   /** Batches of the open segment that are not written yet. */
   #unwritten: Uint8Array[] = [];
   #writtenBytes = 0;
+  /** A batch with a later timestamp starts a new segment. Undefined until the open one has a timestamp. */
+  #rollTimestamp: number | undefined;
   #offset: number;
 
   constructor(init: LogRestoreInit) {
@@ -120,6 +125,7 @@ export class LogRestore {
     const isFull =
       survey === undefined ||
       survey.sizeBytes + bytes.length > this.#init.segmentBytes ||
+      header.maxTimestamp > (this.#rollTimestamp ?? Number.POSITIVE_INFINITY) ||
       endOffsetOf(header) - 1 - survey.baseOffset > INT32_MAX;
     if (isFull) this.#open(header.baseOffset, "create");
     const last = this.#unwritten.at(-1);
@@ -134,7 +140,10 @@ export class LogRestore {
   }
 
   #note({ header, bytes }: Batch): void {
-    const { partitionLeaderEpoch: epoch, baseOffset } = header;
+    const { partitionLeaderEpoch: epoch, baseOffset, maxTimestamp } = header;
+    const { segmentMs, nowMs } = this.#init;
+    if (maxTimestamp >= 0)
+      this.#rollTimestamp ??= maxTimestamp + Math.max(segmentMs, (nowMs - maxTimestamp) * SEGMENT_SHARE_OF_AGE);
     if (epoch > (this.#epochs.at(-1)?.epoch ?? -1)) this.#epochs.push({ epoch, startOffset: baseOffset });
     this.#segment!.survey.add(kafkaBatchFraming.frame(bytes, 0)!);
     this.#producers.add(header, bytes);
@@ -147,6 +156,7 @@ export class LogRestore {
     const file = disk.open(`${this.#directory}/${segmentFileName(baseOffset, "log")}`, mode);
     this.#segment = { file, survey: new SegmentSurvey({ disk, directory: this.#directory }, baseOffset) };
     this.#writtenBytes = 0;
+    this.#rollTimestamp = undefined;
   }
 
   #write(): void {

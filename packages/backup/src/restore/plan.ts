@@ -14,7 +14,7 @@ import { sameBytes } from "@chronik/wal/internal";
 import type { Bucket } from "../bucket/bucket.ts";
 import { choosePoint, listPoints, type PointChoice, type PointName } from "../bucket/catalog.ts";
 import { type Chain, dataBytesOf } from "../bucket/chain.ts";
-import { chainKey, Point } from "../bucket/point.ts";
+import { chainKey, Point, type PointHeader } from "../bucket/point.ts";
 import { BackupError, hasCode, rejected } from "../error.ts";
 import { attempt, type Task } from "../task.ts";
 
@@ -130,25 +130,53 @@ export function describeTopic(point: Point, topic: TopicImage): Record<"partitio
   };
 }
 
-/** The value that a configuration of a topic had in the original cluster. */
+/** What the topics of a cluster inherit: its dynamic defaults, and otherwise those of its nodes' files. */
+export interface DefaultsSource {
+  readonly image: MetadataImage;
+  readonly topicDefaults: PointHeader["topicDefaults"];
+}
+
+export function defaultsOf({ point, image }: Pick<RestorePlan, "point" | "image">): DefaultsSource {
+  return { image, topicDefaults: point.header.topicDefaults };
+}
+
+/** The effective value of a configuration of a topic. */
 export function configOf(
-  { point, image }: Pick<RestorePlan, "point" | "image">,
+  { image, topicDefaults }: DefaultsSource,
   topic: TopicImage,
   name: keyof typeof NODE_SYNONYMS,
 ): string {
   const synonym = NODE_SYNONYMS[name];
-  const inherited = image.nodeConfigs.get(ALL_NODES)?.get(synonym) ?? point.header.topicDefaults[synonym];
+  const inherited = image.nodeConfigs.get(ALL_NODES)?.get(synonym) ?? topicDefaults[synonym];
   return topic.configs.get(name) ?? inherited ?? TOPIC_CONFIGS[name].default;
 }
 
+export interface ExpiryWarning {
+  readonly config: "retention.ms" | "retention.bytes";
+  readonly message: string;
+}
+
 /** Names the topics in which retention would delete restored records at once. */
-export function expiryWarnings(plan: Pick<RestorePlan, "point" | "image" | "topics">, nowMs: number): string[] {
+export function expiryWarnings(
+  plan: Pick<RestorePlan, "point" | "image" | "topics">,
+  nowMs: number,
+  defaults: DefaultsSource = defaultsOf(plan),
+): ExpiryWarning[] {
   return plan.topics.flatMap((topic) => {
-    const retentionMs = Number(configOf(plan, topic, "retention.ms"));
-    const expires = retentionMs >= 0 && configOf(plan, topic, "cleanup.policy").includes("delete");
-    const isOld = ({ spans, oldestMs = nowMs }: Chain) =>
-      spans.length > 0 && Math.min(oldestMs, spans[0]!.maxTimestamp) < nowMs - retentionMs;
-    if (isProtectedByDefault(topic) || !expires || !chainsOf(plan.point, topic).some(isOld)) return [];
-    return `topic ${topic.name} has records older than its retention.ms=${retentionMs}, which retention will delete`;
+    if (isProtectedByDefault(topic) || !configOf(defaults, topic, "cleanup.policy").includes("delete")) return [];
+    const chains = chainsOf(plan.point, topic).filter(({ spans }) => spans.length > 0);
+    const ageMs = Number(configOf(defaults, topic, "retention.ms"));
+    const sizeBytes = Number(configOf(defaults, topic, "retention.bytes"));
+    const isOld = ({ spans, oldestMs = nowMs }: Chain) => Math.min(oldestMs, spans[0]!.maxTimestamp) < nowMs - ageMs;
+    const warnings: ExpiryWarning[] = [];
+    if (ageMs >= 0 && chains.some(isOld)) {
+      const message = `topic ${topic.name} has records older than its retention.ms=${ageMs}, which retention will delete`;
+      warnings.push({ config: "retention.ms", message });
+    }
+    if (sizeBytes >= 0 && chains.some(({ spans }) => dataBytesOf(spans) > sizeBytes)) {
+      const message = `topic ${topic.name} exceeds its retention.bytes=${sizeBytes}, so its oldest records may be deleted`;
+      warnings.push({ config: "retention.bytes", message });
+    }
+    return warnings;
   });
 }

@@ -1,11 +1,11 @@
 import type { Clock } from "@chronik/broker";
-import { ALL_NODES } from "@chronik/broker/internal";
+import { ALL_NODES, type TopicImage } from "@chronik/broker/internal";
 import { AdoptedMetadata, type AdoptingNode } from "@chronik/broker/recovery";
 import type { Disk, JournalOptions } from "@chronik/wal";
 import { DirectoryNames } from "@chronik/wal/internal";
 import { mapTasks, type Task, wait } from "../task.ts";
 import { LogRestore } from "./log-restore.ts";
-import { chainsOf, configOf, type RestorePlan } from "./plan.ts";
+import { chainsOf, configOf, defaultsOf, type RestorePlan } from "./plan.ts";
 
 const PARTITIONS_AT_ONCE = 8;
 /** Retention deletes whole segments, so restored ones are not as large as they may be. */
@@ -36,12 +36,12 @@ export function* restoreCluster(plan: RestorePlan, target: RestoreTarget): Task 
   const names = new DirectoryNames(true);
   let stream = 0;
   const restores = plan.topics.flatMap((topic) => {
-    const segmentBytes = Math.min(SEGMENT_BYTES_MAX, Number(configOf(plan, topic, "segment.bytes")));
+    const segments = segmentLimits(plan, topic);
     return chainsOf(point, topic).map((chain, partition) => {
       const folderName = names.choose({ topic: topic.name, partition }, ++stream);
       const identity = { topicId: topic.topicId, topic: topic.name, partition, ...(folderName && { folderName }) };
       names.add(identity);
-      return { bucket, chain, identity, disk, dataDir, segmentBytes, nowMs: plan.name.timeMs, onRestored };
+      return { bucket, chain, identity, disk, dataDir, ...segments, nowMs: plan.name.timeMs, onRestored };
     });
   });
   const logs = yield* mapTasks(restores, PARTITIONS_AT_ONCE, (init) => new LogRestore(init).run());
@@ -54,4 +54,14 @@ export function* restoreCluster(plan: RestorePlan, target: RestoreTarget): Task 
     if (!dynamic.has(name) && !isOverridden(name)) metadata.setNodeConfig("all", name, value);
   }
   yield* wait<null>((done, { timers }) => metadata.complete({ disk, dataDir, timers, clock, journal }, logs, done));
+}
+
+/** Retention and compaction treat whole segments, so the restored ones roll like the original's. */
+function segmentLimits(plan: RestorePlan, topic: TopicImage): Record<"segmentBytes" | "segmentMs", number> {
+  const value = (name: Parameters<typeof configOf>[2]) => configOf(defaultsOf(plan), topic, name);
+  const lagMs = value("cleanup.policy").includes("compact") ? value("max.compaction.lag.ms") : Number.POSITIVE_INFINITY;
+  return {
+    segmentBytes: Math.min(SEGMENT_BYTES_MAX, Number(value("segment.bytes"))),
+    segmentMs: Math.min(Number(value("segment.ms")), Number(lagMs)),
+  };
 }

@@ -21,7 +21,8 @@ import { BackupError, rejected } from "../error.ts";
 import type { RestoreTopicRequest, TopicRestorePlan } from "../messages.ts";
 import type { BackupNode } from "../node.ts";
 import { attempt, nextTurn, type Task } from "../task.ts";
-import { chainsOf, describeTopic, expiryWarnings } from "./plan.ts";
+import { keptDefaults } from "./kept-defaults.ts";
+import { chainsOf, defaultsOf, describeTopic, expiryWarnings } from "./plan.ts";
 
 /** Kafka's status code of a transaction whose commit is decided. */
 const PREPARE_COMMIT = 2;
@@ -47,8 +48,16 @@ export function sourcesInUse({ topics }: MetadataImage): Set<string> {
   return new Set([...topics.values()].flatMap((topic) => sourceOf(topic)?.point ?? []));
 }
 
-/** Returns the plan, and starts the restore unless this is a dry run. Repeating the request is harmless. */
-export function* beginTopicRestore(node: BackupNode, request: RestoreTopicRequest): Task<TopicRestorePlan> {
+/**
+ * Returns the plan, and starts the restore unless this is a dry run. Repeating the request is harmless.
+ *
+ * @param onPropose Called when the topic is proposed. From then on, it may be restored even if this throws.
+ */
+export function* beginTopicRestore(
+  node: BackupNode,
+  request: RestoreTopicRequest,
+  onPropose: (plan: TopicRestorePlan) => void,
+): Task<TopicRestorePlan> {
   const { host, bucket } = node;
   const { name } = request;
   yield* node.syncMetadata();
@@ -57,7 +66,7 @@ export function* beginTopicRestore(node: BackupNode, request: RestoreTopicReques
   if (existing !== undefined && running === null) {
     throw rejected(`topic ${name} exists; restore it under another name with --as, or delete it first`);
   }
-  const { name: pointName, point, image, topic, namesake } = yield* findTopic(bucket, request);
+  const { name: pointName, point, image, topic, namesake, partial } = yield* findTopic(bucket, request);
   if (running !== null) {
     const state = `topic ${name} is being restored from ${timeText(running.plan.timeMs)}`;
     if (running.topicId !== topic.topicId || (request.atMs !== undefined && running.point !== pointName.object)) {
@@ -71,18 +80,29 @@ export function* beginTopicRestore(node: BackupNode, request: RestoreTopicReques
   const stored = [...topic.configs].filter(
     ([key]) => isTopicConfigName(key) && (key !== SCHEDULE_SOURCE || name === topic.name),
   );
-  const configs = new Map([...stored, ...Object.entries(request.configs)]);
+  const defaults = { image: host.image(), topicDefaults: host.topicDefaults() };
+  const inherited = [...keptDefaults(topic, defaultsOf({ point, image }), defaults)].filter(
+    ([key]) => !Object.hasOwn(request.configs, key),
+  );
+  const configs = new Map([...stored, ...inherited, ...Object.entries(request.configs)]);
   if (isProtectedByDefault(topic) || [topic.configs, configs].some((each) => scheduleTarget(each) !== undefined)) {
     throw rejected(`topic ${topic.name} holds the state of a coordinator or a schedule; restore the whole cluster`);
   }
   if (isCoordinatorTopic(name) || name === SCHEMAS_TOPIC)
     throw rejected(`the name ${name} is reserved; choose another`);
   const { partitions, offsets, dataBytes } = describeTopic(point, topic);
-  const expiring = expiryWarnings({ point, image, topics: [{ ...topic, configs }] }, host.ports.clock.nowMs());
-  const warnings = expiring.map((warning) => `${warning}; add --config retention.ms=-1 to keep them`);
+  const nowMs = host.ports.clock.nowMs();
+  const expiring = expiryWarnings({ point, image, topics: [{ ...topic, configs }] }, nowMs, defaults);
+  const warnings = expiring.map(({ config, message }) => `${message}; add --config ${config}=-1 to keep them`);
+  for (const [key, value] of inherited)
+    warnings.push(`the default of ${key} differs now, so the topic gets ${key}=${value}`);
   if (isTiered(topic.configs)) warnings.push("each replica needs disk space for its tiered records during the restore");
   if (namesake !== undefined) {
     warnings.push(`this topic was re-created; to restore the previous one, add --at ${timeText(namesake.timeMs)}`);
+  }
+  if (partial !== undefined) {
+    const newer = `a partial restore point of ${timeText(partial.timeMs)} is newer, and may have a later state of the topic`;
+    warnings.push(`${newer}; add --allow-partial to accept it`);
   }
   const plan = { timeMs: pointName.timeMs, gaps: point.header.gaps, partitions, offsets, dataBytes, warnings };
   const open = new Set(chainsOf(point, topic).flatMap((chain) => chain.open.map(([producerId]) => producerId)));
@@ -98,9 +118,12 @@ export function* beginTopicRestore(node: BackupNode, request: RestoreTopicReques
   const problem = host.validate(command);
   if (problem !== null) throw rejected(problem);
   if (request.dryRun) return plan;
+  onPropose(plan);
   yield* node.propose(command);
   // A sweep may have removed the point meanwhile. From now on, sweeps keep it.
-  if (!(yield* listPoints(bucket, pointName.round)).some(({ object }) => object === pointName.object)) {
+  const listed = yield* attempt(listPoints(bucket, pointName.round));
+  // The restore has begun, and its progress reports both a failing store and a missing object.
+  if (!(listed instanceof BackupError || listed.some(({ object }) => object === pointName.object))) {
     const kept = (yield* attempt(node.propose({ kind: "deleteTopic", topicId: command.topicId }))) instanceof Error;
     const advice = `${kept ? `delete topic ${name}, and ` : ""}choose a later one`;
     throw rejected(`the restore point of ${timeText(pointName.timeMs)} has just expired; ${advice}`);
@@ -117,9 +140,16 @@ interface Found {
   readonly namesake?: PointName | undefined;
 }
 
-/** Without a time, finds the last point that has the topic, which is the last one before its deletion. */
-function* findTopic(bucket: Bucket, request: RestoreTopicRequest): Task<Found> {
+/** `partial` is a newer point that was skipped, although no complete one has replaced it. */
+function* findTopic(bucket: Bucket, request: RestoreTopicRequest): Task<Found & { readonly partial?: PointName }> {
   const all = yield* listPoints(bucket);
+  const found = yield* searchPoints(bucket, all, request);
+  const last = all.findLast(({ timeMs }) => timeMs <= (request.atMs ?? timeMs))!;
+  return last.isComplete || request.allowPartial ? found : { ...found, partial: last };
+}
+
+/** Without a time, finds the last point that has the topic, which is the last one before its deletion. */
+function* searchPoints(bucket: Bucket, all: readonly PointName[], request: RestoreTopicRequest): Task<Found> {
   const latest = choosePoint(all, request);
   const points = all.filter(({ isComplete, round }) => (isComplete || request.allowPartial) && round <= latest.round);
   function* read(at: number): Task<Found | null> {

@@ -72,7 +72,7 @@ function quorumText(quorum: QuorumStatus | null): string {
 }
 
 function backupText({ location, ageMs }: NonNullable<ClusterStatus["backup"]>): string {
-  const age = ageMs === null ? "NO complete restore point" : `at most ${Math.ceil(ageMs / 1000)} s behind`;
+  const age = ageMs === null ? "NO recent complete restore point" : `at most ${Math.ceil(ageMs / 1000)} s behind`;
   return `${age}, in ${location}`;
 }
 

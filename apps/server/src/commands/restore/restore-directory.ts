@@ -70,7 +70,11 @@ export async function restoreDirectory(flags: RestoreFlags, output: Output): Pro
     const sync = (done: (error: Error | null) => void) => void syncTree(path).then(() => done(null), done);
     const onRestored = byteProgress("restored", summary.bytes);
     await run(restoreCluster(plan, { disk: nodeDisk, dataDir: path, node, clock: nodeClock, sync, onRestored })).catch(
-      (error: Error) => Promise.reject(withAdvice(error)),
+      async (error: Error) => {
+        // This throws if the cause is that the point has expired meanwhile.
+        if (systemErrorCode(error) === "OBJECT_MISSING") await run(planRestore(bucket, { object: source.point }));
+        throw withAdvice(error);
+      },
     );
     const clusterId = drawKafkaUuid();
     await directory.finish({ clusterId, nodeId, directoryId: node.directoryId });
@@ -105,7 +109,8 @@ function summarize(plan: RestorePlan, dataDir: string) {
       : []),
     ...unfinished.map((topic) => `topic ${topic} was itself being restored, and is left out`),
     ...expiryWarnings(plan, nodeClock.nowMs()).map(
-      (warning) => `${warning}; to keep them, start with a high log.retention.check.interval.ms and alter the topic`,
+      ({ message }) =>
+        `${message}; to keep them, start with a high log.retention.check.interval.ms and alter the topic`,
     ),
   ];
   const bytes = topics.reduce((sum, topic) => sum + topic.bytes, 0);
@@ -142,7 +147,9 @@ function planLines(summary: ReturnType<typeof summarize>, isResumed: boolean): s
       SIZE: (topic) => formatBytes(topic.bytes),
     }),
     ...(defaults.length > 0
-      ? [`Topic defaults of the original nodes, kept as cluster settings: ${defaults.join(", ")}`]
+      ? [
+          `Topic defaults of the original nodes, kept as cluster settings that override a node's file: ${defaults.join(", ")}`,
+        ]
       : []),
     ...warnings.map((warning) => `Warning: ${warning}`),
     `${isResumed ? "Resuming to write" : "Writing"} ${counted(topics.length, "topic")}, about ${formatBytes(bytes)}, to ${dataDir}`,

@@ -104,6 +104,6 @@ export function nodesOf(ids: readonly number[]): string {
 }
 
 export function backupText({ ageMs }: NonNullable<Health["backup"]>): string {
-  if (ageMs === null) return "The backup has no complete restore point.";
+  if (ageMs === null) return "The backup has no recent complete restore point.";
   return `The backup is at most ${Math.ceil(ageMs / 1000)} s behind.`;
 }
