@@ -246,6 +246,8 @@ test("the plan of a topic names a newer partial point", async () => {
   const time = await backUp();
   for (const file of files()) if (file.includes("points") && file > marker) fs.renameSync(file, `${file}-partial`);
   const plan = async (flag: string) => (await chronik(`restore --topic orders --as copy --dry-run${flag}`)).output;
+  await kafka.deleteTopic("orders");
+  await backUp();
   expect(await plan("")).toContain(`a partial restore point of ${time} is newer`);
   expect(await plan(" --allow-partial")).not.toContain("is newer");
 });

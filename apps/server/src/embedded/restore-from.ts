@@ -17,8 +17,11 @@ export const WITHOUT_EXPIRATION: ConfigValues = {
   "offsets.retention.minutes": 2 ** 31 - 1,
 };
 
-/** With these, the node would not open what was restored, and might open the original's files instead. */
-const FIXED_CONFIGS = ["log.dirs", "log.dir", "journal.dir", "node.id", "broker.id", "controller.quorum.voters"];
+/** With these, the node would not open what was restored, or might use the original's files or nodes. */
+const FIXED_CONFIGS = [
+  ...["log.dirs", "log.dir", "journal.dir", "node.id", "broker.id", "cluster.id"],
+  ...["controller.quorum.voters", "controller.quorum.bootstrap.servers"],
+];
 
 /** Fills the empty data directory of node 1 from a backup, which it only reads. */
 export async function restoreFrom(
@@ -63,7 +66,9 @@ export async function settleRestored(testbed: Testbed): Promise<void> {
 function expectSeparate(source: StoreLocation, configs: ConfigValues): void {
   const fixed = FIXED_CONFIGS.filter((name) => Object.hasOwn(configs, name));
   if (fixed.length > 0) {
-    throw invalid(`from restores node 1 into a temporary directory; remove ${fixed.join(" and ")} from configs`);
+    throw invalid(
+      `from starts node 1 of a new cluster in a temporary directory; remove ${fixed.join(" and ")} from configs`,
+    );
   }
   const target = parseStoreUrl(String(configs["remote.storage.url"] ?? ""));
   if ("problem" in target) return;

@@ -115,6 +115,21 @@ it.each([
   expect(Buffer.from((await driver.get("key", range, signal))!).toString()).toBe("halfmore");
 });
 
+it.each([{ position: 0, size: 3 }, null])("continues a slow download of the range %j", async (range) => {
+  const driver = await driverOf(async (_request, response) => {
+    response.writeHead(206, { "content-length": 3 });
+    for (const part of "ab") {
+      response.write(part);
+      await delay(200);
+      vi.advanceTimersByTime(10_000);
+    }
+    response.end("c");
+  });
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  onTestFinished(() => void vi.useRealTimers());
+  expect(Buffer.from((await driver.get("key", range, signal))!).toString()).toBe("abc");
+});
+
 it("reads the credentials file again after the server has rejected its key", async () => {
   const driver = await driverOf(({ headers }, response) => {
     response.writeHead(headers.authorization!.includes("second") ? 204 : 403).end();

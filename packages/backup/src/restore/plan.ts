@@ -14,7 +14,7 @@ import { sameBytes } from "@chronik/wal/internal";
 import type { Bucket } from "../bucket/bucket.ts";
 import { choosePoint, listPoints, type PointChoice, type PointName } from "../bucket/catalog.ts";
 import { type Chain, dataBytesOf } from "../bucket/chain.ts";
-import { chainKey, Point, type PointHeader } from "../bucket/point.ts";
+import { chainKey, Point } from "../bucket/point.ts";
 import { BackupError, hasCode, rejected } from "../error.ts";
 import { attempt, type Task } from "../task.ts";
 
@@ -130,25 +130,21 @@ export function describeTopic(point: Point, topic: TopicImage): Record<"partitio
   };
 }
 
-/** What the topics of a cluster inherit: its dynamic defaults, and otherwise those of its nodes' files. */
-export interface DefaultsSource {
-  readonly image: MetadataImage;
-  readonly topicDefaults: PointHeader["topicDefaults"];
+/** What topics inherit, by the names of the node configurations. */
+export type Defaults = Readonly<Record<string, string>>;
+
+/** Dynamic defaults take precedence over those of the nodes' files. */
+export function defaultsOf({ nodeConfigs }: MetadataImage, fromFiles: Defaults): Defaults {
+  return { ...fromFiles, ...Object.fromEntries(nodeConfigs.get(ALL_NODES) ?? []) };
 }
 
-export function defaultsOf({ point, image }: Pick<RestorePlan, "point" | "image">): DefaultsSource {
-  return { image, topicDefaults: point.header.topicDefaults };
+export function originalDefaults({ point, image }: Pick<RestorePlan, "point" | "image">): Defaults {
+  return defaultsOf(image, point.header.topicDefaults);
 }
 
 /** The effective value of a configuration of a topic. */
-export function configOf(
-  { image, topicDefaults }: DefaultsSource,
-  topic: TopicImage,
-  name: keyof typeof NODE_SYNONYMS,
-): string {
-  const synonym = NODE_SYNONYMS[name];
-  const inherited = image.nodeConfigs.get(ALL_NODES)?.get(synonym) ?? topicDefaults[synonym];
-  return topic.configs.get(name) ?? inherited ?? TOPIC_CONFIGS[name].default;
+export function configOf(defaults: Defaults, topic: TopicImage, name: keyof typeof NODE_SYNONYMS): string {
+  return topic.configs.get(name) ?? defaults[NODE_SYNONYMS[name]] ?? TOPIC_CONFIGS[name].default;
 }
 
 export interface ExpiryWarning {
@@ -160,7 +156,7 @@ export interface ExpiryWarning {
 export function expiryWarnings(
   plan: Pick<RestorePlan, "point" | "image" | "topics">,
   nowMs: number,
-  defaults: DefaultsSource = defaultsOf(plan),
+  defaults: Defaults = originalDefaults(plan),
 ): ExpiryWarning[] {
   return plan.topics.flatMap((topic) => {
     if (isProtectedByDefault(topic) || !configOf(defaults, topic, "cleanup.policy").includes("delete")) return [];

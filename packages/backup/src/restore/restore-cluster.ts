@@ -5,7 +5,7 @@ import type { Disk, JournalOptions } from "@chronik/wal";
 import { DirectoryNames } from "@chronik/wal/internal";
 import { mapTasks, type Task, wait } from "../task.ts";
 import { LogRestore } from "./log-restore.ts";
-import { chainsOf, configOf, defaultsOf, type RestorePlan } from "./plan.ts";
+import { chainsOf, configOf, originalDefaults, type RestorePlan } from "./plan.ts";
 
 const PARTITIONS_AT_ONCE = 8;
 /** Retention deletes whole segments, so restored ones are not as large as they may be. */
@@ -58,7 +58,7 @@ export function* restoreCluster(plan: RestorePlan, target: RestoreTarget): Task 
 
 /** Retention and compaction treat whole segments, so the restored ones roll like the original's. */
 function segmentLimits(plan: RestorePlan, topic: TopicImage): Record<"segmentBytes" | "segmentMs", number> {
-  const value = (name: Parameters<typeof configOf>[2]) => configOf(defaultsOf(plan), topic, name);
+  const value = (name: Parameters<typeof configOf>[2]) => configOf(originalDefaults(plan), topic, name);
   const lagMs = value("cleanup.policy").includes("compact") ? value("max.compaction.lag.ms") : Number.POSITIVE_INFINITY;
   return {
     segmentBytes: Math.min(SEGMENT_BYTES_MAX, Number(value("segment.bytes"))),

@@ -22,7 +22,7 @@ import type { RestoreTopicRequest, TopicRestorePlan } from "../messages.ts";
 import type { BackupNode } from "../node.ts";
 import { attempt, nextTurn, type Task } from "../task.ts";
 import { keptDefaults } from "./kept-defaults.ts";
-import { chainsOf, defaultsOf, describeTopic, expiryWarnings } from "./plan.ts";
+import { chainsOf, defaultsOf, describeTopic, expiryWarnings, originalDefaults } from "./plan.ts";
 
 /** Kafka's status code of a transaction whose commit is decided. */
 const PREPARE_COMMIT = 2;
@@ -80,8 +80,9 @@ export function* beginTopicRestore(
   const stored = [...topic.configs].filter(
     ([key]) => isTopicConfigName(key) && (key !== SCHEDULE_SOURCE || name === topic.name),
   );
-  const defaults = { image: host.image(), topicDefaults: host.topicDefaults() };
-  const inherited = [...keptDefaults(topic, defaultsOf({ point, image }), defaults)].filter(
+  const defaults = defaultsOf(host.image(), host.topicDefaults());
+  const ofNodes = Array.from(host.image().nodeConfigs.values(), (own) => ({ ...defaults, ...Object.fromEntries(own) }));
+  const inherited = [...keptDefaults(topic, originalDefaults({ point, image }), [defaults, ...ofNodes])].filter(
     ([key]) => !Object.hasOwn(request.configs, key),
   );
   const configs = new Map([...stored, ...inherited, ...Object.entries(request.configs)]);
@@ -94,8 +95,9 @@ export function* beginTopicRestore(
   const nowMs = host.ports.clock.nowMs();
   const expiring = expiryWarnings({ point, image, topics: [{ ...topic, configs }] }, nowMs, defaults);
   const warnings = expiring.map(({ config, message }) => `${message}; add --config ${config}=-1 to keep them`);
-  for (const [key, value] of inherited)
-    warnings.push(`the default of ${key} differs now, so the topic gets ${key}=${value}`);
+  for (const [key, value] of inherited) {
+    warnings.push(`the current default would delete more records, so the topic gets ${key}=${value}`);
+  }
   if (isTiered(topic.configs)) warnings.push("each replica needs disk space for its tiered records during the restore");
   if (namesake !== undefined) {
     warnings.push(`this topic was re-created; to restore the previous one, add --at ${timeText(namesake.timeMs)}`);
@@ -140,12 +142,19 @@ interface Found {
   readonly namesake?: PointName | undefined;
 }
 
-/** `partial` is a newer point that was skipped, although no complete one has replaced it. */
-function* findTopic(bucket: Bucket, request: RestoreTopicRequest): Task<Found & { readonly partial?: PointName }> {
+/** `partial` is the last of the partial points that follow the chosen one. */
+function* findTopic(
+  bucket: Bucket,
+  request: RestoreTopicRequest,
+): Task<Found & { readonly partial: PointName | undefined }> {
   const all = yield* listPoints(bucket);
   const found = yield* searchPoints(bucket, all, request);
-  const last = all.findLast(({ timeMs }) => timeMs <= (request.atMs ?? timeMs))!;
-  return last.isComplete || request.allowPartial ? found : { ...found, partial: last };
+  let partial: PointName | undefined;
+  for (const later of request.allowPartial ? [] : all.slice(all.indexOf(found.name) + 1)) {
+    if (later.isComplete || later.timeMs > (request.atMs ?? later.timeMs)) break;
+    partial = later;
+  }
+  return { ...found, partial };
 }
 
 /** Without a time, finds the last point that has the topic, which is the last one before its deletion. */
