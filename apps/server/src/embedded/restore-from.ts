@@ -1,12 +1,8 @@
 import { findBackup, planRestore, restoreCluster } from "@chronik/backup";
 import { parseStoreUrl, type StoreLocation, withStore } from "@chronik/backup/node";
 import { parseTime } from "@chronik/common";
-import { listTransactions } from "@chronik/kafka-protocol";
-import { removeAbsentMembers } from "./absent-members.ts";
 import { formatValue, invalid } from "./controls/control-error.ts";
 import { expectOptions } from "./controls/known-options.ts";
-import { expectNoError, withRetries } from "./controls/retry.ts";
-import type { Testbed } from "./controls/testbed.ts";
 import type { ConfigValues } from "./member.ts";
 import type { StorageLocation } from "./storage.ts";
 import type { BackupSource } from "./types.ts";
@@ -52,14 +48,6 @@ export async function restoreFrom(
   } finally {
     await directory.release();
   }
-}
-
-/** Resolves when the coordinators have loaded their state, and the groups have none of the original's members. */
-export async function settleRestored(testbed: Testbed): Promise<void> {
-  await removeAbsentMembers(testbed);
-  await withRetries(testbed.signal, async () =>
-    expectNoError("cannot list the transactions", await testbed.nodes.request(1, listTransactions, {})),
-  );
 }
 
 /** Rejects the settings of an original's file by which the test node would interfere with it. */

@@ -14,8 +14,9 @@ import { Testbed } from "./controls/testbed.ts";
 import { Forks, withLifetime } from "./forks.ts";
 import { type ConfigValues, Member } from "./member.ts";
 import { openStorage } from "./open-storage.ts";
+import { endOpenTransactions } from "./open-transactions.ts";
 import { RestartableNode } from "./restartable-node.ts";
-import { restoreFrom, settleRestored, WITHOUT_EXPIRATION } from "./restore-from.ts";
+import { restoreFrom, WITHOUT_EXPIRATION } from "./restore-from.ts";
 import { EmbeddedCluster, EmbeddedNode, type RunningParts } from "./running.ts";
 import { registryConfigs, resolveSecurity, securityConfigs, storeScramUser } from "./security.ts";
 import { silentLogger } from "./silent-logger.ts";
@@ -43,7 +44,8 @@ export async function startNode(options: NodeOptions = {}): Promise<RunningNode>
   return launch(options, async (environment) => {
     await restoreFrom(from, options.configs ?? {}, environment.storage.locationOf(1));
     const node = await runNode({ ...options, configs: { ...WITHOUT_EXPIRATION, ...options.configs } }, environment);
-    await settleRestored(environment.testbed);
+    await removeAbsentMembers(environment.testbed);
+    await endOpenTransactions(environment.testbed, 1);
     return node;
   });
 }

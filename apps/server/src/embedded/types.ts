@@ -601,7 +601,7 @@ export interface KafkaNode {
 export interface RunningNode extends RunningKafka, KafkaNode {
   /**
    * Starts an independent copy of this node on a new port, with all its topics, records, groups and committed offsets.
-   * Use it to prepare data once and give each test its own copy.
+   * Use it to prepare data once and give each test its own copy. It cannot read records that are only in remote storage.
    *
    * Close each fork separately. Its data is deleted on close, even if the original has a `dataDir`.
    *
