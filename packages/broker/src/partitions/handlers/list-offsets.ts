@@ -1,4 +1,5 @@
 import { errorCodes, listOffsets, ProtocolError, type RequestOf, type ResponseInputOf } from "@chronik/kafka-protocol";
+import type { TimerHandle } from "@chronik/wal";
 import { mapConcurrently } from "../../map-concurrently.ts";
 import { type ElementOf, type Handler, handler } from "../../requests/index.ts";
 import { findLed, findTopic } from "../partition-lookup.ts";
@@ -38,11 +39,16 @@ const READ_COMMITTED = 1;
 /** The first version that returns the leader epoch of the record. */
 const LEADER_EPOCH_VERSION = 4;
 
+/** How long a lookup waits for remote storage if the request has no timeout, as in Kafka. */
+const REMOTE_TIMEOUT_MS = 30_000;
+
 interface SearchOptions {
   readonly lookup: TieredLookup;
   readonly wanted: PartitionRequest;
   readonly version: number;
   readonly isolationLevel: number;
+  /** Counted from the first wait for remote storage. */
+  readonly timeoutMs: number;
 }
 
 /** One offset lookup in a partition. Usually takes one event loop turn, but can yield for long scans and disk reads. */
@@ -54,8 +60,16 @@ class OffsetSearch {
   readonly #onResult: OnResult;
   readonly #leaderEpoch: number | undefined;
   readonly #portions: TieredPortions<PartitionResponse>;
+  readonly #timeoutMs: number;
+  #timeout: TimerHandle | undefined;
+  #isOver = false;
 
-  constructor(partition: Partition, { lookup, wanted, version, isolationLevel }: SearchOptions, onResult: OnResult) {
+  constructor(
+    partition: Partition,
+    { lookup, wanted, version, isolationLevel, timeoutMs }: SearchOptions,
+    onResult: OnResult,
+  ) {
+    this.#timeoutMs = timeoutMs;
     this.#partition = partition;
     this.#wanted = wanted;
     this.#version = version;
@@ -66,17 +80,26 @@ class OffsetSearch {
   }
 
   run(timers: PartitionServices["ports"]["timers"]): void {
+    if (this.#isOver) return;
     if (this.#partition.leadingEpoch !== this.#leaderEpoch) {
-      return this.#onResult(this.#failed(errorCodes.NOT_LEADER_OR_FOLLOWER));
+      return this.#end(this.#failed(errorCodes.NOT_LEADER_OR_FOLLOWER));
     }
     const portion = this.#next();
-    if (portion.done) this.#onResult(portion.value);
+    if (portion.done) this.#end(portion.value);
     else if (portion.value === undefined) timers.set(0, () => this.run(timers));
-    else if (typeof portion.value === "function") portion.value(() => timers.defer(() => this.run(timers)));
-    else {
+    else if (typeof portion.value === "function") {
+      this.#timeout ??= timers.set(this.#timeoutMs, () => this.#end(this.#failed(errorCodes.REQUEST_TIMED_OUT)));
+      portion.value(() => timers.defer(() => this.run(timers)));
+    } else {
       SIMULATION: globalThis.chronikSometimes?.("a timestamp lookup waits for the disk");
       this.#partition.replica.readAhead(portion.value, () => this.run(timers));
     }
+  }
+
+  #end(response: PartitionResponse): void {
+    this.#isOver = true;
+    this.#timeout?.cancel();
+    this.#onResult(response);
   }
 
   #next(): ReturnType<TieredPortions<PartitionResponse>["next"]> {
@@ -155,6 +178,7 @@ export function listOffsetsHandler(services: PartitionServices): Handler<typeof 
   return handler(listOffsets, (request, { apiVersion }, respond) => {
     const isDuplicate = duplicates(request.topics);
     const { isolationLevel } = request;
+    const timeoutMs = request.timeoutMs > 0 ? request.timeoutMs : REMOTE_TIMEOUT_MS;
     const lookUp = (name: string, wanted: PartitionRequest, onResult: OnResult): void => {
       const fail = (errorCode: number) => onResult({ partitionIndex: wanted.partitionIndex, errorCode });
       if (isDuplicate(name, wanted)) return fail(errorCodes.INVALID_REQUEST);
@@ -162,7 +186,11 @@ export function listOffsetsHandler(services: PartitionServices): Handler<typeof 
       const { partitionIndex: partition, currentLeaderEpoch } = wanted;
       const led = findLed(services, findTopic(services.image(), { name }), { partition, currentLeaderEpoch });
       if ("error" in led) return fail(led.error);
-      const search = new OffsetSearch(led.partition, { lookup, wanted, version: apiVersion, isolationLevel }, onResult);
+      const search = new OffsetSearch(
+        led.partition,
+        { lookup, wanted, version: apiVersion, isolationLevel, timeoutMs },
+        onResult,
+      );
       search.run(services.ports.timers);
     };
     mapConcurrently(
