@@ -1,14 +1,16 @@
 /** @module-tag long */
 
+import { execFileSync } from "node:child_process";
 import * as fs from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { errorCodes } from "@chronik/kafka-protocol";
+import { errorCodes, listOffsets } from "@chronik/kafka-protocol";
 import { Kafka, logLevel } from "kafkajs";
 import { afterEach, beforeEach, expect, onTestFinished, test } from "vitest";
 import type { KafkaLogger, NodeOptions } from "../src/embedded/types.ts";
+import { AdminClient } from "./admin-client.ts";
 import { ChronikProcess, eventually } from "./chronik-process.ts";
 import { KafkaUser } from "./kafka-user.ts";
 
@@ -29,7 +31,7 @@ let kafka: Awaited<ReturnType<typeof built.startNode>>;
 beforeEach(async () => {
   cwd = fs.mkdtempSync(join(tmpdir(), "chronik-backup-"));
   url = pathToFileURL(join(cwd, "bucket")).href;
-  const configs = { "remote.storage.url": url, "log.retention.check.interval.ms": 100 };
+  const configs = { "remote.storage.url": url, "log.retention.check.interval.ms": 100, "log.roll.hours": 100 };
   [moved, deleted] = [new Set(), new Set()];
   const ignore = () => {};
   const info = (message: string, fields?: Record<string, unknown>) => {
@@ -96,7 +98,7 @@ test("a test node rejects the settings by which it would use the original's file
   await start({ from: { url }, configs: { "remote.storage.url": `${url}2` } });
 });
 
-test("a test node has none of the original's members, and its open transactions expire at once with time", async () => {
+test("a test node has none of the original's members and open transactions", async () => {
   const client = new Kafka({ brokers: kafka.brokers, logLevel: logLevel.NOTHING });
   const consumer = client.consumer({ groupId: "billing", maxWaitTimeInMs: 100 });
   await consumer.subscribe({ topics: ["orders"], fromBeginning: true });
@@ -108,13 +110,12 @@ test("a test node has none of the original's members, and its open transactions 
   await kafka.produce("users", ["later"]);
   await backUp();
   await Promise.all([consumer.disconnect(), producer.disconnect()]);
-  const skipped = await start({ from: { url } });
-  await skipped.advanceTime(3_600_000);
-  await eventually(
-    "the abort",
-    async () => (await skipped.records("users", { isolationLevel: "read_committed" })).length === 1,
-  );
-  await KafkaUser.of(await start({ from: { url } }), async ({ admin }) => {
+  const node = await start({
+    from: { url },
+    configs: { "transaction.state.log.min.isr": 2, "min.insync.replicas": 2 },
+  });
+  expect(await node.records("users", { isolationLevel: "read_committed" })).toMatchObject([{ value: "later" }]);
+  await KafkaUser.of(node, async ({ admin }) => {
     expect((await admin.describeGroups(["billing"])).groups).toMatchObject([{ state: "Empty", members: [] }]);
   });
 });
@@ -205,6 +206,18 @@ test("an emptied store fails a request for a restore point, although the cluster
   expect((await chronik("status")).code).toBe(0);
 });
 
+test("a cluster does not write into the directory of another one's backup", async () => {
+  await backUp();
+  const before = files();
+  const directory = dirname(dirname(before.find((file) => file.includes("points"))!));
+  const other = await start({ configs: { "remote.storage.url": pathToFileURL(directory).href } });
+  expect(await chronik(`backup now -b ${other.brokers[0]}`)).toEqual({
+    code: 1,
+    output: expect.stringContaining("its parent"),
+  });
+  expect(files()).toEqual(before);
+});
+
 test("files of other programs do not hide a backup", async () => {
   await backUp();
   const points = dirname(files().find((file) => file.includes("points"))!);
@@ -229,6 +242,9 @@ test("a restored topic keeps the defaults of its point if the current ones would
 });
 
 test("the plan names a previous topic of the same name", async () => {
+  await backUp();
+  // Without a change, a request stores no point of its own.
+  await kafka.produce("orders", ["three"]);
   const time = await backUp();
   await kafka.deleteTopic("orders");
   await kafka.createTopic("orders");
@@ -250,6 +266,8 @@ test("the plan of a topic names a newer partial point", async () => {
   await backUp();
   expect(await plan("")).toContain(`a partial restore point of ${time} is newer`);
   expect(await plan(" --allow-partial")).not.toContain("is newer");
+  const { output } = await chronik(`restore --from ${url} --data new --at ${time} --allow-partial --dry-run`);
+  expect(output).toContain("groups may be ahead of their logs");
 });
 
 test("a topic's restore succeeds and is audited although the store fails just after the topic is created", async () => {
@@ -305,6 +323,24 @@ test("a consumer waits for tiered records while the store is unavailable", async
   fs.rmdirSync(object);
   fs.renameSync(join(cwd, "object"), object);
   expect([await consumer.exited(), consumer.stdout]).toEqual([0, "precious\n"]);
+});
+
+test("a lookup by time obeys its timeout while the store hangs", async () => {
+  const configs = { "remote.storage.enable": true, "local.retention.ms": 1 };
+  await kafka.createTopic({ name: "clicks", configs, records: ["precious"] });
+  await backUp();
+  await eventually("clicks to be moved", async () => moved.has("clicks"));
+  const object = objectWith("precious");
+  fs.rmSync(object);
+  execFileSync("mkfifo", [object]);
+  const client = new AdminClient([{ host: "127.0.0.1", port: Number(kafka.brokers[0]!.split(":")[1]) }]);
+  const topics = [{ name: "clicks", partitions: [{ partitionIndex: 0, timestamp: 0 }] }];
+  const response = await client.ask(listOffsets, { replicaId: -1, topics, timeoutMs: 100 });
+  // This ends the store's wait for a writer.
+  const writer = fs.openSync(object, "r+");
+  fs.rmSync(object);
+  fs.closeSync(writer);
+  expect(response.topics[0]!.partitions).toMatchObject([{ errorCode: errorCodes.REQUEST_TIMED_OUT }]);
 });
 
 test("a tiered read has no records of a transaction that aborted after the latest point", async () => {
@@ -423,11 +459,23 @@ test("a restored cluster expires its records by the original's segment.ms", asyn
 test("a test node has the dead letters of a chosen queue, and its own settings override the original's", async () => {
   await kafka.createTopic({ name: "dlq.orders", configs: { "errors.deadletterqueue.group.enable": true } });
   await kafka.configureGroup("orders", { "errors.deadletterqueue.topic.name": "dlq.orders" });
+  await kafka.createTopic({
+    name: "dlq.workers",
+    configs: { "errors.deadletterqueue.group.enable": true },
+    records: ["dead"],
+  });
+  await kafka.configureGroup("workers", { "errors.deadletterqueue.topic.name": "dlq.workers" });
   expect((await chronik("configs set --cluster log.retention.ms=3600000")).code).toBe(0);
   await backUp();
   const node = await start({ from: { url, topics: ["orders"] }, configs: { "log.retention.hours": 3 } });
   await node.advanceTime(2 * 3_600_000);
   expect([await values(node, "orders"), await values(node, "dlq.orders")]).toEqual([["one", "two"], []]);
+  expect(await values(node, "dlq.workers")).toEqual(["dead"]);
+});
+
+test("a restored cluster keeps a default that the original had set in hours", async () => {
+  await backUp();
+  expect((await chronik(`restore --from ${url} --data new --dry-run`)).output).toContain("log.roll.ms=360000000");
 });
 
 test("the plan names the dynamic configurations of a node, which are not restored", async () => {

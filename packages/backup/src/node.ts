@@ -45,6 +45,11 @@ export class BackupNode {
     return new Bucket(this.#init.store, this.directory, this.settings.requestTimeoutMs, this.stats);
   }
 
+  /** The directory that `remote.storage.url` names. */
+  get root(): Bucket {
+    return new Bucket(this.#init.store, "", this.settings.requestTimeoutMs, this.stats);
+  }
+
   get head(): PointName | null {
     return headOf(this.host.image(), this.directory);
   }

@@ -142,7 +142,7 @@ export class Bucket {
       const abort = send(end);
       const timer = timers.set(timeoutMs, () => {
         abort();
-        end(new Error(`no response within ${Math.round(timeoutMs / 1000)} s`));
+        end(new Error(`no complete response within ${Math.round(timeoutMs / 1000)} s`));
       });
       return () => {
         isOver = true;

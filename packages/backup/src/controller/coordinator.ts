@@ -6,7 +6,7 @@ import { sourcesInUse } from "../restore/topic-source.ts";
 import { roundIntervalMs } from "../settings.ts";
 import { attempt, fork, Scope, sleep, type Task, wait } from "../task.ts";
 import { type RoundResult, Rounds, requireOwn } from "./rounds.ts";
-import { sweep } from "./sweep.ts";
+import { expiryTimeMs, sweep } from "./sweep.ts";
 
 /** The limit of the first pause, and of one after several attempts that failed. */
 const PAUSE_MS = { first: 100, max: 1000 };
@@ -37,6 +37,7 @@ export class Coordinator {
   readonly #scope: Scope;
   readonly #rounds: Rounds;
   readonly #requests = new Map<string, Request>();
+  readonly #start: { readonly monotonicMs: number; readonly headMs: number | undefined };
   #wake: (() => void) | null = null;
   /** Consecutive rounds without a complete point. */
   #failures = 0;
@@ -47,6 +48,7 @@ export class Coordinator {
     this.#node = node;
     this.#scope = new Scope(node.host.ports.timers);
     this.#rounds = new Rounds(node);
+    this.#start = { monotonicMs: node.host.ports.clock.monotonicMs(), headMs: node.head?.timeMs };
     for (const task of [this.#runRounds(), this.#runSweeps()]) {
       this.#scope.run(task, (error) => error instanceof Error && node.describe(error));
     }
@@ -184,8 +186,10 @@ export class Coordinator {
     const node = this.#node;
     const { host, bucket, settings, head } = node;
     if (head === null) return;
+    const uptimeMs = host.ports.clock.monotonicMs() - this.#start.monotonicMs;
+    const nowMs = expiryTimeMs(host.retentionNowMs(), this.#start.headMs, uptimeMs, settings.retentionMs);
     const objects = yield* sweep({
-      ...{ bucket, settings, head, nowMs: host.retentionNowMs() },
+      ...{ bucket, settings, head, nowMs },
       inUse: () => sourcesInUse(host.image()),
       *requireOwn(points) {
         // Rounds continue meanwhile, and each of their points was committed before it was listed.

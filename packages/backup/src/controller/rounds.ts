@@ -1,7 +1,7 @@
 import { ALL_NODES, encodeBackupImage, type MetadataImage } from "@chronik/broker/internal";
 import { crc32c } from "@chronik/crc32c";
 import { sameBytes } from "@chronik/wal/internal";
-import { dataKey, type Extent, objectName } from "../bucket/bucket.ts";
+import { type Bucket, dataKey, type Extent, objectName } from "../bucket/bucket.ts";
 import { listPoints, type PointName, pointKey, publishPoint } from "../bucket/catalog.ts";
 import { Point, type PointHeader, readListing, writeListing } from "../bucket/point.ts";
 import { BackupError, hasCode, isDamage, rejected } from "../error.ts";
@@ -63,6 +63,7 @@ export class Rounds {
     const { host } = node;
     const { head } = node;
     const previous = host.image().backupHead ?? "";
+    if (head === null || full) yield* requireUnnested(node.root);
     const others = takeOver ? yield* listPoints(node.bucket, head?.round) : [];
     const { point: base, object } = (yield* this.#readBase(head, full)) ?? { point: null, object: null };
     const round = Math.max(head?.round ?? 0, others.at(-1)?.round ?? 0) + 1;
@@ -200,6 +201,12 @@ export function requireOwn(points: readonly PointName[], head: PointName | null,
     `${url}/${pointKey(foreign)} was not written by this cluster, so either a copy of the cluster is using the same ` +
       "backup, or this cluster was rolled back; stop any copy, and then run chronik backup now --take-over",
   );
+}
+
+/** A restore would not find a backup within another one, and deleting the outer one would delete both. */
+function* requireUnnested(root: Bucket): Task {
+  if ((yield* listPoints(root)).length === 0) return;
+  throw rejected(`${root.url} is the directory of one cluster's backup; set remote.storage.url to its parent`);
 }
 
 function nodeConfigNamesOf({ nodeConfigs }: MetadataImage): string[] | undefined {

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { PointName } from "../bucket/catalog.ts";
 import { DEFAULT_TUNING } from "../settings.ts";
-import { retainedPoints } from "./sweep.ts";
+import { expiryTimeMs, retainedPoints } from "./sweep.ts";
 
 const HOUR_MS = 3_600_000;
 const settings = { ...DEFAULT_TUNING, ageMsMax: 60_000, retentionMs: 100 * HOUR_MS, cacheBytes: 0 };
@@ -33,4 +33,9 @@ it("keeps the last point of each hour after a day", () => {
 
 it("keeps all points while the clock is not trusted", () => {
   expect(retained([1, 1.1, -2, 3], Number.NEGATIVE_INFINITY)).toEqual([1, 1.1, -2, 3]);
+});
+
+it("does not let points expire faster than time passes, for one retention period after a start", () => {
+  const timeAt = (uptimeMs: number) => expiryTimeMs(5000 + uptimeMs, 1000, uptimeMs, 100);
+  expect([0, 100, 101].map(timeAt)).toEqual([1000, 1100, 5101]);
 });

@@ -59,6 +59,21 @@ export function* sweep(init: SweepInit): Task<number> {
   }
 }
 
+/**
+ * Returns the time by which points expire. A node may start with a clock that is far ahead, and delete the records that
+ * only the backup can bring back. For one retention period, a controller therefore counts from the point that it found.
+ *
+ * @param foundMs The time of the latest point when the controller started.
+ */
+export function expiryTimeMs(
+  nowMs: number,
+  foundMs: number | undefined,
+  uptimeMs: number,
+  retentionMs: number,
+): number {
+  return foundMs === undefined || uptimeMs > retentionMs ? nowMs : Math.min(nowMs, foundMs + uptimeMs);
+}
+
 /** Returns the latest restore point, and those that are needed to restore to any time in the retention period. */
 export function retainedPoints(
   points: readonly PointName[],

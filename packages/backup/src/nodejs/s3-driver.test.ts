@@ -153,6 +153,15 @@ it("gives up on a credential process that does not respond, and runs it again", 
   expect(await driver.delete("key", null, signal)).toBeNull();
 });
 
+it("lists the first key beyond a folder marker on a server that answers like MinIO", async () => {
+  const driver = await driverOf(({ url }, response) => {
+    const keys = /max-keys=1\b/.test(url!) ? ["a/"] : ["a/", "a/b", "a/c"];
+    const contents = keys.map((key) => `<Contents><Key>${key}</Key></Contents>`).join("");
+    response.end(`<ListBucketResult><IsTruncated>false</IsTruncated>${contents}</ListBucketResult>`);
+  });
+  expect(await driver.list("a/", { after: "a/", limit: 1 }, signal)).toEqual(["a/b"]);
+});
+
 it("does not take a web page for an empty listing", async () => {
   const driver = await driverOf((_request, response) => response.end("<html><body>Sign in</body></html>"));
   await expect(driver.list("", { after: "", limit: 1 }, signal)).rejects.toThrow("not a listing");

@@ -78,7 +78,8 @@ export async function s3Driver(location: Extract<StoreLocation, { kind: "s3" }>)
     },
     async list(directory, { after, limit }, abortSignal) {
       const StartAfter = after > directory ? prefix + after : undefined;
-      const query = { Bucket, Prefix: prefix + directory, StartAfter, MaxKeys: limit };
+      // If one key is requested and the prefix is itself an object, such as a folder marker, MinIO lists nothing else.
+      const query = { Bucket, Prefix: prefix + directory, StartAfter, MaxKeys: Math.max(2, limit) };
       for (let ContinuationToken: string | undefined; ; ) {
         const page = await client.send(new ListObjectsV2Command({ ...query, ContinuationToken }), { abortSignal });
         if (page.IsTruncated === undefined && page.Contents === undefined && page.Name === undefined) {
@@ -89,7 +90,7 @@ export async function s3Driver(location: Extract<StoreLocation, { kind: "s3" }>)
           page.IsTruncated && ContinuationToken !== undefined && page.NextContinuationToken === ContinuationToken;
         if (isStuck) throw failure("the server repeats a page of the listing");
         ContinuationToken = page.NextContinuationToken;
-        if (keys.length > 0 || ContinuationToken === undefined || !page.IsTruncated) return keys;
+        if (keys.length > 0 || ContinuationToken === undefined || !page.IsTruncated) return keys.slice(0, limit);
       }
     },
     async delete(key, _unused, abortSignal) {

@@ -56,10 +56,14 @@ export function* planRestore(bucket: Bucket, choice: RestoreChoice): Task<Restor
   const all = [...stored.topics.values()].sort((one, other) => (one.name < other.name ? -1 : 1));
   const needed = all.find((topic) => isProtectedByDefault(topic) && excluded.includes(topic.name));
   if (needed !== undefined) throw rejected(`topic ${needed.name} cannot be excluded, because the cluster needs it`);
-  // The share group of a queue has the name of its topic by default.
-  const deadLettersOf = (topic: string) => stored.groupConfigs.get(topic)?.configs.get(DEAD_LETTER_TOPIC);
+  // The share group of a queue has the name of its topic by default. Any other group may read any topic.
+  const deadLettersOf = (topic: string) =>
+    [...stored.groupConfigs]
+      .filter(([group]) => group === topic || topicNamed(stored, group) === undefined)
+      .map(([, { configs }]) => configs.get(DEAD_LETTER_TOPIC));
+  const deadLetters = new Set(chosen?.flatMap(deadLettersOf));
   const belongsTo = (topic: string, { name, configs }: TopicImage) =>
-    topic === name || topic === scheduleTarget(configs) || deadLettersOf(topic) === name;
+    topic === name || topic === scheduleTarget(configs) || deadLetters.has(name);
   const isChosen = (topic: TopicImage) =>
     !excluded.includes(topic.name) && (chosen?.some((each) => belongsTo(each, topic)) ?? true);
   const wanted = all.filter((topic) => isProtectedByDefault(topic) || isChosen(topic));

@@ -205,7 +205,10 @@ function* searchPoints(bucket: Bucket, all: readonly PointName[], request: Resto
     if (found !== null) return yield* withNamesake(found);
     lacking = having;
   }
-  throw rejected(`no restore point with topic ${request.topic} was found; if it existed only briefly, specify --at`);
+  const flags = points.length < all.length ? "--at or --allow-partial" : "--at";
+  throw rejected(
+    `no restore point with topic ${request.topic} was found; if it existed only briefly, specify ${flags}`,
+  );
 }
 
 /** Returns those of the producers whose coordinator had decided to commit. The other open transactions are aborted. */

@@ -30,7 +30,7 @@ export function backupHost(
   };
 }
 
-/** Retention is taken from its effective value, because it may be set in hours or minutes. */
+/** Retention and the age of segments are taken from their effective values, because they may be set in hours. */
 function ownTopicDefaults({ options }: NodeServices): Record<string, string> {
   const defaults: Record<string, string> = {};
   for (const name of Object.values(NODE_SYNONYMS)) {
@@ -41,5 +41,7 @@ function ownTopicDefaults({ options }: NodeServices): Record<string, string> {
   for (const [at, { name, value }] of inheritedRetention(options.topicDefaults).entries()) {
     if (value !== standard[at]!.value) defaults[NODE_SYNONYMS[name as keyof typeof NODE_SYNONYMS]] = value;
   }
+  const { segmentMs } = options.topicDefaults;
+  if (segmentMs !== STANDARD_TOPIC_CONFIG.segmentMs) defaults[NODE_SYNONYMS["segment.ms"]] ??= String(segmentMs);
   return defaults;
 }

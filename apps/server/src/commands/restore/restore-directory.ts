@@ -30,6 +30,9 @@ import { RestoreDirectory } from "./restore-marker.ts";
 
 const NODE_ID_MAX = 2 ** 31 - 1;
 const DAY_MS = 86_400_000;
+const AFTER_PARTIAL =
+  "groups may be ahead of their logs, and transactions may hang; before producers connect, reset the groups that " +
+  "read the affected topics, and run chronik transactions list --hanging";
 
 export interface RestoreFlags extends ConfirmFlags, JsonFlag {
   readonly from: string;
@@ -97,6 +100,7 @@ function summarize(plan: RestorePlan, dataDir: string) {
   const ageDays = Math.floor((nodeClock.nowMs() - name.timeMs) / DAY_MS);
   const warnings = [
     ...point.header.gaps.map((gap) => `the restore point is partial, so transactions may be incomplete: ${gap}`),
+    ...(name.isComplete ? [] : [AFTER_PARTIAL]),
     ...(newer ? [newerPointWarning(newer)] : []),
     ...(ageDays > 0 && topics.some((topic) => topic.name === OFFSETS_TOPIC)
       ? [`groups have been idle for ${counted(ageDays, "day")}; to keep their offsets, raise offsets.retention.minutes`]

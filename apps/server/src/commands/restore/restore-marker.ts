@@ -55,10 +55,10 @@ export class RestoreDirectory {
       throw new UsageError(`${this.#path} holds an interrupted restore with another --exclude; remove the directory`);
     }
     if (known === null || (known.backup === backup && known.point === point)) return;
-    throw new UsageError(
-      `${this.#path} holds an interrupted restore of another restore point; to resume it, use --from ` +
-        `${known.backup} without --at; otherwise remove the directory`,
-    );
+    // The marker lacks the parameters of the URL, so it must not suggest a --from.
+    const other =
+      known.backup === backup ? "another restore point; to resume it, omit --at" : `the backup ${known.backup}`;
+    throw new UsageError(`${this.#path} holds an interrupted restore of ${other}; to start over, remove the directory`);
   }
 
   async begin(source: RestoreSource): Promise<void> {
