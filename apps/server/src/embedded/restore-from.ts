@@ -13,7 +13,7 @@ export const WITHOUT_EXPIRATION: ConfigValues = {
   "offsets.retention.minutes": 2 ** 31 - 1,
 };
 
-/** With these, the node would not open what was restored, or might use the original's files or nodes. */
+/** Settings that could make the node ignore the restored data, or use the original cluster's files or nodes. */
 const FIXED_CONFIGS = [
   ...["log.dirs", "log.dir", "journal.dir", "node.id", "broker.id", "cluster.id"],
   ...["controller.quorum.voters", "controller.quorum.bootstrap.servers"],
@@ -50,7 +50,7 @@ export async function restoreFrom(
   }
 }
 
-/** Rejects the settings of an original's file by which the test node would interfere with it. */
+/** Rejects settings that would make the test node interfere with the original cluster or its backup. */
 function expectSeparate(source: StoreLocation, configs: ConfigValues): void {
   const fixed = FIXED_CONFIGS.filter((name) => Object.hasOwn(configs, name));
   if (fixed.length > 0) {

@@ -153,7 +153,7 @@ it("gives up on a credential process that does not respond, and runs it again", 
   expect(await driver.delete("key", null, signal)).toBeNull();
 });
 
-it("lists the first key beyond a folder marker on a server that answers like MinIO", async () => {
+it("lists the first key after a directory marker if the server responds like MinIO", async () => {
   const driver = await driverOf(({ url }, response) => {
     const keys = /max-keys=1\b/.test(url!) ? ["a/"] : ["a/", "a/b", "a/c"];
     const contents = keys.map((key) => `<Contents><Key>${key}</Key></Contents>`).join("");

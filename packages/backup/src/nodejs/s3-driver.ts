@@ -78,7 +78,7 @@ export async function s3Driver(location: Extract<StoreLocation, { kind: "s3" }>)
     },
     async list(directory, { after, limit }, abortSignal) {
       const StartAfter = after > directory ? prefix + after : undefined;
-      // If one key is requested and the prefix is itself an object, such as a folder marker, MinIO lists nothing else.
+      // If one key is requested and an object is named like the directory, MinIO lists only that object.
       const query = { Bucket, Prefix: prefix + directory, StartAfter, MaxKeys: Math.max(2, limit) };
       for (let ContinuationToken: string | undefined; ; ) {
         const page = await client.send(new ListObjectsV2Command({ ...query, ContinuationToken }), { abortSignal });

@@ -1,11 +1,11 @@
 import { isTiered, type TopicImage } from "@chronik/broker/internal";
 import { configOf, type Defaults } from "./plan.ts";
 
-/** A lower value of these deletes records sooner. −1 means no limit. */
+/** Topic configurations for which a lower value deletes records sooner. −1 means no limit. */
 const LIMITS = ["retention.ms", "retention.bytes", "delete.retention.ms", "min.compaction.lag.ms"] as const;
 
 /**
- * Returns the values that a topic inherited at a restore point, where the current defaults of any node would delete
+ * Returns the values that a topic inherited at a restore point, where any of the `current` defaults would delete
  * records that it kept then. A change of a default may be the very reason for the restore.
  */
 export function keptDefaults(topic: TopicImage, earlier: Defaults, current: readonly Defaults[]): Map<string, string> {

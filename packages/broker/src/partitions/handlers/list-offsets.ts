@@ -47,7 +47,7 @@ interface SearchOptions {
   readonly wanted: PartitionRequest;
   readonly version: number;
   readonly isolationLevel: number;
-  /** Counted from the first wait for remote storage. */
+  /** How long the lookup may take once it has started to wait for remote storage. */
   readonly timeoutMs: number;
 }
 
