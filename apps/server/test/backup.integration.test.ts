@@ -6,6 +6,7 @@ import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { crc32c } from "@chronik/crc32c";
 import { errorCodes, listOffsets } from "@chronik/kafka-protocol";
 import { Kafka, logLevel } from "kafkajs";
 import { afterEach, beforeEach, expect, onTestFinished, test } from "vitest";
@@ -66,7 +67,8 @@ const values = async (node: typeof kafka, topic: string) => (await node.records(
 
 function files(): string[] {
   const all = fs.readdirSync(join(cwd, "bucket"), { recursive: true, withFileTypes: true });
-  return all.filter((entry) => entry.isFile()).map((entry) => join(entry.parentPath, entry.name));
+  const paths = all.filter((entry) => entry.isFile()).map((entry) => join(entry.parentPath, entry.name));
+  return paths.sort();
 }
 
 const objectWith = (text: string) => files().find((file) => fs.readFileSync(file).includes(text))!;
@@ -175,10 +177,7 @@ test("a full backup keeps tiered records when the latest point is lost", async (
   await eventually("clicks to be moved", async () => moved.has("clicks"));
   await kafka.produce("orders", ["three"]);
   await backUp();
-  const marker = files()
-    .filter((file) => file.includes("points"))
-    .sort()
-    .at(-1)!;
+  const marker = files().findLast((file) => file.includes("points"))!;
   fs.rmSync(join(marker, "../..", fs.readFileSync(marker, "utf8").trim()));
   await backUp(" --full");
   const restored = await start({ from: { url } });
@@ -266,8 +265,42 @@ test("the plan of a topic names a newer partial point", async () => {
   await backUp();
   expect(await plan("")).toContain(`a partial restore point of ${time} is newer`);
   expect(await plan(" --allow-partial")).not.toContain("is newer");
-  const { output } = await chronik(`restore --from ${url} --data new --at ${time} --allow-partial --dry-run`);
-  expect(output).toContain("groups may be ahead of their logs");
+});
+
+test("after the restore of a partial point, a group skips nothing and a hanging transaction is reported", async () => {
+  const client = new Kafka({ brokers: kafka.brokers, logLevel: logLevel.NOTHING });
+  const producer = client.producer({ transactionalId: "t", idempotent: true, maxInFlightRequests: 1 });
+  await producer.connect();
+  const transaction = await producer.transaction();
+  await transaction.send({ topic: "orders", messages: [{ value: "three" }] });
+  await kafka.produce("users", ["ada", "grace"]);
+  const latestPoint = async () => {
+    await backUp();
+    const file = files().findLast((each) => fs.readFileSync(each).includes('"floor"'))!;
+    return { file, rows: fs.readFileSync(file, "utf8").split("\n").slice(1) };
+  };
+  const older = (await latestPoint()).rows.find((row) => row.includes('"endOffset":3,'))!;
+  await transaction.commit();
+  await producer.disconnect();
+  await kafka.produce("orders", ["four"]);
+  await KafkaUser.of(kafka, (user) => Promise.all([user.commit("g", "orders", 5), user.commit("g", "users", 1)]));
+  const { file, rows } = await latestPoint();
+  await kafka.close();
+  // The point is as if orders-0 had gone offline before its upload.
+  const body = Buffer.from(rows.map((row) => (row.split(" ")[0] === older.split(" ")[0] ? older : row)).join("\n"));
+  fs.writeFileSync(file, `${crc32c(body).toString(16).padStart(8, "0")}\n${body}`);
+  const marker = files().findLast((each) => each.includes("points"))!;
+  fs.renameSync(marker, `${marker}-partial`);
+
+  expect((await chronik(`restore --from ${url} --data new --allow-partial`)).output).toContain("unclean election");
+  kafka = await start({ memory: false, dataDir: join(cwd, "new") });
+  await kafka.produce("orders", ["new 3", "new 4", "new 5"]);
+  await KafkaUser.of(kafka, async (user) => {
+    expect([await user.committed("g", "orders"), await user.committed("g", "users")]).toEqual(["3", "1"]);
+    await user.commit("g", "orders", 5);
+    expect(await user.committed("g", "orders")).toBe("5");
+  });
+  await eventually("the finding", async () => (await chronik("status")).output.includes("transactions abort"));
 });
 
 test("a topic's restore succeeds and is audited although the store fails just after the topic is created", async () => {

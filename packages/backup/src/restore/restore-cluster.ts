@@ -3,6 +3,7 @@ import { ALL_NODES, type TopicImage } from "@chronik/broker/internal";
 import { AdoptedMetadata, type AdoptingNode } from "@chronik/broker/recovery";
 import type { Disk, JournalOptions } from "@chronik/wal";
 import { DirectoryNames } from "@chronik/wal/internal";
+import { chainKey } from "../bucket/point.ts";
 import { mapTasks, type Task, wait } from "../task.ts";
 import { LogRestore } from "./log-restore.ts";
 import { chainsOf, configOf, originalDefaults, type RestorePlan } from "./plan.ts";
@@ -49,6 +50,9 @@ export function* restoreCluster(plan: RestorePlan, target: RestoreTarget): Task 
   const metadata = new AdoptedMetadata(target.node);
   const dynamic = new Map([...(image.nodeConfigs.get(ALL_NODES) ?? [])].filter(([name]) => !isOverridden(name)));
   metadata.restore({ ...image, nodeConfigs: new Map(dynamic.size === 0 ? [] : [[ALL_NODES, dynamic]]) });
+  // A partial point does not list which of its partitions are older than the others.
+  if (!plan.name.isComplete)
+    metadata.recordLosses((topicId, partition) => point.chain(chainKey({ topicId, partition })));
   // Otherwise a node without the original's configuration file could delete what the original retained.
   for (const [name, value] of Object.entries(point.header.topicDefaults)) {
     if (!dynamic.has(name) && !isOverridden(name)) metadata.setNodeConfig("all", name, value);

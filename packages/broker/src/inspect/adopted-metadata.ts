@@ -23,10 +23,12 @@ import {
   mapPartitions,
   mechanismOf,
   REMOTE_STORAGE,
+  type ReplicaOffer,
   raftIdOf,
   scramChanges,
   type TopicId,
   validateTopicConfigs,
+  withLoss,
 } from "../metadata/index.ts";
 import { kafkaBatchFraming } from "../partitions/index.ts";
 import type { BrokerPorts, ScramCredential } from "../ports.ts";
@@ -162,6 +164,16 @@ export class AdoptedMetadata {
     const { nodes, desiredRoles, featureLevel, clusterInstanceId, appliedIndex } = this.#image;
     const identity = { nodes, desiredRoles, featureLevel, ...(clusterInstanceId && { clusterInstanceId }) };
     this.#image = advanceCounters({ ...own, ...identity }, appliedIndex);
+  }
+
+  /**
+   * Records that each restored log may lack records that another one refers to. As after an unclean election, groups
+   * then continue at the end of a log that they were ahead of, and open transactions are in doubt (ADR 51).
+   */
+  recordLosses(endOf: (topicId: TopicId, partition: number) => Pick<ReplicaOffer, "endOffset" | "lastEpoch">): void {
+    this.#image = mapPartitions(this.#image, (each, _, topicId) =>
+      withLoss(each, endOf(topicId, each.partition), FEATURE_LEVEL),
+    );
   }
 
   /** Ensures that no producer id below `next` is allocated. */

@@ -94,6 +94,7 @@ export {
   type NodeRegistration,
   type PartitionImage,
   type PendingRebalance,
+  type ReplicaOffer,
   type TopicId,
   type TopicImage,
   topicNamed,
@@ -116,7 +117,7 @@ export { KAFKA_FEATURES, LEVEL_FEATURE, TRANSACTION_VERSION } from "./kafka-feat
 export { LimitedLog } from "./limited-log.ts";
 export { type AutoRebalanceConfig, LiveConfig } from "./live-config.ts";
 export { logIgnoredConfigs } from "./log-ignored-configs.ts";
-export { epochLimit, firstLostOffset, lastLossEpoch } from "./log-losses.ts";
+export { epochLimit, firstLostOffset, lastLossEpoch, withLoss } from "./log-losses.ts";
 export { MetadataLog } from "./metadata-log.ts";
 export { METADATA_RULES } from "./metadata-rules.ts";
 export { partitionId } from "./partition-id.ts";

@@ -31,8 +31,8 @@ import { RestoreDirectory } from "./restore-marker.ts";
 const NODE_ID_MAX = 2 ** 31 - 1;
 const DAY_MS = 86_400_000;
 const AFTER_PARTIAL =
-  "groups may be ahead of their logs, and transactions may hang; before producers connect, reset the groups that " +
-  "read the affected topics, and run chronik transactions list --hanging";
+  "as after an unclean election, a group that is ahead of a log continues at its end, and a transaction whose " +
+  "outcome is unknown stays open; chronik status reports such transactions";
 
 export interface RestoreFlags extends ConfirmFlags, JsonFlag {
   readonly from: string;
