@@ -267,12 +267,12 @@ test("the plan of a topic names a newer partial point", async () => {
   expect(await plan(" --allow-partial")).not.toContain("is newer");
 });
 
-test("after the restore of a partial point, a group skips nothing and a hanging transaction is reported", async () => {
+test("after the restore of a partial point, a group skips nothing and no aborted record is delivered", async () => {
   const client = new Kafka({ brokers: kafka.brokers, logLevel: logLevel.NOTHING });
   const producer = client.producer({ transactionalId: "t", idempotent: true, maxInFlightRequests: 1 });
   await producer.connect();
   const transaction = await producer.transaction();
-  await transaction.send({ topic: "orders", messages: [{ value: "three" }] });
+  await transaction.send({ topic: "orders", messages: [{ value: "aborted" }] });
   await kafka.produce("users", ["ada", "grace"]);
   const latestPoint = async () => {
     await backUp();
@@ -280,10 +280,10 @@ test("after the restore of a partial point, a group skips nothing and a hanging 
     return { file, rows: fs.readFileSync(file, "utf8").split("\n").slice(1) };
   };
   const older = (await latestPoint()).rows.find((row) => row.includes('"endOffset":3,'))!;
-  await transaction.commit();
+  await transaction.abort();
   await producer.disconnect();
-  await kafka.produce("orders", ["four"]);
-  await KafkaUser.of(kafka, (user) => Promise.all([user.commit("g", "orders", 5), user.commit("g", "users", 1)]));
+  await kafka.produce("orders", ["lost", "lost"]);
+  await KafkaUser.of(kafka, (user) => Promise.all([user.commit("g", "orders", 6), user.commit("g", "users", 1)]));
   const { file, rows } = await latestPoint();
   await kafka.close();
   // The point is as if orders-0 had gone offline before its upload.
@@ -292,15 +292,15 @@ test("after the restore of a partial point, a group skips nothing and a hanging 
   const marker = files().findLast((each) => each.includes("points"))!;
   fs.renameSync(marker, `${marker}-partial`);
 
-  expect((await chronik(`restore --from ${url} --data new --allow-partial`)).output).toContain("unclean election");
+  expect((await chronik(`restore --from ${url} --data new --allow-partial`)).output).toContain("lacks its marker");
   kafka = await start({ memory: false, dataDir: join(cwd, "new") });
-  await kafka.produce("orders", ["new 3", "new 4", "new 5"]);
+  await kafka.produce("orders", ["4", "5", "6"]);
+  expect((await chronik("consume orders --isolation-level read_committed")).output).toBe("one\ntwo\n4\n5\n6\n");
   await KafkaUser.of(kafka, async (user) => {
-    expect([await user.committed("g", "orders"), await user.committed("g", "users")]).toEqual(["3", "1"]);
-    await user.commit("g", "orders", 5);
-    expect(await user.committed("g", "orders")).toBe("5");
+    expect([await user.committed("g", "orders"), await user.committed("g", "users")]).toEqual(["4", "1"]);
+    await user.commit("g", "orders", 6);
+    expect(await user.committed("g", "orders")).toBe("6");
   });
-  await eventually("the finding", async () => (await chronik("status")).output.includes("transactions abort"));
 });
 
 test("a topic's restore succeeds and is audited although the store fails just after the topic is created", async () => {

@@ -1,6 +1,6 @@
 import { kafkaBatchFraming } from "@chronik/broker";
 import { AdoptedProducers } from "@chronik/broker/recovery";
-import { readBatchHeader, verifyBatchCrc } from "@chronik/kafka-protocol";
+import { encodeEndTxnMarker, readBatchHeader, verifyBatchCrc } from "@chronik/kafka-protocol";
 import type { Disk, DiskFile, EpochStart, LogIdentity } from "@chronik/wal";
 import {
   type AdoptedLog,
@@ -13,7 +13,7 @@ import {
 } from "@chronik/wal/internal";
 import type { Bucket } from "../bucket/bucket.ts";
 import type { Chain } from "../bucket/chain.ts";
-import { type Batch, ChainReader, endOffsetOf } from "../bucket/chain-reader.ts";
+import { type Batch, batchOf, ChainReader, endOffsetOf } from "../bucket/chain-reader.ts";
 import { nextTurn, type Task } from "../task.ts";
 import { withoutProducers } from "./without-producers.ts";
 
@@ -32,6 +32,8 @@ export interface LogRestoreInit {
   readonly segmentBytes: number;
   readonly segmentMs: number;
   readonly nowMs: number;
+  /** Whether the restore point is partial. */
+  readonly isPartial: boolean;
   readonly onRestored: (bytes: number) => void;
 }
 
@@ -70,15 +72,26 @@ export class LogRestore {
         this.#write();
         onRestored(next.span.dataBytes);
       }
+      if (this.#init.isPartial) this.#abortOpenTransactions();
       if (this.#segment === null) this.#open(this.#offset, "create");
       this.#seal();
     } finally {
       this.#segment?.file.close();
     }
-    const { startOffset: logStartOffset, endOffset: logEndOffset } = chain;
+    const [logStartOffset, logEndOffset] = [chain.startOffset, this.#offset];
     const log = { ...identity, logStartOffset, epochs: this.#epochs, segments: this.#segments };
     completeAdoptedLog({ disk, directory: dataDir }, log, this.#producers.snapshot({ logStartOffset, logEndOffset }));
     return log;
+  }
+
+  /** A coordinator that is older or newer than this log could end them with the result of another transaction. */
+  #abortOpenTransactions(): void {
+    for (const { producerId, producerEpoch, coordinatorEpoch } of this.#producers.open()) {
+      const marker = { producerId, producerEpoch, coordinatorEpoch: Math.max(0, coordinatorEpoch) };
+      const location = { baseOffset: this.#offset, partitionLeaderEpoch: this.#epochs.at(-1)?.epoch ?? 0 };
+      const timestamp = this.#init.nowMs;
+      this.#append(batchOf(encodeEndTxnMarker({ ...marker, ...location, result: "abort", timestamp })));
+    }
   }
 
   /** Takes over the existing segments up to their first invalid batch, and removes all other files. */

@@ -3,7 +3,6 @@ import { ALL_NODES, type TopicImage } from "@chronik/broker/internal";
 import { AdoptedMetadata, type AdoptingNode } from "@chronik/broker/recovery";
 import type { Disk, JournalOptions } from "@chronik/wal";
 import { DirectoryNames } from "@chronik/wal/internal";
-import { chainKey } from "../bucket/point.ts";
 import { mapTasks, type Task, wait } from "../task.ts";
 import { LogRestore } from "./log-restore.ts";
 import { chainsOf, configOf, originalDefaults, type RestorePlan } from "./plan.ts";
@@ -32,6 +31,7 @@ export interface RestoreTarget {
 export function* restoreCluster(plan: RestorePlan, target: RestoreTarget): Task {
   const { bucket, point, image } = plan;
   const { disk, dataDir, clock, journal, onRestored = () => {}, isOverridden = () => false } = target;
+  const isPartial = !plan.name.isComplete;
   for (const name of LAST_FILES) disk.remove(`${dataDir}/${name}`);
   // The directory may be case-insensitive.
   const names = new DirectoryNames(true);
@@ -42,7 +42,7 @@ export function* restoreCluster(plan: RestorePlan, target: RestoreTarget): Task 
       const folderName = names.choose({ topic: topic.name, partition }, ++stream);
       const identity = { topicId: topic.topicId, topic: topic.name, partition, ...(folderName && { folderName }) };
       names.add(identity);
-      return { bucket, chain, identity, disk, dataDir, ...segments, nowMs: plan.name.timeMs, onRestored };
+      return { bucket, chain, identity, disk, dataDir, ...segments, nowMs: plan.name.timeMs, isPartial, onRestored };
     });
   });
   const logs = yield* mapTasks(restores, PARTITIONS_AT_ONCE, (init) => new LogRestore(init).run());
@@ -51,8 +51,7 @@ export function* restoreCluster(plan: RestorePlan, target: RestoreTarget): Task 
   const dynamic = new Map([...(image.nodeConfigs.get(ALL_NODES) ?? [])].filter(([name]) => !isOverridden(name)));
   metadata.restore({ ...image, nodeConfigs: new Map(dynamic.size === 0 ? [] : [[ALL_NODES, dynamic]]) });
   // A partial point does not list which of its partitions are older than the others.
-  if (!plan.name.isComplete)
-    metadata.recordLosses((topicId, partition) => point.chain(chainKey({ topicId, partition })));
+  if (isPartial) metadata.recordLosses(logs);
   // Otherwise a node without the original's configuration file could delete what the original retained.
   for (const [name, value] of Object.entries(point.header.topicDefaults)) {
     if (!dynamic.has(name) && !isOverridden(name)) metadata.setNodeConfig("all", name, value);

@@ -23,7 +23,6 @@ import {
   mapPartitions,
   mechanismOf,
   REMOTE_STORAGE,
-  type ReplicaOffer,
   raftIdOf,
   scramChanges,
   type TopicId,
@@ -168,12 +167,15 @@ export class AdoptedMetadata {
 
   /**
    * Records that each restored log may lack records that another one refers to. As after an unclean election, groups
-   * then continue at the end of a log that they were ahead of, and open transactions are in doubt (ADR 51).
+   * then continue at the end of a log that they were ahead of (ADR 51), and transactional producers get new ids.
    */
-  recordLosses(endOf: (topicId: TopicId, partition: number) => Pick<ReplicaOffer, "endOffset" | "lastEpoch">): void {
-    this.#image = mapPartitions(this.#image, (each, _, topicId) =>
-      withLoss(each, endOf(topicId, each.partition), FEATURE_LEVEL),
-    );
+  recordLosses(logs: readonly AdoptedLog[]): void {
+    const byPartition = new Map(logs.map((log) => [`${log.topicId}/${log.partition}`, log]));
+    this.#image = mapPartitions(this.#image, (each, _, topicId) => {
+      const { segments, epochs } = byPartition.get(`${topicId}/${each.partition}`)!;
+      const end = { endOffset: segments.at(-1)!.endOffset, lastEpoch: epochs.at(-1)?.epoch ?? -1 };
+      return withLoss(each, end, FEATURE_LEVEL);
+    });
   }
 
   /** Ensures that no producer id below `next` is allocated. */

@@ -94,7 +94,6 @@ export {
   type NodeRegistration,
   type PartitionImage,
   type PendingRebalance,
-  type ReplicaOffer,
   type TopicId,
   type TopicImage,
   topicNamed,

@@ -31,8 +31,8 @@ import { RestoreDirectory } from "./restore-marker.ts";
 const NODE_ID_MAX = 2 ** 31 - 1;
 const DAY_MS = 86_400_000;
 const AFTER_PARTIAL =
-  "as after an unclean election, a group that is ahead of a log continues at its end, and a transaction whose " +
-  "outcome is unknown stays open; chronik status reports such transactions";
+  "a transaction is aborted in each partition that lacks its marker, even if it was committed, and a group that is " +
+  "ahead of a log continues at its end";
 
 export interface RestoreFlags extends ConfirmFlags, JsonFlag {
   readonly from: string;
