@@ -97,6 +97,9 @@ test("a test node rejects the settings by which it would use the original's file
   for (const [name, value] of Object.entries(settings)) {
     await expect(start({ from: { url }, configs: { [name]: value } })).rejects.toThrow(name);
   }
+  fs.symlinkSync(join(cwd, "bucket"), join(cwd, "link"));
+  const linked = { "remote.storage.url": pathToFileURL(join(cwd, "link", "absent")).href };
+  await expect(start({ from: { url }, configs: linked })).rejects.toThrow("beside the backup");
   await start({ from: { url }, configs: { "remote.storage.url": `${url}2` } });
 });
 

@@ -1,3 +1,5 @@
+import { existsSync, realpathSync } from "node:fs";
+import { basename, dirname, join, sep } from "node:path";
 import { findBackup, planRestore, restoreCluster } from "@chronik/backup";
 import { parseStoreUrl, type StoreLocation, withStore } from "@chronik/backup/node";
 import { parseTime } from "@chronik/common";
@@ -60,9 +62,20 @@ function expectSeparate(source: StoreLocation, configs: ConfigValues): void {
   }
   const target = parseStoreUrl(String(configs["remote.storage.url"] ?? ""));
   if ("problem" in target) return;
-  if (`${source.url}/`.startsWith(`${target.url}/`) || `${target.url}/`.startsWith(`${source.url}/`)) {
+  const [from, to] = [prefixOf(source), prefixOf(target)];
+  if (from.startsWith(to) || to.startsWith(from)) {
     throw invalid("the node would write beside the backup in from.url; remove or change remote.storage.url in configs");
   }
+}
+
+function prefixOf(location: StoreLocation): string {
+  return location.kind === "s3" ? `${location.url}/` : join(withoutLinks(location.path), sep);
+}
+
+/** Resolves the symbolic links in the part of the path that exists. */
+function withoutLinks(path: string): string {
+  if (existsSync(path)) return realpathSync.native(path);
+  return dirname(path) === path ? path : join(withoutLinks(dirname(path)), basename(path));
 }
 
 function timeOf(at: NonNullable<BackupSource["at"]>): number {
