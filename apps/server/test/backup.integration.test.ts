@@ -297,6 +297,7 @@ test("after the restore of a partial point, a group skips nothing and no aborted
 
   expect((await chronik(`restore --from ${url} --data new --allow-partial`)).output).toContain("lacks its marker");
   kafka = await start({ memory: false, dataDir: join(cwd, "new") });
+  expect(await kafka.records("__transaction_state")).toEqual([]);
   await kafka.produce("orders", ["4", "5", "6"]);
   expect((await chronik("consume orders --isolation-level read_committed")).output).toBe("one\ntwo\n4\n5\n6\n");
   await KafkaUser.of(kafka, async (user) => {

@@ -84,7 +84,7 @@ export class LogRestore {
     return log;
   }
 
-  /** A coordinator that is older or newer than this log could end them with the result of another transaction. */
+  /** The coordinators may be older or newer than this log, so their results may be those of other transactions. */
   #abortOpenTransactions(): void {
     for (const { producerId, producerEpoch, coordinatorEpoch } of this.#producers.open()) {
       const marker = { producerId, producerEpoch, coordinatorEpoch: Math.max(0, coordinatorEpoch) };

@@ -166,14 +166,15 @@ export class AdoptedMetadata {
   }
 
   /**
-   * Records that each restored log may lack records that another one refers to. As after an unclean election, groups
-   * then continue at the end of a log that they were ahead of (ADR 51), and transactional producers get new ids.
+   * Records that the logs may lack records that others refer to. As after an unclean election, a group then continues
+   * at the end of a log that it was ahead of (ADR 51).
    */
   recordLosses(logs: readonly AdoptedLog[]): void {
     const byPartition = new Map(logs.map((log) => [`${log.topicId}/${log.partition}`, log]));
     this.#image = mapPartitions(this.#image, (each, _, topicId) => {
-      const { segments, epochs } = byPartition.get(`${topicId}/${each.partition}`)!;
-      const end = { endOffset: segments.at(-1)!.endOffset, lastEpoch: epochs.at(-1)?.epoch ?? -1 };
+      const log = byPartition.get(`${topicId}/${each.partition}`);
+      if (log === undefined) return each;
+      const end = { endOffset: log.segments.at(-1)!.endOffset, lastEpoch: log.epochs.at(-1)?.epoch ?? -1 };
       return withLoss(each, end, FEATURE_LEVEL);
     });
   }
