@@ -10,14 +10,13 @@ import {
   lstatSync,
   readFileSync,
   readlinkSync,
-  realpathSync,
   renameSync,
   rmdirSync,
   rmSync,
   statSync,
   symlinkSync,
 } from "node:fs";
-import { basename, dirname, join, resolve, sep } from "node:path";
+import { dirname, join, resolve, sep } from "node:path";
 import { kafkaBatchFraming } from "@chronik/broker";
 import { ServerError } from "@chronik/common";
 import { inspectWal, type StoredWal } from "@chronik/wal/inspect";
@@ -45,6 +44,7 @@ import {
   unpair,
 } from "./journal-pairing.ts";
 import { isMissing } from "./mark-files.ts";
+import { realPathOf } from "./real-path.ts";
 
 /** A journal that matches its data directory. */
 export interface JournalDir {
@@ -347,11 +347,4 @@ function temporaryOf(path: string): string {
 
 function remove(path: string): void {
   rmSync(path, { recursive: true, force: true });
-}
-
-/** Resolves the links in the part of a path that exists. */
-function realPathOf(path: string): string {
-  return existsSync(path) || dirname(path) === path
-    ? realpathSync(path)
-    : join(realPathOf(dirname(path)), basename(path));
 }

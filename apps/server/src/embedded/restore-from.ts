@@ -1,8 +1,8 @@
-import { existsSync, realpathSync } from "node:fs";
-import { basename, dirname, join, sep } from "node:path";
+import { join, sep } from "node:path";
 import { findBackup, planRestore, restoreCluster } from "@chronik/backup";
 import { parseStoreUrl, type StoreLocation, withStore } from "@chronik/backup/node";
 import { parseTime } from "@chronik/common";
+import { realPathOf } from "../data-dir/real-path.ts";
 import { formatValue, invalid } from "./controls/control-error.ts";
 import { expectOptions } from "./controls/known-options.ts";
 import type { ConfigValues } from "./member.ts";
@@ -69,13 +69,7 @@ function expectSeparate(source: StoreLocation, configs: ConfigValues): void {
 }
 
 function prefixOf(location: StoreLocation): string {
-  return location.kind === "s3" ? `${location.url}/` : join(withoutLinks(location.path), sep);
-}
-
-/** Resolves the symbolic links in the part of the path that exists. */
-function withoutLinks(path: string): string {
-  if (existsSync(path)) return realpathSync.native(path);
-  return dirname(path) === path ? path : join(withoutLinks(dirname(path)), basename(path));
+  return location.kind === "s3" ? `${location.url}/` : join(realPathOf(location.path), sep);
 }
 
 function timeOf(at: NonNullable<BackupSource["at"]>): number {
