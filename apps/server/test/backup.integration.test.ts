@@ -295,7 +295,9 @@ test("after the restore of a partial point, a group skips nothing and no aborted
   const marker = files().findLast((each) => each.includes("points"))!;
   fs.renameSync(marker, `${marker}-partial`);
 
-  expect((await chronik(`restore --from ${url} --data new --allow-partial`)).output).toContain("lacks its marker");
+  const { output } = await chronik(`restore --from ${url} --data new --allow-partial`);
+  expect(output).toContain("lacks its marker");
+  expect(output).toMatch(/^__transaction_state +\d+ +0 +0 bytes$/m);
   kafka = await start({ memory: false, dataDir: join(cwd, "new") });
   expect(await kafka.records("__transaction_state")).toEqual([]);
   await kafka.produce("orders", ["4", "5", "6"]);

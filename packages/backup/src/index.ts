@@ -3,7 +3,14 @@ export { findBackup, listPoints, type PointName, timeText } from "./bucket/catal
 export { BackupError } from "./error.ts";
 export type { AdminRequest, ResponseTo, TopicRestorePlan } from "./messages.ts";
 export type * from "./ports.ts";
-export { describeTopic, expiryWarnings, planRestore, type RestoreChoice, type RestorePlan } from "./restore/plan.ts";
+export {
+  describeRestoredTopic,
+  describeTopic,
+  expiryWarnings,
+  planRestore,
+  type RestoreChoice,
+  type RestorePlan,
+} from "./restore/plan.ts";
 export { type RestoreTarget, restoreCluster } from "./restore/restore-cluster.ts";
 export { type Damage, verifyPoint } from "./restore/verify.ts";
 export { Backup, type BackupOptions } from "./service.ts";

@@ -84,7 +84,10 @@ export class LogRestore {
     return log;
   }
 
-  /** The coordinators may be older or newer than this log, so their results may be those of other transactions. */
+  /**
+   * In a partial point, the state of a coordinator may describe an earlier or later transaction of the same producer,
+   * so it cannot tell whether the one that is open in this log was committed.
+   */
   #abortOpenTransactions(): void {
     for (const { producerId, producerEpoch, coordinatorEpoch } of this.#producers.open()) {
       const marker = { producerId, producerEpoch, coordinatorEpoch: Math.max(0, coordinatorEpoch) };

@@ -8,12 +8,13 @@ import {
   scheduleTarget,
   TOPIC_CONFIGS,
   type TopicImage,
+  TRANSACTIONS_TOPIC,
   topicNamed,
 } from "@chronik/broker/internal";
 import { sameBytes } from "@chronik/wal/internal";
 import type { Bucket } from "../bucket/bucket.ts";
 import { choosePoint, listPoints, type PointChoice, type PointName } from "../bucket/catalog.ts";
-import { type Chain, dataBytesOf } from "../bucket/chain.ts";
+import { type Chain, dataBytesOf, emptyChain } from "../bucket/chain.ts";
 import { chainKey, Point } from "../bucket/point.ts";
 import { BackupError, hasCode, rejected } from "../error.ts";
 import { attempt, type Task } from "../task.ts";
@@ -125,8 +126,30 @@ export function chainsOf(point: Point, { topicId, partitions }: TopicImage): Cha
   return partitions.map(({ partition }) => point.chain(chainKey({ topicId, partition })));
 }
 
-export function describeTopic(point: Point, topic: TopicImage): Record<"partitions" | "offsets" | "dataBytes", number> {
-  const chains = chainsOf(point, topic);
+/**
+ * Whether a new cluster gets the topic without its records. The logs of a partial point abort their open transactions,
+ * so the coordinators must not let a producer continue or commit one.
+ */
+export function isRestoredEmpty({ name }: RestorePlan, topic: TopicImage): boolean {
+  return !name.isComplete && topic.internal === true && topic.name === TRANSACTIONS_TOPIC;
+}
+
+/** The chains that a new cluster gets. */
+export function restoredChains(plan: RestorePlan, topic: TopicImage): Chain[] {
+  return isRestoredEmpty(plan, topic) ? topic.partitions.map(() => emptyChain(0)) : chainsOf(plan.point, topic);
+}
+
+type TopicSize = Record<"partitions" | "offsets" | "dataBytes", number>;
+
+export function describeTopic(point: Point, topic: TopicImage): TopicSize {
+  return sizeOf(chainsOf(point, topic));
+}
+
+export function describeRestoredTopic(plan: RestorePlan, topic: TopicImage): TopicSize {
+  return sizeOf(restoredChains(plan, topic));
+}
+
+function sizeOf(chains: readonly Chain[]): TopicSize {
   return {
     partitions: chains.length,
     offsets: chains.reduce((sum, { startOffset, endOffset }) => sum + endOffset - startOffset, 0),

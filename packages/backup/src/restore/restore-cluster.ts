@@ -1,12 +1,11 @@
 import type { Clock } from "@chronik/broker";
-import { ALL_NODES, type TopicImage, TRANSACTIONS_TOPIC } from "@chronik/broker/internal";
+import { ALL_NODES, type TopicImage } from "@chronik/broker/internal";
 import { AdoptedMetadata, type AdoptingNode } from "@chronik/broker/recovery";
 import type { Disk, JournalOptions } from "@chronik/wal";
 import { DirectoryNames } from "@chronik/wal/internal";
-import { emptyChain } from "../bucket/chain.ts";
 import { mapTasks, type Task, wait } from "../task.ts";
 import { LogRestore } from "./log-restore.ts";
-import { chainsOf, configOf, originalDefaults, type RestorePlan } from "./plan.ts";
+import { configOf, isRestoredEmpty, originalDefaults, type RestorePlan, restoredChains } from "./plan.ts";
 
 const PARTITIONS_AT_ONCE = 8;
 /** Retention deletes whole segments, so restored ones are not as large as they may be. */
@@ -33,16 +32,13 @@ export function* restoreCluster(plan: RestorePlan, target: RestoreTarget): Task 
   const { bucket, point, image } = plan;
   const { disk, dataDir, clock, journal, onRestored = () => {}, isOverridden = () => false } = target;
   const isPartial = !plan.name.isComplete;
-  // The logs of a partial point abort their open transactions, so no producer may continue or commit one.
-  const forgotten = plan.topics.find((topic) => isPartial && topic.internal && topic.name === TRANSACTIONS_TOPIC);
   for (const name of LAST_FILES) disk.remove(`${dataDir}/${name}`);
   // The directory may be case-insensitive.
   const names = new DirectoryNames(true);
   let stream = 0;
   const restores = plan.topics.flatMap((topic) => {
     const segments = segmentLimits(plan, topic);
-    const chains = topic === forgotten ? topic.partitions.map(() => emptyChain(0)) : chainsOf(point, topic);
-    return chains.map((chain, partition) => {
+    return restoredChains(plan, topic).map((chain, partition) => {
       const folderName = names.choose({ topic: topic.name, partition }, ++stream);
       const identity = { topicId: topic.topicId, topic: topic.name, partition, ...(folderName && { folderName }) };
       names.add(identity);
@@ -55,7 +51,9 @@ export function* restoreCluster(plan: RestorePlan, target: RestoreTarget): Task 
   const dynamic = new Map([...(image.nodeConfigs.get(ALL_NODES) ?? [])].filter(([name]) => !isOverridden(name)));
   metadata.restore({ ...image, nodeConfigs: new Map(dynamic.size === 0 ? [] : [[ALL_NODES, dynamic]]) });
   // A partial point does not list which of its partitions are older than the others.
-  if (isPartial) metadata.recordLosses(logs.filter(({ topicId }) => topicId !== forgotten?.topicId));
+  if (isPartial) {
+    metadata.recordLosses(logs.filter(({ topicId }) => !isRestoredEmpty(plan, image.topics.get(topicId)!)));
+  }
   // Otherwise a node without the original's configuration file could delete what the original retained.
   for (const [name, value] of Object.entries(point.header.topicDefaults)) {
     if (!dynamic.has(name) && !isOverridden(name)) metadata.setNodeConfig("all", name, value);

@@ -22,6 +22,7 @@ import {
   type MetadataImage,
   mapPartitions,
   mechanismOf,
+  partitionId,
   REMOTE_STORAGE,
   raftIdOf,
   scramChanges,
@@ -170,9 +171,9 @@ export class AdoptedMetadata {
    * at the end of a log that it was ahead of (ADR 51).
    */
   recordLosses(logs: readonly AdoptedLog[]): void {
-    const byPartition = new Map(logs.map((log) => [`${log.topicId}/${log.partition}`, log]));
+    const byPartition = new Map(logs.map((log) => [partitionId(log), log]));
     this.#image = mapPartitions(this.#image, (each, _, topicId) => {
-      const log = byPartition.get(`${topicId}/${each.partition}`);
+      const log = byPartition.get(partitionId({ topicId, partition: each.partition }));
       if (log === undefined) return each;
       const end = { endOffset: log.segments.at(-1)!.endOffset, lastEpoch: log.epochs.at(-1)?.epoch ?? -1 };
       return withLoss(each, end, FEATURE_LEVEL);

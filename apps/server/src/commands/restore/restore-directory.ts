@@ -1,7 +1,7 @@
 /** `chronik restore --from`. The directory gets its identity last, so that no node starts from a partial restore. */
 import { resolve } from "node:path";
 import {
-  describeTopic,
+  describeRestoredTopic,
   expiryWarnings,
   findBackup,
   type PointName,
@@ -93,7 +93,7 @@ export async function restoreDirectory(flags: RestoreFlags, output: Output): Pro
 function summarize(plan: RestorePlan, dataDir: string) {
   const { bucket, name, point, unfinished, skipped } = plan;
   const topics = plan.topics.map((topic) => {
-    const { dataBytes: bytes, ...counts } = describeTopic(point, topic);
+    const { dataBytes: bytes, ...counts } = describeRestoredTopic(plan, topic);
     return { name: topic.name, ...counts, bytes };
   });
   const newer = skipped.findLast(({ isComplete }) => isComplete) ?? skipped.at(-1);
