@@ -9,7 +9,7 @@ import { pathToFileURL } from "node:url";
 import { crc32c } from "@chronik/crc32c";
 import { errorCodes, listOffsets } from "@chronik/kafka-protocol";
 import { Kafka, logLevel } from "kafkajs";
-import { afterEach, beforeEach, expect, onTestFinished, test } from "vitest";
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import type { KafkaLogger, NodeOptions } from "../src/embedded/types.ts";
 import { AdminClient } from "./admin-client.ts";
 import { ChronikProcess, eventually } from "./chronik-process.ts";
@@ -100,6 +100,14 @@ test("a test node rejects the settings by which it would use the original's file
   fs.symlinkSync(join(cwd, "bucket"), join(cwd, "link"));
   const linked = { "remote.storage.url": pathToFileURL(join(cwd, "link", "absent")).href };
   await expect(start({ from: { url }, configs: linked })).rejects.toThrow("beside the backup");
+  // If the check fails, the search for credentials must stay on this machine.
+  vi.stubEnv("AWS_EC2_METADATA_DISABLED", "true");
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const s3 = (prefix: string) => `s3://backups/${prefix}?endpoint=http://${kafka.brokers[0]}`;
+  for (const prefix of ["env%3Dprod/a", "env=prod%2Fa", "env=prod//%61/b"]) {
+    const encoded = { from: { url: s3("env=prod/a") }, configs: { "remote.storage.url": s3(prefix) } };
+    await expect(start(encoded)).rejects.toThrow("beside the backup");
+  }
   await start({ from: { url }, configs: { "remote.storage.url": `${url}2` } });
 });
 

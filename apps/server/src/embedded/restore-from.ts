@@ -68,8 +68,9 @@ function expectSeparate(source: StoreLocation, configs: ConfigValues): void {
   }
 }
 
+/** The same text for all spellings of a location. Endpoints are ignored, because one server can have several names. */
 function prefixOf(location: StoreLocation): string {
-  return location.kind === "s3" ? `${location.url}/` : join(realPathOf(location.path), sep);
+  return location.kind === "s3" ? `s3://${location.bucket}/${location.prefix}` : join(realPathOf(location.path), sep);
 }
 
 function timeOf(at: NonNullable<BackupSource["at"]>): number {
