@@ -77,5 +77,6 @@ function gapsOf(image: MetadataImage, reports: Cut["reports"], failures: Readonl
     return failures.get(leader) ?? `node ${leader} does not know yet what is committed in all partitions that it leads`;
   });
   if (offline.length === 0) return gaps;
-  return [...gaps, `${offline[0]} has no leader${offline.length > 1 ? `, nor have ${offline.length - 1} others` : ""}`];
+  const total = offline.length > 1 ? ` (${offline.length} partitions have none)` : "";
+  return [...gaps, `${offline[0]} has no leader${total}`];
 }

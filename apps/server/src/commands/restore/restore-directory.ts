@@ -31,8 +31,8 @@ import { RestoreDirectory } from "./restore-marker.ts";
 const NODE_ID_MAX = 2 ** 31 - 1;
 const DAY_MS = 86_400_000;
 const AFTER_PARTIAL =
-  "a transaction is aborted in each partition that lacks its marker, even if it was committed, and a group that is " +
-  "ahead of a log continues at its end";
+  "a transaction is aborted in each partition that lacks its marker, even if it was committed; transactional ids " +
+  "are forgotten, and a group that is ahead of a log continues at its end";
 
 export interface RestoreFlags extends ConfirmFlags, JsonFlag {
   readonly from: string;
@@ -83,7 +83,8 @@ export async function restoreDirectory(flags: RestoreFlags, output: Output): Pro
     await directory.finish({ clusterId, nodeId, directoryId: node.directoryId });
     const next = [
       `Restored as cluster ${clusterId}. Start it with: chronik start --node-id ${nodeId} --data ${shellWord(path)}`,
-      "Further nodes need that id as --cluster-id. Restart all clients that were connected to the original cluster.",
+      "Further nodes need that id as --cluster-id. Restart all clients of the original cluster before they can connect:",
+      "a producer that keeps running could commit a transaction whose records after the restore point are lost.",
     ];
     printOutcome(output, flags, next, { ...summary, clusterId, nodeId, result: "restored" });
     return 0;
