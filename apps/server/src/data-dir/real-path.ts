@@ -1,7 +1,7 @@
 import { existsSync, realpathSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 
-/** Returns the absolute path, with the symbolic links and the letter case resolved in the part that exists. */
+/** Like `realpath`, but the path need not exist: its missing part is appended unchanged. */
 export function realPathOf(path: string): string {
   const absolute = resolve(path);
   if (existsSync(absolute)) return realpathSync.native(absolute);

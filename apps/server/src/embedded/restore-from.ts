@@ -68,7 +68,10 @@ function expectSeparate(source: StoreLocation, configs: ConfigValues): void {
   }
 }
 
-/** The same text for all spellings of a location. Endpoints are ignored, because one server can have several names. */
+/**
+ * Normalizes a location, so that two can be compared. It leaves out the S3 endpoint, because one server can have
+ * several names.
+ */
 function prefixOf(location: StoreLocation): string {
   return location.kind === "s3" ? `s3://${location.bucket}/${location.prefix}` : join(realPathOf(location.path), sep);
 }

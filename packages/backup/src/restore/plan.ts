@@ -134,7 +134,7 @@ export function isRestoredEmpty({ name }: RestorePlan, topic: TopicImage): boole
   return !name.isComplete && topic.internal === true && topic.name === TRANSACTIONS_TOPIC;
 }
 
-/** The chains that a new cluster gets. */
+/** Returns the backed-up data that a cluster restore writes to each partition of the topic. */
 export function restoredChains(plan: RestorePlan, topic: TopicImage): Chain[] {
   return isRestoredEmpty(plan, topic) ? topic.partitions.map(() => emptyChain(0)) : chainsOf(plan.point, topic);
 }
