@@ -133,6 +133,36 @@ test("a test node has none of the original's members and open transactions", asy
   });
 });
 
+test("a producer that outlives the original cannot commit the rest of its transaction", async () => {
+  const client = new Kafka({ brokers: kafka.brokers, logLevel: logLevel.NOTHING });
+  const connect = async (transactionalId: string) => {
+    const producer = client.producer({ transactionalId, idempotent: true, maxInFlightRequests: 1 });
+    await producer.connect();
+    onTestFinished(() => producer.disconnect());
+    return producer;
+  };
+  const [early, late] = [await connect("early"), await connect("late")];
+  const begunBefore = await early.transaction();
+  await begunBefore.send({ topic: "orders", messages: [{ value: "first half" }] });
+  await backUp();
+  const begunAfter = await late.transaction();
+  for (const each of [begunBefore, begunAfter]) await each.send({ topic: "users", messages: [{ value: "lost" }] });
+  const port = Number(kafka.brokers[0]!.split(":").at(-1));
+  await kafka.close();
+  expect((await chronik(`restore --from ${url} --data new`)).code).toBe(0);
+  kafka = await start({ memory: false, dataDir: join(cwd, "new"), port });
+
+  const unknown = { type: "INVALID_PRODUCER_ID_MAPPING" };
+  await expect(begunBefore.commit()).rejects.toMatchObject(unknown);
+  await expect(begunAfter.send({ topic: "orders", messages: [{ value: "second half" }] })).rejects.toMatchObject(
+    unknown,
+  );
+  const restarted = await (await connect("early")).transaction();
+  await restarted.send({ topic: "orders", messages: [{ value: "whole" }] });
+  await restarted.commit();
+  expect((await chronik("consume orders --isolation-level read_committed")).output).toBe("one\ntwo\nwhole\n");
+});
+
 test("a damaged object is named, a restore resumes once it is back, and a full backup replaces it", async () => {
   await kafka.produce("orders", ["precious"]);
   await backUp();

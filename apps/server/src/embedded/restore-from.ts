@@ -2,6 +2,7 @@ import { join, sep } from "node:path";
 import { findBackup, planRestore, restoreCluster } from "@chronik/backup";
 import { parseStoreUrl, type StoreLocation, withStore } from "@chronik/backup/node";
 import { parseTime } from "@chronik/common";
+import { nodeDecompression } from "@chronik/common/compression";
 import { realPathOf } from "../data-dir/real-path.ts";
 import { formatValue, invalid } from "./controls/control-error.ts";
 import { expectOptions } from "./controls/known-options.ts";
@@ -44,8 +45,9 @@ export async function restoreFrom(
       const own = new Set(Object.keys(configs).map((name) => name.replace(/\.(hours|minutes)$/, ".ms")));
       const isOverridden = (name: string) => own.has(name);
       const target = { disk: machine.diskOf(directory), dataDir, node, clock: machine.clock, isOverridden };
+      const storage = { journal: machine.storage?.journal, decompression: nodeDecompression };
       // The directory is temporary, so it need not survive a power failure.
-      await run(restoreCluster(plan, { ...target, journal: machine.storage?.journal, sync: (done) => done(null) }));
+      await run(restoreCluster(plan, { ...target, ...storage, sync: (done) => done(null) }));
     });
   } finally {
     await directory.release();

@@ -14,7 +14,6 @@ import { Testbed } from "./controls/testbed.ts";
 import { Forks, withLifetime } from "./forks.ts";
 import { type ConfigValues, Member } from "./member.ts";
 import { openStorage } from "./open-storage.ts";
-import { endOpenTransactions } from "./open-transactions.ts";
 import { RestartableNode } from "./restartable-node.ts";
 import { restoreFrom, WITHOUT_EXPIRATION } from "./restore-from.ts";
 import { EmbeddedCluster, EmbeddedNode, type RunningParts } from "./running.ts";
@@ -45,7 +44,6 @@ export async function startNode(options: NodeOptions = {}): Promise<RunningNode>
     await restoreFrom(from, options.configs ?? {}, environment.storage.locationOf(1));
     const node = await runNode({ ...options, configs: { ...WITHOUT_EXPIRATION, ...options.configs } }, environment);
     await removeAbsentMembers(environment.testbed);
-    await endOpenTransactions(environment.testbed, 1);
     return node;
   });
 }

@@ -32,8 +32,8 @@ export interface LogRestoreInit {
   readonly segmentBytes: number;
   readonly segmentMs: number;
   readonly nowMs: number;
-  /** Whether the restore point is partial. */
-  readonly isPartial: boolean;
+  /** The producers whose open transactions are committed. The others are aborted. */
+  readonly committed: ReadonlySet<number>;
   readonly onRestored: (bytes: number) => void;
 }
 
@@ -72,7 +72,7 @@ export class LogRestore {
         this.#write();
         onRestored(next.span.dataBytes);
       }
-      if (this.#init.isPartial) this.#abortOpenTransactions();
+      this.#endOpenTransactions();
       if (this.#segment === null) this.#open(this.#offset, "create");
       this.#seal();
     } finally {
@@ -84,16 +84,14 @@ export class LogRestore {
     return log;
   }
 
-  /**
-   * In a partial point, the state of a coordinator may describe an earlier or later transaction of the same producer,
-   * so it cannot tell whether the one that is open in this log was committed.
-   */
-  #abortOpenTransactions(): void {
+  /** No coordinator of the new cluster knows these transactions. */
+  #endOpenTransactions(): void {
+    const { committed, nowMs: timestamp } = this.#init;
     for (const { producerId, producerEpoch, coordinatorEpoch } of this.#producers.open()) {
       const marker = { producerId, producerEpoch, coordinatorEpoch: Math.max(0, coordinatorEpoch) };
       const location = { baseOffset: this.#offset, partitionLeaderEpoch: this.#epochs.at(-1)?.epoch ?? 0 };
-      const timestamp = this.#init.nowMs;
-      this.#append(batchOf(encodeEndTxnMarker({ ...marker, ...location, result: "abort", timestamp })));
+      const result = committed.has(producerId) ? "commit" : "abort";
+      this.#append(batchOf(encodeEndTxnMarker({ ...marker, ...location, result, timestamp })));
     }
   }
 

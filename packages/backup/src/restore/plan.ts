@@ -127,16 +127,16 @@ export function chainsOf(point: Point, { topicId, partitions }: TopicImage): Cha
 }
 
 /**
- * Whether a new cluster gets the topic without its records. The logs of a partial point abort their open transactions,
- * so the coordinators must not let a producer continue or commit one.
+ * Whether a new cluster gets the topic without its records. It must forget all transactional ids, or a producer that has
+ * outlived the original could commit a transaction without the records that it wrote after the point.
  */
-export function isRestoredEmpty({ name }: RestorePlan, topic: TopicImage): boolean {
-  return !name.isComplete && topic.internal === true && topic.name === TRANSACTIONS_TOPIC;
+export function isRestoredEmpty(topic: TopicImage): boolean {
+  return topic.internal === true && topic.name === TRANSACTIONS_TOPIC;
 }
 
 /** Returns the backed-up data that a cluster restore writes to each partition of the topic. */
 export function restoredChains(plan: RestorePlan, topic: TopicImage): Chain[] {
-  return isRestoredEmpty(plan, topic) ? topic.partitions.map(() => emptyChain(0)) : chainsOf(plan.point, topic);
+  return isRestoredEmpty(topic) ? topic.partitions.map(() => emptyChain(0)) : chainsOf(plan.point, topic);
 }
 
 type TopicSize = Record<"partitions" | "offsets" | "dataBytes", number>;

@@ -1,9 +1,11 @@
 import type { Clock } from "@chronik/broker";
 import { ALL_NODES, type TopicImage } from "@chronik/broker/internal";
 import { AdoptedMetadata, type AdoptingNode } from "@chronik/broker/recovery";
+import type { Decompression } from "@chronik/kafka-protocol";
 import type { Disk, JournalOptions } from "@chronik/wal";
 import { DirectoryNames } from "@chronik/wal/internal";
 import { mapTasks, type Task, wait } from "../task.ts";
+import { committedProducers } from "./committed-producers.ts";
 import { LogRestore } from "./log-restore.ts";
 import { configOf, isRestoredEmpty, originalDefaults, type RestorePlan, restoredChains } from "./plan.ts";
 
@@ -19,6 +21,7 @@ export interface RestoreTarget {
   readonly dataDir: string;
   readonly node: AdoptingNode;
   readonly clock: Clock;
+  readonly decompression: Decompression;
   /** Makes all files in the directory durable. */
   readonly sync: (done: (error: Error | null) => void) => void;
   readonly journal?: Partial<JournalOptions> | undefined;
@@ -31,7 +34,7 @@ export interface RestoreTarget {
 export function* restoreCluster(plan: RestorePlan, target: RestoreTarget): Task {
   const { bucket, point, image } = plan;
   const { disk, dataDir, clock, journal, onRestored = () => {}, isOverridden = () => false } = target;
-  const isPartial = !plan.name.isComplete;
+  const committed = new Set(yield* committedProducers(plan, plan.topics, target.decompression));
   for (const name of LAST_FILES) disk.remove(`${dataDir}/${name}`);
   // The directory may be case-insensitive.
   const names = new DirectoryNames(true);
@@ -42,7 +45,7 @@ export function* restoreCluster(plan: RestorePlan, target: RestoreTarget): Task 
       const folderName = names.choose({ topic: topic.name, partition }, ++stream);
       const identity = { topicId: topic.topicId, topic: topic.name, partition, ...(folderName && { folderName }) };
       names.add(identity);
-      return { bucket, chain, identity, disk, dataDir, ...segments, nowMs: plan.name.timeMs, isPartial, onRestored };
+      return { bucket, chain, identity, disk, dataDir, ...segments, nowMs: plan.name.timeMs, committed, onRestored };
     });
   });
   const logs = yield* mapTasks(restores, PARTITIONS_AT_ONCE, (init) => new LogRestore(init).run());
@@ -51,8 +54,8 @@ export function* restoreCluster(plan: RestorePlan, target: RestoreTarget): Task 
   const dynamic = new Map([...(image.nodeConfigs.get(ALL_NODES) ?? [])].filter(([name]) => !isOverridden(name)));
   metadata.restore({ ...image, nodeConfigs: new Map(dynamic.size === 0 ? [] : [[ALL_NODES, dynamic]]) });
   // A partial point does not list which of its partitions are older than the others.
-  if (isPartial) {
-    metadata.recordLosses(logs.filter(({ topicId }) => !isRestoredEmpty(plan, image.topics.get(topicId)!)));
+  if (!plan.name.isComplete) {
+    metadata.recordLosses(logs.filter(({ topicId }) => !isRestoredEmpty(image.topics.get(topicId)!)));
   }
   // Otherwise a node without the original's configuration file could delete what the original retained.
   for (const [name, value] of Object.entries(point.header.topicDefaults)) {

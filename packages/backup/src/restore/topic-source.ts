@@ -8,24 +8,20 @@ import {
   SCHEMAS_TOPIC,
   scheduleTarget,
   type TopicImage,
-  TRANSACTIONS_TOPIC,
   topicNamed,
 } from "@chronik/broker/internal";
-import { type Decompression, decodeRecords, transactionLogKey, transactionLogValue } from "@chronik/kafka-protocol";
 import { SCHEDULE_SOURCE } from "@chronik/kafka-protocol/internal";
 import type { Bucket } from "../bucket/bucket.ts";
 import { choosePoint, listPoints, type PointName, timeText } from "../bucket/catalog.ts";
-import { ChainReader } from "../bucket/chain-reader.ts";
-import { chainKey, Point } from "../bucket/point.ts";
+import { Point } from "../bucket/point.ts";
 import { BackupError, rejected } from "../error.ts";
 import type { RestoreTopicRequest, TopicRestorePlan } from "../messages.ts";
 import type { BackupNode } from "../node.ts";
-import { attempt, nextTurn, type Task } from "../task.ts";
+import { attempt, type Task } from "../task.ts";
+import { committedProducers } from "./committed-producers.ts";
 import { keptDefaults } from "./kept-defaults.ts";
-import { chainsOf, defaultsOf, describeTopic, expiryWarnings, originalDefaults } from "./plan.ts";
+import { defaultsOf, describeTopic, expiryWarnings, originalDefaults } from "./plan.ts";
 
-/** Kafka's status code of a transaction whose commit is decided. */
-const PREPARE_COMMIT = 2;
 /** Number of points that are read one by one in search of a deleted topic, before the steps double. */
 const DENSE_STEPS = 64;
 const NAMESAKE_STEPS = 16;
@@ -107,8 +103,8 @@ export function* beginTopicRestore(
     warnings.push(`${newer}; add --allow-partial to accept it`);
   }
   const plan = { timeMs: pointName.timeMs, gaps: point.header.gaps, partitions, offsets, dataBytes, warnings };
-  const open = new Set(chainsOf(point, topic).flatMap((chain) => chain.open.map(([producerId]) => producerId)));
-  const committed = request.dryRun ? [] : yield* committedAmong(open, { bucket, point, image }, host.ports);
+  const from = { bucket, name: pointName, point, image };
+  const committed = request.dryRun ? [] : yield* committedProducers(from, [topic], host.ports.decompression);
   const source: TopicSource = { point: pointName.object, topicId: topic.topicId, committed, plan };
   const command = {
     ...({ kind: "createTopic", name, topicId: host.ports.random.uuid(), assignments: null } as const),
@@ -209,30 +205,4 @@ function* searchPoints(bucket: Bucket, all: readonly PointName[], request: Resto
   throw rejected(
     `no restore point with topic ${request.topic} was found; if it existed only briefly, specify ${flags}`,
   );
-}
-
-/** Returns those of the producers whose coordinator had decided to commit. The other open transactions are aborted. */
-function* committedAmong(
-  producers: ReadonlySet<number>,
-  { bucket, point, image }: { readonly bucket: Bucket; readonly point: Point; readonly image: MetadataImage },
-  { decompression }: { readonly decompression: Decompression },
-): Task<number[]> {
-  const topic = producers.size === 0 ? undefined : topicNamed(image, TRANSACTIONS_TOPIC);
-  const committing = new Map<string, number>();
-  for (const { partition } of topic?.partitions ?? []) {
-    const reader = new ChainReader(bucket, point.chain(chainKey({ topicId: topic!.topicId, partition })));
-    for (let next = yield* reader.next(); next !== null; next = yield* reader.next()) {
-      for (const [at, { bytes }] of next.batches.entries()) {
-        if (at % 500 === 0) yield* nextTurn();
-        for (const { key, value } of decodeRecords(bytes, 0, { compression: decompression })) {
-          if (key === null || !transactionLogKey.accepts(key)) continue;
-          const { transactionalId } = transactionLogKey.decode(key);
-          const state = value === null ? null : transactionLogValue.decode(value).value;
-          if (state?.transactionStatus === PREPARE_COMMIT) committing.set(transactionalId, state.producerId);
-          else committing.delete(transactionalId);
-        }
-      }
-    }
-  }
-  return [...committing.values()].filter((producerId) => producers.has(producerId));
 }

@@ -14,6 +14,7 @@
  * - {@link Admin} manages topics, and {@link Mover} reassigns partitions.
  * - {@link LogReader}, {@link OffsetsReader} and {@link TimeReader} collect the final state for the checks at the end
  *   of a run.
+ * - {@link SurvivingProducer} tries to finish a transaction in a restored cluster.
  * - {@link TableWriter} writes and deletes keys of a compacted topic, and records no history.
  */
 export { Admin } from "./admin.ts";
@@ -34,4 +35,5 @@ export type { ShareFetchOptions } from "./share/share-session.ts";
 export { type HandlerOptions, ShareWorker } from "./share/share-worker.ts";
 export { TableWriter } from "./table-writer.ts";
 export { TimeReader } from "./time-reader.ts";
+export { SurvivingProducer } from "./transactions/surviving-producer.ts";
 export { TransactionalProducer } from "./transactions/transactional-producer.ts";

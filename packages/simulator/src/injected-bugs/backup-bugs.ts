@@ -26,6 +26,18 @@ const BUGS: readonly InjectedBug[] = [
     replace: "if (recordsCount === 0)",
   },
   {
+    name: "a restored cluster knows the original's transactional ids",
+    package: "backup",
+    find: "return topic.internal === true && topic.name === TRANSACTIONS_TOPIC;",
+    replace: "return false;",
+  },
+  {
+    name: "a restore aborts a transaction whose commit was decided",
+    package: "backup",
+    find: 'committed.has(producerId) ? "commit" : "abort";',
+    replace: '"abort";',
+  },
+  {
     name: "a segment is removed before its upload",
     package: "backup",
     find: "if (!covers(chain)) return false;",

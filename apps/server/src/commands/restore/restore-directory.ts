@@ -24,6 +24,7 @@ import {
   table,
 } from "@chronik/cli";
 import { counted, nodeClock, shellWord, systemErrorCode, UsageError } from "@chronik/common";
+import { nodeDecompression } from "@chronik/common/compression";
 import { syncTree } from "@chronik/kafka-import";
 import { nodeDisk } from "@chronik/wal/node";
 import { RestoreDirectory } from "./restore-marker.ts";
@@ -31,8 +32,8 @@ import { RestoreDirectory } from "./restore-marker.ts";
 const NODE_ID_MAX = 2 ** 31 - 1;
 const DAY_MS = 86_400_000;
 const AFTER_PARTIAL =
-  "a transaction is aborted in each partition that lacks its marker, even if it was committed; transactional ids " +
-  "are forgotten, and a group that is ahead of a log continues at its end";
+  "a transaction is aborted in each partition that lacks its marker, even if it was committed, " +
+  "and a group that is ahead of a log continues at its end";
 
 export interface RestoreFlags extends ConfirmFlags, JsonFlag {
   readonly from: string;
@@ -72,19 +73,18 @@ export async function restoreDirectory(flags: RestoreFlags, output: Output): Pro
     const node = { nodeId, directoryId: drawKafkaUuid(), incarnation: nodeRandom.uuid() };
     const sync = (done: (error: Error | null) => void) => void syncTree(path).then(() => done(null), done);
     const onRestored = byteProgress("restored", summary.bytes);
-    await run(restoreCluster(plan, { disk: nodeDisk, dataDir: path, node, clock: nodeClock, sync, onRestored })).catch(
-      async (error: Error) => {
-        // This throws if the cause is that the point has expired meanwhile.
-        if (systemErrorCode(error) === "OBJECT_MISSING") await run(planRestore(bucket, { object: source.point }));
-        throw withAdvice(error);
-      },
-    );
+    const ports = { disk: nodeDisk, clock: nodeClock, decompression: nodeDecompression };
+    await run(restoreCluster(plan, { ...ports, dataDir: path, node, sync, onRestored })).catch(async (error: Error) => {
+      // This throws if the cause is that the point has expired meanwhile.
+      if (systemErrorCode(error) === "OBJECT_MISSING") await run(planRestore(bucket, { object: source.point }));
+      throw withAdvice(error);
+    });
     const clusterId = drawKafkaUuid();
     await directory.finish({ clusterId, nodeId, directoryId: node.directoryId });
     const next = [
       `Restored as cluster ${clusterId}. Start it with: chronik start --node-id ${nodeId} --data ${shellWord(path)}`,
       "Further nodes need that id as --cluster-id. Restart all clients of the original cluster before they can connect:",
-      "a producer that keeps running could commit a transaction whose records after the restore point are lost.",
+      "a consumer that keeps running is ahead of the restored logs and could skip new records.",
     ];
     printOutcome(output, flags, next, { ...summary, clusterId, nodeId, result: "restored" });
     return 0;

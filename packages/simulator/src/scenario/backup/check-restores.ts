@@ -94,7 +94,16 @@ function restore(cluster: RestoredCluster, { object }: PointName, backup: SimBac
       demand(!isPosition || offset <= endOffset, "a restored offset is beyond its log", () => `${group}: ${offset}`);
     }
   }
+  checkSurvivors(cluster, backup.cutOf(object).untilMs, history);
   return logs;
+}
+
+/** A producer that outlives the original must not commit, because what it wrote after the cut is lost. */
+function checkSurvivors(cluster: RestoredCluster, cutMs: number, history: History): void {
+  const begun = history.of("transaction").filter(({ invokedAtMs }) => invokedAtMs <= cutMs);
+  for (const transaction of new Map(begun.map((each) => [each.transactionalId, each])).values()) {
+    demand(!cluster.commits(transaction, TOPIC), "a transaction commits across a restore", () => transaction.name);
+  }
 }
 
 /** The groups keep running, but have consumed everything, so their offsets can only have advanced to the end. */

@@ -1,10 +1,12 @@
 import { BackupError, Bucket, planRestore, restoreCluster, Scope, type Task } from "@chronik/backup";
 import type { Timers } from "@chronik/broker";
 import { SimDisk } from "@chronik/wal/testing";
-import { type ClientOptions, LogReader, OffsetsReader } from "../../client/index.ts";
+import { type ClientOptions, LogReader, OffsetsReader, SurvivingProducer } from "../../client/index.ts";
 import { openDataDir } from "../../cluster/data-dir.ts";
+import { RUN_LENGTH_CODEC } from "../../cluster/run-length-codec.ts";
 import { SimCluster } from "../../cluster/sim-cluster.ts";
 import { type FinalLog, History } from "../../history/index.ts";
+import type { TransactionValue } from "../../history/operation.ts";
 import { demand, Violation } from "../../invariants/index.ts";
 import { SimNetwork, UNGUARDED } from "../../network/index.ts";
 import { EventQueue, RandomStreams, Trace } from "../../world/index.ts";
@@ -80,7 +82,14 @@ export class RestoredCluster {
     const journal = { fileBytes: 32 * 1024, firstFileBytes: 16 * 1024, readyFilesMax: 1 };
     function* restore(bucket: Bucket): Task {
       const node = { nodeId: 1, directoryId, incarnation: uuid() };
-      const target = { disk, dataDir: DATA_DIR, node, clock: machine.clock.ofProcess(), journal };
+      const target = {
+        disk,
+        dataDir: DATA_DIR,
+        node,
+        clock: machine.clock.ofProcess(),
+        decompression: RUN_LENGTH_CODEC,
+        journal,
+      };
       yield* restoreCluster(yield* planRestore(bucket, { object }), { ...target, sync: (done) => done(syncAll(disk)) });
     }
     for (let count = 0; count < INTERRUPTIONS; count++) {
@@ -114,6 +123,11 @@ export class RestoredCluster {
 
   committedOffsets(group: string, topic: string, partitions: number): ReadonlyMap<number, number> {
     return this.#call((client, onDone) => new OffsetsReader({ ...client, group, topic, partitions, onDone }));
+  }
+
+  /** Whether the producer of one of the original's transactions can continue and commit it here. */
+  commits(transaction: TransactionValue, topic: string): boolean {
+    return this.#call((client, onDone) => new SurvivingProducer({ ...client, transaction, topic, onDone }));
   }
 
   #call<Result>(create: (client: ClientOptions, onDone: (result: Result) => void) => { start(): void }): Result {
