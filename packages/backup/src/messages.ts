@@ -42,13 +42,21 @@ interface PeerExchanges {
   prepare: [{ attempt: string; round: number; base: string | null; full: boolean }, { isReady: boolean }];
   /** Stops the high watermarks for at most `limitMs`, and takes the cut. */
   pause: [{ attempt: string; limitMs: number }, object];
-  /** `digest` covers the leader epochs of the cut. `floor` is the oldest round whose objects the node still needs. */
-  resume: [{ attempt: string }, { wasPaused: boolean; digest: number; hasWork: boolean; floor: number }];
+  /**
+   * `digest` covers the leader epochs of the cut, and `omitted` names a partition that the node leads but could not cut.
+   * `floor` is the oldest round whose objects the node still needs.
+   */
+  resume: [
+    { attempt: string },
+    { wasPaused: boolean; digest: number; omitted: string | undefined; hasWork: boolean; floor: number },
+  ];
   /** Starts the upload. Repeated until the response names the object that lists the changed chains. */
   upload: [{ attempt: string }, { part: string | null }];
   /** `problem` is null if the cut is in a complete point. */
   outcome: [{ attempt: string; problem: string | null }, object];
   now: [NowRequest, NowResponse];
+  /** Asks a follower to read a point. Repeated until `hasRead`. */
+  probe: [object, { hasRead: boolean }];
   restoreProgress: [{ topicId: string }, RestoreProgress];
 }
 
@@ -86,6 +94,9 @@ export type PeerRequest = RequestIn<PeerExchanges>;
 export type AdminRequest = RequestIn<AdminExchanges>;
 export type ResponseTo<Request extends PeerRequest | AdminRequest> = (PeerExchanges &
   AdminExchanges)[Request["kind"]][1];
+
+export const SHARED_STORE_ADVICE =
+  "all nodes need the same remote.storage.url, and a directory must be shared between them";
 
 /** Adds a partition to an order-independent digest of leader epochs. */
 export function withEpoch(digest: number, key: { topicId: string; partition: number }, leaderEpoch: number): number {

@@ -17,6 +17,7 @@ import { TopicRestorer } from "./restore/topic-restorer.ts";
 import { beginTopicRestore } from "./restore/topic-source.ts";
 import { type BackupSettings, DEFAULT_TUNING } from "./settings.ts";
 import { Scope, type Task } from "./task.ts";
+import { StoreProbe } from "./tiering/store-probe.ts";
 import { Tier } from "./tiering/tier.ts";
 import { Uploader } from "./upload/uploader.ts";
 
@@ -38,6 +39,7 @@ export class Backup implements BackupService {
   readonly #scope: Scope;
   readonly #uploader: Uploader;
   readonly #restorer: TopicRestorer;
+  readonly #probe: StoreProbe;
   #coordinator: Coordinator | null = null;
   #isController = false;
   /** When the service started, by the monotonic clock; null while it is not running. */
@@ -59,6 +61,7 @@ export class Backup implements BackupService {
     this.#uploader = new Uploader(this.#node);
     this.tier = new Tier(this.#node, this.#scope, () => this.#uploader.fullRound);
     this.#restorer = new TopicRestorer(this.#node);
+    this.#probe = new StoreProbe(this.#node, this.#scope);
   }
 
   start(): void {
@@ -156,13 +159,15 @@ export class Backup implements BackupService {
     yield problem("lateBackup", {
       ...{ isLocal: true, message: `the backup ${state}: ${reason}`, commands: [command("backup", "now")] },
       advice:
-        "remove that cause; all partitions must be online, and every node must write to the same remote.storage.url",
+        "remove that cause; all partitions must be online, with min.insync.replicas after a change of leader, and " +
+        "every node must write to the same remote.storage.url",
     });
   }
 
   #handle(request: PeerRequest): object {
     if (this.#startedMs === null) return { error: "it is starting or stopping", isTransient: true };
     if (request.kind === "restoreProgress") return this.#restorer.localProgress(request.topicId);
+    if (request.kind === "probe") return this.#probe.handle();
     if (request.kind !== "now") return this.#uploader.handle(request);
     return this.#coordinator?.request(request) ?? { error: "no controller is ready", isTransient: true };
   }

@@ -73,8 +73,10 @@ function gapsOf(image: MetadataImage, reports: Cut["reports"], failures: Readonl
     }
   }
   const gaps = [...digests].flatMap(([leader, digest]) => {
-    if (reports.get(leader)?.digest === digest) return [];
-    return failures.get(leader) ?? `node ${leader} does not know yet what is committed in all partitions that it leads`;
+    const report = reports.get(leader);
+    if (report?.digest === digest) return [];
+    const partition = report?.omitted ?? "a partition";
+    return failures.get(leader) ?? `node ${leader} does not know yet what is committed in ${partition}, which it leads`;
   });
   if (offline.length === 0) return gaps;
   const total = offline.length > 1 ? ` (${offline.length} partitions have none)` : "";

@@ -5,6 +5,7 @@ import { type Bucket, dataKey, type Extent, objectName } from "../bucket/bucket.
 import { listPoints, type PointName, pointKey, publishPoint } from "../bucket/catalog.ts";
 import { Point, type PointHeader, readListing, writeListing } from "../bucket/point.ts";
 import { BackupError, hasCode, isDamage, rejected } from "../error.ts";
+import { SHARED_STORE_ADVICE } from "../messages.ts";
 import type { BackupNode } from "../node.ts";
 import { attempt, mapTasks, type Task } from "../task.ts";
 import type { PartHeader } from "../upload/node-upload.ts";
@@ -135,8 +136,7 @@ export class Rounds {
       const { part } = yield* poll(node, leader, { kind: "upload", attempt: id }, ({ part }) => part !== null);
       const listing = yield* attempt(readListing<PartHeader>(node.bucket, part!));
       if (hasCode(listing, "OBJECT_MISSING")) {
-        const advice = "all nodes need the same remote.storage.url, and a directory must be shared between them";
-        throw rejected(`node ${leader} has written an object, but ${listing.message}; ${advice}`);
+        throw rejected(`node ${leader} has written an object, but ${listing.message}; ${SHARED_STORE_ADVICE}`);
       }
       if (listing instanceof BackupError) throw listing;
       for (const [key, line] of listing.lines) {

@@ -67,7 +67,7 @@ export class BlockCache {
 
   /** Throws if the block cannot be loaded. The block may be evicted once the caller yields or calls {@link release}. */
   *load(span: Span): Task<Block> {
-    // Another waiter may release the block, and thereby evict it, before this one is woken.
+    // A waiter is also woken if its block is abandoned in the queue.
     for (let tries = 0; tries < LOAD_TRIES_MAX; tries++) {
       let result = null as Block | Error | null;
       yield* wait((done) => {
@@ -78,7 +78,7 @@ export class BlockCache {
       if (result instanceof Error) throw result;
       if (result !== null) return result;
     }
-    throw rejected("the cache of remote records is overloaded");
+    throw rejected("the cache of remote records is overloaded; raise remote.fetch.cache.bytes");
   }
 
   /** Allows a block to be evicted at once. */
@@ -141,7 +141,7 @@ export class BlockCache {
     const nowMs = this.#nowMs();
     for (const entry of this.#entries.values()) {
       if (fits()) break;
-      if (entry.result !== null && nowMs - entry.usedMs >= IN_USE_MS) this.#evict(entry);
+      if (entry.result !== null && entry.waiters.size === 0 && nowMs - entry.usedMs >= IN_USE_MS) this.#evict(entry);
     }
     return fits();
   }
@@ -157,10 +157,12 @@ export class BlockCache {
   }
 }
 
+/** The remaining waiters keep the block in the cache, although an earlier one releases it. */
 function wake({ waiters }: Entry): void {
-  const all = [...waiters];
-  waiters.clear();
-  for (const waiter of all) waiter.wakeFetches();
+  for (const waiter of waiters) {
+    waiters.delete(waiter);
+    waiter.wakeFetches();
+  }
 }
 
 function keyOf({ object, position }: Span): string {

@@ -6,6 +6,7 @@ import { BackupError } from "../error.ts";
 import type { BackupNode } from "../node.ts";
 import { attempt, type Scope, type Task, wait } from "../task.ts";
 import { agrees } from "../upload/cut-log.ts";
+import { followersCanRead } from "./store-probe.ts";
 
 const PARTITIONS_AT_ONCE = 2;
 
@@ -123,6 +124,7 @@ export class TieredRetention {
     const verifiedRound = node.head?.round ?? 0;
     const chain = yield* chainOf(partition);
     if (!covers(chain)) return false;
+    if (!(yield* followersCanRead(node, partition))) return false;
     const reader = new ChainReader(node.bucket, { ...chain, startOffset: fromOffset, endOffset });
     while ((yield* reader.next()) !== null);
     // Later points keep these records too, unless they upload the logs again, which must then still have them.

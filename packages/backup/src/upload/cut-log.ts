@@ -61,9 +61,13 @@ export class CutLog {
     partition.logStart.setPin(this.#pin);
   }
 
-  /** Whether a partition can be part of a cut. A new leader's high watermark may be behind its predecessor's. */
-  static isReady({ highWatermark, epochStartOffset }: Partition): boolean {
-    return epochStartOffset !== undefined && highWatermark >= epochStartOffset;
+  /**
+   * Whether a partition can be part of a cut. A new leader's high watermark may be behind its predecessor's, and a
+   * restore would abort a committed transaction whose marker is lost.
+   */
+  static isReady(partition: Partition): boolean {
+    const { highWatermark, epochStartOffset } = partition;
+    return epochStartOffset !== undefined && highWatermark >= epochStartOffset && !partition.lacksMarkers;
   }
 
   /** Lets the records below the offset be deleted. */

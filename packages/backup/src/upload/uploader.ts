@@ -20,7 +20,7 @@ interface Attempt {
   readonly scope: Scope;
   /** Undefined while it is loading. */
   point?: Point | null;
-  cut?: { readonly monotonicMs: number; readonly logs: readonly CutLog[] };
+  cut?: { readonly monotonicMs: number; readonly logs: readonly CutLog[]; readonly omitted: string | undefined };
   upload?: NodeUpload;
   /** Null while the upload is running. */
   part?: string | null;
@@ -106,9 +106,12 @@ export class Uploader {
     const { host } = this.#node;
     host.pauseCommits(true);
     this.#pauseTimer = host.ports.timers.set(limitMs, () => this.#unpause());
-    const ready = host.partitions().filter(CutLog.isReady);
+    const led = host.partitions().filter(({ leadingEpoch }) => leadingEpoch !== undefined);
+    const unready = led.find((each) => !CutLog.isReady(each));
+    const omitted = unready && `${unready.topic}-${unready.key.partition}`;
     const { clock } = host.ports;
-    attempt.cut = { monotonicMs: clock.monotonicMs(), logs: ready.map((each) => new CutLog(each, clock)) };
+    const logs = led.filter(CutLog.isReady).map((each) => new CutLog(each, clock));
+    attempt.cut = { monotonicMs: clock.monotonicMs(), logs, omitted };
     return {};
   }
 
@@ -133,7 +136,13 @@ export class Uploader {
     const gap = full ? attempt.upload.tieredGap : null;
     if (gap !== null) return { error: gap };
     const digest = logs.reduce((sum, { partition, leaderEpoch }) => withEpoch(sum, partition.key, leaderEpoch), 0);
-    return { wasPaused, digest, hasWork: attempt.upload.hasWork, floor: bases.floor(round) };
+    return {
+      wasPaused,
+      digest,
+      omitted: attempt.cut?.omitted,
+      hasWork: attempt.upload.hasWork,
+      floor: bases.floor(round),
+    };
   }
 
   #upload(attempt: Attempt): ResponseTo<RequestOf<"upload">> {

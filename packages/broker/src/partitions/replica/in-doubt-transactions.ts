@@ -37,6 +37,8 @@ export type TransactionOutcome = "commit" | "abort" | "ongoing" | "unknown";
 export class InDoubtTransactions {
   readonly #partition: { readonly image: PartitionImage; readonly replica: ReplicaState };
   readonly #outcomes = new Map<number, TransactionOutcome>();
+  /** The offset after the last marker that was written again. */
+  #markersEndOffset = 0;
 
   constructor(partition: { readonly image: PartitionImage; readonly replica: ReplicaState }) {
     this.#partition = partition;
@@ -55,7 +57,18 @@ export class InDoubtTransactions {
   /** Returns whether the leader may append the batch. Throws if the log cannot be read. */
   admits({ producerId, isTransactional, end }: LeaderBatch): boolean {
     if (isTransactional !== true || !this.blocks(producerId)) return true;
-    return end !== undefined && end.result === this.#outcomes.get(producerId);
+    if (end === undefined || end.result !== this.#outcomes.get(producerId)) return false;
+    this.#markersEndOffset = this.#partition.replica.logEndOffset + 1;
+    return true;
+  }
+
+  /** Returns whether a lost marker may still be missing below the offset. Throws if the log cannot be read. */
+  lacksMarkers(endOffset: number): boolean {
+    const { image, replica } = this.#partition;
+    const election = image.unclean?.last;
+    if (!election) return false;
+    if (endOffset < Math.min(this.#markersEndOffset, replica.logEndOffset)) return true;
+    return (replica.firstUnstableOffset ?? election.endOffset) < election.endOffset && this.list()?.length !== 0;
   }
 
   /** Lists the transactions that block their producers. Returns null if the log is not readable yet. */
@@ -85,6 +98,7 @@ export class InDoubtTransactions {
   /** Forgets all outcomes. Called for each new leadership, which may follow another unclean election. */
   reset(): void {
     this.#outcomes.clear();
+    this.#markersEndOffset = 0;
   }
 }
 

@@ -315,6 +315,11 @@ export class Partition {
     return this.#read(() => this.#inDoubt.list());
   }
 
+  /** Whether the committed records may lack a marker that an unclean election has lost and that is still to come. */
+  get lacksMarkers(): boolean {
+    return this.#read(() => this.#inDoubt.lacksMarkers(this.#highWatermark)) ?? true;
+  }
+
   /** Lists the open transactions whose outcome is unknown, or whose producer has not written since that time. */
   hangingTransactions(idleSinceMs: number): readonly HangingTransaction[] {
     if (this.#leadership === null) return [];

@@ -1,0 +1,49 @@
+/**
+ * Followers delete what their leader deletes, so each must first have read a point. Otherwise nodes whose
+ * `remote.storage.url` leads to different places, as with a missing mount, would keep records on one host only.
+ */
+import type { Partition } from "@chronik/broker/internal";
+import { poll } from "../controller/cut.ts";
+import { hasCode, isDamage } from "../error.ts";
+import { type Failure, SHARED_STORE_ADVICE } from "../messages.ts";
+import type { BackupNode } from "../node.ts";
+import { attempt, type Scope, type Task } from "../task.ts";
+
+/** Returns false if an in-sync follower does not respond. Throws if one cannot read the backup. */
+export function* followersCanRead(node: BackupNode, { image }: Partition): Task<boolean> {
+  for (const follower of image.isr.filter((id) => id !== node.host.nodeId)) {
+    const response = yield* attempt(poll(node, follower, { kind: "probe" }, ({ hasRead }) => hasRead));
+    if (hasCode(response, "CLUSTER_UNAVAILABLE")) return false;
+    if (response instanceof Error) throw response;
+  }
+  return true;
+}
+
+/** The follower's side. One successful read suffices. */
+export class StoreProbe {
+  readonly #node: BackupNode;
+  readonly #scope: Scope;
+  #state: "idle" | "reading" | "read" | Failure = "idle";
+
+  constructor(node: BackupNode, scope: Scope) {
+    this.#node = node;
+    this.#scope = scope;
+  }
+
+  handle(): { readonly hasRead: boolean } | Failure {
+    const node = this.#node;
+    const state = this.#state;
+    if (typeof state === "object") {
+      this.#state = "idle";
+      return state;
+    }
+    if (state !== "idle") return { hasRead: state === "read" };
+    if (node.head === null) return { error: "it knows no restore point yet", isTransient: true };
+    this.#state = "reading";
+    this.#scope.run(node.point(node.head.object), (point) => {
+      const advice = isDamage(point) ? `; ${SHARED_STORE_ADVICE}` : "";
+      this.#state = point instanceof Error ? { error: node.describe(point) + advice } : "read";
+    });
+    return { hasRead: false };
+  }
+}
