@@ -12,7 +12,7 @@ import { Kafka, logLevel } from "kafkajs";
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import type { KafkaLogger, NodeOptions } from "../src/embedded/types.ts";
 import { AdminClient } from "./admin-client.ts";
-import { ChronikProcess, eventually } from "./chronik-process.ts";
+import { ChronikProcess, eventually, findBasePort } from "./chronik-process.ts";
 import { KafkaUser } from "./kafka-user.ts";
 
 // Only the bundle has the worker thread of the object store.
@@ -97,6 +97,9 @@ test("a test node rejects the settings by which it would use the original's file
   for (const [name, value] of Object.entries(settings)) {
     await expect(start({ from: { url }, configs: { [name]: value } })).rejects.toThrow(name);
   }
+  await expect(start({ from: "s3://key:secret@backups" as never })).rejects.toThrow(/^from takes [^@]*$/);
+  const inside = join(dirname(objectWith("two")), "new");
+  expect((await chronik(`restore --from ${url} --data ${inside}`)).output).toContain("is inside the backup");
   fs.symlinkSync(join(cwd, "bucket"), join(cwd, "link"));
   const linked = { "remote.storage.url": pathToFileURL(join(cwd, "link", "absent")).href };
   await expect(start({ from: { url }, configs: linked })).rejects.toThrow("beside the backup");
@@ -465,14 +468,20 @@ test("a restored cluster has the schemas, users, ACLs, share groups and schedule
   await chronik("acls create --principal ada --operation read --topic private");
   expect((await chronik("consume jobs --group workers --share -n 1")).output).toContain("done");
   await kafka.produce("later", [{ value: "due", headers: { "chronik-delay-ms": "3600000" } }]);
+  await kafka.createTopic({ name: "clicks", configs: { "remote.storage.enable": true } });
   await backUp();
+  const plan = await chronik(`restore --from ${url} --data new --dry-run`);
+  expect(plan.output).toMatch(/with authorizer.class.name\n.*with remote.storage.url\n/);
   kafka = await start({ ...shared, from: { url } });
-  expect([await register("Second"), await register("First")]).toEqual([expect.toSatisfy((next) => next > id), id]);
+  const second = await register("Second");
+  expect([second, await register("First")]).toEqual([expect.toSatisfy((next) => next > id), id]);
   expect((await chronik("users list")).output).toContain("ada");
   expect((await chronik("acls list")).output).toContain("private");
   await kafka.advanceTime(3_600_000);
   await kafka.untilRecords("jobs", 2);
   expect((await chronik("consume jobs --group workers --share -n 1")).output).toMatch(/^due$/m);
+  kafka = await start({ ...shared, from: { url } });
+  expect(await register("Third")).toBeGreaterThan(second);
 });
 
 test("a topic is not restored with a local retention beyond the nodes' default retention", async () => {
@@ -595,6 +604,34 @@ test("a tiered transaction keeps its outcome in a restored cluster after a repai
   expect((await chronik("consume clicks --isolation-level read_committed")).output).toBe("plain\ncommitted\n");
 });
 
+test("no point is complete until a lost commit marker is written again", async () => {
+  await kafka.close();
+  url += "2";
+  const cluster = await built.startCluster({ nodes: 3, memory: true, configs: { "remote.storage.url": url } });
+  kafka = cluster as never;
+  await cluster.createTopic({ name: "credit", replicationFactor: 2, configs: { "min.insync.replicas": 1 } });
+  expect((await chronik("partitions move credit 0 --to 2,3 --yes")).code).toBe(0);
+  const [, leader, follower] = cluster.nodes;
+  const client = new Kafka({ brokers: [cluster.brokers[0]!], logLevel: logLevel.NOTHING });
+  const producer = client.producer({ transactionalId: "t", idempotent: true, maxInFlightRequests: 1 });
+  await producer.connect();
+  const transaction = await producer.transaction();
+  await transaction.send({ topic: "credit", messages: [{ value: "paid" }] });
+  await follower!.stop();
+  await transaction.commit();
+  await producer.disconnect();
+  await eventually("the commit", async () => (await chronik("transactions list")).output.includes("CompleteCommit"));
+  await chronik("topics alter credit --config min.insync.replicas=2 --yes");
+  await leader!.stop();
+  await follower!.start();
+  expect((await chronik("partitions elect credit --unclean --yes")).code).toBe(0);
+  expect(await chronik("backup now")).toEqual({ code: 1, output: expect.stringContaining("committed in credit-0") });
+  await chronik("topics alter credit --config min.insync.replicas=1 --yes");
+  await backUp();
+  const restored = await start({ from: { url } });
+  expect(await restored.records("credit", { isolationLevel: "read_committed" })).toMatchObject([{ value: "paid" }]);
+});
+
 test("a full backup that follows a trim within a batch can be restored", async () => {
   await backUp();
   expect((await chronik("topics trim orders --before 1 --yes")).code).toBe(0);
@@ -645,4 +682,48 @@ test("a former leader does not serve an aborted transaction from the point that 
   await move();
   await lead("1,2");
   expect(await read()).toBe("old\nnew\n");
+});
+
+test("no segment leaves the disks while a follower has another directory for the backup", async () => {
+  const port = await findBasePort();
+  const voters = [0, 1].map((at) => `${at + 1}@127.0.0.1:${port + 100 + at}`).join();
+  const nodes = [0, 1].map((at) => {
+    const configs = [
+      `listeners=PLAINTEXT://127.0.0.1:${port + at},CONTROLLER://127.0.0.1:${port + 100 + at}`,
+      `remote.storage.url=${url}-${at}`,
+      "remote.backup.max.age.ms=3000",
+      "log.retention.check.interval.ms=200",
+    ];
+    const flags = `start --node-id ${at + 1} --data node-${at} --cluster-id c --voters ${voters} --admin-port 0`;
+    const node = new ChronikProcess([flags, ...configs].join(" -o ").split(" "), { cwd });
+    onTestFinished(() => node.signal("SIGKILL"));
+    return node;
+  });
+  for (const node of nodes) await node.prints("is ready");
+  const brokers = [`127.0.0.1:${port}`];
+  const tiered = "--config remote.storage.enable=true --config local.retention.ms=1 --config segment.ms=1";
+  await chronik(`topics create clicks --partitions 2 --replication-factor 2 ${tiered} -b ${brokers[0]}`);
+  const producer = new Kafka({ brokers, logLevel: logLevel.NOTHING }).producer();
+  await producer.connect();
+  await producer.send({ topic: "clicks", messages: [0, 1].map((partition) => ({ partition, value: "old" })) });
+  await producer.disconnect();
+  const log = () => nodes.map(({ stdout, stderr }) => stdout + stderr).join("");
+  await eventually("a warning", async () => /cannot read a tiered partition.*must be shared/.test(log()));
+  expect(log()).not.toContain("records moved to remote storage");
+  for (const node of nodes) node.signal("SIGKILL");
+  await Promise.all(nodes.map((node) => node.exited()));
+});
+
+test("records() fails if the store that has them is gone", async () => {
+  await kafka.close();
+  const configs = { "remote.storage.url": `${url}2`, "log.retention.check.interval.ms": 100 };
+  const tiered = { "remote.storage.enable": true, "local.retention.ms": 1, "segment.ms": 1 };
+  const node = await start({ configs, logger, topics: [{ name: "clicks", configs: tiered, records: ["old"] }] });
+  kafka = node;
+  await backUp();
+  await eventually("clicks to be moved", async () => moved.has("clicks"));
+  await node.stop();
+  fs.rmSync(join(cwd, "bucket2"), { recursive: true });
+  await node.start();
+  await expect(node.records("clicks")).rejects.toThrow("clicks-0 returns no records from offset 0");
 });

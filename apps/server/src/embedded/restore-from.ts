@@ -28,6 +28,8 @@ export async function restoreFrom(
   configs: ConfigValues,
   { machine, dataDir }: StorageLocation,
 ): Promise<void> {
+  // The general message would repeat the URL, which may contain a secret.
+  if (typeof from === "string" || from instanceof URL) throw invalid("from takes an object, as in from: { url }");
   expectOptions("from", from);
   const { url, at, topics } = from;
   const location = parseStoreUrl(typeof url === "string" || url instanceof URL ? String(url) : "");

@@ -46,6 +46,7 @@ function parseS3({ hostname: bucket, port, pathname, searchParams }: URL): Retur
   }
   const endpoint = searchParams.get("endpoint") ?? undefined;
   if (endpoint?.includes("@")) return { problem: NO_CREDENTIALS };
+  if (/[?#]/.test(endpoint ?? "")) return { problem: "must have an endpoint without ? or #" };
   if (endpoint !== undefined && !(/^https?:\/\//.test(endpoint) && URL.canParse(endpoint))) {
     return { problem: "must have an endpoint that begins with http:// or https://" };
   }

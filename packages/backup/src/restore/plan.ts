@@ -41,6 +41,8 @@ export interface RestorePlan {
   readonly unfinished: readonly string[];
   /** The points that are newer, and within the requested time. */
   readonly skipped: readonly PointName[];
+  /** The time of the latest point, whichever is restored. */
+  readonly latestMs: number;
   /** Whether users, tokens, ACLs or quotas differ in the latest point, or may because that is damaged. */
   readonly hasOutdatedAccess: boolean;
 }
@@ -74,7 +76,17 @@ export function* planRestore(bucket: Bucket, choice: RestoreChoice): Task<Restor
   const unfinished = wanted.filter(({ restore }) => restore !== undefined).map((topic) => topic.name);
   const skipped = points.filter(({ round, timeMs }) => round > name.round && timeMs <= (choice.atMs ?? timeMs));
   const hasOutdatedAccess = latest === null || (latest !== stored && !haveSameAccess(stored, latest));
-  return { bucket, name, point, image, topics, unfinished, skipped, hasOutdatedAccess };
+  return {
+    bucket,
+    name,
+    point,
+    image,
+    topics,
+    unfinished,
+    skipped,
+    latestMs: points.at(-1)!.timeMs,
+    hasOutdatedAccess,
+  };
 }
 
 function haveSameAccess(one: MetadataImage, other: MetadataImage): boolean {

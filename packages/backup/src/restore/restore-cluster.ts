@@ -1,5 +1,5 @@
 import type { Clock } from "@chronik/broker";
-import { ALL_NODES, type TopicImage } from "@chronik/broker/internal";
+import { ALL_NODES, type MetadataImage, type TopicImage } from "@chronik/broker/internal";
 import { AdoptedMetadata, type AdoptingNode } from "@chronik/broker/recovery";
 import type { Decompression } from "@chronik/kafka-protocol";
 import type { Disk, JournalOptions } from "@chronik/wal";
@@ -12,6 +12,8 @@ import { configOf, isRestoredEmpty, originalDefaults, type RestorePlan, restored
 const PARTITIONS_AT_ONCE = 8;
 /** Retention deletes whole segments, so restored ones are not as large as they may be. */
 const SEGMENT_BYTES_MAX = 128 * 1024 * 1024;
+/** About three years, so that a wrong clock cannot exhaust the schema ids. */
+const SKIPPED_SCHEMA_IDS_MAX = 100_000_000;
 /** What the last step writes. It is repeated after an interruption. */
 const LAST_FILES = ["raft", "journal", "checkpoint", "checkpoint.next"];
 
@@ -52,7 +54,10 @@ export function* restoreCluster(plan: RestorePlan, target: RestoreTarget): Task 
   yield* wait<null>((done) => target.sync(done));
   const metadata = new AdoptedMetadata(target.node);
   const dynamic = new Map([...(image.nodeConfigs.get(ALL_NODES) ?? [])].filter(([name]) => !isOverridden(name)));
-  metadata.restore({ ...image, nodeConfigs: new Map(dynamic.size === 0 ? [] : [[ALL_NODES, dynamic]]) });
+  metadata.restore({
+    ...withLaterSchemaIds(plan, clock.nowMs()),
+    nodeConfigs: new Map(dynamic.size === 0 ? [] : [[ALL_NODES, dynamic]]),
+  });
   // A partial point does not list which of its partitions are older than the others.
   if (!plan.name.isComplete) {
     metadata.recordLosses(logs.filter(({ topicId }) => !isRestoredEmpty(image.topics.get(topicId)!)));
@@ -62,6 +67,13 @@ export function* restoreCluster(plan: RestorePlan, target: RestoreTarget): Task 
     if (!dynamic.has(name) && !isOverridden(name)) metadata.setNodeConfig("all", name, value);
   }
   yield* wait<null>((done, { timers }) => metadata.complete({ disk, dataDir, timers, clock, journal }, logs, done));
+}
+
+/** Skips an id for each second since the backup ended, because an earlier restore of it may have issued ids too. */
+function withLaterSchemaIds({ image, latestMs }: RestorePlan, nowMs: number): MetadataImage {
+  if (image.highestSchemaId === undefined) return image;
+  const seconds = Math.max(0, Math.floor((nowMs - latestMs) / 1000));
+  return { ...image, highestSchemaId: image.highestSchemaId + Math.min(seconds, SKIPPED_SCHEMA_IDS_MAX) };
 }
 
 /** Retention and compaction treat whole segments, so the restored ones roll like the original's. */

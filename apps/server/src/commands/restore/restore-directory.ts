@@ -1,5 +1,6 @@
 /** `chronik restore --from`. The directory gets its identity last, so that no node starts from a partial restore. */
-import { resolve } from "node:path";
+import { join, resolve, sep } from "node:path";
+import { fileURLToPath } from "node:url";
 import {
   describeRestoredTopic,
   expiryWarnings,
@@ -11,7 +12,7 @@ import {
   timeText,
 } from "@chronik/backup";
 import { parseStoreUrl, withStore } from "@chronik/backup/node";
-import { OFFSETS_TOPIC } from "@chronik/broker/internal";
+import { isTiered, OFFSETS_TOPIC } from "@chronik/broker/internal";
 import { drawKafkaUuid, nodeRandom } from "@chronik/broker/node";
 import {
   byteProgress,
@@ -27,6 +28,7 @@ import { counted, nodeClock, shellWord, systemErrorCode, UsageError } from "@chr
 import { nodeDecompression } from "@chronik/common/compression";
 import { syncTree } from "@chronik/kafka-import";
 import { nodeDisk } from "@chronik/wal/node";
+import { realPathOf } from "../../data-dir/real-path.ts";
 import { RestoreDirectory } from "./restore-marker.ts";
 
 const NODE_ID_MAX = 2 ** 31 - 1;
@@ -55,6 +57,9 @@ export async function restoreDirectory(flags: RestoreFlags, output: Output): Pro
   const interrupted = directory.interrupted();
   return withStore(location, async (store, run) => {
     const bucket = await run(findBackup(store));
+    if (location.kind === "directory" && isWithin(path, fileURLToPath(bucket.url))) {
+      throw new UsageError(`${path} is inside the backup; choose another directory with --data`);
+    }
     // Without a time, newer points must not displace the one that was begun.
     const object = atMs === undefined && interrupted?.backup === bucket.url ? interrupted.point : undefined;
     const plan = await run(planRestore(bucket, { atMs, allowPartial, object, excluded: flags.exclude }));
@@ -91,6 +96,10 @@ export async function restoreDirectory(flags: RestoreFlags, output: Output): Pro
   });
 }
 
+function isWithin(path: string, directory: string): boolean {
+  return join(realPathOf(path), sep).startsWith(join(realPathOf(directory), sep));
+}
+
 function summarize(plan: RestorePlan, dataDir: string) {
   const { bucket, name, point, unfinished, skipped } = plan;
   const topics = plan.topics.map((topic) => {
@@ -111,6 +120,12 @@ function summarize(plan: RestorePlan, dataDir: string) {
     ),
     ...(plan.hasOutdatedAccess
       ? ["users, tokens, ACLs or quotas may be outdated; repeat any later revocation before clients can connect"]
+      : []),
+    ...(plan.image.access.acls.size > 0
+      ? ["the backup has ACLs, which apply only if the node is started with authorizer.class.name"]
+      : []),
+    ...(plan.topics.some(({ configs }) => isTiered(configs))
+      ? ["tiered topics keep all records on disk unless the node is started with remote.storage.url"]
       : []),
     ...unfinished.map((topic) => `topic ${topic} was itself being restored, and is left out`),
     ...expiryWarnings(plan, nodeClock.nowMs()).map(
@@ -164,7 +179,10 @@ function planLines(summary: ReturnType<typeof summarize>, isResumed: boolean): s
 function withAdvice(error: Error): Error {
   const code = systemErrorCode(error) ?? "";
   if (["ENOSPC", "EDQUOT", "STORE_FAILED"].includes(code)) error.message += "; run the command again to resume";
-  else if (code.startsWith("OBJECT_"))
-    error.message += "; chronik backup verify names the damaged topics, which --exclude leaves out";
+  else if (code.startsWith("OBJECT_")) {
+    error.message +=
+      "; put the object back and run the command again, or remove the directory and use an earlier point (--at) or " +
+      "leave out (--exclude) the user topics that chronik backup verify names";
+  }
   return error;
 }

@@ -2,6 +2,7 @@ import { AbortedTransactions, ISOLATION, type IsolationLevel } from "@chronik/cl
 import { nodeDecompression } from "@chronik/common/compression";
 import { decodeRecords, fetch, isControlBatch, readBatches } from "@chronik/kafka-protocol";
 import type { StoredRecord } from "../types.ts";
+import { ControlError } from "./control-error.ts";
 import type { LocalNodes } from "./local-nodes.ts";
 import { expectNoError } from "./retry.ts";
 import { storedRecord } from "./stored-record.ts";
@@ -11,6 +12,8 @@ import { type PartitionLocation, partitionsOf } from "./topic-partitions.ts";
 /** The last version that identifies topics by name. */
 const VERSION = 12;
 const READ_LIMITS = { maxWaitMs: 500, minBytes: 1, maxBytes: 8 * 1024 * 1024 };
+/** A fetch of tiered records returns nothing while the store cannot be read. */
+const STALLED_MS = 30_000;
 /** The first batch usually shows whether there are unread records. */
 const PROBE_LIMITS = { maxWaitMs: 0, minBytes: 0, maxBytes: 64 * 1024 };
 
@@ -29,12 +32,18 @@ export async function readRecords(
 
 async function readPart(nodes: LocalNodes, part: ReadablePart, isolation: IsolationLevel): Promise<StoredRecord[]> {
   const records: StoredRecord[] = [];
+  let advancedMs = performance.now();
   for (let offset = part.start; offset < part.end; ) {
     const { bytes, positions, nextOffset } = await fetchBatches(nodes, part, { offset, isolation, ...READ_LIMITS });
     for (const position of positions) {
       for (const record of decodeRecords(bytes, position, { compression: nodeDecompression })) {
         if (record.offset >= offset && record.offset < part.end) records.push(storedRecord(part.partition, record));
       }
+    }
+    if (nextOffset > offset) advancedMs = performance.now();
+    else if (performance.now() - advancedMs > STALLED_MS) {
+      const problem = `partition ${part.topic}-${part.partition} returns no records from offset ${offset}`;
+      throw new ControlError("REFUSED", `${problem}; if they are tiered, pass a logger to see why they cannot be read`);
     }
     offset = nextOffset;
   }
