@@ -83,6 +83,8 @@ interface Producer {
   seenMs: number | null;
   /** Oldest first, at most {@link BATCHES_REMEMBERED}, all of `epoch`, and all with sequences. */
   readonly batches: RememberedBatch[];
+  /** Whether the log is known to have the beginning of `epoch`. Snapshots do not keep this. */
+  hasEpochStart: boolean;
 }
 
 /**
@@ -100,13 +102,14 @@ export class ProducerStates {
   }
 
   /** Whether a leader may append this batch. Ignores `baseOffset`. */
-  check(batch: ProducerBatch): LogVerdict {
+  check(batch: ProducerBatch, logStartOffset = 0): LogVerdict {
     const producer = this.#producers.get(batch.producerId);
     if (producer === undefined) return { kind: "unknownProducer" };
     if (batch.producerEpoch < producer.epoch) return rejected(errorCodes.INVALID_PRODUCER_EPOCH);
     if (batch.producerEpoch > producer.epoch) {
       return batch.baseSequence === 0 ? { kind: "append" } : rejected(errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER);
     }
+    if (!this.knowsSequence(batch.producerId, logStartOffset)) return { kind: "unknownProducer" };
     const lastSequence = sequenceAfter(batch.baseSequence, batch.recordCount - 1);
     const duplicate = producer.batches.find(
       (known) => known.baseSequence === batch.baseSequence && known.lastSequence === lastSequence,
@@ -172,10 +175,13 @@ export class ProducerStates {
     let producer = this.#producers.get(producerId);
     if (producer === undefined) {
       const common = { epoch, lastOffset, lastTimestamp, seenMs: null };
-      producer = { ...common, coordinatorEpoch: NO_COORDINATOR_EPOCH, batches: [] };
+      producer = { ...common, coordinatorEpoch: NO_COORDINATOR_EPOCH, batches: [], hasEpochStart: false };
       this.#producers.set(producerId, producer);
     }
-    if (producer.epoch !== epoch) producer.batches.length = 0;
+    if (producer.epoch !== epoch) {
+      producer.batches.length = 0;
+      producer.hasEpochStart = true;
+    }
     return Object.assign(producer, { epoch, lastOffset, lastTimestamp, seenMs: null });
   }
 
@@ -191,8 +197,10 @@ export class ProducerStates {
     return producer.batches.some((batch) => batch.lastOffset === lastOffset);
   }
 
-  has(producerId: number): boolean {
-    return this.#producers.has(producerId);
+  /** A replica that began to copy the log after a producer's last batch may have only the marker that followed it. */
+  knowsSequence(producerId: number, logStartOffset: number): boolean {
+    const producer = this.#producers.get(producerId);
+    return producer !== undefined && (producer.batches.length > 0 || producer.hasEpochStart || logStartOffset === 0);
   }
 
   /** Marks all producers as loaded at startup, so that only their timestamps determine their age. */
