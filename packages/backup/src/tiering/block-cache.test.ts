@@ -1,10 +1,14 @@
 import { nodeTimers } from "@chronik/wal/node";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished } from "vitest";
 import { encodePage, type Span } from "../bucket/chain.ts";
-import { mapTasks, Scope, sleep } from "../task.ts";
+import { mapTasks, Scope, sleep, type Task } from "../task.ts";
+import { Block } from "./block.ts";
 import { BlockCache } from "./block-cache.ts";
 
-it("loads a block once for all its waiters, although each releases it and other blocks need the space", async () => {
+const spanOf = (object: string) => ({ object, position: 0, size: 2, isPage: true }) as Span;
+
+/** A cache for one block, whose clock stands still. */
+function smallCache() {
   const reads: string[] = [];
   const bucket = {
     free: () => {},
@@ -16,13 +20,26 @@ it("loads a block once for all its waiters, although each releases it and other 
   };
   const node = { bucket, settings: { cacheBytes: 1 }, host: { ports: { clock: { monotonicMs: () => 0 } } } };
   const scope = new Scope(nodeTimers);
+  onTestFinished(() => scope.close());
   const cache = new BlockCache(node as never, scope);
-  const spans = [..."ab".repeat(10)].map((object) => ({ object, position: 0, size: 2, isPage: true }) as Span);
-  const lookups = mapTasks(spans, spans.length, function* (span) {
-    yield* cache.load(span);
-    cache.release(span);
-  });
-  expect(await new Promise((resolve) => scope.run(lookups, resolve))).toHaveLength(20);
+  const run = (task: Task<unknown>) => new Promise((resolve) => scope.run(task, resolve));
+  return { cache, reads, run, lookUp: (object: string) => cache.lookUp(spanOf(object), () => object) };
+}
+
+it("loads a block once for all its lookups, although other blocks need the space", async () => {
+  const { reads, run, lookUp } = smallCache();
+  const objects = [..."ab".repeat(10)];
+  expect(await run(mapTasks(objects, objects.length, lookUp))).toEqual(objects);
   expect(reads).toEqual(["a", "b"]);
-  scope.close();
+});
+
+it("keeps a block for a fetch after a lookup has finished with it", async () => {
+  const { cache, run, lookUp } = smallCache();
+  const fetch = () => cache.get(spanOf("a"), { wakeFetches: () => {} });
+  expect(fetch()).toBeNull();
+  const [same, other] = [run(lookUp("a")), run(lookUp("b"))];
+  await same;
+  expect(fetch()).toBeInstanceOf(Block);
+  cache.release(spanOf("a"));
+  expect(await other).toBe("b");
 });

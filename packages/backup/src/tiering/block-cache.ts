@@ -15,6 +15,7 @@ const ABANDONED_MS = 30_000;
 const EVICTION_POLL_MS = 50;
 /** The least that a block counts for, which covers its overhead. */
 const BLOCK_BYTES_MIN = 4096;
+const NEVER = Number.NEGATIVE_INFINITY;
 
 /** Is notified once, when a block is loaded or has failed. */
 export interface Waiter {
@@ -27,6 +28,8 @@ interface Entry {
   readonly waiters: Set<Waiter>;
   result: Block | Error | null;
   usedMs: number;
+  /** Like `usedMs`, but only for fetches, which need several turns to read a block. A lookup does not reset it. */
+  fetchedMs: number;
 }
 
 /**
@@ -50,11 +53,17 @@ export class BlockCache {
 
   /** Returns null if the block is not loaded yet. Without a waiter, it is loaded only if the cache has capacity. */
   get(span: Span, waiter: Waiter | null): Block | Error | null {
+    const entry = this.#use(span, waiter);
+    if (entry !== null) entry.fetchedMs = entry.usedMs;
+    return entry?.result ?? null;
+  }
+
+  #use(span: Span, waiter: Waiter | null): Entry | null {
     const key = keyOf(span);
     const nowMs = this.#nowMs();
     const known = this.#entries.get(key);
     if (known?.result instanceof Error) {
-      if (nowMs - known.usedMs < RETRY_MS) return known.result;
+      if (nowMs - known.usedMs < RETRY_MS) return known;
       this.#evict(known);
     }
     const entry = this.#entries.get(key) ?? this.#queue.get(key) ?? this.#create(key, span, waiter !== null);
@@ -62,34 +71,42 @@ export class BlockCache {
     entry.usedMs = nowMs;
     if (this.#entries.delete(key)) this.#entries.set(key, entry);
     if (waiter !== null && entry.result === null) entry.waiters.add(waiter);
-    return entry.result;
+    return entry;
   }
 
-  /** Throws if the block cannot be loaded. The block may be evicted once the caller yields or calls {@link release}. */
-  *load(span: Span): Task<Block> {
+  /** Passes a block to `read`, after which it may be evicted. Throws if the block cannot be loaded. */
+  *lookUp<Value>(span: Span, read: (block: Block) => Value): Task<Value> {
+    const value = read(yield* this.#load(span));
+    const entry = this.#entries.get(keyOf(span));
+    if (entry !== undefined) entry.usedMs = NEVER;
+    this.#startQueued();
+    return value;
+  }
+
+  *#load(span: Span): Task<Block> {
     // A waiter is also woken if its block is abandoned in the queue.
     for (let tries = 0; tries < LOAD_TRIES_MAX; tries++) {
       let result = null as Block | Error | null;
       yield* wait((done) => {
-        result = this.get(span, { wakeFetches: () => done() });
+        result = this.#use(span, { wakeFetches: () => done() })!.result;
         if (result !== null) done();
       });
       result ??= this.#entries.get(keyOf(span))?.result ?? null;
       if (result instanceof Error) throw result;
       if (result !== null) return result;
     }
-    throw rejected("the cache of remote records is overloaded; raise remote.fetch.cache.bytes");
+    throw rejected("the cache of remote records is too small, or the store is too slow, for all its readers");
   }
 
-  /** Allows a block to be evicted at once. */
+  /** Allows a block that a fetch has read to be evicted at once. */
   release(span: Span): void {
     const entry = this.#entries.get(keyOf(span));
-    if (entry?.result instanceof Block) entry.usedMs = Number.NEGATIVE_INFINITY;
+    if (entry?.result instanceof Block) Object.assign(entry, { usedMs: NEVER, fetchedMs: NEVER });
     this.#startQueued();
   }
 
   #create(key: string, span: Span, isNeeded: boolean): Entry | null {
-    const entry: Entry = { key, span, waiters: new Set(), result: null, usedMs: this.#nowMs() };
+    const entry: Entry = { key, span, waiters: new Set(), result: null, usedMs: this.#nowMs(), fetchedMs: NEVER };
     if (this.#queue.size === 0 && this.#tryLoad(entry)) return entry;
     if (!isNeeded) return null;
     this.#queue.set(key, entry);
@@ -125,6 +142,7 @@ export class BlockCache {
       this.#loads--;
       entry.result = result;
       entry.usedMs = this.#nowMs();
+      if (entry.fetchedMs !== NEVER) entry.fetchedMs = entry.usedMs;
       wake(entry);
       this.#startQueued();
     });
@@ -141,7 +159,8 @@ export class BlockCache {
     const nowMs = this.#nowMs();
     for (const entry of this.#entries.values()) {
       if (fits()) break;
-      if (entry.result !== null && entry.waiters.size === 0 && nowMs - entry.usedMs >= IN_USE_MS) this.#evict(entry);
+      const isInUse = entry.waiters.size > 0 || nowMs - Math.max(entry.usedMs, entry.fetchedMs) < IN_USE_MS;
+      if (entry.result !== null && !isInUse) this.#evict(entry);
     }
     return fits();
   }

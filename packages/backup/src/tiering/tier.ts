@@ -219,10 +219,11 @@ export class Tier implements RemoteTier<Partition> {
       for (const span of spans) {
         const { maxTimestamp, baseOffset: offset } = span;
         if (!mayImprove(maxTimestamp, offset)) continue;
-        const block = yield* cache.load(span);
-        for (const batch of block.search(span, (each) => mayImprove(each, offset))) best = { ...batch, offset };
-        cache.release(span);
-        if (span.isPage) yield* visit(spansThrough(span, block.spans));
+        const inner = yield* cache.lookUp(span, (block) => {
+          for (const batch of block.search(span, (each) => mayImprove(each, offset))) best = { ...batch, offset };
+          return block.spans;
+        });
+        if (span.isPage) yield* visit(spansThrough(span, inner));
       }
     }
     yield* visit(clip(chain.spans, fromOffset, search.endOffset));
