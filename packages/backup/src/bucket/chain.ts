@@ -11,7 +11,7 @@ export interface Span extends Extent {
   /** The offsets that the span contributes. Its batches or its page may cover more, which readers ignore. */
   readonly baseOffset: number;
   readonly endOffset: number;
-  /** The time of the upload if no batch has a timestamp. */
+  /** At least the time of the upload if a batch has records without a timestamp. */
   readonly maxTimestamp: number;
   /** How often its contents have been merged or folded. Never increases along a chain. */
   readonly level: number;

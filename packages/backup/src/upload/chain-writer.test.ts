@@ -35,7 +35,7 @@ function logOf(batches: readonly Uint8Array[], logStartOffset = 0, lostOffset?: 
     image: { leaderEpoch: loss ? 4 : 2, tieredStartOffset: 0, ...loss },
     replica: { logStartOffset, isRecent: () => true, read },
   };
-  return new CutLog(partition as unknown as Partition, { monotonicMs: () => 0 });
+  return new CutLog(partition as unknown as Partition, { nowMs: () => 0, monotonicMs: () => 0 });
 }
 
 /** Uploads one log and joins another to it. Returns each batch's offsets, record count and aborted transactions. */

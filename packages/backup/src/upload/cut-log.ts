@@ -26,6 +26,7 @@ export interface Run {
   readonly crc: number;
   readonly endOffset: number;
   readonly lastEpoch: number;
+  /** Records without a timestamp count as written now, so that they do not expire with older ones. */
   readonly maxTimestamp: number;
   /** Whether compaction has removed a tombstone or a marker here, whose effect earlier spans would then lack. */
   readonly lacksTombstones: boolean;
@@ -45,10 +46,10 @@ export class CutLog {
   problem: string | null = null;
   readonly #pin: LogPin;
 
-  readonly #clock: Pick<Clock, "monotonicMs">;
+  readonly #clock: Pick<Clock, "monotonicMs" | "nowMs">;
   #readBytes = READ_BYTES.min;
 
-  constructor(partition: Partition, clock: Pick<Clock, "monotonicMs">) {
+  constructor(partition: Partition, clock: Pick<Clock, "monotonicMs" | "nowMs">) {
     this.#clock = clock;
     this.partition = partition;
     this.key = chainKey(partition.key);
@@ -135,6 +136,7 @@ export class CutLog {
     const chunks: Uint8Array[] = [];
     const transactions = new TransactionScan(open);
     const run = { sizeBytes: 0, endOffset: offset, lastEpoch: -1, maxTimestamp: -1, lacksTombstones: false };
+    const nowMs = this.#clock.nowMs();
     let crc = 0;
     while (run.endOffset < endOffset && run.sizeBytes < bytesMax) {
       const startMs = this.#clock.monotonicMs();
@@ -154,7 +156,8 @@ export class CutLog {
         crc = crc32cConcat(crc, header.crc, header.sizeBytes - OFFSET_ATTRIBUTES);
         run.endOffset = Math.min(endOffsetOf(header), endOffset);
         run.lastEpoch = header.partitionLeaderEpoch;
-        run.maxTimestamp = Math.max(run.maxTimestamp, header.maxTimestamp);
+        const isUntimed = header.maxTimestamp < 0 && header.recordsCount > 0;
+        run.maxTimestamp = Math.max(run.maxTimestamp, isUntimed ? nowMs : header.maxTimestamp);
         run.lacksTombstones ||= hasRemovedTombstones(header);
       }
       // A small part must not keep a large buffer in memory.
