@@ -305,6 +305,7 @@ test("the plan of a topic names a newer partial point", async () => {
   const time = await backUp();
   for (const file of files()) if (file.includes("points") && file > marker) fs.renameSync(file, `${file}-partial`);
   const plan = async (flag: string) => (await chronik(`restore --topic orders --as copy --dry-run${flag}`)).output;
+  expect((await chronik("backup verify")).output).toContain(`${time} is newer, but partial`);
   await kafka.deleteTopic("orders");
   await backUp();
   expect(await plan("")).toContain(`a partial restore point of ${time} is newer`);
@@ -501,6 +502,22 @@ test("retention completes the check in which it advances the start of a tiered p
   await eventually("clicks to be moved", async () => moved.has("clicks"));
   await chronik("topics alter clicks --yes --config retention.ms=3600000");
   await eventually("the deletion to be logged", async () => deleted.has("clicks"));
+});
+
+test("a tiered record without a timestamp does not expire with an older one", async () => {
+  const configs = { "remote.storage.enable": true, "local.retention.ms": 1, "segment.ms": 1, "retention.ms": -1 };
+  await kafka.createTopic({ name: "clicks", configs, records: [{ value: "expired", timestamp: 1 }] });
+  const producer = new Kafka({ brokers: kafka.brokers, logLevel: logLevel.NOTHING }).producer();
+  await producer.connect();
+  await producer.send({ topic: "clicks", messages: [{ value: "fresh", timestamp: "-1" }] });
+  await producer.disconnect();
+  // Its deletion shows that retention has run.
+  await kafka.createTopic({ name: "views", configs, records: [{ value: "expired", timestamp: 1 }] });
+  await backUp();
+  await eventually("both topics to be moved", async () => moved.size === 2);
+  for (const topic of ["clicks", "views"]) await chronik(`topics alter ${topic} --yes --config retention.ms=3600000`);
+  await eventually("the deletion to be logged", async () => deleted.has("views"));
+  expect(await values(kafka, "clicks")).toContain("fresh");
 });
 
 test("a full backup does not make size retention delete tiered records", async () => {
@@ -712,6 +729,33 @@ test("no segment leaves the disks while a follower has another directory for the
   expect(log()).not.toContain("records moved to remote storage");
   for (const node of nodes) node.signal("SIGKILL");
   await Promise.all(nodes.map((node) => node.exited()));
+});
+
+test("a producer continues on a new replica that has only its marker, because its records are tiered", async () => {
+  await kafka.close();
+  const configs = { "remote.storage.url": `${url}2`, "log.retention.check.interval.ms": 100 };
+  kafka = (await built.startCluster({ nodes: 2, memory: true, configs, logger })) as never;
+  const tiered = { "remote.storage.enable": true, "local.retention.ms": 1, "segment.ms": 1 };
+  await kafka.createTopic({ name: "clicks", replicationFactor: 1, configs: tiered });
+  await chronik("partitions move clicks 0 --to 1 --yes");
+  const client = new Kafka({ brokers: kafka.brokers, logLevel: logLevel.NOTHING });
+  const producer = client.producer({ transactionalId: "t", idempotent: true, maxInFlightRequests: 1 });
+  await producer.connect();
+  const first = await producer.transaction();
+  await first.send({ topic: "clicks", messages: [{ value: "first" }] });
+  // Its timestamp keeps this record and the marker on disk.
+  await kafka.produce("clicks", [{ value: "plain", timestamp: Date.now() + 600_000 }]);
+  await first.commit();
+  const read = async () => (await chronik("consume clicks --isolation-level read_committed")).output;
+  expect(await read()).toBe("first\nplain\n");
+  await backUp();
+  await eventually("clicks to be moved", async () => moved.has("clicks"));
+  await chronik("partitions move clicks 0 --to 2 --yes");
+  const second = await producer.transaction();
+  await second.send({ topic: "clicks", messages: [{ value: "second" }] });
+  await second.commit();
+  await producer.disconnect();
+  expect(await read()).toBe("first\nplain\nsecond\n");
 });
 
 test("records() fails if the store that has them is gone", async () => {

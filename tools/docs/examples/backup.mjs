@@ -94,11 +94,6 @@ async function restoreCluster({ cluster, project, follow, adapt }) {
   try {
     await node.prints("…node is ready…", (output) => output);
     await requireClicks(cluster);
-    // The transaction that was open at the restore point hides what follows it only until its timeout.
-    await until(
-      "the open transaction ends",
-      async () => !/Ongoing/.test(await cluster.run("chronik transactions list")),
-    );
     const values = await cluster.run("chronik consume payments --isolation-level read_committed 2> /dev/null");
     checkTransactions(values.trim().split("\n"), load, destroyedMs - AGE_MS_MAX);
     await growBack(cluster);

@@ -1,5 +1,5 @@
 import { join, sep } from "node:path";
-import { findBackup, planRestore, restoreCluster } from "@chronik/backup";
+import { findBackup, planRestore, restoreCluster, timeText } from "@chronik/backup";
 import { parseStoreUrl, type StoreLocation, withStore } from "@chronik/backup/node";
 import { parseTime } from "@chronik/common";
 import { nodeDecompression } from "@chronik/common/compression";
@@ -7,6 +7,7 @@ import { realPathOf } from "../data-dir/real-path.ts";
 import { formatValue, invalid } from "./controls/control-error.ts";
 import { expectOptions } from "./controls/known-options.ts";
 import type { ConfigValues } from "./member.ts";
+import { warnOnce } from "./start-options.ts";
 import type { StorageLocation } from "./storage.ts";
 import type { BackupSource } from "./types.ts";
 
@@ -43,6 +44,9 @@ export async function restoreFrom(
   try {
     await withStore(location, async (store, run) => {
       const plan = await run(planRestore(await run(findBackup(store)), { atMs, topics }));
+      if (plan.skipped.length > 0) {
+        warnOnce(`from uses the restore point of ${timeText(plan.name.timeMs)}, because the newer ones are partial`);
+      }
       const node = { nodeId: 1, directoryId: directory.directoryId, incarnation: machine.random.uuid() };
       const own = new Set(Object.keys(configs).map((name) => name.replace(/\.(hours|minutes)$/, ".ms")));
       const isOverridden = (name: string) => own.has(name);

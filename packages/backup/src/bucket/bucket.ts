@@ -52,7 +52,7 @@ export class Bucket {
   }
 
   urlOf(key: string): string {
-    return `${this.#store.url}/${encodeURI(this.#directory)}${key}`;
+    return `${this.#store.url}/${encodeURI(this.#directory).replace(/[?#]/g, encodeURIComponent)}${key}`;
   }
 
   /** The caller must not use the chunks afterward. `crc` is their CRC-32C, if it is already known. */

@@ -1,28 +1,48 @@
 import { type TopicImage, TRANSACTIONS_TOPIC, topicNamed } from "@chronik/broker/internal";
 import { type Decompression, decodeRecords, transactionLogKey, transactionLogValue } from "@chronik/kafka-protocol";
 import { ChainReader } from "../bucket/chain-reader.ts";
+import { chainKey } from "../bucket/point.ts";
 import { nextTurn, type Task } from "../task.ts";
 import { chainsOf, type RestorePlan } from "./plan.ts";
 
 /** Kafka's status code of a transaction whose commit is decided. */
 const PREPARE_COMMIT = 2;
 
-/**
- * Returns the producers whose transaction lacks a marker in the topics, although its coordinator had decided to commit.
- * A restore aborts the other open transactions.
- */
+/** By chain key, the producers whose open transaction a restore commits. It aborts the others. */
+export type CommittedProducers = Readonly<Record<string, readonly number[]>>;
+
+type Source = Pick<RestorePlan, "bucket" | "name" | "point" | "image">;
+type State = ReturnType<typeof transactionLogValue.decode>["value"];
+
+/** Finds the transactions that lack a marker in the topics, although their coordinator had decided to commit. */
 export function* committedProducers(
-  { bucket, name, point, image }: Pick<RestorePlan, "bucket" | "name" | "point" | "image">,
+  source: Source,
   topics: readonly TopicImage[],
   compression: Decompression,
-): Task<number[]> {
-  const chains = topics.flatMap((topic) => chainsOf(point, topic));
-  const open = new Set(chains.flatMap((chain) => chain.open.map(([producerId]) => producerId)));
-  const coordinators = topicNamed(image, TRANSACTIONS_TOPIC);
+): Task<CommittedProducers> {
+  const { name, point } = source;
+  const hasOpen = topics.some((topic) => chainsOf(point, topic).some(({ open }) => open.length > 0));
   // In a partial point, the state of a coordinator may describe an earlier or later transaction of the same producer.
-  if (open.size === 0 || coordinators === undefined || !name.isComplete) return [];
-  const committing = new Map<string, number>();
-  for (const chain of chainsOf(point, coordinators)) {
+  if (!hasOpen || !name.isComplete) return {};
+  const ids = new Map(topics.map((topic) => [topic.name, topic.topicId]));
+  const committed: Record<string, number[]> = {};
+  for (const { producerId, transactionPartitions } of yield* committing(source, compression)) {
+    // The producer may have an earlier transaction, whose marker is lost, in another partition.
+    for (const { topic, partitionIds } of transactionPartitions ?? []) {
+      for (const partition of ids.has(topic) ? partitionIds : []) {
+        const key = chainKey({ topicId: ids.get(topic)!, partition });
+        committed[key] = [...(committed[key] ?? []), producerId];
+      }
+    }
+  }
+  return committed;
+}
+
+/** Reads the coordinators' logs, and returns the transactions whose last state is PrepareCommit. */
+function* committing({ bucket, point, image }: Source, compression: Decompression): Task<Iterable<State>> {
+  const topic = topicNamed(image, TRANSACTIONS_TOPIC);
+  const states = new Map<string, State>();
+  for (const chain of topic === undefined ? [] : chainsOf(point, topic)) {
     const reader = new ChainReader(bucket, chain);
     for (let next = yield* reader.next(); next !== null; next = yield* reader.next()) {
       for (const [at, { bytes }] of next.batches.entries()) {
@@ -31,11 +51,11 @@ export function* committedProducers(
           if (key === null || !transactionLogKey.accepts(key)) continue;
           const { transactionalId } = transactionLogKey.decode(key);
           const state = value === null ? null : transactionLogValue.decode(value).value;
-          if (state?.transactionStatus === PREPARE_COMMIT) committing.set(transactionalId, state.producerId);
-          else committing.delete(transactionalId);
+          if (state?.transactionStatus === PREPARE_COMMIT) states.set(transactionalId, state);
+          else states.delete(transactionalId);
         }
       }
     }
   }
-  return [...committing.values()].filter((producerId) => open.has(producerId));
+  return states.values();
 }

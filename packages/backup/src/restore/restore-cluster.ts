@@ -4,6 +4,7 @@ import { AdoptedMetadata, type AdoptingNode } from "@chronik/broker/recovery";
 import type { Decompression } from "@chronik/kafka-protocol";
 import type { Disk, JournalOptions } from "@chronik/wal";
 import { DirectoryNames } from "@chronik/wal/internal";
+import { chainKey } from "../bucket/point.ts";
 import { mapTasks, type Task, wait } from "../task.ts";
 import { committedProducers } from "./committed-producers.ts";
 import { LogRestore } from "./log-restore.ts";
@@ -36,7 +37,7 @@ export interface RestoreTarget {
 export function* restoreCluster(plan: RestorePlan, target: RestoreTarget): Task {
   const { bucket, point, image } = plan;
   const { disk, dataDir, clock, journal, onRestored = () => {}, isOverridden = () => false } = target;
-  const committed = new Set(yield* committedProducers(plan, plan.topics, target.decompression));
+  const producers = yield* committedProducers(plan, plan.topics, target.decompression);
   for (const name of LAST_FILES) disk.remove(`${dataDir}/${name}`);
   // The directory may be case-insensitive.
   const names = new DirectoryNames(true);
@@ -47,6 +48,7 @@ export function* restoreCluster(plan: RestorePlan, target: RestoreTarget): Task 
       const folderName = names.choose({ topic: topic.name, partition }, ++stream);
       const identity = { topicId: topic.topicId, topic: topic.name, partition, ...(folderName && { folderName }) };
       names.add(identity);
+      const committed = new Set(producers[chainKey(identity)]);
       return { bucket, chain, identity, disk, dataDir, ...segments, nowMs: plan.name.timeMs, committed, onRestored };
     });
   });

@@ -20,7 +20,7 @@ const NO_DEADLINE = { acks: "all", deadlineMs: Number.POSITIVE_INFINITY } as con
 export interface FillSource {
   readonly bucket: Bucket;
   readonly chain: Chain;
-  /** See `TopicSource.committed`. */
+  /** The producers whose open transactions are committed. The others are aborted. */
   readonly committed: readonly number[];
   readonly onRestored: (bytes: number) => void;
 }

@@ -106,8 +106,9 @@ export class TopicRestorer {
         yield* mapTasks(led, PARTITIONS_AT_ONCE, function* (partition) {
           const { leadingEpoch, key } = partition;
           if (leadingEpoch === undefined) return;
-          const chain = point!.chain(chainKey({ topicId, partition: key.partition }));
-          yield* fillPartition(partition, { bucket, chain, committed, onRestored });
+          const source = chainKey({ topicId, partition: key.partition });
+          const chain = point!.chain(source);
+          yield* fillPartition(partition, { bucket, chain, committed: committed[source] ?? [], onRestored });
           work.finished.set(partition, leadingEpoch);
         });
         work.problem = null;

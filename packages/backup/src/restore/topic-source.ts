@@ -18,7 +18,7 @@ import { BackupError, rejected } from "../error.ts";
 import type { RestoreTopicRequest, TopicRestorePlan } from "../messages.ts";
 import type { BackupNode } from "../node.ts";
 import { attempt, type Task } from "../task.ts";
-import { committedProducers } from "./committed-producers.ts";
+import { type CommittedProducers, committedProducers } from "./committed-producers.ts";
 import { keptDefaults } from "./kept-defaults.ts";
 import { defaultsOf, describeTopic, expiryWarnings, originalDefaults } from "./plan.ts";
 
@@ -31,8 +31,7 @@ export interface TopicSource {
   /** The object of the point. */
   readonly point: string;
   readonly topicId: string;
-  /** The producers whose transactions have no marker in some partition, although they were committed. */
-  readonly committed: readonly number[];
+  readonly committed: CommittedProducers;
   readonly plan: TopicRestorePlan;
 }
 
@@ -104,7 +103,7 @@ export function* beginTopicRestore(
   }
   const plan = { timeMs: pointName.timeMs, gaps: point.header.gaps, partitions, offsets, dataBytes, warnings };
   const from = { bucket, name: pointName, point, image };
-  const committed = request.dryRun ? [] : yield* committedProducers(from, [topic], host.ports.decompression);
+  const committed = request.dryRun ? {} : yield* committedProducers(from, [topic], host.ports.decompression);
   const source: TopicSource = { point: pointName.object, topicId: topic.topicId, committed, plan };
   const command = {
     ...({ kind: "createTopic", name, topicId: host.ports.random.uuid(), assignments: null } as const),

@@ -4,7 +4,7 @@
  */
 import type { Partition } from "@chronik/broker/internal";
 import { poll } from "../controller/cut.ts";
-import { hasCode, isDamage } from "../error.ts";
+import { hasCode, isDamage, rejected } from "../error.ts";
 import { type Failure, SHARED_STORE_ADVICE } from "../messages.ts";
 import type { BackupNode } from "../node.ts";
 import { attempt, type Scope, type Task } from "../task.ts";
@@ -14,7 +14,7 @@ export function* followersCanRead(node: BackupNode, { image }: Partition): Task<
   for (const follower of image.isr.filter((id) => id !== node.host.nodeId)) {
     const response = yield* attempt(poll(node, follower, { kind: "probe" }, ({ hasRead }) => hasRead));
     if (hasCode(response, "CLUSTER_UNAVAILABLE")) return false;
-    if (response instanceof Error) throw response;
+    if (response instanceof Error) throw rejected(`segments stay on disk because of a follower; ${response.message}`);
   }
   return true;
 }

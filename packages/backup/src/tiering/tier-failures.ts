@@ -44,7 +44,7 @@ export class TierFailures {
     for (const [{ topic, key }, { message }] of this.#failures) {
       yield problem("unreadableTier", {
         ...{ isLocal: true, topic, advice: "restore access to the object store, or the object that is named" },
-        message: `node ${this.#node.host.nodeId} cannot read ${topic}-${key.partition} from remote storage: ${message}`,
+        message: `node ${this.#node.host.nodeId} cannot use remote storage for ${topic}-${key.partition}: ${message}`,
       });
     }
   }

@@ -58,7 +58,9 @@ export async function verifyBackup(flags: SourceFlags & PointFlags, output: Outp
     const time = timeText(plan.name.timeMs);
     const { gaps } = plan.point.header;
     const contents = `${counted(topics.length, "topic")}, ${counted(partitions, "partition")}, ${formatBytes(bytes)}`;
+    const newer = plan.skipped.slice(-1).map(({ timeMs }) => timeText(timeMs));
     const lines = [
+      ...newer.map((each) => `Warning: the restore point of ${each} is newer, but partial; chronik status says why`),
       ...damage.map(({ topic, partition, message }) => `${topic}-${partition}: ${message}`),
       ...gaps.map((gap) => `partial: ${gap}`),
       damage.length === 0
@@ -66,7 +68,8 @@ export async function verifyBackup(flags: SourceFlags & PointFlags, output: Outp
         : `the restore point of ${time} is DAMAGED in ${counted(damage.length, "partition")}; ${REPAIR}`,
     ];
     const intact = damage.length === 0;
-    printOutcome(output, flags, lines, { time, intact, gaps, topics: topics.length, partitions, bytes, damage });
+    const size = { topics: topics.length, partitions, bytes };
+    printOutcome(output, flags, lines, { time, intact, gaps, newerPartialTime: newer[0] ?? null, ...size, damage });
     return intact ? 0 : 1;
   });
 }
