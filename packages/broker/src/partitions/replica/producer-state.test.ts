@@ -65,15 +65,14 @@ describe("ProducerStates", () => {
     expect(new ProducerStates().check(batch({}))).toEqual({ kind: "unknownProducer" });
   });
 
-  it("does not know the sequence of a producer whose batches may precede the log, unless its epoch began there", () => {
+  it("does not know the sequence of a producer of which it has only a marker, unless that began an epoch", () => {
     const states = new ProducerStates();
     const marker = { producerId: 7, coordinatorEpoch: 0, result: "commit", offset: 50, timestamp: 0 } as const;
     states.ended({ ...marker, producerEpoch: 1 });
-    expect(states.check(batch({ producerEpoch: 1, baseSequence: 10 }), 50)).toEqual({ kind: "unknownProducer" });
-    expect(states.check(batch({ producerEpoch: 1, baseSequence: 10 }), 0)).toEqual(outOfOrder);
-    expect(states.check(batch({}), 50)).toEqual({ kind: "refused", error: errorCodes.INVALID_PRODUCER_EPOCH });
+    expect(states.check(batch({ producerEpoch: 1, baseSequence: 10 }))).toEqual({ kind: "unknownProducer" });
+    expect(states.check(batch({}))).toEqual({ kind: "refused", error: errorCodes.INVALID_PRODUCER_EPOCH });
     states.ended({ ...marker, producerEpoch: 2, offset: 51 });
-    expect(states.check(batch({ producerEpoch: 2, baseSequence: 10 }), 50)).toEqual(outOfOrder);
+    expect(states.check(batch({ producerEpoch: 2, baseSequence: 10 }))).toEqual(outOfOrder);
   });
 
   it("returns each producer's next sequence below an offset", () => {

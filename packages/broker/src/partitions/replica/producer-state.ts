@@ -91,7 +91,7 @@ interface Producer {
  * A partition's producer state: recent batches and transactions per producer, which make a retried Produce a no-op.
  *
  * Invariant: it is a function of the log's batches alone, in log order, so a leader and its followers reach the same
- * decisions. After a truncation it is rebuilt from the log.
+ * decisions, except that one may not know a sequence. After a truncation it is rebuilt from the log.
  */
 export class ProducerStates {
   readonly transactions = new LogTransactions();
@@ -102,14 +102,14 @@ export class ProducerStates {
   }
 
   /** Whether a leader may append this batch. Ignores `baseOffset`. */
-  check(batch: ProducerBatch, logStartOffset = 0): LogVerdict {
+  check(batch: ProducerBatch): LogVerdict {
     const producer = this.#producers.get(batch.producerId);
     if (producer === undefined) return { kind: "unknownProducer" };
     if (batch.producerEpoch < producer.epoch) return rejected(errorCodes.INVALID_PRODUCER_EPOCH);
     if (batch.producerEpoch > producer.epoch) {
       return batch.baseSequence === 0 ? { kind: "append" } : rejected(errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER);
     }
-    if (!this.knowsSequence(batch.producerId, logStartOffset)) return { kind: "unknownProducer" };
+    if (!this.knowsSequence(batch.producerId)) return { kind: "unknownProducer" };
     const lastSequence = sequenceAfter(batch.baseSequence, batch.recordCount - 1);
     const duplicate = producer.batches.find(
       (known) => known.baseSequence === batch.baseSequence && known.lastSequence === lastSequence,
@@ -197,10 +197,10 @@ export class ProducerStates {
     return producer.batches.some((batch) => batch.lastOffset === lastOffset);
   }
 
-  /** A replica that began to copy the log after a producer's last batch may have only the marker that followed it. */
-  knowsSequence(producerId: number, logStartOffset: number): boolean {
+  /** A marker alone does not tell the sequence: the producer's batches may have been deleted, or its state expired. */
+  knowsSequence(producerId: number): boolean {
     const producer = this.#producers.get(producerId);
-    return producer !== undefined && (producer.batches.length > 0 || producer.hasEpochStart || logStartOffset === 0);
+    return producer !== undefined && (producer.batches.length > 0 || producer.hasEpochStart);
   }
 
   /** Marks all producers as loaded at startup, so that only their timestamps determine their age. */

@@ -118,7 +118,7 @@ export class ReplicaState implements ReplicaLog, DerivedState {
 
   /** Whether the log is known to hold a batch of the producer. */
   knowsProducer(producerId: number): boolean {
-    return !this.#producersStale && this.#producers.knowsSequence(producerId, this.logStartOffset);
+    return !this.#producersStale && this.#producers.knowsSequence(producerId);
   }
 
   /** Each producer's next sequence after its batches below the offset. Empty if the producer state is stale. */
@@ -208,7 +208,7 @@ export class ReplicaState implements ReplicaLog, DerivedState {
     const verdict =
       batch.origin === "coordinator"
         ? this.#producers.checkEpoch(batch)
-        : this.#producers.check(producerBatch(batch, -1), this.logStartOffset);
+        : this.#producers.check(producerBatch(batch, -1));
     const isFenced = verdict.kind === "refused" && verdict.error === errorCodes.INVALID_PRODUCER_EPOCH;
     if (verdict.kind === "duplicate" || isFenced) return verdict;
     const error = this.#transactionError(batch, verdict);
