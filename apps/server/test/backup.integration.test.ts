@@ -588,6 +588,15 @@ test("the plan names the dynamic configurations of a node, which are not restore
   expect((await chronik(`restore --from ${url} --data new --dry-run`)).output).toContain("log.cleaner.backoff.ms");
 });
 
+test("a restored cluster keeps a topic default that all nodes had overridden", async () => {
+  await chronik("configs set --broker 1 log.retention.ms=-1");
+  await kafka.produce("users", [{ value: "old", timestamp: 1 }]);
+  await backUp();
+  expect((await chronik(`restore --from ${url} --data new --dry-run`)).output).not.toContain("Warning");
+  kafka = await start({ from: { url } });
+  expect((await chronik("configs describe --broker 1")).output).toMatch(/^log.retention.ms .* -1$/m);
+});
+
 test("a tiered transaction keeps its outcome in a restored cluster after a repair has removed its marker", async () => {
   const dataDir = join(cwd, "data");
   const configs = { "remote.storage.url": url, "log.retention.check.interval.ms": 100 };

@@ -7,6 +7,7 @@ export {
   describeRestoredTopic,
   describeTopic,
   expiryWarnings,
+  originalDefaults,
   planRestore,
   type RestoreChoice,
   type RestorePlan,

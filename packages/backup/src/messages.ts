@@ -43,8 +43,8 @@ interface PeerExchanges {
   /** Stops the high watermarks for at most `limitMs`, and takes the cut. */
   pause: [{ attempt: string; limitMs: number }, object];
   /**
-   * `digest` covers the leader epochs of the cut, and `omitted` names a partition that the node leads but could not cut.
-   * `floor` is the oldest round whose objects the node still needs.
+   * `digest` covers the leader epochs of the cut, and `omitted` names a partition that the node leads but could not
+   * cut. `floor` is the oldest round whose objects the node still needs.
    */
   resume: [
     { attempt: string },

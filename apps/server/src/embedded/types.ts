@@ -355,7 +355,7 @@ export interface KafkaControls {
    * @param topic The name of an existing topic.
    * @param options With `isolationLevel: "read_committed"`, omits the records of open and aborted transactions and any
    *   records that follow an open transaction. The default is `"read_uncommitted"`.
-   * @throws Error if the topic does not exist.
+   * @throws Error if the topic does not exist, or its tiered records cannot be read for 30 s.
    * @example
    * ```ts
    * const records = await kafka.records("orders");

@@ -1,4 +1,4 @@
-import { ALL_NODES, encodeBackupImage, type MetadataImage } from "@chronik/broker/internal";
+import { encodeBackupImage, type MetadataImage } from "@chronik/broker/internal";
 import { crc32c } from "@chronik/crc32c";
 import { sameBytes } from "@chronik/wal/internal";
 import { type Bucket, dataKey, type Extent, objectName } from "../bucket/bucket.ts";
@@ -10,6 +10,7 @@ import type { BackupNode } from "../node.ts";
 import { attempt, mapTasks, type Task } from "../task.ts";
 import type { PartHeader } from "../upload/node-upload.ts";
 import { type Cut, poll, takeCut } from "./cut.ts";
+import { nodeConfigNamesOf, withUnanimousDefaults } from "./node-configs.ts";
 
 /** How often an idle cluster checks that the store still has its latest point. */
 const IDLE_CHECK_MS = 30_000;
@@ -183,8 +184,9 @@ export class Rounds {
   #encode(image: MetadataImage): Uint8Array {
     const fields = ["topics", "access", "groupConfigs", "nodeConfigs", "nextProducerId", "highestSchemaId"] as const;
     const last = this.#encoded;
-    if (last !== null && fields.every((field) => last.image[field] === image[field])) return last.bytes;
-    this.#encoded = { image, bytes: encodeBackupImage(image) };
+    const isSame = last?.image.nodes === image.nodes && fields.every((field) => last.image[field] === image[field]);
+    if (isSame) return last.bytes;
+    this.#encoded = { image, bytes: encodeBackupImage(withUnanimousDefaults(image)) };
     return this.#encoded.bytes;
   }
 
@@ -207,11 +209,6 @@ export function requireOwn(points: readonly PointName[], head: PointName | null,
 function* requireUnnested(root: Bucket): Task {
   if ((yield* listPoints(root)).length === 0) return;
   throw rejected(`${root.url} is the directory of one cluster's backup; set remote.storage.url to its parent`);
-}
-
-function nodeConfigNamesOf({ nodeConfigs }: MetadataImage): string[] | undefined {
-  const names = [...nodeConfigs].flatMap(([node, configs]) => (node === ALL_NODES ? [] : [...configs.keys()]));
-  return names.length === 0 ? undefined : [...new Set(names)].sort();
 }
 
 function lostHead({ code, message }: BackupError): BackupError {

@@ -13,6 +13,7 @@ it.each([
   "s3://key:hunter2/x@backups",
   "s3://backups?endpoint=http://key:hunter2@host",
   "s3://backups?endpoint=http://host/?X-Amz-Signature=hunter2",
+  "s3://backups?region=hunter2_",
   "s3://backups?secret=hunter2",
   "s3://backups?endpoint=hunter2",
   "s3://host:9000/hunter2",

@@ -53,5 +53,6 @@ function parseS3({ hostname: bucket, port, pathname, searchParams }: URL): Retur
   const names = pathname.split("/").filter((name) => name !== "");
   const prefix = names.map((name) => `${decodeURIComponent(name)}/`).join("");
   const region = searchParams.get("region") || undefined;
+  if (!/^[a-z\d-]*$/i.test(region ?? "")) return { problem: "must have a region such as eu-west-1" };
   return { kind: "s3", url: ["s3:/", bucket, ...names].join("/"), bucket, prefix, endpoint, region };
 }

@@ -139,8 +139,8 @@ export function chainsOf(point: Point, { topicId, partitions }: TopicImage): Cha
 }
 
 /**
- * Whether a new cluster gets the topic without its records. It must forget all transactional ids, or a producer that has
- * outlived the original could commit a transaction without the records that it wrote after the point.
+ * Whether a new cluster gets the topic without its records. It must forget all transactional ids, or a producer that
+ * has outlived the original could commit a transaction without the records that it wrote after the point.
  */
 export function isRestoredEmpty(topic: TopicImage): boolean {
   return topic.internal === true && topic.name === TRANSACTIONS_TOPIC;

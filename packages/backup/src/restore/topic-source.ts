@@ -108,7 +108,8 @@ export function* beginTopicRestore(
   const command = {
     ...({ kind: "createTopic", name, topicId: host.ports.random.uuid(), assignments: null } as const),
     ...{ partitionCount: partitions, placementSeed: host.ports.random.below(2 ** 31), restore: JSON.stringify(source) },
-    ...{ replicationFactor: topic.partitions[0]!.replicasWanted ?? 1, replicationFactorMin: 1 },
+    replicationFactor: topic.partitions.reduce((most, { replicasWanted = 1 }) => Math.max(most, replicasWanted), 1),
+    replicationFactorMin: 1,
     ...([...host.image().nodes.values()].some(({ rack }) => rack !== null) && { overRacks: true as const }),
     configs: Array.from(configs, ([key, value]) => ({ name: key, value })),
   };

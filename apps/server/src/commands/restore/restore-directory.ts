@@ -5,6 +5,7 @@ import {
   describeRestoredTopic,
   expiryWarnings,
   findBackup,
+  originalDefaults,
   type PointName,
   planRestore,
   type RestorePlan,
@@ -115,9 +116,7 @@ function summarize(plan: RestorePlan, dataDir: string) {
     ...(ageDays > 0 && topics.some((topic) => topic.name === OFFSETS_TOPIC)
       ? [`groups have been idle for ${counted(ageDays, "day")}; to keep their offsets, raise offsets.retention.minutes`]
       : []),
-    ...(point.header.nodeConfigNames ?? []).map(
-      (config) => `${config} was changed at runtime for a node, and is not restored; put its current value in the file`,
-    ),
+    ...(point.header.nodeConfigNames ?? []).map((config) => nodeConfigWarning(config, originalDefaults(plan)[config])),
     ...(plan.hasOutdatedAccess
       ? ["users, tokens, ACLs or quotas may be outdated; repeat any later revocation before clients can connect"]
       : []),
@@ -145,6 +144,14 @@ function summarize(plan: RestorePlan, dataDir: string) {
     topicDefaults,
     warnings,
   };
+}
+
+function nodeConfigWarning(config: string, clusterValue: string | undefined): string {
+  const remedy =
+    clusterValue === undefined
+      ? "put its current value in the file"
+      : `the cluster setting ${config}=${clusterValue} applies at once, whatever the file says`;
+  return `${config} was changed at runtime for a node, and is not restored; ${remedy}`;
 }
 
 /** A newer complete point exists only if the restore resumes, because it then keeps its original point. */
