@@ -592,7 +592,9 @@ test("a restored cluster keeps a topic default that all nodes had overridden", a
   await chronik("configs set --broker 1 log.retention.ms=-1");
   await kafka.produce("users", [{ value: "old", timestamp: 1 }]);
   await backUp();
-  expect((await chronik(`restore --from ${url} --data new --dry-run`)).output).not.toContain("Warning");
+  const { output } = await chronik(`restore --from ${url} --data new --dry-run`);
+  expect(output).toContain("log.retention.ms=-1");
+  expect(output).not.toContain("Warning");
   kafka = await start({ from: { url } });
   expect((await chronik("configs describe --broker 1")).output).toMatch(/^log.retention.ms .* -1$/m);
 });

@@ -13,7 +13,7 @@ import {
   timeText,
 } from "@chronik/backup";
 import { parseStoreUrl, withStore } from "@chronik/backup/node";
-import { isTiered, OFFSETS_TOPIC } from "@chronik/broker/internal";
+import { isTiered, NODE_SYNONYMS, OFFSETS_TOPIC } from "@chronik/broker/internal";
 import { drawKafkaUuid, nodeRandom } from "@chronik/broker/node";
 import {
   byteProgress,
@@ -133,7 +133,9 @@ function summarize(plan: RestorePlan, dataDir: string) {
     ),
   ];
   const bytes = topics.reduce((sum, topic) => sum + topic.bytes, 0);
-  const { clusterId: originalClusterId, topicDefaults } = point.header;
+  const { clusterId: originalClusterId } = point.header;
+  const names = new Set([...Object.keys(point.header.topicDefaults), ...Object.values(NODE_SYNONYMS)]);
+  const topicDefaults = Object.fromEntries(Object.entries(originalDefaults(plan)).filter(([each]) => names.has(each)));
   return {
     backup: bucket.location,
     originalClusterId,
