@@ -14,7 +14,7 @@ export type CommittedProducers = Readonly<Record<string, readonly number[]>>;
 type Source = Pick<RestorePlan, "bucket" | "name" | "point" | "image">;
 type State = ReturnType<typeof transactionLogValue.decode>["value"];
 
-/** Finds the transactions that lack a marker in the topics, although their coordinator had decided to commit. */
+/** Finds the transactions in the topics that their coordinator had decided to commit, but had not completed. */
 export function* committedProducers(
   source: Source,
   topics: readonly TopicImage[],

@@ -7,7 +7,7 @@ import { BlockCache } from "./block-cache.ts";
 
 const spanOf = (object: string) => ({ object, position: 0, size: 2, isPage: true }) as Span;
 
-/** A cache for one block, whose clock stands still. */
+/** A cache for one block. Its clock is fixed, so only a release lets a block be evicted. */
 function smallCache() {
   const reads: string[] = [];
   const bucket = {

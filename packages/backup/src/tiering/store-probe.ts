@@ -19,7 +19,7 @@ export function* followersCanRead(node: BackupNode, { image }: Partition): Task<
   return true;
 }
 
-/** The follower's side. One successful read suffices. */
+/** Tells a leader whether this node can read the backup. It reads a restore point until that has succeeded once. */
 export class StoreProbe {
   readonly #node: BackupNode;
   readonly #scope: Scope;

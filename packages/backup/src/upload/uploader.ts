@@ -106,11 +106,13 @@ export class Uploader {
     const { host } = this.#node;
     host.pauseCommits(true);
     this.#pauseTimer = host.ports.timers.set(limitMs, () => this.#unpause());
-    const led = host.partitions().filter(({ leadingEpoch }) => leadingEpoch !== undefined);
-    const unready = led.find((each) => !CutLog.isReady(each));
-    const omitted = unready && `${unready.topic}-${unready.key.partition}`;
     const { clock } = host.ports;
-    const logs = led.filter(CutLog.isReady).map((each) => new CutLog(each, clock));
+    const logs: CutLog[] = [];
+    let omitted: string | undefined;
+    for (const partition of host.partitions()) {
+      if (CutLog.isReady(partition)) logs.push(new CutLog(partition, clock));
+      else if (partition.leadingEpoch !== undefined) omitted ??= `${partition.topic}-${partition.key.partition}`;
+    }
     attempt.cut = { monotonicMs: clock.monotonicMs(), logs, omitted };
     return {};
   }

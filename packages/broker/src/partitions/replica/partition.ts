@@ -315,7 +315,7 @@ export class Partition {
     return this.#read(() => this.#inDoubt.list());
   }
 
-  /** Whether the committed records may lack a marker that an unclean election has lost and that is still to come. */
+  /** Whether a transaction marker that an unclean election may have lost has yet to be rewritten and replicated. */
   get lacksMarkers(): boolean {
     return this.#read(() => this.#inDoubt.lacksMarkers(this.#highWatermark)) ?? true;
   }
