@@ -81,6 +81,14 @@ describe("a batch that opens a transaction", () => {
     expect(write(partition)).toMatchObject({ kind: "appended" });
   });
 
+  it("is retriable while it follows a batch that an unknown producer must send again", () => {
+    const { partition } = alone();
+    partition.append(batch(), WAIT, () => {});
+    const retriable = { kind: "refused", error: errorCodes.LEADER_NOT_AVAILABLE };
+    for (const baseSequence of [4, 6]) expect(write(partition, { baseSequence })).toEqual(retriable);
+    for (const baseSequence of [4, 6]) expect(write(partition, { baseSequence })).toMatchObject({ kind: "appended" });
+  });
+
   it("is rejected in a stale epoch without asking the coordinator", () => {
     const { partition, end } = alone();
     end({ producerEpoch: 3 });

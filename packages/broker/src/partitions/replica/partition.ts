@@ -500,7 +500,9 @@ export class Partition {
       // Producers and coordinators retry after this error.
       if (!this.#inDoubt.admits(batch)) return { kind: "refused", error: errorCodes.NOT_ENOUGH_REPLICAS };
       const verdict = this.replica.checkSequence(batch);
-      return verdict.kind === "unknownProducer" ? this.#unknownProducers.check(batch) : verdict;
+      if (verdict.kind === "unknownProducer") return this.#unknownProducers.check(batch);
+      const isOutOfOrder = verdict.kind === "refused" && verdict.error === errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER;
+      return isOutOfOrder ? this.#unknownProducers.rejectOutOfOrder(batch) : verdict;
     } catch (error) {
       this.fail(error as Error);
       return { kind: "refused", error: errorCodes.KAFKA_STORAGE_ERROR };

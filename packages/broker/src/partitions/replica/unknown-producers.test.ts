@@ -67,6 +67,13 @@ describe("UnknownProducers", () => {
     expect(send(5)).toEqual(append);
   });
 
+  it("defer each batch once that is in flight behind a deferred one", () => {
+    const { send } = fixture({ logEndOffset: 9 });
+    expect([send(5), send(6), send(7)]).toEqual([notYet, notYet, notYet]);
+    expect([send(6), send(7)]).toEqual([outOfOrder, outOfOrder]);
+    expect(send(5)).toEqual(append);
+  });
+
   it("never overtake across the sequence wraparound or in a new epoch", () => {
     const last = 2 ** 31 - 1;
     const { send, refuse: reject } = fixture({ logEndOffset: 9 });
@@ -81,9 +88,9 @@ describe("UnknownProducers", () => {
   it("start at any sequence in a used log, but only on a retry, since an earlier batch may be in flight", () => {
     const { send } = fixture({ logEndOffset: 9 });
     expect(send(6)).toEqual(notYet);
-    expect(send(7)).toEqual(outOfOrder);
+    expect(send(7)).toEqual(notYet);
     expect(send(5)).toEqual(notYet);
-    expect(send(6)).toEqual(outOfOrder);
+    expect(send(6)).toEqual(notYet);
     expect(send(5)).toEqual(append);
   });
 });

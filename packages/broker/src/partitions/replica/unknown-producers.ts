@@ -19,6 +19,8 @@ interface RejectedProducer {
   /** Number of peer lookups for this producer. */
   asked: number;
   isAsking: boolean;
+  /** The highest sequence that was rejected only to make the producer send it again. */
+  deferredSequence?: number | undefined;
 }
 
 /** The partition that this node leads. */
@@ -59,7 +61,20 @@ export class UnknownProducers {
     if (producerEpoch < rejected.producerEpoch) return rejection(errorCodes.INVALID_PRODUCER_EPOCH);
     if (!isSequenceAfter(baseSequence, rejected.baseSequence)) return this.#checkFirst(batch, rejected);
     SIMULATION: globalThis.chronikSometimes?.("a batch is kept from overtaking one that must be retried");
-    return rejection(rejected.isAsking ? errorCodes.LEADER_NOT_AVAILABLE : errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER);
+    return rejected.isAsking ? rejection(errorCodes.LEADER_NOT_AVAILABLE) : this.rejectOutOfOrder(batch);
+  }
+
+  /**
+   * Rejects a batch whose predecessor is not in the log. If that was deferred, this one is deferred too, once, because
+   * OUT_OF_ORDER_SEQUENCE_NUMBER would make librdkafka abort its transaction.
+   */
+  rejectOutOfOrder({ producerId, producerEpoch, baseSequence }: BatchSequence): SequenceVerdict {
+    const rejected = this.#rejected.get(producerId);
+    const deferred = rejected?.producerEpoch === producerEpoch ? rejected.deferredSequence : undefined;
+    if (deferred === undefined || !isSequenceAfter(baseSequence, deferred)) {
+      return rejection(errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER);
+    }
+    return this.#defer(producerId, baseSequence);
   }
 
   /** @param rejected The earlier rejection in this producer epoch, of this batch or a later one. */
@@ -77,7 +92,14 @@ export class UnknownProducers {
     // The producer's earlier records may have been deleted. But an earlier batch may also be in flight from another
     // leader, or was rejected as corrupt or too large, and will be resent. So require a retry: clients resend a batch
     // only after all earlier ones have a response.
-    return isRetry ? { kind: "append" } : rejection(errorCodes.LEADER_NOT_AVAILABLE);
+    if (isRetry) return { kind: "append" };
+    this.#noteRejected(batch);
+    return this.#defer(producerId, baseSequence);
+  }
+
+  #defer(producerId: number, baseSequence: number): SequenceVerdict {
+    this.#rejected.get(producerId)!.deferredSequence = baseSequence;
+    return rejection(errorCodes.LEADER_NOT_AVAILABLE);
   }
 
   /** Records the outcome of any batch. The producer will resend a rejected one, whatever the reason. */
@@ -96,7 +118,7 @@ export class UnknownProducers {
     }
     const isEarlier = producerEpoch === known.producerEpoch && isSequenceAfter(known.baseSequence, baseSequence);
     if (producerEpoch > known.producerEpoch || isEarlier) {
-      Object.assign(known, { producerEpoch, baseSequence, wasNotified: false });
+      Object.assign(known, { producerEpoch, baseSequence, wasNotified: false, deferredSequence: undefined });
     }
   }
 
