@@ -15,6 +15,8 @@ interface Failure {
 export class TierFailures {
   readonly #node: BackupNode;
   readonly #failures = new Map<Partition, Failure>();
+  /** The partitions whose last retention check has failed. Checks are rarer than {@link REPORTED_MS}. */
+  readonly #blocked = new WeakSet<Partition>();
   #logged = { message: "", atMs: 0 };
 
   constructor(node: BackupNode) {
@@ -32,6 +34,13 @@ export class TierFailures {
     this.#forgetOld();
     const fields = { topic: partition.topic, partition: partition.key.partition, reason: message };
     logger.warn("cannot read a tiered partition from remote storage", fields);
+  }
+
+  /** Records the outcome of a retention check. An outage of the store has its own finding while it lasts. */
+  checked(partition: Partition, error: Error | null): void {
+    if (error === null || hasCode(error, "STORE_FAILED")) this.#blocked.delete(partition);
+    else this.#blocked.add(partition);
+    if (error !== null) this.add(partition, error);
   }
 
   /** Call this after a successful read. Damage remains a problem although other records can be read. */
@@ -52,7 +61,9 @@ export class TierFailures {
   #forgetOld(): void {
     const nowMs = this.#node.host.ports.clock.monotonicMs();
     for (const [partition, { atMs }] of this.#failures) {
-      if (nowMs - atMs > REPORTED_MS) this.#failures.delete(partition);
+      const isBlocked =
+        this.#blocked.has(partition) && partition.leadingEpoch !== undefined && partition.logStart.isTiered;
+      if (!isBlocked && nowMs - atMs > REPORTED_MS) this.#failures.delete(partition);
     }
   }
 }

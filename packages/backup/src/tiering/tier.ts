@@ -52,8 +52,8 @@ export class Tier implements RemoteTier<Partition> {
     this.#scope = scope;
     this.#cache = new BlockCache(node, scope);
     this.#failures = new TierFailures(node);
-    const onFailure = (partition: Partition, error: Error) => this.#failures.add(partition, error);
-    this.#retention = new TieredRetention({ node, scope, fullRound, onFailure, chainOf: (of) => this.#chainOf(of) });
+    const onChecked = (partition: Partition, error: Error | null) => this.#failures.checked(partition, error);
+    this.#retention = new TieredRetention({ node, scope, fullRound, onChecked, chainOf: (of) => this.#chainOf(of) });
   }
 
   read(partition: Partition, offset: number, skipped = 0): RemoteBatches | typeof ONLY_EMPTY | Error | null {

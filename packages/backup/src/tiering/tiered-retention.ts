@@ -20,7 +20,7 @@ export interface TieredRetentionInit {
   /** Returns the partition's chain in the latest point. */
   readonly chainOf: (partition: Partition) => Task<Chain>;
   readonly fullRound: () => number;
-  readonly onFailure: (partition: Partition, error: Error) => void;
+  readonly onChecked: (partition: Partition, error: Error | null) => void;
 }
 
 /**
@@ -52,8 +52,9 @@ export class TieredRetention {
       this.#running.add(partition);
       try {
         yield* this.#apply(partition, time);
+        this.#init.onChecked(partition, null);
       } catch (error) {
-        this.#init.onFailure(partition, error as Error);
+        this.#init.onChecked(partition, error as Error);
       }
       this.#running.delete(partition);
     }

@@ -1,0 +1,39 @@
+import { expect, test } from "vitest";
+import { BackupError, rejected } from "../error.ts";
+import { TierFailures } from "./tier-failures.ts";
+
+function fixture() {
+  let nowMs = 0;
+  const ports = { clock: { monotonicMs: () => nowMs }, logger: { warn: () => {} } };
+  const failures = new TierFailures({ host: { nodeId: 1, ports }, describe: ({ message }: Error) => message } as never);
+  const partition = { topic: "clicks", key: { partition: 0 }, leadingEpoch: 0, logStart: { isTiered: true } };
+  return {
+    partition,
+    check: (error: Error | null) => failures.checked(partition as never, error),
+    findingsLater() {
+      nowMs += 240_000;
+      return [...failures.findings()].map(({ message }) => message);
+    },
+  };
+}
+
+test("a failed retention check is reported until one succeeds", () => {
+  const { check, findingsLater } = fixture();
+  check(rejected("a follower has no access"));
+  expect(findingsLater()).toEqual([expect.stringContaining("clicks-0: a follower has no access")]);
+  check(null);
+  expect(findingsLater()).toEqual([]);
+});
+
+test.each([{ leadingEpoch: undefined }, { logStart: { isTiered: false } }])("the report ends with %o", (change) => {
+  const { check, findingsLater, partition } = fixture();
+  check(rejected("a follower has no access"));
+  Object.assign(partition, change);
+  expect(findingsLater()).toEqual([]);
+});
+
+test("an outage of the store is not reported until the next check", () => {
+  const { check, findingsLater } = fixture();
+  check(new BackupError("STORE_FAILED", "timed out"));
+  expect(findingsLater()).toEqual([]);
+});
