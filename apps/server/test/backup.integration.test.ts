@@ -186,6 +186,25 @@ test("a damaged object is named, a restore resumes once it is back, and a full b
   expect((await chronik("backup verify")).code).toBe(0);
 });
 
+test("topics and groups can be described while the restore of a topic has stalled", async () => {
+  await kafka.produce("orders", ["precious"]);
+  await backUp();
+  fs.rmSync(objectWith("precious"));
+  const env = { CHRONIK_BOOTSTRAP_SERVER: kafka.brokers[0]! };
+  const restore = new ChronikProcess("restore --topic orders --as copy".split(" "), { cwd, env });
+  onTestFinished(() => restore.signal("SIGKILL"));
+  await KafkaUser.of(kafka, async (user) => {
+    await vi.waitFor(async () => expect(await user.admin.listTopics()).toContain("copy"), 20_000);
+    for (const topic of ["orders", "copy"]) await user.commit("billing", topic, 1);
+  });
+  const partitions = async (command: string) => JSON.parse((await chronik(`${command} --json`)).output).partitions;
+  expect(await partitions("groups describe billing")).toMatchObject([
+    { topic: "copy", committed: 1, end: null, lag: null },
+    { topic: "orders", lag: 2 },
+  ]);
+  expect(await partitions("topics describe copy")).toMatchObject([{ start: null, end: null }]);
+});
+
 test("tiered records are read and found by time, and a lost object is reported instead of skipped", async () => {
   const configs = { "remote.storage.enable": true, "local.retention.ms": 1, "retention.ms": -1 };
   const records = [1000, 3000, 2000].map((timestamp) => ({ value: `click ${timestamp}`, timestamp }));

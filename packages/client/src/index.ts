@@ -142,6 +142,7 @@ export {
 export { describeClamps, describeTime, findTargets, offsetsOf, rejectPastEnd } from "./topics/offset-targets.ts";
 export {
   EARLIEST,
+  findAvailableOffsets,
   findOffsets,
   LATEST,
   type OffsetQuery,

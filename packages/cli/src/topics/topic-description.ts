@@ -1,4 +1,4 @@
-import { type Cluster, EARLIEST, findOffsets, keyOf, LATEST } from "@chronik/client";
+import { type Cluster, EARLIEST, findAvailableOffsets, keyOf, LATEST } from "@chronik/client";
 import { groupBy } from "@chronik/common";
 import { describeConfigs } from "@chronik/kafka-protocol";
 import { partitionsOf } from "../status/replicas.ts";
@@ -12,7 +12,7 @@ export interface TopicDescription {
     readonly leader: number | null;
     readonly replicas: readonly number[];
     readonly inSync: readonly number[];
-    /** Log start offset and end offset. Null if the partition has no leader. */
+    /** Log start offset and end offset. Null if the partition has no leader or is being restored. */
     readonly start: number | null;
     readonly end: number | null;
   }[];
@@ -25,8 +25,8 @@ export async function describeTopics(cluster: Cluster, names: readonly string[])
   const described = await cluster.describe(names);
   const all = partitionsOf(described);
   const led = all.filter(({ leader }) => leader !== null);
-  const starts = await findOffsets(cluster, led, EARLIEST);
-  const ends = await findOffsets(cluster, led, LATEST);
+  const starts = await findAvailableOffsets(cluster, led, EARLIEST);
+  const ends = await findAvailableOffsets(cluster, led, LATEST);
   const configs = await readConfigs(cluster, names);
   const byTopic = groupBy(all, ({ topic }) => topic);
   return described.topics.map(({ name }) => ({

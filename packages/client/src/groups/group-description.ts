@@ -1,7 +1,7 @@
 import { ClientError } from "../client-error.ts";
 import { type Cluster, withRetries } from "../cluster.ts";
 import { readShareOffsets } from "../share/admin-offsets.ts";
-import { findOffsets } from "../topics/offsets.ts";
+import { findAvailableOffsets } from "../topics/offsets.ts";
 import { keyOf, type TopicPartition } from "../topics/partitions.ts";
 import { consumedTopics, type PartitionLag, readLags } from "./group-lag.ts";
 import { committedOn, type GroupOffset } from "./group-offsets.ts";
@@ -28,7 +28,7 @@ export async function describeGroup(cluster: Cluster, group: string): Promise<Gr
   const existing = await findPartitionsOf(cluster, consumedTopics(found));
   const [lags] = await readLags([found], existing, (wanted, timestamp) => {
     const online = wanted.filter(({ isOnline }) => isOnline);
-    return findOffsets(cluster, online, timestamp);
+    return findAvailableOffsets(cluster, online, timestamp);
   });
   const partitions = lags!.map((each) => ({ ...each, member: owners.get(keyOf(each)) ?? null }));
   return { group, type, state, members, partitions };

@@ -16,7 +16,7 @@ export interface GroupPositions {
 export interface PartitionLag extends TopicPartition {
   /** The committed offset, or the start offset of a share group. Null if there is none. */
   readonly committed: number | null;
-  /** Null if the partition was deleted or is offline. */
+  /** Null if the partition was deleted, is offline or is being restored. */
   readonly end: number | null;
   /**
    * Without a committed offset, all records of the partition count. Null if the log's offsets are unknown, or if a

@@ -30,6 +30,21 @@ export function findOffsets(
   return withRetries(attempt);
 }
 
+/** Like {@link findOffsets}, but omits the partitions of a topic that is being restored instead of waiting for them. */
+export function findAvailableOffsets(
+  cluster: Cluster,
+  partitions: readonly TopicPartition[],
+  timestamp: number,
+): Promise<Map<string, number>> {
+  const query = { timestamp, isolation: "read_uncommitted" } as const;
+  return withRetries(async () => {
+    const leaders = await findLeaders(cluster, partitions);
+    const found = await Promise.all([...leaders].map(([leader, led]) => requestOffsets(cluster, leader, led, query)));
+    const available = found.flat().filter(({ errorCode }) => errorCode !== errorCodes.LEADER_NOT_AVAILABLE);
+    return new Map(available.map((result) => entryOf(cluster, result)));
+  });
+}
+
 /**
  * Looks up offsets on one leader.
  *
@@ -42,10 +57,12 @@ export async function offsetsOnLeader(
   query: OffsetQuery,
 ): Promise<(readonly [string, number])[]> {
   const found = await requestOffsets(cluster, leader, led, query);
-  return found.map(({ errorCode, offset, ...topicPartition }) => {
-    if (errorCode !== errorCodes.NONE) throw cluster.responseError(listOffsets, topicPartition, errorCode);
-    return [keyOf(topicPartition), offset] as const;
-  });
+  return found.map((result) => entryOf(cluster, result));
+}
+
+function entryOf(cluster: Cluster, { errorCode, offset, ...topicPartition }: OffsetResult): readonly [string, number] {
+  if (errorCode !== errorCodes.NONE) throw cluster.responseError(listOffsets, topicPartition, errorCode);
+  return [keyOf(topicPartition), offset];
 }
 
 export interface OffsetQuery {
