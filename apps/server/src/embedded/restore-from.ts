@@ -1,9 +1,8 @@
-import { join, sep } from "node:path";
 import { findBackup, planRestore, restoreCluster, timeText } from "@chronik/backup";
 import { parseStoreUrl, type StoreLocation, withStore } from "@chronik/backup/node";
 import { parseTime } from "@chronik/common";
 import { nodeDecompression } from "@chronik/common/compression";
-import { realPathOf } from "../data-dir/real-path.ts";
+import { realPrefixOf } from "../data-dir/real-path.ts";
 import { formatValue, invalid } from "./controls/control-error.ts";
 import { expectOptions } from "./controls/known-options.ts";
 import type { ConfigValues } from "./member.ts";
@@ -81,7 +80,7 @@ function expectSeparate(source: StoreLocation, configs: ConfigValues): void {
  * several names.
  */
 function prefixOf(location: StoreLocation): string {
-  return location.kind === "s3" ? `s3://${location.bucket}/${location.prefix}` : join(realPathOf(location.path), sep);
+  return location.kind === "s3" ? `s3://${location.bucket}/${location.prefix}` : realPrefixOf(location.path);
 }
 
 function timeOf(at: NonNullable<BackupSource["at"]>): number {

@@ -1,5 +1,5 @@
 /** `chronik restore --from`. The directory gets its identity last, so that no node starts from a partial restore. */
-import { join, resolve, sep } from "node:path";
+import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import {
   describeRestoredTopic,
@@ -29,7 +29,7 @@ import { counted, nodeClock, shellWord, systemErrorCode, UsageError } from "@chr
 import { nodeDecompression } from "@chronik/common/compression";
 import { syncTree } from "@chronik/kafka-import";
 import { nodeDisk } from "@chronik/wal/node";
-import { realPathOf } from "../../data-dir/real-path.ts";
+import { realPrefixOf } from "../../data-dir/real-path.ts";
 import { RestoreDirectory } from "./restore-marker.ts";
 
 const NODE_ID_MAX = 2 ** 31 - 1;
@@ -58,7 +58,7 @@ export async function restoreDirectory(flags: RestoreFlags, output: Output): Pro
   const interrupted = directory.interrupted();
   return withStore(location, async (store, run) => {
     const bucket = await run(findBackup(store));
-    if (location.kind === "directory" && isWithin(path, fileURLToPath(bucket.url))) {
+    if (location.kind === "directory" && realPrefixOf(path).startsWith(realPrefixOf(fileURLToPath(bucket.url)))) {
       throw new UsageError(`${path} is inside the backup; choose another directory with --data`);
     }
     // Without a time, newer points must not displace the one that was begun.
@@ -95,10 +95,6 @@ export async function restoreDirectory(flags: RestoreFlags, output: Output): Pro
     printOutcome(output, flags, next, { ...summary, clusterId, nodeId, result: "restored" });
     return 0;
   });
-}
-
-function isWithin(path: string, directory: string): boolean {
-  return join(realPathOf(path), sep).startsWith(join(realPathOf(directory), sep));
 }
 
 function summarize(plan: RestorePlan, dataDir: string) {
