@@ -343,6 +343,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
       intervalMs: options.retentionCheckIntervalMs,
     }),
     producerExpiration: new ProducerExpiration({
+      former: formerProducers,
       partitions: () => replicas.all(),
       time: retentionTime,
       timers: ports.timers,

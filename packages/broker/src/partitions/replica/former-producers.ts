@@ -1,7 +1,7 @@
 import type { FormerProducerLookup, NextSequence, ProducerOfTopic } from "../../controller/index.ts";
 import type { TopicImage } from "../../metadata/index.ts";
 
-/** Maximum number of remembered producers, across all deleted topics. */
+/** Maximum number of remembered producers, across all topics. */
 const REMEMBERED_MAX = 10_000;
 const SEQUENCE_MODULUS = 2 ** 31;
 
@@ -25,7 +25,7 @@ export type AskOthers = (
 
 /**
  * Remembers producers' acknowledged sequences in deleted topics, by topic name. A producer does not notice that its
- * topic was recreated, and continues with its next sequence.
+ * topic was recreated, and continues with its next sequence. The same applies to a producer whose state has expired.
  *
  * The state is in memory only, for the most recent producers. A node that had no replica, or has restarted, asks the
  * others.
@@ -50,7 +50,7 @@ export class FormerProducers implements FormerProducerLookup {
     }
   }
 
-  /** Records that a producer's sequences before `next` were acknowledged in a deleted partition. */
+  /** Records that a producer's sequences before `next` were acknowledged. */
   note(producer: Omit<ProducerOfTopic, "topicId">, next: NextSequence): void {
     const key = keyOf(producer);
     const known = this.#next.get(key);

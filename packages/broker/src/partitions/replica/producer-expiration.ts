@@ -1,12 +1,19 @@
 import type { TimerHandle } from "@chronik/wal";
 import type { Timers } from "../../ports.ts";
+import type { DeletedReplica, FormerProducers } from "./former-producers.ts";
 import type { ReplicaState } from "./replica-state.ts";
 
 /** Number of partitions checked per event loop turn. */
 const PARTITIONS_PER_TURN = 100;
 
+interface CheckedPartition extends Omit<DeletedReplica, "replica"> {
+  readonly replica: Pick<ReplicaState, "forgetIdleProducers">;
+}
+
 export interface ProducerExpirationInit {
-  readonly partitions: () => Iterable<{ readonly replica: Pick<ReplicaState, "forgetIdleProducers"> }>;
+  /** Learns the next sequences of expired producers, so that they can continue without a retry (ADR 12). */
+  readonly former: Pick<FormerProducers, "note">;
+  readonly partitions: () => Iterable<CheckedPartition>;
   /** The time by which idleness is measured; −Infinity while it is untrusted. */
   readonly time: { nowMs(): number };
   readonly timers: Pick<Timers, "set">;
@@ -35,12 +42,16 @@ export class ProducerExpiration {
     this.#timer = null;
   }
 
-  #check(partitions: readonly { readonly replica: Pick<ReplicaState, "forgetIdleProducers"> }[], from: number): void {
-    const { time, timers, idleMsMax } = this.#init;
+  #check(partitions: readonly CheckedPartition[], from: number): void {
+    const { former, time, timers, idleMsMax } = this.#init;
     const to = from + PARTITIONS_PER_TURN;
     const limits = { nowMs: time.nowMs(), idleMsMax: idleMsMax() };
     if (limits.nowMs === Number.NEGATIVE_INFINITY) return this.start();
-    for (const { replica } of partitions.slice(from, to)) replica.forgetIdleProducers(limits);
+    for (const { topic, key, highWatermark, replica } of partitions.slice(from, to)) {
+      for (const { producerId, lastOffset, next } of replica.forgetIdleProducers(limits)) {
+        if (lastOffset < highWatermark) former.note({ topic, partition: key.partition, producerId }, next);
+      }
+    }
     if (to < partitions.length) this.#timer = timers.set(0, () => this.#check(partitions, to));
     else this.start();
   }

@@ -39,6 +39,13 @@ export type SequenceVerdict =
   | { readonly kind: "duplicate"; readonly baseOffset: number }
   | { readonly kind: "refused"; readonly error: number };
 
+export interface ExpiredProducer {
+  readonly producerId: number;
+  /** The last offset of its last batch. */
+  readonly lastOffset: number;
+  readonly next: NextSequence;
+}
+
 /** The log alone cannot decide about an unknown producer; see `UnknownProducers`. */
 export type LogVerdict = SequenceVerdict | { readonly kind: "unknownProducer" };
 
@@ -211,15 +218,22 @@ export class ProducerStates {
   /**
    * Expires idle producers without an open transaction (`producer.id.expiration.ms`). As in Kafka, record timestamps
    * count, so replicas expire the same ones. A producer that is actively writing old timestamps is kept.
+   *
+   * @returns The expired producers whose sequence was known.
    */
-  forgetIdle({ nowMs, idleMsMax }: { readonly nowMs: number; readonly idleMsMax: number }): void {
+  forgetIdle({ nowMs, idleMsMax }: { readonly nowMs: number; readonly idleMsMax: number }): ExpiredProducer[] {
+    const expired: ExpiredProducer[] = [];
     for (const [producerId, producer] of this.#producers) {
       producer.seenMs ??= nowMs;
       const idleMs = nowMs - Math.max(producer.lastTimestamp, producer.seenMs);
-      if (idleMs >= idleMsMax && this.transactions.openSince(producerId) === undefined) {
-        this.#producers.delete(producerId);
-      }
+      if (idleMs < idleMsMax || this.transactions.openSince(producerId) !== undefined) continue;
+      this.#producers.delete(producerId);
+      const last = producer.batches.at(-1);
+      if (last === undefined) continue;
+      const next = { producerEpoch: producer.epoch, nextSequence: sequenceAfter(last.lastSequence, 1) };
+      expired.push({ producerId, lastOffset: last.lastOffset, next });
     }
+    return expired;
   }
 
   /**

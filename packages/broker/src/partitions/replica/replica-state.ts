@@ -15,7 +15,13 @@ import type { DerivedState, LoadedPart, PartitionLog, ReadRange, ReplicaLog, Sta
 import type { NextSequence } from "../../controller/index.ts";
 import { CompactedPart } from "./compacted-part.ts";
 import type { AbortedTransaction } from "./log-transactions.ts";
-import { type ActiveProducer, type LogVerdict, type ProducerBatch, ProducerStates } from "./producer-state.ts";
+import {
+  type ActiveProducer,
+  type ExpiredProducer,
+  type LogVerdict,
+  type ProducerBatch,
+  ProducerStates,
+} from "./producer-state.ts";
 import { requireAllTombstones } from "./removed-tombstones.ts";
 import type { TransactionEnd } from "./transaction-end.ts";
 import { type Verification, Verifications } from "./verifications.ts";
@@ -181,8 +187,9 @@ export class ReplicaState implements ReplicaLog, DerivedState {
   }
 
   /** See {@link ProducerStates.forgetIdle}. */
-  forgetIdleProducers(limits: { readonly nowMs: number; readonly idleMsMax: number }): void {
-    this.#producers.forgetIdle(limits);
+  forgetIdleProducers(limits: { readonly nowMs: number; readonly idleMsMax: number }): readonly ExpiredProducer[] {
+    const expired = this.#producers.forgetIdle(limits);
+    return this.#producersStale ? [] : expired;
   }
 
   /** Forgets transactions that ended before the log start offset. */
