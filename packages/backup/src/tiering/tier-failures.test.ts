@@ -9,6 +9,7 @@ function fixture() {
   const partition = { topic: "clicks", key: { partition: 0 }, leadingEpoch: 0, logStart: { isTiered: true } };
   return {
     partition,
+    failures,
     check: (error: Error | null) => failures.checked(partition as never, error),
     findingsLater() {
       nowMs += 240_000;
@@ -18,8 +19,10 @@ function fixture() {
 }
 
 test("a failed retention check is reported until one succeeds", () => {
-  const { check, findingsLater } = fixture();
+  const { check, findingsLater, failures, partition } = fixture();
   check(rejected("a follower has no access"));
+  failures.add(partition as never, new BackupError("STORE_FAILED", "a read timed out"));
+  failures.endOutage(partition as never);
   expect(findingsLater()).toEqual([expect.stringContaining("clicks-0: a follower has no access")]);
   check(null);
   expect(findingsLater()).toEqual([]);

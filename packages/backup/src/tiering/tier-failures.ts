@@ -15,8 +15,8 @@ interface Failure {
 export class TierFailures {
   readonly #node: BackupNode;
   readonly #failures = new Map<Partition, Failure>();
-  /** The partitions whose last retention check has failed. Checks are rarer than {@link REPORTED_MS}. */
-  readonly #blocked = new WeakSet<Partition>();
+  /** The failures of the last retention checks, which are rarer than {@link REPORTED_MS}. */
+  readonly #blocked = new Map<Partition, Failure>();
   #logged = { message: "", atMs: 0 };
 
   constructor(node: BackupNode) {
@@ -38,9 +38,11 @@ export class TierFailures {
 
   /** Records the outcome of a retention check. An outage of the store has its own finding while it lasts. */
   checked(partition: Partition, error: Error | null): void {
-    if (error === null || hasCode(error, "STORE_FAILED")) this.#blocked.delete(partition);
-    else this.#blocked.add(partition);
-    if (error !== null) this.add(partition, error);
+    this.#blocked.delete(partition);
+    if (error === null) return;
+    this.add(partition, error);
+    const failure = this.#failures.get(partition)!;
+    if (!failure.isOutage) this.#blocked.set(partition, failure);
   }
 
   /** Call this after a successful read. Damage remains a problem although other records can be read. */
@@ -50,7 +52,7 @@ export class TierFailures {
 
   *findings(): Iterable<Finding> {
     this.#forgetOld();
-    for (const [{ topic, key }, { message }] of this.#failures) {
+    for (const [{ topic, key }, { message }] of new Map([...this.#blocked, ...this.#failures])) {
       yield problem("unreadableTier", {
         ...{ isLocal: true, topic, advice: "restore access to the object store, or the object that is named" },
         message: `node ${this.#node.host.nodeId} cannot use remote storage for ${topic}-${key.partition}: ${message}`,
@@ -61,9 +63,10 @@ export class TierFailures {
   #forgetOld(): void {
     const nowMs = this.#node.host.ports.clock.monotonicMs();
     for (const [partition, { atMs }] of this.#failures) {
-      const isBlocked =
-        this.#blocked.has(partition) && partition.leadingEpoch !== undefined && partition.logStart.isTiered;
-      if (!isBlocked && nowMs - atMs > REPORTED_MS) this.#failures.delete(partition);
+      if (nowMs - atMs > REPORTED_MS) this.#failures.delete(partition);
+    }
+    for (const partition of this.#blocked.keys()) {
+      if (partition.leadingEpoch === undefined || !partition.logStart.isTiered) this.#blocked.delete(partition);
     }
   }
 }
