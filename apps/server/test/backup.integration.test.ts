@@ -607,6 +607,14 @@ test("the plan names the dynamic configurations of a node, which are not restore
   expect((await chronik(`restore --from ${url} --data new --dry-run`)).output).toContain("log.cleaner.backoff.ms");
 });
 
+test("the plan does not show the value of a cluster setting that may be a secret", async () => {
+  for (const scope of ["--broker 1", "--cluster"]) await chronik(`configs set ${scope} plugin.password=hunter2`);
+  await backUp();
+  const { output } = await chronik(`restore --from ${url} --data new --dry-run --json`);
+  expect(output).toMatch(/plugin.password was changed.*the cluster's value applies/);
+  expect(output).not.toContain("hunter2");
+});
+
 test("a restored cluster keeps a topic default that all nodes had overridden", async () => {
   await chronik("configs set --broker 1 log.retention.ms=-1");
   await kafka.produce("users", [{ value: "old", timestamp: 1 }]);

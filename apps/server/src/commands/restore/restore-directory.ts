@@ -105,6 +105,10 @@ function summarize(plan: RestorePlan, dataDir: string) {
   });
   const newer = skipped.findLast(({ isComplete }) => isComplete) ?? skipped.at(-1);
   const ageDays = Math.floor((nodeClock.nowMs() - name.timeMs) / DAY_MS);
+  const clusterConfigs = originalDefaults(plan);
+  // Other cluster settings may be secrets.
+  const names = new Set([...Object.keys(point.header.topicDefaults), ...Object.values(NODE_SYNONYMS)]);
+  const topicDefaults = Object.fromEntries(Object.entries(clusterConfigs).filter(([each]) => names.has(each)));
   const warnings = [
     ...point.header.gaps.map((gap) => `the restore point is partial, so transactions may be incomplete: ${gap}`),
     ...(name.isComplete ? [] : [AFTER_PARTIAL]),
@@ -112,7 +116,9 @@ function summarize(plan: RestorePlan, dataDir: string) {
     ...(ageDays > 0 && topics.some((topic) => topic.name === OFFSETS_TOPIC)
       ? [`groups have been idle for ${counted(ageDays, "day")}; to keep their offsets, raise offsets.retention.minutes`]
       : []),
-    ...(point.header.nodeConfigNames ?? []).map((config) => nodeConfigWarning(config, originalDefaults(plan)[config])),
+    ...(point.header.nodeConfigNames ?? []).map((config) =>
+      nodeConfigWarning(config, Object.hasOwn(clusterConfigs, config)),
+    ),
     ...(plan.hasOutdatedAccess
       ? ["users, tokens, ACLs or quotas may be outdated; repeat any later revocation before clients can connect"]
       : []),
@@ -130,8 +136,6 @@ function summarize(plan: RestorePlan, dataDir: string) {
   ];
   const bytes = topics.reduce((sum, topic) => sum + topic.bytes, 0);
   const { clusterId: originalClusterId } = point.header;
-  const names = new Set([...Object.keys(point.header.topicDefaults), ...Object.values(NODE_SYNONYMS)]);
-  const topicDefaults = Object.fromEntries(Object.entries(originalDefaults(plan)).filter(([each]) => names.has(each)));
   return {
     backup: bucket.location,
     originalClusterId,
@@ -144,11 +148,10 @@ function summarize(plan: RestorePlan, dataDir: string) {
   };
 }
 
-function nodeConfigWarning(config: string, clusterValue: string | undefined): string {
-  const remedy =
-    clusterValue === undefined
-      ? "put its current value in the file"
-      : `the cluster setting ${config}=${clusterValue} applies at once, whatever the file says`;
+function nodeConfigWarning(config: string, hasClusterValue: boolean): string {
+  const remedy = hasClusterValue
+    ? "the cluster's value applies at once, whatever the file says; change it with chronik configs set"
+    : "put its current value in the file";
   return `${config} was changed at runtime for a node, and is not restored; ${remedy}`;
 }
 
