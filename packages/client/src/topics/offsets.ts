@@ -20,14 +20,7 @@ export function findOffsets(
   timestamp: number,
   isolation: IsolationLevel = "read_uncommitted",
 ): Promise<Map<string, number>> {
-  const attempt = async () => {
-    const leaders = await findLeaders(cluster, partitions);
-    const found = await Promise.all(
-      [...leaders].map(([leader, led]) => offsetsOnLeader(cluster, leader, led, { timestamp, isolation })),
-    );
-    return new Map(found.flat());
-  };
-  return withRetries(attempt);
+  return findOnLeaders(cluster, partitions, { timestamp, isolation }, () => true);
 }
 
 /** Like {@link findOffsets}, but omits the partitions of a topic that is being restored instead of waiting for them. */
@@ -37,11 +30,20 @@ export function findAvailableOffsets(
   timestamp: number,
 ): Promise<Map<string, number>> {
   const query = { timestamp, isolation: "read_uncommitted" } as const;
+  return findOnLeaders(cluster, partitions, query, ({ errorCode }) => errorCode !== errorCodes.LEADER_NOT_AVAILABLE);
+}
+
+function findOnLeaders(
+  cluster: Cluster,
+  partitions: readonly TopicPartition[],
+  query: OffsetQuery,
+  isWanted: (result: OffsetResult) => boolean,
+): Promise<Map<string, number>> {
   return withRetries(async () => {
     const leaders = await findLeaders(cluster, partitions);
     const found = await Promise.all([...leaders].map(([leader, led]) => requestOffsets(cluster, leader, led, query)));
-    const available = found.flat().filter(({ errorCode }) => errorCode !== errorCodes.LEADER_NOT_AVAILABLE);
-    return new Map(available.map((result) => entryOf(cluster, result)));
+    const wanted = found.flat().filter(isWanted);
+    return new Map(wanted.map((result) => entryOf(cluster, result)));
   });
 }
 
