@@ -89,6 +89,18 @@ describe("a batch that opens a transaction", () => {
     for (const baseSequence of [4, 6]) expect(write(partition, { baseSequence })).toMatchObject({ kind: "appended" });
   });
 
+  it("does not wait for a batch that was rejected before another node led", () => {
+    const { partition, end } = alone();
+    partition.append(batch(), WAIT, () => {});
+    const retriable = { kind: "refused", error: errorCodes.LEADER_NOT_AVAILABLE };
+    expect(write(partition, { baseSequence: 4 })).toEqual(retriable);
+    partition.update(image({ replicas: [1, 2], isr: [1, 2], leader: 2, leaderEpoch: 6, partitionEpoch: 1 }));
+    partition.update(image({ replicas: [1], isr: [1], leaderEpoch: 7, partitionEpoch: 2 }));
+    end();
+    expect(write(partition, { baseSequence: 6 })).toEqual(retriable);
+    expect(write(partition, { baseSequence: 6 })).toMatchObject({ kind: "appended" });
+  });
+
   it("is rejected in a stale epoch without asking the coordinator", () => {
     const { partition, end } = alone();
     end({ producerEpoch: 3 });

@@ -538,6 +538,7 @@ export class Partition {
     this.#raiseHighWatermark(this.replica.logStartOffset);
     this.#inDoubt.reset();
     const { self } = this.#host;
+    if (this.#leadingSinceEpoch === undefined) this.#unknownProducers.reset();
     this.#leadingSinceEpoch ??= this.#image.leaderEpoch;
     this.#leadership = {
       epoch: this.#image.leaderEpoch,

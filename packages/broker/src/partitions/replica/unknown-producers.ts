@@ -102,6 +102,11 @@ export class UnknownProducers {
     return rejection(errorCodes.LEADER_NOT_AVAILABLE);
   }
 
+  /** Call this when the node becomes the leader. Another leader may have accepted the batches that it had rejected. */
+  reset(): void {
+    this.#rejected.clear();
+  }
+
   /** Records the outcome of any batch. The producer will resend a rejected one, whatever the reason. */
   decided(batch: BatchSequence, outcome: "appended" | "duplicate" | "refused"): void {
     if (outcome === "refused") this.#noteRejected(batch);
