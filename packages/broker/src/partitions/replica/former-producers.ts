@@ -1,8 +1,10 @@
 import type { FormerProducerLookup, NextSequence, ProducerOfTopic } from "../../controller/index.ts";
 import type { TopicImage } from "../../metadata/index.ts";
 
-/** Maximum number of remembered producers, across all topics. */
+/** Maximum number of remembered producers, across all deleted topics. */
 const REMEMBERED_MAX = 10_000;
+/** Number of expired producers in each of two generations. A producer counts once per partition. */
+const EXPIRED_MAX = 25_000;
 const SEQUENCE_MODULUS = 2 ** 31;
 
 /** The state of a replica whose topic is being deleted. */
@@ -32,6 +34,8 @@ export type AskOthers = (
  */
 export class FormerProducers implements FormerProducerLookup {
   readonly #next = new Map<string, NextSequence>();
+  /** The newer and the older generation. Many producers can expire at once, so none is evicted individually. */
+  #expired: [Map<string, NextSequence>, Map<string, NextSequence>] = [new Map(), new Map()];
   #askOthers: AskOthers = () => false;
 
   /** Sets the peer lookup. Until then the node behaves as if it were alone. */
@@ -50,7 +54,7 @@ export class FormerProducers implements FormerProducerLookup {
     }
   }
 
-  /** Records that a producer's sequences before `next` were acknowledged. */
+  /** Records that a producer's sequences before `next` were acknowledged in a deleted partition. */
   note(producer: Omit<ProducerOfTopic, "topicId">, next: NextSequence): void {
     const key = keyOf(producer);
     const known = this.#next.get(key);
@@ -59,8 +63,16 @@ export class FormerProducers implements FormerProducerLookup {
     if (this.#next.size > REMEMBERED_MAX) this.#next.delete(this.#next.keys().next().value!);
   }
 
+  /** Records the sequence that follows the last batch of a producer whose state has expired. */
+  noteExpired(producer: Omit<ProducerOfTopic, "topicId">, next: NextSequence): void {
+    if (this.#expired[0].size >= EXPIRED_MAX) this.#expired = [new Map(), this.#expired[0]];
+    this.#expired[0].set(keyOf(producer), next);
+  }
+
   next(producer: Omit<ProducerOfTopic, "topicId">): NextSequence | undefined {
-    return this.#next.get(keyOf(producer));
+    const key = keyOf(producer);
+    const [deleted, expired] = [this.#next.get(key), this.#expired[0].get(key) ?? this.#expired[1].get(key)];
+    return expired === undefined || (deleted !== undefined && isLater(deleted, expired)) ? deleted : expired;
   }
 
   /** Queries the other nodes and stores their results for {@link next}. See {@link AskOthers}. */

@@ -60,3 +60,12 @@ it("remembers the next sequence of an expired producer, if its last batch is com
   const remembered = [7, 8].map((producerId) => former.next({ topic, partition: 0, producerId }));
   expect(remembered).toEqual([{ producerEpoch: 0, nextSequence: 2 }, undefined]);
 });
+
+it("keeps a bounded number of expired producers, without displacing those of deleted topics", () => {
+  const former = new FormerProducers();
+  const producer = (producerId: number) => ({ topic: "topic", partition: 0, producerId });
+  const next = { producerEpoch: 0, nextSequence: 2 };
+  former.note(producer(0), next);
+  for (let producerId = 1; producerId <= 50_001; producerId++) former.noteExpired(producer(producerId), next);
+  expect([0, 1, 25_001, 50_001].map((id) => former.next(producer(id)))).toEqual([next, undefined, next, next]);
+});

@@ -12,7 +12,7 @@ interface CheckedPartition extends Omit<DeletedReplica, "replica"> {
 
 export interface ProducerExpirationInit {
   /** Learns the next sequences of expired producers, so that they can continue without a retry (ADR 12). */
-  readonly former: Pick<FormerProducers, "note">;
+  readonly former: Pick<FormerProducers, "noteExpired">;
   readonly partitions: () => Iterable<CheckedPartition>;
   /** The time by which idleness is measured; −Infinity while it is untrusted. */
   readonly time: { nowMs(): number };
@@ -49,7 +49,7 @@ export class ProducerExpiration {
     if (limits.nowMs === Number.NEGATIVE_INFINITY) return this.start();
     for (const { topic, key, highWatermark, replica } of partitions.slice(from, to)) {
       for (const { producerId, lastOffset, next } of replica.forgetIdleProducers(limits)) {
-        if (lastOffset < highWatermark) former.note({ topic, partition: key.partition, producerId }, next);
+        if (lastOffset < highWatermark) former.noteExpired({ topic, partition: key.partition, producerId }, next);
       }
     }
     if (to < partitions.length) this.#timer = timers.set(0, () => this.#check(partitions, to));
