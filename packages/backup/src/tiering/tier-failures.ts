@@ -36,7 +36,7 @@ export class TierFailures {
     logger.warn("cannot read a tiered partition from remote storage", fields);
   }
 
-  /** Records the outcome of a retention check. An outage of the store has its own finding while it lasts. */
+  /** Records the outcome of a retention check. An outage is reported only briefly, because it may end at any time. */
   checked(partition: Partition, error: Error | null): void {
     this.#blocked.delete(partition);
     if (error === null) return;
