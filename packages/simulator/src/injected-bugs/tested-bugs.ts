@@ -149,8 +149,8 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
   {
     name: "a batch overtakes an earlier one that was corrupted in transit",
     package: "broker",
-    find: "    return isRetry ? {",
-    replace: "    return isRetry || rejected === undefined ? {",
+    find: "    if (isRetry) return {",
+    replace: "    if (isRetry || rejected === undefined) return {",
     test: {
       file: "packages/broker/src/partitions/produce/produce.test.ts",
       name: "can retry it, because the next in-flight batch was not accepted in its place",
