@@ -35,7 +35,7 @@ test.each([{ leadingEpoch: undefined }, { logStart: { isTiered: false } }])("the
   expect(findingsLater()).toEqual([]);
 });
 
-test("an outage of the store is not reported until the next check", () => {
+test("the report of an outage of the store expires before the next check", () => {
   const { check, findingsLater } = fixture();
   check(new BackupError("STORE_FAILED", "timed out"));
   expect(findingsLater()).toEqual([]);

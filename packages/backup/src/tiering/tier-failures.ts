@@ -15,7 +15,7 @@ interface Failure {
 export class TierFailures {
   readonly #node: BackupNode;
   readonly #failures = new Map<Partition, Failure>();
-  /** The failures of the last retention checks, which are rarer than {@link REPORTED_MS}. */
+  /** Why a partition's last retention check failed. It is reported until the next check. */
   readonly #blocked = new Map<Partition, Failure>();
   #logged = { message: "", atMs: 0 };
 

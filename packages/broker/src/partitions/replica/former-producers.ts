@@ -3,7 +3,7 @@ import type { TopicImage } from "../../metadata/index.ts";
 
 /** Maximum number of remembered producers, across all deleted topics. */
 const REMEMBERED_MAX = 10_000;
-/** Number of expired producers in each of two generations. A producer counts once per partition. */
+/** Maximum size of each of the two maps of expired producers. A producer has one entry per partition. */
 const EXPIRED_MAX = 25_000;
 const SEQUENCE_MODULUS = 2 ** 31;
 
@@ -34,7 +34,7 @@ export type AskOthers = (
  */
 export class FormerProducers implements FormerProducerLookup {
   readonly #next = new Map<string, NextSequence>();
-  /** The newer and the older generation. Many producers can expire at once, so none is evicted individually. */
+  /** When the first map is full, it replaces the second. Evicting single entries is too slow if many expire at once. */
   #expired: [Map<string, NextSequence>, Map<string, NextSequence>] = [new Map(), new Map()];
   #askOthers: AskOthers = () => false;
 

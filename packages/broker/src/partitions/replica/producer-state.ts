@@ -41,7 +41,7 @@ export type SequenceVerdict =
 
 export interface ExpiredProducer {
   readonly producerId: number;
-  /** The last offset of its last batch. */
+  /** The offset of the producer's last record. */
   readonly lastOffset: number;
   readonly next: NextSequence;
 }
