@@ -16,7 +16,7 @@ import {
   statSync,
   symlinkSync,
 } from "node:fs";
-import { dirname, join, resolve, sep } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { kafkaBatchFraming } from "@chronik/broker";
 import { ServerError } from "@chronik/common";
 import { inspectWal, type StoredWal } from "@chronik/wal/inspect";
@@ -44,7 +44,7 @@ import {
   unpair,
 } from "./journal-pairing.ts";
 import { isMissing } from "./mark-files.ts";
-import { realPathOf } from "./real-path.ts";
+import { realPathOf, realPrefixOf } from "./real-path.ts";
 
 /** A journal that matches its data directory. */
 export interface JournalDir {
@@ -210,8 +210,8 @@ function restoreReplaced(dataDir: string): void {
 
 /** Links to a journal that is already in the wanted directory, as after its device was mounted elsewhere. */
 function relink(dataDir: string, wanted: string): void {
-  const [data, own] = [realPathOf(dataDir) + sep, realPathOf(wanted) + sep];
-  const journal = realPathOf(journalPathOf(dataDir)) + sep;
+  const [data, own] = [realPrefixOf(dataDir), realPrefixOf(wanted)];
+  const journal = realPrefixOf(journalPathOf(dataDir));
   if (data.startsWith(own) || own.startsWith(data) || (own !== journal && own.startsWith(journal))) {
     const message = `the journal directory ${wanted} overlaps the data directory ${dataDir} or its journal; change journal.dir`;
     throw new ServerError("INVALID_CONFIGURATION", message);

@@ -1,11 +1,11 @@
 import { existsSync, rmSync, statSync, writeFileSync } from "node:fs";
-import { join, sep } from "node:path";
+import { join } from "node:path";
 import { foreignEntries, type MetaProperties, writeMetaProperties } from "@chronik/broker/internal";
 import { ImportRejectedError } from "@chronik/kafka-import";
 import { createDurableDirectory, nodeDisk } from "@chronik/wal/node";
 import { DirectoryLock } from "../../data-dir/directory-lock.ts";
 import { readMetaProperties } from "../../data-dir/meta-properties.ts";
-import { realPathOf } from "../../data-dir/real-path.ts";
+import { realPrefixOf } from "../../data-dir/real-path.ts";
 
 /** Marks a directory whose entire contents belong to an unfinished import. */
 const MARKER = "import.unfinished";
@@ -88,8 +88,8 @@ export function requireFree(path: string): void {
  * @throws ImportRejectedError
  */
 export function requireOutside(path: string, kafkaDirs: readonly { readonly path: string }[]): void {
-  const target = realPathOf(path) + sep;
-  const around = kafkaDirs.find((directory) => target.startsWith(realPathOf(directory.path) + sep))?.path;
+  const target = realPrefixOf(path);
+  const around = kafkaDirs.find((directory) => target.startsWith(realPrefixOf(directory.path)))?.path;
   if (around !== undefined) {
     throw new ImportRejectedError(
       `${path} is inside Kafka's directory ${around}, which must not be modified; choose another with --data`,
