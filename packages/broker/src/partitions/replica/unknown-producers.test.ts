@@ -34,7 +34,7 @@ function fixture(options: { logEndOffset?: number; askOthers?: AskOthers } = {})
   };
   const reject = (baseSequence: number, producerEpoch = 0) =>
     producers.decided(batch(baseSequence, producerEpoch), "refused");
-  return { former, send, refuse: reject };
+  return { former, producers, send, refuse: reject };
 }
 
 function batch(baseSequence: number, producerEpoch: number): LeaderBatch {
@@ -129,8 +129,15 @@ describe("UnknownProducers of a recreated topic", () => {
     asked[0]!.known(next);
     asked[0]!.known({ producerEpoch: 1, nextSequence: 90 });
     asked[0]!.done(true);
-    expect(send(41, 2)).toEqual(outOfOrder);
+    expect([send(41, 2), send(41, 2)]).toEqual([notYet, outOfOrder]);
     expect(send(40, 2)).toEqual(append);
+  });
+
+  it("defer the transactional batches in flight behind one that waits for the other nodes", () => {
+    const { producers, send } = fixture({ askOthers: () => true });
+    const overtake = (baseSequence: number) => producers.rejectOutOfOrder(batch(baseSequence, 0));
+    expect([send(40), overtake(41), overtake(42)]).toEqual([notYet, notYet, notYet]);
+    expect([send(40), overtake(41), overtake(42)]).toEqual([notYet, notYet, notYet]);
   });
 
   it("are rejected once no other node knows them", () => {

@@ -61,7 +61,7 @@ export class UnknownProducers {
     if (producerEpoch < rejected.producerEpoch) return rejection(errorCodes.INVALID_PRODUCER_EPOCH);
     if (!isSequenceAfter(baseSequence, rejected.baseSequence)) return this.#checkFirst(batch, rejected);
     SIMULATION: globalThis.chronikSometimes?.("a batch is kept from overtaking one that must be retried");
-    return rejected.isAsking ? rejection(errorCodes.LEADER_NOT_AVAILABLE) : this.rejectOutOfOrder(batch);
+    return rejected.isAsking ? this.#defer(batch.producerId, baseSequence) : this.rejectOutOfOrder(batch);
   }
 
   /**
@@ -87,7 +87,7 @@ export class UnknownProducers {
     const isRetry = baseSequence === rejected?.baseSequence;
     if (replica.logEndOffset === 0) {
       if (isRetry && rejected.wasNotified) return { kind: "append" };
-      return rejection(this.#ask(batch) ? errorCodes.LEADER_NOT_AVAILABLE : errorCodes.UNKNOWN_PRODUCER_ID);
+      return this.#ask(batch) ? this.#defer(producerId, baseSequence) : rejection(errorCodes.UNKNOWN_PRODUCER_ID);
     }
     // The producer's earlier records may have been deleted. But an earlier batch may also be in flight from another
     // leader, or was rejected as corrupt or too large, and will be resent. So require a retry: clients resend a batch
