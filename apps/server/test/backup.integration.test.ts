@@ -410,7 +410,7 @@ test("KafkaJS reads a restored and tiered topic past its markers and aborted rec
   expect(read).toEqual(["one", "two", "commit", "later"]);
 });
 
-test("a consumer waits for tiered records while the store is unavailable", async () => {
+test("a consumer waits for tiered records while the store is unavailable, until a signal", async () => {
   const configs = { "remote.storage.enable": true, "local.retention.ms": 1 };
   await kafka.createTopic({ name: "clicks", configs, records: ["precious"] });
   await backUp();
@@ -419,7 +419,14 @@ test("a consumer waits for tiered records while the store is unavailable", async
   fs.renameSync(object, join(cwd, "object"));
   fs.mkdirSync(object);
   const consumer = new ChronikProcess(["consume", "clicks", "-b", kafka.brokers[0]!], { cwd });
-  await eventually("a note", async () => consumer.stderr.includes("waiting for remote storage"));
+  const stopped = ["--last 1", "--from 1h", "--from 1h --group g", "--from 1h --group s --share"].map(
+    (flags) => new ChronikProcess(["consume", "clicks", ...flags.split(" "), "-b", kafka.brokers[0]!], { cwd }),
+  );
+  await eventually("a note", async () =>
+    [consumer, stopped[0]!].every(({ stderr }) => stderr.includes("waiting for remote storage")),
+  );
+  for (const each of stopped) each.signal("SIGTERM");
+  expect(await Promise.all(stopped.map((each) => each.exited()))).toEqual([null, null, null, null]);
   fs.rmdirSync(object);
   fs.renameSync(join(cwd, "object"), object);
   expect([await consumer.exited(), consumer.stdout]).toEqual([0, "precious\n"]);

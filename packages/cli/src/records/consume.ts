@@ -138,16 +138,19 @@ class TopicConsumer {
   }
 
   async readAlone(): Promise<void> {
-    const { cluster, flags } = this.#parts;
+    const { cluster, flags, interruption } = this.#parts;
     const partitions = await this.#partitions();
-    const ends = await this.#ends(partitions);
-    let starts: ReadonlyMap<string, number>;
-    if (flags.last === undefined) starts = await this.#from(partitions);
-    else {
+    // Lookups by time and reads can wait for remote storage.
+    const ends = await interruption.race(this.#ends(partitions));
+    if (!ends) return;
+    const starts = flags.last === undefined ? await interruption.race(this.#from(partitions)) : ends;
+    if (!starts) return;
+    if (flags.last !== undefined) {
       const all = await findOffsets(cluster, partitions, EARLIEST);
-      const options = { ...this.#reading, count: flags.last, starts: all, ends };
-      await this.#print(await readLastRecords(cluster, partitions, options));
-      starts = ends;
+      const options = { ...this.#reading, count: flags.last, starts: all, ends, interruption };
+      const last = await interruption.race(readLastRecords(cluster, partitions, options));
+      if (!last) return;
+      await this.#print(last);
     }
     await this.#read(this.#positions(partitions, starts, ends), () => false);
   }
@@ -200,8 +203,10 @@ class TopicConsumer {
     const committed = new Map(
       (await readCommitted(cluster, group, assigned)).map((each) => [keyOf(each), each.offset]),
     );
-    const starts = await this.#starts(assigned, committed);
-    const positions = this.#positions(assigned, starts, await this.#ends(assigned));
+    const starts = await interruption.race(this.#starts(assigned, committed));
+    const ends = starts && (await interruption.race(this.#ends(assigned)));
+    if (!starts || !ends) return true;
+    const positions = this.#positions(assigned, starts, ends);
     printer.printed.clear();
     return this.#readAsMember(member, positions, committed);
   }

@@ -6,12 +6,15 @@ import {
   type PartitionReaderOptions,
   type TopicPartition,
 } from "@chronik/client";
+import type { Interruption } from "../interruption.ts";
 
 export interface LastRecordsOptions extends PartitionReaderOptions {
   readonly count: number;
   /** By `keyOf`. */
   readonly starts: ReadonlyMap<string, number>;
   readonly ends: ReadonlyMap<string, number>;
+  /** Ends the search, whose result is then incomplete. */
+  readonly interruption: Interruption;
 }
 
 /** Factor by which to widen the search if offsets have no records because of compaction or transaction markers. */
@@ -30,7 +33,7 @@ export async function readLastRecords(
 async function readTail(
   cluster: Cluster,
   partition: TopicPartition,
-  { count, starts, ends, ...options }: LastRecordsOptions,
+  { count, starts, ends, interruption, ...options }: LastRecordsOptions,
 ): Promise<ConsumedRecord[]> {
   const start = starts.get(keyOf(partition))!;
   const end = ends.get(keyOf(partition))!;
@@ -39,6 +42,7 @@ async function readTail(
     const records: ConsumedRecord[] = [];
     const reader = new PartitionReader(cluster, [{ ...partition, offset: from, end }], options);
     while (!reader.isDone) {
+      if (interruption.signal !== null) return [];
       for (const record of await reader.next()) records.push(record);
       if (records.length > count) records.splice(0, records.length - count);
     }

@@ -58,8 +58,9 @@ export class ShareReader {
   }
 
   async run(): Promise<void> {
-    const { cluster, group, partitions, printer } = this.#options;
-    if (!(await findShareGroup(cluster, group)).exists) await this.#createGroup();
+    const { cluster, group, partitions, printer, interruption } = this.#options;
+    if (!(await findShareGroup(cluster, group)).exists) await interruption.race(this.#createGroup());
+    if (interruption.signal !== null) return;
     const ends = await findOffsets(cluster, partitions, LATEST);
     const consumer = new ShareConsumer(cluster, {
       group,
