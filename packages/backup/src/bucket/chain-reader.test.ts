@@ -1,6 +1,7 @@
 import { encodeBatch } from "@chronik/kafka-protocol";
 import { nodeTimers } from "@chronik/wal/node";
 import { expect, it } from "vitest";
+import { BackupError } from "../error.ts";
 import { Scope, type Task, wait } from "../task.ts";
 import type { Bucket } from "./bucket.ts";
 import { emptyChain, type Span } from "./chain.ts";
@@ -33,4 +34,12 @@ it.each([
 ])("finds that a span clipped at %i has whole batches up to %i", async (endOffset, expected) => {
   const { bucket, span } = stored(endOffset, records(0, 2), records(2, 3));
   expect(await run(lastBatchEnd(bucket, span))).toBe(expected);
+});
+
+it("names the offsets for which a missing object is needed", async () => {
+  const { span } = stored(6);
+  const missing = new BackupError("OBJECT_MISSING", "data/1-a is missing");
+  const bucket = { read: () => wait<Uint8Array>((done) => done(missing)) } as unknown as Bucket;
+  const error = await run(new ChainReader(bucket, { ...emptyChain(0), endOffset: 6, spans: [span] }).next());
+  expect(error).toMatchObject({ code: "OBJECT_MISSING", message: "data/1-a is missing (needed for offsets 0 to 5)" });
 });

@@ -1,5 +1,6 @@
 import { emptyBatch, hasRemovedTombstones } from "@chronik/broker/internal";
 import { type BatchHeader, NO_PRODUCER_ID, readBatches, readBatchHeader } from "@chronik/kafka-protocol";
+import { BackupError, isDamage } from "../error.ts";
 import { fork, type Task } from "../task.ts";
 import { type Bucket, dataKey } from "./bucket.ts";
 import { type Chain, clip, decodePage, type Span, spansThrough } from "./chain.ts";
@@ -19,14 +20,27 @@ export function endOffsetOf({ baseOffset, lastOffsetDelta }: BatchHeader): numbe
   return baseOffset + lastOffsetDelta + 1;
 }
 
+/** Names the offsets of a damaged span, which an operator needs to trim the partition. */
+export function* readSpan(bucket: Bucket, span: Span): Task<Uint8Array> {
+  try {
+    return yield* bucket.read(span);
+  } catch (error) {
+    if (!isDamage(error)) throw error;
+    throw new BackupError(
+      error.code,
+      `${error.message} (needed for offsets ${span.baseOffset} to ${span.endOffset - 1})`,
+    );
+  }
+}
+
 export function* readPage(bucket: Bucket, page: Span): Task<Span[]> {
-  return spansThrough(page, decodePage(yield* bucket.read(page)));
+  return spansThrough(page, decodePage(yield* readSpan(bucket, page)));
 }
 
 /** Returns the end of the last whole batch of a span, which may have been clipped within a batch. */
 export function* lastBatchEnd(bucket: Bucket, span: Span): Task<number> {
   if (span.isPage) return yield* lastBatchEnd(bucket, (yield* readPage(bucket, span)).at(-1)!);
-  const ends = batchesOf(span, yield* bucket.read(span)).map(({ header }) => endOffsetOf(header));
+  const ends = batchesOf(span, yield* readSpan(bucket, span)).map(({ header }) => endOffsetOf(header));
   return ends.findLast((endOffset) => endOffset <= span.endOffset) ?? span.baseOffset;
 }
 
@@ -72,7 +86,7 @@ export class ChainReader {
     while (this.#stack.length > 0 && this.#ahead.length < AHEAD_SPANS && aheadBytes() < AHEAD_BYTES) {
       const span = this.#stack.pop()!;
       if (span.isPage) this.#stack.push(...(yield* readPage(this.#bucket, span)).reverse());
-      else this.#ahead.push({ span, bytes: yield* fork(this.#bucket.read(span)) });
+      else this.#ahead.push({ span, bytes: yield* fork(readSpan(this.#bucket, span)) });
     }
   }
 }

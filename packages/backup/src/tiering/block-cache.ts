@@ -1,4 +1,5 @@
 import type { Span } from "../bucket/chain.ts";
+import { readSpan } from "../bucket/chain-reader.ts";
 import { rejected } from "../error.ts";
 import type { BackupNode } from "../node.ts";
 import { type Scope, sleep, type Task, wait } from "../task.ts";
@@ -150,7 +151,7 @@ export class BlockCache {
   }
 
   *#read(span: Span): Task<Block> {
-    return yield* Block.decode(yield* this.#node.bucket.read(span), span);
+    return yield* Block.decode(yield* readSpan(this.#node.bucket, span), span);
   }
 
   /** A block that is larger than the cache is loaded when the cache is empty. */

@@ -228,7 +228,8 @@ export function survivingEnd({ image }: Partition, { endOffset, leaderEpoch }: C
 
 export function gapText(fromOffset: number, endOffset: number): string {
   return (
-    `offsets ${fromOffset} to ${endOffset - 1} are neither on the nodes nor in the latest restore point; restore ` +
-    `the backup's objects, or give up all records before offset ${endOffset} with chronik topics trim`
+    `offsets ${fromOffset} to ${endOffset - 1} are neither on the nodes nor in the latest restore point; check ` +
+    "remote.storage.url, restore the backup's objects, or give up all records before offset " +
+    `${endOffset} with chronik topics trim`
   );
 }
