@@ -26,7 +26,7 @@ export interface KafkaOptions {
   readonly logger?: KafkaLogger;
   /**
    * Topics to create at startup: `["orders", { name: "payments", partitions: 3 }]`. A topic that already exists in the
-   * data directory is left unchanged.
+   * data directory or the restored backup is left unchanged.
    */
   readonly topics?: readonly (string | TopicOptions)[];
   /**

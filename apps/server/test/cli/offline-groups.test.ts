@@ -35,7 +35,7 @@ test("does not report a group as absent or caught up because a partition is offl
   await vi.waitFor(async () => expect(await status()).toMatch(/offline \(orders-0\).*groups: +unavailable/s), WAIT);
   await vi.waitFor(async () => {
     const described = await textOf((output) => describeGroupsCommand(["billing"], flags, output));
-    expect(described).toContain("lag 0 without the offline or deleted partitions");
+    expect(described).toContain("lag 0 without the unavailable or deleted partitions");
   }, WAIT);
 
   await kafka.nodes[leader - 1]!.start();

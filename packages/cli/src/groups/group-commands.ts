@@ -73,7 +73,7 @@ export function describeGroupsCommand(names: readonly string[], flags: DescribeF
 function totalLag({ partitions }: GroupDescription): string {
   const total = partitions.reduce((sum, each) => sum + (each.lag ?? 0), 0);
   const isPartial = partitions.some(({ lag, end }) => lag === null && end === null);
-  return isPartial ? `${total} without the offline or deleted partitions` : String(total);
+  return isPartial ? `${total} without the unavailable or deleted partitions` : String(total);
 }
 
 function shareLinesOf(description: GroupDescription): string[] {

@@ -26,7 +26,7 @@ const TIMEOUT_MS = 5000;
 
 /**
  * Returns each group's lag, largest first. Returns null if a request fails, for example during a leader change, or if
- * an offline partition hides groups or lag. Health does not depend on lag.
+ * a partition that is offline or being restored hides groups or lag. Health does not depend on lag.
  */
 export async function readGroupLags(
   cluster: Cluster,
