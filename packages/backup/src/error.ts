@@ -3,13 +3,15 @@
  * - `STORE_FAILED`: a request to the object store failed or timed out
  * - `BACKUP_REJECTED`: the operation is not possible as requested
  * - `CLUSTER_UNAVAILABLE`: a node or the controller does not respond, which usually passes
+ * - `IN_PROGRESS`: the work continues, and the client must repeat its request to get the result
  */
 export type BackupErrorCode =
   | "OBJECT_MISSING"
   | "OBJECT_CORRUPT"
   | "STORE_FAILED"
   | "BACKUP_REJECTED"
-  | "CLUSTER_UNAVAILABLE";
+  | "CLUSTER_UNAVAILABLE"
+  | "IN_PROGRESS";
 
 /** An expected failure. Any other error that a task throws is a bug. */
 export class BackupError extends Error {

@@ -4,6 +4,8 @@ export interface Failure {
   readonly error: string;
   /** Whether the client should repeat the request. */
   readonly isTransient?: boolean;
+  /** Set if nothing has failed, but the work takes longer than one request. The client repeats it without a limit. */
+  readonly isInProgress?: boolean;
 }
 
 export interface NowRequest {
@@ -18,6 +20,8 @@ export interface NowRequest {
 
 export interface RestoreTopicRequest {
   readonly kind: "restoreTopic";
+  /** Chosen by the client, so that it does not get the result of a search that another client began earlier. */
+  readonly id?: string;
   readonly topic: string;
   /** The name of the new topic. */
   readonly name: string;

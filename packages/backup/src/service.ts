@@ -13,6 +13,8 @@ import { hasCode, rejected } from "./error.ts";
 import type { AdminRequest, PeerRequest, TopicRestorePlan } from "./messages.ts";
 import { BackupNode } from "./node.ts";
 import type { ObjectStore } from "./ports.ts";
+import type { FoundTopic } from "./restore/find-topic.ts";
+import { Searches } from "./restore/searches.ts";
 import { TopicRestorer } from "./restore/topic-restorer.ts";
 import { beginTopicRestore } from "./restore/topic-source.ts";
 import { type BackupSettings, DEFAULT_TUNING } from "./settings.ts";
@@ -21,8 +23,8 @@ import { StoreProbe } from "./tiering/store-probe.ts";
 import { Tier } from "./tiering/tier.ts";
 import { Uploader } from "./upload/uploader.ts";
 
-/** Limits of the requests in progress. The search for a topic decodes many restore points. */
-const ADMIN_REQUESTS_MAX = { now: 16, restoreStatus: 16, restoreTopic: 2 };
+/** The maximum number of requests of each kind that are in progress. */
+const ADMIN_REQUESTS_MAX = 16;
 
 export interface BackupOptions
   extends Pick<BackupSettings, "ageMsMax" | "retentionMs" | "cacheBytes">,
@@ -39,6 +41,7 @@ export class Backup implements BackupService {
   readonly #scope: Scope;
   readonly #uploader: Uploader;
   readonly #restorer: TopicRestorer;
+  readonly #searches: Searches<FoundTopic>;
   readonly #probe: StoreProbe;
   #coordinator: Coordinator | null = null;
   #isController = false;
@@ -61,6 +64,7 @@ export class Backup implements BackupService {
     this.#uploader = new Uploader(this.#node);
     this.tier = new Tier(this.#node, this.#scope, () => this.#uploader.fullRound);
     this.#restorer = new TopicRestorer(this.#node);
+    this.#searches = new Searches(host.ports.timers);
     this.#probe = new StoreProbe(this.#node, this.#scope);
   }
 
@@ -79,6 +83,7 @@ export class Backup implements BackupService {
     this.#scope.close();
     this.#uploader.stop();
     this.#restorer.stop();
+    this.#searches.stop();
   }
 
   controllerChanged(isController: boolean): void {
@@ -98,21 +103,22 @@ export class Backup implements BackupService {
   handleAdmin(text: string, respond: (result: { response: string; change?: string }) => void): void {
     const request = parseAdminRequest(text);
     let attempted: string | undefined;
-    const fail = (error: string, isTransient = false) =>
+    const fail = (error: string, isTransient = false, isInProgress?: true) =>
       respond({
-        response: JSON.stringify({ error, isTransient }),
+        response: JSON.stringify({ error, isTransient, isInProgress }),
         ...(attempted && { change: `attempted ${attempted}` }),
       });
     if (request === null) return fail("the request is malformed, or this version does not support it");
     if (this.#startedMs === null) return fail("the node is starting or stopping", true);
     const { kind } = request;
-    if (this.#adminRequests[kind] >= ADMIN_REQUESTS_MAX[kind]) return fail("too many requests are in progress", true);
+    if (this.#adminRequests[kind] >= ADMIN_REQUESTS_MAX) return fail("too many requests are in progress", true);
     this.#adminRequests[kind]++;
     const onAttempt = (change: string) => {
       attempted = change;
     };
     this.#scope.run(this.#administer(request, onAttempt), (result) => {
       this.#adminRequests[kind]--;
+      if (hasCode(result, "IN_PROGRESS")) return fail(result.message, true, true);
       if (result instanceof Error) return fail(this.#node.describe(result), hasCode(result, "CLUSTER_UNAVAILABLE"));
       respond({ response: JSON.stringify(result.response), ...(result.change && { change: result.change }) });
     });
@@ -187,7 +193,7 @@ export class Backup implements BackupService {
       const configs = Object.entries(request.configs).map(([name, value]) => `, ${name}=${value}`);
       const changeOf = ({ timeMs }: TopicRestorePlan) =>
         `restore of topic ${request.topic} of ${timeText(timeMs)} as ${request.name}${configs.join("")}`;
-      const response = yield* beginTopicRestore(node, request, (plan) => onAttempt(changeOf(plan)));
+      const response = yield* beginTopicRestore(node, this.#searches, request, (plan) => onAttempt(changeOf(plan)));
       return { response, change: !request.dryRun && changeOf(response) };
     }
     yield* node.syncMetadata();

@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { AdminRequest, ResponseTo } from "@chronik/backup";
+import type { AdminRequest, Failure, ResponseTo } from "@chronik/backup";
 import { ClientError, type Cluster, isRetriableError } from "@chronik/client";
 import { alterReplicaLogDirs, errorCodes } from "@chronik/kafka-protocol";
+import { occasionalNotes } from "./progress.ts";
 
 const POLL_MS = 200;
 const RETRY_MS = 1000;
@@ -13,11 +14,15 @@ export async function requestBackup<Request extends AdminRequest>(
   cluster: Cluster,
   request: Request,
 ): Promise<ResponseTo<Request>> {
-  for (let retries = 0; ; retries++) {
+  const report = occasionalNotes();
+  for (let retries = 0; ; ) {
     try {
-      return await send(cluster, request);
+      const response = await send(cluster, request);
+      if (typeof response.error !== "string") return response as ResponseTo<Request>;
+      if (!response.isInProgress) throw new ClientError(response.isTransient ? "NOT_NOW" : "REFUSED", response.error);
+      report(response.error);
     } catch (error) {
-      if (!isRetriableError(error) || retries === RETRIES_MAX) throw error;
+      if (!isRetriableError(error) || retries++ === RETRIES_MAX) throw error;
       await sleep(RETRY_MS);
     }
   }
@@ -36,7 +41,7 @@ export async function pollBackup<Request extends AdminRequest>(
   }
 }
 
-async function send<Request extends AdminRequest>(cluster: Cluster, request: Request): Promise<ResponseTo<Request>> {
+async function send(cluster: Cluster, request: AdminRequest): Promise<Partial<Failure>> {
   const body = { dirs: [], backup: JSON.stringify(request) };
   const { backup } = await cluster.request("any", alterReplicaLogDirs, body, { versionMin: 2 });
   if (backup === null) throw new ClientError("REFUSED", "this broker has no continuous backup; upgrade it");
@@ -47,7 +52,5 @@ async function send<Request extends AdminRequest>(cluster: Cluster, request: Req
     );
   }
   cluster.checkResponse(alterReplicaLogDirs, "the backup", backup);
-  const response = JSON.parse(backup.response);
-  if (typeof response.error !== "string") return response;
-  throw new ClientError(response.isTransient === true ? "NOT_NOW" : "REFUSED", response.error);
+  return JSON.parse(backup.response);
 }

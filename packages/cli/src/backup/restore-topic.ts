@@ -1,3 +1,4 @@
+import { randomUUID } from "node:crypto";
 import { timeText } from "@chronik/backup";
 import { counted } from "@chronik/common";
 import { type ConfirmFlags, confirm } from "../confirm.ts";
@@ -20,7 +21,7 @@ export function restoreTopic(flags: RestoreTopicFlags, output: Output): Promise<
   return withCluster(flags, async (cluster) => {
     const { topic, as: name = topic, at: atMs, allowPartial } = flags;
     const configs = Object.fromEntries(flags.config.map((each) => [each.name, each.value]));
-    const request = { kind: "restoreTopic", topic, name, allowPartial, configs } as const;
+    const request = { kind: "restoreTopic", id: randomUUID(), topic, name, allowPartial, configs } as const;
     const plan = await requestBackup(cluster, { ...request, atMs, dryRun: true });
     const { timeMs, partitions, offsets, dataBytes, gaps, warnings } = plan;
     const time = timeText(timeMs);
