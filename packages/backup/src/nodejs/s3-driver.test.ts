@@ -162,6 +162,14 @@ it("lists the first key after a directory marker if the server responds like Min
   expect(await driver.list("a/", { after: "a/", limit: 1 }, signal)).toEqual(["a/b"]);
 });
 
+it("does not take a truncated listing without a continuation token for its end", async () => {
+  const driver = await driverOf((_request, response) => {
+    const page = "<IsTruncated>true</IsTruncated><NextMarker>a</NextMarker><Contents><Key>a</Key></Contents>";
+    response.end(`<ListBucketResult>${page}</ListBucketResult>`);
+  });
+  await expect(driver.list("", { after: "a", limit: 5 }, signal)).rejects.toThrow("the listing is incomplete");
+});
+
 it("does not take a web page for an empty listing", async () => {
   const driver = await driverOf((_request, response) => response.end("<html><body>Sign in</body></html>"));
   await expect(driver.list("", { after: "", limit: 1 }, signal)).rejects.toThrow("not a listing");

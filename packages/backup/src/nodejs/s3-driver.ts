@@ -90,7 +90,8 @@ export async function s3Driver(location: Extract<StoreLocation, { kind: "s3" }>)
           page.IsTruncated && ContinuationToken !== undefined && page.NextContinuationToken === ContinuationToken;
         if (isStuck) throw failure("the server repeats a page of the listing");
         ContinuationToken = page.NextContinuationToken;
-        if (keys.length > 0 || ContinuationToken === undefined || !page.IsTruncated) return keys.slice(0, limit);
+        if (keys.length > 0 || !page.IsTruncated) return keys.slice(0, limit);
+        if (!ContinuationToken) throw failure("the listing is incomplete; the server must support ListObjectsV2");
       }
     },
     async delete(key, _unused, abortSignal) {
