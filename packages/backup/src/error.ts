@@ -17,9 +17,12 @@ export type BackupErrorCode =
 export class BackupError extends Error {
   override readonly name = "BackupError";
   readonly code: BackupErrorCode;
+  /** The offsets that cannot be read from a damaged object. The nodes' disks may still have some of them. */
+  readonly offsets: { readonly baseOffset: number; readonly endOffset: number } | undefined;
 
-  constructor(code: BackupErrorCode, message: string) {
+  constructor(code: BackupErrorCode, message: string, offsets?: BackupError["offsets"]) {
     super(message);
+    this.offsets = offsets;
     this.code = code;
   }
 }

@@ -36,10 +36,10 @@ it.each([
   expect(await run(lastBatchEnd(bucket, span))).toBe(expected);
 });
 
-it("names the offsets for which a missing object is needed", async () => {
+it("reports the offsets for which a missing object is needed", async () => {
   const { span } = stored(6);
   const missing = new BackupError("OBJECT_MISSING", "data/1-a is missing");
   const bucket = { read: () => wait<Uint8Array>((done) => done(missing)) } as unknown as Bucket;
   const error = await run(new ChainReader(bucket, { ...emptyChain(0), endOffset: 6, spans: [span] }).next());
-  expect(error).toMatchObject({ code: "OBJECT_MISSING", message: "data/1-a is missing (needed for offsets 0 to 5)" });
+  expect(error).toMatchObject({ code: "OBJECT_MISSING", offsets: { baseOffset: 0, endOffset: 6 } });
 });

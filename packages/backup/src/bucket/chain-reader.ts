@@ -20,16 +20,12 @@ export function endOffsetOf({ baseOffset, lastOffsetDelta }: BatchHeader): numbe
   return baseOffset + lastOffsetDelta + 1;
 }
 
-/** Names the offsets of a damaged span, which an operator needs to trim the partition. */
+/** Reads a span, and adds its offsets to the error if it is damaged. */
 export function* readSpan(bucket: Bucket, span: Span): Task<Uint8Array> {
   try {
     return yield* bucket.read(span);
   } catch (error) {
-    if (!isDamage(error)) throw error;
-    throw new BackupError(
-      error.code,
-      `${error.message} (needed for offsets ${span.baseOffset} to ${span.endOffset - 1})`,
-    );
+    throw isDamage(error) ? new BackupError(error.code, error.message, span) : error;
   }
 }
 

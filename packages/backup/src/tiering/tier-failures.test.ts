@@ -6,7 +6,13 @@ function fixture() {
   let nowMs = 0;
   const ports = { clock: { monotonicMs: () => nowMs }, logger: { warn: () => {} } };
   const failures = new TierFailures({ host: { nodeId: 1, ports }, describe: ({ message }: Error) => message } as never);
-  const partition = { topic: "clicks", key: { partition: 0 }, leadingEpoch: 0, logStart: { isTiered: true } };
+  const partition = {
+    topic: "clicks",
+    key: { partition: 0 },
+    leadingEpoch: 0,
+    logStart: { isTiered: true },
+    replica: { logStartOffset: 100 },
+  };
   return {
     partition,
     failures,
@@ -39,4 +45,15 @@ test("the report of an outage of the store expires before the next check", () =>
   const { check, findingsLater } = fixture();
   check(new BackupError("STORE_FAILED", "timed out"));
   expect(findingsLater()).toEqual([]);
+});
+
+test.each([
+  [0, 50, "50"],
+  [0, 300, "100"],
+  [100, 300, undefined],
+])("the advice for damaged offsets %i to %i gives up no record that is on disk", (baseOffset, endOffset, expected) => {
+  const { failures, check } = fixture();
+  check(new BackupError("OBJECT_MISSING", "data/1 is missing", { baseOffset, endOffset }));
+  const [finding] = failures.findings();
+  expect(/before offset (\d+)/.exec(finding!.advice)?.[1]).toBe(expected);
 });

@@ -1,5 +1,5 @@
 import { type Finding, type Partition, problem } from "@chronik/broker/internal";
-import { hasCode } from "../error.ts";
+import { hasCode, isDamage } from "../error.ts";
 import type { BackupNode } from "../node.ts";
 
 /** How long a failure is reported, and not logged again. */
@@ -7,6 +7,8 @@ const REPORTED_MS = 60_000;
 
 interface Failure {
   readonly message: string;
+  /** Where the unreadable records end that are not on disk, if that is known. */
+  readonly lostEndOffset: number | undefined;
   readonly isOutage: boolean;
   readonly atMs: number;
 }
@@ -28,7 +30,12 @@ export class TierFailures {
     const nowMs = clock.monotonicMs();
     const isKnown = nowMs - (this.#failures.get(partition)?.atMs ?? -REPORTED_MS) < REPORTED_MS;
     const message = this.#node.describe(error);
-    this.#failures.set(partition, { message, isOutage: hasCode(error, "STORE_FAILED"), atMs: nowMs });
+    this.#failures.set(partition, {
+      message,
+      lostEndOffset: lostEndOf(partition, error),
+      isOutage: hasCode(error, "STORE_FAILED"),
+      atMs: nowMs,
+    });
     if ((isKnown || message === this.#logged.message) && nowMs - this.#logged.atMs < REPORTED_MS) return;
     this.#logged = { message, atMs: nowMs };
     this.#forgetOld();
@@ -52,9 +59,13 @@ export class TierFailures {
 
   *findings(): Iterable<Finding> {
     this.#forgetOld();
-    for (const [{ topic, key }, { message }] of new Map([...this.#blocked, ...this.#failures])) {
+    for (const [{ topic, key }, { message, lostEndOffset }] of new Map([...this.#blocked, ...this.#failures])) {
+      const trim =
+        lostEndOffset === undefined
+          ? ""
+          : `; to give up all records before offset ${lostEndOffset} instead, trim partition ${key.partition} there`;
       yield problem("unreadableTier", {
-        ...{ isLocal: true, topic, advice: "restore access to the object store, or the object that is named" },
+        ...{ isLocal: true, topic, advice: `restore access to the object store, or the object that is named${trim}` },
         message: `node ${this.#node.host.nodeId} cannot use remote storage for ${topic}-${key.partition}: ${message}`,
       });
     }
@@ -69,4 +80,10 @@ export class TierFailures {
       if (partition.leadingEpoch === undefined || !partition.logStart.isTiered) this.#blocked.delete(partition);
     }
   }
+}
+
+function lostEndOf({ replica: { logStartOffset } }: Partition, error: Error): number | undefined {
+  const offsets = isDamage(error) ? error.offsets : undefined;
+  if (offsets === undefined || offsets.baseOffset >= logStartOffset) return undefined;
+  return Math.min(offsets.endOffset, logStartOffset);
 }
