@@ -1,7 +1,7 @@
 import type { Timers } from "@chronik/broker";
 import type { TimerHandle } from "@chronik/wal";
-import { BackupError, unavailable } from "../error.ts";
-import { Scope, type Task, wait } from "../task.ts";
+import { BackupError } from "../error.ts";
+import { Scope, sleep, type Task, wait } from "../task.ts";
 
 /** A search decodes many restore points. */
 const SEARCHES_MAX = 2;
@@ -32,6 +32,10 @@ export class Searches<Value> {
    * @throws BackupError with the code `IN_PROGRESS` if there is no result yet.
    */
   *result(key: string, task: Task<Value>): Task<Value> {
+    if (!this.#searches.has(key) && this.#searches.size >= SEARCHES_MAX) {
+      yield* sleep(WAIT_MS);
+      throw new BackupError("IN_PROGRESS", "waiting for other restores to read their restore points");
+    }
     const search = this.#searches.get(key) ?? this.#begin(key, task);
     search.expiry?.cancel();
     search.expiry = this.#timers.set(ABANDONED_MS, () => this.#end(key, search));
@@ -48,8 +52,6 @@ export class Searches<Value> {
   }
 
   #begin(key: string, task: Task<Value>): Search<Value> {
-    if (this.#searches.size >= SEARCHES_MAX)
-      throw unavailable("other restores are reading the backup; try again later");
     const search: Search<Value> = { scope: new Scope(this.#timers), outcome: null, waiters: new Set(), expiry: null };
     this.#searches.set(key, search);
     search.scope.run(task, (result) => {
