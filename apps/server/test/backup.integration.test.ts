@@ -177,7 +177,7 @@ test("a damaged object is named, a restore resumes once it is back, and a full b
   expect(await chronik("backup verify")).toEqual(named);
   expect(await chronik(`restore --from ${url} --data new`)).toEqual(named);
   expect((await chronik("start --data new")).output).toContain("restore");
-  expect((await chronik(`restore --from ${url} --data new --exclude orders`)).output).toContain("another --exclude");
+  expect((await chronik(`restore --from ${url} --data new --exclude orders`)).output).toContain("specify no --exclude");
   expect((await chronik(`restore --from ${url} --data other --exclude orders`)).code).toBe(0);
   fs.writeFileSync(object, intact);
   expect((await chronik(`restore --from ${url} --data new`)).output).toMatch(/Resuming.*Restored as cluster/s);
@@ -310,8 +310,10 @@ test("the plan names a previous topic of the same name", async () => {
   const time = await backUp();
   await kafka.deleteTopic("orders");
   await kafka.createTopic("orders");
-  await backUp();
-  expect((await chronik("restore --topic orders --as copy --dry-run")).output).toContain(`--at ${time}`);
+  const later = await backUp();
+  for (const flag of ["", ` --at ${later}`]) {
+    expect((await chronik(`restore --topic orders --as copy --dry-run${flag}`)).output).toContain(`--at ${time}`);
+  }
 });
 
 test("the plan of a topic names a newer partial point", async () => {

@@ -55,7 +55,7 @@ function* searchPoints(bucket: Bucket, all: readonly PointName[], request: Resto
   }
   // A producer may have created the topic again just after its deletion.
   function* withNamesake(found: Found): Task<Found> {
-    if (request.atMs !== undefined) return found;
+    if (!request.dryRun) return found;
     // A damaged point must not prevent the restore of a later one.
     const idAt = function* (at: number): Task<string | undefined> {
       const earlier = yield* attempt(read(at));

@@ -93,7 +93,8 @@ export function* beginTopicRestore(
   }
   if (isTiered(topic.configs)) warnings.push("each replica needs disk space for its tiered records during the restore");
   if (namesake !== undefined) {
-    warnings.push(`this topic was re-created; to restore the previous one, add --at ${timeText(namesake.timeMs)}`);
+    const advice = `for the previous topic of this name, specify --at ${timeText(namesake.timeMs)}`;
+    warnings.push(`this topic was re-created or restored; ${advice}`);
   }
   if (partial !== undefined) {
     const newer = `a partial restore point of ${timeText(partial.timeMs)} is newer, and may have a later state of the topic`;

@@ -52,7 +52,10 @@ export class RestoreDirectory {
   requireFor({ backup, point, excluded }: RestoreSource): void {
     const known = this.interrupted();
     if (known !== null && known.excluded !== excluded) {
-      throw new UsageError(`${this.#path} holds an interrupted restore with another --exclude; remove the directory`);
+      const flags =
+        known.excluded === "" ? "no --exclude" : `--exclude ${known.excluded.replaceAll(",", " --exclude ")}`;
+      const advice = `to resume it, specify ${flags}; to start over, remove the directory`;
+      throw new UsageError(`${this.#path} holds an interrupted restore with another --exclude; ${advice}`);
     }
     if (known === null || (known.backup === backup && known.point === point)) return;
     // The marker lacks the parameters of the URL, so it must not suggest a --from.
