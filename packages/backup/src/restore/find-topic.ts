@@ -2,14 +2,14 @@ import { type MetadataImage, type TopicImage, topicNamed } from "@chronik/broker
 import type { Bucket } from "../bucket/bucket.ts";
 import { choosePoint, listPoints, type PointName, timeText } from "../bucket/catalog.ts";
 import { Point } from "../bucket/point.ts";
-import { BackupError, rejected } from "../error.ts";
+import { BackupError, hasCode, rejected } from "../error.ts";
 import type { RestoreTopicRequest } from "../messages.ts";
 import type { BackupNode } from "../node.ts";
-import { attempt, type Task } from "../task.ts";
+import { attempt, mapTasks, type Task } from "../task.ts";
 import { type CommittedProducers, committedProducers } from "./committed-producers.ts";
 
-/** Number of points that are read one by one in search of a deleted topic, before the steps double. */
-const DENSE_STEPS = 64;
+const POINTS_AT_ONCE = 8;
+/** Number of points before the creation of a topic that are searched for another topic of its name. */
 const NAMESAKE_STEPS = 16;
 
 interface Found {
@@ -46,52 +46,89 @@ export function* findTopic({ bucket, host }: BackupNode, request: RestoreTopicRe
 function* searchPoints(bucket: Bucket, all: readonly PointName[], request: RestoreTopicRequest): Task<Found> {
   const latest = choosePoint(all, request);
   const points = all.filter(({ isComplete, round }) => (isComplete || request.allowPartial) && round <= latest.round);
-  function* read(at: number): Task<Found | null> {
-    const name = points[at]!;
-    const point = yield* Point.read(bucket, name.object);
-    const image = yield* point.image(bucket);
-    const topic = topicNamed(image, request.topic);
-    return topic === undefined || topic.restore !== undefined ? null : { name, point, image, topic };
-  }
-  // A producer may have created the topic again just after its deletion.
-  function* withNamesake(found: Found): Task<Found> {
-    if (!request.dryRun) return found;
-    // A damaged point must not prevent the restore of a later one.
-    const idAt = function* (at: number): Task<string | undefined> {
-      const earlier = yield* attempt(read(at));
-      return earlier instanceof BackupError ? undefined : earlier?.topic.topicId;
-    };
-    let first = points.indexOf(found.name);
-    for (let low = 0; low < first; ) {
-      const middle = (low + first) >>> 1;
-      if ((yield* idAt(middle)) === found.topic.topicId) first = middle;
-      else low = middle + 1;
-    }
-    for (let at = first - 1; at >= Math.max(0, first - NAMESAKE_STEPS); at--) {
-      if (((yield* idAt(at)) ?? found.topic.topicId) !== found.topic.topicId) return { ...found, namesake: points[at] };
-    }
-    return found;
-  }
-  let lacking = points.length - 1;
-  let found = yield* read(lacking);
-  if (found !== null) return yield* withNamesake(found);
-  if (request.atMs !== undefined) {
+  const idIn = topicIdReader(bucket, request.topic);
+  let found = yield* readTopic(bucket, latest, request.topic);
+  if (found === null && request.atMs !== undefined) {
     throw rejected(`the restore point of ${timeText(latest.timeMs)} has no topic ${request.topic}`);
   }
-  for (let count = 1; lacking > 0; count++) {
-    let having = Math.max(0, lacking - 2 ** Math.max(0, Math.floor((count - DENSE_STEPS) / 8)));
-    found = yield* read(having);
-    while (found !== null && lacking - having > 1) {
-      const middle = (having + lacking) >>> 1;
-      const later = yield* read(middle);
-      if (later === null) lacking = middle;
-      else [having, found] = [middle, later];
-    }
-    if (found !== null) return yield* withNamesake(found);
-    lacking = having;
+  if (found === null) {
+    const name = yield* lastWithTopic(bucket, points.slice(0, -1), idIn);
+    found = name === undefined ? null : yield* readTopic(bucket, name, request.topic);
   }
-  const flags = points.length < all.length ? "--at or --allow-partial" : "--at";
-  throw rejected(
-    `no restore point with topic ${request.topic} was found; if it existed only briefly, specify ${flags}`,
-  );
+  if (found === null) {
+    const advice = points.length < all.length ? "; add --allow-partial to search the partial ones too" : "";
+    throw rejected(`no restore point with topic ${request.topic} was found${advice}`);
+  }
+  return request.dryRun ? { ...found, namesake: yield* namesakeOf(found, points, idIn) } : found;
+}
+
+function* readTopic(bucket: Bucket, name: PointName, topicName: string): Task<Found | null> {
+  const point = yield* Point.read(bucket, name.object);
+  const image = yield* point.image(bucket);
+  const topic = restorableTopic(image, topicName);
+  return topic === undefined ? null : { name, point, image, topic };
+}
+
+function restorableTopic(image: MetadataImage, name: string): TopicImage | undefined {
+  const topic = topicNamed(image, name);
+  return topic?.restore === undefined ? topic : undefined;
+}
+
+/** Returns the id of the topic in a point. */
+type TopicIdReader = (name: PointName) => Task<string | undefined>;
+
+/** Most points share their metadata with others, so the reader remembers its results. */
+function topicIdReader(bucket: Bucket, topicName: string): TopicIdReader {
+  const ids = new Map<string, string | undefined>();
+  return function* ({ object }) {
+    const point = yield* Point.read(bucket, object);
+    const key = JSON.stringify(point.header.metadata);
+    if (!ids.has(key)) ids.set(key, restorableTopic(yield* point.image(bucket), topicName)?.topicId);
+    return ids.get(key);
+  };
+}
+
+/** Skips no point, because it could then miss a short-lived topic and find an earlier one of the same name. */
+function* lastWithTopic(
+  bucket: Bucket,
+  points: readonly PointName[],
+  idIn: TopicIdReader,
+): Task<PointName | undefined> {
+  for (let end = points.length; end > 0; end -= POINTS_AT_ONCE) {
+    const names = points.slice(Math.max(0, end - POINTS_AT_ONCE), end).reverse();
+    const ids = yield* mapTasks(names, POINTS_AT_ONCE, (name) => attempt(idIn(name)));
+    for (const [at, id] of ids.entries()) {
+      if (typeof id === "string") return names[at];
+      if (id !== undefined && !(hasCode(id, "OBJECT_MISSING") && (yield* hasExpired(bucket, names[at]!)))) throw id;
+    }
+  }
+  return undefined;
+}
+
+/** Whether a sweep has removed the point since it was listed. */
+export function* hasExpired(bucket: Bucket, { round, object }: PointName): Task<boolean> {
+  return !(yield* listPoints(bucket, round)).some((each) => each.object === object);
+}
+
+/** A producer may have created the topic again just after its deletion. */
+function* namesakeOf(
+  { name, topic }: Found,
+  points: readonly PointName[],
+  idIn: TopicIdReader,
+): Task<PointName | undefined> {
+  // A damaged point must not prevent the restore of a later one.
+  function* idAt(at: number): Task<string | undefined> {
+    const id = yield* attempt(idIn(points[at]!));
+    return id instanceof BackupError ? undefined : id;
+  }
+  let first = points.indexOf(name);
+  for (let low = 0; low < first; ) {
+    const middle = (low + first) >>> 1;
+    if ((yield* idAt(middle)) === topic.topicId) first = middle;
+    else low = middle + 1;
+  }
+  for (let at = first - 1; at >= Math.max(0, first - NAMESAKE_STEPS); at--) {
+    if (((yield* idAt(at)) ?? topic.topicId) !== topic.topicId) return points[at];
+  }
+  return undefined;
 }

@@ -11,13 +11,13 @@ import {
   topicNamed,
 } from "@chronik/broker/internal";
 import { SCHEDULE_SOURCE } from "@chronik/kafka-protocol/internal";
-import { listPoints, timeText } from "../bucket/catalog.ts";
-import { BackupError, rejected } from "../error.ts";
+import { timeText } from "../bucket/catalog.ts";
+import { rejected } from "../error.ts";
 import type { RestoreTopicRequest, TopicRestorePlan } from "../messages.ts";
 import type { BackupNode } from "../node.ts";
 import { attempt, type Task } from "../task.ts";
 import type { CommittedProducers } from "./committed-producers.ts";
-import { type FoundTopic, findTopic } from "./find-topic.ts";
+import { type FoundTopic, findTopic, hasExpired } from "./find-topic.ts";
 import { keptDefaults } from "./kept-defaults.ts";
 import { defaultsOf, describeTopic, expiryWarnings, originalDefaults } from "./plan.ts";
 import type { Searches } from "./searches.ts";
@@ -116,9 +116,9 @@ export function* beginTopicRestore(
   onPropose(plan);
   yield* node.propose(command);
   // A sweep may have removed the point meanwhile. From now on, sweeps keep it.
-  const listed = yield* attempt(listPoints(bucket, pointName.round));
+  const isExpired = yield* attempt(hasExpired(bucket, pointName));
   // The restore has begun, and its progress reports both a failing store and a missing object.
-  if (!(listed instanceof BackupError || listed.some(({ object }) => object === pointName.object))) {
+  if (isExpired === true) {
     const kept = (yield* attempt(node.propose({ kind: "deleteTopic", topicId: command.topicId }))) instanceof Error;
     const advice = `${kept ? `delete topic ${name}, and ` : ""}choose a later one`;
     throw rejected(`the restore point of ${timeText(pointName.timeMs)} has just expired; ${advice}`);

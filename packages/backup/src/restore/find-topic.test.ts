@@ -1,0 +1,52 @@
+import { nodeTimers } from "@chronik/wal/node";
+import { afterEach, expect, it, vi } from "vitest";
+import { pointKey } from "../bucket/catalog.ts";
+import { Point } from "../bucket/point.ts";
+import { BackupError } from "../error.ts";
+import { Scope, wait } from "../task.ts";
+import { findTopic } from "./find-topic.ts";
+
+afterEach(() => void vi.restoreAllMocks());
+
+/** Searches 1,000 points, of which `ids` names those with the topic. Returns the rounds that it finds, or the error. */
+function search(ids: Record<number, string>, lost?: { round: number; isExpired: boolean }) {
+  const given = (value: unknown) => wait<never>((done) => done(value as never));
+  let points = Array.from({ length: 1000 }, (_, round) => {
+    return { round, timeMs: round, object: `${round}-0123456789ab`, isComplete: true };
+  });
+  vi.spyOn(Point, "read").mockImplementation((_bucket, object) => {
+    const round = Number.parseInt(object, 10);
+    if (round === lost?.round) {
+      if (lost.isExpired) points = points.filter((point) => point.round !== round);
+      return given(new BackupError("OBJECT_MISSING", `${object} is missing`));
+    }
+    const topicId = ids[round];
+    const image = {
+      topicIdByName: new Map(topicId ? [["orders", topicId]] : []),
+      topics: new Map([[topicId, { topicId }]]),
+    };
+    return given({ header: { metadata: { object: topicId } }, image: () => given(image) });
+  });
+  const bucket = { list: () => given(points.map(pointKey)) };
+  const task = findTopic({ bucket } as never, { topic: "orders", dryRun: true } as never);
+  return new Promise((done) =>
+    new Scope(nodeTimers).run(task, (found) =>
+      done(found instanceof Error ? found.message : [found.name.round, found.namesake?.round]),
+    ),
+  );
+}
+
+it.each([11, 12, 13, 500, 991, 998, 999])("finds a topic that only point %i has, not an earlier one", async (round) => {
+  expect(await search({ 0: "older", [round - 1]: "older", [round]: "newer" })).toEqual([round, round - 1]);
+});
+
+it("finds a topic in the oldest point, and reports one that no point has", async () => {
+  expect(await search({ 0: "only" })).toEqual([0, undefined]);
+  expect(await search({})).toBe("no restore point with topic orders was found");
+});
+
+it("skips a point that expires during the search, but not a damaged one", async () => {
+  expect(await search({ 5: "only" }, { round: 9, isExpired: true })).toEqual([5, undefined]);
+  expect(await search({ 5: "only" }, { round: 9, isExpired: false })).toBe("9-0123456789ab is missing");
+  expect(await search({ 5: "only" }, { round: 4, isExpired: false })).toEqual([5, undefined]);
+});
