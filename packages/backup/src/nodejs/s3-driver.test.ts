@@ -170,6 +170,14 @@ it("does not take a truncated listing without a continuation token for its end",
   await expect(driver.list("", { after: "a", limit: 5 }, signal)).rejects.toThrow("the listing is incomplete");
 });
 
+it("deletes an object that does not exist, but not from a bucket that does not exist", async () => {
+  const driver = await driverOf(({ url }, response) => {
+    response.writeHead(404).end(`<Error><Code>${/NoSuch\w+/.exec(url!)}</Code></Error>`);
+  });
+  expect(await driver.delete("NoSuchKey", null, signal)).toBeNull();
+  await expect(driver.delete("NoSuchBucket", null, signal)).rejects.toThrow("check the name of the bucket");
+});
+
 it("does not take a web page for an empty listing", async () => {
   const driver = await driverOf((_request, response) => response.end("<html><body>Sign in</body></html>"));
   await expect(driver.list("", { after: "", limit: 1 }, signal)).rejects.toThrow("not a listing");

@@ -95,7 +95,12 @@ export async function s3Driver(location: Extract<StoreLocation, { kind: "s3" }>)
       }
     },
     async delete(key, _unused, abortSignal) {
-      await client.send(new DeleteObjectCommand({ Bucket, Key: prefix + key }), { abortSignal });
+      await client
+        .send(new DeleteObjectCommand({ Bucket, Key: prefix + key }), { abortSignal })
+        .catch((error: SdkError) => {
+          // Unlike S3, some servers reject the deletion of an object that does not exist.
+          if (error.name !== "NoSuchKey") throw error;
+        });
       return null;
     },
   };
