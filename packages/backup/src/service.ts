@@ -140,7 +140,8 @@ export class Backup implements BackupService {
     const damage = this.#coordinator?.damage;
     if (damage) {
       const advice =
-        "find out what changes the bucket, such as a lifecycle rule; trim any lost tiered records, and upload the rest again";
+        "check remote.storage.url; if it is right, find out what changes the bucket, such as a lifecycle rule, " +
+        "trim any lost tiered records, and upload the rest again";
       const commands = [command("backup", "now", "--full")];
       yield problem("corruptBackup", { isLocal: true, message: `the backup is damaged: ${damage}`, advice, commands });
     }

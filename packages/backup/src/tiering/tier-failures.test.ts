@@ -28,7 +28,7 @@ test("a failed retention check is reported until one succeeds", () => {
   const { check, findingsLater, failures, partition } = fixture();
   check(rejected("a follower has no access"));
   failures.add(partition as never, new BackupError("STORE_FAILED", "a read timed out"));
-  failures.endOutage(partition as never);
+  failures.succeeded(partition as never, 0);
   expect(findingsLater()).toEqual([expect.stringContaining("clicks-0: a follower has no access")]);
   check(null);
   expect(findingsLater()).toEqual([]);
@@ -56,4 +56,14 @@ test.each([
   check(new BackupError("OBJECT_MISSING", "data/1 is missing", { baseOffset, endOffset }));
   const [finding] = failures.findings();
   expect(/before offset (\d+)/.exec(finding!.advice)?.[1]).toBe(expected);
+});
+
+test("damage is reported until the damaged records have been read", () => {
+  const { failures, partition, check } = fixture();
+  check(new BackupError("OBJECT_MISSING", "data/1 is missing", { baseOffset: 10, endOffset: 50 }));
+  const counts = [9, 50, 10].map((offset) => {
+    failures.succeeded(partition as never, offset);
+    return [...failures.findings()].length;
+  });
+  expect(counts).toEqual([1, 1, 0]);
 });

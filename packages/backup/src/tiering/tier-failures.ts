@@ -1,5 +1,5 @@
 import { type Finding, type Partition, problem } from "@chronik/broker/internal";
-import { hasCode, isDamage } from "../error.ts";
+import { type BackupError, hasCode, isDamage } from "../error.ts";
 import type { BackupNode } from "../node.ts";
 
 /** How long a failure is reported, and not logged again. */
@@ -7,8 +7,8 @@ const REPORTED_MS = 60_000;
 
 interface Failure {
   readonly message: string;
-  /** Where the unreadable records end that are not on disk, if that is known. */
-  readonly lostEndOffset: number | undefined;
+  /** The unreadable offsets that are not on disk, if they are known. */
+  readonly lost: BackupError["offsets"];
   readonly isOutage: boolean;
   readonly atMs: number;
 }
@@ -32,7 +32,7 @@ export class TierFailures {
     const message = this.#node.describe(error);
     this.#failures.set(partition, {
       message,
-      lostEndOffset: lostEndOf(partition, error),
+      lost: lostOffsets(partition, error),
       isOutage: hasCode(error, "STORE_FAILED"),
       atMs: nowMs,
     });
@@ -52,18 +52,22 @@ export class TierFailures {
     if (!failure.isOutage) this.#blocked.set(partition, failure);
   }
 
-  /** Call this after a successful read. Damage remains a problem although other records can be read. */
-  endOutage(partition: Partition): void {
-    if (this.#failures.get(partition)?.isOutage) this.#failures.delete(partition);
+  /** Call this after a successful read. Damage remains a problem until the damaged records themselves are read. */
+  succeeded(partition: Partition, offset: number): void {
+    for (const failures of [this.#failures, this.#blocked]) {
+      const { isOutage, lost } = failures.get(partition) ?? {};
+      if (isOutage || (lost && lost.baseOffset <= offset && offset < lost.endOffset)) failures.delete(partition);
+    }
   }
 
   *findings(): Iterable<Finding> {
     this.#forgetOld();
-    for (const [{ topic, key }, { message, lostEndOffset }] of new Map([...this.#blocked, ...this.#failures])) {
+    for (const [{ topic, key }, { message, lost }] of new Map([...this.#blocked, ...this.#failures])) {
       const trim =
-        lostEndOffset === undefined
+        lost === undefined
           ? ""
-          : `; to give up all records before offset ${lostEndOffset} instead, trim partition ${key.partition} there`;
+          : "; if it is lost for good and chronik backup verify still names it, give up all records before offset " +
+            `${lost.endOffset} with chronik topics trim ${topic} --partition ${key.partition} --before ${lost.endOffset}`;
       yield problem("unreadableTier", {
         ...{ isLocal: true, topic, advice: `restore access to the object store, or the object that is named${trim}` },
         message: `node ${this.#node.host.nodeId} cannot use remote storage for ${topic}-${key.partition}: ${message}`,
@@ -82,8 +86,8 @@ export class TierFailures {
   }
 }
 
-function lostEndOf({ replica: { logStartOffset } }: Partition, error: Error): number | undefined {
+function lostOffsets({ replica: { logStartOffset } }: Partition, error: Error): Failure["lost"] {
   const offsets = isDamage(error) ? error.offsets : undefined;
   if (offsets === undefined || offsets.baseOffset >= logStartOffset) return undefined;
-  return Math.min(offsets.endOffset, logStartOffset);
+  return { baseOffset: offsets.baseOffset, endOffset: Math.min(offsets.endOffset, logStartOffset) };
 }

@@ -68,7 +68,7 @@ export class Tier implements RemoteTier<Partition> {
       return null;
     }
     const { block } = found;
-    this.#failures.endOutage(partition);
+    this.#failures.succeeded(partition, offset);
     const { logStartOffset } = partition.replica;
     // Only the log or a later point knows the outcome of later transactions, and whether later records were lost.
     const endOffset = Math.min(found.span.endOffset, logStartOffset, readableEnd(partition, chain as Chain));
