@@ -47,6 +47,8 @@ it("finds a topic in the oldest point, and reports one that no point has", async
 
 it("skips a point that expires during the search, but not a damaged one", async () => {
   expect(await search({ 5: "only" }, { round: 9, isExpired: true })).toEqual([5, undefined]);
-  expect(await search({ 5: "only" }, { round: 9, isExpired: false })).toBe("9-0123456789ab is missing");
+  expect(await search({ 5: "only" }, { round: 9, isExpired: false })).toMatch(
+    /00:00:00.009Z: 9-0123456789ab is missing; .* --at/,
+  );
   expect(await search({ 5: "only" }, { round: 4, isExpired: false })).toEqual([5, undefined]);
 });

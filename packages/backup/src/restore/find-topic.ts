@@ -96,10 +96,16 @@ function* lastWithTopic(
 ): Task<PointName | undefined> {
   for (let end = points.length; end > 0; end -= POINTS_AT_ONCE) {
     const names = points.slice(Math.max(0, end - POINTS_AT_ONCE), end).reverse();
-    const ids = yield* mapTasks(names, POINTS_AT_ONCE, (name) => attempt(idIn(name)));
+    const ids = yield* mapTasks(names, POINTS_AT_ONCE, function* (name) {
+      const id = yield* attempt(idIn(name));
+      // One failed request among thousands should not discard the search.
+      return hasCode(id, "STORE_FAILED") ? yield* attempt(idIn(name)) : id;
+    });
     for (const [at, id] of ids.entries()) {
       if (typeof id === "string") return names[at];
-      if (id !== undefined && !(hasCode(id, "OBJECT_MISSING") && (yield* hasExpired(bucket, names[at]!)))) throw id;
+      if (id === undefined || (hasCode(id, "OBJECT_MISSING") && (yield* hasExpired(bucket, names[at]!)))) continue;
+      const point = `the restore point of ${timeText(names[at]!.timeMs)}`;
+      throw new BackupError(id.code, `cannot search ${point}: ${id.message}; select an earlier one with --at`);
     }
   }
   return undefined;

@@ -20,6 +20,7 @@ export async function requestBackup<Request extends AdminRequest>(
       const response = await send(cluster, request);
       if (typeof response.error !== "string") return response as ResponseTo<Request>;
       if (!response.isInProgress) throw new ClientError(response.isTransient ? "NOT_NOW" : "REFUSED", response.error);
+      retries = 0;
       report(response.error);
     } catch (error) {
       if (!isRetriableError(error) || retries++ === RETRIES_MAX) throw error;

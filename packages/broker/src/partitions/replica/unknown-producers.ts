@@ -19,7 +19,7 @@ interface RejectedProducer {
   /** Number of peer lookups for this producer. */
   asked: number;
   isAsking: boolean;
-  /** The highest sequence that was rejected only to make the producer send it again. */
+  /** The last sequence that was rejected only to make the producer send it again. */
   deferredSequence?: number | undefined;
 }
 
