@@ -193,6 +193,8 @@ test("topics and groups can be described while the restore of a topic has stalle
   const env = { CHRONIK_BOOTSTRAP_SERVER: kafka.brokers[0]! };
   const restore = new ChronikProcess("restore --topic orders --as copy".split(" "), { cwd, env });
   onTestFinished(() => restore.signal("SIGKILL"));
+  const note = "note: topic copy is being restored";
+  await eventually("a note", async () => (await chronik("status")).output.includes(note));
   await KafkaUser.of(kafka, async (user) => {
     await vi.waitFor(async () => expect(await user.admin.listTopics()).toContain("copy"), 20_000);
     for (const topic of ["orders", "copy"]) await user.commit("billing", topic, 1);

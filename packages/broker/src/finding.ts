@@ -14,6 +14,7 @@ export const FINDING_KINDS = [
   "missingReplicas",
   "outOfSync",
   "pausedCopy",
+  "restoringTopic",
   "stalledDeadLetters",
   "stalledMove",
   "stalledRestore",

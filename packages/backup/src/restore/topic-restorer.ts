@@ -79,7 +79,12 @@ export class TopicRestorer {
     const { host } = this.#node;
     for (const [topicId, work] of this.#work) {
       const topic = host.image().topics.get(topicId)?.name;
-      if (work.problem === null || topic === undefined) continue;
+      if (topic === undefined) continue;
+      yield problem("restoringTopic", {
+        ...{ isProblem: false, topic, message: `topic ${topic} is being restored` },
+        advice: "clients can use it when the restore is complete",
+      });
+      if (work.problem === null) continue;
       yield problem("stalledRestore", {
         ...{ isLocal: true, topic, commands: [command("topics", "delete", topic)] },
         message: `node ${host.nodeId} cannot restore topic ${topic}: ${work.problem}`,

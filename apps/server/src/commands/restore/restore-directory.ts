@@ -89,6 +89,7 @@ export async function restoreDirectory(flags: RestoreFlags, output: Output): Pro
     await directory.finish({ clusterId, nodeId, directoryId: node.directoryId });
     const next = [
       `Restored as cluster ${clusterId}. Start it with: chronik start --node-id ${nodeId} --data ${shellWord(path)}`,
+      "It has no backup of its own until you set remote.storage.url.",
       "Further nodes need that id as --cluster-id. Restart all clients of the original cluster before they can connect:",
       "a consumer that keeps running is ahead of the restored logs and could skip new records.",
     ];
