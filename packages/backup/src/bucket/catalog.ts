@@ -93,7 +93,10 @@ export interface PointChoice {
 
 export function choosePoint(points: readonly PointName[], { atMs, allowPartial }: PointChoice): PointName {
   const usable = points.filter(({ isComplete }) => isComplete || allowPartial === true);
-  const chosen = usable.findLast(({ timeMs }) => atMs === undefined || timeMs <= atMs);
+  // A point's own time selects it even if the clock was set back afterward.
+  const chosen =
+    usable.findLast(({ timeMs }) => timeMs === atMs) ??
+    usable.findLast(({ timeMs }) => atMs === undefined || timeMs <= atMs);
   if (chosen !== undefined) return chosen;
   if (usable.length > 0) {
     const oldest = timeText(usable[0]!.timeMs);
