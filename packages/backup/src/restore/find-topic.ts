@@ -105,7 +105,8 @@ function* lastWithTopic(
       if (typeof id === "string") return names[at];
       if (id === undefined || (hasCode(id, "OBJECT_MISSING") && (yield* hasExpired(bucket, names[at]!)))) continue;
       const point = `the restore point of ${timeText(names[at]!.timeMs)}`;
-      throw new BackupError(id.code, `cannot search ${point}: ${id.message}; select an earlier one with --at`);
+      const advice = id.code === "STORE_FAILED" ? "try again" : "specify --at with a time before the topic's deletion";
+      throw new BackupError(id.code, `cannot search ${point}: ${id.message}; ${advice}`);
     }
   }
   return undefined;

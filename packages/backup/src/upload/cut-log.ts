@@ -230,6 +230,7 @@ export function gapText(fromOffset: number, endOffset: number): string {
   return (
     `offsets ${fromOffset} to ${endOffset - 1} are neither on the nodes nor in the latest restore point; check ` +
     "remote.storage.url, restore the backup's objects, or give up all records before offset " +
-    `${endOffset} with chronik topics trim`
+    `${endOffset} with chronik topics trim; before you trim, save what an earlier point has with ` +
+    "chronik restore --topic, --as and --at"
   );
 }
