@@ -9,7 +9,7 @@ import { findTopic } from "./find-topic.ts";
 afterEach(() => void vi.restoreAllMocks());
 
 /** Searches 1,000 points, of which `ids` names those with the topic. Returns the rounds that it finds, or the error. */
-function search(ids: Record<number, string>, lost?: { round: number; isExpired: boolean }) {
+function search(ids: Record<number, string>, lost?: { round: number; isExpired?: boolean; isDown?: boolean }) {
   const given = (value: unknown) => wait<never>((done) => done(value as never));
   let points = Array.from({ length: 1000 }, (_, round) => {
     return { round, timeMs: round, object: `${round}-0123456789ab`, isComplete: true };
@@ -18,7 +18,7 @@ function search(ids: Record<number, string>, lost?: { round: number; isExpired: 
     const round = Number.parseInt(object, 10);
     if (round === lost?.round) {
       if (lost.isExpired) points = points.filter((point) => point.round !== round);
-      return given(new BackupError("OBJECT_MISSING", `${object} is missing`));
+      return given(new BackupError(lost.isDown ? "STORE_FAILED" : "OBJECT_MISSING", `${object} is missing`));
     }
     const topicId = ids[round];
     const image = {
@@ -51,4 +51,8 @@ it("skips a point that expires during the search, but not a damaged one", async 
     /00:00:00.009Z: 9-0123456789ab is missing; .* --at/,
   );
   expect(await search({ 5: "only" }, { round: 4, isExpired: false })).toEqual([5, undefined]);
+});
+
+it("fails instead of overlooking an earlier topic of the same name if the store fails", async () => {
+  expect(await search({ 998: "older", 999: "newer" }, { round: 998, isDown: true })).toContain("998-0123456789ab");
 });

@@ -126,6 +126,7 @@ function* namesakeOf(
   // A damaged point must not prevent the restore of a later one.
   function* idAt(at: number): Task<string | undefined> {
     const id = yield* attempt(idIn(points[at]!));
+    if (hasCode(id, "STORE_FAILED")) throw id;
     return id instanceof BackupError ? undefined : id;
   }
   let first = points.indexOf(name);
