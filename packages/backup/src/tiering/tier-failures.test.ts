@@ -67,3 +67,13 @@ test("damage is reported until the damaged records have been read", () => {
   });
   expect(counts).toEqual([1, 1, 0]);
 });
+
+test("damage is no longer reported once its records have been trimmed", () => {
+  const { failures, partition, check } = fixture();
+  check(new BackupError("OBJECT_MISSING", "data/1 is missing", { baseOffset: 10, endOffset: 50 }));
+  const counts = [49, 50].map((startOffset) => {
+    Object.assign(partition, { startOffset });
+    return [...failures.findings()].length;
+  });
+  expect(counts).toEqual([1, 0]);
+});

@@ -66,7 +66,8 @@ export class TierFailures {
       const trim =
         lost === undefined
           ? ""
-          : "; if it is lost for good and chronik backup verify still names it, give up all records before offset " +
+          : "; if it is lost for good and chronik backup verify still names it, first save what an earlier point has " +
+            "with chronik restore --topic, --as and --at; then give up all records before offset " +
             `${lost.endOffset} with chronik topics trim ${topic} --partition ${key.partition} --before ${lost.endOffset}`;
       yield problem("unreadableTier", {
         ...{ isLocal: true, topic, advice: `restore access to the object store, or the object that is named${trim}` },
@@ -77,6 +78,11 @@ export class TierFailures {
 
   #forgetOld(): void {
     const nowMs = this.#node.host.ports.clock.monotonicMs();
+    for (const failures of [this.#failures, this.#blocked]) {
+      for (const [partition, { lost }] of failures) {
+        if (lost !== undefined && lost.endOffset <= partition.startOffset) failures.delete(partition);
+      }
+    }
     for (const [partition, { atMs }] of this.#failures) {
       if (nowMs - atMs > REPORTED_MS) this.#failures.delete(partition);
     }

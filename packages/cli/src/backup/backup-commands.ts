@@ -74,7 +74,9 @@ export async function verifyBackup(flags: SourceFlags & PointFlags, output: Outp
   });
 }
 
-const REPAIR = "if the cluster is running, trim any damaged tiered records, and run chronik backup now --full";
+const REPAIR =
+  "if the cluster is running, restore any damaged tiered records from an earlier point under another name, " +
+  "trim them, and run chronik backup now --full";
 
 /** @throws UsageError if the text is not the URL of a backup. */
 function locationOf(url: string): StoreLocation {
