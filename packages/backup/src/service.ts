@@ -141,7 +141,7 @@ export class Backup implements BackupService {
     if (damage) {
       const advice =
         "check remote.storage.url; if it is right, find out what changes the bucket, such as a lifecycle rule, " +
-        "restore lost tiered records from an earlier point under another name, trim them, and upload the rest again";
+        "save what can be read or restored of damaged tiered partitions, trim them, and upload the rest again";
       const commands = [command("backup", "now", "--full")];
       yield problem("corruptBackup", { isLocal: true, message: `the backup is damaged: ${damage}`, advice, commands });
     }

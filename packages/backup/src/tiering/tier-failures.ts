@@ -1,5 +1,6 @@
 import { type Finding, type Partition, problem } from "@chronik/broker/internal";
 import { type BackupError, hasCode, isDamage } from "../error.ts";
+import { SAVE_ADVICE } from "../messages.ts";
 import type { BackupNode } from "../node.ts";
 
 /** How long a failure is reported, and not logged again. */
@@ -66,9 +67,9 @@ export class TierFailures {
       const trim =
         lost === undefined
           ? ""
-          : "; if it is lost for good and chronik backup verify still names it, first save what an earlier point has " +
-            "with chronik restore --topic, --as and --at; then give up all records before offset " +
-            `${lost.endOffset} with chronik topics trim ${topic} --partition ${key.partition} --before ${lost.endOffset}`;
+          : `; offsets ${lost.baseOffset} to ${lost.endOffset - 1} need it; if chronik backup verify still names it ` +
+            `and it is lost for good, give up all records before offset ${lost.endOffset} with chronik topics trim ` +
+            `${topic} --partition ${key.partition} --before ${lost.endOffset}; ${SAVE_ADVICE}`;
       yield problem("unreadableTier", {
         ...{ isLocal: true, topic, advice: `restore access to the object store, or the object that is named${trim}` },
         message: `node ${this.#node.host.nodeId} cannot use remote storage for ${topic}-${key.partition}: ${message}`,

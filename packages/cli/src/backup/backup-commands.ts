@@ -75,7 +75,7 @@ export async function verifyBackup(flags: SourceFlags & PointFlags, output: Outp
 }
 
 const REPAIR =
-  "if the cluster is running, restore any damaged tiered records from an earlier point under another name, " +
+  "if the cluster is running, save what can be read or restored of damaged tiered partitions, " +
   "trim them, and run chronik backup now --full";
 
 /** @throws UsageError if the text is not the URL of a backup. */
