@@ -177,7 +177,9 @@ test("a damaged object is named, a restore resumes once it is back, and a full b
   expect(await chronik("backup verify")).toEqual(named);
   expect(await chronik(`restore --from ${url} --data new`)).toEqual(named);
   expect((await chronik("start --data new")).output).toContain("restore");
-  expect((await chronik(`restore --from ${url} --data new --exclude orders`)).output).toContain("specify no --exclude");
+  expect((await chronik(`restore --from ${url} --data new --exclude orders`)).output).toMatch(
+    /another --exclude.*specify no --exclude/,
+  );
   expect((await chronik(`restore --from ${url} --data other --exclude orders`)).code).toBe(0);
   fs.writeFileSync(object, intact);
   expect((await chronik(`restore --from ${url} --data new`)).output).toMatch(/Resuming.*Restored as cluster/s);
