@@ -77,7 +77,7 @@ function restorableTopic(image: MetadataImage, name: string): TopicImage | undef
 /** Returns the id of the topic in a point. */
 type TopicIdReader = (name: PointName) => Task<string | undefined>;
 
-/** Most points share their metadata with others, so the reader remembers its results. */
+/** Most points share their metadata with others, so the reader caches the id for each version. */
 function topicIdReader(bucket: Bucket, topicName: string): TopicIdReader {
   const ids = new Map<string, string | undefined>();
   return function* ({ object }) {
@@ -88,7 +88,7 @@ function topicIdReader(bucket: Bucket, topicName: string): TopicIdReader {
   };
 }
 
-/** Skips no point, because it could then miss a short-lived topic and find an earlier one of the same name. */
+/** Returns the last point that has the topic. Sampling could miss a short-lived topic and find an older one instead. */
 function* lastWithTopic(
   bucket: Bucket,
   points: readonly PointName[],
@@ -117,7 +117,7 @@ export function* hasExpired(bucket: Bucket, { round, object }: PointName): Task<
   return !(yield* listPoints(bucket, round)).some((each) => each.object === object);
 }
 
-/** A producer may have created the topic again just after its deletion. */
+/** Returns the last point of an earlier topic of the same name, which a producer may have re-created at once. */
 function* namesakeOf(
   { name, topic }: Found,
   points: readonly PointName[],

@@ -52,7 +52,7 @@ test("an error that arrives between two requests is returned once", () => {
   expect([request(), request()]).toEqual(["BACKUP_REJECTED", "IN_PROGRESS"]);
 });
 
-test("abandoned searches end, and make room for others", () => {
+test("a waiting search can start once the abandoned ones have ended", () => {
   const { searches, counts, request } = fixture(100_000);
   expect(["a", "b", "c"].map(request)).toEqual(["IN_PROGRESS", "IN_PROGRESS", "IN_PROGRESS"]);
   vi.advanceTimersByTime(10_000);

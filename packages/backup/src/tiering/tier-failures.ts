@@ -18,7 +18,7 @@ interface Failure {
 export class TierFailures {
   readonly #node: BackupNode;
   readonly #failures = new Map<Partition, Failure>();
-  /** Why a partition's last retention check failed. It is reported until the next check. */
+  /** Why a partition's last retention check failed. It is reported at most until the next check. */
   readonly #blocked = new Map<Partition, Failure>();
   #logged = { message: "", atMs: 0 };
 

@@ -13,7 +13,7 @@ export interface LastRecordsOptions extends PartitionReaderOptions {
   /** By `keyOf`. */
   readonly starts: ReadonlyMap<string, number>;
   readonly ends: ReadonlyMap<string, number>;
-  /** Ends the search, whose result is then incomplete. */
+  /** Reading stops on a signal, and the returned records are then incomplete. */
   readonly interruption: Interruption;
 }
 
