@@ -43,7 +43,7 @@ export {
   planMoves,
 } from "./controller/balance/plan-moves.ts";
 export { connectionIncarnation } from "./controller/quorum/incarnation.ts";
-export { command, type Finding, problem } from "./finding.ts";
+export { command, type Finding, problem, topicArgument } from "./finding.ts";
 export { checkVoters, toleratedFailures } from "./health/quorum-rules.ts";
 export { LEADER_EPOCH_GAP } from "./inspect/advance-counters.ts";
 export { decodeBackupImage, encodeBackupImage } from "./inspect/backup-image.ts";

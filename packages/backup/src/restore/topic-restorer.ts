@@ -1,4 +1,11 @@
-import { command, type Finding, type Partition, problem, type TopicImage } from "@chronik/broker/internal";
+import {
+  command,
+  type Finding,
+  type Partition,
+  problem,
+  type TopicImage,
+  topicArgument,
+} from "@chronik/broker/internal";
 import { chainKey, Point } from "../bucket/point.ts";
 import { BackupError } from "../error.ts";
 import type { RestoreProgress } from "../messages.ts";
@@ -86,7 +93,7 @@ export class TopicRestorer {
       });
       if (work.problem === null) continue;
       yield problem("stalledRestore", {
-        ...{ isLocal: true, topic, commands: [command("topics", "delete", topic)] },
+        ...{ isLocal: true, topic, commands: [command("topics", "delete", ...topicArgument(topic))] },
         message: `node ${host.nodeId} cannot restore topic ${topic}: ${work.problem}`,
         advice: "the restore continues when the cause is resolved; to give up, delete the topic",
       });

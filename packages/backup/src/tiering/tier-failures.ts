@@ -1,4 +1,4 @@
-import { type Finding, type Partition, problem } from "@chronik/broker/internal";
+import { type Finding, type Partition, problem, topicArgument } from "@chronik/broker/internal";
 import { type BackupError, hasCode, isDamage } from "../error.ts";
 import { SAVE_ADVICE } from "../messages.ts";
 import type { BackupNode } from "../node.ts";
@@ -69,7 +69,7 @@ export class TierFailures {
           ? ""
           : `; offsets ${lost.baseOffset} to ${lost.endOffset - 1} need it; if chronik backup verify still names it ` +
             `and it is lost for good, give up all records before offset ${lost.endOffset} with chronik topics trim ` +
-            `${topic} --partition ${key.partition} --before ${lost.endOffset}; ${SAVE_ADVICE}`;
+            `--partition ${key.partition} --before ${lost.endOffset} ${topicArgument(topic).join(" ")}; ${SAVE_ADVICE}`;
       yield problem("unreadableTier", {
         ...{ isLocal: true, topic, advice: `restore access to the object store, or the object that is named${trim}` },
         message: `node ${this.#node.host.nodeId} cannot use remote storage for ${topic}-${key.partition}: ${message}`,
