@@ -9,16 +9,17 @@ import { findTopic } from "./find-topic.ts";
 afterEach(() => void vi.restoreAllMocks());
 
 /** Searches 1,000 points, of which `ids` names those with the topic. Returns the rounds that it finds, or the error. */
-function search(ids: Record<number, string>, lost?: { round: number; isExpired?: boolean; isDown?: boolean }) {
+function search(ids: Record<number, string>, lost?: { round: number; isExpired?: boolean; failures?: number }) {
+  let failed = 0;
   const given = (value: unknown) => wait<never>((done) => done(value as never));
   let points = Array.from({ length: 1000 }, (_, round) => {
     return { round, timeMs: round, object: `${round}-0123456789ab`, isComplete: true };
   });
   vi.spyOn(Point, "read").mockImplementation((_bucket, object) => {
     const round = Number.parseInt(object, 10);
-    if (round === lost?.round) {
+    if (round === lost?.round && failed++ < (lost.failures ?? Infinity)) {
       if (lost.isExpired) points = points.filter((point) => point.round !== round);
-      return given(new BackupError(lost.isDown ? "STORE_FAILED" : "OBJECT_MISSING", `${object} is missing`));
+      return given(new BackupError(lost.failures ? "STORE_FAILED" : "OBJECT_MISSING", `${object} is missing`));
     }
     const topicId = ids[round];
     const image = {
@@ -54,5 +55,9 @@ it("skips a point that expires during the search, but not a damaged one", async 
 });
 
 it("fails instead of overlooking an earlier topic of the same name if the store fails", async () => {
-  expect(await search({ 998: "older", 999: "newer" }, { round: 998, isDown: true })).toContain("998-0123456789ab");
+  expect(await search({ 998: "older", 999: "newer" }, { round: 998, failures: 2 })).toContain("998-0123456789ab");
+});
+
+it.each([500, 9])("repeats a request for point %i that fails once", async (round) => {
+  expect(await search({ 9: "older", 10: "newer" }, { round, failures: 1 })).toEqual([10, 9]);
 });

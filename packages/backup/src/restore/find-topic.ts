@@ -80,11 +80,18 @@ type TopicIdReader = (name: PointName) => Task<string | undefined>;
 /** Most points share their metadata with others, so the reader caches the id for each version. */
 function topicIdReader(bucket: Bucket, topicName: string): TopicIdReader {
   const ids = new Map<string, string | undefined>();
-  return function* ({ object }) {
+  function* read({ object }: PointName): Task<string | undefined> {
     const point = yield* Point.read(bucket, object);
     const key = JSON.stringify(point.header.metadata);
     if (!ids.has(key)) ids.set(key, restorableTopic(yield* point.image(bucket), topicName)?.topicId);
     return ids.get(key);
+  }
+  return function* (name) {
+    const id = yield* attempt(read(name));
+    // One failed request among thousands should not discard the search.
+    if (hasCode(id, "STORE_FAILED")) return yield* read(name);
+    if (id instanceof BackupError) throw id;
+    return id;
   };
 }
 
@@ -96,11 +103,7 @@ function* lastWithTopic(
 ): Task<PointName | undefined> {
   for (let end = points.length; end > 0; end -= POINTS_AT_ONCE) {
     const names = points.slice(Math.max(0, end - POINTS_AT_ONCE), end).reverse();
-    const ids = yield* mapTasks(names, POINTS_AT_ONCE, function* (name) {
-      const id = yield* attempt(idIn(name));
-      // One failed request among thousands should not discard the search.
-      return hasCode(id, "STORE_FAILED") ? yield* attempt(idIn(name)) : id;
-    });
+    const ids = yield* mapTasks(names, POINTS_AT_ONCE, (name) => attempt(idIn(name)));
     for (const [at, id] of ids.entries()) {
       if (typeof id === "string") return names[at];
       if (id === undefined || (hasCode(id, "OBJECT_MISSING") && (yield* hasExpired(bucket, names[at]!)))) continue;
