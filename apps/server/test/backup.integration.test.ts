@@ -237,6 +237,43 @@ test("tiered records are read and found by time, and a lost object is reported i
   expect(await chronik("status")).toEqual({ code: 1, output: expect.stringContaining(object.slice(-20)) });
 });
 
+test("the guide's repair of two lost objects saves every readable committed record", async () => {
+  const configs = { "remote.storage.enable": true, "local.retention.ms": 1, "retention.ms": -1, "segment.ms": 1 };
+  await kafka.createTopic({ name: "clicks", configs });
+  const client = new Kafka({ brokers: kafka.brokers, logLevel: logLevel.NOTHING });
+  const producer = client.producer({ transactionalId: "t", idempotent: true, maxInFlightRequests: 1 });
+  await producer.connect();
+  const transaction = await producer.transaction();
+  await transaction.send({ topic: "clicks", messages: [{ value: "aborted" }] });
+  await transaction.abort();
+  await producer.disconnect();
+  // A round that is large enough is not uploaded again with the next one.
+  const padding = "x".repeat(900_000);
+  for (const name of ["kept 1", "lost 1", "kept 2", "lost 2", "kept 3"]) {
+    moved.clear();
+    await kafka.produce("clicks", [{ key: name, value: padding, timestamp: 1 }]);
+    await backUp();
+    await eventually(`${name} to be moved`, async () => moved.has("clicks"));
+  }
+  for (const name of ["lost 1", "lost 2"]) fs.rmSync(objectWith(name));
+
+  const saved: string[] = [];
+  const save = async (until: string) => {
+    const command = `consume clicks -p 0 --until ${until} --isolation-level read_committed --json`;
+    const lines = (await chronik(command)).output.split("\n").filter((line) => line.startsWith('{"topic"'));
+    saved.push(...lines.map((line) => JSON.parse(line).key));
+  };
+  for (const lost of [3, 5]) {
+    await save(String(lost + 1));
+    expect((await chronik("status")).output.replace(/\s+/g, " ")).toContain(`before offset ${lost + 1} instead`);
+    expect((await chronik(`topics trim clicks --partition 0 --before ${lost + 1} --yes`)).code).toBe(0);
+  }
+  await save("end");
+  expect(saved).toEqual(["kept 1", "kept 2", "kept 3"]);
+  await backUp(" --full");
+  expect((await chronik("backup verify")).code).toBe(0);
+}, 180_000);
+
 test("a full backup keeps tiered records when the latest point is lost", async () => {
   const configs = { "remote.storage.enable": true, "local.retention.ms": 1 };
   await kafka.createTopic({ name: "clicks", configs, records: ["old"] });

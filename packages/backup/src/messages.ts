@@ -99,9 +99,9 @@ export type AdminRequest = RequestIn<AdminExchanges>;
 export type ResponseTo<Request extends PeerRequest | AdminRequest> = (PeerExchanges &
   AdminExchanges)[Request["kind"]][1];
 
-export const SAVE_ADVICE =
-  "a trim also deletes the intact records before that offset, so first copy what chronik consume can still read, " +
-  "without restarting the nodes, or restore the topic under another name from an earlier point";
+/** The repair deletes records, so messages refer to the complete procedure instead of naming its commands. */
+export const REPAIR_ADVICE =
+  'do not restart the nodes, and follow "Repair a lost object" in docs/operations/tiered-storage.md';
 
 export const SHARED_STORE_ADVICE =
   "all nodes need the same remote.storage.url, and a directory must be shared between them";

@@ -10,7 +10,7 @@ import {
 import { timeText } from "./bucket/catalog.ts";
 import { Coordinator } from "./controller/coordinator.ts";
 import { hasCode, rejected } from "./error.ts";
-import type { AdminRequest, PeerRequest, TopicRestorePlan } from "./messages.ts";
+import { type AdminRequest, type PeerRequest, REPAIR_ADVICE, type TopicRestorePlan } from "./messages.ts";
 import { BackupNode } from "./node.ts";
 import type { ObjectStore } from "./ports.ts";
 import type { FoundTopic } from "./restore/find-topic.ts";
@@ -140,8 +140,8 @@ export class Backup implements BackupService {
     const damage = this.#coordinator?.damage;
     if (damage) {
       const advice =
-        "check remote.storage.url; if it is right, find out what changes the bucket, such as a lifecycle rule, " +
-        "save what can be read or restored of damaged tiered partitions, trim them, and upload the rest again";
+        "check remote.storage.url, and that a directory is mounted; find out what changes the bucket, such as a " +
+        `lifecycle rule, and upload the records again; if tiered records are lost, ${REPAIR_ADVICE}`;
       const commands = [command("backup", "now", "--full")];
       yield problem("corruptBackup", { isLocal: true, message: `the backup is damaged: ${damage}`, advice, commands });
     }

@@ -58,17 +58,6 @@ test.each([
   expect(/before offset (\d+)/.exec(finding!.advice)?.[1]).toBe(expected);
 });
 
-test.each([
-  ["clicks", "clicks"],
-  ["--yes", "-- --yes"],
-])("the trim command names topic %s as an argument", (topic, argument) => {
-  const { failures, partition, check } = fixture();
-  Object.assign(partition, { topic });
-  check(new BackupError("OBJECT_MISSING", "data/1 is missing", { baseOffset: 10, endOffset: 50 }));
-  const [finding] = failures.findings();
-  expect(finding!.advice).toContain(`chronik topics trim --partition 0 --before 50 ${argument};`);
-});
-
 test("damage is reported until the damaged records have been read", () => {
   const { failures, partition, check } = fixture();
   check(new BackupError("OBJECT_MISSING", "data/1 is missing", { baseOffset: 10, endOffset: 50 }));

@@ -1,6 +1,6 @@
-import { type Finding, type Partition, problem, topicArgument } from "@chronik/broker/internal";
+import { type Finding, type Partition, problem } from "@chronik/broker/internal";
 import { type BackupError, hasCode, isDamage } from "../error.ts";
-import { SAVE_ADVICE } from "../messages.ts";
+import { REPAIR_ADVICE } from "../messages.ts";
 import type { BackupNode } from "../node.ts";
 
 /** How long a failure is reported, and not logged again. */
@@ -64,14 +64,13 @@ export class TierFailures {
   *findings(): Iterable<Finding> {
     this.#forgetOld();
     for (const [{ topic, key }, { message, lost }] of new Map([...this.#blocked, ...this.#failures])) {
-      const trim =
+      const repair =
         lost === undefined
           ? ""
-          : `; offsets ${lost.baseOffset} to ${lost.endOffset - 1} need it; if chronik backup verify still names it ` +
-            `and it is lost for good, give up all records before offset ${lost.endOffset} with chronik topics trim ` +
-            `--partition ${key.partition} --before ${lost.endOffset} ${topicArgument(topic).join(" ")}; ${SAVE_ADVICE}`;
+          : `; offsets ${lost.baseOffset} to ${lost.endOffset - 1} need it; to give up all records before offset ` +
+            `${lost.endOffset} instead, ${REPAIR_ADVICE}`;
       yield problem("unreadableTier", {
-        ...{ isLocal: true, topic, advice: `restore access to the object store, or the object that is named${trim}` },
+        ...{ isLocal: true, topic, advice: `restore access to the object store, or the object that is named${repair}` },
         message: `node ${this.#node.host.nodeId} cannot use remote storage for ${topic}-${key.partition}: ${message}`,
       });
     }

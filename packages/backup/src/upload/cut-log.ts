@@ -8,7 +8,7 @@ import { type Abort, type Chain, clip, emptyChain, stableOffsetOf, withAborts } 
 import { endOffsetOf } from "../bucket/chain-reader.ts";
 import { chainKey } from "../bucket/point.ts";
 import { TransactionScan } from "../bucket/transactions.ts";
-import { SAVE_ADVICE } from "../messages.ts";
+import { REPAIR_ADVICE } from "../messages.ts";
 import { nextTurn, type Task, wait } from "../task.ts";
 
 /** Limits of the bytes read in one event loop turn. */
@@ -230,7 +230,7 @@ export function survivingEnd({ image }: Partition, { endOffset, leaderEpoch }: C
 export function gapText(fromOffset: number, endOffset: number): string {
   return (
     `offsets ${fromOffset} to ${endOffset - 1} are neither on the nodes nor in the latest restore point; check ` +
-    "remote.storage.url, restore the backup's objects, or give up all records before offset " +
-    `${endOffset} with chronik topics trim; ${SAVE_ADVICE}`
+    "remote.storage.url, or restore the backup's objects; to give up all records before offset " +
+    `${endOffset} instead, ${REPAIR_ADVICE}`
   );
 }

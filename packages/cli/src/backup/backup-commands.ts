@@ -75,8 +75,8 @@ export async function verifyBackup(flags: SourceFlags & PointFlags, output: Outp
 }
 
 const REPAIR =
-  "if the cluster is running, save what can be read or restored of damaged tiered partitions, " +
-  "trim them, and run chronik backup now --full";
+  "if the cluster is running, run chronik backup now --full; if tiered records are lost, do not restart the nodes, " +
+  'and follow "Repair a lost object" in docs/operations/tiered-storage.md';
 
 /** @throws UsageError if the text is not the URL of a backup. */
 function locationOf(url: string): StoreLocation {
