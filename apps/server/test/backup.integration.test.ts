@@ -247,11 +247,9 @@ test("the guide's repair of two lost objects saves every readable committed reco
   await transaction.send({ topic: "clicks", messages: [{ value: "aborted" }] });
   await transaction.abort();
   await producer.disconnect();
-  // A round that is large enough is not uploaded again with the next one.
-  const padding = "x".repeat(900_000);
   for (const name of ["kept 1", "lost 1", "kept 2", "lost 2", "kept 3"]) {
     moved.clear();
-    await kafka.produce("clicks", [{ key: name, value: padding, timestamp: 1 }]);
+    await kafka.produce("clicks", [{ value: name, timestamp: 1 }]);
     await backUp();
     await eventually(`${name} to be moved`, async () => moved.has("clicks"));
   }
@@ -261,7 +259,7 @@ test("the guide's repair of two lost objects saves every readable committed reco
   const save = async (until: string) => {
     const command = `consume clicks -p 0 --until ${until} --isolation-level read_committed --json`;
     const lines = (await chronik(command)).output.split("\n").filter((line) => line.startsWith('{"topic"'));
-    saved.push(...lines.map((line) => JSON.parse(line).key));
+    saved.push(...lines.map((line) => JSON.parse(line).value));
   };
   for (const lost of [3, 5]) {
     await save(String(lost + 1));
