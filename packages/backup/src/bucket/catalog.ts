@@ -54,7 +54,12 @@ export function publishPoint(bucket: Bucket, point: PointName): Task {
 
 /** Lists the points from a round on, oldest first. */
 export function* listPoints(bucket: Bucket, fromRound = 0): Task<PointName[]> {
-  return (yield* bucket.list(POINTS, roundPrefix(fromRound))).flatMap((key) => parsePointKey(key) ?? []);
+  const keys = (yield* bucket.list(POINTS, roundPrefix(fromRound))).filter((key) => POINT_KEY.test(key));
+  // Each page starts after the last key of the previous one, so another order would hide points.
+  if (keys.some((key, at) => at > 0 && key <= keys[at - 1]!)) {
+    throw rejected(`${bucket.location} does not list its keys in ascending order; use a store that does`);
+  }
+  return keys.map((key) => parsePointKey(key)!);
 }
 
 /** Finds the backup that a URL names: either its own directory, or the directory of a single cluster below it. */
