@@ -247,13 +247,14 @@ test("the guide's repair of two lost objects saves every readable committed reco
   await transaction.send({ topic: "clicks", messages: [{ value: "aborted" }] });
   await transaction.abort();
   await producer.disconnect();
-  for (const name of ["kept 1", "lost 1", "kept 2", "lost 2", "kept 3"]) {
+  for (const name of ["kept 1", "lost 1", "kept 2", "cached", "kept 3"]) {
     moved.clear();
     await kafka.produce("clicks", [{ value: name, timestamp: 1 }]);
     await backUp();
     await eventually(`${name} to be moved`, async () => moved.has("clicks"));
   }
-  for (const name of ["lost 1", "lost 2"]) fs.rmSync(objectWith(name));
+  await chronik("consume clicks --from 5 --until 6");
+  for (const name of ["lost 1", "cached"]) fs.rmSync(objectWith(name));
 
   const saved: string[] = [];
   const save = async (until: string) => {
@@ -261,15 +262,18 @@ test("the guide's repair of two lost objects saves every readable committed reco
     const lines = (await chronik(command)).output.split("\n").filter((line) => line.startsWith('{"topic"'));
     saved.push(...lines.map((line) => JSON.parse(line).value));
   };
+  const check = async () => {
+    await backUp(" --full");
+    return chronik("backup verify");
+  };
   for (const lost of [3, 5]) {
+    expect(await check()).toEqual({ code: 1, output: expect.stringContaining(`offsets ${lost} to ${lost} need it`) });
     await save(String(lost + 1));
-    expect((await chronik("status")).output.replace(/\s+/g, " ")).toContain(`before offset ${lost + 1} instead`);
     expect((await chronik(`topics trim clicks --partition 0 --before ${lost + 1} --yes`)).code).toBe(0);
   }
+  expect((await check()).code).toBe(0);
   await save("end");
-  expect(saved).toEqual(["kept 1", "kept 2", "kept 3"]);
-  await backUp(" --full");
-  expect((await chronik("backup verify")).code).toBe(0);
+  expect(saved).toEqual(["kept 1", "kept 2", "cached", "kept 3"]);
 }, 180_000);
 
 test("a full backup keeps tiered records when the latest point is lost", async () => {

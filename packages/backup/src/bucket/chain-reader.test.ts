@@ -43,3 +43,25 @@ it("reports the offsets for which a missing object is needed", async () => {
   const error = await run(new ChainReader(bucket, { ...emptyChain(0), endOffset: 6, spans: [span] }).next());
   expect(error).toMatchObject({ code: "OBJECT_MISSING", offsets: { baseOffset: 0, endOffset: 6 } });
 });
+
+it("reports a missing span before a missing page that follows it", async () => {
+  const { span } = stored(6);
+  const spans = [span, { ...span, baseOffset: 6, endOffset: 9, isPage: true }];
+  const missing = new BackupError("OBJECT_MISSING", "data/1-a is missing");
+  const bucket = { read: () => wait<Uint8Array>((done) => done(missing)) } as unknown as Bucket;
+  const error = await run(new ChainReader(bucket, { ...emptyChain(0), endOffset: 9, spans }).next());
+  expect(error).toMatchObject({ offsets: { baseOffset: 0, endOffset: 6 } });
+});
+
+it("returns the span before a missing page, and then fails", async () => {
+  const { span } = stored(2);
+  const spans = [span, { ...span, baseOffset: 2, endOffset: 9, isPage: true }];
+  const missing = new BackupError("OBJECT_MISSING", "data/1-a is missing");
+  const read = ({ isPage }: Span) => wait<Uint8Array>((done) => done(isPage ? missing : records(0, 2)));
+  const reader = new ChainReader({ read } as unknown as Bucket, { ...emptyChain(0), endOffset: 9, spans });
+  const both = function* () {
+    expect(yield* reader.next()).toMatchObject({ span });
+    yield* reader.next();
+  };
+  expect(await run(both())).toMatchObject({ offsets: { baseOffset: 2, endOffset: 9 } });
+});

@@ -1,7 +1,7 @@
 import { emptyBatch, hasRemovedTombstones } from "@chronik/broker/internal";
 import { type BatchHeader, NO_PRODUCER_ID, readBatches, readBatchHeader } from "@chronik/kafka-protocol";
 import { BackupError, isDamage } from "../error.ts";
-import { fork, type Task } from "../task.ts";
+import { attempt, fork, type Task } from "../task.ts";
 import { type Bucket, dataKey } from "./bucket.ts";
 import { type Chain, clip, decodePage, type Span, spansThrough } from "./chain.ts";
 
@@ -27,6 +27,10 @@ export function* readSpan(bucket: Bucket, span: Span): Task<Uint8Array> {
   } catch (error) {
     throw isDamage(error) ? new BackupError(error.code, error.message, span) : error;
   }
+}
+
+export function corruptSpan(bucket: Bucket, span: Span, problem: string): BackupError {
+  return new BackupError("OBJECT_CORRUPT", bucket.corrupt(dataKey(span.object), problem).message, span);
 }
 
 export function* readPage(bucket: Bucket, page: Span): Task<Span[]> {
@@ -74,15 +78,23 @@ export class ChainReader {
       this.#offset = endOffsetOf(header);
     }
     if (this.#offset === span.endOffset) return { span, batches, stored };
-    throw this.#bucket.corrupt(dataKey(span.object), `it has no batch that begins at offset ${this.#offset}`);
+    throw corruptSpan(this.#bucket, span, `it has no batch that begins at offset ${this.#offset}`);
   }
 
   *#readAhead(): Task {
     const aheadBytes = () => this.#ahead.reduce((sum, { span }) => sum + span.size, 0);
     while (this.#stack.length > 0 && this.#ahead.length < AHEAD_SPANS && aheadBytes() < AHEAD_BYTES) {
-      const span = this.#stack.pop()!;
-      if (span.isPage) this.#stack.push(...(yield* readPage(this.#bucket, span)).reverse());
-      else this.#ahead.push({ span, bytes: yield* fork(readSpan(this.#bucket, span)) });
+      const span = this.#stack.at(-1)!;
+      if (!span.isPage) {
+        this.#stack.pop();
+        this.#ahead.push({ span, bytes: yield* fork(readSpan(this.#bucket, span)) });
+        continue;
+      }
+      const spans = yield* attempt(readPage(this.#bucket, span));
+      // The spans before a damaged page are returned first, so that the reported damage is the first in the chain.
+      if (isDamage(spans) && this.#ahead.length > 0) return;
+      if (spans instanceof BackupError) throw spans;
+      this.#stack.splice(-1, 1, ...spans.reverse());
     }
   }
 }

@@ -1,7 +1,6 @@
 import { verifyBatchCrc } from "@chronik/kafka-protocol";
-import { dataKey } from "../bucket/bucket.ts";
 import type { Chain } from "../bucket/chain.ts";
-import { ChainReader } from "../bucket/chain-reader.ts";
+import { ChainReader, corruptSpan } from "../bucket/chain-reader.ts";
 import { BackupError, hasCode } from "../error.ts";
 import { attempt, mapTasks, type Task } from "../task.ts";
 import { chainsOf, type RestorePlan } from "./plan.ts";
@@ -11,7 +10,7 @@ const PARTITIONS_AT_ONCE = 8;
 export interface Damage {
   readonly topic: string;
   readonly partition: number;
-  /** Names the object. */
+  /** Names the object, and the offsets that need it. */
   readonly message: string;
 }
 
@@ -22,7 +21,7 @@ export function* verifyPoint(plan: RestorePlan, onRead: (bytes: number) => void)
     const reader = new ChainReader(bucket, chain);
     for (let next = yield* reader.next(); next !== null; next = yield* reader.next()) {
       const invalid = next.batches.find(({ bytes }) => !verifyBatchCrc(bytes, 0))?.header.baseOffset;
-      if (invalid !== undefined) throw bucket.corrupt(dataKey(next.span.object), `invalid batch at offset ${invalid}`);
+      if (invalid !== undefined) throw corruptSpan(bucket, next.span, `invalid batch at offset ${invalid}`);
       onRead(next.span.dataBytes);
     }
   }
@@ -32,7 +31,10 @@ export function* verifyPoint(plan: RestorePlan, onRead: (bytes: number) => void)
   const results = yield* mapTasks(logs, PARTITIONS_AT_ONCE, function* ({ topic, partition, chain }): Task<Damage[]> {
     const error = yield* attempt(verify(chain));
     if (hasCode(error, "STORE_FAILED")) throw error;
-    return error instanceof BackupError ? [{ topic, partition, message: error.message }] : [];
+    if (!(error instanceof BackupError)) return [];
+    const { offsets } = error;
+    const range = offsets === undefined ? "" : `; offsets ${offsets.baseOffset} to ${offsets.endOffset - 1} need it`;
+    return [{ topic, partition, message: error.message + range }];
   });
   return results.flat();
 }

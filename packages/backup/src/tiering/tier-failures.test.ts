@@ -48,14 +48,14 @@ test("the report of an outage of the store expires before the next check", () =>
 });
 
 test.each([
-  [0, 50, "50"],
-  [0, 300, "100"],
+  [0, 50, "49"],
+  [0, 300, "99"],
   [100, 300, undefined],
-])("the advice for damaged offsets %i to %i gives up no record that is on disk", (baseOffset, endOffset, expected) => {
+])("the advice for damaged offsets %i to %i names no record that is on disk", (baseOffset, endOffset, expected) => {
   const { failures, check } = fixture();
   check(new BackupError("OBJECT_MISSING", "data/1 is missing", { baseOffset, endOffset }));
   const [finding] = failures.findings();
-  expect(/before offset (\d+)/.exec(finding!.advice)?.[1]).toBe(expected);
+  expect(/offsets 0 to (\d+) need/.exec(finding!.advice)?.[1]).toBe(expected);
 });
 
 test("damage is reported until the damaged records have been read", () => {

@@ -28,7 +28,8 @@ export function backUpNow(flags: CommandFlags & { full?: true; takeOver?: true }
       return timeMs !== null;
     });
     const time = timeText(timeMs!);
-    printOutcome(output, flags, `the backup has everything that was committed by ${time}`, { time });
+    const caveat = flags.full ? ", unless tiered records are damaged; chronik backup verify checks them" : "";
+    printOutcome(output, flags, `the backup has everything that was committed by ${time}${caveat}`, { time });
     return 0;
   });
 }
