@@ -257,10 +257,11 @@ test("the guide's repair of two lost objects saves every readable committed reco
   for (const name of ["lost 1", "cached"]) fs.rmSync(objectWith(name));
 
   const saved: string[] = [];
-  const save = async (until: string) => {
-    const command = `consume clicks -p 0 --until ${until} --isolation-level read_committed --json`;
-    const lines = (await chronik(command)).output.split("\n").filter((line) => line.startsWith('{"topic"'));
+  const save = async (range: string) => {
+    const { code, output } = await chronik(`consume clicks -p 0 ${range} --isolation-level read_committed --json`);
+    const lines = output.split("\n").filter((line) => line.startsWith('{"topic"'));
     saved.push(...lines.map((line) => JSON.parse(line).value));
+    return code;
   };
   const check = async () => {
     await backUp(" --full");
@@ -268,12 +269,13 @@ test("the guide's repair of two lost objects saves every readable committed reco
   };
   for (const lost of [3, 5]) {
     expect(await check()).toEqual({ code: 1, output: expect.stringContaining(`offsets ${lost} to ${lost} need it`) });
-    await save(String(lost + 1));
+    expect(await save(`--from ${lost} --until ${lost + 1}`)).toBe(lost === 5 ? 0 : 1);
+    expect(await save(`--until ${lost}`)).toBe(0);
     expect((await chronik(`topics trim clicks --partition 0 --before ${lost + 1} --yes`)).code).toBe(0);
   }
   expect((await check()).code).toBe(0);
-  await save("end");
-  expect(saved).toEqual(["kept 1", "kept 2", "cached", "kept 3"]);
+  expect(await save("--until end")).toBe(0);
+  expect(saved).toEqual(["kept 1", "cached", "kept 2", "kept 3"]);
 }, 180_000);
 
 test("a full backup keeps tiered records when the latest point is lost", async () => {
