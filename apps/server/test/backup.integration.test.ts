@@ -298,6 +298,24 @@ test("a full backup keeps tiered records when the latest point is lost", async (
   expect(await values(kafka, "clicks")).toEqual(["old"]);
 });
 
+test("a failed full backup keeps the cached index, from which the next point replaces a lost one", async () => {
+  const configs = { "remote.storage.enable": true, "local.retention.ms": 1, "retention.ms": -1, "segment.ms": 1 };
+  await kafka.createTopic({ name: "clicks", configs });
+  for (const value of ["first", "second"]) {
+    moved.clear();
+    await kafka.produce("clicks", [{ value, timestamp: 1 }]);
+    await backUp();
+    await eventually(`${value} to be moved`, async () => moved.has("clicks"));
+  }
+  const marker = files().findLast((file) => file.includes("points"))!;
+  fs.rmSync(join(marker, "../..", fs.readFileSync(marker, "utf8").trim()));
+  expect(await chronik("backup now --full")).toEqual({ code: 1, output: expect.stringContaining("offsets 1 to 1") });
+  await kafka.createTopic({ name: "change" });
+  expect((await chronik("backup now")).code).toBe(0);
+  expect((await chronik("backup now --full")).code).toBe(0);
+  expect(await values(await start({ from: { url } }), "clicks")).toEqual(["first", "second"]);
+});
+
 test("a topic is not restored under the name of an internal one", async () => {
   await backUp();
   const rejected = { code: 1, output: expect.stringContaining("reserved") };

@@ -18,7 +18,7 @@ export class BackupError extends Error {
   override readonly name = "BackupError";
   readonly code: BackupErrorCode;
   /** The offsets that cannot be read from a damaged object. The nodes' disks may still have some of them. */
-  readonly offsets: { readonly baseOffset: number; readonly endOffset: number } | undefined;
+  readonly offsets: { readonly baseOffset: number; readonly endOffset: number; readonly object?: string } | undefined;
 
   constructor(code: BackupErrorCode, message: string, offsets?: BackupError["offsets"]) {
     super(message);

@@ -54,11 +54,11 @@ export class BackupNode {
     return headOf(this.host.image(), this.directory);
   }
 
-  /** Reads a point. The last one is cached. */
+  /** Reads a point. The last one is cached, but none replaces the head, of which the cache may be the only copy. */
   *point(object: string): Task<Point> {
     if (this.#cached?.object === object) return this.#cached.point;
     const point = yield* Point.read(this.bucket, object);
-    this.#cached = { object, point };
+    if (this.#cached === null || this.#cached.object !== this.head?.object) this.#cached = { object, point };
     return point;
   }
 

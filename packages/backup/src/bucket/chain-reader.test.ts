@@ -5,7 +5,7 @@ import { BackupError } from "../error.ts";
 import { Scope, type Task, wait } from "../task.ts";
 import type { Bucket } from "./bucket.ts";
 import { emptyChain, type Span } from "./chain.ts";
-import { ChainReader, endOffsetOf, filler, lastBatchEnd } from "./chain-reader.ts";
+import { ChainReader, damageEnd, endOffsetOf, filler, lastBatchEnd } from "./chain-reader.ts";
 
 const run = <Value>(task: Task<Value>) => new Promise<Value | Error>((done) => new Scope(nodeTimers).run(task, done));
 const records = (baseOffset: number, count: number) =>
@@ -64,4 +64,17 @@ it("returns the span before a missing page, and then fails", async () => {
     yield* reader.next();
   };
   expect(await run(both())).toMatchObject({ offsets: { baseOffset: 2, endOffset: 9 } });
+});
+
+it.each([
+  ["the end of the chain", ["lost", "lost", "lost"], 6],
+  ["an intact span", ["lost", "lost", "intact", "lost"], 4],
+  ["another damaged object", ["lost", "also lost"], 2],
+])("follows the damage of an object up to %s", async (_, objects, expected) => {
+  const spans = objects.map((object, at) => ({ ...stored(2 * at + 2).span, object, baseOffset: 2 * at }));
+  const missing = new BackupError("OBJECT_MISSING", "it is missing");
+  const read = ({ object, baseOffset }: Span) =>
+    wait<Uint8Array>((done) => done(object === "intact" ? records(baseOffset, 2) : missing));
+  const chain = { ...emptyChain(0), endOffset: 2 * spans.length, spans };
+  expect(await run(damageEnd({ read } as unknown as Bucket, chain, spans[0]!))).toBe(expected);
 });

@@ -1,6 +1,6 @@
 import { emptyBatch, hasRemovedTombstones } from "@chronik/broker/internal";
 import { type BatchHeader, NO_PRODUCER_ID, readBatches, readBatchHeader } from "@chronik/kafka-protocol";
-import { BackupError, isDamage } from "../error.ts";
+import { BackupError, hasCode, isDamage } from "../error.ts";
 import { attempt, fork, type Task } from "../task.ts";
 import { type Bucket, dataKey } from "./bucket.ts";
 import { type Chain, clip, decodePage, type Span, spansThrough } from "./chain.ts";
@@ -42,6 +42,14 @@ export function* lastBatchEnd(bucket: Bucket, span: Span): Task<number> {
   if (span.isPage) return yield* lastBatchEnd(bucket, (yield* readPage(bucket, span)).at(-1)!);
   const ends = batchesOf(span, yield* readSpan(bucket, span)).map(({ header }) => endOffsetOf(header));
   return ends.findLast((endOffset) => endOffset <= span.endOffset) ?? span.baseOffset;
+}
+
+/** Returns the end of the damage that begins with a span, which may be followed by further spans of its object. */
+export function* damageEnd(bucket: Bucket, chain: Chain, damaged: NonNullable<BackupError["offsets"]>): Task<number> {
+  const next = yield* attempt(new ChainReader(bucket, chain, damaged.endOffset).next());
+  if (hasCode(next, "STORE_FAILED")) throw next;
+  const offsets = isDamage(next) ? next.offsets : undefined;
+  return offsets && offsets.object === damaged.object ? yield* damageEnd(bucket, chain, offsets) : damaged.endOffset;
 }
 
 /** Reads a chain from an offset to its end, a span at a time. */

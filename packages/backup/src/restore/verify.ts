@@ -1,6 +1,6 @@
 import { verifyBatchCrc } from "@chronik/kafka-protocol";
 import type { Chain } from "../bucket/chain.ts";
-import { ChainReader, corruptSpan } from "../bucket/chain-reader.ts";
+import { ChainReader, corruptSpan, damageEnd } from "../bucket/chain-reader.ts";
 import { BackupError, hasCode } from "../error.ts";
 import { attempt, mapTasks, type Task } from "../task.ts";
 import { chainsOf, type RestorePlan } from "./plan.ts";
@@ -32,9 +32,10 @@ export function* verifyPoint(plan: RestorePlan, onRead: (bytes: number) => void)
     const error = yield* attempt(verify(chain));
     if (hasCode(error, "STORE_FAILED")) throw error;
     if (!(error instanceof BackupError)) return [];
-    const { offsets } = error;
-    const range = offsets === undefined ? "" : `; offsets ${offsets.baseOffset} to ${offsets.endOffset - 1} need it`;
-    return [{ topic, partition, message: error.message + range }];
+    const { offsets, message } = error;
+    if (offsets === undefined) return [{ topic, partition, message }];
+    const lastOffset = (yield* damageEnd(bucket, chain, offsets)) - 1;
+    return [{ topic, partition, message: `${message}; offsets ${offsets.baseOffset} to ${lastOffset} need it` }];
   });
   return results.flat();
 }
