@@ -62,6 +62,11 @@ export function* listPoints(bucket: Bucket, fromRound = 0): Task<PointName[]> {
   return keys.map((key) => parsePointKey(key)!);
 }
 
+/** Whether a sweep has removed the point since it was listed. */
+export function* hasExpired(bucket: Bucket, { round, object }: PointName): Task<boolean> {
+  return !(yield* listPoints(bucket, round)).some((each) => each.object === object);
+}
+
 /** Finds the backup that a URL names: either its own directory, or the directory of a single cluster below it. */
 export function* findBackup(store: ObjectStore): Task<Bucket> {
   const root = new Bucket(store, "");

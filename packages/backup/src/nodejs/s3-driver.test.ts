@@ -178,6 +178,12 @@ it("deletes an object that does not exist, but not from a bucket that does not e
   await expect(driver.delete("NoSuchBucket", null, signal)).rejects.toThrow("check the name of the bucket");
 });
 
+it("names the remedy for a wrong region", async () => {
+  const body = "<Error><Code>AuthorizationHeaderMalformed</Code></Error>";
+  const driver = await driverOf((_request, response) => response.writeHead(400).end(body));
+  await expect(driver.get("a", null, signal)).rejects.toThrow("check ?region= in the URL");
+});
+
 it("does not take a web page for an empty listing", async () => {
   const driver = await driverOf((_request, response) => response.end("<html><body>Sign in</body></html>"));
   await expect(driver.list("", { after: "", limit: 1 }, signal)).rejects.toThrow("not a listing");

@@ -266,10 +266,14 @@ function failure(message: string, code = "EBADMSG"): SdkError {
 
 type SdkError = Error & { readonly code?: string; readonly $metadata?: { readonly httpStatusCode?: number } };
 
+const UNKNOWN_ISSUER = /SELF_SIGNED_CERT|^UNABLE_TO_(GET_ISSUER_CERT|VERIFY_LEAF_SIGNATURE)/;
+
 const ADVICE: Readonly<Record<string, string>> = {
   AccessDenied: "allow s3:GetObject, s3:PutObject, s3:DeleteObject and s3:ListBucket",
+  AuthorizationHeaderMalformed: "check ?region= in the URL",
   InvalidAccessKeyId: "check the access key",
   NoSuchBucket: "check the name of the bucket, or create it",
+  PermanentRedirect: "check ?region= in the URL",
   SignatureDoesNotMatch: "check the secret key",
 };
 
@@ -279,6 +283,7 @@ function explain({ name, code, message, $metadata }: SdkError): string {
     return "no AWS credentials were found; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or use a profile or a role";
   }
   if (code === "EPROTO") return "the TLS handshake has failed; if the server has no TLS, use an http:// endpoint";
+  if (UNKNOWN_ISSUER.test(code ?? "")) return `${message}; for a private CA, set NODE_EXTRA_CA_CERTS`;
   const status = $metadata?.httpStatusCode;
   if (status === undefined) return code === undefined ? name : message || code;
   const kind = /^\w{1,64}$/.test(name) ? name : "an error";

@@ -1,6 +1,6 @@
 import { type MetadataImage, type TopicImage, topicNamed } from "@chronik/broker/internal";
 import type { Bucket } from "../bucket/bucket.ts";
-import { choosePoint, listPoints, type PointName, timeText } from "../bucket/catalog.ts";
+import { choosePoint, hasExpired, listPoints, type PointName, timeText } from "../bucket/catalog.ts";
 import { Point } from "../bucket/point.ts";
 import { BackupError, hasCode, rejected } from "../error.ts";
 import type { RestoreTopicRequest } from "../messages.ts";
@@ -113,11 +113,6 @@ function* lastWithTopic(
     }
   }
   return undefined;
-}
-
-/** Whether a sweep has removed the point since it was listed. */
-export function* hasExpired(bucket: Bucket, { round, object }: PointName): Task<boolean> {
-  return !(yield* listPoints(bucket, round)).some((each) => each.object === object);
 }
 
 /** Returns the last point of an earlier topic of the same name, which a producer may have re-created at once. */

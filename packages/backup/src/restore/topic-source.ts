@@ -11,13 +11,13 @@ import {
   topicNamed,
 } from "@chronik/broker/internal";
 import { SCHEDULE_SOURCE } from "@chronik/kafka-protocol/internal";
-import { timeText } from "../bucket/catalog.ts";
+import { hasExpired, timeText } from "../bucket/catalog.ts";
 import { rejected } from "../error.ts";
 import type { RestoreTopicRequest, TopicRestorePlan } from "../messages.ts";
 import type { BackupNode } from "../node.ts";
 import { attempt, type Task } from "../task.ts";
 import type { CommittedProducers } from "./committed-producers.ts";
-import { type FoundTopic, findTopic, hasExpired } from "./find-topic.ts";
+import { type FoundTopic, findTopic } from "./find-topic.ts";
 import { keptDefaults } from "./kept-defaults.ts";
 import { defaultsOf, describeTopic, expiryWarnings, originalDefaults } from "./plan.ts";
 import type { Searches } from "./searches.ts";

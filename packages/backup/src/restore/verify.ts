@@ -1,7 +1,8 @@
 import { verifyBatchCrc } from "@chronik/kafka-protocol";
+import { hasExpired, timeText } from "../bucket/catalog.ts";
 import type { Chain } from "../bucket/chain.ts";
 import { ChainReader, corruptSpan, damageEnd } from "../bucket/chain-reader.ts";
-import { BackupError, hasCode } from "../error.ts";
+import { BackupError, hasCode, rejected } from "../error.ts";
 import { attempt, mapTasks, type Task } from "../task.ts";
 import { chainsOf, type RestorePlan } from "./plan.ts";
 
@@ -14,7 +15,10 @@ export interface Damage {
   readonly message: string;
 }
 
-/** Reads everything that a restore would, and returns the first damage in each partition. Throws if the store fails. */
+/**
+ * Reads everything that a restore would, and returns the first damage in each partition. Throws if the store fails, or
+ * if objects are missing because the point has expired meanwhile.
+ */
 export function* verifyPoint(plan: RestorePlan, onRead: (bytes: number) => void): Task<Damage[]> {
   const { bucket, point } = plan;
   function* verify(chain: Chain): Task {
@@ -37,5 +41,9 @@ export function* verifyPoint(plan: RestorePlan, onRead: (bytes: number) => void)
     const lastOffset = (yield* damageEnd(bucket, chain, offsets)) - 1;
     return [{ topic, partition, message: `${message}; offsets ${offsets.baseOffset} to ${lastOffset} need it` }];
   });
-  return results.flat();
+  const damage = results.flat();
+  if (damage.length > 0 && (yield* hasExpired(bucket, plan.name))) {
+    throw rejected(`the restore point of ${timeText(plan.name.timeMs)} has just expired; verify a later one`);
+  }
+  return damage;
 }
