@@ -316,6 +316,27 @@ test("a failed full backup keeps the cached index, from which the next point rep
   expect(await values(await start({ from: { url } }), "clicks")).toEqual(["first", "second"]);
 });
 
+test("a consumer fails instead of waiting if a restarted node has lost the latest index", async () => {
+  const configs = { "remote.storage.url": url, "log.retention.check.interval.ms": 100 };
+  const options = { memory: false, dataDir: join(cwd, "data"), configs, logger };
+  await kafka.close();
+  fs.rmSync(join(cwd, "bucket"), { recursive: true, force: true });
+  kafka = await start(options);
+  const tiered = { "remote.storage.enable": true, "local.retention.ms": 1 };
+  await kafka.createTopic({ name: "clicks", configs: tiered, records: ["precious"] });
+  await backUp();
+  await eventually("clicks to be moved", async () => moved.has("clicks"));
+  await kafka.close();
+  const marker = files().findLast((file) => file.includes("points"))!;
+  const index = join(marker, "../..", fs.readFileSync(marker, "utf8").trim());
+  fs.renameSync(index, join(cwd, "index"));
+  kafka = await start(options);
+  expect(await chronik("consume clicks")).toEqual({ code: 1, output: expect.stringContaining("KAFKA_STORAGE_ERROR") });
+  expect(await chronik("status")).toEqual({ code: 1, output: expect.stringContaining(index.slice(-20)) });
+  fs.renameSync(join(cwd, "index"), index);
+  expect(await chronik("consume clicks")).toEqual({ code: 0, output: "precious\n" });
+}, 180_000);
+
 test("a topic is not restored under the name of an internal one", async () => {
   await backUp();
   const rejected = { code: 1, output: expect.stringContaining("reserved") };

@@ -8,7 +8,7 @@ import {
 } from "@chronik/broker/internal";
 import { type Chain, clip, emptyChain, type Span, spansThrough, stableOffsetOf } from "../bucket/chain.ts";
 import { chainKey, type Point } from "../bucket/point.ts";
-import { BackupError, hasCode, rejected } from "../error.ts";
+import { BackupError, hasCode, isDamage, rejected } from "../error.ts";
 import type { BackupNode } from "../node.ts";
 import { attempt, type Scope, sleep, type Task } from "../task.ts";
 import { agrees, awaitsRepair, gapText, predatesLoss, survivingEnd } from "../upload/cut-log.ts";
@@ -136,12 +136,18 @@ export class Tier implements RemoteTier<Partition> {
     const hasOffset = chain.startOffset <= offset && offset < readableEnd(partition, chain) && !chain.isCompacted;
     if (!isCurrent) this.#loadHead(partition);
     if (hasOffset && (isCurrent || !predatesLoss(partition, chain))) return chain;
-    if (!isCurrent) return null;
+    if (!isCurrent) return this.#headDamage();
     if (partition.leadingEpoch !== undefined && !awaitsRepair(partition, chain)) return gap(partition, chain, offset);
     // A follower may have deleted its records before it has applied the commit of the point that has them. The gap that
     // a loss has left is closed once the log has been uploaded again.
     this.#retryLater(partition);
     return null;
+  }
+
+  /** Returns the error of the last attempt to load the head, unless waiting may help. */
+  #headDamage(): Error | null {
+    const failed = this.#headFailure;
+    return failed?.object === this.#node.head?.object && isDamage(failed?.error) ? failed.error : null;
   }
 
   #loadHead(partition: Partition): void {
