@@ -337,6 +337,34 @@ test("a consumer fails instead of waiting if a restarted node has lost the lates
   expect(await chronik("consume clicks")).toEqual({ code: 0, output: "precious\n" });
 }, 180_000);
 
+test("an index that was put back under the name of another is reported as corrupt", async () => {
+  await backUp();
+  await kafka.produce("orders", ["three"]);
+  await backUp();
+  const markers = files().filter((file) => file.includes("points"));
+  const [older, newer] = markers.slice(-2).map((each) => join(each, "../..", fs.readFileSync(each, "utf8").trim()));
+  fs.copyFileSync(older!, newer!);
+  const output = expect.stringContaining(`${newer!.slice(-20)} is corrupt: it is a copy of`);
+  expect(await chronik("backup verify")).toEqual({ code: 1, output });
+});
+
+test("a topic restore that needs a missing object logs it once, and continues when it is back", async () => {
+  const warn = vi.spyOn(logger, "warn");
+  await backUp();
+  await kafka.produce("orders", ["precious"]);
+  await backUp();
+  const object = objectWith("precious");
+  fs.renameSync(object, join(cwd, "object"));
+  const restore = chronik("restore --topic orders --as copy");
+  const warnings = () => warn.mock.calls.filter(([message]) => message.startsWith("cannot restore a topic"));
+  await eventually("a warning", async () => warnings().length > 0);
+  fs.renameSync(join(cwd, "object"), object);
+  expect((await restore).code).toBe(0);
+  expect(await values(kafka, "copy")).toEqual(["one", "two", "precious"]);
+  const reason = expect.stringContaining(object.slice(-20));
+  expect(warnings()).toEqual([[expect.any(String), expect.objectContaining({ topic: "copy", reason })]]);
+});
+
 test("a topic is not restored under the name of an internal one", async () => {
   await backUp();
   const rejected = { code: 1, output: expect.stringContaining("reserved") };

@@ -71,7 +71,8 @@ export class Point {
 
 /** Writes a point, or the chains that one node has changed. */
 export function* writeListing(bucket: Bucket, object: string, header: object, lines: Lines): Task {
-  const rows = [JSON.stringify({ format: FORMAT, ...header }), ...Array.from(lines, ([key, line]) => `${key} ${line}`)];
+  const first = JSON.stringify({ format: FORMAT, object, ...header });
+  const rows = [first, ...Array.from(lines, ([key, line]) => `${key} ${line}`)];
   const body = new TextEncoder().encode(rows.join("\n"));
   if (CRC_BYTES + body.length > WHOLE_BYTES_MAX) throw rejected("the cluster has too many partitions for a backup");
   yield* bucket.put(dataKey(object), [new TextEncoder().encode(checksumLine(body)), body]);
@@ -82,10 +83,12 @@ export function* readListing<Header>(bucket: Bucket, object: string): Task<{ hea
   const isIntact = (bytes: Uint8Array) =>
     decode(bytes.subarray(0, CRC_BYTES)) === checksumLine(bytes.subarray(CRC_BYTES));
   const [first, ...rows] = decode((yield* bucket.get(dataKey(object), null, isIntact)).subarray(CRC_BYTES)).split("\n");
-  const { format, ...header } = JSON.parse(first!) as { format: number };
+  const { format, object: own = object, ...header } = JSON.parse(first!) as { format: number; object?: string };
   if (format !== FORMAT) {
     throw rejected(`${bucket.urlOf(dataKey(object))} has format ${format}; use a newer version of Chronik`);
   }
+  // The checksum does not detect an intact object that was put back under the wrong name.
+  if (own !== object) throw bucket.corrupt(dataKey(object), `it is a copy of ${dataKey(own)}`);
   const lines = new Map<string, string>();
   for (const row of rows) lines.set(row.slice(0, row.indexOf(" ")), row.slice(row.indexOf(" ") + 1));
   return { header: header as Header, lines };

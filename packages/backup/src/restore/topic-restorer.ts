@@ -7,7 +7,7 @@ import {
   topicArgument,
 } from "@chronik/broker/internal";
 import { chainKey, Point } from "../bucket/point.ts";
-import { BackupError } from "../error.ts";
+import { BackupError, isDamage } from "../error.ts";
 import type { RestoreProgress } from "../messages.ts";
 import { type BackupNode, liveNodes } from "../node.ts";
 import { attempt, mapTasks, Scope, sleep, type Task } from "../task.ts";
@@ -16,6 +16,8 @@ import { sourceOf } from "./topic-source.ts";
 
 const POLL_MS = 200;
 const RETRY_MS = 2000;
+/** Each attempt downloads a corrupt object again, so the delay doubles up to this limit. */
+const DAMAGE_RETRY_MS_MAX = 30_000;
 const PARTITIONS_AT_ONCE = 4;
 
 /** This node's work on one topic. */
@@ -110,8 +112,9 @@ export class TopicRestorer {
     };
     const isDue = (partition: Partition) =>
       partition.leadingEpoch !== undefined && work.finished.get(partition) !== partition.leadingEpoch;
+    let retryMs = RETRY_MS;
     for (let point: Point | undefined; ; ) {
-      yield* sleep(work.problem === null ? POLL_MS : RETRY_MS);
+      yield* sleep(work.problem === null ? POLL_MS : retryMs);
       const led = node.host.partitions().filter((each) => each.key.topicId === topic.topicId && isDue(each));
       try {
         if (led.length > 0) point ??= yield* Point.read(bucket, object);
@@ -125,7 +128,11 @@ export class TopicRestorer {
         });
         work.problem = null;
       } catch (error) {
+        const isRepeated = work.problem !== null;
+        retryMs = isRepeated && isDamage(error) ? Math.min(2 * retryMs, DAMAGE_RETRY_MS_MAX) : RETRY_MS;
         work.problem = node.describe(error as Error);
+        const fields = { topic: topic.name, reason: work.problem };
+        if (!isRepeated) node.host.ports.logger.warn("cannot restore a topic; retrying", fields);
       }
     }
   }
