@@ -310,7 +310,6 @@ test("a failed full backup keeps the cached index, from which the next point rep
   const marker = files().findLast((file) => file.includes("points"))!;
   fs.rmSync(join(marker, "../..", fs.readFileSync(marker, "utf8").trim()));
   expect(await chronik("backup now --full")).toEqual({ code: 1, output: expect.stringContaining("offsets 1 to 1") });
-  await kafka.createTopic({ name: "change" });
   expect((await chronik("backup now")).code).toBe(0);
   expect((await chronik("backup now --full")).code).toBe(0);
   expect(await values(await start({ from: { url } }), "clicks")).toEqual(["first", "second"]);
@@ -363,6 +362,17 @@ test("a topic restore that needs a missing object logs it once, and continues wh
   expect(await values(kafka, "copy")).toEqual(["one", "two", "precious"]);
   const reason = expect.stringContaining(object.slice(-20));
   expect(warnings()).toEqual([[expect.any(String), expect.objectContaining({ topic: "copy", reason })]]);
+});
+
+test.each(["index", "metadata"])("backup now replaces the lost %s of an unchanged cluster's point", async (kind) => {
+  await backUp();
+  const marker = files().findLast((file) => file.includes("points"))!;
+  const index = join(marker, "../..", fs.readFileSync(marker, "utf8").trim());
+  const [round, random] = JSON.parse(fs.readFileSync(index, "utf8").split("\n")[1]!).metadata.object.split("-");
+  fs.rmSync(kind === "index" ? index : join(index, "..", `${round.padStart(10, "0")}-${random}`));
+  expect(await chronik("backup verify")).toEqual({ code: 1, output: expect.stringContaining("specify a time before") });
+  await backUp();
+  expect(await values(await start({ from: { url } }), "orders")).toEqual(["one", "two"]);
 });
 
 test("a topic is not restored under the name of an internal one", async () => {

@@ -81,6 +81,8 @@ export class Rounds {
       hasSchemaRegistry: host.hasSchemaRegistry(),
       nodeConfigNames: nodeConfigNamesOf(cut.image),
     };
+    // A client may be about to stop the cluster, whose memory can still replace a lost index or metadata object.
+    if (isRequested) this.#stored = null;
     const isSame = base !== null && !full && !takeOver && (yield* this.#hasMetadataOf(base, cut.image, settings));
     const isCurrent = (gaps: readonly string[]) => isSame && (head!.isComplete || gaps.length > 0);
     const nowMs = host.ports.clock.monotonicMs();
@@ -92,7 +94,8 @@ export class Rounds {
       this.#checkedMs = nowMs;
     }
     const { changes, gaps, isBehind } = yield* this.#upload(id, busy, cut, full);
-    if (changes.size === 0 && isCurrent(gaps)) return { timeMs, gaps, isBehind };
+    const isUnchanged = changes.size === 0 && isCurrent(gaps);
+    if (isUnchanged && (!isRequested || (yield* this.#isReadable(object!)))) return { timeMs, gaps, isBehind };
     const floor = Math.min(round, ...Array.from(cut.reports.values(), (report) => report.floor));
     const metadata = isSame ? base.header.metadata : yield* this.#writeMetadata(round, cut.image);
     const header: PointHeader = { clusterId: host.clusterId, floor, gaps, metadata, ...settings };
@@ -117,6 +120,12 @@ export class Rounds {
       if (!full) throw lostHead(point);
     }
     return null;
+  }
+
+  *#isReadable(object: string): Task<boolean> {
+    const point = yield* attempt(Point.read(this.#node.bucket, object));
+    if (point instanceof BackupError && !isDamage(point)) throw point;
+    return point instanceof Point;
   }
 
   /** Detects a second writer and a store that was emptied, and publishes the head if its controller could not. */

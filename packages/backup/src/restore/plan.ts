@@ -13,10 +13,10 @@ import {
 } from "@chronik/broker/internal";
 import { sameBytes } from "@chronik/wal/internal";
 import type { Bucket } from "../bucket/bucket.ts";
-import { choosePoint, listPoints, type PointChoice, type PointName } from "../bucket/catalog.ts";
+import { choosePoint, listPoints, type PointChoice, type PointName, timeText } from "../bucket/catalog.ts";
 import { type Chain, dataBytesOf, emptyChain } from "../bucket/chain.ts";
 import { chainKey, Point } from "../bucket/point.ts";
-import { BackupError, hasCode, rejected } from "../error.ts";
+import { BackupError, hasCode, isDamage, rejected } from "../error.ts";
 import { attempt, type Task } from "../task.ts";
 
 const DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
@@ -51,8 +51,7 @@ export interface RestorePlan {
 export function* planRestore(bucket: Bucket, choice: RestoreChoice): Task<RestorePlan> {
   const points = yield* listPoints(bucket);
   const name = choice.object === undefined ? choosePoint(points, choice) : findPoint(points, choice.object);
-  const point = yield* Point.read(bucket, name.object);
-  const stored = yield* point.image(bucket);
+  const { point, stored } = yield* readChosen(bucket, name);
   const { topics: chosen, excluded = [] } = choice;
   const unknown = [...(chosen ?? []), ...excluded].find((topic) => topicNamed(stored, topic) === undefined);
   if (unknown !== undefined) throw rejected(`the restore point has no topic ${unknown}`);
@@ -214,4 +213,15 @@ export function expiryWarnings(
     }
     return warnings;
   });
+}
+
+function* readChosen(bucket: Bucket, { object, timeMs }: PointName): Task<{ point: Point; stored: MetadataImage }> {
+  try {
+    const point = yield* Point.read(bucket, object);
+    return { point, stored: yield* point.image(bucket) };
+  } catch (error) {
+    if (!isDamage(error)) throw error;
+    const advice = `put it back, or specify a time before ${timeText(timeMs)} to use an earlier restore point`;
+    throw new BackupError(error.code, `${error.message}; ${advice}`);
+  }
 }

@@ -128,11 +128,12 @@ export class TopicRestorer {
         });
         work.problem = null;
       } catch (error) {
-        const isRepeated = work.problem !== null;
-        retryMs = isRepeated && isDamage(error) ? Math.min(2 * retryMs, DAMAGE_RETRY_MS_MAX) : RETRY_MS;
+        const previous = work.problem;
+        retryMs = previous !== null && isDamage(error) ? Math.min(2 * retryMs, DAMAGE_RETRY_MS_MAX) : RETRY_MS;
         work.problem = node.describe(error as Error);
+        const isNew = previous === null || (isDamage(error) && previous !== work.problem);
         const fields = { topic: topic.name, reason: work.problem };
-        if (!isRepeated) node.host.ports.logger.warn("cannot restore a topic; retrying", fields);
+        if (isNew) node.host.ports.logger.warn("cannot restore a topic; retrying", fields);
       }
     }
   }

@@ -17,6 +17,8 @@ import { BlockCache, RETRY_MS } from "./block-cache.ts";
 import { TierFailures } from "./tier-failures.ts";
 import { TieredRetention } from "./tiered-retention.ts";
 
+/** How long reads fail at once after the head was found damaged. It may have been put back by then. */
+const HEAD_DAMAGE_MS = 10_000;
 /** Limits of what is loaded ahead of a reader. */
 const AHEAD = { spans: 6, shareOfCache: 1 / 4 };
 /** Maximum length of each list in `LoadedPoint.reached`. */
@@ -147,7 +149,8 @@ export class Tier implements RemoteTier<Partition> {
   /** Returns the error of the last attempt to load the head, unless waiting may help. */
   #headDamage(): Error | null {
     const failed = this.#headFailure;
-    return failed?.object === this.#node.head?.object && isDamage(failed?.error) ? failed.error : null;
+    if (failed === null || failed.object !== this.#node.head?.object || !isDamage(failed.error)) return null;
+    return this.#node.host.ports.clock.monotonicMs() - failed.atMs < HEAD_DAMAGE_MS ? failed.error : null;
   }
 
   #loadHead(partition: Partition): void {
