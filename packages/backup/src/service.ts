@@ -11,6 +11,7 @@ import { timeText } from "./bucket/catalog.ts";
 import { Coordinator } from "./controller/coordinator.ts";
 import { hasCode, rejected } from "./error.ts";
 import { type AdminRequest, type PeerRequest, REPAIR_ADVICE, type TopicRestorePlan } from "./messages.ts";
+import { withOneTopic } from "./named-topic.ts";
 import { BackupNode } from "./node.ts";
 import type { ObjectStore } from "./ports.ts";
 import type { FoundTopic } from "./restore/find-topic.ts";
@@ -164,7 +165,7 @@ export class Backup implements BackupService {
     const silence = `node ${this.#node.host.nodeId} receives no requests from the controller`;
     const reason = this.#coordinator === null ? silence : (this.#uploader.problem ?? "the upload is in progress");
     yield problem("lateBackup", {
-      ...{ isLocal: true, message: `the backup ${state}: ${reason}`, commands: [command("backup", "now")] },
+      ...{ isLocal: true, ...withOneTopic(`the backup ${state}: ${reason}`), commands: [command("backup", "now")] },
       advice:
         "remove that cause; all partitions must be online, with min.insync.replicas after a change of leader, and " +
         "every node must write to the same remote.storage.url",

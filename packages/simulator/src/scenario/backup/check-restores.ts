@@ -148,7 +148,10 @@ function restoreTopic(point: PointName, logs: readonly FinalLog[], backup: SimBa
   ]);
   // The point may have expired, or a clock that was set back may make another one the last before that time.
   if (started.timeMs !== point.timeMs) return;
-  const restored = context.read(RESTORED_TOPIC, logs.length).map((log, partition) => {
+  const read = context.read(RESTORED_TOPIC, logs.length);
+  const offsets = read.reduce((sum, { startOffset, endOffset }) => sum + endOffset - startOffset, 0);
+  demand(offsets === started.offsets, "a restored topic ends elsewhere", () => `${offsets} of ${started.offsets}`);
+  const restored = read.map((log, partition) => {
     const { startOffset, endOffset } = logs[partition]!;
     demand(log.startOffset === startOffset, "a restored topic starts elsewhere", () => `at ${log.startOffset}`);
     // The restored cluster has appended the markers of the open transactions.
