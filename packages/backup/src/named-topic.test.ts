@@ -6,6 +6,7 @@ it.each([
   ["node 2 does not know yet what is committed in a-1-12, which it leads", "a-1"],
   ["__consumer_offsets-3 has no leader (2 partitions have none)", "__consumer_offsets"],
   ["cannot write s3://us-east-1/data/0000000001-123456789012: timeout", null],
+  ["cannot list s3://backups: getaddrinfo ENOTFOUND minio-1", null],
 ])("finds the topic in %j", (message, topic) => {
   expect(withOneTopic(message)).toEqual({ topic, message });
 });

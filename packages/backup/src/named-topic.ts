@@ -1,5 +1,5 @@
 /** A partition as messages name it. Its topic may have been deleted since, so the metadata cannot identify it. */
-const PARTITION = /(?<=^|\s)([\w.-]+)-\d+(?=[\s:;,]|$)/g;
+const PARTITION = /(?<=^|\s)([\w.-]+)-\d+(?=[\s:,])/g;
 
 /** Returns the first topic that a text names, and the text without any other, because a finding may name only one. */
 export function withOneTopic(text: string): { readonly topic: string | null; readonly message: string } {

@@ -151,8 +151,10 @@ function* tolerate<Value>(read: Task<Value>, isHead: boolean): Task<Value | null
   const result = yield* attempt(read);
   if (!(result instanceof BackupError)) return result;
   if (hasCode(result, "OBJECT_MISSING") && !isHead) return null;
+  if (isHead || !hasCode(result, "OBJECT_CORRUPT")) throw result;
   // The corruption may be in transit only, so the sweep stops. A full backup would not help.
-  throw isHead || !hasCode(result, "OBJECT_CORRUPT") ? result : rejected(`an earlier restore point: ${result.message}`);
+  const advice = "put that object back, or delete it once chronik backup verify finds the latest point intact";
+  throw rejected(`an earlier restore point: ${result.message}; ${advice}`);
 }
 
 function contains(one: Span, other: Span): boolean {

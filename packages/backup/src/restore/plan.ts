@@ -221,7 +221,9 @@ function* readChosen(bucket: Bucket, { object, timeMs }: PointName): Task<{ poin
     return { point, stored: yield* point.image(bucket) };
   } catch (error) {
     if (!isDamage(error)) throw error;
-    const advice = `put it back, or specify a time before ${timeText(timeMs)} to use an earlier restore point`;
+    const advice =
+      "put it back, run chronik backup now if the cluster is running, or specify a time before " +
+      `${timeText(timeMs)} to use an earlier restore point`;
     throw new BackupError(error.code, `${error.message}; ${advice}`);
   }
 }
