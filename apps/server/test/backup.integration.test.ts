@@ -927,7 +927,10 @@ test("a producer continues on a new replica that has only its marker, because it
   expect(await read()).toBe("first\nplain\nsecond\n");
 });
 
-test("records() fails if the store that has them is gone", async () => {
+test.each([
+  ["gone", "partition clicks-0 cannot be read"],
+  ["unavailable", "clicks-0 returns no records from offset 0"],
+])("records() fails if the store that has them is %s", async (state, message) => {
   await kafka.close();
   const configs = { "remote.storage.url": `${url}2`, "log.retention.check.interval.ms": 100 };
   const tiered = { "remote.storage.enable": true, "local.retention.ms": 1, "segment.ms": 1 };
@@ -937,6 +940,8 @@ test("records() fails if the store that has them is gone", async () => {
   await eventually("clicks to be moved", async () => moved.has("clicks"));
   await node.stop();
   fs.rmSync(join(cwd, "bucket2"), { recursive: true });
+  // Every request fails if a file has the directory's name.
+  if (state === "unavailable") fs.writeFileSync(join(cwd, "bucket2"), "");
   await node.start();
-  await expect(node.records("clicks")).rejects.toThrow("clicks-0 returns no records from offset 0");
+  await expect(node.records("clicks")).rejects.toThrow(message);
 });
