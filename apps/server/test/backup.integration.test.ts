@@ -71,6 +71,12 @@ function files(): string[] {
   return paths.sort();
 }
 
+/** Returns the index object of each restore point, oldest first. */
+function indexes(): string[] {
+  const markers = files().filter((file) => file.includes("points"));
+  return markers.map((marker) => join(marker, "../..", fs.readFileSync(marker, "utf8").trim()));
+}
+
 const objectWith = (text: string) => files().find((file) => fs.readFileSync(file).includes(text))!;
 
 test("a node starts from the chosen topics at the chosen time, and does not write to the backup", async () => {
@@ -285,8 +291,7 @@ test("a full backup keeps tiered records when the latest point is lost", async (
   await eventually("clicks to be moved", async () => moved.has("clicks"));
   await kafka.produce("orders", ["three"]);
   await backUp();
-  const marker = files().findLast((file) => file.includes("points"))!;
-  fs.rmSync(join(marker, "../..", fs.readFileSync(marker, "utf8").trim()));
+  fs.rmSync(indexes().at(-1)!);
   await backUp(" --full");
   const restored = await start({ from: { url } });
   expect(await values(restored, "clicks")).toEqual(["old"]);
@@ -307,8 +312,7 @@ test("a failed full backup keeps the cached index, from which the next point rep
     await backUp();
     await eventually(`${value} to be moved`, async () => moved.has("clicks"));
   }
-  const marker = files().findLast((file) => file.includes("points"))!;
-  fs.rmSync(join(marker, "../..", fs.readFileSync(marker, "utf8").trim()));
+  fs.rmSync(indexes().at(-1)!);
   expect(await chronik("backup now --full")).toEqual({ code: 1, output: expect.stringContaining("offsets 1 to 1") });
   expect((await chronik("backup now")).code).toBe(0);
   expect((await chronik("backup now --full")).code).toBe(0);
@@ -326,8 +330,7 @@ test("a consumer fails instead of waiting if a restarted node has lost the lates
   await backUp();
   await eventually("clicks to be moved", async () => moved.has("clicks"));
   await kafka.close();
-  const marker = files().findLast((file) => file.includes("points"))!;
-  const index = join(marker, "../..", fs.readFileSync(marker, "utf8").trim());
+  const index = indexes().at(-1)!;
   fs.renameSync(index, join(cwd, "index"));
   kafka = await start(options);
   expect(await chronik("consume clicks")).toEqual({ code: 1, output: expect.stringContaining("KAFKA_STORAGE_ERROR") });
@@ -340,8 +343,7 @@ test("an index that was put back under the name of another is reported as corrup
   await backUp();
   await kafka.produce("orders", ["three"]);
   await backUp();
-  const markers = files().filter((file) => file.includes("points"));
-  const [older, newer] = markers.slice(-2).map((each) => join(each, "../..", fs.readFileSync(each, "utf8").trim()));
+  const [older, newer] = indexes().slice(-2);
   fs.copyFileSync(older!, newer!);
   const output = expect.stringContaining(`${newer!.slice(-20)} is corrupt: it is a copy of`);
   expect(await chronik("backup verify")).toEqual({ code: 1, output });
@@ -366,8 +368,7 @@ test("a topic restore that needs a missing object logs it once, and continues wh
 
 test.each(["index", "metadata"])("backup now replaces the lost %s of an unchanged cluster's point", async (kind) => {
   await backUp();
-  const marker = files().findLast((file) => file.includes("points"))!;
-  const index = join(marker, "../..", fs.readFileSync(marker, "utf8").trim());
+  const index = indexes().at(-1)!;
   const [round, random] = JSON.parse(fs.readFileSync(index, "utf8").split("\n")[1]!).metadata.object.split("-");
   fs.rmSync(kind === "index" ? index : join(index, "..", `${round.padStart(10, "0")}-${random}`));
   expect(await chronik("backup verify")).toEqual({ code: 1, output: expect.stringContaining("specify a time before") });

@@ -1,7 +1,7 @@
-/** A partition as messages name it. Its topic may have been deleted since, so the metadata cannot identify it. */
+/** Matches a partition such as `orders-0`. A lookup in the metadata would miss a topic that has been deleted. */
 const PARTITION = /(?<=^|\s)([\w.-]+)-\d+(?=[\s:,])/g;
 
-/** Returns the first topic that a text names, and the text without any other, because a finding may name only one. */
+/** Returns the first topic in a text, and hides the others, because ACLs are checked for one topic per finding. */
 export function withOneTopic(text: string): { readonly topic: string | null; readonly message: string } {
   const [first] = text.matchAll(PARTITION);
   const topic = first?.[1] ?? null;

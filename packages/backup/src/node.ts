@@ -54,7 +54,7 @@ export class BackupNode {
     return headOf(this.host.image(), this.directory);
   }
 
-  /** Reads a point. The last one is cached, but none replaces the head, of which the cache may be the only copy. */
+  /** Reads and caches a restore point. The latest stays cached when another is read, in case the store has lost it. */
   *point(object: string): Task<Point> {
     if (this.#cached?.object === object) return this.#cached.point;
     const point = yield* Point.read(this.bucket, object);

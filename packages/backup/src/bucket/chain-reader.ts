@@ -44,7 +44,7 @@ export function* lastBatchEnd(bucket: Bucket, span: Span): Task<number> {
   return ends.findLast((endOffset) => endOffset <= span.endOffset) ?? span.baseOffset;
 }
 
-/** Returns the end of the damage that begins with a span, which may be followed by further spans of its object. */
+/** Returns the end offset of the consecutive unreadable spans that begin with `damaged` and are in its object. */
 export function* damageEnd(bucket: Bucket, chain: Chain, damaged: NonNullable<BackupError["offsets"]>): Task<number> {
   const next = yield* attempt(new ChainReader(bucket, chain, damaged.endOffset).next());
   if (hasCode(next, "STORE_FAILED")) throw next;

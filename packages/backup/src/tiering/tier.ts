@@ -17,7 +17,7 @@ import { BlockCache, RETRY_MS } from "./block-cache.ts";
 import { TierFailures } from "./tier-failures.ts";
 import { TieredRetention } from "./tiered-retention.ts";
 
-/** How long reads fail at once after the head was found damaged. It may have been put back by then. */
+/** How long reads fail immediately after the latest restore point was found missing or corrupt. */
 const HEAD_DAMAGE_MS = 10_000;
 /** Limits of what is loaded ahead of a reader. */
 const AHEAD = { spans: 6, shareOfCache: 1 / 4 };
@@ -146,7 +146,7 @@ export class Tier implements RemoteTier<Partition> {
     return null;
   }
 
-  /** Returns the error of the last attempt to load the head, unless waiting may help. */
+  /** Returns the error if the latest restore point was recently found missing or corrupt. An outage returns null. */
   #headDamage(): Error | null {
     const failed = this.#headFailure;
     if (failed === null || failed.object !== this.#node.head?.object || !isDamage(failed.error)) return null;
