@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { expect, test } from "vitest";
 import { type LogRecord, MemorySchemaLog, SchemaRegistry } from "../src/index.ts";
 import { fixed, serve } from "./serve.ts";

@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { findCommand } from "@chronik/cli";
 import type { Command } from "commander";
 import { afterEach, describe, expect, it, vi } from "vitest";

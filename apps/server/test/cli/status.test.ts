@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { EventEmitter } from "node:events";
 import { cancelMoves, demoteMember, promoteMember, showStatus } from "@chronik/cli/client-commands";
 import type { ClusterStatus, NodeStatus } from "@chronik/cli/testing";

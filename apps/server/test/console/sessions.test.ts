@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { once } from "node:events";
 import { type IncomingMessage, request } from "node:http";
 import { addTopics, type Cluster, deleteUser, scram, upsertUser } from "@chronik/client";

@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { STANDARD_TOPIC_CONFIG } from "@chronik/broker";
 import {
   createPartitions,

@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { AsyncLocalStorage, AsyncResource } from "node:async_hooks";
 import { spawnSync } from "node:child_process";
 import inspector from "node:inspector";

@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { describe, expect, test } from "vitest";
 import { durationOf, type FaultPlan } from "./fault-plan.ts";
 import { generate } from "./generate.ts";

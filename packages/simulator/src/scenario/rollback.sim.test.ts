@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { expect, test } from "vitest";
 import { generate } from "./generate.ts";
 import type { Plan, Rollback } from "./plan.ts";

@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import assert from "node:assert/strict";
 import { Agent, get, request } from "node:https";
 import { Duplex } from "node:stream";

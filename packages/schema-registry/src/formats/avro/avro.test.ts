@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { describe, expect, test } from "vitest";
 import { InvalidDataError, InvalidSchemaError, type ReferencedSchema } from "../format.ts";
 import { LIMITS } from "../limits.ts";
