@@ -18,7 +18,7 @@ export { BrokerStats } from "./node/broker-stats.ts";
 export type { NodeStanding } from "./node/standing.ts";
 export type { NodeStatus, PartitionStatus } from "./node/status.ts";
 export { observeBroker } from "./node/telemetry.ts";
-export { kafkaBatchFraming } from "./partitions/replica/batch-framing.ts";
+export { kafkaBatchFraming } from "./partitions/replica/log/batch-framing.ts";
 export type * from "./ports.ts";
 export {
   type SchemaLog,

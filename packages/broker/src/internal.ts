@@ -80,14 +80,19 @@ export {
 } from "./nodejs/directory-identity.ts";
 export { SocketConnection } from "./nodejs/socket-connection.ts";
 export { runBatchJob } from "./partitions/compaction/batch-job.ts";
-export { emptyBatch } from "./partitions/replica/batch-framing.ts";
-export type { LogPin } from "./partitions/replica/log-pin.ts";
-export { addLostMarkers, readLostMarkers } from "./partitions/replica/lost-markers.ts";
+export { emptyBatch } from "./partitions/replica/log/batch-framing.ts";
+export { hasRemovedTombstones } from "./partitions/replica/log/removed-tombstones.ts";
 export type { Partition } from "./partitions/replica/partition.ts";
-export { type BatchSearch, ONLY_EMPTY, type RemoteBatches, type RemoteTier } from "./partitions/replica/remote-tier.ts";
-export { hasRemovedTombstones } from "./partitions/replica/removed-tombstones.ts";
-export { restoreRetained } from "./partitions/replica/retained-restore.ts";
-export { expiredPart, type Retention } from "./partitions/replica/retention.ts";
+export {
+  type BatchSearch,
+  ONLY_EMPTY,
+  type RemoteBatches,
+  type RemoteTier,
+} from "./partitions/replica/read/remote-tier.ts";
+export { restoreRetained } from "./partitions/replica/recovery/retained-restore.ts";
+export type { LogPin } from "./partitions/replica/retention/log-pin.ts";
+export { expiredPart, type Retention } from "./partitions/replica/retention/retention.ts";
+export { addLostMarkers, readLostMarkers } from "./partitions/replica/transactions/lost-markers.ts";
 export { ConnectionPace } from "./requests/quotas/connection-pace.ts";
 export { aclProblem } from "./security/authorization/acl-problems.ts";
 export { SUBJECT_PREFIX } from "./security/authorization/acls.ts";

@@ -2,7 +2,7 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import { WalError } from "@chronik/wal";
 import { describe, expect, it } from "vitest";
 import { NO_LEADER } from "../metadata/image.ts";
-import type { TransactionEnd } from "../partitions/replica/transaction-end.ts";
+import type { TransactionEnd } from "../partitions/replica/transactions/transaction-end.ts";
 import { ManualTurns } from "../testing/turns.ts";
 import type { VerifiedProducer } from "./ports.ts";
 import { image, onlyReplica } from "./testing/only-replica.ts";

@@ -1,6 +1,6 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { describe, expect, test, vi } from "vitest";
-import type { TransactionEnd } from "../partitions/replica/transaction-end.ts";
+import type { TransactionEnd } from "../partitions/replica/transactions/transaction-end.ts";
 import { ManualTurns } from "../testing/turns.ts";
 import { APPEND_TIMEOUT_MS, APPENDS_IN_FLIGHT_MAX } from "./limits.ts";
 import type { CoordinatorLog } from "./ports.ts";

@@ -16,41 +16,41 @@ export type {
   TopicPartition,
 } from "./produce/ports.ts";
 export { type AppendResult, type RoutedAppender, routedAppender } from "./produce/routed-appender.ts";
-export { emptyBatch, kafkaBatchFraming } from "./replica/batch-framing.ts";
-export { logEarlyAcks, logPossibleLoss, unsyncedReplicas } from "./replica/early-acks.ts";
-export { FormerProducers } from "./replica/former-producers.ts";
-export {
-  type LogPosition,
-  leaderEpochAt,
-  type OpenTransaction,
-  type TransactionOutcome,
-} from "./replica/in-doubt-transactions.ts";
-export { IsrProposals } from "./replica/isr-proposals.ts";
-export type { AbortedTransaction } from "./replica/log-transactions.ts";
-export { type LostMarker, readLostMarkers } from "./replica/lost-markers.ts";
-export { OrderedWork } from "./replica/ordered-work.ts";
-export type { Partition } from "./replica/partition.ts";
-export { partitionConfig } from "./replica/partition-config.ts";
-export type { PartitionConfig } from "./replica/partition-host.ts";
+export { OrderedWork } from "./replica/append/ordered-work.ts";
 export {
   checkProducedBatch,
   type FramedBatch,
   type RejectedBatch,
   rejected,
   type SizeLimitsOf,
-} from "./replica/produced-batch.ts";
-export { ProducerExpiration } from "./replica/producer-expiration.ts";
-export { producerSearch } from "./replica/producer-search.ts";
-export { ProducerStates } from "./replica/producer-state.ts";
-export { type RemoteTier, RemoteTierError } from "./replica/remote-tier.ts";
-export { ReplicaManager } from "./replica/replica-manager.ts";
-export type { ReplicaStats } from "./replica/replica-manager-options.ts";
-export { RetentionSchedule } from "./replica/retention-schedule.ts";
+} from "./replica/append/produced-batch.ts";
+export { IsrProposals } from "./replica/isr/isr-proposals.ts";
+export { ReplicaManager } from "./replica/lifecycle/replica-manager.ts";
+export type { ReplicaStats } from "./replica/lifecycle/replica-manager-options.ts";
+export { emptyBatch, kafkaBatchFraming } from "./replica/log/batch-framing.ts";
+export type { Partition } from "./replica/partition.ts";
+export { partitionConfig } from "./replica/partition-config.ts";
+export type { PartitionConfig } from "./replica/partition-host.ts";
+export { FormerProducers } from "./replica/producers/former-producers.ts";
+export { ProducerExpiration } from "./replica/producers/producer-expiration.ts";
+export { producerSearch } from "./replica/producers/producer-search.ts";
+export { ProducerStates } from "./replica/producers/producer-state.ts";
+export { type RemoteTier, RemoteTierError } from "./replica/read/remote-tier.ts";
+export { TieredLookup, type TieredPortions } from "./replica/read/tiered-lookup.ts";
+export { logEarlyAcks, logPossibleLoss, unsyncedReplicas } from "./replica/recovery/early-acks.ts";
+export { TruncatedReplicas } from "./replica/recovery/truncated-replicas.ts";
+export { RetentionSchedule } from "./replica/retention/retention-schedule.ts";
 export { configuredLimits, throttledFlows } from "./replica/throttle/throttled-flows.ts";
-export { TieredLookup, type TieredPortions } from "./replica/tiered-lookup.ts";
-export type { TransactionEnd } from "./replica/transaction-end.ts";
-export { TruncatedReplicas } from "./replica/truncated-replicas.ts";
-export type { Verification } from "./replica/verifications.ts";
+export {
+  type LogPosition,
+  leaderEpochAt,
+  type OpenTransaction,
+  type TransactionOutcome,
+} from "./replica/transactions/in-doubt-transactions.ts";
+export type { AbortedTransaction } from "./replica/transactions/log-transactions.ts";
+export { type LostMarker, readLostMarkers } from "./replica/transactions/lost-markers.ts";
+export type { TransactionEnd } from "./replica/transactions/transaction-end.ts";
+export type { Verification } from "./replica/transactions/verifications.ts";
 export {
   type CorruptJournal,
   type CorruptReplica,

@@ -1,5 +1,5 @@
 import type { Services } from "../requests/index.ts";
-import type { ReplicaManager } from "./replica/replica-manager.ts";
+import type { ReplicaManager } from "./replica/lifecycle/replica-manager.ts";
 
 /** Counters maintained by the handlers. */
 export interface RequestCounts {

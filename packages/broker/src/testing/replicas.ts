@@ -2,4 +2,4 @@
 export type { CommandResult } from "../metadata/command.ts";
 export { NO_LEADER } from "../metadata/image.ts";
 export { registerNode, TestCluster, TOPIC_ID } from "../metadata/testing/cluster.ts";
-export { ReplicaManager } from "../partitions/replica/replica-manager.ts";
+export { ReplicaManager } from "../partitions/replica/lifecycle/replica-manager.ts";

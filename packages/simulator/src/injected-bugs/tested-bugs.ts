@@ -122,7 +122,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "    if (known !== undefined && this.#offers.isOvertaken(known, image)) this.#overtaken(known, image);\n",
     replace: "",
     test: {
-      file: "packages/broker/src/partitions/replica/replica-offers.test.ts",
+      file: "packages/broker/src/partitions/replica/recovery/replica-offers.test.ts",
       name: "a replica with a longer log is recreated under the new leader, and logs the loss",
     },
   },
@@ -132,7 +132,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "    if (!isSequenceAfter(baseSequence, rejected.baseSequence)) return",
     replace: "    if (!isSequenceAfter(baseSequence, baseSequence)) return",
     test: {
-      file: "packages/broker/src/partitions/replica/unknown-producers.test.ts",
+      file: "packages/broker/src/partitions/replica/producers/unknown-producers.test.ts",
       name: "never overtake a batch that the leader has rejected",
     },
   },
@@ -142,7 +142,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "    if (replica.logEndOffset === 0) {",
     replace: "    if (replica.logEndOffset < 0) {",
     test: {
-      file: "packages/broker/src/partitions/replica/unknown-producers.test.ts",
+      file: "packages/broker/src/partitions/replica/producers/unknown-producers.test.ts",
       name: "start an empty log with sequence 0",
     },
   },
@@ -252,7 +252,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "    if (leader === NO_LEADER) this.#logOffline(failed, isr.includes(this.#init.self));",
     replace: "    if (isr.includes(this.#init.self)) this.#drop(partition, 0);",
     test: {
-      file: "packages/broker/src/partitions/replica/failed-replicas.test.ts",
+      file: "packages/broker/src/partitions/replica/recovery/failed-replicas.test.ts",
       name: "does not report failures that the registration listed, and logs a failed sole replica once",
     },
   },
@@ -387,7 +387,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
       "    const changes = pending.map((each) => ({ ...each.request, isr: isr(each.request) }));",
     ].join("\n"),
     test: {
-      file: "packages/broker/src/partitions/replica/isr-proposals.test.ts",
+      file: "packages/broker/src/partitions/replica/isr/isr-proposals.test.ts",
       name: "uses the node epochs at which the members were found in sync (KIP-903)",
     },
   },
@@ -519,7 +519,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "image.elr?.includes(node) === true || ",
     replace: "",
     test: {
-      file: "packages/broker/src/partitions/replica/log-start.test.ts",
+      file: "packages/broker/src/partitions/replica/retention/log-start.test.ts",
       name: "waits for an offline ELR member, which would bring the records back as leader",
     },
   },
@@ -652,7 +652,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "    if (!isOfNext) this.#pending.delete(",
     replace: "    if (!isOfNext && producerEpoch < 0) this.#pending.delete(",
     test: {
-      file: "packages/broker/src/partitions/replica/partition-transactions.test.ts",
+      file: "packages/broker/src/partitions/replica/transactions/partition-transactions.test.ts",
       name: "is rejected if a marker of its producer arrived after the verification (KAFKA-14402)",
     },
   },
@@ -682,7 +682,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "isOfEpoch && hasOwnEpoch && !isRepeated",
     replace: "isOfEpoch && (hasOwnEpoch || !isRepeated)",
     test: {
-      file: "packages/broker/src/partitions/replica/partition-transactions.test.ts",
+      file: "packages/broker/src/partitions/replica/transactions/partition-transactions.test.ts",
       name: "may be repeated harmlessly after a coordinator failover (KAFKA-19999)",
     },
   },

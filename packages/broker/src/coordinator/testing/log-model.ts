@@ -1,5 +1,5 @@
 import { errorCodes } from "@chronik/kafka-protocol";
-import type { Verification } from "../../partitions/replica/verifications.ts";
+import type { Verification } from "../../partitions/replica/transactions/verifications.ts";
 import type { Timers } from "../../ports.ts";
 import type { CoordinatorLog, CoordinatorRecord, LedPartition, LoggedBatch, VerifiedProducer } from "../ports.ts";
 

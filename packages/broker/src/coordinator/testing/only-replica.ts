@@ -1,7 +1,7 @@
 import { NO_LEADER, type PartitionImage } from "../../metadata/image.ts";
-import { FormerProducers } from "../../partitions/replica/former-producers.ts";
+import { ReplicaState } from "../../partitions/replica/log/replica-state.ts";
 import { Partition } from "../../partitions/replica/partition.ts";
-import { ReplicaState } from "../../partitions/replica/replica-state.ts";
+import { FormerProducers } from "../../partitions/replica/producers/former-producers.ts";
 import { MemoryPartitionLog } from "../../testing/memory-partition-log.ts";
 import { RecordingLogger } from "../../testing/recording-connection.ts";
 import type { ManualTurns } from "../../testing/turns.ts";

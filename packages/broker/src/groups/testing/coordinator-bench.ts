@@ -6,7 +6,7 @@ import { type Box, box } from "../../coordinator/testing/box.ts";
 import { LogModel } from "../../coordinator/testing/log-model.ts";
 import type { LogLoss } from "../../metadata/image.ts";
 import type { AddPartitions, AddPartitionsRequest } from "../../partitions/produce/ports.ts";
-import type { TransactionEnd } from "../../partitions/replica/transaction-end.ts";
+import type { TransactionEnd } from "../../partitions/replica/transactions/transaction-end.ts";
 import type { Clock, Random } from "../../ports.ts";
 import { RecordingLogger } from "../../testing/recording-connection.ts";
 import { ManualTurns } from "../../testing/turns.ts";

@@ -12,7 +12,7 @@ import {
   NO_PRODUCER_ID,
 } from "@chronik/kafka-protocol";
 import type { JobRules } from "../../ports.ts";
-import { hasRemovedTombstones, TOMBSTONES_REMOVED_MS } from "../replica/removed-tombstones.ts";
+import { hasRemovedTombstones, TOMBSTONES_REMOVED_MS } from "../replica/log/removed-tombstones.ts";
 import type { KeyOffsets } from "./key-offsets.ts";
 import type { UnreadableBatches } from "./unreadable-batches.ts";
 

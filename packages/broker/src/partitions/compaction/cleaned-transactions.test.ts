@@ -1,9 +1,9 @@
 import { encodeBatch, isControlBatch, readBatches } from "@chronik/kafka-protocol";
 import { beforeEach, describe, expect, it } from "vitest";
 import { MemoryPartitionLog } from "../../testing/memory-partition-log.ts";
-import { markerBatch } from "../replica/marker-batch.ts";
-import { checkProducedBatch } from "../replica/produced-batch.ts";
-import { ReplicaState } from "../replica/replica-state.ts";
+import { checkProducedBatch } from "../replica/append/produced-batch.ts";
+import { ReplicaState } from "../replica/log/replica-state.ts";
+import { markerBatch } from "../replica/transactions/marker-batch.ts";
 import type { CleaningRules } from "./batch-cleaner.ts";
 import { CleanedTransactions } from "./cleaned-transactions.ts";
 import { KeyHash } from "./key-hash.ts";

@@ -1,5 +1,5 @@
 import { type BatchHeader, isControlBatch, isTransactionalBatch } from "@chronik/kafka-protocol";
-import type { ReplicaState } from "../replica/replica-state.ts";
+import type { ReplicaState } from "../replica/log/replica-state.ts";
 import { type CleaningRules, cleanBatch, cleanMarker, withoutRecords } from "./batch-cleaner.ts";
 
 /**

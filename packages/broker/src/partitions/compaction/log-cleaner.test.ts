@@ -4,11 +4,11 @@ import { SeededRandom, SimDisk, SimScheduler } from "@chronik/wal/testing";
 import { beforeEach, describe, expect, it } from "vitest";
 import { FakeLogger } from "../../controller/duties/testing/fake-metadata.ts";
 import { MemoryPartitionLog } from "../../testing/memory-partition-log.ts";
-import { kafkaBatchFraming } from "../replica/batch-framing.ts";
-import { markerBatch } from "../replica/marker-batch.ts";
+import { checkProducedBatch } from "../replica/append/produced-batch.ts";
+import { kafkaBatchFraming } from "../replica/log/batch-framing.ts";
+import { ReplicaState } from "../replica/log/replica-state.ts";
 import type { Partition } from "../replica/partition.ts";
-import { checkProducedBatch } from "../replica/produced-batch.ts";
-import { ReplicaState } from "../replica/replica-state.ts";
+import { markerBatch } from "../replica/transactions/marker-batch.ts";
 import { LogCleaner } from "./log-cleaner.ts";
 
 const RULES = { bytesMax: 1e6, zstd: true, appendTimeMs: null, keysNeeded: null };

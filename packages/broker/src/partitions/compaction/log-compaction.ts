@@ -7,8 +7,8 @@ import {
 } from "@chronik/kafka-protocol";
 import type { SegmentInfo, SegmentReplacement } from "@chronik/wal";
 import type { BatchJobRunner } from "../../ports.ts";
-import { type EmptyRange, emptyBatch } from "../replica/batch-framing.ts";
-import type { ReplicaState } from "../replica/replica-state.ts";
+import { type EmptyRange, emptyBatch } from "../replica/log/batch-framing.ts";
+import type { ReplicaState } from "../replica/log/replica-state.ts";
 import { type CleaningRules, takesTombstones } from "./batch-cleaner.ts";
 import { learnKeys } from "./batch-job.ts";
 import { CleanedTransactions } from "./cleaned-transactions.ts";

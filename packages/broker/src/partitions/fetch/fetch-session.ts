@@ -1,5 +1,5 @@
-import type { FetchWaiter } from "../replica/fetch-waiters.ts";
 import type { Partition } from "../replica/partition.ts";
+import type { FetchWaiter } from "../replica/read/fetch-waiters.ts";
 import type { FetchedPartition } from "./fetched-partition.ts";
 import type { FetchedTopic, FetchRequest, WantedPartition } from "./received-fetch.ts";
 

@@ -1,7 +1,7 @@
 import type { TimerHandle } from "@chronik/wal";
 import type { Timers } from "../../ports.ts";
-import type { FetchWaiter } from "../replica/fetch-waiters.ts";
 import type { Partition } from "../replica/partition.ts";
+import type { FetchWaiter } from "../replica/read/fetch-waiters.ts";
 import type { FetchedPartition } from "./fetched-partition.ts";
 
 /** A fetch that does not have enough data yet. */

@@ -3,10 +3,10 @@ import type { LoadedPart } from "@chronik/wal";
 import type { PartitionImage } from "../../metadata/index.ts";
 import type { ElementOf } from "../../requests/index.ts";
 import type { PartitionLookup } from "../partition-lookup.ts";
-import { abortedAmong, readForConsumer } from "../replica/consumer-read.ts";
-import type { AbortedTransaction } from "../replica/log-transactions.ts";
 import type { Partition } from "../replica/partition.ts";
-import { ONLY_EMPTY, type RemoteBatches } from "../replica/remote-tier.ts";
+import { abortedAmong, readForConsumer } from "../replica/read/consumer-read.ts";
+import { ONLY_EMPTY, type RemoteBatches } from "../replica/read/remote-tier.ts";
+import type { AbortedTransaction } from "../replica/transactions/log-transactions.ts";
 import { epochEnd } from "./epoch-end.ts";
 
 type TopicRequest = ElementOf<RequestOf<typeof fetch>["topics"]>;

@@ -11,7 +11,7 @@ import type { RequestContext } from "../../ports.ts";
 import type { Handler } from "../../requests/dispatch/handler.ts";
 import { describeProducersHandler } from "../handlers/describe-producers.ts";
 import { listOffsetsHandler } from "../handlers/list-offsets.ts";
-import { checkProducedBatch } from "../replica/produced-batch.ts";
+import { checkProducedBatch } from "../replica/append/produced-batch.ts";
 import { ReplicasRig } from "../replica/testing/replicas-rig.ts";
 import type { PartitionServices } from "../services.ts";
 import { fetchHandler } from "./fetch.ts";

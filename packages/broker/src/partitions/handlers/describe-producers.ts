@@ -2,7 +2,7 @@ import { describeProducers, errorCodes, type RequestOf, type ResponseInputOf } f
 import { topicNamed, validateTopicName } from "../../metadata/index.ts";
 import { describeInChunks, type ElementOf, type Handler, handler } from "../../requests/index.ts";
 import type { Partition } from "../replica/partition.ts";
-import type { ActiveProducer } from "../replica/producer-state.ts";
+import type { ActiveProducer } from "../replica/producers/producer-state.ts";
 import type { PartitionServices } from "../services.ts";
 
 type TopicResponse = ElementOf<ResponseInputOf<typeof describeProducers>["topics"]>;

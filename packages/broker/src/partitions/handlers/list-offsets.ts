@@ -3,11 +3,11 @@ import type { TimerHandle } from "@chronik/wal";
 import { mapConcurrently } from "../../map-concurrently.ts";
 import { type ElementOf, type Handler, handler } from "../../requests/index.ts";
 import { findLed, findTopic } from "../partition-lookup.ts";
-import { leaderEpochAt } from "../replica/in-doubt-transactions.ts";
 import type { Partition } from "../replica/partition.ts";
-import { RemoteTierError } from "../replica/remote-tier.ts";
-import { fromTier, TieredLookup, type TieredPortions } from "../replica/tiered-lookup.ts";
-import type { TimestampedOffset } from "../replica/timestamp-lookup.ts";
+import { RemoteTierError } from "../replica/read/remote-tier.ts";
+import { fromTier, TieredLookup, type TieredPortions } from "../replica/read/tiered-lookup.ts";
+import type { TimestampedOffset } from "../replica/read/timestamp-lookup.ts";
+import { leaderEpochAt } from "../replica/transactions/in-doubt-transactions.ts";
 import type { PartitionServices } from "../services.ts";
 
 type TopicRequest = RequestOf<typeof listOffsets>["topics"][number];

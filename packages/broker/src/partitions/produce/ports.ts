@@ -1,7 +1,7 @@
 /** What the produce path needs from the transaction coordinators and the scheduler. */
 
+import type { FramedBatch, RejectedBatch } from "../replica/append/produced-batch.ts";
 import type { AppendOutcome, Partition } from "../replica/partition.ts";
-import type { FramedBatch, RejectedBatch } from "../replica/produced-batch.ts";
 
 /** A batch in the stored format of a schedule topic. It has the producer, sequence and record count of the original. */
 export interface ConvertedBatch extends FramedBatch {

@@ -13,7 +13,7 @@ import { expect, it } from "vitest";
 import type { BrokerPorts } from "../../ports.ts";
 import { SimClient } from "../../testing/sim-client.ts";
 import { SimNode } from "../../testing/sim-node.ts";
-import { CONFIRMED_MS, TIMEOUT_MS } from "../replica/schema-lookups.ts";
+import { CONFIRMED_MS, TIMEOUT_MS } from "../replica/append/schema-lookups.ts";
 
 const { NONE, INVALID_RECORD, NOT_ENOUGH_REPLICAS } = errorCodes;
 const VALUES = "confluent.value.schema.validation";

@@ -13,8 +13,7 @@ import type { RequestContext } from "../../ports.ts";
 import { type ElementOf, type Handler, handler, type Mutable, type Respond } from "../../requests/index.ts";
 import { LeaderHints } from "../leader-hint.ts";
 import { findLed, findTopic } from "../partition-lookup.ts";
-import { BatchIntake } from "../replica/batch-intake.ts";
-import type { Partition } from "../replica/partition.ts";
+import { BatchIntake } from "../replica/append/batch-intake.ts";
 import {
   acceptBatch,
   type FramedBatch,
@@ -23,9 +22,10 @@ import {
   type RejectedBatch,
   rejected,
   type SizeLimitsOf,
-} from "../replica/produced-batch.ts";
+} from "../replica/append/produced-batch.ts";
+import type { Partition } from "../replica/partition.ts";
+import type { Verification } from "../replica/transactions/verifications.ts";
 import { TurnQueue } from "../replica/turn-queue.ts";
-import type { Verification } from "../replica/verifications.ts";
 import type { PartitionServices } from "../services.ts";
 import type { AddPartitions, ConvertedBatch, ScheduleIntake } from "./ports.ts";
 import { ProducedTransactions } from "./produced-transactions.ts";

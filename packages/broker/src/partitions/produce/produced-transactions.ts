@@ -1,9 +1,9 @@
 import { type BatchHeader, errorCodes, errorInfo } from "@chronik/kafka-protocol";
 import { LEVELS } from "../../metadata/index.ts";
 import type { Services } from "../../requests/index.ts";
-import { OrderedWork } from "../replica/ordered-work.ts";
+import { OrderedWork } from "../replica/append/ordered-work.ts";
 import type { Partition } from "../replica/partition.ts";
-import type { Verification } from "../replica/verifications.ts";
+import type { Verification } from "../replica/transactions/verifications.ts";
 import type { AddPartitions } from "./ports.ts";
 
 /** The first version that supports TRANSACTION_ABORTABLE (KIP-890). */

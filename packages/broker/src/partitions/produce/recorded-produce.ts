@@ -1,8 +1,8 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { Clock, ProduceTrace, ProduceTracer, RequestContext, TracedBatch } from "../../ports.ts";
 import type { Mutable } from "../../requests/index.ts";
+import type { LeaderBatch } from "../replica/log/replica-state.ts";
 import type { Partition } from "../replica/partition.ts";
-import type { LeaderBatch } from "../replica/replica-state.ts";
 
 /** Only this many batches of a request are traced. */
 const BATCHES_MAX = 16;

@@ -20,7 +20,7 @@ import { decoded, KINDS, sendTransfer, TransferReceiver } from "../../controller
 import { NO_LEADER } from "../../metadata/index.ts";
 import type { Address, RequestContext } from "../../ports.ts";
 import type { Handler, Services } from "../../requests/index.ts";
-import type { SizeLimitsOf } from "../replica/produced-batch.ts";
+import type { SizeLimitsOf } from "../replica/append/produced-batch.ts";
 
 import type { PartitionServices } from "../services.ts";
 import type { AddPartitions } from "./ports.ts";

@@ -6,7 +6,7 @@ import { decodeRecords, errorCodes, isTransactionalBatch, ProtocolError } from "
 import { howToUnprotect } from "@chronik/kafka-protocol/internal";
 import { isReservedForRegistry, SCHEMAS_TOPIC, topicNamed } from "../../metadata/index.ts";
 import type { RequestOrigin } from "../../ports.ts";
-import { type FramedBatch, type RejectedBatch, rejected } from "../replica/produced-batch.ts";
+import { type FramedBatch, type RejectedBatch, rejected } from "../replica/append/produced-batch.ts";
 import type { PartitionServices } from "../services.ts";
 
 /** A batch is decoded in one step. */

@@ -4,10 +4,10 @@ import type { BatchRun, PartitionKey } from "@chronik/wal";
 import type { CompactionConfig, StoredCompression } from "../../config/index.ts";
 import type { AdvanceTieredStart, CommandResult } from "../../metadata/index.ts";
 import type { Logger } from "../../ports.ts";
-import type { FormerProducers } from "./former-producers.ts";
-import type { RemoteTier } from "./remote-tier.ts";
-import type { ReplicaState } from "./replica-state.ts";
-import type { Retention } from "./retention.ts";
+import type { ReplicaState } from "./log/replica-state.ts";
+import type { FormerProducers } from "./producers/former-producers.ts";
+import type { RemoteTier } from "./read/remote-tier.ts";
+import type { Retention } from "./retention/retention.ts";
 
 /** A partition's effective configuration. */
 export interface PartitionConfig {

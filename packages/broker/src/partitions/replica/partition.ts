@@ -5,28 +5,28 @@ import { assert, rethrowViolation } from "@chronik/wal/internal";
 import type { DeprecatedFailOptions } from "../../deprecated-options.ts";
 import { hasSameLeadership, NO_LEADER, neededInSync, type PartitionImage } from "../../metadata/index.ts";
 import { TopicTraffic } from "../../metrics/index.ts";
-import { type AppendWait, AppendWaiters } from "./append-waiters.ts";
-import { type FetchWaiter, FetchWaiters } from "./fetch-waiters.ts";
+import { type AppendWait, AppendWaiters } from "./append/append-waiters.ts";
+import { InSyncReplicas } from "./isr/in-sync-replicas.ts";
+import { IsrMembership, isUnproven, type Leadership } from "./isr/isr-membership.ts";
+import { isTransient } from "./log/log-failure.ts";
+import type { LeaderBatch, ReplicaState } from "./log/replica-state.ts";
+import type { PartitionConfig, PartitionHost } from "./partition-host.ts";
+import type { SequenceVerdict } from "./producers/producer-state.ts";
+import { type BatchSequence, UnknownProducers } from "./producers/unknown-producers.ts";
+import { type FetchWaiter, FetchWaiters } from "./read/fetch-waiters.ts";
+import { type RemoteTier, UNREACHABLE_TIER } from "./read/remote-tier.ts";
+import { mustStartOver } from "./recovery/lost-history.ts";
+import { LogStart } from "./retention/log-start.ts";
 import {
   type HangingTransaction,
   InDoubtTransactions,
   type OpenTransaction,
   type TransactionOutcome,
-} from "./in-doubt-transactions.ts";
-import { InSyncReplicas } from "./in-sync-replicas.ts";
-import { IsrMembership, isUnproven, type Leadership } from "./isr-membership.ts";
-import { isTransient } from "./log-failure.ts";
-import { LogStart } from "./log-start.ts";
-import type { AbortedTransaction } from "./log-transactions.ts";
-import { mustStartOver } from "./lost-history.ts";
-import { markerBatch } from "./marker-batch.ts";
-import type { PartitionConfig, PartitionHost } from "./partition-host.ts";
-import type { SequenceVerdict } from "./producer-state.ts";
-import { type RemoteTier, UNREACHABLE_TIER } from "./remote-tier.ts";
-import type { LeaderBatch, ReplicaState } from "./replica-state.ts";
-import type { TransactionEnd } from "./transaction-end.ts";
-import { type BatchSequence, UnknownProducers } from "./unknown-producers.ts";
-import type { Verification } from "./verifications.ts";
+} from "./transactions/in-doubt-transactions.ts";
+import type { AbortedTransaction } from "./transactions/log-transactions.ts";
+import { markerBatch } from "./transactions/marker-batch.ts";
+import type { TransactionEnd } from "./transactions/transaction-end.ts";
+import type { Verification } from "./transactions/verifications.ts";
 
 export type AppendOutcome =
   | { readonly kind: "appended"; readonly baseOffset: number; readonly endOffset: number }

@@ -6,9 +6,9 @@ import { OffsetOutOfRangeError, type PartitionKey, type PartitionLog, WalError }
 import { type CorruptRange, isCorruptBatch, type LogCorruption, rethrowViolation } from "@chronik/wal/internal";
 import { concat, decoded, KINDS, sendTransfer, TransferReceiver } from "../../controller/index.ts";
 import type { Address, BrokerPorts } from "../../ports.ts";
-import { kafkaBatchFraming } from "../replica/batch-framing.ts";
+import type { ReplicaManager } from "../replica/lifecycle/replica-manager.ts";
+import { kafkaBatchFraming } from "../replica/log/batch-framing.ts";
 import type { Partition } from "../replica/partition.ts";
-import type { ReplicaManager } from "../replica/replica-manager.ts";
 
 /** Larger ranges are not copied, because a copy is held in memory. */
 const COPY_BYTES_MAX = 128 * 1024 * 1024;

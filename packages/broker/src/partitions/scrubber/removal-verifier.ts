@@ -3,9 +3,9 @@ import type { PartitionKey, TimerHandle } from "@chronik/wal";
 import type { LogVerdict, Scan } from "@chronik/wal/internal";
 import type { ImageDelta, Metadata, PartitionImage, TopicImage } from "../../metadata/index.ts";
 import { awaitsVerification, partitionId, targetReplicas } from "../../metadata/index.ts";
-import { isUnproven } from "../replica/isr-membership.ts";
+import { isUnproven } from "../replica/isr/isr-membership.ts";
+import type { ReplicaManager } from "../replica/lifecycle/replica-manager.ts";
 import type { Partition } from "../replica/partition.ts";
-import type { ReplicaManager } from "../replica/replica-manager.ts";
 import { SCAN_RETRY_MS, ScanRunner, type ScanRunnerOptions } from "./scan-runner.ts";
 
 /** Number of logs that are verified at once. Those that cannot be read now do not count. */

@@ -5,10 +5,10 @@ import { type LogCorruption, rethrowViolation } from "@chronik/wal/internal";
 import type { Metadata } from "../../metadata/index.ts";
 import { LEVELS, NO_LEADER, neededInSync, type PartitionImage, partitionId } from "../../metadata/index.ts";
 import type { Address, Logger, PeerNetwork, Timers } from "../../ports.ts";
-import { isIncoming, isUnproven } from "../replica/isr-membership.ts";
-import { OrderedWork } from "../replica/ordered-work.ts";
+import { OrderedWork } from "../replica/append/ordered-work.ts";
+import { isIncoming, isUnproven } from "../replica/isr/isr-membership.ts";
+import type { ReplicaManager } from "../replica/lifecycle/replica-manager.ts";
 import { fieldsOf, type Partition } from "../replica/partition.ts";
-import type { ReplicaManager } from "../replica/replica-manager.ts";
 import type { BatchCopies } from "./batch-copies.ts";
 import { type CorruptReplica, NO_INTACT_SOURCE } from "./findings.ts";
 import { decodeVerifyResponse, encodeVerifyRequest } from "./verify-request.ts";
@@ -74,7 +74,7 @@ interface Repair {
  * 1. Overwrite the batches with copies from other replicas, or else from the journal. This needs no disk space and
  *    does not change the ISR.
  * 2. If this replica leads and reads fail, hand the leadership to a replica that can serve them.
- * 3. Quarantine the log, so that it is refilled (`partitions/replica/failed-replicas.ts`).
+ * 3. Quarantine the log, so that it is refilled (`partitions/replica/recovery/failed-replicas.ts`).
  *
  * Invariants:
  * - A repair never waits for a reassignment, for catch-up or for compaction. They may wait for a repair.

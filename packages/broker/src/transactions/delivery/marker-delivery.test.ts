@@ -1,7 +1,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { expect, it } from "vitest";
 import { TOPIC_ID } from "../../metadata/testing/cluster.ts";
-import type { TransactionEnd } from "../../partitions/replica/transaction-end.ts";
+import type { TransactionEnd } from "../../partitions/replica/transactions/transaction-end.ts";
 import { DeliveryWorld } from "./testing/delivery-world.ts";
 
 const end = (producerId = 7): TransactionEnd => {

@@ -3,11 +3,11 @@ import type { CommandResult } from "../../../metadata/command.ts";
 import { NO_LEADER, type PartitionImage } from "../../../metadata/image.ts";
 import { MemoryPartitionLog } from "../../../testing/memory-partition-log.ts";
 import { RecordingLogger } from "../../../testing/recording-connection.ts";
-import { FormerProducers } from "../former-producers.ts";
+import { checkProducedBatch } from "../append/produced-batch.ts";
+import { type LeaderBatch, ReplicaState } from "../log/replica-state.ts";
 import { Partition } from "../partition.ts";
 import type { IsrChange, ReplicaFailure } from "../partition-host.ts";
-import { checkProducedBatch } from "../produced-batch.ts";
-import { type LeaderBatch, ReplicaState } from "../replica-state.ts";
+import { FormerProducers } from "../producers/former-producers.ts";
 
 export const key = { topicId: "00000000000000000000000000000001", partition: 0 };
 export const config = {

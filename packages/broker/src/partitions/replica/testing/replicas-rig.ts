@@ -7,10 +7,10 @@ import { byTopic } from "../../../metadata/command.ts";
 import { registerNode, type TestCluster, TOPIC_ID } from "../../../metadata/testing/cluster.ts";
 import { BrokerStats } from "../../../node/broker-stats.ts";
 import type { BrokerPorts } from "../../../ports.ts";
-import { kafkaBatchFraming } from "../batch-framing.ts";
+import { checkProducedBatch } from "../append/produced-batch.ts";
+import { ReplicaManager } from "../lifecycle/replica-manager.ts";
+import { kafkaBatchFraming } from "../log/batch-framing.ts";
 import type { Partition } from "../partition.ts";
-import { checkProducedBatch } from "../produced-batch.ts";
-import { ReplicaManager } from "../replica-manager.ts";
 
 const SELF = 1;
 const RULES = { bytesMax: 1e6, zstd: true, appendTimeMs: null, keysNeeded: null };

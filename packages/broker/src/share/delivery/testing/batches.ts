@@ -1,5 +1,5 @@
 import { encodeBatch } from "@chronik/kafka-protocol";
-import type { AbortedTransaction } from "../../../partitions/replica/log-transactions.ts";
+import type { AbortedTransaction } from "../../../partitions/replica/transactions/log-transactions.ts";
 import type { ReadBatches } from "../select-records.ts";
 
 /**

@@ -1,5 +1,5 @@
 import type { TopicPartition } from "../../../partitions/produce/ports.ts";
-import type { TransactionEnd } from "../../../partitions/replica/transaction-end.ts";
+import type { TransactionEnd } from "../../../partitions/replica/transactions/transaction-end.ts";
 import type { Timers } from "../../../ports.ts";
 import type { MarkerDelivery } from "../ports.ts";
 

@@ -1,7 +1,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { SeededRandom } from "@chronik/testkit";
 import type { TopicPartition } from "../../../partitions/produce/ports.ts";
-import type { TransactionEnd } from "../../../partitions/replica/transaction-end.ts";
+import type { TransactionEnd } from "../../../partitions/replica/transactions/transaction-end.ts";
 import type { Timers } from "../../../ports.ts";
 import type { MarkerDelivery } from "../ports.ts";
 import type { ProducerIdentity } from "../transaction-metadata.ts";

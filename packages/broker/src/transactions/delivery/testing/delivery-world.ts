@@ -1,7 +1,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { createTopic, TestCluster } from "../../../metadata/testing/cluster.ts";
 import type { AddPartitions, TopicPartition } from "../../../partitions/produce/ports.ts";
-import type { TransactionEnd } from "../../../partitions/replica/transaction-end.ts";
+import type { TransactionEnd } from "../../../partitions/replica/transactions/transaction-end.ts";
 import type { PeerNetwork } from "../../../ports.ts";
 import { RecordingLogger } from "../../../testing/recording-connection.ts";
 import { ManualTurns } from "../../../testing/turns.ts";

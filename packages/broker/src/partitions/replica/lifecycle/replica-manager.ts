@@ -1,0 +1,573 @@
+import type { NodeId } from "@chronik/raft-core";
+import {
+  type PartitionKey,
+  type PartitionLog,
+  type ReplicationMessage,
+  ReplicationSink,
+  ReplicationSource,
+  type SinkHost,
+  type SourceHost,
+  type ToFollower,
+} from "@chronik/wal";
+import { isCorruptBatch, PartitionMap } from "@chronik/wal/internal";
+import { NO_LIMIT } from "../../../config/index.ts";
+import { connectionIncarnation } from "../../../controller/index.ts";
+import type { DeprecatedReplicaStartOptions } from "../../../deprecated-options.ts";
+import {
+  ALL_NODES,
+  electionConfigs,
+  type ImageDelta,
+  imageDelta,
+  type MetadataImage,
+  mayHideRemoval,
+  NO_LEADER,
+  type NodeRegistration,
+  type PartitionImage,
+  type TopicImage,
+} from "../../../metadata/index.ts";
+import type { PeerConnectionEvent } from "../../../ports.ts";
+import { LargeArrivals } from "../append/large-arrivals.ts";
+import { countIsrChange } from "../isr/isr-counts.ts";
+import { isIncoming } from "../isr/isr-membership.ts";
+import { kafkaBatchFraming } from "../log/batch-framing.ts";
+import { endsWithNode } from "../log/log-failure.ts";
+import { ReplicaState } from "../log/replica-state.ts";
+import { Partition } from "../partition.ts";
+import type { PartitionHost, ReplicaFailure } from "../partition-host.ts";
+import { FormerProducers } from "../producers/former-producers.ts";
+import { FailedReplicas } from "../recovery/failed-replicas.ts";
+import { ReplicaOffers } from "../recovery/replica-offers.ts";
+import { SlicedWork } from "../sliced-work.ts";
+import { CatchUpSpace } from "../throttle/catch-up-space.ts";
+import { ReplicationThrottle } from "../throttle/replication-throttle.ts";
+import { PartitionTicker } from "./partition-ticker.ts";
+import type { LeadershipListener, ReplicaManagerOptions } from "./replica-manager-options.ts";
+
+/** Number of replicas updated to a new image per event loop turn. Opening a log takes 0.05 ms. */
+const REPLICAS_PER_TURN = 100;
+/** Number of subscriptions that one registration can make before its session numbers overlap the next one's. */
+const SESSIONS_PER_REGISTRATION = 2 ** 22;
+
+/**
+ * Manages all replicas on this node: turns the difference between two metadata images into logs created and deleted,
+ * and partitions led and followed.
+ *
+ * Invariants:
+ * - Nothing is led or followed before {@link start}. Images from before the node's own registration are history.
+ * - Replicas are updated in order, a limited number per event loop turn, each to the latest image at that time. Those
+ *   still queued behave like replicas on a node that gets the change slightly later.
+ * - A log is deleted only if an image from the registration on lacks its topic id, which is never reused, or assigns
+ *   the partition to other replicas, which were all in sync when that was decided (KIP-455).
+ * - A replica stops following before it leads, and vice versa. One with a failed log does neither.
+ * - A replica that restarts with an empty log, or under an uncleanly elected leader, becomes a new {@link Partition},
+ *   which resets its high watermark.
+ */
+export class ReplicaManager {
+  readonly #options: ReplicaManagerOptions;
+  readonly #partitions = new PartitionMap<Partition>();
+  readonly #listeners: LeadershipListener[] = [];
+  /** The incarnation at the other end of each incoming replication connection. */
+  readonly #connected = new Map<NodeId, number>();
+  readonly #host: PartitionHost;
+  readonly #source: ReplicationSource;
+  readonly #throttle: ReplicationThrottle;
+  /** Null until {@link start}, because its session numbers derive from the node epoch. */
+  #sink: ReplicationSink | null = null;
+  readonly #failed: FailedReplicas;
+  readonly #space: CatchUpSpace;
+  readonly #offers: ReplicaOffers;
+  readonly #work: SlicedWork;
+  readonly #arrivals = new LargeArrivals(
+    (key) => this.#partitions.get(key)?.replica.log,
+    (node, message) => this.#sink?.receive(node, message as ToFollower),
+  );
+  #image: MetadataImage | null = null;
+  /** The epoch of this process's registration. */
+  #nodeEpoch = 0;
+  #starting = true;
+  #isPaused = false;
+  readonly #ticker: PartitionTicker;
+
+  constructor(options: ReplicaManagerOptions) {
+    this.#options = options;
+    const { timers, network, logger } = options.ports;
+    this.#work = new SlicedWork(timers, REPLICAS_PER_TURN);
+    const partitions = () => this.#partitions.values();
+    this.#ticker = new PartitionTicker({ ports: options.ports, lagMaxMs: options.replicaLagMaxMs, partitions });
+    this.#host = this.#partitionHost();
+    this.#space = new CatchUpSpace({ self: options.self, logger, volume: options.volume ?? (() => undefined) });
+    this.#failed = new FailedReplicas({
+      self: options.self,
+      timers,
+      logger,
+      report: (failed, done) => options.proposeFailed({ nodeEpoch: this.#nodeEpoch, failed }, done),
+      isConnected: (node) => {
+        const incarnation = this.#host.liveIncarnation(node);
+        return incarnation !== undefined && incarnation === this.#connected.get(node);
+      },
+      awaitsPrefix: (partition) => {
+        const topic = this.#image!.topics.get(partition.key.topicId);
+        return topic !== undefined && this.#offers.awaitsPrefix(partition, electionConfigs(this.#image!, topic));
+      },
+      refill: (partition) => this.#refill(partition),
+    });
+    this.#offers = new ReplicaOffers({
+      self: options.self,
+      timers,
+      logger,
+      featureLevel: () => this.#image!.featureLevel,
+      propose: (replicas, done) => options.proposeOffers({ nodeEpoch: this.#nodeEpoch, replicas }, done),
+    });
+    this.#throttle = new ReplicationThrottle({
+      self: options.self,
+      clock: options.ports.clock,
+      timers,
+      rebalanceBytesPerS: options.rebalanceBytesPerS ?? (() => NO_LIMIT),
+      meters: options.stats.throttled,
+      waitsFor: (node, key) => this.#partitions.get(key)?.waitsFor(node) === true,
+      resume: (key) => this.#source.resumeThrottled(key),
+    });
+    this.#source = new ReplicationSource({
+      throttle: this.#throttle,
+      host: this.#sourceHost(),
+      network: network.replication,
+      timers,
+      framing: kafkaBatchFraming,
+      limits: options.sourceLimits ?? {},
+    });
+  }
+
+  /** Must be called before {@link start}. */
+  addLeadershipListener(listener: LeadershipListener): void {
+    this.#listeners.push(listener);
+  }
+
+  /**
+   * Opens the replicas that the image assigns to this node, and removes the logs of deleted topics and reassigned
+   * partitions. The image must contain this incarnation's registration.
+   *
+   * @param options `isNewDirectory`: the cluster did not know this data directory, so logs of unknown topics are not
+   * necessarily from deleted topics. They are set aside instead of deleted.
+   * @param done Called when all are open; synchronously if there are few.
+   */
+  start(
+    image: MetadataImage,
+    options: { readonly isNewDirectory?: boolean } & DeprecatedReplicaStartOptions = {},
+    done: () => void = () => {},
+  ): void {
+    const { self, ports } = this.#options;
+    const isNewDirectory = options.isNewDirectory ?? options.isNewFolder ?? false;
+    this.#nodeEpoch = image.nodes.get(self)!.nodeEpoch;
+    this.#sink = new ReplicationSink({
+      host: this.#sinkHost(),
+      network: ports.network.replication,
+      timers: ports.timers,
+      firstSession: this.#nodeEpoch * SESSIONS_PER_REGISTRATION,
+    });
+    for (const log of this.#options.wal.partitions()) {
+      if (image.topics.has(log.topicId)) continue;
+      const { topic, partition } = log;
+      if (isNewDirectory) this.#options.wal.setAside(log, "the cluster that this node joined has no topic with its id");
+      else {
+        ports.logger.info("removing the log of a topic that was deleted while this node was down", {
+          topic,
+          partition,
+        });
+        this.#options.wal.deletePartition(log);
+      }
+    }
+    this.#image = image;
+    this.#throttle.imageChanged(image);
+    for (const topic of image.topics.values()) this.#applyTopic(topic);
+    this.#work.add(() => {
+      this.#starting = false;
+      this.#ticker.start();
+      done();
+    });
+    this.#work.run();
+  }
+
+  /** @param knownDelta The difference from the previous image, if the caller has already computed it. */
+  imageChanged(image: MetadataImage, knownDelta?: ImageDelta): void {
+    const before = this.#image;
+    if (before === null || before === image) return;
+    this.#image = image;
+    this.#throttle.imageChanged(image);
+    // The node may have been fenced and unfenced between the two images. That leaves a new registration object.
+    const registration = image.nodes.get(this.#options.self);
+    if (registration?.fenced === false && registration !== before.nodes.get(this.#options.self))
+      this.#offers.unfenced();
+    const delta = knownDelta ?? imageDelta(before, image);
+    for (const topic of delta.topicsDeleted) this.#removeTopic(topic);
+    for (const topic of delta.topicsCreated) this.#applyTopic(topic);
+    // The topic defaults may have changed.
+    const isReconfigured = delta.nodeConfigsChanged.some((node) => node === ALL_NODES || node === this.#options.self);
+    // The feature level decides which replicas take part in an unclean election.
+    const affectsAll = isReconfigured || before.featureLevel !== image.featureLevel;
+    for (const topic of affectsAll ? image.topics.values() : delta.configsChanged) this.#applyTopic(topic);
+    for (const { topic, after } of delta.partitionsChanged) this.#followImage(topic, after);
+    if (delta.nodesChanged.length > 0) {
+      // A follower's progress counts only for its registered incarnation, which may have changed.
+      for (const partition of this.#partitions.values()) this.#work.add(() => partition.nodesChanged());
+      this.#work.add(() => this.#failed.nodesChanged());
+    }
+    this.#work.run();
+  }
+
+  /** Calls back once all local replicas reflect the image; synchronously if they already do. */
+  afterChanges(done: () => void): void {
+    this.#work.add(done);
+    this.#work.run();
+  }
+
+  partition(topicId: string, partition: number): Partition | undefined {
+    return this.#partitions.get({ topicId, partition });
+  }
+
+  all(): readonly Partition[] {
+    return this.#partitions.list();
+  }
+
+  /** Stops or resumes the advance of all high watermarks that this node decides. */
+  pauseCommits(isPaused: boolean): void {
+    this.#isPaused = isPaused;
+    if (isPaused) return;
+    for (const partition of this.all()) {
+      if (partition.highWatermark < partition.replica.logEndOffset) partition.durableAdvanced();
+    }
+  }
+
+  /** Whether the replica has stopped copying for lack of disk space. */
+  isPaused(partition: Partition): boolean {
+    return this.#space.isPaused(partition);
+  }
+
+  /** Whether the disk has the space to refill the replica's log. */
+  fitsRefill(partition: Partition): boolean {
+    return this.#space.fitsRefill(partition, this.all());
+  }
+
+  /** Called when the result of the `awaitsRepair` option may have changed. */
+  repairChanged(key: PartitionKey): void {
+    const partition = this.#partitions.get(key);
+    if (partition?.fault === null && isIncoming(partition.image, this.#options.self)) this.#follow(partition);
+  }
+
+  onMessage(node: NodeId, message: ReplicationMessage): void {
+    switch (message.kind) {
+      case "subscribe":
+      case "unsubscribe":
+      case "acknowledge":
+        return this.#source.receive(node, message);
+      default:
+        if (message.kind === "batches") this.#throttle.received(message);
+        return this.#arrivals.receive(node, message);
+    }
+  }
+
+  onWritable(node: NodeId): void {
+    this.#source.writable(node);
+    this.#sink?.writable(node);
+  }
+
+  onConnection(event: PeerConnectionEvent): void {
+    const { node, state, direction, incarnation } = event;
+    if (state === "up") {
+      if (direction === "incoming") this.#connected.set(node, incarnation);
+      this.#source.nodeUp(node);
+      this.#sink?.nodeUp(node);
+      this.#failed.nodesChanged();
+      return;
+    }
+    if (direction === "incoming") this.#connected.delete(node);
+    this.#source.nodeDown(node);
+    this.#sink?.nodeDown(node);
+    for (const partition of this.#partitions.values()) partition.followerDisconnected(node);
+  }
+
+  /** Completes all waiters and stops replicating. */
+  stop(): void {
+    this.#ticker.stop();
+    this.#work.clear();
+    this.#failed.stop();
+    this.#offers.stop();
+    this.#arrivals.stop();
+    this.#throttle.stop();
+    for (const partition of this.#partitions.values()) {
+      this.#sink?.unfollow(partition.key);
+      this.#source.resigned(partition.key);
+      partition.close();
+    }
+  }
+
+  #applyTopic(topic: TopicImage): void {
+    for (const image of topic.partitions) this.#followImage(topic, image);
+  }
+
+  /** Queues a replica for an update to the latest image. */
+  #followImage({ topicId, name }: TopicImage, { partition }: PartitionImage): void {
+    this.#work.add(() => {
+      const topic = this.#image?.topics.get(topicId);
+      // The topic was deleted in the meantime.
+      if (topic === undefined) this.#remove(name, { topicId, partition });
+      else this.#applyReplica(topic, topic.partitions[partition]!);
+    });
+  }
+
+  #applyReplica(topic: TopicImage, image: PartitionImage): void {
+    const key = { topicId: topic.topicId, partition: image.partition };
+    if (!image.replicas.includes(this.#options.self)) return this.#removeStray(topic.name, key);
+    const known = this.#partitions.get(key);
+    // The log is kept, since it may be the last copy. It is replaced only if the leader turns out to lack a tombstone.
+    if (known !== undefined && mayHideRemoval(known.image, image)) known.replica.forgetLeader();
+    if (known !== undefined && this.#offers.isOvertaken(known, image)) this.#overtaken(known, image);
+    const partition = this.#partitions.get(key) ?? this.#open(key, topic, image);
+    if (partition === undefined) return;
+    partition.configure(this.#options.partitionConfig(topic));
+    this.#applyPartition(partition, image);
+    // A failed replica may just have been replaced.
+    if (this.#partitions.get(key) !== partition) return;
+    this.#offers.imageChanged(partition, electionConfigs(this.#image!, topic));
+  }
+
+  /**
+   * Handles an unclean election. A follower is recreated with its existing log, because its high watermark may be too
+   * high.
+   */
+  #overtaken(partition: Partition, image: PartitionImage): void {
+    this.#offers.logUncleanElection(partition, image);
+    if (image.leader === this.#options.self || partition.fault !== null) return;
+    this.#applyPartition(partition, { ...image, leader: NO_LEADER });
+    this.#offers.remove(partition);
+    partition.close();
+    this.#partitions.delete(partition.key);
+  }
+
+  #open(key: PartitionKey, topic: TopicImage, image: PartitionImage): Partition | undefined {
+    const { wal, ports } = this.#options;
+    try {
+      const log = wal.partition(key) ?? wal.createPartition({ ...key, topic: topic.name });
+      const replica = new ReplicaState(log, (sizeBytes) => this.#space.admit(partition, sizeBytes));
+      const config = this.#options.partitionConfig(topic);
+      // The partition has no leader until the caller applies the image.
+      const idle = { ...image, leader: NO_LEADER };
+      const traffic = this.#options.stats.topics?.of(topic.topicId, topic.name);
+      const known = { key, topic: topic.name, ...(traffic && { traffic }) };
+      const partition: Partition = new Partition({ ...known, replica, config, image: idle, host: this.#host });
+      this.#partitions.set(key, partition);
+      this.#load(partition, log);
+      if (this.#starting) this.#offers.reportMissedLoss(partition, image);
+      return partition;
+    } catch (error) {
+      ports.logger.error("cannot open the log of a replica", {
+        topic: topic.name,
+        partition: key.partition,
+        reason: (error as Error).message,
+      });
+      return undefined;
+    }
+  }
+
+  /** Loads the replica, or marks it as failed. */
+  #load(partition: Partition, log: PartitionLog): void {
+    // The registration has listed the unrecoverable logs and cleared this node's other failed marks.
+    const reported = this.#starting && partition.image.failed?.includes(this.#options.self) === true;
+    if (log.fault !== null) return partition.fail(log.fault, { reported });
+    try {
+      partition.replica.load();
+    } catch (error) {
+      partition.fail(error as Error);
+    }
+  }
+
+  #onFailed({ key, topic, replica, error, led, reported }: ReplicaFailure): void {
+    if (led) {
+      this.#source.resigned(key);
+      for (const listener of this.#listeners) listener.resigned(topic, key.partition);
+    }
+    const partition = this.#partitions.get(key);
+    if (partition?.replica !== replica) return;
+    this.#sink?.unfollow(key);
+    if (!endsWithNode(error)) this.#failed.add(partition, { error, reported });
+  }
+
+  /** Recreates the replica with an empty log. Throws if the old log cannot be retained. */
+  #refill(partition: Partition): void {
+    const { key } = partition;
+    const { log } = partition.replica;
+    const topic = this.#image?.topics.get(key.topicId);
+    if (topic === undefined) return;
+    log.retained?.retain();
+    this.#offers.remove(partition);
+    partition.close();
+    this.#partitions.delete(key);
+    log.resetTo(0, (error) => {
+      if (error !== null) this.#partitions.get(key)?.fail(error);
+    });
+    this.#applyReplica(topic, topic.partitions[key.partition]!);
+  }
+
+  #applyPartition(partition: Partition, image: PartitionImage): void {
+    const { key, topic } = partition;
+    const before = partition.leadingEpoch;
+    const leads = image.leader === this.#options.self;
+    const removed = partition.image.replicas.filter((node) => !image.replicas.includes(node));
+    if (leads) {
+      countIsrChange(this.#options.stats, partition.image, image);
+      this.#sink?.unfollow(key);
+    }
+    if (before !== undefined && (!leads || before !== image.leaderEpoch)) {
+      this.#source.resigned(key);
+      for (const listener of this.#listeners) listener.resigned(topic, key.partition);
+    }
+    for (const node of removed) this.#source.removeFollower(node, key);
+    partition.update(image);
+    this.#ticker.wake();
+    if (partition.fault !== null) this.#sink?.unfollow(key);
+    // May replace a failed replica with a new one.
+    this.#failed.imageChanged(partition);
+    if (partition.fault !== null) return;
+    if (leads && before !== image.leaderEpoch) {
+      this.#source.becameLeader(key);
+      for (const listener of this.#listeners) listener.becameLeader(topic, key.partition, image.leaderEpoch);
+    }
+    if (leads) return this.#source.resumeThrottled(key);
+    this.#follow(partition);
+  }
+
+  /** A corrupt target of a move must not catch up, because the move would complete and delete the intact replica. */
+  #follow(partition: Partition): void {
+    const { key, image } = partition;
+    const isHeldBack = isIncoming(image, this.#options.self) && this.#options.awaitsRepair?.(partition) === true;
+    if (image.leader === NO_LEADER || isHeldBack) return this.#sink?.unfollow(key);
+    partition.prepareToFollow();
+    if (partition.fault !== null) return;
+    partition.replica.follows(image.leader);
+    this.#sink?.follow(key, { leader: image.leader, leaderEpoch: image.leaderEpoch, log: partition.replica });
+  }
+
+  #removeTopic(topic: TopicImage): void {
+    const replicas = topic.partitions.map(({ partition }) => this.partition(topic.topicId, partition));
+    this.#host.formerProducers.noteDeleted(replicas);
+    this.#options.stats.topics?.topicDeleted(topic.topicId);
+    for (const partition of topic.partitions) this.#followImage(topic, partition);
+  }
+
+  /**
+   * Deletes the log of a partition that is not assigned here, possibly since a reassignment while the node was down.
+   */
+  #removeStray(topic: string, key: PartitionKey): void {
+    if (this.#options.wal.partition(key) === undefined) return;
+    SIMULATION: globalThis.chronikSometimes?.("the log of a partition that has moved away is removed");
+    const fields = { topic, partition: key.partition };
+    this.#options.ports.logger.info("removing the log of a partition that has moved to other nodes", fields);
+    this.#remove(topic, key);
+  }
+
+  #remove(topic: string, key: PartitionKey): void {
+    const partition = this.#partitions.get(key);
+    if (partition !== undefined) {
+      this.#sink?.unfollow(key);
+      this.#source.resigned(key);
+      if (partition.leadingEpoch !== undefined) {
+        for (const listener of this.#listeners) listener.resigned(topic, key.partition);
+      }
+      this.#partitions.delete(key);
+      this.#failed.forget(partition);
+      this.#offers.remove(partition);
+      partition.close();
+    }
+    this.#options.wal.deletePartition(key);
+  }
+
+  #partitionHost(): PartitionHost {
+    const { self, ports, replicaLagMaxMs, proposeIsr } = this.#options;
+    // Cached, because every acknowledgment would otherwise parse the UUID of each follower.
+    const incarnations = new WeakMap<NodeRegistration, number>();
+    return {
+      self,
+      logger: ports.logger,
+      lagMaxMs: replicaLagMaxMs,
+      formerProducers: this.#options.formerProducers ?? new FormerProducers(),
+      isPaused: () => this.#isPaused,
+      tier: () => this.#options.tier?.(),
+      proposeTieredStart: (start, done) =>
+        this.#options.proposeTieredStart!(start, (error) => this.afterChanges(() => done(error))),
+      monotonicMs: () => ports.clock.monotonicMs(),
+      nowMs: () => ports.clock.nowMs(),
+      defer: (callback) => ports.timers.defer(callback),
+      liveIncarnation: (node) => {
+        const registration = this.#image?.nodes.get(node);
+        if (registration === undefined || registration.fenced) return undefined;
+        if (!incarnations.has(registration))
+          incarnations.set(registration, connectionIncarnation(registration.incarnation));
+        return incarnations.get(registration);
+      },
+      hasFreeSpace: (node) => this.#image?.nodes.get(node)?.diskFull !== true,
+      connectedIncarnation: (node) => this.#connected.get(node),
+      proposeIsr: (change, done) => {
+        // The high watermark waits for a follower as soon as it is proposed.
+        this.#source.resumeThrottled(change.key);
+        proposeIsr(change, done);
+      },
+      appended: (key, run) => {
+        this.#ticker.wake();
+        this.#source.appended(key, run);
+      },
+      failed: (failure) => ports.timers.defer(() => this.#onFailed(failure)),
+      deletionWaits: () => this.#ticker.wake(),
+      durableAdvanced: (key) => this.#sink?.durableAdvanced(key),
+      highWatermarkAdvanced: (key) => {
+        this.#ticker.wake();
+        this.#source.highWatermarkAdvanced(key);
+      },
+    };
+  }
+
+  #sourceHost(): SourceHost {
+    return {
+      leading: (key) => {
+        const partition = this.#partitions.get(key);
+        if (partition === undefined) return "unknown";
+        const leaderEpoch = partition.leadingEpoch;
+        if (leaderEpoch === undefined) return this.#isUnfitLeader(partition) ? "logError" : "notLeader";
+        const { replica: log, highWatermark, isr: inSync } = partition;
+        // Catch-up must not take the last copy offline over an unreadable sector that no client has asked for.
+        const staysOnline = inSync.length === 1;
+        return { log, leaderEpoch, highWatermark, inSync, staysOnline };
+      },
+      followerDurable: (node, key, durableEndOffset) =>
+        this.#partitions.get(key)?.followerDurable(node, durableEndOffset),
+      followerStart: (node, key, logStartOffset) =>
+        this.#partitions.get(key)?.logStart.followerStart(node, logStartOffset),
+      followerUnsubscribed: (node, key) => this.#partitions.get(key)?.followerUnsubscribed(node),
+      readFailed: (key, error) => {
+        const partition = this.#partitions.get(key);
+        // The repair reports it.
+        if (isCorruptBatch(error)) return;
+        partition?.fail(error);
+        if (partition?.fault !== null) return;
+        const fields = { topic: partition.topic, partition: key.partition, reason: error.message };
+        this.#options.ports.logger.warn("cannot read a log for its followers; they will retry", fields);
+      },
+    };
+  }
+
+  /** Whether the metadata still names this node as leader although its log has failed. */
+  #isUnfitLeader({ fault, image }: Partition): boolean {
+    return fault !== null && image.leader === this.#options.self;
+  }
+
+  #sinkHost(): SinkHost {
+    return {
+      leaderProgress: (key, progress) => this.#partitions.get(key)?.leaderProgress(progress),
+      durableAdvanced: (key) => this.#partitions.get(key)?.durableAdvanced(),
+      followFailed: (key, error) => this.#partitions.get(key)?.fail(error),
+      batchesRefused: (key, error) => {
+        const { topic, image } = this.#partitions.get(key)!;
+        const fields = { topic, partition: key.partition, leader: image.leader, reason: error.message };
+        this.#options.ports.logger.error("cannot append batches from the leader; fetching them again", fields);
+      },
+    };
+  }
+}

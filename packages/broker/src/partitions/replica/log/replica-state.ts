@@ -1,0 +1,405 @@
+import {
+  type BatchHeader,
+  decodeEndTxnMarker,
+  decodeRecords,
+  errorCodes,
+  isControlBatch,
+  isTransactionalBatch,
+  NO_PRODUCER_ID,
+  readBatches,
+  stampBaseOffset,
+  stampPartitionLeaderEpoch,
+} from "@chronik/kafka-protocol";
+import type { NodeId } from "@chronik/raft-core";
+import type { DerivedState, LoadedPart, PartitionLog, ReadRange, ReplicaLog, StateSnapshot } from "@chronik/wal";
+import type { NextSequence } from "../../../controller/index.ts";
+import {
+  type ActiveProducer,
+  type ExpiredProducer,
+  type LogVerdict,
+  type ProducerBatch,
+  ProducerStates,
+} from "../producers/producer-state.ts";
+import type { AbortedTransaction } from "../transactions/log-transactions.ts";
+import type { TransactionEnd } from "../transactions/transaction-end.ts";
+import { type Verification, Verifications } from "../transactions/verifications.ts";
+import { CompactedPart } from "./compacted-part.ts";
+import { requireAllTombstones } from "./removed-tombstones.ts";
+
+/**
+ * The writer of a batch: a client; a local coordinator, whose batches have no sequences and need no verification; or
+ * the restore of a topic.
+ */
+export type AppendOrigin = "client" | "coordinator" | "restore";
+
+/** A validated record batch for a log that this node leads. */
+export interface LeaderBatch {
+  /** The whole batch. The offsets and leader epoch are written in place; it must not be modified afterward. */
+  readonly bytes: Uint8Array;
+  readonly recordCount: number;
+  readonly maxTimestamp: number;
+  /** −1 without idempotence. */
+  readonly producerId: number;
+  readonly producerEpoch: number;
+  readonly baseSequence: number;
+  /** Default false. */
+  readonly isTransactional?: boolean;
+  /** Default `client`. */
+  readonly origin?: AppendOrigin;
+  /**
+   * The token from `Partition.verification`, if any, once the coordinator has verified the transaction. Coordinators
+   * may pass one too.
+   */
+  readonly verification?: Verification;
+  /** The marker's contents, if the batch is one. */
+  readonly end?: TransactionEnd;
+}
+
+/** Bytes read at a time when producer state is rebuilt from the log. */
+const SCAN_BYTES = 1024 * 1024;
+
+/**
+ * A partition's log together with the state derived from it: producer sequences and transactions.
+ *
+ * Invariant: unless it is stale, the producer state reflects exactly the batches below `logEndOffset`, whether they
+ * were appended as leader, replicated, or recovered at startup. A truncation makes it stale. It is then rebuilt from an
+ * older snapshot and the log when it is next needed, which is when this node leads.
+ */
+export class ReplicaState implements ReplicaLog, DerivedState {
+  readonly log: PartitionLog;
+  readonly compacted = new CompactedPart();
+  /** Called after {@link resetTo} has moved the log. */
+  onReset: () => void = () => {};
+  /** Whether {@link truncateTo} must reset the log instead. See `lost-history.ts`. */
+  mustStartOver: (offset: number) => boolean = () => false;
+  readonly #admit: (sizeBytes: number) => void;
+  readonly #producers = new ProducerStates();
+  readonly #verifications = new Verifications();
+  #producersStale = true;
+  /** The leader that this replica followed last. */
+  #leader: NodeId | null = null;
+  /** Whether some records came from another leader, or from the disk, which may be an old copy. */
+  #hasEarlierRecords = false;
+
+  /** @param admit Called with the size of replicated batches before they are appended. Throws to reject them. */
+  constructor(log: PartitionLog, admit: (sizeBytes: number) => void = () => {}) {
+    this.log = log;
+    this.#admit = admit;
+    log.keepState(this);
+  }
+
+  /** Rebuilds the producer state from the last snapshot and the log after it. Throws if the log cannot be read. */
+  load(): void {
+    this.#rebuildProducers();
+    this.#producers.loaded();
+  }
+
+  get logStartOffset(): number {
+    return this.log.logStartOffset;
+  }
+
+  get durableStartOffset(): number {
+    return this.log.durableStartOffset;
+  }
+
+  get logEndOffset(): number {
+    return this.log.logEndOffset;
+  }
+
+  get durableEndOffset(): number {
+    return this.log.durableEndOffset;
+  }
+
+  get ackableEndOffset(): number {
+    return this.log.ackableEndOffset;
+  }
+
+  get lastEpoch(): number {
+    return this.log.lastEpoch;
+  }
+
+  get producerCount(): number {
+    return this.#producers.producerCount;
+  }
+
+  /** Whether the log is known to hold a batch of the producer. */
+  knowsProducer(producerId: number): boolean {
+    return !this.#producersStale && this.#producers.knowsSequence(producerId);
+  }
+
+  /** Each producer's next sequence after its batches below the offset. Empty if the producer state is stale. */
+  nextSequences(endOffset: number): Iterable<{ readonly producerId: number } & NextSequence> {
+    return this.#producersStale ? [] : this.#producers.nextSequences(endOffset);
+  }
+
+  /** All producers with batches in the log; null if the log is not fully readable yet. Throws on a read error. */
+  activeProducers(): readonly ActiveProducer[] | null {
+    return this.#producersStale && !this.#rebuildProducers() ? null : this.#producers.active();
+  }
+
+  /** Whether compaction must keep the batch's header, which may be needed to detect a retry. */
+  needsHeader(producerId: number, lastOffset: number): boolean {
+    if (producerId === NO_PRODUCER_ID) return false;
+    return this.#producersStale || this.#producers.remembers(producerId, lastOffset);
+  }
+
+  /**
+   * The first offset of a transaction that is open or whose marker is uncommitted; `Infinity` if there is none. Throws
+   * if the log must be read and cannot be.
+   */
+  get firstUnstableOffset(): number {
+    // If the log is not fully readable yet after a truncation, the previous state is a conservative bound.
+    if (this.#producersStale) this.#rebuildProducers();
+    return this.#producers.transactions.firstUnstableOffset;
+  }
+
+  /** Returns the first offset of the producer's open transaction, if any. Throws as {@link firstUnstableOffset}. */
+  openSince(producerId: number): number | undefined {
+    if (this.#producersStale) this.#rebuildProducers();
+    return this.#producers.transactions.openSince(producerId);
+  }
+
+  /**
+   * Aborted transactions that may have records in `[fromOffset, endOffset)`, by their first offsets. Throws as
+   * {@link firstUnstableOffset}.
+   */
+  abortedTransactions(fromOffset: number, endOffset: number): readonly AbortedTransaction[] {
+    if (this.#producersStale) this.#rebuildProducers();
+    return this.#producers.transactions.aborted(fromOffset, endOffset);
+  }
+
+  /** Forgets the aborted transactions that end in the range, except those with the given marker offsets. */
+  retainAborted(
+    range: { readonly fromOffset: number; readonly endOffset: number },
+    markers: ReadonlySet<number>,
+  ): void {
+    this.#producers.transactions.retainAborted(range, markers);
+  }
+
+  /** Records the high watermark. */
+  committed(highWatermark: number): void {
+    this.#producers.transactions.committed(highWatermark);
+  }
+
+  /** See {@link ProducerStates.idleInTransaction}. Returns nothing while the producer state must be rebuilt. */
+  idleInTransaction(sinceMs: number): readonly number[] {
+    return this.#producersStale ? [] : this.#producers.idleInTransaction(sinceMs);
+  }
+
+  /** See {@link ProducerStates.forgetIdle}. */
+  forgetIdleProducers(limits: { readonly nowMs: number; readonly idleMsMax: number }): readonly ExpiredProducer[] {
+    const expired = this.#producers.forgetIdle(limits);
+    return this.#producersStale ? [] : expired;
+  }
+
+  /** Forgets transactions that ended before the log start offset. */
+  forgetDeleted(): void {
+    this.#producers.transactions.startsAt(this.log.logStartOffset);
+  }
+
+  /** Returns null if the transaction is already open or the batch would be rejected anyway. Throws on a read error. */
+  verification(batch: Pick<LeaderBatch, "producerId" | "producerEpoch" | "baseSequence">): Verification | null {
+    if (this.#producersStale && !this.#rebuildProducers()) return null;
+    const isStale = this.#producers.checkEpoch(batch).kind === "refused";
+    return isStale || this.#producers.isInTransaction(batch) ? null : this.#verifications.begin(batch);
+  }
+
+  /** Whether the batch may be appended. Throws if the log must be read and cannot be. */
+  checkSequence(batch: LeaderBatch): LogVerdict {
+    if (batch.producerId === NO_PRODUCER_ID) return { kind: "append" };
+    if (this.#producersStale && !this.#rebuildProducers()) {
+      // The log is unreadable until a truncation is durable. Clients retry.
+      return { kind: "refused", error: errorCodes.KAFKA_STORAGE_ERROR };
+    }
+    if (batch.end !== undefined) return this.#producers.checkEnd(batch.end);
+    const verdict =
+      batch.origin === "coordinator"
+        ? this.#producers.checkEpoch(batch)
+        : this.#producers.check(producerBatch(batch, -1));
+    const isFenced = verdict.kind === "refused" && verdict.error === errorCodes.INVALID_PRODUCER_EPOCH;
+    if (verdict.kind === "duplicate" || isFenced) return verdict;
+    const error = this.#transactionError(batch, verdict);
+    return error === errorCodes.NONE ? verdict : { kind: "refused", error };
+  }
+
+  /** Opening a transaction requires a verification, and its producer may write nothing else until it ends. */
+  #transactionError(batch: LeaderBatch, verdict: LogVerdict): number {
+    const { producerId, isTransactional = false, origin = "client", verification } = batch;
+    const isOpen = this.#producers.transactions.openSince(producerId) !== undefined;
+    if (!isTransactional) return isOpen ? errorCodes.INVALID_TXN_STATE : errorCodes.NONE;
+    if (this.#producers.isInTransaction(batch)) return errorCodes.NONE;
+    const isVerified = this.#verifications.isValid(producerId, verification);
+    if (!isVerified && (origin === "client" || verification !== undefined)) return errorCodes.INVALID_TXN_STATE;
+    const isEarly = verdict.kind === "unknownProducer" && this.#verifications.isOvertaking(batch);
+    return isEarly ? errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER : errorCodes.NONE;
+  }
+
+  /**
+   * Assigns offsets and appends. Calls `done` when durable locally. Throws a `WalError`, changing nothing, if the log
+   * rejects the batch.
+   */
+  appendAsLeader(batch: LeaderBatch, leaderEpoch: number, done: (error: Error | null) => void): void {
+    const baseOffset = this.log.logEndOffset;
+    stampBaseOffset(batch.bytes, 0, baseOffset);
+    stampPartitionLeaderEpoch(batch.bytes, 0, leaderEpoch);
+    const lastOffset = baseOffset + batch.recordCount - 1;
+    const { bytes, maxTimestamp } = batch;
+    this.log.appendAsLeader([{ bytes, baseOffset, lastOffset, leaderEpoch, maxTimestamp }], done);
+    if (batch.producerId !== NO_PRODUCER_ID && !this.#producersStale) this.#noteProducer(batch, baseOffset);
+  }
+
+  #noteProducer(batch: LeaderBatch, baseOffset: number): void {
+    const { end, producerId, maxTimestamp: timestamp } = batch;
+    if (end === undefined) {
+      this.#producers.appended(producerBatch(batch, baseOffset));
+      if (batch.isTransactional === true) this.#verifications.opened(producerId);
+    } else {
+      this.#producers.ended({ ...end, offset: baseOffset, timestamp });
+      this.#verifications.ended(end);
+    }
+  }
+
+  /** Treats the records in the log as if they came from another leader: tombstones may have been removed since. */
+  forgetLeader(): void {
+    this.#leader = null;
+  }
+
+  /** The next batches come from this leader. */
+  follows(leader: NodeId): void {
+    if (leader === this.#leader) return;
+    this.#leader = leader;
+    this.#hasEarlierRecords = this.log.logEndOffset > this.log.logStartOffset;
+  }
+
+  /** The next batches come from a retained copy of the log. */
+  followsRetainedCopy(): void {
+    this.#leader = null;
+    this.#hasEarlierRecords = this.log.logEndOffset > this.log.logStartOffset;
+  }
+
+  /** Appends replicated batches. Throws if the log is too old to continue with them and must be rebuilt. */
+  appendAsFollower(payload: Uint8Array, done: (error: Error | null) => void): void {
+    this.#admit(payload.length);
+    if (this.#hasEarlierRecords) requireAllTombstones(payload);
+    const { logEndOffset } = this.log;
+    this.log.appendAsFollower(payload, done);
+    // `done` reports a rejected batch. It must not be recorded, or a retry to this node as leader would look like a
+    // duplicate.
+    const taken = this.log.logEndOffset > logEndOffset;
+    if (taken && !this.#producersStale) this.#noteProducers(payload);
+  }
+
+  read(range: ReadRange): Uint8Array {
+    return this.log.read(range);
+  }
+
+  isRecent(offset: number): boolean {
+    return this.log.isRecent(offset);
+  }
+
+  readAhead(range: ReadRange, done: (part: LoadedPart | null) => void): void {
+    this.log.readAhead(range, done);
+  }
+
+  endOffsetForEpoch(epoch: number): { epoch: number; endOffset: number } | undefined {
+    return this.log.endOffsetForEpoch(epoch);
+  }
+
+  truncateTo(offset: number, done: (error: Error | null) => void): void {
+    if (this.mustStartOver(offset)) return this.resetTo(0, done);
+    if (offset < this.log.logEndOffset) this.#producersStale = true;
+    this.log.truncateTo(offset, done);
+    this.compacted.truncateTo(this.log.logEndOffset);
+  }
+
+  /** Producer state that a truncation has invalidated is rebuilt first, while the log still has its batches. */
+  deleteBefore(offset: number, done: (error: Error | null) => void): void {
+    try {
+      if (this.#producersStale) this.#rebuildProducers();
+    } catch (error) {
+      return done(error as Error);
+    }
+    this.log.deleteBefore(offset, done);
+  }
+
+  resetTo(offset: number, done: (error: Error | null) => void): void {
+    try {
+      // The leader may have lost these records, for example with its disk.
+      if (this.log.logEndOffset > Math.max(offset, this.log.logStartOffset)) this.log.retained?.retain();
+    } catch (error) {
+      return done(error as Error);
+    }
+    this.log.resetTo(offset, done);
+    this.compacted.truncateTo(0);
+    this.#hasEarlierRecords = false;
+    this.#producers.clear();
+    this.#producersStale = false;
+    this.onReset();
+  }
+
+  /** Captures the producer state for a log checkpoint. */
+  capture(): StateSnapshot | null {
+    if (this.#producersStale) return null;
+    return { endOffset: this.log.logEndOffset, bytes: this.#producers.encode() };
+  }
+
+  /** Returns false if the log is not fully readable yet. */
+  #rebuildProducers(): boolean {
+    if (this.log.readableEndOffset < this.log.logEndOffset) return false;
+    this.#producers.clear();
+    let offset = this.log.restoreState((snapshot) => this.#producers.restore(snapshot));
+    if (offset > this.log.logStartOffset) {
+      SIMULATION: globalThis.chronikSometimes?.("a replica's producers come from a snapshot");
+    }
+    while (offset < this.log.logEndOffset) {
+      // A replica cannot be in service without its producer state.
+      const next = this.#noteProducers(this.log.read({ offset, bytesMax: SCAN_BYTES, staysOnline: false }));
+      if (next <= offset) throw new Error(`the log ends at offset ${offset}, before its end ${this.log.logEndOffset}`);
+      offset = next;
+    }
+    this.#producersStale = false;
+    return true;
+  }
+
+  /** Returns the offset after the last batch. */
+  #noteProducers(batches: Uint8Array): number {
+    let nextOffset = -1;
+    for (const { header, position } of readBatches(batches)) {
+      const recordCount = header.lastOffsetDelta + 1;
+      nextOffset = header.baseOffset + recordCount;
+      if (header.producerId === NO_PRODUCER_ID) continue;
+      if (isControlBatch(header.attributes)) this.#noteMarker(header, batches.subarray(position));
+      else {
+        // Compaction removes records from batches but keeps their sequence range.
+        const isTransactional = isTransactionalBatch(header.attributes);
+        const { producerId, producerEpoch, baseSequence, baseOffset, maxTimestamp } = header;
+        const batch = {
+          producerId,
+          producerEpoch,
+          baseSequence,
+          recordCount,
+          baseOffset,
+          maxTimestamp,
+          isTransactional,
+        };
+        this.#producers.appended(batch);
+        if (isTransactional) this.#verifications.opened(header.producerId);
+      }
+    }
+    return nextOffset;
+  }
+
+  #noteMarker({ producerId, producerEpoch, baseOffset: offset }: BatchHeader, batch: Uint8Array): void {
+    const [record] = decodeRecords(batch);
+    const marker = record === undefined ? null : decodeEndTxnMarker(record);
+    if (marker === null) return;
+    this.#producers.ended({ ...marker, producerId, producerEpoch, offset, timestamp: record!.timestamp });
+    this.#verifications.ended({ producerId, producerEpoch });
+  }
+}
+
+/** Lists the fields, because V8 takes microseconds to spread an object and then add a property. */
+function producerBatch(batch: Omit<ProducerBatch, "baseOffset">, baseOffset: number): ProducerBatch {
+  const { producerId, producerEpoch, baseSequence, recordCount, maxTimestamp, isTransactional = false } = batch;
+  return { producerId, producerEpoch, baseSequence, recordCount, baseOffset, maxTimestamp, isTransactional };
+}

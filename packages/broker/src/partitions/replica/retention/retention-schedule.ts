@@ -1,0 +1,85 @@
+import type { TimerHandle } from "@chronik/wal";
+import type { Logger, Timers } from "../../../ports.ts";
+import type { Partition } from "../partition.ts";
+
+/** Number of partitions checked per event loop turn. */
+const PARTITIONS_PER_TURN = 100;
+/** Number of deletions per check that are logged at level info. The rest are logged at debug and summarized. */
+const LINES_PER_CHECK = 100;
+
+export interface RetentionScheduleOptions {
+  readonly partitions: () => Iterable<Partition>;
+  /** The time that determines the age of records retained for `ageMs`; −Infinity while it is untrusted. */
+  readonly time: { nowMs(ageMs: number): number };
+  readonly timers: Timers;
+  readonly logger: Logger;
+  /** `log.retention.check.interval.ms` */
+  readonly intervalMs: number;
+}
+
+/**
+ * Periodically applies retention to the partitions that this node leads, a few per event loop turn, and logs each
+ * deletion.
+ */
+export class RetentionSchedule {
+  readonly #options: RetentionScheduleOptions;
+  #timer: TimerHandle | null = null;
+  /** Deletions in the current check. */
+  #deletionCount = 0;
+
+  constructor(options: RetentionScheduleOptions) {
+    this.#options = options;
+  }
+
+  start(): void {
+    const { timers, partitions, intervalMs } = this.#options;
+    this.#timer = timers.set(intervalMs, () => this.#check([...partitions()], 0));
+  }
+
+  stop(): void {
+    this.#timer?.cancel();
+    this.#timer = null;
+  }
+
+  #check(partitions: readonly Partition[], from: number): void {
+    const { timers } = this.#options;
+    const to = from + PARTITIONS_PER_TURN;
+    for (const partition of partitions.slice(from, to)) this.#deleteExpired(partition);
+    if (to < partitions.length) this.#timer = timers.set(0, () => this.#check(partitions, to));
+    else {
+      this.#logSummary();
+      this.start();
+    }
+  }
+
+  #deleteExpired(partition: Partition): void {
+    const { config, topic, key } = partition;
+    if (partition.logStart.isTiered) {
+      if (partition.leadingEpoch !== undefined) partition.tier.applyRetention(partition, this.#options.time);
+      return;
+    }
+    if (config.retention === null) return;
+    const { ageMs, sizeBytes } = config.retention;
+    const deletion = partition.logStart.deleteExpired(this.#options.time.nowMs(ageMs));
+    if (deletion === null) return;
+    const reason = { age: `older than retention.ms=${ageMs}`, size: `more than retention.bytes=${sizeBytes}` };
+    const level = this.#deletionCount++ < LINES_PER_CHECK ? "info" : "debug";
+    this.#options.logger[level]("records deleted by retention", {
+      topic,
+      partition: key.partition,
+      firstOffset: deletion.from,
+      lastOffset: deletion.to - 1,
+      reason: deletion.reasons.map((each) => reason[each]).join(", "),
+    });
+  }
+
+  #logSummary(): void {
+    const count = this.#deletionCount - LINES_PER_CHECK;
+    this.#deletionCount = 0;
+    if (count <= 0) return;
+    this.#options.logger.info(
+      "records of more partitions deleted by retention; set the log level to debug to list them",
+      { count },
+    );
+  }
+}
