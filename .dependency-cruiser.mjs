@@ -23,8 +23,8 @@ const core = "^packages/(kafka-protocol|raft-core|wal|broker|backup)/src/";
 const nodeAdapters = "^packages/[^/]+/src/nodejs/";
 
 const consoleServer = "^packages/console/src/server/";
-/** The files that `@chronik/simulator` may bundle. Its build checks the same list. */
-const publishedSimulator = "packages/simulator/src/(index\\.ts$|(cluster|machine|network|sandbox|service|world)/)";
+/** The simulator's entry points for `packages/verification`. They are not published. */
+const simulatorInternals = "^packages/simulator/src/internal(-sandbox)?\\.ts$";
 
 const broker = "packages/broker/src";
 /** The broker's subsystems from top to bottom. */
@@ -202,12 +202,29 @@ export default {
     boundary("packages/transport-tcp", ["raft-core", "wal"]),
     boundary("packages/broker", ["kafka-protocol", "raft-core", "wal"]),
     boundary("packages/simulator", [
+      "client",
+      "common",
+      "console",
+      "schema-registry",
+      "broker",
+      "transport-tcp",
+      "wal",
+      "kafka-protocol",
+    ]),
+    {
+      name: "simulator-publishes-no-test-code",
+      comment: "the published code of the simulator imports neither test code nor the internal entry points",
+      severity: "error",
+      from: { path: "^packages/simulator/src/", pathNot: `${nonProduction}|${simulatorInternals}` },
+      to: { path: `^packages/simulator/.*/testing/|${simulatorInternals}|^packages/testkit/|/@?vitest/` },
+    },
+    boundary("packages/verification", [
+      "simulator",
       "testkit",
       "backup",
       "client",
       "common",
       "console",
-      "schema-registry",
       "broker",
       "transport-tcp",
       "wal",
@@ -216,11 +233,18 @@ export default {
       "crc32c",
     ]),
     {
-      name: "simulator-publishes-no-test-code",
-      comment: "the published part of the simulator imports none of Chronik's own scenarios, models or test code",
+      name: "verification-through-simulator-entry",
+      comment: "verification imports the simulator only through its internal entry points, also in tests",
       severity: "error",
-      from: { path: `^${publishedSimulator}`, pathNot: nonProduction },
-      to: { path: "^packages/(simulator|testkit)/|/@?vitest/", pathNot: `^(?!.*/testing/)${publishedSimulator}` },
+      from: { path: "^packages/verification/" },
+      to: { path: "^packages/simulator/", pathNot: simulatorInternals },
+    },
+    {
+      name: "packages-without-verification",
+      comment: "verification is never shipped, so no other package imports it, not even in tests",
+      severity: "error",
+      from: { path: "^(packages/(?!verification/)|apps/)" },
+      to: { path: "^packages/verification/" },
     },
     boundary("packages/chaos-cli", ["testkit", "console", "kafka-protocol", "queue"]),
     boundary("packages/common", ["kafka-protocol"]),

@@ -576,9 +576,6 @@ importers:
         specifier: 0.7.0
         version: 0.7.0
     devDependencies:
-      '@chronik/backup':
-        specifier: workspace:^
-        version: link:../backup
       '@chronik/broker':
         specifier: workspace:^
         version: link:../broker
@@ -591,18 +588,12 @@ importers:
       '@chronik/console':
         specifier: workspace:^
         version: link:../console
-      '@chronik/crc32c':
-        specifier: workspace:^
-        version: link:../crc32c
       '@chronik/kafka-protocol':
         specifier: workspace:^
         version: link:../kafka-protocol
       '@chronik/queue':
         specifier: workspace:^
         version: link:../queue
-      '@chronik/raft-core':
-        specifier: workspace:^
-        version: link:../raft-core
       '@chronik/schema-registry':
         specifier: workspace:^
         version: link:../schema-registry
@@ -658,6 +649,45 @@ importers:
       '@chronik/testkit':
         specifier: workspace:^
         version: link:../testkit
+
+  packages/verification:
+    dependencies:
+      '@chronik/backup':
+        specifier: workspace:^
+        version: link:../backup
+      '@chronik/broker':
+        specifier: workspace:^
+        version: link:../broker
+      '@chronik/client':
+        specifier: workspace:^
+        version: link:../client
+      '@chronik/common':
+        specifier: workspace:^
+        version: link:../common
+      '@chronik/console':
+        specifier: workspace:^
+        version: link:../console
+      '@chronik/crc32c':
+        specifier: workspace:^
+        version: link:../crc32c
+      '@chronik/kafka-protocol':
+        specifier: workspace:^
+        version: link:../kafka-protocol
+      '@chronik/raft-core':
+        specifier: workspace:^
+        version: link:../raft-core
+      '@chronik/simulator':
+        specifier: workspace:^
+        version: link:../simulator
+      '@chronik/testkit':
+        specifier: workspace:^
+        version: link:../testkit
+      '@chronik/transport-tcp':
+        specifier: workspace:^
+        version: link:../transport-tcp
+      '@chronik/wal':
+        specifier: workspace:^
+        version: link:../wal
 
   packages/wal:
     dependencies:

@@ -203,7 +203,7 @@ const commands = {
     simulator("--bugs", ...rest);
   },
   model() {
-    runSource("packages/simulator/src/model/main.ts", rest);
+    runSource("packages/verification/src/model/main.ts", rest);
   },
   "wal:crash"() {
     storageChecks("crash", ...rest);
@@ -246,11 +246,11 @@ function bench(name, ...args) {
 
 /** Runs the simulator from source, so that edits take effect without a build. */
 function simulator(...args) {
-  runSource("packages/simulator/src/command/main.ts", args);
+  runSource("packages/verification/src/command/main.ts", args);
 }
 
 function storageChecks(...args) {
-  runSource("packages/simulator/src/verification/main.ts", args);
+  runSource("packages/verification/src/storage/main.ts", args);
 }
 
 function runSource(file, args) {

@@ -10,8 +10,7 @@ import { baseOptions, tsc } from "../../tsup.base.ts";
 import { licenses } from "../../tsup.licenses.ts";
 
 /** Chronik's own test code. The simulated disk needs testkit's random number generator, as in `@chronik/wal`. */
-const UNPUBLISHED = [
-  /^src\/(?!index\.ts$|(cluster|machine|network|sandbox|service|world)\/)/,
+const TEST_CODE = [
   /^src\/.*\/testing\/|\.test\.ts$/,
   /^\.\.\/testkit\/(?!src\/seeded-random\.ts$)/,
   /\/node_modules\/@?vitest\//,
@@ -24,7 +23,7 @@ const checkContents: Plugin = {
     build.onEnd(({ metafile }) => {
       const errors = Object.entries(metafile?.outputs ?? {}).flatMap(([bundle, { inputs, bytes }]) => [
         ...Object.entries(inputs)
-          .filter(([file, { bytesInOutput }]) => bytesInOutput > 0 && UNPUBLISHED.some((rule) => rule.test(file)))
+          .filter(([file, { bytesInOutput }]) => bytesInOutput > 0 && TEST_CODE.some((rule) => rule.test(file)))
           .map(([file]) => `${file} must not be bundled`),
         ...(bytes > BUNDLE_BYTES_MAX ? [`${bundle} has ${bytes} bytes; the limit is ${BUNDLE_BYTES_MAX}`] : []),
       ]);

@@ -27,6 +27,8 @@ for (const rule of [
   "console-server-without-page",
   "console-server-only-in-server",
   "simulator-publishes-no-test-code",
+  "verification-through-simulator-entry",
+  "packages-without-verification",
   "core-without-node",
   "boundary-raft-core",
   "transport-imports-types-only",

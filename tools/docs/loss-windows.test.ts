@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { INJECTED_BUGS } from "../../packages/simulator/src/injected-bugs/injected-bugs.ts";
-import { MODEL_BUGS } from "../../packages/simulator/src/model/model-bugs.ts";
-import { CRASH_BUGS } from "../../packages/simulator/src/verification/crash-bugs.ts";
+import { INJECTED_BUGS } from "../../packages/verification/src/injected-bugs/injected-bugs.ts";
+import { MODEL_BUGS } from "../../packages/verification/src/model/model-bugs.ts";
+import { CRASH_BUGS } from "../../packages/verification/src/storage/crash-bugs.ts";
 import { INJECTED_BUGS as RAFT_BUGS } from "../fuzz/raft/injected-bugs.ts";
 import { lossWindows } from "./loss-windows.ts";
 

@@ -41,7 +41,7 @@ console.log(`surface: the exports of ${packages.length} packages match their sna
 function entryPoints(directory) {
   const { name, exports } = readManifest(directory);
   return Object.entries(exports)
-    .filter(([subpath]) => subpath !== "./internal" && subpath !== "./package.json")
+    .filter(([subpath]) => subpath.split("/")[1] !== "internal" && subpath !== "./package.json")
     .map(([subpath, { source }]) => ({ specifier: name + subpath.slice(1), file: join(directory, source) }));
 }
 

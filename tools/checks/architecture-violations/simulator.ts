@@ -1,4 +1,3 @@
-// Deliberate violation: imports a part of the simulator that is not published.
-import * as operation from "../../../packages/simulator/src/history/operation.ts";
-
-export const unpublished = operation;
+// Deliberate violations: imports the simulator's test code, bypassing its entry points, and the verification package.
+import "../../../packages/simulator/src/network/testing/test-process.ts";
+import "../../../packages/verification/src/history/operation.ts";

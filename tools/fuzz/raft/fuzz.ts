@@ -1,7 +1,7 @@
 import { fileURLToPath } from "node:url";
 import { bundle, checkBugs, detectBug, WorkerPool } from "@chronik/testkit/verification";
 import type { SeedOptions, SeedResult } from "../../../packages/raft-core/test/simulation/run-seed.ts";
-import { judgeTimeout } from "../../../packages/simulator/src/injected-bugs/timeouts.ts";
+import { judgeTimeout } from "../../../packages/verification/src/injected-bugs/timeouts.ts";
 import type { Arguments } from "./arguments.ts";
 import { INJECTED_BUGS, NOT_INJECTABLE } from "./injected-bugs.ts";
 import { Tally } from "./tally.ts";

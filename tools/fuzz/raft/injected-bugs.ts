@@ -1,5 +1,5 @@
 import type { InjectedBug } from "@chronik/testkit/verification";
-import type { MayHang } from "../../../packages/simulator/src/injected-bugs/timeouts.ts";
+import type { MayHang } from "../../../packages/verification/src/injected-bugs/timeouts.ts";
 import { DURABILITY_BUGS } from "./injected-bugs/durability.ts";
 import { ELECTION_BUGS } from "./injected-bugs/elections.ts";
 import { MEMBERSHIP_BUGS } from "./injected-bugs/membership.ts";

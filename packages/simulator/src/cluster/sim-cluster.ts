@@ -2,7 +2,7 @@ import type { BrokerNode } from "@chronik/broker";
 import { inspectNode, type NodeAssembly } from "@chronik/broker/testing";
 import { type ProcessPorts, SimMachine } from "../machine/sim-machine.ts";
 import type { Death } from "../machine/sim-process.ts";
-import type { SimNetwork } from "../network/index.ts";
+import type { SimNetwork } from "../network/sim-network.ts";
 import type { EventQueue } from "../world/event-queue.ts";
 import type { RandomStreams } from "../world/random-streams.ts";
 import type { Trace } from "../world/trace.ts";

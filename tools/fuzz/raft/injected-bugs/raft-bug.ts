@@ -1,5 +1,5 @@
 import type { InjectedBug } from "@chronik/testkit/verification";
-import type { MayHang } from "../../../../packages/simulator/src/injected-bugs/timeouts.ts";
+import type { MayHang } from "../../../../packages/verification/src/injected-bugs/timeouts.ts";
 
 /** A bug to inject into raft-core. */
 export type RaftBug = Omit<InjectedBug, "package"> & MayHang;

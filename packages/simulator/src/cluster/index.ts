@@ -1,2 +1,0 @@
-export { hostOf } from "./addresses.ts";
-export { SimCluster } from "./sim-cluster.ts";

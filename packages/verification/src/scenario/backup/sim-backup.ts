@@ -1,0 +1,99 @@
+import { Backup } from "@chronik/backup";
+import type { BackupHost } from "@chronik/broker/internal";
+import type { EventQueue, RandomStreams } from "@chronik/simulator/internal";
+import type { Invariants } from "../../invariants/index.ts";
+import type { BackupKnobs } from "../plan.ts";
+import { CutBounds } from "./cut-bounds.ts";
+import { SimStore } from "./sim-store.ts";
+
+export const REQUEST_TIMEOUT_MS = 400;
+
+/** Bounds of the simulated time of a cut. */
+export interface CutTime {
+  readonly fromMs: number;
+  readonly untilMs: number;
+}
+
+/** The object store of a run, and the backup services that use it. */
+export class SimBackup {
+  readonly store: SimStore;
+  readonly #knobs: BackupKnobs;
+  readonly #queue: EventQueue;
+  readonly #replicas: Invariants["replicas"];
+  /** By the key that publishes the point. */
+  readonly #cuts = new Map<string, CutTime>();
+  #isPeerRequest = false;
+
+  constructor(knobs: BackupKnobs, queue: EventQueue, streams: RandomStreams, replicas: Invariants["replicas"]) {
+    this.#replicas = replicas;
+    this.store = new SimStore(knobs, queue, streams.stream("object store"));
+    this.#knobs = knobs;
+    this.#queue = queue;
+  }
+
+  /** Returns the key and the time of a point, given the random part of its name. */
+  cutOf(object: string): CutTime & { readonly key: string } {
+    const [key, time] = [...this.#cuts].find(([each]) => each.includes(object.slice(object.indexOf("-"))))!;
+    return { key, ...time };
+  }
+
+  readonly createService = (host: BackupHost): Backup => {
+    const { ageMsMax, retentionMs, spanBytes, fanOut } = this.#knobs;
+    const service = new Backup(this.#watched(host), {
+      ...{ store: this.store.client(host.ports.timers), ageMsMax, retentionMs, spanBytes, fanOut },
+      ...{ objectBytes: 4 * spanBytes, uploadMsMin: 300, requestTimeoutMs: REQUEST_TIMEOUT_MS, rebaseSlackBytes: 500 },
+      ...{ thinningAfterMs: 2000, thinnedStepMs: 1000, sweepObjectsMax: 150, cacheBytes: 30_000 + 4 * spanBytes },
+      onBug: (error) => {
+        throw error;
+      },
+    });
+    const handlePeer = service.handlePeer.bind(service);
+    service.handlePeer = (request, respond) => {
+      this.#isPeerRequest = true;
+      handlePeer(request, respond);
+      this.#isPeerRequest = false;
+    };
+    return service;
+  };
+
+  #textOfPoint(head: string): string {
+    const random = head.replace(/-partial$/, "").slice(-12);
+    const [, { bytes }] = [...this.store.objects].findLast(([key]) => key.endsWith(random))!;
+    return Buffer.from(bytes).toString();
+  }
+
+  /** A cut is taken after the controller has asked the last node to pause, and before it proposes the point. */
+  #watched(host: BackupHost): BackupHost {
+    let fromMs = 0;
+    let bounds: CutBounds | undefined;
+    const begin = () => {
+      fromMs = this.#queue.nowMs;
+      bounds = new CutBounds(this.#replicas, host.image());
+    };
+    // The invariants learn the high watermarks at the end of the current event.
+    const end = (current = bounds) => this.#queue.after(0, () => current?.close());
+    return {
+      ...host,
+      // A controller may be the only node that pauses.
+      pauseCommits: (isPaused) => {
+        if (!isPaused) end();
+        else if (!this.#isPeerRequest) begin();
+        host.pauseCommits(isPaused);
+      },
+      ask: (node, request, timeoutMs, done) => {
+        const { kind } = JSON.parse(request);
+        if (kind === "pause") begin();
+        if (kind === "resume") end();
+        host.ask(node, request, timeoutMs, done);
+      },
+      propose: (command, limits, done) => {
+        if (command.kind === "recordBackup") {
+          this.#cuts.set(command.head, { fromMs, untilMs: this.#queue.nowMs });
+          bounds?.check(this.#textOfPoint(command.head), host.image());
+          bounds = undefined;
+        }
+        host.propose(command, limits, done);
+      },
+    };
+  }
+}
