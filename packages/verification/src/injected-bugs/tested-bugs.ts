@@ -259,8 +259,8 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
   {
     name: "a corrupt log is deleted before its replacement has caught up",
     package: "broker",
-    find: "    log.retained?.retain();\n    this.#offers",
-    replace: "    this.#offers",
+    find: '    if (teardown.log === "emptied") log?.retained?.retain();\n',
+    replace: "",
     test: {
       file: "packages/verification/src/cluster/last-copy.sim.test.ts",
       name: "survives on a corrupt follower whose leader has lost its disk, and wins the unclean election",

@@ -81,12 +81,9 @@ export interface PartitionHost {
 
 export interface ReplicaFailure {
   readonly key: PartitionKey;
-  readonly topic: string;
   /** Identifies the failed partition object, since another may have its key by now. */
   readonly replica: ReplicaState;
   readonly error: Error;
-  /** Whether it was the leader. */
-  readonly led: boolean;
   /** Whether the metadata already records the failure. */
   readonly reported: boolean;
 }

@@ -66,7 +66,9 @@ describe("Partition as leader", () => {
     expect(append()).toEqual({ kind: "refused", error: errorCodes.KAFKA_STORAGE_ERROR });
     partition.update(image({ leaderEpoch: 6, partitionEpoch: 1 }));
     expect(partition.leadingEpoch).toBeUndefined();
-    expect(failures).toEqual([expect.objectContaining({ led: true, reported: false, error: new Error("EIO") })]);
+    expect(failures).toEqual([
+      expect.objectContaining({ replica: partition.replica, reported: false, error: new Error("EIO") }),
+    ]);
   });
 
   it("rejects a batch that exceeds a journal file as a client error, and stays online", () => {

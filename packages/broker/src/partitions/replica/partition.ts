@@ -463,17 +463,16 @@ export class Partition {
   fail(error: Error, options: { readonly reported?: boolean } & DeprecatedFailOptions = {}): void {
     rethrowViolation(error);
     if (this.#fault !== null || isTransient(error)) return;
-    const led = this.#leadership !== null;
     this.#fault = error;
     this.#leadership = null;
     this.#leadingSinceEpoch = undefined;
     this.#failWaiters(errorCodes.KAFKA_STORAGE_ERROR);
-    const { key, topic, replica } = this;
+    const { key, replica } = this;
     const reported = options.reported ?? options.told ?? false;
-    this.#host.failed({ key, topic, replica, error, led, reported });
+    this.#host.failed({ key, replica, error, reported });
   }
 
-  /** Called when the topic is deleted or the node stops. */
+  /** Ends any leadership and completes all waiters. Called when the replica is torn down (`lifecycle/teardown.ts`). */
   close(): void {
     this.#leadership = null;
     this.#leadingSinceEpoch = undefined;

@@ -42,6 +42,7 @@ import { CatchUpSpace } from "../throttle/catch-up-space.ts";
 import { ReplicationThrottle } from "../throttle/replication-throttle.ts";
 import { PartitionTicker } from "./partition-ticker.ts";
 import type { LeadershipListener, ReplicaManagerOptions } from "./replica-manager-options.ts";
+import { TEARDOWNS, type Teardown, type TeardownReason } from "./teardown.ts";
 
 /** Number of replicas updated to a new image per event loop turn. Opening a log takes 0.05 ms. */
 const REPLICAS_PER_TURN = 100;
@@ -53,7 +54,9 @@ const SESSIONS_PER_REGISTRATION = 2 ** 22;
  * and partitions led and followed.
  *
  * Invariants:
- * - Nothing is led or followed before {@link start}. Images from before the node's own registration are history.
+ * - Nothing is led or followed before {@link start} or after {@link stop}. Images from before the node's own
+ *   registration are history.
+ * - Every replica leaves service through `#tearDown`, for one of the reasons in `teardown.ts`.
  * - Replicas are updated in order, a limited number per event loop turn, each to the latest image at that time. Those
  *   still queued behave like replicas on a node that gets the change slightly later.
  * - A log is deleted only if an image from the registration on lacks its topic id, which is never reused, or assigns
@@ -66,6 +69,8 @@ export class ReplicaManager {
   readonly #options: ReplicaManagerOptions;
   readonly #partitions = new PartitionMap<Partition>();
   readonly #listeners: LeadershipListener[] = [];
+  /** The partitions that the listeners consider led. That includes a failed leader until its teardown. */
+  readonly #announcedLeaders = new Set<Partition>();
   /** The incarnation at the other end of each incoming replication connection. */
   readonly #connected = new Map<NodeId, number>();
   readonly #host: PartitionHost;
@@ -84,7 +89,7 @@ export class ReplicaManager {
   #image: MetadataImage | null = null;
   /** The epoch of this process's registration. */
   #nodeEpoch = 0;
-  #starting = true;
+  #phase: "starting" | "running" | "stopped" = "starting";
   #isPaused = false;
   readonly #ticker: PartitionTicker;
 
@@ -167,20 +172,20 @@ export class ReplicaManager {
     for (const log of this.#options.wal.partitions()) {
       if (image.topics.has(log.topicId)) continue;
       const { topic, partition } = log;
-      if (isNewDirectory) this.#options.wal.setAside(log, "the cluster that this node joined has no topic with its id");
+      if (isNewDirectory) this.#tearDown(log, "unknownTopic");
       else {
         ports.logger.info("removing the log of a topic that was deleted while this node was down", {
           topic,
           partition,
         });
-        this.#options.wal.deletePartition(log);
+        this.#tearDown(log, "topicDeleted");
       }
     }
     this.#image = image;
     this.#throttle.imageChanged(image);
     for (const topic of image.topics.values()) this.#applyTopic(topic);
     this.#work.add(() => {
-      this.#starting = false;
+      this.#phase = "running";
       this.#ticker.start();
       done();
     });
@@ -190,7 +195,7 @@ export class ReplicaManager {
   /** @param knownDelta The difference from the previous image, if the caller has already computed it. */
   imageChanged(image: MetadataImage, knownDelta?: ImageDelta): void {
     const before = this.#image;
-    if (before === null || before === image) return;
+    if (before === null || before === image || this.#phase === "stopped") return;
     this.#image = image;
     this.#throttle.imageChanged(image);
     // The node may have been fenced and unfenced between the two images. That leaves a new registration object.
@@ -249,6 +254,7 @@ export class ReplicaManager {
 
   /** Called when the result of the `awaitsRepair` option may have changed. */
   repairChanged(key: PartitionKey): void {
+    if (this.#phase === "stopped") return;
     const partition = this.#partitions.get(key);
     if (partition?.fault === null && isIncoming(partition.image, this.#options.self)) this.#follow(partition);
   }
@@ -287,17 +293,14 @@ export class ReplicaManager {
 
   /** Completes all waiters and stops replicating. */
   stop(): void {
+    this.#phase = "stopped";
     this.#ticker.stop();
     this.#work.clear();
     this.#failed.stop();
     this.#offers.stop();
     this.#arrivals.stop();
     this.#throttle.stop();
-    for (const partition of this.#partitions.values()) {
-      this.#sink?.unfollow(partition.key);
-      this.#source.resigned(partition.key);
-      partition.close();
-    }
+    for (const { key } of this.#partitions.values()) this.#tearDown(key, "shutdown");
   }
 
   #applyTopic(topic: TopicImage): void {
@@ -305,11 +308,11 @@ export class ReplicaManager {
   }
 
   /** Queues a replica for an update to the latest image. */
-  #followImage({ topicId, name }: TopicImage, { partition }: PartitionImage): void {
+  #followImage({ topicId }: TopicImage, { partition }: PartitionImage): void {
     this.#work.add(() => {
       const topic = this.#image?.topics.get(topicId);
       // The topic was deleted in the meantime.
-      if (topic === undefined) this.#remove(name, { topicId, partition });
+      if (topic === undefined) this.#tearDown({ topicId, partition }, "topicDeleted");
       else this.#applyReplica(topic, topic.partitions[partition]!);
     });
   }
@@ -337,10 +340,9 @@ export class ReplicaManager {
   #overtaken(partition: Partition, image: PartitionImage): void {
     this.#offers.logUncleanElection(partition, image);
     if (image.leader === this.#options.self || partition.fault !== null) return;
+    // The new partition starts from this image, so only the old one can tell which followers the image removes.
     this.#applyPartition(partition, { ...image, leader: NO_LEADER });
-    this.#offers.remove(partition);
-    partition.close();
-    this.#partitions.delete(partition.key);
+    this.#tearDown(partition.key, "uncleanElection");
   }
 
   #open(key: PartitionKey, topic: TopicImage, image: PartitionImage): Partition | undefined {
@@ -356,7 +358,7 @@ export class ReplicaManager {
       const partition: Partition = new Partition({ ...known, replica, config, image: idle, host: this.#host });
       this.#partitions.set(key, partition);
       this.#load(partition, log);
-      if (this.#starting) this.#offers.reportMissedLoss(partition, image);
+      if (this.#phase === "starting") this.#offers.reportMissedLoss(partition, image);
       return partition;
     } catch (error) {
       ports.logger.error("cannot open the log of a replica", {
@@ -371,7 +373,7 @@ export class ReplicaManager {
   /** Loads the replica, or marks it as failed. */
   #load(partition: Partition, log: PartitionLog): void {
     // The registration has listed the unrecoverable logs and cleared this node's other failed marks.
-    const reported = this.#starting && partition.image.failed?.includes(this.#options.self) === true;
+    const reported = this.#phase === "starting" && partition.image.failed?.includes(this.#options.self) === true;
     if (log.fault !== null) return partition.fail(log.fault, { reported });
     try {
       partition.replica.load();
@@ -380,30 +382,19 @@ export class ReplicaManager {
     }
   }
 
-  #onFailed({ key, topic, replica, error, led, reported }: ReplicaFailure): void {
-    if (led) {
-      this.#source.resigned(key);
-      for (const listener of this.#listeners) listener.resigned(topic, key.partition);
-    }
+  #onFailed({ key, replica, error, reported }: ReplicaFailure): void {
     const partition = this.#partitions.get(key);
+    // It was torn down for another reason since it failed.
     if (partition?.replica !== replica) return;
-    this.#sink?.unfollow(key);
+    this.#tearDown(key, "logFailed");
     if (!endsWithNode(error)) this.#failed.add(partition, { error, reported });
   }
 
   /** Recreates the replica with an empty log. Throws if the old log cannot be retained. */
-  #refill(partition: Partition): void {
-    const { key } = partition;
-    const { log } = partition.replica;
+  #refill({ key }: Partition): void {
     const topic = this.#image?.topics.get(key.topicId);
     if (topic === undefined) return;
-    log.retained?.retain();
-    this.#offers.remove(partition);
-    partition.close();
-    this.#partitions.delete(key);
-    log.resetTo(0, (error) => {
-      if (error !== null) this.#partitions.get(key)?.fail(error);
-    });
+    this.#tearDown(key, "refill");
     this.#applyReplica(topic, topic.partitions[key.partition]!);
   }
 
@@ -416,10 +407,7 @@ export class ReplicaManager {
       countIsrChange(this.#options.stats, partition.image, image);
       this.#sink?.unfollow(key);
     }
-    if (before !== undefined && (!leads || before !== image.leaderEpoch)) {
-      this.#source.resigned(key);
-      for (const listener of this.#listeners) listener.resigned(topic, key.partition);
-    }
+    if (before !== undefined && (!leads || before !== image.leaderEpoch)) this.#announceResignation(partition);
     for (const node of removed) this.#source.removeFollower(node, key);
     partition.update(image);
     this.#ticker.wake();
@@ -429,10 +417,21 @@ export class ReplicaManager {
     if (partition.fault !== null) return;
     if (leads && before !== image.leaderEpoch) {
       this.#source.becameLeader(key);
+      this.#announcedLeaders.add(partition);
       for (const listener of this.#listeners) listener.becameLeader(topic, key.partition, image.leaderEpoch);
     }
     if (leads) return this.#source.resumeThrottled(key);
     this.#follow(partition);
+  }
+
+  /** Ends the followers' subscriptions, and notifies the listeners once for each leadership that they know of. */
+  #announceResignation(partition: Partition): void {
+    const { key, topic } = partition;
+    this.#source.resigned(key);
+    const wasAnnounced = this.#announcedLeaders.delete(partition);
+    // A node closes the listeners before it stops its replicas.
+    if (!wasAnnounced || this.#phase === "stopped") return;
+    for (const listener of this.#listeners) listener.resigned(topic, key.partition);
   }
 
   /** A corrupt target of a move must not catch up, because the move would complete and delete the intact replica. */
@@ -461,23 +460,45 @@ export class ReplicaManager {
     SIMULATION: globalThis.chronikSometimes?.("the log of a partition that has moved away is removed");
     const fields = { topic, partition: key.partition };
     this.#options.ports.logger.info("removing the log of a partition that has moved to other nodes", fields);
-    this.#remove(topic, key);
+    this.#tearDown(key, "movedAway");
   }
 
-  #remove(topic: string, key: PartitionKey): void {
+  /**
+   * Takes a replica out of service. At startup, there may be only a log and no partition. Throws, and changes nothing,
+   * if a log that is to be emptied cannot be retained.
+   */
+  #tearDown(key: PartitionKey, reason: TeardownReason): void {
+    const { wal } = this.#options;
+    const teardown = TEARDOWNS[reason];
     const partition = this.#partitions.get(key);
+    const log = partition?.replica.log;
+    if (teardown.log === "emptied") log?.retained?.retain();
     if (partition !== undefined) {
       this.#sink?.unfollow(key);
-      this.#source.resigned(key);
-      if (partition.leadingEpoch !== undefined) {
-        for (const listener of this.#listeners) listener.resigned(topic, key.partition);
-      }
-      this.#partitions.delete(key);
-      this.#failed.forget(partition);
-      this.#offers.remove(partition);
-      partition.close();
+      this.#announceResignation(partition);
+      this.#release(partition, teardown.partition);
     }
-    this.#options.wal.deletePartition(key);
+    switch (teardown.log) {
+      case "kept":
+        return;
+      case "emptied":
+        return log?.resetTo(0, (error) => {
+          if (error !== null) this.#partitions.get(key)?.fail(error);
+        });
+      case "setAside":
+        return wal.setAside(key, "the cluster that this node joined has no topic with its id");
+      case "deleted":
+        return wal.deletePartition(key);
+    }
+  }
+
+  #release(partition: Partition, outcome: Teardown["partition"]): void {
+    if (outcome === "offline") return;
+    if (outcome !== "closed") this.#partitions.delete(partition.key);
+    if (outcome === "removed") this.#failed.forget(partition);
+    this.#offers.remove(partition);
+    // Last, because it calls the waiters, which may look the partition up again.
+    partition.close();
   }
 
   #partitionHost(): PartitionHost {

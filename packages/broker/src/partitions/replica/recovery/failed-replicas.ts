@@ -98,7 +98,7 @@ export class FailedReplicas {
     this.#timers.delete(partition);
   }
 
-  /** Called when the topic is deleted. */
+  /** Called when the topic is deleted or the partition has moved away. */
   forget(partition: Partition): void {
     this.remove(partition);
     this.#drops.delete(partitionId(partition.key));
