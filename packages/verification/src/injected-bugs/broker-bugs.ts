@@ -45,8 +45,8 @@ export const BROKER_BUGS: readonly InjectedBug[] = [
   {
     name: "pending produce requests succeed when leadership ends",
     package: "broker",
-    find: "    this.#leadership = null;\n    this.#failWaiters(errorCodes.NOT_LEADER_OR_FOLLOWER);\n  }\n\n  #failWaiters",
-    replace: "    this.#leadership = null;\n    this.#failWaiters(errorCodes.NONE);\n  }\n\n  #failWaiters",
+    find: "    this.#enter(next);\n    this.#failWaiters(errorCodes.NOT_LEADER_OR_FOLLOWER);\n  }\n\n  #failWaiters",
+    replace: "    this.#enter(next);\n    this.#failWaiters(errorCodes.NONE);\n  }\n\n  #failWaiters",
   },
   {
     name: "a retry is not distinguished from a new batch",

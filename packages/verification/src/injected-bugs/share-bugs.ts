@@ -76,8 +76,8 @@ const BUGS: readonly Omit<InjectedBug, "package">[] = [
   },
   {
     name: "an epoch bump under the same leader ends all locks",
-    find: "if (!leads || !hasSameLeadership(before, image))",
-    replace: "if (!leads || before.leaderEpoch !== image.leaderEpoch)",
+    find: "isElected && hasSameLeadership(before, image);",
+    replace: "isElected && before.leaderEpoch === image.leaderEpoch;",
   },
   {
     name: "locks outlast an image that hides another leader",

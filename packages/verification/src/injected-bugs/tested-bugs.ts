@@ -239,8 +239,8 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
   {
     name: "a replica with a failed log becomes leader again if the metadata elects it",
     package: "broker",
-    find: "    const leads = image.leader === this.#host.self && this.#fault === null;",
-    replace: "    const leads = image.leader === this.#host.self;",
+    find: '  failed: ["closed"],',
+    replace: '  failed: ["leader", "closed"],',
     test: {
       file: "packages/broker/src/partitions/replica/partition.test.ts",
       name: "never acknowledges a failed write, and goes offline",

@@ -11,6 +11,13 @@ import { IsrMembership, isUnproven, type Leadership } from "./isr/isr-membership
 import { isTransient } from "./log/log-failure.ts";
 import type { LeaderBatch, ReplicaState } from "./log/replica-state.ts";
 import type { PartitionConfig, PartitionHost } from "./partition-host.ts";
+import {
+  assertTransition,
+  canBecome,
+  faultOf,
+  type PartitionState,
+  type PartitionStateKind,
+} from "./partition-state.ts";
 import type { SequenceVerdict } from "./producers/producer-state.ts";
 import { type BatchSequence, UnknownProducers } from "./producers/unknown-producers.ts";
 import { type FetchWaiter, FetchWaiters } from "./read/fetch-waiters.ts";
@@ -41,7 +48,7 @@ export interface FollowerLog {
 }
 
 /**
- * The local replica of one partition.
+ * The local replica of one partition. `partition-state.ts` lists its states.
  *
  * Invariants:
  * - It leads exactly while the metadata image says so, in the image's leader epoch.
@@ -55,6 +62,7 @@ export interface FollowerLog {
  * - All waiters are completed when leadership ends. Only fetches wait on a non-leader.
  * - Waiting fetches are woken by any change to the high watermark, the log start offset or the partition's image.
  * - A replica with a failed log neither leads nor follows, whatever the image says, and its high watermark stays fixed.
+ * - A closed replica never leads again.
  */
 export class Partition {
   readonly key: PartitionKey;
@@ -75,11 +83,10 @@ export class Partition {
   readonly #inDoubt = new InDoubtTransactions(this);
   readonly #membership: IsrMembership;
   #image: PartitionImage;
-  #leadership: Leadership | null = null;
-  #leadingSinceEpoch: number | undefined;
+  #state: PartitionState = { kind: "follower" };
   #highWatermark: number;
+  /** Whether {@link prepareToFollow} has run. Independent of the state, since a replica may lead before it follows. */
   #hasFollowed = false;
-  #fault: Error | null = null;
 
   constructor(options: {
     key: PartitionKey;
@@ -114,6 +121,14 @@ export class Partition {
       this.#fetchWaiters.wakeAll(this);
       this.#membership.expand();
     });
+  }
+
+  get state(): PartitionStateKind {
+    return this.#state.kind;
+  }
+
+  get #leadership(): Leadership | null {
+    return this.#state.kind === "leader" ? this.#state.leadership : null;
   }
 
   get config(): PartitionConfig {
@@ -157,12 +172,13 @@ export class Partition {
    * the same when the epoch is bumped under this leader. No other node has led since, and no record was truncated.
    */
   get leadingSinceEpoch(): number | undefined {
-    return this.#leadingSinceEpoch;
+    const state = this.#state;
+    return state.kind === "leader" || state.kind === "reelected" ? state.sinceEpoch : undefined;
   }
 
   /** The log's failure, or null. The end offset of a failed log is meaningless. */
   get fault(): Error | null {
-    return this.#fault;
+    return faultOf(this.#state);
   }
 
   get isr(): readonly NodeId[] {
@@ -211,10 +227,14 @@ export class Partition {
   update(image: PartitionImage): void {
     const before = this.#image;
     this.#image = image;
-    const leads = image.leader === this.#host.self && this.#fault === null;
-    if (!leads || !hasSameLeadership(before, image)) this.#leadingSinceEpoch = undefined;
-    if (this.#leadership !== null && (!leads || image.leaderEpoch !== this.#leadership.epoch)) this.#resign();
-    if (leads && this.#leadership === null) this.#lead();
+    const state = this.#state;
+    const isElected = image.leader === this.#host.self;
+    if (state.kind === "leader" && (!isElected || image.leaderEpoch !== state.leadership.epoch)) {
+      const isReelected = isElected && hasSameLeadership(before, image);
+      this.#resign(isReelected ? { kind: "reelected", sinceEpoch: state.sinceEpoch } : { kind: "follower" });
+    }
+    // Resigning calls the waiters, which may read the log and find that it has failed.
+    if (isElected && canBecome(this.#state, "leader")) this.#lead();
     else if (this.#leadership !== null && image.partitionEpoch > before.partitionEpoch) {
       this.#leadership.inSync.commit(image.isr);
     }
@@ -247,7 +267,7 @@ export class Partition {
   }
 
   #append(batch: LeaderBatch, wait: AppendWait, onCommitted: (error: number) => void): AppendOutcome {
-    if (this.#fault !== null) return { kind: "refused", error: errorCodes.KAFKA_STORAGE_ERROR };
+    if (this.fault !== null) return { kind: "refused", error: errorCodes.KAFKA_STORAGE_ERROR };
     const leadership = this.#leadership;
     if (leadership === null) return { kind: "refused", error: errorCodes.NOT_LEADER_OR_FOLLOWER };
     // Any other batch would shift the offsets of the restored ones.
@@ -425,7 +445,7 @@ export class Partition {
 
   /** As follower: adopts the leader's high watermark and log start offset, once the logs agree. */
   leaderProgress({ highWatermark, logStartOffset }: { highWatermark: number; logStartOffset: number }): void {
-    if (this.#leadership !== null || this.#fault !== null) return;
+    if (this.#state.kind !== "follower") return;
     this.#raiseHighWatermark(Math.min(highWatermark, this.replica.logEndOffset));
     this.logStart.follow(logStartOffset);
   }
@@ -434,7 +454,7 @@ export class Partition {
    * Periodic work. A leader expires waiters and shrinks or expands the ISR. Every replica releases retained segments.
    */
   tick(nowMs: number): void {
-    if (this.#fault === null) {
+    if (this.fault === null) {
       const { leader, isr } = this.#image;
       this.replica.log.retained?.release(leader !== NO_LEADER && isr.includes(this.#host.self));
     }
@@ -462,10 +482,8 @@ export class Partition {
    */
   fail(error: Error, options: { readonly reported?: boolean } & DeprecatedFailOptions = {}): void {
     rethrowViolation(error);
-    if (this.#fault !== null || isTransient(error)) return;
-    this.#fault = error;
-    this.#leadership = null;
-    this.#leadingSinceEpoch = undefined;
+    if (this.fault !== null || isTransient(error)) return;
+    this.#enter({ kind: this.#state.kind === "closed" ? "closed" : "failed", fault: error });
     this.#failWaiters(errorCodes.KAFKA_STORAGE_ERROR);
     const { key, replica } = this;
     const reported = options.reported ?? options.told ?? false;
@@ -474,9 +492,13 @@ export class Partition {
 
   /** Ends any leadership and completes all waiters. Called when the replica is torn down (`lifecycle/teardown.ts`). */
   close(): void {
-    this.#leadership = null;
-    this.#leadingSinceEpoch = undefined;
+    this.#enter({ kind: "closed", fault: this.fault });
     this.#failWaiters(errorCodes.NOT_LEADER_OR_FOLLOWER);
+  }
+
+  #enter(state: PartitionState): void {
+    assertTransition(this.#state, state);
+    this.#state = state;
   }
 
   #await(requiredOffset: number, wait: AppendWait, done: (error: number) => void) {
@@ -535,22 +557,24 @@ export class Partition {
     }
     // Only committed records are ever deleted.
     this.#raiseHighWatermark(this.replica.logStartOffset);
+    // That wakes the waiting fetches, which may find that the log has failed.
+    if (!canBecome(this.#state, "leader")) return;
     this.#inDoubt.reset();
     const { self } = this.#host;
-    if (this.#leadingSinceEpoch === undefined) this.#unknownProducers.reset();
-    this.#leadingSinceEpoch ??= this.#image.leaderEpoch;
-    this.#leadership = {
+    if (this.#state.kind !== "reelected") this.#unknownProducers.reset();
+    const leadership: Leadership = {
       epoch: this.#image.leaderEpoch,
       startOffset: this.replica.logEndOffset,
       inSync: new InSyncReplicas({ self, isr: this.#image.isr, nowMs: this.#host.monotonicMs() }),
     };
+    this.#enter({ kind: "leader", leadership, sinceEpoch: this.leadingSinceEpoch ?? leadership.epoch });
   }
 
-  #resign(): void {
+  #resign(next: PartitionState): void {
     if (this.#appendWaiters.count > 0) {
       SIMULATION: globalThis.chronikSometimes?.("a leader resigns while producers wait");
     }
-    this.#leadership = null;
+    this.#enter(next);
     this.#failWaiters(errorCodes.NOT_LEADER_OR_FOLLOWER);
   }
 
@@ -581,7 +605,7 @@ export class Partition {
 
   #raiseHighWatermark(to: number): boolean {
     if (to <= this.#highWatermark) return false;
-    assert(this.#fault === null, "the high watermark of a failed log stays fixed");
+    assert(this.fault === null, "the high watermark of a failed log stays fixed");
     assert(to <= this.replica.logEndOffset, "the high watermark is within the log");
     if (this.#leadership !== null) {
       assert(to <= this.replica.ackableEndOffset, "a leader commits only what is durable in its own log");
