@@ -100,6 +100,14 @@ it.each([
   expect(setAside).toHaveBeenCalledTimes(count);
 });
 
+it("ReplicaManager.isPaused is an alias of awaitsDiskSpace, and unrelated to pauseCommits", () => {
+  const { replicas, partition } = new ReplicasRig(1);
+  replicas.pauseCommits(true);
+  expect(replicas.isPaused(partition)).toBe(false);
+  vi.spyOn(replicas, "awaitsDiskSpace").mockReturnValue(true);
+  expect(replicas.isPaused(partition)).toBe(true);
+});
+
 it("Partition.fail accepts told as an alias of reported", () => {
   const { partition, failures } = fixture();
   partition.fail(new Error("EIO"), { told: true });

@@ -12,7 +12,7 @@ class Scene {
   readonly cluster = new TestCluster();
   voters: number[];
   hasLeader = true;
-  isPaused = false;
+  awaitsDiskSpace = false;
   /** When the producer of an open transaction last wrote. */
   lastWriteMs = Number.POSITIVE_INFINITY;
   corruption: StorageFinding[] = [];
@@ -35,7 +35,7 @@ class Scene {
     stalledDeadLetters: () => [],
     stalledSharePartitions: () => [],
     schedules: () => this.schedules,
-    isPaused: () => this.isPaused,
+    awaitsDiskSpace: () => this.awaitsDiskSpace,
     transactionTimeoutMsMax: 900_000,
     clock: { monotonicMs: () => this.nowMs, nowMs: () => this.nowMs },
     timers: { set: (_delayMs, run) => ({ cancel() {}, id: this.timers.push(run) }) },
@@ -315,7 +315,7 @@ describe("a throttle", () => {
 });
 
 it("reports a replica that waits for disk space", () => {
-  const scene = Object.assign(new Scene(1), { isPaused: true });
+  const scene = Object.assign(new Scene(1), { awaitsDiskSpace: true });
   scene.cluster.do(createTopic({ assignments: [[1]] }));
   expect(scene.problems).toEqual(["pausedCopy: "]);
 });

@@ -40,7 +40,7 @@ export interface NodeHealthOptions extends LocalNode, MoveWatchOptions {
   /** Default: backup is off. */
   readonly backup?: () => Pick<BackupService, "findings" | "status"> | null;
   /** Whether the replica waits for disk space. */
-  readonly isPaused: (partition: Partition) => boolean;
+  readonly awaitsDiskSpace: (partition: Partition) => boolean;
   readonly corruption: () => readonly StorageFinding[];
   /** See `readLostMarkers`. */
   readonly lostMarkers: () => unknown;
@@ -98,7 +98,7 @@ export class NodeHealth {
     const limits = { nowMs: options.clock.nowMs(), uptimeMs, timeoutMsMax: options.transactionTimeoutMsMax };
     for (const partition of options.partitions()) {
       yield* checkTransactions(partition, limits);
-      if (options.isPaused(partition)) yield describePause(partition, options);
+      if (options.awaitsDiskSpace(partition)) yield describePause(partition, options);
       if (partition.fault !== null) yield describeFault(partition, partition.fault, options);
     }
     yield* options.stalledDeadLetters().map(describeDeadLetters);

@@ -229,7 +229,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     corruption: () => scrubber.findings,
     blocksRemoval: (key) => scrubber.removals.isBlocked(key),
     lostMarkers: () => readLostMarkers(ports.disk, options.dataFolder),
-    isPaused: (partition) => replicas.isPaused(partition),
+    awaitsDiskSpace: (partition) => replicas.awaitsDiskSpace(partition),
     stalledDeadLetters: () => shareGroups.deadLetters.stalled(),
     stalledSharePartitions: () => shareGroups.stalls.stalled(),
     schedules: () => scheduler.summaries(),

@@ -52,7 +52,7 @@ export interface PartitionHost {
   /** Calls `done` with a Kafka error code, once the partition's image shows the result. */
   proposeTieredStart?(start: Omit<AdvanceTieredStart, "kind">, done: (error: number) => void): void;
   /** Whether leaders must not advance their high watermarks now. Default: false. */
-  isPaused?(): boolean;
+  areCommitsPaused?(): boolean;
   monotonicMs(): number;
   /** Wall-clock time in milliseconds since the Unix epoch. */
   nowMs(): number;

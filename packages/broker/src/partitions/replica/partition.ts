@@ -57,7 +57,7 @@ export interface FollowerLog {
  *   early (`flush.messages`). A follower adopts the leader's once the logs agree, capped at its own log end.
  * - The high watermark does not advance while the ISR is below `min.insync.replicas` (KIP-966) or has an unproven
  *   member (`metadata/apply/unproven-replicas.ts`).
- * - It does not advance while the host is paused, which lets a backup take a consistent cut of all partitions.
+ * - It does not advance while commits are paused, which lets a backup take a consistent cut of all partitions.
  * - An acks=all append succeeds only once the high watermark covers it, and only if this node led throughout.
  * - All waiters are completed when leadership ends. Only fetches wait on a non-leader.
  * - Waiting fetches are woken by any change to the high watermark, the log start offset or the partition's image.
@@ -595,7 +595,8 @@ export class Partition {
     }
     if (this.#image.isr.some((node) => isUnproven(this.#image, node))) return;
     const least = leadership.inSync.leastDurable(this.replica.ackableEndOffset, this.#incarnationOf);
-    if (this.#host.isPaused?.() !== true && this.#raiseHighWatermark(least)) this.#host.highWatermarkAdvanced(this.key);
+    if (this.#host.areCommitsPaused?.() !== true && this.#raiseHighWatermark(least))
+      this.#host.highWatermarkAdvanced(this.key);
     this.#appendWaiters.committed(this.#highWatermark);
   }
 

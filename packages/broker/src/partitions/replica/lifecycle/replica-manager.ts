@@ -90,7 +90,7 @@ export class ReplicaManager {
   /** The epoch of this process's registration. */
   #nodeEpoch = 0;
   #phase: "starting" | "running" | "stopped" = "starting";
-  #isPaused = false;
+  #areCommitsPaused = false;
   readonly #ticker: PartitionTicker;
 
   constructor(options: ReplicaManagerOptions) {
@@ -235,7 +235,7 @@ export class ReplicaManager {
 
   /** Stops or resumes the advance of all high watermarks that this node decides. */
   pauseCommits(isPaused: boolean): void {
-    this.#isPaused = isPaused;
+    this.#areCommitsPaused = isPaused;
     if (isPaused) return;
     for (const partition of this.all()) {
       if (partition.highWatermark < partition.replica.logEndOffset) partition.durableAdvanced();
@@ -243,8 +243,13 @@ export class ReplicaManager {
   }
 
   /** Whether the replica has stopped copying for lack of disk space. */
+  awaitsDiskSpace(partition: Partition): boolean {
+    return this.#space.awaitsDiskSpace(partition);
+  }
+
+  /** @deprecated Use `awaitsDiskSpace`. */
   isPaused(partition: Partition): boolean {
-    return this.#space.isPaused(partition);
+    return this.awaitsDiskSpace(partition);
   }
 
   /** Whether the disk has the space to refill the replica's log. */
@@ -510,7 +515,7 @@ export class ReplicaManager {
       logger: ports.logger,
       lagMaxMs: replicaLagMaxMs,
       formerProducers: this.#options.formerProducers ?? new FormerProducers(),
-      isPaused: () => this.#isPaused,
+      areCommitsPaused: () => this.#areCommitsPaused,
       tier: () => this.#options.tier?.(),
       proposeTieredStart: (start, done) =>
         this.#options.proposeTieredStart!(start, (error) => this.afterChanges(() => done(error))),

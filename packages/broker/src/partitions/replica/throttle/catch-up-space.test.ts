@@ -29,7 +29,7 @@ describe("the space for catch-up", () => {
       for (const _ of [1, 2])
         expect(() => space.admit(partition, MB + 1)).toThrow(expect.objectContaining({ retriable: true }));
       expect(warn).toHaveBeenCalledOnce();
-      expect(space.isPaused(partition)).toBe(true);
+      expect(space.awaitsDiskSpace(partition)).toBe(true);
     },
   );
 

@@ -20,7 +20,7 @@ export interface CatchUpSpaceInit {
  */
 export class CatchUpSpace {
   readonly #init: CatchUpSpaceInit;
-  readonly #paused = new WeakSet<Partition>();
+  readonly #waiting = new WeakSet<Partition>();
 
   constructor(init: CatchUpSpaceInit) {
     this.#init = init;
@@ -29,10 +29,10 @@ export class CatchUpSpace {
   /** Called before replicated batches are appended. @throws WalError `diskFull` if the replica must wait. */
   admit(partition: Partition, sizeBytes: number): void {
     const { logger } = this.#init;
-    if (!this.#isCopy(partition) || sizeBytes <= this.#spareBytes()) return void this.#paused.delete(partition);
-    if (!this.#paused.has(partition)) {
+    if (!this.#isCopy(partition) || sizeBytes <= this.#spareBytes()) return void this.#waiting.delete(partition);
+    if (!this.#waiting.has(partition)) {
       SIMULATION: globalThis.chronikSometimes?.("a new replica waits for disk space");
-      this.#paused.add(partition);
+      this.#waiting.add(partition);
       const message =
         "a new or rebuilt replica has stopped copying, because the disk is almost full; free some space, or move " +
         "the replica to another node";
@@ -41,8 +41,8 @@ export class CatchUpSpace {
     throw new WalError("diskFull", `no disk space for ${partition.topic}-${partition.key.partition}`);
   }
 
-  isPaused(partition: Partition): boolean {
-    return this.#paused.has(partition) && this.#isCopy(partition);
+  awaitsDiskSpace(partition: Partition): boolean {
+    return this.#waiting.has(partition) && this.#isCopy(partition);
   }
 
   /** Whether this log can be refilled along with those that already are. Each needs the space of one more segment. */
