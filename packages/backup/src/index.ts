@@ -15,4 +15,4 @@ export {
 export { type RestoreTarget, restoreCluster } from "./restore/restore-cluster.ts";
 export { type Damage, verifyPoint } from "./restore/verify.ts";
 export { Backup, type BackupOptions } from "./service.ts";
-export { Scope, type Task } from "./task.ts";
+export { backupScope } from "./task-errors.ts";

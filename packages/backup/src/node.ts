@@ -1,6 +1,7 @@
 /** What the parts of one node's backup service share. */
 import type { BackupHost, MetadataImage } from "@chronik/broker/internal";
 import { errorCodes } from "@chronik/kafka-protocol";
+import { type Scope, type Task, wait } from "@chronik/wal/internal";
 import { Bucket, type BucketStats } from "./bucket/bucket.ts";
 import { clusterDirectory, headOf, type PointName } from "./bucket/catalog.ts";
 import { Point } from "./bucket/point.ts";
@@ -8,7 +9,7 @@ import { BackupError, rejected, unavailable } from "./error.ts";
 import type { Failure, PeerRequest, ResponseTo } from "./messages.ts";
 import type { ObjectStore } from "./ports.ts";
 import type { BackupSettings } from "./settings.ts";
-import { type Task, wait } from "./task.ts";
+import { backupScope } from "./task-errors.ts";
 
 /** A node responds to every peer request immediately, so a longer wait means that it is unresponsive. */
 const PEER_TIMEOUT_MS = 2000;
@@ -81,6 +82,10 @@ export class BackupNode {
   /** Returns once the image has everything that was committed before the call. */
   syncMetadata(): Task {
     return wait((done) => this.host.syncMetadata((ok) => done(ok ? undefined : unavailable("no controller is known"))));
+  }
+
+  createScope(): Scope {
+    return backupScope(this.host.ports.timers, this.#init.onBug);
   }
 
   /** Returns the message of a task's error. A bug is also reported, and the task is retried like after any failure. */

@@ -7,6 +7,7 @@ import {
   problem,
   topicNamed,
 } from "@chronik/broker/internal";
+import type { Scope, Task } from "@chronik/wal/internal";
 import { timeText } from "./bucket/catalog.ts";
 import { Coordinator } from "./controller/coordinator.ts";
 import { hasCode, rejected } from "./error.ts";
@@ -19,7 +20,6 @@ import { Searches } from "./restore/searches.ts";
 import { TopicRestorer } from "./restore/topic-restorer.ts";
 import { beginTopicRestore } from "./restore/topic-source.ts";
 import { type BackupSettings, DEFAULT_TUNING } from "./settings.ts";
-import { Scope, type Task } from "./task.ts";
 import { StoreProbe } from "./tiering/store-probe.ts";
 import { Tier } from "./tiering/tier.ts";
 import { Uploader } from "./upload/uploader.ts";
@@ -61,11 +61,11 @@ export class Backup implements BackupService {
       handle,
       onBug: onBug ?? log,
     });
-    this.#scope = new Scope(host.ports.timers);
+    this.#scope = this.#node.createScope();
     this.#uploader = new Uploader(this.#node);
     this.tier = new Tier(this.#node, this.#scope, () => this.#uploader.fullRound);
     this.#restorer = new TopicRestorer(this.#node);
-    this.#searches = new Searches(host.ports.timers);
+    this.#searches = new Searches(host.ports.timers, onBug ?? log);
     this.#probe = new StoreProbe(this.#node, this.#scope);
   }
 
@@ -117,7 +117,7 @@ export class Backup implements BackupService {
     const onAttempt = (change: string) => {
       attempted = change;
     };
-    this.#scope.run(this.#administer(request, onAttempt), (result) => {
+    this.#scope.runCatching(this.#administer(request, onAttempt), (result) => {
       this.#adminRequests[kind]--;
       if (hasCode(result, "IN_PROGRESS")) return fail(result.message, true, true);
       if (result instanceof Error) return fail(this.#node.describe(result), hasCode(result, "CLUSTER_UNAVAILABLE"));

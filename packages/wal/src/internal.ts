@@ -21,5 +21,6 @@ export { PartitionMap } from "./replication/partition-map.ts";
 export { scanKnownFile } from "./scrub/known-file-scan.ts";
 export type { LogCorruption, LogVerdict } from "./scrub/log-scan.ts";
 export type { ScanPosition } from "./scrub/next-batch.ts";
-export type { Corruption, Scan, ScanStep } from "./scrub/scan.ts";
+export type { Corruption } from "./scrub/scan.ts";
+export * from "./tasks/index.ts";
 export { asciiBytes, asciiText, withChecksum, withoutChecksum } from "./text.ts";

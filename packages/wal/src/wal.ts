@@ -33,8 +33,9 @@ import { journaledCopy } from "./scrub/journaled-copy.ts";
 import { type LogScanOptions, type LogVerdict, scanLog, scanSuspect } from "./scrub/log-scan.ts";
 import type { ScanPosition } from "./scrub/next-batch.ts";
 import { restoreAllDeleted, restoreDeletedDirectory } from "./scrub/restore-deleted.ts";
-import type { Corruption, Scan } from "./scrub/scan.ts";
+import type { Corruption } from "./scrub/scan.ts";
 import { makeDurableDirectory, syncDirectory } from "./sync-directory.ts";
+import type { Task } from "./tasks/index.ts";
 import { asciiBytes, asciiText } from "./text.ts";
 import { Trash } from "./trash.ts";
 import { type WalOptions, walOptions } from "./wal-options.ts";
@@ -403,13 +404,13 @@ export class Wal {
   }
 
   /** Verifies a partition's log without taking it out of service. For the scrubber; not a stable API. */
-  *scrubLog(key: PartitionKey, options: LogScanOptions): Scan<LogVerdict> {
+  *scrubLog(key: PartitionKey, options: LogScanOptions): Task<LogVerdict> {
     const record = this.#records.get(keyOf(key));
     return record === undefined ? "changed" : yield* scanLog(record.log, options);
   }
 
   /** Like {@link scrubLog}, for the batches around one place. */
-  *scrubSuspect(key: PartitionKey, suspect: ScanPosition, options: LogScanOptions): Scan<LogVerdict> {
+  *scrubSuspect(key: PartitionKey, suspect: ScanPosition, options: LogScanOptions): Task<LogVerdict> {
     const record = this.#records.get(keyOf(key));
     return record === undefined ? "changed" : yield* scanSuspect(record.log, suspect, options);
   }
@@ -425,7 +426,7 @@ export class Wal {
   }
 
   /** Verifies the part of the journal that the next startup reads. For the scrubber; not a stable API. */
-  scrubJournal(stepBytes: number, part: "all" | "lastFile" = "all"): Scan<Corruption | null> {
+  scrubJournal(stepBytes: number, part: "all" | "lastFile" = "all"): Task<Corruption | null> {
     return this.#journal.scrub(stepBytes, part);
   }
 
@@ -438,7 +439,7 @@ export class Wal {
   }
 
   /** Verifies the checkpoint file, which the next {@link checkpoint} replaces. For the scrubber; not a stable API. */
-  scrubCheckpoint(stepBytes: number): Scan<Corruption | null> {
+  scrubCheckpoint(stepBytes: number): Task<Corruption | null> {
     const { ended } = this.#checkpointer;
     const isCurrent = () => !this.#checkpointer.running && this.#checkpointer.ended === ended;
     return scanCheckpoint({

@@ -5,6 +5,8 @@ import { within } from "@chronik/client";
 import { formatAddress, isLoopback, isWildcard, LOOPBACK, nodeClock } from "@chronik/common";
 import type { RegistryRequest, RegistryResponse } from "@chronik/schema-registry/serde";
 import { HttpAuthenticator, type ListenerGuard, ListenerTls } from "@chronik/security";
+import { TurnBudget } from "@chronik/wal/internal";
+import { nodeTimers } from "@chronik/wal/node";
 import { type HeldPort, probeAddress } from "../adapters/held-port.ts";
 import { listenError } from "../adapters/tcp-servers.ts";
 import { REGISTRY_LISTENER, REGISTRY_SETTING, type SchemaRegistryConfig } from "../config/schema-registry.ts";
@@ -14,7 +16,11 @@ import type { Caller, ClientCredentials, NodeCalls, RegistryTls } from "./calls.
 import { findTrustWarning, registryTlsOf } from "./listener-trust.ts";
 import { RegistryAudit } from "./registry-audit.ts";
 import { type RegistryThread, type StartThread, startThread } from "./registry-thread.ts";
-import { TimeSlicer } from "./time-slicer.ts";
+
+/** The share of one event loop turn that the registry's calls get. */
+const TURN_MS_MAX = 2;
+/** Charged for the part of a call that cannot be measured, because it runs in promise callbacks after the turn. */
+const CONTINUATION_MS = 0.05;
 
 export const REGISTRY_PURPOSE = { what: "schema registry", setting: `${REGISTRY_SETTING} (--schema-registry)` };
 
@@ -51,7 +57,7 @@ export class NodeRegistry implements SubjectDirectory {
   readonly #authenticator: HttpAuthenticator;
   readonly #limitedLog: LimitedLog;
   readonly #audit: RegistryAudit;
-  readonly #slicer = new TimeSlicer();
+  readonly #budget = new TurnBudget(nodeTimers, TURN_MS_MAX);
   readonly #tlsTimer: NodeJS.Timeout | undefined;
   #thread: Promise<RegistryThread>;
   #sentTls: RegistryTls | null = null;
@@ -230,17 +236,33 @@ export class NodeRegistry implements SubjectDirectory {
   #calls(): NodeCalls {
     return {
       ...brokerLog(() => this.#broker()),
-      authenticate: (credentials) => this.#slicer.run(() => this.#authenticate(credentials)),
+      authenticate: (credentials) => this.#withinBudget(() => this.#authenticate(credentials)),
       allows: ({ principal, host }, operation, subjects) =>
-        this.#slicer.run(() => {
+        this.#withinBudget(() => {
           const [broker, client] = [this.#broker(), { principal, clientHost: host }];
           return subjects.map((subject) => broker.allowsSubject(client, operation, subject));
         }),
       beginWrite: (id, request, changes) => this.#audit.beginWrite(id, request, changes),
       endWrite: (id, outcome) => this.#audit.endWrite(id, outcome),
-      logDenial: (request, reason) => this.#slicer.run(() => this.#audit.logDenial(request, reason)),
-      log: (level, message, fields) => this.#slicer.run(() => this.#limitedLog.log(level, message, () => fields)),
+      logDenial: (request, reason) => this.#withinBudget(() => this.#audit.logDenial(request, reason)),
+      log: (level, message, fields) => this.#withinBudget(() => this.#limitedLog.log(level, message, () => fields)),
     };
+  }
+
+  /** Queues a call, so that a flood of registry requests cannot stall the broker. */
+  #withinBudget<Result>(call: () => Result | Promise<Result>): Promise<Result> {
+    return new Promise((resolve, reject) => {
+      this.#budget.add(CONTINUATION_MS, () => {
+        const startMs = nodeClock.monotonicMs();
+        try {
+          resolve(call());
+        } catch (error) {
+          reject(error);
+        }
+        this.#budget.charge(nodeClock.monotonicMs() - startMs);
+      });
+      this.#budget.runLater();
+    });
   }
 
   async #authenticate(credentials: ClientCredentials): ReturnType<NodeCalls["authenticate"]> {

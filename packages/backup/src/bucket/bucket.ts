@@ -1,8 +1,8 @@
 import { crc32c } from "@chronik/crc32c";
+import { type Task, wait } from "@chronik/wal/internal";
 import { BackupError } from "../error.ts";
 import type { Abort, ByteRange, Content, ObjectStore } from "../ports.ts";
 import { DEFAULT_TUNING } from "../settings.ts";
-import { type Task, wait } from "../task.ts";
 
 /** The slowest transfer that meets its deadline. */
 const BYTES_PER_MS_MIN = 200;

@@ -1,6 +1,7 @@
+import { wait } from "@chronik/wal/internal";
 import { nodeTimers } from "@chronik/wal/node";
 import { expect, it } from "vitest";
-import { Scope, wait } from "../task.ts";
+import { backupScope } from "../task-errors.ts";
 import { choosePoint, listPoints, pointKey } from "./catalog.ts";
 
 it("selects each point by its own time after the clock was set back", () => {
@@ -12,6 +13,6 @@ it("selects each point by its own time after the clock was set back", () => {
 it.each([[[1, 2, 5, 3]], [[1, 2, 2]]])("rejects a store that lists the points as %j", async (rounds) => {
   const keys = rounds.map((round) => pointKey({ round, timeMs: 1, object: `${round}-0123456789ab`, isComplete: true }));
   const bucket = { location: "s3://b/", list: () => wait<string[]>((done) => done(keys)) };
-  const result = await new Promise((done) => new Scope(nodeTimers).run(listPoints(bucket as never), done));
+  const result = await new Promise((done) => backupScope(nodeTimers).runCatching(listPoints(bucket as never), done));
   expect(result).toMatchObject({ message: expect.stringContaining("s3://b/ does not list its keys in ascending") });
 });

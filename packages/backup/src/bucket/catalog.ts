@@ -3,9 +3,9 @@
  * only after the metadata log has committed it. The name of that object says all that is needed to choose a point.
  */
 import type { MetadataImage } from "@chronik/broker/internal";
+import type { Task } from "@chronik/wal/internal";
 import { rejected } from "../error.ts";
 import type { ObjectStore } from "../ports.ts";
-import type { Task } from "../task.ts";
 import { Bucket, DATA, dataKey, ROUND_DIGITS } from "./bucket.ts";
 
 const POINTS = "points/";

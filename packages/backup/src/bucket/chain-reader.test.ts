@@ -1,13 +1,15 @@
 import { encodeBatch } from "@chronik/kafka-protocol";
+import { type Task, wait } from "@chronik/wal/internal";
 import { nodeTimers } from "@chronik/wal/node";
 import { expect, it } from "vitest";
 import { BackupError } from "../error.ts";
-import { Scope, type Task, wait } from "../task.ts";
+import { backupScope } from "../task-errors.ts";
 import type { Bucket } from "./bucket.ts";
 import { emptyChain, type Span } from "./chain.ts";
 import { ChainReader, damageEnd, endOffsetOf, filler, lastBatchEnd } from "./chain-reader.ts";
 
-const run = <Value>(task: Task<Value>) => new Promise<Value | Error>((done) => new Scope(nodeTimers).run(task, done));
+const run = <Value>(task: Task<Value>) =>
+  new Promise<Value | Error>((done) => backupScope(nodeTimers).runCatching(task, done));
 const records = (baseOffset: number, count: number) =>
   encodeBatch({ baseOffset, records: Array.from({ length: count }, () => ({ key: null, value: null, timestamp: 0 })) });
 

@@ -1,7 +1,8 @@
 import { emptyBatch, hasRemovedTombstones } from "@chronik/broker/internal";
 import { type BatchHeader, NO_PRODUCER_ID, readBatches, readBatchHeader } from "@chronik/kafka-protocol";
+import { fork, type Task } from "@chronik/wal/internal";
 import { BackupError, hasCode, isDamage } from "../error.ts";
-import { attempt, fork, type Task } from "../task.ts";
+import { attempt } from "../task-errors.ts";
 import { type Bucket, dataKey } from "./bucket.ts";
 import { type Chain, clip, decodePage, type Span, spansThrough } from "./chain.ts";
 

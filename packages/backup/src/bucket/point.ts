@@ -4,9 +4,9 @@
  */
 import { decodeBackupImage, type MetadataImage } from "@chronik/broker/internal";
 import { crc32c } from "@chronik/crc32c";
+import type { Task } from "@chronik/wal/internal";
 import { rejected } from "../error.ts";
 import { WHOLE_BYTES_MAX } from "../ports.ts";
-import type { Task } from "../task.ts";
 import { type Bucket, dataKey, type Extent } from "./bucket.ts";
 import { type Chain, decodeChain, emptyChain } from "./chain.ts";
 

@@ -1,10 +1,11 @@
 import { LEVELS } from "@chronik/broker/internal";
+import { fork, type Scope, sleep, type Task, wait } from "@chronik/wal/internal";
 import { isDamage } from "../error.ts";
 import type { NowRequest, NowResponse } from "../messages.ts";
 import { type BackupNode, liveNodes } from "../node.ts";
 import { sourcesInUse } from "../restore/topic-source.ts";
 import { roundIntervalMs } from "../settings.ts";
-import { attempt, fork, Scope, sleep, type Task, wait } from "../task.ts";
+import { attempt } from "../task-errors.ts";
 import { type RoundResult, Rounds, requireOwn } from "./rounds.ts";
 import { expiryTimeMs, sweep } from "./sweep.ts";
 
@@ -46,11 +47,11 @@ export class Coordinator {
 
   constructor(node: BackupNode) {
     this.#node = node;
-    this.#scope = new Scope(node.host.ports.timers);
+    this.#scope = node.createScope();
     this.#rounds = new Rounds(node);
     this.#start = { monotonicMs: node.host.ports.clock.monotonicMs(), headMs: node.head?.timeMs };
     for (const task of [this.#runRounds(), this.#runSweeps()]) {
-      this.#scope.run(task, (error) => error instanceof Error && node.describe(error));
+      this.#scope.run(task);
     }
   }
 

@@ -5,10 +5,11 @@
  * offset is beyond its log.
  */
 import { type MetadataImage, NO_LEADER } from "@chronik/broker/internal";
+import { mapTasks, sleep, type Task } from "@chronik/wal/internal";
 import { BackupError, rejected } from "../error.ts";
 import { type PeerRequest, type ResponseTo, withEpoch } from "../messages.ts";
 import { type BackupNode, liveNodes } from "../node.ts";
-import { attempt, mapTasks, sleep, type Task } from "../task.ts";
+import { attempt } from "../task-errors.ts";
 
 const POLL_MS_MAX = 200;
 

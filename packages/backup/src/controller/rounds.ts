@@ -1,13 +1,13 @@
 import { encodeBackupImage, type MetadataImage } from "@chronik/broker/internal";
 import { crc32c } from "@chronik/crc32c";
-import { sameBytes } from "@chronik/wal/internal";
+import { mapTasks, sameBytes, type Task } from "@chronik/wal/internal";
 import { type Bucket, dataKey, type Extent, objectName } from "../bucket/bucket.ts";
 import { listPoints, type PointName, pointKey, publishPoint } from "../bucket/catalog.ts";
 import { Point, type PointHeader, readListing, writeListing } from "../bucket/point.ts";
 import { BackupError, hasCode, isDamage, rejected } from "../error.ts";
 import { SHARED_STORE_ADVICE } from "../messages.ts";
 import type { BackupNode } from "../node.ts";
-import { attempt, mapTasks, type Task } from "../task.ts";
+import { attempt } from "../task-errors.ts";
 import type { PartHeader } from "../upload/node-upload.ts";
 import { type Cut, poll, takeCut } from "./cut.ts";
 import { nodeConfigNamesOf, withUnanimousDefaults } from "./node-configs.ts";

@@ -4,6 +4,8 @@
  * An object below the head's floor to which the head does not refer is never referred to again (`rounds.ts`). Deleting
  * it is therefore safe at any later time, even for a controller that has been deposed. Any failed read ends the sweep.
  */
+
+import { mapTasks, nextTurn, type Task } from "@chronik/wal/internal";
 import { type Bucket, DATA, dataKey, roundOfDataKey } from "../bucket/bucket.ts";
 import { listPoints, type PointName, pointKey } from "../bucket/catalog.ts";
 import { decodeChain, type Span } from "../bucket/chain.ts";
@@ -11,7 +13,7 @@ import { readPage } from "../bucket/chain-reader.ts";
 import { Point } from "../bucket/point.ts";
 import { BackupError, hasCode, rejected } from "../error.ts";
 import type { BackupSettings } from "../settings.ts";
-import { attempt, mapTasks, nextTurn, type Task } from "../task.ts";
+import { attempt } from "../task-errors.ts";
 
 const DELETES_IN_FLIGHT = 8;
 const CHAINS_PER_TURN = 200;

@@ -1,6 +1,7 @@
+import type { Task } from "@chronik/wal/internal";
 import { nodeTimers } from "@chronik/wal/node";
 import type { ObjectStore } from "../ports.ts";
-import { Scope, type Task } from "../task.ts";
+import { backupScope } from "../task-errors.ts";
 import type { StoreLocation } from "./store-url.ts";
 import { ThreadStore } from "./thread-store.ts";
 
@@ -13,17 +14,21 @@ export async function withStore<Result>(
   work: (store: ObjectStore, run: <Value>(task: Task<Value>) => Promise<Value>) => Promise<Result>,
 ): Promise<Result> {
   const store = new ThreadStore(location);
-  const scope = new Scope(nodeTimers);
+  const bugs: Error[] = [];
+  const scope = backupScope(nodeTimers, (error) => bugs.push(error));
+  let value: Result;
   try {
-    return await work(
+    value = await work(
       store,
       (task) =>
         new Promise((resolve, reject) => {
-          scope.run(task, (result) => (result instanceof Error ? reject(result) : resolve(result)));
+          scope.runCatching(task, (result) => (result instanceof Error ? reject(result) : resolve(result)));
         }),
     );
   } finally {
     scope.close();
     store.close();
   }
+  if (bugs.length > 0) throw bugs[0];
+  return value;
 }

@@ -1,8 +1,9 @@
 import { encodeBatch, transactionLogKey, transactionLogValue } from "@chronik/kafka-protocol";
+import { sleep } from "@chronik/wal/internal";
 import { nodeTimers } from "@chronik/wal/node";
 import { expect, it } from "vitest";
 import { emptyChain } from "../bucket/chain.ts";
-import { Scope, sleep } from "../task.ts";
+import { backupScope } from "../task-errors.ts";
 import { committedProducers } from "./committed-producers.ts";
 
 const [ONGOING, PREPARE_COMMIT] = [1, 2];
@@ -38,7 +39,7 @@ function committedIn(isComplete: boolean) {
     },
   };
   const task = committedProducers(source as never, [orders as never], {} as never);
-  return new Promise((resolve) => new Scope(nodeTimers).run(task, resolve));
+  return new Promise((resolve) => backupScope(nodeTimers).runCatching(task, resolve));
 }
 
 it("commits only in the partitions of a transaction whose last state is the decision to commit", async () => {

@@ -1,8 +1,8 @@
 import { type TopicImage, TRANSACTIONS_TOPIC, topicNamed } from "@chronik/broker/internal";
 import { type Decompression, decodeRecords, transactionLogKey, transactionLogValue } from "@chronik/kafka-protocol";
+import { nextTurn, type Task } from "@chronik/wal/internal";
 import { ChainReader } from "../bucket/chain-reader.ts";
 import { chainKey } from "../bucket/point.ts";
-import { nextTurn, type Task } from "../task.ts";
 import { chainsOf, type RestorePlan } from "./plan.ts";
 
 /** Kafka's status code of a transaction whose commit is decided. */

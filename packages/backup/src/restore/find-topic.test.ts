@@ -1,9 +1,10 @@
+import { wait } from "@chronik/wal/internal";
 import { nodeTimers } from "@chronik/wal/node";
 import { afterEach, expect, it, vi } from "vitest";
 import { pointKey } from "../bucket/catalog.ts";
 import { Point } from "../bucket/point.ts";
 import { BackupError } from "../error.ts";
-import { Scope, wait } from "../task.ts";
+import { backupScope } from "../task-errors.ts";
 import { findTopic } from "./find-topic.ts";
 
 afterEach(() => void vi.restoreAllMocks());
@@ -31,7 +32,7 @@ function search(ids: Record<number, string>, lost?: { round: number; isExpired?:
   const bucket = { list: () => given(points.map(pointKey)) };
   const task = findTopic({ bucket } as never, { topic: "orders", dryRun: true } as never);
   return new Promise((done) =>
-    new Scope(nodeTimers).run(task, (found) =>
+    backupScope(nodeTimers).runCatching(task, (found) =>
       done(found instanceof Error ? found.message : [found.name.round, found.namesake?.round]),
     ),
   );

@@ -1,11 +1,12 @@
 import { type MetadataImage, type TopicImage, topicNamed } from "@chronik/broker/internal";
+import { mapTasks, type Task } from "@chronik/wal/internal";
 import type { Bucket } from "../bucket/bucket.ts";
 import { choosePoint, hasExpired, listPoints, type PointName, timeText } from "../bucket/catalog.ts";
 import { Point } from "../bucket/point.ts";
 import { BackupError, hasCode, rejected } from "../error.ts";
 import type { RestoreTopicRequest } from "../messages.ts";
 import type { BackupNode } from "../node.ts";
-import { attempt, mapTasks, type Task } from "../task.ts";
+import { attempt } from "../task-errors.ts";
 import { type CommittedProducers, committedProducers } from "./committed-producers.ts";
 
 const POINTS_AT_ONCE = 8;

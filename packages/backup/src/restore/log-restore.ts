@@ -7,14 +7,15 @@ import {
   adoptedLogDirectory,
   completeAdoptedLog,
   isLogFileName,
+  nextTurn,
   type SegmentState,
   SegmentSurvey,
   segmentFileName,
+  type Task,
 } from "@chronik/wal/internal";
 import type { Bucket } from "../bucket/bucket.ts";
 import type { Chain } from "../bucket/chain.ts";
 import { type Batch, batchOf, ChainReader, endOffsetOf } from "../bucket/chain-reader.ts";
-import { nextTurn, type Task } from "../task.ts";
 import { withoutProducers } from "./without-producers.ts";
 
 /** Relative offsets within a segment are signed 32-bit integers. */

@@ -11,13 +11,13 @@ import {
   TRANSACTIONS_TOPIC,
   topicNamed,
 } from "@chronik/broker/internal";
-import { sameBytes } from "@chronik/wal/internal";
+import { sameBytes, type Task } from "@chronik/wal/internal";
 import type { Bucket } from "../bucket/bucket.ts";
 import { choosePoint, listPoints, type PointChoice, type PointName, timeText } from "../bucket/catalog.ts";
 import { type Chain, dataBytesOf, emptyChain } from "../bucket/chain.ts";
 import { chainKey, Point } from "../bucket/point.ts";
 import { BackupError, hasCode, isDamage, rejected } from "../error.ts";
-import { attempt, type Task } from "../task.ts";
+import { attempt } from "../task-errors.ts";
 
 const DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
 

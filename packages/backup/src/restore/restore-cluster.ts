@@ -3,9 +3,8 @@ import { ALL_NODES, type MetadataImage, type TopicImage } from "@chronik/broker/
 import { AdoptedMetadata, type AdoptingNode } from "@chronik/broker/recovery";
 import type { Decompression } from "@chronik/kafka-protocol";
 import type { Disk, JournalOptions } from "@chronik/wal";
-import { DirectoryNames } from "@chronik/wal/internal";
+import { DirectoryNames, mapTasks, type Task, wait } from "@chronik/wal/internal";
 import { chainKey } from "../bucket/point.ts";
-import { mapTasks, type Task, wait } from "../task.ts";
 import { committedProducers } from "./committed-producers.ts";
 import { LogRestore } from "./log-restore.ts";
 import { configOf, isRestoredEmpty, originalDefaults, type RestorePlan, restoredChains } from "./plan.ts";

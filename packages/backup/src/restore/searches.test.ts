@@ -1,6 +1,7 @@
+import { sleep, type Task } from "@chronik/wal/internal";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { rejected } from "../error.ts";
-import { Scope, sleep, type Task } from "../task.ts";
+import { backupScope } from "../task-errors.ts";
 import { Searches } from "./searches.ts";
 
 beforeEach(() => void vi.useFakeTimers());
@@ -29,7 +30,7 @@ function fixture(durationMs: number, result: string | Error = "found") {
   /** Returns the result or the error code that a request has after a second. */
   const request = (key = "a") => {
     let response: unknown;
-    new Scope(timers).run(searches.result(key, search()), (given) => {
+    backupScope(timers).runCatching(searches.result(key, search()), (given) => {
       response = given instanceof Error ? (given as { code?: string }).code : given;
     });
     vi.advanceTimersByTime(1000);

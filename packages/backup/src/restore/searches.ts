@@ -1,7 +1,8 @@
 import type { Timers } from "@chronik/broker";
 import type { TimerHandle } from "@chronik/wal";
+import { type Scope, sleep, type Task, wait } from "@chronik/wal/internal";
 import { BackupError } from "../error.ts";
-import { Scope, sleep, type Task, wait } from "../task.ts";
+import { backupScope } from "../task-errors.ts";
 
 /** A search decodes many restore points. */
 const SEARCHES_MAX = 2;
@@ -21,8 +22,10 @@ interface Search<Value> {
 export class Searches<Value> {
   readonly #timers: Timers;
   readonly #searches = new Map<string, Search<Value>>();
+  readonly #onBug: ((error: Error) => void) | undefined;
 
-  constructor(timers: Timers) {
+  constructor(timers: Timers, onBug?: (error: Error) => void) {
+    this.#onBug = onBug;
     this.#timers = timers;
   }
 
@@ -52,9 +55,14 @@ export class Searches<Value> {
   }
 
   #begin(key: string, task: Task<Value>): Search<Value> {
-    const search: Search<Value> = { scope: new Scope(this.#timers), outcome: null, waiters: new Set(), expiry: null };
+    const search: Search<Value> = {
+      scope: backupScope(this.#timers, this.#onBug),
+      outcome: null,
+      waiters: new Set(),
+      expiry: null,
+    };
     this.#searches.set(key, search);
-    search.scope.run(task, (result) => {
+    search.scope.runCatching(task, (result) => {
       search.outcome = { result };
       for (const wake of search.waiters) wake();
     });

@@ -6,11 +6,11 @@
  */
 import type { Partition } from "@chronik/broker/internal";
 import { errorCodes, NO_PRODUCER_ID } from "@chronik/kafka-protocol";
+import { type Task, wait } from "@chronik/wal/internal";
 import type { Bucket } from "../bucket/bucket.ts";
 import type { Abort, Chain } from "../bucket/chain.ts";
 import { type Batch, ChainReader, filler, OFFSETS_PER_BATCH_MAX } from "../bucket/chain-reader.ts";
 import { type BackupError, rejected } from "../error.ts";
-import { type Task, wait } from "../task.ts";
 import { withoutProducers } from "./without-producers.ts";
 
 /** Limits of what is appended before its commit is awaited. */

@@ -6,11 +6,12 @@ import {
   type TopicImage,
   topicArgument,
 } from "@chronik/broker/internal";
+import { mapTasks, type Scope, sleep, type Task } from "@chronik/wal/internal";
 import { chainKey, Point } from "../bucket/point.ts";
 import { BackupError, isDamage } from "../error.ts";
 import type { RestoreProgress } from "../messages.ts";
 import { type BackupNode, liveNodes } from "../node.ts";
-import { attempt, mapTasks, Scope, sleep, type Task } from "../task.ts";
+import { attempt } from "../task-errors.ts";
 import { fillPartition } from "./topic-filler.ts";
 import { sourceOf } from "./topic-source.ts";
 
@@ -46,10 +47,10 @@ export class TopicRestorer {
       this.#work.get(topicId)?.scope.close();
       this.#work.delete(topicId);
     } else if (!this.#work.has(topicId)) {
-      const work: Work = { scope: new Scope(host.ports.timers), finished: new Map(), restoredBytes: 0, problem: null };
+      const work: Work = { scope: this.#node.createScope(), finished: new Map(), restoredBytes: 0, problem: null };
       this.#work.set(topicId, work);
       for (const task of [this.#fill(topic, work), this.#finish(topicId)]) {
-        work.scope.run(task, (error) => error instanceof Error && this.#node.describe(error));
+        work.scope.run(task);
       }
     }
   }

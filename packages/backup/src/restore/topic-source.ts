@@ -11,11 +11,12 @@ import {
   topicNamed,
 } from "@chronik/broker/internal";
 import { SCHEDULE_SOURCE } from "@chronik/kafka-protocol/internal";
+import type { Task } from "@chronik/wal/internal";
 import { hasExpired, timeText } from "../bucket/catalog.ts";
 import { rejected } from "../error.ts";
 import type { RestoreTopicRequest, TopicRestorePlan } from "../messages.ts";
 import type { BackupNode } from "../node.ts";
-import { attempt, type Task } from "../task.ts";
+import { attempt } from "../task-errors.ts";
 import type { CommittedProducers } from "./committed-producers.ts";
 import { type FoundTopic, findTopic } from "./find-topic.ts";
 import { keptDefaults } from "./kept-defaults.ts";

@@ -1,9 +1,10 @@
+import { wait } from "@chronik/wal/internal";
 import { nodeTimers } from "@chronik/wal/node";
 import { expect, it } from "vitest";
 import { pointKey } from "../bucket/catalog.ts";
 import { emptyChain } from "../bucket/chain.ts";
 import { BackupError } from "../error.ts";
-import { Scope, wait } from "../task.ts";
+import { backupScope } from "../task-errors.ts";
 import { verifyPoint } from "./verify.ts";
 
 const name = { round: 1, timeMs: 0, object: "1-0123456789ab", isComplete: true };
@@ -16,7 +17,7 @@ function verify(listed: string[]) {
   const point = { chain: () => ({ ...emptyChain(0), endOffset: 6, spans }) };
   const topics = [{ name: "clicks", topicId: "id", partitions: [{ partition: 0 }] }];
   const task = verifyPoint({ bucket, name, point, topics } as never, () => {});
-  return new Promise((done) => new Scope(nodeTimers).run(task, done));
+  return new Promise((done) => backupScope(nodeTimers).runCatching(task, done));
 }
 
 it("names all offsets that need a missing object", async () => {

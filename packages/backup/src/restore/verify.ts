@@ -1,9 +1,10 @@
 import { verifyBatchCrc } from "@chronik/kafka-protocol";
+import { mapTasks, type Task } from "@chronik/wal/internal";
 import { hasExpired, timeText } from "../bucket/catalog.ts";
 import type { Chain } from "../bucket/chain.ts";
 import { ChainReader, corruptSpan, damageEnd } from "../bucket/chain-reader.ts";
 import { BackupError, hasCode, rejected } from "../error.ts";
-import { attempt, mapTasks, type Task } from "../task.ts";
+import { attempt } from "../task-errors.ts";
 import { chainsOf, type RestorePlan } from "./plan.ts";
 
 const PARTITIONS_AT_ONCE = 8;

@@ -1,7 +1,8 @@
+import { mapTasks, sleep, type Task } from "@chronik/wal/internal";
 import { nodeTimers } from "@chronik/wal/node";
 import { expect, it, onTestFinished } from "vitest";
 import { encodePage, type Span } from "../bucket/chain.ts";
-import { mapTasks, Scope, sleep, type Task } from "../task.ts";
+import { backupScope } from "../task-errors.ts";
 import { Block } from "./block.ts";
 import { BlockCache } from "./block-cache.ts";
 
@@ -19,10 +20,10 @@ function smallCache() {
     },
   };
   const node = { bucket, settings: { cacheBytes: 1 }, host: { ports: { clock: { monotonicMs: () => 0 } } } };
-  const scope = new Scope(nodeTimers);
+  const scope = backupScope(nodeTimers);
   onTestFinished(() => scope.close());
   const cache = new BlockCache(node as never, scope);
-  const run = (task: Task<unknown>) => new Promise((resolve) => scope.run(task, resolve));
+  const run = (task: Task<unknown>) => new Promise((resolve) => scope.runCatching(task, resolve));
   return { cache, reads, run, lookUp: (object: string) => cache.lookUp(spanOf(object), () => object) };
 }
 

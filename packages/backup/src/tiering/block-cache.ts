@@ -1,8 +1,8 @@
+import { type Scope, sleep, type Task, wait } from "@chronik/wal/internal";
 import type { Span } from "../bucket/chain.ts";
 import { readSpan } from "../bucket/chain-reader.ts";
 import { rejected } from "../error.ts";
 import type { BackupNode } from "../node.ts";
-import { type Scope, sleep, type Task, wait } from "../task.ts";
 import { Block } from "./block.ts";
 
 const LOADS_MAX = 8;
@@ -139,7 +139,7 @@ export class BlockCache {
     this.#entries.set(entry.key, entry);
     this.#bytes += bytesOf(span);
     this.#loads++;
-    this.#scope.run(this.#read(span), (result) => {
+    this.#scope.runCatching(this.#read(span), (result) => {
       this.#loads--;
       entry.result = result;
       entry.usedMs = this.#nowMs();

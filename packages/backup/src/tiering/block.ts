@@ -1,9 +1,9 @@
 import type { RemoteBatches } from "@chronik/broker/internal";
 import { readBatches } from "@chronik/kafka-protocol";
+import { nextTurn, type Task } from "@chronik/wal/internal";
 import { type Abort, decodePage, type Span } from "../bucket/chain.ts";
 import { endOffsetOf } from "../bucket/chain-reader.ts";
 import { TransactionScan } from "../bucket/transactions.ts";
-import { nextTurn, type Task } from "../task.ts";
 
 const BATCHES_PER_TURN = 2000;
 /** The numbers that the index has for each batch. */

@@ -3,11 +3,12 @@
  * `remote.storage.url` leads to different places, as with a missing mount, would keep records on one host only.
  */
 import type { Partition } from "@chronik/broker/internal";
+import type { Scope, Task } from "@chronik/wal/internal";
 import { poll } from "../controller/cut.ts";
 import { hasCode, isDamage, rejected } from "../error.ts";
 import { type Failure, SHARED_STORE_ADVICE } from "../messages.ts";
 import type { BackupNode } from "../node.ts";
-import { attempt, type Scope, type Task } from "../task.ts";
+import { attempt } from "../task-errors.ts";
 
 /** Returns false if an in-sync follower does not respond. Throws if one cannot read the backup. */
 export function* followersCanRead(node: BackupNode, { image }: Partition): Task<boolean> {
@@ -40,7 +41,7 @@ export class StoreProbe {
     if (state !== "idle") return { hasRead: state === "read" };
     if (node.head === null) return { error: "it knows no restore point yet", isTransient: true };
     this.#state = "reading";
-    this.#scope.run(node.point(node.head.object), (point) => {
+    this.#scope.runCatching(node.point(node.head.object), (point) => {
       const advice = isDamage(point) ? `; ${SHARED_STORE_ADVICE}` : "";
       this.#state = point instanceof Error ? { error: node.describe(point) + advice } : "read";
     });

@@ -6,11 +6,12 @@ import {
   type RemoteBatches,
   type RemoteTier,
 } from "@chronik/broker/internal";
+import { type Scope, sleep, type Task } from "@chronik/wal/internal";
 import { type Chain, clip, emptyChain, type Span, spansThrough, stableOffsetOf } from "../bucket/chain.ts";
 import { chainKey, type Point } from "../bucket/point.ts";
 import { BackupError, hasCode, isDamage, rejected } from "../error.ts";
 import type { BackupNode } from "../node.ts";
-import { attempt, type Scope, sleep, type Task } from "../task.ts";
+import { attempt } from "../task-errors.ts";
 import { agrees, awaitsRepair, gapText, predatesLoss, survivingEnd } from "../upload/cut-log.ts";
 import { Block } from "./block.ts";
 import { BlockCache, RETRY_MS } from "./block-cache.ts";
@@ -108,7 +109,7 @@ export class Tier implements RemoteTier<Partition> {
   }
 
   #run<Value>(partition: Partition, task: Task<Value>, done: (result: Value | Error) => void): void {
-    this.#scope.run(task, (result) => {
+    this.#scope.runCatching(task, (result) => {
       if (result instanceof Error) this.#failures.add(partition, result);
       done(result);
     });

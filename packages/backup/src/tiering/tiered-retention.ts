@@ -1,10 +1,11 @@
 import { expiredPart, type Partition, type Retention } from "@chronik/broker/internal";
+import { type Scope, type Task, wait } from "@chronik/wal/internal";
 import type { Bucket } from "../bucket/bucket.ts";
 import { type Chain, clip, dataBytesOf, type Span, stableOffsetOf } from "../bucket/chain.ts";
 import { ChainReader, readPage } from "../bucket/chain-reader.ts";
 import { BackupError } from "../error.ts";
 import type { BackupNode } from "../node.ts";
-import { attempt, type Scope, type Task, wait } from "../task.ts";
+import { attempt } from "../task-errors.ts";
 import { agrees } from "../upload/cut-log.ts";
 import { followersCanRead } from "./store-probe.ts";
 
@@ -42,7 +43,7 @@ export class TieredRetention {
     if (this.#running.has(partition)) return;
     this.#due.set(partition, time);
     if (this.#running.size < PARTITIONS_AT_ONCE) {
-      this.#init.scope.run(this.#work(), (error) => error instanceof Error && this.#init.node.describe(error));
+      this.#init.scope.run(this.#work());
     }
   }
 

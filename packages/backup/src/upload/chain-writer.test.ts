@@ -1,5 +1,6 @@
 import type { Partition } from "@chronik/broker/internal";
 import { encodeBatch } from "@chronik/kafka-protocol";
+import type { Task } from "@chronik/wal/internal";
 import { nodeTimers } from "@chronik/wal/node";
 import { expect, it } from "vitest";
 import { Bucket } from "../bucket/bucket.ts";
@@ -7,7 +8,7 @@ import { type Chain, emptyChain } from "../bucket/chain.ts";
 import { batchOf, ChainReader, endOffsetOf } from "../bucket/chain-reader.ts";
 import type { ObjectStore } from "../ports.ts";
 import { DEFAULT_TUNING } from "../settings.ts";
-import { Scope, type Task } from "../task.ts";
+import { backupScope } from "../task-errors.ts";
 import { ChainWriter } from "./chain-writer.ts";
 import { awaitsRepair, CutLog } from "./cut-log.ts";
 import { Packs } from "./packs.ts";
@@ -67,7 +68,7 @@ async function joined(before: CutLog, after: CutLog) {
     }
     return rows;
   }
-  return new Promise((resolve) => new Scope(nodeTimers).run(run(), resolve));
+  return new Promise((resolve) => backupScope(nodeTimers).runCatching(run(), resolve));
 }
 
 it("replaces the records between a loss and the log with an empty batch", async () => {

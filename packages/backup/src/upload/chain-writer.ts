@@ -1,11 +1,12 @@
 import { crc32c } from "@chronik/crc32c";
+import type { Task } from "@chronik/wal/internal";
 import type { Bucket } from "../bucket/bucket.ts";
 import type { Abort, Chain, Span } from "../bucket/chain.ts";
 import { clip, dataBytesOf, encodePage, withAborts } from "../bucket/chain.ts";
 import { batchOf, filler, lastBatchEnd, OFFSETS_PER_BATCH_MAX } from "../bucket/chain-reader.ts";
 import { BackupError } from "../error.ts";
 import type { Tuning } from "../settings.ts";
-import { attempt, type Task } from "../task.ts";
+import { attempt } from "../task-errors.ts";
 import type { CutLog, Run } from "./cut-log.ts";
 import type { Packs } from "./packs.ts";
 

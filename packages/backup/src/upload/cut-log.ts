@@ -4,12 +4,12 @@ import { crc32c, crc32cConcat } from "@chronik/crc32c";
 import { readBatches } from "@chronik/kafka-protocol";
 import { OFFSET_ATTRIBUTES } from "@chronik/kafka-protocol/internal";
 import { type LoadedPart, OffsetOutOfRangeError, type ReadRange, WalError } from "@chronik/wal";
+import { nextTurn, type Task, wait } from "@chronik/wal/internal";
 import { type Abort, type Chain, clip, emptyChain, stableOffsetOf, withAborts } from "../bucket/chain.ts";
 import { endOffsetOf } from "../bucket/chain-reader.ts";
 import { chainKey } from "../bucket/point.ts";
 import { TransactionScan } from "../bucket/transactions.ts";
 import { REPAIR_ADVICE } from "../messages.ts";
-import { nextTurn, type Task, wait } from "../task.ts";
 
 /** Limits of the bytes read in one event loop turn. */
 const READ_BYTES = { min: 32 * 1024, max: 512 * 1024 };

@@ -1,9 +1,9 @@
+import type { Task } from "@chronik/wal/internal";
 import { objectName } from "../bucket/bucket.ts";
 import { type Chain, dataBytesOf, emptyChain, encodeChain } from "../bucket/chain.ts";
 import { type Point, writeListing } from "../bucket/point.ts";
 import type { BackupNode } from "../node.ts";
 import { roundIntervalMs } from "../settings.ts";
-import type { Task } from "../task.ts";
 import type { Bases } from "./bases.ts";
 import { ChainWriter } from "./chain-writer.ts";
 import { awaitsRepair, type CutLog, gapText } from "./cut-log.ts";

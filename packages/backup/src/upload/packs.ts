@@ -1,6 +1,6 @@
 import { crc32cConcat } from "@chronik/crc32c";
+import { fork, type Task } from "@chronik/wal/internal";
 import { type Bucket, dataKey, type Extent } from "../bucket/bucket.ts";
-import { fork, type Task } from "../task.ts";
 import type { Run } from "./cut-log.ts";
 
 const UPLOADS_MAX = 3;

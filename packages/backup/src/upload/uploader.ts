@@ -1,8 +1,8 @@
 import type { TimerHandle } from "@chronik/wal";
+import { nextTurn, type Scope, type Task } from "@chronik/wal/internal";
 import { chainKey, type Point } from "../bucket/point.ts";
 import { type Failure, type PeerRequest, type ResponseTo, withEpoch } from "../messages.ts";
 import type { BackupNode } from "../node.ts";
-import { nextTurn, Scope, type Task } from "../task.ts";
 import { Bases } from "./bases.ts";
 import { CutLog } from "./cut-log.ts";
 import { NodeUpload } from "./node-upload.ts";
@@ -79,10 +79,10 @@ export class Uploader {
 
   #begin(request: RequestOf<"prepare">): void {
     this.#end();
-    const attempt: Attempt = { request, scope: new Scope(this.#node.host.ports.timers) };
+    const attempt: Attempt = { request, scope: this.#node.createScope() };
     this.#attempt = attempt;
     if (request.full) this.fullRound = request.round;
-    attempt.scope.run(this.#load(request), (point) => {
+    attempt.scope.runCatching(this.#load(request), (point) => {
       if (point instanceof Error) attempt.error = this.#node.describe(point);
       else attempt.point = point;
     });
@@ -150,7 +150,7 @@ export class Uploader {
   #upload(attempt: Attempt): ResponseTo<RequestOf<"upload">> {
     if (attempt.part === undefined) {
       attempt.part = null;
-      attempt.scope.run(attempt.upload!.run(), (part) => {
+      attempt.scope.runCatching(attempt.upload!.run(), (part) => {
         if (part instanceof Error) attempt.error = this.#node.describe(part);
         else attempt.part = part;
         release(attempt);

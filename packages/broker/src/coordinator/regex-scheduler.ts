@@ -1,4 +1,5 @@
 import type { TimerHandle } from "@chronik/wal";
+import { Scope, type Task, wait } from "@chronik/wal/internal";
 import type { Clock, Timers } from "../ports.ts";
 import { RegexError } from "./client-regex.ts";
 
@@ -12,7 +13,10 @@ const JOB_MS_MAX = 5000;
 const STEP_MS_MAX = 250;
 
 interface Job {
-  readonly steps: Iterator<void, void>;
+  readonly scope: Scope;
+  /** Runs the task until its next pacing point. */
+  resume: () => void;
+  result: RegexError | null | "unfinished";
   readonly done: (error: RegexError | null) => void;
   spentMs: number;
 }
@@ -24,31 +28,44 @@ interface Job {
  */
 export class RegexScheduler {
   readonly #clock: Pick<Clock, "monotonicMs">;
-  readonly #timers: Pick<Timers, "set">;
+  readonly #timers: Timers;
   readonly #jobs: Job[] = [];
   /** Time used since the last pause. */
   #spentMs = 0;
   #pause: TimerHandle | null = null;
   #isRunning = false;
 
-  constructor({ clock, timers }: { readonly clock: Pick<Clock, "monotonicMs">; readonly timers: Pick<Timers, "set"> }) {
+  constructor({ clock, timers }: { readonly clock: Pick<Clock, "monotonicMs">; readonly timers: Timers }) {
     this.#clock = clock;
     this.#timers = timers;
   }
 
   /**
-   * Runs a job that yields after each compilation or match. Calls `done` once, before returning if the budget allows:
-   * with null, with the {@link RegexError} that the job threw, or with one that reports a timeout.
+   * Runs a task that has a `pacingPoint` after each compilation or match, and waits for nothing else. Calls `done`
+   * once, before returning if the budget allows: with null, with the {@link RegexError} that the task threw, or with
+   * one that reports a timeout.
    */
-  run(steps: Iterator<void, void>, done: (error: RegexError | null) => void): void {
-    this.#jobs.push({ steps, done, spentMs: 0 });
+  run(task: Task, done: (error: RegexError | null) => void): void {
+    function* pacer<Value>(_cost: number, operation: Task<Value>): Task<Value> {
+      yield* wait((resume) => {
+        job.resume = resume;
+      });
+      return yield* operation;
+    }
+    const scope = new Scope(this.#timers, { pacer });
+    const start = (): void =>
+      scope.run(regexErrorOf(task), (result) => {
+        job.result = result;
+      });
+    const job: Job = { scope, resume: start, result: "unfinished", done, spentMs: 0 };
+    this.#jobs.push(job);
     if (this.#pause === null && !this.#isRunning) this.#runSlice();
   }
 
-  /** Drops all jobs without calling them back. */
+  /** Cancels all jobs without calling them back. */
   close(): void {
     this.#pause?.cancel();
-    this.#jobs.length = 0;
+    for (const { scope } of this.#jobs.splice(0)) scope.close();
   }
 
   #runSlice(): void {
@@ -68,19 +85,23 @@ export class RegexScheduler {
 
   #step(job: Job): void {
     const startMs = this.#clock.monotonicMs();
-    const result = advance(job);
+    job.resume();
     const elapsedMs = Math.min(this.#clock.monotonicMs() - startMs, STEP_MS_MAX);
     this.#spentMs += elapsedMs;
     job.spentMs += elapsedMs;
-    if (result !== "unfinished") job.done(result);
+    if (job.result !== "unfinished") job.done(job.result);
     else if (job.spentMs <= JOB_MS_MAX) this.#jobs.push(job);
-    else job.done(new RegexError(`matching the regular expression took more than ${JOB_MS_MAX} ms; simplify it`));
+    else {
+      job.scope.close();
+      job.done(new RegexError(`matching the regular expression took more than ${JOB_MS_MAX} ms; simplify it`));
+    }
   }
 }
 
-function advance({ steps }: Job): RegexError | null | "unfinished" {
+function* regexErrorOf(task: Task): Task<RegexError | null> {
   try {
-    return steps.next().done === true ? null : "unfinished";
+    yield* task;
+    return null;
   } catch (error) {
     if (error instanceof RegexError) return error;
     throw error;

@@ -1,3 +1,4 @@
+import { nextTurn, Scope, type Task } from "@chronik/wal/internal";
 import type { Timers } from "../ports.ts";
 import type { MetadataImage, PartitionImage, TopicImage } from "./image.ts";
 import { encodePartition, encodeTopic } from "./snapshot-codec.ts";
@@ -13,13 +14,8 @@ export class SnapshotParts {
   readonly #topics = new Map<TopicImage, Uint8Array>();
 
   /** Calls `done` when all topics are encoded; synchronously if there are few. */
-  encode(image: MetadataImage, timers: Pick<Timers, "defer">, done: () => void): void {
-    const parts = this.#encodeEach(image);
-    const some = () => {
-      for (let count = 0; count < PARTS_PER_TURN; count++) if (parts.next().done === true) return done();
-      timers.defer(some);
-    };
-    some();
+  encode(image: MetadataImage, timers: Timers, done: () => void): void {
+    new Scope(timers).run(this.#encodeEach(image), done);
   }
 
   /** Returns a topic's encoding. A topic that has changed in the meantime is encoded now. */
@@ -27,16 +23,17 @@ export class SnapshotParts {
     return this.#topics.get(topic) ?? encodeTopic(topic, (partition) => this.#partition(partition));
   }
 
-  *#encodeEach({ topics }: MetadataImage): Generator<undefined> {
+  *#encodeEach({ topics }: MetadataImage): Task {
+    let count = 0;
     for (const topic of topics.values()) {
       if (topic.partitions.length >= LARGE_TOPIC_PARTITIONS) {
         for (const partition of topic.partitions) {
           this.#partitions.set(partition, encodePartition(partition));
-          yield;
+          if (++count % PARTS_PER_TURN === 0) yield* nextTurn();
         }
       }
       this.#topics.set(topic, this.topic(topic));
-      yield;
+      if (++count % PARTS_PER_TURN === 0) yield* nextTurn();
     }
   }
 

@@ -5,8 +5,8 @@ import {
   type Corruption,
   readFile,
   replaceFile,
-  type Scan,
   scanKnownFile,
+  type Task,
   truncatedLogs,
 } from "@chronik/wal/internal";
 
@@ -62,7 +62,7 @@ export class DirectoryFormat {
   }
 
   /** Verifies that the file still has the contents that this node read or wrote. */
-  *scrub(stepBytes: number): Scan<Corruption | null> {
+  *scrub(stepBytes: number): Task<Corruption | null> {
     if (this.#text === null) return null;
     const ended = this.#writesEnded;
     const isCurrent = () => this.#writes.length === 0 && this.#writesEnded === ended;

@@ -3,8 +3,9 @@ import { assert, isOutOfSpace, WalError } from "../errors.ts";
 import { slice } from "../log/slice.ts";
 import type { DiskFile } from "../ports.ts";
 import { scanJournalFiles } from "../scrub/journal-scan.ts";
-import type { Corruption, Scan } from "../scrub/scan.ts";
+import type { Corruption } from "../scrub/scan.ts";
 import { makeDurableDirectory } from "../sync-directory.ts";
+import type { Task } from "../tasks/index.ts";
 import { CommitDelay } from "./commit-delay.ts";
 import { JournalFiles } from "./files.ts";
 import { type EncodedGroup, GroupEncoder, type PendingFrame, payloadChecksum, sizeOf } from "./group-encoder.ts";
@@ -205,7 +206,7 @@ export class Journal {
   }
 
   /** Verifies what the next startup reads, or only its last file. For the scrubber; not a stable API. */
-  scrub(stepBytes: number, part: "all" | "lastFile" = "all"): Scan<Corruption | null> {
+  scrub(stepBytes: number, part: "all" | "lastFile" = "all"): Task<Corruption | null> {
     const files = this.#files.durableFiles(this.#durableSequence);
     return scanJournalFiles({ disk: this.#init.disk, files: part === "all" ? files : files.slice(-1) }, stepBytes);
   }

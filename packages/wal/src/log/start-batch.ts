@@ -1,7 +1,7 @@
 import { WindowReader } from "../journal/window-reader.ts";
 import type { BatchFraming, DiskFile } from "../ports.ts";
 import { frameAt, nextIntactBatch, type ScanPosition, type SearchedSegment } from "../scrub/next-batch.ts";
-import type { Scan } from "../scrub/scan.ts";
+import { runSync, type Task } from "../tasks/index.ts";
 
 const WINDOW_BYTES = 256 * 1024;
 
@@ -34,10 +34,10 @@ export function findStartBatch(trimmed: TrimmedSegment, from: ScanPosition): Sca
     },
   };
   const segment: SearchedSegment = { reader, framing, endOffset, isIntact: (batch) => framing.verify(batch) };
-  return search(segment, from, logStartOffset).next().value as ScanPosition | null;
+  return runSync(search(segment, from, logStartOffset));
 }
 
-function* search(segment: SearchedSegment, from: ScanPosition, logStartOffset: number): Scan<ScanPosition | null> {
+function* search(segment: SearchedSegment, from: ScanPosition, logStartOffset: number): Task<ScanPosition | null> {
   let at = from;
   while (at.offset <= logStartOffset) {
     if (at.offset >= segment.endOffset) return at;

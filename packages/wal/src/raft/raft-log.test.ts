@@ -3,6 +3,7 @@
 import { type Entry, type HardState, LogMirror, type LogWrite, MessageLoop } from "@chronik/raft-core";
 import { type RaftLogUnderTest, raftLogCompliance } from "@chronik/raft-core/testing";
 import { describe, expect, it } from "vitest";
+import { finishScan } from "../../test/run-scan.ts";
 import { Journal } from "../index.ts";
 import { SeededRandom, SimDisk, SimScheduler } from "../testing/index.ts";
 import { encodeWrite } from "./log-codec.ts";
@@ -137,15 +138,7 @@ describe("DurableRaftLog", () => {
       const { scheduler, disk, open, log, outcomes } = rewriting(false);
       scheduler.drain();
       disk.remove(DIRECTORY);
-      const scrub = () => {
-        const scan = log.scrub(4096);
-        let next = scan.next();
-        for (; !next.done; next = scan.next()) {
-          next.value.run(() => {});
-          scheduler.drain();
-        }
-        return next.value;
-      };
+      const scrub = () => finishScan(log.scrub(4096), () => scheduler.drain());
       // The spare files were deleted too, so the first rewrites go to files that no longer exist.
       for (let found = scrub(); found !== null && outcomes.length < 10; found = scrub()) {
         log.rewrite(found.file, (error) => outcomes.push(error));

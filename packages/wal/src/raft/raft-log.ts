@@ -16,7 +16,8 @@ import { assert, WalError } from "../errors.ts";
 import { Journal } from "../journal/journal.ts";
 import type { JournalOptions } from "../journal/options.ts";
 import type { Defer, Disk, Timers } from "../ports.ts";
-import type { Corruption, Scan } from "../scrub/scan.ts";
+import type { Corruption } from "../scrub/scan.ts";
+import type { Task } from "../tasks/index.ts";
 import { type Checkpoint, encodeCheckpoint, encodeWrite, FRAME } from "./log-codec.ts";
 import { LogRecovery } from "./log-recovery.ts";
 import { RaftLogError } from "./raft-log-error.ts";
@@ -127,7 +128,7 @@ export class DurableRaftLog implements RaftLog {
   }
 
   /** Verifies the stored entries and snapshot. For the scrubber; not a stable API. */
-  scrub(stepBytes: number): Scan<Corruption | null> {
+  scrub(stepBytes: number): Task<Corruption | null> {
     return this.#journal.scrub(stepBytes);
   }
 

@@ -3,6 +3,7 @@
 import { describe, expect, test } from "vitest";
 import { findingsOf } from "../../test/inspection.ts";
 import { concatenated, emptyBatch, framing, makeBatch } from "../../test/kafka-batch.ts";
+import { finishScan } from "../../test/run-scan.ts";
 import { segmentFile, WalFixture } from "../../test/wal-fixture.ts";
 import { readAll, SMALL, WAL_DIRECTORY } from "../../test/wal-rig.ts";
 import { inspectWal } from "../inspect/wal-directory.ts";
@@ -57,9 +58,7 @@ class Scenario {
     const { disk } = this.fixture;
     const stored = inspectWal(disk, WAL_DIRECTORY, framing).logs[0]!;
     const scan = planDrop({ disk, framing }, stored, { batch() {}, corrupt });
-    let next = scan.next();
-    for (; !next.done; next = scan.next()) next.value.run(() => {});
-    return next.value;
+    return finishScan(scan);
   }
 
   /** Recovers, drops the corrupt batches, and expects all others to be unchanged. */

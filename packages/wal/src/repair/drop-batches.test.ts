@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { emptyBatch, framing } from "../../test/kafka-batch.ts";
+import { finishScan } from "../../test/run-scan.ts";
 import { segmentFile, WalFixture } from "../../test/wal-fixture.ts";
 import { WAL_DIRECTORY } from "../../test/wal-rig.ts";
 import { inspectWal } from "../inspect/wal-directory.ts";
@@ -19,11 +20,9 @@ function setup() {
     batch() {},
     corrupt() {},
   });
-  let next = scan.next();
-  for (; !next.done; next = scan.next()) next.value.run(() => {});
+  const plan = finishScan(scan);
   // Bytes 4096 to 8191 belong to the batches 4 to 8, of 1000 bytes each.
-  expect(next.value.segments.flatMap(({ ranges }) => ranges)).toMatchObject([{ offset: 4, endOffset: 9 }]);
-  const plan = next.value;
+  expect(plan.segments.flatMap(({ ranges }) => ranges)).toMatchObject([{ offset: 4, endOffset: 9 }]);
   const drop = () =>
     dropBatches({ disk, directory: WAL_DIRECTORY, framing }, plan, ({ offset, endOffset }) => {
       return emptyBatch({ baseOffset: offset, lastOffset: endOffset - 1, leaderEpoch: 1 });

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { emptyBatch, framing } from "../../test/kafka-batch.ts";
+import { finishScan } from "../../test/run-scan.ts";
 import { segmentFile, WalFixture } from "../../test/wal-fixture.ts";
 import { SMALL, WAL_DIRECTORY } from "../../test/wal-rig.ts";
 import { writeFile } from "../file-io.ts";
@@ -96,9 +97,7 @@ test.each([[[0, 4]], [[0]]])(
     const log = inspectWal(disk, WAL_DIRECTORY, framing).logs[0]!;
     expect(log.fault).not.toBeNull();
     const scan = planDrop({ disk, framing }, log, { batch() {}, corrupt() {} });
-    let next = scan.next();
-    for (; !next.done; next = scan.next()) next.value.run(() => {});
-    expect(next.value.rewrittenFile).toContain(segmentFile(0));
+    expect(finishScan(scan).rewrittenFile).toContain(segmentFile(0));
   },
 );
 

@@ -10,7 +10,8 @@ import type { StateSnapshot } from "../log/types.ts";
 import type { BatchFrame, BatchFraming, Disk } from "../ports.ts";
 import type { CorruptStoredBatch } from "../recovery/kept-batches.ts";
 import { frameAt, isOneBatch, nextIntactBatch, type ScanPosition, type SearchedSegment } from "../scrub/next-batch.ts";
-import { type Scan, ScanReader, verdictOf } from "../scrub/scan.ts";
+import { ScanReader, verdictOf } from "../scrub/scan.ts";
+import type { Task } from "../tasks/index.ts";
 import { openSalvaging } from "./open-salvaging.ts";
 import { isEndLost } from "./plan-truncation.ts";
 
@@ -61,7 +62,7 @@ export function* planDrop(
   { disk, framing }: { readonly disk: Disk; readonly framing: BatchFraming },
   log: StoredLog,
   visitor: DropVisitor,
-): Scan<DropPlan> {
+): Task<DropPlan> {
   const { vouched, logStartOffset } = log;
   const epochs = new LeaderEpochs(vouched.epochs);
   const isIntact = (batch: Uint8Array, { lastOffset, leaderEpoch }: BatchFrame): boolean =>
@@ -120,7 +121,7 @@ function* walk(
     end: ScanPosition;
   },
   visitor: DropVisitor,
-): Scan<void> {
+): Task {
   let at: ScanPosition = { offset: found.state.baseOffset, position: 0 };
   while (at.offset < searched.endOffset) {
     const frame = yield* frameAt(searched, at.position);
@@ -145,7 +146,7 @@ function* walk(
 }
 
 /** Follows the headers through a corrupt range. Returns null unless they cover it exactly. */
-function* smallestBatchIn(searched: SearchedSegment, range: CorruptRange): Scan<number | null> {
+function* smallestBatchIn(searched: SearchedSegment, range: CorruptRange): Task<number | null> {
   let { offset, position } = range;
   let smallest: number | null = null;
   while (position < range.endPosition) {

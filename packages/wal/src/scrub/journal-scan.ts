@@ -2,13 +2,14 @@ import type { DurableFile } from "../journal/files.ts";
 import { alignedToSector, GROUP_HEADER_BYTES } from "../journal/layout.ts";
 import { groupHeaderOf, isGroupIntact } from "../journal/scan.ts";
 import type { Disk } from "../ports.ts";
-import { type Corruption, confirmedVerdictOf, type Scan, type ScannedFile, ScanReader } from "./scan.ts";
+import type { Task } from "../tasks/index.ts";
+import { type Corruption, confirmedVerdictOf, type ScannedFile, ScanReader } from "./scan.ts";
 
 /** Verifies the groups that the next startup reads. Returns the first corruption, or null. */
 export function* scanJournalFiles(
   { disk, files }: { readonly disk: Disk; readonly files: readonly DurableFile[] },
   stepBytes: number,
-): Scan<Corruption | null> {
+): Task<Corruption | null> {
   for (const file of files) {
     const verdict = yield* confirmedVerdictOf(() => scanGroups({ ...file, disk, stepBytes }));
     if (typeof verdict !== "string") return verdict;
@@ -16,7 +17,7 @@ export function* scanJournalFiles(
   return null;
 }
 
-function* scanGroups(file: ScannedFile & DurableFile): Scan<void> {
+function* scanGroups(file: ScannedFile & DurableFile): Task {
   const reader: ScanReader = new ScanReader(file);
   let position = 0;
   let next: number | null = null;

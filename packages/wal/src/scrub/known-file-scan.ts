@@ -1,7 +1,8 @@
-import { type Corruption, confirmedVerdictOf, type Scan, type ScannedFile, ScanReader } from "./scan.ts";
+import type { Task } from "../tasks/index.ts";
+import { type Corruption, confirmedVerdictOf, type ScannedFile, ScanReader } from "./scan.ts";
 
 /** Verifies a small file without a checksum against its known contents. Returns its corruption, or null. */
-export function* scanKnownFile(file: ScannedFile, contents: Uint8Array): Scan<Corruption | null> {
+export function* scanKnownFile(file: ScannedFile, contents: Uint8Array): Task<Corruption | null> {
   const verdict = yield* confirmedVerdictOf(function* () {
     const reader = new ScanReader(file);
     const found = yield* reader.read(0, contents.length);

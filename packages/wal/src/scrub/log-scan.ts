@@ -4,8 +4,9 @@ import type { CorruptRange } from "../log/corrupt-ranges.ts";
 import type { JournaledLog } from "../log/journaled-log.ts";
 import type { Segment } from "../log/segment.ts";
 import type { Done } from "../log/types.ts";
+import type { Task } from "../tasks/index.ts";
 import type { ScanPosition } from "./next-batch.ts";
-import type { Corruption, FileVerdict, Scan } from "./scan.ts";
+import type { Corruption, FileVerdict } from "./scan.ts";
 import { SegmentScan, type SegmentScanOptions } from "./segment-scan.ts";
 
 /** Consecutive corrupt batches in a log that is still in service. If the file is unreadable, the rest of it. */
@@ -40,7 +41,7 @@ export interface LogScanOptions extends SegmentScanOptions {
 }
 
 /** Verifies a log up to its first corruption. It never takes the log out of service. */
-export function* scanLog(log: JournaledLog, options: LogScanOptions): Scan<LogVerdict> {
+export function* scanLog(log: JournaledLog, options: LogScanOptions): Task<LogVerdict> {
   const endOffset = Math.min(log.readableEndOffset, (options.toOffset ?? Number.POSITIVE_INFINITY) + 1);
   let verdict: LogVerdict = "intact";
   let { from } = options;
@@ -73,7 +74,7 @@ export function* scanLog(log: JournaledLog, options: LogScanOptions): Scan<LogVe
  *
  * @param suspect The offset that could not be read, and the byte position at which the problem was noticed.
  */
-export function* scanSuspect(log: JournaledLog, suspect: ScanPosition, options: SegmentScanOptions): Scan<LogVerdict> {
+export function* scanSuspect(log: JournaledLog, suspect: ScanPosition, options: SegmentScanOptions): Task<LogVerdict> {
   const segment = log.state === "online" ? log.store?.segmentOf(suspect.offset) : undefined;
   if (segment === undefined || suspect.offset < segment.baseOffset || suspect.offset >= segment.endOffset) {
     return "changed";
@@ -82,7 +83,7 @@ export function* scanSuspect(log: JournaledLog, suspect: ScanPosition, options: 
   return yield* measured(log, scan, yield* scan.runAround(suspect));
 }
 
-function* measured(log: JournaledLog, scan: SegmentScan, found: FileVerdict): Scan<LogVerdict> {
+function* measured(log: JournaledLog, scan: SegmentScan, found: FileVerdict): Task<LogVerdict> {
   if (typeof found === "string") return found;
   const { segment } = scan;
   let { reason } = found;

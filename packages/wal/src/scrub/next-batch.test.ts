@@ -1,6 +1,7 @@
 import { crc32c } from "@chronik/crc32c";
 import { expect, it } from "vitest";
 import { concatenated, framing, makeBatch } from "../../test/kafka-batch.ts";
+import { runSync } from "../tasks/index.ts";
 import { nextIntactBatch } from "./next-batch.ts";
 
 const HEADER_BYTES = 61;
@@ -27,7 +28,7 @@ function afterFirstBatch(bytes: Uint8Array, endOffset: number) {
     },
   };
   const segment = { reader, framing, endOffset, isIntact: framing.verify };
-  return nextIntactBatch(segment, { offset: 0, position: 0 }).next().value;
+  return runSync(nextIntactBatch(segment, { offset: 0, position: 0 }));
 }
 
 it.for([

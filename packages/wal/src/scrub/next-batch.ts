@@ -1,6 +1,7 @@
 import type { CorruptRange } from "../log/corrupt-ranges.ts";
 import type { BatchFrame, BatchFraming } from "../ports.ts";
-import type { Scan, ScanReader } from "./scan.ts";
+import type { Task } from "../tasks/index.ts";
+import type { ScanReader } from "./scan.ts";
 
 /** Number of positions that are tried for one read. */
 const SEARCH_BYTES = 64 * 1024;
@@ -33,7 +34,7 @@ export interface SearchedSegment {
 }
 
 /** Returns the start of the first intact batch after a corrupt one, or the end of the segment. */
-export function* nextIntactBatch(segment: SearchedSegment, corrupt: ScanPosition): Scan<ScanPosition> {
+export function* nextIntactBatch(segment: SearchedSegment, corrupt: ScanPosition): Task<ScanPosition> {
   const { reader } = segment;
   let from = corrupt;
   // A header that agrees with the next one counts as intact, whatever has happened to the records.
@@ -56,7 +57,7 @@ export function* nextIntactBatch(segment: SearchedSegment, corrupt: ScanPosition
 }
 
 /** Splits a range into its batches for as long as each header agrees with the next. The rest is the last part. */
-export function* splitRange(segment: SearchedSegment, range: CorruptRange): Scan<CorruptRange[]> {
+export function* splitRange(segment: SearchedSegment, range: CorruptRange): Task<CorruptRange[]> {
   const parts: CorruptRange[] = [];
   let rest = range;
   while (parts.length + 1 < PARTS_MAX) {
@@ -76,7 +77,7 @@ function* endWithOtherLength(
   segment: SearchedSegment,
   start: ScanPosition,
   frame: BatchFrame,
-): Scan<ScanPosition | null> {
+): Task<ScanPosition | null> {
   const offset = frame.lastOffset + 1;
   for (let bit = 1; bit <= ONE_BATCH_BYTES_MAX; bit *= 2) {
     for (const sizeBytes of [frame.sizeBytes + bit, frame.sizeBytes - bit]) {
@@ -98,7 +99,7 @@ function* outsideRecords(
   corrupt: ScanPosition,
   first: ScanPosition,
   offsetMin: number,
-): Scan<ScanPosition> {
+): Task<ScanPosition> {
   if (yield* isOneBatch(segment, corrupt, first)) return first;
   const limit = Math.min(first.position + LOOKAHEAD_BYTES, segment.reader.sizeBytes);
   const runs = [{ start: first, end: yield* endOfRun(segment, first, limit) }];
@@ -128,7 +129,7 @@ function uncontradicted(runs: readonly { readonly start: ScanPosition; readonly 
 }
 
 /** Follows consecutive headers, at most until `limit`. */
-function* endOfRun(segment: SearchedSegment, start: ScanPosition, limit: number): Scan<ScanPosition> {
+function* endOfRun(segment: SearchedSegment, start: ScanPosition, limit: number): Task<ScanPosition> {
   let at = start;
   while (at.position < limit) {
     const frame = yield* frameAt(segment, at.position);
@@ -144,7 +145,7 @@ function* endOfRun(segment: SearchedSegment, start: ScanPosition, limit: number)
 }
 
 /** Whether the checksum proves that the bytes are one batch, whatever its header says about its extent. */
-export function* isOneBatch(segment: SearchedSegment, start: ScanPosition, end: ScanPosition): Scan<boolean> {
+export function* isOneBatch(segment: SearchedSegment, start: ScanPosition, end: ScanPosition): Task<boolean> {
   const { reader, framing } = segment;
   const sizeBytes = end.position - start.position;
   if (framing.stamp === undefined || sizeBytes < framing.headerBytes || sizeBytes > ONE_BATCH_BYTES_MAX) return false;
@@ -154,7 +155,7 @@ export function* isOneBatch(segment: SearchedSegment, start: ScanPosition, end: 
 }
 
 /** Returns the first intact batch from a position on that another one follows, or the end of the segment. */
-function* search(segment: SearchedSegment, from: number, offsetMin: number): Scan<ScanPosition> {
+function* search(segment: SearchedSegment, from: number, offsetMin: number): Task<ScanPosition> {
   const { reader, framing, endOffset } = segment;
   for (let start = from; start + framing.headerBytes <= reader.sizeBytes; start += SEARCH_BYTES) {
     const bytes = yield* reader.read(start, Math.min(SEARCH_BYTES + framing.headerBytes, reader.sizeBytes - start));
@@ -173,14 +174,14 @@ function* search(segment: SearchedSegment, from: number, offsetMin: number): Sca
 }
 
 /** Returns null unless a header is at the position and its batch fits the segment. */
-export function* frameAt({ reader, framing }: SearchedSegment, position: number): Scan<BatchFrame | null> {
+export function* frameAt({ reader, framing }: SearchedSegment, position: number): Task<BatchFrame | null> {
   if (position + framing.headerBytes > reader.sizeBytes) return null;
   const frame = framing.frame(yield* reader.read(position, framing.headerBytes), 0);
   return frame !== null && position + frame.sizeBytes <= reader.sizeBytes ? frame : null;
 }
 
 /** Whether the batch is followed by the header of its successor, or ends the segment. */
-function* isContinued(segment: SearchedSegment, position: number, frame: BatchFrame): Scan<boolean> {
+function* isContinued(segment: SearchedSegment, position: number, frame: BatchFrame): Task<boolean> {
   const end = position + frame.sizeBytes;
   if (end >= segment.reader.sizeBytes) {
     return end === segment.reader.sizeBytes && frame.lastOffset + 1 === segment.endOffset;

@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import { emptyBatch } from "../../test/kafka-batch.ts";
+import { finishScan } from "../../test/run-scan.ts";
 import { segmentFile, WalFixture } from "../../test/wal-fixture.ts";
 import type { LogCorruption, LogVerdict } from "./log-scan.ts";
 import type { ScanPosition } from "./next-batch.ts";
@@ -24,11 +25,7 @@ function setup() {
   const intact = fixture.disk.contents(file).slice();
   const scan = (suspect: ScanPosition): LogVerdict => {
     const steps = fixture.wal.scrubSuspect(log, suspect, { stepBytes: 100 });
-    for (let next = steps.next(); ; next = steps.next()) {
-      if (next.done) return next.value;
-      next.value.run(() => {});
-      fixture.settle();
-    }
+    return finishScan(steps, () => fixture.settle());
   };
   const isReadable = (offset: number): boolean => {
     try {

@@ -1,20 +1,12 @@
 /*
- * A scan verifies stored data. It is a generator that yields before each read, so that its caller decides when the read
- * happens (ADR 47). The node keeps running in between, so every read checks that its file is still the one that the
- * scan started with.
+ * A scan is a task that verifies stored data. Each read is paced, with its size in bytes as the cost, so that the
+ * caller decides when it happens (ADR 47). The node keeps running in between, so every read checks that its file is
+ * still the one that the scan started with.
  */
 import { type CorruptionLocation, isDataLoss } from "../errors.ts";
 import { sizeOf } from "../file-io.ts";
 import type { Disk, DiskFile } from "../ports.ts";
-
-/** One read of a scan. */
-export interface ScanStep {
-  readonly sizeBytes: number;
-  /** Performs the read. `done` may be called synchronously. The scan must not be resumed before that. */
-  run(done: () => void): void;
-}
-
-export type Scan<Result> = Generator<ScanStep, Result, void>;
+import { paced, type Task } from "../tasks/index.ts";
 
 /** Corruption that two consecutive scans of a file have found. */
 export interface Corruption extends CorruptionLocation {
@@ -46,7 +38,7 @@ class VerdictError extends Error {
 }
 
 /** Runs a scan that uses {@link ScanReader}s. Rethrows errors that are no sign of corruption, such as `EMFILE`. */
-export function* verdictOf(scan: Scan<void>): Scan<FileVerdict> {
+export function* verdictOf(scan: Task): Task<FileVerdict> {
   try {
     yield* scan;
     return "intact";
@@ -57,7 +49,7 @@ export function* verdictOf(scan: Scan<void>): Scan<FileVerdict> {
 }
 
 /** Like {@link verdictOf}, but repeats a scan that finds corruption, because a read can go wrong once. */
-export function* confirmedVerdictOf(scan: () => Scan<void>): Scan<FileVerdict> {
+export function* confirmedVerdictOf(scan: () => Task): Task<FileVerdict> {
   const verdict = yield* verdictOf(scan());
   return typeof verdict === "string" ? verdict : yield* verdictOf(scan());
 }
@@ -80,7 +72,7 @@ export class ScanReader {
   }
 
   /** Returns the bytes of a range. Ends the scan if they are missing or unreadable, or if the file has changed. */
-  *read(position: number, length: number): Scan<Uint8Array> {
+  *read(position: number, length: number): Task<Uint8Array> {
     if (position + length > this.#sizeBytes) this.corrupt(position, "the data extends past the end of the file");
     if (position < this.#start || position + length > this.#start + this.#window.length) {
       yield* this.#load(position, length);
@@ -93,7 +85,7 @@ export class ScanReader {
     throw new VerdictError(this.#file.isCurrent() ? { file: this.#file.path, position, reason } : "changed");
   }
 
-  *#load(position: number, length: number): Scan<void> {
+  *#load(position: number, length: number): Task {
     const { stepBytes } = this.#file;
     const kept = this.#window.subarray(position < this.#start ? this.#window.length : position - this.#start);
     const window = new Uint8Array(Math.min(Math.max(length, kept.length + stepBytes), this.#sizeBytes - position));
@@ -105,18 +97,15 @@ export class ScanReader {
     this.#start = position;
   }
 
-  *#step(target: Uint8Array, position: number): Scan<void> {
+  *#step(target: Uint8Array, position: number): Task {
     let outcome = 0 as Error | number;
-    yield {
-      sizeBytes: target.length,
-      run: (done) => {
-        if (!this.#file.isCurrent()) return done();
-        readOnce(this.#file, { target, position }, (error, count) => {
-          outcome = error ?? count;
-          done();
-        });
-      },
-    };
+    yield* paced(target.length, (done) => {
+      if (!this.#file.isCurrent()) return done();
+      readOnce(this.#file, { target, position }, (error, count) => {
+        outcome = error ?? count;
+        done();
+      });
+    });
     if (!this.#file.isCurrent()) {
       SIMULATION: globalThis.chronikSometimes?.("a file changes while it is scrubbed");
       throw new VerdictError("changed");

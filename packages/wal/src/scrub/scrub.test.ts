@@ -2,25 +2,24 @@
 
 import { describe, expect, test } from "vitest";
 import { emptyBatch } from "../../test/kafka-batch.ts";
+import { finishScan } from "../../test/run-scan.ts";
 import { segmentFile, WalFixture } from "../../test/wal-fixture.ts";
 import { WAL_DIRECTORY } from "../../test/wal-rig.ts";
 import type { PartitionLog } from "../log/partition-log.ts";
+import type { Task } from "../tasks/index.ts";
 import type { LogCorruption, LogScanOptions } from "./log-scan.ts";
-import type { Scan } from "./scan.ts";
 
 const BATCH_BYTES = 81;
 const STEP_BYTES = 100;
 
 /** @param between Called while each read is in flight, with its number. */
-function runScan<Result>(fixture: WalFixture, scan: Scan<Result>, between: (step: number) => void = () => {}): Result {
-  for (let step = 0; ; step++) {
-    const next = scan.next();
-    if (next.done) return next.value;
-    expect(next.value.sizeBytes).toBeLessThanOrEqual(STEP_BYTES);
-    next.value.run(() => {});
-    between(step);
+function runScan<Result>(fixture: WalFixture, scan: Task<Result>, between: (step: number) => void = () => {}): Result {
+  let step = 0;
+  return finishScan(scan, (sizeBytes) => {
+    expect(sizeBytes).toBeLessThanOrEqual(STEP_BYTES);
+    between(step++);
     fixture.settle();
-  }
+  });
 }
 
 /** Ten checkpointed batches in two epochs, four per segment, with an index entry for every other batch. */
@@ -31,7 +30,7 @@ function setup() {
   fixture.settle();
   fixture.checkpoint();
   const rebuilt: string[] = [];
-  const run = <Result>(scan: Scan<Result>, between?: (step: number) => void) => runScan(fixture, scan, between);
+  const run = <Result>(scan: Task<Result>, between?: (step: number) => void) => runScan(fixture, scan, between);
   const scan = (options: Partial<LogScanOptions> = {}, between?: (step: number) => void) => {
     const onIndexRebuilt = ({ file }: { file: string }) => void rebuilt.push(file);
     return run(fixture.wal.scrubLog(log, { stepBytes: STEP_BYTES, onIndexRebuilt, ...options }), between);

@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { finishScan } from "../../test/run-scan.ts";
 import { segmentFile, WalFixture } from "../../test/wal-fixture.ts";
 
 const BATCH_BYTES = 81;
@@ -13,11 +14,6 @@ it("confirms corruption without reading the segment again from its start", () =>
   const visited: number[] = [];
   const from = { offset: 150, position: 150 * BATCH_BYTES };
   const scan = fixture.wal.scrubLog(log, { stepBytes: 1000, from, onProgress: (offset) => visited.push(offset) });
-  let next = scan.next();
-  for (; !next.done; next = scan.next()) {
-    next.value.run(() => {});
-    fixture.settle();
-  }
-  expect(next.value).toMatchObject({ offset: 190, endOffset: 191 });
+  expect(finishScan(scan, () => fixture.settle())).toMatchObject({ offset: 190, endOffset: 191 });
   expect(Math.min(...visited)).toBe(150);
 });

@@ -7,9 +7,10 @@ import type { IndexedBatch } from "../log/segment-indexes.ts";
 import { segmentPath } from "../log/segment-state.ts";
 import { TIME_ENTRY_BYTES, type TimeEntry } from "../log/time-index.ts";
 import type { BatchFrame } from "../ports.ts";
+import type { Task } from "../tasks/index.ts";
 import { nextIntactBatch, type ScanPosition, type SearchedSegment, splitRange } from "./next-batch.ts";
 import { restoreDeleted } from "./restore-deleted.ts";
-import { confirmedVerdictOf, type FileVerdict, type Scan, type ScannedFile, ScanReader, verdictOf } from "./scan.ts";
+import { confirmedVerdictOf, type FileVerdict, type ScannedFile, ScanReader, verdictOf } from "./scan.ts";
 
 /** A batch length of more than this many steps is checked against the next header before memory is allocated. */
 const TRUSTED_STEPS_MAX = 16;
@@ -58,7 +59,7 @@ export class SegmentScan {
   }
 
   /** @param from Where an earlier scan stopped. It may be wrong. The indexes are checked only without it. */
-  *run(from?: ScanPosition): Scan<FileVerdict> {
+  *run(from?: ScanPosition): Task<FileVerdict> {
     const first = yield* verdictOf(from === undefined ? this.#whole(null) : this.#batches(from, () => {}));
     if (first === "changed" || (first === "intact" && this.#mismatch === undefined)) return first;
     // Only a second scan is conclusive: a read can go wrong once, and a reader may have rebuilt an index.
@@ -81,7 +82,7 @@ export class SegmentScan {
   }
 
   /** Verifies the batches from an indexed one before the place up to the place. */
-  *runAround({ offset, position }: ScanPosition): Scan<FileVerdict> {
+  *runAround({ offset, position }: ScanPosition): Task<FileVerdict> {
     const from = this.segment.batchBefore(offset, position);
     return yield* confirmedVerdictOf(() => this.#batches(from, () => {}, { offset, position }));
   }
@@ -94,7 +95,7 @@ export class SegmentScan {
   }
 
   /** Determines how far the corruption extends that the scan has found. Returns null if the segment has changed. */
-  *corruptRange(): Scan<CorruptRange | null> {
+  *corruptRange(): Task<CorruptRange | null> {
     const { segment } = this;
     const start = this.#at;
     const known = segment.corrupt.startingAt(start.position);
@@ -116,7 +117,7 @@ export class SegmentScan {
   }
 
   /** See {@link splitRange}. An unreadable range is one part. */
-  *partsOf(range: CorruptRange): Scan<readonly CorruptRange[]> {
+  *partsOf(range: CorruptRange): Task<readonly CorruptRange[]> {
     const searched = this.#searched();
     let parts = [range];
     yield* verdictOf(
@@ -137,7 +138,7 @@ export class SegmentScan {
   }
 
   /** @param entries If given, receives the entries that the indexes should have. */
-  *#whole(entries: IndexedBatch[] | null): Scan<void> {
+  *#whole(entries: IndexedBatch[] | null): Task {
     const { home } = this.#log;
     const { baseOffset } = this.segment;
     this.#mismatch = undefined;
@@ -159,7 +160,7 @@ export class SegmentScan {
   }
 
   /** An index may be missing or incomplete, because indexes are never synced. */
-  *#loadIndex(files: Map<string, Uint8Array>, path: string, entryBytes: number): Scan<void> {
+  *#loadIndex(files: Map<string, Uint8Array>, path: string, entryBytes: number): Task {
     const file = this.#file(path);
     if (!file.disk.exists(path)) return;
     const verdict = yield* verdictOf(
@@ -172,11 +173,7 @@ export class SegmentScan {
   }
 
   /** @param last The scan ends once it has passed both this offset and this position. Default: the segment's end. */
-  *#batches(
-    from: ScanPosition,
-    onBatch: (position: number, frame: BatchFrame) => void,
-    last?: ScanPosition,
-  ): Scan<void> {
+  *#batches(from: ScanPosition, onBatch: (position: number, frame: BatchFrame) => void, last?: ScanPosition): Task {
     const { framing } = this.#log.home.context;
     const { sizeBytes, endOffset, corrupt } = this.segment;
     const reader: ScanReader = this.#reader(sizeBytes);

@@ -3,8 +3,8 @@ import { kafkaBatchFraming } from "@chronik/broker";
 import type { Output } from "@chronik/cli";
 import { Wal } from "@chronik/wal";
 import type { StoredLog } from "@chronik/wal/inspect";
-import type { Scan } from "@chronik/wal/internal";
-import { nodePorts } from "@chronik/wal/node";
+import { Scope, type Task } from "@chronik/wal/internal";
+import { nodePorts, nodeTimers } from "@chronik/wal/node";
 import { findLogs } from "./directories.ts";
 
 /** The partition cannot be repaired. The message explains what to do instead. */
@@ -54,10 +54,6 @@ export function flushBeforeChange(output: Output): void {
 }
 
 /** Runs a scan to its end. */
-export async function finished<Result>(scan: Scan<Result>): Promise<Result> {
-  for (;;) {
-    const next = scan.next();
-    if (next.done) return next.value;
-    await new Promise<void>((resolve) => next.value.run(resolve));
-  }
+export function finished<Result>(scan: Task<Result>): Promise<Result> {
+  return new Promise((resolve, reject) => new Scope(nodeTimers, { onError: reject }).run(scan, resolve));
 }

@@ -6,7 +6,10 @@ import type { Services } from "../../requests/dispatch/services.ts";
 import { inspectNode } from "../../testing/index.ts";
 import { produceBody, SimClient } from "../../testing/sim-client.ts";
 import { SimNode } from "../../testing/sim-node.ts";
+import { ManualTurns } from "../../testing/turns.ts";
 import { metadataHandler } from "./metadata.ts";
+
+const ports: Pick<Services["ports"], "timers"> = { timers: new ManualTurns() };
 
 it("Metadata omits a leader that is unreachable on the client's listener", () => {
   const cluster = new TestCluster();
@@ -15,7 +18,7 @@ it("Metadata omits a leader that is unreachable on the client's listener", () =>
   cluster.do(registerNode(2, { endpoints }));
   cluster.do(createTopic({ name: "t", assignments: [[1], [2]] }));
   const options = { autoCreateTopics: false, clusterId: "c" };
-  const handler = metadataHandler({ image: () => cluster.image, controllerId: () => 1, options } as Services);
+  const handler = metadataHandler({ image: () => cluster.image, controllerId: () => 1, options, ports } as Services);
   const send = (version: number) =>
     call(handler, version, { topics: [{ name: "t" }] })
       .response!.topics[0]!.partitions.sort((a, b) => a.partitionIndex - b.partitionIndex)
@@ -28,7 +31,12 @@ it("Metadata omits a leader that is unreachable on the client's listener", () =>
 
 it("Metadata requires a topic name before version 12", () => {
   const options = { autoCreateTopics: false, clusterId: "c" };
-  const handler = metadataHandler({ image: () => new TestCluster().image, controllerId: () => 1, options } as Services);
+  const handler = metadataHandler({
+    image: () => new TestCluster().image,
+    controllerId: () => 1,
+    options,
+    ports,
+  } as Services);
   const send = (version: number) => call(handler, version, { topics: [{ name: null }] }).response!.topics;
   for (const version of [10, 11])
     expect(send(version)).toMatchObject([{ errorCode: errorCodes.INVALID_REQUEST, name: "" }]);
@@ -40,7 +48,7 @@ it("Metadata describes a repeated topic once", () => {
   cluster.do(registerNode(1));
   cluster.do(createTopic({ name: "t", assignments: [[1]] }));
   const options = { autoCreateTopics: false, clusterId: "c" };
-  const handler = metadataHandler({ image: () => cluster.image, controllerId: () => 1, options } as Services);
+  const handler = metadataHandler({ image: () => cluster.image, controllerId: () => 1, options, ports } as Services);
   const topics = ["t", "other", "t"].map((name) => ({ name }));
   expect(call(handler, 12, { topics }).response!.topics.map(({ name }) => name)).toEqual(["t", "other"]);
 });
@@ -51,7 +59,7 @@ it("Metadata finds a topic by id if the name is empty, as Java consumers send it
   cluster.do(registerNode(1));
   cluster.do(createTopic({ name: "t", topicId, assignments: [[1]] }));
   const options = { autoCreateTopics: true, clusterId: "c" };
-  const handler = metadataHandler({ image: () => cluster.image, controllerId: () => 1, options } as Services);
+  const handler = metadataHandler({ image: () => cluster.image, controllerId: () => 1, options, ports } as Services);
   const { topics } = call(handler, 13, { topics: [{ name: "", topicId }], allowAutoTopicCreation: true }).response!;
   expect(topics).toMatchObject([{ errorCode: errorCodes.NONE, name: "t", topicId }]);
 });

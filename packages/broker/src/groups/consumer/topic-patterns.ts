@@ -1,4 +1,5 @@
 import { errorCodes } from "@chronik/kafka-protocol";
+import { pacingPoint, type Task } from "@chronik/wal/internal";
 import type { RegexScheduler } from "../../coordinator/index.ts";
 import { compileRegex, type RegexError } from "../../coordinator/index.ts";
 import type { TopicId } from "../../metadata/index.ts";
@@ -86,9 +87,9 @@ export class TopicPatterns {
   }
 
   /** Compiles for each update, because a compiled program can take a megabyte and topics rarely change. */
-  *#update(regex: string, pattern: Pattern): Generator<void, void> {
+  *#update(regex: string, pattern: Pattern): Task {
     const test = compileRegex(regex);
-    yield;
+    yield* pacingPoint();
     const known = new Map<TopicId, boolean>();
     const matching: TopicId[] = [];
     for (const [name, topicId] of this.#topics.all()) {
@@ -96,7 +97,7 @@ export class TopicPatterns {
       const isMatch = cached ?? test(name);
       known.set(topicId, isMatch);
       if (isMatch) matching.push(topicId);
-      if (cached === undefined) yield;
+      if (cached === undefined) yield* pacingPoint();
     }
     pattern.matches = { known, matching };
   }

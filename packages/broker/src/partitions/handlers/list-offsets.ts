@@ -1,11 +1,11 @@
-import { errorCodes, listOffsets, ProtocolError, type RequestOf, type ResponseInputOf } from "@chronik/kafka-protocol";
+import { errorCodes, listOffsets, type RequestOf, type ResponseInputOf } from "@chronik/kafka-protocol";
 import type { TimerHandle } from "@chronik/wal";
+import { Scope, type Task } from "@chronik/wal/internal";
 import { mapConcurrently } from "../../map-concurrently.ts";
 import { type ElementOf, type Handler, handler } from "../../requests/index.ts";
 import { findLed, findTopic } from "../partition-lookup.ts";
 import type { Partition } from "../replica/partition.ts";
-import { RemoteTierError } from "../replica/read/remote-tier.ts";
-import { fromTier, TieredLookup, type TieredPortions } from "../replica/read/tiered-lookup.ts";
+import { handleLookupError, TieredLookup } from "../replica/read/tiered-lookup.ts";
 import type { TimestampedOffset } from "../replica/read/timestamp-lookup.ts";
 import { leaderEpochAt } from "../replica/transactions/in-doubt-transactions.ts";
 import type { PartitionServices } from "../services.ts";
@@ -43,7 +43,7 @@ const LEADER_EPOCH_VERSION = 4;
 const REMOTE_TIMEOUT_MS = 30_000;
 
 interface SearchOptions {
-  readonly lookup: TieredLookup;
+  readonly ports: Pick<PartitionServices["ports"], "timers" | "decompression">;
   readonly wanted: PartitionRequest;
   readonly version: number;
   readonly isolationLevel: number;
@@ -59,63 +59,44 @@ class OffsetSearch {
   readonly #isolationLevel: number;
   readonly #onResult: OnResult;
   readonly #leaderEpoch: number | undefined;
-  readonly #portions: TieredPortions<PartitionResponse>;
-  readonly #timeoutMs: number;
+  readonly #scope: Scope;
+  readonly #lookup: TieredLookup;
   #timeout: TimerHandle | undefined;
-  #isOver = false;
 
   constructor(
     partition: Partition,
-    { lookup, wanted, version, isolationLevel, timeoutMs }: SearchOptions,
+    { ports, wanted, version, isolationLevel, timeoutMs }: SearchOptions,
     onResult: OnResult,
   ) {
-    this.#timeoutMs = timeoutMs;
     this.#partition = partition;
     this.#wanted = wanted;
     this.#version = version;
     this.#isolationLevel = isolationLevel;
     this.#onResult = onResult;
     this.#leaderEpoch = partition.leadingEpoch;
-    this.#portions = this.#search(lookup);
+    this.#scope = new Scope(ports.timers, {
+      beforeResume: () => {
+        if (partition.leadingEpoch !== this.#leaderEpoch) this.#end(this.#failed(errorCodes.NOT_LEADER_OR_FOLLOWER));
+      },
+    });
+    this.#lookup = new TieredLookup(ports.decompression, () => {
+      this.#timeout ??= ports.timers.set(timeoutMs, () => this.#end(this.#failed(errorCodes.REQUEST_TIMED_OUT)));
+    });
   }
 
-  run(timers: PartitionServices["ports"]["timers"]): void {
-    if (this.#isOver) return;
-    if (this.#partition.leadingEpoch !== this.#leaderEpoch) {
-      return this.#end(this.#failed(errorCodes.NOT_LEADER_OR_FOLLOWER));
-    }
-    const portion = this.#next();
-    if (portion.done) this.#end(portion.value);
-    else if (portion.value === undefined) timers.set(0, () => this.run(timers));
-    else if (typeof portion.value === "function") {
-      this.#timeout ??= timers.set(this.#timeoutMs, () => this.#end(this.#failed(errorCodes.REQUEST_TIMED_OUT)));
-      portion.value(() => timers.defer(() => this.run(timers)));
-    } else {
-      SIMULATION: globalThis.chronikSometimes?.("a timestamp lookup waits for the disk");
-      this.#partition.replica.readAhead(portion.value, () => this.run(timers));
-    }
+  run(): void {
+    this.#scope.runCatching(this.#search(), (result) => {
+      this.#end(result instanceof Error ? this.#failed(handleLookupError(this.#partition, result)) : result);
+    });
   }
 
   #end(response: PartitionResponse): void {
-    this.#isOver = true;
+    this.#scope.close();
     this.#timeout?.cancel();
     this.#onResult(response);
   }
 
-  #next(): ReturnType<TieredPortions<PartitionResponse>["next"]> {
-    try {
-      return this.#portions.next();
-    } catch (error) {
-      if (error instanceof RemoteTierError) return { done: true, value: this.#failed(errorCodes.KAFKA_STORAGE_ERROR) };
-      // Records that fail to decompress are the producer's fault, not the disk's.
-      const isDiskFault = !(error instanceof ProtocolError);
-      if (isDiskFault) this.#partition.fail(error as Error);
-      const errorCode = isDiskFault ? errorCodes.KAFKA_STORAGE_ERROR : errorCodes.CORRUPT_MESSAGE;
-      return { done: true, value: this.#failed(errorCode) };
-    }
-  }
-
-  *#search(lookup: TieredLookup): TieredPortions<PartitionResponse> {
+  *#search(): Task<PartitionResponse> {
     const { replica, highWatermark, lastStableOffset, epochStartOffset = 0 } = this.#partition;
     const endOffset = this.#isolationLevel === READ_COMMITTED ? lastStableOffset : highWatermark;
     const { timestamp } = this.#wanted;
@@ -131,17 +112,17 @@ class OffsetSearch {
     if (isHighWatermarkKnown && timestamp === LATEST) return this.#found({ offset: endOffset, leaderEpoch });
     // Records that are committed but not yet known to be can only yield a later match, never an earlier one.
     if (timestamp >= 0) {
-      const found = yield* lookup.first(this.#partition, timestamp, endOffset);
+      const found = yield* this.#lookup.first(this.#partition, timestamp, endOffset);
       if (found !== undefined || isHighWatermarkKnown) return this.#found(found);
     }
-    if (isHighWatermarkKnown) return this.#found(yield* lookup.latest(this.#partition, endOffset));
+    if (isHighWatermarkKnown) return this.#found(yield* this.#lookup.latest(this.#partition, endOffset));
     return this.#failed(this.#version >= 5 ? errorCodes.OFFSET_NOT_AVAILABLE : errorCodes.LEADER_NOT_AVAILABLE);
   }
 
-  *#tiered(): TieredPortions<Found | undefined> {
+  *#tiered(): Task<Found | undefined> {
     const partition = this.#partition;
     if (!partition.logStart.isTiered) return undefined;
-    const uploaded = yield* fromTier<number>((done) => partition.tier.uploadedEndOffset(partition, done));
+    const uploaded = yield* this.#lookup.uploadedEndOffset(partition);
     const { startOffset, replica } = partition;
     if (uploaded <= startOffset) return undefined;
     const offset = this.#wanted.timestamp === LATEST_TIERED ? uploaded - 1 : uploaded;
@@ -174,7 +155,6 @@ class OffsetSearch {
  * are UNSUPPORTED_VERSION.
  */
 export function listOffsetsHandler(services: PartitionServices): Handler<typeof listOffsets> {
-  const lookup = new TieredLookup(services.ports.decompression);
   return handler(listOffsets, (request, { apiVersion }, respond) => {
     const isDuplicate = duplicates(request.topics);
     const { isolationLevel } = request;
@@ -188,10 +168,10 @@ export function listOffsetsHandler(services: PartitionServices): Handler<typeof 
       if ("error" in led) return fail(led.error);
       const search = new OffsetSearch(
         led.partition,
-        { lookup, wanted, version: apiVersion, isolationLevel, timeoutMs },
+        { ports: services.ports, wanted, version: apiVersion, isolationLevel, timeoutMs },
         onResult,
       );
-      search.run(services.ports.timers);
+      search.run();
     };
     mapConcurrently(
       request.topics,

@@ -8,6 +8,7 @@ import {
   type ResponseInputOf,
 } from "@chronik/kafka-protocol";
 import { IGNORED_RECORD, SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
+import { TurnBudget } from "@chronik/wal/internal";
 import { isCoordinatorTopic } from "../../metadata/index.ts";
 import type { RequestContext } from "../../ports.ts";
 import { type ElementOf, type Handler, handler, type Mutable, type Respond } from "../../requests/index.ts";
@@ -25,7 +26,6 @@ import {
 } from "../replica/append/produced-batch.ts";
 import type { Partition } from "../replica/partition.ts";
 import type { Verification } from "../replica/transactions/verifications.ts";
-import { TurnQueue } from "../replica/turn-queue.ts";
 import type { PartitionServices } from "../services.ts";
 import type { AddPartitions, ConvertedBatch, ScheduleIntake } from "./ports.ts";
 import { ProducedTransactions } from "./produced-transactions.ts";
@@ -57,7 +57,7 @@ const SCHEDULING_HEADERS = (["delayMs", "deliverAt", "cron", "everyMs", "cancel"
 interface ProduceContext {
   readonly services: PartitionServices;
   readonly intake: BatchIntake;
-  readonly turns: TurnQueue;
+  readonly turns: TurnBudget;
   readonly transactions: ProducedTransactions;
   readonly schedules: ScheduleIntake | undefined;
   readonly request: Request;
@@ -134,7 +134,10 @@ class ProduceRequest {
     for (const write of this.#writes) {
       const sizeBytes = write.records?.byteLength ?? 0;
       if (turns.admits(sizeBytes)) this.#start(write);
-      else turns.add(sizeBytes, () => this.#start(write));
+      else {
+        turns.add(sizeBytes, () => this.#start(write));
+        turns.runLater();
+      }
     }
     // A request may have no partitions.
     this.#advance();
@@ -339,7 +342,7 @@ export function produceHandler(
   { limitsOf, schedules }: { readonly limitsOf?: SizeLimitsOf; readonly schedules?: ScheduleIntake | undefined } = {},
 ): Handler<typeof produce> {
   const intake = new BatchIntake(services.ports, limitsOf);
-  const turns = new TurnQueue(services.ports.timers, BYTES_PER_TURN);
+  const turns = new TurnBudget(services.ports.timers, BYTES_PER_TURN);
   const transactions = new ProducedTransactions(services, coordinators);
   const tracer = services.ports.produceTracer;
   return handler(produce, (request, context, respond) => {

@@ -1,6 +1,6 @@
 import type { NodeId } from "@chronik/raft-core";
 import type { PartitionKey, TimerHandle } from "@chronik/wal";
-import type { LogVerdict, Scan } from "@chronik/wal/internal";
+import type { LogVerdict, Task } from "@chronik/wal/internal";
 import type { ImageDelta, Metadata, PartitionImage, TopicImage } from "../../metadata/index.ts";
 import { awaitsVerification, partitionId, targetReplicas } from "../../metadata/index.ts";
 import { isUnproven } from "../replica/isr/isr-membership.ts";
@@ -18,7 +18,7 @@ export interface RemovalVerifierOptions extends ScanRunnerOptions {
   readonly metadata: Metadata;
   readonly replicas: Pick<ReplicaManager, "partition">;
   /** Verifies the segment that contains the offset, and reports any corruption. */
-  readonly scanSegment: (partition: Partition, offset: number) => Scan<LogVerdict | Error>;
+  readonly scanSegment: (partition: Partition, offset: number) => Task<LogVerdict | Error>;
   readonly awaitsRepair: (partition: Partition) => boolean;
 }
 
@@ -134,7 +134,7 @@ export class RemovalVerifier {
   }
 
   /** Returns the base offset of the next segment, or null if the scan must be repeated. */
-  *#scan(verification: Verification, offset: number): Scan<number | null> {
+  *#scan(verification: Verification, offset: number): Task<number | null> {
     const { partition, endOffset } = verification;
     const { log } = partition.replica;
     const from = Math.max(offset, log.logStartOffset);

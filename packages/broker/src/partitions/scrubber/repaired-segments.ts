@@ -1,4 +1,4 @@
-import { type Scan, segmentFileName } from "@chronik/wal/internal";
+import { segmentFileName, type Task } from "@chronik/wal/internal";
 import { partitionId } from "../../metadata/index.ts";
 import { fieldsOf, type Partition } from "../replica/partition.ts";
 import type { CorruptReplica } from "./findings.ts";
@@ -18,13 +18,13 @@ export interface RepairedSegment {
  */
 export class RepairedSegments {
   readonly #runner: ScanRunner;
-  readonly #scan: (segment: RepairedSegment) => Scan<unknown>;
+  readonly #scan: (segment: RepairedSegment) => Task<unknown>;
   readonly #onVerified: (segment: RepairedSegment) => void;
   #queue: RepairedSegment[] = [];
 
   constructor(
     runner: ScanRunner,
-    scan: (segment: RepairedSegment) => Scan<unknown>,
+    scan: (segment: RepairedSegment) => Task<unknown>,
     onVerified: (segment: RepairedSegment) => void,
   ) {
     this.#runner = runner;

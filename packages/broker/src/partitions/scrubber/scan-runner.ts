@@ -1,5 +1,5 @@
-import type { TimerHandle, Wal } from "@chronik/wal";
-import type { Scan, ScanStep } from "@chronik/wal/internal";
+import type { Wal } from "@chronik/wal";
+import { type Pacer, Scope, sleep, type Task, wait } from "@chronik/wal/internal";
 import type { Clock, Timers } from "../../ports.ts";
 
 /** Minimum rate, in steps per second, of the scans that a repair waits for: 32 MiB/s with the default step. */
@@ -26,64 +26,58 @@ export interface ScanRunnerOptions {
 /** Runs one scan at a time, at a limited rate. Each read waits for the journal's pending writes (ADR 45). */
 export class ScanRunner {
   readonly #options: ScanRunnerOptions;
-  #running: Scan<unknown> | null = null;
-  #timer: TimerHandle | null = null;
+  #scope: Scope | null = null;
 
   constructor(options: ScanRunnerOptions) {
     this.#options = options;
   }
 
   get isRunning(): boolean {
-    return this.#running !== null;
+    return this.#scope !== null;
   }
 
-  /** Starts a scan after `delayMs`, and abandons any other. `done` gets its result or the error that it threw. */
-  run<Result>(scan: Scan<Result>, delayMs: number, done: (outcome: Result | Error) => void): void {
+  /** Starts a scan after `delayMs`, and cancels any other. `done` gets its result or the error that it threw. */
+  run<Result>(scan: Task<Result>, delayMs: number, done: (outcome: Result | Error) => void): void {
     this.stop();
-    this.#running = scan;
-    const advance = (pause: (step: ScanStep) => void): void => {
-      let next: IteratorResult<ScanStep, Result | Error>;
-      try {
-        next = scan.next();
-      } catch (error) {
-        next = { done: true, value: error as Error };
-      }
-      if (!next.done) return pause(next.value);
-      this.#running = null;
-      done(next.value);
-    };
-    const perform = (step: ScanStep): void => {
-      this.#perform(scan, step, (pauseMs) => advance((next) => this.#after(pauseMs, () => perform(next))));
-    };
-    this.#after(delayMs, () => advance(perform));
-  }
-
-  /** Abandons the scan. Its `done` is never called. */
-  stop(): void {
-    this.#running = null;
-    this.#timer?.cancel();
-  }
-
-  /** Calls `done` with the pause that must follow the step, unless the scan was abandoned. */
-  #perform(scan: Scan<unknown>, step: ScanStep, done: (pauseMs: number) => void): void {
-    const { wal, clock, stepBytes, bytesPerSecond, onRead } = this.#options;
-    if (wal.overloaded) return this.#after(OVERLOAD_PAUSE_MS, () => this.#perform(scan, step, done));
-    const dueMs = clock.monotonicMs();
-    wal.flushed((error) => {
-      // The node stops if its journal has failed.
-      if (error !== null || this.#running !== scan) return;
-      const beganMs = clock.monotonicMs();
-      step.run(() => {
-        if (this.#running !== scan) return;
-        onRead(step.sizeBytes);
-        const nowMs = clock.monotonicMs();
-        const budgetMs = (1000 * Math.max(step.sizeBytes, stepBytes * STEP_SHARE_MIN)) / bytesPerSecond();
-        done(Math.max(dueMs + budgetMs - nowMs, PAUSE_PER_READ_MIN * (nowMs - beganMs)));
-      });
+    const scope = new Scope(this.#options.timers, { pacer: scanPacer(this.#options) });
+    this.#scope = scope;
+    scope.runCatching(delayed(delayMs, scan), (outcome) => {
+      this.#scope = null;
+      done(outcome);
     });
   }
 
-  #after(delayMs: number, work: () => void): void {
-    this.#timer = this.#options.timers.set(delayMs, work);
+  /** Cancels the scan. Its `done` is never called. */
+  stop(): void {
+    this.#scope?.close();
+    this.#scope = null;
   }
+}
+
+function* delayed<Result>(delayMs: number, scan: Task<Result>): Task<Result> {
+  yield* sleep(delayMs);
+  return yield* scan;
+}
+
+/** Paces the reads of one scan. The pause for a read is taken before the next one, so it never delays the verdict. */
+function scanPacer({ wal, clock, stepBytes, bytesPerSecond, onRead }: ScanRunnerOptions): Pacer {
+  let pauseMs: number | null = null;
+  return function* <Value>(sizeBytes: number, read: Task<Value>): Task<Value> {
+    if (pauseMs !== null) yield* sleep(pauseMs);
+    while (wal.overloaded) yield* sleep(OVERLOAD_PAUSE_MS);
+    const dueMs = clock.monotonicMs();
+    yield* wait((done) =>
+      wal.flushed((error) => {
+        // The node stops if its journal has failed.
+        if (error === null) done();
+      }),
+    );
+    const beganMs = clock.monotonicMs();
+    const result = yield* read;
+    onRead(sizeBytes);
+    const nowMs = clock.monotonicMs();
+    const budgetMs = (1000 * Math.max(sizeBytes, stepBytes * STEP_SHARE_MIN)) / bytesPerSecond();
+    pauseMs = Math.max(dueMs + budgetMs - nowMs, PAUSE_PER_READ_MIN * (nowMs - beganMs));
+    return result;
+  };
 }

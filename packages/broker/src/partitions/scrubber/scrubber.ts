@@ -1,6 +1,13 @@
 import type { NodeId } from "@chronik/raft-core";
 import type { Wal } from "@chronik/wal";
-import type { LogCorruption, LogVerdict, Scan, ScanPosition, ScanStep } from "@chronik/wal/internal";
+import {
+  type LogCorruption,
+  type LogVerdict,
+  pacingPoint,
+  rethrowViolation,
+  type ScanPosition,
+  type Task,
+} from "@chronik/wal/internal";
 import type { DurableRaftLog } from "@chronik/wal/raft";
 import type { ScrubberOptions } from "../../config/index.ts";
 import type { Metadata } from "../../metadata/index.ts";
@@ -37,8 +44,6 @@ const START_DELAY_MS_MAX = 10_000;
 const SAVE_INTERVAL_MS = 30_000;
 /** Stands for the journals and the checkpoint in a position. It sorts after every partition id. */
 const NODE_FILES = "node";
-/** Separates two logs, so that many empty ones are not all handled in one event loop turn. */
-const PAUSE: ScanStep = { sizeBytes: 0, run: (done) => done() };
 
 export interface ScrubberInit {
   readonly self: NodeId;
@@ -282,7 +287,7 @@ export class Scrubber {
     });
   }
 
-  *#pass(): Scan<void> {
+  *#pass(): Task {
     const { replicas } = this.#init;
     const keys = new Map(replicas.all().map(({ key }) => [partitionId(key), key]));
     this.#position ??= this.#randomPosition();
@@ -299,7 +304,8 @@ export class Scrubber {
       ...(origin.offset > 0 && keys.has(origin.log) ? [{ log: origin.log, toOffset: origin.offset }] : []),
     ];
     for (const [at, { log, ...range }] of visits.entries()) {
-      yield PAUSE;
+      // Otherwise many empty logs would all be handled in one event loop turn.
+      yield* pacingPoint();
       if (log === NODE_FILES) {
         // These files have no position of their own. If the node stops now, it continues after them.
         this.#moveTo({ log: visits[at + 1]?.log ?? log, offset: 0, position: 0 });
@@ -328,7 +334,7 @@ export class Scrubber {
     partition: Partition,
     part: { from?: ScanPosition; toOffset?: number; onProgress?: (offset: number, position: number) => void },
     { reportsKnown = true } = {},
-  ): Scan<LogVerdict | Error> {
+  ): Task<LogVerdict | Error> {
     const { wal, ports } = this.#init;
     let first: LogCorruption | undefined;
     try {
@@ -351,6 +357,7 @@ export class Scrubber {
         from = { offset: verdict.endOffset, position: verdict.endPosition };
       }
     } catch (error) {
+      rethrowViolation(error);
       this.#skipped(error as Error, fieldsOf(partition));
       return error as Error;
     }

@@ -1,4 +1,4 @@
-import type { LogVerdict, Scan } from "@chronik/wal/internal";
+import type { LogVerdict, Task } from "@chronik/wal/internal";
 import type { Clock } from "../../ports.ts";
 import type { Partition } from "../replica/partition.ts";
 import type { ScanRunner } from "./scan-runner.ts";
@@ -11,7 +11,7 @@ export interface SourceVerifierOptions {
   readonly clock: Clock;
   readonly runner: ScanRunner;
   /** Verifies a whole log, and reports any corruption. */
-  readonly scan: (partition: Partition) => Scan<LogVerdict | Error>;
+  readonly scan: (partition: Partition) => Task<LogVerdict | Error>;
   readonly isCorrupt: (partition: Partition) => boolean;
 }
 

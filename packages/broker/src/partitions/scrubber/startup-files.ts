@@ -1,5 +1,5 @@
 import type { Done, Wal } from "@chronik/wal";
-import type { Corruption, Scan } from "@chronik/wal/internal";
+import { type Corruption, nextTurn, paced, rethrowViolation, Scope, sleep, type Task } from "@chronik/wal/internal";
 import type { DurableRaftLog } from "@chronik/wal/raft";
 import type { LogFields, Logger } from "../../ports.ts";
 import type { CorruptJournal } from "./findings.ts";
@@ -16,7 +16,7 @@ const SHUTDOWN_RETRY_MS = 250;
 
 /** A file whose contents the running node also has in memory. */
 export interface RewritableFile {
-  scrub(stepBytes: number): Scan<Corruption | null>;
+  scrub(stepBytes: number): Task<Corruption | null>;
   /** Replaces the file durably, without reading it. */
   rewrite(done: Done): void;
 }
@@ -35,7 +35,7 @@ interface Subject {
   readonly name: string;
   readonly kind: CorruptJournal["kind"];
   /** @param isClosing Whether a checkpoint follows, so that the next start reads less. */
-  scrub(stepBytes: number, isClosing: boolean): Scan<Corruption | null>;
+  scrub(stepBytes: number, isClosing: boolean): Task<Corruption | null>;
   rewrite(file: string, done: Done): void;
 }
 
@@ -92,7 +92,7 @@ export class StartupFiles {
   }
 
   /** Verifies the files as a part of the scrubber's pass. Rewrites run on their own, and also while it is paused. */
-  *scan(): Scan<void> {
+  *scan(): Task {
     for (const subject of this.#subjects) {
       yield* this.#check(subject, false);
       if (this.#corrupt.size > 0 && !this.#runner.isRunning) this.#repairAfter(0);
@@ -109,9 +109,9 @@ export class StartupFiles {
     const isPaused = this.#init.bytesPerSecond() === 0;
     if (isPaused && this.#corrupt.size === 0) return done();
     const scan = this.#lastCheck(isPaused ? [...this.#corrupt.keys()] : this.#subjects);
-    let isOver = false;
+    const scope = new Scope(timers, { pacer: onePerTurn });
     const end = (): void => {
-      isOver = true;
+      scope.close();
       deadline.cancel();
       for (const [{ name }, file] of this.#corrupt) {
         logger.error(`${name} is still corrupt, so the next start may fail or replicate the data again`, { file });
@@ -119,25 +119,20 @@ export class StartupFiles {
       done();
     };
     const deadline = timers.set(SHUTDOWN_MS_MAX, end);
-    const advance = (): void => {
-      if (isOver) return;
-      const next = scan.next();
-      if (next.done) end();
-      else next.value.run(() => timers.defer(advance));
-    };
-    advance();
+    scope.run(scan, end);
   }
 
-  *#lastCheck(subjects: readonly Subject[]): Scan<void> {
+  *#lastCheck(subjects: readonly Subject[]): Task {
     for (const subject of subjects) {
       try {
         yield* this.#check(subject, true);
         yield* this.#repair(subject, true);
         if (!this.#corrupt.has(subject)) continue;
         // An interrupted rewrite may have taken the journal's spare file, which is replaced in the background.
-        yield { sizeBytes: 0, run: (done) => void this.#init.timers.set(SHUTDOWN_RETRY_MS, done) };
+        yield* sleep(SHUTDOWN_RETRY_MS);
         yield* this.#repair(subject, true);
       } catch (error) {
+        rethrowViolation(error);
         this.#init.logger.warn(`cannot verify ${subject.name} before the shutdown`, {
           reason: (error as Error).message,
         });
@@ -145,7 +140,7 @@ export class StartupFiles {
     }
   }
 
-  *#check(subject: Subject, isClosing: boolean): Scan<void> {
+  *#check(subject: Subject, isClosing: boolean): Task {
     if (this.#corrupt.has(subject)) return;
     const corruption = yield* this.#scrub(subject, isClosing);
     if (corruption === null) return;
@@ -153,7 +148,7 @@ export class StartupFiles {
     this.#init.report(subject.name, { ...corruption });
   }
 
-  #scrub(subject: Subject, isClosing: boolean): Scan<Corruption | null> {
+  #scrub(subject: Subject, isClosing: boolean): Task<Corruption | null> {
     return subject.scrub(isClosing ? SHUTDOWN_STEP_BYTES : this.#init.stepBytes, isClosing);
   }
 
@@ -165,23 +160,17 @@ export class StartupFiles {
     });
   }
 
-  *#repairAll(): Scan<void> {
+  *#repairAll(): Task {
     for (const subject of this.#subjects) yield* this.#repair(subject, false);
   }
 
-  *#repair(subject: Subject, isClosing: boolean): Scan<void> {
+  *#repair(subject: Subject, isClosing: boolean): Task {
     const { logger, onRepair } = this.#init;
     const file = this.#corrupt.get(subject);
     if (file === undefined) return;
-    let failure = null as Error | null;
-    yield {
-      sizeBytes: 0,
-      run: (done) =>
-        subject.rewrite(file, (error) => {
-          failure = error;
-          done();
-        }),
-    };
+    const { failure } = yield* paced<{ failure: Error | null }>(0, (done) =>
+      subject.rewrite(file, (failure) => done({ failure })),
+    );
     const left = failure === null ? yield* this.#scrub(subject, isClosing) : null;
     if (failure === null && left === null) {
       this.#corrupt.delete(subject);
@@ -195,4 +184,11 @@ export class StartupFiles {
         failure?.message ?? "a corrupt file is still in use, for example by a log that is offline or has no space",
     });
   }
+}
+
+/** Lets the shutdown's deadline expire between operations, even if they complete synchronously. */
+function* onePerTurn<Value>(_cost: number, operation: Task<Value>): Task<Value> {
+  const result = yield* operation;
+  yield* nextTurn();
+  return result;
 }

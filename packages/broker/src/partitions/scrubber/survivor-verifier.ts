@@ -1,5 +1,5 @@
 import type { TimerHandle } from "@chronik/wal";
-import type { LogVerdict, Scan } from "@chronik/wal/internal";
+import type { LogVerdict, Task } from "@chronik/wal/internal";
 import type { Partition } from "../replica/partition.ts";
 import { SCAN_RETRY_MS, ScanRunner, type ScanRunnerOptions } from "./scan-runner.ts";
 import type { VerifyResponse } from "./verify-request.ts";
@@ -19,11 +19,11 @@ interface Verification {
  */
 export class SurvivorVerifier {
   readonly #options: ScanRunnerOptions;
-  readonly #scan: (partition: Partition) => Scan<LogVerdict | Error>;
+  readonly #scan: (partition: Partition) => Task<LogVerdict | Error>;
   readonly #verifications = new Map<Partition, Verification>();
 
   /** @param scan Verifies a whole log, and reports any corruption. */
-  constructor(options: ScanRunnerOptions, scan: (partition: Partition) => Scan<LogVerdict | Error>) {
+  constructor(options: ScanRunnerOptions, scan: (partition: Partition) => Task<LogVerdict | Error>) {
     this.#options = options;
     this.#scan = scan;
   }

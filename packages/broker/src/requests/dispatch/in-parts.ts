@@ -10,6 +10,7 @@ import {
   shareGroupDescribe,
   writeTxnMarkers,
 } from "@chronik/kafka-protocol";
+import { nextTurn, Scope, type Task } from "@chronik/wal/internal";
 import type { Timers } from "../../ports.ts";
 import type { ElementOf, Handler } from "./handler.ts";
 import { once } from "./once.ts";
@@ -67,7 +68,7 @@ interface Part {
  * Wraps a handler so that a request with a long list is split and handled one part per event loop turn, which keeps it
  * from blocking other clients. The responses are merged into one. Other requests pass through unchanged.
  */
-export function inParts(handler: Handler, timers: Pick<Timers, "defer">): Handler {
+export function inParts(handler: Handler, timers: Timers): Handler {
   const lists = SPLITTABLE_LISTS.get(handler.api);
   if (lists === undefined) return handler;
   return {
@@ -80,16 +81,18 @@ export function inParts(handler: Handler, timers: Pick<Timers, "defer">): Handle
       const parts = [...split(items, lists.request, lists.perTurn)];
       const responses: Structure[] = new Array(parts.length);
       let open = parts.length;
-      const handlePart = (index: number): void => {
-        if (context.connection?.isOver) return;
-        const part = { ...(request as Structure), [lists.request[0]!]: parts[index]!.items };
-        handler.handle(part, context, (response) => {
-          responses[index] = response as Structure;
-          if (--open === 0) respond(joined(responses, parts, lists.response));
-        });
-        if (index + 1 < parts.length) timers.defer(() => handlePart(index + 1));
+      const handleParts = function* (): Task {
+        for (const [index, { items }] of parts.entries()) {
+          if (index > 0) yield* nextTurn();
+          if (context.connection?.isOver) return;
+          const part = { ...(request as Structure), [lists.request[0]!]: items };
+          handler.handle(part, context, (response) => {
+            responses[index] = response as Structure;
+            if (--open === 0) respond(joined(responses, parts, lists.response));
+          });
+        }
       };
-      handlePart(0);
+      new Scope(timers).run(handleParts());
     },
   };
 }

@@ -1,4 +1,5 @@
 import { errorCodes } from "@chronik/kafka-protocol";
+import { nextTurn, Scope, type Task, wait } from "@chronik/wal/internal";
 import { mapConcurrently } from "../../map-concurrently.ts";
 import type { CommandResult, MetadataCommand } from "../../metadata/index.ts";
 import { operationTimeoutMs } from "./operation-timeout.ts";
@@ -24,32 +25,33 @@ export function mapThrottled<Item, Result>(
 ): void {
   if (sum(items, costOf) <= STARTED_PER_TURN) return mapConcurrently(items, run, done);
   const results: Result[] = new Array(items.length);
-  let next = 0;
-  let waiting = 0;
+  let inFlight = 0;
   let completed = 0;
-  let planned = true;
-  const startSome = () => {
-    const plan = () => {
-      if (planned || next === items.length || waiting >= IN_FLIGHT_MAX) return;
-      planned = true;
-      ports.timers.defer(startSome);
-    };
-    for (let started = 0; started < STARTED_PER_TURN && waiting < IN_FLIGHT_MAX && next < items.length; ) {
-      const index = next++;
-      const cost = costOf(items[index]!);
+  let wake: (() => void) | undefined;
+  function* startAll(): Task {
+    let started = 0;
+    for (const [index, item] of items.entries()) {
+      if (started >= STARTED_PER_TURN || inFlight >= IN_FLIGHT_MAX) {
+        while (inFlight >= IN_FLIGHT_MAX) {
+          yield* wait((resume) => {
+            wake = resume;
+          });
+        }
+        yield* nextTurn();
+        started = 0;
+      }
+      const cost = costOf(item);
       started += cost;
-      waiting += cost;
-      run(items[index]!, (result) => {
+      inFlight += cost;
+      run(item, (result) => {
         results[index] = result;
-        waiting -= cost;
+        inFlight -= cost;
         if (++completed === items.length) done(results);
-        else plan();
+        else wake?.();
       });
     }
-    planned = false;
-    plan();
-  };
-  startSome();
+  }
+  new Scope(ports.timers).run(startAll());
 }
 
 function sum<Item>(items: readonly Item[], costOf: (item: Item) => number): number {
@@ -75,14 +77,15 @@ export function describeInChunks<Item, Description>(
   done: (descriptions: readonly Description[]) => void,
   perTurn: number = DESCRIBED_PER_TURN,
 ): void {
-  const described: Description[] = [];
-  const some = () => {
-    const end = Math.min(described.length + perTurn, items.length);
-    while (described.length < end) described.push(describe(items[described.length]!));
-    if (end === items.length) done(described);
-    else ports.timers.defer(some);
-  };
-  some();
+  function* describeAll(): Task<Description[]> {
+    const described: Description[] = [];
+    for (const item of items) {
+      if (described.length > 0 && described.length % perTurn === 0) yield* nextTurn();
+      described.push(describe(item));
+    }
+    return described;
+  }
+  new Scope(ports.timers).run(describeAll(), done);
 }
 
 /** Proposes one of a request's changes to the metadata log, unless the request has timed out. */

@@ -1,6 +1,6 @@
-import { errorCodes, ProtocolError } from "@chronik/kafka-protocol";
-import type { TieredPortions } from "../../partitions/index.ts";
-import { RemoteTierError, TieredLookup } from "../../partitions/index.ts";
+import { errorCodes } from "@chronik/kafka-protocol";
+import { Scope, sleep, type Task } from "@chronik/wal/internal";
+import { handleLookupError, TieredLookup } from "../../partitions/index.ts";
 import type { ShareState } from "../ports.ts";
 import { coordinatorKey } from "../state/coordinator-key.ts";
 import type { PartitionContext } from "./context.ts";
@@ -49,31 +49,22 @@ export function loadState(context: PartitionContext, done: (state: ShareState) =
 }
 
 function findStartOffset(context: PartitionContext, fail: (error: number) => void, done: (offset: number) => void) {
-  const { ports, partition } = context;
-  const portions = search(context);
-  const step = (): void => {
-    if (context.isClosed) return;
-    let portion: ReturnType<typeof portions.next>;
-    try {
-      portion = portions.next();
-    } catch (error) {
-      if (error instanceof ProtocolError) return fail(errorCodes.CORRUPT_MESSAGE);
-      if (!(error instanceof RemoteTierError)) partition.fail(error as Error);
-      return fail(errorCodes.KAFKA_STORAGE_ERROR);
-    }
-    if (portion.done) done(portion.value);
-    else if (typeof portion.value === "function") portion.value(() => ports.timers.defer(step));
-    else if (portion.value !== undefined) partition.replica.readAhead(portion.value, step);
-    else ports.timers.set(isHighWatermarkKnown(context) ? 0 : HIGH_WATERMARK_POLL_MS, step);
-  };
-  step();
+  const scope: Scope = new Scope(context.ports.timers, {
+    beforeResume: () => {
+      if (context.isClosed) scope.close();
+    },
+  });
+  scope.runCatching(search(context), (result) => {
+    if (result instanceof Error) fail(handleLookupError(context.partition, result));
+    else done(result);
+  });
 }
 
-function* search(context: PartitionContext): TieredPortions<number> {
+function* search(context: PartitionContext): Task<number> {
   const { ports, key, partition } = context;
   const { offsetReset } = ports.settings(key.groupId);
   if (offsetReset === "earliest") return partition.startOffset;
-  while (!isHighWatermarkKnown(context)) yield;
+  while (!isHighWatermarkKnown(context)) yield* sleep(HIGH_WATERMARK_POLL_MS);
   const { highWatermark } = partition;
   if (offsetReset === "latest") return highWatermark;
   const timestampMs = Math.max(0, ports.clientClock.nowMs() - offsetReset.durationMs);

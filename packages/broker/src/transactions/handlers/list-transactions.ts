@@ -1,4 +1,5 @@
 import { errorCodes, listTransactions } from "@chronik/kafka-protocol";
+import { pacingPoint, type Task } from "@chronik/wal/internal";
 import { compileRegex, RegexScheduler } from "../../coordinator/index.ts";
 import type { Services } from "../../requests/index.ts";
 import { type Handler, handler } from "../../requests/index.ts";
@@ -46,14 +47,10 @@ export function listTransactionsHandler(
   });
 }
 
-function* collectMatching(
-  pattern: string,
-  listed: readonly ListedTransaction[],
-  matching: ListedTransaction[],
-): Generator<void, void> {
+function* collectMatching(pattern: string, listed: readonly ListedTransaction[], matching: ListedTransaction[]): Task {
   const test = compileRegex(pattern);
   for (const transaction of listed) {
-    yield;
+    yield* pacingPoint();
     if (test(transaction.transactionalId)) matching.push(transaction);
   }
 }

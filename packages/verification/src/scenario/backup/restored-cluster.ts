@@ -1,4 +1,4 @@
-import { BackupError, Bucket, planRestore, restoreCluster, Scope, type Task } from "@chronik/backup";
+import { BackupError, Bucket, backupScope, planRestore, restoreCluster } from "@chronik/backup";
 import type { Timers } from "@chronik/broker";
 import {
   EventQueue,
@@ -10,6 +10,7 @@ import {
   Trace,
   UNGUARDED,
 } from "@chronik/simulator/internal";
+import type { Task } from "@chronik/wal/internal";
 import { SimDisk } from "@chronik/wal/testing";
 import { type ClientOptions, LogReader, OffsetsReader, SurvivingProducer } from "../../client/index.ts";
 import { type FinalLog, History } from "../../history/index.ts";
@@ -149,10 +150,10 @@ export class RestoredCluster {
   }
 
   #try<Value>(taskOf: (bucket: Bucket) => Task<Value>, faultPercent: number, limitMs: number) {
-    const scope = new Scope(this.#timers);
+    const scope = backupScope(this.#timers);
     const results: { readonly value: Value | Error }[] = [];
     const bucket = new Bucket(this.#store.client(this.#timers, faultPercent), this.#directory, REQUEST_TIMEOUT_MS);
-    scope.run(taskOf(bucket), (value) => results.push({ value }));
+    scope.runCatching(taskOf(bucket), (value) => results.push({ value }));
     this.#queue.runUntil(() => results.length > 0, limitMs);
     scope.close();
     return results[0];

@@ -9,7 +9,7 @@ import {
   type SourceHost,
   type ToFollower,
 } from "@chronik/wal";
-import { isCorruptBatch, PartitionMap } from "@chronik/wal/internal";
+import { isCorruptBatch, PartitionMap, TurnBudget } from "@chronik/wal/internal";
 import { NO_LIMIT } from "../../../config/index.ts";
 import { connectionIncarnation } from "../../../controller/index.ts";
 import type { DeprecatedReplicaStartOptions } from "../../../deprecated-options.ts";
@@ -37,7 +37,6 @@ import type { PartitionHost, ReplicaFailure } from "../partition-host.ts";
 import { FormerProducers } from "../producers/former-producers.ts";
 import { FailedReplicas } from "../recovery/failed-replicas.ts";
 import { ReplicaOffers } from "../recovery/replica-offers.ts";
-import { SlicedWork } from "../sliced-work.ts";
 import { CatchUpSpace } from "../throttle/catch-up-space.ts";
 import { ReplicationThrottle } from "../throttle/replication-throttle.ts";
 import { PartitionTicker } from "./partition-ticker.ts";
@@ -81,7 +80,7 @@ export class ReplicaManager {
   readonly #failed: FailedReplicas;
   readonly #space: CatchUpSpace;
   readonly #offers: ReplicaOffers;
-  readonly #work: SlicedWork;
+  readonly #work: TurnBudget;
   readonly #arrivals = new LargeArrivals(
     (key) => this.#partitions.get(key)?.replica.log,
     (node, message) => this.#sink?.receive(node, message as ToFollower),
@@ -96,7 +95,7 @@ export class ReplicaManager {
   constructor(options: ReplicaManagerOptions) {
     this.#options = options;
     const { timers, network, logger } = options.ports;
-    this.#work = new SlicedWork(timers, REPLICAS_PER_TURN);
+    this.#work = new TurnBudget(timers, REPLICAS_PER_TURN);
     const partitions = () => this.#partitions.values();
     this.#ticker = new PartitionTicker({ ports: options.ports, lagMaxMs: options.replicaLagMaxMs, partitions });
     this.#host = this.#partitionHost();
@@ -184,12 +183,12 @@ export class ReplicaManager {
     this.#image = image;
     this.#throttle.imageChanged(image);
     for (const topic of image.topics.values()) this.#applyTopic(topic);
-    this.#work.add(() => {
+    this.#work.add(1, () => {
       this.#phase = "running";
       this.#ticker.start();
       done();
     });
-    this.#work.run();
+    this.#work.runNow();
   }
 
   /** @param knownDelta The difference from the previous image, if the caller has already computed it. */
@@ -213,16 +212,16 @@ export class ReplicaManager {
     for (const { topic, after } of delta.partitionsChanged) this.#followImage(topic, after);
     if (delta.nodesChanged.length > 0) {
       // A follower's progress counts only for its registered incarnation, which may have changed.
-      for (const partition of this.#partitions.values()) this.#work.add(() => partition.nodesChanged());
-      this.#work.add(() => this.#failed.nodesChanged());
+      for (const partition of this.#partitions.values()) this.#work.add(1, () => partition.nodesChanged());
+      this.#work.add(1, () => this.#failed.nodesChanged());
     }
-    this.#work.run();
+    this.#work.runNow();
   }
 
   /** Calls back once all local replicas reflect the image; synchronously if they already do. */
   afterChanges(done: () => void): void {
-    this.#work.add(done);
-    this.#work.run();
+    this.#work.add(1, done);
+    this.#work.runNow();
   }
 
   partition(topicId: string, partition: number): Partition | undefined {
@@ -300,7 +299,7 @@ export class ReplicaManager {
   stop(): void {
     this.#phase = "stopped";
     this.#ticker.stop();
-    this.#work.clear();
+    this.#work.cancel();
     this.#failed.stop();
     this.#offers.stop();
     this.#arrivals.stop();
@@ -314,7 +313,7 @@ export class ReplicaManager {
 
   /** Queues a replica for an update to the latest image. */
   #followImage({ topicId }: TopicImage, { partition }: PartitionImage): void {
-    this.#work.add(() => {
+    this.#work.add(1, () => {
       const topic = this.#image?.topics.get(topicId);
       // The topic was deleted in the meantime.
       if (topic === undefined) this.#tearDown({ topicId, partition }, "topicDeleted");

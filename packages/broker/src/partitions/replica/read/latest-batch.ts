@@ -1,16 +1,13 @@
 import { readBatches } from "@chronik/kafka-protocol";
 import type { BatchInfo, ReadRange } from "@chronik/wal";
+import { sleep, type Task, wait } from "@chronik/wal/internal";
 import type { ReplicaState } from "../log/replica-state.ts";
 
-/**
- * Incremental work: other event loop work may run at each `yield`. A yielded range is read next and may be on disk
- * only, so the caller should prefetch it to avoid blocking.
- */
-export type Portions<Result> = Generator<ReadRange | undefined, Result>;
-
-/** Yields the range for prefetching if it may not be cached. */
-export function* announced({ log }: Pick<ReplicaState, "log">, range: ReadRange): Portions<void> {
-  if (!log.isRecent(range.offset)) yield range;
+/** Prefetches a range that may be on disk only, so that reading it does not block. */
+export function* prefetch(replica: ReplicaState, range: ReadRange): Task {
+  if (replica.log.isRecent(range.offset)) return;
+  SIMULATION: globalThis.chronikSometimes?.("a timestamp lookup waits for the disk");
+  yield* wait((done) => replica.readAhead(range, () => done()));
 }
 
 /** Bytes read per step, unless a single batch is larger. */
@@ -28,12 +25,12 @@ export function* firstBatch(
   { log }: Pick<ReplicaState, "log">,
   timestampMs: number,
   fromOffset: number,
-): Portions<BatchInfo | undefined> {
+): Task<BatchInfo | undefined> {
   for (let offset = fromOffset; ; ) {
     const batch = log.offsetForTimestamp(timestampMs, offset, PORTION_BYTES);
     if (batch === undefined || batch.maxTimestamp >= timestampMs) return batch;
     offset = batch.lastOffset + 1;
-    yield undefined;
+    yield* sleep(0);
   }
 }
 
@@ -43,7 +40,7 @@ export function* firstBatch(
  * Segments know their maximum timestamps, and the time index finds the batch. That batch may lie outside the range,
  * though: after it, since the range excludes the newest appends, or before it, since the log may start mid-segment.
  */
-export function* latestBatch(replica: ReplicaState, part: Part): Portions<BatchInfo | undefined> {
+export function* latestBatch(replica: ReplicaState, part: Part): Task<BatchInfo | undefined> {
   const segments = replica.log.segments().filter(({ endOffset }) => endOffset > part.fromOffset);
   const [oldest] = segments;
   if (oldest === undefined || part.fromOffset >= part.endOffset) return undefined;
@@ -59,7 +56,7 @@ export function* latestBatch(replica: ReplicaState, part: Part): Portions<BatchI
 }
 
 /** Binary search over timestamps, starting from that of the last batch, which is usually close to the maximum. */
-function* latestByBisection(replica: ReplicaState, part: Part, largest: number): Portions<BatchInfo | undefined> {
+function* latestByBisection(replica: ReplicaState, part: Part, largest: number): Task<BatchInfo | undefined> {
   const last = yield* latestByScan(replica, { ...part, fromOffset: part.endOffset - 1 });
   let low = Math.max(last?.maxTimestamp ?? -1, -1);
   let high = largest;
@@ -69,7 +66,7 @@ function* latestByBisection(replica: ReplicaState, part: Part, largest: number):
     const batch = yield* firstBatch(replica, middle, part.fromOffset);
     if (batch !== undefined && batch.lastOffset < part.endOffset) low = batch.maxTimestamp;
     else high = middle;
-    yield undefined;
+    yield* sleep(0);
   }
   const latest = low < 0 ? undefined : yield* firstBatch(replica, low, part.fromOffset);
   // If the batch was deleted in the meantime, the next match may lie outside the range.
@@ -77,10 +74,10 @@ function* latestByBisection(replica: ReplicaState, part: Part, largest: number):
 }
 
 /** Scans the range, for cases that no index covers. */
-function* latestByScan(replica: ReplicaState, part: Part): Portions<BatchInfo | undefined> {
+function* latestByScan(replica: ReplicaState, part: Part): Task<BatchInfo | undefined> {
   let latest: BatchInfo | undefined;
   for (let offset = part.fromOffset; offset < part.endOffset; ) {
-    yield* announced(replica, { offset: Math.max(offset, replica.logStartOffset), bytesMax: PORTION_BYTES });
+    yield* prefetch(replica, { offset: Math.max(offset, replica.logStartOffset), bytesMax: PORTION_BYTES });
     // Meanwhile more may have been deleted.
     const from = Math.max(offset, replica.logStartOffset);
     if (from >= part.endOffset) break;
@@ -92,7 +89,7 @@ function* latestByScan(replica: ReplicaState, part: Part): Portions<BatchInfo | 
       if (maxTimestamp > (latest?.maxTimestamp ?? -1)) latest = { baseOffset, lastOffset, leaderEpoch, maxTimestamp };
       offset = lastOffset + 1;
     }
-    yield undefined;
+    yield* sleep(0);
   }
   return latest;
 }

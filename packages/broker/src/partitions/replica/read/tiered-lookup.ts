@@ -1,12 +1,9 @@
 /** Extends {@link TimestampLookup} to the records of a tiered partition that precede its local log. */
-import { type Decompression, decodeRecords, readBatchHeader } from "@chronik/kafka-protocol";
-import type { ReadRange } from "@chronik/wal";
+import { type Decompression, decodeRecords, errorCodes, ProtocolError, readBatchHeader } from "@chronik/kafka-protocol";
+import { type Task, wait } from "@chronik/wal/internal";
 import type { Partition } from "../partition.ts";
 import { type BatchSearch, RemoteTierError } from "./remote-tier.ts";
 import { type TimestampedOffset, TimestampLookup } from "./timestamp-lookup.ts";
-
-/** Like `Portions`. The caller calls a yielded function, and continues when that calls back. */
-export type TieredPortions<Result> = Generator<ReadRange | ((resume: () => void) => void) | undefined, Result>;
 
 type Found = TimestampedOffset | undefined;
 
@@ -14,14 +11,17 @@ type Found = TimestampedOffset | undefined;
 export class TieredLookup {
   readonly #local: TimestampLookup;
   readonly #decompression: Decompression;
+  readonly #onRemoteCall: () => void;
 
-  constructor(decompression: Decompression) {
+  /** @param onRemoteCall Called before each wait for remote storage. */
+  constructor(decompression: Decompression, onRemoteCall: () => void = () => {}) {
+    this.#onRemoteCall = onRemoteCall;
     this.#local = new TimestampLookup(decompression);
     this.#decompression = decompression;
   }
 
   /** The first record at or after the timestamp, if any. */
-  *first(partition: Partition, timestampMs: number, endOffset: number): TieredPortions<Found> {
+  *first(partition: Partition, timestampMs: number, endOffset: number): Task<Found> {
     const { replica } = partition;
     for (let fromOffset = partition.startOffset; ; ) {
       const localOffset = replica.logStartOffset;
@@ -35,17 +35,22 @@ export class TieredLookup {
   }
 
   /** The first record with the largest timestamp; undefined if none has a timestamp. */
-  *latest(partition: Partition, endOffset: number): TieredPortions<Found> {
+  *latest(partition: Partition, endOffset: number): Task<Found> {
     const local = yield* this.#local.latest(partition.replica, endOffset);
     const range = { fromOffset: partition.startOffset, endOffset: partition.replica.logStartOffset };
     return (yield* this.#remote(partition, { ...range, timestampMs: local?.timestamp ?? 0, isLatest: true })) ?? local;
   }
 
-  *#remote(partition: Partition, search: BatchSearch): TieredPortions<Found> {
+  /** The offset after the last record in remote storage. */
+  uploadedEndOffset(partition: Partition): Task<number> {
+    return this.#fromTier<number>((done) => partition.tier.uploadedEndOffset(partition, done));
+  }
+
+  *#remote(partition: Partition, search: BatchSearch): Task<Found> {
     let found: Found;
     for (let { fromOffset, timestampMs } = search; fromOffset < search.endOffset; ) {
       const next = { ...search, fromOffset, timestampMs };
-      const batch = yield* fromTier<Uint8Array | null>((done) => partition.tier.findBatch(partition, next, done));
+      const batch = yield* this.#fromTier<Uint8Array | null>((done) => partition.tier.findBatch(partition, next, done));
       const read = readBatchHeader(batch ?? new Uint8Array());
       if (!read.ok) break;
       const { baseOffset, lastOffsetDelta, partitionLeaderEpoch: leaderEpoch, maxTimestamp } = read.header;
@@ -60,16 +65,22 @@ export class TieredLookup {
     }
     return found;
   }
+
+  /** Waits for a call of the tier. Continues in a later turn, even if the tier responds from its cache. */
+  *#fromTier<Value>(call: (done: (result: Value | Error) => void) => void): Task<Value> {
+    this.#onRemoteCall();
+    return yield* wait<Value>((done, { timers }) =>
+      call((result) =>
+        timers.defer(() => done(result instanceof Error ? new RemoteTierError(result.message) : result)),
+      ),
+    );
+  }
 }
 
-/** Waits for a call of the tier. */
-export function* fromTier<Value>(call: (done: (result: Value | Error) => void) => void): TieredPortions<Value> {
-  let result!: Value | Error;
-  yield (resume) =>
-    call((given) => {
-      result = given;
-      resume();
-    });
-  if (result instanceof Error) throw new RemoteTierError(result.message);
-  return result;
+/** Returns the error code for a failed lookup, and fails the replica if its log cannot be read. */
+export function handleLookupError(partition: Partition, error: Error): number {
+  // Records that fail to decompress are the producer's fault, not the disk's.
+  if (error instanceof ProtocolError) return errorCodes.CORRUPT_MESSAGE;
+  if (!(error instanceof RemoteTierError)) partition.fail(error);
+  return errorCodes.KAFKA_STORAGE_ERROR;
 }

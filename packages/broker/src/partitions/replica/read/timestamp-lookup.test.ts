@@ -1,8 +1,9 @@
 import { encodeBatch } from "@chronik/kafka-protocol";
+import { ManualTime } from "@chronik/testkit";
+import { Scope, type Task } from "@chronik/wal/internal";
 import { describe, expect, it } from "vitest";
 import { MemoryPartitionLog } from "../../../testing/memory-partition-log.ts";
 import { ReplicaState } from "../log/replica-state.ts";
-import type { Portions } from "./latest-batch.ts";
 import { TimestampLookup } from "./timestamp-lookup.ts";
 
 const lookup = new TimestampLookup({ decompress: (_, bytes) => bytes });
@@ -19,11 +20,13 @@ function replicaOf(batches: readonly (readonly number[])[], logStartOffset = 0):
   return replica;
 }
 
-function all<Result>(portions: Portions<Result>): Result {
-  for (;;) {
-    const portion = portions.next();
-    if (portion.done) return portion.value;
-  }
+function all<Result>(task: Task<Result>): Result {
+  const time = new ManualTime();
+  const results: Result[] = [];
+  new Scope(time).run(task, (result) => results.push(result));
+  time.advance(0);
+  expect(results).toHaveLength(1);
+  return results[0]!;
 }
 
 describe("a lookup by timestamp", () => {

@@ -1,6 +1,7 @@
 import { type DecodedRecord, type Decompression, decodeRecords, readBatchHeader } from "@chronik/kafka-protocol";
+import type { Task } from "@chronik/wal/internal";
 import type { ReplicaState } from "../log/replica-state.ts";
-import { announced, firstBatch, latestBatch, type Portions } from "./latest-batch.ts";
+import { firstBatch, latestBatch, prefetch } from "./latest-batch.ts";
 
 /** A record found by time. */
 export interface TimestampedOffset {
@@ -29,7 +30,7 @@ export class TimestampLookup {
   }
 
   /** The first record at or after the timestamp, if any. */
-  *first(replica: ReplicaState, timestampMs: number, endOffset: number): Portions<TimestampedOffset | undefined> {
+  *first(replica: ReplicaState, timestampMs: number, endOffset: number): Task<TimestampedOffset | undefined> {
     let offset = replica.logStartOffset;
     for (;;) {
       const batch = yield* firstBatch(replica, timestampMs, offset);
@@ -43,7 +44,7 @@ export class TimestampLookup {
   }
 
   /** The first record with the largest timestamp; undefined if none has a timestamp. */
-  *latest(replica: ReplicaState, endOffset: number): Portions<TimestampedOffset | undefined> {
+  *latest(replica: ReplicaState, endOffset: number): Task<TimestampedOffset | undefined> {
     const partial = yield* this.#latestOfPartialBatch(replica, endOffset);
     const fromOffset = partial?.endOffset ?? replica.logStartOffset;
     const batch = yield* latestBatch(replica, { fromOffset, endOffset });
@@ -54,8 +55,8 @@ export class TimestampLookup {
   }
 
   /** Scans a partly deleted first batch, whose header may describe a deleted record. */
-  *#latestOfPartialBatch(replica: ReplicaState, endOffset: number): Portions<LatestOfPartialBatch | undefined> {
-    yield* announced(replica, { offset: replica.logStartOffset, bytesMax: 1 });
+  *#latestOfPartialBatch(replica: ReplicaState, endOffset: number): Task<LatestOfPartialBatch | undefined> {
+    yield* prefetch(replica, { offset: replica.logStartOffset, bytesMax: 1 });
     const { logStartOffset: offset } = replica;
     if (offset >= endOffset) return undefined;
     const first = readBatchHeader(replica.read({ offset, bytesMax: 1, endOffset }));
@@ -67,8 +68,8 @@ export class TimestampLookup {
   }
 
   /** The remaining records of the batch that contains the offset. */
-  *#records(replica: ReplicaState, batchOffset: number): Portions<readonly DecodedRecord[]> {
-    yield* announced(replica, { offset: Math.max(batchOffset, replica.logStartOffset), bytesMax: 1 });
+  *#records(replica: ReplicaState, batchOffset: number): Task<readonly DecodedRecord[]> {
+    yield* prefetch(replica, { offset: Math.max(batchOffset, replica.logStartOffset), bytesMax: 1 });
     const offset = Math.max(batchOffset, replica.logStartOffset);
     const bytes = replica.read({ offset, bytesMax: 1 });
     if (bytes.length === 0) return [];
