@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
+import { archive } from "../../test/archive-batch.ts";
 import { findingsOf } from "../../test/inspection.ts";
-import { framing } from "../../test/kafka-batch.ts";
+import { concatenated, framing, makeBatch } from "../../test/kafka-batch.ts";
 import { segmentFile, WalFixture } from "../../test/wal-fixture.ts";
 import { WAL_DIRECTORY } from "../../test/wal-rig.ts";
 import { type BatchReport, inspectLog, type LogFinding, type LogReport, type SegmentReport } from "./log.ts";
@@ -137,6 +138,33 @@ describe("damage", () => {
     expect(findings).toEqual([corruption(segmentFile(0), 300, reason)]);
     expect(report.firstDamage).toEqual({ offset: 3, baseOffset: 0, position: 300 });
     expect(batches.map(({ frame }) => frame.baseOffset)).toEqual([0, 1, 2, 4, 5, 6, 7, 8, 9]);
+  });
+
+  test.for([false, true])("in a header does not expose the batches inside its records (bare: %s)", (bare) => {
+    const fixture = new WalFixture();
+    const batchAt = (baseOffset: number) => makeBatch({ baseOffset, payloadBytes: 0 });
+    // The padding puts the first inner batch where the outer one would end without bit 7 of its length.
+    const outer = archive(1, [new Uint8Array(1), concatenated([batchAt(1), batchAt(2), { bytes: new Uint8Array(3) }])]);
+    fixture.create().appendAsFollower(concatenated([outer, batchAt(1), batchAt(2)]), fixture.outcomes.done("append"));
+    fixture.close();
+    const file = `${DIRECTORY}/${segmentFile(0)}`;
+    for (let bit = 0; bit < 8 * framing.headerBytes; bit++) {
+      fixture.disk.rot(file, bit >> 3, 1 << (bit & 7));
+      const positions = inspect(fixture, bare).batches.map(({ position }) => position);
+      const later = positions.filter((position) => position > 0);
+      expect(later, `bit ${bit}`).toEqual([outer.bytes.length, outer.bytes.length + framing.headerBytes]);
+      fixture.disk.rot(file, bit >> 3, 1 << (bit & 7));
+    }
+  });
+
+  test.for([false, true])("in a header is reported if one batch and a torn write follow (bare: %s)", (bare) => {
+    const fixture = tenAtRest();
+    const file = `${DIRECTORY}/${segmentFile(7)}`;
+    fixture.disk.place(file, fixture.disk.contents(file).subarray(0, 220));
+    fixture.disk.rot(file, 16);
+    const { batches, findings } = inspect(fixture, bare);
+    expect(findings[0]).toEqual(corruption(segmentFile(7), 0, "no whole batch starts here"));
+    expect(batches.at(-1)?.frame.baseOffset).toBe(8);
   });
 
   test("in the leader epoch, which no checksum covers, is detected from the checkpoint's epochs", () => {

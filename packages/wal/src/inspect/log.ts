@@ -4,7 +4,6 @@ import { WindowReader } from "../journal/window-reader.ts";
 import { replacementSuffix, segmentFileName } from "../log/kafka-files.ts";
 import type { SegmentState } from "../log/segment-state.ts";
 import type { BatchFrame, BatchFraming, Disk } from "../ports.ts";
-import { BatchSearch } from "./batch-search.ts";
 import { IndexCheck } from "./index-check.ts";
 import { type SegmentLimits, SegmentWalk, type WalkEvents } from "./segment-walk.ts";
 import { corruptInPlace, type StoredLog } from "./wal-directory.ts";
@@ -199,10 +198,9 @@ class LogInspector {
       this.#sizeBytes += sizeBytes;
       const { offsetEntries: offsetIndexEntries, timeEntries: timeIndexEntries } = indexes;
       this.#visitor.segment?.({ file: path, baseOffset, sizeBytes, offsetIndexEntries, timeIndexEntries });
-      const search = new BatchSearch(reader, framing);
       const events = this.#events(baseOffset, path, indexes);
       const epochOf = (offset: number) => this.#epochOf(offset);
-      const walk = new SegmentWalk({ search, framing, limits, events, epochOf }, baseOffset);
+      const walk = new SegmentWalk({ file, reader, framing, limits, events, epochOf }, baseOffset);
       const whole = walk.walk();
       this.#offset = walk.offset;
       for (const { file: index, position, reason } of indexes.finish(whole)) {

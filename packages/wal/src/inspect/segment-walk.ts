@@ -1,5 +1,8 @@
-import type { BatchFrame, BatchFraming } from "../ports.ts";
-import type { BatchSearch } from "./batch-search.ts";
+import type { WindowReader } from "../journal/window-reader.ts";
+import type { BatchFrame, BatchFraming, DiskFile } from "../ports.ts";
+import { endWithOtherLength, nextIntactBatch, type ScanPosition, type SearchedSegment } from "../scrub/next-batch.ts";
+import { syncReader } from "../scrub/sync-reader.ts";
+import { runSync } from "../tasks/index.ts";
 
 /** Relative offsets within a segment fit a signed 32-bit integer. */
 const SEGMENT_OFFSETS_MAX = 2 ** 31;
@@ -23,7 +26,8 @@ export interface WalkEvents {
 }
 
 export interface SegmentWalkInit {
-  readonly search: BatchSearch;
+  readonly file: DiskFile;
+  readonly reader: WindowReader;
   readonly framing: BatchFraming;
   readonly limits: SegmentLimits;
   readonly events: WalkEvents;
@@ -56,15 +60,15 @@ export class SegmentWalk {
   }
 
   #checkpointedPart(): boolean {
-    const { search, events, limits } = this.#init;
+    const { reader, events, limits } = this.#init;
     const { checkpointedOffset, checkpointedBytes } = limits;
-    const end = Math.min(checkpointedBytes ?? search.sizeBytes, search.sizeBytes);
+    const end = Math.min(checkpointedBytes ?? reader.sizeBytes, reader.sizeBytes);
     while (this.#position < end && this.#offset < checkpointedOffset) {
       if (this.#checkpointedBatch(end)) continue;
-      const next = search.next(this.#position, this.#findable());
+      const next = this.#nextIntactBatch();
       if (next === null) return false;
-      this.#position = next;
-      this.#offset = search.frameAt(next)!.baseOffset;
+      this.#position = next.position;
+      this.#offset = next.offset;
     }
     if (checkpointedOffset === Number.POSITIVE_INFINITY) return true;
     if (this.#offset < checkpointedOffset) {
@@ -88,12 +92,12 @@ export class SegmentWalk {
 
   /** Advances by one batch, even a corrupt one. Returns false if the start of the next batch is unknown. */
   #checkpointedBatch(end: number): boolean {
-    const { search, events, framing, epochOf } = this.#init;
+    const { reader, events, framing, epochOf } = this.#init;
     const position = this.#position;
     const offset = this.#offset;
-    const frame = search.frameAt(position);
+    const frame = this.#frameAt(position);
     if (frame?.baseOffset !== offset || frame.lastOffset < offset) {
-      if (this.#isTornTail(position)) {
+      if (this.#isTornTail()) {
         const what =
           "no whole batch starts here; without the checkpoint and journal, this may be " + "a torn write or corruption";
         events.note(position, what);
@@ -103,7 +107,7 @@ export class SegmentWalk {
       events.corruption(position, wrongStart(frame, offset));
       return false;
     }
-    const bytes = search.bytesAt(position, frame)!;
+    const bytes = reader.peek(position, frame.sizeBytes)!;
     const intact = framing.verify(bytes);
     if (!intact) events.corruption(position, `the checksum of the batch with offset ${offset} does not match`);
     const epoch = epochOf(offset);
@@ -114,21 +118,19 @@ export class SegmentWalk {
       events.corruption(position, what);
     }
     events.batch(position, frame, { bytes, intact, vouched: true });
-    // With a bad checksum the size may be wrong too, unless the next batch starts at the expected position.
-    const follows = position + frame.sizeBytes;
-    if (!intact && follows < end && search.frameAt(follows)?.baseOffset !== frame.lastOffset + 1) return false;
+    if (!intact && !this.#isSizeCredible(frame, end)) return false;
     this.#advance(frame);
     return true;
   }
 
   #tail(): void {
-    const { search, events, framing } = this.#init;
-    while (this.#position < search.sizeBytes) {
-      const frame = search.frameAt(this.#position);
+    const { reader, events, framing } = this.#init;
+    while (this.#position < reader.sizeBytes) {
+      const frame = this.#frameAt(this.#position);
       const fits = frame?.baseOffset === this.#offset && frame.lastOffset >= this.#offset;
-      const bytes = fits ? search.bytesAt(this.#position, frame) : null;
+      const bytes = fits ? reader.peek(this.#position, frame.sizeBytes) : null;
       if (!frame || !bytes || !framing.verify(bytes)) {
-        const leftBytes = search.sizeBytes - this.#position;
+        const leftBytes = reader.sizeBytes - this.#position;
         events.note(
           this.#position,
           `the last ${leftBytes} bytes are unsynced and are not valid batches; the next startup repairs this`,
@@ -147,16 +149,47 @@ export class SegmentWalk {
   }
 
   /** Whether this may be a torn write, in a file without checkpoint information. */
-  #isTornTail(position: number): boolean {
-    const { limits, search } = this.#init;
+  #isTornTail(): boolean {
+    const { limits } = this.#init;
     const unknown = limits.checkpointedOffset === Number.POSITIVE_INFINITY && limits.hasTail;
-    return unknown && search.next(position, this.#findable()) === null;
+    return unknown && this.#nextIntactBatch() === null;
   }
 
-  /** Range of base offsets that a batch after the corruption may have. */
-  #findable(): { from: number; to: number } {
-    const from = this.#offset;
-    return { from, to: Math.min(this.#init.limits.checkpointedOffset, from + SEGMENT_OFFSETS_MAX) };
+  /** With a bad checksum the size may be wrong too. It must end at the next batch, and not at one inside a record. */
+  #isSizeCredible(frame: BatchFrame, end: number): boolean {
+    const follows = this.#position + frame.sizeBytes;
+    if (follows < end && this.#frameAt(follows)?.baseOffset !== frame.lastOffset + 1) return false;
+    const start = { offset: this.#offset, position: this.#position };
+    return runSync(endWithOtherLength(this.#searched(), start, frame)) === null;
+  }
+
+  /** Returns the first intact batch after the current, corrupt one, or null if the checkpointed part has none. */
+  #nextIntactBatch(): ScanPosition | null {
+    const segment = this.#searched();
+    const next = runSync(nextIntactBatch(segment, { offset: this.#offset, position: this.#position }));
+    return next.position < segment.reader.sizeBytes && next.offset < this.#init.limits.checkpointedOffset ? next : null;
+  }
+
+  #searched(): SearchedSegment {
+    const { file, reader, framing, limits } = this.#init;
+    const sizeBytes = Math.min(limits.checkpointedBytes ?? reader.sizeBytes, reader.sizeBytes);
+    const isEndUnknown = sizeBytes !== limits.checkpointedBytes;
+    return {
+      reader: syncReader(file, sizeBytes),
+      framing,
+      endOffset: isEndUnknown ? this.#offset + SEGMENT_OFFSETS_MAX : limits.checkpointedOffset,
+      isEndUnknown,
+      // The walk reports a wrong leader epoch when it reaches the batch.
+      isIntact: (batch) => framing.verify(batch),
+    };
+  }
+
+  /** Returns the header at `position`, or null if it is invalid or its batch extends past the end of the file. */
+  #frameAt(position: number): BatchFrame | null {
+    const { reader, framing } = this.#init;
+    const header = reader.peek(position, framing.headerBytes);
+    const frame = header && framing.frame(header, 0);
+    return frame && position + frame.sizeBytes <= reader.sizeBytes ? frame : null;
   }
 }
 

@@ -1,9 +1,7 @@
-import { WindowReader } from "../journal/window-reader.ts";
 import type { BatchFraming, DiskFile } from "../ports.ts";
 import { frameAt, nextIntactBatch, type ScanPosition, type SearchedSegment } from "../scrub/next-batch.ts";
+import { syncReader } from "../scrub/sync-reader.ts";
 import { runSync, type Task } from "../tasks/index.ts";
-
-const WINDOW_BYTES = 256 * 1024;
 
 /** A segment file that begins with deleted batches. */
 export interface TrimmedSegment {
@@ -25,14 +23,7 @@ export interface TrimmedSegment {
  */
 export function findStartBatch(trimmed: TrimmedSegment, from: ScanPosition): ScanPosition | null {
   const { framing, endOffset, logStartOffset } = trimmed;
-  const window = new WindowReader(trimmed.file, WINDOW_BYTES);
-  const reader: SearchedSegment["reader"] = {
-    sizeBytes: Math.min(trimmed.sizeBytes, window.sizeBytes),
-    // biome-ignore lint/correctness/useYield: a synchronous read has no steps.
-    *read(position, length) {
-      return window.peek(position, length) ?? new Uint8Array(length);
-    },
-  };
+  const reader = syncReader(trimmed.file, trimmed.sizeBytes);
   const segment: SearchedSegment = { reader, framing, endOffset, isIntact: (batch) => framing.verify(batch) };
   return runSync(search(segment, from, logStartOffset));
 }

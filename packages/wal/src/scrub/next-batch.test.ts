@@ -1,23 +1,14 @@
-import { crc32c } from "@chronik/crc32c";
 import { expect, it } from "vitest";
+import { archive } from "../../test/archive-batch.ts";
 import { concatenated, framing, makeBatch } from "../../test/kafka-batch.ts";
 import { runSync } from "../tasks/index.ts";
 import { nextIntactBatch } from "./next-batch.ts";
 
 const HEADER_BYTES = 61;
-const [LENGTH_AT, CRC_AT, CHECKED_FROM] = [8, 17, 21];
+const LENGTH_AT = 8;
 
 const batches = (from: number, count: number) =>
   Array.from({ length: count }, (_, index) => makeBatch({ baseOffset: from + index }));
-
-/** A batch whose records hold runs of batches. */
-function archive(records: number, runs: readonly Uint8Array[], baseOffset = 0) {
-  const payload = concatenated(runs.flatMap((bytes) => [{ bytes }, { bytes: new Uint8Array(3) }]));
-  const batch = makeBatch({ baseOffset, records, payloadBytes: payload.length });
-  batch.bytes.set(payload, HEADER_BYTES);
-  new DataView(batch.bytes.buffer).setUint32(CRC_AT, crc32c(batch.bytes.subarray(CHECKED_FROM)));
-  return batch;
-}
 
 function afterFirstBatch(bytes: Uint8Array, endOffset: number) {
   const reader = {

@@ -24,11 +24,13 @@ export interface ScanPosition {
 
 /** A segment file that may be corrupt. */
 export interface SearchedSegment {
-  /** Its size is that of the part that holds batches. */
+  /** Its size is that of the part that holds batches. The bytes that it returns must stay valid. */
   readonly reader: Pick<ScanReader, "sizeBytes" | "read">;
   readonly framing: BatchFraming;
   /** Exclusive. */
   readonly endOffset: number;
+  /** Whether `endOffset` is only an upper bound. Any batch may then be the last, so none needs a successor. */
+  readonly isEndUnknown?: boolean;
   /** Whether the checksum and the leader epoch of a batch are correct. */
   isIntact(batch: Uint8Array, frame: BatchFrame): boolean;
 }
@@ -73,7 +75,7 @@ export function* splitRange(segment: SearchedSegment, range: CorruptRange): Task
 }
 
 /** A length with a flipped bit can end at a batch inside a record. Returns the end that the checksum proves instead. */
-function* endWithOtherLength(
+export function* endWithOtherLength(
   segment: SearchedSegment,
   start: ScanPosition,
   frame: BatchFrame,
@@ -164,7 +166,8 @@ function* search(segment: SearchedSegment, from: number, offsetMin: number): Tas
       if (frame === null || frame.baseOffset < offsetMin || frame.lastOffset >= endOffset) continue;
       const position = start + at;
       // A record's value may be a batch itself. The next header exposes that, and a wrong base offset.
-      if (!(yield* isContinued(segment, position, frame))) continue;
+      const mayBeLast = segment.isEndUnknown === true && position + frame.sizeBytes <= reader.sizeBytes;
+      if (!mayBeLast && !(yield* isContinued(segment, position, frame))) continue;
       if (segment.isIntact(yield* reader.read(position, frame.sizeBytes), frame)) {
         return { offset: frame.baseOffset, position };
       }
@@ -184,7 +187,7 @@ export function* frameAt({ reader, framing }: SearchedSegment, position: number)
 function* isContinued(segment: SearchedSegment, position: number, frame: BatchFrame): Task<boolean> {
   const end = position + frame.sizeBytes;
   if (end >= segment.reader.sizeBytes) {
-    return end === segment.reader.sizeBytes && frame.lastOffset + 1 === segment.endOffset;
+    return end === segment.reader.sizeBytes && (segment.isEndUnknown || frame.lastOffset + 1 === segment.endOffset);
   }
   const { reader, framing } = segment;
   if (end + framing.headerBytes > reader.sizeBytes) return false;
