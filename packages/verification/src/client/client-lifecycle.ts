@@ -1,14 +1,17 @@
 import type { ByteStream, StreamHandlers } from "@chronik/transport-tcp";
+import type { Scope } from "@chronik/wal/internal";
 import type { ClientTime, Dialer, Endpoint } from "./ports.ts";
+import { simulatedScope } from "./simulated-scope.ts";
 
 /**
  * One incarnation of a client process. All callbacks into the client pass through this class.
  *
  * Invariants:
- * - After {@link end}, no callback runs and all connections are destroyed.
+ * - After {@link end}, no callback runs, all tasks are canceled, and all connections are destroyed.
  * - While it is paused, callbacks are deferred and then run in order on resume. Time keeps advancing.
  */
 export class ClientLifecycle implements ClientTime {
+  readonly tasks: Scope = simulatedScope(this);
   readonly #time: ClientTime;
   readonly #sockets: Dialer;
   readonly #streams = new Set<ByteStream>();
@@ -89,6 +92,7 @@ export class ClientLifecycle implements ClientTime {
   /** SIGKILL. */
   end(): void {
     this.#state = "ended";
+    this.tasks.close();
     this.#parked = [];
     for (const stream of this.#streams) stream.destroy();
     this.#streams.clear();

@@ -1,11 +1,11 @@
 import { type AnyApi, metadata } from "@chronik/kafka-protocol";
+import { type Task, wait } from "@chronik/wal/internal";
 import type { History } from "../history/history.ts";
 import type { RequestOutcome } from "./broker-connection.ts";
 import { BrokerConnection, type Request } from "./broker-connection.ts";
 import { ClientLifecycle } from "./client-lifecycle.ts";
 import { MetadataView, type PartitionLeader } from "./metadata-view.ts";
 import type { ClientOptions, Endpoint, VersionCaps } from "./ports.ts";
-import { type Steps, step } from "./steps.ts";
 
 /** Connection state for one node. */
 interface Link {
@@ -67,8 +67,8 @@ export class ClusterClient {
     this.lifecycle.after(this.retryBackoffMs, callback);
   }
 
-  sleep(delayMs = this.retryBackoffMs): Steps {
-    return step<void>((done) => this.lifecycle.after(delayMs, done));
+  sleep(delayMs = this.retryBackoffMs): Task {
+    return wait((done) => this.lifecycle.after(delayMs, done));
   }
 
   /** Reports the producer id of a successful InitProducerId response. */
@@ -122,8 +122,8 @@ export class ClusterClient {
     to: number | "any" | { send(request: Request<Api>): void },
     api: Api,
     body: Request<Api>["body"],
-  ): Steps<RequestOutcome<Api>> {
-    return step((done) => {
+  ): Task<RequestOutcome<Api>> {
+    return wait((done) => {
       if (to === "any") this.sendAny({ api, body, done });
       else if (typeof to === "number") this.send(to, { api, body, done });
       else to.send({ api, body, done });

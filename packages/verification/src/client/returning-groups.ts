@@ -12,6 +12,7 @@ import {
   type ResponseOf,
   readBatches,
 } from "@chronik/kafka-protocol";
+import type { Task } from "@chronik/wal/internal";
 import { History } from "../history/index.ts";
 import { ClusterClient } from "./cluster-client.ts";
 import { CoordinatorLink } from "./coordinator-link.ts";
@@ -19,7 +20,6 @@ import type { ClientOptions } from "./ports.ts";
 import { BROKER_TIMEOUT_MS, produceBody } from "./request-bodies.ts";
 import { ShareAdmin } from "./share/share-admin.ts";
 import { ShareWorker } from "./share/share-worker.ts";
-import type { Steps } from "./steps.ts";
 
 const BYTES_MAX = 1024 * 1024;
 /** The versions that KafkaJS sends. It commits no leader epoch. */
@@ -53,7 +53,7 @@ export class ReturningGroups {
     this.#shareAdmin = new ShareAdmin({ ...clientOptions(`${topic}-admin`), group: `${topic}-share` });
   }
 
-  *create(brokerIds: readonly number[], settings: Readonly<Record<string, string>>): Steps {
+  *create(brokerIds: readonly number[], settings: Readonly<Record<string, string>>): Task {
     const configs = Object.entries(settings).map(([name, value]) => ({ name, value }));
     const assignments = [{ partitionIndex: 0, brokerIds }];
     const topics = [{ name: this.#topic, numPartitions: -1, replicationFactor: -1, assignments, configs }];
@@ -64,7 +64,7 @@ export class ReturningGroups {
   }
 
   /** Appends a record whose value is unique. */
-  *write(): Steps {
+  *write(): Task {
     const value = new TextEncoder().encode(`${this.#count++}`);
     const timestamp = Math.floor(this.#cluster.lifecycle.nowMs);
     const batch = encodeBatch({ records: [{ timestamp, key: null, value }] });
@@ -73,7 +73,7 @@ export class ReturningGroups {
   }
 
   /** Returns the values of the committed records, by offset. Call it after {@link write}, which commits all of them. */
-  *read(): Steps<string[]> {
+  *read(): Task<string[]> {
     const values: string[] = [];
     for (;;) {
       const partitions = [{ partition: 0, fetchOffset: values.length, partitionMaxBytes: BYTES_MAX }];
@@ -88,25 +88,25 @@ export class ReturningGroups {
     }
   }
 
-  *commit(committedOffset: number): Steps {
+  *commit(committedOffset: number): Task {
     const topics = [{ name: this.#topic, partitions: [{ partitionIndex: 0, committedOffset, committedMetadata: "" }] }];
     const request = { groupId: this.#topic, generationIdOrMemberEpoch: -1, memberId: "", topics };
     yield* this.#call("coordinator", offsetCommit, request, (body) => body.topics[0]!.partitions[0]!.errorCode);
   }
 
   /** Returns the offset at which the consumer group would resume. */
-  *committed(): Steps<number> {
+  *committed(): Task<number> {
     const request = { groupId: this.#topic, topics: [{ name: this.#topic, partitionIndexes: [0] }] };
     const { topics } = yield* this.#call("coordinator", offsetFetch, request, ({ errorCode }) => errorCode);
     return topics[0]!.partitions[0]!.committedOffset;
   }
 
-  *resetShareGroup(startOffset: number): Steps {
+  *resetShareGroup(startOffset: number): Task {
     while ((yield* this.#shareAdmin.alterOffsets(this.#topic, [startOffset])) !== errorCodes.NONE) yield* this.sleep();
   }
 
   /** Runs a share worker until it has finished the log's last record, and returns the offsets that it received. */
-  *work(endOffset: number, withinMs: number): Steps<Set<number>> {
+  *work(endOffset: number, withinMs: number): Task<Set<number>> {
     const options = this.#clientOptions(`${this.#topic}-worker-${this.#count++}`);
     const { lifecycle } = this.#cluster;
     const history = new History(options.queue);
@@ -131,7 +131,7 @@ export class ReturningGroups {
     return received();
   }
 
-  sleep(delayMs?: number): Steps {
+  sleep(delayMs?: number): Task {
     return this.#cluster.sleep(delayMs);
   }
 
@@ -144,7 +144,7 @@ export class ReturningGroups {
     api: Api,
     body: RequestInputOf<Api>,
     errorOf: (response: ResponseOf<Api>) => number,
-  ): Steps<ResponseOf<Api>> {
+  ): Task<ResponseOf<Api>> {
     for (;;) {
       const leader = this.#cluster.metadata.leader(this.#topic, 0)?.nodeId ?? -1;
       const targets = { any: "any", leader, coordinator: this.#coordinator } as const;

@@ -1,11 +1,11 @@
 import { encodeBatch, errorCodes, errorInfo, initProducerId, produce, type RecordInput } from "@chronik/kafka-protocol";
 import { SCHEDULE_HEADERS, SCHEDULE_LIMITS } from "@chronik/kafka-protocol/internal";
 import { WALL_START_MS } from "@chronik/simulator/internal";
+import type { Task } from "@chronik/wal/internal";
 import type { Effect, ScheduledJob } from "../history/schedule-checks.ts";
 import { ClusterClient } from "./cluster-client.ts";
 import type { ClientOptions } from "./ports.ts";
 import { BROKER_TIMEOUT_MS, produceBody } from "./request-bodies.ts";
-import { runSteps, type Steps } from "./steps.ts";
 
 export interface ScheduleProducerOptions extends ClientOptions {
   readonly topic: string;
@@ -49,7 +49,7 @@ export class ScheduleProducer {
 
   start(): void {
     this.#cluster.follow(this.#options.topic);
-    runSteps(this.#run());
+    this.#cluster.lifecycle.tasks.run(this.#run());
   }
 
   stop(): void {
@@ -59,10 +59,10 @@ export class ScheduleProducer {
   /** Cancels the repeating job, and every job. The responses show which jobs were still waiting. */
   cancelAll(isDelivered: (job: ScheduledJob) => boolean): void {
     this.idle = false;
-    runSteps(this.#cancelAll(this.jobs.filter((job) => !isDelivered(job))));
+    this.#cluster.lifecycle.tasks.run(this.#cancelAll(this.jobs.filter((job) => !isDelivered(job))));
   }
 
-  *#run(): Steps {
+  *#run(): Task {
     const { random, intervalMs } = this.#options;
     while (this.#producerId < 0) {
       const request = { transactionalId: null, transactionTimeoutMs: BROKER_TIMEOUT_MS };
@@ -79,7 +79,7 @@ export class ScheduleProducer {
     this.idle = true;
   }
 
-  *#cancelAll(jobs: ScheduledJob[]): Steps {
+  *#cancelAll(jobs: ScheduledJob[]): Task {
     yield* this.#send([{ headers: { scheduleId: "s", cancel: true } }]);
     while (jobs.length > 0) {
       const cancel = (job: ScheduledJob): Request => ({
@@ -127,7 +127,7 @@ export class ScheduleProducer {
     return { value: "tick", headers: { scheduleId: "s", everyMs: this.#options.everyMs } };
   }
 
-  *#send(requests: readonly Request[]): Steps {
+  *#send(requests: readonly Request[]): Task {
     const { topic, keepsTombstones } = this.#options;
     const cluster = this.#cluster;
     const batch = { producerId: this.#producerId, producerEpoch: 0, baseSequence: this.#sequence };

@@ -1,8 +1,8 @@
 import { createTopics, encodeBatch, errorCodes, produce } from "@chronik/kafka-protocol";
+import type { Task } from "@chronik/wal/internal";
 import { ClientProcess } from "./client-process.ts";
 import type { ClientOptions } from "./ports.ts";
 import { createTopicBody, produceBody } from "./request-bodies.ts";
-import { runSteps, type Steps } from "./steps.ts";
 
 export interface TableWriterOptions extends ClientOptions {
   /** Created by this client, compacted, with one partition. */
@@ -24,7 +24,7 @@ export class TableWriter extends ClientProcess<TableWriterOptions> {
   start(): void {
     this.running = true;
     this.cluster.follow(this.options.topic);
-    runSteps(this.#run());
+    this.cluster.lifecycle.tasks.run(this.#run());
   }
 
   /** Lets the request that is in flight complete. */
@@ -32,7 +32,7 @@ export class TableWriter extends ClientProcess<TableWriterOptions> {
     this.running = false;
   }
 
-  *#run(): Steps {
+  *#run(): Task {
     for (let exists = false; this.running; ) {
       if (exists) yield* this.#write();
       else exists = yield* this.#create();
@@ -41,7 +41,7 @@ export class TableWriter extends ClientProcess<TableWriterOptions> {
   }
 
   /** Returns whether the topic exists. */
-  *#create(): Steps<boolean> {
+  *#create(): Task<boolean> {
     const { topic: name, replicationFactor } = this.options;
     const topic = { name, partitions: 1, replicationFactor, configs: { "cleanup.policy": "compact" } };
     const { body } = yield* this.cluster.call("any", createTopics, () => createTopicBody(topic));
@@ -49,7 +49,7 @@ export class TableWriter extends ClientProcess<TableWriterOptions> {
     return error === errorCodes.NONE || error === errorCodes.TOPIC_ALREADY_EXISTS;
   }
 
-  *#write(): Steps {
+  *#write(): Task {
     const { topic: name } = this.options;
     const { metadata } = this.cluster;
     const leader = metadata.leader(name, 0);

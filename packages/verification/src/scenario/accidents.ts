@@ -1,5 +1,7 @@
 import type { SimMachine } from "@chronik/simulator/internal";
+import { sleep, type Task } from "@chronik/wal/internal";
 import type { SeededRandom } from "@chronik/wal/testing";
+import { simulatedScope } from "../client/simulated-scope.ts";
 import type { AccidentContext } from "./accident-context.ts";
 import { BatchRot } from "./batch-rot.ts";
 import { corruptDirectory } from "./directory-corruption.ts";
@@ -8,7 +10,7 @@ import { fullLeader } from "./full-leader.ts";
 import { mayWaitForOperator } from "./guarantees.ts";
 import { lostTail } from "./lost-tail.ts";
 import { movedWhilePaused } from "./moved-while-paused.ts";
-import { play, type Script, until } from "./script.ts";
+import { until } from "./until.ts";
 
 /** Longer than a clean shutdown can take. */
 const STOP_MS_MAX = 20_000;
@@ -69,13 +71,13 @@ export class Accidents {
     const script = this.#scriptOf(accident);
     if (script === null) return false;
     this.#isInProgress = true;
-    play(this.#context.world.queue, script, () => {
+    simulatedScope(this.#context.world.queue).run(script, () => {
       this.#isInProgress = false;
     });
     return true;
   }
 
-  #scriptOf(accident: Accident): Script | null {
+  #scriptOf(accident: Accident): Task | null {
     const context = this.#context;
     if (accident.kind === "movedWhilePaused") return movedWhilePaused(context, accident);
     if (accident.kind === "batchRot") return new BatchRot(context, accident).run();
@@ -92,7 +94,7 @@ export class Accidents {
     return fullLeader(context, machine, accident);
   }
 
-  *#loseDisks(nodes: readonly number[], { everyMs, downMs }: Losses): Script {
+  *#loseDisks(nodes: readonly number[], { everyMs, downMs }: Losses): Task {
     for (const node of nodes) {
       const machine = this.#context.world.cluster.machine(node);
       if (yield* until(() => this.#canLoseDisk(node), QUIESCE_MS_MAX)) {
@@ -100,12 +102,12 @@ export class Accidents {
         this.#replaceDisk(machine);
         this.#context.world.queue.after(downMs, () => machine.releaseAndStart());
       }
-      yield everyMs;
+      yield* sleep(everyMs);
     }
-    yield downMs;
+    yield* sleep(downMs);
   }
 
-  *#restore(machine: SimMachine, accident: Restoration): Script {
+  *#restore(machine: SimMachine, accident: Restoration): Task {
     const isStopped = accident.copied === "stopped";
     if (isStopped) yield* this.#stop([machine], "terminate");
     const copy = machine.takeSnapshot();
@@ -132,7 +134,7 @@ export class Accidents {
     return new Set(epochs).size === 1;
   }
 
-  *#corrupt(machine: SimMachine, accident: Corruption): Script {
+  *#corrupt(machine: SimMachine, accident: Corruption): Task {
     const before = machine.takeSnapshot();
     yield* this.#outage(machine, accident, (random) => {
       let done: string | null = null;
@@ -148,13 +150,13 @@ export class Accidents {
     machine: SimMachine,
     { away, ageMs, end, all, aheadMs }: Outage,
     accident: (random: SeededRandom) => string | null,
-  ): Script {
+  ): Task {
     const { cluster, streams, invariants } = this.#context.world;
     // This node misses the following writes.
     const absentId = away === null ? null : this.#context.view.find(away);
     const absent = absentId === null || absentId === machine.id ? null : cluster.machine(absentId);
     absent?.killAndHold();
-    yield ageMs;
+    yield* sleep(ageMs);
     const others = all ? cluster.machines.filter((other) => other !== machine) : [];
     // With min.insync.replicas=1, the last replica to stop is the only one that may lead.
     const isMinIsrOne = this.#context.knobs.minInsyncReplicas === 1;
@@ -170,7 +172,7 @@ export class Accidents {
     }
     machine.releaseAndStart();
     absent?.releaseAndStart();
-    if (all) yield aheadMs;
+    if (all) yield* sleep(aheadMs);
     for (const each of cluster.machines) each.releaseAndStart();
   }
 
@@ -178,7 +180,7 @@ export class Accidents {
    * Stops the machines and holds them down. Returns whether no ISR change was pending, since that would be committed
    * later.
    */
-  *#stop(machines: readonly SimMachine[], end: Outage["end"]): Script<boolean> {
+  *#stop(machines: readonly SimMachine[], end: Outage["end"]): Task<boolean> {
     const isQuiescent = yield* until(() => !this.#context.view.hasPendingProposals, QUIESCE_MS_MAX);
     for (const machine of machines) machine.hold();
     for (const machine of machines) {

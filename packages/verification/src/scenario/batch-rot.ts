@@ -1,5 +1,6 @@
 import { alterPartitionReassignments, errorCodes } from "@chronik/kafka-protocol";
 import type { SimMachine } from "@chronik/simulator/internal";
+import { sleep, type Task } from "@chronik/wal/internal";
 import type { SeededRandom } from "@chronik/wal/testing";
 import { ClusterClient } from "../client/cluster-client.ts";
 import { Fetcher } from "../client/fetcher.ts";
@@ -10,7 +11,7 @@ import type { AccidentContext } from "./accident-context.ts";
 import { TOPIC } from "./cluster-view.ts";
 import { CorruptBatch, retainedSegmentSizes, type StoredBatch, storedBatches } from "./corrupt-batch.ts";
 import type { Accident } from "./fault-plan.ts";
-import { type Script, until } from "./script.ts";
+import { until } from "./until.ts";
 
 /** Maximum wait for a healthy partition that has enough committed batches in its files. */
 const SETUP_MS_MAX = 2000;
@@ -49,7 +50,7 @@ export class BatchRot {
     this.#name = `${TOPIC}-${fault.partition}`;
   }
 
-  *run(): Script {
+  *run(): Task {
     if (!(yield* until(() => this.#flip(), SETUP_MS_MAX))) return;
     const { replicas } = this.#partition;
     const isOnlyCopy = replicas.length === 1;
@@ -57,7 +58,7 @@ export class BatchRot {
     const isMoving = (during === "move" || during === "moreReplicas") && (yield* this.#reassign(replicas));
     if (during === "lowSpace") yield* this.#withLowSpace();
     if (during === "crash") this.#crash();
-    if (this.#fault.waitsForScrubber) yield SCRUB_MS;
+    if (this.#fault.waitsForScrubber) yield* sleep(SCRUB_MS);
     if (isOnlyCopy) yield* this.#checkOnlyCopy(isMoving);
     else yield* this.#checkRepair(isMoving);
     for (const batch of this.#corrupt) batch.restore();
@@ -108,7 +109,7 @@ export class BatchRot {
   }
 
   /** Adds a replica. A move also removes the first corrupt one. Returns false if there is no other node. */
-  *#reassign(replicas: readonly number[]): Script<boolean> {
+  *#reassign(replicas: readonly number[]): Task<boolean> {
     const spare = this.#context.world.cluster.readyNodes.find((node) => !replicas.includes(node));
     if (spare === undefined) return false;
     const removed = this.#fault.during === "move" ? this.#corrupt[0]!.machine.id : null;
@@ -129,7 +130,7 @@ export class BatchRot {
   }
 
   /** Leaves less free space than the corrupt segment has bytes, while a client reads the corrupt batch. */
-  *#withLowSpace(): Script {
+  *#withLowSpace(): Task {
     const [batch] = this.#corrupt as [CorruptBatch];
     const { machine } = batch;
     const { disk } = machine;
@@ -148,7 +149,7 @@ export class BatchRot {
           () => `node ${machine.id} has retained ${path} with ${sizeBytes} bytes, and had ${freeBytesMax} bytes free`,
         );
       }
-      yield POLL_INTERVAL_MS;
+      yield* sleep(POLL_INTERVAL_MS);
     }
     SIMULATION: globalThis.chronikSometimes?.("a nearly full disk has a corrupt batch");
     reader.stop();
@@ -160,10 +161,10 @@ export class BatchRot {
     this.#corrupt[0]!.machine.crashAtEffect(1 + this.#random.below(this.#random.pick([10, 50])), "powerCut");
   }
 
-  *#checkOnlyCopy(isMoving: boolean): Script {
+  *#checkOnlyCopy(isMoving: boolean): Task {
     const [corrupt] = this.#corrupt as [CorruptBatch];
     const victim = this.#startReader(corrupt.baseOffset);
-    yield isMoving ? PRESSURE_MS : PRESSURE_MS / 10;
+    yield* sleep(isMoving ? PRESSURE_MS : PRESSURE_MS / 10);
     yield* this.#write();
     const batches = this.#committedBatches(corrupt.machine);
     const before = batches.findLast(({ lastOffset }) => lastOffset < corrupt.baseOffset);
@@ -179,7 +180,7 @@ export class BatchRot {
     SIMULATION: globalThis.chronikSometimes?.("the only copy stays in service with a corrupt batch");
   }
 
-  *#checkRepair(isMoving: boolean): Script {
+  *#checkRepair(isMoving: boolean): Task {
     const { view, world, knobs } = this.#context;
     if (isMoving) {
       const isMoved = () => this.#partition.reassignment === undefined;
@@ -209,7 +210,7 @@ export class BatchRot {
     SIMULATION: globalThis.chronikSometimes?.("several replicas with different corrupt batches are repaired");
   }
 
-  *#write(): Script {
+  *#write(): Task {
     const { partition } = this.#fault;
     const options = { topic: TOPIC, partitions: partition + 1, deliveryTimeoutMs: PROGRESS_MS_MAX };
     // A node whose clock has jumped back rejects current timestamps.
@@ -222,7 +223,7 @@ export class BatchRot {
     writer.stop();
   }
 
-  *#read(fromOffset: number, endOffset: number): Script {
+  *#read(fromOffset: number, endOffset: number): Task {
     const reader = this.#startReader(fromOffset);
     const detail = () => `a reader from ${fromOffset} is at ${reader.position()} of ${endOffset}`;
     yield* this.#require(() => reader.position() >= endOffset, "a batch with an intact copy cannot be read", detail);
@@ -242,7 +243,7 @@ export class BatchRot {
     return { position: () => fetcher.position(partition) ?? -1, stop };
   }
 
-  *#require(holds: () => boolean, rule: string, detail = () => this.#context.view.whyUnhealthy() ?? "healthy"): Script {
+  *#require(holds: () => boolean, rule: string, detail = () => this.#context.view.whyUnhealthy() ?? "healthy"): Task {
     const isMet = yield* until(holds, PROGRESS_MS_MAX);
     demand(isMet, rule, () => `after ${PROGRESS_MS_MAX} ms: ${detail()}; ${this.#corrupt.join("; ")}`);
   }

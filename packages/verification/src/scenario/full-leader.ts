@@ -1,10 +1,11 @@
 import type { SimMachine } from "@chronik/simulator/internal";
+import { sleep, type Task } from "@chronik/wal/internal";
 import { Producer } from "../client/index.ts";
 import { demand } from "../invariants/index.ts";
 import type { AccidentContext } from "./accident-context.ts";
 import { TOPIC } from "./cluster-view.ts";
 import type { Accident } from "./fault-plan.ts";
-import { type Script, until } from "./script.ts";
+import { until } from "./until.ts";
 
 /** Time allowed for the cluster to detect that a disk stays full and to move leadership. */
 const NOTICE_MS = 8000;
@@ -21,7 +22,7 @@ export function* fullLeader(
   { workload, knobs }: AccidentContext,
   machine: SimMachine,
   fault: Extract<Accident, { kind: "fullLeader" }>,
-): Script {
+): Task {
   const { partition, fullMs } = fault;
   const boundMs = NOTICE_MS + knobs.replicaLagTimeMsMax;
   const writer = new Producer({
@@ -44,7 +45,7 @@ export function* fullLeader(
         `the disk of node ${machine.id} is full, and ${TOPIC}-${partition} has accepted ` +
         `no record for ${boundMs} ms`,
     );
-    yield PAUSE_MS;
+    yield* sleep(PAUSE_MS);
   }
   writer.stop();
   machine.limitFreeBytes(Number.POSITIVE_INFINITY);

@@ -6,17 +6,16 @@
 
 import { kafkaBatchFraming as framing } from "@chronik/broker";
 import { inspectWal } from "@chronik/wal/inspect";
+import { fork, sleep, type Task } from "@chronik/wal/internal";
 import { planTruncation, truncateLog } from "@chronik/wal/repair";
 import type { SeededRandom } from "@chronik/wal/testing";
 import { ReturningGroups } from "../client/returning-groups.ts";
-import { runSteps, type Steps } from "../client/steps.ts";
 import { demand, SHARE_STATE_TOPIC } from "../invariants/index.ts";
 import type { AccidentContext } from "./accident-context.ts";
 import { between } from "./between.ts";
 import { DATA_DIR } from "./bit-rot.ts";
 import type { Accident } from "./fault-plan.ts";
 import { suitsElections } from "./lost-tail-plan.ts";
-import type { Script } from "./script.ts";
 
 type Fault = Extract<Accident, { kind: "lostTail" }>;
 
@@ -33,14 +32,14 @@ const CONFIGS = {
   "retention.bytes": "-1",
 };
 
-export function* lostTail(context: AccidentContext, fault: Fault): Script {
+export function* lostTail(context: AccidentContext, fault: Fault): Task {
   let isDone = false;
-  const run = function* (): Steps {
+  const run = function* (): Task {
     yield* new LostTail(context).run(fault);
     isDone = true;
   };
-  runSteps(run());
-  while (!isDone) yield POLL_INTERVAL_MS;
+  yield* fork(run());
+  while (!isDone) yield* sleep(POLL_INTERVAL_MS);
 }
 
 class LostTail {
@@ -62,7 +61,7 @@ class LostTail {
     this.#clients = new ReturningGroups(this.#topic, (id) => workload.clientOptions(id));
   }
 
-  *run({ how, times }: Fault): Steps {
+  *run({ how, times }: Fault): Task {
     const { world, view, knobs } = this.#context;
     const deadlineMs = world.queue.nowMs + HEALTHY_MS_MAX;
     yield* this.#until(() => view.isStablyHealthy || world.queue.nowMs > deadlineMs);
@@ -84,7 +83,7 @@ class LostTail {
     this.#clients.stop();
   }
 
-  *#repairs(node: number, times: number): Steps {
+  *#repairs(node: number, times: number): Task {
     const { cluster, invariants } = this.#context.world;
     const machine = cluster.machine(node);
     for (let count = 0; count < times; count++) {
@@ -112,7 +111,7 @@ class LostTail {
   }
 
   /** The two replicas take turns. One that stays down between two elections brings back the records that were lost. */
-  *#elections(times: number): Steps {
+  *#elections(times: number): Task {
     const { cluster } = this.#context.world;
     let down: number | null = null;
     for (let count = 0; count < times; count++) {
@@ -137,7 +136,7 @@ class LostTail {
   }
 
   /** Writes some records, and moves the groups' offsets back to the first record that has changed. */
-  *#write(): Steps {
+  *#write(): Task {
     for (let count = between(this.#random, 1, 8); count > 0; count--) yield* this.#clients.write();
     const log = yield* this.#clients.read();
     const changed = this.#log.findIndex((value, offset) => log[offset] !== value);
@@ -148,7 +147,7 @@ class LostTail {
   }
 
   /** Both groups resume, and go to the end of the log. */
-  *#visit(): Steps {
+  *#visit(): Task {
     const endOffset = this.#log.length;
     this.#check("a consumer group", yield* this.#clients.committed(), this.#groupOffset);
     yield* this.#clients.commit(endOffset);
@@ -174,13 +173,13 @@ class LostTail {
     return this.#context.view.partitionsOf(this.#topic)[0];
   }
 
-  *#rejoin(node: number): Steps {
+  *#rejoin(node: number): Task {
     this.#context.world.cluster.machine(node).releaseAndStart();
     yield* this.#until(() => this.#context.view.isStablyHealthy);
   }
 
   /** The run fails if the accident does not end. */
-  *#until(holds: () => boolean): Steps {
+  *#until(holds: () => boolean): Task {
     while (!holds()) yield* this.#clients.sleep(POLL_INTERVAL_MS);
   }
 

@@ -1,10 +1,11 @@
 import { alterPartitionReassignments, encodeBatch, errorCodes, produce } from "@chronik/kafka-protocol";
 import { hostOf } from "@chronik/simulator/internal";
+import { sleep, type Task } from "@chronik/wal/internal";
 import { ClusterClient } from "../client/cluster-client.ts";
 import { produceBody, reassignBody } from "../client/request-bodies.ts";
 import type { AccidentContext } from "./accident-context.ts";
 import type { Accident } from "./fault-plan.ts";
-import { type Script, until } from "./script.ts";
+import { until } from "./until.ts";
 import { TABLE_TOPIC } from "./workload.ts";
 
 /** A key that no other client writes, so nothing overwrites it after it is deleted. */
@@ -22,7 +23,7 @@ type Fault = Extract<Accident, { kind: "movedWhilePaused" }>;
  *
  * @returns Null if the run has no such follower.
  */
-export function movedWhilePaused(context: AccidentContext, fault: Fault): Script | null {
+export function movedWhilePaused(context: AccidentContext, fault: Fault): Task | null {
   const [partition] = context.view.partitionsOf(TABLE_TOPIC);
   const node = partition?.replicas.findLast((replica) => replica !== partition.leader);
   if (partition === undefined || node === undefined) return null;
@@ -33,7 +34,7 @@ function* removeAndReassign(
   { world, view, workload }: AccidentContext,
   { node, replicas }: { readonly node: number; readonly replicas: readonly number[] },
   { awayMs, priorChanges }: Fault,
-): Script {
+): Task {
   const { cluster, network } = world;
   const others = cluster.ids.filter((id) => id !== node);
   const client = new ClusterClient(workload.optionsForRole("operator"));
@@ -48,7 +49,7 @@ function* removeAndReassign(
   yield* reassign(client, remaining);
   yield* until(() => !view.partitionsOf(TABLE_TOPIC)[0]?.replicas.includes(node), REMOVAL_MS_MAX);
   yield* write(client, null);
-  yield awayMs;
+  yield* sleep(awayMs);
   yield* reassign(client, replicas);
   // Repeating the request grows the metadata log until a snapshot has replaced both reassignments, if the plan has
   // frequent snapshots. Otherwise the node receives both in one append.
@@ -59,7 +60,7 @@ function* removeAndReassign(
   client.lifecycle.end();
 }
 
-function write(client: ClusterClient, value: Uint8Array | null): Script {
+function write(client: ClusterClient, value: Uint8Array | null): Task {
   return retry(client, (done) => {
     const leader = client.metadata.leader(TABLE_TOPIC, 0);
     if (leader === undefined) return done(false);
@@ -73,7 +74,7 @@ function write(client: ClusterClient, value: Uint8Array | null): Script {
   });
 }
 
-function reassign(client: ClusterClient, replicas: readonly number[]): Script {
+function reassign(client: ClusterClient, replicas: readonly number[]): Task {
   return retry(client, (done) => {
     client.sendAny({
       api: alterPartitionReassignments,
@@ -84,13 +85,13 @@ function reassign(client: ClusterClient, replicas: readonly number[]): Script {
 }
 
 /** Gives up after a few attempts: a cluster with two nodes or a high `min.insync.replicas` needs the suspended node. */
-function* retry(client: ClusterClient, attempt: (done: (succeeded: boolean) => void) => void): Script {
+function* retry(client: ClusterClient, attempt: (done: (succeeded: boolean) => void) => void): Task {
   for (let count = 0; count < ATTEMPTS_MAX; count++) {
     const outcomes: boolean[] = [];
     attempt((succeeded) => outcomes.push(succeeded));
     yield* until(() => outcomes.length > 0, RETRY_MS + client.requestTimeoutMs);
     if (outcomes[0] === true) return;
     client.refresh();
-    yield RETRY_MS;
+    yield* sleep(RETRY_MS);
   }
 }

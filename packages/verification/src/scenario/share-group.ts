@@ -1,8 +1,9 @@
 import { errorCodes } from "@chronik/kafka-protocol";
+import type { Scope, Task } from "@chronik/wal/internal";
 import type { SeededRandom } from "@chronik/wal/testing";
 import { type ClientOptions, JobProducer, ShareAdmin, ShareWorker, type TopicSpec } from "../client/index.ts";
 import type { PartitionProgress } from "../client/share/share-admin.ts";
-import { runSteps, type Steps } from "../client/steps.ts";
+import { simulatedScope } from "../client/simulated-scope.ts";
 import type { DeadLetter, ShareEvidence } from "../history/evidence.ts";
 import type { FinalLog, History, PolledRecord } from "../history/index.ts";
 import type { SharePartition } from "../history/share-operation.ts";
@@ -41,6 +42,7 @@ export class ShareGroup {
   /** Number of dead letters at the end. */
   deadLetterCount = 0;
   readonly #options: ShareGroupOptions;
+  readonly #tasks: Scope;
   readonly #admin: ShareAdmin;
   readonly #jobs: JobProducer | null = null;
   readonly #workers: ShareWorker[] = [];
@@ -55,6 +57,7 @@ export class ShareGroup {
   constructor(options: ShareGroupOptions) {
     const { plan, share, history, clientOptions } = options;
     this.#options = options;
+    this.#tasks = simulatedScope(options.world.queue);
     this.#admin = new ShareAdmin({ ...clientOptions("share admin"), group: GROUP });
     const hasLargeJobs = share.deadLetterBytesMax !== undefined;
     if (isReset(share) || (share.operator === "none" && !hasLargeJobs)) return;
@@ -81,7 +84,7 @@ export class ShareGroup {
 
   /** Sets the group's configurations, retrying until {@link isConfigured}. */
   configure(): void {
-    runSteps(this.#configure());
+    this.#tasks.run(this.#configure());
   }
 
   start(): void {
@@ -91,7 +94,7 @@ export class ShareGroup {
     world.churn(GROUP, share.churnMs, (random) => this.#churn(random));
     if (!isReset(share)) return;
     this.#isResetPending = true;
-    world.queue.after(plan.safetyMs / 2, () => runSteps(this.#reset()));
+    world.queue.after(plan.safetyMs / 2, () => this.#tasks.run(this.#reset()));
   }
 
   /** Stops writing jobs. */
@@ -101,7 +104,7 @@ export class ShareGroup {
 
   /** Polls the group's offsets for {@link whyNotDrained}, until {@link stop}. */
   watchProgress(): void {
-    runSteps(this.#watchProgress());
+    this.#tasks.run(this.#watchProgress());
   }
 
   /** The sum of the lags that were last reported. */
@@ -173,7 +176,7 @@ export class ShareGroup {
       );
   }
 
-  *#configure(): Steps {
+  *#configure(): Task {
     const { offsetReset, readCommitted, backoff, deadLetters } = this.#options.share;
     const configs = {
       "share.auto.offset.reset": offsetReset,
@@ -190,7 +193,7 @@ export class ShareGroup {
     this.isConfigured = true;
   }
 
-  *#watchProgress(): Steps {
+  *#watchProgress(): Task {
     for (;;) {
       const progress = yield* this.#admin.progress();
       if (!this.#isRunning && !this.#isResetPending) return;
@@ -199,7 +202,7 @@ export class ShareGroup {
     }
   }
 
-  *#reset(): Steps {
+  *#reset(): Task {
     const { share, world, history } = this.#options;
     const random = world.streams.stream("share operator");
     this.#isRunning = false;

@@ -8,11 +8,11 @@ import {
   produce,
 } from "@chronik/kafka-protocol";
 import { RUN_LENGTH_CODEC } from "@chronik/simulator/internal";
+import type { Task } from "@chronik/wal/internal";
 import { ClusterClient } from "../cluster-client.ts";
 import type { ClientOptions } from "../ports.ts";
 import { recordBytes } from "../record-text.ts";
 import { BROKER_TIMEOUT_MS, createTopicBody, produceBody } from "../request-bodies.ts";
-import { runSteps, type Steps } from "../steps.ts";
 
 export interface JobProducerOptions extends ClientOptions {
   /** Created by this client, with one partition. */
@@ -54,14 +54,14 @@ export class JobProducer {
   }
 
   start(): void {
-    runSteps(this.#run());
+    this.#cluster.lifecycle.tasks.run(this.#run());
   }
 
   stop(): void {
     this.#isStopping = true;
   }
 
-  *#run(): Steps {
+  *#run(): Task {
     const { topic: name, random, recreates, mayAddPartition } = this.#options;
     const cluster = this.#cluster;
     const timeoutMs = BROKER_TIMEOUT_MS;
@@ -90,14 +90,14 @@ export class JobProducer {
     }
   }
 
-  *#create(): Steps {
+  *#create(): Task {
     const { topic: name, replicationFactor } = this.#options;
     const configs = { ...this.#options.configs, "max.message.bytes": `${JOB_BYTES_MAX}` };
     const request = createTopicBody({ name, partitions: 1, replicationFactor, configs });
     yield* this.#cluster.call("any", createTopics, () => request);
   }
 
-  *#write(topicId: string, to: { readonly partitionIndex: number; readonly leaderId: number }): Steps<boolean> {
+  *#write(topicId: string, to: { readonly partitionIndex: number; readonly leaderId: number }): Task<boolean> {
     const request = produceBody({ name: this.#options.topic, topicId }, to.partitionIndex, this.#batch());
     const { body } = yield* this.#cluster.call(to.leaderId, produce, () => request);
     return body?.responses[0]?.partitionResponses[0]?.errorCode === errorCodes.NONE;

@@ -9,10 +9,10 @@ import {
   type RequestInputOf,
   type ResponseOf,
 } from "@chronik/kafka-protocol";
+import type { Task } from "@chronik/wal/internal";
 import { ClusterClient } from "../cluster-client.ts";
 import { CoordinatorLink } from "../coordinator-link.ts";
 import type { ClientOptions } from "../ports.ts";
-import type { Steps } from "../steps.ts";
 
 export interface PartitionProgress {
   readonly topicId: string;
@@ -39,7 +39,7 @@ export class ShareAdmin {
     this.#groupId = options.group;
   }
 
-  *configure(values: Readonly<Record<string, string>>): Steps<AdminResult> {
+  *configure(values: Readonly<Record<string, string>>): Task<AdminResult> {
     const configs = Object.entries(values).map(([name, value]) => ({ name, configOperation: OPERATION_SET, value }));
     const resources = [{ resourceType: RESOURCE_GROUP, resourceName: this.#groupId, configs }];
     const outcome = yield* this.#cluster.call("any", incrementalAlterConfigs, () => ({ resources }));
@@ -47,7 +47,7 @@ export class ShareAdmin {
   }
 
   /** Returns the partitions whose progress the group coordinator reports. */
-  *progress(): Steps<PartitionProgress[]> {
+  *progress(): Task<PartitionProgress[]> {
     const progress: PartitionProgress[] = [];
     yield* this.#call(
       describeShareGroupOffsets,
@@ -64,7 +64,7 @@ export class ShareAdmin {
     return progress;
   }
 
-  alterOffsets(topicName: string, startOffsets: readonly number[]): Steps<AdminResult> {
+  alterOffsets(topicName: string, startOffsets: readonly number[]): Task<AdminResult> {
     const partitions = startOffsets.map((startOffset, partitionIndex) => ({ partitionIndex, startOffset }));
     const request = { groupId: this.#groupId, topics: [{ topicName, partitions }] };
     return this.#call(alterShareGroupOffsets, request, (body) => [
@@ -73,16 +73,16 @@ export class ShareAdmin {
     ]);
   }
 
-  deleteOffsets(topicName: string): Steps<AdminResult> {
+  deleteOffsets(topicName: string): Task<AdminResult> {
     const request = { groupId: this.#groupId, topics: [{ topicName }] };
     return this.#call(deleteShareGroupOffsets, request, (body) => [body, ...body.responses]);
   }
 
-  deleteGroup(): Steps<AdminResult> {
+  deleteGroup(): Task<AdminResult> {
     return this.#call(deleteGroups, { groupsNames: [this.#groupId] }, ({ results }) => results);
   }
 
-  sleep(delayMs: number): Steps {
+  sleep(delayMs: number): Task {
     return this.#cluster.sleep(delayMs);
   }
 
@@ -91,7 +91,7 @@ export class ShareAdmin {
     api: Api,
     request: RequestInputOf<Api>,
     partsOf: (response: ResponseOf<Api>) => readonly { readonly errorCode: number }[],
-  ): Steps<AdminResult> {
+  ): Task<AdminResult> {
     const outcome = yield* this.#cluster.call<Api>(this.#coordinator, api, () => request);
     if (outcome.kind !== "responded") return failureOf(outcome);
     const error = partsOf(outcome.body).find(({ errorCode }) => errorCode !== errorCodes.NONE)?.errorCode;

@@ -5,6 +5,7 @@ import {
   shareFetch,
   shareSessionEpochs,
 } from "@chronik/kafka-protocol";
+import type { Task } from "@chronik/wal/internal";
 import type { SeededRandom } from "@chronik/wal/testing";
 import type { History } from "../../history/history.ts";
 import type { Operation, OperationOf } from "../../history/operation.ts";
@@ -17,7 +18,6 @@ import type {
 import type { RequestOutcome } from "../broker-connection.ts";
 import type { ClusterClient } from "../cluster-client.ts";
 import { errorName, isRetriable } from "../produce-errors.ts";
-import type { Steps } from "../steps.ts";
 import { acquiredRecords, type FetchedPartition } from "./acquired-records.ts";
 import {
   byTopic,
@@ -78,7 +78,7 @@ export class ShareSession {
   }
 
   /** Fetches and acknowledges until the session is lost or no longer needed. */
-  *run(): Steps {
+  *run(): Task {
     const { cluster, random, assigned, isStopping, maxRecords, maxWaitMs, separatePercent } = this.#options;
     const { lifecycle } = cluster;
     while (!this.#isLost) {
@@ -98,7 +98,7 @@ export class ShareSession {
     yield* cluster.sleep();
   }
 
-  *#acknowledge(due: readonly DueAcknowledgements[], shareSessionEpoch: number): Steps {
+  *#acknowledge(due: readonly DueAcknowledgements[], shareSessionEpoch: number): Task {
     const { cluster, group: groupId, node } = this.#options;
     const pending = this.#invoke(due);
     const ids = { groupId, memberId: cluster.id, shareSessionEpoch };
@@ -109,7 +109,7 @@ export class ShareSession {
     for (const operation of pending) this.#acknowledged(operation, results.get(partitionKey(operation))?.errorCode);
   }
 
-  *#fetch(wanted: readonly SharePartition[], due: readonly DueAcknowledgements[], maxWaitMs: number): Steps {
+  *#fetch(wanted: readonly SharePartition[], due: readonly DueAcknowledgements[], maxWaitMs: number): Task {
     const { cluster, history, group, session, node, leaderEpochOf } = this.#options;
     const request = this.#fetchRequest(wanted, due, maxWaitMs);
     const partitions = [...this.#partitions.values()];

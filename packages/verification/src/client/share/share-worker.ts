@@ -1,7 +1,7 @@
+import type { Task } from "@chronik/wal/internal";
 import type { Acquisition, SharePartition } from "../../history/share-operation.ts";
 import { ClientProcess } from "../client-process.ts";
 import type { ClientOptions } from "../ports.ts";
-import { runSteps, type Steps } from "../steps.ts";
 import type { HeldRecord } from "./held-records.ts";
 import { ShareMembership } from "./share-membership.ts";
 import { type ShareFetchOptions, ShareSession, type ShareSessionOptions } from "./share-session.ts";
@@ -87,10 +87,11 @@ export class ShareWorker extends ClientProcess<ShareWorkerOptions> {
 
   #openSessions(): void {
     if (this.#isStopping) return;
-    for (const { node } of this.#assigned()) if (!this.#nodes.has(node)) runSteps(this.#runSession(node));
+    for (const { node } of this.#assigned())
+      if (!this.#nodes.has(node)) this.cluster.lifecycle.tasks.run(this.#runSession(node));
   }
 
-  *#runSession(node: number): Steps {
+  *#runSession(node: number): Task {
     this.#nodes.add(node);
     yield* new ShareSession({
       ...this.options,

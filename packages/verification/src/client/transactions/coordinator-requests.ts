@@ -8,12 +8,12 @@ import {
   initProducerId,
   txnOffsetCommit,
 } from "@chronik/kafka-protocol";
+import type { Task } from "@chronik/wal/internal";
 import type { TransactionValue } from "../../history/operation.ts";
 import type { Request } from "../broker-connection.ts";
 import type { ClusterClient } from "../cluster-client.ts";
 import { CoordinatorLink } from "../coordinator-link.ts";
 import type { ProducerIdentity } from "../producer-identity.ts";
-import type { Steps } from "../steps.ts";
 import { additionVerdict, coordinatorVerdict, type Verdict } from "./verdicts.ts";
 
 /** The final result of a request, after retries. */
@@ -50,7 +50,7 @@ export class CoordinatorRequests {
   }
 
   /** `expected` is the producer's current identity if it only needs an epoch bump (KIP-360). */
-  initProducerId(timeoutMs: number, expected: ProducerIdentity | null): Steps<CoordinatorResult> {
+  initProducerId(timeoutMs: number, expected: ProducerIdentity | null): Task<CoordinatorResult> {
     return this.#request(this.#transactions, initProducerId, {
       body: (version) => ({
         transactionalId: this.#transactionalId,
@@ -64,7 +64,7 @@ export class CoordinatorRequests {
     });
   }
 
-  addPartitions(identity: ProducerIdentity, topic: string, partitions: readonly number[]): Steps<CoordinatorResult> {
+  addPartitions(identity: ProducerIdentity, topic: string, partitions: readonly number[]): Task<CoordinatorResult> {
     return this.#request(this.#transactions, addPartitionsToTxn, {
       body: () => ({
         v3AndBelowTransactionalId: this.#transactionalId,
@@ -81,7 +81,7 @@ export class CoordinatorRequests {
     });
   }
 
-  addOffsets(identity: ProducerIdentity, groupId: string): Steps<CoordinatorResult> {
+  addOffsets(identity: ProducerIdentity, groupId: string): Task<CoordinatorResult> {
     return this.#request(this.#transactions, addOffsetsToTxn, {
       body: () => ({ transactionalId: this.#transactionalId, ...identity, groupId }),
       read: ({ errorCode }) => simple(errorCode),
@@ -89,7 +89,7 @@ export class CoordinatorRequests {
   }
 
   /** Commits the transaction's group offset, with the transaction name as metadata. */
-  commitOffsets(identity: ProducerIdentity, { name, offsets }: TransactionValue): Steps<CoordinatorResult> {
+  commitOffsets(identity: ProducerIdentity, { name, offsets }: TransactionValue): Task<CoordinatorResult> {
     const { group, topic, partition, offset } = offsets!;
     const committed = { partitionIndex: partition, committedOffset: offset, committedMetadata: name };
     return this.#request(this.#linkTo(group), txnOffsetCommit, {
@@ -103,7 +103,7 @@ export class CoordinatorRequests {
     });
   }
 
-  end(identity: ProducerIdentity, commits: boolean): Steps<CoordinatorResult> {
+  end(identity: ProducerIdentity, commits: boolean): Task<CoordinatorResult> {
     return this.#request(this.#transactions, endTxn, {
       body: () => ({ transactionalId: this.#transactionalId, ...identity, committed: commits }),
       read: ({ errorCode, producerId, producerEpoch }) => {
@@ -122,7 +122,7 @@ export class CoordinatorRequests {
     link: CoordinatorLink,
     api: Api,
     how: Pick<Request<Api>, "body"> & { read: (body: ResponseOf<Api>) => CoordinatorResponse },
-  ): Steps<CoordinatorResult> {
+  ): Task<CoordinatorResult> {
     for (let attempts = 0; ; ) {
       const response = yield* this.#cluster.call<Api>(link, api, how.body);
       if (response.sent) attempts++;

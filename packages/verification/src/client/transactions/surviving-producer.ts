@@ -1,7 +1,7 @@
+import type { Task } from "@chronik/wal/internal";
 import type { TransactionValue } from "../../history/operation.ts";
 import { ClientProcess } from "../client-process.ts";
 import type { ClientOptions } from "../ports.ts";
-import { runSteps, type Steps } from "../steps.ts";
 import { CoordinatorRequests } from "./coordinator-requests.ts";
 
 export interface SurvivingProducerOptions extends ClientOptions {
@@ -16,10 +16,10 @@ export class SurvivingProducer extends ClientProcess<SurvivingProducerOptions> {
   start(): void {
     this.running = true;
     this.cluster.follow(this.options.topic);
-    runSteps(this.#work());
+    this.cluster.lifecycle.tasks.run(this.#work());
   }
 
-  *#work(): Steps {
+  *#work(): Task {
     const { transaction, topic, onDone } = this.options;
     const { transactionalId, producerId, producerEpoch } = transaction;
     const requests = new CoordinatorRequests(this.cluster, transactionalId);

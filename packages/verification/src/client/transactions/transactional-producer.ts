@@ -1,9 +1,9 @@
+import { type Task, wait } from "@chronik/wal/internal";
 import type { InitProducerValue, SendOperation, TransactionOperation } from "../../history/operation.ts";
 import { ClientProcess } from "../client-process.ts";
 import type { ClientOptions, VersionCaps } from "../ports.ts";
 import { errorName } from "../produce-errors.ts";
 import type { ProducerIdentity } from "../producer-identity.ts";
-import { runSteps, type Steps, step } from "../steps.ts";
 import { CoordinatorRequests, type CoordinatorResult } from "./coordinator-requests.ts";
 import { IN_FLIGHT_MAX, TransactionRecords } from "./transaction-records.ts";
 
@@ -107,7 +107,7 @@ export class TransactionalProducer extends ClientProcess<TransactionalProducerOp
   start(): void {
     this.running = true;
     this.cluster.follow(this.options.topic);
-    runSteps(this.#work());
+    this.cluster.lifecycle.tasks.run(this.#work());
   }
 
   /** Completes the current transaction and starts no new one. */
@@ -122,7 +122,7 @@ export class TransactionalProducer extends ClientProcess<TransactionalProducerOp
     super.kill();
   }
 
-  *#work(): Steps {
+  *#work(): Task {
     yield* this.#initialize(null);
     while (this.running && this.#failure !== "fatal") {
       yield* this.#between();
@@ -133,14 +133,14 @@ export class TransactionalProducer extends ClientProcess<TransactionalProducerOp
   }
 
   /** Waits between steps, and lets `onStep` kill or pause the process. */
-  *#between(): Steps {
+  *#between(): Task {
     const { random, pauseMs = 0, onStep } = this.options;
     yield* this.cluster.sleep((pauseMs * random.below(200)) / 100);
     onStep?.();
     yield* this.cluster.sleep(0);
   }
 
-  *#initialize(expected: ProducerIdentity | null): Steps {
+  *#initialize(expected: ProducerIdentity | null): Task {
     const { history, transactionalId, transactionTimeoutMs = 3000 } = this.options;
     const operation = history.invoke<InitProducerValue>(this.id, { f: "init-producer", transactionalId });
     const result = yield* this.#requests.initProducerId(transactionTimeoutMs, expected);
@@ -162,7 +162,7 @@ export class TransactionalProducer extends ClientProcess<TransactionalProducerOp
     this.#records.identify(identity);
   }
 
-  *#runTransaction(): Steps {
+  *#runTransaction(): Task {
     const { history, transactionalId, random, abortPercent = 20 } = this.options;
     const name = `${this.id}/${this.#transactionCount++}`;
     this.#transaction = history.invoke(this.id, { f: "transaction", transactionalId, name, ...this.#identity });
@@ -178,13 +178,13 @@ export class TransactionalProducer extends ClientProcess<TransactionalProducerOp
     if (this.#failure === null) yield* this.#commitOffsets();
     const commits = random.below(100) >= abortPercent;
     // An abort also waits for the flush, because records sent after it would start a new transaction.
-    yield* step<void>((done) => this.#records.whenFlushed(done));
+    yield* wait((done) => this.#records.whenFlushed(done));
     yield* this.#between();
     yield* this.#end(commits);
   }
 
   /** Sends records to a random set of partitions. */
-  *#produce(): Steps {
+  *#produce(): Task {
     const { random, partitions, recordsMax = 5, topic } = this.options;
     const chosen = Array.from({ length: partitions }, (_, partition) => partition).filter(() => random.chance(0.6));
     const isNew = (partition: number) => !this.#addedPartitions.has(partition);
@@ -220,7 +220,7 @@ export class TransactionalProducer extends ClientProcess<TransactionalProducerOp
     });
   }
 
-  *#commitOffsets(): Steps {
+  *#commitOffsets(): Task {
     const { group = null, topic, random } = this.options;
     if (group === null || random.chance(0.3)) return;
     const transaction = this.#transaction!;
@@ -235,7 +235,7 @@ export class TransactionalProducer extends ClientProcess<TransactionalProducerOp
     this.#checkResult(result, "TxnOffsetCommit");
   }
 
-  *#end(wantsCommit: boolean): Steps {
+  *#end(wantsCommit: boolean): Task {
     const { random, onStep } = this.options;
     if (onStep !== undefined) this.cluster.lifecycle.after(random.below(ENDING_MS), onStep);
     if (wantsCommit && this.#failure === null && this.#begun) {
@@ -252,9 +252,9 @@ export class TransactionalProducer extends ClientProcess<TransactionalProducerOp
     yield* this.#abort();
   }
 
-  *#abort(): Steps {
+  *#abort(): Task {
     const hasFailed = this.#failure !== null;
-    yield* step<void>((done) => this.#records.whenFlushed(done));
+    yield* wait((done) => this.#records.whenFlushed(done));
     if (this.#begun && this.#failure !== "fatal") {
       const result = yield* this.#requests.end(this.#identity, false);
       if (this.#checkResult(result, "EndTxn")) this.#renew(result);
