@@ -25,38 +25,76 @@ function frame(api: AnyApi, version: number, body: object): number[] {
   return chunks.flatMap((chunk) => [...chunk]);
 }
 
-const observed = (word: string) => [...new TextEncoder().encode(word)];
-const wrong = fc.constantFrom("", "open", `${KEY} `);
+const HEARTBEAT = frame(heartbeat, 0, { groupId: "g", generationId: 1, memberId: "m" });
+
+function handshake(version: number): number[] {
+  return frame(saslHandshake, version, { mechanism: "WORD" });
+}
+
+/** Returns the frame that carries a password: raw after SaslHandshake version 0, and SaslAuthenticate otherwise. */
+function passwordFrame(handshakeVersion: number, password: string): number[] {
+  const authBytes = new TextEncoder().encode(password);
+  return handshakeVersion === 0 ? [0, 0, 0, authBytes.length, ...authBytes] : frame(saslAuthenticate, 2, { authBytes });
+}
+
+/** Sends the frames to a new session in chunks, and returns the principal of each request that reached a handler. */
+function handledPrincipals(frames: readonly number[][], chunkBytes: number): string[] {
+  const handled: string[] = [];
+  const beat = handler(heartbeat, (_request, { principal }) => void handled.push(principal)) as unknown as Handler;
+  const logger = new RecordingLogger();
+  const timers = new ManualTurns();
+  const session = new Session({
+    connection: new RecordingConnection({ sasl }),
+    handlers: new Map([[heartbeat.key, beat]]),
+    requestBytesMax: 1000,
+    timers,
+    logger,
+    authentication: {
+      clock: { nowMs: () => timers.nowMs, monotonicMs: () => timers.nowMs },
+      credentials: () => ({ scram: () => undefined, delegationToken: () => undefined }),
+      metadata: { image: EMPTY_IMAGE, onChange: () => () => {} },
+    },
+  });
+  const bytes = Uint8Array.from(frames.flat());
+  for (let at = 0; at < bytes.length; at += chunkBytes) {
+    session.data(bytes.slice(at, at + chunkBytes));
+    timers.endTurn();
+  }
+  expect(logger.lines).toEqual([]);
+  return handled;
+}
+
+const handshakeVersion = fc.constantFrom(0, 1);
+const wrongPassword = fc.constantFrom("", "open", `${KEY} `);
+const chunkSize = fc.integer({ min: 1, max: 50 });
 const request = fc.oneof(
-  fc.constant(frame(heartbeat, 0, { groupId: "g", generationId: 1, memberId: "m" })),
-  fc.constantFrom(0, 1).map((version) => frame(saslHandshake, version, { mechanism: "WORD" })),
-  wrong.map((word) => frame(saslAuthenticate, 2, { authBytes: Uint8Array.from(observed(word)) })),
-  wrong.map((word) => [0, 0, 0, word.length, ...observed(word)]),
+  fc.constant(HEARTBEAT),
+  handshakeVersion.map(handshake),
+  wrongPassword.map((password) => passwordFrame(0, password)),
+  wrongPassword.map((password) => passwordFrame(1, password)),
   fc.array(fc.nat(255), { maxLength: 12 }).map((bytes) => [0, 0, 0, bytes.length, ...bytes]),
 );
 
 it("no handler sees a request from an unauthenticated client, whatever it sends and however it is split", () => {
-  const property = fc.property(
-    fc.array(request, { maxLength: 6 }),
-    fc.integer({ min: 1, max: 50 }),
-    (requests, step) => {
-      const handled: string[] = [];
-      const beat = handler(heartbeat, (_request, { principal }) => void handled.push(principal)) as unknown as Handler;
-      const connection = new RecordingConnection({ sasl });
-      const [logger, timers] = [new RecordingLogger(), new ManualTurns()];
-      const clock = { nowMs: () => timers.nowMs, monotonicMs: () => timers.nowMs };
-      const credentials = () => ({ scram: () => undefined, delegationToken: () => undefined });
-      const handlers = new Map([[heartbeat.key, beat]]);
-      const tools = { clock, credentials, metadata: { image: EMPTY_IMAGE, onChange: () => () => {} } };
-      const options = { connection, handlers, requestBytesMax: 1000, timers, logger, authentication: tools };
-      const session = new Session(options);
-      const bytes = Uint8Array.from(requests.flat());
-      for (let at = 0; at < bytes.length; at += step) {
-        session.data(bytes.slice(at, at + step));
-        timers.endTurn();
-      }
-      expect([handled, logger.lines]).toEqual([[], []]);
-    },
-  );
+  const property = fc.property(fc.array(request, { maxLength: 6 }), chunkSize, (requests, chunkBytes) => {
+    expect(handledPrincipals(requests, chunkBytes)).toEqual([]);
+  });
+  fc.assert(property);
+});
+
+it("the same requests are handled after the right password and not after a wrong one, however they are split", () => {
+  const heartbeats = fc.array(fc.constant(HEARTBEAT), { minLength: 1, maxLength: 6 });
+  const inputs = fc.record({
+    version: handshakeVersion,
+    wrong: wrongPassword,
+    requests: heartbeats,
+    chunkBytes: chunkSize,
+  });
+  const property = fc.property(inputs, ({ version, wrong, requests, chunkBytes }) => {
+    const handledAfter = (password: string): string[] =>
+      handledPrincipals([handshake(version), passwordFrame(version, password), ...requests], chunkBytes);
+    expect(handledAfter(KEY)).toEqual(requests.map(() => "User:ali"));
+    expect(handledAfter(wrong)).toEqual([]);
+  });
   fc.assert(property);
 });
