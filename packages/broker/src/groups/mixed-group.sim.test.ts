@@ -6,17 +6,12 @@ import { ConsumerSimulation } from "./testing/consumer-simulation.ts";
 const SEEDS = Array.from({ length: 8 }, (_, i) => i + 1);
 const STEPS = 1500;
 
-const reached = new Set<string>();
-
 describe("groups keep their invariants while their members switch protocols", () => {
   test.each(SEEDS)("seed %i", (seed) => {
     const simulation = new ConsumerSimulation(seed, { isMixed: true });
     simulation.run(STEPS);
-    for (const what of simulation.history.reached.keys()) reached.add(what);
+    const reached = [...simulation.history.reached.keys()];
     simulation.heal();
+    expect(reached).toEqual(expect.arrayContaining(["classic member stored", "downgrade stored"]));
   });
-});
-
-test("the runs above converted groups in both directions", () => {
-  expect([...reached]).toEqual(expect.arrayContaining(["classic member stored", "downgrade stored"]));
 });
