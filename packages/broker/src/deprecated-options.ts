@@ -1,4 +1,5 @@
 /** Former option names that still work. New code should use the replacements that the tags name. */
+import type { AppendAhead } from "@chronik/wal";
 import type { BrokerPorts, ClientConnection, SaslProvider, Timers } from "./ports.ts";
 
 /** The former name of `startBroker`'s `dataDir`. */
@@ -48,4 +49,10 @@ export function saslOf(connection: ClientConnection): SaslProvider | undefined {
 export function expirationTimersOf(time: BrokerPorts["clientTime"], fallback: Timers): Timers {
   if (time === undefined) return fallback;
   return "expirationTimers" in time ? time.expirationTimers : time.looks;
+}
+
+/** Returns whether a log prepares a batch of this size in advance. A log that was written for 0.2 has only `pays`. */
+export function isWorthPreparing(ahead: AppendAhead | undefined, sizeBytes: number): boolean {
+  if (ahead === undefined) return false;
+  return ahead.isWorthwhile === undefined ? ahead.pays(sizeBytes) : ahead.isWorthwhile(sizeBytes);
 }

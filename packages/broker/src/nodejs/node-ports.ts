@@ -2,7 +2,7 @@ import { gunzipSync, gzipSync } from "node:zlib";
 import type { Decompression } from "@chronik/kafka-protocol";
 import { onViolation } from "@chronik/wal/internal";
 import { nodeAllocate, nodeClock, nodeDisk, nodeTimers } from "@chronik/wal/node";
-import type { BrokerPorts, Logger, PeerNetwork } from "../ports.ts";
+import type { BrokerPorts, ClientTime, Logger, PeerNetwork } from "../ports.ts";
 import { nodeHashing } from "./node-hashing.ts";
 import { nodeRandom } from "./node-random.ts";
 
@@ -34,7 +34,12 @@ const stderrLogger: Logger = {
   error: (message, fields) => console.error(lineOf(message, fields)),
 };
 
+/** Returns the Node.js ports with overrides. A `clientTime` that has the deprecated `looks` keeps it in its type. */
+export function nodePorts(
+  ports: Partial<BrokerPorts> & { readonly clientTime: ClientTime },
+): BrokerPorts & { readonly clientTime?: ClientTime };
 /** Returns the Node.js implementations of all ports, for a single-node cluster. `ports` overrides individual ones. */
+export function nodePorts(ports?: Partial<BrokerPorts>): BrokerPorts;
 export function nodePorts(ports: Partial<BrokerPorts> = {}): BrokerPorts {
   return {
     clock: nodeClock,

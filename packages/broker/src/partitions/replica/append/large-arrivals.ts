@@ -1,5 +1,6 @@
 import type { NodeId } from "@chronik/raft-core";
 import type { PartitionKey, PartitionLog, ReplicationMessage } from "@chronik/wal";
+import { isWorthPreparing } from "../../../deprecated-options.ts";
 import { OrderedWork } from "./ordered-work.ts";
 
 /**
@@ -38,7 +39,7 @@ export class LargeArrivals {
   }
 
   #isLarge(message: ReplicationMessage): boolean {
-    return message.kind === "batches" && this.#logOf(message)?.ahead?.isWorthwhile(message.payload.byteLength) === true;
+    return message.kind === "batches" && isWorthPreparing(this.#logOf(message)?.ahead, message.payload.byteLength);
   }
 
   /** Best effort: the log itself verifies anything that was not verified here. */
