@@ -57,7 +57,7 @@ const subsystemLayers = {
     base: ["leader-hint", "partition-lookup", "services"],
   },
   controller: { layers: ["handlers", "duties", "time", "quorum", "raft", "balance"], base: [] },
-  requests: { layers: ["handlers", "session", "dispatch", "quotas"], base: [] },
+  requests: { layers: ["legacy", "handlers", "session", "dispatch", "quotas"], base: [] },
 };
 /** The code that serves client requests. The rest of these subsystems is state, which knows nothing of requests. */
 const statefulSubsystems = ["schema-log", "groups", "share", "transactions", "coordinator", "partitions", "controller"];

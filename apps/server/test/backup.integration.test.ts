@@ -6,8 +6,9 @@ import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { Cluster } from "@chronik/client";
 import { crc32c } from "@chronik/crc32c";
-import { errorCodes, listOffsets } from "@chronik/kafka-protocol";
+import { alterReplicaLogDirs, errorCodes, listOffsets } from "@chronik/kafka-protocol";
 import { Kafka, logLevel } from "kafkajs";
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import type { KafkaLogger, NodeOptions } from "../src/embedded/types.ts";
@@ -510,6 +511,21 @@ test("a topic's restore succeeds and is audited although the store fails just af
   };
   expect((await chronik("restore --topic orders --as copy")).code).toBe(0);
   expect([fs.statSync(points).isFile(), changes]).toEqual([true, [expect.stringContaining("restore of topic orders")]]);
+  expect(JSON.parse(changes[0]!).request).toBe("RestoreTopic");
+});
+
+test("an earlier client backs up and restores a topic with JSON in AlterReplicaLogDirs", async () => {
+  const client = new Cluster([{ host: "127.0.0.1", port: kafka.port }]);
+  onTestFinished(() => client.close());
+  const send = async (backup: string) =>
+    JSON.parse((await client.request("any", alterReplicaLogDirs, { backup })).backup!.response);
+  await eventually("a restore point", async () => (await send('{"kind":"now","id":"a"}')).timeMs > 0);
+  const restore = '"kind":"restoreTopic","id":"b","topic":"orders","name":"copy","configs":{},"dryRun":false';
+  expect(await send(`{${restore},"atMs":9e15}`)).toMatchObject({ error: expect.stringContaining("out of range") });
+  const { topicId } = await send(`{${restore}}`);
+  const status = `{"kind":"restoreStatus","name":"copy","topicId":"${topicId}"}`;
+  await eventually("the restore", async () => (await send(status)).isDone);
+  expect(await values(kafka, "copy")).toEqual(["one", "two"]);
 });
 
 test("KafkaJS reads a restored and tiered topic past its markers and aborted records", async () => {

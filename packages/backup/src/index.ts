@@ -1,7 +1,6 @@
 export { Bucket } from "./bucket/bucket.ts";
 export { findBackup, listPoints, type PointName, timeText } from "./bucket/catalog.ts";
 export { BackupError } from "./error.ts";
-export type { AdminRequest, Failure, ResponseTo, TopicRestorePlan } from "./messages.ts";
 export type * from "./ports.ts";
 export {
   describeRestoredTopic,

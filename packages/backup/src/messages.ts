@@ -1,11 +1,9 @@
-/** The requests to a backup service, as JSON. Any response may be a {@link Failure} instead. */
+/** The requests between the backup services of two nodes, as JSON. Any response may be a {@link Failure} instead. */
 
 export interface Failure {
   readonly error: string;
   /** Whether the client should repeat the request. */
   readonly isTransient?: boolean;
-  /** Set if nothing has failed, but the work takes longer than one request. The client repeats it without a limit. */
-  readonly isInProgress?: boolean;
 }
 
 export interface NowRequest {
@@ -19,7 +17,6 @@ export interface NowRequest {
 }
 
 export interface RestoreTopicRequest {
-  readonly kind: "restoreTopic";
   /** Chosen by the client, so that it does not get the result of a search that another client began earlier. */
   readonly id?: string;
   readonly topic: string;
@@ -83,21 +80,12 @@ export interface TopicRestorePlan {
   readonly warnings: readonly string[];
 }
 
-/** The requests of `chronik backup` and `chronik restore`. */
-interface AdminExchanges {
-  now: [NowRequest, NowResponse];
-  restoreTopic: [RestoreTopicRequest, TopicRestorePlan];
-  restoreStatus: [{ name: string; topicId?: string | undefined }, RestoreProgress & { isDone: boolean }];
-}
-
 type RequestIn<Exchanges> = {
   [Kind in keyof Exchanges]: Exchanges[Kind] extends [infer Request, unknown] ? { kind: Kind } & Request : never;
 }[keyof Exchanges];
 
 export type PeerRequest = RequestIn<PeerExchanges>;
-export type AdminRequest = RequestIn<AdminExchanges>;
-export type ResponseTo<Request extends PeerRequest | AdminRequest> = (PeerExchanges &
-  AdminExchanges)[Request["kind"]][1];
+export type ResponseTo<Request extends PeerRequest> = PeerExchanges[Request["kind"]][1];
 
 /** The repair deletes records, so messages refer to the complete procedure instead of naming its commands. */
 export const REPAIR_ADVICE =

@@ -5,27 +5,21 @@ import {
   command,
   type Finding,
   problem,
-  topicNamed,
 } from "@chronik/broker/internal";
-import type { Scope, Task } from "@chronik/wal/internal";
-import { timeText } from "./bucket/catalog.ts";
+import type { Scope } from "@chronik/wal/internal";
 import { Coordinator } from "./controller/coordinator.ts";
-import { hasCode, rejected } from "./error.ts";
-import { type AdminRequest, type PeerRequest, REPAIR_ADVICE, type TopicRestorePlan } from "./messages.ts";
+import { type PeerRequest, REPAIR_ADVICE } from "./messages.ts";
 import { withOneTopic } from "./named-topic.ts";
 import { BackupNode } from "./node.ts";
+import { Operations } from "./operations.ts";
 import type { ObjectStore } from "./ports.ts";
 import type { FoundTopic } from "./restore/find-topic.ts";
 import { Searches } from "./restore/searches.ts";
 import { TopicRestorer } from "./restore/topic-restorer.ts";
-import { beginTopicRestore } from "./restore/topic-source.ts";
 import { type BackupSettings, DEFAULT_TUNING } from "./settings.ts";
 import { StoreProbe } from "./tiering/store-probe.ts";
 import { Tier } from "./tiering/tier.ts";
 import { Uploader } from "./upload/uploader.ts";
-
-/** The maximum number of requests of each kind that are in progress. */
-const ADMIN_REQUESTS_MAX = 16;
 
 export interface BackupOptions
   extends Pick<BackupSettings, "ageMsMax" | "retentionMs" | "cacheBytes">,
@@ -38,6 +32,7 @@ export interface BackupOptions
 /** The backup service of one node. */
 export class Backup implements BackupService {
   readonly tier: Tier;
+  readonly operations: Operations;
   readonly #node: BackupNode;
   readonly #scope: Scope;
   readonly #uploader: Uploader;
@@ -49,7 +44,6 @@ export class Backup implements BackupService {
   /** When the service started, by the monotonic clock; null while it is not running. */
   #startedMs: number | null = null;
   #isStopped = false;
-  readonly #adminRequests = { now: 0, restoreStatus: 0, restoreTopic: 0 };
 
   constructor(host: BackupHost, { store, onBug, ...given }: BackupOptions) {
     const log = (error: Error) => host.ports.logger.error("internal error in the backup", { error });
@@ -67,6 +61,13 @@ export class Backup implements BackupService {
     this.#restorer = new TopicRestorer(this.#node);
     this.#searches = new Searches(host.ports.timers, onBug ?? log);
     this.#probe = new StoreProbe(this.#node, this.#scope);
+    this.operations = new Operations({
+      node: this.#node,
+      scope: this.#scope,
+      restorer: this.#restorer,
+      searches: this.#searches,
+      isRunning: () => this.#startedMs !== null,
+    });
   }
 
   start(): void {
@@ -99,30 +100,6 @@ export class Backup implements BackupService {
 
   handlePeer(request: string, respond: (response: string) => void): void {
     respond(JSON.stringify(this.#handle(JSON.parse(request) as PeerRequest)));
-  }
-
-  handleAdmin(text: string, respond: (result: { response: string; change?: string }) => void): void {
-    const request = parseAdminRequest(text);
-    let attempted: string | undefined;
-    const fail = (error: string, isTransient = false, isInProgress?: true) =>
-      respond({
-        response: JSON.stringify({ error, isTransient, isInProgress }),
-        ...(attempted && { change: `attempted ${attempted}` }),
-      });
-    if (request === null) return fail("the request is malformed, or this version does not support it");
-    if (this.#startedMs === null) return fail("the node is starting or stopping", true);
-    const { kind } = request;
-    if (this.#adminRequests[kind] >= ADMIN_REQUESTS_MAX) return fail("too many requests are in progress", true);
-    this.#adminRequests[kind]++;
-    const onAttempt = (change: string) => {
-      attempted = change;
-    };
-    this.#scope.runCatching(this.#administer(request, onAttempt), (result) => {
-      this.#adminRequests[kind]--;
-      if (hasCode(result, "IN_PROGRESS")) return fail(result.message, true, true);
-      if (result instanceof Error) return fail(this.#node.describe(result), hasCode(result, "CLUSTER_UNAVAILABLE"));
-      respond({ response: JSON.stringify(result.response), ...(result.change && { change: result.change }) });
-    });
   }
 
   status(): BackupStatus {
@@ -179,46 +156,4 @@ export class Backup implements BackupService {
     if (request.kind !== "now") return this.#uploader.handle(request);
     return this.#coordinator?.request(request) ?? { error: "no controller is ready", isTransient: true };
   }
-
-  /** @param onAttempt Receives a change that may take effect although the request fails. */
-  *#administer(
-    request: AdminRequest,
-    onAttempt: (change: string) => void,
-  ): Task<{ readonly response: object; readonly change?: string | false }> {
-    const node = this.#node;
-    if (request.kind === "now") {
-      const response = yield* node.ask(node.host.controllerId(), request);
-      const flags = `${request.full ? " --full" : ""}${request.takeOver ? " --take-over" : ""}`;
-      return { response, change: response.isNew === true && `backup now${flags}` };
-    }
-    if (request.kind === "restoreTopic") {
-      const configs = Object.entries(request.configs).map(([name, value]) => `, ${name}=${value}`);
-      const changeOf = ({ timeMs }: TopicRestorePlan) =>
-        `restore of topic ${request.topic} of ${timeText(timeMs)} as ${request.name}${configs.join("")}`;
-      const response = yield* beginTopicRestore(node, this.#searches, request, (plan) => onAttempt(changeOf(plan)));
-      return { response, change: !request.dryRun && changeOf(response) };
-    }
-    yield* node.syncMetadata();
-    const topic = topicNamed(node.host.image(), request.name);
-    // A client may have created another topic of that name.
-    if (topic === undefined || topic.topicId !== (request.topicId ?? topic.topicId)) {
-      throw rejected(`topic ${request.name} was deleted`);
-    }
-    return { response: { ...(yield* this.#restorer.progress(topic.topicId)), isDone: topic.restore === undefined } };
-  }
-}
-
-function parseAdminRequest(text: string): AdminRequest | null {
-  let request: AdminRequest | null;
-  try {
-    request = JSON.parse(text) as AdminRequest | null;
-  } catch {
-    return null;
-  }
-  const isText = (value: unknown) => typeof value === "string";
-  if (request?.kind === "now") return isText(request.id) ? request : null;
-  if (request?.kind === "restoreStatus") return isText(request.name) ? request : null;
-  if (request?.kind !== "restoreTopic") return null;
-  const texts = [request.topic, request.name, ...Object.values(request.configs ?? [null])];
-  return texts.every(isText) && Math.abs(request.atMs ?? 0) <= 8.64e15 ? request : null;
 }

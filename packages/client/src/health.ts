@@ -1,10 +1,11 @@
 /** Reads and combines the health reports of Chronik nodes. The rules are in `broker/src/health`. */
 import { shellWord } from "@chronik/common";
-import type { DescribeLogDirsResponse } from "@chronik/kafka-protocol";
+import type { DescribeLogDirsResponse, ResponseOf } from "@chronik/kafka-protocol";
+import type { describeHealth } from "@chronik/kafka-protocol/internal";
 import { withCheckedCancellation } from "./reassignments/replica-findings.ts";
 
-/** One node's report, from DescribeLogDirs with `includeHealth`. */
-export type HealthReport = NonNullable<DescribeLogDirsResponse["health"]>;
+/** One node's report. */
+export type HealthReport = NonNullable<ResponseOf<typeof describeHealth>["health"]>;
 
 export interface DiskUsage {
   readonly totalBytes: number;

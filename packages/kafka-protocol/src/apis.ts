@@ -72,5 +72,5 @@ const declared: readonly AnyApi[] = [
   messages.deleteShareGroupOffsets,
 ];
 
-/** All declared APIs, by key. A broker does not necessarily serve all of them. */
+/** All declared Kafka APIs, by key. A broker does not necessarily serve all of them. */
 export const apis: ReadonlyMap<number, AnyApi> = new Map(declared.map((api) => [api.key, api]));

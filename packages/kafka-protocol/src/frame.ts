@@ -9,6 +9,7 @@
 import type { AnyApi, ApiDefinition } from "./api.ts";
 import { apis } from "./apis.ts";
 import { apiVersions } from "./messages/api-versions.ts";
+import { operations } from "./operations/index.ts";
 import type { Fields, Infer, InferInput } from "./schema/field.ts";
 import { Reader } from "./wire/reader.ts";
 import { sharedWriter, type Writer } from "./wire/writer.ts";
@@ -66,7 +67,7 @@ export function decodeRequest(frame: Uint8Array): RequestHeader {
   const apiKey = reader.int16();
   const apiVersion = reader.int16();
   const correlationId = reader.int32();
-  const api = apis.get(apiKey) ?? null;
+  const api = apis.get(apiKey) ?? operations.get(apiKey) ?? null;
   let clientId: string | null = null;
   if (api !== null) {
     clientId = reader.nullableString();

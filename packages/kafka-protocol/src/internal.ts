@@ -6,6 +6,7 @@ export type { ConfigProblem, ParsedConfig } from "./config/parsed-config.ts";
 export * from "./config/redrive-progress.ts";
 export * from "./config/scheduling.ts";
 export { THROTTLE_MARKER } from "./config/throttle-marker.ts";
+export * from "./operations/index.ts";
 export {
   crcOfWholeBatch,
   OFFSET_ATTRIBUTES,

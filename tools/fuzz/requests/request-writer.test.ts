@@ -1,17 +1,18 @@
 import { apis, decodeRequest, decodeRequestBody, ProtocolError } from "@chronik/kafka-protocol";
+import { operations } from "@chronik/kafka-protocol/internal";
 import { SeededRandom } from "@chronik/testkit";
 import { describe, expect, it } from "vitest";
 import { CORRELATION_ID, writeRequest } from "./request-writer.ts";
 import { KnownValues } from "./values.ts";
 
-const TARGETS = [...apis.values()].flatMap((api) =>
+const TARGETS = [...apis.values(), ...operations.values()].flatMap((api) =>
   Array.from({ length: api.versionMax - api.versionMin + 1 }, (_, i) => ({ api, version: api.versionMin + i })),
 );
 
 function decode(frame: Uint8Array): unknown {
   const header = decodeRequest(frame);
   expect(header).toMatchObject({ correlationId: CORRELATION_ID, clientId: "fuzz" });
-  return decodeRequestBody(apis.get(header.apiKey)!, frame, header);
+  return decodeRequestBody(header.api!, frame, header);
 }
 
 describe("the requests of npm run verify fuzz", () => {

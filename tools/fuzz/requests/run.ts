@@ -15,6 +15,7 @@ import {
   shareFetch,
   syncGroup,
 } from "@chronik/kafka-protocol";
+import { operations } from "@chronik/kafka-protocol/internal";
 import { SeededRandom } from "@chronik/testkit";
 import { Connection } from "./connection.ts";
 import { NodeProcess } from "./node-process.ts";
@@ -192,13 +193,13 @@ class FuzzRun {
 
   /** Returns every version of every API that the node advertises. */
   async #targets(): Promise<Target[]> {
-    const body = { clientSoftwareName: "fuzz", clientSoftwareVersion: "1" };
+    const body = { clientSoftwareName: "fuzz", clientSoftwareVersion: "1", includeOperations: true };
     const request = encodeRequest({ api: apiVersions, version: 4, correlationId: 1, clientId: null, body });
     const frame = await this.#connection.exchange(Buffer.concat(request).subarray(4), 10_000);
     if (!(frame instanceof Buffer)) throw new Error("the node did not respond to ApiVersions");
-    const { apiKeys } = decodeResponse({ api: apiVersions, version: 4, frame }).body;
-    return apiKeys.flatMap(({ apiKey }) => {
-      const api = apis.get(apiKey)!;
+    const { apiKeys, operationKeys } = decodeResponse({ api: apiVersions, version: 4, frame }).body;
+    return [...apiKeys, ...operationKeys].flatMap(({ apiKey }) => {
+      const api = apis.get(apiKey) ?? operations.get(apiKey)!;
       const versions = Array.from({ length: api.versionMax - api.versionMin + 1 }, (_, i) => ({
         api,
         version: api.versionMin + i,

@@ -8,7 +8,8 @@ import {
   queueCounts,
   RecordSender,
 } from "@chronik/client";
-import { alterShareGroupOffsets, errorCodes, fetch, listOffsets } from "@chronik/kafka-protocol";
+import { alterShareGroupOffsets, errorCodes, fetch, listOffsets, type ResponseOf } from "@chronik/kafka-protocol";
+import { describeQueue } from "@chronik/kafka-protocol/internal";
 import { expect, test, vi } from "vitest";
 import { ShareMember } from "../share-member.ts";
 import { addLetters, openQueueNode, recordOf } from "./queue-node.ts";
@@ -30,13 +31,17 @@ test("counts the jobs of a queue before and after its group has started", async 
   expect((await findQueues(client)).map(({ group }) => group)).toEqual(["audit", "jobs"]);
 });
 
-test("a broker that ignores the tagged field gives null counts, and no schedules", async () => {
+test("a broker that reports no queue state gives null counts, and no schedules", async () => {
   const { client } = await openQueueNode();
   await addLetters(client, ["a"]);
   const request = client.request.bind(client);
-  vi.spyOn(client, "request").mockImplementation((node, api, body, options) =>
-    request(node, api, api === listOffsets ? { ...(body as object), queueQuery: null } : body, options),
-  );
+  vi.spyOn(client, "request").mockImplementation(async (...args) => {
+    const response = await request(...args);
+    if (args[1] !== describeQueue) return response;
+    for (const partition of (response as ResponseOf<typeof describeQueue>).topics[0]!.partitions)
+      partition.state = null;
+    return response;
+  });
   expect(await queueCounts(client, "jobs", "jobs")).toEqual({ waiting: 0, active: null, delayed: null, dead: 1 });
   await expect(listSchedules(client, "jobs")).rejects.toThrow("the cluster is Apache Kafka");
 });

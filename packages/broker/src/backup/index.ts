@@ -1,5 +1,5 @@
 /** The hooks through which a backup service reads the node's logs and metadata. */
 
-export { withBackupRequests } from "./handler.ts";
+export { addBackupHandlers } from "./add-handlers.ts";
 export { askBackupPeer, handleBackupPeer } from "./peer-requests.ts";
 export type { BackupHost, BackupService, BackupStatus } from "./ports.ts";

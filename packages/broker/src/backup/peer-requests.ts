@@ -3,7 +3,7 @@ import { asPeerRequest, KINDS } from "../controller/index.ts";
 import type { Address, PeerNetwork } from "../ports.ts";
 import type { BackupService } from "./ports.ts";
 
-export const NOT_CONFIGURED = JSON.stringify({ error: "remote.storage.url is not set; set it on every node" });
+export const NOT_CONFIGURED = "remote.storage.url is not set; set it on every node";
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
@@ -25,7 +25,7 @@ export function handleBackupPeer(
 ): boolean {
   if (request[0] !== KINDS.backup) return false;
   const respond = (response: string) => send(encoder.encode(response));
-  if (service === null) respond(NOT_CONFIGURED);
+  if (service === null) respond(JSON.stringify({ error: NOT_CONFIGURED }));
   else service.handlePeer(decoder.decode(request.subarray(1)), respond);
   return true;
 }

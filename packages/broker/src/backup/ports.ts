@@ -1,3 +1,5 @@
+import type { RequestOf, ResponseInputOf } from "@chronik/kafka-protocol";
+import type { createRestorePoint, describeTopicRestore, restoreTopic } from "@chronik/kafka-protocol/internal";
 import type { NodeId } from "@chronik/raft-core";
 import type { Finding } from "../finding.ts";
 import type { CommandResult, MetadataCommand, MetadataImage } from "../metadata/index.ts";
@@ -40,9 +42,19 @@ export interface BackupStatus {
   readonly failedRequests: number;
 }
 
+type Serve<Api> = (request: RequestOf<Api>, respond: (response: ResponseInputOf<Api>) => void) => void;
+
+/** Serves the requests of clients, which the node has already authorized. */
+export interface BackupOperations {
+  readonly createRestorePoint: Serve<typeof createRestorePoint>;
+  readonly restoreTopic: Serve<typeof restoreTopic>;
+  readonly describeTopicRestore: Serve<typeof describeTopicRestore>;
+}
+
 /** Copies a cluster to object storage. `@chronik/backup` implements it. It has no stability guarantee. */
 export interface BackupService {
   readonly tier: RemoteTier<Partition>;
+  readonly operations: BackupOperations;
   /** Called when the node is registered and its replicas are open. */
   start(): void;
   stop(): void;
@@ -52,8 +64,6 @@ export interface BackupService {
   topicsChanged(topicIds: readonly string[]): void;
   /** Handles a request from {@link BackupHost.ask}. */
   handlePeer(request: string, respond: (response: string) => void): void;
-  /** Handles a request from a client that may alter the cluster. `change` is for the audit log. */
-  handleAdmin(request: string, respond: (result: { response: string; change?: string }) => void): void;
   status(): BackupStatus;
   findings(): Iterable<Finding>;
 }

@@ -1,9 +1,7 @@
 import { describeLogDirs, errorCodes, type RequestOf, type ResponseInputOf } from "@chronik/kafka-protocol";
 import { isCordoned } from "../metadata/index.ts";
 import type { Partition, PartitionServices } from "../partitions/index.ts";
-import type { Authorizer } from "../ports.ts";
 import { type ElementOf, type Handler, handler } from "../requests/index.ts";
-import type { NodeHealth } from "./node-health.ts";
 
 type Request = RequestOf<typeof describeLogDirs>;
 type DirResponse = ElementOf<ResponseInputOf<typeof describeLogDirs>["results"]>;
@@ -12,35 +10,22 @@ type TopicResponse = ElementOf<DirResponse["topics"]>;
 /** The first version that reports the volume size. */
 const VOLUME_VERSION = 4;
 
-export interface HealthServices extends PartitionServices {
-  readonly health: Pick<NodeHealth, "report">;
-}
-
 /**
  * DescribeLogDirs (key 35).
  *
  * Behavior: returns this node's replicas and their sizes, all in the single data directory. Clients query each node
- * separately. Requested replicas that are not on this node are omitted. There are no future replicas. With
- * `includeHealth`, a tagged field of Chronik's own, the response includes the node's health report.
+ * separately. Requested replicas that are not on this node are omitted. There are no future replicas.
  *
  * Version notes: v4 adds the total and usable size of the volume. v5 reports whether the node is cordoned.
  */
-export function describeLogDirsHandler(
-  services: HealthServices,
-  authorizer: Authorizer,
-): Handler<typeof describeLogDirs> {
+export function describeLogDirsHandler(services: PartitionServices): Handler<typeof describeLogDirs> {
   return handler(describeLogDirs, (request, context, respond) => {
     const results = [describeDirectory(services, request, context.apiVersion)];
-    const mayDescribe = (topic: string) => authorizer.allows(context, "describe", "topic", topic);
-    respond({
-      errorCode: errorCodes.NONE,
-      results,
-      ...(request.includeHealth && { health: services.health.report(mayDescribe) }),
-    });
+    respond({ errorCode: errorCodes.NONE, results });
   });
 }
 
-function describeDirectory(services: HealthServices, { topics }: Request, version: number): DirResponse {
+function describeDirectory(services: PartitionServices, { topics }: Request, version: number): DirResponse {
   const { dataFolder: logDir } = services.options;
   try {
     const volume = version >= VOLUME_VERSION ? services.ports.disk.volume?.(logDir) : undefined;
@@ -55,7 +40,7 @@ function describeDirectory(services: HealthServices, { topics }: Request, versio
   }
 }
 
-function describeReplicas(services: HealthServices, wanted: Request["topics"]): TopicResponse[] {
+function describeReplicas(services: PartitionServices, wanted: Request["topics"]): TopicResponse[] {
   const partitionsOf = wanted && new Map(wanted.map(({ topic, partitions }) => [topic, new Set(partitions)]));
   const found = new Map<string, ElementOf<TopicResponse["partitions"]>[]>();
   for (const partition of services.replicas.all()) {

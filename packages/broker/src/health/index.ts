@@ -1,5 +1,6 @@
 /** The rules behind `chronik status`, the findings in the console, and the health metrics. */
 
-export { describeLogDirsHandler, type HealthServices } from "./describe-log-dirs.ts";
+export { describeHealthHandler, type HealthServices } from "./describe-health.ts";
+export { describeLogDirsHandler } from "./describe-log-dirs.ts";
 export { NodeHealth } from "./node-health.ts";
 export type { StalledDeadLetters, StalledSharePartition } from "./share-rules.ts";

@@ -50,7 +50,7 @@ export class ApiMeter {
 export class RequestMeter {
   readonly #clock: { monotonicMs(): number };
   /** By API key; only APIs that have been used. */
-  readonly #apis: ApiMeter[] = [];
+  readonly #apis = new Map<number, ApiMeter>();
 
   constructor(clock: { monotonicMs(): number }) {
     this.#clock = clock;
@@ -71,8 +71,11 @@ export class RequestMeter {
    */
   responded(api: AnyApi, version: number, beganMs: number, response: object | null, wokenMs = beganMs): void {
     const nowMs = this.#clock.monotonicMs();
-    this.#apis[api.key] ??= new ApiMeter(api);
-    const meter = this.#apis[api.key]!;
+    let meter = this.#apis.get(api.key);
+    if (meter === undefined) {
+      meter = new ApiMeter(api);
+      this.#apis.set(api.key, meter);
+    }
     meter.requests[version]!++;
     meter.times.add(nowMs - beganMs, nowMs);
     if (meter.latencies !== meter.times) meter.latencies.add(nowMs - wokenMs, nowMs);
@@ -81,10 +84,10 @@ export class RequestMeter {
 
   /** Undefined if the API has not been used. */
   of(api: AnyApi): ApiMeter | undefined {
-    return this.#apis[api.key];
+    return this.#apis.get(api.key);
   }
 
   apis(): readonly ApiMeter[] {
-    return this.#apis.filter((meter) => meter !== undefined);
+    return [...this.#apis.values()].sort((a, b) => a.api.key - b.api.key);
   }
 }

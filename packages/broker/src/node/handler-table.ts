@@ -1,14 +1,19 @@
-import { alterReplicaLogDirs, listOffsets } from "@chronik/kafka-protocol";
-import { type BackupService, withBackupRequests } from "../backup/index.ts";
+import { addBackupHandlers, type BackupService } from "../backup/index.ts";
 import { addControllerHandlers, type ReplicaConditionSource } from "../controller/index.ts";
 import type { GroupCoordinator, ShareOffsetSources } from "../groups/index.ts";
 import { addGroupHandlers } from "../groups/index.ts";
-import { describeLogDirsHandler } from "../health/index.ts";
+import { describeHealthHandler, describeLogDirsHandler } from "../health/index.ts";
 import { brokerOn, LEVELS } from "../metadata/index.ts";
 import type { AddPartitions } from "../partitions/index.ts";
 import { addPartitionHandlers, DiskFetches } from "../partitions/index.ts";
 import type { Handler } from "../requests/index.ts";
-import { apiVersionsHandler, inParts, saslAuthenticateHandler, saslHandshakeHandler } from "../requests/index.ts";
+import {
+  apiVersionsHandler,
+  inParts,
+  saslAuthenticateHandler,
+  saslHandshakeHandler,
+  withLegacyEncodings,
+} from "../requests/index.ts";
 import type { Scheduler } from "../schedule/index.ts";
 import type { AddHandlers } from "../security/index.ts";
 import { addSecurityHandlers, authorized, authorizerOf, bypassForOwnRequests } from "../security/index.ts";
@@ -16,9 +21,9 @@ import type { ShareDelivery } from "../share/index.ts";
 import { addShareHandlers } from "../share/index.ts";
 import type { EndTransaction, TransactionCoordinator } from "../transactions/index.ts";
 import { addTransactionHandlers, TransactionsOffered } from "../transactions/index.ts";
+import { describeQueueHandler } from "./describe-queue.ts";
 import type { CoordinatorDirectories } from "./find-coordinator.ts";
 import { findCoordinatorHandler } from "./find-coordinator.ts";
-import { withQueueState } from "./queue-state.ts";
 import type { NodeServices } from "./services.ts";
 
 /** The coordinators of this node. */
@@ -42,7 +47,7 @@ export interface TransactionPaths {
 
 /**
  * Builds the table of handlers by API key. Only these APIs are advertised. Each handler is wrapped in its rule from
- * `security/authorization/`.
+ * `security/authorization/`. Legacy encodings are translated before any rule runs.
  */
 export function handlerTable(
   services: NodeServices & { readonly replicaConditions: ReplicaConditionSource },
@@ -61,10 +66,9 @@ export function handlerTable(
   addSecurityHandlers(add, services);
   addControllerHandlers(add, services, authorizerOf(services));
   addPartitionHandlers(add, services, { coordinators: links.coordinators, disk, schedules: scheduler });
-  const offsets = table.get(listOffsets.key) as Handler<typeof listOffsets>;
-  add(withQueueState(offsets, { image, scheduler, delivery: shareGroups.delivery }));
-  add(withBackupRequests(table.get(alterReplicaLogDirs.key) as Handler<typeof alterReplicaLogDirs>, backup));
-  add(describeLogDirsHandler(services, authorizerOf(services)));
+  add(describeQueueHandler(services, { scheduler, delivery: shareGroups.delivery }));
+  addBackupHandlers(add, backup?.operations ?? null);
+  add(describeLogDirsHandler(services), describeHealthHandler(services, authorizerOf(services)));
   addTransactionHandlers(add, services, { transactions, offered, partitions: links.partitions });
   addShareHandlers(add, services, { delivery: shareGroups.delivery, disk });
   addGroupHandlers(add, services, { groups, shareOffsets: shareGroups });
@@ -72,5 +76,5 @@ export function handlerTable(
   const hasShareGroups = () => image().featureLevel >= LEVELS.shareGroups;
   add(findCoordinatorHandler({ ...directories, offered, self, hasShareGroups }));
   const handlers = new Map([...table].sort(([a], [b]) => a - b));
-  return bypassForOwnRequests(handlers, authorized(handlers, services));
+  return withLegacyEncodings(bypassForOwnRequests(handlers, authorized(handlers, services)));
 }

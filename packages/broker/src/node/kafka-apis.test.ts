@@ -20,7 +20,7 @@ it("docs/reference/clients.md lists the APIs and versions of a Kafka broker that
   const sim = new SimNode({ seed: 7 });
   sim.start();
   const software = { clientSoftwareName: "test", clientSoftwareVersion: "1" };
-  const { apiKeys } = new SimClient(sim).ask(apiVersions, software)!;
+  const { apiKeys, operationKeys } = new SimClient(sim).ask(apiVersions, software)!;
   const missing = KAFKA.apis.flatMap(({ key, name, min, max }) => {
     const had = apiKeys.find(({ apiKey }) => apiKey === key);
     if (had === undefined) return [name];
@@ -29,6 +29,7 @@ it("docs/reference/clients.md lists the APIs and versions of a Kafka broker that
   });
   const known = new Set(KAFKA.apis.map(({ key }) => key));
   expect(apiKeys.filter(({ apiKey }) => !known.has(apiKey))).toEqual([]);
+  expect(operationKeys).toEqual([]);
   expect(documented()).toEqual(missing.sort());
 });
 

@@ -22,6 +22,7 @@ import {
   offsetForLeaderEpoch,
   produce,
 } from "@chronik/kafka-protocol";
+import { operations } from "@chronik/kafka-protocol/internal";
 import { beforeAll, describe, expect, it } from "vitest";
 import { produceBody, SimClient } from "../testing/sim-client.ts";
 import { SimNode } from "../testing/sim-node.ts";
@@ -121,10 +122,12 @@ function withTopicId(request: ReturnType<typeof produceBody>): object {
 
 describe("every advertised version of every API", () => {
   it("gets a response", () => {
-    const { apiKeys } = client.ask(apiVersions, { clientSoftwareName: "test", clientSoftwareVersion: "1" })!;
+    const request = { clientSoftwareName: "test", clientSoftwareVersion: "1", includeOperations: true };
+    const { apiKeys, operationKeys } = client.ask(apiVersions, request)!;
+    expect(operationKeys.map(({ apiKey }) => apiKey)).toEqual([...operations.keys()]);
     expect(apiKeys.length).toBeGreaterThanOrEqual(18);
-    for (const { apiKey, maxVersion } of apiKeys) {
-      const api = apis.get(apiKey)!;
+    for (const { apiKey, maxVersion } of [...apiKeys, ...operationKeys]) {
+      const api = apis.get(apiKey) ?? operations.get(apiKey)!;
       for (let version = api.versionMin; version <= maxVersion; version++) {
         const response = client.ask(api, fill(api, body(api, version), version), { version });
         expect(response, `${api.name} v${version}`).toBeDefined();

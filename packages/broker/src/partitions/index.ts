@@ -7,7 +7,7 @@ export { FetchBudget } from "./fetch/fetch-budget.ts";
 export { FetchedPartition, type FetchRules, READ_COMMITTED } from "./fetch/fetched-partition.ts";
 export { addPartitionHandlers } from "./handlers/add-handlers.ts";
 export { LeaderHints } from "./leader-hint.ts";
-export { findLed, findReadable, type PartitionLookup } from "./partition-lookup.ts";
+export { findLed, findReadable, findTopic, type PartitionLookup } from "./partition-lookup.ts";
 export type {
   AddPartitions,
   AddPartitionsRequest,

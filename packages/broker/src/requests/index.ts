@@ -1,6 +1,7 @@
 /** Client connections, authentication, quotas, and what all request handlers share. */
 
 export { dryRun } from "./dispatch/dry-run.ts";
+export { duplicatePartitions } from "./dispatch/duplicate-partitions.ts";
 export { type ElementOf, type Handler, handler, type Mutable, type Respond } from "./dispatch/handler.ts";
 export { inParts } from "./dispatch/in-parts.ts";
 export { intercepted } from "./dispatch/interception.ts";
@@ -12,6 +13,7 @@ export type { Services } from "./dispatch/services.ts";
 export { apiVersionsHandler } from "./handlers/api-versions.ts";
 export { saslAuthenticateHandler } from "./handlers/sasl-authenticate.ts";
 export { saslHandshakeHandler } from "./handlers/sasl-handshake.ts";
+export { withLegacyEncodings } from "./legacy/legacy-encodings.ts";
 export { QuotaKeeper } from "./quotas/quota-keeper.ts";
 export { WindowedRate } from "./quotas/windowed-rate.ts";
 export { authenticationServices } from "./session/authentication-services.ts";

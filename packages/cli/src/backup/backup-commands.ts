@@ -3,7 +3,7 @@ import { describeTopic, findBackup, listPoints, planRestore, timeText, verifyPoi
 import { parseStoreUrl, type StoreLocation, withStore } from "@chronik/backup/node";
 import { backupOf, ClientError } from "@chronik/client";
 import { counted, UsageError } from "@chronik/common";
-import { describeLogDirs } from "@chronik/kafka-protocol";
+import { createRestorePoint, describeHealth } from "@chronik/kafka-protocol/internal";
 import { type Output, printOutcome } from "../output.ts";
 import { formatBytes } from "../status/status-lines.ts";
 import { printTable } from "../table.ts";
@@ -22,12 +22,12 @@ type SourceFlags = CommandFlags & { readonly from?: string };
 export function backUpNow(flags: CommandFlags & { full?: true; takeOver?: true }, output: Output): Promise<number> {
   return withCluster(flags, async (cluster) => {
     const report = occasionalNotes();
-    const request = { kind: "now", id: randomUUID(), full: flags.full, takeOver: flags.takeOver } as const;
-    const { timeMs } = await pollBackup(cluster, request, ({ timeMs, waitsFor }) => {
-      if (timeMs === null) report(`waiting: ${waitsFor ?? "the upload is in progress"}`);
-      return timeMs !== null;
+    const request = { id: randomUUID(), full: flags.full, takeOver: flags.takeOver };
+    const { timeMs } = await pollBackup(cluster, createRestorePoint, request, ({ timeMs, waitsFor }) => {
+      if (timeMs === -1) report(`waiting: ${waitsFor ?? "the upload is in progress"}`);
+      return timeMs !== -1;
     });
-    const time = timeText(timeMs!);
+    const time = timeText(timeMs);
     const caveat = flags.full ? ", unless tiered records are damaged; chronik backup verify checks them" : "";
     printOutcome(output, flags, `the backup has everything that was committed by ${time}${caveat}`, { time });
     return 0;
@@ -89,8 +89,8 @@ function locationOf(url: string): StoreLocation {
 async function locate(flags: SourceFlags): Promise<StoreLocation> {
   if (flags.from !== undefined) return locationOf(flags.from);
   return withAdminCluster(flags, async (cluster) => {
-    const response = await cluster.request("any", describeLogDirs, { topics: [], includeHealth: true });
-    cluster.checkResponse(describeLogDirs, "the backup", response);
+    const response = await cluster.request("any", describeHealth, {});
+    cluster.checkResponse(describeHealth, "the backup", response);
     const backup = backupOf(response.health === null ? [] : [response.health]);
     if (backup !== null) return locationOf(backup.location);
     throw new ClientError("REFUSED", "the cluster has no backup; set remote.storage.url, or name one with --from");

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { AdminRequest, Failure, ResponseTo } from "@chronik/backup";
 import { ClientError, type Cluster, isRetriableError } from "@chronik/client";
-import { alterReplicaLogDirs, errorCodes } from "@chronik/kafka-protocol";
+import { errorCodes, type RequestInputOf, type ResponseOf } from "@chronik/kafka-protocol";
+import type { BackupOperation, BackupOutcome } from "@chronik/kafka-protocol/internal";
 import { occasionalNotes } from "./progress.ts";
 
 const POLL_MS = 200;
@@ -10,18 +10,21 @@ const RETRY_MS = 1000;
 const RETRIES_MAX = 20;
 
 /** Sends a request to the backup service of any node, and repeats it while nodes fail. All requests are idempotent. */
-export async function requestBackup<Request extends AdminRequest>(
+export async function requestBackup<Api extends BackupOperation>(
   cluster: Cluster,
-  request: Request,
-): Promise<ResponseTo<Request>> {
+  api: Api,
+  request: RequestInputOf<Api>,
+): Promise<ResponseOf<Api>> {
   const report = occasionalNotes();
   for (let retries = 0; ; ) {
     try {
-      const response = await send(cluster, request);
-      if (typeof response.error !== "string") return response as ResponseTo<Request>;
-      if (!response.isInProgress) throw new ClientError(response.isTransient ? "NOT_NOW" : "REFUSED", response.error);
+      const response = await cluster.request("any", api, request);
+      const { errorCode, failure } = response as BackupOutcome;
+      checkAuthorized(cluster, api, errorCode);
+      if (failure === null) return response;
+      if (!failure.isInProgress) throw new ClientError(failure.isTransient ? "NOT_NOW" : "REFUSED", failure.message);
       retries = 0;
-      report(response.error);
+      report(failure.message);
     } catch (error) {
       if (!isRetriableError(error) || retries++ === RETRIES_MAX) throw error;
       await sleep(RETRY_MS);
@@ -30,28 +33,25 @@ export async function requestBackup<Request extends AdminRequest>(
 }
 
 /** Repeats a request until `isFinal` accepts its response. */
-export async function pollBackup<Request extends AdminRequest>(
+export async function pollBackup<Api extends BackupOperation>(
   cluster: Cluster,
-  request: Request,
-  isFinal: (response: ResponseTo<Request>) => boolean,
-): Promise<ResponseTo<Request>> {
+  api: Api,
+  request: RequestInputOf<Api>,
+  isFinal: (response: ResponseOf<Api>) => boolean,
+): Promise<ResponseOf<Api>> {
   for (;;) {
-    const response = await requestBackup(cluster, request);
+    const response = await requestBackup(cluster, api, request);
     if (isFinal(response)) return response;
     await sleep(POLL_MS);
   }
 }
 
-async function send(cluster: Cluster, request: AdminRequest): Promise<Partial<Failure>> {
-  const body = { dirs: [], backup: JSON.stringify(request) };
-  const { backup } = await cluster.request("any", alterReplicaLogDirs, body, { versionMin: 2 });
-  if (backup === null) throw new ClientError("REFUSED", "this broker has no continuous backup; upgrade it");
-  if (backup.errorCode === errorCodes.TOPIC_AUTHORIZATION_FAILED) {
+function checkAuthorized(cluster: Cluster, api: BackupOperation, errorCode: number): void {
+  if (errorCode === errorCodes.TOPIC_AUTHORIZATION_FAILED) {
     throw new ClientError(
       "REFUSED",
       "authorization failed: a restore needs Read on the topic, and Create on its new name",
     );
   }
-  cluster.checkResponse(alterReplicaLogDirs, "the backup", backup);
-  return JSON.parse(backup.response);
+  cluster.checkResponse(api, "the backup", { errorCode });
 }

@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { timeText } from "@chronik/backup";
 import { counted } from "@chronik/common";
+import { describeTopicRestore, restoreTopic as restoreTopicApi } from "@chronik/kafka-protocol/internal";
 import { type ConfirmFlags, confirm } from "../confirm.ts";
 import { DRY_RUN } from "../destructive-change.ts";
 import { type Output, printOutcome } from "../output.ts";
@@ -19,10 +20,9 @@ export interface RestoreTopicFlags extends CommandFlags, ConfirmFlags, PointFlag
 /** `chronik restore --topic`. The cluster does the work, and continues if the command is interrupted. */
 export function restoreTopic(flags: RestoreTopicFlags, output: Output): Promise<number> {
   return withCluster(flags, async (cluster) => {
-    const { topic, as: name = topic, at: atMs, allowPartial } = flags;
-    const configs = Object.fromEntries(flags.config.map((each) => [each.name, each.value]));
-    const request = { kind: "restoreTopic", id: randomUUID(), topic, name, allowPartial, configs } as const;
-    const plan = await requestBackup(cluster, { ...request, atMs, dryRun: true });
+    const { topic, as: name = topic, at: atMs, allowPartial, config: configs } = flags;
+    const request = { id: randomUUID(), topic, name, allowPartial, configs };
+    const plan = await requestBackup(cluster, restoreTopicApi, { ...request, atMs, dryRun: true });
     const { timeMs, partitions, offsets, dataBytes, gaps, warnings } = plan;
     const time = timeText(timeMs);
     const lines = [
@@ -40,11 +40,12 @@ export function restoreTopic(flags: RestoreTopicFlags, output: Output): Promise<
     if (!flags.json) for (const line of lines) output.line(line);
     output.flush?.();
     await confirm(`Create topic ${name} from this restore point?`, flags, { proceedsInScripts: true });
-    const { topicId } = await requestBackup(cluster, { ...request, atMs: timeMs, dryRun: false });
+    const { topicId } = await requestBackup(cluster, restoreTopicApi, { ...request, atMs: timeMs, dryRun: false });
     const report = occasionalNotes();
     await pollBackup(
       cluster,
-      { kind: "restoreStatus", name, topicId },
+      describeTopicRestore,
+      { name, topicId },
       ({ isDone, finished, restoredBytes, problem }) => {
         const state = `restored ${finished.length} of ${counted(partitions, "partition")}, ${formatBytes(restoredBytes)}`;
         if (!isDone) report(problem === null ? state : `${state}; retrying: ${problem}`);

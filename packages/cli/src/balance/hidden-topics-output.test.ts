@@ -1,5 +1,6 @@
 import type { Cluster } from "@chronik/client";
 import { describeLogDirs, listPartitionReassignments } from "@chronik/kafka-protocol";
+import { describeHealth } from "@chronik/kafka-protocol/internal";
 import { expect, it, vi } from "vitest";
 import { checkReplicas } from "../members/member-commands.ts";
 import type { JsonFlag, Output } from "../output.ts";
@@ -25,11 +26,12 @@ async function run(command: Command, { owner = 1, isMoving = false, up = [1, 2] 
     async request(nodeId: unknown, api: unknown) {
       if (api === listPartitionReassignments)
         return { topics: isMoving ? [{ name: "secret", partitions: moving }] : [] };
+      const findings = up.includes(owner) ? [] : [{ kind: "outOfSync", topic: null }];
+      if (api === describeHealth) return { health: { findings } };
       if (api !== describeLogDirs) return { results: [{ configs: [] }] };
       const names = [...(nodeId === 1 ? ["public"] : []), ...(nodeId === owner ? ["secret"] : [])];
       const topics = names.map((name) => ({ name, partitions: [{ partitionIndex: 0, partitionSize: 1 }] }));
-      const findings = up.includes(owner) ? [] : [{ kind: "outOfSync", topic: null }];
-      return { results: [{ errorCode: 0, topics }], health: { findings } };
+      return { results: [{ errorCode: 0, topics }] };
     },
   } as unknown as Cluster;
   const output: Output = { line: (text) => lines.push(text), json: (value) => lines.push(JSON.stringify(value)) };

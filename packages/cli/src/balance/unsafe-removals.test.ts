@@ -11,6 +11,7 @@ import {
   errorCodes,
   listPartitionReassignments,
 } from "@chronik/kafka-protocol";
+import { checkReassignments, describeHealth } from "@chronik/kafka-protocol/internal";
 import { expect, it } from "vitest";
 import { previewCancellation } from "./cancellation.ts";
 import { approve } from "./execute.ts";
@@ -39,20 +40,14 @@ function scene(
       brokers: up.map((nodeId) => ({ nodeId, rack: null })),
       topics: [isHidden ? { name: "t", errorCode: 29, partitions: [] } : { name: "t", errorCode: 0, partitions }],
     }),
-    async request(
-      nodeId: unknown,
-      api: unknown,
-      body: { includeHealth?: boolean; dryRunTopics?: unknown; topics?: unknown[] },
-    ) {
-      if (body.dryRunTopics) return { dryRunResponses: [] };
+    async request(nodeId: unknown, api: unknown, body: { topics?: unknown[] }) {
+      if (api === checkReassignments) return { responses: [] };
       if (api === alterPartitionReassignments && body.topics?.length) altered.push(body);
       const isMoving = api === listPartitionReassignments && adding.length > 0;
-      if (api === describeLogDirs) {
+      if (api === describeLogDirs) return { results: [] };
+      if (api === describeHealth) {
         return {
-          results: [],
-          ...(body.includeHealth && {
-            health: { findings: nodeId === 1 ? [finding].flat().map((each) => ({ commands: [], ...each })) : [] },
-          }),
+          health: { findings: nodeId === 1 ? [finding].flat().map((each) => ({ commands: [], ...each })) : [] },
         };
       }
       return { topics: isMoving ? [{ name: "t", partitions: moving }] : [], responses: [], results: [{ configs: [] }] };
@@ -139,7 +134,7 @@ it("keeps a partial copy if the leader fails while its findings are read", async
   const { cluster, altered, partitions } = scene({ kind: "throttle" }, { adding: [2, 3], isrNodes: [1] });
   const request = cluster.request;
   cluster.request = ((...args: Parameters<typeof request>) => {
-    if (args[1] === describeLogDirs) partitions[0]!.leaderId = -1;
+    if (args[1] === describeHealth) partitions[0]!.leaderId = -1;
     return request(...args);
   }) as typeof request;
   expect((await cancelReassignments(cluster))[0]?.error?.message).toMatch(/offline.*only intact copy/);
@@ -247,7 +242,7 @@ it("estimates the result of a dry run if the broker has no quorum", async () => 
   const request = cluster.request.bind(cluster);
   Object.assign(cluster, {
     request: async (...args: Parameters<typeof request>) =>
-      args[1] === alterPartitionReassignments ? { errorCode: errorCodes.REQUEST_TIMED_OUT } : request(...args),
+      args[1] === checkReassignments ? { errorCode: errorCodes.REQUEST_TIMED_OUT } : request(...args),
   });
   expect([...(await findUnsafeRemovals(cluster, movesTo([1]))).keys()]).toHaveLength(1);
 });

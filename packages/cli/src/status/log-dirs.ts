@@ -1,6 +1,7 @@
 import { ClientError, type Cluster, diskOf, type HealthReport, isRetriableError, keyOf, within } from "@chronik/client";
 import { groupBy } from "@chronik/common";
 import { describeLogDirs, errorCodes, type ResponseOf } from "@chronik/kafka-protocol";
+import { describeHealth } from "@chronik/kafka-protocol/internal";
 import type { DiskStatus } from "./cluster-status.ts";
 import { isUnderReplicated, type ReplicatedPartition } from "./replicas.ts";
 
@@ -32,9 +33,15 @@ export async function readLogDirs(
     return { topic, partitions: own.map(({ partition }) => partition) };
   });
   try {
-    const response = await within(TIMEOUT_MS, cluster.request(nodeId, describeLogDirs, { topics, includeHealth }));
+    const requests = Promise.all([
+      cluster.request(nodeId, describeLogDirs, { topics }),
+      includeHealth ? cluster.request(nodeId, describeHealth, {}) : null,
+    ]);
+    const [response, checked] = await within(TIMEOUT_MS, requests);
     cluster.checkResponse(describeLogDirs, `node ${nodeId}`, response);
-    const { results, health } = response;
+    if (checked !== null) cluster.checkResponse(describeHealth, `node ${nodeId}`, checked);
+    const { results } = response;
+    const health = checked?.health;
     const isCordoned = results.length > 0 && results.every((logDir) => logDir.isCordoned);
     const hasFailed = results.some(({ errorCode }) => errorCode !== errorCodes.NONE);
     return {

@@ -6,6 +6,7 @@ import { STORES } from "@chronik/credentials/testing";
 import {
   type AnyApi,
   apis,
+  apiVersions,
   decodeRequest,
   deleteRecords,
   deleteTopics,
@@ -72,6 +73,18 @@ async function ask(port: number, settings: Partial<ClientSettings>, host = "loca
     cluster.close();
   }
 }
+
+it("connects to a broker that has no flexible version of ApiVersions", async () => {
+  const server = createServer((socket) => {
+    socket.once("data", (bytes: Buffer) => {
+      const { correlationId } = decodeRequest(bytes.subarray(4));
+      const body = { errorCode: errorCodes.UNSUPPORTED_VERSION };
+      socket.write(Buffer.concat(encodeResponse({ api: apiVersions, version: 0, correlationId, body })));
+      kafka()(socket);
+    });
+  });
+  expect(await ask(await listen(server), {})).toBe("responded");
+});
 
 it("a timeout fails each request on the connection with an error that names its own API", async () => {
   const port = await listen(createServer(kafka(new Map(), [deleteTopics, deleteRecords])));

@@ -7,6 +7,7 @@ import {
   decodeResponse,
   encodeRequest,
   errorCodes,
+  Reader,
   type RequestInputOf,
   type ResponseOf,
 } from "@chronik/kafka-protocol";
@@ -15,12 +16,14 @@ import type { ClientSettings } from "../client-settings.ts";
 import { authenticate } from "../sasl/authenticate.ts";
 import { type Advice, COMMAND_LINE_ADVICE } from "./advice.ts";
 import { FrameReader } from "./frame-reader.ts";
+import { LEGACY_ENCODINGS } from "./legacy-encodings.ts";
 import { openSocket } from "./open-socket.ts";
 import { isTlsRecord, tlsFailure } from "./tls-failure.ts";
 
 export const CONNECT_MS_MAX = 10_000;
 /** Fraction of the SASL session lifetime after which a connection accepts no new requests. */
 const LIFETIME_SHARE = 0.85;
+const VERSIONS_REQUEST = { clientSoftwareName: "chronik", clientSoftwareVersion: "1", includeOperations: true };
 
 interface PendingRequest {
   readonly sentAtMs: number;
@@ -91,8 +94,11 @@ export class Connection {
   }
 
   async #begin(): Promise<void> {
-    const { apiKeys } = await this.#send(apiVersions, {}, { version: 0, timeoutMs: CONNECT_MS_MAX });
-    this.#versions = new Map(apiKeys.map((range) => [range.apiKey, range]));
+    const ask = (version: number) => this.#send(apiVersions, VERSIONS_REQUEST, { version, timeoutMs: CONNECT_MS_MAX });
+    const first = await ask(apiVersions.flexibleFrom);
+    // Apache Kafka before 2.4 has no version with tagged fields.
+    const { apiKeys, operationKeys } = first.errorCode === errorCodes.UNSUPPORTED_VERSION ? await ask(0) : first;
+    this.#versions = new Map([...apiKeys, ...operationKeys].map((range) => [range.apiKey, range]));
     await this.#authenticate();
     this.#hasBegun = true;
   }
@@ -127,13 +133,26 @@ export class Connection {
     return oldest === undefined ? 0 : nodeClock.monotonicMs() - oldest.sentAtMs;
   }
 
-  /** @throws ClientError if no response arrives or the broker does not support the API. */
+  /**
+   * Sends a request. An operation that this broker does not advertise is sent in its legacy encoding, if it has one.
+   *
+   * @throws ClientError if no response arrives or the broker does not support the API.
+   */
   request<Api extends AnyApi>(
     api: Api,
     body: RequestInputOf<Api>,
     options: RequestOptions = {},
   ): Promise<ResponseOf<Api>> {
     const server = this.#versions.get(api.key);
+    const sendLegacy = server === undefined ? LEGACY_ENCODINGS.get(api.key) : undefined;
+    // A legacy encoding has only the fields of version 0.
+    if (sendLegacy !== undefined && !options.versionMin) {
+      const { timeoutMs = this.#settings.requestTimeoutMs } = options;
+      const response = sendLegacy(body, (carrier, carried, versions) =>
+        this.request(carrier, carried, { ...versions, timeoutMs }),
+      );
+      return response as Promise<ResponseOf<Api>>;
+    }
     const version = Math.min(api.versionMax, options.versionMax ?? api.versionMax, server?.maxVersion ?? -1);
     if (version < Math.max(api.versionMin, options.versionMin ?? 0, server?.minVersion ?? 0)) {
       const message = `the broker at ${this.#address} has no version of ${api.name} in common with this client`;
@@ -176,7 +195,7 @@ export class Connection {
         sentAtMs: nodeClock.monotonicMs(),
         onResponse: (frame) => {
           // Decode before settling, so that a decoding error fails this request along with the others.
-          const { body: response } = decodeResponse({ api, version, frame });
+          const { body: response } = decodeResponse({ api, version: responseVersion(api, version, frame), frame });
           settle();
           this.#hasResponded = this.#hasBegun;
           resolve(response as ResponseOf<Api>);
@@ -235,4 +254,12 @@ export class Connection {
     for (const { fail } of [...this.#waiting.values()]) fail(why);
     this.onClose(why);
   }
+}
+
+/** A broker that does not know the requested version of ApiVersions responds in version 0 (KIP-511). */
+function responseVersion(api: AnyApi, requested: number, frame: Uint8Array): number {
+  if (api.key !== apiVersions.key) return requested;
+  const reader = new Reader(frame);
+  reader.int32(); // Correlation id.
+  return reader.int16() === errorCodes.UNSUPPORTED_VERSION ? 0 : requested;
 }

@@ -1,11 +1,12 @@
-/** Reads the state of a queue that only partition leaders know, through Chronik's tagged fields of ListOffsets. */
-import { type ListOffsetsRequest, type ListOffsetsResponse, listOffsets } from "@chronik/kafka-protocol";
+/** Reads the state of a queue that only partition leaders know. */
+import type { RequestInputOf, ResponseOf } from "@chronik/kafka-protocol";
+import { describeQueue } from "@chronik/kafka-protocol/internal";
 import type { Cluster } from "../cluster.ts";
-import { EARLIEST, type OffsetQuery, offsetsOnLeader } from "../topics/offsets.ts";
+import { type OffsetQuery, offsetsOnLeader } from "../topics/offsets.ts";
 import { findLeaders, type TopicPartition } from "../topics/partitions.ts";
 
-type PartitionResponse = ListOffsetsResponse["topics"][number]["partitions"][number];
-export type QueueState = NonNullable<PartitionResponse["queueState"]>;
+type PartitionResponse = ResponseOf<typeof describeQueue>["topics"][number]["partitions"][number];
+export type QueueState = NonNullable<PartitionResponse["state"]>;
 
 export interface LedPartition extends TopicPartition {
   readonly logStartOffset: number;
@@ -21,19 +22,19 @@ export interface LedPartition extends TopicPartition {
 export async function readQueueState(
   cluster: Cluster,
   partitions: readonly TopicPartition[],
-  queueQuery: Partial<NonNullable<ListOffsetsRequest["queueQuery"]>>,
+  query: Omit<RequestInputOf<typeof describeQueue>, "topics">,
 ): Promise<LedPartition[]> {
   const { topic } = partitions[0]!;
   const results = await Promise.all(
     Array.from(await findLeaders(cluster, partitions), async ([leader, led]) => {
-      const wanted = led.map(({ partition }) => ({ partitionIndex: partition, timestamp: EARLIEST }));
-      const body = { replicaId: -1, topics: [{ name: topic, partitions: wanted }], queueQuery };
-      return (await cluster.request(leader, listOffsets, body, { versionMax: 9 })).topics[0]!.partitions;
+      const wanted = led.map(({ partition }) => ({ partitionIndex: partition }));
+      const body = { topics: [{ name: topic, partitions: wanted }], ...query };
+      return (await cluster.request(leader, describeQueue, body)).topics[0]!.partitions;
     }),
   );
-  return results.flat().map(({ partitionIndex: partition, errorCode, offset, queueState }) => {
-    cluster.checkResponse(listOffsets, { topic, partition }, { errorCode });
-    return { topic, partition, logStartOffset: offset, state: queueState };
+  return results.flat().map(({ partitionIndex: partition, errorCode, logStartOffset, state }) => {
+    cluster.checkResponse(describeQueue, { topic, partition }, { errorCode });
+    return { topic, partition, logStartOffset, state };
   });
 }
 

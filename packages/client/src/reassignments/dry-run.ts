@@ -1,5 +1,6 @@
 /** Predicts which changes of replicas a broker rejects, above all those that could delete the only intact copy. */
-import { alterPartitionReassignments, errorCodes } from "@chronik/kafka-protocol";
+import { errorCodes } from "@chronik/kafka-protocol";
+import { checkReassignments } from "@chronik/kafka-protocol/internal";
 import type { ClientError } from "../client-error.ts";
 import { type Cluster, withRetries } from "../cluster.ts";
 import { partitionErrors, requestTopics, type TargetOf } from "./alter-request.ts";
@@ -37,15 +38,15 @@ async function dryRun(
   targetOf: TargetOf,
 ): Promise<Rejections | null> {
   if (moves.length === 0) return new Map();
-  const body = { topics: [], dryRunTopics: requestTopics(moves, targetOf), timeoutMs: TIMEOUT_MS };
+  const body = { topics: requestTopics(moves, targetOf), timeoutMs: TIMEOUT_MS };
   return withRetries(async () => {
-    const response = await cluster.request("any", alterPartitionReassignments, body);
+    const response = await cluster.request("any", checkReassignments, body);
     if (response.errorCode === errorCodes.CLUSTER_AUTHORIZATION_FAILED) return null;
     if (response.errorCode === errorCodes.REQUEST_TIMED_OUT) return null;
-    cluster.checkResponse(alterPartitionReassignments, "the reassignments", response);
-    if (response.dryRunResponses.length === 0) return null;
+    cluster.checkResponse(checkReassignments, "the reassignments", response);
+    if (response.responses.length === 0) return null;
     // Other errors mean that the move has ended or its topic was deleted, which the caller need not prevent.
-    const errors = [...partitionErrors(cluster, response.dryRunResponses)];
+    const errors = [...partitionErrors(cluster, response.responses)];
     return new Map(errors.filter(([, { kafkaCode }]) => kafkaCode === errorCodes.INVALID_REPLICA_ASSIGNMENT));
   });
 }

@@ -1,9 +1,10 @@
 /** Relates the findings of health reports to partitions. Only a finding's message names its partition. */
-import type { DescribeLogDirsResponse } from "@chronik/kafka-protocol";
+import type { ResponseOf } from "@chronik/kafka-protocol";
+import type { describeHealth } from "@chronik/kafka-protocol/internal";
 import type { TopicPartition } from "../topics/partitions.ts";
 
 /** A finding as a node reports it. */
-export type ReportedFinding = NonNullable<DescribeLogDirsResponse["health"]>["findings"][number];
+export type ReportedFinding = NonNullable<ResponseOf<typeof describeHealth>["health"]>["findings"][number];
 
 /** Returns the partition that a finding about a replica or a move names, or null. */
 export function partitionOfFinding({ topic, message }: ReportedFinding): TopicPartition | null {

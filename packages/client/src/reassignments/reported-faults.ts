@@ -2,7 +2,8 @@
  * Estimates from health findings whether a change of replicas could delete the only intact copy. It is the fallback of
  * `dry-run.ts`, and the only protection in a cluster below feature level 19.
  */
-import { describeLogDirs, errorCodes } from "@chronik/kafka-protocol";
+import { errorCodes } from "@chronik/kafka-protocol";
+import { describeHealth } from "@chronik/kafka-protocol/internal";
 import { ClientError } from "../client-error.ts";
 import { type Cluster, withRetries } from "../cluster.ts";
 import { keyOf } from "../topics/partitions.ts";
@@ -132,9 +133,9 @@ async function readFindings(cluster: Cluster, nodeIds: ReadonlySet<number>): Pro
   if (nodeIds.size === 0) return new Map();
   const read = async (nodeId: number): Promise<Finding[]> => {
     try {
-      const request = cluster.request(nodeId, describeLogDirs, { topics: [], includeHealth: true });
+      const request = cluster.request(nodeId, describeHealth, {});
       const response = await within(TIMEOUT_MS, request);
-      cluster.checkResponse(describeLogDirs, `node ${nodeId}`, response);
+      cluster.checkResponse(describeHealth, `node ${nodeId}`, response);
       return response.health?.findings.filter((each) => isReplicaFault(each) || each.kind === "lostReplica") ?? [];
     } catch (error) {
       if (error instanceof ClientError && error.kafkaCode === errorCodes.UNSUPPORTED_VERSION) return [];

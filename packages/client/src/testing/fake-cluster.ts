@@ -102,8 +102,8 @@ function serve(node: FakeNode, socket: Socket): void {
   socket.on("data", (bytes: Buffer) => {
     for (const frame of node.isFrozen ? [] : frames.push(bytes)) {
       const header = decodeRequest(frame);
-      const { apiKey, apiVersion: version, correlationId } = header;
-      const api = apis.get(apiKey)!;
+      const { apiVersion: version, correlationId } = header;
+      const api = header.api!;
       node.received.push(api);
       const body = node.handlers.get(api)!(decodeRequestBody(api, frame, header) as never);
       if (body !== null) socket.write(Buffer.concat(encodeResponse({ api, version, correlationId, body } as never)));

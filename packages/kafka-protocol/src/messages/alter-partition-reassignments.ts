@@ -24,8 +24,8 @@ const topicResponse = {
 } as const;
 
 /**
- * Starts, changes and cancels partition reassignments (KIP-455). `dryRunTopics` and `dryRunResponses` are Chronik's
- * extension for `--dry-run`. A dry run leaves `topics` empty, so a broker that ignores the extension changes nothing.
+ * Starts, changes and cancels partition reassignments (KIP-455). `dryRunTopics` and `dryRunResponses` are the legacy
+ * encoding of Chronik's CheckReassignments. It leaves `topics` empty, so a broker that ignores it changes nothing.
  */
 export const alterPartitionReassignments = defineApi({
   key: 45,

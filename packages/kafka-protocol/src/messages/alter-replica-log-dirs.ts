@@ -3,8 +3,8 @@ import { array, int16, int32, string, struct } from "../schema/field.ts";
 import { CHRONIK_TAG } from "./chronik-tag.ts";
 
 /**
- * Moves replicas between the log directories of a broker (KIP-113). `backup` is Chronik's extension for
- * `chronik backup now` and `chronik restore --topic`.
+ * Moves replicas between the log directories of a broker (KIP-113). `backup` is the legacy encoding of Chronik's
+ * CreateRestorePoint, RestoreTopic and DescribeTopicRestore.
  */
 export const alterReplicaLogDirs = defineApi({
   key: 34,

@@ -1,10 +1,11 @@
 import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, type ResponseOf } from "../api.ts";
+import { healthReport } from "../operations/describe-health.ts";
 import { array, bool, int16, int32, int64, string, struct } from "../schema/field.ts";
 import { CHRONIK_TAG } from "./chronik-tag.ts";
 
 /**
- * Describes the size and lag of the replicas in a broker's log directories. `includeHealth` and `health` are Chronik's
- * extension for `chronik status`.
+ * Describes the size and lag of the replicas in a broker's log directories. `includeHealth` and `health` are the legacy
+ * encoding of Chronik's DescribeHealth.
  */
 export const describeLogDirs = defineApi({
   key: 35,
@@ -52,28 +53,7 @@ export const describeLogDirs = defineApi({
       ignorable: true,
       nullable: true,
       default: null,
-      of: {
-        metadataIndex: int64(),
-        voters: array({ of: int32() }),
-        toleratedFailures: int32(),
-        findings: array({
-          of: {
-            kind: string(),
-            isProblem: bool(),
-            isLocal: bool(),
-            topic: string({ nullable: true }),
-            message: string(),
-            advice: string(),
-            commands: array({ of: { args: array({ of: string() }) } }),
-          },
-        }),
-        backup: struct({
-          tag: 0,
-          nullable: true,
-          default: null,
-          of: { location: string(), ageMs: int64(), ageMsMax: int64() },
-        }),
-      },
+      of: healthReport,
     }),
   },
 });

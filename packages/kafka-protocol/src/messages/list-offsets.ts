@@ -1,5 +1,6 @@
 import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, type ResponseOf } from "../api.ts";
-import { array, bool, int8, int16, int32, int64, string, struct } from "../schema/field.ts";
+import { queueState } from "../operations/describe-queue.ts";
+import { array, int8, int16, int32, int64, string, struct } from "../schema/field.ts";
 import { CHRONIK_TAG } from "./chronik-tag.ts";
 
 const EXTENSION = { versions: "6+", tag: CHRONIK_TAG, ignorable: true, nullable: true, default: null } as const;
@@ -7,7 +8,7 @@ const EXTENSION = { versions: "6+", tag: CHRONIK_TAG, ignorable: true, nullable:
 /**
  * Looks an offset up by timestamp, or by one of the special values: −1 the end, −2 the start, −3 the largest timestamp
  * (version 7), −4 the start of the local log (8), −5 the end of the tiered part (9), −6 the earliest offset that
- * is not yet uploaded (11). `queueQuery` and `queueState` are Chronik's extension for inspecting a job queue.
+ * is not yet uploaded (11). `queueQuery` and `queueState` are the legacy encoding of Chronik's DescribeQueue.
  */
 export const listOffsets = defineApi({
   key: 2,
@@ -52,32 +53,7 @@ export const listOffsets = defineApi({
             timestamp: int64({ default: -1 }),
             offset: int64({ default: -1 }),
             leaderEpoch: int32({ versions: "4+", default: -1 }),
-            queueState: struct({
-              ...EXTENSION,
-              of: {
-                /** -1 without a group that the client may describe. */
-                acquiredRecords: int64({ default: -1 }),
-                /** Null unless this is a schedule topic. */
-                scheduler: struct({
-                  nullable: true,
-                  default: null,
-                  of: {
-                    isLoaded: bool(),
-                    delayedCount: int64(),
-                    schedules: array({
-                      of: {
-                        id: string(),
-                        cron: string({ nullable: true }),
-                        timezone: string({ nullable: true }),
-                        everyMs: int64({ default: -1 }),
-                        nextAtMs: int64(),
-                      },
-                    }),
-                    hasMoreSchedules: bool(),
-                  },
-                }),
-              },
-            }),
+            queueState: struct({ ...EXTENSION, of: queueState }),
           },
         }),
       },

@@ -1,9 +1,10 @@
 import { type AnyApi, apis, errorCodes, errorInfo } from "@chronik/kafka-protocol";
+import { operations } from "@chronik/kafka-protocol/internal";
 import { formatValue, invalid } from "./control-error.ts";
 
-const byName = new Map([...apis.values()].map((api) => [api.name.toLowerCase(), api]));
+const byName = new Map([...apis.values(), ...operations.values()].map((api) => [api.name.toLowerCase(), api]));
 
-/** @throws ControlError if Kafka has no such API. */
+/** @throws ControlError if neither Kafka nor Chronik has such an API. */
 export function apiNamed(name: string): AnyApi {
   const api = byName.get(String(name).toLowerCase());
   if (api !== undefined) return api;

@@ -1,4 +1,5 @@
 import { alterPartitionReassignments, errorCodes, type RequestOf, type ResponseInputOf } from "@chronik/kafka-protocol";
+import { checkReassignments } from "@chronik/kafka-protocol/internal";
 import type { CommandResult, MetadataCommand, PartitionRejection, Reassignment } from "../../metadata/index.ts";
 import { applyCommand, LEVELS, type MetadataImage, SUCCESS, topicNamed } from "../../metadata/index.ts";
 import { type ElementOf, type Handler, handler, operationTimeoutMs } from "../../requests/index.ts";
@@ -20,7 +21,7 @@ const NO_QUORUM: CommandResult = {
  * Behavior: all partitions are changed by one metadata log command. The response is sent when this node has applied it,
  * and reports whether each reassignment has started; ListPartitionReassignments shows the progress. A null replica list
  * cancels a running reassignment. Unlike in Kafka, a change that could delete the only intact copy of a record is
- * rejected. If `topics` is empty, the changes in `dryRunTopics`, a tagged field of Chronik's own, are only checked.
+ * rejected.
  *
  * Version notes: v1 can forbid a change of the replication factor (KIP-860).
  */
@@ -29,23 +30,42 @@ export function alterPartitionReassignmentsHandler(
 ): Handler<typeof alterPartitionReassignments> {
   return handler(alterPartitionReassignments, (request, _context, respond) => {
     const { allowReplicationFactorChange } = request;
-    const before = services.image();
-    const isDryRun = request.topics.length === 0 && checksDeletions(before);
-    const topics = isDryRun ? request.dryRunTopics : request.topics;
-    const reassignments = topics.flatMap((topic) => reassignmentsOf(before, topic));
-    const finish = ({ error: errorCode, message: errorMessage, refused = [] }: CommandResult) => {
-      const rejections = new Map(refused.map((rejection) => [keyOf(rejection), rejection]));
-      const results = errorCode === errorCodes.NONE ? topics.map((topic) => responseOf(before, topic, rejections)) : [];
-      const [responses, dryRunResponses] = isDryRun ? [[], results] : [results, []];
-      respond({ allowReplicationFactorChange, errorCode, errorMessage, responses, dryRunResponses });
-    };
-    if (reassignments.length === 0) return finish(SUCCESS);
-    const keepsReplicationFactor = !allowReplicationFactorChange;
-    const command = { kind: "alterReassignments", reassignments, keepsReplicationFactor } as const;
-    const timeoutMs = operationTimeoutMs(request);
-    if (checksDeletions(before)) runChecked(services, command, { timeoutMs, isDryRun }, finish);
-    else services.propose(command, { timeoutMs }, finish);
+    reassign(services, request, { isDryRun: false }, (result) => respond({ ...result, allowReplicationFactorChange }));
   });
+}
+
+/**
+ * CheckReassignments (a Chronik operation).
+ *
+ * Behavior: returns what AlterPartitionReassignments would, and changes nothing. Returns no topics while the cluster's
+ * feature level allows nodes that cannot take part in the check.
+ */
+export function checkReassignmentsHandler(services: ReassignmentServices): Handler<typeof checkReassignments> {
+  return handler(checkReassignments, (request, _context, respond) => {
+    reassign(services, request, { isDryRun: true }, respond);
+  });
+}
+
+function reassign(
+  services: ReassignmentServices,
+  request: RequestOf<typeof checkReassignments>,
+  { isDryRun }: { readonly isDryRun: boolean },
+  respond: (response: ResponseInputOf<typeof checkReassignments>) => void,
+): void {
+  const before = services.image();
+  const topics = isDryRun && !checksDeletions(before) ? [] : request.topics;
+  const reassignments = topics.flatMap((topic) => reassignmentsOf(before, topic));
+  const finish = ({ error: errorCode, message: errorMessage, refused = [] }: CommandResult): void => {
+    const rejections = new Map(refused.map((rejection) => [keyOf(rejection), rejection]));
+    const responses = errorCode === errorCodes.NONE ? topics.map((topic) => responseOf(before, topic, rejections)) : [];
+    respond({ errorCode, errorMessage, responses });
+  };
+  if (reassignments.length === 0) return finish(SUCCESS);
+  const keepsReplicationFactor = !request.allowReplicationFactorChange;
+  const command = { kind: "alterReassignments", reassignments, keepsReplicationFactor } as const;
+  const timeoutMs = operationTimeoutMs(request);
+  if (checksDeletions(before)) runChecked(services, command, { timeoutMs, isDryRun }, finish);
+  else services.propose(command, { timeoutMs }, finish);
 }
 
 /** Older nodes do not report the condition of their replicas. */

@@ -4,7 +4,7 @@ import { call } from "../../coordinator/testing/handler-call.ts";
 import { LEVELS, partitionId } from "../../metadata/index.ts";
 import { TEST_RULES, TOPIC_ID } from "../../metadata/testing/cluster.ts";
 import { FakeMetadata } from "../duties/testing/fake-metadata.ts";
-import { alterPartitionReassignmentsHandler } from "./alter-partition-reassignments.ts";
+import { alterPartitionReassignmentsHandler, checkReassignmentsHandler } from "./alter-partition-reassignments.ts";
 import { listPartitionReassignmentsHandler } from "./list-partition-reassignments.ts";
 import type { ReassignmentServices } from "./reassignments/check-deletions.ts";
 import type { ReplicaCondition } from "./reassignments/ports.ts";
@@ -46,12 +46,12 @@ function fixture(conditions: Record<number, ReplicaCondition | null> = {}) {
   const list = (topics: { name: string; partitionIndexes: number[] }[] | null) =>
     call(listPartitionReassignmentsHandler(services), 0, { topics }).response!.topics;
   const dryRun = (replicas: number[] | null) => {
-    const dryRunTopics = [{ name: "orders", partitions: [{ partitionIndex: 0, replicas }] }];
-    return call(alterPartitionReassignmentsHandler(services), 1, { topics: [], dryRunTopics }).response!;
+    const topics = [{ name: "orders", partitions: [{ partitionIndex: 0, replicas }] }];
+    return call(checkReassignmentsHandler(services), 0, { topics }).response!;
   };
   /** Returns the error message, which a dry run must predict. */
   const change = (replicas: number[] | null) => {
-    const predicted = dryRun(replicas).dryRunResponses;
+    const predicted = dryRun(replicas).responses;
     expect(metadata.proposed).toEqual([]);
     const result = alter([{ partitionIndex: 0, replicas }]);
     if (metadata.proposed.length > 0) metadata.commit();
@@ -178,7 +178,7 @@ describe("a change that deletes replicas", () => {
   it("is neither checked nor predicted while older nodes may be running", () => {
     const { metadata, alter, dryRun } = fixture({ 1: null, 2: null });
     metadata.cluster.image = { ...metadata.image, featureLevel: LEVELS.safeOperations };
-    expect([dryRun([1]).dryRunResponses, metadata.proposed]).toEqual([[], []]);
+    expect([dryRun([1]).responses, metadata.proposed]).toEqual([[], []]);
     alter([{ partitionIndex: 0, replicas: [1] }]);
     expect(metadata.proposed).toHaveLength(1);
   });

@@ -2,7 +2,7 @@ import { errorCodes, listOffsets, type RequestOf, type ResponseInputOf } from "@
 import type { TimerHandle } from "@chronik/wal";
 import { Scope, type Task } from "@chronik/wal/internal";
 import { mapConcurrently } from "../../map-concurrently.ts";
-import { type ElementOf, type Handler, handler } from "../../requests/index.ts";
+import { duplicatePartitions, type ElementOf, type Handler, handler } from "../../requests/index.ts";
 import { findLed, findTopic } from "../partition-lookup.ts";
 import type { Partition } from "../replica/partition.ts";
 import { handleLookupError, TieredLookup } from "../replica/read/tiered-lookup.ts";
@@ -156,7 +156,7 @@ class OffsetSearch {
  */
 export function listOffsetsHandler(services: PartitionServices): Handler<typeof listOffsets> {
   return handler(listOffsets, (request, { apiVersion }, respond) => {
-    const isDuplicate = duplicates(request.topics);
+    const isDuplicate = duplicatePartitions(request.topics);
     const { isolationLevel } = request;
     const timeoutMs = request.timeoutMs > 0 ? request.timeoutMs : REMOTE_TIMEOUT_MS;
     const lookUp = (name: string, wanted: PartitionRequest, onResult: OnResult): void => {
@@ -188,15 +188,4 @@ export function listOffsetsHandler(services: PartitionServices): Handler<typeof 
 
 function isSupported(timestamp: number, version: number): boolean {
   return timestamp >= 0 || version >= (SPECIAL_VERSIONS.get(timestamp) ?? Number.POSITIVE_INFINITY);
-}
-
-/** Returns a predicate for partitions that occur more than once. */
-function duplicates(topics: readonly TopicRequest[]): (name: string, wanted: PartitionRequest) => boolean {
-  const countsOf = new Map<string, Map<number, number>>();
-  for (const { name, partitions } of topics) {
-    const counts = countsOf.get(name) ?? new Map<number, number>();
-    for (const { partitionIndex } of partitions) counts.set(partitionIndex, (counts.get(partitionIndex) ?? 0) + 1);
-    countsOf.set(name, counts);
-  }
-  return (name, { partitionIndex }) => countsOf.get(name)!.get(partitionIndex)! > 1;
 }

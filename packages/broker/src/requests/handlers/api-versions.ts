@@ -6,6 +6,7 @@ import {
   type RequestOf,
   type ResponseInputOf,
 } from "@chronik/kafka-protocol";
+import { operations } from "@chronik/kafka-protocol/internal";
 import type { BrokerOptions } from "../../config/index.ts";
 import type { MetadataImage } from "../../metadata/index.ts";
 import { KAFKA_FEATURES } from "../../metadata/index.ts";
@@ -21,7 +22,8 @@ export interface ApiVersionsSource {
  * ApiVersions (key 18).
  *
  * Behavior: lists every API that has a handler, and the cluster's finalized features. Java producers use KIP-890 part 2
- * only if `transaction.version` is finalized at 2.
+ * only if `transaction.version` is finalized at 2. Chronik's own operations are listed separately, and only on request,
+ * so that other clients never see a key or a tag that they do not know.
  *
  * Version notes: from v3 on the client names its software; a malformed name is INVALID_REQUEST (KIP-511). The session
  * handles unsupported versions. v3 omits supported features with minimum version 0, which its clients cannot parse
@@ -39,8 +41,13 @@ export function apiVersionsHandler(
     if (isMeantForAnother(request, options)) {
       return respond({ errorCode: errorCodes.REBOOTSTRAP_REQUIRED, apiKeys: [] });
     }
-    const apiKeys = advertisedVersions([...handlers.values()].map(({ api }) => api));
-    respond({ errorCode: errorCodes.NONE, apiKeys, ...featuresAt(image().featureLevel, apiVersion) });
+    const ranges = advertisedVersions([...handlers.values()].map(({ api }) => api));
+    respond({
+      errorCode: errorCodes.NONE,
+      apiKeys: ranges.filter(({ apiKey }) => !operations.has(apiKey)),
+      operationKeys: request.includeOperations ? ranges.filter(({ apiKey }) => operations.has(apiKey)) : [],
+      ...featuresAt(image().featureLevel, apiVersion),
+    });
   });
 }
 

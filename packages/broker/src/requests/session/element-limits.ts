@@ -7,6 +7,7 @@ import {
   shareGroupDescribe,
   shareGroupHeartbeat,
 } from "@chronik/kafka-protocol";
+import { describeQueue, restoreTopic } from "@chronik/kafka-protocol/internal";
 
 /**
  * Maximum total number of array elements by API key, for requests whose items cannot all be handled over several event
@@ -21,4 +22,6 @@ export const ELEMENT_LIMITS: ReadonlyMap<number, number> = new Map([
   [describeShareGroupOffsets.key, 100_000],
   [alterShareGroupOffsets.key, 100_000],
   [deleteShareGroupOffsets.key, 100_000],
+  [describeQueue.key, 100_000],
+  [restoreTopic.key, 200],
 ]);

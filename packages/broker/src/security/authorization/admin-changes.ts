@@ -4,7 +4,6 @@ import {
   alterClientQuotas,
   alterConfigs,
   alterPartitionReassignments,
-  alterReplicaLogDirs,
   alterShareGroupOffsets,
   alterUserScramCredentials,
   createAcls,
@@ -25,6 +24,7 @@ import {
   unregisterBroker,
   updateFeatures,
 } from "@chronik/kafka-protocol";
+import { type AnyOperation, type BackupOutcomeInput, operations } from "@chronik/kafka-protocol/internal";
 import { CONFIG_RESOURCE, THROTTLED_RATE_CONFIGS } from "../../config/index.ts";
 import { CONFIG_OPERATIONS } from "../../metadata/index.ts";
 import { describeAcl } from "./acls.ts";
@@ -42,6 +42,16 @@ interface ItemResult {
 const UNCLEAN_ELECTION = 1;
 
 const entry = <Api extends AnyApi>(api: Api, describe: Describe<Api>) => [api.key, describe as Describe] as const;
+
+/** Every operation of Chronik's own needs an entry, which is null if it changes nothing. */
+const OPERATION_CHANGES: { readonly [Api in AnyOperation as Api["name"]]: Describe<Api> | null } = {
+  DescribeHealth: null,
+  DescribeQueue: null,
+  CheckReassignments: null,
+  CreateRestorePoint: describeBackupChange,
+  RestoreTopic: describeBackupChange,
+  DescribeTopicRestore: null,
+};
 
 /** The admin requests that change a cluster, by API key. */
 export const ADMIN_CHANGES: ReadonlyMap<number, Describe> = new Map<number, Describe>([
@@ -93,7 +103,6 @@ export const ADMIN_CHANGES: ReadonlyMap<number, Describe> = new Map<number, Desc
       ? []
       : done([response]).flatMap(() => featureUpdates.map((one) => `${one.feature} to ${one.maxVersionLevel}`)),
   ),
-  entry(alterReplicaLogDirs, (_request, { backup }) => (backup?.change ? [backup.change] : [])),
   entry(alterClientQuotas, describeQuotas),
   // A token's HMAC is its password.
   entry(createDelegationToken, (_request, response) =>
@@ -106,7 +115,16 @@ export const ADMIN_CHANGES: ReadonlyMap<number, Describe> = new Map<number, Desc
     const deleted = new Set(deletions.map(({ name }) => name));
     return done(results).map(({ user }) => (deleted.has(user!) ? `${user} (credentials deleted)` : user!));
   }),
+  ...[...operations.values()].flatMap((api) => {
+    const describe = OPERATION_CHANGES[api.name as AnyOperation["name"]];
+    return describe === null ? [] : [entry(api, describe as Describe)];
+  }),
 ]);
+
+/** Only the backup service knows whether a request is a repetition, and whether a failed one may have taken effect. */
+function describeBackupChange(_request: unknown, { change }: BackupOutcomeInput): readonly string[] {
+  return change ? [change] : [];
+}
 
 function describeConfigs(
   { validateOnly, resources }: RequestOf<typeof alterConfigs>,

@@ -18,7 +18,6 @@ import {
   listConfigResources,
   listPartitionReassignments,
   type RequestOf,
-  type ResponseInputOf,
   removeRaftVoter,
   saslAuthenticate,
   saslHandshake,
@@ -26,13 +25,12 @@ import {
   updateFeatures,
   writeTxnMarkers,
 } from "@chronik/kafka-protocol";
-import { withoutTopic } from "../../finding.ts";
 import type { ResourceOperation } from "../../ports.ts";
 import { OPERATIONS_NOT_ASKED } from "./authorized-operations.ts";
 import type { Rights } from "./rights.ts";
-import { both, failure, open, perItem, sinceVersion, whole } from "./rule.ts";
+import { failure, open, perItem, sinceVersion, whole } from "./rule.ts";
 
-const onCluster = (operation: ResourceOperation) => (rights: Rights) => rights.error(operation, "cluster");
+export const onCluster = (operation: ResourceOperation) => (rights: Rights) => rights.error(operation, "cluster");
 
 /** Rules for requests that need only a cluster permission. */
 export const CLUSTER_RULES = [
@@ -65,8 +63,8 @@ export const CLUSTER_RULES = [
     })),
     whole(electLeaders, onCluster("alter"), electionsDenied),
   ),
-  both(whole(describeLogDirs, onCluster("describe")), open(describeLogDirs, withoutHiddenTopics)),
-  whole(alterReplicaLogDirs, logDirsError, ({ dirs, backup }, errorCode) => ({
+  whole(describeLogDirs, onCluster("describe")),
+  whole(alterReplicaLogDirs, onCluster("alter"), ({ dirs, backup }, errorCode) => ({
     ...(backup !== null && { backup: { errorCode } }),
     results: dirs.flatMap(({ topics }) =>
       topics.map(({ name, partitions }) => ({
@@ -107,35 +105,6 @@ export const CLUSTER_RULES = [
     }),
   }),
 ] as const;
-
-/** The restore of a topic reads one topic and creates another. */
-function logDirsError(rights: Rights, { backup }: RequestOf<typeof alterReplicaLogDirs>): number {
-  const error = rights.error("alter", "cluster");
-  if (error !== errorCodes.NONE || backup === null) return error;
-  let request: { kind?: unknown; topic?: unknown; name?: unknown } | null;
-  try {
-    request = JSON.parse(backup);
-  } catch {
-    // The handler rejects it.
-    return error;
-  }
-  const { kind, topic, name } = request ?? {};
-  if (kind !== "restoreTopic" || typeof topic !== "string" || typeof name !== "string") return error;
-  const mayCreate = rights.may("create", "cluster");
-  return rights.error("read", "topic", topic) || (mayCreate ? error : rights.error("create", "topic", name));
-}
-
-function withoutHiddenTopics(
-  response: ResponseInputOf<typeof describeLogDirs>,
-  rights: Rights,
-): ResponseInputOf<typeof describeLogDirs> {
-  const { health } = response;
-  if (!health?.findings) return response;
-  const findings = health.findings.map((finding) =>
-    !finding.topic || rights.may("describe", "topic", finding.topic) ? finding : withoutTopic(finding),
-  );
-  return { ...response, health: { ...health, findings } };
-}
 
 function electionsDenied({ topicPartitions }: RequestOf<typeof electLeaders>, errorCode: number) {
   return {

@@ -13,11 +13,20 @@ import { CLUSTER_CASES } from "./testing/cluster-cases.ts";
 import { CONFIG_CASES } from "./testing/config-cases.ts";
 import { DenyingNode } from "./testing/denying-node.ts";
 import { GROUP_CASES } from "./testing/group-cases.ts";
+import { OPERATION_CASES } from "./testing/operation-cases.ts";
 import { TOKEN_CASES } from "./testing/token-cases.ts";
 import { TOPIC_CASES } from "./testing/topic-cases.ts";
 import { TRANSACTION_CASES } from "./testing/transaction-cases.ts";
 
-const CASES = [CLUSTER_CASES, CONFIG_CASES, TOPIC_CASES, GROUP_CASES, TRANSACTION_CASES, TOKEN_CASES].flat();
+const CASES = [
+  CLUSTER_CASES,
+  CONFIG_CASES,
+  TOPIC_CASES,
+  GROUP_CASES,
+  TRANSACTION_CASES,
+  TOKEN_CASES,
+  OPERATION_CASES,
+].flat();
 const CLUSTER = "kafka-cluster";
 const { metadata } = new DenyingNode();
 

@@ -12,6 +12,7 @@ import { CLUSTER_CASES } from "./testing/cluster-cases.ts";
 import { CONFIG_CASES } from "./testing/config-cases.ts";
 import { DenyingNode } from "./testing/denying-node.ts";
 import { GROUP_CASES } from "./testing/group-cases.ts";
+import { OPERATION_CASES } from "./testing/operation-cases.ts";
 import { SHARE_GROUP_CASES } from "./testing/share-group-cases.ts";
 import { TOKEN_CASES } from "./testing/token-cases.ts";
 import { TOPIC_CASES } from "./testing/topic-cases.ts";
@@ -25,6 +26,7 @@ const cases = [
   ...SHARE_GROUP_CASES,
   ...TRANSACTION_CASES,
   ...TOKEN_CASES,
+  ...OPERATION_CASES,
 ].map((one) => {
   const { api, version = api.versionMax } = one;
   return { ...one, version, title: `${api.name} v${version}, not allowed: ${one.denied.join(", ")}` };

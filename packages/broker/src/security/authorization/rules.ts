@@ -5,6 +5,7 @@ import { CONFIG_RULES } from "./config-rules.ts";
 import { GROUP_RULES } from "./group-rules.ts";
 import { DESCRIBE_TOPIC_PARTITIONS_RULE, METADATA_RULE } from "./metadata-rules.ts";
 import { OFFSET_FETCH_RULE } from "./offset-fetch-rule.ts";
+import { OPERATION_RULES } from "./operation-rules.ts";
 import { PRODUCE_RULE } from "./produce-rule.ts";
 import type { Rule } from "./rule.ts";
 import { SHARE_DELIVERY_RULES } from "./share-delivery-rules.ts";
@@ -26,6 +27,7 @@ const rules = [
   DESCRIBE_TOPIC_PARTITIONS_RULE,
   OFFSET_FETCH_RULE,
   PRODUCE_RULE,
+  ...Object.values(OPERATION_RULES),
 ] as const;
 
 type ApiWithRule = (typeof rules)[number]["api"];

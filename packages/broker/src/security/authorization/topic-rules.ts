@@ -17,7 +17,13 @@ import { failure, perItem, type Rule, sinceVersion } from "./rule.ts";
 /** Rules for topic requests. */
 export const TOPIC_RULES = [
   readableTopics(fetch),
-  listOffsetsRule(),
+  perItem(listOffsets, "topics", "topics", {
+    item: (rights, topic) => rights.topicError("describe", topic),
+    denied: ({ name, partitions }, errorCode) => ({
+      name,
+      partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, errorCode })),
+    }),
+  }),
   perItem(offsetForLeaderEpoch, "topics", "topics", {
     item: (rights, { topic }) =>
       rights.may("clusterAction", "cluster") ? errorCodes.NONE : rights.error("describe", "topic", topic),
@@ -95,24 +101,4 @@ function deletionError(rights: Rights, topic: NamedTopic): number {
   if (name === undefined || rights.may("delete", "cluster")) return errorCodes.NONE;
   const hidden = rights.error("describe", "topic", name);
   return hidden || !rights.topics.has(name) ? hidden : rights.error("delete", "topic", name);
-}
-
-/** The share group of a `queueQuery` is ignored unless the client may describe it. */
-function listOffsetsRule(): Rule<typeof listOffsets> {
-  const topics = perItem(listOffsets, "topics", "topics", {
-    item: (rights, topic) => rights.topicError("describe", topic),
-    denied: ({ name, partitions }, errorCode) => ({
-      name,
-      partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, errorCode })),
-    }),
-  });
-  return {
-    api: listOffsets,
-    authorize(request, rights) {
-      const query = request.queueQuery;
-      const group = query?.shareGroupId ?? null;
-      if (group === null || rights.may("describe", "group", group)) return topics.authorize(request, rights);
-      return topics.authorize({ ...request, queueQuery: { ...query!, shareGroupId: null } }, rights);
-    },
-  };
 }

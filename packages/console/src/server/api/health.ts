@@ -15,6 +15,7 @@ import {
   within,
 } from "@chronik/client";
 import { describeLogDirs, errorCodes } from "@chronik/kafka-protocol";
+import { describeHealth } from "@chronik/kafka-protocol/internal";
 import type { Freshness, Health } from "../../api.ts";
 import type { ApiRequest } from "./api-request.ts";
 
@@ -60,12 +61,16 @@ async function readReport(cluster: Cluster, nodeId: number): Promise<(HealthRepo
     commands: [],
   });
   try {
-    const body = { topics: [], includeHealth: true };
-    const response = await within(TIMEOUT_MS, cluster.request(nodeId, describeLogDirs, body));
+    const requests = Promise.all([
+      cluster.request(nodeId, describeLogDirs, { topics: [] }),
+      cluster.request(nodeId, describeHealth, {}),
+    ]);
+    const [response, checked] = await within(TIMEOUT_MS, requests);
     cluster.checkResponse(describeLogDirs, `node ${nodeId}`, response);
+    cluster.checkResponse(describeHealth, `node ${nodeId}`, checked);
     const hasFailed = response.results.some(({ errorCode }) => errorCode !== errorCodes.NONE);
     const older = unknown(`node ${nodeId} runs a version that does not report corruption`, "upgrade it");
-    const report = response.health ?? { ...older, kind: "notChecked", isProblem: false };
+    const report = checked.health ?? { ...older, kind: "notChecked", isProblem: false };
     const space = await spaceFindings(cluster, nodeId, diskOf(response.results));
     return [report, ...(hasFailed ? [failedDirectory(nodeId)] : []), ...space];
   } catch (error) {

@@ -1,12 +1,14 @@
 /** The last phase of a run with a backup: restores of the latest point, of an earlier one, and of one topic. */
+import { listPoints, type PointName, planRestore, verifyPoint } from "@chronik/backup";
+import type { BackupOperations } from "@chronik/broker/internal";
+import { type ResponseInputOf, ZERO_UUID } from "@chronik/kafka-protocol";
 import {
-  type AdminRequest,
-  listPoints,
-  type PointName,
-  planRestore,
-  type ResponseTo,
-  verifyPoint,
-} from "@chronik/backup";
+  type BackupOutcomeInput,
+  type createRestorePoint,
+  type describeTopicRestore,
+  LATEST_POINT,
+  type restoreTopic as restoreTopicApi,
+} from "@chronik/kafka-protocol/internal";
 import type { FinalLog, History } from "../../history/index.ts";
 import { demand } from "../../invariants/index.ts";
 import { type ClusterView, TOPIC } from "../cluster-view.ts";
@@ -40,12 +42,19 @@ export function checkRestores(backup: SimBackup, context: RestoreContext): numbe
   const { plan, world, view, committedLogs } = context;
   const table = view.partitionsOf(TABLE_TOPIC).length === 0 ? [] : context.read(TABLE_TOPIC, 1);
   const random = world.streams.stream("restores");
-  const now = { kind: "now", takeOver: context.wasRolledBack, full: random.chance(0.3) } as const;
+  const now = { takeOver: context.wasRolledBack, full: random.chance(0.3) } as const;
   let failures = 0;
-  administer<typeof now & { id: string }>(context, "no complete restore point follows the faults", (error) => {
-    if (error !== null) failures++;
-    return [{ ...now, id: `final ${failures}` }, ({ timeMs }) => timeMs !== null];
-  });
+  administer<ResponseInputOf<typeof createRestorePoint>>(
+    context,
+    "no complete restore point follows the faults",
+    (operations, respond) => {
+      operations.createRestorePoint({ ...now, id: `final ${failures}` }, (response) => {
+        if (response.failure) failures++;
+        respond(response);
+      });
+    },
+    ({ timeMs = -1 }) => timeMs !== -1,
+  );
   if (now.full && plan.knobs.backup?.localBytes !== undefined) {
     const logs = context.read(TOPIC, committedLogs.length, true);
     requireSame("a full backup changes a tiered topic", committedLogs, logs, false);
@@ -123,29 +132,36 @@ function restoreTopic(point: PointName, logs: readonly FinalLog[], backup: SimBa
   const { plan, world } = context;
   if (logs.length === 0) return;
   const configs = { "retention.ms": "-1", "retention.bytes": "-1", "flush.messages": "1" };
+  const all = { ...configs, "unclean.leader.election.enable": "false" };
   const request = {
-    kind: "restoreTopic",
+    id: "",
     topic: TOPIC,
     name: RESTORED_TOPIC,
-    atMs: point.timeMs,
+    allowPartial: false,
+    configs: Object.entries(all).map(([name, value]) => ({ name, value })),
     dryRun: false,
-  } as const;
-  const all = { ...configs, "unclean.leader.election.enable": "false" };
+  };
   let isExpired = false;
   world.invariants.deletions.restoring(RESTORED_TOPIC);
-  const started = administer(context, "the restore of a topic does not start", () => {
-    isExpired ||= backup.store.deleted.has(backup.cutOf(point.object).key);
-    return [{ ...request, configs: all, ...(isExpired && { atMs: undefined }) }, () => true];
-  });
+  const started = administer<ResponseInputOf<typeof restoreTopicApi>>(
+    context,
+    "the restore of a topic does not start",
+    (operations, respond) => {
+      isExpired ||= backup.store.deleted.has(backup.cutOf(point.object).key);
+      operations.restoreTopic({ ...request, atMs: isExpired ? LATEST_POINT : point.timeMs }, respond);
+    },
+  );
   const random = world.streams.stream("restores");
   const victim = world.cluster.machine(random.pick(world.cluster.ids));
   world.queue.runFor(200 + random.below(100));
   victim.kill();
   world.queue.after(random.below(1000), () => victim.start());
-  administer(context, "the restore of a topic does not finish", () => [
-    { kind: "restoreStatus", name: RESTORED_TOPIC },
-    ({ isDone }) => isDone,
-  ]);
+  administer<ResponseInputOf<typeof describeTopicRestore>>(
+    context,
+    "the restore of a topic does not finish",
+    (operations, respond) => operations.describeTopicRestore({ name: RESTORED_TOPIC, topicId: ZERO_UUID }, respond),
+    ({ isDone }) => isDone === true,
+  );
   // The point may have expired, or a clock that was set back may make another one the last before that time.
   if (started.timeMs !== point.timeMs) return;
   const read = context.read(RESTORED_TOPIC, logs.length);
@@ -166,26 +182,25 @@ function requireSame(rule: string, ...logs: Parameters<typeof differenceOf>): vo
 }
 
 /** Repeats a request, as the command line does, until its response is final. */
-function administer<Request extends AdminRequest>(
+function administer<Response extends BackupOutcomeInput>(
   { world, until }: RestoreContext,
   rule: string,
-  next: (error: string | null) => readonly [Request, (response: ResponseTo<Request>) => boolean],
-): ResponseTo<Request> {
+  send: (operations: BackupOperations, respond: (response: Response) => void) => void,
+  isFinal: (response: Response) => boolean = () => true,
+): Response {
   const { cluster, queue } = world;
-  let state = { sentMs: Number.NEGATIVE_INFINITY, text: "no response", error: null as string | null };
-  let final: ResponseTo<Request> | undefined;
+  let state = { sentMs: Number.NEGATIVE_INFINITY, text: "no response" };
+  let final: Response | undefined;
   until(rule, () => {
     const [node] = cluster.readyNodes;
     if (final !== undefined) return null;
     // A node that is killed never responds.
     if (node === undefined || queue.nowMs < state.sentMs + 15_000) return state.text;
-    const [request, isFinal] = next(state.error);
     state = { ...state, sentMs: queue.nowMs };
     cluster.simNode(node)!.post(() =>
-      cluster.inspect(node)!.backup!.handleAdmin(JSON.stringify(request), ({ response: text }) => {
-        const response = JSON.parse(text);
-        state = { sentMs: Number.NEGATIVE_INFINITY, text, error: response.error ?? null };
-        if (state.error === null && isFinal(response)) final = response;
+      send(cluster.inspect(node)!.backup!.operations, (response) => {
+        state = { sentMs: Number.NEGATIVE_INFINITY, text: JSON.stringify(response) };
+        if (!response.failure && isFinal(response)) final = response;
       }),
     );
     return state.text;

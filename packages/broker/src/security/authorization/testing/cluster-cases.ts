@@ -67,13 +67,6 @@ export const CLUSTER_CASES: readonly Case[] = [
     request: { dirs: [{ path: "/x", topics: [{ name: "secret", partitions: [0] }] }] },
     response: { results: [{ topicName: "secret", partitions: [{ ...partition, errorCode: NO_CLUSTER }] }] },
   }),
-  ...[["read topic secret"], ["create cluster", "create topic copy"]].flatMap((denied) =>
-    when(kafka.alterReplicaLogDirs, {
-      denied,
-      request: { dirs: [], backup: JSON.stringify({ kind: "restoreTopic", topic: "secret", name: "copy" }) },
-      response: { backup: { errorCode: kafka.errorCodes.TOPIC_AUTHORIZATION_FAILED } },
-    }),
-  ),
   ...when(kafka.listConfigResources, { denied: ["describeConfigs cluster"], request: {}, response: NOT_ON_CLUSTER }),
   ...when(kafka.describeClientQuotas, { denied: ["describeConfigs cluster"], request: {}, response: NOT_ON_CLUSTER }),
   ...when(kafka.alterClientQuotas, {

@@ -1,0 +1,130 @@
+import { type BackupOperations, topicNamed } from "@chronik/broker/internal";
+import { type RequestOf, type ResponseInputOf, ZERO_UUID } from "@chronik/kafka-protocol";
+import {
+  type BackupOutcomeInput,
+  createRestorePoint,
+  describeTopicRestore,
+  LATEST_POINT,
+  restoreTopic,
+} from "@chronik/kafka-protocol/internal";
+import type { Scope, Task } from "@chronik/wal/internal";
+import { timeText } from "./bucket/catalog.ts";
+import { hasCode, rejected } from "./error.ts";
+import type { TopicRestorePlan } from "./messages.ts";
+import type { BackupNode } from "./node.ts";
+import type { FoundTopic } from "./restore/find-topic.ts";
+import type { Searches } from "./restore/searches.ts";
+import type { TopicRestorer } from "./restore/topic-restorer.ts";
+import { beginTopicRestore } from "./restore/topic-source.ts";
+
+/** The maximum number of requests of each operation that are in progress. */
+const REQUESTS_MAX = 16;
+/** The range of a JavaScript date. */
+const TIME_MS_MAX = 8.64e15;
+
+type Respond<Api> = (response: ResponseInputOf<Api>) => void;
+
+export interface OperationParts {
+  readonly node: BackupNode;
+  readonly scope: Scope;
+  readonly restorer: TopicRestorer;
+  readonly searches: Searches<FoundTopic>;
+  isRunning(): boolean;
+}
+
+/** Serves the requests of `chronik backup` and `chronik restore`. */
+export class Operations implements BackupOperations {
+  readonly #parts: OperationParts;
+  /** The number of requests in progress, by API key. */
+  readonly #inProgress = new Map<number, number>();
+
+  constructor(parts: OperationParts) {
+    this.#parts = parts;
+  }
+
+  createRestorePoint(request: RequestOf<typeof createRestorePoint>, respond: Respond<typeof createRestorePoint>): void {
+    this.#run(createRestorePoint.key, requestPoint(this.#parts, request), respond);
+  }
+
+  restoreTopic(request: RequestOf<typeof restoreTopic>, respond: Respond<typeof restoreTopic>): void {
+    let attempted = "";
+    const task = beginRestore(this.#parts, request, (change) => {
+      attempted = `attempted ${change}`;
+    });
+    this.#run(restoreTopic.key, task, (response) => {
+      respond(response.failure ? { ...response, change: attempted } : response);
+    });
+  }
+
+  describeTopicRestore(
+    request: RequestOf<typeof describeTopicRestore>,
+    respond: Respond<typeof describeTopicRestore>,
+  ): void {
+    this.#run(describeTopicRestore.key, readProgress(this.#parts, request), respond);
+  }
+
+  /** Responds with the result of the task, or with its error as a failure. */
+  #run<Response>(
+    apiKey: number,
+    task: Task<Response>,
+    respond: (response: Response | BackupOutcomeInput) => void,
+  ): void {
+    const { node, scope, isRunning } = this.#parts;
+    if (!isRunning()) return respond({ failure: { message: "the node is starting or stopping", isTransient: true } });
+    const count = this.#inProgress.get(apiKey) ?? 0;
+    if (count >= REQUESTS_MAX) {
+      return respond({ failure: { message: "too many requests are in progress", isTransient: true } });
+    }
+    this.#inProgress.set(apiKey, count + 1);
+    scope.runCatching(task, (result) => {
+      this.#inProgress.set(apiKey, this.#inProgress.get(apiKey)! - 1);
+      if (hasCode(result, "IN_PROGRESS")) {
+        respond({ failure: { message: result.message, isTransient: true, isInProgress: true } });
+      } else if (result instanceof Error) {
+        respond({ failure: { message: node.describe(result), isTransient: hasCode(result, "CLUSTER_UNAVAILABLE") } });
+      } else {
+        respond(result);
+      }
+    });
+  }
+}
+
+function* requestPoint(
+  { node }: OperationParts,
+  { id, full, takeOver }: RequestOf<typeof createRestorePoint>,
+): Task<ResponseInputOf<typeof createRestorePoint>> {
+  const { timeMs, waitsFor, isNew } = yield* node.ask(node.host.controllerId(), { kind: "now", id, full, takeOver });
+  const flags = `${full ? " --full" : ""}${takeOver ? " --take-over" : ""}`;
+  return { timeMs: timeMs ?? -1, waitsFor, change: isNew ? `backup now${flags}` : "" };
+}
+
+/** @param onAttempt Receives a change that may take effect although the request fails. */
+function* beginRestore(
+  { node, searches }: OperationParts,
+  request: RequestOf<typeof restoreTopic>,
+  onAttempt: (change: string) => void,
+): Task<ResponseInputOf<typeof restoreTopic>> {
+  const atMs = request.atMs === LATEST_POINT ? undefined : request.atMs;
+  if (Math.abs(atMs ?? 0) > TIME_MS_MAX)
+    throw rejected(`the time ${atMs} is out of range; specify milliseconds since 1970`);
+  const configs = Object.fromEntries(request.configs.map(({ name, value }) => [name, value]));
+  const overrides = Object.entries(configs).map(([name, value]) => `, ${name}=${value}`);
+  const changeOf = ({ timeMs }: TopicRestorePlan): string =>
+    `restore of topic ${request.topic} of ${timeText(timeMs)} as ${request.name}${overrides.join("")}`;
+  const onPropose = (proposed: TopicRestorePlan): void => onAttempt(changeOf(proposed));
+  const plan = yield* beginTopicRestore(node, searches, { ...request, atMs, configs }, onPropose);
+  return { ...plan, change: request.dryRun ? "" : changeOf(plan) };
+}
+
+function* readProgress(
+  { node, restorer }: OperationParts,
+  { name, topicId }: RequestOf<typeof describeTopicRestore>,
+): Task<ResponseInputOf<typeof describeTopicRestore>> {
+  yield* node.syncMetadata();
+  const topic = topicNamed(node.host.image(), name);
+  // A client may have created another topic of that name.
+  if (topic === undefined || (topicId !== ZERO_UUID && topic.topicId !== topicId)) {
+    throw rejected(`topic ${name} was deleted`);
+  }
+  return { ...(yield* restorer.progress(topic.topicId)), isDone: topic.restore === undefined };
+}

@@ -1,0 +1,62 @@
+import { errorCodes, type RequestOf, type ResponseInputOf } from "@chronik/kafka-protocol";
+import {
+  type AnyOperation,
+  checkReassignments,
+  createRestorePoint,
+  describeHealth,
+  describeQueue,
+  describeTopicRestore,
+  restoreTopic,
+} from "@chronik/kafka-protocol/internal";
+import { withoutTopic } from "../../finding.ts";
+import { onCluster } from "./cluster-rules.ts";
+import type { Rights } from "./rights.ts";
+import { both, open, perItem, type Rule, whole } from "./rule.ts";
+
+/** The rules of Chronik's own operations. A declared operation without an entry does not compile. */
+export const OPERATION_RULES: { readonly [Api in AnyOperation as Api["name"]]: Rule<Api> } = {
+  DescribeHealth: both(whole(describeHealth, onCluster("describe")), open(describeHealth, withoutHiddenTopics)),
+  DescribeQueue: describeQueueRule(),
+  CheckReassignments: whole(checkReassignments, onCluster("alter")),
+  CreateRestorePoint: whole(createRestorePoint, onCluster("alter")),
+  RestoreTopic: whole(restoreTopic, restoreError),
+  DescribeTopicRestore: whole(describeTopicRestore, onCluster("alter")),
+};
+
+function withoutHiddenTopics(
+  response: ResponseInputOf<typeof describeHealth>,
+  rights: Rights,
+): ResponseInputOf<typeof describeHealth> {
+  const { health } = response;
+  if (!health?.findings) return response;
+  const findings = health.findings.map((finding) =>
+    !finding.topic || rights.may("describe", "topic", finding.topic) ? finding : withoutTopic(finding),
+  );
+  return { ...response, health: { ...health, findings } };
+}
+
+/** The share group is ignored unless the client may describe it. */
+function describeQueueRule(): Rule<typeof describeQueue> {
+  const topics = perItem(describeQueue, "topics", "topics", {
+    item: (rights, topic) => rights.topicError("describe", topic),
+    denied: ({ name, partitions }, errorCode) => ({
+      name,
+      partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, errorCode })),
+    }),
+  });
+  return {
+    api: describeQueue,
+    authorize(request, rights) {
+      const group = request.shareGroupId;
+      const isAllowed = group === null || rights.may("describe", "group", group);
+      return topics.authorize(isAllowed ? request : { ...request, shareGroupId: null }, rights);
+    },
+  };
+}
+
+/** The restore of a topic reads one topic and creates another. */
+function restoreError(rights: Rights, { topic, name }: RequestOf<typeof restoreTopic>): number {
+  const error = rights.error("alter", "cluster") || rights.error("read", "topic", topic);
+  if (error !== errorCodes.NONE) return error;
+  return rights.may("create", "cluster") ? errorCodes.NONE : rights.error("create", "topic", name);
+}

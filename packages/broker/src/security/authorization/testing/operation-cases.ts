@@ -1,0 +1,54 @@
+import {
+  checkReassignments,
+  createRestorePoint,
+  describeHealth,
+  describeQueue,
+  describeTopicRestore,
+  restoreTopic,
+} from "@chronik/kafka-protocol/internal";
+import { bothWithPartitions, type Case, NO_CLUSTER, NO_TOPIC, openWithPartitions, secretDenied, when } from "./case.ts";
+
+const NOT_ON_CLUSTER = { errorCode: NO_CLUSTER };
+const restore = { topic: "secret", name: "copy" };
+
+export const OPERATION_CASES: readonly Case[] = [
+  ...when(
+    describeHealth,
+    { denied: ["describe cluster"], request: {}, response: { ...NOT_ON_CLUSTER, health: null } },
+    {
+      denied: ["describe topic secret"],
+      request: {},
+      handled: {},
+      handlerResponse: {
+        health: { findings: [{ topic: "secret", commands: [{ args: ["secret"] }] }, { topic: "open" }] },
+      },
+      response: { health: { findings: [{ topic: null, commands: [] }, { topic: "open" }] } },
+    },
+  ),
+  ...when(
+    describeQueue,
+    {
+      denied: ["describe topic secret"],
+      request: bothWithPartitions,
+      handled: openWithPartitions,
+      response: secretDenied,
+    },
+    {
+      denied: ["describe group g"],
+      request: { ...openWithPartitions, shareGroupId: "g" },
+      handled: { ...openWithPartitions, shareGroupId: null },
+      response: {},
+    },
+  ),
+  ...when(checkReassignments, { denied: ["alter cluster"], request: bothWithPartitions, response: NOT_ON_CLUSTER }),
+  ...when(createRestorePoint, { denied: ["alter cluster"], request: {}, response: NOT_ON_CLUSTER }),
+  ...when(
+    restoreTopic,
+    { denied: ["alter cluster"], request: restore, response: NOT_ON_CLUSTER },
+    { denied: ["read topic secret"], request: restore, response: { errorCode: NO_TOPIC } },
+    { denied: ["create cluster", "create topic copy"], request: restore, response: { errorCode: NO_TOPIC } },
+    { denied: ["create cluster"], request: restore, handled: restore, response: { errorCode: 0 } },
+    { denied: ["create topic copy"], request: restore, handled: restore, response: { errorCode: 0 } },
+  ),
+  ...when(describeTopicRestore, { denied: ["alter cluster"], request: { name: "copy" }, response: NOT_ON_CLUSTER }),
+];

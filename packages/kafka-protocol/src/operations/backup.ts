@@ -1,0 +1,120 @@
+/** The operations of `chronik backup` and `chronik restore`. Any node serves them, and all are idempotent. */
+import {
+  array,
+  bool,
+  INT64_MAX,
+  type Infer,
+  type InferInput,
+  int16,
+  int32,
+  int64,
+  string,
+  struct,
+  uuid,
+} from "../schema/field.ts";
+import { defineOperation } from "./operation.ts";
+
+const outcome = {
+  throttleTimeMs: int32(),
+  /** NONE, or an authorization error. */
+  errorCode: int16(),
+  /** Why the backup service has no result. */
+  failure: struct({
+    nullable: true,
+    default: null,
+    of: {
+      message: string(),
+      /** Whether the client should repeat the request. */
+      isTransient: bool(),
+      /** Whether nothing has failed, but the work takes longer than one request. */
+      isInProgress: bool(),
+    },
+  }),
+  /** What the request changed, or may have changed despite a failure, for the audit log. Empty if nothing. */
+  change: string(),
+} as const;
+
+/** The fields that the responses of all backup operations have. */
+export type BackupOutcome = Infer<typeof outcome>;
+export type BackupOutcomeInput = InferInput<typeof outcome>;
+
+/** The value of `atMs` that selects the last restore point that has the topic. */
+export const LATEST_POINT: number = INT64_MAX;
+
+/** Requests a restore point with everything that is committed. The client repeats it until the point is stored. */
+export const createRestorePoint = defineOperation({
+  key: 20_003,
+  name: "CreateRestorePoint",
+  versions: "0",
+  request: {
+    /** Chosen by the client, and the same in every repetition. */
+    id: string(),
+    /** Whether to upload everything again. */
+    full: bool(),
+    /** Whether to continue although another copy of the cluster has written to the backup. */
+    takeOver: bool(),
+  },
+  response: {
+    ...outcome,
+    /** The time of the point, or -1 until it is stored. */
+    timeMs: int64({ default: -1 }),
+    /** Why the point is not yet stored, if that is known. */
+    waitsFor: string({ nullable: true, default: null }),
+  },
+});
+
+/** Plans the restore of one topic, and starts it unless this is a dry run. */
+export const restoreTopic = defineOperation({
+  key: 20_004,
+  name: "RestoreTopic",
+  versions: "0",
+  request: {
+    /** Chosen by the client, so that it does not get the result of a search that another client began earlier. */
+    id: string(),
+    topic: string(),
+    /** The name of the new topic. */
+    name: string(),
+    /** Selects the last restore point at or before this time. */
+    atMs: int64({ default: LATEST_POINT }),
+    allowPartial: bool(),
+    /** Overrides of the stored configurations. */
+    configs: array({ of: { name: string(), value: string() } }),
+    dryRun: bool(),
+  },
+  response: {
+    ...outcome,
+    /** The id of the new topic, or the zero UUID if it is not yet created. */
+    topicId: uuid(),
+    /** The time of the restore point. */
+    timeMs: int64(),
+    /** What a partial restore point lacks. */
+    gaps: array({ of: string() }),
+    partitions: int32(),
+    offsets: int64(),
+    dataBytes: int64(),
+    warnings: array({ of: string() }),
+  },
+});
+
+/** Returns the progress of a restore that RestoreTopic has started. */
+export const describeTopicRestore = defineOperation({
+  key: 20_005,
+  name: "DescribeTopicRestore",
+  versions: "0",
+  request: {
+    name: string(),
+    /** The zero UUID accepts any topic of that name. */
+    topicId: uuid(),
+  },
+  response: {
+    ...outcome,
+    /** The partitions that are complete. */
+    finished: array({ of: int32() }),
+    restoredBytes: int64(),
+    /** Why a partition is being retried. */
+    problem: string({ nullable: true, default: null }),
+    isDone: bool(),
+  },
+});
+
+export type BackupOperation = typeof createRestorePoint | typeof restoreTopic | typeof describeTopicRestore;

@@ -1,0 +1,24 @@
+/** Chronik's own APIs, which are called operations to distinguish them from Kafka's (ADR 54). */
+import type { AnyApi } from "../api.ts";
+import { createRestorePoint, describeTopicRestore, restoreTopic } from "./backup.ts";
+import { checkReassignments } from "./check-reassignments.ts";
+import { describeHealth } from "./describe-health.ts";
+import { describeQueue } from "./describe-queue.ts";
+
+export * from "./backup.ts";
+export type { Operation } from "./operation.ts";
+export { checkReassignments, describeHealth, describeQueue };
+
+const declared = [
+  describeHealth,
+  describeQueue,
+  checkReassignments,
+  createRestorePoint,
+  restoreTopic,
+  describeTopicRestore,
+] as const;
+
+export type AnyOperation = (typeof declared)[number];
+
+/** All operations, by key. */
+export const operations: ReadonlyMap<number, AnyApi> = new Map<number, AnyApi>(declared.map((api) => [api.key, api]));

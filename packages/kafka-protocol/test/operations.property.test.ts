@@ -1,0 +1,27 @@
+import { runs } from "@chronik/testkit/test-size";
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { operations } from "../src/internal.ts";
+import { arbitraryOf } from "./support/arbitrary.ts";
+
+test("each operation keeps its key and its name", () => {
+  expect(Array.from(operations, ([key, { name }]) => `${key} ${name}`)).toEqual([
+    "20000 DescribeHealth",
+    "20001 DescribeQueue",
+    "20002 CheckReassignments",
+    "20003 CreateRestorePoint",
+    "20004 RestoreTopic",
+    "20005 DescribeTopicRestore",
+  ]);
+});
+
+const codecs = [...operations.values()].flatMap(({ request, response }) => [request, response]);
+
+test.each(codecs)("any $name survives encoding and decoding", (codec) => {
+  for (let version = codec.versions.min; version <= codec.versions.max; version++) {
+    const roundTrip = fc.property(arbitraryOf(codec, version), (value) => {
+      expect(codec.decode(codec.encode(value, version), version)).toEqual(value);
+    });
+    fc.assert(roundTrip, { numRuns: runs(12) });
+  }
+});
