@@ -30,14 +30,19 @@ export class Index<K, V extends object | string> {
 
 /** Versions by subject and number. */
 export class VersionTable {
-  readonly #subjects = new Map<string, Version | Map<number, Version>>();
+  /**
+   * A subject that has lost its last version stays as null until half of the subjects have. V8 keeps a deleted entry
+   * in its hash chain until the table is full, so deleting and adding one key repeatedly would take quadratic time.
+   */
+  #subjects = new Map<string, Version | Map<number, Version> | null>();
+  #emptyCount = 0;
 
-  subjects(): Iterable<string> {
-    return this.#subjects.keys();
+  *subjects(): Iterable<string> {
+    for (const [subject, versions] of this.#subjects) if (versions !== null) yield subject;
   }
 
   has(subject: string): boolean {
-    return this.#subjects.has(subject);
+    return Boolean(this.#subjects.get(subject));
   }
 
   get(subject: string, number: number): Version | undefined {
@@ -56,6 +61,7 @@ export class VersionTable {
   add(stored: Version): void {
     const { subject, version } = stored;
     const versions = this.#subjects.get(subject);
+    if (versions === null) this.#emptyCount--;
     if (versions instanceof Map) versions.set(version, stored);
     else if (versions) this.#subjects.set(subject, new Map([[versions.version, versions]]).set(version, stored));
     else this.#subjects.set(subject, stored);
@@ -65,6 +71,13 @@ export class VersionTable {
   remove({ subject, version }: Version): void {
     const versions = this.#subjects.get(subject);
     if (versions instanceof Map && versions.size > 1) versions.delete(version);
-    else this.#subjects.delete(subject);
+    else this.#markEmpty(subject);
+  }
+
+  #markEmpty(subject: string): void {
+    this.#subjects.set(subject, null);
+    if (++this.#emptyCount * 2 < this.#subjects.size) return;
+    this.#subjects = new Map([...this.#subjects].filter(([, versions]) => versions !== null));
+    this.#emptyCount = 0;
   }
 }
