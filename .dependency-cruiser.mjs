@@ -317,7 +317,6 @@ export default {
       from: { path: "^(packages|apps)/" },
       to: { path: "^tools/" },
     },
-    { name: "no-cycles", severity: "error", from: {}, to: { circular: true } },
     {
       name: "resolvable",
       comment: "an import that cannot be resolved escapes every other rule",

@@ -74,12 +74,28 @@ async function violationsIn(...directories) {
     rules.options.enhancedResolveOptions,
     { tsConfig: extractTSConfig(join(root, "tsconfig.base.json")) },
   );
-  const { violations, totalCruised } = result.output.summary;
+  const { summary, modules } = result.output;
+  const violations = [...summary.violations, ...findCycles(modules)];
   return {
-    moduleCount: totalCruised,
+    moduleCount: summary.totalCruised,
     names: new Set(violations.map((violation) => violation.rule.name)),
     messages: violations.map((violation) => `${violation.rule.name}: ${violation.from} → ${violation.to}`),
   };
+}
+
+/** Finds import cycles in one pass. The `circular` rule of dependency-cruiser searches the graph for every import. */
+function findCycles(modules) {
+  const unvisited = new Map(modules.map(({ source, dependencies }) => [source, dependencies]));
+  const cycles = [];
+  const visit = (file, path) => {
+    const start = path.indexOf(file);
+    if (start >= 0) cycles.push({ rule: { name: "no-cycles" }, from: path.slice(start).join(" → "), to: file });
+    const dependencies = unvisited.get(file) ?? [];
+    unvisited.delete(file);
+    for (const { resolved } of dependencies) visit(resolved, [...path, file]);
+  };
+  for (const file of unvisited.keys()) visit(file, []);
+  return cycles;
 }
 
 /** Applies the same rules to the files with deliberate violations. */
