@@ -1,22 +1,42 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { availableParallelism } from "node:os";
 import { fileURLToPath } from "node:url";
 import type { ViteUserConfig } from "vitest/config";
+import { INTEGRATION_WORKERS } from "./apps/server/test/integration-workers.ts";
+import { findTests, hasModuleTag } from "./scripts/test-files.mjs";
 
-/**
- * Slow tests that `npm test` skips and `npm run verify tests` runs: multi-process clusters, code generators,
- * tests of the verification tools, and most files that take more than a few seconds.
- */
-export const LONG = [{ name: "long" }];
+const TAGS = [
+  { name: "long", description: "Takes more than a few seconds. Only `npm run verify tests` runs it." },
+  { name: "repository", description: "Reads files outside its package and its dependencies, so it is never cached." },
+];
 
-/** Returns the files whose tests this run skips as long. Vitest would otherwise load each of them with its imports. */
-export function findSkippedFiles(directory = ""): string[] {
-  if (!process.argv.includes("--tags-filter=!long")) return [];
-  return readdirSync(`./${directory}`, { withFileTypes: true }).flatMap((entry) => {
-    const path = directory + entry.name;
-    if (entry.isDirectory()) return /^(\.|node_modules$|dist$)/.test(entry.name) ? [] : findSkippedFiles(`${path}/`);
-    return path.endsWith(".test.ts") && readFileSync(path, "utf8").includes("* @module-tag long") ? [path] : [];
-  });
+const pathOf = (file: string): string => fileURLToPath(new URL(file, import.meta.url));
+
+/** Returns the files whose tests this run skips. Vitest would otherwise load each of them with its imports. */
+function findSkippedFiles(): string[] {
+  if (process.argv.includes("--tags-filter=!long")) return findTests(".", (text) => hasModuleTag(text, "long"));
+  if (process.argv.includes("--tags-filter=long")) return findTests(".", (text) => !/\blong\b/i.test(text));
+  return [];
 }
+
+/** The options of unit and integration tests alike. */
+const common: NonNullable<ViteUserConfig["test"]> = {
+  tags: TAGS,
+  setupFiles: process.env.CHRONIK_TEST_TIMES ? [pathOf("vitest.times.ts")] : [],
+  // Keeps the compiled modules between runs. An installation deletes them.
+  experimental: { fsModuleCache: true, fsModuleCachePath: pathOf("node_modules/.cache/vitest") },
+  // Long enough for a loaded machine: this timeout is meant only to stop a test that hangs.
+  testTimeout: 120_000,
+};
+
+/** The options of the tests that use a package's build. */
+export const integrationOptions: NonNullable<ViteUserConfig["test"]> = {
+  ...common,
+  include: ["test/**/*.integration.test.ts"],
+  exclude: findSkippedFiles(),
+  // These tests mostly wait. All packages need the same number to share one pool.
+  maxWorkers: INTEGRATION_WORKERS,
+  hookTimeout: 60_000,
+};
 
 /**
  * The test options of all packages. The `source` condition resolves sibling packages to their TypeScript sources, so no
@@ -25,23 +45,24 @@ export function findSkippedFiles(directory = ""): string[] {
 export const baseConfig: ViteUserConfig = {
   ssr: { resolve: { conditions: ["source", "node", "default"] } },
   test: {
+    ...common,
     include: ["**/*.test.ts"],
     exclude: ["**/*.integration.test.ts", "**/node_modules/**", "**/dist/**", "examples/**", ...findSkippedFiles()],
-    globalSetup: fileURLToPath(new URL("scripts/generate-protobuf.mjs", import.meta.url)),
+    globalSetup: pathOf("scripts/generate-protobuf.mjs"),
     reporters: ["default"],
-    tags: LONG,
     // Not threads: while one thread spawns a process, the child holds a copy of every thread's sockets until it calls
     // exec. A listener that another test has just closed would still accept connections and occupy its port.
     pool: "forks",
-    maxWorkers: "100%",
+    // One more than the cores, because tests with real sockets wait for timers.
+    maxWorkers: availableParallelism() + 1,
+    // Simulations allocate many short-lived objects, which a larger young generation collects less often.
+    execArgv: ["--max-semi-space-size=64"],
     // The test files share their modules instead of reloading them. This is safe because no module keeps
     // state between tests, and mocks and stubs are restored before each test.
     isolate: false,
     restoreMocks: true,
     unstubEnvs: true,
     unstubGlobals: true,
-    // Long enough for a loaded machine: this timeout is meant only to stop a test that hangs.
-    testTimeout: 120_000,
     hookTimeout: 120_000,
   },
 };

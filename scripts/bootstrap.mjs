@@ -36,6 +36,8 @@ export function ensureInstalled() {
     console.error("The installation failed; see the messages above. It needs access to the npm registry.");
     process.exit(1);
   }
+  // The compiled modules contain resolved import paths, which depend on the manifests.
+  rmSync(join(modules, ".cache/vitest"), { recursive: true, force: true });
   writeFileSync(stampFile, wanted);
   // An accidental `npm install` reads this file first; without it, npm fails on pnpm's layout. scripts/prepare.mjs then
   // restores the workspace.
@@ -47,7 +49,7 @@ export function ensureGenerated() {
   run(process.execPath, [join(root, "scripts/generate-protobuf.mjs")]);
 }
 
-/** Runs a command with the workspace's tools first on PATH. Exits with its code if it fails. */
+/** Runs a command with the workspace's tools first on PATH. Exits with its code if it fails. Returns piped output. */
 export function run(command, args, options = {}) {
   const [program, ...first] = process.platform === "win32" ? withoutShim(command) : [command];
   const result = spawnSync(program, [...first, ...args], {
@@ -61,6 +63,7 @@ export function run(command, args, options = {}) {
     process.exit(1);
   }
   if (result.status !== 0) process.exit(result.status ?? 1);
+  return result.stdout;
 }
 
 /** On Windows, the files in `node_modules/.bin` are `.cmd` shims, which only a shell can run. Returns what they run. */

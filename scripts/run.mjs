@@ -1,5 +1,6 @@
 // Implements the scripts of package.json. Each command installs and builds what it needs before it runs.
 import { spawn } from "node:child_process";
+import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { ensureGenerated, ensureInstalled, root, run, toolEnvironment } from "./bootstrap.mjs";
@@ -25,7 +26,7 @@ const checks = {
   console: "Test the console in Chromium, including keyboard use and small screens",
   examples: "Run the examples, the guides and the files in deploy/",
   size: "Check the bundle size of raft-core against its limit",
-  tests: "Run the long tests in full, including real clusters that lose disks, grow and upgrade",
+  tests: "Run every test with all its seeds, including real clusters that lose disks, grow and upgrade",
 };
 
 const [first, ...others] = process.argv.slice(2);
@@ -88,8 +89,7 @@ const commands = {
     turbo("build");
   },
   test() {
-    // Its tests run from source, so only packing needs its build.
-    const withoutSimulator = "--filter=!@chronik/simulator";
+    if (rest.includes("--force")) rmSync(join(root, ".turbo/passed-tests.json"), { force: true });
     run("turbo", [
       "run",
       "lint",
@@ -98,20 +98,12 @@ const commands = {
       "changesets",
       "typecheck",
       "build",
-      "test:unit",
-      withoutSimulator,
-      // The unit tests use every core, but some wait for timers. The other tasks run beside them, one at a time.
-      "--concurrency=2",
-      "--output-logs=new-only",
-      "--log-order=grouped",
-      ...rest,
-    ]);
-    run("turbo", [
-      "run",
+      "test:changed",
       "test:integration",
-      withoutSimulator,
-      // These tests mostly wait.
-      "--concurrency=2",
+      // Its tests run from source, so only packing needs its build.
+      "--filter=!@chronik/simulator",
+      // The unit tests use every core, but the integration tests mostly wait.
+      "--concurrency=3",
       "--output-logs=new-only",
       "--log-order=grouped",
       ...rest,
@@ -162,7 +154,7 @@ const commands = {
     foreground(join(root, "tools/compat/windows/main.mjs"), rest);
   },
   tests() {
-    foreground(join(root, "tools/checks/long-tests.mjs"), rest);
+    foreground(join(root, "tools/checks/all-tests.mjs"), rest);
   },
   "raft:fuzz"() {
     foreground(tsx, ["tools/fuzz/raft/main.ts", ...rest]);

@@ -1,6 +1,5 @@
 import type { ViteUserConfig } from "vitest/config";
-import { baseConfig, findSkippedFiles, LONG } from "../../vitest.base.ts";
-import { INTEGRATION_WORKERS } from "./test/integration-workers.ts";
+import { baseConfig, integrationOptions } from "../../vitest.base.ts";
 
 /**
  * Tests that run the built CLI as child processes. Several files run in parallel, because they mostly wait for
@@ -9,14 +8,9 @@ import { INTEGRATION_WORKERS } from "./test/integration-workers.ts";
 const config: ViteUserConfig = {
   ...(baseConfig.ssr && { ssr: baseConfig.ssr }),
   test: {
-    include: ["test/**/*.integration.test.ts"],
-    exclude: findSkippedFiles(),
-    tags: LONG,
+    ...integrationOptions,
     // The files share the client-side modules, and each stops its own processes.
     isolate: false,
-    maxWorkers: INTEGRATION_WORKERS,
-    testTimeout: 120_000,
-    hookTimeout: 60_000,
   },
 };
 

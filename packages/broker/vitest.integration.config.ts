@@ -1,12 +1,7 @@
 import type { ViteUserConfig } from "vitest/config";
+import { integrationOptions } from "../../vitest.base.ts";
 
 /** Tests of what is built. */
-const config: ViteUserConfig = {
-  test: {
-    include: ["test/**/*.integration.test.ts"],
-    testTimeout: 120_000,
-    hookTimeout: 60_000,
-  },
-};
+const config: ViteUserConfig = { test: integrationOptions };
 
 export default config;

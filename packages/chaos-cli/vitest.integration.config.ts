@@ -1,15 +1,7 @@
 import type { ViteUserConfig } from "vitest/config";
-import { LONG } from "../../vitest.base.ts";
+import { integrationOptions } from "../../vitest.base.ts";
 
-/** Runs the built command against the built server, one test file at a time. */
-const config: ViteUserConfig = {
-  test: {
-    include: ["test/**/*.integration.test.ts"],
-    fileParallelism: false,
-    tags: LONG,
-    testTimeout: 120_000,
-    hookTimeout: 60_000,
-  },
-};
+/** Runs the built command against the built server. */
+const config: ViteUserConfig = { test: integrationOptions };
 
 export default config;

@@ -1,3 +1,5 @@
+/** @module-tag repository */
+
 import { readFileSync } from "node:fs";
 import type { Metric } from "@chronik/broker";
 import { beforeAll, describe, expect, it } from "vitest";

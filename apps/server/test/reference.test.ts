@@ -1,3 +1,5 @@
+/** @module-tag repository */
+
 // The reference pages are snapshots of the code. `npm run docs:reference` updates them.
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";

@@ -1,4 +1,4 @@
-/** Set by `npm run verify tests`. */
+/** Set by `npm run verify tests` and by `.ci/run`. */
 const isFullRun = process.env.CHRONIK_FULL_TESTS === "1";
 
 /** Scales a run count: all runs in `npm run verify tests`, and a third of them in `npm test`. */

@@ -1,3 +1,5 @@
+/** @module-tag repository */
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type ConfigDefinition, isNodeConfigName, NODE_CONFIGS } from "@chronik/broker/internal";

@@ -1,3 +1,5 @@
+/** @module-tag repository */
+
 import { readFileSync } from "node:fs";
 import { apiVersions } from "@chronik/kafka-protocol";
 import { expect, it } from "vitest";

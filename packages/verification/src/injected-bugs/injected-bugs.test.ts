@@ -1,3 +1,5 @@
+/** @module-tag repository */
+
 import { readFileSync } from "node:fs";
 import { injectBug } from "@chronik/testkit/verification";
 import { describe, expect, test } from "vitest";

@@ -11,7 +11,13 @@ const mutated = injectBug(bug);
 
 export default defineConfig({
   ...baseConfig,
-  test: { ...baseConfig.test, include: ["packages/*/{src,test}/**/*.test.ts"], env: { CHRONIK_FULL_TESTS: "1" } },
+  test: {
+    ...baseConfig.test,
+    include: ["packages/*/{src,test}/**/*.test.ts"],
+    env: { CHRONIK_FULL_TESTS: "1" },
+    // The cache does not know which bug a compiled module contains.
+    experimental: { fsModuleCache: false },
+  },
   plugins: [
     {
       name: "injected bug",

@@ -1,0 +1,2 @@
+export function findTests(directory: string, matches: (text: string) => boolean): string[];
+export function hasModuleTag(text: string, tag: string): boolean;

@@ -1,0 +1,16 @@
+// Finds test files by their text, which is much faster than loading them.
+import { readdirSync, readFileSync } from "node:fs";
+import { posix } from "node:path";
+
+/** Returns the paths of the test files below a directory whose text satisfies a condition. */
+export function findTests(directory, matches) {
+  return readdirSync(directory, { withFileTypes: true }).flatMap((entry) => {
+    const path = posix.join(directory, entry.name);
+    if (entry.isDirectory()) return /^(\.|node_modules$|dist$)/.test(entry.name) ? [] : findTests(path, matches);
+    return path.endsWith(".test.ts") && matches(readFileSync(path, "utf8")) ? [path] : [];
+  });
+}
+
+export function hasModuleTag(text, tag) {
+  return text.includes(`* @module-tag ${tag}`);
+}

@@ -1,0 +1,46 @@
+// Runs the unit and integration tests with all their seeds, including those tagged "long". Caches no result.
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { join } from "node:path";
+import { ensureInstalled, root, run, toolEnvironment } from "../../scripts/bootstrap.mjs";
+import { findTests } from "../../scripts/test-files.mjs";
+import { exitWithUsageError, parseFlags } from "../command.mjs";
+
+const HELP = `npm run verify tests -- [<part of a path>…] [--only-long] [-t <test name pattern>]
+
+  <part of a path>  Run only the matching files, such as those of packages/wal
+  --only-long       Run only the tests that npm test skips`;
+
+const { values: flags, positionals: paths } = parseFlags(HELP, {
+  options: { "only-long": { type: "boolean" }, testNamePattern: { type: "string", short: "t" } },
+  allowPositionals: true,
+});
+process.chdir(root);
+const all = ["apps", "packages", "tools"].flatMap((directory) => findTests(directory, () => true));
+const unknown = paths.find((path) => !all.some((file) => file.includes(path)));
+if (unknown !== undefined) exitWithUsageError(`no test file has ${unknown} in its path`);
+const files = all.filter((file) => paths.length === 0 || paths.some((path) => file.includes(path)));
+const isIntegration = (file) => file.endsWith(".integration.test.ts");
+
+ensureInstalled();
+run("turbo", ["run", "build", "--output-logs=errors-only", "--log-order=grouped"]);
+// The integration tests mostly wait, so they run beside the unit tests.
+await Promise.all([
+  files.some((file) => !isIntegration(file)) && runVitest("vitest.config.ts"),
+  files.some(isIntegration) && runVitest("vitest.integration.config.ts"),
+]);
+
+/** @param {string} config */
+async function runVitest(config) {
+  const args = [join(root, "node_modules/vitest/vitest.mjs"), "run", "--config", config, ...paths];
+  if (flags["only-long"]) args.push("--tags-filter=long");
+  if (flags.testNamePattern !== undefined) args.push("-t", flags.testNamePattern);
+  const env = { ...toolEnvironment(), CHRONIK_FULL_TESTS: "1" };
+  // On a terminal, each run would draw its progress over the other's.
+  const child = spawn(process.execPath, args, { env, stdio: ["ignore", "pipe", "inherit"] });
+  child.stdout.pipe(process.stdout);
+  const [code] = await once(child, "close");
+  if (code === 0) return;
+  process.exitCode = 1;
+  process.once("exit", () => console.error(`the tests of ${config} failed; see above`));
+}
