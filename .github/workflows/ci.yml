@@ -13,9 +13,14 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
-  ci:
+  lanes:
+    name: ${{ matrix.lane }} lane
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        lane: [core, simulation, storage, chaos, clients, console, release, windows]
     steps:
       - uses: actions/checkout@v4
         with:
@@ -27,11 +32,13 @@ jobs:
           # The oldest supported major version. The release check also runs Node.js 22 and 24.
           node-version: 20
       - name: Allow the user namespaces in which the examples run the container image
+        if: matrix.lane == 'release'
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       # The script installs MinIO with it.
       - uses: mamba-org/setup-micromamba@v2
+        if: matrix.lane == 'release'
       # The script installs missing system packages, so it runs as root.
-      - run: sudo env "PATH=$PATH" CI=true .ci/run
+      - run: sudo env "PATH=$PATH" CI=true .ci/run ${{ matrix.lane }}
 
   # This job has never run. Once it passes, update the Windows section of docs/reference/limits.md.
   windows:
