@@ -21,8 +21,11 @@ export async function startMinio(directory, { niceness = 0 } = {}) {
   const [port] = await freePorts(1);
   const endpoint = `http://127.0.0.1:${port}`;
   const env = {
-    ...{ ...process.env, MINIO_UPDATE: "off", MINIO_BROWSER: "off" },
-    ...{ MINIO_ROOT_USER: CREDENTIALS.AWS_ACCESS_KEY_ID, MINIO_ROOT_PASSWORD: CREDENTIALS.AWS_SECRET_ACCESS_KEY },
+    ...process.env,
+    MINIO_UPDATE: "off",
+    MINIO_BROWSER: "off",
+    MINIO_ROOT_USER: CREDENTIALS.AWS_ACCESS_KEY_ID,
+    MINIO_ROOT_PASSWORD: CREDENTIALS.AWS_SECRET_ACCESS_KEY,
   };
   const args = ["server", directory, "--address", `127.0.0.1:${port}`, "--quiet"];
   const child = spawn("nice", ["-n", `${niceness}`, "minio", ...args], { env, stdio: ["ignore", "ignore", "inherit"] });

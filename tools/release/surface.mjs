@@ -79,7 +79,8 @@ function describe(symbol, file) {
 function compare(snapshot, lines) {
   const committed = existsSync(snapshot) ? readFileSync(snapshot, "utf8").trimEnd().split(/\r?\n/) : [];
   if (committed.join("\n") === lines.join("\n")) return;
-  const [before, after] = [withEntryPoints(committed), withEntryPoints(lines)];
+  const before = withEntryPoints(committed);
+  const after = withEntryPoints(lines);
   problems.push(
     `${relative(root, snapshot)} is out of date. If the change is intended, run: npm run surface -- --update`,
     ...before.filter((line) => !after.includes(line)).map((line) => `  - ${line}`),

@@ -247,14 +247,16 @@ describe("the client commands", () => {
     const unknown = command("consume nosuch");
     const mistyped = command("consume orders --from yesterday");
     expect([await unknown.exited(), unknown.stdout, unknown.stderr]).toEqual([
-      ...[1, ""],
+      1,
+      "",
       "chronik: topic nosuch does not exist; list the topics with chronik topics list\n",
     ]);
     expect([await mistyped.exited(), mistyped.stderr]).toEqual([2, expect.stringContaining("It must be start, end,")]);
     const asked = command("topics describe nosuch --json");
     const misspelled = command("topics describe nosuch --json --nosuch");
     expect([await asked.exited(), asked.stdout, JSON.parse(asked.stderr)]).toEqual([
-      ...[1, ""],
+      1,
+      "",
       {
         error: "REFUSED",
         kafkaError: "UNKNOWN_TOPIC_OR_PARTITION",
@@ -262,7 +264,8 @@ describe("the client commands", () => {
       },
     ]);
     expect([await misspelled.exited(), misspelled.stdout, JSON.parse(misspelled.stderr)]).toEqual([
-      ...[2, ""],
+      2,
+      "",
       { error: "USAGE", message: "unknown option '--nosuch'" },
     ]);
     const admin = { bootstrapServer: [{ host: "localhost", port: Number(new URL(ready.adminUrl).port) }] };

@@ -138,7 +138,9 @@ const anyRecord = record({
 }).map(
   ({ exact, headers, ...contents }): ProducedRecord => ({
     ...contents,
-    ...{ partition: null, line: 1, timestamp: Number(exact) },
+    partition: null,
+    line: 1,
+    timestamp: Number(exact),
     ...(!Number.isSafeInteger(Number(exact)) && { exactTimestamp: exact }),
     headers: headers.map((header) => ({ key: "", ...header })),
   }),

@@ -126,7 +126,8 @@ export class Backup implements BackupService {
     const sweepProblem = this.#coordinator?.sweepProblem;
     if (sweepProblem) {
       yield problem("lateBackup", {
-        ...{ isLocal: true, message: `expired data stays in the backup: ${sweepProblem}` },
+        isLocal: true,
+        message: `expired data stays in the backup: ${sweepProblem}`,
         advice: "allow the nodes to delete objects, or repair the backup; the next attempt is within ten minutes",
       });
     }
@@ -142,7 +143,9 @@ export class Backup implements BackupService {
     const silence = `node ${this.#node.host.nodeId} receives no requests from the controller`;
     const reason = this.#coordinator === null ? silence : (this.#uploader.problem ?? "the upload is in progress");
     yield problem("lateBackup", {
-      ...{ isLocal: true, ...withOneTopic(`the backup ${state}: ${reason}`), commands: [command("backup", "now")] },
+      isLocal: true,
+      ...withOneTopic(`the backup ${state}: ${reason}`),
+      commands: [command("backup", "now")],
       advice:
         "remove that cause; all partitions must be online, with min.insync.replicas after a change of leader, and " +
         "every node must write to the same remote.storage.url",

@@ -25,8 +25,13 @@ import { aclsFor, outcomeOf, SETTINGS, titledCases } from "../src/security/autho
 const OUTPUT = new URL("../src/security/authorization/testing/generated/kafka-4.4.0.json", import.meta.url);
 const RESPONSE_MS_MAX = 20_000;
 const ALL_ACLS = {
-  ...{ resourceTypeFilter: 1, resourceNameFilter: null, patternTypeFilter: 1 },
-  ...{ principalFilter: null, hostFilter: null, operation: 1, permissionType: 1 },
+  resourceTypeFilter: 1,
+  resourceNameFilter: null,
+  patternTypeFilter: 1,
+  principalFilter: null,
+  hostFilter: null,
+  operation: 1,
+  permissionType: 1,
 };
 
 /** One connection, with one request at a time. */
@@ -117,7 +122,8 @@ for (const [title, one] of titledCases()) {
   for (const setting of SETTINGS) {
     const ids = await prepareTopics(admin);
     await prepareAcls(admin, aclsFor(setting, one));
-    const [open, secret] = [ids.get("open")!, ids.get("secret")!];
+    const open = ids.get("open")!;
+    const secret = ids.get("secret")!;
     const there = new Map([
       [OPEN_ID, open],
       [SECRET_ID, secret],

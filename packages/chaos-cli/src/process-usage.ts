@@ -25,7 +25,8 @@ export function readProcessUsage(pid: number): ProcessUsage | undefined {
 export function parseProcessUsage(stat: string, status: string): ProcessUsage {
   // The second field is the program name in parentheses, and may contain any character.
   const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
-  const [userTicks, systemTicks] = [Number(fields[11]), Number(fields[12])];
+  const userTicks = Number(fields[11]);
+  const systemTicks = Number(fields[12]);
   const bytes = (name: string) => Number(new RegExp(`^${name}:\\s+(\\d+) kB$`, "m").exec(status)?.[1]) * BYTES_PER_KB;
   return {
     cpuMs: (userTicks + systemTicks) * MS_PER_CLOCK_TICK,

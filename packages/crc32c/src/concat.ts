@@ -50,7 +50,8 @@ function buildAdvanceTable(): Int32Array {
     setBit(built, 0, bit, crc);
   }
   for (let k = 1; k < 32; k++) {
-    const [once, twice] = [(k - 1) * 128, k * 128];
+    const once = (k - 1) * 128;
+    const twice = k * 128;
     for (let bit = 0; bit < 32; bit++) setBit(built, twice, bit, advance(built, once, advance(built, once, 1 << bit)));
   }
   return built;

@@ -39,9 +39,27 @@ const ADVICE: Advice = {
 const TLS_CONNECTION_OPTIONS = ["secureContext", "servername", "rejectUnauthorized", "checkServerIdentity"];
 /** The options of `tls.createSecureContext()`. */
 const TLS_CONTEXT_OPTIONS = [
-  ...["ca", "cert", "key", "pfx", "passphrase", "crl", "allowPartialTrustChain", "minVersion", "maxVersion"],
-  ...["ciphers", "sigalgs", "ecdhCurve", "dhparam", "honorCipherOrder", "secureOptions", "secureProtocol"],
-  ...["clientCertEngine", "privateKeyEngine", "privateKeyIdentifier", "sessionIdContext", "sessionTimeout"],
+  "ca",
+  "cert",
+  "key",
+  "pfx",
+  "passphrase",
+  "crl",
+  "allowPartialTrustChain",
+  "minVersion",
+  "maxVersion",
+  "ciphers",
+  "sigalgs",
+  "ecdhCurve",
+  "dhparam",
+  "honorCipherOrder",
+  "secureOptions",
+  "secureProtocol",
+  "clientCertEngine",
+  "privateKeyEngine",
+  "privateKeyIdentifier",
+  "sessionIdContext",
+  "sessionTimeout",
 ];
 
 /**

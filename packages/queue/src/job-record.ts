@@ -125,7 +125,9 @@ function ruleHeaders(rule: ScheduleRule): RecordHeader[] {
   if (!isRecord(rule)) throw invalid("the rule of a schedule", forms, rule);
   checkOptionNames("the rule of a schedule", rule, ["cron", "tz", "every"]);
   // `getSchedules` returns null for the fields that a schedule does not use.
-  const [cron, tz, every] = [rule.cron ?? undefined, rule.tz ?? undefined, rule.every ?? undefined];
+  const cron = rule.cron ?? undefined;
+  const tz = rule.tz ?? undefined;
+  const every = rule.every ?? undefined;
   if (every !== undefined && cron === undefined && tz === undefined) {
     return [header(SCHEDULE_HEADERS.everyMs, checkDuration("every", every, SCHEDULE_LIMITS.everyMsMin))];
   }

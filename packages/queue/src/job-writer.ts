@@ -124,7 +124,8 @@ export class JobWriter {
 /** Divides records into consecutive parts of at most `bytesMax`, or of one larger record. */
 function split(records: readonly JobRecord[], bytesMax: number): { parts: JobRecord[][]; largestBytes: number } {
   const parts: JobRecord[][] = [];
-  let [bytes, largestBytes] = [0, 0];
+  let bytes = 0;
+  let largestBytes = 0;
   for (const record of records) {
     const size = memoryOf(record);
     if (parts.length === 0 || bytes + size > bytesMax) {

@@ -33,7 +33,8 @@ export interface RankedSurvivor {
 export function inspectSurvivor(options: { id: NodeId; witness?: boolean; log: LogReader }): Survivor {
   const { id, witness = false, log } = options;
   checkLog(log);
-  const [firstIndex, lastIndex] = [log.firstIndex(), log.lastIndex()];
+  const firstIndex = log.firstIndex();
+  const lastIndex = log.lastIndex();
   const terms: { term: number; from: number }[] = [];
   for (let from = firstIndex - 1; from <= lastIndex; from++) {
     const term = log.term(from)!;

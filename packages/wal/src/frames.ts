@@ -155,7 +155,8 @@ export function readStoredPayload(bytes: Uint8Array): StoredBatches {
   const location = { segment: payload.uint53(), position: payload.uint32(), baseOffset: payload.uint53() };
   const batches: StoredBatch[] = [];
   for (let left = payload.uint32(); left > 0; left--) {
-    const [lastOffset, leaderEpoch] = [payload.uint53(), payload.uint32()];
+    const lastOffset = payload.uint53();
+    const leaderEpoch = payload.uint32();
     batches.push({ lastOffset, leaderEpoch, sizeBytes: payload.uint32(), checksum: payload.uint32() });
   }
   return { ...location, batches };

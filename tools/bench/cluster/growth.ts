@@ -93,7 +93,8 @@ async function underLoad(cluster: Cluster, endpoint: Endpoint): Promise<Figures>
   await send(1000);
   await send(LARGE_BATCH_BYTES);
   const calmS = await untilCalm(cluster);
-  const [small, large] = [await send(1000), await send(LARGE_BATCH_BYTES)];
+  const small = await send(1000);
+  const large = await send(LARGE_BATCH_BYTES);
   await untilCalm(cluster);
   const idle = await cpuShare(cluster, seconds);
   return {

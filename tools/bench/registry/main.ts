@@ -87,7 +87,8 @@ async function measure(registries: readonly Registry[], signal: AbortSignal): Pr
     takeTurns(registries, { rounds, unit: `lookups/s on ${connections} connections` }, (registry) =>
       measureLookups(registry.url, ids.get(registry)!, { connections, seconds, signal }),
     );
-  const [concurrent, sequential] = [await lookups(CONNECTIONS), await lookups(1)];
+  const concurrent = await lookups(CONNECTIONS);
+  const sequential = await lookups(1);
   const summary = registries.map(({ name, pid }, index) => ({
     name,
     lookupsPerSecond: concurrent[index]!,

@@ -78,7 +78,8 @@ function compare(pairs: number, seed: number): boolean {
   return verdicts.length === 0 && texts.length === 0;
 }
 
-const [pairs, seed] = [Number(flags.pairs), Number(flags.seed)];
+const pairs = Number(flags.pairs);
+const seed = Number(flags.seed);
 if (flags.help) console.log(HELP);
 else if (!Number.isInteger(pairs) || pairs < 1 || !Number.isInteger(seed)) {
   console.error("--pairs must be a positive integer and --seed an integer");

@@ -67,7 +67,8 @@ export async function works(command) {
 
 /** @throws Error showing both values if they differ. */
 export function same(what, actual, expected) {
-  const [left, right] = [JSON.stringify(actual), JSON.stringify(expected)];
+  const left = JSON.stringify(actual);
+  const right = JSON.stringify(expected);
   if (left !== right) throw new Error(`${what}: ${abridge(left)} instead of ${abridge(right)}`);
 }
 

@@ -46,7 +46,8 @@ export async function checkConnect(checks, { bootstrap, directory, libs, cluster
 }
 
 async function copyLines({ workers, cluster, directory, until }) {
-  const [input, output] = [join(directory, "input.txt"), join(directory, "output.txt")];
+  const input = join(directory, "input.txt");
+  const output = join(directory, "output.txt");
   writeFileSync(input, LINES.map((line) => `${line}\n`).join(""));
   await Promise.all(workers.map((worker) => until("the workers to start", () => worker.request("/connectors"))));
   const [firstWorker] = workers;

@@ -5,7 +5,8 @@ import { linesOf, matches, same } from "./checks.mjs";
 const COPY = join(root, "tools/compat/clients/TransactionalCopy.java");
 const TRANSACTIONS = "org.apache.kafka.tools.TransactionsCommand";
 /** The names that the Java program uses. */
-const [ID, OUTPUT] = ["java-copy", "java-copy-out"];
+const ID = "java-copy";
+const OUTPUT = "java-copy-out";
 const PROGRAM_MS_MAX = 180_000;
 
 /** A Java program dies in a transaction, which kafka-transactions inspects and aborts before the program restarts. */

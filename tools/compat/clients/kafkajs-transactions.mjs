@@ -2,7 +2,9 @@ import { same } from "./checks.mjs";
 
 const RECORDS = 60;
 const WAIT_MS_MAX = 40_000;
-const [INPUT, OUTPUT, TAKEN_OVER] = ["kafkajs-in", "kafkajs-out", "kafkajs-taken-over"];
+const INPUT = "kafkajs-in";
+const OUTPUT = "kafkajs-out";
+const TAKEN_OVER = "kafkajs-taken-over";
 const COPIERS = "kafkajs-copiers";
 
 /** Tests transactional producers and read_committed consumers. */

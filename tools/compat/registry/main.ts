@@ -65,7 +65,9 @@ if (flags.format !== undefined && !FORMATS.includes(flags.format)) {
   exitWithUsageError(`--format must be one of ${FORMATS.join(", ")}`);
 }
 if (flags.kafka && flags.shared) exitWithUsageError("--kafka cannot be used with --shared");
-const [sequences, from, examples] = [readCount("sequences"), readCount("from"), readCount("examples")];
+const sequences = readCount("sequences");
+const from = readCount("from");
+const examples = readCount("examples");
 const generators: Generator[] = await Promise.all(
   (flags.format ? [flags.format] : FORMATS).map((format) => import(`./schemas/${format}.ts`)),
 );

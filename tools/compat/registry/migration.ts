@@ -96,10 +96,15 @@ function readsOf(versions: readonly Listed[]): Request[] {
     const subject = encodeURIComponent(name);
     const path = `/subjects/${subject}/versions/${version}`;
     paths.push(
-      ...[`/subjects/${subject}/versions`, `/config/${subject}`, `/mode/${subject}`],
-      ...[`${path}?deleted=true`, `${path}/referencedby?deleted=true`],
+      `/subjects/${subject}/versions`,
+      `/config/${subject}`,
+      `/mode/${subject}`,
+      `${path}?deleted=true`,
+      `${path}/referencedby?deleted=true`,
       `${path}/schema?deleted=true&format=${schemaType === "AVRO" ? "resolved" : "serialized"}`,
-      ...[`/schemas/ids/${id}?subject=${subject}`, `/schemas/ids/${id}/versions`, `/schemas/guids/${guid}`],
+      `/schemas/ids/${id}?subject=${subject}`,
+      `/schemas/ids/${id}/versions`,
+      `/schemas/guids/${guid}`,
     );
     const body = { schemaType, schema, references, metadata };
     lookups.push({ method: "POST", path: `/subjects/${subject}?deleted=true`, body });

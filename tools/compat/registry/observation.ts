@@ -44,7 +44,8 @@ export function observe(
   records: readonly StoredRecord[],
   written: readonly StoredRecord[] = [],
 ): Observation {
-  const [state, after] = [new RegistryState(() => {}), new RegistryState(() => {})];
+  const state = new RegistryState(() => {});
+  const after = new RegistryState(() => {});
   const snapshots = records.map((record) => {
     state.apply(record);
     return allVersions(state).map((one) => ({ ...one }));

@@ -86,6 +86,7 @@ function hasDiverged(seen: Observation): boolean {
   if (!isWrite(seen)) return false;
   if (!isBothOk(seen)) return seen.isChanged || confluent.status === 200;
   if (route !== REGISTER) return seen.method !== "DELETE";
-  const [ours, theirs] = [bodyOf(chronik), bodyOf(confluent)];
+  const ours = bodyOf(chronik);
+  const theirs = bodyOf(confluent);
   return ours.guid !== theirs.guid || ours.id !== theirs.id || ours.version !== theirs.version;
 }

@@ -116,7 +116,9 @@ export class Sequence {
 
   #read(): Request {
     const { prefix, isShared } = this.#options;
-    const [subject, id, guid] = [this.#subject(), this.#id(), this.#guid()];
+    const subject = this.#subject();
+    const id = this.#id();
+    const guid = this.#guid();
     const deleted = this.#flag();
     const format = this.#format(20);
     const page = { offset: this.#maybe(15, 0, 1, 2), limit: this.#maybe(15, -1, 0, 1, 2) };

@@ -98,7 +98,8 @@ export function comparedVersions(seen: Observation, level = levelOf(seen)): Vers
 
 /** Returns the reasons why the request's schema is incompatible at a level, or undefined if it is invalid. */
 export function reasonsAt(seen: Observation, level = levelOf(seen)): string[] | undefined {
-  const [requested, text] = [requestedSchema(seen), textToStore(seen)];
+  const requested = requestedSchema(seen);
+  const text = textToStore(seen);
   const parsed = isNormalized(seen) && text ? parse(seen.state, { ...requested!, schema: text }) : parseRequested(seen);
   if (parsed === undefined) return undefined;
   const policy = seen.state.effectiveConfig(seen.subject).compatibilityPolicy;
@@ -129,7 +130,8 @@ export function followsFromState(seen: Observation): boolean {
 
 function isRegistrationRight(seen: Observation): boolean {
   const { body, chronik, state, subject, isChanged } = seen;
-  const [id, version] = [Number(body?.id ?? -1), Number(body?.version ?? 0)];
+  const id = Number(body?.id ?? -1);
+  const version = Number(body?.version ?? 0);
   const next = (state.versionNumbers(subject!).at(-1) ?? 0) + 1;
   const isWritable = isImport(seen) || (state.effectiveMode(subject) === "READWRITE" && id <= 0);
   const stored = describedVersion(seen);

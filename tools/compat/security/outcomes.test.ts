@@ -6,8 +6,14 @@ import { compare, readRecording } from "./outcomes.ts";
 
 const FILES = { certificate: "", key: "", keyStore: "" };
 const MATERIALS: Materials = {
-  ...{ trusted: "", otherCa: "", jwks: "" },
-  ...{ server: FILES, otherHost: FILES, client: FILES, expiredClient: FILES, untrustedClient: FILES },
+  trusted: "",
+  otherCa: "",
+  jwks: "",
+  server: FILES,
+  otherHost: FILES,
+  client: FILES,
+  expiredClient: FILES,
+  untrustedClient: FILES,
   tokens: { good: "", expired: "", forged: "", unsigned: "", forOthers: "" },
 };
 

@@ -85,7 +85,8 @@ const checks = {
 
   async "the WAL adapter: open files and the directory lock"(directory) {
     nodeDisk.makeFolder(directory);
-    const [first, second] = [join(directory, "first"), join(directory, "second")];
+    const first = join(directory, "first");
+    const second = join(directory, "second");
     const opened = [nodeDisk.open(first, "create"), nodeDisk.open(second, "create")];
     nodeDisk.rename(second, first);
     nodeDisk.remove(first);

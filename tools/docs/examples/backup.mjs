@@ -22,8 +22,11 @@ export async function drillBackup({ steps, directory, tarball, root }) {
   const installed = await installCommand({ directory, tarball });
   const minio = await startMinio(join(project, "minio"));
   const cluster = await Cluster.prepare(project, {
-    ...{ ...installed, ...minio.environment, KAFKA_REMOTE_STORAGE_URL: minio.url },
-    ...{ KAFKA_REMOTE_BACKUP_MAX_AGE_MS: AGE_MS_MAX, KAFKA_LOG_RETENTION_CHECK_INTERVAL_MS: 500 },
+    ...installed,
+    ...minio.environment,
+    KAFKA_REMOTE_STORAGE_URL: minio.url,
+    KAFKA_REMOTE_BACKUP_MAX_AGE_MS: AGE_MS_MAX,
+    KAFKA_LOG_RETENTION_CHECK_INTERVAL_MS: 500,
   });
   // The restored node takes the address of node 1.
   const start = "--override listeners=PLAINTEXT://host1:9092,CONTROLLER://host1:9192";

@@ -65,7 +65,8 @@ function readToken(name: SecretName, values: NodeConfigValues, context: Context)
 /** Reads the secrets from the setting or from its `.file` variant. Returns none if they are invalid. */
 function secretsOf(name: SecretName, values: NodeConfigValues, { parser, workingDir }: Context): readonly string[] {
   const fileName: NodeConfigName = `${name}.file`;
-  const [given, file] = [values[name], values[fileName]];
+  const given = values[name];
+  const file = values[fileName];
   if (given !== null && file !== null) {
     parser.problem(fileName, `${name} is also set; remove one of them`);
     return [];

@@ -5,7 +5,10 @@ const STANDARD = "authorizer.class.name=org.apache.kafka.metadata.authorizer.Sta
 
 function load(...overrides: string[]) {
   const { config, warnings } = loadConfig({
-    ...{ file: undefined, environment: {}, overrides, flags: [] },
+    file: undefined,
+    environment: {},
+    overrides,
+    flags: [],
     workingDir: "/somewhere",
   });
   return { acls: config.broker.acls, warnings };

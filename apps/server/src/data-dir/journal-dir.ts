@@ -210,7 +210,8 @@ function restoreReplaced(dataDir: string): void {
 
 /** Links to a journal that is already in the wanted directory, as after its device was mounted elsewhere. */
 function relink(dataDir: string, wanted: string): void {
-  const [data, own] = [realPrefixOf(dataDir), realPrefixOf(wanted)];
+  const data = realPrefixOf(dataDir);
+  const own = realPrefixOf(wanted);
   const journal = realPrefixOf(journalPathOf(dataDir));
   if (data.startsWith(own) || own.startsWith(data) || (own !== journal && own.startsWith(journal))) {
     const message = `the journal directory ${wanted} overlaps the data directory ${dataDir} or its journal; change journal.dir`;
@@ -255,7 +256,8 @@ function isReplaceable(dataDir: string): boolean {
 function isSameJournal(one: string, other: string): boolean {
   const names = filesOf(one);
   const isEqual = (name: string): boolean => {
-    const [first, second] = [join(one, name), join(other, name)];
+    const first = join(one, name);
+    const second = join(other, name);
     return existsSync(first) && existsSync(second) && readFileSync(first).equals(readFileSync(second));
   };
   return names.length === filesOf(other).length && names.every(isEqual);

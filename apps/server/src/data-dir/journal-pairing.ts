@@ -43,7 +43,8 @@ export function isPaired(dataDir: string): boolean {
 
 /** Gives both directories a new id. They match after each step. */
 export function pair(dataDir: string): void {
-  const [idFile, ownerFile] = [join(dataDir, ID_FILE), join(journalPathOf(dataDir), OWNER_FILE)];
+  const idFile = join(dataDir, ID_FILE);
+  const ownerFile = join(journalPathOf(dataDir), OWNER_FILE);
   const id = randomUUID();
   if (isPaired(dataDir)) writeLines(idFile, [readLines(ownerFile)[0]!, id]);
   writeLines(ownerFile, [id, dataDir]);
@@ -119,7 +120,8 @@ export function pairingError(dataDir: string, journal: string): ServerError | nu
 /** Whether two paths exist and lead to the same file or directory. */
 export function isSameFile(one: string, other: string): boolean {
   if (!existsSync(one) || !existsSync(other)) return false;
-  const [first, second] = [statSync(one, { bigint: true }), statSync(other, { bigint: true })];
+  const first = statSync(one, { bigint: true });
+  const second = statSync(other, { bigint: true });
   return first.dev === second.dev && first.ino === second.ino;
 }
 

@@ -21,7 +21,11 @@ async function join(nodeId: number, privateNetwork: ClusterNetwork) {
   const log = (message: string) => seen.push(message);
   const broker = { onPeerConnection: ({ state, node }: PeerConnectionEvent) => seen.push(`${node} is ${state}`) };
   const network = createPeerNetwork({
-    ...{ config: loadConfig(sources).config, raftPort: 0, clusterId: "orders", directoryId: "", privateNetwork },
+    config: loadConfig(sources).config,
+    raftPort: 0,
+    clusterId: "orders",
+    directoryId: "",
+    privateNetwork,
     incarnation: `${nodeId}`.repeat(13),
     logger: { debug: log, info: log, warn: log, error: log },
     broker: () => broker as unknown as BrokerNode,

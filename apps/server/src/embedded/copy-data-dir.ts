@@ -15,7 +15,8 @@ export function copyDataDir(from: string, to: string): void {
   const names = new Set(nodeDisk.list(from));
   for (const entry of readdirSync(from, { withFileTypes: true })) {
     if (OWNER_FILES.test(entry.name) || !names.has(entry.name)) continue;
-    const [source, target] = [join(from, entry.name), join(to, entry.name)];
+    const source = join(from, entry.name);
+    const target = join(to, entry.name);
     // With `journal.dir`, the journal is a link.
     if (entry.isDirectory() || (entry.isSymbolicLink() && entry.name === "journal")) copyDataDir(source, target);
     else if (entry.isFile()) copyFile(source, target);

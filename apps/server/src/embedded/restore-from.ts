@@ -18,8 +18,14 @@ export const WITHOUT_EXPIRATION: ConfigValues = {
 
 /** Settings that could make the node ignore the restored data, or use the original cluster's files or nodes. */
 const FIXED_CONFIGS = [
-  ...["log.dirs", "log.dir", "journal.dir", "node.id", "broker.id", "cluster.id"],
-  ...["controller.quorum.voters", "controller.quorum.bootstrap.servers"],
+  "log.dirs",
+  "log.dir",
+  "journal.dir",
+  "node.id",
+  "broker.id",
+  "cluster.id",
+  "controller.quorum.voters",
+  "controller.quorum.bootstrap.servers",
 ];
 
 /** Fills the empty data directory of node 1 from a backup, which it only reads. */
@@ -69,7 +75,8 @@ function expectSeparate(source: StoreLocation, configs: ConfigValues): void {
   }
   const target = parseStoreUrl(String(configs["remote.storage.url"] ?? ""));
   if ("problem" in target) return;
-  const [from, to] = [prefixOf(source), prefixOf(target)];
+  const from = prefixOf(source);
+  const to = prefixOf(target);
   if (from.startsWith(to) || to.startsWith(from)) {
     throw invalid("the node would write beside the backup in from.url; remove or change remote.storage.url in configs");
   }

@@ -239,7 +239,8 @@ export class NodeRegistry implements SubjectDirectory {
       authenticate: (credentials) => this.#withinBudget(() => this.#authenticate(credentials)),
       allows: ({ principal, host }, operation, subjects) =>
         this.#withinBudget(() => {
-          const [broker, client] = [this.#broker(), { principal, clientHost: host }];
+          const broker = this.#broker();
+          const client = { principal, clientHost: host };
           return subjects.map((subject) => broker.allowsSubject(client, operation, subject));
         }),
       beginWrite: (id, request, changes) => this.#audit.beginWrite(id, request, changes),

@@ -13,6 +13,7 @@ function startParser(): Worker {
 if (parentPort !== null && workerData === PARSER) serveParser(parentPort);
 else if (parentPort !== null) {
   // Separate threads, so that a lookup with `format` never waits for a compatibility check.
-  const [reads, others] = [new ParserThreads(startParser), new ParserThreads(startParser)];
+  const reads = new ParserThreads(startParser);
+  const others = new ParserThreads(startParser);
   serveRegistry(parentPort, (task, { isRead, resource }) => (isRead ? reads : others).run(task, resource));
 }

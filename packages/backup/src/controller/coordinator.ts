@@ -190,7 +190,10 @@ export class Coordinator {
     const uptimeMs = host.ports.clock.monotonicMs() - this.#start.monotonicMs;
     const nowMs = expiryTimeMs(host.retentionNowMs(), this.#start.headMs, uptimeMs, settings.retentionMs);
     const objects = yield* sweep({
-      ...{ bucket, settings, head, nowMs },
+      bucket,
+      settings,
+      head,
+      nowMs,
       inUse: () => sourcesInUse(host.image()),
       *requireOwn(points) {
         // Rounds continue meanwhile, and each of their points was committed before it was listed.

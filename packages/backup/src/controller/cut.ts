@@ -41,7 +41,8 @@ export function* takeCut(node: BackupNode, prepare: Prepare, limitMs: number): T
   const ready = yield* askAll(liveNodes(host.image()), (id) => poll(node, id, prepare, ({ isReady }) => isReady));
   const { attempt: id } = prepare;
   const paused = yield* askAll([...ready.keys()], (each) => node.ask(each, { kind: "pause", attempt: id, limitMs }));
-  const [image, timeMs] = [host.image(), host.ports.clock.nowMs()];
+  const image = host.image();
+  const timeMs = host.ports.clock.nowMs();
   const reports = yield* askAll([...paused.keys()], (each) => node.ask(each, { kind: "resume", attempt: id }));
   if ([...reports.values()].some(({ wasPaused }) => !wasPaused)) {
     throw rejected(`the nodes did not all respond within ${limitMs} ms`);

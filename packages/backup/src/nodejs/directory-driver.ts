@@ -20,7 +20,8 @@ export function directoryDriver(root: string): Driver {
   let hasCleaned = false;
   return {
     async put(key, { chunks }) {
-      const [incoming, path] = [join(root, INCOMING), join(root, key)];
+      const incoming = join(root, INCOMING);
+      const path = join(root, key);
       for (const directory of [incoming, dirname(path)]) createDurableDirectory(directory);
       if (!hasCleaned) removeAbandoned(incoming);
       hasCleaned = true;

@@ -3,8 +3,12 @@ import { parseStoreUrl } from "./store-url.ts";
 
 it("separates the bucket, the prefix and the parameters", () => {
   expect(parseStoreUrl("s3://backups//a%20b/c/?endpoint=http://host:9000&region=eu-west-1")).toEqual({
-    ...{ kind: "s3", url: "s3://backups/a%20b/c", bucket: "backups", prefix: "a b/c/" },
-    ...{ endpoint: "http://host:9000", region: "eu-west-1" },
+    kind: "s3",
+    url: "s3://backups/a%20b/c",
+    bucket: "backups",
+    prefix: "a b/c/",
+    endpoint: "http://host:9000",
+    region: "eu-west-1",
   });
 });
 

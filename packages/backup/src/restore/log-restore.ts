@@ -79,7 +79,8 @@ export class LogRestore {
     } finally {
       this.#segment?.file.close();
     }
-    const [logStartOffset, logEndOffset] = [chain.startOffset, this.#offset];
+    const logStartOffset = chain.startOffset;
+    const logEndOffset = this.#offset;
     const log = { ...identity, logStartOffset, epochs: this.#epochs, segments: this.#segments };
     completeAdoptedLog({ disk, directory: dataDir }, log, this.#producers.snapshot({ logStartOffset, logEndOffset }));
     return log;

@@ -91,12 +91,16 @@ export class TopicRestorer {
       const topic = host.image().topics.get(topicId)?.name;
       if (topic === undefined) continue;
       yield problem("restoringTopic", {
-        ...{ isProblem: false, topic, message: `topic ${topic} is being restored` },
+        isProblem: false,
+        topic,
+        message: `topic ${topic} is being restored`,
         advice: "clients can use it when the restore is complete",
       });
       if (work.problem === null) continue;
       yield problem("stalledRestore", {
-        ...{ isLocal: true, topic, commands: [command("topics", "delete", ...topicArgument(topic))] },
+        isLocal: true,
+        topic,
+        commands: [command("topics", "delete", ...topicArgument(topic))],
         message: `node ${host.nodeId} cannot restore topic ${topic}: ${work.problem}`,
         advice: "the restore continues when the cause is resolved; to give up, delete the topic",
       });

@@ -105,7 +105,9 @@ export function* beginTopicRestore(
   const source: TopicSource = { point: pointName.object, topicId: topic.topicId, committed, plan };
   const command = {
     ...({ kind: "createTopic", name, topicId: host.ports.random.uuid(), assignments: null } as const),
-    ...{ partitionCount: partitions, placementSeed: host.ports.random.below(2 ** 31), restore: JSON.stringify(source) },
+    partitionCount: partitions,
+    placementSeed: host.ports.random.below(2 ** 31),
+    restore: JSON.stringify(source),
     replicationFactor: topic.partitions.reduce((most, { replicasWanted = 1 }) => Math.max(most, replicasWanted), 1),
     replicationFactorMin: 1,
     ...([...host.image().nodes.values()].some(({ rack }) => rack !== null) && { overRacks: true as const }),

@@ -7,7 +7,11 @@ import { TransactionScan } from "../bucket/transactions.ts";
 
 const BATCHES_PER_TURN = 2000;
 /** The numbers that the index has for each batch. */
-const [END_POSITION, END_OFFSET, MAX_TIMESTAMP, RECORDS, COLUMNS] = [0, 1, 2, 3, 4];
+const END_POSITION = 0;
+const END_OFFSET = 1;
+const MAX_TIMESTAMP = 2;
+const RECORDS = 3;
+const COLUMNS = 4;
 
 /** The contents of a span in memory: the spans of a page, or batches with an index. */
 export class Block {
@@ -107,7 +111,8 @@ export class Block {
 
   /** The first batch that ends after the offset. */
   #batchAt(offset: number): number {
-    let [low, high] = [0, this.#count - 1];
+    let low = 0;
+    let high = this.#count - 1;
     while (low < high) {
       const middle = (low + high) >>> 1;
       if (this.#at(middle, END_OFFSET) <= offset) low = middle + 1;

@@ -69,7 +69,9 @@ export class TierFailures {
           ? ""
           : `; offsets ${lost.baseOffset} to ${lost.endOffset - 1} need it; if it is lost for good, ${REPAIR_ADVICE}`;
       yield problem("unreadableTier", {
-        ...{ isLocal: true, topic, advice: `restore access to the object store, or the object that is named${repair}` },
+        isLocal: true,
+        topic,
+        advice: `restore access to the object store, or the object that is named${repair}`,
         message: `node ${this.#node.host.nodeId} cannot use remote storage for ${topic}-${key.partition}: ${message}`,
       });
     }

@@ -32,7 +32,11 @@ function logOf(batches: readonly Uint8Array[], logStartOffset = 0, lostOffset?: 
   const logStart = { pin: null as unknown, setPin: (pin: unknown) => Object.assign(logStart, { pin }) };
   const read = ({ offset }: { offset: number }) => batches.find((bytes) => endOf(bytes) > offset)!.slice();
   const partition = {
-    ...{ key: { topicId: "a", partition: 0 }, config: {}, startOffset: 0, highWatermark, logStart },
+    key: { topicId: "a", partition: 0 },
+    config: {},
+    startOffset: 0,
+    highWatermark,
+    logStart,
     image: { leaderEpoch: loss ? 4 : 2, tieredStartOffset: 0, ...loss },
     replica: { logStartOffset, isRecent: () => true, read },
   };

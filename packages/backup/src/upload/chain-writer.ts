@@ -142,7 +142,11 @@ export class ChainWriter {
     const page = encodePage(spans);
     return {
       ...(yield* this.#init.packs.add(PAGES, { chunks: [page], crc: crc32c(page) })),
-      ...{ baseOffset, endOffset: spans.at(-1)!.endOffset, level: level + 1, isPage: true, aborts: [] },
+      baseOffset,
+      endOffset: spans.at(-1)!.endOffset,
+      level: level + 1,
+      isPage: true,
+      aborts: [],
       maxTimestamp: Math.max(...spans.map(({ maxTimestamp }) => maxTimestamp)),
       dataBytes: dataBytesOf(spans),
     };

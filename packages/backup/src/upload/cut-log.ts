@@ -115,7 +115,9 @@ export class CutLog {
     }
     const undecided = chain.open.map(([producerId, firstOffset]): Abort => [producerId, firstOffset, endOffset]);
     return {
-      ...{ ...emptyChain(endOffset, nowMs), startOffset, oldestMs: chain.oldestMs },
+      ...emptyChain(endOffset, nowMs),
+      startOffset,
+      oldestMs: chain.oldestMs,
       spans: spans.map((span) => withAborts(span, undecided)),
       ...(spans.length > 0 && { seamOffset: endOffset }),
     };
@@ -146,7 +148,8 @@ export class CutLog {
       const wanted = READ_BATCHES.min + READ_BATCHES.perMsOfOtherWork * (this.#clock.monotonicMs() - startMs);
       const bytes = this.#readNow(loaded === null ? range : { ...range, loaded });
       if (bytes === null) return null;
-      let [size, count] = [0, 0];
+      let size = 0;
+      let count = 0;
       for (const { header, position } of readBatches(bytes)) {
         if (header.baseOffset >= endOffset) break;
         size = position + header.sizeBytes;

@@ -44,7 +44,8 @@ export function validateGroupConfig(name: string, value: string, node?: NodeOpti
   const parsed = GROUP_CONFIGS[name].parse(value);
   if (!parsed.ok) return `${name}=${value} ${parsed.problem}`;
   if (node === undefined) return null;
-  const [min, max] = [limitOf("min", name, node), limitOf("max", name, node)];
+  const min = limitOf("min", name, node);
+  const max = limitOf("max", name, node);
   if (min && Number(parsed.value) < min.value) return `${name}=${value} must be at least ${min.name} (${min.value})`;
   if (max && Number(parsed.value) > max.value) return `${name}=${value} must be at most ${max.name} (${max.value})`;
   return null;

@@ -150,7 +150,10 @@ function loggedBatch(header: BatchHeader, decoded: readonly DecodedRecord[]): Lo
   }
   const records = decoded.flatMap(({ key, value }) => (key === null ? [] : [{ key, value }]));
   return {
-    ...{ kind: "records", baseOffset, records, producer: isTransactionalBatch(attributes) ? producer : null },
+    kind: "records",
+    baseOffset,
+    records,
+    producer: isTransactionalBatch(attributes) ? producer : null,
     ...(decoded.length <= header.lastOffsetDelta && { hasGaps: true }),
   };
 }

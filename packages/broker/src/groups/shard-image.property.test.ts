@@ -41,8 +41,12 @@ function load(steps: readonly Logged[]) {
         each.kind === "tombstone"
           ? null
           : {
-              ...{ offset: each.at, topicId: ZERO_UUID, leaderEpoch: -1, metadata: "" },
-              ...{ commitTimestampMs: 0, expireTimestampMs: -1 },
+              offset: each.at,
+              topicId: ZERO_UUID,
+              leaderEpoch: -1,
+              metadata: "",
+              commitTimestampMs: 0,
+              expireTimestampMs: -1,
             };
       const producer =
         each.kind === "tombstone" || each.producerId === null

@@ -106,7 +106,9 @@ export function* checkTierless(self: number, partitions: readonly Partition[]): 
   const tiered = partitions.filter(({ startOffset, replica }) => startOffset < replica.logStartOffset);
   for (const topic of new Set(tiered.map((partition) => partition.topic))) {
     yield problem("unreadableTier", {
-      ...{ isLocal: true, topic, advice: "set remote.storage.url, and restart the node" },
+      isLocal: true,
+      topic,
+      advice: "set remote.storage.url, and restart the node",
       message: `topic ${topic} has records in remote storage, which node ${self} cannot read`,
     });
   }

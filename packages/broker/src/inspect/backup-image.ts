@@ -21,7 +21,12 @@ export function encodeBackupImage(image: MetadataImage): Uint8Array {
     return [id, { ...topic, partitions: topic.partitions.map(withoutNodes) }];
   });
   const stored = {
-    ...{ ...EMPTY_IMAGE, featureLevel, nextProducerId, groupConfigs, access, topics: PersistentMap.of(topics) },
+    ...EMPTY_IMAGE,
+    featureLevel,
+    nextProducerId,
+    groupConfigs,
+    access,
+    topics: PersistentMap.of(topics),
     nodeConfigs: new Map(defaults === undefined ? [] : [[ALL_NODES, defaults]]),
     ...(highestSchemaId !== undefined && { highestSchemaId }),
   };
@@ -38,7 +43,11 @@ function withoutNodes(image: PartitionImage): PartitionImage {
   const { partition, leaderEpoch, losses, unclean, replicasWanted = 0 } = image;
   return {
     leaderEpoch: (Math.floor(leaderEpoch / EPOCH_STEP) + 1) * EPOCH_STEP,
-    ...{ partition, replicas: [1], isr: [1], leader: NO_LEADER, partitionEpoch: 0 },
+    partition,
+    replicas: [1],
+    isr: [1],
+    leader: NO_LEADER,
+    partitionEpoch: 0,
     replicasWanted: Math.max(replicasWanted, targetReplicas(image).length),
     ...(losses && { losses }),
     ...(unclean?.last && { unclean: { requested: false, offers: [], last: unclean.last } }),

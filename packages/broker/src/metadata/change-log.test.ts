@@ -25,8 +25,12 @@ class Rig {
     const logger = { debug: write("debug"), info: write("info"), warn: write("warn"), error: write("error") };
     const { time } = this;
     this.changeLog = new ChangeLog({
-      ...{ nodeId, incarnation, isController: () => isController },
-      ...{ clock: time, timers: time, logger },
+      nodeId,
+      incarnation,
+      isController: () => isController,
+      clock: time,
+      timers: time,
+      logger,
       onEvent: ({ kind, node, phase, message, fields }: ClusterEvent) => {
         this.events.push(`${kind} ${node} ${phase ?? ""} ${message} ${fields().topicPartition ?? ""}`.trim());
       },

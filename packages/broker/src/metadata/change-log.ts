@@ -136,7 +136,10 @@ export class ChangeLog {
     } else {
       const from = previousLeader === NO_LEADER ? {} : { previousLeader };
       this.#report({ kind: "leader", node: leader, isLogged }, "info", "leader changed", () => ({
-        ...{ topicPartition, leader, ...from, leaderEpoch },
+        topicPartition,
+        leader,
+        ...from,
+        leaderEpoch,
         reason: reason(),
       }));
     }

@@ -34,7 +34,8 @@ const USER_PREFIX = "User:";
  */
 export function delegationToken(image: MetadataImage, id: string): DelegationToken | undefined {
   const { access } = image;
-  const [issued, expiresAtMs] = [access.delegationTokens.get(id), access.delegationTokens.get(id + EXPIRY)];
+  const issued = access.delegationTokens.get(id);
+  const expiresAtMs = access.delegationTokens.get(id + EXPIRY);
   if (issued === undefined || expiresAtMs === undefined) return undefined;
   const token = JSON.parse(issued) as IssuedToken;
   if ((token.userDeletions ?? 0) !== userDeletions(image, token)) return undefined;

@@ -56,7 +56,8 @@ export function checkRetention(
   if (!isProtected(topic)) return null;
   const builtIn = builtInRetention(topic);
   const defaults = new Map([...inherited.map(({ name, value }) => [name, value] as const), ...builtIn]);
-  const [present, wanted] = [new Map([...defaults, ...topic.configs]), new Map([...defaults, ...after])];
+  const present = new Map([...defaults, ...topic.configs]);
+  const wanted = new Map([...defaults, ...after]);
   const reject = (name: string): CommandResult => {
     const setting = after.has(name) ? `${name}=${after.get(name)}` : `the default of ${name}`;
     return { error: errorCodes.POLICY_VIOLATION, message: explain(image, topic, `${setting} could delete records`) };

@@ -17,7 +17,8 @@ export function scheduleSource(configs: Configs): string | undefined {
 
 /** Finds configurations that conflict with scheduling. Each value must be valid. */
 export function scheduleConflict(configs: Configs): string | null {
-  const [target, source] = [scheduleTarget(configs), scheduleSource(configs)];
+  const target = scheduleTarget(configs);
+  const source = scheduleSource(configs);
   if (target === undefined && source === undefined) return null;
   if (target !== undefined && source !== undefined)
     return `a topic cannot have both ${SCHEDULE_TARGET} and ${SCHEDULE_SOURCE}`;

@@ -193,7 +193,15 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
   ports.network.setDirectoryStarts?.(directoryStarts);
   const formerProducers = new FormerProducers();
   const quorum = new Quorum({
-    ...{ options, ports, connections, metadata, loop, bootstrapsLater, directoryStarts, formerProducers, onRemoved },
+    options,
+    ports,
+    connections,
+    metadata,
+    loop,
+    bootstrapsLater,
+    directoryStarts,
+    formerProducers,
+    onRemoved,
     // An empty log cannot have lost anything.
     hasCrashed: wal.shutdownMarker === null && raftLog.lastIndex() > 0,
     logged: directoriesIn(raftLog),
@@ -277,7 +285,13 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
   const transactions = makeTransactions(services, { directories, retentionTime, delivery: links.markers });
   const changeLog = new ChangeLog({ ...options, ...ports, isController: () => loop.basicStatus().role === "leader" });
   const scrubber: Scrubber = new Scrubber({
-    ...{ ports, wal, raftLog, format, metadata, replicas, addressOf },
+    ports,
+    wal,
+    raftLog,
+    format,
+    metadata,
+    replicas,
+    addressOf,
     self: options.nodeId,
     incarnation: options.incarnation,
     dataDir: options.dataFolder,
@@ -403,7 +417,9 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
       metadata,
     }),
     expiredTokens: new ExpiredTokens({
-      ...{ ...ports, clock, metadata },
+      ...ports,
+      clock,
+      metadata,
       intervalMs: options.delegationTokens?.checkIntervalMs,
     }),
     registration: makeRegistration(init, { metadata, memory, wal, truncated, quorum, onRemoved }),

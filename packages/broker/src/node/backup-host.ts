@@ -12,7 +12,12 @@ export function backupHost(
 ): BackupHost {
   const { ports, options, replicas, image, controllerId, syncMetadata, propose } = services;
   return {
-    ...{ ports, image, controllerId, syncMetadata, propose, retentionNowMs: parts.retentionNowMs },
+    ports,
+    image,
+    controllerId,
+    syncMetadata,
+    propose,
+    retentionNowMs: parts.retentionNowMs,
     nodeId: options.nodeId,
     clusterId: options.clusterId,
     topicDefaults: () => ownTopicDefaults(services),

@@ -106,7 +106,13 @@ export function makeCleaner(
   return new LogCleaner({
     partitions: () => replicas.all(),
     checkpoint: (done) => wal.checkpoint(done),
-    ...{ clock, retentionTime, timers, random, compression, logger, thread: compactionThread },
+    clock,
+    retentionTime,
+    timers,
+    random,
+    compression,
+    logger,
+    thread: compactionThread,
     get keyBytesMax() {
       return config.logCleaner!.keyBytesMax;
     },

@@ -31,7 +31,10 @@ function setUp() {
   };
   const unchanged = { stateEpoch: 1, leaderEpoch: 0, startOffset: 0, deliveryCompleteCount: 0, batches: [] };
   return {
-    ...{ sim, client, key, run },
+    sim,
+    client,
+    key,
+    run,
     log: () => parts().replicas.partition(topicNamed(parts().metadata.image, SHARE_STATE_TOPIC)!.topicId, 0)!,
     initialize: (stateEpoch: number, at = key) =>
       run((store, done) => store.initialize(at, { stateEpoch, startOffset: 0 }, done)),

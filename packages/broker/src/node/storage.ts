@@ -75,7 +75,9 @@ export function openStorage(init: StorageInit): Storage {
     const format = new DirectoryFormat(disk, options.dataFolder);
     const raftLog = openMetadataLog(init, memory);
     const wal = openWal(init, {
-      ...{ memory, raftLog, format },
+      memory,
+      raftLog,
+      format,
       onPartitionFault: (log, error) => registered!.onPartitionFault(log, error),
       onCorruptRead: (log, location) => registered!.onCorruptRead(log, location),
       onDiskFull: (diskFull) => registered!.onDiskFull(diskFull),

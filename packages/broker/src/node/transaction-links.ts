@@ -42,7 +42,8 @@ export function linkTransactions(
   const { timers, logger, network } = ports;
   const { nodeId: self, incarnation } = options;
   const partitions = new LedPartitions({
-    ...{ timers, image },
+    timers,
+    image,
     replica: (topicId, partition) => replicas.partition(topicId, partition),
     groups: { endTransaction: (partition, end, done) => linked().groups.endTransaction(partition, end, done) },
   });
@@ -50,7 +51,9 @@ export function linkTransactions(
     addPartitions: (request, done) => linked().transactions.addPartitions(request, done),
   });
   const peers: PeerRequestPorts = {
-    ...{ timers, logger, network },
+    timers,
+    logger,
+    network,
     // Older versions do not support these requests.
     addressOf: (node) => (image().featureLevel < LEVELS.transactions ? undefined : addressOf(node)),
   };
@@ -58,7 +61,9 @@ export function linkTransactions(
   const endPosition: LedPartitions["endPosition"] = (at) => partitions.endPosition(at);
   const outcomes: TransactionOutcomes = { outcomeOf: (at, query) => linked().transactions.outcomeOf(at, query) };
   const recovery = new MarkerRecovery({
-    ...{ timers, logger, local: partitions },
+    timers,
+    logger,
+    local: partitions,
     lostMarkers: () => readLostMarkers(ports.disk, options.dataFolder),
     outcomes: new OutcomeLookup({ self, image, local: outcomes, peers }),
   });
@@ -72,10 +77,13 @@ export function linkTransactions(
   });
   return {
     partitions,
-    markers: new MarkerDelivery({ ...{ self, incarnation, image, endPosition, peers }, local: partitions }),
+    markers: new MarkerDelivery({ self, incarnation, image, endPosition, peers, local: partitions }),
     coordinators: new TransactionPartitions({ self, image, local, peers }),
     peerHandler: new PeerTransactionHandler({
-      ...{ timers, logger, transactions: local, outcomes },
+      timers,
+      logger,
+      transactions: local,
+      outcomes,
       logEndOffsets: (led) =>
         image().featureLevel < LEVELS.safeRecovery ? [] : led.map((at) => endPosition(at)?.offset ?? -1),
       markers: new MarkerReceiver({ timers, leadingEpoch, local: partitions }),

@@ -31,7 +31,13 @@ export function makeTransactions(
   });
   return new TransactionCoordinator({
     ports: {
-      ...{ clock, retentionTime, timers, random, logger, log, delivery },
+      clock,
+      retentionTime,
+      timers,
+      random,
+      logger,
+      log,
+      delivery,
       ...(clientTime && skipping(clientTime)),
       allocateProducerId: (done) => producerIds.allocate(done),
       uncleanElectionEpoch: (partition) =>

@@ -80,7 +80,8 @@ function evaluate({ pattern, zone, hasFixedHours }: CronRule, afterMs: number): 
       }
     }
   };
-  const [offsetMs, laterOffsetMs] = [zone.offsetMs(afterMs), zone.offsetMs(afterMs + DAY_MS)];
+  const offsetMs = zone.offsetMs(afterMs);
+  const laterOffsetMs = zone.offsetMs(afterMs + DAY_MS);
   const nextMs = firstAfter(afterMs + offsetMs, afterMs);
   if (hasFixedHours || nextMs === null || laterOffsetMs >= offsetMs) return nextMs;
   // The clocks go back before long, so earlier local times come again.

@@ -70,7 +70,9 @@ export class ScheduleLog {
   readDue(entries: readonly IndexEntry[], done: (result: DueRecord[] | string) => void): void {
     const wanted = new Set(entries.map(({ offset }) => offset));
     const records = new Map<number, DueRecord["record"]>();
-    let [readBytes, keptBytes, count] = [0, 0, 0];
+    let readBytes = 0;
+    let keptBytes = 0;
+    let count = 0;
     const keep = (offset: number, key: Uint8Array, value: Uint8Array | null) => {
       keptBytes += value!.length;
       records.set(offset, { key: key.slice(), stored: decodeValue(value!) });

@@ -75,7 +75,12 @@ function start({ schedule = {}, target = {}, partitions = 1 } = {}) {
     return client.ask(incrementalAlterConfigs, { resources })!.responses[0]!;
   };
   return {
-    ...{ sim, client, create, send, delivered, alter },
+    sim,
+    client,
+    create,
+    send,
+    delivered,
+    alter,
     values: () => delivered().map(({ value }) => value),
     ignored: (list: Fields[], batch?: Batch) =>
       send(

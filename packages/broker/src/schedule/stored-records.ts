@@ -121,7 +121,8 @@ export function decodeValue(value: Uint8Array): Stored {
       return { type, dueMs, dedupMs: reader.int64(), payload: readPayload(reader) };
     case TYPES.repeating: {
       const id = reader.compactString();
-      const [cron, timezone] = [reader.compactNullableString(), reader.compactNullableString()];
+      const cron = reader.compactNullableString();
+      const timezone = reader.compactNullableString();
       return {
         type,
         dueMs,
@@ -188,7 +189,8 @@ function writePayload({ key, value, headers }: Payload): void {
 
 /** Header names stay bytes, because they need not be UTF-8. */
 function readPayload(reader: Reader): Payload {
-  const [key, value] = [reader.compactNullableBytes(), reader.compactNullableBytes()];
+  const key = reader.compactNullableBytes();
+  const value = reader.compactNullableBytes();
   const readHeader = () => ({ key: "", keyBytes: reader.compactBytes(), value: reader.compactNullableBytes() });
   return { key, value, headers: Array.from({ length: reader.uvarint() }, readHeader) };
 }

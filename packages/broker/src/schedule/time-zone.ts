@@ -19,7 +19,8 @@ export class TimeZone {
   /** Returns the first instant after `fromMs` with another offset. The offset at `toMs` must differ. */
   changeBetween(fromMs: number, toMs: number): number {
     const offsetMs = this.offsetMs(fromMs);
-    let [low, high] = [Math.floor(fromMs), Math.ceil(toMs)];
+    let low = Math.floor(fromMs);
+    let high = Math.ceil(toMs);
     while (high - low > 1) {
       const middle = Math.floor((low + high) / 2);
       if (this.offsetMs(middle) === offsetMs) low = middle;

@@ -55,7 +55,8 @@ async function run({ cluster, client, steps, run: name, signal }: RunContext, gi
   });
   /** Measures bytes per millisecond until `work` resolves. */
   const rateDuring = async (work: Promise<unknown>) => {
-    const [fromMs, fromBytes] = [performance.now(), producer.ackedBytes];
+    const fromMs = performance.now();
+    const fromBytes = producer.ackedBytes;
     await work;
     return (producer.ackedBytes - fromBytes) / (performance.now() - fromMs);
   };

@@ -99,7 +99,8 @@ async function measureAmong(
 
 /** Compares round-trip times in milliseconds without and with the crowd. */
 export function judge(calm: readonly number[], crowded: readonly number[]): RunResult {
-  const [calmMs, crowdedMs] = [percentile99(calm), percentile99(crowded)];
+  const calmMs = percentile99(calm);
+  const crowdedMs = percentile99(crowded);
   const ratio = crowdedMs / calmMs;
   const summary =
     `99th percentile ${calmMs.toFixed(1)} ms alone, ${crowdedMs.toFixed(1)} ms in the crowd: × ` +

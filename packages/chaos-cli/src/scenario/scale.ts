@@ -84,7 +84,8 @@ async function measureIdle({ cluster, signal }: Pick<RunContext, "cluster" | "si
   await sleep(IDLE_MS, undefined, { signal });
   const tookMs = performance.now() - fromMs;
   return cluster.nodeIds.flatMap((nodeId) => {
-    const [first, usage] = [before.get(nodeId), cluster.usage(nodeId)];
+    const first = before.get(nodeId);
+    const usage = cluster.usage(nodeId);
     if (first === undefined || usage === undefined) return [];
     return { nodeId, cpuPercent: (100 * (usage.cpuMs - first.cpuMs)) / tookMs, usage };
   });

@@ -60,7 +60,8 @@ async function run(context: RunContext, kills: number): Promise<RunResult> {
 
   const { lostSubjects, sharingSubjects, sharedIds } = await audit(load, urls, signal);
   const { acked, subjects, reads, staleSubjects, longestGapMs } = load;
-  const [lost, staleReads] = [lostSubjects.length, staleSubjects.length];
+  const lost = lostSubjects.length;
+  const staleReads = staleSubjects.length;
   const affected = { lost: lostSubjects, conflicting: sharingSubjects, stale: [...new Set(staleSubjects)] };
   const log: CommittedRecord[] = [];
   const unreadable: string[] = [];

@@ -78,7 +78,8 @@ export class MoveRunner {
     let leastLeft = Number.POSITIVE_INFINITY;
     let reports = 0;
     for (let pollMs = POLL_MS_MIN; ; pollMs = Math.min(POLL_MS_MAX, 2 * pollMs)) {
-      const [completed, pending] = [this.#completedMoves, this.#pending.size];
+      const completed = this.#completedMoves;
+      const pending = this.#pending.size;
       const outage = await this.#step().then(() => null, retriableOrThrow);
       if (this.#running.size === 0 && (this.#pending.size === 0 || this.#failures.length > 0)) break;
       const left = this.#showProgress();

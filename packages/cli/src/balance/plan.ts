@@ -76,7 +76,8 @@ export function nodeTable(before: readonly (NodeLayout & NodeTotals)[], after = 
 export function printPlan(output: Output, flags: JsonFlag & { readonly dryRun?: true }, plan: Plan): void {
   const { layout, adopted } = plan;
   const moves = plan.moves.map((move) => ({ ...move, bytes: progressOf(move, layout.partitions).bytes }));
-  const [before, after] = [nodeTotals(layout), nodeTotals(layout, moves)];
+  const before = nodeTotals(layout);
+  const after = nodeTotals(layout, moves);
   const shown = flags.dryRun ? moves : moves.slice(0, NAMED_MAX);
   const replicas = sum(moves.map((move) => addedReplicas(move).length));
   const bytes = sum(moves.map((move) => move.bytes));

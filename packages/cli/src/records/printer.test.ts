@@ -6,7 +6,12 @@ import { Printer, type PrinterOptions } from "./printer.ts";
 import { chooseFormat } from "./record-format.ts";
 
 const record = (partition: number, offset: number, value: string): ConsumedRecord => ({
-  ...{ topic: "t", partition, offset, timestamp: 1, key: null, headers: [] },
+  topic: "t",
+  partition,
+  offset,
+  timestamp: 1,
+  key: null,
+  headers: [],
   value: Buffer.from(value),
 });
 

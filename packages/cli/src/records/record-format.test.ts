@@ -3,7 +3,12 @@ import { expect, it } from "vitest";
 import { chooseFormat } from "./record-format.ts";
 
 const record: ConsumedRecord = {
-  ...{ topic: "t", partition: 1, offset: 7, timestamp: 1000, key: null, value: Buffer.from("%k") },
+  topic: "t",
+  partition: 1,
+  offset: 7,
+  timestamp: 1000,
+  key: null,
+  value: Buffer.from("%k"),
   headers: [
     { key: "a", value: Buffer.from("1") },
     { key: "b", value: null },

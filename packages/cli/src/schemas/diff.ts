@@ -63,7 +63,8 @@ async function readAsStored(
 function diffReferences(from: Schema, to: Schema): DiffLine[] {
   const linesOf = ({ references }: Schema) =>
     references.map((each) => `reference ${each.name}=${each.subject}:${each.version}`);
-  const [before, after] = [linesOf(from), linesOf(to)];
+  const before = linesOf(from);
+  const after = linesOf(to);
   return [
     ...before.filter((text) => !after.includes(text)).map((text) => ({ kind: "removed" as const, text })),
     ...after.filter((text) => !before.includes(text)).map((text) => ({ kind: "added" as const, text })),

@@ -33,7 +33,8 @@ export async function registrySettings(properties: Properties): Promise<Registry
 
 function credentialsOf(properties: Properties): HttpCredentials | null {
   const get = (name: string) => properties.get(PREFIX + name) ?? properties.get(name);
-  const [token, userInfo] = [get(TOKEN), get(USER_INFO)];
+  const token = get(TOKEN);
+  const userInfo = get(USER_INFO);
   if (userInfo === undefined) return token === undefined ? null : { token };
   if (token !== undefined) throw properties.invalid(TOKEN, `cannot be combined with ${USER_INFO}`);
   const colon = userInfo.indexOf(":");

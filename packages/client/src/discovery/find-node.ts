@@ -35,7 +35,8 @@ export function findNode(search: NodeSearch): Promise<VerifiedConnection> {
   const failures: ClientError[] = [];
   const ended = new AbortController();
   setMaxListeners(0, ended.signal);
-  let [started, failed] = [0, 0];
+  let started = 0;
+  let failed = 0;
   let timer: NodeJS.Timeout | undefined;
   let rejectionTimer: NodeJS.Timeout | undefined;
 

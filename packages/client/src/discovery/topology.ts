@@ -33,7 +33,8 @@ export class Topology {
     const { clusterId } = response;
     this.#clusterId ??= clusterId;
     if (clusterId !== this.#clusterId) {
-      const [found, own] = [escapeLine(clusterId ?? "without an id"), escapeLine(this.#clusterId!)];
+      const found = escapeLine(clusterId ?? "without an id");
+      const own = escapeLine(this.#clusterId!);
       const problem = `${formatAddress(address)} belongs to cluster ${found}, but this client is using cluster ${own}`;
       const message = `${problem}; if the cluster was replaced on purpose, restart the client`;
       throw new ForeignServerError("REFUSED", message, { kafkaCode: errorCodes.INCONSISTENT_CLUSTER_ID });

@@ -85,7 +85,8 @@ export async function checkOffsets(cluster: Cluster, offsets: readonly Committed
   const ends = await findOffsets(cluster, offsets, LATEST);
   for (const each of offsets) {
     const key = keyOf(each);
-    const [start, end] = [starts.get(key)!, ends.get(key)!];
+    const start = starts.get(key)!;
+    const end = ends.get(key)!;
     if (each.offset >= start && each.offset <= end) continue;
     const message = `offset ${each.offset} is outside ${key} (${start} to ${end}); preview the reset again`;
     throw new ClientError("REFUSED", message);

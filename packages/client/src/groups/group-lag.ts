@@ -67,7 +67,8 @@ export async function readLags<Partition extends TopicPartition>(
   return positions.map((own, index) =>
     own.map(({ topic, partition, offset: committed, lag: reported }) => {
       const key = keyOf({ topic, partition });
-      const [start, end] = [starts.get(key) ?? null, ends.get(key) ?? null];
+      const start = starts.get(key) ?? null;
+      const end = ends.get(key) ?? null;
       const isShare = groups[index]!.type === "share";
       const from = committed ?? (isShare ? null : start);
       const lag = reported ?? (from === null || end === null ? null : Math.max(0, end - from));

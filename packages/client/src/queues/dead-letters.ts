@@ -120,7 +120,9 @@ export async function countDeadLetters(
 }
 
 async function countIn(cluster: Cluster, log: DeadLetterLog, onEstimate?: () => void): Promise<number> {
-  let [count, pageCount, isShared] = [0, 0, false];
+  let count = 0;
+  let pageCount = 0;
+  let isShared = false;
   for await (const page of readPages(cluster, log)) {
     count += page.letters.length;
     if (page.letters.length > 0) pageCount++;

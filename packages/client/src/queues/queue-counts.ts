@@ -113,7 +113,8 @@ async function countUnfinished(cluster: Cluster, queue: QueueName): Promise<Unfi
   const configs = led.every(isStarted) ? null : await readOwnConfigs(cluster, group);
   // Kafka's default is `latest` too, but a queue's worker replaces it unless it is the group's own choice.
   const skipsExisting = configs?.some(({ name, value }) => name === OFFSET_RESET && value === "latest");
-  let [unfinished, acquired] = [0, 0];
+  let unfinished = 0;
+  let acquired = 0;
   for (const partition of led) {
     const end = ends.get(keyOf(partition))!;
     const { offset, lag } = offsets.get(keyOf(partition)) ?? { offset: skipsExisting ? end : 0 };

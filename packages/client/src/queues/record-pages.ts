@@ -111,7 +111,8 @@ function* decodePages(
   const bytes = fetched.records ?? new Uint8Array(0);
   const aborted = new AbortedTransactions(fetched.abortedTransactions ?? []);
   let records: DecodedRecord[] = [];
-  let [pageBytes, nextOffset] = [0, from];
+  let pageBytes = 0;
+  let nextOffset = from;
   for (const { header, position } of readBatches(bytes)) {
     const isVisible = !aborted.has(header) && !isControlBatch(header.attributes);
     const batchEnd = Math.min(header.baseOffset + header.lastOffsetDelta + 1, source.end);

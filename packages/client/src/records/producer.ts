@@ -170,7 +170,8 @@ export class Producer {
         await this.#write(queue, records.slice(0, half));
         return this.#write(queue, records.slice(half));
       }
-      const [first, last] = [records[0]!.line, records.at(-1)!.line];
+      const first = records[0]!.line;
+      const last = records.at(-1)!.line;
       const which = first === last ? `line ${first}` : `some of lines ${first} to ${last} were`;
       // A retriable error leaves open whether the broker has stored the batch.
       const outcome = error.code === "REFUSED" ? "not written" : "not acknowledged";

@@ -58,7 +58,9 @@ export class BatchWrite {
 
   /** Sends the batch to the partition's leader once. @throws ClientError */
   async attempt(): Promise<WrittenBatch> {
-    const [cluster, target, wasUncertain] = [this.#cluster, this.#target, this.mayBeWritten];
+    const cluster = this.#cluster;
+    const target = this.#target;
+    const wasUncertain = this.mayBeWritten;
     const leader = target.leader ?? [...(await findLeaders(cluster, [target])).keys()][0]!;
     target.leader = null;
     const connection = await cluster.connectionTo(leader);

@@ -30,7 +30,8 @@ export async function findTargets(
   const found = spec.kind === "time" ? await findOffsets(cluster, partitions, spec.timestamp) : null;
   return partitions.map((each): OffsetTarget => {
     const key = keyOf(each);
-    const [start, end] = [starts.get(key)!, ends.get(key)!];
+    const start = starts.get(key)!;
+    const end = ends.get(key)!;
     const offset = spec.kind === "offset" ? spec.offset : found!.get(key)!;
     if (spec.kind === "offset" ? offset > end : offset < 0) return { ...each, offset: end, clamped: "end" };
     // If a time selects the first record that is left, it may also have selected deleted ones.

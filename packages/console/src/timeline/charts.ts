@@ -51,7 +51,8 @@ export function pathOf(line: ChartLine, scale: TimeScale, y: (value: number) => 
   while (index < to) {
     const [atMs] = line.points[index]!;
     const column = Math.floor(scale.x(atMs));
-    let [low, high] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
+    let low = Number.POSITIVE_INFINITY;
+    let high = Number.NEGATIVE_INFINITY;
     let end = index;
     let columnMs = atMs;
     for (; end < to && Math.floor(scale.x(line.points[end]![0])) === column; end++) {

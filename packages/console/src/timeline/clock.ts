@@ -42,7 +42,8 @@ export class Clock {
     if (!this.#isWallClock) return "";
     const minutes = Math.round(this.#offsetMs(ms) / MINUTE);
     if (minutes === 0) return "UTC";
-    const [hours, rest] = [Math.floor(Math.abs(minutes) / 60), Math.abs(minutes) % 60];
+    const hours = Math.floor(Math.abs(minutes) / 60);
+    const rest = Math.abs(minutes) % 60;
     return `UTC${minutes < 0 ? "−" : "+"}${hours}${rest === 0 ? "" : `:${two(rest)}`}`;
   }
 

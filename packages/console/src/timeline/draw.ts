@@ -228,7 +228,8 @@ class Drawing implements TimelineDrawing {
   /** Sizes the canvas for the device pixel ratio. */
   #contextFor({ widthPx, heightPx }: Layout): CanvasRenderingContext2D {
     const ratio = window.devicePixelRatio;
-    const [width, height] = [Math.round(widthPx * ratio), Math.round(heightPx * ratio)];
+    const width = Math.round(widthPx * ratio);
+    const height = Math.round(heightPx * ratio);
     if (this.#canvas.width !== width || this.#canvas.height !== height) {
       Object.assign(this.#canvas, { width, height });
       Object.assign(this.#canvas.style, { width: `${widthPx}px`, height: `${heightPx}px` });
@@ -280,7 +281,8 @@ class Drawing implements TimelineDrawing {
 
   /** Zooms into a group to separate its events, or by one step elsewhere. */
   #enter(spot: Spot | undefined, x: number): void {
-    const [first, last] = [spot?.events[0], spot?.events.at(-1)];
+    const first = spot?.events[0];
+    const last = spot?.events.at(-1);
     if (first === undefined || last === undefined || first.atMs === last.atMs) return this.#zoom(ZOOM_IN, x);
     this.show(withMargin({ fromMs: first.atMs, toMs: last.atMs }, GROUP_MARGIN));
   }

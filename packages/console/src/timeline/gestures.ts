@@ -70,7 +70,8 @@ export class Gestures {
     const other = [...this.#pointers].find(([id]) => id !== event.pointerId)?.[1];
     this.#pointers.set(event.pointerId, x);
     if (other === undefined) return this.#actions.move(before - x);
-    const [apart, now] = [Math.abs(before - other), Math.abs(x - other)];
+    const apart = Math.abs(before - other);
+    const now = Math.abs(x - other);
     if (apart > 0 && now > 0) this.#actions.zoom(apart / now, other);
   }
 

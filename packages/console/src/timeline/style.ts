@@ -1,6 +1,21 @@
 const COLORS = [
-  ...["text", "quiet", "background", "lane", "line", "focus"],
-  ...["violation", "fault", "process", "election", "leader", "isr", "fencing", "stall", "disk", "rebalance", "record"],
+  "text",
+  "quiet",
+  "background",
+  "lane",
+  "line",
+  "focus",
+  "violation",
+  "fault",
+  "process",
+  "election",
+  "leader",
+  "isr",
+  "fencing",
+  "stall",
+  "disk",
+  "rebalance",
+  "record",
   ...[1, 2, 3, 4, 5, 6].map((number) => `series-${number}`),
 ];
 

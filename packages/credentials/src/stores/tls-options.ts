@@ -12,7 +12,8 @@ export interface TlsOptions {
 
 /** @throws ServerError that names the invalid setting. */
 export async function readTlsOptions(settings: StoreSettings, tools: StoreTools = {}): Promise<TlsOptions> {
-  const [versions, ciphers] = [versionsOf(settings), ciphersOf(settings)];
+  const versions = versionsOf(settings);
+  const ciphers = ciphersOf(settings);
   const keyStore = await readKeyStore(settings, tools);
   const trustStore = await readTrustStore(settings, tools);
   const context = {
@@ -41,7 +42,8 @@ function versionsOf(settings: StoreSettings): Pick<SecureContextOptions, "minVer
   if (unknown !== undefined) throw invalidSetting(name, `${unknown} is not one of ${VERSIONS.join(", ")}`);
   const highest = VERSIONS.indexOf(settings.get("ssl.protocol") as SecureVersion);
   const allowed = VERSIONS.filter((one, at) => enabled.includes(one) && (highest === -1 || at <= highest));
-  const [minVersion, maxVersion] = [allowed[0], allowed.at(-1)];
+  const minVersion = allowed[0];
+  const maxVersion = allowed.at(-1);
   if (minVersion === undefined || maxVersion === undefined) {
     throw invalidSetting("ssl.protocol", `${settings.get("ssl.protocol")} is lower than all of ${name}`);
   }

@@ -65,7 +65,8 @@ export class FilePlacer {
 }
 
 function canClone(directory: string): boolean {
-  const [from, to] = [join(directory, "clone.from"), join(directory, "clone.to")];
+  const from = join(directory, "clone.from");
+  const to = join(directory, "clone.to");
   try {
     writeFileSync(from, "x");
     copyFileSync(from, to, constants.COPYFILE_FICLONE_FORCE);

@@ -151,10 +151,7 @@ describe("Codec", () => {
     const plain = codec.encode({}, 4);
     expect(plain.at(-1)).toBe(0);
     const tagged = codec.encode({ leader: { id: 3 }, offline: true }, 4);
-    expect([...tagged.subarray(plain.length - 1)]).toEqual([
-      ...[2, 0, 1, 1],
-      ...[1, 13, 0, 0, 0, 3, 0, 0, 0, 0, 0, 0, 0, 0, 0],
-    ]);
+    expect([...tagged.subarray(plain.length - 1)]).toEqual([2, 0, 1, 1, 1, 13, 0, 0, 0, 3, 0, 0, 0, 0, 0, 0, 0, 0, 0]);
     expect(codec.decode(tagged, 4)).toMatchObject({ leader: { id: 3, since: 0 }, offline: true });
   });
 

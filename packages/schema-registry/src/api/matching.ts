@@ -43,7 +43,8 @@ export function findEquivalent(
   versions: readonly Version[],
   kind: TextKind = "identity",
 ): Version | undefined {
-  const [hasReferences, hasRules] = [equalTo(schema.references), equalTo(schema.ruleSet)];
+  const hasReferences = equalTo(schema.references);
+  const hasRules = equalTo(schema.ruleSet);
   const hasMetadata = matchingMetadata(schema.metadata);
   const similar = versions.filter(
     (stored) =>

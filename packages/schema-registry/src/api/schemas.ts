@@ -13,7 +13,8 @@ const LISTED_CHARACTERS_MAX = 64 * 1024 * 1024;
 export async function listSchemas(call: Call): Promise<Fields[]> {
   const prefix = unqualify(call.query.get("subjectPrefix") ?? "");
   const aliases = call.flag("aliases") ? await findAliases(call, prefix) : new Map<string, string[]>();
-  const [includeDeleted, isLatestOnly] = [call.flag("deleted"), call.flag("latestOnly")];
+  const includeDeleted = call.flag("deleted");
+  const isLatestOnly = call.flag("latestOnly");
   const ruleType = call.query.get("ruleType");
   const versions = [...new Set([...call.state.subjects(true, prefix), ...aliases.keys()])]
     .sort()

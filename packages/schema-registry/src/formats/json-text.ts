@@ -217,7 +217,8 @@ class Reader {
 }
 
 function describePosition(text: string, offset: number): string {
-  let [line, lineStart] = [1, 0];
+  let line = 1;
+  let lineStart = 0;
   for (let index = 0; index < offset; index++) {
     if (text[index] === "\n" || (text[index] === "\r" && text[index + 1] !== "\n")) {
       line++;

@@ -168,7 +168,8 @@ class Translator {
   }
 
   #group(): Part {
-    const [flags, wasInLookbehind] = [this.#flags, this.#isInLookbehind];
+    const flags = this.#flags;
+    const wasInLookbehind = this.#isInLookbehind;
     const kind = this.#take(/\?(<?[=!]|>)/y)?.[1];
     const scoped = kind === undefined && this.#take(/\?([a-zA-Z]*)(?:-([a-zA-Z]*))?:/y);
     if (scoped) this.#setFlags(scoped[1]!, scoped[2]);
@@ -178,10 +179,8 @@ class Translator {
     if (!this.#take(/\)/y)) throw new SyntaxError("a group is not closed");
     [this.#flags, this.#isInLookbehind] = [flags, wasInLookbehind];
     if (group !== undefined) {
-      const [groups, certainGroups] = [
-        [group, ...body.groups],
-        [group, ...body.certainGroups],
-      ];
+      const groups = [group, ...body.groups];
+      const certainGroups = [group, ...body.certainGroups];
       return { ...body, source: `(?<g${group}>${body.source})`, group, groups, certainGroups };
     }
     if (kind === undefined) return { ...body, source: `(?:${body.source})` };
@@ -214,7 +213,9 @@ class Translator {
   }
 
   #anchor(anchor: string): string {
-    const [lineEnd, isMultiline, isUnix] = [this.#lineEnd(), this.#flags.includes("m"), this.#flags.includes("d")];
+    const lineEnd = this.#lineEnd();
+    const isMultiline = this.#flags.includes("m");
+    const isUnix = this.#flags.includes("d");
     const notInCrlf = isUnix ? "" : NOT_IN_CRLF;
     if (anchor === "^" && isMultiline) return `(?<!${complement(lineEnd)})${notInCrlf}(?=${ANY})`;
     if (anchor === "$" && isMultiline) return `(?!${complement(lineEnd)})${notInCrlf}`;

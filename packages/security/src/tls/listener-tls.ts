@@ -150,7 +150,8 @@ export class ListenerTls {
    */
   async #successor(settings: StoreSettings, { keepsKeyStore = false } = {}): Promise<Loaded> {
     const loaded = await load(this.#options, settings);
-    const [before, after] = [this.#loaded.keyStore.chain[0]!, loaded.keyStore.chain[0]!];
+    const before = this.#loaded.keyStore.chain[0]!;
+    const after = loaded.keyStore.chain[0]!;
     const keyStoreFault = loaded.keyStore.warnings[0] ?? replacementProblem(before, after, settings);
     // A certificate that is already in use may have expired.
     const fault = (keepsKeyStore ? undefined : keyStoreFault) ?? this.#validate?.(loaded.rules);
@@ -177,7 +178,8 @@ export class ListenerTls {
     try {
       const loaded = await this.#successor(settings);
       this.#use(loaded, settings);
-      const [old, { fingerprint256, validTo }] = [before.keyStore.chain[0]!, loaded.keyStore.chain[0]!];
+      const old = before.keyStore.chain[0]!;
+      const { fingerprint256, validTo } = loaded.keyStore.chain[0]!;
       if (fingerprint256 === old.fingerprint256) logger.debug("certificates reloaded", { listener });
       else logger.info("listener certificate changed", { listener, validTo });
     } catch (error) {

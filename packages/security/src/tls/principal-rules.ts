@@ -43,7 +43,8 @@ function* split(text: string): Iterable<PrincipalRules> {
 function replacing(pattern: string, replacement: string, letters: string): PrincipalRules {
   const regex = translate(pattern);
   const parts = parseReplacement(replacement, regex);
-  const [whole, every] = [new RegExp(`^(?:${regex.source})$`, "u"), new RegExp(regex.source, "gu")];
+  const whole = new RegExp(`^(?:${regex.source})$`, "u");
+  const every = new RegExp(regex.source, "gu");
   return (name) => {
     if (!whole.test(name)) return undefined;
     const user = name.replace(every, (match: string, ...rest: unknown[]) => {

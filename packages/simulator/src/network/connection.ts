@@ -61,7 +61,8 @@ export class Connection {
 
   /** Returns whether it connects these hosts, in either direction. */
   isBetween(one: string, other: string): boolean {
-    const [from, to] = [this.#forward.from, this.#forward.to];
+    const from = this.#forward.from;
+    const to = this.#forward.to;
     return (from === one && to === other) || (from === other && to === one);
   }
 

@@ -98,7 +98,8 @@ export function inOrderPerKey<Result extends object>(
     const earlier = latest.get(key);
     latest.set(key, pair);
     if (earlier === undefined) continue;
-    const [first, second] = [earlier.outputs[0]!, pair.outputs[0]!];
+    const first = earlier.outputs[0]!;
+    const second = pair.outputs[0]!;
     const isSplit = partitionOf(first) !== partitionOf(second);
     if (!isSplit && positions.get(first)! < positions.get(second)!) continue;
     const message = isSplit

@@ -64,7 +64,8 @@ export async function runSeed(
   const runOf = (failure: RunFailure | null): Run => {
     const journal = [...world.journal.entries];
     const { nowMs: simulatedMs } = world;
-    const [trace, lockWait] = [world.trace.hash(), world.postgres?.server.lockWait];
+    const trace = world.trace.hash();
+    const lockWait = world.postgres?.server.lockWait;
     return { seed, failure, plan, faults: injector.begun, journal, contents, lockWait, trace, simulatedMs };
   };
   try {

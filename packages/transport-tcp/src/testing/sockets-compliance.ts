@@ -40,7 +40,8 @@ export function socketsCompliance(
 
 function listeningTests(test: RigTest): void {
   test("on port 0 picks a free port", async (rig) => {
-    const [first, second] = [await rig.listen(), await rig.listen()];
+    const first = await rig.listen();
+    const second = await rig.listen();
     expect(first.address.port > 0 && second.address.port > 0, "a port");
     expect(first.address.port !== second.address.port, "two ports");
   });

@@ -5,7 +5,8 @@ import type { RigTest } from "./sockets-rig.ts";
 export function writingTests(test: RigTest): void {
   test("delivers all bytes in order, in both directions at once", async (rig) => {
     const { here, there } = await rig.pair();
-    const [fromHere, fromThere] = [sequence(100_003, 1), sequence(50_021, 7)];
+    const fromHere = sequence(100_003, 1);
+    const fromThere = sequence(50_021, 7);
     const sizes = [1, 0, 7, 1000, 3, 64 * 1024, 5];
     const written = [...writeInPieces(here, fromHere, sizes), ...writeInPieces(there, fromThere, sizes)];
     await rig.until(() => there.byteCount >= fromHere.length && here.byteCount >= fromThere.length);

@@ -40,7 +40,10 @@ function joining(options: Partial<ConsumerGroupMemberOptions> = {}) {
   });
   const member = new ConsumerGroupMember({
     ...brokers.options("m"),
-    ...{ group: "g", topic: "t", commitIntervalMs: 10_000, retryBackoffMs: 10 },
+    group: "g",
+    topic: "t",
+    commitIntervalMs: 10_000,
+    retryBackoffMs: 10,
     ...options,
   });
   member.start();

@@ -32,7 +32,11 @@ function consuming(options: Partial<ConsumerOptions> = {}) {
     respond({ topics: [{ name: "t", partitions: [{ partitionIndex: 0, errorCode: 0, offset }] }] });
   });
   const consumer = new Consumer({
-    ...{ ...brokers.options("c"), topic: "t", partitions: 1, retryBackoffMs: 10, requestTimeoutMs: 200 },
+    ...brokers.options("c"),
+    topic: "t",
+    partitions: 1,
+    retryBackoffMs: 10,
+    requestTimeoutMs: 200,
     ...options,
   });
   consumer.start();

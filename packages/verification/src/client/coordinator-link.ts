@@ -50,7 +50,8 @@ export class CoordinatorLink {
   }
 
   #findAndSend<Api extends AnyApi>(request: Request<Api>): void {
-    const [key, keyType] = [this.#key, this.#keyType];
+    const key = this.#key;
+    const keyType = this.#keyType;
     this.#cluster.sendAny({
       api: findCoordinator,
       body: (version) => {

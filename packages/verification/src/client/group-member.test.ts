@@ -44,12 +44,10 @@ function joining(options: Partial<GroupMemberOptions> = {}) {
   brokers.on(leaveGroup, ({ respond }) => respond({ errorCode: 0, members: [] }));
   brokers.on(offsetFetch, ({ body, respond }) => {
     const partitions = body.groups[0]!.topics![0]!.partitionIndexes.map((partitionIndex) => ({
-      ...{
-        partitionIndex,
-        committedOffset: committed.get(partitionIndex) ?? -1,
-        metadata: "",
-        errorCode: errors.offsets,
-      },
+      partitionIndex,
+      committedOffset: committed.get(partitionIndex) ?? -1,
+      metadata: "",
+      errorCode: errors.offsets,
     }));
     respond({ groups: [{ groupId: "g", errorCode: 0, topics: [{ name: "t", partitions }] }] });
   });

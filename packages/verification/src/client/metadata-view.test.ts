@@ -10,8 +10,13 @@ function response(
 ): ResponseOf<typeof metadata> {
   const brokers = (options.brokers ?? [1, 2]).map((nodeId) => ({ nodeId, host: `h${nodeId}`, port: 1, rack: null }));
   const partitions = leaders.map(([leaderId, leaderEpoch], partitionIndex) => ({
-    ...{ errorCode: 0, partitionIndex, leaderId, leaderEpoch },
-    ...{ replicaNodes: [], isrNodes: [], offlineReplicas: [] },
+    errorCode: 0,
+    partitionIndex,
+    leaderId,
+    leaderEpoch,
+    replicaNodes: [],
+    isrNodes: [],
+    offlineReplicas: [],
   }));
   const topic = { name: "t", topicId: options.topicId ?? ID, errorCode: options.errorCode ?? 0, partitions };
   const topics = [{ ...topic, isInternal: false, topicAuthorizedOperations: 0 }];

@@ -28,7 +28,8 @@ export class OffsetsReader extends ClientProcess<OffsetsReaderOptions> {
     const { group, topic, onDone } = this.options;
     if (this.#link.inFlightCount > 0) return;
     const partitions = Array.from({ length: this.options.partitions }, (_, partition) => partition);
-    const [cluster, link] = [this.cluster, this.#link];
+    const cluster = this.cluster;
+    const link = this.#link;
     fetchCommitted({ cluster, link, group, topic, partitions, generation: null }, (offsets) => {
       if (offsets === null) return cluster.retryLater(() => this.#fetch());
       this.stop();

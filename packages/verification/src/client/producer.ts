@@ -56,7 +56,9 @@ export class Producer extends ClientProcess<ProducerOptions> {
   constructor(options: ProducerOptions) {
     super(options);
     const { topic, partitions, history, random, idempotent, stamp, epochBump: bump = "local" } = options;
-    const [cluster, acks, inFlightMax] = [this.cluster, this.#acks, this.#inFlightMax];
+    const cluster = this.cluster;
+    const acks = this.#acks;
+    const inFlightMax = this.#inFlightMax;
     if (idempotent && (acks !== -1 || inFlightMax > IDEMPOTENT_IN_FLIGHT_MAX)) {
       throw new Error(`an idempotent producer needs acks=all and at most ${IDEMPOTENT_IN_FLIGHT_MAX} in flight`);
     }

@@ -27,8 +27,16 @@ const OLD_VERSIONS = { Produce: 7, Fetch: 11, OffsetCommit: 5, OffsetFetch: 4 };
 /** A share worker that accepts everything at once. */
 const WORKER = {
   acquireMode: "recordLimit",
-  ...{ maxRecords: 100, maxBytes: BYTES_MAX, maxWaitMs: 100, separatePercent: 0 },
-  ...{ handleMs: 0, releasePercent: 0, rejectPercent: 0, slowPercent: 0, poisonOffset: null, lockMs: 0 },
+  maxRecords: 100,
+  maxBytes: BYTES_MAX,
+  maxWaitMs: 100,
+  separatePercent: 0,
+  handleMs: 0,
+  releasePercent: 0,
+  rejectPercent: 0,
+  slowPercent: 0,
+  poisonOffset: null,
+  lockMs: 0,
   isCalm: () => true,
   leaderEpochOf: () => null,
 } as const;
@@ -111,8 +119,11 @@ export class ReturningGroups {
     const { lifecycle } = this.#cluster;
     const history = new History(options.queue);
     const worker = new ShareWorker({
-      ...{ ...options, ...WORKER },
-      ...{ history, group: `${this.#topic}-share`, topics: [this.#topic] },
+      ...options,
+      ...WORKER,
+      history,
+      group: `${this.#topic}-share`,
+      topics: [this.#topic],
     });
     const received = () => {
       const acquired = history.of("share-fetch").flatMap((operation) => operation.acquired ?? []);

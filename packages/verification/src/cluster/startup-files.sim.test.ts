@@ -24,7 +24,9 @@ function setup({ nodeCount = 1, intervalMs = 500, raftSnapshotEntries = 10_000 }
   create(TOPIC);
   for (const value of VALUES) client.produceAcked(TOPIC, [value]);
   return {
-    ...{ world, machine, create },
+    world,
+    machine,
+    create,
     scrubber: () => world.cluster.inspect(1)!.scrubber!,
     /** Flips a bit in `meta.properties`, or in the topic's name in every file below a path. */
     corrupt(prefix: string, node = 1): void {

@@ -208,7 +208,8 @@ function what(operation: Operation): string {
     }
     case "poll": {
       const { topic, partition, position, records, node } = operation;
-      const [first, last] = [records[0], records.at(-1)];
+      const first = records[0];
+      const last = records.at(-1);
       const range = first === undefined || last === undefined ? "nothing" : `${first.offset}–${last.offset}`;
       return `poll ${topic}-${partition} from ${position} at node ${node}: ${range}`;
     }

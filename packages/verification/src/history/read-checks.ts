@@ -129,7 +129,8 @@ function orderProblem(read: {
 
 /** Returns the index of the first number that is at least `value`. */
 function firstAtLeast(sorted: readonly number[], value: number): number {
-  let [low, high] = [0, sorted.length];
+  let low = 0;
+  let high = sorted.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     if (sorted[middle]! < value) low = middle + 1;

@@ -81,7 +81,9 @@ describe("CompactedLog", () => {
     const producer = { producerId: 7, producerEpoch: 0, partitionLeaderEpoch: 0 };
     const inTransaction = (baseOffset: number, value: string) =>
       encodeBatch({
-        ...{ ...producer, baseOffset, transactional: true },
+        ...producer,
+        baseOffset,
+        transactional: true,
         records: [{ timestamp: 1, key: bytes("a"), value: bytes(value) }],
       });
     const marker = (baseOffset: number, result: "commit" | "abort") =>

@@ -72,7 +72,8 @@ export class CompactedLog {
     );
     for (const [key, record] of expected) {
       const own = found.get(key);
-      const [wanted, has] = [record.value === null ? undefined : record, own?.value === null ? undefined : own];
+      const wanted = record.value === null ? undefined : record;
+      const has = own?.value === null ? undefined : own;
       if (wanted?.offset === has?.offset || this.#newest.get(key)! >= endOffset) continue;
       const instead = own === undefined ? "nothing" : textOf(own);
       return `has ${instead} where ${textOf(record)} is the last of its key below ${endOffset}`;

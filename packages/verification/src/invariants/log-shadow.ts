@@ -284,7 +284,8 @@ function* batchesIn(bytes: Uint8Array, withRecords: boolean): Iterable<ShadowBat
   for (const { header, position } of readBatches(bytes)) {
     const { baseOffset, lastOffsetDelta, partitionLeaderEpoch: leaderEpoch } = header;
     const { producerId, producerEpoch, baseSequence, maxTimestamp, sizeBytes } = header;
-    const [lastOffset, lastSequence] = [baseOffset + lastOffsetDelta, baseSequence + lastOffsetDelta];
+    const lastOffset = baseOffset + lastOffsetDelta;
+    const lastSequence = baseSequence + lastOffsetDelta;
     const digest = crc32(bytes.subarray(position, position + sizeBytes));
     const isControl = isControlBatch(header.attributes);
     const records = withRecords && !isControl ? recordsAt(bytes, position) : NO_RECORDS;

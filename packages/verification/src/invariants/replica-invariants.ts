@@ -374,7 +374,8 @@ export class ReplicaInvariants {
     const captured = shadow.endOffset === replica.logEndOffset ? replica.capture() : null;
     if (captured === null) return;
     const { logStartOffset } = replica.log;
-    const [known, expected] = [producersIn(captured.bytes, logStartOffset), producersOf(shadow, logStartOffset)];
+    const known = producersIn(captured.bytes, logStartOffset);
+    const expected = producersOf(shadow, logStartOffset);
     demand(
       known === expected,
       "producer state does not match the log",

@@ -5,7 +5,11 @@ import { corruptDirectory, DIRECTORY_PARTS } from "./directory-corruption.ts";
 const NOTHING_WAITS = { complete: () => {} };
 const JOURNAL = "/data/journal/00000000000000000001.journal";
 const FILES = [
-  ...[JOURNAL, "/data/raft/00000000000000000001.journal", "/data/checkpoint", "/data/meta.properties", "/data/memory"],
+  JOURNAL,
+  "/data/raft/00000000000000000001.journal",
+  "/data/checkpoint",
+  "/data/meta.properties",
+  "/data/memory",
   ...["00000000000000000000.log", "00000000000000000000.index", "00000000000000000004.snapshot"].map(inTopic),
   ...["leader-epoch-checkpoint", "partition.metadata"].map(inTopic),
 ];

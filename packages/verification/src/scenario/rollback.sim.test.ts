@@ -9,7 +9,11 @@ function planWith(rollback: Rollback, seed = 5): Plan {
   const drawn = generate(seed);
   const knobs = {
     ...drawn.knobs,
-    ...{ nodeCount: 3, replicationFactor: 3, minInsyncReplicas: 2, flushMessages: 1, clockSkewPpm: [0, 0, 0] },
+    nodeCount: 3,
+    replicationFactor: 3,
+    minInsyncReplicas: 2,
+    flushMessages: 1,
+    clockSkewPpm: [0, 0, 0],
   };
   const rates = { batchRecords: 1, recordsPerS: 20, inFlightMax: 5, valueBytes: 0, lifeMs: 0 };
   const clients: Plan["clients"] = [{ kind: "producer", acks: -1, idempotent: true, ...rates }];

@@ -79,7 +79,10 @@ export class Run {
     this.#scheduledJobs =
       schedule &&
       new ScheduledJobs({
-        ...{ plan, schedule, world, client: clientOptions("scheduler") },
+        plan,
+        schedule,
+        world,
+        client: clientOptions("scheduler"),
         until: (rule, missing) => this.#until(rule, missing),
         read: (...what) => this.#readUnrecorded(...what),
       });
@@ -114,7 +117,11 @@ export class Run {
     const committedLogs = this.#check();
     if (this.world.backup !== null) {
       this.#restoredRecords = checkRestores(this.world.backup, {
-        ...{ plan: this.#plan, world: this.world, view: this.#view, history: this.history, committedLogs },
+        plan: this.#plan,
+        world: this.world,
+        view: this.#view,
+        history: this.history,
+        committedLogs,
         groupIds: this.#workload.groupIds,
         wasRolledBack: this.#hasRecoveredQuorum,
         until: (rule, missing) => this.#until(rule, missing, readLimitMs(this.#plan)),

@@ -81,7 +81,8 @@ export class WalFrameReader {
         case FRAME_REPLACE: {
           const { segments } = readReplacePayload(payload);
           const sizeBytes = segments.reduce((sum, segment) => sum + segment.sizeBytes, 0);
-          const [first, last] = [segments[0]!, segments.at(-1)!];
+          const first = segments[0]!;
+          const last = segments.at(-1)!;
           return { kind: "replace", baseOffset: first.baseOffset, endOffset: last.endOffset, sizeBytes };
         }
         case FRAME_DELETE:

@@ -65,7 +65,8 @@ export function* splitRange(segment: SearchedSegment, range: CorruptRange): Task
   while (parts.length + 1 < PARTS_MAX) {
     const frame = yield* frameAt(segment, rest.position);
     if (frame?.baseOffset !== rest.offset) break;
-    const [offset, position] = [frame.lastOffset + 1, rest.position + frame.sizeBytes];
+    const offset = frame.lastOffset + 1;
+    const position = rest.position + frame.sizeBytes;
     if (offset >= range.endOffset || position >= range.endPosition) break;
     if (!(yield* isContinued(segment, rest.position, frame))) break;
     parts.push({ ...rest, endOffset: offset, endPosition: position });

@@ -72,7 +72,13 @@ const KIB = 1024;
 function prebuilt(name: string, shape: RequestShape): Case {
   const topic = { name: `prebuilt-${shape.partitions}-${shape.batchBytes}`, partitions: shape.partitions };
   return {
-    ...{ name, topic, nodes: 1, unit: "MB/s", hasCeiling: true, isFlushed: true, limit: DISK },
+    name,
+    topic,
+    nodes: 1,
+    unit: "MB/s",
+    hasCeiling: true,
+    isFlushed: true,
+    limit: DISK,
     run: async ({ bootstrapServers }, { seconds }, topicName) => {
       const partitions = Array.from({ length: shape.partitions }, (_, index) => index);
       const request = prebuiltRequest(topicName, { ...shape, partitions });
@@ -86,7 +92,11 @@ function prebuilt(name: string, shape: RequestShape): Case {
 function shared(name: string, shape: RequestShape): Case {
   const topic = { name: `shared-${shape.partitions}-${shape.batchBytes}`, partitions: shape.partitions, replicas: 1 };
   return {
-    ...{ name, topic, nodes: 2, unit: "MB/s", hasCeiling: false },
+    name,
+    topic,
+    nodes: 2,
+    unit: "MB/s",
+    hasCeiling: false,
     run: async ({ bootstrapServers }, { seconds }, topicName) => {
       const endpoints = bootstrapServers.map(endpointOf);
       const led = await partitionsByLeader(endpoints, topicName);
@@ -120,7 +130,10 @@ function withTool({ partitions, recordBytes, recordsPerS, ...rest }: ToolCase): 
   const isLimited = rest.unit === "ms p99";
   const topic = { name: `tool-${rest.nodes}-${partitions}`, partitions };
   return {
-    ...{ ...rest, topic, hasCeiling: false, needs: "libs" },
+    ...rest,
+    topic,
+    hasCeiling: false,
+    needs: "libs",
     run: async ({ bootstrapServers }, { libs, seconds, signal }, topicName) => {
       const records = Math.ceil(recordsPerS * seconds);
       const load = { topic: topicName, recordBytes, records, throughput: isLimited ? recordsPerS : -1 };
@@ -134,7 +147,10 @@ function withTool({ partitions, recordBytes, recordsPerS, ...rest }: ToolCase): 
 function withLibrdkafka({ partitions, recordBytes, ...rest }: Omit<ToolCase, "recordsPerS">): Case {
   const topic = { name: `tool-${rest.nodes}-${partitions}`, partitions };
   return {
-    ...{ ...rest, topic, hasCeiling: false, needs: "rdkafka" },
+    ...rest,
+    topic,
+    hasCeiling: false,
+    needs: "rdkafka",
     run: async ({ bootstrapServers }, { rdkafka, seconds, signal }, topicName) => {
       const load = { topic: topicName, recordBytes, seconds };
       const { bytes, bytesPerS } = await runLibrdkafka(rdkafka!, bootstrapServers, load, signal);
@@ -147,7 +163,13 @@ function withLibrdkafka({ partitions, recordBytes, ...rest }: Omit<ToolCase, "re
 function openLoop(name: string, recordsPerS: number, unit: "ms p99" | "CPU s"): Case {
   const topic = { name: `open-loop-${recordsPerS}`, partitions: 12 };
   return {
-    ...{ name, topic, unit, nodes: 3, hasCeiling: false, needs: "python", isOpenLoop: true },
+    name,
+    topic,
+    unit,
+    nodes: 3,
+    hasCeiling: false,
+    needs: "python",
+    isOpenLoop: true,
     run: async ({ bootstrapServers, cpuMs }, { python, seconds, signal }, topicName) => {
       const load = { topic: topicName, partitions: topic.partitions, recordBytes: KIB, recordsPerS, seconds };
       const cpuMsBefore = cpuMs();
@@ -164,7 +186,12 @@ const PACED_TOPIC = { name: "paced", partitions: 12 } as const;
 
 function paced(name: string, requestsPerS: number | null): Case {
   return {
-    ...{ name, topic: PACED_TOPIC, nodes: 3, unit: "ms p99", hasCeiling: false, limit: FLOOR },
+    name,
+    topic: PACED_TOPIC,
+    nodes: 3,
+    unit: "ms p99",
+    hasCeiling: false,
+    limit: FLOOR,
     run: async (target, { seconds, signal }, topic) => {
       const endpoints = target.bootstrapServers.map(endpointOf);
       // Every node of the floor accepts every partition.
@@ -181,7 +208,11 @@ function paced(name: string, requestsPerS: number | null): Case {
 }
 
 const IDLE: Case = {
-  ...{ name: "3 nodes, idle", topic: PACED_TOPIC, nodes: 3, unit: "% of a core", hasCeiling: false },
+  name: "3 nodes, idle",
+  topic: PACED_TOPIC,
+  nodes: 3,
+  unit: "% of a core",
+  hasCeiling: false,
   run: async ({ cpuMs }, { seconds, signal }) => {
     const beforeMs = cpuMs();
     await sleep(seconds * 1000, undefined, { signal });
@@ -196,7 +227,13 @@ function writeFirst({ partitions }: Case["topic"]): NonNullable<Case["prepare"]>
 /** Consumes from the topic of another case, from the page cache or from disk. */
 function reading(name: string, { topic }: Case, { isCold }: { readonly isCold: boolean }): Case {
   return {
-    ...{ name, topic, nodes: 1, unit: "MB/s", hasCeiling: false, needs: "libs", needsRoot: isCold },
+    name,
+    topic,
+    nodes: 1,
+    unit: "MB/s",
+    hasCeiling: false,
+    needs: "libs",
+    needsRoot: isCold,
     prepare: writeFirst(topic),
     run: async ({ bootstrapServers }, { libs, signal }, topicName) => {
       if (isCold) emptyPageCache();
@@ -210,7 +247,12 @@ function reading(name: string, { topic }: Case, { isCold }: { readonly isCold: b
 /** Like `reading`, but with prebuilt fetches that cost the client almost nothing. Cold data is read only once. */
 function fetching(name: string, { topic }: Case, { isCold }: { readonly isCold: boolean }): Case {
   return {
-    ...{ name, topic, nodes: 1, unit: "MB/s", hasCeiling: false, needsRoot: isCold },
+    name,
+    topic,
+    nodes: 1,
+    unit: "MB/s",
+    hasCeiling: false,
+    needsRoot: isCold,
     prepare: writeFirst(topic),
     run: async ({ bootstrapServers }, { seconds }, topicName) => {
       const endpoint = endpointOf(bootstrapServers[0]!);
@@ -263,7 +305,11 @@ export const CASES: readonly Case[] = [
   }),
   withTool({
     name: "3 nodes, 20,000 records/s",
-    ...{ nodes: 3, unit: "ms p99", partitions: 12, recordBytes: 100, recordsPerS: 20_000 },
+    nodes: 3,
+    unit: "ms p99",
+    partitions: 12,
+    recordBytes: 100,
+    recordsPerS: 20_000,
   }),
   // These run last, when the throughput cases have also warmed up the JIT compilers.
   openLoop("3 nodes, open loop, 10,000 records/s", 10_000, "ms p99"),

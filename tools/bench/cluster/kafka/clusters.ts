@@ -107,7 +107,11 @@ function makeTmpfsDirectory(): string | null {
 /** The disk takes turns like a server, because its speed drifts on a shared host. */
 function diskContender(directory: string): Server {
   return {
-    ...{ name: DISK, bootstrapServers: [], cpuMs: () => 0, memoryBytes: () => 0, stop: async () => {} },
+    name: DISK,
+    bootstrapServers: [],
+    cpuMs: () => 0,
+    memoryBytes: () => 0,
+    stop: async () => {},
     run: async (_, { seconds }) => ({ value: (await bareDisk(directory, seconds)) / 1e6, bytes: Number.NaN }),
   };
 }

@@ -5,7 +5,8 @@ const LEFT = 60;
 const WIDTH = 780;
 const HEIGHT = 180;
 /** Space above a chart for its title and legend, and below it for the time axis. */
-const [ABOVE, BELOW] = [50, 30];
+const ABOVE = 50;
+const BELOW = 30;
 const TIME_TICKS_MAX = 8;
 /** In the order of the contenders. Each has enough contrast on both white and black. */
 const STROKES = ["#3b82f6", "#d97706", "#10a37f"];

@@ -30,7 +30,9 @@ export async function sendPaced(load: PacedLoad): Promise<{ requests: number; la
     await Promise.all(sockets.map((socket) => once(socket, "connect")));
     const bySecond = await collectLatencies(sockets, load);
     const all = bySecond.flat();
-    const [p50, p99, p999] = [quantile(all, 0.5), quantile(all, 0.99), quantile(all, 0.999)];
+    const p50 = quantile(all, 0.5);
+    const p99 = quantile(all, 0.99);
+    const p999 = quantile(all, 0.999);
     const p99BySecond = bySecond.flatMap((latencies) => quantile(latencies, 0.99));
     return { requests: all.length, latency: { p50, p99, p999, p99BySecond } };
   } finally {
@@ -50,7 +52,8 @@ function collectLatencies(
   const sendTimes = sockets.map((): number[] => []);
   const bySecond: number[][] = [];
   const startMs = performance.now();
-  let [sent, received] = [0, 0];
+  let sent = 0;
+  let received = 0;
   const timers: NodeJS.Timeout[] = [];
   const nextMs = (): number => (requestsPerS === null ? performance.now() - startMs : (sent * 1000) / requestsPerS);
   const isDue = (): boolean => (requestsPerS === null ? sent === received : startMs + nextMs() <= performance.now());

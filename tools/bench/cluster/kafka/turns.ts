@@ -135,7 +135,8 @@ async function quiesce(target: Target): Promise<void> {
 
 /** Returns a function that reports how many cores the target has used on average since this call. */
 function watchCores(target: Target): () => number {
-  const [cpuMs, startMs] = [target.cpuMs(), performance.now()];
+  const cpuMs = target.cpuMs();
+  const startMs = performance.now();
   return () => (target.cpuMs() - cpuMs) / (performance.now() - startMs);
 }
 

@@ -22,7 +22,9 @@ const NUMBERS = [-1000, -2, -1, -0.5, 0, 0.25, 0.5, 1, 1.5, 2, 2.5, 3, 4, 5, 6, 
 /** @param isLenient Whether to disregard a value that the reader rejects only for what `LENIENT` does not compare. */
 export function searchCounterexample(reader: SchemaSource, writer: SchemaSource, isLenient: boolean): Evidence {
   try {
-    const [ours, theirs, relaxed] = [bundle(reader), bundle(writer), bundle(reader, isLenient ? open : undefined)];
+    const ours = bundle(reader);
+    const theirs = bundle(writer);
+    const relaxed = bundle(reader, isLenient ? open : undefined);
     const tolerate = (schema: Keywords): Keywords => applyExceptions(isLenient ? applyLenient(schema) : schema);
     const tolerant = bundle(reader, tolerate);
     const untyped = bundle(reader, (schema) => allowOtherTypes(tolerate(schema)));
@@ -96,7 +98,8 @@ class ValueGenerator {
   /** Returns a value that is likely to match `schemas`, and to be near a boundary of them or of `hints`. */
   generate(schemas: readonly Node[], hints: readonly Node[], depth: number): unknown {
     const random = this.#random;
-    const [own, others] = [this.#expand(schemas), this.#expand(hints)];
+    const own = this.#expand(schemas);
+    const others = this.#expand(hints);
     const all = [...own, ...others];
     const listed = (random.percent(85) ? own : all).flatMap((part) =>
       "const" in part ? [part.const] : (part.enum ?? []),

@@ -68,6 +68,7 @@ function isSame(
   other: string | null,
 ): boolean {
   if (!value || !other || definition === undefined) return (value || null) === (other || null);
-  const [one, two] = [definition.parse(value), definition.parse(other)];
+  const one = definition.parse(value);
+  const two = definition.parse(other);
   return one.ok && two.ok && JSON.stringify(one.value) === JSON.stringify(two.value);
 }

@@ -37,7 +37,10 @@ it("delivers only the records that Kafka's share group had released, and continu
   const errors: Error[] = [];
   const acknowledgements: Promise<void>[] = [];
   const consumer = new ShareConsumer(cluster, {
-    ...{ group: "workers", topics: ["jobs"], capacity: 100, onError: (error) => errors.push(error) },
+    group: "workers",
+    topics: ["jobs"],
+    capacity: 100,
+    onError: (error) => errors.push(error),
     onDelivery: (delivery) => {
       const { record, deliveryCount } = delivery;
       delivered.push(`${record.partition}@${record.offset} ${deliveryCount > 1 ? "again" : "first"}`);

@@ -82,7 +82,8 @@ function clientUsers(context: ImageContext): readonly User[] {
     return [];
   }
   const itemsOf = (text: string) => text.match(/[^\s,;]+/g) ?? [];
-  const [names, passwords] = [itemsOf(context.take(USERS) ?? "user"), itemsOf(context.take(PASSWORDS) ?? "")];
+  const names = itemsOf(context.take(USERS) ?? "user");
+  const passwords = itemsOf(context.take(PASSWORDS) ?? "");
   if (names.length === passwords.length) return names.map((name, index) => [name, passwords[index]!]);
   context.problems.push(
     `${USERS} and ${PASSWORDS} must have the same number of items, but have ${names.length} and ` +

@@ -56,7 +56,8 @@ function exchange(load: Load, from: NodeId, to: NodeId, share: number): boolean 
 
 /** Returns the partitions just below and above a size. */
 function nearest(ascending: readonly Draft[], bytes: number): Draft[] {
-  let [low, high] = [0, ascending.length];
+  let low = 0;
+  let high = ascending.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
     if (ascending[middle]!.bytes < bytes) low = middle + 1;

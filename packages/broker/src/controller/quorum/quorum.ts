@@ -145,7 +145,10 @@ export class Quorum {
       logEnd: init.logEnd,
       isMember: (node) => this.#isMember(node),
       onOutdated: init.onOutdated,
-      ...{ loop, network, clock, timers },
+      loop,
+      network,
+      clock,
+      timers,
     });
     const connected = () => {
       const own = [...connections.directoryIds()].filter(

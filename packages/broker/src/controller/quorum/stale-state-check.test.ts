@@ -16,8 +16,14 @@ const configuration: Configuration = {
 const address = (node: number) => ({ host: `node${node}`, port: 9192 });
 
 const introduction: Introduction = {
-  ...{ kind: "introduction", nodeId: 1, directoryId: "a", address: address(1) },
-  ...{ bootstraps: false, clusterInstanceId: 0, incarnation: 1, directoryStarts: 1 },
+  kind: "introduction",
+  nodeId: 1,
+  directoryId: "a",
+  address: address(1),
+  bootstraps: false,
+  clusterInstanceId: 0,
+  incarnation: 1,
+  directoryStarts: 1,
 };
 
 function checkOf(

@@ -22,7 +22,10 @@ function request(...partitionIndexes: number[]) {
     committedMetadata: null,
   }));
   return {
-    ...{ transactionalId: "transaction", groupId: "group", producerId: 7, producerEpoch: 0 },
+    transactionalId: "transaction",
+    groupId: "group",
+    producerId: 7,
+    producerEpoch: 0,
     // Each version encodes only the field that it supports.
     topics: [{ name: "orders", topicId: ORDERS_ID, partitions }],
   };

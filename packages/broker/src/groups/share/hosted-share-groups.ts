@@ -37,7 +37,10 @@ export class HostedShareGroups {
     this.#others = setup.others;
     this.#ports = {
       ...setup.shares,
-      ...{ clock, timers, logger, topics },
+      clock,
+      timers,
+      logger,
+      topics,
       logEndOffset: () => (this.#isClosed ? 0 : log.logEndOffset(at.partition)),
       persist: (records, done) => writer.append(records, done),
     };

@@ -155,7 +155,11 @@ export class SimCoordinators {
     const skewMs = (this.#random.below(3) - 1) * 400 * 24 * 3600 * 1000;
     const clock = { monotonicMs: () => turns.nowMs, nowMs: () => 1_767_225_600_000 + skewMs + turns.nowMs };
     const ports = {
-      ...{ clock, retentionTime: clock, timers: turns, random: this.#random, logger: SILENT },
+      clock,
+      retentionTime: clock,
+      timers: turns,
+      random: this.#random,
+      logger: SILENT,
       log: this.log.seenBy(node),
     };
     const directory = {

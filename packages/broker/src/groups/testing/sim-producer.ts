@@ -124,9 +124,15 @@ export class SimProducer {
       metadata: "",
     };
     const request = {
-      ...{ groupId: this.groupId, memberId: "", groupInstanceId: null, generationId: -1 },
-      ...{ transactionalId: this.#topic, producerId: this.#producerId, producerEpoch: transaction },
-      ...{ transactionVersion: 2, offsets: [offset] },
+      groupId: this.groupId,
+      memberId: "",
+      groupInstanceId: null,
+      generationId: -1,
+      transactionalId: this.#topic,
+      producerId: this.#producerId,
+      producerEpoch: transaction,
+      transactionVersion: 2,
+      offsets: [offset],
     };
     to.coordinator.commitInTransaction(request, ([error]) => {
       const isRejected = error === errorCodes.INVALID_TXN_STATE || error === errorCodes.INVALID_PRODUCER_EPOCH;
@@ -147,8 +153,11 @@ export class SimProducer {
   #sendEnd(to: Destination, partition: number, result: Result): void {
     const transaction = this.#transaction;
     const end = {
-      ...{ producerId: this.#producerId, producerEpoch: transaction + 1 },
-      ...{ coordinatorEpoch: 1, transactionVersion: 2, result },
+      producerId: this.#producerId,
+      producerEpoch: transaction + 1,
+      coordinatorEpoch: 1,
+      transactionVersion: 2,
+      result,
     };
     to.coordinator.endTransaction(partition, end, (error) => {
       if (error !== errorCodes.NONE || this.#transaction !== transaction || this.#result === null) return;

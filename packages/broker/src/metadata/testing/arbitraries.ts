@@ -121,7 +121,12 @@ const commands: { readonly [Kind in CommandKind]: Variants<CommandOf<Kind>> } = 
   repairReplica: [
     fc.record({
       kind: fc.constant("repairReplica" as const),
-      ...{ nodeId, nodeEpoch: uint64, topicId, partition: uint32, partitionEpoch: uint32, source: nodeId },
+      nodeId,
+      nodeEpoch: uint64,
+      topicId,
+      partition: uint32,
+      partitionEpoch: uint32,
+      source: nodeId,
     }),
   ],
   alterAccess: [

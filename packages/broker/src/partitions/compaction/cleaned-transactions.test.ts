@@ -51,7 +51,11 @@ function pass(latest: Record<string, number> = {}, changed: Partial<CleaningRule
   const nowMs = changed.nowMs ?? 1000;
   const rules: CleaningRules = {
     keys,
-    ...{ endOffset: 100, nowMs, stampMs: nowMs, deleteRetentionMs: DELETE_RETENTION_MS, tombstonesMayGo: true },
+    endOffset: 100,
+    nowMs,
+    stampMs: nowMs,
+    deleteRetentionMs: DELETE_RETENTION_MS,
+    tombstonesMayGo: true,
     needsHeader: (producerId) => active.has(producerId),
     compression: { compress: (_, bytes) => bytes, decompress: (_, bytes) => bytes },
     unreadable: new UnreadableBatches(),

@@ -41,7 +41,8 @@ export class KeyOffsets {
     const wanted = Math.ceil(keysMax / LOAD_MAX) + 1;
     const slots = Math.max(SLOTS_MIN, Math.min(Math.floor(bytesMax / SLOT_BYTES), wanted));
     const memory = (sizeBytes: number) => (shared ? new SharedArrayBuffer(sizeBytes) : new ArrayBuffer(sizeBytes));
-    const [words, offsets] = [new Int32Array(memory(slots * 16)), new Float64Array(memory(slots * 8))];
+    const words = new Int32Array(memory(slots * 16));
+    const offsets = new Float64Array(memory(slots * 8));
     return new KeyOffsets(hash, { words, offsets, size: 0 });
   }
 

@@ -32,7 +32,12 @@ beforeEach(() => {
   checkpoints = 0;
   const { timers, defer } = scheduler;
   wal = Wal.open({
-    ...{ disk, directory: "/data", framing: kafkaBatchFraming, timers, defer, wallClock: scheduler },
+    disk,
+    directory: "/data",
+    framing: kafkaBatchFraming,
+    timers,
+    defer,
+    wallClock: scheduler,
     options: { journal: { fileBytes: 65_536, readyFilesMax: 1 }, log: { segmentBytesMax: SEGMENT_BYTES } },
     onFailure: (error) => {
       throw error;
@@ -63,7 +68,12 @@ function partitionOf(topic: string): Partition {
   const replica = new ReplicaState(wal.createPartition({ topicId, topic, partition: 0 }));
   replica.load();
   const partition = {
-    ...{ topic, key: { topicId, partition: 0 }, replica, fault: null, isr: [1], image: { replicas: [1] } },
+    topic,
+    key: { topicId, partition: 0 },
+    replica,
+    fault: null,
+    isr: [1],
+    image: { replicas: [1] },
     config: { compaction, segmentBytes: SEGMENT_BYTES },
     logStart: { pin: null },
     get highWatermark() {

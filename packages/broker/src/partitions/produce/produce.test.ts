@@ -139,7 +139,9 @@ describe("an idempotent producer whose first batch is rejected before the append
     return ["first", "second"].map((value, baseSequence) =>
       encodeBatch({
         records: [{ timestamp: nowMs, key: null, value: text.encode(value) }],
-        ...{ producerId, producerEpoch, baseSequence },
+        producerId,
+        producerEpoch,
+        baseSequence,
       }),
     );
   }

@@ -58,7 +58,10 @@ it.each(VERSIONS)("the first batch calls the coordinator, only to verify for cli
   expect(admitted).toEqual(["a: opens", "b: continues"]);
   expect(requests).toEqual([
     {
-      ...{ transactionalId: "x", producerId: 7, producerEpoch: 1, partitions: [{ topic: "t", partition: 3 }] },
+      transactionalId: "x",
+      producerId: 7,
+      producerEpoch: 1,
+      partitions: [{ topic: "t", partition: 3 }],
       ...(apiVersion < 12 ? { verifyOnly: true, transactionVersion: 0 } : { verifyOnly: false, transactionVersion: 2 }),
     },
   ]);

@@ -110,7 +110,8 @@ export class Scrubber {
       poll: (request) => this.#poll(request),
     });
     this.#suspects = new Suspects({
-      ...{ wal, stepBytes },
+      wal,
+      stepBytes,
       runner: new ScanRunner(urgent),
       onOutcome: ({ partition, isRead, isRetry }, outcome) => {
         if (outcome instanceof Error) {
@@ -131,14 +132,16 @@ export class Scrubber {
       },
     );
     this.#repairs = new Repairs({
-      ...{ ...init, ...ports },
+      ...init,
+      ...ports,
       copies: this.#copies,
       fitsRefill: (partition) => init.replicas.fitsRefill(partition),
       verify: (partition, corruption, done) => this.#verifyOverwritten(partition, corruption, done),
       onRepair: () => this.totals.repairs++,
     });
     this.startupFiles = new StartupFiles({
-      ...{ ...init, ...shared },
+      ...init,
+      ...shared,
       report: (what, fields) => this.#report(what, fields),
       onRepair: () => this.totals.repairs++,
     });
@@ -146,7 +149,8 @@ export class Scrubber {
       this.#scanLog(partition, {}, { reportsKnown: false }),
     );
     this.removals = new RemovalVerifier({
-      ...{ ...init, ...urgent },
+      ...init,
+      ...urgent,
       scanSegment: (partition, offset) =>
         this.#scanLog(partition, { from: { offset, position: 0 }, toOffset: offset }, { reportsKnown: false }),
       awaitsRepair: (partition) => this.awaitsRepair(partition),

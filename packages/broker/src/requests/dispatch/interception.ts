@@ -22,7 +22,11 @@ function withInterceptor(
     api,
     handle(body, context, respond) {
       intercept({
-        ...{ api, body, context, topicName, respond },
+        api,
+        body,
+        context,
+        topicName,
+        respond,
         handle: (onResponse) => handle(body, context, onResponse),
       });
     },

@@ -20,13 +20,23 @@ const READ = 3;
 const ALLOW = 3;
 
 const readOrders = {
-  ...{ resourceType: TOPIC, resourceName: "orders", resourcePatternType: LITERAL },
-  ...{ principal: "User:alice", host: "*", operation: READ, permissionType: ALLOW },
+  resourceType: TOPIC,
+  resourceName: "orders",
+  resourcePatternType: LITERAL,
+  principal: "User:alice",
+  host: "*",
+  operation: READ,
+  permissionType: ALLOW,
 };
 const readPay = { ...readOrders, resourceName: "pay", resourcePatternType: PREFIXED, host: "10.0.0.0/8" };
 const everything = {
-  ...{ resourceTypeFilter: ANY, resourceNameFilter: null, patternTypeFilter: ANY },
-  ...{ principalFilter: null, hostFilter: null, operation: ANY, permissionType: ANY },
+  resourceTypeFilter: ANY,
+  resourceNameFilter: null,
+  patternTypeFilter: ANY,
+  principalFilter: null,
+  hostFilter: null,
+  operation: ANY,
+  permissionType: ANY,
 };
 
 let sim: SimNode;
@@ -160,8 +170,13 @@ describe("the log", () => {
     const ask = () => client.ask(metadata, { topics: [{ name: "orders" }] });
     for (let asked = 0; asked < 5; asked++) ask();
     const denial = {
-      ...{ principal: "User:ANONYMOUS", host: "127.0.0.1", client: "sim", request: "Metadata" },
-      ...{ operation: "DESCRIBE", resource: "TOPIC orders", reason: "no ACL allows it" },
+      principal: "User:ANONYMOUS",
+      host: "127.0.0.1",
+      client: "sim",
+      request: "Metadata",
+      operation: "DESCRIBE",
+      resource: "TOPIC orders",
+      reason: "no ACL allows it",
     };
     expect(linesOf("permission denied")).toEqual([{ level: "info", message: "permission denied", fields: denial }]);
     sim.advance(60_000);

@@ -49,7 +49,11 @@ const carol: Client = { principal: "User:carol" };
 /** Sends a request as an authenticated client. */
 function send<Api extends AnyApi>(api: Api, client: Client, request: RequestInputOf<Api>, version = api.versionMax) {
   const context: RequestContext = {
-    ...{ apiVersion: version, clientId: null, clientHost: "/127.0.0.1", listener: "SASL", principal: "User:ANONYMOUS" },
+    apiVersion: version,
+    clientId: null,
+    clientHost: "/127.0.0.1",
+    listener: "SASL",
+    principal: "User:ANONYMOUS",
     ...client,
     close: () => expect.unreachable(),
   };

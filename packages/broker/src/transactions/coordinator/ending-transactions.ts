@@ -106,7 +106,10 @@ export class EndingTransactions {
     this.#options.ports.logger.warn(
       "a partition rejected a transaction marker; the next transaction coordinator completes the transaction",
       {
-        ...{ transactionalId, producerId, producerEpoch, error },
+        transactionalId,
+        producerId,
+        producerEpoch,
+        error,
         coordinatorEpoch: this.#options.at.leaderEpoch,
       },
     );

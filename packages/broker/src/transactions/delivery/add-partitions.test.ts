@@ -6,7 +6,11 @@ import { TransactionPartitions } from "./add-partitions.ts";
 import { DeliveryWorld } from "./testing/delivery-world.ts";
 
 const request = (changed: Partial<AddPartitionsRequest> = {}): AddPartitionsRequest => ({
-  ...{ transactionalId: "t", producerId: 7, producerEpoch: 1, verifyOnly: false, transactionVersion: 2 },
+  transactionalId: "t",
+  producerId: 7,
+  producerEpoch: 1,
+  verifyOnly: false,
+  transactionVersion: 2,
   partitions: [{ topic: "orders", partition: 0 }],
   ...changed,
 });

@@ -57,7 +57,11 @@ export class MarkerDelivery {
     written?: MarkerWritten,
   ): () => void {
     const delivery = new Delivery({
-      ...{ end, partitions, done, written, timers: this.#options.peers.timers },
+      end,
+      partitions,
+      done,
+      written,
+      timers: this.#options.peers.timers,
       send: (to, onResult) => this.#send(end, to, onResult),
       waitsLong: (at, error) => this.#warn(end, at, error),
     });
@@ -120,7 +124,9 @@ export class MarkerDelivery {
     this.#options.peers.logger.warn(
       "cannot write a transaction marker, retrying; read_committed consumers are blocked",
       {
-        ...{ partition, producerId, reason },
+        partition,
+        producerId,
+        reason,
       },
     );
   }

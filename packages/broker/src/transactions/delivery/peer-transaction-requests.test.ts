@@ -12,7 +12,10 @@ import {
 const end = { producerId: 2 ** 52, producerEpoch: 32_767, coordinatorEpoch: 3, transactionVersion: 2 } as const;
 const requests: readonly PeerTransactionRequest[] = [
   {
-    ...{ kind: "markers", incarnation: "i", number: 9, firstOpen: 4 },
+    kind: "markers",
+    incarnation: "i",
+    number: 9,
+    firstOpen: 4,
     markers: [
       { end: { ...end, result: "commit" }, partitions: [{ topic: "ä", partition: 0, leaderEpoch: 5 }] },
       { end: { ...end, result: "abort" }, partitions: [] },
@@ -22,7 +25,11 @@ const requests: readonly PeerTransactionRequest[] = [
     kind: "partitions",
     requests: [
       {
-        ...{ transactionalId: "t", producerId: 1, producerEpoch: 0, verifyOnly: true, transactionVersion: 0 },
+        transactionalId: "t",
+        producerId: 1,
+        producerEpoch: 0,
+        verifyOnly: true,
+        transactionVersion: 0,
         partitions: [{ topic: "a", partition: 1 }],
       },
     ],

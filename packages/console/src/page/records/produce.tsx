@@ -110,7 +110,8 @@ export function ProduceDialog({ topic, partitionCount, close, onWritten }: Props
 
 /** @throws Error with a message for the form if the input is invalid. */
 function recordIn(form: FormData): ProduceRecord {
-  const [key, partition] = [textIn(form, "key"), numberIn(form, "partition")];
+  const key = textIn(form, "key");
+  const partition = numberIn(form, "partition");
   return {
     key: key === "" ? null : key,
     value: form.has("deletion") ? null : textIn(form, "value"),

@@ -37,7 +37,8 @@ export async function readTopicUsage(request: ApiRequest): Promise<TopicUsage> {
   ]);
   const sizeOf = (partition: LedPartition) => sizes.get(keyOf(partition))?.get(partition.leaderId);
   const countOf = (partition: LedPartition) => {
-    const [start, end] = [starts.get(keyOf(partition)), ends.get(keyOf(partition))];
+    const start = starts.get(keyOf(partition));
+    const end = ends.get(keyOf(partition));
     return start && end && Math.max(0, end.offset - start.offset);
   };
   return {

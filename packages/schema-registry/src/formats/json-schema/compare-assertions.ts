@@ -55,7 +55,8 @@ export function* compareAssertions(
 /** Returns bounds on the size of the writer's strings, arrays or objects. */
 export function sizeRange(writer: readonly Schema[], kind: keyof typeof SIZE_KEYWORDS): [number, number] {
   const [min, max] = SIZE_KEYWORDS[kind];
-  let [least, most] = [0, Infinity];
+  let least = 0;
+  let most = Infinity;
   for (const part of writer) {
     const { assertions, items, prefixItems } = part;
     least = Math.max(least, assertions[min] ?? 0, kind === "object" ? (assertions.required?.length ?? 0) : 0);

@@ -30,7 +30,8 @@ export class Equality {
     for (const [key, pair] of pairs) {
       const known = this.#results.get(key);
       if (known) continue;
-      const [a, b] = [this.#shapeOf(pair.a), this.#shapeOf(pair.b)];
+      const a = this.#shapeOf(pair.a);
+      const b = this.#shapeOf(pair.b);
       if (known === false || a.signature !== b.signature) {
         for (let step: Pair | undefined = pair; step?.parent; step = step.parent) {
           this.#results.set(keyOf(step.parent), false);

@@ -51,7 +51,8 @@ export function isWellFormed(pattern: string): boolean {
 
 /** Returns false if no string can match both patterns, as with `^a_` and `^b_`. */
 export function mayOverlap(first: string, second: string): boolean {
-  const [a, b] = [literalPrefix(first), literalPrefix(second)];
+  const a = literalPrefix(first);
+  const b = literalPrefix(second);
   return a.startsWith(b) || b.startsWith(a);
 }
 

@@ -205,7 +205,8 @@ function readBound(inclusive: Cursor | undefined, exclusive: Cursor | undefined,
   if (exclusive?.scope.draft === 4) exclusive.boolean();
   const isModifier =
     typeof exclusive?.value === "boolean" && (exclusive.scope.draft === 4 || exclusive.scope.isUnversioned);
-  const [value, limit] = [inclusive?.number(), isModifier ? undefined : exclusive?.number()];
+  const value = inclusive?.number();
+  const limit = isModifier ? undefined : exclusive?.number();
   if (limit && (!value || direction * compareNumbers(limit, value) >= 0)) return { value: limit, exclusive: true };
   // In draft 4, the exclusive keyword is a boolean that modifies the other one.
   return value && { value, exclusive: exclusive?.value === true };

@@ -24,7 +24,8 @@ function toDecimal({ text }: JsonNumber): Decimal {
 
 /** Returns a negative number if `a < b`, a positive number if `a > b`, and otherwise zero. */
 export function compareNumbers(a: JsonNumber, b: JsonNumber): number {
-  const [x, y] = [toDecimal(a), toDecimal(b)];
+  const x = toDecimal(a);
+  const y = toDecimal(b);
   if (x.sign !== y.sign) return x.sign - y.sign;
   return x.sign * (x.exponent - y.exponent || compareText(x.digits, y.digits));
 }

@@ -79,7 +79,8 @@ class Comparison {
   }
 
   #compareMessages(read: Scope, written: Scope): void {
-    const [readFields, writtenFields] = [resolveFields(read), resolveFields(written)];
+    const readFields = resolveFields(read);
+    const writtenFields = resolveFields(written);
     this.#spend(1 + readFields.size + writtenFields.size);
     this.pairByName(read.message!, read, written.message!, written);
     const readOneofs = new Set(read.message!.oneofs.map(({ name }) => name));
@@ -131,7 +132,8 @@ class Comparison {
       const types = `${typeOf(read)} in the reader's schema but ${typeOf(written)} in the writer's`;
       this.#report(code, `${describe(read)} is ${types}`, extra);
     };
-    const [kind, encoding] = [kindOf(read), encodingOf(read)];
+    const kind = kindOf(read);
+    const encoding = encodingOf(read);
     if (kind !== kindOf(written) || !read.mapKey !== !written.mapKey) report("FIELD_KIND_CHANGED");
     else if (encoding !== encodingOf(written) || encodingOfScalar(read.mapKey) !== encodingOfScalar(written.mapKey)) {
       report("FIELD_SCALAR_KIND_CHANGED");

@@ -167,7 +167,8 @@ class Compiler {
   }
 
   #field(field: Field, scope: Scope): wkt.FieldDescriptorProto {
-    const [json, initial] = [findOption(field, "json_name"), findOption(field, "default")];
+    const json = findOption(field, "json_name");
+    const initial = findOption(field, "default");
     const options = field.options.filter((option) => option !== json && option !== initial);
     const descriptor = create(wkt.FieldDescriptorProtoSchema, {
       name: field.name,

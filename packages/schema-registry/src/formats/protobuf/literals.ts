@@ -83,7 +83,8 @@ export function normalizeNumber(literal: string): string {
   if (whole === undefined) return literal;
   const point = whole.length + Number(exponent);
   const digits = "0".repeat(Math.max(-point, 0)) + (whole + fraction).padEnd(point, "0");
-  const [before, after] = [digits.slice(0, Math.max(point, 0)), digits.slice(Math.max(point, 0))];
+  const before = digits.slice(0, Math.max(point, 0));
+  const after = digits.slice(Math.max(point, 0));
   const number = `${sign}${BigInt(before)}.${after}`.replace(/(?<!0)0*$/, "").replace(/\.$/, "");
   // Beyond the range of a double, the digits could exceed the length of a token.
   return number.length > 400 ? literal : number;

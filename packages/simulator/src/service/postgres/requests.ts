@@ -76,7 +76,8 @@ export class RequestReader {
     if (type === "E") [this.#statement, this.#bound] = [this.#statement ?? this.#bound, null];
     this.#messages.push(message);
     if (!LAST_TYPES.includes(type)) return null;
-    const [messages, statement] = [this.#messages, this.#statement];
+    const messages = this.#messages;
+    const statement = this.#statement;
     this.#messages = [];
     this.#statement = null;
     return { kind: "commands", messages, statement, executes: messages.some(isExecution) };

@@ -56,7 +56,8 @@ export class SimulatedPostgres {
     const state = { isGranted: false, isOver: false };
     server.submit(connection, { kind: "reserve", granted: () => Object.assign(state, { isGranted: true }) });
     for (let delayMs = 4; !state.isGranted; delayMs = Math.min(POLL_MS_MAX, 2 * delayMs)) await wait(delayMs);
-    const [polling, endMs] = [new AbortController(), performance.now() + CHECK_MS_MAX];
+    const polling = new AbortController();
+    const endMs = performance.now() + CHECK_MS_MAX;
     let last: Promise<unknown> = Promise.resolve();
     const sql = <Row>(text: string, parameters: readonly unknown[] = []): Promise<Row[]> => {
       const site = new Error();

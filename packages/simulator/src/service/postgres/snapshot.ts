@@ -41,7 +41,8 @@ export function takeSnapshot(module: Module): () => void {
   const memory = Buffer.from(module.HEAPU8.subarray(0, usedBytesOf(module.HEAPU8)));
   const stackPointer = module.stackSave();
   const { nextInode } = FS;
-  const [nameTable, streams] = [[...FS.nameTable], [...FS.streams]];
+  const nameTable = [...FS.nameTable];
+  const streams = [...FS.streams];
   const parts = [...nodesOf(FS.root)].map(saveNode);
   for (const stream of streams) if (stream) parts.push(saveFields(stream), saveFields(stream.shared));
   return () => {

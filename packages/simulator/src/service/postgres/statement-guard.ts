@@ -24,7 +24,8 @@ export class StatementGuard {
   install(pglite: PGlite): void {
     this.#detectCrashes(pglite.Module as never);
     const execute = pglite.execProtocolRawSync.bind(pglite);
-    const [context, script] = [createContext({}), new Script("run()")];
+    const context = createContext({});
+    const script = new Script("run()");
     pglite.execProtocolRawSync = (bytes) => {
       if (this.#hasUnfinished) throw this.#failure ?? timeout();
       this.#hasUnfinished = true;

@@ -43,7 +43,8 @@ function omittedFromRetry(
   sends: readonly Produce[],
   all: readonly Activity[],
 ): Finding | undefined {
-  const [first, last] = [attempts[0]!, attempts.at(-1)!];
+  const first = attempts[0]!;
+  const last = attempts.at(-1)!;
   const { process, partition } = last;
   if (attempts.some(isAcknowledged) || last.acks === 0) return undefined;
   const later = all.slice(all.indexOf(last) + 1).filter((each) => "process" in each && each.process === process);

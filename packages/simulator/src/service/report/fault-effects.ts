@@ -96,7 +96,8 @@ function interruptedWork(
 }
 
 function ignoredFailure(call: Call, own: readonly Activity[], all: readonly Activity[]): Finding {
-  const [earlier, later] = [all.slice(0, all.indexOf(call)), all.slice(all.indexOf(call) + 1)];
+  const earlier = all.slice(0, all.indexOf(call));
+  const later = all.slice(all.indexOf(call) + 1);
   if (includesCall(later, call)) return { activities: [call] };
   // A generated id differs between attempts too, so the same statement just after the failure may be a retry.
   const sequel = own

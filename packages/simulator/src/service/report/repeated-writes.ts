@@ -57,7 +57,8 @@ export function redeliveredWrites(all: readonly Activity[]): Finding[] {
 }
 
 function repeatedAfter(first: Fetch, again: Fetch, all: readonly Activity[]): Finding | undefined {
-  const [start, at] = [all.indexOf(first), all.indexOf(again)];
+  const start = all.indexOf(first);
+  const at = all.indexOf(again);
   const callsOf = ({ process }: Fetch, activities: readonly Activity[]): Call[] =>
     activities.filter(isCall).filter((each) => each.process === process);
   const repetitions = repetitionsOf(callsOf(first, all.slice(start, at)), callsOf(again, all.slice(at)), all);

@@ -36,9 +36,14 @@ describe("the command", () => {
   test("selects this test (and no other)", () => {
     vi.stubEnv("npm_lifecycle_script", "tsc -c other && vitest run --config slow.config.ts");
     expect(currentInvocation().words).toEqual([
-      ...["npx", "vitest", "run", "--config", "slow.config.ts"],
+      "npx",
+      "vitest",
+      "run",
+      "--config",
+      "slow.config.ts",
       expect.stringMatching(/report\/replay\.test\.ts$/),
-      ...["-t", "the command.+selects this test .and no other.$"],
+      "-t",
+      "the command.+selects this test .and no other.$",
     ]);
   });
 

@@ -119,9 +119,12 @@ test("shows the work around a fault for a custom check", () => {
   const stores = Array.from({ length: 20 }, (_, index) => ({ kind: "store", writes: [["n", `${index}`]] }));
   const lines = told(() => expect.fail(), [...stores.slice(0, 10), CRASH, ...stores.slice(10)]);
   expect(lines.map((line) => line.split("  ").at(-1))).toEqual([
-    ...["stores n = 7", "stores n = 8", "stores n = 9"],
+    "stores n = 7",
+    "stores n = 8",
+    "stores n = 9",
     "crashes and is down for 1.5 s [fault 2]",
-    ...["stores n = 10", "stores n = 11"],
+    "stores n = 10",
+    "stores n = 11",
   ]);
 });
 

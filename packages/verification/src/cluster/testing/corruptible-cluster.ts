@@ -47,7 +47,10 @@ export function corruptibleCluster(
     });
   }
   return {
-    ...{ world, client, machine, scrubberOf },
+    world,
+    client,
+    machine,
+    scrubberOf,
     isrSizeMin: () => isrSizeMin,
     states: () => brokerIds.map((node) => world.replica(node, TOPIC)?.logState),
     corrupt(node: number, record: number): void {

@@ -38,7 +38,15 @@ export class HistoryBuilder {
     const { type = "ok", acks = -1, attempts = 1, key = null, ...rest } = options;
     const process = value.slice(0, value.lastIndexOf("-"));
     const send = this.#tick().history.invoke<SendValue>(process, {
-      ...{ f: "send", topic: "t", partition: 0, key, value, acks, idempotent: true, inFlightMax: 5, attempts },
+      f: "send",
+      topic: "t",
+      partition: 0,
+      key,
+      value,
+      acks,
+      idempotent: true,
+      inFlightMax: 5,
+      attempts,
       ...rest,
     });
     if (type === "ok") this.#tick().history.ok(send, { offset: at });
@@ -79,7 +87,13 @@ export class HistoryBuilder {
 
   commit(generation: number, offset: number, type: OutcomeType = "ok", member = `m${generation}`): this {
     const value: CommitValue = {
-      ...{ f: "commit", group: "g", generation, member, topic: "t", partition: 0, offset },
+      f: "commit",
+      group: "g",
+      generation,
+      member,
+      topic: "t",
+      partition: 0,
+      offset,
     };
     const commit = this.#tick().history.invoke(value.member, value);
     if (type === "ok") this.#tick().history.ok(commit);

@@ -90,7 +90,11 @@ function restore(cluster: RestoredCluster, { object }: PointName, backup: SimBac
   cluster.start(object);
   const logs = cluster.read(TOPIC);
   checkPoint({
-    ...{ topic: TOPIC, logs, cut: backup.cutOf(object), history, isCompacted: plan.knobs.compacted },
+    topic: TOPIC,
+    logs,
+    cut: backup.cutOf(object),
+    history,
+    isCompacted: plan.knobs.compacted,
     isDiscarded: (partition, offset) => replicas.isDiscarded({ topicId, partition }, offset),
     deletedOffset: (partition) => deletions.startOffset({ topicId, partition }),
   });

@@ -41,7 +41,8 @@ export function checkPoint(point: RestoredPoint): void {
   demand(lost === undefined, "a restore point lacks an acknowledged record", () => JSON.stringify({ lost, cut }));
   for (const transaction of history.of("transaction")) {
     const own = parts.get(transaction.name) ?? [];
-    const [seen, missing] = [own.find(({ value }) => restored.has(value)), own.find(isMissing)];
+    const seen = own.find(({ value }) => restored.has(value));
+    const missing = own.find(isMissing);
     const detail = () => JSON.stringify({ transaction, seen, missing, cut });
     demand(seen === undefined || transaction.type !== "fail", "an aborted transaction is restored", detail);
     demand(seen === undefined || missing === undefined, "a restored transaction is torn", detail);

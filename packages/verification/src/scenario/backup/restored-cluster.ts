@@ -62,7 +62,10 @@ export class RestoredCluster {
     // The records must stay as they were restored.
     const broker = { ...knobs.broker, logCleaner: null, retentionCheckIntervalMs: 10 * LIMIT_MS };
     this.#cluster = new SimCluster({
-      ...{ streams, queue, network: this.#network, trace: new Trace({ clock: queue, keep: false }) },
+      streams,
+      queue,
+      network: this.#network,
+      trace: new Trace({ clock: queue, keep: false }),
       knobs: { ...knobs, broker, diskLatency: { syncMs: 0.1, syncJitterMs: 0 } },
       hooks: {
         onFatal: (_node, error) => fail("a restored node exits", error),

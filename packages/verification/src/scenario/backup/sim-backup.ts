@@ -40,9 +40,19 @@ export class SimBackup {
   readonly createService = (host: BackupHost): Backup => {
     const { ageMsMax, retentionMs, spanBytes, fanOut } = this.#knobs;
     const service = new Backup(this.#watched(host), {
-      ...{ store: this.store.client(host.ports.timers), ageMsMax, retentionMs, spanBytes, fanOut },
-      ...{ objectBytes: 4 * spanBytes, uploadMsMin: 300, requestTimeoutMs: REQUEST_TIMEOUT_MS, rebaseSlackBytes: 500 },
-      ...{ thinningAfterMs: 2000, thinnedStepMs: 1000, sweepObjectsMax: 150, cacheBytes: 30_000 + 4 * spanBytes },
+      store: this.store.client(host.ports.timers),
+      ageMsMax,
+      retentionMs,
+      spanBytes,
+      fanOut,
+      objectBytes: 4 * spanBytes,
+      uploadMsMin: 300,
+      requestTimeoutMs: REQUEST_TIMEOUT_MS,
+      rebaseSlackBytes: 500,
+      thinningAfterMs: 2000,
+      thinnedStepMs: 1000,
+      sweepObjectsMax: 150,
+      cacheBytes: 30_000 + 4 * spanBytes,
       onBug: (error) => {
         throw error;
       },

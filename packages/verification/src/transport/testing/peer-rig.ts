@@ -75,7 +75,8 @@ export class SimPeer {
   speakTo(node: number): void {
     if (this.#isDead) return;
     this.sent += 1;
-    const [from, round] = [this.node, this.sent];
+    const from = this.node;
+    const round = this.sent;
     this.network.raft.send({ kind: "heartbeatRequest", from, to: node, term: 1, leaderCommit: 0, round });
     this.network.replication.send(node, {
       kind: "batches",

@@ -62,7 +62,8 @@ export const listedDifferences: readonly Difference[] = [
   {
     name: "An Avro schema finds its own stored text",
     explains(seen) {
-      const [root, stored] = [requestedType(seen), foundVersion(seen)];
+      const root = requestedType(seen);
+      const stored = foundVersion(seen);
       if (root === undefined || stored === undefined) return false;
       if (!isDeepStrictEqual(withoutOrder(stored.schema), withoutOrder(textToStore(seen) ?? ""))) return false;
       const named = [...typesIn(root).keys()].filter(isNamed);

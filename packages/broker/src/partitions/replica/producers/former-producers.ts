@@ -71,7 +71,8 @@ export class FormerProducers implements FormerProducerLookup {
 
   next(producer: Omit<ProducerOfTopic, "topicId">): NextSequence | undefined {
     const key = keyOf(producer);
-    const [deleted, expired] = [this.#next.get(key), this.#expired[0].get(key) ?? this.#expired[1].get(key)];
+    const deleted = this.#next.get(key);
+    const expired = this.#expired[0].get(key) ?? this.#expired[1].get(key);
     return expired === undefined || (deleted !== undefined && isLater(deleted, expired)) ? deleted : expired;
   }
 

@@ -10,7 +10,9 @@ it("partitions periodically expire idle producers with the current setting, unle
   const time = { nowMs: () => Number.NEGATIVE_INFINITY };
   let idleMsMax = 50;
   const partitions = Array.from({ length: 250 }, (_, partition) => ({
-    ...{ topic: "topic", key: { partition }, highWatermark: 0 },
+    topic: "topic",
+    key: { partition },
+    highWatermark: 0,
     replica: {
       forgetIdleProducers: (limits: { nowMs: number; idleMsMax: number }) => {
         checks.push(Object.values(limits));

@@ -5,12 +5,22 @@ const NOT_ON_CLUSTER = { errorCode: NO_CLUSTER };
 const election = { topicPartitions: [{ topic: "secret", partitions: [0] }] };
 const marker = { producerId: 5, topics: [{ name: "secret", partitionIndexes: [0] }] };
 const acl = {
-  ...{ resourceType: 2, resourceName: "mine", resourcePatternType: 3 },
-  ...{ principal: "User:bob", host: "*", operation: 3, permissionType: 3 },
+  resourceType: 2,
+  resourceName: "mine",
+  resourcePatternType: 3,
+  principal: "User:bob",
+  host: "*",
+  operation: 3,
+  permissionType: 3,
 };
 const aclFilter = {
-  ...{ resourceTypeFilter: 2, resourceNameFilter: "mine", patternTypeFilter: 3 },
-  ...{ principalFilter: null, hostFilter: null, operation: 1, permissionType: 1 },
+  resourceTypeFilter: 2,
+  resourceNameFilter: "mine",
+  patternTypeFilter: 3,
+  principalFilter: null,
+  hostFilter: null,
+  operation: 1,
+  permissionType: 1,
 };
 
 /** Cases for requests that need only a cluster permission. */

@@ -33,8 +33,12 @@ export function aclsFor(setting: Setting, { denied }: Case): readonly Acl[] {
   const acls = denied.map((words) => aclOf(words, setting));
   if (setting !== "deny") return acls;
   const everything = Object.values(RESOURCE_TYPE).map((resourceType) => ({
-    ...{ resourceType, patternType: PATTERN.literal, principal: USER, host: "*" },
-    ...{ operation: ALL_OPERATIONS, permissionType: PERMISSION.allow },
+    resourceType,
+    patternType: PATTERN.literal,
+    principal: USER,
+    host: "*",
+    operation: ALL_OPERATIONS,
+    permissionType: PERMISSION.allow,
     resourceName: resourceType === RESOURCE_TYPE.cluster ? CLUSTER : "*",
   }));
   return [...everything, ...acls];

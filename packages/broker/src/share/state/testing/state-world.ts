@@ -57,7 +57,11 @@ export class StateWorld {
       this.handlers.set(node, new PeerStateHandler({ coordinator, timers, logger }));
     }
     this.store = new RoutedStateStore({
-      ...{ self: 1, incarnation: "first", clock, image: () => this.#image, local: this.#coordinators.get(1)! },
+      self: 1,
+      incarnation: "first",
+      clock,
+      image: () => this.#image,
+      local: this.#coordinators.get(1)!,
       peers: { timers, logger, network: { ask: this.#ask }, addressOf: (node) => ({ host: "node", port: node }) },
       stalls: this.stalls,
       ensureTopic: () => {

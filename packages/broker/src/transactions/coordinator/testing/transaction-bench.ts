@@ -70,7 +70,11 @@ export class TransactionBench {
     const groups = { partitionCount: () => this.offsetsPartitionCount, ensureInternalTopic: () => this.#makeOffsets() };
     return new TransactionCoordinator({
       ports: {
-        ...{ clock, retentionTime: clock, timers: this.turns, random: new SeededRandom(1), logger: this.logger },
+        clock,
+        retentionTime: clock,
+        timers: this.turns,
+        random: new SeededRandom(1),
+        logger: this.logger,
         log: this.log.seenBy(node),
         delivery: this.delivery,
         allocateProducerId: (done) => {

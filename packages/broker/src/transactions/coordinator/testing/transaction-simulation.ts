@@ -175,7 +175,11 @@ export class TransactionSimulation {
     };
     return new TransactionCoordinator({
       ports: {
-        ...{ clock, retentionTime: clock, timers: this.#turns, random: this.#random, logger },
+        clock,
+        retentionTime: clock,
+        timers: this.#turns,
+        random: this.#random,
+        logger,
         log: this.#log.seenBy(node),
         delivery: this.#partitions,
         allocateProducerId: (done) => {

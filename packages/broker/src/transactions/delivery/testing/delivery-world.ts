@@ -63,7 +63,11 @@ export class DeliveryWorld {
   markerDelivery(): MarkerDelivery {
     const { peers, cluster } = this;
     return new MarkerDelivery({
-      ...{ self: 1, incarnation: "1-first", peers, image: () => cluster.image, local: this.#partitionsOf(1) },
+      self: 1,
+      incarnation: "1-first",
+      peers,
+      image: () => cluster.image,
+      local: this.#partitionsOf(1),
       endPosition: () => undefined,
     });
   }
@@ -80,7 +84,8 @@ export class DeliveryWorld {
       return found?.leader === node ? found.leaderEpoch : undefined;
     };
     return new PeerTransactionHandler({
-      ...{ timers, logger },
+      timers,
+      logger,
       outcomes: { outcomeOf: () => "notFound" },
       logEndOffsets: () => [],
       markers: new MarkerReceiver({ timers, leadingEpoch, local: this.#partitionsOf(node) }),

@@ -62,9 +62,11 @@ async function effectOf(
   offsets: Awaited<ReturnType<typeof planOffsetReset>>["offsets"],
 ): Promise<ResetPreview["effect"]> {
   const [starts, ends] = await Promise.all([EARLIEST, LATEST].map((time) => findOffsets(cluster, offsets, time)));
-  let [repeated, skipped] = [0, 0];
+  let repeated = 0;
+  let skipped = 0;
   for (const each of offsets) {
-    const [start, end] = [starts!.get(keyOf(each))!, ends!.get(keyOf(each))!];
+    const start = starts!.get(keyOf(each))!;
+    const end = ends!.get(keyOf(each))!;
     const { from, offset, lag } = each;
     const isInLog = from !== null && from >= start && from <= end;
     if (from !== null) repeated += Math.max(0, Math.min(from, end) - offset);

@@ -33,7 +33,8 @@ export async function logRanges(
     lookUpOffsets(cluster, together, { timestamp: LATEST }),
   ]);
   const ranges = together.flatMap((candidate) => {
-    const [start, end] = [starts.get(keyOf(candidate)), ends.get(keyOf(candidate))];
+    const start = starts.get(keyOf(candidate));
+    const end = ends.get(keyOf(candidate));
     return start === undefined || end === undefined ? [] : [{ ...candidate, start: start.offset, end: end.offset }];
   });
   const isRead = ({ partition }: LedPartition) => ranges.some((range) => range.partition === partition);
