@@ -1,8 +1,9 @@
 import { availableParallelism } from "node:os";
+import { posix } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { ViteUserConfig } from "vitest/config";
 import { INTEGRATION_WORKERS } from "./apps/server/test/integration-workers.ts";
-import { findTests, hasModuleTag } from "./scripts/test-files.mjs";
+import { findTests, hasModuleTag, mayHaveLongTests } from "./scripts/test-files.mjs";
 
 const TAGS = [
   { name: "long", description: "Takes more than a few seconds. Only `npm run verify tests` runs it." },
@@ -12,10 +13,11 @@ const TAGS = [
 const pathOf = (file: string): string => fileURLToPath(new URL(file, import.meta.url));
 
 /** Returns the files whose tests this run skips. Vitest would otherwise load each of them with its imports. */
-function findSkippedFiles(): string[] {
-  if (process.argv.includes("--tags-filter=!long")) return findTests(".", (text) => hasModuleTag(text, "long"));
-  if (process.argv.includes("--tags-filter=long")) return findTests(".", (text) => !/\blong\b/i.test(text));
-  return [];
+function findSkippedFiles(directory = "."): string[] {
+  const isSkipped = (text: string): boolean =>
+    process.argv.includes("--tags-filter=long") ? !mayHaveLongTests(text) : hasModuleTag(text, "long");
+  if (!process.argv.some((arg) => /^--tags-filter=!?long$/.test(arg))) return [];
+  return findTests(directory, isSkipped).map((file) => posix.relative(directory, file));
 }
 
 /** The options of unit and integration tests alike. */
@@ -28,15 +30,15 @@ const common: NonNullable<ViteUserConfig["test"]> = {
   testTimeout: 120_000,
 };
 
-/** The options of the tests that use a package's build. */
-export const integrationOptions: NonNullable<ViteUserConfig["test"]> = {
+/** Returns the options of the tests that use the build of the package in a directory. */
+export const integrationOptions = (directory: string): NonNullable<ViteUserConfig["test"]> => ({
   ...common,
   include: ["test/**/*.integration.test.ts"],
-  exclude: findSkippedFiles(),
+  exclude: findSkippedFiles(directory),
   // These tests mostly wait. All packages need the same number to share one pool.
   maxWorkers: INTEGRATION_WORKERS,
   hookTimeout: 60_000,
-};
+});
 
 /**
  * The test options of all packages. The `source` condition resolves sibling packages to their TypeScript sources, so no

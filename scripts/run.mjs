@@ -89,7 +89,7 @@ const commands = {
     turbo("build");
   },
   test() {
-    if (rest.includes("--force")) rmSync(join(root, ".turbo/passed-tests.json"), { force: true });
+    if (rest.includes("--force")) rmSync(join(root, ".turbo/passed-tests"), { recursive: true, force: true });
     run("turbo", [
       "run",
       "lint",
@@ -100,8 +100,11 @@ const commands = {
       "build",
       "test:changed",
       "test:integration",
-      // Its tests run from source, so only packing needs its build.
+      // Their tests run from source, so only packing needs the simulator's build.
       "--filter=!@chronik/simulator",
+      "--filter=!@chronik/verification",
+      // Otherwise a failed task would end the unit tests before they print their own failures.
+      "--continue=dependencies-successful",
       // The unit tests use every core, but the integration tests mostly wait.
       "--concurrency=3",
       "--output-logs=new-only",

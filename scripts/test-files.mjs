@@ -14,3 +14,8 @@ export function findTests(directory, matches) {
 export function hasModuleTag(text, tag) {
   return text.includes(`* @module-tag ${tag}`);
 }
+
+/** A tag can be written in many ways, so any use of the word counts. */
+export function mayHaveLongTests(text) {
+  return /\blong\b/i.test(text);
+}

@@ -8,7 +8,7 @@ import { baseConfig, integrationOptions } from "../../vitest.base.ts";
 const config: ViteUserConfig = {
   ...(baseConfig.ssr && { ssr: baseConfig.ssr }),
   test: {
-    ...integrationOptions,
+    ...integrationOptions(import.meta.dirname),
     // The files share the client-side modules, and each stops its own processes.
     isolate: false,
   },

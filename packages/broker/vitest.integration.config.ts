@@ -2,6 +2,6 @@ import type { ViteUserConfig } from "vitest/config";
 import { integrationOptions } from "../../vitest.base.ts";
 
 /** Tests of what is built. */
-const config: ViteUserConfig = { test: integrationOptions };
+const config: ViteUserConfig = { test: integrationOptions(import.meta.dirname) };
 
 export default config;

@@ -4,7 +4,7 @@ import { integrationOptions } from "../../vitest.base.ts";
 /** Runs the built package against the built server. */
 const config: ViteUserConfig = {
   test: {
-    ...integrationOptions,
+    ...integrationOptions(import.meta.dirname),
     // Node.js loads the bundles itself, which is much faster than transforming them.
     server: { deps: { external: [/\/dist\//] } },
   },

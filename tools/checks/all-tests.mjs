@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { ensureInstalled, root, run, toolEnvironment } from "../../scripts/bootstrap.mjs";
-import { findTests } from "../../scripts/test-files.mjs";
+import { findTests, mayHaveLongTests } from "../../scripts/test-files.mjs";
 import { exitWithUsageError, parseFlags } from "../command.mjs";
 
 const HELP = `npm run verify tests -- [<part of a path>…] [--only-long] [-t <test name pattern>]
@@ -16,9 +16,11 @@ const { values: flags, positionals: paths } = parseFlags(HELP, {
   allowPositionals: true,
 });
 process.chdir(root);
-const all = ["apps", "packages", "tools"].flatMap((directory) => findTests(directory, () => true));
+const isWanted = (text) => !flags["only-long"] || mayHaveLongTests(text);
+const all = ["apps", "packages", "tools"].flatMap((directory) => findTests(directory, isWanted));
 const unknown = paths.find((path) => !all.some((file) => file.includes(path)));
-if (unknown !== undefined) exitWithUsageError(`no test file has ${unknown} in its path`);
+if (unknown !== undefined)
+  exitWithUsageError(`no ${flags["only-long"] ? "long " : ""}test file has ${unknown} in its path`);
 const files = all.filter((file) => paths.length === 0 || paths.some((path) => file.includes(path)));
 const isIntegration = (file) => file.endsWith(".integration.test.ts");
 

@@ -2,17 +2,17 @@
 //
 // Turborepo supplies the hashes. It could also run one cached task per package, but each would load the broker again,
 // and the last would run alone on one core.
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { root, run } from "../../scripts/bootstrap.mjs";
 import { findTests, hasModuleTag } from "../../scripts/test-files.mjs";
 
-/** `npm test -- --force` deletes it. */
-const PASSED = ".turbo/passed-tests.json";
+/** Has an empty file for each hash that has passed. `npm test -- --force` deletes it. */
+const PASSED = ".turbo/passed-tests";
 
 process.chdir(root);
-const passed = existsSync(PASSED) ? JSON.parse(readFileSync(PASSED, "utf8")) : {};
+mkdirSync(PASSED, { recursive: true });
 const before = hashPackages();
-const changed = Object.keys(before).filter((directory) => before[directory] !== passed[directory]);
+const changed = Object.keys(before).filter((directory) => !existsSync(`${PASSED}/${before[directory]}`));
 const unchanged = Object.keys(before).filter((directory) => !changed.includes(directory));
 if (unchanged.length > 0) console.log(`unchanged since their tests passed (--force runs them): ${unchanged.join(" ")}`);
 
@@ -22,7 +22,7 @@ run("vitest", ["run", "--tags-filter=!long", ...(unchanged.length > 0 ? [...chan
 
 // If a package was edited during the run, it is unknown which version passed.
 const tested = Object.entries(hashPackages()).filter(([directory, hash]) => before[directory] === hash);
-writeFileSync(PASSED, JSON.stringify(Object.fromEntries(tested)));
+for (const [, hash] of tested) writeFileSync(`${PASSED}/${hash}`, "");
 
 /** @returns {Record<string, string>} The hash of the inputs of each package's tests, by directory. */
 function hashPackages() {

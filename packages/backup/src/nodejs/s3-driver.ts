@@ -222,8 +222,11 @@ async function configOf({ endpoint, region }: Extract<StoreLocation, { kind: "s3
   const configured = region ?? (await new S3Client({}).config.region().catch(() => "us-east-1"));
   return {
     // The credential providers receive this too. They would keep the contents of files for the life of the thread.
+    // It is spread because the client's type does not declare it.
     ...{ ignoreCache: true },
-    ...{ region: configured, followRegionRedirects: true, forcePathStyle: hasEndpoint },
+    region: configured,
+    followRegionRedirects: true,
+    forcePathStyle: hasEndpoint,
     ...(endpoint !== undefined && { endpoint }),
     // Many servers reject the SDK's optional checksums.
     requestChecksumCalculation: "WHEN_REQUIRED",
