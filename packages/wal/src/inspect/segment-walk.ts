@@ -1,6 +1,12 @@
 import type { WindowReader } from "../journal/window-reader.ts";
 import type { BatchFrame, BatchFraming, DiskFile } from "../ports.ts";
-import { endWithOtherLength, nextIntactBatch, type ScanPosition, type SearchedSegment } from "../scrub/next-batch.ts";
+import {
+  endWithOtherLength,
+  hasLaterBatch,
+  nextIntactBatch,
+  type ScanPosition,
+  type SearchedSegment,
+} from "../scrub/next-batch.ts";
 import { syncReader } from "../scrub/sync-reader.ts";
 import { runSync } from "../tasks/index.ts";
 
@@ -38,6 +44,7 @@ export interface SegmentWalkInit {
 /** Walks the batches of one segment file: first the checkpointed ones, which must exist, then the optional tail. */
 export class SegmentWalk {
   readonly #init: SegmentWalkInit;
+  readonly #uncontradictedRuns = new Set<number>();
   #position = 0;
   #offset: number;
 
@@ -152,7 +159,7 @@ export class SegmentWalk {
   #isTornTail(): boolean {
     const { limits } = this.#init;
     const unknown = limits.checkpointedOffset === Number.POSITIVE_INFINITY && limits.hasTail;
-    return unknown && this.#nextIntactBatch() === null;
+    return unknown && !runSync(hasLaterBatch(this.#searched(), { offset: this.#offset, position: this.#position }));
   }
 
   /** With a bad checksum the size may be wrong too. It must end at the next batch, and not at one inside a record. */
@@ -179,6 +186,7 @@ export class SegmentWalk {
       framing,
       endOffset: isEndUnknown ? this.#offset + SEGMENT_OFFSETS_MAX : limits.checkpointedOffset,
       isEndUnknown,
+      uncontradictedRuns: this.#uncontradictedRuns,
       // The walk reports a wrong leader epoch when it reaches the batch.
       isIntact: (batch) => framing.verify(batch),
     };

@@ -80,3 +80,20 @@ it("does not follow a corrupt length that ends exactly at a batch inside a recor
   expect(framing.frame(bytes, 0)!.sizeBytes).toBe(HEADER_BYTES);
   expect(afterFirstBatch(bytes, 6)).toEqual({ offset: 1, position: outer.bytes.length });
 });
+
+it.for([0, 1, 3])("keeps one batch between two corrupt headers, and none of %i inside the first", (nested) => {
+  const outer = archive(10, [concatenated(batches(1, nested))]);
+  const before = concatenated([outer, ...batches(10, 1)]);
+  for (let bit = 0; bit < 8 * HEADER_BYTES; bit++) {
+    const bytes = concatenated([{ bytes: before }, ...batches(11, 4)]);
+    bytes.fill(0, before.length, before.length + HEADER_BYTES);
+    bytes[bit >> 3]! ^= 1 << (bit & 7);
+    expect(afterFirstBatch(bytes, 15), `bit ${bit}`).toEqual({ offset: 10, position: outer.bytes.length });
+  }
+});
+
+it("skips a batch that has neither a successor nor a proven start", () => {
+  const outer = archive(10, [concatenated(batches(1, 1))]);
+  const bytes = concatenated([outer, ...batches(10, 2)]).fill(0, 0, HEADER_BYTES);
+  expect(afterFirstBatch(bytes, 12)).toEqual({ offset: 10, position: outer.bytes.length });
+});

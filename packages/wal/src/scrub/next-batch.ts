@@ -22,6 +22,12 @@ export interface ScanPosition {
   readonly position: number;
 }
 
+/** Consecutive batches. */
+interface Run {
+  readonly start: ScanPosition;
+  readonly end: ScanPosition;
+}
+
 /** A segment file that may be corrupt. */
 export interface SearchedSegment {
   /** Its size is that of the part that holds batches. The bytes that it returns must stay valid. */
@@ -31,6 +37,11 @@ export interface SearchedSegment {
   readonly endOffset: number;
   /** Whether `endOffset` is only an upper bound. Any batch may then be the last, so none needs a successor. */
   readonly isEndUnknown?: boolean;
+  /**
+   * Positions of the runs that earlier searches of the same, unchanged file found uncontradicted. Searches that share
+   * this set do not repeat the lookahead for those runs. They also try fewer checksums, so a repair must omit it.
+   */
+  readonly uncontradictedRuns?: Set<number>;
   /** Whether the checksum and the leader epoch of a batch are correct. */
   isIntact(batch: Uint8Array, frame: BatchFrame): boolean;
 }
@@ -54,8 +65,14 @@ export function* nextIntactBatch(segment: SearchedSegment, corrupt: ScanPosition
     if (from.position === reader.sizeBytes) return from;
   }
   const offsetMin = from === corrupt ? from.offset + 1 : from.offset;
-  const first = yield* search(segment, from.position + Number(from === corrupt), offsetMin);
+  const first = yield* search(segment, from.position + Number(from === corrupt), offsetMin, from);
   return first.position === from.position ? first : yield* outsideRecords(segment, from, first, offsetMin);
+}
+
+/** Whether an intact batch with a plausible offset follows a corrupt one, even one that may lie inside a record. */
+export function* hasLaterBatch(segment: SearchedSegment, corrupt: ScanPosition): Task<boolean> {
+  const found = yield* search(segment, corrupt.position + 1, corrupt.offset);
+  return found.position < segment.reader.sizeBytes;
 }
 
 /** Splits a range into its batches for as long as each header agrees with the next. The rest is the last part. */
@@ -105,21 +122,48 @@ function* outsideRecords(
 ): Task<ScanPosition> {
   if (yield* isOneBatch(segment, corrupt, first)) return first;
   const limit = Math.min(first.position + LOOKAHEAD_BYTES, segment.reader.sizeBytes);
-  const runs = [{ start: first, end: yield* endOfRun(segment, first, limit) }];
-  while (runs.at(-1)!.end.position < limit) {
-    const start = yield* search(segment, runs.at(-1)!.end.position + 1, offsetMin);
-    runs.push({ start, end: yield* endOfRun(segment, start, limit) });
-  }
-  const starts = uncontradicted(runs);
+  const end = yield* endOfRun(segment, first, limit);
+  if (end.position >= limit) return first;
+  const second = yield* search(segment, yield* positionAfterRun(segment, end), offsetMin, corrupt);
+  if (yield* isOneBatch(segment, corrupt, second)) return second;
+  if (segment.uncontradictedRuns?.has(first.position)) return first;
+  const starts = uncontradicted([{ start: first, end }, ...(yield* runsFrom(segment, second, limit, offsetMin))]);
+  // A run near the limit has been compared with too little of what follows it.
+  const settled = limit === segment.reader.sizeBytes ? limit : limit - LOOKAHEAD_BYTES / 2;
+  for (const { position } of starts) if (position < settled) segment.uncontradictedRuns?.add(position);
   const tried = starts.filter((start, index) => start !== first && (index < PROOFS_MAX || index === starts.length - 1));
   for (const start of tried) if (yield* isOneBatch(segment, corrupt, start)) return start;
   if (starts[0] === first) return first;
-  for (const start of tried) if (yield* isOneBatch(segment, runs[0]!.end, start)) return first;
+  for (const start of tried) if (yield* isOneBatch(segment, end, start)) return first;
   return starts[0]!;
 }
 
+/** Returns the runs up to `limit`. After final corruption, the end of the segment is an empty run if it is known. */
+function* runsFrom(segment: SearchedSegment, from: ScanPosition, limit: number, offsetMin: number): Task<Run[]> {
+  const runs: Run[] = [];
+  let start = from;
+  while (start.position < segment.reader.sizeBytes || !segment.isEndUnknown) {
+    const end = yield* endOfRun(segment, start, limit);
+    runs.push({ start, end });
+    if (end.position >= limit) break;
+    start = yield* search(segment, yield* positionAfterRun(segment, end), offsetMin);
+  }
+  return runs;
+}
+
+/**
+ * Returns where the next run may start. If the end is unknown, a single batch with a corrupt base offset counts as a
+ * run, and the real one follows without a gap.
+ */
+function* positionAfterRun(segment: SearchedSegment, { position }: ScanPosition): Task<number> {
+  if (!segment.isEndUnknown) return position + 1;
+  const frame = yield* frameAt(segment, position);
+  const hasRoom = frame !== null && position + frame.sizeBytes < segment.reader.sizeBytes;
+  return hasRoom && (yield* isContinued(segment, position, frame)) ? position : position + 1;
+}
+
 /** Returns the starts of the last run and of those that leave room for a corrupt batch between them and all others. */
-function uncontradicted(runs: readonly { readonly start: ScanPosition; readonly end: ScanPosition }[]): ScanPosition[] {
+function uncontradicted(runs: readonly Run[]): ScanPosition[] {
   const laterMin = runs.map(() => Number.POSITIVE_INFINITY);
   for (let at = runs.length - 2; at >= 0; at--) laterMin[at] = Math.min(laterMin[at + 1]!, runs[at + 1]!.start.offset);
   const starts: ScanPosition[] = [];
@@ -157,21 +201,33 @@ export function* isOneBatch(segment: SearchedSegment, start: ScanPosition, end: 
   return framing.verify(batch);
 }
 
-/** Returns the first intact batch from a position on that another one follows, or the end of the segment. */
-function* search(segment: SearchedSegment, from: number, offsetMin: number): Task<ScanPosition> {
+/**
+ * Returns the first intact batch from a position on that another one follows, or the end of the segment. A batch needs
+ * no successor if the checksum proves that the batch at `corrupt` ends directly before it.
+ */
+function* search(
+  segment: SearchedSegment,
+  from: number,
+  offsetMin: number,
+  corrupt?: ScanPosition,
+): Task<ScanPosition> {
   const { reader, framing, endOffset } = segment;
+  let proofs = 0;
   for (let start = from; start + framing.headerBytes <= reader.sizeBytes; start += SEARCH_BYTES) {
     const bytes = yield* reader.read(start, Math.min(SEARCH_BYTES + framing.headerBytes, reader.sizeBytes - start));
     for (let at = 0; at < SEARCH_BYTES && at + framing.headerBytes <= bytes.length; at++) {
       const frame = framing.frame(bytes, at);
       if (frame === null || frame.baseOffset < offsetMin || frame.lastOffset >= endOffset) continue;
       const position = start + at;
+      if (position + frame.sizeBytes > reader.sizeBytes) continue;
+      const candidate = { offset: frame.baseOffset, position };
       // A record's value may be a batch itself. The next header exposes that, and a wrong base offset.
-      const mayBeLast = segment.isEndUnknown === true && position + frame.sizeBytes <= reader.sizeBytes;
-      if (!mayBeLast && !(yield* isContinued(segment, position, frame))) continue;
-      if (segment.isIntact(yield* reader.read(position, frame.sizeBytes), frame)) {
-        return { offset: frame.baseOffset, position };
+      if (!segment.isEndUnknown && !(yield* isContinued(segment, position, frame))) {
+        if (corrupt === undefined || proofs === PROOFS_MAX || frame.sizeBytes > UNCONFIRMED_BYTES_MAX) continue;
+        proofs++;
+        if (!(yield* isOneBatch(segment, corrupt, candidate))) continue;
       }
+      if (segment.isIntact(yield* reader.read(position, frame.sizeBytes), frame)) return candidate;
     }
   }
   return { offset: endOffset, position: reader.sizeBytes };
