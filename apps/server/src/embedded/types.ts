@@ -1,7 +1,14 @@
 /** The public types of the embedded API. Its declarations are published, so it must not import other packages. */
 import type { KnownApiName, KnownErrorName } from "./protocol-names.ts";
 
-/** An API name from the Kafka protocol guide, such as `"Produce"`. Editors complete the names; any string compiles. */
+/**
+ * An API name from the Kafka protocol guide, such as `"Produce"`. Editors complete the names; any string compiles.
+ *
+ * Chronik's own requests have names too. A Kafka name also selects those that it carried in earlier releases:
+ * `ListOffsets` selects `DescribeQueue`, `DescribeLogDirs` selects `DescribeHealth`, `AlterPartitionReassignments`
+ * selects `CheckReassignments`, and `AlterReplicaLogDirs` selects `CreateRestorePoint`, `RestoreTopic` and
+ * `DescribeTopicRestore`.
+ */
 export type ApiName = KnownApiName | (string & {});
 
 /** A Kafka error name, such as `"NOT_LEADER_OR_FOLLOWER"`. Editors complete the names; any string compiles. */

@@ -1,8 +1,11 @@
+import { Cluster } from "@chronik/client";
 import { createTopics, errorCodes, joinGroup, metadata } from "@chronik/kafka-protocol";
-import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
+import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from "vitest";
 import { AdminClient } from "../../../test/admin-client.ts";
 import { startNode } from "../start.ts";
 import type { RunningNode } from "../types.ts";
+import { errorIn } from "./error-response.ts";
+import { apiNamed } from "./named.ts";
 
 let kafka: RunningNode;
 let client: AdminClient;
@@ -49,6 +52,26 @@ test("fails only requests that match the filter", async () => {
   kafka.failNext("Metadata", "LEADER_NOT_AVAILABLE");
   expect(await kafka.records("orders")).toEqual([]);
   expect(await ask()).toBe(5);
+});
+
+test.each([
+  ["DescribeLogDirs", "DescribeHealth"],
+  ["ListOffsets", "DescribeQueue"],
+  ["AlterPartitionReassignments", "CheckReassignments"],
+  ["AlterReplicaLogDirs", "CreateRestorePoint"],
+  ["AlterReplicaLogDirs", "RestoreTopic"],
+  ["AlterReplicaLogDirs", "DescribeTopicRestore"],
+])("the name %s also selects %s, which it used to carry", async (carrier, operation) => {
+  const cluster = new Cluster([{ host: "127.0.0.1", port: kafka.port }]);
+  onTestFinished(() => cluster.close());
+  const api = apiNamed(operation);
+  const topics = [{ name: "orders", partitions: [{ partitionIndex: 0 }] }];
+  kafka.failNext("Produce", "UNKNOWN_SERVER_ERROR");
+  for (const name of [carrier, operation]) {
+    kafka.failNext(name, "POLICY_VIOLATION");
+    expect(errorIn(api, await cluster.request(1, api, { topics }))).toBe(errorCodes.POLICY_VIOLATION);
+    expect(kafka.requests({ api: name }).at(-1)).toMatchObject({ api: operation, error: "POLICY_VIOLATION" });
+  }
 });
 
 test("closes the connection before or after the request takes effect", async () => {

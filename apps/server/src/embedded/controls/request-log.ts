@@ -2,7 +2,7 @@ import type { InterceptedRequest } from "@chronik/broker";
 import type { AnyApi } from "@chronik/kafka-protocol";
 import type { ReceivedRequest, RequestFilter } from "../types.ts";
 import { apiNamed } from "./named.ts";
-import { matchesFilter, type TopicName } from "./request-filter.ts";
+import { matchesApi, matchesFilter, type TopicName } from "./request-filter.ts";
 
 const REQUESTS_MAX = 10_000;
 const BYTES_MAX = 32 * 1024 * 1024;
@@ -25,8 +25,8 @@ export class RequestLog {
   }
 
   select({ api, ...filter }: RequestFilter & { readonly api?: string } = {}): ReceivedRequest[] {
-    const name = api === undefined ? undefined : apiNamed(api).name;
-    return this.#entries.filter((entry) => (name === undefined || entry.api === name) && entry.fits(filter));
+    const selected = api === undefined ? undefined : apiNamed(api);
+    return this.#entries.filter((entry) => (selected === undefined || entry.hasApi(selected)) && entry.fits(filter));
   }
 
   /** Evicts a tenth at a time to amortize the cost of shifting the array. */
@@ -71,6 +71,10 @@ export class Entry implements ReceivedRequest {
 
   get sizeBytes(): number {
     return this.#bytes.length;
+  }
+
+  hasApi(selected: AnyApi): boolean {
+    return matchesApi(selected, this.#definition);
   }
 
   fits(filter: RequestFilter): boolean {
