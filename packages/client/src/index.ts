@@ -70,6 +70,7 @@ export {
   newestReport,
 } from "./health.ts";
 export { isDiskLow } from "./low-disk.ts";
+export { readNodeReport } from "./node-report.ts";
 // Job queues.
 export { ERROR_HEADER_PREFIX, jobKeyOf } from "./queues/dead-letter-headers.ts";
 export { checkLimit, type QueueName } from "./queues/dead-letter-log.ts";

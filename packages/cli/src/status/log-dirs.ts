@@ -1,6 +1,15 @@
-import { ClientError, type Cluster, diskOf, type HealthReport, isRetriableError, keyOf, within } from "@chronik/client";
+import {
+  ClientError,
+  type Cluster,
+  diskOf,
+  type HealthReport,
+  isRetriableError,
+  keyOf,
+  readNodeReport,
+  within,
+} from "@chronik/client";
 import { groupBy } from "@chronik/common";
-import { describeLogDirs, errorCodes, type ResponseOf } from "@chronik/kafka-protocol";
+import { type describeLogDirs, errorCodes, type ResponseOf } from "@chronik/kafka-protocol";
 import { describeHealth } from "@chronik/kafka-protocol/internal";
 import type { DiskStatus } from "./cluster-status.ts";
 import { isUnderReplicated, type ReplicatedPartition } from "./replicas.ts";
@@ -33,31 +42,38 @@ export async function readLogDirs(
     return { topic, partitions: own.map(({ partition }) => partition) };
   });
   try {
-    const requests = Promise.all([
-      cluster.request(nodeId, describeLogDirs, { topics }),
-      includeHealth ? cluster.request(nodeId, describeHealth, {}) : null,
-    ]);
-    const [response, checked] = await within(TIMEOUT_MS, requests);
-    cluster.checkResponse(describeLogDirs, `node ${nodeId}`, response);
-    if (checked !== null) cluster.checkResponse(describeHealth, `node ${nodeId}`, checked);
-    const { results } = response;
-    const health = checked?.health;
-    const isCordoned = results.length > 0 && results.every((logDir) => logDir.isCordoned);
-    const hasFailed = results.some(({ errorCode }) => errorCode !== errorCodes.NONE);
+    const request = readNodeReport(cluster, nodeId, { topics, includeHealth });
+    const { logDirs, hasFailed, health } = await within(TIMEOUT_MS, request);
+    const isCordoned = logDirs.length > 0 && logDirs.every((logDir) => logDir.isCordoned);
     return {
-      disk: diskOf(results),
+      disk: diskOf(logDirs),
       isCordoned,
-      sizes: sizesOf(results),
+      sizes: sizesOf(logDirs),
       ...(health && { health }),
       ...(hasFailed && { hasFailed }),
     };
   } catch (error) {
     if (isRetriableError(error)) return null;
-    // During a rolling upgrade, some nodes run a version without DescribeLogDirs. They did respond to ApiVersions.
-    const isOlder = error instanceof ClientError && error.kafkaCode === errorCodes.UNSUPPORTED_VERSION;
-    if (isOlder) return { disk: null, isCordoned: false, sizes: new Map() };
+    if (isOlderNode(error)) return { disk: null, isCordoned: false, sizes: new Map() };
     throw error;
   }
+}
+
+/** @returns Null if the node does not respond or has no health reports. */
+export async function readHealthReport(cluster: Cluster, nodeId: number): Promise<HealthReport | null> {
+  try {
+    const response = await within(TIMEOUT_MS, cluster.request(nodeId, describeHealth, {}));
+    cluster.checkResponse(describeHealth, `node ${nodeId}`, response);
+    return response.health;
+  } catch (error) {
+    if (isRetriableError(error) || isOlderNode(error)) return null;
+    throw error;
+  }
+}
+
+/** During a rolling upgrade, some nodes run a version without DescribeLogDirs. They did respond to ApiVersions. */
+function isOlderNode(error: unknown): boolean {
+  return error instanceof ClientError && error.kafkaCode === errorCodes.UNSUPPORTED_VERSION;
 }
 
 type LogDir = ResponseOf<typeof describeLogDirs>["results"][number];

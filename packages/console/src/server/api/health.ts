@@ -12,10 +12,10 @@ import {
   isDiskLow,
   newestReport,
   type ReportedFinding,
+  readNodeReport,
   within,
 } from "@chronik/client";
-import { describeLogDirs, errorCodes } from "@chronik/kafka-protocol";
-import { describeHealth } from "@chronik/kafka-protocol/internal";
+import { errorCodes } from "@chronik/kafka-protocol";
 import type { Freshness, Health } from "../../api.ts";
 import type { ApiRequest } from "./api-request.ts";
 
@@ -61,17 +61,11 @@ async function readReport(cluster: Cluster, nodeId: number): Promise<(HealthRepo
     commands: [],
   });
   try {
-    const requests = Promise.all([
-      cluster.request(nodeId, describeLogDirs, { topics: [] }),
-      cluster.request(nodeId, describeHealth, {}),
-    ]);
-    const [response, checked] = await within(TIMEOUT_MS, requests);
-    cluster.checkResponse(describeLogDirs, `node ${nodeId}`, response);
-    cluster.checkResponse(describeHealth, `node ${nodeId}`, checked);
-    const hasFailed = response.results.some(({ errorCode }) => errorCode !== errorCodes.NONE);
+    const request = readNodeReport(cluster, nodeId, { topics: [], includeHealth: true });
+    const { logDirs, hasFailed, health } = await within(TIMEOUT_MS, request);
     const older = unknown(`node ${nodeId} runs a version that does not report corruption`, "upgrade it");
-    const report = checked.health ?? { ...older, kind: "notChecked", isProblem: false };
-    const space = await spaceFindings(cluster, nodeId, diskOf(response.results));
+    const report = health ?? { ...older, kind: "notChecked", isProblem: false };
+    const space = await spaceFindings(cluster, nodeId, diskOf(logDirs));
     return [report, ...(hasFailed ? [failedDirectory(nodeId)] : []), ...space];
   } catch (error) {
     if (!(error instanceof ClientError)) throw error;
