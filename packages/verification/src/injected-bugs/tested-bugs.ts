@@ -239,8 +239,10 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
   {
     name: "a replica with a failed log becomes leader again if the metadata elects it",
     package: "broker",
-    find: '  failed: ["closed"],',
-    replace: '  failed: ["leader", "closed"],',
+    find: '    if (isElected && canBecome(this.#state, "leader")) this.#lead();',
+    replace:
+      '    if (isElected && this.#state.kind === "failed") this.#state = { kind: "follower" };\n' +
+      '    if (isElected && canBecome(this.#state, "leader")) this.#lead();',
     test: {
       file: "packages/broker/src/partitions/replica/partition.test.ts",
       name: "never acknowledges a failed write, and goes offline",
