@@ -104,7 +104,10 @@ export function* beginTopicRestore(
   const plan = { timeMs: pointName.timeMs, gaps: point.header.gaps, partitions, offsets, dataBytes, warnings };
   const source: TopicSource = { point: pointName.object, topicId: topic.topicId, committed, plan };
   const command = {
-    ...({ kind: "createTopic", name, topicId: host.ports.random.uuid(), assignments: null } as const),
+    kind: "createTopic" as const,
+    name,
+    topicId: host.ports.random.uuid(),
+    assignments: null,
     partitionCount: partitions,
     placementSeed: host.ports.random.below(2 ** 31),
     restore: JSON.stringify(source),

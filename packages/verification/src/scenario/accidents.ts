@@ -8,7 +8,7 @@ import { corruptDirectory } from "./directory-corruption.ts";
 import type { Accident, Outage } from "./fault-plan.ts";
 import { fullLeader } from "./full-leader.ts";
 import { mayWaitForOperator } from "./guarantees.ts";
-import { lostTail } from "./lost-tail.ts";
+import { LostTail } from "./lost-tail.ts";
 import { movedWhilePaused } from "./moved-while-paused.ts";
 import { until } from "./until.ts";
 
@@ -81,7 +81,7 @@ export class Accidents {
     const context = this.#context;
     if (accident.kind === "movedWhilePaused") return movedWhilePaused(context, accident);
     if (accident.kind === "batchRot") return new BatchRot(context, accident).run();
-    if (accident.kind === "lostTail") return lostTail(context, accident);
+    if (accident.kind === "lostTail") return new LostTail(context).run(accident);
     if (accident.kind === "loseDisks") {
       const nodes = context.view.findAll(accident.targets);
       return nodes.length === 0 ? null : this.#loseDisks(nodes, accident);

@@ -6,7 +6,7 @@
 
 import { kafkaBatchFraming as framing } from "@chronik/broker";
 import { inspectWal } from "@chronik/wal/inspect";
-import { fork, sleep, type Task } from "@chronik/wal/internal";
+import type { Task } from "@chronik/wal/internal";
 import { planTruncation, truncateLog } from "@chronik/wal/repair";
 import type { SeededRandom } from "@chronik/wal/testing";
 import { ReturningGroups } from "../client/returning-groups.ts";
@@ -32,17 +32,7 @@ const CONFIGS = {
   "retention.bytes": "-1",
 };
 
-export function* lostTail(context: AccidentContext, fault: Fault): Task {
-  let isDone = false;
-  const run = function* (): Task {
-    yield* new LostTail(context).run(fault);
-    isDone = true;
-  };
-  yield* fork(run());
-  while (!isDone) yield* sleep(POLL_INTERVAL_MS);
-}
-
-class LostTail {
+export class LostTail {
   readonly #context: AccidentContext;
   readonly #random: SeededRandom;
   readonly #topic: string;
