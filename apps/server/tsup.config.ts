@@ -2,7 +2,7 @@ import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { build } from "esbuild";
 import { defineConfig } from "tsup";
-import { apis } from "../../packages/kafka-protocol/src/apis.ts";
+import { allApis } from "../../packages/kafka-protocol/src/all-apis.ts";
 import { errorCodes } from "../../packages/kafka-protocol/src/errors.ts";
 import { baseOptions, tsc } from "../../tsup.base.ts";
 import { licenses } from "../../tsup.licenses.ts";
@@ -102,6 +102,6 @@ async function writeDeclarations(): Promise<void> {
 /** Returns the declarations of `src/embedded/protocol-names.ts`. */
 function protocolNames(): string {
   const union = (type: string, names: string[]) => `export type ${type} = "${names.join('" | "')}";\n`;
-  const apiNames = Array.from(apis.values(), ({ name }) => name);
+  const apiNames = Array.from(allApis.values(), ({ name }) => name);
   return union("KnownApiName", apiNames) + union("KnownErrorName", Object.keys(errorCodes));
 }

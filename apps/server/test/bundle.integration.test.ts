@@ -3,7 +3,8 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { apis, errorCodes } from "@chronik/kafka-protocol";
+import { errorCodes } from "@chronik/kafka-protocol";
+import { allApis } from "@chronik/kafka-protocol/internal";
 import { expect, expectTypeOf, onTestFinished, test } from "vitest";
 import type { KafkaControls } from "../src/index.ts";
 import { ChronikProcess } from "./chronik-process.ts";
@@ -36,7 +37,7 @@ test.each(filesEndingIn(".cjs"))("%s runs in strict mode, as its sources do", (n
 test.each(["embedded", "cjs/embedded"])("the declarations in %s list the names of all APIs and errors", (directory) => {
   const declarations = read(`${directory}/protocol-names.d.ts`);
   const listed = (type: string) => new RegExp(`export type ${type} =([^;]*);`).exec(declarations)![1]!.match(/\w+/g);
-  expect(listed("KnownApiName")).toEqual(Array.from(apis.values(), ({ name }) => name));
+  expect(listed("KnownApiName")).toEqual(Array.from(allApis.values(), ({ name }) => name));
   expect(listed("KnownErrorName")).toEqual(Object.keys(errorCodes));
   expectTypeOf<[string, string]>().toExtend<Parameters<KafkaControls["failNext"]>>();
 });

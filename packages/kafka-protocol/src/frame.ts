@@ -6,10 +6,10 @@
  * fields. ApiVersions always uses response header v0, because the client does not yet know which versions the broker
  * supports (KIP-511).
  */
+
+import { allApis } from "./all-apis.ts";
 import type { AnyApi, ApiDefinition } from "./api.ts";
-import { apis } from "./apis.ts";
 import { apiVersions } from "./messages/api-versions.ts";
-import { operations } from "./operations/index.ts";
 import type { Fields, Infer, InferInput } from "./schema/field.ts";
 import { Reader } from "./wire/reader.ts";
 import { sharedWriter, type Writer } from "./wire/writer.ts";
@@ -67,7 +67,7 @@ export function decodeRequest(frame: Uint8Array): RequestHeader {
   const apiKey = reader.int16();
   const apiVersion = reader.int16();
   const correlationId = reader.int32();
-  const api = apis.get(apiKey) ?? operations.get(apiKey) ?? null;
+  const api = allApis.get(apiKey) ?? null;
   let clientId: string | null = null;
   if (api !== null) {
     clientId = reader.nullableString();

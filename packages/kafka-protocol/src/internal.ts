@@ -1,5 +1,6 @@
 /** Internals that other Chronik packages use. They have no stability guarantee and may change in any release. */
 
+export { allApis } from "./all-apis.ts";
 export { DELETION_PROTECTION, howToUnprotect } from "./config/deletion-protection.ts";
 export { levenshtein, nearestName } from "./config/nearest-name.ts";
 export type { ConfigProblem, ParsedConfig } from "./config/parsed-config.ts";

@@ -1,11 +1,11 @@
-import { apis, decodeRequest, decodeRequestBody, ProtocolError } from "@chronik/kafka-protocol";
-import { operations } from "@chronik/kafka-protocol/internal";
+import { decodeRequest, decodeRequestBody, ProtocolError } from "@chronik/kafka-protocol";
+import { allApis } from "@chronik/kafka-protocol/internal";
 import { SeededRandom } from "@chronik/testkit";
 import { describe, expect, it } from "vitest";
 import { CORRELATION_ID, writeRequest } from "./request-writer.ts";
 import { KnownValues } from "./values.ts";
 
-const TARGETS = [...apis.values(), ...operations.values()].flatMap((api) =>
+const TARGETS = [...allApis.values()].flatMap((api) =>
   Array.from({ length: api.versionMax - api.versionMin + 1 }, (_, i) => ({ api, version: api.versionMin + i })),
 );
 

@@ -4,7 +4,6 @@
  */
 import {
   type AnyApi,
-  apis,
   apiVersions,
   decodeResponse,
   encodeRequest,
@@ -15,7 +14,7 @@ import {
   shareFetch,
   syncGroup,
 } from "@chronik/kafka-protocol";
-import { operations } from "@chronik/kafka-protocol/internal";
+import { allApis } from "@chronik/kafka-protocol/internal";
 import { SeededRandom } from "@chronik/testkit";
 import { Connection } from "./connection.ts";
 import { NodeProcess } from "./node-process.ts";
@@ -199,7 +198,7 @@ class FuzzRun {
     if (!(frame instanceof Buffer)) throw new Error("the node did not respond to ApiVersions");
     const { apiKeys, operationKeys } = decodeResponse({ api: apiVersions, version: 4, frame }).body;
     return [...apiKeys, ...operationKeys].flatMap(({ apiKey }) => {
-      const api = apis.get(apiKey) ?? operations.get(apiKey)!;
+      const api = allApis.get(apiKey)!;
       const versions = Array.from({ length: api.versionMax - api.versionMin + 1 }, (_, i) => ({
         api,
         version: api.versionMin + i,

@@ -2,7 +2,6 @@ import {
   type AnyApi,
   alterConfigs,
   alterPartitionReassignments,
-  apis,
   apiVersions,
   createPartitions,
   createTopics,
@@ -22,7 +21,7 @@ import {
   offsetForLeaderEpoch,
   produce,
 } from "@chronik/kafka-protocol";
-import { operations } from "@chronik/kafka-protocol/internal";
+import { allApis, operations } from "@chronik/kafka-protocol/internal";
 import { beforeAll, describe, expect, it } from "vitest";
 import { produceBody, SimClient } from "../testing/sim-client.ts";
 import { SimNode } from "../testing/sim-node.ts";
@@ -127,7 +126,7 @@ describe("every advertised version of every API", () => {
     expect(operationKeys.map(({ apiKey }) => apiKey)).toEqual([...operations.keys()]);
     expect(apiKeys.length).toBeGreaterThanOrEqual(18);
     for (const { apiKey, maxVersion } of [...apiKeys, ...operationKeys]) {
-      const api = apis.get(apiKey) ?? operations.get(apiKey)!;
+      const api = allApis.get(apiKey)!;
       for (let version = api.versionMin; version <= maxVersion; version++) {
         const response = client.ask(api, fill(api, body(api, version), version), { version });
         expect(response, `${api.name} v${version}`).toBeDefined();

@@ -1,4 +1,5 @@
-import { apis, errorCodes, type Fields } from "@chronik/kafka-protocol";
+import { errorCodes, type Fields } from "@chronik/kafka-protocol";
+import { allApis } from "@chronik/kafka-protocol/internal";
 import { describe, expect, it } from "vitest";
 import { errorIn, errorResponse } from "./error-response.ts";
 
@@ -21,7 +22,7 @@ function sampleValue(field: Fields[string], version: number, at: number): unknow
   return field.kind === "bytes" || field.kind === "records" ? new Uint8Array(3) : at;
 }
 
-const versions = [...apis.values()].flatMap((api) =>
+const versions = [...allApis.values()].flatMap((api) =>
   Array.from({ length: api.versionMax - api.versionMin + 1 }, (_, index) => ({ api, version: api.versionMin + index })),
 );
 
@@ -33,7 +34,7 @@ it.each(versions)("builds an error response for $api.name v$version", ({ api, ve
 });
 
 it("looks for errors only in fields of the response schema", () => {
-  const fetch = [...apis.values()].find(({ name }) => name === "Fetch")!;
+  const fetch = [...allApis.values()].find(({ name }) => name === "Fetch")!;
   const partition = {
     partitionIndex: 0,
     errorCode: 0,
@@ -49,7 +50,7 @@ it("looks for errors only in fields of the response schema", () => {
 
 describe("an error response", () => {
   const response = (name: string, version: number) => {
-    const api = [...apis.values()].find((each) => each.name === name)!;
+    const api = [...allApis.values()].find((each) => each.name === name)!;
     const request = api.request.decode(api.request.encode(sample(api.request.fields, version), version), version);
     return errorResponse(api, version, request, errorCodes.REQUEST_TIMED_OUT);
   };

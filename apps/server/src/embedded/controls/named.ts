@@ -1,8 +1,8 @@
-import { type AnyApi, apis, errorCodes, errorInfo } from "@chronik/kafka-protocol";
-import { operations } from "@chronik/kafka-protocol/internal";
+import { type AnyApi, errorCodes, errorInfo } from "@chronik/kafka-protocol";
+import { allApis } from "@chronik/kafka-protocol/internal";
 import { formatValue, invalid } from "./control-error.ts";
 
-const byName = new Map([...apis.values(), ...operations.values()].map((api) => [api.name.toLowerCase(), api]));
+const byName = new Map([...allApis.values()].map((api) => [api.name.toLowerCase(), api]));
 
 /** @throws ControlError if neither Kafka nor Chronik has such an API. */
 export function apiNamed(name: string): AnyApi {

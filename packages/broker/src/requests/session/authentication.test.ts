@@ -7,6 +7,7 @@ import {
   saslAuthenticate,
   saslHandshake,
 } from "@chronik/kafka-protocol";
+import { describeHealth } from "@chronik/kafka-protocol/internal";
 import { beforeEach, describe, expect, it } from "vitest";
 import type { Authorizer, RequestOrigin, SaslProvider, SaslStep } from "../../ports.ts";
 import { SimConnection } from "../../testing/sim-connection.ts";
@@ -95,6 +96,13 @@ describe("an unauthenticated client", () => {
     sim.advance(1000);
     expect([response(), origin]).toEqual([undefined, null]);
     expect(guest.closeReason).toMatch(/^the client sent Metadata before authenticating: set security.protocol/);
+  });
+
+  it("is disconnected for one of Chronik's operations, which the reason names", () => {
+    const guest = new Guest(sim, { sasl: names() });
+    guest.send(describeHealth, {}, 0);
+    sim.advance(1000);
+    expect(guest.closeReason).toMatch(/^the client sent DescribeHealth before authenticating/);
   });
 
   it("may send raw SASL messages after version 0 of SaslHandshake", () => {

@@ -1,6 +1,5 @@
 import {
   type AnyApi,
-  apis,
   apiVersions,
   decodeRequest,
   decodeRequestBody,
@@ -10,6 +9,7 @@ import {
   saslAuthenticate,
   saslHandshake,
 } from "@chronik/kafka-protocol";
+import { allApis } from "@chronik/kafka-protocol/internal";
 import type { TimerHandle } from "@chronik/wal";
 import { saslOf } from "../../deprecated-options.ts";
 import type { Metadata, MetadataImage } from "../../metadata/index.ts";
@@ -341,7 +341,7 @@ function illegalState(frame: Uint8Array, header: RequestHeader): readonly Uint8A
 function unauthenticatedReason(apiKey: number): string {
   const foreign = foreignRequest(apiKey);
   if (foreign !== null) return foreign;
-  const name = apis.get(apiKey)?.name ?? `a request with API key ${apiKey}`;
+  const name = allApis.get(apiKey)?.name ?? `a request with API key ${apiKey}`;
   return (
     `the client sent ${name} before authenticating: set security.protocol, sasl.mechanism and ` +
     "sasl.jaas.config on the client"
