@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import { expect, test, vi } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { archive } from "../../test/archive-batch.ts";
 import { concatenated, framing, makeBatch } from "../../test/kafka-batch.ts";
 import { WalFixture } from "../../test/wal-fixture.ts";
@@ -30,9 +30,14 @@ function walk(bytes: Uint8Array, limits: SegmentLimits) {
   const file = disk.open(path, "read");
   const read = vi.spyOn(file, "read");
   const intactOffsets: number[] = [];
+  const intactPositions: number[] = [];
   const corruptPositions: number[] = [];
   const events: WalkEvents = {
-    batch: (_position, frame, { intact }) => intact && intactOffsets.push(frame.baseOffset),
+    batch(position, frame, { intact }) {
+      if (!intact) return;
+      intactOffsets.push(frame.baseOffset);
+      intactPositions.push(position);
+    },
     corruption: (position) => corruptPositions.push(position),
     note() {},
     reached() {},
@@ -41,7 +46,7 @@ function walk(bytes: Uint8Array, limits: SegmentLimits) {
   new SegmentWalk({ file, reader, framing, limits, events, epochOf: () => null }, 0).walk();
   const bytesRead = read.mock.calls.reduce((sum, [target]) => sum + target.length, 0);
   read.mockRestore();
-  return { intactOffsets, corruptPositions, bytesRead };
+  return { intactOffsets, intactPositions, corruptPositions, bytesRead };
 }
 
 test("a torn tail does not hide the corrupt header of a batch that holds a batch", () => {
@@ -59,7 +64,7 @@ test("a torn tail does not hide two adjacent corrupt headers", () => {
   expect(found).toMatchObject({ corruptPositions: [BATCH_BYTES], intactOffsets: [0, 3, 4] });
 });
 
-test("corruption before an intact batch is always reported", () => {
+test("corruption before an intact batch is always reported, and the intact batches are listed", () => {
   // Only the checkpoint's epochs can expose a change to the leader epoch, in bytes 12 to 15.
   const at = fc.oneof(fc.nat(11), fc.integer({ min: MAGIC_AT, max: 26 }), fc.integer({ min: 27, max: 200 }));
   const spec = fc.record({
@@ -79,8 +84,14 @@ test("corruption before an intact batch is always reported", () => {
     });
     const tail = { bytes: batchAt(specs.length).bytes.subarray(0, tornBytes ?? 0) };
     const checkpoint = { ...checkpointOf(specs.length), checkpointedBytes: concatenated(written).length };
-    const { corruptPositions } = walk(concatenated([...written, tail]), isBare ? NO_CHECKPOINT : checkpoint);
-    expect(corruptPositions[0]).toBe(concatenated(written.slice(0, firstCorrupt)).length);
+    const found = walk(concatenated([...written, tail]), isBare ? NO_CHECKPOINT : checkpoint);
+    const positions = written.map((_, index) => concatenated(written.slice(0, index)).length);
+    expect(found.corruptPositions[0]).toBe(positions[firstCorrupt]);
+    // Two adjacent corrupt base offsets can confirm each other, and then outweigh a single intact batch.
+    const hasWrongOffset = specs.map(({ fault }) => fault !== null && fault !== "zeroed" && fault.at < 8);
+    if (hasWrongOffset.some((isWrong, index) => isWrong && hasWrongOffset[index + 1])) return;
+    const intact = positions.filter((_, index) => specs[index]!.fault === null);
+    expect(found.intactPositions.filter((position) => intact.includes(position))).toEqual(intact);
   });
   fc.assert(property, { numRuns: 300 });
 });
@@ -90,6 +101,47 @@ test("lists a checkpointed batch between two corrupt headers", () => {
   const corruptPositions = [BATCH_BYTES, 3 * BATCH_BYTES];
   for (const position of corruptPositions) bytes[position + MAGIC_AT]! ^= 1;
   expect(walk(bytes, checkpointOf(6))).toMatchObject({ corruptPositions, intactOffsets: [0, 2, 4, 5] });
+});
+
+describe.for([false, true])("after a zeroed header (bare: %s)", (isBare) => {
+  const COUNT = 30;
+  const allExcept = (...lost: number[]) => [...Array(COUNT).keys()].filter((offset) => !lost.includes(offset));
+
+  function listed(written: readonly { bytes: Uint8Array }[], zeroed: readonly number[], missingBytes = 0): number[] {
+    for (const index of zeroed) written[index]!.bytes.fill(0, 0, framing.headerBytes);
+    const bytes = concatenated(written);
+    const limits = isBare ? NO_CHECKPOINT : { ...checkpointOf(COUNT), checkpointedBytes: bytes.length };
+    return walk(bytes.subarray(0, bytes.length - missingBytes), limits).intactOffsets;
+  }
+
+  test("a later, lowered base offset hides no other batch", () => {
+    const written = batches(0, COUNT);
+    written[21] = batchAt(5);
+    expect(listed(written, [1, 20])).toEqual(allExcept(1, 20, 21));
+  });
+
+  test("a batch inside a later corrupt batch hides no other batch", () => {
+    const written = batches(0, COUNT);
+    written[20] = archive(1, [batchAt(5).bytes], 20);
+    expect(listed(written, [1, 20])).toEqual(allExcept(1, 20));
+  });
+
+  test("a batch inside a torn batch hides no other batch", () => {
+    const written = [...batches(0, 29), archive(1, [batchAt(5).bytes, new Uint8Array(99)], 29)];
+    expect(listed(written, [1], 50)).toEqual(allExcept(1, 29));
+  });
+
+  test("single batches between zeroed headers are listed", () => {
+    const odd = allExcept().filter((offset) => offset % 2 === 1);
+    expect(listed(batches(0, COUNT), odd)).toEqual(allExcept(...odd));
+  });
+
+  test("batches inside its records are listed only if the end of the segment does not refute them", () => {
+    const written = batches(0, COUNT);
+    written[1] = archive(1, [concatenated(batches(20, 2))], 1);
+    expect(listed(written, [1])).toEqual(allExcept(1));
+    expect(listed(written, [1], 50)).toEqual([0, 20, 21, ...allExcept(0, 1, 29)]);
+  });
 });
 
 test.for([false, true])("reads grow linearly with scattered corruption (bare: %s)", (isBare) => {
@@ -103,4 +155,21 @@ test.for([false, true])("reads grow linearly with scattered corruption (bare: %s
     return found.bytesRead;
   };
   expect(bytesReadWith(80)).toBeLessThan(5 * bytesReadWith(20));
+});
+
+test("lists the batches between a corrupt header and an unreadable sector before it fails", () => {
+  const { disk } = new WalFixture();
+  const path = `${WAL_DIRECTORY}/segment`;
+  disk.place(path, concatenated(batches(0, 300)).fill(0, 0, framing.headerBytes));
+  const file = disk.open(path, "read");
+  const read = file.read.bind(file);
+  vi.spyOn(file, "read").mockImplementation((target, position) => {
+    if (position + target.length > 200 * BATCH_BYTES) throw Object.assign(new Error("unreadable"), { code: "EIO" });
+    return read(target, position);
+  });
+  const events = { batch: vi.fn(), corruption() {}, note() {}, reached() {} };
+  const reader = new WindowReader(file, BATCH_BYTES);
+  const init = { file, reader, framing, limits: checkpointOf(300), events, epochOf: () => null };
+  expect(() => new SegmentWalk(init, 0).walk()).toThrow("unreadable");
+  expect(events.batch).toHaveBeenCalledTimes(199);
 });

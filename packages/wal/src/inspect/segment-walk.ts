@@ -9,6 +9,7 @@ import {
 } from "../scrub/next-batch.ts";
 import { syncReader } from "../scrub/sync-reader.ts";
 import { runSync } from "../tasks/index.ts";
+import { RescuePolicy } from "./rescue-policy.ts";
 
 /** Relative offsets within a segment fit a signed 32-bit integer. */
 const SEGMENT_OFFSETS_MAX = 2 ** 31;
@@ -44,12 +45,13 @@ export interface SegmentWalkInit {
 /** Walks the batches of one segment file: first the checkpointed ones, which must exist, then the optional tail. */
 export class SegmentWalk {
   readonly #init: SegmentWalkInit;
-  readonly #uncontradictedRuns = new Set<number>();
+  readonly #policy: RescuePolicy;
   #position = 0;
   #offset: number;
 
   constructor(init: SegmentWalkInit, baseOffset: number) {
     this.#init = init;
+    this.#policy = new RescuePolicy(init.limits.checkpointedOffset);
     this.#offset = baseOffset;
   }
 
@@ -159,7 +161,10 @@ export class SegmentWalk {
   #isTornTail(): boolean {
     const { limits } = this.#init;
     const unknown = limits.checkpointedOffset === Number.POSITIVE_INFINITY && limits.hasTail;
-    return unknown && !runSync(hasLaterBatch(this.#searched(), { offset: this.#offset, position: this.#position }));
+    const here = { offset: this.#offset, position: this.#position };
+    if (!unknown || runSync(hasLaterBatch(this.#searched(), here))) return false;
+    // If the last listed batch lay inside a record, the log may continue with lower offsets.
+    return this.#nextIntactBatch() === null;
   }
 
   /** With a bad checksum the size may be wrong too. It must end at the next batch, and not at one inside a record. */
@@ -173,7 +178,7 @@ export class SegmentWalk {
   /** Returns the first intact batch after the current, corrupt one, or null if the checkpointed part has none. */
   #nextIntactBatch(): ScanPosition | null {
     const segment = this.#searched();
-    const next = runSync(nextIntactBatch(segment, { offset: this.#offset, position: this.#position }));
+    const next = runSync(nextIntactBatch(segment, { offset: this.#offset, position: this.#position }, this.#policy));
     return next.position < segment.reader.sizeBytes && next.offset < this.#init.limits.checkpointedOffset ? next : null;
   }
 
@@ -186,7 +191,6 @@ export class SegmentWalk {
       framing,
       endOffset: isEndUnknown ? this.#offset + SEGMENT_OFFSETS_MAX : limits.checkpointedOffset,
       isEndUnknown,
-      uncontradictedRuns: this.#uncontradictedRuns,
       // The walk reports a wrong leader epoch when it reaches the batch.
       isIntact: (batch) => framing.verify(batch),
     };

@@ -9,9 +9,9 @@ const UNCONFIRMED_BYTES_MAX = 2 * 1024 * 1024;
 /** A larger range is not read into memory to test whether it is one batch. */
 const ONE_BATCH_BYTES_MAX = 128 * 1024 * 1024;
 /** How far a batch is followed to see whether it lies inside a record. */
-const LOOKAHEAD_BYTES = 16 * 1024 * 1024;
+export const LOOKAHEAD_BYTES = 16 * 1024 * 1024;
 /** How many possible ends of a corrupt batch are tested with its checksum, apart from the last. */
-const PROOFS_MAX = 16;
+export const PROOFS_MAX = 16;
 /** Maximum number of parts of a corrupt range. Each attempt to repair it can request a copy of every part. */
 const PARTS_MAX = 256;
 
@@ -23,7 +23,7 @@ export interface ScanPosition {
 }
 
 /** Consecutive batches. */
-interface Run {
+export interface Run {
   readonly start: ScanPosition;
   readonly end: ScanPosition;
 }
@@ -35,19 +35,38 @@ export interface SearchedSegment {
   readonly framing: BatchFraming;
   /** Exclusive. */
   readonly endOffset: number;
-  /** Whether `endOffset` is only an upper bound. Any batch may then be the last, so none needs a successor. */
+  /** Whether `endOffset` is only an upper bound. Any batch may then be the last. */
   readonly isEndUnknown?: boolean;
-  /**
-   * Positions of the runs that earlier searches of the same, unchanged file found uncontradicted. Searches that share
-   * this set do not repeat the lookahead for those runs. They also try fewer checksums, so a repair must omit it.
-   */
-  readonly uncontradictedRuns?: Set<number>;
   /** Whether the checksum and the leader epoch of a batch are correct. */
   isIntact(batch: Uint8Array, frame: BatchFrame): boolean;
 }
 
+/** Decides which intact batches count as part of the log if no chain of headers leads to them. */
+export interface ResumePolicy {
+  /**
+   * Returns the start of the first such batch, or the end of the segment.
+   *
+   * @param from Where the chain of headers ends.
+   * @param isCorrupt Whether the batch at `from` is known to be corrupt.
+   */
+  resume(segment: SearchedSegment, from: ScanPosition, isCorrupt: boolean): Task<ScanPosition>;
+}
+
+/** Skips every doubtful batch, because clients are served what a repair keeps. Needs a known end of the segment. */
+const REPAIR_POLICY: ResumePolicy = {
+  *resume(segment, from, isCorrupt) {
+    const offsetMin = from.offset + Number(isCorrupt);
+    const first = yield* search(segment, from.position + Number(isCorrupt), offsetMin, from);
+    return first.position === from.position ? first : yield* outsideRecords(segment, from, first, offsetMin);
+  },
+};
+
 /** Returns the start of the first intact batch after a corrupt one, or the end of the segment. */
-export function* nextIntactBatch(segment: SearchedSegment, corrupt: ScanPosition): Task<ScanPosition> {
+export function* nextIntactBatch(
+  segment: SearchedSegment,
+  corrupt: ScanPosition,
+  policy: ResumePolicy = REPAIR_POLICY,
+): Task<ScanPosition> {
   const { reader } = segment;
   let from = corrupt;
   // A header that agrees with the next one counts as intact, whatever has happened to the records.
@@ -64,14 +83,12 @@ export function* nextIntactBatch(segment: SearchedSegment, corrupt: ScanPosition
     from = { offset: frame.lastOffset + 1, position: from.position + frame.sizeBytes };
     if (from.position === reader.sizeBytes) return from;
   }
-  const offsetMin = from === corrupt ? from.offset + 1 : from.offset;
-  const first = yield* search(segment, from.position + Number(from === corrupt), offsetMin, from);
-  return first.position === from.position ? first : yield* outsideRecords(segment, from, first, offsetMin);
+  return yield* policy.resume(segment, from, from === corrupt);
 }
 
 /** Whether an intact batch with a plausible offset follows a corrupt one, even one that may lie inside a record. */
 export function* hasLaterBatch(segment: SearchedSegment, corrupt: ScanPosition): Task<boolean> {
-  const found = yield* search(segment, corrupt.position + 1, corrupt.offset);
+  const found = yield* firstIntactBatch(segment, corrupt.position + 1, corrupt.offset);
   return found.position < segment.reader.sizeBytes;
 }
 
@@ -124,13 +141,9 @@ function* outsideRecords(
   const limit = Math.min(first.position + LOOKAHEAD_BYTES, segment.reader.sizeBytes);
   const end = yield* endOfRun(segment, first, limit);
   if (end.position >= limit) return first;
-  const second = yield* search(segment, yield* positionAfterRun(segment, end), offsetMin, corrupt);
+  const second = yield* search(segment, end.position + 1, offsetMin, corrupt);
   if (yield* isOneBatch(segment, corrupt, second)) return second;
-  if (segment.uncontradictedRuns?.has(first.position)) return first;
   const starts = uncontradicted([{ start: first, end }, ...(yield* runsFrom(segment, second, limit, offsetMin))]);
-  // A run near the limit has been compared with too little of what follows it.
-  const settled = limit === segment.reader.sizeBytes ? limit : limit - LOOKAHEAD_BYTES / 2;
-  for (const { position } of starts) if (position < settled) segment.uncontradictedRuns?.add(position);
   const tried = starts.filter((start, index) => start !== first && (index < PROOFS_MAX || index === starts.length - 1));
   for (const start of tried) if (yield* isOneBatch(segment, corrupt, start)) return start;
   if (starts[0] === first) return first;
@@ -138,28 +151,17 @@ function* outsideRecords(
   return starts[0]!;
 }
 
-/** Returns the runs up to `limit`. After final corruption, the end of the segment is an empty run if it is known. */
+/** Returns the runs up to `limit`. After final corruption, the end of the segment is an empty run. */
 function* runsFrom(segment: SearchedSegment, from: ScanPosition, limit: number, offsetMin: number): Task<Run[]> {
   const runs: Run[] = [];
   let start = from;
-  while (start.position < segment.reader.sizeBytes || !segment.isEndUnknown) {
+  for (;;) {
     const end = yield* endOfRun(segment, start, limit);
     runs.push({ start, end });
     if (end.position >= limit) break;
-    start = yield* search(segment, yield* positionAfterRun(segment, end), offsetMin);
+    start = yield* search(segment, end.position + 1, offsetMin);
   }
   return runs;
-}
-
-/**
- * Returns where the next run may start. If the end is unknown, a single batch with a corrupt base offset counts as a
- * run, and the real one follows without a gap.
- */
-function* positionAfterRun(segment: SearchedSegment, { position }: ScanPosition): Task<number> {
-  if (!segment.isEndUnknown) return position + 1;
-  const frame = yield* frameAt(segment, position);
-  const hasRoom = frame !== null && position + frame.sizeBytes < segment.reader.sizeBytes;
-  return hasRoom && (yield* isContinued(segment, position, frame)) ? position : position + 1;
 }
 
 /** Returns the starts of the last run and of those that leave room for a corrupt batch between them and all others. */
@@ -205,14 +207,25 @@ export function* isOneBatch(segment: SearchedSegment, start: ScanPosition, end: 
  * Returns the first intact batch from a position on that another one follows, or the end of the segment. A batch needs
  * no successor if the checksum proves that the batch at `corrupt` ends directly before it.
  */
-function* search(
+function search(segment: SearchedSegment, from: number, offsetMin: number, corrupt?: ScanPosition): Task<ScanPosition> {
+  let proofs = 0;
+  return firstIntactBatch(segment, from, offsetMin, function* (candidate, frame) {
+    // A record's value may be a batch itself. The next header exposes that, and a wrong base offset.
+    if (yield* isContinued(segment, candidate.position, frame)) return true;
+    if (corrupt === undefined || proofs === PROOFS_MAX || frame.sizeBytes > UNCONFIRMED_BYTES_MAX) return false;
+    proofs++;
+    return yield* isOneBatch(segment, corrupt, candidate);
+  });
+}
+
+/** Tries every position from `from` on. Returns the first eligible, intact batch, or the end of the segment. */
+export function* firstIntactBatch(
   segment: SearchedSegment,
   from: number,
   offsetMin: number,
-  corrupt?: ScanPosition,
+  isEligible?: (candidate: ScanPosition, frame: BatchFrame) => Task<boolean>,
 ): Task<ScanPosition> {
   const { reader, framing, endOffset } = segment;
-  let proofs = 0;
   for (let start = from; start + framing.headerBytes <= reader.sizeBytes; start += SEARCH_BYTES) {
     const bytes = yield* reader.read(start, Math.min(SEARCH_BYTES + framing.headerBytes, reader.sizeBytes - start));
     for (let at = 0; at < SEARCH_BYTES && at + framing.headerBytes <= bytes.length; at++) {
@@ -221,12 +234,7 @@ function* search(
       const position = start + at;
       if (position + frame.sizeBytes > reader.sizeBytes) continue;
       const candidate = { offset: frame.baseOffset, position };
-      // A record's value may be a batch itself. The next header exposes that, and a wrong base offset.
-      if (!segment.isEndUnknown && !(yield* isContinued(segment, position, frame))) {
-        if (corrupt === undefined || proofs === PROOFS_MAX || frame.sizeBytes > UNCONFIRMED_BYTES_MAX) continue;
-        proofs++;
-        if (!(yield* isOneBatch(segment, corrupt, candidate))) continue;
-      }
+      if (isEligible !== undefined && !(yield* isEligible(candidate, frame))) continue;
       if (segment.isIntact(yield* reader.read(position, frame.sizeBytes), frame)) return candidate;
     }
   }
