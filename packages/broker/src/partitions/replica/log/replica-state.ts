@@ -24,7 +24,8 @@ import type { AbortedTransaction } from "../transactions/log-transactions.ts";
 import type { TransactionEnd } from "../transactions/transaction-end.ts";
 import { type Verification, Verifications } from "../transactions/verifications.ts";
 import { CompactedPart } from "./compacted-part.ts";
-import { requireAllTombstones } from "./removed-tombstones.ts";
+import { hasRemovedTombstones, requireAllTombstones } from "./removed-tombstones.ts";
+import { scanBatches } from "./scan-batches.ts";
 
 /**
  * The writer of a batch: a client; a local coordinator, whose batches have no sequences and need no verification; or
@@ -54,9 +55,6 @@ export interface LeaderBatch {
   /** The marker's contents, if the batch is one. */
   readonly end?: TransactionEnd;
 }
-
-/** Bytes read at a time when producer state is rebuilt from the log. */
-const SCAN_BYTES = 1024 * 1024;
 
 /**
  * A partition's log together with the state derived from it: producer sequences and transactions.
@@ -347,46 +345,56 @@ export class ReplicaState implements ReplicaLog, DerivedState {
   #rebuildProducers(): boolean {
     if (this.log.readableEndOffset < this.log.logEndOffset) return false;
     this.#producers.clear();
-    let offset = this.log.restoreState((snapshot) => this.#producers.restore(snapshot));
+    const offset = this.log.restoreState((snapshot) => this.#producers.restore(snapshot));
     if (offset > this.log.logStartOffset) {
       SIMULATION: globalThis.chronikSometimes?.("a replica's producers come from a snapshot");
     }
-    while (offset < this.log.logEndOffset) {
-      // A replica cannot be in service without its producer state.
-      const next = this.#noteProducers(this.log.read({ offset, bytesMax: SCAN_BYTES, staysOnline: false }));
-      if (next <= offset) throw new Error(`the log ends at offset ${offset}, before its end ${this.log.logEndOffset}`);
-      offset = next;
+    let hasPassedRemoval = false;
+    for (const { header, bytes } of scanBatches(this.log, offset)) {
+      if (!hasPassedRemoval && hasRemovedTombstones(header)) {
+        hasPassedRemoval = true;
+        this.#forgetCompactedTransactions(header.baseOffset);
+      }
+      this.#noteBatch(header, bytes, 0);
     }
     this.#producersStale = false;
     return true;
   }
 
-  /** Returns the offset after the last batch. */
-  #noteProducers(batches: Uint8Array): number {
-    let nextOffset = -1;
-    for (const { header, position } of readBatches(batches)) {
-      const recordCount = header.lastOffsetDelta + 1;
-      nextOffset = header.baseOffset + recordCount;
-      if (header.producerId === NO_PRODUCER_ID) continue;
-      if (isControlBatch(header.attributes)) this.#noteMarker(header, batches.subarray(position));
-      else {
-        // Compaction removes records from batches but keeps their sequence range.
-        const isTransactional = isTransactionalBatch(header.attributes);
-        const { producerId, producerEpoch, baseSequence, baseOffset, maxTimestamp } = header;
-        const batch = {
-          producerId,
-          producerEpoch,
-          baseSequence,
-          recordCount,
-          baseOffset,
-          maxTimestamp,
-          isTransactional,
-        };
-        this.#producers.appended(batch);
-        if (isTransactional) this.#verifications.opened(header.producerId);
-      }
+  /**
+   * A snapshot is taken while a transaction is open. The transaction ends, and compaction removes its batches and later
+   * its marker. A replay from that snapshot would keep it open forever, or end it with the producer's next marker.
+   *
+   * Compaction flags the place of a removed marker (ADR 40), and keeps a marker while its transaction has any batch. So
+   * at the first flag, an open transaction either has a batch and will meet its marker, or has nothing left to decide.
+   */
+  #forgetCompactedTransactions(flaggedOffset: number): void {
+    const { transactions } = this.#producers;
+    const withoutBatch = new Set(transactions.openProducers);
+    if (withoutBatch.size === 0) return;
+    for (const { header } of scanBatches(this.log, Math.max(transactions.firstOpenOffset, this.log.logStartOffset))) {
+      const { producerId, baseOffset } = header;
+      if (baseOffset >= flaggedOffset || withoutBatch.size === 0) break;
+      if (withoutBatch.has(producerId) && baseOffset >= transactions.openSince(producerId)!)
+        withoutBatch.delete(producerId);
     }
-    return nextOffset;
+    for (const producerId of withoutBatch) transactions.forgetOpen(producerId);
+  }
+
+  #noteProducers(batches: Uint8Array): void {
+    for (const { header, position } of readBatches(batches)) this.#noteBatch(header, batches, position);
+  }
+
+  #noteBatch(header: BatchHeader, bytes: Uint8Array, position: number): void {
+    const { attributes, producerId, producerEpoch, baseSequence, baseOffset, maxTimestamp } = header;
+    if (producerId === NO_PRODUCER_ID) return;
+    if (isControlBatch(attributes)) return this.#noteMarker(header, bytes.subarray(position));
+    // Compaction removes records from batches but keeps their sequence range.
+    const recordCount = header.lastOffsetDelta + 1;
+    const isTransactional = isTransactionalBatch(attributes);
+    const batch = { producerId, producerEpoch, baseSequence, recordCount, baseOffset, maxTimestamp, isTransactional };
+    this.#producers.appended(batch);
+    if (isTransactional) this.#verifications.opened(producerId);
   }
 
   #noteMarker({ producerId, producerEpoch, baseOffset: offset }: BatchHeader, batch: Uint8Array): void {

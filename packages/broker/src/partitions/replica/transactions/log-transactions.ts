@@ -49,6 +49,11 @@ export class LogTransactions {
     return Math.min(this.#firstOpen, firstEnded);
   }
 
+  /** The first offset of the oldest open transaction; `Infinity` if there is none. */
+  get firstOpenOffset(): number {
+    return this.#firstOpen;
+  }
+
   /** The first offset of the producer's open transaction, if any. */
   openSince(producerId: number): number | undefined {
     return this.#open.get(producerId);
@@ -70,10 +75,16 @@ export class LogTransactions {
   ended(producerId: number, offset: number, result: "commit" | "abort"): void {
     const firstOffset = this.#open.get(producerId);
     if (firstOffset === undefined) return;
-    this.#open.delete(producerId);
-    if (firstOffset === this.#firstOpen) this.#firstOpen = this.#open.values().next().value ?? Number.POSITIVE_INFINITY;
+    this.forgetOpen(producerId);
     if (offset >= this.#highWatermark) this.#awaitCommit(firstOffset, offset);
     if (result === "abort") this.#aborted.push(producerId, firstOffset, offset, Math.min(this.#firstOpen, offset + 1));
+  }
+
+  /** Forgets the producer's open transaction, without recording a result. */
+  forgetOpen(producerId: number): void {
+    const firstOffset = this.#open.get(producerId);
+    this.#open.delete(producerId);
+    if (firstOffset === this.#firstOpen) this.#firstOpen = this.#open.values().next().value ?? Number.POSITIVE_INFINITY;
   }
 
   /** Forgets ended transactions below the high watermark, whose markers every possible leader has. */
