@@ -71,3 +71,11 @@ it("names the reason why a record that is to be converted was not decoded", () =
   expect(() => recordFromJson(line, "line 1", new Set(["value"]))).toThrow("schema 7 not found");
   expect(recordFromJson(line, "line 1").value).toHaveLength(5);
 });
+
+it("rejects a timestamp in seconds, except in a copied record", () => {
+  expect(() => parse('{"timestamp": 1767225600}')).toThrow(/line 3: .* looks like seconds.*\(1767225600000\)/);
+  expect(parse('{"timestamp": 1767225600, "offset": 0}').time).toEqual({ timestamp: 1767225600 });
+  for (const timestamp of [-1, 0, 1767225600000]) {
+    expect(parse(JSON.stringify({ timestamp })).time).toEqual({ timestamp });
+  }
+});

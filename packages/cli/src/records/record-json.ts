@@ -8,6 +8,8 @@ import type { Decoding, PrintedRecord } from "./record-decoder.ts";
 
 /** Longer text is printed as Base64: with escapes, it could exceed the maximum length of a string. */
 const TEXT_BYTES_MAX = 32 * 1024 * 1024;
+/** As seconds, these timestamps are the years 1973 to 2286. As milliseconds, they are the first months of 1970. */
+const SECONDS = { min: 1e8, max: 1e10 };
 const EXAMPLE = '{"key": "k", "value": "v", "headers": {"name": "text"}}';
 const HEADER_FIELDS = ["key", "value", "keyBase64", "valueBase64"];
 const RECORD_FIELDS = [...HEADER_FIELDS, "headers", "partition", "timestamp", "topic", "offset"];
@@ -77,13 +79,16 @@ export function recordFromJson(
 ): JsonRecord {
   const fields = fieldsOf(validObject(line, origin), RECORD_FIELDS, origin, DECODED_FIELDS);
   const decodedParts = (["key", "value"] as const).filter((part) => fields.has(`${part}Decoded`));
+  const time = timeOf(fields.get("timestamp"), origin);
+  const isCopy = fields.has("offset");
+  if (time !== null && !isCopy) rejectSeconds(time.timestamp, origin);
   return {
     key: contentOf(fields, "key", origin, encoded.has("key")),
     value: contentOf(fields, "value", origin, encoded.has("value")),
     headers: headersOf(fields.get("headers"), origin),
     partition: partitionOf(fields.get("partition"), origin),
-    time: timeOf(fields.get("timestamp"), origin),
-    isCopy: fields.has("offset"),
+    time,
+    isCopy,
     originals: new Map(decodedParts.map((part) => [part, originalOf(fields, part, origin)])),
   };
 }
@@ -196,4 +201,13 @@ function timeOf(source: string | undefined, origin: string): JsonRecord["time"] 
   if (exactTimestamp !== null && exactTimestamp === BigInt.asIntN(64, exactTimestamp))
     return { timestamp, exactTimestamp };
   throw new BadInput(`${origin}: timestamp must be a 64-bit integer, in milliseconds since 1970`);
+}
+
+/** The broker would accept such a record, and delete it at its next retention check. */
+function rejectSeconds(timestamp: number, origin: string): void {
+  if (timestamp < SECONDS.min || timestamp >= SECONDS.max) return;
+  throw new BadInput(
+    `${origin}: timestamp ${timestamp} looks like seconds, so the record would be dated 1970 and retention could ` +
+      `delete it at once; use milliseconds (${timestamp * 1000}), or add "offset": 0 to write it unchanged as a copy`,
+  );
 }
