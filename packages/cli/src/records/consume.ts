@@ -32,6 +32,7 @@ import { type Connection, withCluster } from "../with-cluster.ts";
 import { readLastRecords } from "./last-records.ts";
 import { NonBlockingOutput } from "./non-blocking-output.ts";
 import { Printer } from "./printer.ts";
+import { isReversed, rejectReversedRange } from "./read-range.ts";
 import { RecordDecoder } from "./record-decoder.ts";
 import { chooseFormat, type FormatFlags, printsJson } from "./record-format.ts";
 import { ShareReader } from "./share-reader.ts";
@@ -63,6 +64,7 @@ export function consume(names: readonly string[], flags: ConsumeFlags): Promise<
   const topics = [...new Set([...names, ...(flags.topic ?? [])].flatMap((name) => name.split(",")))].filter(Boolean);
   if (topics.length === 0) throw new UsageError("specify a topic, for example: chronik consume orders");
   if (flags.share && flags.group === undefined) throw new UsageError("--share requires --group");
+  if (flags.until !== undefined) rejectReversedRange(flags.from, flags.until);
   const output = new NonBlockingOutput({ fd: nonBlocking(process.stdout) });
   return printRecords(topics, flags, { output, interruption: new Interruption(), isTerminal: process.stdout.isTTY });
 }
@@ -145,6 +147,9 @@ class TopicConsumer {
     if (!ends) return;
     const starts = flags.last === undefined ? await interruption.race(this.#from(partitions)) : ends;
     if (!starts) return;
+    if (flags.until !== undefined && isReversed(starts, ends)) {
+      note("no record can match: --from is after the last readable record before --until");
+    }
     if (flags.last !== undefined) {
       const all = await findOffsets(cluster, partitions, EARLIEST);
       const options = { ...this.#reading, count: flags.last, starts: all, ends, interruption };
