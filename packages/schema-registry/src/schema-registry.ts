@@ -6,6 +6,7 @@ import { isLarge, LARGE_BYTES, LargeTurns } from "./api/large-turns.ts";
 import { ListingQueue } from "./api/listing-queue.ts";
 import { type Lease, overloaded, RequestBudget } from "./api/request-budget.ts";
 import { describeRequest, findRoute, ROUTES } from "./api/routes.ts";
+import type { ServerMetadata } from "./api/server-metadata.ts";
 import { SubjectTurn, type TurnEnds } from "./api/subject-turn.ts";
 import { RegistryError } from "./errors.ts";
 import { InvalidSchemaError } from "./formats/format.ts";
@@ -40,6 +41,10 @@ export interface SchemaRegistryOptions {
   readonly runTask?: ScheduleTask | undefined;
   /** Once the stored schemas and settings take about this much memory, nothing can be added. Default: 512 MiB. */
   readonly storedBytesMax?: number | undefined;
+  /** The id of the Kafka cluster, for `GET /v1/metadata/id`. Default: "unknown". */
+  readonly clusterId?: string | undefined;
+  /** The version of the server, for `GET /v1/metadata/version`. Default: "unknown". */
+  readonly version?: string | undefined;
 }
 
 /** Options for one request, for a server that knows more about the client than the request shows. */
@@ -55,6 +60,7 @@ export class SchemaRegistry {
   readonly #authorizer: Authorizer | undefined;
   readonly #onError: (error: Error) => void;
   readonly #runTask: ScheduleTask;
+  readonly #server: ServerMetadata;
   /** Separate, so that requests that wait for the parser or the log cannot lock out readers. */
   readonly #budgets = { reads: new RequestBudget(), others: new RequestBudget() };
   readonly #largeTurns = { bodies: new LargeTurns(), responses: new LargeTurns() };
@@ -68,6 +74,7 @@ export class SchemaRegistry {
     this.#store = new Store(log, onError, options.storedBytesMax ?? STORED_BYTES_DEFAULT);
     this.#authorizer = authorizer;
     this.#onError = onError;
+    this.#server = { clusterId: options.clusterId ?? "unknown", version: options.version ?? "unknown" };
   }
 
   /** A request listener for `node:http` and `node:https`. */
@@ -213,7 +220,7 @@ export class SchemaRegistry {
     lease.charge(inherited);
     prepaid += 2 * inherited;
     const takesTurns = hasLargeBody || inherited > LARGE_BYTES || (route.method === "POST" && inheritsMuch(call));
-    const step = (): unknown => route.handler(call);
+    const step = (): unknown => route.handler(call, this.#server);
     const settle = (): Promise<unknown> =>
       call.parser
         .settle(takesTurns ? () => this.#largeTurns.bodies.next(request.socket).then(step) : step)

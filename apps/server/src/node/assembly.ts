@@ -205,7 +205,7 @@ export class Assembly {
       (planned) => planned.close(),
     );
     this.#listeners = listeners;
-    this.#registry = await this.#planRegistry(listeners);
+    this.#registry = await this.#planRegistry(listeners, directory);
     return { directory, listeners, config, raftPort };
   }
 
@@ -290,11 +290,12 @@ export class Assembly {
     }
   }
 
-  async #planRegistry({ guards }: ClientListeners): Promise<NodeRegistry | undefined> {
+  async #planRegistry({ guards }: ClientListeners, { clusterId }: DataDir): Promise<NodeRegistry | undefined> {
     const { config, logger, heldPorts } = this.#options;
     if (config.schemaRegistry === null) return undefined;
     const options = {
       config: config.schemaRegistry,
+      clusterId,
       logger,
       broker: () => this.#broker,
       guards,

@@ -14,6 +14,8 @@ export interface RegistryTls {
 }
 
 export interface RegistrySettings {
+  readonly clusterId: string;
+  readonly version: string;
   readonly address: Address;
   readonly tls: RegistryTls | null;
   readonly clientAuth: "none" | "requested" | "required";

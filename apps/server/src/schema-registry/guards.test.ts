@@ -28,6 +28,7 @@ async function start(options: Partial<NodeRegistryOptions> = {}, security: Liste
   };
   const address = { host: "127.0.0.1", port: 0 };
   const registry = await NodeRegistry.plan({
+    clusterId: "test",
     config: { address, isPortOptional: true, security, saslListener: null, allowsAnonymous: security === null },
     logger: { debug() {}, info: write, warn: write, error: write },
     broker: () => broker as never,

@@ -8,6 +8,7 @@ import { onWorker, type StartThread } from "./registry-thread.ts";
 async function plan(port: number, isPortOptional: boolean, startThread?: StartThread): Promise<NodeRegistry> {
   const address = { host: "127.0.0.1", port };
   const registry = await NodeRegistry.plan({
+    clusterId: "test",
     config: { address, isPortOptional, security: null, saslListener: null, allowsAnonymous: true },
     logger: silentLogger,
     broker: () => undefined,

@@ -11,6 +11,7 @@ import { type HeldPort, probeAddress } from "../adapters/held-port.ts";
 import { listenError } from "../adapters/tcp-servers.ts";
 import { REGISTRY_LISTENER, REGISTRY_SETTING, type SchemaRegistryConfig } from "../config/schema-registry.ts";
 import type { RegistryCounts } from "../telemetry/registry-metrics.ts";
+import { readVersion } from "../version.ts";
 import { brokerLog, copy } from "./broker-log.ts";
 import type { Caller, ClientCredentials, NodeCalls, RegistryTls } from "./calls.ts";
 import { findTrustWarning, registryTlsOf } from "./listener-trust.ts";
@@ -34,6 +35,7 @@ type Broker = Pick<BrokerNode, "allowsSubject" | "credentials" | "schemaLog">;
 
 export interface NodeRegistryOptions {
   readonly config: SchemaRegistryConfig;
+  readonly clusterId: string;
   readonly logger: Logger;
   /** Returns the current broker, or undefined before its recovery. */
   readonly broker: () => Broker | undefined;
@@ -183,6 +185,8 @@ export class NodeRegistry implements SubjectDirectory {
     const thread = await start(this.#calls(), (error) => this.#onThreadExit(error));
     this.#sentTls = this.#tls === undefined ? null : registryTlsOf(this.#tls, guards);
     const settings = {
+      clusterId: this.#options.clusterId,
+      version: readVersion(),
       address,
       tls: this.#sentTls,
       clientAuth,

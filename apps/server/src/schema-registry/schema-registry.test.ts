@@ -54,6 +54,14 @@ async function startMember(configs: ConfigValues, protocol: string) {
 }
 
 describe("the option schemaRegistry", () => {
+  it("reports the cluster id and the version", async () => {
+    const { url } = await startMember({ "cluster.id": "orders" }, "PLAINTEXT");
+    const clusters = { "kafka-cluster": "orders", "schema-registry-cluster": "schema-registry" };
+    expect((await send(`${url}/v1/metadata/id`)).json).toEqual({ scope: { path: [], clusters }, id: "" });
+    const version = expect.stringMatching(/^\d+\.\d+\.\d+/);
+    expect((await send(`${url}/v1/metadata/version`)).json).toEqual({ version, commitId: "unknown" });
+  });
+
   it("protects the ids of an existing topic without waiting for a request", async () => {
     const kafka = await closing(startCluster({ nodes: 1, memory: true, schemaRegistry: true, topics: ["_schemas"] }));
     const key = { keytype: "SCHEMA", subject: "first", version: 1, magic: 1 };

@@ -79,6 +79,8 @@ class RegistryServer {
         recordHighestId: (id, logId) => node.call("recordHighestId", id, logId),
       },
       runTask,
+      clusterId: settings.clusterId,
+      version: settings.version,
       // A rebuild holds the state twice, a string can take two bytes per character, and requests need the rest.
       storedBytesMax: getHeapStatistics().heap_size_limit / 8,
       onError: (error) => {

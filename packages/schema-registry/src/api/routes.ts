@@ -7,6 +7,7 @@ import { testCompatibility } from "./compatibility.ts";
 import { deleteSubject, deleteVersion } from "./delete.ts";
 import { register } from "./register.ts";
 import * as schemas from "./schemas.ts";
+import { describeClusters, describeServerVersion, type ServerMetadata } from "./server-metadata.ts";
 import * as settings from "./settings.ts";
 import * as subjects from "./subjects.ts";
 
@@ -29,7 +30,7 @@ export interface Route {
   /** Whether the handler may go through all subjects. */
   readonly isListing?: boolean;
   /** Returns the response body, or a promise of it. */
-  readonly handler: (call: Call) => unknown;
+  readonly handler: (call: Call, server: ServerMetadata) => unknown;
 }
 
 function route(line: string, access: Route["access"], handler: Route["handler"], options?: Partial<Route>): Route {
@@ -69,6 +70,8 @@ export const ROUTES: readonly Route[] = [
     route(`DELETE /mode${subject}`, "alterConfigs", settings.deleteMode),
   ]),
   route("GET /contexts", "constant", listContexts),
+  route("GET /v1/metadata/id", "constant", (_, server) => describeClusters(server)),
+  route("GET /v1/metadata/version", "constant", (_, server) => describeServerVersion(server)),
   route("GET /", "constant", () => ({})),
 ];
 
