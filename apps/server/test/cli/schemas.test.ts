@@ -114,6 +114,26 @@ describe("chronik schemas", () => {
     await expect(list("a", { deleted: true })).rejects.toMatchObject({ code: "REFUSED" });
   });
 
+  it.each([
+    ["READONLY", "modes"],
+    ["IMPORT", "modes"],
+    ["READONLY", undefined],
+  ])("fails a dry run that the mode %s of subject %s would reject", async (mode, owner) => {
+    const changeMode = (more: object) => run((output) => commands.modeCommand(owner, { ...flags, ...more }, output));
+    const dry = { ...flags, dryRun: true } as const;
+    await register("modes", "m.avsc", avro(ID));
+    await changeMode({ set: mode, force: true });
+    try {
+      expect(await register("modes", "m.avsc", avro(ID), dry)).toMatchObject({ result: "exists" });
+      await expect(register("modes", "m.avsc", avro(ID, ITEM), dry)).rejects.toThrow(`is in ${mode} mode`);
+      const deletion = run((output) => commands.deleteSchemas("modes", undefined, dry, output));
+      if (mode === "IMPORT") await deletion;
+      else await expect(deletion).rejects.toThrow(`is in ${mode} mode`);
+    } finally {
+      await changeMode({ reset: true });
+    }
+  });
+
   it("sets and resets the settings of a subject", async () => {
     const level = async (more: object) =>
       (await run((output) => commands.compatibilityCommand("b", { ...json(), ...more }, output))).objects;

@@ -7,6 +7,7 @@ import { note } from "../note.ts";
 import { type JsonFlag, type Output, printOutcome } from "../output.ts";
 import { type Columns, printTable } from "../table.ts";
 import { withRegistry } from "./open-registry.ts";
+import { requireModeAllows } from "./require-mode.ts";
 import { type FileFlags, readSchema } from "./schema-file.ts";
 
 export interface SchemaFlags extends RegistryFlags, JsonFlag, ConfirmFlags {
@@ -89,6 +90,7 @@ export function registerSchema(subject: string, file: string, flags: InputFlags,
     const existing = await client.lookup(subject, schema, options);
     if (existing !== null) return print("exists", "already registered as", existing);
     if (flags.dryRun) {
+      await requireModeAllows(client, subject, "registration");
       const verdict = await client.check(subject, schema, options);
       if (!verdict.compatible) return printVerdict(subject, verdict, flags, output);
       const json = { subject, schemaType: schema.schemaType, result: "wouldRegister" };
@@ -124,6 +126,7 @@ export function deleteSchemas(
   return withRegistry(flags, async ({ client }) => {
     const { permanent = false } = flags;
     const items = await readVersions(client, subject, { deleted: permanent, only: version });
+    if (flags.dryRun) await requireModeAllows(client, subject, "deletion");
     const number = version === undefined ? null : items[0]!.version;
     const what =
       number === null ? `${subject} with ${counted(items.length, "version")}` : `version ${number} of ${subject}`;

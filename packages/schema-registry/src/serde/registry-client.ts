@@ -163,9 +163,9 @@ export class RegistryClient {
     await this.#set(path, null);
   }
 
-  /** Returns the mode, or null if the subject has none of its own. */
-  async mode(subject: string | null): Promise<string | null> {
-    const request = this.#request<{ mode: string }>("GET", pathOf(["mode", subject]), has("mode"));
+  /** Returns the subject's own mode, or null if it has none. With `defaultToGlobal`, returns the mode that applies. */
+  async mode(subject: string | null, options: { defaultToGlobal?: boolean } = {}): Promise<string | null> {
+    const request = this.#request<{ mode: string }>("GET", pathOf(["mode", subject], options), has("mode"));
     return (await orNull(request, NOT_SET))?.mode ?? null;
   }
 
