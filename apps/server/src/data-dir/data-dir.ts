@@ -44,7 +44,7 @@ export async function openDataDir(options: DataDirOptions): Promise<DataDir> {
 
 async function lockDirectory({ path, ...options }: DataDirOptions): Promise<DirectoryLock> {
   try {
-    createDurableDirectory(path);
+    createDurableDirectory(path, { isPrivate: true });
     return await DirectoryLock.acquire(path, options);
   } catch (error) {
     throw asServerError(error, path);

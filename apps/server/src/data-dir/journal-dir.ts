@@ -6,6 +6,7 @@
  */
 import { randomUUID } from "node:crypto";
 import {
+  chmodSync,
   existsSync,
   lstatSync,
   readFileSync,
@@ -308,7 +309,10 @@ function requireIntact(dataDir: string): void {
 function copyJournal(from: string, to: string, copy: string): void {
   remove(copy);
   try {
-    createDurableDirectory(copy);
+    // A journal that returns to the data directory is protected by that directory's mode.
+    createDurableDirectory(copy, { isPrivate: from !== to });
+    const replaced = lstatSync(to, { throwIfNoEntry: false });
+    if (replaced?.isDirectory()) chmodSync(copy, replaced.mode);
     for (const name of filesOf(from)) copyFile(nodeDisk, { from: join(from, name), position: 0 }, join(copy, name));
     nodeDisk.syncFolderNow(copy);
     if (lstatSync(to, { throwIfNoEntry: false })?.isDirectory()) rmdirSync(to);

@@ -22,6 +22,8 @@ export function directoryDriver(root: string): Driver {
     async put(key, { chunks }) {
       const incoming = join(root, INCOMING);
       const path = join(root, key);
+      // Only the root is private, so that an operator can open the whole store to a group with one mode.
+      createDurableDirectory(root, { isPrivate: true });
       for (const directory of [incoming, dirname(path)]) createDurableDirectory(directory);
       if (!hasCleaned) removeAbandoned(incoming);
       hasCleaned = true;

@@ -55,7 +55,7 @@ export interface RunningBroker {
  */
 export async function startBroker(init: StartBrokerOptions): Promise<RunningBroker> {
   const dataDir = resolve(dataDirOf(init));
-  createDurableDirectory(dataDir);
+  createDurableDirectory(dataDir, { isPrivate: true });
   const lock = await SocketLock.acquire(dataDir, (owner = "another process") => {
     return new BrokerError("folderNotUsable", `${dataDir} is in use by ${owner}: stop it, or choose another directory`);
   });

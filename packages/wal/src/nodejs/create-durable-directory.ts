@@ -6,15 +6,17 @@ import { nodeDisk } from "./node-disk.ts";
  * Creates a directory and any missing parents, and syncs them so that they survive a power failure.
  *
  * @param path An absolute path.
+ * @param options `isPrivate` closes the directory to other users if it is new. Its parents may be shared, so they
+ * follow the umask.
  */
-export function createDurableDirectory(path: string): void {
+export function createDurableDirectory(path: string, options: { readonly isPrivate?: boolean } = {}): void {
   if (existsSync(path)) return;
   const parent = dirname(path);
   // A root can be missing on Windows, if the drive does not exist.
   if (parent !== path) createDurableDirectory(parent);
   try {
     // Avoid `recursive`: Node retries forever if the system reports ENOENT although the parent exists, as in /proc.
-    mkdirSync(path);
+    mkdirSync(path, options.isPrivate ? 0o700 : 0o777);
   } catch (error) {
     // Nodes that start together race to create the parent of their data directories.
     const isCreatedConcurrently = (error as NodeJS.ErrnoException).code === "EEXIST" && existsSync(path);

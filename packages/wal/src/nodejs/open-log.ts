@@ -33,7 +33,7 @@ export interface OpenLogOptions {
  */
 export async function openLog(directory: string, options: OpenLogOptions = {}): Promise<EntryLog> {
   const path = resolve(directory);
-  createDurableDirectory(path);
+  createDurableDirectory(path, { isPrivate: true });
   if (existsSync(join(path, "meta.properties"))) {
     throw new WalError("folderInUse", `${path} is the data directory of a broker: choose another directory`);
   }

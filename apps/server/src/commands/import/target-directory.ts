@@ -29,7 +29,7 @@ export class TargetDirectory {
    * @throws ImportRejectedError as {@link requireFree} does.
    */
   static async open(path: string): Promise<TargetDirectory> {
-    createDurableDirectory(path);
+    createDurableDirectory(path, { isPrivate: true });
     const lock = await DirectoryLock.acquire(path);
     const target = new TargetDirectory(path, lock);
     try {

@@ -65,7 +65,7 @@ export class RestoreDirectory {
   }
 
   async begin(source: RestoreSource): Promise<void> {
-    createDurableDirectory(this.#path);
+    createDurableDirectory(this.#path, { isPrivate: true });
     this.#lock = await DirectoryLock.acquire(this.#path);
     this.requireFor(source);
     if (this.interrupted() !== null) return;
