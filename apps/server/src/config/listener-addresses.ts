@@ -48,6 +48,7 @@ export function resolveListeners(
   context: {
     parser: SettingsParser;
     ownVoter: Voter | undefined;
+    raftPortFlag: number | undefined;
     raftPortDefault: number;
     hasOthers: boolean;
     /** All explicit settings, by name. */
@@ -72,11 +73,14 @@ export function resolveListeners(
   const own = listeners.find(({ listener }) => listener === controller);
   const { ownVoter, hasOthers } = context;
   const takesFreePorts = clients.every(({ port }) => port === 0);
-  const raftPort = ownVoter?.port ?? (takesFreePorts ? 0 : context.raftPortDefault);
+  const raftPort = context.raftPortFlag ?? ownVoter?.port ?? (takesFreePorts ? 0 : context.raftPortDefault);
   const raftGiven = own ?? advertised.get(controller);
   const hosts = [...clients, ...(ownVoter === undefined ? [] : [ownVoter])].map(({ host }) => host);
   const raftIsPrivate = raftGiven === undefined && !hasOthers && hosts.every(isLoopback);
   const raft = own ?? { host: raftIsPrivate ? LOOPBACK : "0.0.0.0", port: raftPort };
+  if (context.raftPortFlag !== undefined && clients.some((client) => conflictsWith(client, raft))) {
+    parser.problems.push(`--raft-port: a client listener also has port ${raft.port}; choose another port`);
+  }
   return {
     controllerName: controller,
     clientListeners: clients.map(({ listener, host, port }) => ({

@@ -209,8 +209,18 @@ describe("port flags", () => {
 
   it("create listeners", () => {
     expect(listeners({ port: "1" })).toBe("PLAINTEXT://localhost:1");
-    expect(listeners({ raftPort: "2" })).toBe("PLAINTEXT://localhost:9092,CONTROLLER://0.0.0.0:2");
-    expect(listeners({ port: "1", raftPort: "2" })).toBe("PLAINTEXT://localhost:1,CONTROLLER://0.0.0.0:2");
+    expect(listeners({ raftPort: "2" })).toBe("PLAINTEXT://localhost:9092");
+    expect(listeners({ port: "1", raftPort: "2" })).toBe("PLAINTEXT://localhost:1");
+  });
+
+  it("change only the port of the default controller listener", () => {
+    const raft = (raftPort: string, ...overrides: string[]) =>
+      load({ ports: { raftPort }, overrides }).config.raftListener;
+    expect(raft("2")).toEqual({ host: "127.0.0.1", port: 2 });
+    expect(raft("0")).toEqual({ host: "127.0.0.1", port: 0 });
+    expect(raft("2", "listeners=PLAINTEXT://:1", THREE, "cluster.id=c")).toEqual({ host: "0.0.0.0", port: 2 });
+    expect(() => raft("9092")).toThrow("--raft-port: a client listener also has port 9092");
+    for (const text of ["", "x", "65536"]) expect(() => raft(text)).toThrow(`--raft-port: "${text}" is not a port`);
   });
 
   it("leave other configured listeners unchanged", () => {

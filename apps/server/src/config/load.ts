@@ -62,7 +62,8 @@ export function readConfig(sources: ConfigSources): ReadConfig {
   });
   const image = imageSettings({ ...sources, explicit: [...below, ...flags], listeners });
   const merged = mergeSettings([image.settings, file.settings, variables, overrides.settings, flags], listeners);
-  const resolved = resolveNodeConfig(merged, sources.workingDir);
+  const raftPort = ports.problems.length === 0 && sources.ports?.raftPort ? Number(sources.ports.raftPort) : undefined;
+  const resolved = resolveNodeConfig(merged, sources.workingDir, raftPort);
   const sourceOf = (setting: Setting): SettingSource => {
     if (file.settings.includes(setting)) return "file";
     return variables.includes(setting) || image.settings.includes(setting) ? "variable" : "flag";

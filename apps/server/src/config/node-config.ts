@@ -83,6 +83,7 @@ const MS_PER_HOUR = 3_600_000;
 export function resolveNodeConfig(
   { settings, kept, prefixed }: MergedSettings,
   workingDir: string,
+  raftPortFlag: number | undefined,
 ): { config: NodeConfig | undefined; problems: readonly string[]; warnings: readonly string[] } {
   const singleRole = singleRoleProblem(settings);
   if (singleRole !== undefined) return { config: undefined, problems: [singleRole], warnings: [] };
@@ -100,6 +101,7 @@ export function resolveNodeConfig(
   const listeners = resolveListeners(values, {
     parser,
     ownVoter,
+    raftPortFlag,
     raftPortDefault: RAFT_PORT,
     hasOthers,
     settings: all,

@@ -1,7 +1,7 @@
-import type { Setting, Settings } from "@chronik/common";
-import { type DeclaredListeners, declaredListeners } from "./declared-listeners.ts";
+import { PORT_MAX, type Setting, type Settings } from "@chronik/common";
+import { declaredListeners } from "./declared-listeners.ts";
 
-/** `--port` and `--raft-port`. Each overrides a part of `listeners`. */
+/** `--port` and `--raft-port`. Each changes the port of one listener. */
 export interface PortFlags {
   readonly port?: string;
   readonly raftPort?: string;
@@ -10,13 +10,16 @@ export interface PortFlags {
 /**
  * Returns `listeners` with these ports. A flag never weakens a listener: the listener keeps its name, and with it its
  * security protocol and its prefixed settings, and is never bound to more interfaces than it was configured with.
+ * If `listeners` omits the controller listener, it stays implicit, and `resolveListeners` applies `--raft-port`.
  *
  * @param below The settings with lower precedence than the flags.
  */
 export function listenersWith({ port, raftPort }: PortFlags, below: readonly Setting[]): Settings {
-  if (port === undefined && raftPort === undefined) return { settings: [], problems: [] };
-  const declared = declaredListeners(below);
-  const { clients, controller } = declared;
+  if (raftPort !== undefined && !(/^\d+$/.test(raftPort) && Number(raftPort) <= PORT_MAX)) {
+    return { settings: [], problems: [`--raft-port: "${raftPort}" is not a port from 0 to ${PORT_MAX}`] };
+  }
+  const { clients, controller } = declaredListeners(below);
+  if (port === undefined && (raftPort === undefined || controller === undefined)) return { settings: [], problems: [] };
   if (port !== undefined && clients.length > 1 && clients.some(({ protocol }) => protocol !== "PLAINTEXT")) {
     const names = clients.map(({ name }) => name).join(", ");
     const problem =
@@ -26,11 +29,10 @@ export function listenersWith({ port, raftPort }: PortFlags, below: readonly Set
   }
   const name = clients.length === 1 && clients[0]!.text.includes("://") ? clients[0]!.name : "PLAINTEXT";
   const forClients = port === undefined ? clients.map(({ text }) => text) : [`${name}://localhost:${port}`];
-  const forNodes = raftPort === undefined ? (controller?.text ?? []) : controllerAt(raftPort, declared);
+  const forNodes = raftPort === undefined ? controller?.text : controller?.text.replace(/(:\d*)?$/, `:${raftPort}`);
   const origin = port === undefined ? "--raft-port" : "--port";
-  return { settings: [{ name: "listeners", value: forClients.concat(forNodes).join(","), origin }], problems: [] };
-}
-
-function controllerAt(port: string, { controller, controllerName }: DeclaredListeners): string {
-  return `${controller?.text.replace(/:\d*$/, "") ?? `${controllerName}://0.0.0.0`}:${port}`;
+  return {
+    settings: [{ name: "listeners", value: forClients.concat(forNodes ?? []).join(","), origin }],
+    problems: [],
+  };
 }
