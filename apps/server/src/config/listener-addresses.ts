@@ -29,7 +29,15 @@ export interface ClientListenerConfig {
   readonly security: ListenerSecurity;
 }
 
+/** A controller listener that the node adds because `listeners` omits it. */
+export interface ImplicitController {
+  readonly name: string;
+  /** Whether `controller.quorum.voters` or `advertised.listeners` gives its address to other nodes. */
+  readonly isAdvertised: boolean;
+}
+
 export interface ListenerAddresses {
+  readonly implicitController: ImplicitController | null;
   readonly controllerName: string;
   readonly clientListeners: readonly ClientListenerConfig[];
   readonly raft: Address;
@@ -81,7 +89,9 @@ export function resolveListeners(
   if (context.raftPortFlag !== undefined && clients.some((client) => conflictsWith(client, raft))) {
     parser.problems.push(`--raft-port: a client listener also has port ${raft.port}; choose another port`);
   }
+  const isAdvertised = ownVoter !== undefined || advertised.has(controller);
   return {
+    implicitController: own === undefined ? { name: controller, isAdvertised } : null,
     controllerName: controller,
     clientListeners: clients.map(({ listener, host, port }) => ({
       name: listener,

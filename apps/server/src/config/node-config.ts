@@ -23,7 +23,12 @@ import { type ConnectionLimits, clientWindows, connectionLimits } from "./connec
 import { variableOf } from "./environment.ts";
 import { type Identities, resolveIdentities } from "./identities.ts";
 import { ignoredValueWarnings } from "./ignored-values.ts";
-import { type ClientListenerConfig, type ListenerAddresses, resolveListeners } from "./listener-addresses.ts";
+import {
+  type ClientListenerConfig,
+  type ImplicitController,
+  type ListenerAddresses,
+  resolveListeners,
+} from "./listener-addresses.ts";
 import { queuedBytesDefault } from "./memory-shares.ts";
 import type { MergedSettings } from "./merge.ts";
 import { isOwnAddress } from "./own-address.ts";
@@ -55,6 +60,8 @@ export interface NodeConfig {
   readonly access: Access;
   /** The Raft listener is bound to loopback because no other nodes are configured. See `openToOthers`. */
   readonly raftIsPrivate: boolean;
+  /** Null if `listeners` has the controller listener. Otherwise `restrictController` decides its final host. */
+  readonly implicitController: ImplicitController | null;
   readonly clientListeners: readonly ClientListenerConfig[];
   /** Null if disabled. Port 0 selects an ephemeral port. */
   readonly adminListener: Address | null;
@@ -268,6 +275,7 @@ function assemble(resolved: Resolved): Omit<NodeConfig, "clusterId" | "access" |
     raftListener: listeners.raft,
     raftSecurity: listeners.raftSecurity,
     raftIsPrivate: listeners.raftIsPrivate,
+    implicitController: listeners.implicitController,
     clientListeners: listeners.clientListeners,
     adminListener: adminPort === 0 ? null : { host: values["chronik.admin.host"], port: adminPort ?? 0 },
     nodeCount: values["chronik.nodes"],

@@ -15,7 +15,6 @@ import { compactionThread, recompressionThread, recordsThreads } from "../adapte
 import type { HttpServer } from "../admin/http-server.ts";
 import { pageCacheBytes } from "../config/memory-shares.ts";
 import type { NodeConfig } from "../config/node-config.ts";
-import { openToOthers } from "../config/open-to-others.ts";
 import type { DataDir } from "../data-dir/data-dir.ts";
 import { withDirectoryErrors } from "../data-dir/directory-errors.ts";
 import type { JournalDir } from "../data-dir/journal-dir.ts";
@@ -33,7 +32,7 @@ import type { NodePorts } from "./ready-message.ts";
 import { shutDown } from "./shutdown.ts";
 import { startAdmin } from "./start-admin.ts";
 import { StartupProgress } from "./startup-progress.ts";
-import { hasStoredPeers, isOnlyNode } from "./stored-peers.ts";
+import { isOnlyNode, withControllerAddress } from "./stored-peers.ts";
 
 export interface ChronikNodeOptions {
   readonly config: NodeConfig;
@@ -192,7 +191,9 @@ export class Assembly {
       testControls,
       connectionsMax: this.files.adminConnections,
     });
-    const config = given.raftIsPrivate && this.#hasPeers(directory) ? openToOthers(given) : given;
+    const config = withControllerAddress(given, this.machine.diskOf(directory), {
+      isInProcess: this.machine.privateNetwork !== undefined,
+    });
     const raftPort = await this.#running.start(
       () => heldPorts?.raft ?? holdPort(config.raftListener, RAFT_LISTENER),
       (port) => port.release(),
@@ -306,12 +307,6 @@ export class Assembly {
     return this.#running.start(
       () => NodeRegistry.plan(options),
       (registry) => registry.close(),
-    );
-  }
-
-  #hasPeers(directory: DataDir): boolean {
-    return (
-      !directory.isNew && hasStoredPeers(this.machine.diskOf(directory), directory.path, this.#options.config.nodeId)
     );
   }
 

@@ -79,7 +79,8 @@ const IDENTITY = {
       "Comma-separated list of addresses to listen on, as name://host:port. An empty host binds to all " +
       "interfaces, localhost binds to 127.0.0.1 and ::1, and port 0 selects a free port. If the controller " +
       "listener is omitted, it uses the port from controller.quorum.voters, or else 9192. It then binds to all " +
-      "interfaces, or to 127.0.0.1 if all client listeners are local and no other node is configured.",
+      "interfaces, or to 127.0.0.1 if all client listeners are local and no other node is configured. Unless nodes " +
+      "authenticate each other, it binds only to loopback or to the host of a PLAINTEXT client listener without ACLs.",
   }),
   "advertised.listeners": listConfig({
     default: null,

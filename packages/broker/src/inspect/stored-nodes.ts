@@ -4,6 +4,7 @@ import { hasJournalFile } from "@chronik/wal/internal";
 import { RaftLogError } from "@chronik/wal/raft";
 import { hasForgotten, recordedRaftEnd } from "../controller/index.ts";
 import { LEVELS, type MetadataImage, replicasOfNode } from "../metadata/index.ts";
+import type { Address } from "../ports.ts";
 import { storedImages, storedRaftLog } from "./stored-metadata.ts";
 
 /**
@@ -13,6 +14,16 @@ import { storedImages, storedRaftLog } from "./stored-metadata.ts";
  */
 export function storedNodes(disk: Disk, dataDir: string): readonly NodeId[] {
   return [...(lastImage(storedRaftLog(disk, dataDir))?.nodes.keys() ?? [])];
+}
+
+/**
+ * Returns the registered controller address of each of the {@link storedNodes}, or null for a node without one.
+ *
+ * @throws as {@link storedNodes} does.
+ */
+export function storedControllers(disk: Disk, dataDir: string): ReadonlyMap<NodeId, Address | null> {
+  const nodes = lastImage(storedRaftLog(disk, dataDir))?.nodes.values() ?? [];
+  return new Map([...nodes].map(({ nodeId, controller }) => [nodeId, controller ?? null]));
 }
 
 /**

@@ -45,7 +45,7 @@ export function addMemberCommands(program: Command): Command {
 
 const HELP = `
 To add a node, start it with the Raft addresses of existing nodes:
-  chronik start --node-id 4 --cluster-id <id> --join host1:9192,host2:9192`;
+  chronik start server.properties --node-id 4 --cluster-id <id> --join host1:9192,host2:9192`;
 
 function timeout(): Option {
   return new Option("--timeout <seconds>", "Wait this long for the change to complete")

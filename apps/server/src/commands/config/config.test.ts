@@ -85,6 +85,15 @@ describe("chronik config check", () => {
     expect(await check({ config: file(`${listeners}\n${store}\n${mechanisms}\n`) })).toMatchObject({ code: 0 });
   });
 
+  it("does not accept an implicit controller listener that is more open than the client listeners", async () => {
+    const override = ["listeners=SASL_PLAINTEXT://:9092", "sasl.enabled.mechanisms=SCRAM-SHA-256", "cluster.id=c"];
+    expect(await check({ data: directory, override })).toMatchObject({ code: 0, warnings: [] });
+    expect(await check({ data: directory, override, voters: "1@a:9192,2@b:9192" })).toMatchObject({
+      code: 1,
+      problems: [expect.stringContaining("set listeners=SASL_PLAINTEXT://:9092,CONTROLLER://:9192")],
+    });
+  });
+
   it("warns, like chronik start, about a controller listener that is open to the network", async () => {
     const listeners = "listeners=PLAINTEXT://localhost:9092,CONTROLLER://0.0.0.0:9192";
     const secret = "chronik.cluster.secret=a-secret-of-this-test";

@@ -6,11 +6,10 @@ import { openFilesLimit } from "../../adapters/file-limit.ts";
 import { ADMIN_LISTENER } from "../../config/access.ts";
 import { readConfig } from "../../config/load.ts";
 import type { NodeConfig } from "../../config/node-config.ts";
-import { openToOthers } from "../../config/open-to-others.ts";
 import { REGISTRY_LISTENER } from "../../config/schema-registry.ts";
 import { shareOpenFiles } from "../../node/open-files.ts";
 import { logStartupWarnings } from "../../node/startup-warnings.ts";
-import { hasStoredPeers, isOnlyNode } from "../../node/stored-peers.ts";
+import { isOnlyNode, withControllerAddress } from "../../node/stored-peers.ts";
 import { findTrustWarning } from "../../schema-registry/listener-trust.ts";
 import { configSourcesOf, type StartFlags } from "../flags.ts";
 import { topicsAtStart } from "../start/topics-at-start.ts";
@@ -30,10 +29,11 @@ export interface Validation {
 export async function validateConfig(flags: StartFlags): Promise<Validation> {
   const { config, problems, warnings } = readConfig(configSourcesOf(flags));
   const security = config === undefined ? NOTHING : await validateSecurity(config);
+  const startup = config === undefined ? NOTHING : validateStartup(config);
   return {
     config,
-    problems: [...problemsOfTopics(flags), ...problems, ...security.problems],
-    warnings: [...warnings, ...security.warnings, ...(config === undefined ? [] : startupWarnings(config))],
+    problems: [...problemsOfTopics(flags), ...problems, ...security.problems, ...startup.problems],
+    warnings: [...warnings, ...security.warnings, ...startup.warnings],
   };
 }
 
@@ -49,9 +49,15 @@ function problemsOfTopics({ topic = [] }: StartFlags): readonly string[] {
   }
 }
 
-function startupWarnings(given: NodeConfig): readonly string[] {
-  const hasPeers = given.raftIsPrivate && hasStoredPeers(makeNodeDisk(rejectWrites), given.dataDir, given.nodeId);
-  const config = hasPeers ? openToOthers(given) : given;
+function validateStartup(config: NodeConfig): Findings {
+  try {
+    return { problems: [], warnings: startupWarnings(withControllerAddress(config, makeNodeDisk(rejectWrites))) };
+  } catch (error) {
+    return { problems: messagesOf(error), warnings: [] };
+  }
+}
+
+function startupWarnings(config: NodeConfig): readonly string[] {
   const files = shareOpenFiles(openFilesLimit(), config.connectionsMax, config.schemaRegistry !== null);
   const warnings: string[] = [];
   const warn = (message: string) => void warnings.push(message);

@@ -1,8 +1,11 @@
 import { statSync } from "node:fs";
 import type { Logger } from "@chronik/broker";
 import { DescriptorSink, nonBlocking, ServerError } from "@chronik/common";
+import { nodeDisk } from "@chronik/wal/node";
 import type { LoadedConfig } from "../../config/load.ts";
+import { restrictController } from "../../config/restrict-controller.ts";
 import { openDataDir } from "../../data-dir/data-dir.ts";
+import { addressKnownToPeers } from "../../node/stored-peers.ts";
 import { type StartFlags, settingsOf } from "../flags.ts";
 import { EXIT_FLUSH_MS_MAX, exitOnServerError, exitWithError, loggerFor } from "../process-output.ts";
 import {
@@ -48,7 +51,7 @@ export async function startNodes(flags: StartFlags, loaded: LoadedConfig): Promi
 }
 
 /** Returns each node's command. Throws if the configuration, a directory or a port is unusable. */
-async function prepare(flags: StartFlags, { config: first, setIn }: LoadedConfig, logger: Logger): Promise<Commands> {
+async function prepare(flags: StartFlags, { config, setIn }: LoadedConfig, logger: Logger): Promise<Commands> {
   if (flags.print !== undefined) {
     throw new ServerError(
       "INVALID_CONFIGURATION",
@@ -61,6 +64,8 @@ async function prepare(flags: StartFlags, { config: first, setIn }: LoadedConfig
       `${flags.config} must be a regular file, because each node reads it separately`,
     );
   }
+  // The nodes receive explicit controller listeners, which they do not restrict.
+  const first = restrictController(config, () => addressKnownToPeers(config, nodeDisk));
   const layout = { first, isLogDirSet: setIn.has("log.dirs") };
   checkMachine(layout);
   const clusterId = await claimDataDirs(layout, logger);
