@@ -67,6 +67,7 @@ export function resolveListeners(
   const controller = controllerName(values, parser);
   const listeners = parser.items("listeners", values.listeners, parseNamedAddress);
   if (controller === undefined || listeners === undefined) return undefined;
+  if (!listeners.some(({ listener }) => listener === controller)) reportUnmatchedName(controller, listeners, parser);
   const protocols = listenerProtocols(values, listeners, { parser, controller });
   if (protocols === undefined || !checkListeners(listeners, protocols, parser)) return undefined;
   const securityOf = (name: string) => listenerSecurity(name, protocols.get(name) ?? "PLAINTEXT", context.settings);
@@ -112,6 +113,21 @@ function controllerName(values: NodeConfigValues, parser: SettingsParser): strin
   if (name !== undefined && others.length === 0) return name.toUpperCase();
   parser.problem("controller.listener.names", "must name exactly one listener");
   return undefined;
+}
+
+/** With a misspelled name, the listener that was meant for nodes would serve clients, often without authentication. */
+function reportUnmatchedName(controller: string, clients: readonly NamedAddress[], parser: SettingsParser): void {
+  const setting = "controller.listener.names";
+  const names = clients.map(({ listener }) => listener);
+  const meant = names.find((name) => name === "CONTROLLER") ?? nearestName(controller, names);
+  if (meant !== undefined) {
+    parser.warnings.push(
+      `${setting}=${controller} matches no entry of listeners, so ${meant} serves clients; if it is meant for ` +
+        `nodes, set ${setting}=${meant}`,
+    );
+  } else if (parser.isSet(setting)) {
+    parser.warning(setting, `matches no entry of listeners (${names.join(", ")}); add ${controller}://<host>:<port>`);
+  }
 }
 
 function checkListeners(

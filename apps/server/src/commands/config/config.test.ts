@@ -94,6 +94,20 @@ describe("chronik config check", () => {
     });
   });
 
+  it.each([
+    ["CONTROLER", "CONTROLLER", "set controller.listener.names=CONTROLLER"],
+    ["RAFT", "CONTROLLER", "set controller.listener.names=CONTROLLER"],
+    [null, "CONTROLER", "set controller.listener.names=CONTROLER"],
+    ["RAFT", "INTERNAL", "add RAFT://<host>:<port>"],
+  ])("reports that the controller listener name %s does not match %s", async (name, listener, advice) => {
+    const override = [
+      `listeners=PLAINTEXT://localhost:9092,${listener}://localhost:9093`,
+      `listener.security.protocol.map=${listener}:PLAINTEXT`,
+      ...(name === null ? [] : [`controller.listener.names=${name}`]),
+    ];
+    expect((await check({ data: directory, override })).warnings).toEqual([expect.stringContaining(advice)]);
+  });
+
   it("warns, like chronik start, about a controller listener that is open to the network", async () => {
     const listeners = "listeners=PLAINTEXT://localhost:9092,CONTROLLER://0.0.0.0:9192";
     const secret = "chronik.cluster.secret=a-secret-of-this-test";
