@@ -51,7 +51,10 @@ describe("the settings of the schema registry", () => {
     expect(read("auto", ...tls, rules).warnings).toBe("");
     expect(read("auto", ...tls, `listener.name.ssl.${rules}`).warnings).toContain("a deny ACL can miss them");
     const both = [tls[0]!, "listeners=SASL_SSL://:9092", SCRAM, "listener.name.sasl_ssl.ssl.client.auth=required"];
-    expect(read("auto", ...both).warnings).toContain("without the certificate that the listener requires");
+    const chosen = "chronik.schema.registry.sasl.listener.name=SASL_SSL";
+    expect(read("auto", ...both).problems).toContain(`client.auth=required, or allow that with ${chosen}`);
+    expect(read("auto", ...both, chosen).problems).toBe("");
+    expect(read("auto", ...both, chosen).warnings).toContain("without the certificate that the listener requires");
     expect(read("auto", ...both, "listener.name.registry.ssl.client.auth=required").warnings).toBe("");
   });
 

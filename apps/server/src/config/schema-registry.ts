@@ -6,6 +6,7 @@ import type { ListenerAddresses } from "./listener-addresses.ts";
 import type { SettingsParser } from "./parse-settings.ts";
 
 export const REGISTRY_SETTING = "chronik.schema.registry.listener";
+const SASL_SETTING = "chronik.schema.registry.sasl.listener.name";
 /** The listener name in `listener.name.registry.ssl.…`. */
 export const REGISTRY_LISTENER = "REGISTRY";
 /** The port at which clients of Confluent's registry expect it. */
@@ -59,7 +60,8 @@ export function resolveSchemaRegistry(values: NodeConfigValues, context: Context
   if (isOpen && !isLoopback(address.host) && !values["authorizer.class.name"]) {
     warn("does not authenticate its clients: anyone who can reach its port can read, change and delete all schemas");
   }
-  for (const message of lockoutWarnings(security, sasl, listeners)) warn(message);
+  checkCertificateIsKept(security, sasl, context);
+  for (const message of lockoutWarnings(security, listeners)) warn(message);
   const hasOwnTruststore = ["location", "certificates"].some((name) =>
     settings.has(`listener.name.registry.ssl.truststore.${name}`),
   );
@@ -98,22 +100,27 @@ function authenticates({ protocol, settings }: ListenerSecurity): boolean {
   return protocol.startsWith("SASL_") || (protocol === "SSL" && (settings.get("ssl.client.auth") || "none") !== "none");
 }
 
-/** Returns the ways in which a client could be locked out of Kafka but not out of the registry. */
-function lockoutWarnings(
+/** The registry adopts the users of a SASL listener by default, but must not drop their second factor by default. */
+function checkCertificateIsKept(
   security: ListenerSecurity | null,
   sasl: string | null,
-  { clientListeners }: ListenerAddresses,
-): string[] {
-  const warnings: string[] = [];
+  { parser, listeners }: Context,
+): void {
   const requiresCertificate = (each: ListenerSecurity | null) =>
     each?.protocol.endsWith("SSL") && each.settings.get("ssl.client.auth") === "required";
-  const saslSecurity = clientListeners.find(({ name }) => name === sasl)?.security ?? null;
-  if (requiresCertificate(saslSecurity) && !requiresCertificate(security)) {
-    warnings.push(
-      `accepts the users of listener ${sasl} without the certificate that the listener requires: ` +
-        "set listener.name.registry.ssl.client.auth=required",
-    );
-  }
+  const saslSecurity = listeners.clientListeners.find(({ name }) => name === sasl)?.security ?? null;
+  if (!requiresCertificate(saslSecurity) || requiresCertificate(security)) return;
+  const message =
+    `the schema registry accepts the users of listener ${sasl} without the certificate that the listener requires: ` +
+    `set ${security === null ? "chronik.schema.registry.ssl=true and " : ""}` +
+    "listener.name.registry.ssl.client.auth=required";
+  if (parser.textOf(SASL_SETTING) !== "") parser.warnings.push(message);
+  else parser.problem(REGISTRY_SETTING, `${message}, or allow that with ${SASL_SETTING}=${sasl}`);
+}
+
+/** Returns the ways in which a client could be locked out of Kafka but not out of the registry. */
+function lockoutWarnings(security: ListenerSecurity | null, { clientListeners }: ListenerAddresses): string[] {
+  const warnings: string[] = [];
   if (security === null || !authenticates(security)) return warnings;
   const rulesOf = ({ settings }: ListenerSecurity) => settings.get("ssl.principal.mapping.rules") || "DEFAULT";
   const mapping = clientListeners.filter((each) => each.security.protocol === "SSL" && authenticates(each.security));
@@ -128,12 +135,11 @@ function lockoutWarnings(
 
 /** There is no default among several, because the users of an internal listener must not become valid elsewhere. */
 function saslListenerOf(values: NodeConfigValues, { parser, listeners }: Context): string | null {
-  const setting = "chronik.schema.registry.sasl.listener.name";
   const names = listeners.clientListeners
     .filter(({ security }) => security.protocol.startsWith("SASL_"))
     .map(({ name }) => name);
-  const given = values[setting]?.toUpperCase();
+  const given = values[SASL_SETTING]?.toUpperCase();
   if (given ? names.includes(given) : names.length <= 1) return given || (names[0] ?? null);
-  parser.problem(setting, `must name one of the SASL listeners (${names.join(", ") || "there are none"})`);
+  parser.problem(SASL_SETTING, `must name one of the SASL listeners (${names.join(", ") || "there are none"})`);
   return null;
 }
