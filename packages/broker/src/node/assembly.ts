@@ -56,12 +56,10 @@ import {
 } from "../metadata/index.ts";
 import type { LogCleaner, RoutedAppender } from "../partitions/index.ts";
 import {
-  FormerProducers,
   IsrProposals,
   logEarlyAcks,
   ProducerExpiration,
   partitionConfig,
-  producerSearch,
   ReplicaManager,
   RetentionSchedule,
   readLostMarkers,
@@ -70,6 +68,7 @@ import {
   Scrubber,
   TruncatedReplicas,
   unsyncedReplicas,
+  withRejectionTracking,
 } from "../partitions/index.ts";
 import type { BrokerPorts } from "../ports.ts";
 import type { Handler } from "../requests/index.ts";
@@ -191,7 +190,6 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
   };
   const { starts: directoryStarts } = memory;
   ports.network.setDirectoryStarts?.(directoryStarts);
-  const formerProducers = new FormerProducers();
   const quorum = new Quorum({
     options,
     ports,
@@ -200,7 +198,6 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     loop,
     bootstrapsLater,
     directoryStarts,
-    formerProducers,
     onRemoved,
     // An empty log cannot have lost anything.
     hasCrashed: wal.shutdownMarker === null && raftLog.lastIndex() > 0,
@@ -216,12 +213,10 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
   const addressOf = (node: NodeId) => quorum.addressOf(node);
   const { network } = ports;
   const clocks = new ClockExchange({ clock, others, addressOf, network, timers: ports.timers });
-  formerProducers.connect(producerSearch({ self: options.nodeId, image: () => metadata.image, addressOf, network }));
   const replicas = makeReplicas(init, {
     config,
     wal,
     metadata,
-    formerProducers,
     scrubber: () => scrubber,
     backup: () => backup,
   });
@@ -357,7 +352,6 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
       intervalMs: options.retentionCheckIntervalMs,
     }),
     producerExpiration: new ProducerExpiration({
-      former: formerProducers,
       partitions: () => replicas.all(),
       time: retentionTime,
       timers: ports.timers,
@@ -433,7 +427,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
         { groups, transactions, links, shareGroups, scheduler, backup },
         directories,
       ),
-      ports.intercept,
+      ports.intercept && withRejectionTracking(ports.intercept, services.rejections),
       services.image,
     ),
   };
@@ -476,12 +470,11 @@ function makeReplicas(
     config: LiveConfig;
     wal: Wal;
     metadata: MetadataLog;
-    formerProducers: FormerProducers;
     scrubber: () => Scrubber;
     backup: () => BackupService | null;
   },
 ): ReplicaManager {
-  const { config, wal, metadata, formerProducers, scrubber } = parts;
+  const { config, wal, metadata, scrubber } = parts;
   const isrProposals = new IsrProposals({
     self: options.nodeId,
     timers: ports.timers,
@@ -495,7 +488,6 @@ function makeReplicas(
     wal,
     stats,
     replicaLagMaxMs: options.replicaLagTimeMsMax,
-    formerProducers,
     sourceLimits: { highWatermarkDelayMs: HIGH_WATERMARK_DELAY_MS, ...storage.replication },
     rebalanceBytesPerS: () => config.autoRebalance.bytesPerS,
     volume: () => volumeOf(ports, options.dataFolder),

@@ -2,7 +2,7 @@ import type { Quorum, QuorumServices, RaftGroup, VerifiedClock } from "../contro
 import type { HealthServices } from "../health/index.ts";
 import type { LiveConfig, MetadataLog } from "../metadata/index.ts";
 import { countMachines, LEVELS, METADATA_RULES, NO_NODE, ProducerIds, TopicCreator } from "../metadata/index.ts";
-import type { PartitionServices, ReplicaManager } from "../partitions/index.ts";
+import { type PartitionServices, RecentRejections, type ReplicaManager } from "../partitions/index.ts";
 
 /** The services of all subsystems. Each subsystem declares the part that it receives. */
 export interface NodeServices extends PartitionServices, QuorumServices, HealthServices {
@@ -29,6 +29,7 @@ export function makeServices(
     config,
     ports,
     replicas,
+    rejections: new RecentRejections(ports.clock),
     stats,
     quorum,
     health,

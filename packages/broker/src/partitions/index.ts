@@ -8,6 +8,7 @@ export { FetchedPartition, type FetchRules, READ_COMMITTED } from "./fetch/fetch
 export { addPartitionHandlers } from "./handlers/add-handlers.ts";
 export { LeaderHints } from "./leader-hint.ts";
 export { findLed, findReadable, findTopic, type PartitionLookup } from "./partition-lookup.ts";
+export { withRejectionTracking } from "./produce/intercepted-produce.ts";
 export type {
   AddPartitions,
   AddPartitionsRequest,
@@ -15,6 +16,7 @@ export type {
   ScheduleIntake,
   TopicPartition,
 } from "./produce/ports.ts";
+export { RecentRejections } from "./produce/recent-rejections.ts";
 export { type AppendResult, type RoutedAppender, routedAppender } from "./produce/routed-appender.ts";
 export { OrderedWork } from "./replica/append/ordered-work.ts";
 export {
@@ -31,9 +33,7 @@ export { emptyBatch, kafkaBatchFraming } from "./replica/log/batch-framing.ts";
 export type { Partition } from "./replica/partition.ts";
 export { partitionConfig } from "./replica/partition-config.ts";
 export type { PartitionConfig } from "./replica/partition-host.ts";
-export { FormerProducers } from "./replica/producers/former-producers.ts";
 export { ProducerExpiration } from "./replica/producers/producer-expiration.ts";
-export { producerSearch } from "./replica/producers/producer-search.ts";
 export { ProducerStates } from "./replica/producers/producer-state.ts";
 export type { RemoteTier } from "./replica/read/remote-tier.ts";
 export { handleLookupError, TieredLookup } from "./replica/read/tiered-lookup.ts";

@@ -1,4 +1,5 @@
 import type { Services } from "../requests/index.ts";
+import type { RecentRejections } from "./produce/recent-rejections.ts";
 import type { ReplicaManager } from "./replica/lifecycle/replica-manager.ts";
 
 /** Counters maintained by the handlers. */
@@ -16,5 +17,6 @@ export interface RequestCounts {
 /** The dependencies of the code that serves this node's replicas. */
 export interface PartitionServices extends Services {
   readonly replicas: ReplicaManager;
+  readonly rejections: RecentRejections;
   readonly stats: RequestCounts;
 }

@@ -22,18 +22,15 @@ function setup(seed: number) {
     const response = client.request(1, deleteTopics, { topics: [{ name: TOPIC }], timeoutMs: 5000 });
     expect(response?.responses[0]?.errorCode).toBe(errorCodes.NONE);
   };
-  /** Sends one record until it is accepted or permanently rejected, and returns the last response. */
+  /** Sends one record, without retries. */
   const send = (node: number) => {
     const body = produceBody(TOPIC, [`v${baseSequence}`], {
       producer: { producerId: 7, producerEpoch: 0, baseSequence },
     });
-    for (;;) {
-      const { errorCode, logStartOffset } = client.request(node, produce, body, { version: 9 })!.responses[0]!
-        .partitionResponses[0]!;
-      if (errorCode === errorCodes.NONE) baseSequence++;
-      if (errorCode !== errorCodes.LEADER_NOT_AVAILABLE) return { errorCode, logStartOffset };
-      world.queue.runFor(100);
-    }
+    const { errorCode, logStartOffset } = client.request(node, produce, body, { version: 9 })!.responses[0]!
+      .partitionResponses[0]!;
+    if (errorCode === errorCodes.NONE) baseSequence++;
+    return { errorCode, logStartOffset };
   };
   return { world, client, make, remove, send };
 }
@@ -53,7 +50,7 @@ describe("a topic that is recreated while its producer is running", () => {
     }
   });
 
-  it("reports an unknown producer and its log start offset once no node remembers the producer", () => {
+  it("accepts it after the only node that knew the producer has restarted", () => {
     const { world, make, remove, send } = setup(2);
     make([1]);
     expect(send(1)).toEqual(taken);
@@ -64,6 +61,6 @@ describe("a topic that is recreated while its producer is running", () => {
     world.cluster.machine(1).start();
     world.until(() => world.cluster.readyNodes.length === 3);
     make([2]);
-    expect(send(2)).toEqual({ errorCode: errorCodes.UNKNOWN_PRODUCER_ID, logStartOffset: 0 });
+    expect(send(2)).toEqual(taken);
   });
 });

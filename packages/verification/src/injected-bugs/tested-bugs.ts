@@ -139,11 +139,11 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
   {
     name: "a new log takes any first batch of a producer",
     package: "broker",
-    find: "    if (replica.logEndOffset === 0) {",
-    replace: "    if (replica.logEndOffset < 0) {",
+    find: "    return services.rejections.mayPrecede(topic, key.partition, batch);",
+    replace: "    return false;",
     test: {
-      file: "packages/broker/src/partitions/replica/producers/unknown-producers.test.ts",
-      name: "start an empty log with sequence 0",
+      file: "packages/broker/src/partitions/produce/produce-unknown-producer.test.ts",
+      name: "does not overtake a batch that arrived before the node knew the topic",
     },
   },
   {

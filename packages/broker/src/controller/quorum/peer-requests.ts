@@ -6,7 +6,7 @@
  *   `cluster-bootstrap.ts`).
  * - `quorum`: the replication progress of each member. Only the leader responds.
  * - `clock`: the machine's wall clock.
- * - `producer`: a producer's last sequence in a deleted topic whose name was reused. Former replicas know it.
+ * - `producer`: a producer's last sequence in a deleted topic whose name was reused. Only older versions send it.
  *
  * `markers` and `partitions` serve transactions (see `transactions/delivery/`), `highWatermarks` and `traffic` serve
  * monitoring (see `node/telemetry/`), `batchCopies` and `verifyLog` serve repairs (see `partitions/scrubber/`),
@@ -20,7 +20,6 @@
 import { array, bool, Codec, int16, int32, int64, ProtocolError, string, uint16, uuid } from "@chronik/kafka-protocol";
 import type { LogEnd, NodeId } from "@chronik/raft-core";
 import type { Address } from "../../ports.ts";
-import type { FormerProducerLookup, NextSequence, ProducerOfTopic } from "./ports.ts";
 import type { QuorumState } from "./quorum-state.ts";
 
 export interface Introduction {
@@ -51,7 +50,13 @@ export type PeerRequest =
   | Introduction
   | { readonly kind: "quorum" }
   | { readonly kind: "clock" }
-  | ({ readonly kind: "producer" } & ProducerOfTopic);
+  | {
+      readonly kind: "producer";
+      readonly topicId: string;
+      readonly topic: string;
+      readonly partition: number;
+      readonly producerId: number;
+    };
 
 /**
  * Why an introduction is rejected:
@@ -239,15 +244,7 @@ export function decodeClockResponse(bytes: Uint8Array): number | null {
   }
 }
 
-/** `next` is the result of {@link FormerProducerLookup.lookUp}. */
-export function encodeProducerResponse(next: NextSequence | null | undefined): Uint8Array {
-  const { producerEpoch, nextSequence } = next ?? { producerEpoch: -1, nextSequence: -1 };
-  return producerResponse.encode({ isReady: next !== undefined, producerEpoch, nextSequence }, VERSION);
-}
-
-/** @throws ProtocolError */
-export function decodeProducerResponse(bytes: Uint8Array): NextSequence | null | undefined {
-  const { isReady, producerEpoch, nextSequence } = producerResponse.decode(bytes, VERSION);
-  if (!isReady) return undefined;
-  return producerEpoch < 0 ? null : { producerEpoch, nextSequence };
+/** Nodes keep no sequences of deleted topics, but a leader of an older version defers its producer until they respond. */
+export function encodeUnknownProducerResponse(): Uint8Array {
+  return producerResponse.encode({ isReady: true, producerEpoch: -1, nextSequence: -1 }, VERSION);
 }

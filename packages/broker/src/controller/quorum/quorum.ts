@@ -35,13 +35,12 @@ import {
   encodeClockResponse,
   encodeIntroductionResponse,
   encodePeerRequest,
-  encodeProducerResponse,
   encodeQuorumResponse,
+  encodeUnknownProducerResponse,
   type Introduction,
   type Knowledge,
   type Rejection,
 } from "./peer-requests.ts";
-import type { FormerProducerLookup } from "./ports.ts";
 import { QuorumKeeper } from "./quorum-keeper.ts";
 import { type QuorumState, quorumStateOf } from "./quorum-state.ts";
 import { StaleStateCheck } from "./stale-state-check.ts";
@@ -53,7 +52,6 @@ export interface QuorumInit {
   readonly connections: PeerConnections;
   readonly metadata: Metadata;
   readonly loop: MessageLoop;
-  readonly formerProducers: FormerProducerLookup;
   /** Whether the log is empty, so that this node must query the other initial voters before it bootstraps. */
   readonly bootstrapsLater: boolean;
   /** Whether the previous process did not shut down cleanly. */
@@ -290,10 +288,7 @@ export class Quorum {
     const request = this.#read(() => decodePeerRequest(bytes));
     if (request?.kind === "introduction") respond(this.#introduced(request));
     if (request?.kind === "clock") respond(encodeClockResponse(this.#init.ports.clock.nowMs()));
-    if (request?.kind === "producer") {
-      const { formerProducers, metadata } = this.#init;
-      respond(encodeProducerResponse(formerProducers.lookUp(request, metadata.image.topics)));
-    }
+    if (request?.kind === "producer") respond(encodeUnknownProducerResponse());
     if (request?.kind === "quorum") {
       const state = this.#ownState();
       if (state !== null) respond(encodeQuorumResponse(state));

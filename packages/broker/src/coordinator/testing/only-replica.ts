@@ -1,7 +1,6 @@
 import { NO_LEADER, type PartitionImage } from "../../metadata/image.ts";
 import { ReplicaState } from "../../partitions/replica/log/replica-state.ts";
 import { Partition } from "../../partitions/replica/partition.ts";
-import { FormerProducers } from "../../partitions/replica/producers/former-producers.ts";
 import { MemoryPartitionLog } from "../../testing/memory-partition-log.ts";
 import { RecordingLogger } from "../../testing/recording-connection.ts";
 import type { ManualTurns } from "../../testing/turns.ts";
@@ -35,7 +34,6 @@ export function onlyReplica(turns: ManualTurns) {
       self: 1,
       logger: new RecordingLogger(),
       lagMaxMs: 1000,
-      formerProducers: new FormerProducers(),
       monotonicMs: () => turns.nowMs,
       nowMs: () => turns.nowMs,
       defer: (callback) => turns.defer(callback),

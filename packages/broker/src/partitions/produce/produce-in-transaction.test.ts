@@ -129,3 +129,9 @@ it("a request may contain the transaction of only one producer", () => {
   expect(errors).toEqual([errorCodes.NONE, errorCodes.INVALID_PRODUCER_ID_MAPPING]);
   expect(partitionsOf("x")).toEqual([0, 1]);
 });
+
+it("a transaction of version 2 does not start with a later batch, while the first may be at another leader", () => {
+  const producers = [producerOf("x")];
+  expect(errorsOf({ producers, baseSequence: 1 })).toEqual([errorCodes.LEADER_NOT_AVAILABLE]);
+  for (const baseSequence of [0, 1]) expect(errorsOf({ producers, baseSequence })).toEqual([errorCodes.NONE]);
+});

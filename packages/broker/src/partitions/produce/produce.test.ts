@@ -158,7 +158,9 @@ describe("an idempotent producer whose first batch is rejected before the append
   });
 
   it("can continue without it", () => {
-    const [, second] = firstBatches();
+    const [first, second] = firstBatches();
+    first![first!.length - 2]! ^= 1;
+    expect(send(first!)).toMatchObject({ errorCode: errorCodes.CORRUPT_MESSAGE });
     expect(send(second!)).toMatchObject({ errorCode: errorCodes.LEADER_NOT_AVAILABLE });
     expect(send(second!)).toMatchObject({ errorCode: 0 });
   });

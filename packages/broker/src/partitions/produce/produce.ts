@@ -24,11 +24,14 @@ import {
   rejected,
   type SizeLimitsOf,
 } from "../replica/append/produced-batch.ts";
+import type { LeaderBatch } from "../replica/log/replica-state.ts";
 import type { Partition } from "../replica/partition.ts";
+import type { BatchSequence } from "../replica/producers/sequences.ts";
 import type { Verification } from "../replica/transactions/verifications.ts";
 import type { PartitionServices } from "../services.ts";
 import type { AddPartitions, ConvertedBatch, ScheduleIntake } from "./ports.ts";
-import { ProducedTransactions } from "./produced-transactions.ts";
+import { ADDS_PARTITIONS_VERSION, ProducedTransactions } from "./produced-transactions.ts";
+import { readSequence } from "./recent-rejections.ts";
 import { RecordedProduce } from "./recorded-produce.ts";
 import { isForRegistry, passToRegistry } from "./schema-records.ts";
 
@@ -80,6 +83,8 @@ interface Write {
   readonly index: number;
   readonly records: Uint8Array | null;
   readonly response: PartitionResponse;
+  /** Set once the batch is framed, because `records` may be reused before the acknowledgment fails. */
+  sequence: BatchSequence | null;
   /** Whether the batch is appended or rejected. */
   isTaken: boolean;
   /** Whether the batch is in the log and its acknowledgment is outstanding. */
@@ -124,7 +129,7 @@ class ProduceRequest {
       for (const { index, records } of topic.partitionData) {
         const response: PartitionResponse = { index, errorCode: errorCodes.NONE, baseOffset: -1 };
         partitionResponses.push(response);
-        this.#writes.push({ topic, index, records, response, isTaken: false, awaitsAck: false });
+        this.#writes.push({ topic, index, records, response, sequence: null, isTaken: false, awaitsAck: false });
       }
     }
   }
@@ -168,8 +173,9 @@ class ProduceRequest {
     const { logAppendTime } = partition.config;
     const zstd = this.#job.context.apiVersion >= ZSTD_VERSION;
     const framed = frameProducedBatch(write.records, { bytesMax, segmentBytesMax, zstd, logAppendTime, isIntact });
-    if (framed.kind === "refused") this.#reject(write, framed);
-    else if (isForRegistry(this.#job.services, partition.topic)) this.#passToRegistry(write, framed);
+    if (framed.kind === "refused") return this.#reject(write, framed);
+    write.sequence = framed.header;
+    if (isForRegistry(this.#job.services, partition.topic)) this.#passToRegistry(write, framed);
     else if (!isTransactionalBatch(framed.header.attributes)) this.#compress(write, partition, framed, null);
     else if (partition.config.scheduleTarget === undefined) this.#admit(write, partition, framed);
     else this.#fail(write, errorCodes.INVALID_RECORD, "records cannot be scheduled in a transaction");
@@ -245,22 +251,23 @@ class ProduceRequest {
       acks: request.acks === ACKS_ALL ? ("all" as const) : ("leader" as const),
       deadlineMs: clock.monotonicMs() + Math.max(0, request.timeoutMs),
     };
-    const batch = verification === null ? checked.batch : { ...checked.batch, verification };
+    const verified = verification === null ? checked.batch : { ...checked.batch, verification };
+    const batch = this.#mayOvertake(partition, verified) ? { ...verified, mayOvertake: true } : verified;
     const { response } = write;
     write.awaitsAck = true;
     // The callback may run synchronously. The write is not taken yet, so the response waits for the fields below.
     const outcome = partition.append(batch, wait, (error) => {
-      if (error !== errorCodes.NONE) setError(response, error, null);
+      if (error !== errorCodes.NONE) this.#setError(write, error, null);
       write.awaitsAck = false;
       this.#advance();
     });
-    // Also set on rejection: after UNKNOWN_PRODUCER_ID the Java client needs it to start a new epoch.
     response.logStartOffset = partition.startOffset;
     partition.traffic.produced++;
     if (outcome.kind === "refused") {
       partition.traffic.produceFailures++;
       return this.#fail(write, outcome.error);
     }
+    services.rejections.noteAccepted(partition.topic, write.index, batch);
     if (onAppend !== undefined) {
       response.recordErrors = onAppend(outcome).map((batchIndex) => ({
         batchIndex,
@@ -278,6 +285,14 @@ class ProduceRequest {
     }
     write.isTaken = true;
     this.#advance();
+  }
+
+  /** Whether an earlier batch may be outstanding. That matters only if the log does not know the producer. */
+  #mayOvertake({ topic, key }: Partition, batch: LeaderBatch): boolean {
+    const { services, context } = this.#job;
+    // Each of these transactions starts at sequence 0, and no log forgets a producer during one (KAFKA-18202).
+    if (batch.verification !== undefined && context.apiVersion >= ADDS_PARTITIONS_VERSION) return true;
+    return services.rejections.mayPrecede(topic, key.partition, batch);
   }
 
   /**
@@ -299,10 +314,20 @@ class ProduceRequest {
   }
 
   #fail(write: Write, error: number, message: string | null = null): void {
-    setError(write.response, error, message);
+    this.#setError(write, error, message);
     write.isTaken = true;
     write.awaitsAck = false;
     this.#advance();
+  }
+
+  #setError({ topic, index, records, sequence, response }: Write, error: number, message: string | null): void {
+    response.errorCode = error;
+    response.errorMessage = message;
+    response.baseOffset = -1;
+    const { services } = this.#job;
+    const name = topic.name || services.image().topics.get(topic.topicId)?.name;
+    if (error === errorCodes.CORRUPT_MESSAGE) services.rejections.noteCorrupt(name, index);
+    else services.rejections.noteRejected(name, index, sequence ?? readSequence(records));
   }
 
   /** Notifies the listener of what all writes have reached. Idempotent, so it may be called at any time. */
@@ -381,10 +406,4 @@ function recordRules({ config }: Partition, nowMs: number, isFromClient: boolean
         ? { names: SCHEDULING_HEADERS, advice: `to schedule a record, write it to topic ${config.scheduleSource}` }
         : undefined,
   };
-}
-
-function setError(response: PartitionResponse, errorCode: number, message: string | null): void {
-  response.errorCode = errorCode;
-  response.errorMessage = message;
-  response.baseOffset = -1;
 }

@@ -9,7 +9,7 @@ import type { AddPartitions } from "./ports.ts";
 /** The first version that supports TRANSACTION_ABORTABLE (KIP-890). */
 const ABORTABLE_VERSION = 11;
 /** The first version in which the leader adds the partition to the transaction. */
-const ADDS_PARTITIONS_VERSION = 12;
+export const ADDS_PARTITIONS_VERSION = 12;
 /** Doubles with each retry. A healthy coordinator's write takes a few milliseconds. */
 const RETRY_MS_MIN = 3;
 /** About 100 ms in total, like Kafka's default `add.partitions.to.txn.retry.backoff.max.ms`. */

@@ -5,7 +5,6 @@ import type { CompactionConfig, StoredCompression } from "../../config/index.ts"
 import type { AdvanceTieredStart, CommandResult } from "../../metadata/index.ts";
 import type { Logger } from "../../ports.ts";
 import type { ReplicaState } from "./log/replica-state.ts";
-import type { FormerProducers } from "./producers/former-producers.ts";
 import type { RemoteTier } from "./read/remote-tier.ts";
 import type { Retention } from "./retention/retention.ts";
 
@@ -45,8 +44,6 @@ export interface PartitionHost {
   readonly self: NodeId;
   readonly logger: Logger;
   readonly lagMaxMs: number;
-  /** Producers of deleted topics. */
-  readonly formerProducers: FormerProducers;
   /** Default: the node has no backup service. */
   tier?(): RemoteTier<unknown> | undefined;
   /** Calls `done` with a Kafka error code, once the partition's image shows the result. */

@@ -19,7 +19,8 @@ import {
   type PartitionStateKind,
 } from "./partition-state.ts";
 import type { SequenceVerdict } from "./producers/producer-state.ts";
-import { type BatchSequence, UnknownProducers } from "./producers/unknown-producers.ts";
+import type { BatchSequence } from "./producers/sequences.ts";
+import { UnknownProducers } from "./producers/unknown-producers.ts";
 import { type FetchWaiter, FetchWaiters } from "./read/fetch-waiters.ts";
 import { type RemoteTier, UNREACHABLE_TIER } from "./read/remote-tier.ts";
 import { mustStartOver } from "./recovery/lost-history.ts";
@@ -79,7 +80,7 @@ export class Partition {
   /** Appends with acks=1, which wait for the local disk only. */
   readonly #leaderWaiters = new AppendWaiters(() => this.replica.log.ackableEndOffset);
   readonly #fetchWaiters = new FetchWaiters<Partition>();
-  readonly #unknownProducers: UnknownProducers;
+  readonly #unknownProducers = new UnknownProducers(this);
   readonly #inDoubt = new InDoubtTransactions(this);
   readonly #membership: IsrMembership;
   #image: PartitionImage;
@@ -110,7 +111,6 @@ export class Partition {
       return mustStartOver({ self: this.#host.self, log: this.replica.log, image: this.#image, isCompacted }, offset);
     };
     this.replica.onReset = () => this.#lowerHighWatermark();
-    this.#unknownProducers = new UnknownProducers(this, options.host.formerProducers);
     this.#membership = new IsrMembership(this, options.host, {
       leadership: () => this.#leadership,
       rejected: () => this.#advanceHighWatermark(),

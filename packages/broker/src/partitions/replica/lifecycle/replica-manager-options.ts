@@ -6,7 +6,6 @@ import type { BrokerPorts } from "../../../ports.ts";
 import type { IsrCounts } from "../isr/isr-counts.ts";
 import type { Partition } from "../partition.ts";
 import type { IsrChange, PartitionConfig, PartitionHost } from "../partition-host.ts";
-import type { FormerProducers } from "../producers/former-producers.ts";
 import type { ThrottleMeters } from "../throttle/replication-throttle.ts";
 
 /** The storage of a node's replica logs. */
@@ -25,8 +24,6 @@ export interface ReplicaManagerOptions {
   readonly wal: ReplicaLogs;
   readonly stats: ReplicaStats;
   readonly replicaLagMaxMs: number;
-  /** Default: an instance that knows only this node. */
-  readonly formerProducers?: FormerProducers;
   /** Overrides of the limits on what is sent to followers. */
   readonly sourceLimits?: Partial<SourceLimits>;
   /** Returns the current rate limit of an automatic rebalance. Default: no limit. */

@@ -34,7 +34,6 @@ import { endsWithNode } from "../log/log-failure.ts";
 import { ReplicaState } from "../log/replica-state.ts";
 import { Partition } from "../partition.ts";
 import type { PartitionHost, ReplicaFailure } from "../partition-host.ts";
-import { FormerProducers } from "../producers/former-producers.ts";
 import { FailedReplicas } from "../recovery/failed-replicas.ts";
 import { ReplicaOffers } from "../recovery/replica-offers.ts";
 import { CatchUpSpace } from "../throttle/catch-up-space.ts";
@@ -450,8 +449,6 @@ export class ReplicaManager {
   }
 
   #removeTopic(topic: TopicImage): void {
-    const replicas = topic.partitions.map(({ partition }) => this.partition(topic.topicId, partition));
-    this.#host.formerProducers.noteDeleted(replicas);
     this.#options.stats.topics?.topicDeleted(topic.topicId);
     for (const partition of topic.partitions) this.#followImage(topic, partition);
   }
@@ -513,7 +510,6 @@ export class ReplicaManager {
       self,
       logger: ports.logger,
       lagMaxMs: replicaLagMaxMs,
-      formerProducers: this.#options.formerProducers ?? new FormerProducers(),
       areCommitsPaused: () => this.#areCommitsPaused,
       tier: () => this.#options.tier?.(),
       proposeTieredStart: (start, done) =>

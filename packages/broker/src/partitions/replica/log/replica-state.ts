@@ -12,10 +12,8 @@ import {
 } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import type { DerivedState, LoadedPart, PartitionLog, ReadRange, ReplicaLog, StateSnapshot } from "@chronik/wal";
-import type { NextSequence } from "../../../controller/index.ts";
 import {
   type ActiveProducer,
-  type ExpiredProducer,
   type LogVerdict,
   type ProducerBatch,
   ProducerStates,
@@ -45,6 +43,8 @@ export interface LeaderBatch {
   readonly baseSequence: number;
   /** Default false. */
   readonly isTransactional?: boolean;
+  /** Whether the producer may still resend an earlier batch; see `UnknownProducers`. Default false. */
+  readonly mayOvertake?: boolean;
   /** Default `client`. */
   readonly origin?: AppendOrigin;
   /**
@@ -125,11 +125,6 @@ export class ReplicaState implements ReplicaLog, DerivedState {
     return !this.#producersStale && this.#producers.knowsSequence(producerId);
   }
 
-  /** Each producer's next sequence after its batches below the offset. Empty if the producer state is stale. */
-  nextSequences(endOffset: number): Iterable<{ readonly producerId: number } & NextSequence> {
-    return this.#producersStale ? [] : this.#producers.nextSequences(endOffset);
-  }
-
   /** All producers with batches in the log; null if the log is not fully readable yet. Throws on a read error. */
   activeProducers(): readonly ActiveProducer[] | null {
     return this.#producersStale && !this.#rebuildProducers() ? null : this.#producers.active();
@@ -185,9 +180,8 @@ export class ReplicaState implements ReplicaLog, DerivedState {
   }
 
   /** See {@link ProducerStates.forgetIdle}. */
-  forgetIdleProducers(limits: { readonly nowMs: number; readonly idleMsMax: number }): readonly ExpiredProducer[] {
-    const expired = this.#producers.forgetIdle(limits);
-    return this.#producersStale ? [] : expired;
+  forgetIdleProducers(limits: { readonly nowMs: number; readonly idleMsMax: number }): void {
+    this.#producers.forgetIdle(limits);
   }
 
   /** Forgets transactions that ended before the log start offset. */

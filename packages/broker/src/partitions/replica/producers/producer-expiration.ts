@@ -1,18 +1,15 @@
 import type { TimerHandle } from "@chronik/wal";
 import type { Timers } from "../../../ports.ts";
 import type { ReplicaState } from "../log/replica-state.ts";
-import type { DeletedReplica, FormerProducers } from "./former-producers.ts";
 
 /** Number of partitions checked per event loop turn. */
 const PARTITIONS_PER_TURN = 100;
 
-interface CheckedPartition extends Omit<DeletedReplica, "replica"> {
+interface CheckedPartition {
   readonly replica: Pick<ReplicaState, "forgetIdleProducers">;
 }
 
 export interface ProducerExpirationInit {
-  /** Learns the next sequences of expired producers, so that they can continue without a retry (ADR 12). */
-  readonly former: Pick<FormerProducers, "noteExpired">;
   readonly partitions: () => Iterable<CheckedPartition>;
   /** The time by which idleness is measured; −Infinity while it is untrusted. */
   readonly time: { nowMs(): number };
@@ -43,15 +40,11 @@ export class ProducerExpiration {
   }
 
   #check(partitions: readonly CheckedPartition[], from: number): void {
-    const { former, time, timers, idleMsMax } = this.#init;
+    const { time, timers, idleMsMax } = this.#init;
     const to = from + PARTITIONS_PER_TURN;
     const limits = { nowMs: time.nowMs(), idleMsMax: idleMsMax() };
     if (limits.nowMs === Number.NEGATIVE_INFINITY) return this.start();
-    for (const { topic, key, highWatermark, replica } of partitions.slice(from, to)) {
-      for (const { producerId, lastOffset, next } of replica.forgetIdleProducers(limits)) {
-        if (lastOffset < highWatermark) former.noteExpired({ topic, partition: key.partition, producerId }, next);
-      }
-    }
+    for (const { replica } of partitions.slice(from, to)) replica.forgetIdleProducers(limits);
     if (to < partitions.length) this.#timer = timers.set(0, () => this.#check(partitions, to));
     else this.start();
   }

@@ -75,30 +75,6 @@ describe("ProducerStates", () => {
     expect(states.check(batch({ producerEpoch: 2, baseSequence: 10 }))).toEqual(outOfOrder);
   });
 
-  it("returns each producer's next sequence below an offset", () => {
-    const last = 2 ** 31 - 1;
-    const states = withBatches(
-      { baseOffset: 0 },
-      { baseOffset: 10, baseSequence: 10 },
-      { producerId: 8, producerEpoch: 2, baseSequence: last - 9, baseOffset: 20 },
-      { producerId: 9, baseSequence: 50, baseOffset: 30 },
-    );
-    const nextSequences = (endOffset: number) =>
-      [...states.nextSequences(endOffset)].map((next) => [next.producerId, next.producerEpoch, next.nextSequence]);
-    const all = [
-      [7, 0, 20],
-      [8, 2, 0],
-      [9, 0, 60],
-    ];
-    expect(nextSequences(40)).toEqual(all);
-    // The last batch of two of them was never acknowledged.
-    expect(nextSequences(19)).toEqual([
-      [7, 0, 10],
-      [8, 2, last - 9],
-      [9, 0, 50],
-    ]);
-  });
-
   it("round-trips a snapshot with five batches per producer, across the sequence wraparound", () => {
     const last = 2 ** 31 - 1;
     const states = withBatches(

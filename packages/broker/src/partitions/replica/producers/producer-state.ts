@@ -9,7 +9,6 @@ import {
   ProtocolError,
 } from "@chronik/kafka-protocol";
 import { producerSnapshotSize } from "@chronik/kafka-protocol/internal";
-import type { NextSequence } from "../../../controller/index.ts";
 import { LogTransactions } from "../transactions/log-transactions.ts";
 import type { TransactionEnd } from "../transactions/transaction-end.ts";
 
@@ -38,13 +37,6 @@ export type SequenceVerdict =
   /** This exact batch is already in the log, at `baseOffset`. */
   | { readonly kind: "duplicate"; readonly baseOffset: number }
   | { readonly kind: "refused"; readonly error: number };
-
-export interface ExpiredProducer {
-  readonly producerId: number;
-  /** The offset of the producer's last record. */
-  readonly lastOffset: number;
-  readonly next: NextSequence;
-}
 
 /** The log alone cannot decide about an unknown producer; see `UnknownProducers`. */
 export type LogVerdict = SequenceVerdict | { readonly kind: "unknownProducer" };
@@ -218,22 +210,14 @@ export class ProducerStates {
   /**
    * Expires idle producers without an open transaction (`producer.id.expiration.ms`). As in Kafka, record timestamps
    * count, so replicas expire the same ones. A producer that is actively writing old timestamps is kept.
-   *
-   * @returns The expired producers whose sequence was known.
    */
-  forgetIdle({ nowMs, idleMsMax }: { readonly nowMs: number; readonly idleMsMax: number }): ExpiredProducer[] {
-    const expired: ExpiredProducer[] = [];
+  forgetIdle({ nowMs, idleMsMax }: { readonly nowMs: number; readonly idleMsMax: number }): void {
     for (const [producerId, producer] of this.#producers) {
       producer.seenMs ??= nowMs;
       const idleMs = nowMs - Math.max(producer.lastTimestamp, producer.seenMs);
       if (idleMs < idleMsMax || this.transactions.openSince(producerId) !== undefined) continue;
       this.#producers.delete(producerId);
-      const last = producer.batches.at(-1);
-      if (last === undefined) continue;
-      const next = { producerEpoch: producer.epoch, nextSequence: sequenceAfter(last.lastSequence, 1) };
-      expired.push({ producerId, lastOffset: last.lastOffset, next });
     }
-    return expired;
   }
 
   /**
@@ -245,17 +229,6 @@ export class ProducerStates {
       const { seenMs, lastTimestamp } = this.#producers.get(producerId)!;
       return seenMs !== null && (Number.isFinite(seenMs) ? seenMs : lastTimestamp) < sinceMs;
     });
-  }
-
-  /** Yields each producer's next sequence after its batches below the offset. */
-  *nextSequences(endOffset: number): Generator<{ readonly producerId: number } & NextSequence> {
-    for (const [producerId, { epoch: producerEpoch, batches }] of this.#producers) {
-      if (batches.length === 0) continue;
-      const last = batches.findLast(({ lastOffset }) => lastOffset < endOffset);
-      // No more batches can be in flight than are remembered, so all earlier ones were acknowledged.
-      const nextSequence = last === undefined ? batches[0]!.baseSequence : sequenceAfter(last.lastSequence, 1);
-      yield { producerId, producerEpoch, nextSequence };
-    }
   }
 
   active(): ActiveProducer[] {

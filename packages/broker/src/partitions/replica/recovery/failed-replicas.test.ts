@@ -7,7 +7,6 @@ import { VirtualTime } from "../../../metadata/testing/virtual-time.ts";
 import { MemoryPartitionLog } from "../../../testing/memory-partition-log.ts";
 import { ReplicaState } from "../log/replica-state.ts";
 import { Partition } from "../partition.ts";
-import { FormerProducers } from "../producers/former-producers.ts";
 import { FailedReplicas } from "./failed-replicas.ts";
 
 const TOPIC_ID = "1".repeat(32);
@@ -43,7 +42,6 @@ function replicaOf(index: number, fields: Partial<PartitionImage> = {}): Partiti
       self: 1,
       logger: new FakeLogger(),
       lagMaxMs: 1000,
-      formerProducers: new FormerProducers(),
       monotonicMs: () => 0,
       nowMs: () => 0,
       defer: (callback) => queueMicrotask(callback),

@@ -7,7 +7,6 @@ import { checkProducedBatch } from "../append/produced-batch.ts";
 import { type LeaderBatch, ReplicaState } from "../log/replica-state.ts";
 import { Partition } from "../partition.ts";
 import type { IsrChange, ReplicaFailure } from "../partition-host.ts";
-import { FormerProducers } from "../producers/former-producers.ts";
 
 export const key = { topicId: "00000000000000000000000000000001", partition: 0 };
 export const config = {
@@ -48,7 +47,6 @@ export function fixture(first: PartitionImage = image()) {
       self: 1,
       logger: new RecordingLogger(),
       lagMaxMs: 1000,
-      formerProducers: new FormerProducers(),
       monotonicMs: () => clock.nowMs,
       nowMs: () => clock.nowMs,
       defer: (callback) => deferred.push(callback),

@@ -12,6 +12,7 @@ interface Sent {
   readonly producerId?: number;
   readonly producerEpoch?: number;
   readonly baseSequence?: number;
+  readonly mayOvertake?: boolean;
 }
 
 function sent({ producerId = 7, producerEpoch = 0, baseSequence = 0 }: Sent = {}) {
@@ -23,6 +24,7 @@ function write(partition: Partition, fields: Sent = {}, verification?: Verificat
   const given = verification === undefined ? partition.verification(sent(fields)) : verification;
   const written = {
     ...batch({ ...sent(fields), transactional: true }),
+    mayOvertake: fields.mayOvertake === true,
     ...(given !== null && { verification: given }),
   };
   return partition.append(written, WAIT, () => {});
@@ -85,20 +87,21 @@ describe("a batch that opens a transaction", () => {
     const { partition } = alone();
     partition.append(batch(), WAIT, () => {});
     const retriable = { kind: "refused", error: errorCodes.LEADER_NOT_AVAILABLE };
-    for (const baseSequence of [4, 6]) expect(write(partition, { baseSequence })).toEqual(retriable);
-    for (const baseSequence of [4, 6]) expect(write(partition, { baseSequence })).toMatchObject({ kind: "appended" });
+    for (const baseSequence of [4, 6]) expect(write(partition, { baseSequence, mayOvertake: true })).toEqual(retriable);
+    for (const baseSequence of [4, 6])
+      expect(write(partition, { baseSequence, mayOvertake: true })).toMatchObject({ kind: "appended" });
   });
 
   it("does not wait for a batch that was rejected before another node led", () => {
     const { partition, end } = alone();
     partition.append(batch(), WAIT, () => {});
     const retriable = { kind: "refused", error: errorCodes.LEADER_NOT_AVAILABLE };
-    expect(write(partition, { baseSequence: 4 })).toEqual(retriable);
+    expect(write(partition, { baseSequence: 4, mayOvertake: true })).toEqual(retriable);
     partition.update(image({ replicas: [1, 2], isr: [1, 2], leader: 2, leaderEpoch: 6, partitionEpoch: 1 }));
     partition.update(image({ replicas: [1], isr: [1], leaderEpoch: 7, partitionEpoch: 2 }));
     end();
-    expect(write(partition, { baseSequence: 6 })).toEqual(retriable);
-    expect(write(partition, { baseSequence: 6 })).toMatchObject({ kind: "appended" });
+    expect(write(partition, { baseSequence: 6, mayOvertake: true })).toEqual(retriable);
+    expect(write(partition, { baseSequence: 6, mayOvertake: true })).toMatchObject({ kind: "appended" });
   });
 
   it("is rejected in a stale epoch without asking the coordinator", () => {

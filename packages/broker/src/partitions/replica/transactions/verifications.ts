@@ -1,4 +1,4 @@
-import { isSequenceAfter } from "../producers/former-producers.ts";
+import { isSequenceAfter } from "../producers/sequences.ts";
 import type { TransactionEnd } from "./transaction-end.ts";
 
 /** Maximum number of pending verifications per partition. */
