@@ -20,6 +20,7 @@ export const FINDING_KINDS = [
   "stalledRestore",
   "stalledSharePartition",
   "throttle",
+  "uncleanElections",
   "unreadableTier",
 ] as const;
 

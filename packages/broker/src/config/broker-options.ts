@@ -145,7 +145,7 @@ export interface BrokerOptions {
   /** Defaults for configurations that a topic does not override. */
   readonly topicDefaults: TopicConfig;
   readonly autoCreateTopics: boolean;
-  /** Whether new topics get `unclean.leader.election.enable=true` unless the request sets it. Default: false. */
+  /** This node's default of `unclean.leader.election.enable`. Applies if all live nodes enable it. Default: false. */
   readonly uncleanElections?: boolean;
   /** Whether clients may delete topics through this node. Default: true. */
   readonly deletesTopics?: boolean;

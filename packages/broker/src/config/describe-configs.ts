@@ -1,4 +1,5 @@
 import { DELETION_PROTECTION } from "@chronik/kafka-protocol/internal";
+import { UNCLEAN_ELECTIONS } from "./agreed-configs.ts";
 import type { ConfigDefinition, ConfigType } from "./config-definition.ts";
 import { dynamicNodeConfig, isUnknownConfig, SHOWN_NODE_CONFIGS } from "./dynamic-node-configs.ts";
 import { COPY_HEADERS_CONFIG, GROUP_CONFIGS, INTERNAL_GROUP_CONFIGS, isReleaseBackoffConfig } from "./group-configs.ts";
@@ -71,15 +72,18 @@ export interface DynamicConfigs {
 
 const NOTHING_SET: DynamicConfigs = { node: new Map(), all: new Map() };
 
-/** Topics do not inherit the static value of this configuration. It is copied to a topic at creation. */
-const UNCLEAN_ELECTIONS = "unclean.leader.election.enable";
 const NOT_INHERITED: NodeConfigMap = new Map();
 
-/** Describes all configurations of a topic, sorted by name. */
+/**
+ * Describes all configurations of a topic, sorted by name.
+ *
+ * @param inheritsUncleanDefault Whether the static value of `unclean.leader.election.enable` applies to the topic.
+ */
 export function describeTopicConfigs(
   overrides: ReadonlyMap<string, string>,
   nodeConfigs: NodeConfigMap,
   dynamic: DynamicConfigs = NOTHING_SET,
+  inheritsUncleanDefault = false,
 ): DescribedConfig[] {
   const isInKafka = (name: string) =>
     !isFormerTopicConfig(name) &&
@@ -90,7 +94,7 @@ export function describeTopicConfigs(
   return (shown as TopicConfigName[]).sort().map((name) => {
     const own = overrides.get(name);
     const synonym = (NODE_SYNONYMS as Partial<Record<TopicConfigName, string>>)[name] ?? null;
-    const inherited = synonym === UNCLEAN_ELECTIONS ? NOT_INHERITED : nodeConfigs;
+    const inherited = synonym === UNCLEAN_ELECTIONS && !inheritsUncleanDefault ? NOT_INHERITED : nodeConfigs;
     const synonyms = synonym === null ? [] : nodeSynonyms(synonym, inherited, dynamic);
     if (own !== undefined) synonyms.unshift({ name, value: own, source: CONFIG_SOURCE.dynamicTopic });
     // A value that is derived from another time unit has no synonym with this name.

@@ -1,6 +1,6 @@
 /** Configuration definitions. */
 
-export { AGREED_CONFIGS } from "./agreed-configs.ts";
+export { AGREED_CONFIGS, UNCLEAN_ELECTIONS } from "./agreed-configs.ts";
 export { type AssignorName, DEFAULT_ASSIGNORS } from "./assignors-config.ts";
 export type {
   AclOptions,

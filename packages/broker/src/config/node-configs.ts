@@ -209,9 +209,9 @@ const TOPICS = {
   "unclean.leader.election.enable": booleanConfig({
     default: false,
     doc:
-      "Whether topics created through this node get unclean.leader.election.enable=true unless the request sets " +
-      "it. Existing topics are not affected. To change the default for all topics, use chronik configs set " +
-      "--cluster.",
+      "The default for topics, unless a cluster-wide value is set. An unclean election is held only if every node " +
+      "that is up enables it. Does not apply to internal or imported topics, restored copies, or topics created " +
+      "by releases that copied this setting; use chronik configs set --cluster to include those.",
   }),
 } as const;
 

@@ -30,6 +30,7 @@ class Scene {
     voters: () => this.voters,
     hasLeader: () => this.hasLeader,
     corruption: () => this.corruption,
+    configured: {},
     blocksRemoval: () => false,
     lostMarkers: () => [],
     stalledDeadLetters: () => [],

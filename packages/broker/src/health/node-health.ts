@@ -8,6 +8,7 @@ import { type Finding, problem } from "../finding.ts";
 import type { ImageDelta } from "../metadata/index.ts";
 import type { Partition, StorageFinding } from "../partitions/index.ts";
 import type { Clock } from "../ports.ts";
+import type { ConfiguredDurability } from "./durability-rules.ts";
 import { checkMoves, MoveWatch, type MoveWatchOptions } from "./move-watch.ts";
 import { checkSize, checkVoters, noQuorum, toleratedFailures } from "./quorum-rules.ts";
 import { checkSchedule, checkScheduleSources, type ScheduleHealth } from "./schedule-rules.ts";
@@ -33,6 +34,7 @@ export interface NodeHealthOptions extends LocalNode, MoveWatchOptions {
   readonly hasLeader: () => boolean;
   /** `transaction.max.timeout.ms` */
   readonly transactionTimeoutMsMax: number;
+  readonly configured: ConfiguredDurability;
   readonly clock: Clock;
   readonly stalledDeadLetters: () => readonly StalledDeadLetters[];
   readonly stalledSharePartitions: () => readonly StalledSharePartition[];
@@ -114,7 +116,7 @@ export class NodeHealth {
       (a, b) => Number(a.fenced) - Number(b.fenced) || a.nodeId - b.nodeId,
     );
     yield* checkVoters(options.voters(), liveFirst);
-    const checkTopic = topicRules(image);
+    const checkTopic = topicRules(image, options.configured);
     let checked = 0;
     for (const topic of image.topics.values()) {
       yield* checkTopic(topic);

@@ -13,11 +13,12 @@ import {
   type TopicImage,
 } from "../metadata/index.ts";
 import { configuredLimits } from "../partitions/index.ts";
+import { type ConfiguredDurability, checkUncleanElections } from "./durability-rules.ts";
 
 const SIDES = ["leader", "follower"] as const;
 
 /** Returns a function that checks one topic of the image. */
-export function topicRules(image: MetadataImage): (topic: TopicImage) => Finding[] {
+export function topicRules(image: MetadataImage, configured: ConfiguredDurability): (topic: TopicImage) => Finding[] {
   const machines = countMachines([...image.nodes.values()].filter(({ nodeId }) => !isCordoned(image, nodeId)));
   const rates = configuredLimits(image);
   return (topic) =>
@@ -26,6 +27,7 @@ export function topicRules(image: MetadataImage): (topic: TopicImage) => Finding
       checkLostReplicas(topic),
       checkReplicaCount(topic, machines),
       checkThrottles(topic, rates),
+      checkUncleanElections(topic, image, configured),
     ].filter((finding) => finding !== null);
 }
 

@@ -24,7 +24,7 @@ export {
 export type { MetadataRules } from "./apply/rules.ts";
 export { isRemoved } from "./apply/set-desired-role.ts";
 export { validateTopicName } from "./apply/topic-name.ts";
-export { awaitsOffers, awaitsUnclean, NO_COMPLETE_DIRECTORY } from "./apply/unclean-election.ts";
+export { awaitsOffers, awaitsUnclean, NO_COMPLETE_DIRECTORY, uncleanCandidates } from "./apply/unclean-election.ts";
 export { awaitsComparison } from "./apply/unproven-replicas.ts";
 export { partitionsOn } from "./apply/unregister-node.ts";
 export { ChangeLog } from "./change-log.ts";
@@ -146,5 +146,7 @@ export { decodeSnapshot, encodeSnapshot } from "./snapshot-codec.ts";
 export { isTiered, REMOTE_STORAGE, tieringConflict } from "./tiered-storage.ts";
 export { type TokenPasswords, tokenPasswords } from "./token-passwords.ts";
 export { TopicCreator } from "./topic-creator.ts";
+export { mayHaveCopiedDefaults } from "./topic-id.ts";
 export type { TopicRequest } from "./topic-request.ts";
+export { inheritsUncleanDefault } from "./unclean-default.ts";
 export { validateTopicConfigs } from "./validate-topic-configs.ts";

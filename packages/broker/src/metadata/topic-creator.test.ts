@@ -4,6 +4,7 @@ import { STANDARD_TOPIC_CONFIG } from "../config/effective-topic-config.ts";
 import type { MetadataCommand } from "./command.ts";
 import { OFFSETS_TOPIC, TRANSACTIONS_TOPIC } from "./internal-topics.ts";
 import { type ClusterTraits, TopicCreator, type TopicDefaults } from "./topic-creator.ts";
+import { inheritsUncleanDefault } from "./unclean-default.ts";
 
 function creatorOf(
   cluster: Partial<ClusterTraits>,
@@ -78,22 +79,22 @@ it("an explicit replication factor is used unchanged", () => {
   expect(replication({ machineCount: 1 }, { replicationFactor: 3 })).toEqual([3, undefined]);
 });
 
-it("a topic inherits the node's unclean.leader.election.enable unless it overrides it", () => {
+it("a topic stores only its own unclean.leader.election.enable, and inherits the node's", () => {
   const name = "unclean.leader.election.enable";
-  const configs = (topic: string, own: { name: string; value: string }[], uncleanElections = true) => {
+  const created = (topic: string, own: { name: string; value: string }[]) => {
     const request = { name: topic, partitionCount: 1, replicationFactor: 1, assignments: null, configs: own };
-    return creatorOf({}, { uncleanElections }).command(request).configs;
+    return creatorOf({}, {}).command(request);
   };
-  expect(configs("orders", [])).toEqual([{ name, value: "true" }]);
-  expect(configs("orders", [{ name, value: "false" }])).toEqual([{ name, value: "false" }]);
-  expect(configs("orders", [], false)).toEqual([]);
-  expect(configs(OFFSETS_TOPIC, [])).toEqual([]);
+  expect(created("orders", []).configs).toEqual([]);
+  expect(created("orders", [{ name, value: "false" }]).configs).toEqual([{ name, value: "false" }]);
+  expect(inheritsUncleanDefault(created("orders", []))).toBe(true);
+  expect(inheritsUncleanDefault(created(OFFSETS_TOPIC, []))).toBe(false);
 });
 
 it("the transaction topic's min.insync.replicas is capped at the node count", () => {
   const created = (machineCount: number) => {
     const commands: MetadataCommand[] = [];
-    const creator = creatorOf({ machineCount }, { uncleanElections: true }, (command) => commands.push(command));
+    const creator = creatorOf({ machineCount }, {}, (command) => commands.push(command));
     creator.autoCreate(TRANSACTIONS_TOPIC, 1000, () => {});
     return commands[0];
   };

@@ -1,18 +1,13 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import type { BrokerOptions } from "../config/index.ts";
-import { shareGroupOptions, TOPIC_CONFIGS } from "../config/index.ts";
+import { shareGroupOptions, TOPIC_CONFIGS, UNCLEAN_ELECTIONS } from "../config/index.ts";
 import type { Random } from "../ports.ts";
 import type { CommandResult, CreateTopic, MetadataCommand } from "./command.ts";
 import { inheritedRetention, retentionToPin } from "./deletion-protection.ts";
-import {
-  isCoordinatorTopic,
-  OFFSETS_TOPIC,
-  SCHEMAS_TOPIC,
-  SHARE_STATE_TOPIC,
-  TRANSACTIONS_TOPIC,
-} from "./internal-topics.ts";
+import { OFFSETS_TOPIC, SCHEMAS_TOPIC, SHARE_STATE_TOPIC, TRANSACTIONS_TOPIC } from "./internal-topics.ts";
 import { schemasTopicRequest } from "./schemas-topic-request.ts";
+import { newTopicId } from "./topic-id.ts";
 import type { TopicRequest } from "./topic-request.ts";
 
 export type TopicDefaults = Pick<
@@ -23,7 +18,6 @@ export type TopicDefaults = Pick<
   | "offsetsTopicReplicationFactor"
   | "shareGroups"
   | "topicDefaults"
-  | "uncleanElections"
 > & { readonly transactions: InternalTopicDefaults };
 
 type InternalTopicDefaults = Pick<
@@ -40,8 +34,6 @@ export interface ClusterTraits {
   /** Whether the feature level supports topics that start with fewer replicas than desired. */
   readonly topicsGrow: boolean;
 }
-
-const UNCLEAN_ELECTIONS = "unclean.leader.election.enable";
 
 /** The default replication factor, if there are enough machines. */
 const REPLICATION_FACTOR_STANDARD = 3;
@@ -79,24 +71,15 @@ export class TopicCreator {
     return {
       kind: "createTopic",
       name: request.name,
-      topicId: this.#random.uuid(),
+      topicId: newTopicId(this.#random),
       partitionCount: request.partitionCount === -1 ? partitionCountDefault : request.partitionCount,
       ...this.#replication(request),
       ...this.#placement(),
       // Clients cannot create a topic of this name.
       ...(this.#stateTopic(request.name) !== undefined && { internal: true }),
       assignments: request.assignments,
-      configs: [...this.#configs(request), ...this.#pinnedRetention(request)],
+      configs: [...request.configs, ...this.#pinnedRetention(request)],
     };
-  }
-
-  /**
-   * Copies the node's unclean election default into the topic, because the metadata log does not know node defaults.
-   */
-  #configs({ name, configs }: TopicRequest): TopicRequest["configs"] {
-    if (!this.#defaults.uncleanElections || isCoordinatorTopic(name)) return configs;
-    if (configs.some((config) => config.name === UNCLEAN_ELECTIONS)) return configs;
-    return [...configs, { name: UNCLEAN_ELECTIONS, value: "true" }];
   }
 
   #pinnedRetention({ name, configs }: TopicRequest): TopicRequest["configs"] {

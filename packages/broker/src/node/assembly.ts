@@ -17,6 +17,7 @@ import {
   ClockExchange,
   ClusterClock,
   Controller,
+  DefaultUncleanElections,
   DiskReport,
   directoriesIn,
   ExpiredTokens,
@@ -129,6 +130,7 @@ export interface NodeAssembly {
   readonly controller: Controller;
   readonly leaderBalance: LeaderBalance;
   readonly replicaGrowth: ReplicaGrowth;
+  readonly uncleanElections: DefaultUncleanElections;
   readonly autoRebalance: AutoRebalance;
   readonly featureUpgrade: FeatureUpgrade;
   readonly bootstrapUsers: BootstrapUsers;
@@ -229,6 +231,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     voters: () => quorum.configuration.voters,
     hasLeader: () => loop.basicStatus().leader !== NO_NODE,
     transactionTimeoutMsMax: options.transactions.timeoutMsMax,
+    configured: options,
     corruption: () => scrubber.findings,
     blocksRemoval: (key) => scrubber.removals.isBlocked(key),
     lostMarkers: () => readLostMarkers(ports.disk, options.dataFolder),
@@ -393,6 +396,13 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
       random: ports.random,
       logger: ports.logger,
       offsetsTopicReplicationFactor: options.offsetsTopicReplicationFactor,
+    }),
+    uncleanElections: new DefaultUncleanElections({
+      ...ports,
+      self: options.nodeId,
+      isEnabled: options.uncleanElections === true,
+      metadata,
+      addressOf,
     }),
     autoRebalance: new AutoRebalance({ ...ports, metadata, config: () => config.autoRebalance }),
     featureUpgrade: new FeatureUpgrade({

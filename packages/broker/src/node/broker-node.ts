@@ -142,7 +142,7 @@ export class BrokerNode {
     const respond = (bytes: Uint8Array) => {
       if (!this.#isHalted) send(bytes);
     };
-    const { quorum, peerTransactions, shareGroups, appender, schemaLog, scrubber } = this.#opened;
+    const { quorum, peerTransactions, shareGroups, appender, schemaLog, scrubber, uncleanElections } = this.#opened;
     const isHandled =
       peerTransactions.asked(request, respond) ||
       shareGroups.asked(request, respond) ||
@@ -150,6 +150,7 @@ export class BrokerNode {
       this.metrics.asked(request, respond) ||
       schemaLog.asked(request, respond) ||
       scrubber.asked(request, respond) ||
+      uncleanElections.asked(request, respond) ||
       handleBackupPeer(this.#opened.backup, request, respond);
     if (!isHandled) quorum.asked(request, respond);
   }
@@ -343,7 +344,7 @@ export class BrokerNode {
     const before = this.#leadership;
     this.#leadership = leadership;
     const { metadata, controller, leaderBalance, replicaGrowth, featureUpgrade, quorum } = this.#open();
-    const { autoRebalance, bootstrapUsers, expiredTokens } = this.#open();
+    const { autoRebalance, bootstrapUsers, expiredTokens, uncleanElections } = this.#open();
     if (leadership.leader !== before.leader) {
       metadata.leaderChanged();
       this.#notifyLeaderWaiters();
@@ -353,6 +354,7 @@ export class BrokerNode {
       controller.start(leadership.term);
       leaderBalance.start();
       replicaGrowth.start();
+      uncleanElections.start();
       autoRebalance.start();
       featureUpgrade.start();
       bootstrapUsers.start();
@@ -362,6 +364,7 @@ export class BrokerNode {
       controller.stop();
       leaderBalance.stop();
       replicaGrowth.stop();
+      uncleanElections.stop();
       autoRebalance.stop();
       featureUpgrade.stop();
       bootstrapUsers.stop();
@@ -438,6 +441,7 @@ export class BrokerNode {
     controller.stop();
     leaderBalance.stop();
     replicaGrowth.stop();
+    opened.uncleanElections.stop();
     opened.autoRebalance.stop();
     featureUpgrade.stop();
     opened.bootstrapUsers.close();

@@ -2,7 +2,14 @@ import { createTopics, errorCodes, type RequestOf, type ResponseInputOf, ZERO_UU
 import { SCHEDULE_TARGET } from "@chronik/kafka-protocol/internal";
 import { describeTopicConfigs } from "../../config/index.ts";
 import type { CommandResult } from "../../metadata/index.ts";
-import { isCoordinatorTopic, namedTwice, SCHEMAS_TOPIC, validateTopicConfigs } from "../../metadata/index.ts";
+import {
+  inheritsUncleanDefault,
+  isCoordinatorTopic,
+  namedTwice,
+  SCHEMAS_TOPIC,
+  type TopicImage,
+  validateTopicConfigs,
+} from "../../metadata/index.ts";
 import type { RequestContext } from "../../ports.ts";
 import type { Services } from "../../requests/index.ts";
 import {
@@ -149,11 +156,7 @@ function undescribed(name: string, topicId: string): TopicResponse {
   return { name, topicId, errorCode: errorCodes.NONE, errorMessage: null };
 }
 
-function created(
-  services: Services,
-  topic: { name: string; partitions: readonly { replicas: readonly number[] }[]; configs: ReadonlyMap<string, string> },
-  topicId: string,
-): TopicResponse {
+function created(services: Services, topic: TopicImage, topicId: string): TopicResponse {
   return {
     name: topic.name,
     topicId,
@@ -161,14 +164,17 @@ function created(
     errorMessage: null,
     numPartitions: topic.partitions.length,
     replicationFactor: topic.partitions[0]?.replicas.length ?? -1,
-    configs: describeTopicConfigs(topic.configs, services.options.nodeConfigs, services.config.dynamic).map(
-      (config) => ({
-        name: config.name,
-        value: config.value,
-        readOnly: config.readOnly,
-        configSource: config.source,
-        isSensitive: config.sensitive,
-      }),
-    ),
+    configs: describeTopicConfigs(
+      topic.configs,
+      services.options.nodeConfigs,
+      services.config.dynamic,
+      inheritsUncleanDefault(topic),
+    ).map((config) => ({
+      name: config.name,
+      value: config.value,
+      readOnly: config.readOnly,
+      configSource: config.source,
+      isSensitive: config.sensitive,
+    })),
   };
 }

@@ -12,7 +12,7 @@
  * monitoring (see `node/telemetry/`), `batchCopies` and `verifyLog` serve repairs (see `partitions/scrubber/`),
  * `replicaConditions` serves reassignments (see `controller/handlers/reassignments/`), `schemaLog` serves the schema
  * registry (see `schema-log/`), `shareState` and `deadLetters` serve share groups (see `share/`), and `backup` serves
- * the backup service (see `backup/`).
+ * the backup service (see `backup/`). `uncleanDefault` serves elections (see `duties/default-unclean-elections.ts`).
  *
  * A node does not respond to a kind that it does not know.
  */
@@ -110,6 +110,7 @@ export const KINDS = {
   batchCopies: 20,
   replicaConditions: 21,
   backup: 22,
+  uncleanDefault: 24,
 } as const;
 
 /** Prefixes the body with its kind, one of {@link KINDS}. */

@@ -13,7 +13,12 @@ import {
   type NodeConfigMap,
 } from "../../../config/index.ts";
 import type { CommandResult } from "../../../metadata/index.ts";
-import { isProtectedByDefault, shownTopicConfigs, topicNamed } from "../../../metadata/index.ts";
+import {
+  inheritsUncleanDefault,
+  isProtectedByDefault,
+  shownTopicConfigs,
+  topicNamed,
+} from "../../../metadata/index.ts";
 import type { Services } from "../../../requests/index.ts";
 import { describeInChunks, type ElementOf, type Handler, handler, once } from "../../../requests/index.ts";
 import { otherNode } from "./alter-node.ts";
@@ -84,7 +89,8 @@ function lookUp(services: Services, resource: Resource): DescribedConfig[] | Com
     const image = services.image();
     const topic = topicNamed(image, resourceName);
     if (topic !== undefined) {
-      const configs = describeTopicConfigs(shownTopicConfigs(topic, services.options), nodeConfigs, dynamic);
+      const overrides = shownTopicConfigs(topic, services.options);
+      const configs = describeTopicConfigs(overrides, nodeConfigs, dynamic, inheritsUncleanDefault(topic));
       if (isProtectedByDefault(topic) && !topic.configs.has(DELETION_PROTECTION)) {
         configs.push(describeDefaultProtection());
       }

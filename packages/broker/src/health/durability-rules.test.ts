@@ -1,0 +1,34 @@
+import { SeededRandom } from "@chronik/testkit";
+import { expect, it } from "vitest";
+import { UNCLEAN_ELECTIONS } from "../config/index.ts";
+import { createTopic, TestCluster } from "../metadata/testing/cluster.ts";
+import { newTopicId } from "../metadata/topic-id.ts";
+import type { ConfiguredDurability } from "./durability-rules.ts";
+import { topicRules } from "./topic-rules.ts";
+
+const NEW_ID = newTopicId(new SeededRandom(1));
+const CONFIGURED: ConfiguredDurability = {};
+
+/** Returns the findings of a topic. Unless it is given an id, an earlier release has created it. */
+function findings(
+  nodes: readonly number[],
+  topic: Parameters<typeof createTopic>[0],
+  configured: Partial<ConfiguredDurability> = {},
+): string[] {
+  const cluster = new TestCluster();
+  cluster.register(...nodes);
+  cluster.do(createTopic(topic));
+  const check = topicRules(cluster.image, { ...CONFIGURED, ...configured });
+  return check(cluster.topic(topic?.name)).map(
+    ({ isProblem, kind, commands }) => `${isProblem ? "problem" : "note"} ${kind}: ${commands[0]?.args.join(" ")}`,
+  );
+}
+
+it("points out an older topic that still allows unclean elections", () => {
+  const configs = [{ name: UNCLEAN_ELECTIONS, value: "true" }];
+  expect(findings([1], { configs })).toEqual([
+    `note uncleanElections: configs delete --topic orders ${UNCLEAN_ELECTIONS}`,
+  ]);
+  expect(findings([1], { configs }, { uncleanElections: true })).toEqual([]);
+  expect(findings([1], { configs, topicId: NEW_ID })).toEqual([]);
+});
