@@ -119,18 +119,20 @@ it(
   },
 );
 
-it("replicates new topics and the offsets topic three times after growing from one node to three", LONG, async () => {
+it("replicates topics with the default factor three times after growing from one node to three", LONG, async () => {
   await start(1);
   const client = new AdminClient(servers(1));
   const before = await create(client, "before");
   expect(before).toMatchObject({ errorCode: 0, replicationFactor: 1 });
+  await create(client, "single", 1);
   await commit(client, before!.topicId, 7);
   expect(await replicas(client, OFFSETS_TOPIC)).toBe("1/1");
 
   await Promise.all([2, 3].map((node) => start(node, "--join", raftAddress(1))));
   await becomes(client, OFFSETS_TOPIC, "3/3");
   expect(await create(client, "after")).toMatchObject({ errorCode: 0, replicationFactor: 3 });
-  expect(await replicas(client, "before")).toBe("1/1");
+  await becomes(client, "before", "3/3");
+  expect(await replicas(client, "single")).toBe("1/1");
   expect(await committed(client, before!.topicId)).toBe(7);
 
   // A deliberate reduction of replicas is not undone.

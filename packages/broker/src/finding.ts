@@ -15,6 +15,7 @@ export const FINDING_KINDS = [
   "outOfSync",
   "pausedCopy",
   "restoringTopic",
+  "singleCopy",
   "stalledDeadLetters",
   "stalledMove",
   "stalledRestore",

@@ -150,7 +150,7 @@ export interface BrokerOptions {
   /** Whether clients may delete topics through this node. Default: true. */
   readonly deletesTopics?: boolean;
   readonly partitionCountDefault: number;
-  /** If null, 3 or the number of nodes in the cluster, whichever is less. */
+  /** If null, 3. In a smaller cluster, a topic gains its remaining replicas as nodes join. */
   readonly replicationFactorDefault: number | null;
 
   /** Enables authorization with the ACLs in the cluster metadata. Default: all requests are allowed. */

@@ -143,8 +143,7 @@ const TOPICS = {
     max: 32_767,
     doc:
       "The default replication factor for new topics. If the cluster has fewer nodes, a topic gets one replica " +
-      "per node and the remaining replicas as nodes join. Defaults to 3 or the number of nodes, whichever is " +
-      "less.",
+      "per node and the remaining replicas as nodes join. Defaults to 3.",
   }),
   "min.insync.replicas": defaultOf(TOPIC_CONFIGS["min.insync.replicas"]),
   "message.max.bytes": defaultOf(TOPIC_CONFIGS["max.message.bytes"]),

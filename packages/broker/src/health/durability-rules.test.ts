@@ -1,13 +1,16 @@
 import { SeededRandom } from "@chronik/testkit";
 import { expect, it } from "vitest";
-import { UNCLEAN_ELECTIONS } from "../config/index.ts";
+import { STANDARD_TOPIC_CONFIG, UNCLEAN_ELECTIONS } from "../config/index.ts";
 import { createTopic, TestCluster } from "../metadata/testing/cluster.ts";
 import { newTopicId } from "../metadata/topic-id.ts";
 import type { ConfiguredDurability } from "./durability-rules.ts";
 import { topicRules } from "./topic-rules.ts";
 
 const NEW_ID = newTopicId(new SeededRandom(1));
-const CONFIGURED: ConfiguredDurability = {};
+const CONFIGURED: ConfiguredDurability = {
+  topicDefaults: { ...STANDARD_TOPIC_CONFIG, minInsyncReplicas: 2 },
+};
+const MIN_ISR_1 = [{ name: "min.insync.replicas", value: "1" }];
 
 /** Returns the findings of a topic. Unless it is given an id, an earlier release has created it. */
 function findings(
@@ -31,4 +34,15 @@ it("points out an older topic that still allows unclean elections", () => {
   ]);
   expect(findings([1], { configs }, { uncleanElections: true })).toEqual([]);
   expect(findings([1], { configs, topicId: NEW_ID })).toEqual([]);
+});
+
+it("reports a single copy in a larger cluster, as a problem if a former default defeats the minimum ISR", () => {
+  const byDefault = { replicationFactor: 1, replicationFactorMin: 1 };
+  const finding = "singleCopy: topics alter --replication-factor 3 orders";
+  expect(findings([1], byDefault)).toEqual([]);
+  expect(findings([1, 2, 3], { replicationFactor: 2 })).toEqual([]);
+  expect(findings([1, 2, 3, 4], byDefault)).toEqual([`problem ${finding}`]);
+  expect(findings([1, 2, 3], { ...byDefault, configs: MIN_ISR_1 })).toEqual([`note ${finding}`]);
+  expect(findings([1, 2, 3], { ...byDefault, topicId: NEW_ID })).toEqual([`note ${finding}`]);
+  expect(findings([1, 2, 3], { replicationFactor: 1 })).toEqual([`note ${finding}`]);
 });

@@ -1,10 +1,19 @@
 /** The rules for topics that are less durable than the cluster's size and configuration suggest. */
 import { type BrokerOptions, ownTopicConfig, UNCLEAN_ELECTIONS } from "../config/index.ts";
-import { command, type Finding, problem } from "../finding.ts";
-import { ALL_NODES, type MetadataImage, mayHaveCopiedDefaults, type TopicImage } from "../metadata/index.ts";
+import { command, type Finding, problem, topicArgument } from "../finding.ts";
+import {
+  ALL_NODES,
+  electionConfigs,
+  type MetadataImage,
+  mayHaveCopiedDefaults,
+  REPLICATION_FACTOR_STANDARD,
+  type TopicImage,
+} from "../metadata/index.ts";
+
+const MIN_ISR = "min.insync.replicas";
 
 /** The startup settings with which topics are compared. */
-export type ConfiguredDurability = Pick<BrokerOptions, "uncleanElections">;
+export type ConfiguredDurability = Pick<BrokerOptions, "uncleanElections" | "topicDefaults">;
 
 /** Only a note, because a copied default cannot be distinguished from an override that the operator wants. */
 export function checkUncleanElections(
@@ -22,5 +31,34 @@ export function checkUncleanElections(
     message: `topic ${name} allows unclean elections, which can lose records, although they are off by default`,
     advice: "an earlier release may have copied the setting from a node's file; delete it if it is unintended",
     commands: [command("configs", "delete", "--topic", name, UNCLEAN_ELECTIONS)],
+  });
+}
+
+/**
+ * Reports a topic that stays at one replica although there are machines for more. That is a problem if the factor may
+ * be a former default and the minimum ISR demands more copies. Otherwise it may be deliberate, and is a note.
+ */
+export function checkSingleCopy(
+  topic: TopicImage,
+  image: MetadataImage,
+  configured: ConfiguredDurability,
+  machines: number,
+): Finding | null {
+  if (machines < 2) return null;
+  const { name, partitions } = topic;
+  const single = partitions.find(({ replicas, replicasWanted = 1 }) => replicas.length === 1 && replicasWanted === 1);
+  if (single === undefined) return null;
+  const minimum = ownTopicConfig(MIN_ISR, electionConfigs(image, topic)) ?? configured.topicDefaults.minInsyncReplicas;
+  // A topic that was created with an explicit factor or assignment has no desired replica count.
+  const isProblem = minimum > 1 && single.replicasWanted !== undefined && mayHaveCopiedDefaults(topic);
+  const factor = Math.min(machines, Math.max(minimum, REPLICATION_FACTOR_STANDARD));
+  return problem("singleCopy", {
+    isProblem,
+    topic: name,
+    message: `topic ${name} has a single copy in a cluster of ${machines} machines, so one failed disk loses records`,
+    advice: isProblem
+      ? `${MIN_ISR}=${minimum} has no effect on it; add replicas, or set ${MIN_ISR}=1 on the topic to accept the risk`
+      : "add replicas unless that is intended",
+    commands: [command("topics", "alter", "--replication-factor", factor, ...topicArgument(name))],
   });
 }

@@ -1,5 +1,6 @@
 import { CorruptionError } from "@chronik/wal";
 import { describe, expect, it } from "vitest";
+import { STANDARD_TOPIC_CONFIG } from "../config/index.ts";
 import { ALL_NODES, type PartitionImage } from "../metadata/image.ts";
 import { createTopic, registerNode, TestCluster, TOPIC_ID } from "../metadata/testing/cluster.ts";
 import type { Partition } from "../partitions/replica/partition.ts";
@@ -30,7 +31,7 @@ class Scene {
     voters: () => this.voters,
     hasLeader: () => this.hasLeader,
     corruption: () => this.corruption,
-    configured: {},
+    configured: { topicDefaults: STANDARD_TOPIC_CONFIG },
     blocksRemoval: () => false,
     lostMarkers: () => [],
     stalledDeadLetters: () => [],

@@ -13,7 +13,7 @@ import {
   type TopicImage,
 } from "../metadata/index.ts";
 import { configuredLimits } from "../partitions/index.ts";
-import { type ConfiguredDurability, checkUncleanElections } from "./durability-rules.ts";
+import { type ConfiguredDurability, checkSingleCopy, checkUncleanElections } from "./durability-rules.ts";
 
 const SIDES = ["leader", "follower"] as const;
 
@@ -27,6 +27,7 @@ export function topicRules(image: MetadataImage, configured: ConfiguredDurabilit
       checkLostReplicas(topic),
       checkReplicaCount(topic, machines),
       checkThrottles(topic, rates),
+      checkSingleCopy(topic, image, configured, machines),
       checkUncleanElections(topic, image, configured),
     ].filter((finding) => finding !== null);
 }

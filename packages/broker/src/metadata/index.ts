@@ -145,7 +145,7 @@ export {
 export { decodeSnapshot, encodeSnapshot } from "./snapshot-codec.ts";
 export { isTiered, REMOTE_STORAGE, tieringConflict } from "./tiered-storage.ts";
 export { type TokenPasswords, tokenPasswords } from "./token-passwords.ts";
-export { TopicCreator } from "./topic-creator.ts";
+export { REPLICATION_FACTOR_STANDARD, TopicCreator } from "./topic-creator.ts";
 export { mayHaveCopiedDefaults } from "./topic-id.ts";
 export type { TopicRequest } from "./topic-request.ts";
 export { inheritsUncleanDefault } from "./unclean-default.ts";

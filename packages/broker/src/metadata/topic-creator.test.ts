@@ -41,8 +41,8 @@ function replication(
 
 describe("a topic with the default replication factor", () => {
   it.each([
-    [1, 1, 1],
-    [2, 2, 2],
+    [1, 3, 1],
+    [2, 3, 2],
     [3, 3, 2],
     [5, 3, 3],
   ])("in a cluster of %i gets %i replicas, and starts with %i", (machineCount, factor, atFirst) => {
@@ -59,7 +59,7 @@ describe("a topic with the default replication factor", () => {
     const topicDefaults = { ...STANDARD_TOPIC_CONFIG, minInsyncReplicas: 3 };
     expect(replication({ machineCount: 3 }, {}, { topicDefaults })).toEqual([3, 3]);
     expect(replication({ machineCount: 3 }, { minInsyncReplicas: "2" }, { topicDefaults })).toEqual([3, 2]);
-    expect(replication({ machineCount: 1 }, {}, { topicDefaults })).toEqual([1, 1]);
+    expect(replication({ machineCount: 1 }, {}, { topicDefaults })).toEqual([3, 1]);
   });
 
   it("is capped at the node count until all nodes support growing topics", () => {

@@ -35,8 +35,8 @@ export interface ClusterTraits {
   readonly topicsGrow: boolean;
 }
 
-/** The default replication factor, if there are enough machines. */
-const REPLICATION_FACTOR_STANDARD = 3;
+/** The default replication factor. In a smaller cluster, topics grow to it as machines join. */
+export const REPLICATION_FACTOR_STANDARD = 3;
 
 type Propose = (
   command: MetadataCommand,
@@ -59,7 +59,7 @@ export class TopicCreator {
     this.#cluster = options.cluster;
   }
 
-  /** The current default replication factor. */
+  /** The default replication factor to show to clients, which may request it explicitly. */
   get replicationFactorDefault(): number {
     const configured = this.#defaults.replicationFactorDefault;
     return configured ?? Math.min(REPLICATION_FACTOR_STANDARD, this.#cluster().machineCount);
@@ -136,7 +136,8 @@ export class TopicCreator {
 
   #replicationFactor(name: string): number {
     if (name === OFFSETS_TOPIC) return this.#defaults.offsetsTopicReplicationFactor;
-    return this.#stateTopic(name)?.topicReplicationFactor ?? this.replicationFactorDefault;
+    const configured = this.#stateTopic(name)?.topicReplicationFactor ?? this.#defaults.replicationFactorDefault;
+    return configured ?? REPLICATION_FACTOR_STANDARD;
   }
 
   /** Returns the settings of the transaction or share state topic, and undefined for any other name. */
