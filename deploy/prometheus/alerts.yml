@@ -80,7 +80,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has a corrupt journal and may not start again; run chronik status"
       - alert: ChronikLacksRedundancy
-        expr: sum by (job, kind) (chronik_health_problems{kind=~"missingNodes|weakQuorum|missingReplicas|singleCopy"}) > 0
+        expr: sum by (job, kind) (chronik_health_problems{kind=~"missingNodes|weakQuorum|missingReplicas|singleCopy|weakMinIsr"}) > 0
         for: 15m
         labels:
           severity: warning

@@ -10,6 +10,7 @@ export const FINDING_KINDS = [
   "lostReplica",
   "missingNodes",
   "noQuorum",
+  "weakMinIsr",
   "weakQuorum",
   "missingReplicas",
   "outOfSync",

@@ -335,7 +335,7 @@ const TRANSACTIONS = {
     min: 1,
     doc:
       "The min.insync.replicas value of __transaction_state. Applies when the topic is created, and is capped at " +
-      "the number of nodes at that time.",
+      "the current number of replicas.",
   }),
   "transaction.state.log.segment.bytes": intConfig({
     default: 104_857_600,

@@ -83,7 +83,7 @@ export const SHARE_CONFIGS = lenient({
     max: 32_767,
     doc:
       "The min.insync.replicas value of __share_group_state. Applies when the topic is created, and is capped at " +
-      "the number of nodes at that time.",
+      "the current number of replicas.",
   }),
   "share.coordinator.state.topic.segment.bytes": intConfig({
     default: 104_857_600,

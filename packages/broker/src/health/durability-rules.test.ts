@@ -9,6 +9,7 @@ import { topicRules } from "./topic-rules.ts";
 const NEW_ID = newTopicId(new SeededRandom(1));
 const CONFIGURED: ConfiguredDurability = {
   topicDefaults: { ...STANDARD_TOPIC_CONFIG, minInsyncReplicas: 2 },
+  transactions: { topicMinInsyncReplicas: 2 },
 };
 const MIN_ISR_1 = [{ name: "min.insync.replicas", value: "1" }];
 
@@ -45,4 +46,12 @@ it("reports a single copy in a larger cluster, as a problem if a former default 
   expect(findings([1, 2, 3], { ...byDefault, configs: MIN_ISR_1 })).toEqual([`note ${finding}`]);
   expect(findings([1, 2, 3], { ...byDefault, topicId: NEW_ID })).toEqual([`note ${finding}`]);
   expect(findings([1, 2, 3], { replicationFactor: 1 })).toEqual([`note ${finding}`]);
+});
+
+it.each(["__transaction_state", "__share_group_state"])("reports a weak minimum ISR once %s has grown", (name) => {
+  const topic = { name, internal: true, replicationFactor: 3, replicationFactorMin: 1, configs: MIN_ISR_1 } as const;
+  expect(findings([1], topic)).toEqual([]);
+  expect(findings([1, 2, 3], topic)).toEqual([`problem weakMinIsr: configs set --topic ${name} min.insync.replicas=2`]);
+  const lowered = { topicMinInsyncReplicas: 1 };
+  expect(findings([1, 2, 3], topic, { transactions: lowered, shareGroups: lowered })).toEqual([]);
 });

@@ -1,19 +1,25 @@
 /** The rules for topics that are less durable than the cluster's size and configuration suggest. */
-import { type BrokerOptions, ownTopicConfig, UNCLEAN_ELECTIONS } from "../config/index.ts";
+import { type BrokerOptions, ownTopicConfig, shareGroupOptions, UNCLEAN_ELECTIONS } from "../config/index.ts";
 import { command, type Finding, problem, topicArgument } from "../finding.ts";
 import {
   ALL_NODES,
   electionConfigs,
   type MetadataImage,
   mayHaveCopiedDefaults,
+  neededInSync,
   REPLICATION_FACTOR_STANDARD,
+  SHARE_STATE_TOPIC,
   type TopicImage,
+  TRANSACTIONS_TOPIC,
 } from "../metadata/index.ts";
 
 const MIN_ISR = "min.insync.replicas";
 
 /** The startup settings with which topics are compared. */
-export type ConfiguredDurability = Pick<BrokerOptions, "uncleanElections" | "topicDefaults">;
+export interface ConfiguredDurability
+  extends Pick<BrokerOptions, "uncleanElections" | "topicDefaults" | "shareGroups"> {
+  readonly transactions: Pick<BrokerOptions["transactions"], "topicMinInsyncReplicas">;
+}
 
 /** Only a note, because a copied default cannot be distinguished from an override that the operator wants. */
 export function checkUncleanElections(
@@ -60,5 +66,23 @@ export function checkSingleCopy(
       ? `${MIN_ISR}=${minimum} has no effect on it; add replicas, or set ${MIN_ISR}=1 on the topic to accept the risk`
       : "add replicas unless that is intended",
     commands: [command("topics", "alter", "--replication-factor", factor, ...topicArgument(name))],
+  });
+}
+
+/** Earlier releases capped the minimum ISR of the transaction and share state topics at the cluster's size then. */
+export function checkStateMinIsr(topic: TopicImage, configured: ConfiguredDurability): Finding | null {
+  const { name, internal, configs, partitions } = topic;
+  if (!internal || (name !== TRANSACTIONS_TOPIC && name !== SHARE_STATE_TOPIC)) return null;
+  const settings = name === TRANSACTIONS_TOPIC ? configured.transactions : shareGroupOptions(configured);
+  const wanted = settings.topicMinInsyncReplicas;
+  const stored = ownTopicConfig(MIN_ISR, configs) ?? wanted;
+  if (partitions.every((partition) => stored >= neededInSync(partition, wanted))) return null;
+  const setting =
+    name === TRANSACTIONS_TOPIC ? "transaction.state.log.min.isr" : "share.coordinator.state.topic.min.isr";
+  return problem("weakMinIsr", {
+    topic: name,
+    message: `topic ${name} has ${MIN_ISR}=${stored}, although ${setting} is ${wanted}`,
+    advice: `raise the topic's minimum, or lower ${setting} on all nodes to accept fewer copies`,
+    commands: [command("configs", "set", "--topic", name, `${MIN_ISR}=${wanted}`)],
   });
 }

@@ -31,7 +31,7 @@ class Scene {
     voters: () => this.voters,
     hasLeader: () => this.hasLeader,
     corruption: () => this.corruption,
-    configured: { topicDefaults: STANDARD_TOPIC_CONFIG },
+    configured: { topicDefaults: STANDARD_TOPIC_CONFIG, transactions: { topicMinInsyncReplicas: 2 } },
     blocksRemoval: () => false,
     lostMarkers: () => [],
     stalledDeadLetters: () => [],

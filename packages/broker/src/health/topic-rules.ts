@@ -13,7 +13,12 @@ import {
   type TopicImage,
 } from "../metadata/index.ts";
 import { configuredLimits } from "../partitions/index.ts";
-import { type ConfiguredDurability, checkSingleCopy, checkUncleanElections } from "./durability-rules.ts";
+import {
+  type ConfiguredDurability,
+  checkSingleCopy,
+  checkStateMinIsr,
+  checkUncleanElections,
+} from "./durability-rules.ts";
 
 const SIDES = ["leader", "follower"] as const;
 
@@ -28,6 +33,7 @@ export function topicRules(image: MetadataImage, configured: ConfiguredDurabilit
       checkReplicaCount(topic, machines),
       checkThrottles(topic, rates),
       checkSingleCopy(topic, image, configured, machines),
+      checkStateMinIsr(topic, configured),
       checkUncleanElections(topic, image, configured),
     ].filter((finding) => finding !== null);
 }

@@ -2,7 +2,7 @@ import { SeededRandom } from "@chronik/testkit";
 import { describe, expect, it } from "vitest";
 import { STANDARD_TOPIC_CONFIG } from "../config/effective-topic-config.ts";
 import type { MetadataCommand } from "./command.ts";
-import { OFFSETS_TOPIC, TRANSACTIONS_TOPIC } from "./internal-topics.ts";
+import { OFFSETS_TOPIC, SHARE_STATE_TOPIC, TRANSACTIONS_TOPIC } from "./internal-topics.ts";
 import { type ClusterTraits, TopicCreator, type TopicDefaults } from "./topic-creator.ts";
 import { inheritsUncleanDefault } from "./unclean-default.ts";
 
@@ -91,11 +91,11 @@ it("a topic stores only its own unclean.leader.election.enable, and inherits the
   expect(inheritsUncleanDefault(created(OFFSETS_TOPIC, []))).toBe(false);
 });
 
-it("the transaction topic's min.insync.replicas is capped at the node count", () => {
+it.each([TRANSACTIONS_TOPIC, SHARE_STATE_TOPIC])("%s stores the configured minimum ISR in any cluster", (name) => {
   const created = (machineCount: number) => {
     const commands: MetadataCommand[] = [];
     const creator = creatorOf({ machineCount }, {}, (command) => commands.push(command));
-    creator.autoCreate(TRANSACTIONS_TOPIC, 1000, () => {});
+    creator.autoCreate(name, 1000, () => {});
     return commands[0];
   };
   const configs = (minInsyncReplicas: string) => [
@@ -106,7 +106,7 @@ it("the transaction topic's min.insync.replicas is capped at the node count", ()
     internal: true,
     partitionCount: 50,
     replicationFactorMin: 1,
-    configs: configs("1"),
+    configs: configs("2"),
   });
   expect(created(3)).toMatchObject({ internal: true, replicationFactor: 3, configs: configs("2") });
 });

@@ -161,10 +161,8 @@ export class TopicCreator {
     if (stateTopic === undefined) {
       return { ...asked, partitionCount: name === OFFSETS_TOPIC ? offsetsTopicPartitionCount : -1, configs: [] };
     }
-    // A minimum above the machine count would block all writes.
-    const minInsyncReplicas = Math.min(stateTopic.topicMinInsyncReplicas, this.#cluster().machineCount);
     const configs = [
-      { name: "min.insync.replicas", value: String(minInsyncReplicas) },
+      { name: "min.insync.replicas", value: String(stateTopic.topicMinInsyncReplicas) },
       { name: UNCLEAN_ELECTIONS, value: "false" },
     ];
     return { ...asked, partitionCount: stateTopic.topicPartitionCount, configs };
