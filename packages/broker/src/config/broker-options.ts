@@ -145,6 +145,14 @@ export interface BrokerOptions {
   /** Defaults for configurations that a topic does not override. */
   readonly topicDefaults: TopicConfig;
   readonly autoCreateTopics: boolean;
+  /** The settings that automatic creation uses for these topics instead of the defaults. Default: none. */
+  readonly declaredTopics?: readonly {
+    readonly name: string;
+    /** Null for the default, as is `replicas`. */
+    readonly partitions: number | null;
+    readonly replicas: number | null;
+    readonly configs: readonly { readonly name: string; readonly value: string }[];
+  }[];
   /** This node's default of `unclean.leader.election.enable`. Applies if all live nodes enable it. Default: false. */
   readonly uncleanElections?: boolean;
   /** Whether clients may delete topics through this node. Default: true. */

@@ -29,7 +29,7 @@ export function* checkSchedule(schedule: ScheduleHealth, image: MetadataImage): 
   });
 }
 
-/** A producer can create an ordinary topic automatically in the place of a deleted schedule topic. */
+/** A producer can create an ordinary topic automatically before a target names it as its schedule topic. */
 export function* checkScheduleSources(image: MetadataImage): Iterable<Finding> {
   for (const { name, configs } of image.topics.values()) {
     const sourceName = scheduleSource(configs);

@@ -110,3 +110,15 @@ it.each([TRANSACTIONS_TOPIC, SHARE_STATE_TOPIC])("%s stores the configured minim
   });
   expect(created(3)).toMatchObject({ internal: true, replicationFactor: 3, configs: configs("2") });
 });
+
+it("automatic creation uses the settings of a declared topic", () => {
+  const configs = [{ name: "cleanup.policy", value: "compact" }];
+  const declaredTopics = [{ name: "orders", partitions: 12, replicas: 2, configs }];
+  const commands: MetadataCommand[] = [];
+  const creator = creatorOf({ machineCount: 3 }, { declaredTopics }, (command) => commands.push(command));
+  for (const name of ["orders", "other"]) creator.autoCreate(name, 1000, () => {});
+  expect(commands).toMatchObject([
+    { partitionCount: 12, replicationFactor: 2, configs },
+    { partitionCount: 1, replicationFactor: 3, configs: [] },
+  ]);
+});

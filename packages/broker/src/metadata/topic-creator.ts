@@ -12,6 +12,7 @@ import type { TopicRequest } from "./topic-request.ts";
 
 export type TopicDefaults = Pick<
   BrokerOptions,
+  | "declaredTopics"
   | "partitionCountDefault"
   | "replicationFactorDefault"
   | "offsetsTopicPartitionCount"
@@ -96,7 +97,7 @@ export class TopicCreator {
     return { kind: "createPartitions", ...this.#placement(), ...wanted };
   }
 
-  /** Creates a topic with the defaults. Concurrent callers for the same name share the result. */
+  /** Creates a topic as it was declared, or with the defaults. Concurrent callers for the same name share the result. */
   autoCreate(name: string, timeoutMs: number, done: (result: CommandResult) => void): void {
     const waiting = this.#autoCreating.get(name);
     if (waiting !== undefined) {
@@ -155,11 +156,18 @@ export class TopicCreator {
 
   #automatic(name: string): TopicRequest {
     if (name === SCHEMAS_TOPIC) return schemasTopicRequest(this.#defaults.offsetsTopicReplicationFactor);
-    const { offsetsTopicPartitionCount } = this.#defaults;
+    const { offsetsTopicPartitionCount, declaredTopics } = this.#defaults;
     const stateTopic = this.#stateTopic(name);
     const asked = { name, replicationFactor: -1, assignments: null };
+    if (name === OFFSETS_TOPIC) return { ...asked, partitionCount: offsetsTopicPartitionCount, configs: [] };
     if (stateTopic === undefined) {
-      return { ...asked, partitionCount: name === OFFSETS_TOPIC ? offsetsTopicPartitionCount : -1, configs: [] };
+      const declared = declaredTopics?.find((topic) => topic.name === name);
+      return {
+        ...asked,
+        partitionCount: declared?.partitions ?? -1,
+        replicationFactor: declared?.replicas ?? -1,
+        configs: declared?.configs ?? [],
+      };
     }
     const configs = [
       { name: "min.insync.replicas", value: String(stateTopic.topicMinInsyncReplicas) },

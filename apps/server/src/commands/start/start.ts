@@ -42,7 +42,8 @@ export async function start(flags: StartFlags): Promise<void> {
   };
   const logger = loggerFor(flags, output);
   for (const warning of loaded.warnings) logger.warn(warning);
-  const config = onMachine(loaded.config, flags);
+  const broker = { ...loaded.config.broker, declaredTopics: loaded.topics };
+  const config = onMachine({ ...loaded.config, broker }, flags);
   const onFatal = (error: Error & { readonly code?: unknown }) => {
     // Removal was requested by an operator, so it is not an error.
     if (error.code === "removed") logger.warn(`shutting down: ${error.message}`);

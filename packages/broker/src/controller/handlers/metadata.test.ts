@@ -101,3 +101,17 @@ describe("the internal coordinator topics", () => {
     expect(deleted.map(({ errorCode }) => errorCode)).toEqual([errorCodes.INVALID_REQUEST, errorCodes.NONE]);
   });
 });
+
+it("Metadata does not create an ordinary topic in the place of a schedule topic", () => {
+  const sim = new SimNode({ seed: 1 });
+  sim.start();
+  const client = new SimClient(sim);
+  const configs = [{ name: "chronik.schedule.source", value: "later" }];
+  const target = { name: "emails", numPartitions: 1, replicationFactor: 1, assignments: [], configs };
+  client.ask(createTopics, { topics: [target], timeoutMs: 1000 });
+  const topics = [{ name: "later" }, { name: "other" }];
+  expect(client.ask(metadata, { topics, allowAutoTopicCreation: true })!.topics).toMatchObject([
+    { errorCode: errorCodes.UNKNOWN_TOPIC_OR_PARTITION },
+    { errorCode: errorCodes.NONE },
+  ]);
+});

@@ -4,6 +4,7 @@ import {
   canBeCreated,
   isCoordinatorTopic,
   type MetadataImage,
+  scheduleSource,
   type TopicImage,
   topicNamed,
   validateTopicName,
@@ -55,7 +56,14 @@ function topicsToCreate(services: Services, request: Request): string[] {
   if (!services.options.autoCreateTopics || !request.allowAutoTopicCreation || request.topics === null) return [];
   const image = services.image();
   const names = new Set(request.topics.flatMap(({ name }) => name ?? []));
-  return [...names].filter((name) => !image.topicIdByName.has(name) && mayBeCreated(name, image));
+  const missing = new Set([...names].filter((name) => !image.topicIdByName.has(name) && mayBeCreated(name, image)));
+  if (missing.size === 0) return [];
+  // An ordinary topic in the place of a schedule topic would accept jobs and never deliver them.
+  for (const { configs } of image.topics.values()) {
+    const source = scheduleSource(configs);
+    if (source !== undefined) missing.delete(source);
+  }
+  return [...missing];
 }
 
 function mayBeCreated(name: string, image: MetadataImage): boolean {
