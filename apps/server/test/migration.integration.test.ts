@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { withCluster } from "@chronik/cli/testing";
 import { readMinInSync } from "@chronik/client";
-import { encodeBatch } from "@chronik/kafka-protocol";
+import { encodeBatch, errorCodes, produce } from "@chronik/kafka-protocol";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { ChronikProcess, findBasePort } from "./chronik-process.ts";
 
@@ -76,6 +76,13 @@ it("the migration of three brokers ends with three voters and Kafka's redundancy
   expect(imported.stdout).toMatch(/min.insync.replicas is unknown for __consumer_offsets\W.*pair/);
 
   await start(1);
+  await withCluster({ bootstrapServer: [{ host: "127.0.0.1", port: portOf(1) }] }, async (cluster) => {
+    const records = encodeBatch({ records: [{ timestamp: Date.now(), key: null, value: Buffer.from("too early") }] });
+    const { topicId } = (await cluster.describe(["orders"])).topics[0]!;
+    const topicData = [{ name: "orders", topicId, partitionData: [{ index: 0, records }] }];
+    const { responses } = await cluster.request(1, produce, { acks: -1, timeoutMs: 5000, topicData });
+    expect(responses[0]!.partitionResponses[0]!.errorCode).toBe(errorCodes.NOT_ENOUGH_REPLICAS);
+  });
   for (const node of [2, 3]) {
     const lacking = expect.stringContaining(`runs on ${node - 1} of the 3 machines`);
     expect(await run("status", ...via(1))).toEqual({ code: 1, stdout: lacking });

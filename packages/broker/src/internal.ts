@@ -1,7 +1,7 @@
 /** Internals that other Chronik packages use. They have no stability guarantee and may change in any release. */
 
 export type { BackupHost, BackupOperations, BackupService, BackupStatus } from "./backup/ports.ts";
-export { EXPECTED_SIZE } from "./config/cluster-size-config.ts";
+export { AWAIT_REPLICAS, EXPECTED_SIZE } from "./config/cluster-size-config.ts";
 export type { ConfigDefinition, ConfigType, ConfigValue } from "./config/config-definition.ts";
 export { ConfigError } from "./config/config-error.ts";
 export {

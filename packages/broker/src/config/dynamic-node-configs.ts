@@ -5,7 +5,7 @@
  */
 
 import { AGREED_CONFIGS } from "./agreed-configs.ts";
-import { EXPECTED_SIZE, EXPECTED_SIZE_CONFIG } from "./cluster-size-config.ts";
+import { AWAIT_REPLICAS, AWAIT_REPLICAS_CONFIG, EXPECTED_SIZE, EXPECTED_SIZE_CONFIG } from "./cluster-size-config.ts";
 import {
   booleanConfig,
   type ConfigDefinition,
@@ -46,6 +46,7 @@ const DYNAMIC_ONLY: ReadonlyMap<string, ConfigDefinition<unknown>> = new Map(
     ...THROTTLED_RATE_CONFIGS,
     [CORDONED_LOG_DIRS]: CORDON_CONFIG,
     [FEATURE_LEVEL_HOLD]: HOLD_CONFIG,
+    [AWAIT_REPLICAS]: AWAIT_REPLICAS_CONFIG,
     [EXPECTED_SIZE]: EXPECTED_SIZE_CONFIG,
   }),
 );

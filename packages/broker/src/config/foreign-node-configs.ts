@@ -30,6 +30,7 @@ const NAMES: ReadonlyMap<string, Classification> = new Map<string, Classificatio
   ["advertised.port", ["ignored", "use advertised.listeners instead"]],
   ["alter.config.policy.class.name", ["unsupported", NO_CLASSES]],
   ["client.quota.callback.class", ["unsupported", NO_CLASSES]],
+  ["cluster.await.replicas", ["ignored", DYNAMIC_ONLY]],
   ["cluster.expected.size", ["ignored", DYNAMIC_ONLY]],
   ["config.providers", ["unsupported", "values are used literally"]],
   ["cordoned.log.dirs", ["unsupported", DYNAMIC_ONLY]],

@@ -1,5 +1,5 @@
 /** Keeps what made the Kafka cluster survive a failure: its size, and the minimum ISR of its topics. */
-import { EXPECTED_SIZE, SAFE_VOTER_COUNT } from "@chronik/broker/internal";
+import { AWAIT_REPLICAS, EXPECTED_SIZE, SAFE_VOTER_COUNT } from "@chronik/broker/internal";
 import type { AdoptedMetadata } from "@chronik/broker/recovery";
 import { counted } from "@chronik/common";
 import { SHARE_STATE_TOPIC, TRANSACTIONS_TOPIC } from "../source/coordinator-logs.ts";
@@ -50,14 +50,16 @@ export function adoptSize(source: KafkaSource, metadata: AdoptedMetadata, suppli
     Math.min(brokerCount, SAFE_VOTER_COUNT),
   );
   if (size <= 1) return notes;
-  const rejection = metadata.setNodeConfig("all", EXPECTED_SIZE, String(size));
-  if (rejection !== null) throw new Error(`cannot set ${EXPECTED_SIZE}: ${rejection}`);
+  for (const [name, value] of Object.entries({ [EXPECTED_SIZE]: String(size), [AWAIT_REPLICAS]: "true" })) {
+    const rejection = metadata.setNodeConfig("all", name, value);
+    if (rejection !== null) throw new Error(`cannot set ${name}: ${rejection}`);
+  }
   const voters = size >= SAFE_VOTER_COUNT ? " and the metadata quorum gets three voters" : "";
   notes.push(
     `the cluster starts with one node, one voter and one replica of each partition. Add ${counted(size - 1, "node")}: ` +
       `topics then regain their replication factor${voters}. Until then, chronik status reports it as unhealthy`,
-    `${MIN_ISR} is capped at the number of replicas: until the nodes have joined, writes with acks=all are ` +
-      "acknowledged with one copy",
+    `a partition rejects writes with acks=all until it has ${MIN_ISR} replicas again; to stay with one node, run ` +
+      `chronik configs set --cluster ${EXPECTED_SIZE}=1`,
   );
   const unknown = topics.filter((each) => each.replicationFactor > 1 && !findMinIsr(each, source, supplied));
   if (unknown.length > 0) {

@@ -2,6 +2,7 @@ import { SeededRandom } from "@chronik/testkit";
 import { describe, expect, it } from "vitest";
 import type { MetadataCommand } from "../../metadata/command.ts";
 import { LEVELS } from "../../metadata/feature-level.ts";
+import { ALL_NODES, awaitsReplicas } from "../../metadata/index.ts";
 import { createTopic, registerNode, TOPIC_ID } from "../../metadata/testing/cluster.ts";
 import { VirtualTime } from "../../metadata/testing/virtual-time.ts";
 import { ReplicaGrowth } from "./replica-growth.ts";
@@ -64,6 +65,26 @@ describe("ReplicaGrowth", () => {
     metadata.commit();
     catchUp();
     expect(check()).toEqual([]);
+  });
+
+  it("ends the wait of an imported cluster once the replicas have caught up", () => {
+    const { metadata, cluster, check, catchUp } = setup(SMALL);
+    const changes = [
+      { name: "cluster.expected.size", operation: "set", value: "3" },
+      { name: "cluster.await.replicas", operation: "set", value: "true" },
+    ] as const;
+    cluster.do({ kind: "alterNodeConfigs", nodeId: ALL_NODES, replace: false, changes });
+    const waits = () => awaitsReplicas(cluster.image, cluster.topic().partitions[0]!, 2);
+    cluster.register(2, 3);
+    check();
+    metadata.commit();
+    check();
+    expect([waits(), metadata.proposed]).toEqual([true, []]);
+    catchUp();
+    expect(waits()).toBe(false);
+    check();
+    metadata.commit();
+    expect(cluster.image.nodeConfigs.get(ALL_NODES)).toEqual(new Map([["cluster.expected.size", "3"]]));
   });
 
   it("gives no machine a second replica of a partition", () => {

@@ -12,8 +12,16 @@
 
 import type { NodeId } from "@chronik/raft-core";
 import type { TimerHandle } from "@chronik/wal";
+import { AWAIT_REPLICAS } from "../../config/index.ts";
 import type { Metadata, MetadataImage, PartitionImage, Reassignment, TopicImage } from "../../metadata/index.ts";
-import { furtherReplicas, isCordoned, LEVELS, OFFSETS_TOPIC } from "../../metadata/index.ts";
+import {
+  ALL_NODES,
+  furtherReplicas,
+  hasAwaitedReplicas,
+  isCordoned,
+  LEVELS,
+  OFFSETS_TOPIC,
+} from "../../metadata/index.ts";
 import type { Logger, Random, Timers } from "../../ports.ts";
 
 const CHECK_INTERVAL_MS = 1000;
@@ -61,6 +69,7 @@ export class ReplicaGrowth {
   #check(timer: TimerHandle): void {
     const { metadata, logger } = this.#options;
     const { image } = metadata;
+    if (hasAwaitedReplicas(image)) return this.#endWait(timer);
     const reassignments = this.#additions(image);
     if (reassignments.length === 0) return this.#schedule();
     const partitions = reassignments.length;
@@ -74,6 +83,20 @@ export class ReplicaGrowth {
             refused: refused.length,
           });
         else logger.warn("adding replicas failed; retrying", { partitions, error, reason: message });
+        if (this.#timer === timer) this.#schedule();
+      },
+    );
+  }
+
+  /** If the setting stayed, raising the replication factor of a topic later would block its producers. */
+  #endWait(timer: TimerHandle): void {
+    const { metadata, logger } = this.#options;
+    const changes = [{ name: AWAIT_REPLICAS, operation: "delete", value: "" }] as const;
+    metadata.propose(
+      { kind: "alterNodeConfigs", nodeId: ALL_NODES, replace: false, changes },
+      { timeoutMs: PROPOSAL_TIMEOUT_MS },
+      ({ error, message }) => {
+        if (error !== 0) logger.warn(`deleting ${AWAIT_REPLICAS} failed; retrying`, { error, reason: message });
         if (this.#timer === timer) this.#schedule();
       },
     );

@@ -3,6 +3,7 @@ import {
   type BatchHeader,
   encodeBatch,
   errorCodes,
+  incrementalAlterConfigs,
   initProducerId,
   listOffsets,
   metadata,
@@ -194,4 +195,23 @@ it("a current record is found by timestamp, whatever the producer put in the bat
   stampCrc(batch, 0, batch.length);
   expect(send(batch)).toMatchObject({ errorCode: 0 });
   expect(client.offset("t", nowMs - 1000)).toBe(1);
+});
+
+it("rejects acks=all while an imported cluster awaits its replicas", () => {
+  sim = new SimNode({ seed: 1, options: { replicationFactorDefault: 3 } });
+  sim.start();
+  client = new SimClient(sim);
+  client.ask(metadata, { topics: [{ name: "t" }], allowAutoTopicCreation: true });
+  const set = (name: string, value: string) => {
+    const resources = [{ resourceType: 4, resourceName: "", configs: [{ name, configOperation: 0, value }] }];
+    expect(client.ask(incrementalAlterConfigs, { resources })!.responses[0]!.errorCode).toBe(errorCodes.NONE);
+  };
+  const errorWith = (acks: number) => send(encodeBatch({ records: [recordAt(nowMs)] }), { acks })?.errorCode;
+  set("min.insync.replicas", "2");
+  set("cluster.expected.size", "3");
+  expect(errorWith(-1)).toBe(errorCodes.NONE);
+  set("cluster.await.replicas", "true");
+  expect([errorWith(-1), errorWith(1)]).toEqual([errorCodes.NOT_ENOUGH_REPLICAS, errorCodes.NONE]);
+  set("cluster.expected.size", "1");
+  expect(errorWith(-1)).toBe(errorCodes.NONE);
 });

@@ -9,7 +9,7 @@ import {
 } from "@chronik/kafka-protocol";
 import { IGNORED_RECORD, SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
 import { TurnBudget } from "@chronik/wal/internal";
-import { isCoordinatorTopic } from "../../metadata/index.ts";
+import { awaitsReplicas, isCoordinatorTopic } from "../../metadata/index.ts";
 import type { RequestContext } from "../../ports.ts";
 import { type ElementOf, type Handler, handler, type Mutable, type Respond } from "../../requests/index.ts";
 import { LeaderHints } from "../leader-hint.ts";
@@ -246,6 +246,15 @@ class ProduceRequest {
     if (checked.kind === "refused") {
       if (errorInfo(checked.error)?.retriable) partition.expectRetry(framed.header);
       return this.#reject(write, checked);
+    }
+    if (
+      request.acks === ACKS_ALL &&
+      awaitsReplicas(services.image(), partition.image, partition.config.minInsyncReplicas)
+    ) {
+      partition.expectRetry(framed.header);
+      const message =
+        "the partition has not regained min.insync.replicas replicas since the import; run chronik status";
+      return this.#fail(write, errorCodes.NOT_ENOUGH_REPLICAS, message);
     }
     const wait = {
       acks: request.acks === ACKS_ALL ? ("all" as const) : ("leader" as const),

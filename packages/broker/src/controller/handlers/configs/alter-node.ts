@@ -1,6 +1,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { nearestName } from "@chronik/kafka-protocol/internal";
 import {
+  AWAIT_REPLICAS,
   CORDONED_LOG_DIRS,
   dynamicNodeConfig,
   EXPECTED_SIZE,
@@ -138,7 +139,7 @@ function whyNameRejected({ ports }: Services, nodeId: number, name: string): Com
       message: `${name} cannot be set for one node; run chronik features hold`,
     };
   }
-  if (name === EXPECTED_SIZE && nodeId !== ALL_NODES) {
+  if ((name === EXPECTED_SIZE || name === AWAIT_REPLICAS) && nodeId !== ALL_NODES) {
     return { error: errorCodes.INVALID_REQUEST, message: `${name} cannot be set for one node; set it for the cluster` };
   }
   if (isDynamicListenerConfig(name)) {
