@@ -68,6 +68,8 @@ export interface PeerNetwork {
   setDirectoryStarts?(starts: number): void;
   /** Sets the registered process of each node, which takes precedence over another process with the same node id. */
   setRegisteredIncarnations?(incarnations: ReadonlyMap<NodeId, number>): void;
+  /** Returns whether the last attempt to connect to a peer found no listener at its address. Default: false. */
+  isPortClosed?(node: NodeId): boolean;
   /**
    * Sends a request to any address, where `BrokerNode.onPeerRequest` handles it. Calls `done` once, asynchronously,
    * with the response or an error, and never after the network is closed. The error's `code` is `handshakeTimeout` if
@@ -99,6 +101,8 @@ export interface PeerConnectionEvent {
   readonly directoryId?: string;
   /** Number of times that node has opened its data directory. Set for incoming connections; 0 if not sent. */
   readonly directoryStarts?: number;
+  /** Why the connection closed. The code `silent` means a timeout. Any other close suggests that the peer crashed. */
+  readonly error?: { readonly code: string } | null;
 }
 
 /** One accepted client connection. */

@@ -26,6 +26,8 @@ const RETRY: RetryOptions = {
   retries: 10_000,
 };
 const REQUEST_MS_MAX = 10_000;
+/** Outlasts the failover from a suspended node. */
+const LONG_REQUEST_MS_MAX = 30_000;
 const CONNECT_MS_MAX = 1000;
 /** Request timeout for producers that must get past a suspended node whose connections stay open. */
 const SHORT_REQUEST_MS_MAX = 1000;
@@ -93,6 +95,11 @@ export class KafkaClient {
   impatientProducer(bootstrapServers = this.#options.bootstrapServers): Promise<Producer> {
     const kafka = this.#connect(bootstrapServers, SHORT_REQUEST_MS_MAX);
     return this.#connectProducer(kafka, { metadataMaxAge: SHORT_METADATA_MS_MAX });
+  }
+
+  /** Like `producer`, but with a request timeout of 30 seconds. */
+  patientProducer(): Promise<Producer> {
+    return this.#connectProducer(this.#connect(this.#options.bootstrapServers, LONG_REQUEST_MS_MAX), {});
   }
 
   /** Commits one record in a transaction. Resolves to null on success, or to the KafkaJS error message. */

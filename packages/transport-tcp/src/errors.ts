@@ -10,7 +10,8 @@ import type { RefusalReason } from "./refusal.ts";
  * - `refused`: the peer rejected the handshake; {@link TransportError.refusal} gives the reason
  * - `untrusted`: the other side lacks this cluster's secret or certificate, or does not accept ours
  * - `connectionLost`: an established connection broke, or the other side closed it
- * - `silent`: nothing was received within the ping timeout; the connection is half-open or the peer is stuck
+ * - `silent`: the ping timeout expired, or the connection ended while pings were overdue; the link is cut or the peer
+ *   is stuck
  * - `protocolViolation`: a malformed frame, an unexpected frame, or an invalid message
  * - `frameTooLarge`: the message does not fit a frame and was not sent
  * - `superseded`: a newer connection or incarnation of the same peer replaced this one

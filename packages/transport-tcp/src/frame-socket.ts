@@ -17,6 +17,9 @@ import { gather } from "./gather.ts";
 import type { ByteStream, StreamHandlers } from "./ports.ts";
 import type { SocketSet } from "./socket-set.ts";
 
+/** Number of ticks without incoming bytes that a working connection does not reach. */
+const OVERDUE_TICKS = 2;
+
 export interface FrameSocketOptions {
   /** True for an accepted connection, false for a dialed one. */
   readonly isConnected: boolean;
@@ -168,13 +171,22 @@ export class FrameSocket {
       },
       data: (bytes) => this.#read(bytes),
       receiveBuffer: () => this.#reader.receiveBuffer,
-      ended: () => this.destroy(lost("closed by the other side")),
-      failed: (error) => this.destroy(error instanceof TransportError ? error : lost(reasonOf(error), error)),
+      ended: () => this.destroy(this.#lost("closed by the other side")),
+      failed: (error) => this.destroy(error instanceof TransportError ? error : this.#lost(reasonOf(error), error)),
       closed: () => {
         sockets.closed(this.#stream);
-        this.destroy(lost("closed"));
+        this.destroy(this.#lost("closed"));
       },
     };
+  }
+
+  /**
+   * When a link is cut, the other side's ping timeout may expire first, and its close may still arrive. That must not
+   * look like the end of its process.
+   */
+  #lost(reason: string, cause?: unknown): TransportError {
+    const wasSilent = !this.#hasReceived && this.#silentTicks >= OVERDUE_TICKS;
+    return new TransportError(wasSilent ? "silent" : "connectionLost", reason, { cause });
   }
 
   #read(chunk: Uint8Array): void {
@@ -187,8 +199,4 @@ export class FrameSocket {
 /** `host:port`, with an IPv6 address in brackets. */
 export function addressOf(host: string, port: number): string {
   return host.includes(":") ? `[${host}]:${port}` : `${host}:${port}`;
-}
-
-function lost(reason: string, cause?: unknown): TransportError {
-  return new TransportError("connectionLost", reason, { cause });
 }

@@ -90,6 +90,11 @@ export class OutgoingConnection {
     return this.#error;
   }
 
+  /** Whether the last attempt found no listener at the peer's address. */
+  get isPortClosed(): boolean {
+    return this.#error !== null && systemCodeOf(this.#error) === "ECONNREFUSED";
+  }
+
   /** Bytes that are queued, or handed to the socket but not yet accepted by the kernel. */
   get pendingByteCount(): number {
     return this.queue.byteCount + this.#inflightByteCount;
@@ -290,11 +295,10 @@ export class OutgoingConnection {
   }
 
   #logFailure(error: TransportError): void {
-    const { code, refusal, cause } = error;
+    const { code, refusal } = error;
     // Both channels use the same credentials, so log the failure only once.
     if (isAuthenticationFailure(error) && this.channel !== "raft") return;
-    const systemCode = ((cause as Error).cause as NodeJS.ErrnoException | undefined)?.code;
-    if (!this.#logged.passes(`${code} ${refusal ?? systemCode}`)) return;
+    if (!this.#logged.passes(`${code} ${refusal ?? systemCodeOf(error)}`)) return;
     this.#log(levelOf(error, this.#isLasting), error.message);
   }
 
@@ -306,6 +310,11 @@ export class OutgoingConnection {
   #where(): string {
     return addressOf(this.address.host, this.address.port);
   }
+}
+
+/** Returns the operating system's code for a failed attempt or connection, if there is one. */
+function systemCodeOf({ cause }: TransportError): string | undefined {
+  return ((cause as Error | undefined)?.cause as NodeJS.ErrnoException | undefined)?.code;
 }
 
 /** A peer that has exited, has not started or does not know this node yet is normal, unless that persists. */

@@ -205,6 +205,11 @@ export class TcpPeerNetwork {
     return this.#closing;
   }
 
+  /** Returns whether the last attempt to connect to a peer failed with ECONNREFUSED, as after its process has ended. */
+  isPortClosed(node: number): boolean {
+    return this.#peers.get(node)?.raft.connection.isPortClosed === true;
+  }
+
   async #close(): Promise<void> {
     const { timers, limits, sockets } = this.#context;
     this.#stopTicking();

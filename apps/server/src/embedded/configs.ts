@@ -9,6 +9,8 @@ export const HOST = "127.0.0.1";
 const FOR_TESTS: ConfigValues = {
   // By default, the first rebalance waits three seconds for more members.
   "group.initial.rebalance.delay.ms": 0,
+  // A test that pauses a node should not wait nine seconds for the failover.
+  "broker.session.timeout.ms": 1000,
   "offsets.topic.num.partitions": 5,
   "transaction.state.log.num.partitions": 5,
   "share.coordinator.state.topic.num.partitions": 5,

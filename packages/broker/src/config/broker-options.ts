@@ -218,6 +218,8 @@ export interface BrokerOptions {
   readonly producerExpiration: ProducerExpirationOptions;
   readonly replicaLagTimeMsMax: number;
   readonly brokerSessionTimeoutMs: number;
+  /** A voter starts an election when the Raft leader has been silent for 50% to 100% of this time. Default: 1000. */
+  readonly electionTimeoutMs?: number;
   /** Interval between automatic preferred leader elections; null disables them. */
   readonly leaderImbalanceCheckIntervalMs: number | null;
 

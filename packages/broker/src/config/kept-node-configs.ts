@@ -48,7 +48,6 @@ export const KEPT_NODE_CONFIGS = {
     "broker.heartbeat.interval.ms": [2000],
     "controller.quorum.append.linger.ms": [25, 0],
     "controller.quorum.election.backoff.max.ms": [1000, 0],
-    "controller.quorum.election.timeout.ms": [1000, 0],
     "controller.quorum.fetch.max.bytes": [1_048_576, 1],
     "controller.quorum.fetch.snapshot.max.bytes": [1_048_576, 1],
     "controller.quorum.fetch.timeout.ms": [2000, 0],

@@ -432,14 +432,22 @@ const NODE = {
     doc: "The time in milliseconds that the log cleaner sleeps when there are no logs to compact.",
   }),
   "broker.session.timeout.ms": intConfig({
-    default: 1000,
+    default: 9000,
     // About three heartbeats.
     min: 500,
     minTaken: 1,
     doc:
       "The time in milliseconds without a heartbeat after which a node is considered dead and loses its " +
-      "leaderships. The default is lower than Kafka's 9000 because a false positive costs only an election, not " +
-      "data.",
+      "leaderships. A node whose process has ended loses them at once. Embedded nodes default to 1000.",
+  }),
+  "controller.quorum.election.timeout.ms": intConfig({
+    default: 1000,
+    // Half of it spans two heartbeats.
+    min: 600,
+    minTaken: 0,
+    doc:
+      "The maximum time in milliseconds that a voter waits for a silent Raft leader before it starts an election. " +
+      "It waits at least half as long. A leader whose process has ended is replaced at once.",
   }),
   "auto.leader.rebalance.enable": booleanConfig({
     default: true,

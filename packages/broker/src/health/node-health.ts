@@ -9,6 +9,7 @@ import type { ImageDelta } from "../metadata/index.ts";
 import type { Partition, StorageFinding } from "../partitions/index.ts";
 import type { Clock } from "../ports.ts";
 import type { ConfiguredDurability } from "./durability-rules.ts";
+import { checkLinks } from "./link-rules.ts";
 import { checkMoves, MoveWatch, type MoveWatchOptions } from "./move-watch.ts";
 import { checkSize, checkVoters, noQuorum, toleratedFailures } from "./quorum-rules.ts";
 import { checkSchedule, checkScheduleSources, type ScheduleHealth } from "./schedule-rules.ts";
@@ -32,6 +33,8 @@ export interface NodeHealthOptions extends LocalNode, MoveWatchOptions {
   readonly voters: () => readonly NodeId[];
   /** Whether this node knows a leader of the metadata quorum. */
   readonly hasLeader: () => boolean;
+  /** Returns for how long replication with a node has been impossible. Default: 0. */
+  readonly linkDownMs?: (node: NodeId) => number;
   /** `transaction.max.timeout.ms` */
   readonly transactionTimeoutMsMax: number;
   readonly configured: ConfiguredDurability;
@@ -94,6 +97,7 @@ export class NodeHealth {
     const options = this.#options;
     const image = options.image();
     if (!options.hasLeader()) yield noQuorum(options.self, options.voters());
+    else if (options.linkDownMs !== undefined) yield* checkLinks(options.self, image, options.linkDownMs);
     for (const finding of options.corruption()) yield describeCorruption(finding, options);
     yield* checkLostMarkers(options.self, options.lostMarkers);
     const uptimeMs = options.clock.monotonicMs() - this.#startedMs;

@@ -62,6 +62,7 @@ import {
   ProducerExpiration,
   partitionConfig,
   ReplicaManager,
+  ReplicationLinks,
   RetentionSchedule,
   readLostMarkers,
   routedAppender,
@@ -90,9 +91,8 @@ import { nodeTicker } from "./ticker.ts";
 import { linkTransactions } from "./transaction-links.ts";
 import { makeTransactions } from "./transactions.ts";
 
-/** An election starts 0.5 to 1 s after the leader's last message. */
-const ELECTION_TIMEOUT_TICKS = 10;
-/** A follower can miss three heartbeats without starting an election. */
+const ELECTION_TIMEOUT_MS = 1000;
+/** By default, a follower can miss three heartbeats without starting an election. */
 const HEARTBEAT_TICKS = 3;
 /** Bounds what a receiver allocates for a snapshot's declared size. 20,000 partitions take a few megabytes. */
 const SNAPSHOT_BYTES_MAX = 64 * 1024 * 1024;
@@ -215,7 +215,10 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
   const addressOf = (node: NodeId) => quorum.addressOf(node);
   const { network } = ports;
   const clocks = new ClockExchange({ clock, others, addressOf, network, timers: ports.timers });
+  const hasLeader = () => loop.basicStatus().leader !== NO_NODE;
+  const replicationLinks = new ReplicationLinks({ clock: ports.clock, hasLeader });
   const replicas = makeReplicas(init, {
+    links: replicationLinks,
     config,
     wal,
     metadata,
@@ -229,7 +232,8 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     image: () => metadata.image,
     partitions: () => replicas.all(),
     voters: () => quorum.configuration.voters,
-    hasLeader: () => loop.basicStatus().leader !== NO_NODE,
+    hasLeader,
+    linkDownMs: (node) => replicationLinks.downMs(node),
     transactionTimeoutMsMax: options.transactions.timeoutMsMax,
     configured: options,
     corruption: () => scrubber.findings,
@@ -457,7 +461,8 @@ function makeLoop(
       id: options.nodeId,
       voters,
       random: ports.random,
-      electionTimeoutTicks: ELECTION_TIMEOUT_TICKS,
+      // Raft waits for a random time between this and twice this.
+      electionTimeoutTicks: Math.floor((options.electionTimeoutMs ?? ELECTION_TIMEOUT_MS) / 2 / TICK_MS),
       heartbeatTicks: HEARTBEAT_TICKS,
       snapshotBytesMax: SNAPSHOT_BYTES_MAX,
     },
@@ -477,6 +482,7 @@ function makeLoop(
 function makeReplicas(
   { ports, options, storage, stats }: AssemblyInit,
   parts: {
+    links: ReplicationLinks;
     config: LiveConfig;
     wal: Wal;
     metadata: MetadataLog;
@@ -497,6 +503,7 @@ function makeReplicas(
     ports,
     wal,
     stats,
+    links: parts.links,
     replicaLagMaxMs: options.replicaLagTimeMsMax,
     sourceLimits: { highWatermarkDelayMs: HIGH_WATERMARK_DELAY_MS, ...storage.replication },
     rebalanceBytesPerS: () => config.autoRebalance.bytesPerS,
@@ -543,6 +550,7 @@ function makeController(
         const brokenAtMs = connections.brokenAtMs(nodeId);
         return brokenAtMs === undefined ? null : ports.clock.monotonicMs() - brokenAtMs;
       },
+      isPortClosed: (nodeId) => ports.network.isPortClosed?.(nodeId) === true,
     },
     clock: ports.clock,
     logger: ports.logger,

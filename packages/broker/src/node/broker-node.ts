@@ -172,7 +172,7 @@ export class BrokerNode {
     if (event.state === "up" && event.direction === "incoming") this.#opened?.loop.reportUnreachable(event.node);
     if (this.#connections.isConnected(event.node)) return this.#opened.quorum.onPeerConnected();
     this.#opened.ticker.wake();
-    this.#opened.leaderWatch.connectionBroke(event.node);
+    if (this.#connections.brokenAtMs(event.node) !== undefined) this.#opened.leaderWatch.connectionBroke(event.node);
     if (!this.#hasMajority()) this.#abandonLeaving?.();
   }
 

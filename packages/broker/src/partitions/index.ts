@@ -27,6 +27,7 @@ export {
   type SizeLimitsOf,
 } from "./replica/append/produced-batch.ts";
 export { IsrProposals } from "./replica/isr/isr-proposals.ts";
+export { ReplicationLinks } from "./replica/isr/replication-links.ts";
 export { ReplicaManager } from "./replica/lifecycle/replica-manager.ts";
 export type { ReplicaStats } from "./replica/lifecycle/replica-manager-options.ts";
 export { emptyBatch, kafkaBatchFraming } from "./replica/log/batch-framing.ts";

@@ -5,6 +5,8 @@ import type { Cluster } from "../cluster.ts";
 const DEAD_MS_MAX = 500;
 const PAUSED_MS_MIN = 500;
 const PAUSED_MS_MAX = 5000;
+/** Makes most suspensions cause a failover. They are shorter than the default session timeout. */
+export const SHORT_SESSION = "broker.session.timeout.ms=1000";
 const LOOP_KILLS = 3;
 /** Maximum uptime in a restart loop. The range covers kills from before recovery until the node serves clients. */
 const LOOP_ALIVE_MS_MAX = 500;

@@ -1,7 +1,7 @@
 import { ms, type RunResult } from "../report.ts";
 import { Traffic } from "../traffic.ts";
 import { formatVerdict, type Verdict } from "../verdict.ts";
-import { FAULTS, type PartitionFaultContext } from "./faults.ts";
+import { FAULTS, type PartitionFaultContext, SHORT_SESSION } from "./faults.ts";
 import { type FaultOptions, injectFaults, MINUTES_PER_KILL_MAX, type Workload } from "./random-faults.ts";
 import type { RunContext, Scenario } from "./scenario.ts";
 
@@ -14,7 +14,14 @@ const MEASURE = "longest gap in a partition's acknowledgments";
  */
 export function soak(options: FaultOptions): Scenario {
   const minutesMax = 5 + options.kills * MINUTES_PER_KILL_MAX;
-  return { name: "soak", stepCount: 4, minutesMax, measure: MEASURE, run: (context) => run(context, options) };
+  return {
+    name: "soak",
+    stepCount: 4,
+    minutesMax,
+    overrides: [SHORT_SESSION],
+    measure: MEASURE,
+    run: (context) => run(context, options),
+  };
 }
 
 async function run(context: RunContext, { kills, seed }: FaultOptions): Promise<RunResult> {

@@ -6,6 +6,8 @@ import type { RunContext, Scenario } from "./scenario.ts";
 
 const RECORDS_BEFORE = 50;
 const RECORDS_MEANWHILE = 50;
+/** The default session timeout of 9 s, two rounds of a Raft election, and 1 s to commit and observe the change. */
+const FAILOVER_MS_MAX = 12_000;
 
 /**
  * Suspends a leader with SIGSTOP while its connections stay open, and resumes it after a failover with old requests
@@ -30,7 +32,7 @@ async function run({ cluster, client, steps, run: name }: RunContext): Promise<R
   const producer = new AckedProducer(await client.impatientProducer(others), { topic, run: name });
   // This producer keeps waiting for the old leader. Its records are verified separately, since the two producers are
   // unordered.
-  const waiting = new AckedProducer(await client.producer(), { topic, run: `${name}-faithful` });
+  const waiting = new AckedProducer(await client.patientProducer(), { topic, run: `${name}-faithful` });
   await waiting.send(1);
   for (let sent = 0; sent < RECORDS_BEFORE; sent += 5) await producer.send(5);
   steps.step(`node ${old} leads ${topic}; produced ${RECORDS_BEFORE} records to it`);
@@ -65,9 +67,10 @@ async function run({ cluster, client, steps, run: name }: RunContext): Promise<R
   const lateVerdict = judge(waiting.acked, (await client.consumeAll(topic, `${name}-faithful`)).filter(isOwn));
   const summary = `${formatVerdict(verdict)}; waiting producer: ${formatVerdict(lateVerdict)}`;
   steps.step(`consumed all: ${summary}`);
-  const passed = waited && verdict.passed && lateVerdict.passed;
+  const passed = waited && tookMs <= FAILOVER_MS_MAX && verdict.passed && lateVerdict.passed;
   const details = { before, after, ackedMs, waited, verdict, lateVerdict };
-  return { passed, summary: `${summary}; new leader after ${ms(tookMs)}`, tookMs, details };
+  const timing = `new leader after ${ms(tookMs)} (limit ${ms(FAILOVER_MS_MAX)})`;
+  return { passed, summary: `${summary}; ${timing}`, tookMs, details };
 }
 
 /** The run name in each record identifies its producer. */

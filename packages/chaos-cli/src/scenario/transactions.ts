@@ -2,6 +2,7 @@ import { ms, type RunResult } from "../report.ts";
 import { PARTITION_COUNT } from "../transactions/copied-part.ts";
 import { formatTransactionVerdict, type TransactionVerdict } from "../transactions/transaction-audit.ts";
 import { TransactionalLoad } from "../transactions/transactional-load.ts";
+import { SHORT_SESSION } from "./faults.ts";
 import { type FaultOptions, injectFaults, MINUTES_PER_KILL_MAX, type Workload } from "./random-faults.ts";
 import type { RunContext, Scenario } from "./scenario.ts";
 import { TRANSACTION_FAULTS, type TransactionFaultContext } from "./transaction-faults.ts";
@@ -20,6 +21,7 @@ export function transactions(options: FaultOptions): Scenario {
     stepCount: 4,
     minutesMax: 5 + options.kills * MINUTES_PER_KILL_MAX,
     overrides: [
+      SHORT_SESSION,
       `transaction.state.log.num.partitions=${COORDINATOR_PARTITIONS}`,
       `offsets.topic.num.partitions=${COORDINATOR_PARTITIONS}`,
     ],

@@ -66,6 +66,23 @@ describe("Controller", () => {
     expect(fencing()).toEqual([3, 2]);
   });
 
+  it("does not take a close for a crash if its own stall may have caused it", () => {
+    const metadata = new FakeMetadata();
+    metadata.cluster.register(1, 2);
+    const time = new VirtualTime();
+    const liveness = { silences: () => () => 0, disconnectedMs: () => time.monotonicMs() - closedAtMs };
+    const controller = new Controller({ nodeId: 1, metadata, liveness, clock: time, logger: new FakeLogger() });
+    controller.start(7);
+    time.advance(3000);
+    let closedAtMs = time.monotonicMs();
+    new RaftTicker({ clock: time, timers: time, tick: () => controller.tick() }).start();
+    time.advance(2000);
+    expect(metadata.proposed).toEqual([]);
+    closedAtMs = time.monotonicMs();
+    time.advance(disconnectedTimeoutMs + TICK_MS);
+    expect(metadata.proposed).toMatchObject([{ kind: "fenceNode", nodeId: 2 }]);
+  });
+
   it("immediately fences a node that disconnected before this node became controller", () => {
     const { time, controller, brokenAtMs, silence, fencing } = setup();
     silence(3);

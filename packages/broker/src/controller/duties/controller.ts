@@ -9,7 +9,7 @@
  *   disconnect counts from when this process observed it, even under another controller.
  * - Time during which this process was stalled does not count, except for what it had planned to sleep.
  *
- * A mistaken fencing costs a leader change but no data; {@link Registration} unfences the node.
+ * A mistaken fencing costs a leader change, which makes clients retry; {@link Registration} unfences the node.
  */
 import type { NodeId } from "@chronik/raft-core";
 import type { CommandResult, Metadata } from "../../metadata/index.ts";
@@ -46,6 +46,13 @@ export interface ControllerOptions {
 
 /** Number of session timeouts for which a pause is remembered. An older silence exceeds the timeout anyway. */
 const PAUSES_KEPT_SESSIONS = 10;
+
+/** Session timeout of a node whose port is closed. Lets the nodes of a cluster start slightly apart. */
+const PORT_CLOSED_TIMEOUT_MS = 1000;
+/** After a stall this long, live peers may have closed their connections because of their ping timeout. */
+const LONG_PAUSE_MS = 1000;
+/** Time after a stall in which this process learns of such closes. */
+const AFTER_PAUSE_MS = 1000;
 
 /** An interval without ticks, on the monotonic clock. */
 interface Pause {
@@ -130,13 +137,20 @@ export class Controller {
     const silenceOf = this.#options.liveness.silences();
     for (const node of this.#options.metadata.image.nodes.values()) {
       if (node.nodeId === this.#options.nodeId || node.fenced) continue;
-      const { sessionTimeoutMs, disconnectedTimeoutMs } = this.#settings;
+      const { disconnectedTimeoutMs } = this.#settings;
+      const sessionTimeoutMs = this.#sessionTimeoutMs(node.nodeId);
       const silentMs = this.#silentMs(node, { nowMs, lastContactMs: nowMs - silenceOf(node.nodeId) });
       const brokenMs = this.#brokenMs(node.nodeId, nowMs);
       this.#quietMs = Math.min(this.#quietMs, sessionTimeoutMs - silentMs, disconnectedTimeoutMs - brokenMs);
       if (silentMs >= sessionTimeoutMs) this.#fence(node, silentMs);
       else if (brokenMs >= Math.min(disconnectedTimeoutMs, sessionTimeoutMs)) this.#fence(node, brokenMs);
     }
+  }
+
+  #sessionTimeoutMs(nodeId: NodeId): number {
+    const { sessionTimeoutMs } = this.#settings;
+    const hasEnded = this.#options.liveness.isPortClosed?.(nodeId) === true;
+    return hasEnded ? Math.min(sessionTimeoutMs, PORT_CLOSED_TIMEOUT_MS) : sessionTimeoutMs;
   }
 
   #notePause(nowMs: number): void {
@@ -166,7 +180,12 @@ export class Controller {
 
   #brokenMs(nodeId: NodeId, nowMs: number): number {
     const disconnectedMs = this.#options.liveness.disconnectedMs(nodeId);
-    return disconnectedMs === null ? 0 : this.#awakeMs(nowMs - disconnectedMs, nowMs);
+    if (disconnectedMs === null) return 0;
+    const brokenAtMs = nowMs - disconnectedMs;
+    const followsOwnStall = this.#pauses.some(
+      ({ fromMs, toMs }) => toMs - fromMs >= LONG_PAUSE_MS && brokenAtMs > fromMs && brokenAtMs < toMs + AFTER_PAUSE_MS,
+    );
+    return followsOwnStall ? 0 : this.#awakeMs(brokenAtMs, nowMs);
   }
 
   /** Time elapsed since `fromMs`, excluding stalls of this process. */

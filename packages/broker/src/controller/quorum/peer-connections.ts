@@ -32,7 +32,7 @@ export class PeerConnections {
         directoryStarts: directoryStarts ?? 0,
       });
       this.#brokenAtMs.delete(node);
-    } else if (this.#connected.delete(node)) this.#brokenAtMs.set(node, nowMs);
+    } else if (this.#connected.delete(node) && event.error?.code !== "silent") this.#brokenAtMs.set(node, nowMs);
   }
 
   isConnected(node: NodeId): boolean {
@@ -66,7 +66,7 @@ export class PeerConnections {
     return directories;
   }
 
-  /** When the node disconnected; undefined if it is connected or has never been. */
+  /** When the node closed its connection; undefined if it is connected, has never been, or has only timed out. */
   brokenAtMs(node: NodeId): number | undefined {
     return this.#brokenAtMs.get(node);
   }

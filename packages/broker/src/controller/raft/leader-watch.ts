@@ -34,7 +34,7 @@ export class LeaderWatch {
     this.#options = options;
   }
 
-  /** Called when the incoming connection from a node closes. */
+  /** Called when a node has closed its connection to this node. A ping timeout does not count. */
   connectionBroke(node: NodeId): void {
     const { timers, random, isConnected, leader, forgetLeader, campaign } = this.#options;
     if (node !== leader()) return;

@@ -61,6 +61,8 @@ export interface PartitionHost {
   hasFreeSpace(node: NodeId): boolean;
   /** The incarnation at the other end of the replication connection, if connected. */
   connectedIncarnation(node: NodeId): number | undefined;
+  /** Whether another node has been silent or disconnected for about two seconds. Default: false. */
+  isUnreachable?(node: NodeId): boolean;
   /**
    * Calls `done` only when the metadata log has decided, without a timeout: an undecided change may still be committed.
    */

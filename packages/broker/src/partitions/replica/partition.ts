@@ -464,6 +464,7 @@ export class Partition {
     this.logStart.expire(nowMs);
     this.#membership.dismissUnproven();
     this.#membership.shrink(nowMs);
+    this.#membership.dismissUnreachable(neededInSync(this.#image, this.#config.minInsyncReplicas));
     this.#membership.expand();
   }
 

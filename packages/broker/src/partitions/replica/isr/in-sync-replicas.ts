@@ -100,8 +100,8 @@ export class InSyncReplicas {
   }
 
   /**
-   * Discards a disconnected follower's progress until it subscribes again. It leaves the ISR after the usual lag time.
-   * If its node has died, the controller fences it sooner, with one command for all partitions.
+   * Discards a disconnected follower's progress until it subscribes again. It stays in the ISR until it is
+   * unreachable, lags or is fenced.
    */
   forget(node: NodeId): void {
     this.#caughtUpMsOfDisconnected.set(node, this.#caughtUpMsOf(node));

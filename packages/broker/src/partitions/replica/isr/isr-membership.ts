@@ -55,7 +55,9 @@ export class IsrMembership {
       this.#host.hasFreeSpace(node) ? this.#host.liveIncarnation(node) : undefined,
     );
     // A follower may learn of its new assignment before the leader does.
-    const joining = ready.filter((node) => image.replicas.includes(node) && logStart.isFollowedBy(node));
+    const joining = ready.filter(
+      (node) => image.replicas.includes(node) && logStart.isFollowedBy(node) && this.#isReachable(node),
+    );
     if (joining.length === 0) return;
     SIMULATION: globalThis.chronikSometimes?.("the ISR expands");
     this.#propose(leadership, [...leadership.inSync.committed, ...joining]);
@@ -83,6 +85,22 @@ export class IsrMembership {
       leadership,
       inSync.committed.filter((node) => !lagging.includes(node)),
     );
+  }
+
+  /**
+   * Removes unreachable followers long before they count as lagging, if `neededCount` members remain. Below that
+   * minimum, producers would get errors, whereas they now only wait for a follower that may return.
+   */
+  dismissUnreachable(neededCount: number): void {
+    const leadership = this.#leader.leadership();
+    if (leadership === null || leadership.inSync.pending !== null) return;
+    const { committed } = leadership.inSync;
+    const reachable = committed.filter((node) => this.#isReachable(node));
+    if (reachable.length < committed.length && reachable.length >= neededCount) this.#propose(leadership, reachable);
+  }
+
+  #isReachable(node: NodeId): boolean {
+    return node === this.#host.self || this.#host.isUnreachable?.(node) !== true;
   }
 
   /** Proposes a new ISR, which stays pending until the metadata log decides. */

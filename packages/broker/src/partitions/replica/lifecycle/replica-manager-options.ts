@@ -4,6 +4,7 @@ import type { CommandResult, OfferedReplica, TopicImage, TopicPartitions } from 
 import type { TopicTraffics } from "../../../metrics/index.ts";
 import type { BrokerPorts } from "../../../ports.ts";
 import type { IsrCounts } from "../isr/isr-counts.ts";
+import type { ReplicationLinks } from "../isr/replication-links.ts";
 import type { Partition } from "../partition.ts";
 import type { IsrChange, PartitionConfig, PartitionHost } from "../partition-host.ts";
 import type { ThrottleMeters } from "../throttle/replication-throttle.ts";
@@ -23,6 +24,8 @@ export interface ReplicaManagerOptions {
   readonly ports: BrokerPorts;
   readonly wal: ReplicaLogs;
   readonly stats: ReplicaStats;
+  /** Default: followers leave the ISR only for their lag. */
+  readonly links?: ReplicationLinks;
   readonly replicaLagMaxMs: number;
   /** Overrides of the limits on what is sent to followers. */
   readonly sourceLimits?: Partial<SourceLimits>;

@@ -281,6 +281,7 @@ export class ReplicaManager {
 
   onConnection(event: PeerConnectionEvent): void {
     const { node, state, direction, incarnation } = event;
+    this.#options.links?.note(event);
     if (state === "up") {
       if (direction === "incoming") this.#connected.set(node, incarnation);
       this.#source.nodeUp(node);
@@ -292,6 +293,7 @@ export class ReplicaManager {
     this.#source.nodeDown(node);
     this.#sink?.nodeDown(node);
     for (const partition of this.#partitions.values()) partition.followerDisconnected(node);
+    this.#ticker.wake();
   }
 
   /** Completes all waiters and stops replicating. */
@@ -526,6 +528,11 @@ export class ReplicaManager {
       },
       hasFreeSpace: (node) => this.#image?.nodes.get(node)?.diskFull !== true,
       connectedIncarnation: (node) => this.#connected.get(node),
+      isUnreachable: (node) => {
+        const state = this.#options.links?.check(node);
+        if (state === "reconnecting") this.#ticker.wake();
+        return state === "unreachable";
+      },
       proposeIsr: (change, done) => {
         // The high watermark waits for a follower as soon as it is proposed.
         this.#source.resumeThrottled(change.key);
