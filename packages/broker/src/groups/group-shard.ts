@@ -275,6 +275,7 @@ export class GroupShard implements CoordinatorShard {
       });
       // A tombstone would overwrite an in-flight commit.
       if (tombstones.length === 0 || this.#groups.isUnsettled(groupId)) continue;
+      SIMULATION: globalThis.chronikSometimes?.("committed offsets expire");
       const done = (error: number) => this.#reportExpiry({ groupId, count: tombstones.length, error });
       if (!wholeGroup) this.#appendTombstones(groupId, tombstones, done);
       else {

@@ -92,6 +92,7 @@ export class ConsumerGroupMember extends GroupClient<ConsumerGroupMemberOptions>
     const body = { ...this.#identity(this.#epoch), ...full, ...(this.#reported !== owned && { topicPartitions }) };
     this.#reported = owned;
     this.#heartbeatInFlight = true;
+    const requestedAtMs = this.cluster.lifecycle.nowMs;
     this.link.send({
       api: consumerGroupHeartbeat,
       body: () => body,
@@ -100,7 +101,7 @@ export class ConsumerGroupMember extends GroupClient<ConsumerGroupMemberOptions>
         if (!this.isActive) return;
         if (attempt !== this.attempt) return this.#heartbeat();
         if (response.kind !== "responded") this.#tryAgain();
-        else if (response.body.errorCode === errorCodes.NONE) this.#onHeartbeatResponse(response.body);
+        else if (response.body.errorCode === errorCodes.NONE) this.#onHeartbeatResponse(response.body, requestedAtMs);
         else this.#onHeartbeatError(response.body.errorCode);
       },
     });
@@ -111,11 +112,10 @@ export class ConsumerGroupMember extends GroupClient<ConsumerGroupMemberOptions>
     this.#heartbeatIn(this.cluster.retryBackoffMs);
   }
 
-  #onHeartbeatResponse({
-    memberEpoch,
-    heartbeatIntervalMs,
-    assignment,
-  }: ResponseOf<typeof consumerGroupHeartbeat>): void {
+  #onHeartbeatResponse(
+    { memberEpoch, heartbeatIntervalMs, assignment }: ResponseOf<typeof consumerGroupHeartbeat>,
+    requestedAtMs: number,
+  ): void {
     const { group, topic, history } = this.options;
     const hasMoved = memberEpoch !== this.#epoch || assignment !== null;
     this.#epoch = memberEpoch;
@@ -127,8 +127,8 @@ export class ConsumerGroupMember extends GroupClient<ConsumerGroupMemberOptions>
     if (hasMoved) {
       const member = this.groupInstanceId ?? this.#memberId;
       const partitions = [...this.#target];
-      const protocol = "consumer";
-      history.done(this.id, { f: "assigned", group, generation: memberEpoch, member, topic, partitions, protocol });
+      const assigned = { group, generation: memberEpoch, member, topic, partitions, requestedAtMs };
+      history.done(this.id, { f: "assigned", ...assigned, protocol: "consumer" });
     }
     this.#heartbeatIn(heartbeatIntervalMs);
     this.#reconcile();

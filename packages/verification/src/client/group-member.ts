@@ -107,6 +107,7 @@ export class GroupMember extends GroupClient<GroupMemberOptions> {
     // Partitions cannot be assigned until the topic's metadata is known.
     if (leads && partitionCount === 0) return this.#rejoinLater();
     const memberIds = joined.members.map(({ memberId }) => memberId);
+    const requestedAtMs = this.cluster.lifecycle.nowMs;
     this.link.send({
       api: syncGroup,
       timeoutMs: this.#sessionTimeoutMs + JOIN_MARGIN_MS,
@@ -123,7 +124,8 @@ export class GroupMember extends GroupClient<GroupMemberOptions> {
         if (attempt !== this.attempt) return;
         if (response.kind !== "responded") return this.#rejoinLater();
         const { errorCode, assignment } = response.body;
-        if (errorCode === errorCodes.NONE) return this.#begin(decodeAssignment(assignment, topic), attempt);
+        if (errorCode === errorCodes.NONE)
+          return this.#begin(decodeAssignment(assignment, topic), attempt, requestedAtMs);
         this.#noteError(errorCode);
         this.#rejoinLater();
       },
@@ -131,12 +133,12 @@ export class GroupMember extends GroupClient<GroupMemberOptions> {
   }
 
   /** Accepts an assignment and fetches its committed offsets. */
-  #begin(partitions: readonly number[], attempt: number): void {
+  #begin(partitions: readonly number[], attempt: number, requestedAtMs: number): void {
     const { group, topic, history } = this.options;
     const generation = this.#generation;
     const member = this.groupInstanceId ?? this.#memberId;
     const protocol = this.options.isInMixedGroup && { protocol: "mixed" as const };
-    history.done(this.id, { f: "assigned", group, generation, member, topic, partitions, ...protocol });
+    history.done(this.id, { f: "assigned", group, generation, member, topic, partitions, requestedAtMs, ...protocol });
     this.#assigned = partitions;
     this.#state = "resuming";
     this.#fetchCommitted(attempt);

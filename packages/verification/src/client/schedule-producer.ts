@@ -38,6 +38,8 @@ export class ScheduleProducer {
   readonly #cluster: ClusterClient;
   /** The jobs whose ids stay taken for the whole run, unless they are canceled. */
   readonly #unique = new Set<ScheduledJob>();
+  /** By the last sequence of the batch. */
+  readonly #sent = new Map<number, readonly Request[]>();
   #producerId = -1;
   #sequence = 0;
   #isStopping = false;
@@ -60,6 +62,12 @@ export class ScheduleProducer {
   cancelAll(isDelivered: (job: ScheduledJob) => boolean): void {
     this.idle = false;
     this.#cluster.lifecycle.tasks.run(this.#cancelAll(this.jobs.filter((job) => !isDelivered(job))));
+  }
+
+  /** Returns the ids of the jobs that a batch of this producer adds or cancels. */
+  jobIdsIn({ producerId, lastSequence }: { readonly producerId: number; readonly lastSequence: number }): string[] {
+    const requests = producerId === this.#producerId ? (this.#sent.get(lastSequence) ?? []) : [];
+    return requests.flatMap(({ headers }) => (headers.jobId === undefined ? [] : `${headers.jobId}`));
   }
 
   *#run(): Task {
@@ -132,6 +140,7 @@ export class ScheduleProducer {
     const cluster = this.#cluster;
     const batch = { producerId: this.#producerId, producerEpoch: 0, baseSequence: this.#sequence };
     this.#sequence += requests.length;
+    this.#sent.set(this.#sequence - 1, requests);
     for (let attempt = 0; ; yield* cluster.sleep()) {
       const leader = cluster.reachableLeader(topic, 0);
       if (leader === undefined) continue;

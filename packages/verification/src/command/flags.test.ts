@@ -14,6 +14,11 @@ describe("the command line", () => {
     });
   });
 
+  test("selects the seeds that outlive every expiry period, which choose their own faults", () => {
+    expect(parseFlags(["--only-expiry"])).toMatchObject({ work: { onlyExpiry: true } });
+    expect(() => parseFlags(["--only-expiry", "--only-faults", "kill"])).toThrow(FlagError);
+  });
+
   test("selects one plan", () => {
     expect(parseFlags(["--seed", "0", "--trace"])).toEqual({
       kind: "one",

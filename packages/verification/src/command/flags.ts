@@ -36,6 +36,8 @@ export interface SeedWork {
   readonly onlySchedule?: true;
   /** Likewise for a backup. */
   readonly onlyBackup?: true;
+  /** Likewise for expiry periods that end within the run. */
+  readonly onlyExpiry?: true;
 }
 
 export type PlanSource =
@@ -54,6 +56,7 @@ export const HELP = `Run simulated clusters with injected faults.
       --only-share                       Count and run only the seeds that have a share group
       --only-schedule                    Count and run only the seeds that have a schedule topic
       --only-backup                      Count and run only the seeds that have a backup
+      --only-expiry                      Count and run only the seeds that outlive every expiry period
   npm run sim -- --seed 17               Replay one seed (repeat any --only-faults of the original run)
   npm run sim -- --plan plan.json        Run a saved plan
       --trace                            Print a timeline of each node's last events
@@ -77,6 +80,7 @@ const OPTIONS = {
   "only-share": SWITCH,
   "only-schedule": SWITCH,
   "only-backup": SWITCH,
+  "only-expiry": SWITCH,
   seed: TEXT,
   plan: TEXT,
   trace: SWITCH,
@@ -100,6 +104,7 @@ const SEEDS_FLAGS: readonly Name[] = [
   "only-share",
   "only-schedule",
   "only-backup",
+  "only-expiry",
 ];
 const SINGLE_RUN_FLAGS: readonly Name[] = ["seed", "plan", "trace", "report", "shrink", "only-faults"];
 const BUGS_FLAGS: readonly Name[] = ["bugs", "only", "seeds", "jobs"];
@@ -135,6 +140,8 @@ export function parseFlags(args: readonly string[]): Command {
     return { kind: "one", source, trace, shrink, report };
   }
   only(SEEDS_FLAGS, "many seeds; it needs --seed or --plan");
+  if (values["only-expiry"] && onlyFaults !== undefined)
+    throw new FlagError("--only-faults cannot be used with --only-expiry.");
   const minutes = positiveNumber("minutes", values.minutes);
   const seeds =
     parseInteger("seeds", values.seeds, 1) ?? (minutes === undefined ? SEEDS_DEFAULT : Number.POSITIVE_INFINITY);
@@ -151,6 +158,7 @@ export function parseFlags(args: readonly string[]): Command {
       ...(values["only-share"] && { onlyShare: true }),
       ...(values["only-schedule"] && { onlySchedule: true }),
       ...(values["only-backup"] && { onlyBackup: true }),
+      ...(values["only-expiry"] && { onlyExpiry: true }),
     },
   };
 }

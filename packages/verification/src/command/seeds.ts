@@ -1,9 +1,10 @@
 import { fileURLToPath } from "node:url";
+import { outlivesExpiry } from "../scenario/expiry-plan.ts";
 import type { FaultKind } from "../scenario/fault-plan.ts";
 import { generate } from "../scenario/generate.ts";
 import type { Outcome } from "../scenario/outcome.ts";
 import { schedulePlanOf } from "../scenario/schedule-plan.ts";
-import { hasShareGroup } from "../scenario/share-plan.ts";
+import { sharePlanOf } from "../scenario/share-plan.ts";
 
 /** The worker program that runs {@link SeedTask}s. */
 export const WORKER = fileURLToPath(new URL("worker.ts", import.meta.url));
@@ -14,16 +15,18 @@ export interface SeedFilter extends Pick<SeedTask, "onlyFaults"> {
   readonly onlyShare?: boolean | undefined;
   readonly onlySchedule?: boolean | undefined;
   readonly onlyBackup?: boolean | undefined;
+  readonly onlyExpiry?: boolean | undefined;
 }
 
-/** Yields `count` consecutive seeds. It skips those that lack a required share group, schedule or backup. */
+/** Yields `count` consecutive seeds. It skips those that lack a required share group, schedule, backup or expiry. */
 export function* seedsFrom(
   first: number,
   count: number,
-  { onlyShare, onlySchedule, onlyBackup, onlyFaults }: SeedFilter,
+  { onlyShare, onlySchedule, onlyBackup, onlyExpiry, onlyFaults }: SeedFilter,
 ): Generator<number> {
   for (let seed = first, left = count; left > 0; seed++) {
-    if (onlyShare && !hasShareGroup(seed)) continue;
+    if (onlyExpiry && !outlivesExpiry(seed)) continue;
+    if (onlyShare && sharePlanOf(generate(seed, onlyFaults)) === undefined) continue;
     if (onlySchedule && schedulePlanOf(generate(seed, onlyFaults)) === undefined) continue;
     if (onlyBackup && generate(seed, onlyFaults).knobs.backup === undefined) continue;
     left--;

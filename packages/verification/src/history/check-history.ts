@@ -1,4 +1,5 @@
 import type { Anomaly, Evidence } from "./evidence.ts";
+import { earlyExpiries } from "./expiry-checks.ts";
 import { committedOffsets, fencedCommits, twoOwners, unseenRecords } from "./group-checks.ts";
 import { partitionFacts } from "./partition-facts.ts";
 import { inconsistentOffsets, pollOrder, unsentReads, vanishedReads } from "./read-checks.ts";
@@ -18,6 +19,7 @@ const PARTITION_CHECKS = [
 ] as const;
 
 const RUN_CHECKS = [
+  earlyExpiries,
   twoOwners,
   fencedCommits,
   committedOffsets,

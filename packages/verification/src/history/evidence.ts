@@ -48,6 +48,24 @@ export interface TopicPartition {
   readonly partition: number;
 }
 
+/** A coordinator's deletion of a committed offset, an empty group or an idle transactional id. */
+export interface Expiry {
+  readonly kind: "offset" | "group" | "transactionalId";
+  /** The group or the transactional id. */
+  readonly name: string;
+  /** Set for an offset. Each group consumes one topic. */
+  readonly partition?: number;
+  readonly writtenAtMs: number;
+  readonly committedAtMs: number;
+}
+
+export interface ExpiryEvidence {
+  readonly offsetsMs: number;
+  readonly transactionalIdMs: number;
+  /** Oldest first. */
+  readonly all: readonly Expiry[];
+}
+
 /** Everything that is known about a run. */
 export interface Evidence {
   readonly history: History;
@@ -64,8 +82,8 @@ export interface Evidence {
    */
   readonly mayLoseUnreplicated?: (send: SendOperation) => boolean;
   /**
-   * Returns the offset at which the log started when the leader that wrote `offset` rebuilt its producer state. That
-   * leader cannot recognize a retry of an earlier batch. Default: 0.
+   * Returns the offset at which the log started when the leader that wrote `offset` rebuilt its producer state, or at
+   * which the producer of `offset` expired. That leader cannot recognize a retry of an earlier batch. Default: 0.
    */
   readonly forgottenBelow?: (where: TopicPartition, offset: number) => number;
   /**
@@ -81,6 +99,8 @@ export interface Evidence {
   readonly compacted?: boolean;
   /** The configuration overrides of each topic at the end. Default: not checked. */
   readonly configsAtEnd?: ReadonlyMap<string, ReadonlyMap<string, string>>;
+  /** Default: nothing may expire. */
+  readonly expiry?: ExpiryEvidence | undefined;
   /** Default: the run has no share group. */
   readonly share?: ShareEvidence | undefined;
 }

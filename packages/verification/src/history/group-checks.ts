@@ -1,18 +1,20 @@
 import { groupBy } from "@chronik/common";
-import type { Anomaly, Evidence } from "./evidence.ts";
+import type { Anomaly, Evidence, Expiry } from "./evidence.ts";
+import { expiresBetween, groupExpiries, mayExpireBetween, offsetExpiries } from "./expiry-checks.ts";
 import type { AssignedOperation, CommitOperation, CommittedOperation } from "./operation.ts";
 import { compactedAtMs, isDiscarded, type PartitionFacts, partitionFacts } from "./partition-facts.ts";
 
 /** two-owners: two members of a group have the same partition in one generation. */
-export function twoOwners({ history }: Evidence): Anomaly[] {
+export function twoOwners({ history, expiry }: Evidence): Anomaly[] {
   const owners = new Map<string, AssignedOperation>();
   const anomalies: Anomaly[] = [];
   for (const assigned of history.of("assigned")) {
     const { group, generation, member, topic, partitions } = assigned;
+    const expiries = groupExpiries(group, expiry);
     for (const partition of partitions) {
       const what = `${group} generation ${generation} ${topic}-${partition}`;
       const owner = owners.get(what);
-      if (owner === undefined) owners.set(what, assigned);
+      if (owner === undefined || mayExpireBetween(expiries, owner, assigned)) owners.set(what, assigned);
       else if (owner.member !== member) {
         const detail = `${what}: ${owner.member} and ${member}`;
         anomalies.push({ name: "two-owners", detail, operations: [owner, assigned] });
@@ -26,7 +28,7 @@ export function twoOwners({ history }: Evidence): Anomaly[] {
  * fenced-commit: a commit succeeded although it started after a later generation was assigned. With the consumer
  * protocol, this applies only if another member received the partition in a later epoch.
  */
-export function fencedCommits({ history }: Evidence): Anomaly[] {
+export function fencedCommits({ history, expiry }: Evidence): Anomaly[] {
   const assignments = history.of("assigned");
   return history.of("commit").flatMap((commit) => {
     if (commit.type !== "ok") return [];
@@ -35,6 +37,7 @@ export function fencedCommits({ history }: Evidence): Anomaly[] {
         assigned.group === commit.group &&
         assigned.generation > commit.generation &&
         assigned.completed < commit.invoked &&
+        !mayExpireBetween(groupExpiries(commit.group, expiry), assigned, commit) &&
         (assigned.protocol === undefined || takesOver(assigned, commit)),
     );
     if (later === undefined) return [];
@@ -53,7 +56,7 @@ function takesOver({ member, partitions }: AssignedOperation, commit: CommitOper
  * accepted after it. Other readers may have reached a deposed coordinator.)
  *
  * - lost-commit: the read returned an offset that another commit had replaced, or none although one was committed.
- * - phantom-commit: the offset was never committed, or its commit was definitely rejected.
+ * - phantom-commit: the offset has expired or was never committed, or its commit was definitely rejected.
  *
  * The offset of a lost record also stands for the higher commits, which are rewound. `scenario/lost-tail.ts` checks
  * exactly when and how far.
@@ -67,24 +70,33 @@ export function committedOffsets(evidence: Evidence): Anomaly[] {
   return history.of("committed").flatMap((read) => {
     const usesConsumerProtocol = consumerProtocolGroups.has(read.group);
     const mayBeRewound = isDiscarded(read, read.offset, evidence);
-    const anomaly = checkRead(read, commits.get(nameOf(read)) ?? [], { usesConsumerProtocol, mayBeRewound });
+    const expiries = offsetExpiries(read, evidence.expiry);
+    const anomaly = checkRead(read, commits.get(nameOf(read)) ?? [], { usesConsumerProtocol, mayBeRewound, expiries });
     return anomaly === null ? [] : [anomaly];
   });
+}
+
+interface ReadContext {
+  readonly usesConsumerProtocol: boolean;
+  readonly mayBeRewound: boolean;
+  readonly expiries: readonly Expiry[];
 }
 
 function checkRead(
   read: CommittedOperation,
   all: readonly CommitOperation[],
-  { usesConsumerProtocol, mayBeRewound }: { readonly usesConsumerProtocol: boolean; readonly mayBeRewound: boolean },
+  { usesConsumerProtocol, mayBeRewound, expiries }: ReadContext,
 ): Anomaly | null {
   // Transactional commits carry metadata and are checked by `transactionOffsets`.
   if (read.type !== "ok" || read.offset === undefined || (read.metadata ?? "") !== "") return null;
-  const commits = all.filter(({ type, invoked }) => type !== "fail" && invoked < read.completed);
-  const visible = commits.filter((commit) => mustBeSeen(commit, read));
+  const commits = all.filter(
+    (commit) => commit.type !== "fail" && commit.invoked < read.completed && !expiresBetween(expiries, commit, read),
+  );
+  const visible = commits.filter((commit) => mustBeSeen(commit, read) && !mayExpireBetween(expiries, commit, read));
   const what = `${nameOf(read)}: ${read.offset} was read`;
   const candidates = commits.filter(({ offset }) => offset === read.offset || (mayBeRewound && offset > read.offset!));
   if (read.offset >= 0 && candidates.length === 0) {
-    return { name: "phantom-commit", detail: `${what}, which was never committed`, operations: [read] };
+    return { name: "phantom-commit", detail: `${what}, which has expired or was never committed`, operations: [read] };
   }
   const current = candidates.some((commit) => !visible.some((later) => replaces(later, commit, usesConsumerProtocol)));
   if (current || (read.offset < 0 && visible.length === 0)) return null;

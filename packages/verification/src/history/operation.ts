@@ -93,6 +93,8 @@ export interface AssignedValue {
   readonly partitions: readonly number[];
   /** With the consumer protocol and in mixed groups, members advance their epochs individually. Default: classic. */
   readonly protocol?: "consumer" | "mixed";
+  /** When the member sent the request that returned the assignment. Default: when it arrived. */
+  readonly requestedAtMs?: number;
 }
 
 /** OffsetCommit of one partition. */

@@ -25,3 +25,15 @@ test.each<[string | undefined, Partial<ScheduledJob>, ReturnType<typeof record>[
   const evidence = { jobs: [job], everyMs: 100, delivered: [record("s:1", 100), ...delivered], clockErrorMs: 2 };
   expect(checkSchedule(evidence)?.[0]).toBe(name);
 });
+
+test("a batch that was written again after its producer expired allows one more delivery of its own jobs", () => {
+  const jobs = [{ id: "a", notBeforeMs: 100, isSoon: true, duplicates: [], cancellations: [] }];
+  const check = (copies: number, requests: string[], deliveries: string[]) => {
+    const delivered = [record("s:1", 100), ...Array.from({ length: copies }, () => record("a", 100))];
+    return checkSchedule({ jobs, everyMs: 100, delivered, clockErrorMs: 2, rewritten: { requests, deliveries } })?.[0];
+  };
+  expect(check(2, ["a"], [])).toBeUndefined();
+  expect(check(2, [], ["a"])).toBeUndefined();
+  expect(check(3, ["a"], [])).toBe("a scheduled job is delivered twice");
+  expect(check(2, ["b"], ["b"])).toBe("a scheduled job is delivered twice");
+});

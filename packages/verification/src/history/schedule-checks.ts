@@ -25,6 +25,11 @@ export interface ScheduleEvidence {
   readonly delivered: readonly PolledRecord[];
   /** How far two clocks can be apart; Infinity if one has jumped. */
   readonly clockErrorMs: number;
+  /**
+   * The id of each job in a batch that was written again after its producer had expired, once per extra copy: by the
+   * client to the schedule topic, or by the scheduler to the target. Each allows one more delivery. Default: none.
+   */
+  readonly rewritten?: { readonly requests: readonly string[]; readonly deliveries: readonly string[] };
 }
 
 /** Occurrences that are later than this may be delivered as one. */
@@ -32,17 +37,21 @@ const CATCH_UP_MS = 60_000;
 
 /** Returns the name and the details of the first anomaly, or null. */
 export function checkSchedule(evidence: ScheduleEvidence): readonly [string, string] | null {
-  const { jobs, delivered, clockErrorMs } = evidence;
+  const { jobs, delivered, clockErrorMs, rewritten = { requests: [], deliveries: [] } } = evidence;
+  const allowedCopies = [...rewritten.requests, ...rewritten.deliveries];
   const byId = new Map<string, PolledRecord>();
   for (const record of delivered) {
     const id = record.headers?.["chronik-job-id"] ?? record.value;
-    if (byId.has(id)) return ["a scheduled job is delivered twice", JSON.stringify([byId.get(id), record])];
-    byId.set(id, record);
+    if (!byId.has(id)) byId.set(id, record);
+    else if (allowedCopies.includes(id)) allowedCopies.splice(allowedCopies.indexOf(id), 1);
+    else return ["a scheduled job is delivered twice", JSON.stringify([byId.get(id), record])];
     if (record.timestamp! < dueMsOf(record) - clockErrorMs) return ["a scheduled job is early", JSON.stringify(record)];
   }
   for (const job of jobs) {
     const record = byId.get(job.id);
-    const name = anomalyOf(job, record, clockErrorMs);
+    const name = rewritten.requests.includes(job.id)
+      ? anomalyOfRewritten(job, record)
+      : anomalyOf(job, record, clockErrorMs);
     if (name !== null) return [name, JSON.stringify({ job, record })];
     byId.delete(job.id);
   }
@@ -63,6 +72,12 @@ function anomalyOf(job: ScheduledJob, record: PolledRecord | undefined, clockErr
   if (cancellations.includes("applied")) return "a canceled job is delivered";
   if (record.value !== job.id) return "a duplicate job is delivered";
   return dueMsOf(record) < job.notBeforeMs - clockErrorMs ? "a scheduled job is early" : null;
+}
+
+/** The responses describe only one copy of the requests. The other may have added the job again, or canceled it. */
+function anomalyOfRewritten(job: ScheduledJob, record: PolledRecord | undefined): string | null {
+  const mayBeCanceled = job.cancellations.length > 0 || job.finalCancellation !== "ignored";
+  return record !== undefined || mayBeCanceled ? null : "a scheduled job is lost";
 }
 
 function checkOccurrences(

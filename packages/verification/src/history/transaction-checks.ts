@@ -1,5 +1,6 @@
 import { groupBy } from "@chronik/common";
-import type { Anomaly, Evidence } from "./evidence.ts";
+import type { Anomaly, Evidence, Expiry } from "./evidence.ts";
+import { expiresBetween, mayExpireBetween, offsetExpiries } from "./expiry-checks.ts";
 import type { CommittedOperation, PollOperation, SendOperation, TransactionOperation } from "./operation.ts";
 import { isDiscarded, type PartitionFacts, partitionFacts } from "./partition-facts.ts";
 
@@ -44,7 +45,8 @@ export function transactions(evidence: Evidence): Anomaly[] {
  * Checks that a group's final offsets were committed atomically with the records of their transaction.
  *
  * - aborted-commit: the offsets belong to a transaction that did not commit.
- * - lost-commit: a later committed transaction also had offsets.
+ * - lost-commit: a later committed transaction also had offsets, and they have not expired.
+ * - phantom-commit: the offsets have expired.
  */
 export function transactionOffsets(evidence: Evidence): Anomaly[] {
   if (evidence.committedLogs === undefined) return [];
@@ -54,11 +56,15 @@ export function transactionOffsets(evidence: Evidence): Anomaly[] {
     const own = known.filter(({ transaction: { offsets } }) => {
       return offsets!.group === read.group && offsets!.partition === read.partition && offsets!.topic === read.topic;
     });
-    return own.length === 0 ? [] : whyWrong(read, own);
+    return own.length === 0 ? [] : whyWrong(read, own, offsetExpiries(read, evidence.expiry));
   });
 }
 
-function whyWrong(read: CommittedOperation, outcomes: readonly TransactionOutcome[]): Anomaly[] {
+function whyWrong(
+  read: CommittedOperation,
+  outcomes: readonly TransactionOutcome[],
+  expiries: readonly Expiry[],
+): Anomaly[] {
   const what = `${read.group}: ${read.offset} was read, of ${read.metadata || "no transaction"}`;
   const found = outcomes.find(({ transaction }) => transaction.name === read.metadata);
   const isAborted =
@@ -68,7 +74,11 @@ function whyWrong(read: CommittedOperation, outcomes: readonly TransactionOutcom
     const detail = `${what}, which is not committed`;
     return [{ name: "aborted-commit", detail, operations: [found.transaction, read] }];
   }
+  if (found !== undefined && expiresBetween(expiries, found.transaction, read)) {
+    return [{ name: "phantom-commit", detail: `${what}, which has expired`, operations: [found.transaction, read] }];
+  }
   const later = outcomes.find(({ transaction, seen }) => {
+    if (found === undefined && mayExpireBetween(expiries, transaction, read)) return false;
     const isCommitted = transaction.type === "ok" || (transaction.type !== "fail" && seen !== null);
     return isCommitted && (found === undefined || follows(transaction, found.transaction));
   });

@@ -12,6 +12,8 @@ export interface InjectedBug extends SourceBug, MayHang {
   readonly needsSchedule?: boolean;
   /** Likewise for a backup. */
   readonly needsBackup?: boolean;
+  /** Likewise for expiry periods that end within the run. */
+  readonly needsExpiry?: boolean;
   /**
    * Number of seeds to try for a bug that needs several rare events, unless the command line overrides it. Default:
    * `SEEDS_MAX`.

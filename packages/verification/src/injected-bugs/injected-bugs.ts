@@ -1,5 +1,6 @@
 import { BACKUP_BUGS } from "./backup-bugs.ts";
 import { BROKER_BUGS } from "./broker-bugs.ts";
+import { EXPIRY_BUGS } from "./expiry-bugs.ts";
 import type { InjectedBug } from "./injected-bug.ts";
 import { LOST_RECORD_BUGS } from "./lost-record-bugs.ts";
 import { SCHEDULE_BUGS } from "./schedule-bugs.ts";
@@ -18,6 +19,7 @@ export const INJECTED_BUGS: readonly InjectedBug[] = [
   ...SHARE_BUGS,
   ...SCHEDULE_BUGS,
   ...BACKUP_BUGS,
+  ...EXPIRY_BUGS,
   ...LOST_RECORD_BUGS,
   ...TESTED_BUGS,
 ];

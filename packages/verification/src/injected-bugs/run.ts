@@ -37,6 +37,7 @@ async function tryBug(bug: InjectedBug, seeds: number, jobs: number): Promise<Ou
         onlyShare: bug.needsShareGroup,
         onlySchedule: bug.needsSchedule,
         onlyBackup: bug.needsBackup,
+        onlyExpiry: bug.needsExpiry,
         onlyFaults,
       }),
       (seed) => ({ seed, times: 1, onlyFaults }),

@@ -1,4 +1,5 @@
 import { BoundInvariants, type Bounds } from "./bounds.ts";
+import { CoordinatorExpiries } from "./coordinator-expiries.ts";
 import { DeletionInvariants } from "./deletion-invariants.ts";
 import { MetadataInvariants } from "./metadata-invariants.ts";
 import type { ObservedDisk, ObservedImage, ObservedNode } from "./observed.ts";
@@ -11,6 +12,7 @@ import { ReplicaInvariants } from "./replica-invariants.ts";
 export class Invariants {
   readonly replicas: ReplicaInvariants;
   readonly deletions = new DeletionInvariants((log) => this.replicas.shadowOf(log));
+  readonly expiries: CoordinatorExpiries;
   readonly producerIds = new ProducerIdInvariants();
   readonly #raft = new RaftInvariants();
   readonly #metadata = new MetadataInvariants();
@@ -32,6 +34,7 @@ export class Invariants {
     time: { readonly nowMs: number },
   ) {
     this.replicas = new ReplicaInvariants(isCompacted, isRelaxed, time);
+    this.expiries = new CoordinatorExpiries((log) => this.replicas.shadowOf(log), time);
     this.#diskOf = diskOf;
     this.#bounds = new BoundInvariants(bounds);
   }
@@ -86,6 +89,7 @@ export class Invariants {
     if (this.#changeDetector.isSame(node, replicas)) return this.#bounds.afterStep(node, observed);
     this.replicas.afterStep(node, replicas, observed.metadata.image);
     this.deletions.afterStep(node, replicas, wallMs);
+    this.expiries.afterStep(replicas);
     this.#changeDetector.note(node, replicas);
     this.#bounds.afterStep(node, observed);
   }

@@ -1,13 +1,18 @@
-import type { LogShadow } from "./log-shadow.ts";
+import { expiredBelow, type ProducerExpiry } from "./known-producers.ts";
+import type { LogShadow, ShadowBatch } from "./log-shadow.ts";
 
 /**
  * What the leaders of a partition had and knew. The history checks use it to decide whether one particular record may
  * have been skipped, lost or written twice.
  */
 export class LeaderHistory {
+  /** The batches that were appended again because their producer had expired since the first copy. */
+  readonly rewritten: ShadowBatch[] = [];
+  /** The lowest offset of each batch, by its producer, epoch and last sequence. */
+  readonly #firstCopies = new Map<string, number>();
   /** For each committed offset that compaction has removed on a leader, the first time at which a leader lacked it. */
   readonly #compactedAtMs = new Map<number, number>();
-  /** Appends by leaders that had rebuilt their producer state without the batches below `forgottenBelow`. */
+  /** Appends by leaders whose producer state lacked the batches below `forgottenBelow`. */
   readonly #appends: { fromOffset: number; endOffset: number; forgottenBelow: number }[] = [];
   #epoch = -1;
   #contestedAtMs = 0;
@@ -35,7 +40,21 @@ export class LeaderHistory {
   }
 
   /** Records that a leader has appended the offsets from `fromOffset` up to `endOffset`. */
-  appended({ rebuiltFromOffset: forgottenBelow }: LogShadow, fromOffset: number, endOffset: number): void {
+  appended(shadow: LogShadow, fromOffset: number, endOffset: number, expiries: readonly ProducerExpiry[] = []): void {
+    this.#noteForgotten(fromOffset, endOffset, shadow.rebuiltFromOffset);
+    for (const batch of shadow.batches.slice(shadow.indexAt(fromOffset))) {
+      const { producerId, producerEpoch, lastSequence, baseOffset, lastOffset } = batch;
+      if (producerId < 0 || batch.isControl) continue;
+      const forgottenBelow = expiredBelow(batch, expiries);
+      this.#noteForgotten(baseOffset, lastOffset + 1, forgottenBelow);
+      const name = `${producerId} ${producerEpoch} ${lastSequence}`;
+      const firstCopy = Math.min(baseOffset, this.#firstCopies.get(name) ?? baseOffset);
+      this.#firstCopies.set(name, firstCopy);
+      if (firstCopy < forgottenBelow) this.rewritten.push(batch);
+    }
+  }
+
+  #noteForgotten(fromOffset: number, endOffset: number, forgottenBelow: number): void {
     if (forgottenBelow > 0) this.#appends.push({ fromOffset, endOffset, forgottenBelow });
   }
 

@@ -120,6 +120,8 @@ export interface ObservedReplica {
     readonly log: PartitionLog;
     /** Returns the producer state in Kafka's snapshot format, or null while it is not loaded. */
     capture(): { readonly bytes: Uint8Array } | null;
+    /** The invariants intercept it, and never call it. */
+    forgetIdleProducers?(limits: { readonly nowMs: number; readonly idleMsMax: number }): unknown;
   };
 }
 

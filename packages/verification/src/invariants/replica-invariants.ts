@@ -1,8 +1,15 @@
 import type { PartitionLog } from "@chronik/wal";
 import { CommittedLog } from "./committed-log.ts";
 import { EarlyAcks } from "./early-acks.ts";
+import { watchProducerExpiry } from "./expired-producers.ts";
 import { type CheckContext, demandEligible, demandJoined, demandRaised } from "./isr-rules.ts";
-import { producersIn, producersOf, repeatedBatch, wrongSnapshot } from "./known-producers.ts";
+import {
+  expectedProducers,
+  type ProducerExpiry,
+  producersIn,
+  repeatedBatch,
+  wrongSnapshot,
+} from "./known-producers.ts";
 import { LeaderHistory } from "./leader-history.ts";
 import { LogShadow } from "./log-shadow.ts";
 import { demandCopies, replicaCountOf } from "./moved-logs.ts";
@@ -36,6 +43,7 @@ import { demand } from "./violation.ts";
  * - After a start, a truncation or an election, a replica's producer state matches its log exactly. So does every
  *   producer snapshot that recovery may load.
  * - A leader never appends a producer's batch twice, unless it rebuilt its state after the first copy was deleted.
+ * - A replica may also forget the batches that a producer had written when it expired (`expired-producers.ts`).
  * - With early acknowledgments, these rules apply to acknowledged instead of durable records. A replica that lost some
  *   is neither in the ISR nor eligible when it returns, unless it is the last one.
  * - A reassigned replica's log is removed only once the required number of other replicas have all committed records.
@@ -92,7 +100,7 @@ export class ReplicaInvariants {
       const shadow = LogShadow.of(log, { disk, compacted });
       this.#shadows.set(log, shadow);
       if (shadow.endOffset === log.logEndOffset && !compacted) {
-        const wrong = wrongSnapshot(disk, log, shadow);
+        const wrong = wrongSnapshot(disk, log, shadow, this.#expiriesOn(node, keyOf(log)));
         demand(wrong === null, "a producer snapshot does not match its log", () => `${wrong} on node ${node}`);
       }
       if (log.state !== "online") this.#unrecovered.add(log);
@@ -291,7 +299,9 @@ export class ReplicaInvariants {
     const partition = this.#partition(key, replica.topic);
     if (shadow.endOffset >= highWatermark) partition.stableOffset = Math.max(partition.stableOffset, derived);
     const isKnown = state.log.state === "online" && shadow.endOffset === state.logEndOffset;
-    if (!shadow.hasTransactions || !isKnown || state.capture() === null) return;
+    // A snapshot can hold a transaction of which compaction has removed every batch.
+    const mayHaveTransactions = shadow.hasTransactions || this.#isCompacted(replica.topic);
+    if (!mayHaveTransactions || !isKnown || state.capture() === null) return;
     const reported = replica.lastStableOffset;
     // Only markers that were in the log when the process started can be in its snapshot.
     const markersEnd = Math.max(highWatermark, Math.min(partition.highWatermark, shadow.recoveredEndOffset));
@@ -300,14 +310,17 @@ export class ReplicaInvariants {
   }
 
   #noteLeader(epoch: number, { topic, replica: { logEndOffset } }: ObservedReplica, watched: Watched): void {
-    const { leaderHistory, committed } = this.#partition(watched.key, topic);
+    const { leaderHistory, committed, producerExpiries } = this.#partition(watched.key, topic);
     const { nowMs } = this.#time;
     const isElected = epoch !== watched.leadingEpoch;
     const hasAppended = logEndOffset > watched.logEndOffset && watched.logEndOffset >= 0;
     if (isElected || hasAppended) leaderHistory.acted(epoch, nowMs);
     if (hasAppended) {
-      leaderHistory.appended(watched.shadow, watched.logEndOffset, logEndOffset);
-      const repeated = repeatedBatch(watched.shadow, watched.logEndOffset);
+      const own = this.#expiriesOn(watched.node, watched.key);
+      // The leader may have copied its log from a replica that had expired a producer and compacted its batches away.
+      const inherited = this.#isCompacted(topic) ? producerExpiries : own;
+      leaderHistory.appended(watched.shadow, watched.logEndOffset, logEndOffset, inherited);
+      const repeated = repeatedBatch(watched.shadow, watched.logEndOffset, own);
       demand(
         repeated === null,
         "a leader appends a batch twice",
@@ -375,12 +388,17 @@ export class ReplicaInvariants {
     if (captured === null) return;
     const { logStartOffset } = replica.log;
     const known = producersIn(captured.bytes, logStartOffset);
-    const expected = producersOf(shadow, logStartOffset);
+    const range = { startOffset: logStartOffset, endOffset: shadow.endOffset };
+    const expected = expectedProducers(captured.bytes, shadow, range, this.#expiriesOn(node, keyOf(key)));
     demand(
       known === expected,
       "producer state does not match the log",
       () => `${topic}-${key.partition} on node ${node} has the state ${known}, but its log has ${expected}`,
     );
+  }
+
+  #expiriesOn(node: number, key: string): ProducerExpiry[] {
+    return this.#partitions.get(key)?.producerExpiries.filter((expiry) => expiry.node === node) ?? [];
   }
 
   #watch(node: number, replica: ObservedReplica): Watched {
@@ -417,6 +435,8 @@ export class ReplicaInvariants {
       seenAt: this.#step,
     };
     this.#watched.set(replica, watched);
+    const { producerExpiries } = this.#partition(watched.key, replica.topic);
+    watchProducerExpiry(watched, replica, (expiry) => producerExpiries.push(expiry));
     this.#counts.set(node, (this.#counts.get(node) ?? 0) + 1);
     this.#knowsProducers(node, replica, shadow);
     return watched;

@@ -1,6 +1,7 @@
 import { CommittedLog } from "./committed-log.ts";
 import { CompactedLog } from "./compacted-log.ts";
 import { DiscardedOffsets } from "./discarded-offsets.ts";
+import type { ProducerExpiry } from "./known-producers.ts";
 import { LeaderHistory } from "./leader-history.ts";
 import type { LogShadow } from "./log-shadow.ts";
 
@@ -41,6 +42,8 @@ export interface Partition {
   stableOffset: number;
   readonly discarded: DiscardedOffsets;
   readonly leaderHistory: LeaderHistory;
+  /** Of all replicas, across incarnations. */
+  readonly producerExpiries: ProducerExpiry[];
   /** Highest partition epoch observed on any replica. */
   partitionEpoch: number;
   /** Nodes whose logs have failed, according to the metadata of that epoch. */
@@ -66,6 +69,7 @@ export function unseenPartition(isCompacted: boolean): Partition {
     stableOffset: 0,
     discarded: new DiscardedOffsets(),
     leaderHistory: new LeaderHistory(),
+    producerExpiries: [],
     partitionEpoch: -1,
     failed: [],
     leaders: new Map(),

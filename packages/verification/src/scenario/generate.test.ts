@@ -140,6 +140,19 @@ describe("generated plans", () => {
     expect(consumerProtocolGroups).toBeLessThan(0.5);
   });
 
+  test("outlive every period in one of 20 runs, with all features at once", () => {
+    const chosen = plans.filter(({ knobs }) => knobs.expiry !== undefined);
+    expect(chosen).toHaveLength(plans.length / 20);
+    for (const { knobs, clients, safetyMs } of chosen) {
+      const { producerIdMs, transactionalIdMs, offsetsMs, segmentMs } = knobs.expiry!;
+      const retentions = [knobs.retention.ageMs, knobs.backup!.retentionMs];
+      const longestMs = Math.max(producerIdMs, transactionalIdMs, offsetsMs, segmentMs, ...retentions);
+      expect(2 * longestMs).toBeLessThanOrEqual(safetyMs);
+      const kinds = clients.map(({ kind }) => kind);
+      expect(kinds).toEqual(expect.arrayContaining(["transactions", "group", "share", "schedule"]));
+    }
+  });
+
   test("require only documented guarantees", () => {
     for (const plan of plans) {
       expect(withinGuarantees(plan)).toEqual(plan);

@@ -1,6 +1,13 @@
 import { SeededRandom } from "@chronik/wal/testing";
 import { withBackup } from "./backup/backup-plan.ts";
 import { between } from "./between.ts";
+import {
+  EXPIRY_SAFETY_MS,
+  faultsAfterExpiry,
+  outlivesExpiry,
+  restingClients,
+  withShortPeriods,
+} from "./expiry-plan.ts";
 import type { FaultKind, FaultPlan } from "./fault-plan.ts";
 import { DAY_MS, generateFaults, makeFault } from "./generate-faults.ts";
 import { withinGuarantees } from "./guarantees.ts";
@@ -22,6 +29,7 @@ const MIB = 1024 * KIB;
  */
 export function generate(seed: number, only?: readonly FaultKind[]): Plan {
   const random = new SeededRandom(Math.imul(seed, 0x9e3779b1) ^ 0x5eed);
+  if (only === undefined && outlivesExpiry(seed)) return generateWithExpiry(seed, random);
   const drawn = only === undefined ? generateKnobs(random) : withCopies(generateKnobs(random));
   // Runs are short, because a few seeds reach whatever one long run would.
   const drawnMs = random.pick([2500, 4000, 5000, 10_000]);
@@ -47,6 +55,15 @@ export function generate(seed: number, only?: readonly FaultKind[]): Plan {
   const plan = withBalancing({ seed, knobs: dated, clients, faults, safetyMs, healMs: HEAL_MS });
   const faulty = withLostTail(withBatchRot(withSnapshots(withScrubber(plan, only), only), only), only);
   return withBackup(withinGuarantees(withSchedule(withShareGroup(faulty))));
+}
+
+/** Generates a plan that has all features at once. See `expiry-plan.ts`. */
+function generateWithExpiry(seed: number, random: SeededRandom): Plan {
+  const knobs = { ...withShortPeriods(generateKnobs(random), random), ...writeBehind(seed), ...freeSpace(seed) };
+  const clients = withConsumerProtocol(restingClients(random), seed);
+  const faults = withCopyOnWrite(faultsAfterExpiry(knobs, random), seed);
+  const plan = withBalancing({ seed, knobs, clients, faults, safetyMs: EXPIRY_SAFETY_MS, healMs: HEAL_MS });
+  return withBackup(withinGuarantees(withSchedule(withShareGroup(withSnapshots(withScrubber(plan))))));
 }
 
 /**

@@ -35,6 +35,8 @@ const DISK_LOSSES: ReadonlySet<FaultKind> = new Set(["wipe", "rot", "raftRot", "
 /** Faults after which a node restarts with some or all of its data missing. */
 const losesDisk = (fault: FaultPlan) => DISK_LOSSES.has(fault.kind) || changesDirectory(fault);
 
+const CLOCK_FAULTS: ReadonlySet<FaultKind> = new Set(["clockSkew", "clockJump", "wrongClock"]);
+
 /** Nothing prevents a node from leaving before any topic exists. */
 const leavesEarly = ({ kind, atMs }: FaultPlan) => kind === "leave" && atMs < 0;
 
@@ -97,6 +99,12 @@ export const GUARANTEE_LIMITS: readonly GuaranteeLimit[] = [
     limit: "a topic loses its tail only without compaction, reassignments and wrong clocks",
     reason: "the check follows the records by offset on fixed nodes, and needs the committed offset to be retained",
     keeps: (fault, plan) => fault.kind !== "lostTail" || suitsLostTail(plan),
+  },
+  {
+    limit: "state lasts for an expiry period of seconds only if the clocks are right",
+    reason:
+      "one node stamps the state and another may expire it, and nodes tolerate differences that exceed the period",
+    keeps: (fault, { knobs }) => knobs.expiry === undefined || !CLOCK_FAULTS.has(fault.kind),
   },
   {
     limit: "a cluster that has lost the disks of at least half of its voters may need an operator to recover",

@@ -56,6 +56,8 @@ export interface Knobs {
   readonly scrubStepBytes?: number;
   /** If set, the cluster is backed up, and the run ends with restores. */
   readonly backup?: BackupKnobs;
+  /** If set, idle state expires within the run. By default it lasts for days, as in Kafka. */
+  readonly expiry?: ExpiryKnobs;
   /** Number of empty files that a journal preallocates. */
   readonly journalReadyFilesMax: number;
   /** Size of the journal's queue at which appends are rejected. */
@@ -92,6 +94,25 @@ export function mayLoseRecords({ uncleanElections, flushMessages }: Pick<Knobs, 
 /** Returns whether an operator or the controller reassigns partitions. */
 export function movesPartitions({ knobs, clients }: Pick<Plan, "knobs" | "clients">): boolean {
   return knobs.autoRebalanceMovesMax !== undefined || clients.some(({ kind }) => kind === "mover");
+}
+
+export interface ExpiryKnobs {
+  /** `producer.id.expiration.ms` */
+  readonly producerIdMs: number;
+  /** `transactional.id.expiration.ms` */
+  readonly transactionalIdMs: number;
+  /** `offsets.retention.minutes`, in milliseconds. */
+  readonly offsetsMs: number;
+  /** The default of `segment.ms`. */
+  readonly segmentMs: number;
+  /** Bytes between two producer snapshots. If it is large, compaction and retention overtake the last snapshot. */
+  readonly stateSnapshotBytes: number;
+}
+
+/** A client alternately works for `afterMs` and sends nothing for `durationMs`. */
+export interface Rest {
+  readonly afterMs: number;
+  readonly durationMs: number;
 }
 
 export interface BackupKnobs {
@@ -172,6 +193,8 @@ export interface ProducerPlan {
   readonly valueBytes: number;
   /** Average time until a new process replaces it; 0 for never. */
   readonly lifeMs: number;
+  /** The process is paused while it rests. */
+  readonly rest?: Rest;
 }
 
 export interface ConsumerPlan {
@@ -198,6 +221,8 @@ export interface GroupPlan {
   readonly churnMs: number;
   /** Members have a `group.instance.id`. */
   readonly staticMembers: boolean;
+  /** All members leave while the group rests. */
+  readonly rest?: Rest;
   /** Whether members use read_committed. Default false. */
   readonly readCommitted?: boolean;
 }
@@ -263,4 +288,6 @@ export interface TransactionsPlan {
   readonly commitsOffsets: boolean;
   /** Probability, between two steps, that the producer dies, stalls or gets a rival. */
   readonly troublePercent: number;
+  /** The producers are paused while they rest, within a transaction or between two. */
+  readonly rest?: Rest;
 }

@@ -32,11 +32,17 @@ export class ProducerSlot {
   start(): void {
     this.#current.start();
     this.#context.world.churn(this.#name, this.#plan.lifeMs, (random) => this.#replace(random));
+    this.#context.world.rest(this.#plan.rest, { begin: () => this.#current.pause(), end: () => this.#resume() });
   }
 
   /** Stops generating records. */
   calm(): void {
     this.#current.stop();
+    this.#resume();
+  }
+
+  #resume(): void {
+    for (const producer of this.producers) producer.resume();
   }
 
   get #current(): Producer {

@@ -122,6 +122,7 @@ export class Run {
         view: this.#view,
         history: this.history,
         committedLogs,
+        expiry: this.#expiryEvidence(),
         groupIds: this.#workload.groupIds,
         wasRolledBack: this.#hasRecoveredQuorum,
         until: (rule, missing) => this.#until(rule, missing, readLimitMs(this.#plan)),
@@ -316,6 +317,7 @@ export class Run {
       ...atEnd,
       isDiscarded,
       compacted,
+      expiry: this.#expiryEvidence(),
       ...this.#leaderEvidence(),
     });
     if (first === undefined) {
@@ -325,6 +327,11 @@ export class Run {
     const { operations } = first;
     const shown = operations.slice(0, 6).map((operation) => JSON.stringify(operation));
     throw new Violation(first.name, [first.detail, ...shown].join("\n    "));
+  }
+
+  #expiryEvidence(): Evidence["expiry"] {
+    const { expiry } = this.#plan.knobs;
+    return expiry && { ...expiry, all: this.world.invariants.expiries.all };
   }
 
   /** What the leaders of the clients' topic had and knew. No other topic in the history is compacted. */

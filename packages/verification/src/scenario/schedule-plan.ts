@@ -12,13 +12,14 @@ export function schedulePlanOf({ clients }: Pick<Plan, "clients">): SchedulePlan
   return clients.find((client) => client.kind === "schedule");
 }
 
-/** A quarter of the plans that cannot lose records have a schedule topic. */
+/** A quarter of the plans that cannot lose records have a schedule topic, as do all in which state expires. */
 export function withSchedule(plan: Plan): Plan {
   const random = new SeededRandom(Math.imul(plan.seed, 0x1b873593));
-  if (!random.chance(1 / 4) || mayLoseRecords(plan.knobs)) return plan;
+  const expires = plan.knobs.expiry !== undefined;
+  if (!(random.chance(1 / 4) || expires) || mayLoseRecords(plan.knobs)) return plan;
   const schedule: SchedulePlan = {
     kind: "schedule",
-    intervalMs: random.pick([10, 40, 150]),
+    intervalMs: expires ? 300 : random.pick([10, 40, 150]),
     everyMs: random.pick([200, 700]),
     partitions: random.pick([1, 3]),
     keepsTombstones: random.chance(0.5),

@@ -2,7 +2,7 @@ import { SCHEDULE_SOURCE, SCHEDULE_TARGET } from "@chronik/kafka-protocol/intern
 import type { ClientOptions, TopicSpec } from "../client/index.ts";
 import { ScheduleProducer, SOON_MS } from "../client/schedule-producer.ts";
 import type { FinalLog } from "../history/index.ts";
-import { checkSchedule } from "../history/schedule-checks.ts";
+import { checkSchedule, type ScheduleEvidence } from "../history/schedule-checks.ts";
 import { Violation } from "../invariants/index.ts";
 import type { Plan, SchedulePlan } from "./plan.ts";
 import { SCHEDULE_TARGET_TOPIC, SCHEDULE_TOPIC } from "./schedule-plan.ts";
@@ -60,14 +60,22 @@ export class ScheduledJobs {
     untilIdle();
     const dueMs = world.queue.nowMs + SOON_MS + 2 * Math.min(this.#clockErrorMs, SOON_MS);
     until("scheduled jobs are not delivered", () => (world.queue.nowMs < dueMs ? "some are not due" : this.#whyLate()));
-    const early = new Set(this.#delivered("first reader of jobs").map(({ value }) => value));
+    const soFar = this.#readTarget("first reader of jobs").flatMap(({ records }) => records);
+    const early = new Set(soFar.map(({ value }) => value));
     this.#producer.cancelAll(({ id }) => early.has(id));
     untilIdle();
     until("scheduled jobs are not delivered", () => this.#whyLate());
-    const delivered = this.#delivered("second reader of jobs");
+    const logs = this.#readTarget("second reader of jobs");
+    const delivered = logs.flatMap(({ records }) => records);
     this.deliveredCount = delivered.length;
     const { jobs } = this.#producer;
-    const anomaly = checkSchedule({ jobs, everyMs: schedule.everyMs, delivered, clockErrorMs: this.#clockErrorMs });
+    const anomaly = checkSchedule({
+      jobs,
+      everyMs: schedule.everyMs,
+      delivered,
+      clockErrorMs: this.#clockErrorMs,
+      rewritten: this.#rewritten(logs),
+    });
     if (anomaly !== null) throw new Violation(...anomaly);
   }
 
@@ -78,10 +86,25 @@ export class ScheduledJobs {
     return 2 + (2 * Math.max(...plan.knobs.clockSkewPpm.map(Math.abs)) * world.queue.nowMs) / 1e6;
   }
 
-  #delivered(clientId: string): FinalLog["records"] {
-    return this.#options
-      .read(SCHEDULE_TARGET_TOPIC, this.#options.schedule.partitions, clientId)
-      .flatMap(({ records }) => records);
+  #readTarget(clientId: string): readonly FinalLog[] {
+    return this.#options.read(SCHEDULE_TARGET_TOPIC, this.#options.schedule.partitions, clientId);
+  }
+
+  #rewritten(logs: readonly FinalLog[]): NonNullable<ScheduleEvidence["rewritten"]> {
+    const { newestImage, replicas } = this.#options.world.invariants;
+    const batchesIn = (topic: string, partition: number) => {
+      const { topicId } = [...newestImage!.topics.values()].find(({ name }) => name === topic)!;
+      return replicas.leaderHistory({ topicId, partition }).rewritten;
+    };
+    const copies = logs.flatMap(({ topic, partition, records }) =>
+      batchesIn(topic, partition).flatMap(({ baseOffset, lastOffset }) =>
+        records.filter(({ offset }) => offset >= baseOffset && offset <= lastOffset),
+      ),
+    );
+    return {
+      requests: batchesIn(SCHEDULE_TOPIC, 0).flatMap((batch) => this.#producer.jobIdsIn(batch)),
+      deliveries: copies.flatMap(({ headers }) => headers?.["chronik-job-id"] ?? []),
+    };
   }
 
   #whyLate(): string | null {

@@ -13,13 +13,13 @@ export function sharePlanOf({ clients }: Pick<Plan, "clients">): SharePlan | und
   return clients.find((client) => client.kind === "share");
 }
 
-/** A third of all generated plans have a share group. */
+/** A third of all generated plans have a share group, in addition to those in which state expires. */
 export function hasShareGroup(seed: number): boolean {
   return new SeededRandom(Math.imul(seed, 0x6c8e9cf5)).chance(1 / 3);
 }
 
 export function withShareGroup(plan: Plan): Plan {
-  if (!hasShareGroup(plan.seed)) return plan;
+  if (!hasShareGroup(plan.seed) && plan.knobs.expiry === undefined) return plan;
   const random = new SeededRandom(Math.imul(plan.seed, 0x4cf5ad43));
   const share: SharePlan = {
     kind: "share",

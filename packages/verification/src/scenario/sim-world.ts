@@ -7,7 +7,7 @@ import { Invariants, SHARE_STATE_TOPIC, Violation } from "../invariants/index.ts
 import { retentionTimeMax } from "../invariants/retention-time-max.ts";
 import { SimBackup } from "./backup/sim-backup.ts";
 import { autoRebalanceConfigs } from "./balancing.ts";
-import type { Knobs, Plan, SharePlan } from "./plan.ts";
+import type { Knobs, Plan, Rest, SharePlan } from "./plan.ts";
 import { RunRecorder } from "./run-recorder.ts";
 import { SCHEDULE_TOPIC } from "./schedule-plan.ts";
 import { shareNodeOptions, sharePlanOf } from "./share-plan.ts";
@@ -20,6 +20,9 @@ const MIB = 1024 * 1024;
 const INTERNAL_TOPICS: readonly string[] = ["__consumer_offsets", "__transaction_state", SHARE_STATE_TOPIC];
 /** Short enough that the transactions of dead producers are aborted within a run. */
 const ABORT_INTERVAL_MS = 300;
+/** Interval between checks for expired producers, transactional ids and offsets, if they expire within the run. */
+const EXPIRY_CHECK_MS = 300;
+const MS_PER_MINUTE = 60_000;
 /** Aggressive settings, so that compaction and tombstone removal happen within a run. */
 const COMPACTION = { dirtyRatioMin: 0.5, lagMsMin: 0, lagMsMax: Number.MAX_SAFE_INTEGER, deleteRetentionMs: 300 };
 /** The key map fits only a few segments, so that some passes do not reach the end of the log. */
@@ -125,6 +128,20 @@ export class SimWorld {
     });
   }
 
+  /** Lets a client rest repeatedly until {@link isCalm}, at which point the client must resume on its own. */
+  rest(rest: Rest | undefined, client: { begin(): void; end(): void }): void {
+    if (rest === undefined) return;
+    this.queue.after(rest.afterMs, () => {
+      if (this.isCalm) return;
+      client.begin();
+      this.queue.after(rest.durationMs, () => {
+        if (this.isCalm) return;
+        client.end();
+        this.rest(rest, client);
+      });
+    });
+  }
+
   /** Stops checking the invariants of the nodes' state, which assume that committed history is never discarded. */
   stopObservingNodes(): void {
     this.#observesNodes = false;
@@ -184,7 +201,7 @@ function nodeOf(host: string): number {
 export function clusterKnobs(knobs: Knobs, share: SharePlan | undefined) {
   const { nodeCount, replicationFactor, minInsyncReplicas, segmentBytes, journalFileBytes, raftJournalFileBytes } =
     knobs;
-  const { scrubStepBytes: stepBytes } = knobs;
+  const { scrubStepBytes: stepBytes, expiry } = knobs;
   return {
     nodeCount,
     rackCount: knobs.rackCount,
@@ -198,10 +215,11 @@ export function clusterKnobs(knobs: Knobs, share: SharePlan | undefined) {
         ...STANDARD_TOPIC_CONFIG,
         minInsyncReplicas,
         segmentBytes,
-        segmentMs: SEGMENT_MS,
+        segmentMs: expiry?.segmentMs ?? SEGMENT_MS,
         messageBytesMax: MIB,
         messageTimestampType: "CreateTime" as const,
-        compaction: COMPACTION,
+        // A marker is removed only in the second pass after its producer has expired.
+        compaction: expiry ? { ...COMPACTION, dirtyRatioMin: 0.01 } : COMPACTION,
         retentionMs: knobs.retention.ageMs,
         retentionBytes: knobs.retention.sizeBytes,
       },
@@ -221,7 +239,13 @@ export function clusterKnobs(knobs: Knobs, share: SharePlan | undefined) {
         topicReplicationFactor: replicationFactor,
         topicMinInsyncReplicas: minInsyncReplicas,
         topicSegmentBytes: segmentBytes,
+        ...(expiry && { idExpirationMs: expiry.transactionalIdMs, idExpirationIntervalMs: EXPIRY_CHECK_MS }),
       },
+      ...(expiry && {
+        producerExpiration: { idleMsMax: expiry.producerIdMs, checkIntervalMs: EXPIRY_CHECK_MS },
+        offsetsRetentionMinutes: expiry.offsetsMs / MS_PER_MINUTE,
+        offsetsRetentionCheckIntervalMs: EXPIRY_CHECK_MS,
+      }),
       ...(share !== undefined && { shareGroups: shareNodeOptions(knobs, share) }),
       retentionCheckIntervalMs: knobs.retention.checkIntervalMs,
       requestBytesMax: knobs.requestBytesMax,
@@ -244,7 +268,7 @@ export function clusterKnobs(knobs: Knobs, share: SharePlan | undefined) {
       wal: {
         checkpointBytes: knobs.checkpointBytes,
         checkpointIntervalMs: knobs.checkpointIntervalMs,
-        stateSnapshotBytes: STATE_SNAPSHOT_BYTES,
+        stateSnapshotBytes: expiry?.stateSnapshotBytes ?? STATE_SNAPSHOT_BYTES,
         recentBytes: RECENT_BYTES,
         sliceBytes: SLICE_BYTES,
         inPlaceBytesMin: IN_PLACE_BYTES_MIN,

@@ -21,6 +21,7 @@ export class TransactionSlot {
   /** Randomness for the producers' faults. */
   readonly #random: SeededRandom;
   #awaited = false;
+  #isResting = false;
 
   constructor(name: string, plan: TransactionsPlan, context: ClientContext) {
     this.#name = name;
@@ -32,6 +33,15 @@ export class TransactionSlot {
 
   start(): void {
     this.#startProducer();
+    this.#context.world.rest(this.#plan.rest, {
+      begin: () => {
+        this.#isResting = true;
+      },
+      end: () => {
+        this.#isResting = false;
+        for (const producer of this.producers) producer.resume();
+      },
+    });
   }
 
   /** Stops new transactions and resumes stalled producers. */
@@ -55,6 +65,7 @@ export class TransactionSlot {
       ...topic,
       ...own,
       clocksMayBeWrong,
+      expiries: world.invariants.expiries.all,
       transactionalId: `id of ${this.#name}`,
       group: this.groupId,
       requestTimeoutMs: plan.requestTimeoutMs,
@@ -72,6 +83,7 @@ export class TransactionSlot {
   #onStep(producer: TransactionalProducer): void {
     const { isCalm, queue } = this.#context.world;
     const random = this.#random;
+    if (this.#isResting && !isCalm) return producer.pause();
     if (isCalm || !random.chance(this.#plan.troublePercent / 100)) return;
     const action = random.below(3);
     if (action === 0) producer.kill();

@@ -24,8 +24,8 @@ import { sharePlanOf } from "./share-plan.ts";
 import type { SimWorld } from "./sim-world.ts";
 import { TransactionSlot } from "./transaction-slot.ts";
 
-/** Interval between writes to the compacted table, which gives a few hundred writes per run. */
-const TABLE_INTERVAL_MS = 20;
+/** Interval between writes to the compacted table, which gives a few hundred writes in a short or a long run. */
+const TABLE_INTERVAL_MS = { short: 20, long: 100 };
 /** The compacted topic in which keys are written and deleted. */
 export const TABLE_TOPIC = "table";
 
@@ -59,7 +59,8 @@ export class Workload {
       clocksMayBeWrong: plan.faults.some(({ kind }) => SETS_CLOCKS.has(kind)),
     };
     for (const [index, client] of plan.clients.entries()) this.#add(index, client);
-    const table = { topic: TABLE_TOPIC, replicationFactor, intervalMs: TABLE_INTERVAL_MS };
+    const intervalMs = plan.knobs.expiry === undefined ? TABLE_INTERVAL_MS.short : TABLE_INTERVAL_MS.long;
+    const table = { topic: TABLE_TOPIC, replicationFactor, intervalMs };
     if (compacted) this.#tables.push(new TableWriter({ ...this.clientOptions("t0"), ...table }));
   }
 
@@ -178,6 +179,7 @@ export class Group {
   /** Number of processes that each slot has started. */
   readonly #startCounts: number[] = [];
   #memberCount = 0;
+  #isResting = false;
 
   constructor(index: number, plan: GroupPlan, context: ClientContext) {
     this.groupId = groupName(index);
@@ -189,6 +191,16 @@ export class Group {
   start(): void {
     for (let slot = 0; slot < this.#plan.members; slot++) this.#startMember(slot);
     this.#context.world.churn(this.groupId, this.#plan.churnMs, (random) => this.#churn(random));
+    this.#context.world.rest(this.#plan.rest, {
+      begin: () => {
+        this.#isResting = true;
+        for (const member of this.#members) member.stop();
+      },
+      end: () => {
+        this.#isResting = false;
+        this.calm();
+      },
+    });
   }
 
   /** Brings all members back. */
@@ -236,6 +248,7 @@ export class Group {
   }
 
   #churn(random: SeededRandom): void {
+    if (this.#isResting) return;
     const slot = random.below(this.#members.length);
     const member = this.#members[slot]!;
     const action = random.below(4);

@@ -40,6 +40,9 @@ export class CleanedTransactions {
       if (stays) this.#written.add(producerId);
       return;
     }
+    if (!stays) {
+      SIMULATION: globalThis.chronikSometimes?.("compaction removes a transaction marker");
+    }
     this.#written.delete(producerId);
     if (stays && this.#aborted(baseOffset).some(({ lastOffset }) => lastOffset === baseOffset)) {
       this.#markers.add(baseOffset);

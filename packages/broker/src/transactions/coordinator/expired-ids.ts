@@ -47,7 +47,9 @@ export class ExpiredIds {
     const expired: string[] = [];
     for (const [transactionalId, { status, updatedMs }] of state.transactions) {
       const isIdle = status === "Empty" || status === "CompleteCommit" || status === "CompleteAbort";
-      if (isIdle && updatedMs <= oldestMs) expired.push(transactionalId);
+      if (!isIdle || updatedMs > oldestMs) continue;
+      SIMULATION: globalThis.chronikSometimes?.("a transactional id expires");
+      expired.push(transactionalId);
     }
     return expired;
   }

@@ -1,4 +1,5 @@
 import { type Task, wait } from "@chronik/wal/internal";
+import type { Expiry } from "../../history/evidence.ts";
 import type { InitProducerValue, SendOperation, TransactionOperation } from "../../history/operation.ts";
 import { ClientProcess } from "../client-process.ts";
 import type { ClientOptions, VersionCaps } from "../ports.ts";
@@ -35,6 +36,8 @@ export interface TransactionalProducerOptions extends ClientOptions {
   readonly group?: string | null;
   /** Whether clock skew may make the coordinator abort transactions early. Default false. */
   readonly clocksMayBeWrong?: boolean;
+  /** What the coordinators have expired so far. Default: nothing. */
+  readonly expiries?: readonly Expiry[];
   /** Called between steps and while a transaction ends. The callback may kill or pause the producer. */
   readonly onStep?: () => void;
 }
@@ -74,6 +77,7 @@ export class TransactionalProducer extends ClientProcess<TransactionalProducerOp
   #fenced = false;
   /** History position at which the last successful initialization started; infinite until then. */
   #initialized = Number.POSITIVE_INFINITY;
+  #initializedAtMs = Number.POSITIVE_INFINITY;
   /** An InitProducerId request that seemed lost may arrive late and fence its own sender. */
   #mayFenceItself = false;
   #transactionCount = 0;
@@ -150,6 +154,7 @@ export class TransactionalProducer extends ClientProcess<TransactionalProducerOp
       this.#setIdentity(result.identity!);
       history.ok(operation, result.identity!);
       this.#initialized = operation.invoked;
+      this.#initializedAtMs = operation.invokedAtMs;
     } else {
       history.info(operation, errorName(result.error));
       this.#checkResult(result, "InitProducerId");
@@ -279,11 +284,16 @@ export class TransactionalProducer extends ClientProcess<TransactionalProducerOp
   #failed(verdict: "abort" | "fatal", error: string, api: string): void {
     if (this.#failure !== "fatal") this.#failure = verdict;
     if (verdict !== "fatal") return;
-    this.#fenced = this.#hasReasonToBeFenced();
+    this.#fenced = this.#hasReasonToBeFenced() || (error === "INVALID_PRODUCER_ID_MAPPING" && this.#hasExpired());
     const { history, transactionalId } = this.options;
     const detail = `${transactionalId}: ${api} returned ${error}`;
     // A correct client that is not fenced never receives a fatal error.
     if (!this.#fenced) history.report(this.id, "unexpected-transaction-error", detail);
+  }
+
+  #hasExpired(): boolean {
+    const { transactionalId, expiries = [] } = this.options;
+    return expiries.some(({ name, writtenAtMs }) => name === transactionalId && writtenAtMs > this.#initializedAtMs);
   }
 
   /**

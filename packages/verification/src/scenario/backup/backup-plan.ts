@@ -1,14 +1,18 @@
 import { SeededRandom } from "@chronik/wal/testing";
 import type { BackupKnobs, Plan } from "../plan.ts";
 
-/** A quarter of the plans back the cluster up. The sizes are small enough that chains get several levels of pages. */
+/**
+ * A quarter of the plans back the cluster up, as do all in which state expires. The sizes are small enough that chains
+ * get several levels of pages.
+ */
 export function withBackup(plan: Plan): Plan {
   const random = new SeededRandom(Math.imul(plan.seed, 0x45d9f3b1));
-  if (!random.chance(1 / 4)) return plan;
+  const expires = plan.knobs.expiry !== undefined;
+  if (!random.chance(1 / 4) && !expires) return plan;
   const backup: BackupKnobs = {
     ageMsMax: random.pick([300, 900, 3000]),
-    retentionMs: random.pick([1500, 20_000, 20_000]),
-    spanBytes: random.pick([200, 2000, 50_000]),
+    retentionMs: random.pick(expires ? [1500, 8000] : [1500, 20_000, 20_000]),
+    spanBytes: random.pick(expires ? [2000, 50_000] : [200, 2000, 50_000]),
     fanOut: random.pick([2, 3, 8]),
     latencyMs: random.pick([1, 10, 60]),
     faultPercent: random.pick([0, 2, 10]),

@@ -9,7 +9,7 @@ import {
   LATEST_POINT,
   type restoreTopic as restoreTopicApi,
 } from "@chronik/kafka-protocol/internal";
-import type { FinalLog, History } from "../../history/index.ts";
+import { type Evidence, type FinalLog, type History, offsetExpiries } from "../../history/index.ts";
 import { demand } from "../../invariants/index.ts";
 import { type ClusterView, TOPIC } from "../cluster-view.ts";
 import { mayLoseRecords, type Plan } from "../plan.ts";
@@ -30,6 +30,7 @@ export interface RestoreContext {
   readonly history: History;
   /** The clients' topic at the end, as a read_committed consumer sees it. */
   readonly committedLogs: readonly FinalLog[];
+  readonly expiry: Evidence["expiry"];
   readonly groupIds: readonly string[];
   /** Whether the metadata may have lost the commit of a point. */
   readonly wasRolledBack: boolean;
@@ -119,13 +120,16 @@ function checkSurvivors(cluster: RestoredCluster, cutMs: number, history: Histor
   }
 }
 
-/** The groups keep running, but have consumed everything, so their offsets can only have advanced to the end. */
-function checkFinalOffsets(cluster: RestoredCluster, { plan, history, groupIds }: RestoreContext): void {
+/** The groups keep running, but have consumed everything, so their offsets can only have advanced or expired. */
+function checkFinalOffsets(cluster: RestoredCluster, { plan, history, groupIds, expiry }: RestoreContext): void {
   const reads = history.of("committed").filter(({ type, generation }) => type === "ok" && generation === null);
   for (const group of mayLoseRecords(plan.knobs) ? [] : groupIds) {
     const restored = cluster.committedOffsets(group, TOPIC, plan.knobs.partitionCount);
     for (const [partition, offset] of restored) {
-      const known = reads.findLast((read) => read.group === group && read.partition === partition)?.offset ?? -1;
+      const last = reads.findLast((read) => read.group === group && read.partition === partition);
+      const expiries = offsetExpiries({ group, partition }, expiry);
+      const hasExpired = expiries.some((one) => one.committedAtMs >= (last?.invokedAtMs ?? 0));
+      const known = hasExpired && offset === -1 ? -1 : (last?.offset ?? -1);
       demand(offset >= known, "a committed offset is not restored", () => `${group}: ${offset} instead of ${known}`);
     }
   }

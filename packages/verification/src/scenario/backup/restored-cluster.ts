@@ -58,8 +58,9 @@ export class RestoredCluster {
     this.#store = new SimStore({ ...plan.knobs.backup!, outageMs: 0 }, queue, streams.stream("object store"));
     for (const [key, { bytes }] of store.objects) this.#store.objects.set(key, { bytes, sinceMs: 0 });
     this.#network = new SimNetwork({ queue, streams, latencyMs: 0.1, jitterMs: 0, fragmentBytesMax: 0 });
-    const knobs = clusterKnobs({ ...plan.knobs, nodeCount: 1, clockSkewPpm: [] }, sharePlanOf(plan));
-    // The records must stay as they were restored.
+    // The records and offsets must stay as they were restored.
+    const { expiry: _, ...lasting } = plan.knobs;
+    const knobs = clusterKnobs({ ...lasting, nodeCount: 1, clockSkewPpm: [] }, sharePlanOf(plan));
     const broker = { ...knobs.broker, logCleaner: null, retentionCheckIntervalMs: 10 * LIMIT_MS };
     this.#cluster = new SimCluster({
       streams,

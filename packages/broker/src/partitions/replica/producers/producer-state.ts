@@ -216,6 +216,7 @@ export class ProducerStates {
       producer.seenMs ??= nowMs;
       const idleMs = nowMs - Math.max(producer.lastTimestamp, producer.seenMs);
       if (idleMs < idleMsMax || this.transactions.openSince(producerId) !== undefined) continue;
+      SIMULATION: globalThis.chronikSometimes?.("a producer expires");
       this.#producers.delete(producerId);
     }
   }
