@@ -73,7 +73,7 @@ export { isDiskLow } from "./low-disk.ts";
 export { readNodeReport } from "./node-report.ts";
 // Job queues.
 export { ERROR_HEADER_PREFIX, jobKeyOf } from "./queues/dead-letter-headers.ts";
-export { checkLimit, type QueueName } from "./queues/dead-letter-log.ts";
+export { checkLimit } from "./queues/dead-letter-log.ts";
 export {
   countDeadLetters,
   type DeadLetter,
@@ -81,9 +81,15 @@ export {
   listDeadLetters,
   readOldestDeadLetters,
 } from "./queues/dead-letters.ts";
+export { cancelJob, cancelRetries, type DueTime, rescheduleJob } from "./queues/delayed-job-changes.ts";
+export { type DiscardSelection, discardDeadLetters } from "./queues/discard.ts";
 export { findQueues } from "./queues/find-queues.ts";
-export { NO_SCHEDULE_TOPIC, QUEUE_HEADERS, scheduleTopicOf } from "./queues/names.ts";
+export { JOB_STATES, type JobEntry, type JobState } from "./queues/job-entry.ts";
+export type { JobPage } from "./queues/job-page.ts";
+export { findJob, type ListJobsOptions, listJobs } from "./queues/jobs.ts";
+export { NO_SCHEDULE_TOPIC, QUEUE_HEADERS, type QueueName, scheduleTopicOf } from "./queues/names.ts";
 export { hasNoOffsetsTopic } from "./queues/offsets-topic.ts";
+export { isQueuePaused, setQueuePaused } from "./queues/pause.ts";
 export {
   checkGroupExists,
   ESTIMATE_WARNING,

@@ -26,6 +26,8 @@ export interface Config {
 export interface ConfigChange {
   readonly name: string;
   readonly value: string | null;
+  /** Adds the items of `value` to a list, or removes them from it. By default, `value` replaces the setting. */
+  readonly operation?: "append" | "subtract" | undefined;
 }
 
 const RESOURCE_TYPES = { topic: 2, broker: 4, cluster: 4, group: 32 } as const;
@@ -36,8 +38,7 @@ const SOURCES: Readonly<Record<number, ConfigSource>> = {
   4: "static",
   8: "group",
 };
-const SET = 0;
-const DELETE = 1;
+const OPERATIONS = { set: 0, delete: 1, append: 2, subtract: 3 } as const;
 const HOLD = "feature.level.hold";
 
 /** Returns the name of a resource for messages, such as "topic orders". */
@@ -70,14 +71,23 @@ export async function readConfigs(
   return configs.sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** Sets and deletes settings of one resource atomically. Other settings keep their values. */
+/** Returns the items of a setting that is a list. */
+export function configItems(value: string | null | undefined): string[] {
+  return (value ?? "").split(",").flatMap((item) => item.trim() || []);
+}
+
+/** Changes settings of one resource atomically. Other settings keep their values. */
 export async function changeConfigs(
   cluster: Cluster,
   resource: ConfigResource,
   changes: readonly ConfigChange[],
   { validateOnly = false }: { readonly validateOnly?: boolean } = {},
 ): Promise<void> {
-  const configs = changes.map(({ name, value }) => ({ name, value, configOperation: value === null ? DELETE : SET }));
+  const configs = changes.map(({ name, value, operation }) => ({
+    name,
+    value,
+    configOperation: OPERATIONS[operation ?? (value === null ? "delete" : "set")],
+  }));
   const body = { resources: [{ ...encode(resource), configs }], validateOnly };
   const { responses } = await cluster.request(destinationOf(resource), incrementalAlterConfigs, body);
   // Ending the hold on the feature level requires the permission of UpdateFeatures, which a denial must name.
@@ -95,8 +105,12 @@ export function awaitConfigs(
   return awaitPropagation(cluster, async (broker) => {
     if (resource.type === "broker" && resource.id !== broker) return true;
     const overrides = (await readConfigs(cluster, resource, broker)).filter(({ source }) => source === resource.type);
-    return changes.every(({ name, value }) => {
+    return changes.every(({ name, value, operation }) => {
       const found = overrides.find((each) => each.name === name);
+      if (operation !== undefined) {
+        const items = configItems(found?.value);
+        return configItems(value).every((item) => items.includes(item) === (operation === "append"));
+      }
       return value === null ? found === undefined : found !== undefined && (found.value ?? value) === value;
     });
   });

@@ -43,10 +43,14 @@ export function isFailureOf(headers: readonly RecordHeader[], topic: string, gro
   );
 }
 
+export function jobIdIn(headers: readonly RecordHeader[]): string | null {
+  return assignedIdIn(headers) ?? positionIn(headers);
+}
+
 export function failureIn(headers: readonly RecordHeader[]): Failure {
   const deliveries = countOf(headers, `${ERROR_HEADER_PREFIX}delivery.count`);
   return {
-    jobId: assignedIdIn(headers) ?? positionIn(headers),
+    jobId: jobIdIn(headers),
     name: textOf(headers, QUEUE_HEADERS.name),
     error: textOf(headers, `${ERROR_HEADER_PREFIX}message`),
     stack: textOf(headers, QUEUE_HEADERS.errorStack),
@@ -92,12 +96,12 @@ function positionIn(headers: readonly RecordHeader[]): string | null {
 }
 
 /** The last header of a name counts, because the job's own headers come first. */
-function textOf(headers: readonly RecordHeader[], name: string): string | null {
+export function textOf(headers: readonly RecordHeader[], name: string): string | null {
   const value = headers.findLast(({ key }) => key === name)?.value;
   return value ? Buffer.from(value.buffer, value.byteOffset, value.length).toString() : null;
 }
 
-function countOf(headers: readonly RecordHeader[], name: string): number | null {
+export function countOf(headers: readonly RecordHeader[], name: string): number | null {
   const text = textOf(headers, name) ?? "";
   return /^\d{1,9}$/.test(text) ? Number(text) : null;
 }

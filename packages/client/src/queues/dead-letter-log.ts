@@ -1,30 +1,28 @@
 /** Finds the remaining dead letters of a queue in a topic that other queues may share. */
-import type { DecodedRecord } from "@chronik/kafka-protocol";
+import { type DecodedRecord, errorCodes, metadata } from "@chronik/kafka-protocol";
 import {
   countRemaining,
   DEAD_LETTER_TOPIC,
+  defaultDeadLetterTopic,
   mergeRanges,
   type RedriveProgress,
   redriveGroupId,
 } from "@chronik/kafka-protocol/internal";
 import { ClientError } from "../client-error.ts";
 import type { Cluster } from "../cluster.ts";
-import { readConfigs } from "../configs/configs.ts";
 import { EARLIEST, LATEST } from "../topics/offsets.ts";
 import { findPartitions, keyOf, topicExists } from "../topics/partitions.ts";
 import { isFailureOf } from "./dead-letter-headers.ts";
 import { INSPECTION_TIMEOUT_MS, readSoon } from "./inspection.ts";
 import { readHistories } from "./log-history.ts";
+import type { QueueName } from "./names.ts";
 import { hasNoOffsetsTopic } from "./offsets-topic.ts";
+import { isDeclared, readGroupConfigs } from "./queue-configs.ts";
 import { readOffsets } from "./queue-state.ts";
 import { type PageSource, readRecordPages } from "./record-pages.ts";
 import { type ProgressKey, readProgress } from "./redrive-progress.ts";
 
-/** A queue is a topic and the share group that works on it. */
-export interface QueueName {
-  readonly topic: string;
-  readonly group: string;
-}
+const ID = /^dead-(\d{1,9})-(\d{1,15})$/;
 
 /** One partition of a queue's dead-letter topic, as it was when it was opened. */
 export interface DeadLetterLog extends ProgressKey, PageSource {
@@ -53,10 +51,8 @@ export async function openDeadLetterLogs(
   queue: QueueName,
   timeoutMs: number = INSPECTION_TIMEOUT_MS,
 ): Promise<DeadLetterLog[] | null> {
-  const readGroup = () => readConfigs(cluster, { type: "group", name: queue.group });
-  const configs = await readSoon(`the configuration of group ${queue.group}`, readGroup, timeoutMs);
-  const topic = configs.find(({ name }) => name === DEAD_LETTER_TOPIC)?.value;
-  if (!topic) return null;
+  const topic = await findDeadLetterTopic(cluster, queue, timeoutMs);
+  if (topic === null) return null;
   if (!(await topicExists(cluster, topic))) return [];
   const groupId = redriveGroupId(queue.topic, queue.group);
   const partitions = await findPartitions(cluster, topic);
@@ -74,6 +70,25 @@ export async function openDeadLetterLogs(
     });
   };
   return readSoon(`topic ${topic} and group ${groupId}`, open, timeoutMs);
+}
+
+/** A group that does not set the topic at all uses the default one, if that exists. An empty name means none. */
+async function findDeadLetterTopic(cluster: Cluster, queue: QueueName, timeoutMs: number): Promise<string | null> {
+  const configs = await readGroupConfigs(cluster, queue.group, timeoutMs);
+  const own = configs.find(({ name }) => name === DEAD_LETTER_TOPIC);
+  if (own !== undefined) return own.value || null;
+  const topic = defaultDeadLetterTopic(queue.topic);
+  const lookUp = async () => {
+    const { errorCode } = (await cluster.describe([topic])).topics[0]!;
+    if (errorCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION || errorCode === errorCodes.INVALID_TOPIC_EXCEPTION)
+      return null;
+    // A denial hides whether the topic exists. The broker writes to it only for a declared queue.
+    if (errorCode === errorCodes.TOPIC_AUTHORIZATION_FAILED && !(await isDeclared(cluster, queue, configs)))
+      return null;
+    cluster.checkResponse(metadata, `topic ${topic}`, { errorCode });
+    return topic;
+  };
+  return readSoon(`topic ${topic}`, lookUp, timeoutMs);
 }
 
 /**
@@ -100,9 +115,13 @@ export function idOf({ partition }: DeadLetterLog, { offset }: DecodedRecord): s
   return `dead-${partition}-${offset}`;
 }
 
+export function isDeadLetterId(id: string): boolean {
+  return ID.test(id);
+}
+
 /** @throws ClientError if the value does not have the form of a dead letter's id. */
 export function parseId(id: string): { readonly partition: number; readonly offset: number } {
-  const match = typeof id === "string" ? /^dead-(\d{1,9})-(\d{1,15})$/.exec(id) : null;
+  const match = typeof id === "string" ? ID.exec(id) : null;
   if (match !== null) return { partition: Number(match[1]), offset: Number(match[2]) };
   const form = `${JSON.stringify(id)} is not the id of a dead letter, which looks like "dead-0-12"`;
   const advice = "get it from getDeadLetters() or chronik queues dead-letters";

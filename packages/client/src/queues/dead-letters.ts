@@ -3,16 +3,17 @@ import { countRemaining } from "@chronik/kafka-protocol/internal";
 import { ClientError } from "../client-error.ts";
 import type { Cluster } from "../cluster.ts";
 import { findPartitions } from "../topics/partitions.ts";
-import { type Failure, failureIn, jobHeadersIn, jobKeyOf } from "./dead-letter-headers.ts";
+import { type Failure, failureIn, jobHeadersIn, jobIdIn, jobKeyOf } from "./dead-letter-headers.ts";
 import {
   checkLimit,
   type DeadLetterLog,
   idOf,
+  isDeadLetterId,
   openDeadLetterLogs,
   parseId,
-  type QueueName,
   readPages,
 } from "./dead-letter-log.ts";
+import type { QueueName } from "./names.ts";
 import { memoryOf } from "./record-pages.ts";
 
 /** A job that failed for the last time and has not been sent back. */
@@ -135,16 +136,47 @@ async function countIn(cluster: Cluster, log: DeadLetterLog, onEstimate?: () => 
   return count;
 }
 
+export interface FoundLetter {
+  readonly log: DeadLetterLog;
+  readonly record: DecodedRecord;
+}
+
 /**
  * Returns one remaining dead letter, and its partition.
  *
  * @throws ClientError if there is none with this id.
  */
-export async function findInLogs(
+export async function findInLogs(cluster: Cluster, logs: readonly DeadLetterLog[], id: string): Promise<FoundLetter> {
+  const found = await readById(cluster, logs, id);
+  if (found === null) throw unknownDeadLetter(id);
+  return found;
+}
+
+/**
+ * Returns the remaining dead letter that has this id, or else the newest one of the job that has it. The latter reads
+ * all of them, one page at a time.
+ *
+ * @throws ClientError
+ */
+export async function searchLogs(
   cluster: Cluster,
   logs: readonly DeadLetterLog[],
   id: string,
-): Promise<{ readonly log: DeadLetterLog; readonly record: DecodedRecord }> {
+): Promise<FoundLetter | null> {
+  let found = isDeadLetterId(id) ? await readById(cluster, logs, id) : null;
+  if (found !== null) return found;
+  for (const log of logs) {
+    for await (const { letters } of readPages(cluster, log)) {
+      for (const record of letters) {
+        if (jobIdIn(record.headers) !== id) continue;
+        if (found === null || record.timestamp >= found.record.timestamp) found = { log, record };
+      }
+    }
+  }
+  return found;
+}
+
+async function readById(cluster: Cluster, logs: readonly DeadLetterLog[], id: string): Promise<FoundLetter | null> {
   const { partition, offset } = parseId(id);
   const log = logs[partition];
   if (log !== undefined) {
@@ -152,7 +184,7 @@ export async function findInLogs(
       if (letters[0] !== undefined) return { log, record: letters[0] };
     }
   }
-  throw unknownDeadLetter(id);
+  return null;
 }
 
 /** @throws ClientError if the queue has no remaining dead letter with this id. */
@@ -164,7 +196,10 @@ export async function findDeadLetter(cluster: Cluster, topic: string, group: str
 }
 
 export function unknownDeadLetter(id: string): ClientError {
-  return new ClientError("REFUSED", `the queue has no dead letter ${id}; it may have been sent back, or have expired`);
+  return new ClientError(
+    "REFUSED",
+    `the queue has no dead letter ${id}; it may have been sent back or discarded, or have expired`,
+  );
 }
 
 /** Copies the bytes, because a view would keep the whole response in memory. */

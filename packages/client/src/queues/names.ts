@@ -1,6 +1,12 @@
 /** The names that `@chronik/queue` and the tools that inspect a queue share. */
 import { errorCodes } from "@chronik/kafka-protocol";
 
+/** A queue is a topic and the share group that works on it. */
+export interface QueueName {
+  readonly topic: string;
+  readonly group: string;
+}
+
 /** The record headers that only a queue uses. Values are UTF-8 text. */
 export const QUEUE_HEADERS = {
   name: "chronik-job-name",

@@ -1,15 +1,16 @@
 import { ClientError } from "../client-error.ts";
 import type { Cluster } from "../cluster.ts";
-import { type Config, readConfigs } from "../configs/configs.ts";
+import type { Config } from "../configs/configs.ts";
 import { linkTo } from "../groups/group-description.ts";
 import type { GroupOffset } from "../groups/group-offsets.ts";
 import { readShareOffsets } from "../share/admin-offsets.ts";
 import { LATEST } from "../topics/offsets.ts";
 import { findPartitions, keyOf } from "../topics/partitions.ts";
-import type { QueueName } from "./dead-letter-log.ts";
 import { countDeadLetters } from "./dead-letters.ts";
 import { readSoon, unlessDenied } from "./inspection.ts";
+import type { QueueName } from "./names.ts";
 import { hasNoOffsetsTopic } from "./offsets-topic.ts";
+import { isDeclared, readGroupConfigs } from "./queue-configs.ts";
 import { type LedPartition, readOffsets, readQueueState } from "./queue-state.ts";
 import { readScheduler } from "./schedules.ts";
 
@@ -74,7 +75,9 @@ export async function queueCounts(cluster: Cluster, topic: string, group: string
 export async function groupWarning(cluster: Cluster, queue: QueueName): Promise<string | null> {
   const offsets = await unlessDenied(readStartOffsets(cluster, queue));
   if (offsets === null || offsets.size > 0) return null;
-  return unstartedWarning(queue, await readOwnConfigs(cluster, queue.group));
+  const configs = await readOwnConfigs(cluster, queue.group);
+  const warning = unstartedWarning(queue, configs);
+  return warning === null || (await isDeclared(cluster, queue, configs)) ? null : warning;
 }
 
 /**
@@ -127,7 +130,9 @@ async function countUnfinished(cluster: Cluster, queue: QueueName): Promise<Unfi
   const maySkip =
     configs?.every(({ name }) => name !== OFFSET_RESET) &&
     led.some((partition) => !isStarted(partition) && ends.get(keyOf(partition))! > partition.logStartOffset);
-  const warning = (offsets.size > 0 ? null : unstartedWarning(queue, configs)) ?? (maySkip ? SKIP_WARNING : null);
+  const doubt = (offsets.size > 0 ? null : unstartedWarning(queue, configs)) ?? (maySkip ? SKIP_WARNING : null);
+  // A declared group only lacks a worker, and starts at the earliest job.
+  const warning = doubt === null || (await isDeclared(cluster, queue, configs)) ? null : doubt;
   return { waiting: Math.max(0, unfinished - (active ?? 0)), active, reportsState, warning };
 }
 
@@ -148,8 +153,6 @@ function readStartOffsets(cluster: Cluster, { topic, group }: QueueName): Promis
 }
 
 /** Returns the settings that are set on the group itself, or null if the client may not read them. */
-async function readOwnConfigs(cluster: Cluster, group: string): Promise<Config[] | null> {
-  const read = () => readConfigs(cluster, { type: "group", name: group });
-  const configs = await unlessDenied(readSoon(`the configuration of group ${group}`, read));
-  return configs?.filter(({ source }) => source === "group") ?? null;
+function readOwnConfigs(cluster: Cluster, group: string): Promise<Config[] | null> {
+  return unlessDenied(readGroupConfigs(cluster, group));
 }

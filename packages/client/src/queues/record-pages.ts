@@ -14,7 +14,7 @@ import {
 import { ClientError } from "../client-error.ts";
 import { type Cluster, withRetries } from "../cluster.ts";
 import { AbortedTransactions } from "../records/aborted-transactions.ts";
-import { ISOLATION } from "../topics/isolation.ts";
+import { ISOLATION, type IsolationLevel } from "../topics/isolation.ts";
 import { EARLIEST } from "../topics/offsets.ts";
 import { findLeaders, keyOf, type TopicPartition } from "../topics/partitions.ts";
 import { readOffsets } from "./queue-state.ts";
@@ -28,6 +28,8 @@ export interface PageSource extends TopicPartition {
   readonly end: number;
   /** How long a failing request is retried. */
   readonly timeoutMs: number;
+  /** Default: `read_committed`. */
+  readonly isolation?: IsolationLevel;
 }
 
 type PartitionResponse = FetchResponse["responses"][number]["partitions"][number];
@@ -43,7 +45,7 @@ const OBJECT_BYTES = 100;
 const EMPTY_RESPONSES_MAX = 3;
 
 /**
- * Yields the committed records from `from` on.
+ * Yields the records from `from` on.
  *
  * @param skip Returns the first offset of interest at or after an offset.
  * @throws ClientError
@@ -86,13 +88,13 @@ export function memoryOf({ key, value, headers }: Pick<DecodedRecord, "key" | "v
 
 async function fetchFrom(
   cluster: Cluster,
-  { topic, partition }: TopicPartition,
+  { topic, partition, isolation = "read_committed" }: PageSource,
   fetchOffset: number,
 ): Promise<{ readonly fetched: Fetched; readonly isThrottled: boolean }> {
   const [leader] = (await findLeaders(cluster, [{ topic, partition }])).keys();
   const topics = [{ topic, partitions: [{ partition, fetchOffset, partitionMaxBytes: FETCH_BYTES }] }];
   const limits = { maxWaitMs: WAIT_MS_MAX, minBytes: 1, maxBytes: FETCH_BYTES };
-  const body = { ...limits, isolationLevel: ISOLATION.read_committed, topics };
+  const body = { ...limits, isolationLevel: ISOLATION[isolation], topics };
   // Version 13 and later use topic ids instead of names.
   const response = await cluster.request(leader!, fetch, body, { versionMax: 12 });
   cluster.checkResponse(fetch, { topic, partition }, response);

@@ -88,7 +88,8 @@ export function addProgress(
 /** @throws ClientError if the progress has too many ranges to be stored. */
 export function checkProgressSize(progress: RedriveProgress, history: LogHistory): void {
   if (encodeProgress(progress, history).metadata.length <= METADATA_LENGTH_MAX - HISTORY_GROWTH_MAX) return;
-  const message = "too many dead letters were sent back out of order; send back the oldest ones, or all of them";
+  const message =
+    "too many dead letters were sent back or discarded out of order; continue with the oldest ones, or with all";
   throw new ClientError("REFUSED", message);
 }
 

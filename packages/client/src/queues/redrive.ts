@@ -1,24 +1,19 @@
 /** Sends dead letters back to their queue. Each batch is written first and recorded afterwards: at least once. */
 import { type DecodedRecord, errorCodes } from "@chronik/kafka-protocol";
-import { mergeRanges, type OffsetRange, type RedriveProgress, redriveGroupId } from "@chronik/kafka-protocol/internal";
+import { mergeRanges, type OffsetRange, type RedriveProgress } from "@chronik/kafka-protocol/internal";
 import { ClientError } from "../client-error.ts";
 import { type Cluster, RETRY_TIMEOUT_MS, withRetries } from "../cluster.ts";
 import { RecordSender } from "../records/record-sender.ts";
 import { isTooLarge } from "../records/write-batch.ts";
 import { findPartitions } from "../topics/partitions.ts";
 import { redriveRecord } from "./dead-letter-headers.ts";
-import {
-  checkLimit,
-  type DeadLetterLog,
-  idOf,
-  isRemaining,
-  openDeadLetterLogs,
-  type QueueName,
-  readPages,
-} from "./dead-letter-log.ts";
+import { checkLimit, type DeadLetterLog, idOf, isRemaining, openDeadLetterLogs, readPages } from "./dead-letter-log.ts";
+import { checkTime, inTurn, rangesToRemove } from "./dead-letter-removal.ts";
 import { findInLogs, unknownDeadLetter } from "./dead-letters.ts";
+import type { QueueName } from "./names.ts";
+import { readGroupConfigs } from "./queue-configs.ts";
 import { memoryOf } from "./record-pages.ts";
-import { addProgress, checkProgressSize } from "./redrive-progress.ts";
+import { addProgress } from "./redrive-progress.ts";
 import { mayBeCompacted, withGzipFallback } from "./rewrite-job.ts";
 
 export interface RedriveOptions {
@@ -43,9 +38,6 @@ const BATCH_BYTES = 16 * 1024 * 1024;
 /** Each dead letter that the queue rejects takes space in the progress. */
 const REJECTIONS_MAX = 100;
 
-/** The latest call for each queue. Calls of one process take turns, so that they neither repeat nor undo each other. */
-const turns = new Map<string, Promise<unknown>>();
-
 /**
  * Sends dead letters back to a queue, where only `group` runs them. A job that fails again meanwhile is not sent twice.
  *
@@ -60,17 +52,16 @@ export async function redrive(
   checkLimit(limit);
   await findPartitions(cluster, topic);
   const logs = await openDeadLetterLogs(cluster, { topic, group }, RETRY_TIMEOUT_MS);
-  if (logs === null) {
-    throw new ClientError("REFUSED", `group ${group} has no dead-letter topic; check the name of the group`);
-  }
+  if (logs === null) throw noDeadLetterTopic(group);
   const run = new Redrive(cluster, { topic, group }, await withRetries(() => mayBeCompacted(cluster, topic)));
   const start = () => (id === undefined ? run.sendAll(logs, limit) : run.sendOne(logs, id, timeMs));
-  const key = redriveGroupId(topic, group);
-  const turn = (turns.get(key) ?? Promise.resolve()).then(start, start);
-  turns.set(key, turn);
   try {
-    await turn;
-    return run.result();
+    await inTurn({ topic, group }, start);
+    const result = run.result();
+    // The default dead-letter topic is found for a mistyped group too.
+    const isSuspect = result.sent + result.skipped === 0 && group !== topic;
+    if (isSuspect && (await readGroupConfigs(cluster, group)).length === 0) throw noDeadLetterTopic(group);
+    return result;
   } catch (error) {
     const { sent } = run;
     if (!(error instanceof ClientError) || sent === 0) throw error;
@@ -79,9 +70,11 @@ export async function redrive(
       cause: error,
       ...(error.kafkaCode && { kafkaCode: error.kafkaCode }),
     });
-  } finally {
-    if (turns.get(key) === turn) turns.delete(key);
   }
+}
+
+function noDeadLetterTopic(group: string): ClientError {
+  return new ClientError("REFUSED", `group ${group} has no dead-letter topic; check the name of the group`);
 }
 
 class Redrive {
@@ -115,24 +108,10 @@ class Redrive {
 
   async sendOne(logs: readonly DeadLetterLog[], id: string, timeMs: number | undefined): Promise<void> {
     const { log, record } = await findInLogs(this.#cluster, logs, id);
-    if (timeMs !== undefined && record.timestamp !== timeMs) {
-      const cause = "its topic was recreated or lost records";
-      throw new ClientError("REFUSED", `another dead letter now has the id ${id}, because ${cause}; reload the list`);
-    }
+    checkTime({ log, record }, timeMs);
     const progress = await this.#refresh(log);
     if (!isRemaining(progress, record.offset)) throw unknownDeadLetter(id);
-    // Passing the records of other queues keeps the progress small if dead letters are sent back in order.
-    let oldest = record.offset;
-    for await (const { letters } of readPages(this.#cluster, { ...log, progress, end: record.offset })) {
-      if (letters[0] === undefined) continue;
-      oldest = letters[0].offset;
-      break;
-    }
-    const ranges = mergeRanges([
-      [0, oldest],
-      [record.offset, record.offset + 1],
-    ]);
-    checkProgressSize(mergeRanges([...progress, ...ranges]), log.history);
+    const ranges = await rangesToRemove(this.#cluster, { ...log, progress }, record.offset);
     await this.#sendBatch(log, [record], ranges);
   }
 

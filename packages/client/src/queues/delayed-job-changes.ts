@@ -1,0 +1,147 @@
+/** Reschedules and cancels delayed jobs, by writing to the queue's schedule topic. */
+import type { RecordHeader } from "@chronik/kafka-protocol";
+import { SCHEDULE_HEADERS, SCHEDULE_LIMITS } from "@chronik/kafka-protocol/internal";
+import { ClientError } from "../client-error.ts";
+import { type Cluster, RETRY_TIMEOUT_MS } from "../cluster.ts";
+import { RecordSender, type SentRecord } from "../records/record-sender.ts";
+import { headersOf, readStoredJobs, type StoredJob } from "./delayed-jobs.ts";
+import { isUnsupported } from "./inspection.ts";
+import { checkJobId } from "./job-entry.ts";
+import { type QueueName, scheduleTopicOf } from "./names.ts";
+import { readScheduler } from "./schedules.ts";
+
+/** A delay from now, or a time in milliseconds since the Unix epoch. */
+export type DueTime =
+  | { readonly delayMs: number; readonly atMs?: undefined }
+  | { readonly atMs: number; readonly delayMs?: undefined };
+
+/** How often a job is read again because another client has replaced it meanwhile. */
+const ATTEMPTS_MAX = 5;
+/** The deduplication id stays, because the worker needs it to free that id. */
+const REPLACED_HEADERS: ReadonlySet<string> = new Set(
+  Object.values(SCHEDULE_HEADERS).filter((name) => name !== SCHEDULE_HEADERS.dedupId),
+);
+
+/** By schedule topic. A sender for each call would leave a producer id in the broker's state each time. */
+const senders = new WeakMap<Cluster, Map<string, RecordSender>>();
+
+/**
+ * Changes when a delayed job or its retry is due. `{ delayMs: 0 }` runs it now. Returns false if there is no such job.
+ * A job that is delivered or canceled meanwhile is not scheduled again.
+ *
+ * @throws ClientError
+ */
+export async function rescheduleJob(cluster: Cluster, queue: QueueName, id: string, due: DueTime): Promise<boolean> {
+  checkJobId(id);
+  const dueHeader = dueHeaderOf(due);
+  for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+    const jobs = await findChangeable(cluster, queue, id, true);
+    if (jobs.length === 0) return false;
+    if (
+      await write(
+        cluster,
+        queue,
+        jobs.map((job) => rescheduleRecord(job, dueHeader)),
+      )
+    )
+      return true;
+  }
+  throw new ClientError("NOT_NOW", `cannot reschedule job ${id}: another client keeps replacing it`);
+}
+
+/**
+ * Cancels a job that is delayed or waits for a retry. Returns false if there is none. On older nodes, it finds no retry.
+ *
+ * @throws ClientError
+ */
+export async function cancelJob(cluster: Cluster, queue: QueueName, id: string): Promise<boolean> {
+  const storedIds = await findStoredIds(cluster, queue, id);
+  // An ordinary topic with the schedule topic's name would accept the record.
+  if (storedIds === null && (await readScheduler(cluster, queue.topic)) === null) return false;
+  return write(cluster, queue, (storedIds ?? [id]).map(cancelRecord));
+}
+
+/**
+ * Cancels only the retries of a job. Returns false if there are none, or if the node is too old to find them.
+ *
+ * @throws ClientError
+ */
+export async function cancelRetries(cluster: Cluster, queue: QueueName, id: string): Promise<boolean> {
+  const retryIds = (await findStoredIds(cluster, queue, id))?.filter((storedId) => storedId !== id) ?? [];
+  return write(cluster, queue, retryIds.map(cancelRecord));
+}
+
+/** Returns null if the node cannot look up jobs. */
+async function findStoredIds(cluster: Cluster, queue: QueueName, id: string): Promise<string[] | null> {
+  checkJobId(id);
+  try {
+    return (await findChangeable(cluster, queue, id, false)).map(({ storedId }) => storedId!);
+  } catch (error) {
+    if (isUnsupported(error)) return null;
+    throw error;
+  }
+}
+
+async function findChangeable(
+  cluster: Cluster,
+  queue: QueueName,
+  id: string,
+  includesRecords: boolean,
+): Promise<StoredJob[]> {
+  const jobs: StoredJob[] = [];
+  for await (const job of readStoredJobs(cluster, queue, id, includesRecords)) {
+    if (job.storedId === null) {
+      const cause = `it was scheduled without the header ${SCHEDULE_HEADERS.jobId}`;
+      throw new ClientError("REFUSED", `job ${id} cannot be changed, because ${cause}`);
+    }
+    jobs.push(job);
+  }
+  return jobs;
+}
+
+/** Returns whether one of the records had an effect. */
+async function write(cluster: Cluster, { topic }: QueueName, records: readonly SentRecord[]): Promise<boolean> {
+  const positions = await Promise.all(records.map((record) => senderOf(cluster, scheduleTopicOf(topic)).send(record)));
+  return positions.some(({ isIgnored }) => !isIgnored);
+}
+
+function senderOf(cluster: Cluster, topic: string): RecordSender {
+  const own = senders.get(cluster) ?? new Map<string, RecordSender>();
+  const sender =
+    own.get(topic) ?? new RecordSender(cluster, topic, "none", { createsTopic: false, deadlineMs: RETRY_TIMEOUT_MS });
+  senders.set(cluster, own.set(topic, sender));
+  return sender;
+}
+
+function rescheduleRecord(job: StoredJob, dueHeader: RecordHeader): SentRecord {
+  const headers = [
+    ...headersOf(job).filter(({ key }) => !REPLACED_HEADERS.has(key)),
+    header(SCHEDULE_HEADERS.jobId, job.storedId!),
+    dueHeader,
+    header(SCHEDULE_HEADERS.ifVersion, job.version),
+    header(SCHEDULE_HEADERS.report, "true"),
+  ];
+  return { key: job.key, value: job.value, headers };
+}
+
+function cancelRecord(storedId: string): SentRecord {
+  const { jobId, cancel, report } = SCHEDULE_HEADERS;
+  return { key: null, value: null, headers: [header(jobId, storedId), header(cancel, "true"), header(report, "true")] };
+}
+
+/** The broker checks the range of a time, against its own clock. */
+function dueHeaderOf({ delayMs, atMs }: DueTime): RecordHeader {
+  if ((delayMs === undefined) === (atMs === undefined)) {
+    throw new ClientError("REFUSED", "give the new due time as either delayMs or atMs");
+  }
+  const [field, name, value, max] =
+    atMs === undefined
+      ? (["delayMs", SCHEDULE_HEADERS.delayMs, delayMs, SCHEDULE_LIMITS.durationMsMax] as const)
+      : (["atMs", SCHEDULE_HEADERS.deliverAt, atMs, Number.MAX_SAFE_INTEGER] as const);
+  if (Number.isInteger(value) && value >= 0 && value <= max) return header(name, value);
+  throw new ClientError("REFUSED", `${field} must be an integer from 0 to ${max}, but is ${String(value)}`);
+}
+
+function header(key: string, value: string | number): RecordHeader {
+  return { key, value: Buffer.from(String(value)) };
+}

@@ -1,0 +1,77 @@
+/** Discards dead letters. Like a redrive, it deletes no records, because other queues may share their topic. */
+import { ClientError } from "../client-error.ts";
+import { type Cluster, RETRY_TIMEOUT_MS } from "../cluster.ts";
+import { findPartitions } from "../topics/partitions.ts";
+import { checkLimit, type DeadLetterLog, openDeadLetterLogs, readPages } from "./dead-letter-log.ts";
+import { checkTime, inTurn, rangesToRemove } from "./dead-letter-removal.ts";
+import { searchLogs } from "./dead-letters.ts";
+import { checkJobId } from "./job-entry.ts";
+import type { QueueName } from "./names.ts";
+import { addProgress } from "./redrive-progress.ts";
+
+export type DiscardSelection =
+  | {
+      /** The id of a dead letter, or that of a job, which selects its newest dead letter. */
+      readonly id: string;
+      /** The `time` that the dead letter must have. Ids are reused if their topic is recreated or loses records. */
+      readonly timeMs?: number | undefined;
+      readonly all?: undefined;
+    }
+  | {
+      readonly all: true;
+      /** Maximum number of dead letters, oldest first in each partition. */
+      readonly limit?: number | undefined;
+      readonly id?: undefined;
+    };
+
+/**
+ * Removes dead letters from the queue's counts and lists, without running them. An unknown id discards none.
+ *
+ * @throws ClientError
+ */
+export async function discardDeadLetters(
+  cluster: Cluster,
+  queue: QueueName,
+  selection: DiscardSelection,
+): Promise<{ readonly discarded: number }> {
+  if ((selection.all === true) === (selection.id !== undefined)) {
+    throw new ClientError("REFUSED", "select the dead letters to discard with either id or all: true");
+  }
+  if (selection.all === true) checkLimit(selection.limit ?? Number.POSITIVE_INFINITY);
+  else checkJobId(selection.id);
+  await findPartitions(cluster, queue.topic);
+  const discarded = await inTurn(queue, async () => {
+    const logs = (await openDeadLetterLogs(cluster, queue, RETRY_TIMEOUT_MS)) ?? [];
+    return selection.all === true
+      ? discardAll(cluster, logs, selection.limit ?? Number.POSITIVE_INFINITY)
+      : discardOne(cluster, logs, selection.id, selection.timeMs);
+  });
+  return { discarded };
+}
+
+async function discardOne(
+  cluster: Cluster,
+  logs: readonly DeadLetterLog[],
+  id: string,
+  timeMs: number | undefined,
+): Promise<number> {
+  const found = await searchLogs(cluster, logs, id);
+  if (found === null) return 0;
+  checkTime(found, timeMs);
+  await addProgress(cluster, found.log, await rangesToRemove(cluster, found.log, found.record.offset));
+  return 1;
+}
+
+async function discardAll(cluster: Cluster, logs: readonly DeadLetterLog[], limit: number): Promise<number> {
+  let discarded = 0;
+  for (const log of logs) {
+    for await (const { letters, nextOffset } of readPages(cluster, log)) {
+      if (letters.length === 0) continue;
+      const count = Math.min(letters.length, limit - discarded);
+      await addProgress(cluster, log, [[0, letters[count]?.offset ?? nextOffset]]);
+      discarded += count;
+      if (discarded === limit) return discarded;
+    }
+  }
+  return discarded;
+}

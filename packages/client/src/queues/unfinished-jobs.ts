@@ -1,0 +1,153 @@
+/** Lists waiting and active jobs: the leader reports their offsets, and their records are fetched. */
+import type { DecodedRecord, RecordHeader, ResponseOf } from "@chronik/kafka-protocol";
+import { errorCodes } from "@chronik/kafka-protocol";
+import { listUnfinishedJobs, SCHEDULE_HEADERS, UNFINISHED_STATES } from "@chronik/kafka-protocol/internal";
+import type { Cluster } from "../cluster.ts";
+import type { IsolationLevel } from "../topics/isolation.ts";
+import { findLeaders, findPartitions, keyOf, type TopicPartition } from "../topics/partitions.ts";
+import { countOf, ERROR_HEADER_PREFIX, textOf } from "./dead-letter-headers.ts";
+import { INSPECTION_TIMEOUT_MS, readSoon, requireSupport, unlessDenied } from "./inspection.ts";
+import { type JobEntry, toJobEntry } from "./job-entry.ts";
+import type { PageBuilder, PagePosition } from "./job-page.ts";
+import { QUEUE_HEADERS, type QueueName } from "./names.ts";
+import { readGroupConfigs, valueIn } from "./queue-configs.ts";
+import { readRecordPages } from "./record-pages.ts";
+
+type Range = ResponseOf<typeof listUnfinishedJobs>["ranges"][number];
+
+interface Source extends TopicPartition {
+  readonly group: string;
+  readonly isolation: IsolationLevel;
+}
+
+const POSITION = /^(\d{1,9}):(\d{1,15})$/;
+const FAILED_TOPIC = `${ERROR_HEADER_PREFIX}topic`;
+
+/**
+ * Fills a page, partition by partition. Returns the position of the next page, or null.
+ *
+ * @throws ClientError
+ */
+export async function fillWithUnfinishedJobs(
+  cluster: Cluster,
+  queue: QueueName,
+  state: "waiting" | "active",
+  page: PageBuilder,
+  [firstPartition, firstOffset]: PagePosition = [0, 0],
+): Promise<PagePosition | null> {
+  for (const source of (await findSources(cluster, queue)).slice(firstPartition)) {
+    const { partition } = source;
+    if (partition > firstPartition && page.isOverdue) return [partition, 0];
+    const ranges = (await readRanges(cluster, source)).filter((range) => stateOf(range) === state);
+    const from = partition === firstPartition ? firstOffset : 0;
+    for await (const { jobs, nextOffset } of readJobs(cluster, source, ranges, from)) {
+      for (const { record, range } of jobs) {
+        if (page.isFull) return [partition, record.offset];
+        page.add(toEntry(source, record, range));
+      }
+      if (page.isOverdue) return [partition, nextOffset];
+    }
+  }
+  return null;
+}
+
+/**
+ * Returns the waiting or active job whose id is its position, `<partition>:<offset>`.
+ *
+ * @throws ClientError
+ */
+export async function findUnfinishedJob(cluster: Cluster, queue: QueueName, id: string): Promise<JobEntry | null> {
+  const match = POSITION.exec(id);
+  const source = match && (await findSources(cluster, queue))[Number(match[1])];
+  if (!source) return null;
+  const offset = Number(match[2]);
+  const range = rangeFrom(await readRanges(cluster, source), offset);
+  if (range === undefined || range.firstOffset > offset) return null;
+  for await (const { jobs } of readJobs(cluster, source, [{ ...range, lastOffset: offset }], offset)) {
+    const job = jobs[0] && toEntry(source, jobs[0].record, range);
+    if (job?.id === id) return job;
+  }
+  return null;
+}
+
+/** The records are read as the group reads them: by default, it also runs those of open and aborted transactions. */
+async function findSources(cluster: Cluster, { topic, group }: QueueName): Promise<Source[]> {
+  const [partitions, configs] = await Promise.all([
+    findPartitions(cluster, topic),
+    unlessDenied(readGroupConfigs(cluster, group)),
+  ]);
+  const isCommitted = valueIn(configs, "share.isolation.level")?.trim().toLowerCase() === "read_committed";
+  return partitions.map((key) => ({ ...key, group, isolation: isCommitted ? "read_committed" : "read_uncommitted" }));
+}
+
+function readRanges(cluster: Cluster, source: Source): Promise<readonly Range[]> {
+  const { topic, partition, group: groupId } = source;
+  const reading = readSoon(`the jobs of ${keyOf(source)}`, async () => {
+    const [leader] = (await findLeaders(cluster, [source])).keys();
+    const response = await cluster.request(leader!, listUnfinishedJobs, { topic, partition, groupId });
+    const isOfGroup = response.errorCode === errorCodes.GROUP_AUTHORIZATION_FAILED;
+    cluster.checkResponse(listUnfinishedJobs, isOfGroup ? `group ${groupId}` : source, response);
+    return response.ranges;
+  });
+  return requireSupport(`read the waiting and active jobs of ${topic}`, reading);
+}
+
+/** Yields the records in the ranges, except for the retries of other groups. */
+async function* readJobs(
+  cluster: Cluster,
+  source: Source,
+  ranges: readonly Range[],
+  from: number,
+): AsyncGenerator<{ jobs: { record: DecodedRecord; range: Range }[]; nextOffset: number }> {
+  const { topic, group } = source;
+  const end = (ranges.at(-1)?.lastOffset ?? -1) + 1;
+  const skip = (offset: number) => Math.max(offset, rangeFrom(ranges, offset)?.firstOffset ?? end);
+  const pages = readRecordPages(cluster, { ...source, end, timeoutMs: INSPECTION_TIMEOUT_MS }, from, skip);
+  for await (const { records, nextOffset } of pages) {
+    const jobs = records
+      .map((record) => ({ record, range: rangeFrom(ranges, record.offset)! }))
+      .filter(({ record, range }) => range.firstOffset <= record.offset)
+      .filter(({ record }) => (textOf(retryHeadersIn(record.headers, topic), QUEUE_HEADERS.group) ?? group) === group);
+    yield { jobs, nextOffset };
+  }
+}
+
+/** Returns the first range that ends at or after an offset. */
+function rangeFrom(ranges: readonly Range[], offset: number): Range | undefined {
+  let [low, high] = [0, ranges.length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (ranges[middle]!.lastOffset < offset) low = middle + 1;
+    else high = middle;
+  }
+  return ranges[low];
+}
+
+/** As in the counts, a rejected job is waiting until its dead letter has been written. */
+function stateOf({ state }: Range): "waiting" | "active" {
+  return state === UNFINISHED_STATES.active ? "active" : "waiting";
+}
+
+/** Derives the id and the attempts as a worker does. */
+function toEntry({ topic, partition }: Source, record: DecodedRecord, range: Range): JobEntry {
+  const { headers, offset, timestamp: time } = record;
+  const ofRetries = retryHeadersIn(headers, topic);
+  const originalId = textOf(headers, QUEUE_HEADERS.originalId);
+  const isPosition = POSITION.test(originalId ?? "") && textOf(headers, QUEUE_HEADERS.customId) === null;
+  const assignedId = isPosition
+    ? textOf(ofRetries, QUEUE_HEADERS.originalId)
+    : (originalId ?? textOf(headers, SCHEDULE_HEADERS.jobId));
+  const state = stateOf(range);
+  const endedDeliveries = Math.max(0, range.deliveryCount - (state === "active" ? 1 : 0));
+  const attemptsMade = (countOf(ofRetries, QUEUE_HEADERS.attemptsMade) ?? 0) + endedDeliveries;
+  return toJobEntry(record, { state, id: assignedId ?? `${partition}:${offset}`, time, attemptsMade });
+}
+
+/**
+ * Returns the headers that can say which group runs the job, and how often it ran. If the record is a dead letter of
+ * another topic, those before its error headers describe that other queue.
+ */
+function retryHeadersIn(headers: readonly RecordHeader[], topic: string): readonly RecordHeader[] {
+  const index = headers.findLastIndex(({ key }) => key === FAILED_TOPIC);
+  return index < 0 || textOf(headers, FAILED_TOPIC) === topic ? headers : headers.slice(index);
+}
