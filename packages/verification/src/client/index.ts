@@ -11,6 +11,7 @@
  *   restarts after `kill` or `stop` is a new object with a new `id`.
  * - {@link ShareWorker} consumes in a share group (KIP-932), which {@link ShareAdmin} configures and resets.
  *   {@link JobProducer} writes to a second topic of that group, which it may grow, or delete and create again.
+ * - {@link ImmediateProducer} and {@link DelayedProducer} add the jobs of a queue, which {@link QueueAdmin} operates.
  * - {@link Admin} manages topics, and {@link Mover} reassigns partitions.
  * - {@link LogReader}, {@link OffsetsReader} and {@link TimeReader} collect the final state for the checks at the end
  *   of a run.
@@ -28,6 +29,9 @@ export { Mover } from "./mover.ts";
 export { OffsetsReader } from "./offsets-reader.ts";
 export type { ClientOptions } from "./ports.ts";
 export { Producer } from "./producer.ts";
+export { DelayedProducer } from "./queue/delayed-producer.ts";
+export { ImmediateProducer } from "./queue/immediate-producer.ts";
+export { QueueAdmin } from "./queue/queue-admin.ts";
 export type { TopicSpec } from "./request-bodies.ts";
 export { JobProducer } from "./share/job-producer.ts";
 export { ShareAdmin } from "./share/share-admin.ts";

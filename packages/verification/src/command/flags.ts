@@ -34,6 +34,8 @@ export interface SeedWork {
   readonly onlyShare?: true;
   /** Likewise for a schedule topic. */
   readonly onlySchedule?: true;
+  /** Likewise for a job queue. */
+  readonly onlyQueue?: true;
   /** Likewise for a backup. */
   readonly onlyBackup?: true;
   /** Likewise for expiry periods that end within the run. */
@@ -57,6 +59,7 @@ export const HELP = `Run simulated clusters with injected faults.
       --only-faults <kind,kind>          Inject only these kinds of fault, in every run
       --only-share                       Count and run only the seeds that have a share group
       --only-schedule                    Count and run only the seeds that have a schedule topic
+      --only-queue                       Count and run only the seeds that have a job queue, the first being 900000
       --only-backup                      Count and run only the seeds that have a backup
       --only-expiry                      Count and run only the seeds that outlive every expiry period
       --only-unclean                     Count and run only the seeds that lose records in unclean elections
@@ -82,6 +85,7 @@ const OPTIONS = {
   "only-faults": TEXT,
   "only-share": SWITCH,
   "only-schedule": SWITCH,
+  "only-queue": SWITCH,
   "only-backup": SWITCH,
   "only-expiry": SWITCH,
   "only-unclean": SWITCH,
@@ -107,6 +111,7 @@ const SEEDS_FLAGS: readonly Name[] = [
   "only-faults",
   "only-share",
   "only-schedule",
+  "only-queue",
   "only-backup",
   "only-expiry",
   "only-unclean",
@@ -148,6 +153,9 @@ export function parseFlags(args: readonly string[]): Command {
   for (const name of ["only-expiry", "only-unclean"] as const) {
     if (values[name] && onlyFaults !== undefined) throw new FlagError(`--only-faults cannot be used with --${name}.`);
   }
+  for (const name of ["only-share", "only-schedule", "only-backup", "only-expiry", "only-unclean"] as const) {
+    if (values[name] && values["only-queue"]) throw new FlagError(`--only-queue cannot be used with --${name}.`);
+  }
   const minutes = positiveNumber("minutes", values.minutes);
   const seeds =
     parseInteger("seeds", values.seeds, 1) ?? (minutes === undefined ? SEEDS_DEFAULT : Number.POSITIVE_INFINITY);
@@ -163,6 +171,7 @@ export function parseFlags(args: readonly string[]): Command {
       ...faults,
       ...(values["only-share"] && { onlyShare: true }),
       ...(values["only-schedule"] && { onlySchedule: true }),
+      ...(values["only-queue"] && { onlyQueue: true }),
       ...(values["only-backup"] && { onlyBackup: true }),
       ...(values["only-expiry"] && { onlyExpiry: true }),
       ...(values["only-unclean"] && { onlyUnclean: true }),

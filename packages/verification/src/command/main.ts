@@ -15,7 +15,7 @@ import { runTool } from "./arguments.ts";
 import { type Command, HELP, type PlanSource, parseFlags, type SeedWork } from "./flags.ts";
 import { runTasks } from "./run-tasks.ts";
 import { SEED_MS_MAX, type SeedResult, type SeedTask, seedsFrom, WORKER } from "./seeds.ts";
-import { describeShareStats, Summary } from "./summary.ts";
+import { describeQueueStats, describeShareStats, Summary } from "./summary.ts";
 
 /** Interval between progress lines if stderr is not a terminal. */
 const PROGRESS_MS = 60_000;
@@ -125,6 +125,7 @@ function printOutcome({ seed, violation, timeline, stats, simulatedMs, traceHash
       `${recordsConsumed} consumed`,
   );
   if (stats.share !== undefined) console.log(`share group: ${describeShareStats(stats.share)}`);
+  if (stats.queue !== undefined) console.log(`job queue: ${describeQueueStats(stats.queue)}`);
   if (violation === undefined) console.log("every invariant held");
   else console.log(`violated at ${violation.atMs.toFixed(1)} ms: ${violation.name}\n  ${violation.detail}`);
 }

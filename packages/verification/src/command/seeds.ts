@@ -3,6 +3,7 @@ import { outlivesExpiry } from "../scenario/expiry-plan.ts";
 import type { FaultKind } from "../scenario/fault-plan.ts";
 import { generate } from "../scenario/generate.ts";
 import type { Outcome } from "../scenario/outcome.ts";
+import { hasQueue } from "../scenario/queue/queue-plan.ts";
 import { schedulePlanOf } from "../scenario/schedule-plan.ts";
 import { sharePlanOf } from "../scenario/share-plan.ts";
 import { electsUncleanly } from "../scenario/unclean-plan.ts";
@@ -15,6 +16,7 @@ export const SEED_MS_MAX = 900_000;
 export interface SeedFilter extends Pick<SeedTask, "onlyFaults"> {
   readonly onlyShare?: boolean | undefined;
   readonly onlySchedule?: boolean | undefined;
+  readonly onlyQueue?: boolean | undefined;
   readonly onlyBackup?: boolean | undefined;
   readonly onlyExpiry?: boolean | undefined;
   readonly onlyUnclean?: boolean | undefined;
@@ -24,9 +26,10 @@ export interface SeedFilter extends Pick<SeedTask, "onlyFaults"> {
 export function* seedsFrom(
   first: number,
   count: number,
-  { onlyShare, onlySchedule, onlyBackup, onlyExpiry, onlyUnclean, onlyFaults }: SeedFilter,
+  { onlyShare, onlySchedule, onlyQueue, onlyBackup, onlyExpiry, onlyUnclean, onlyFaults }: SeedFilter,
 ): Generator<number> {
   for (let seed = first, left = count; left > 0; seed++) {
+    if (hasQueue(seed) ? onlyExpiry || onlyUnclean : onlyQueue) continue;
     if (onlyExpiry && !outlivesExpiry(seed)) continue;
     if (onlyUnclean && !electsUncleanly(seed)) continue;
     if (onlyShare && sharePlanOf(generate(seed, onlyFaults)) === undefined) continue;

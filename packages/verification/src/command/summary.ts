@@ -1,6 +1,6 @@
 import { groupBy } from "@chronik/common";
 import { Marks } from "../marks/marks.ts";
-import type { ShareStats, ViolationReport } from "../scenario/outcome.ts";
+import type { QueueStats, ShareStats, ViolationReport } from "../scenario/outcome.ts";
 import type { SeedResult } from "./seeds.ts";
 
 /** With at least this many seeds, an unreached coverage mark indicates a gap in the plan generator. */
@@ -15,6 +15,10 @@ export function describeShareStats({ deliveries, acknowledged, deadLetters }: Sh
   return `${deliveries} deliveries, ${acknowledged} records accepted or rejected, ${deadLetters} dead letters`;
 }
 
+export function describeQueueStats({ jobs, canceled, deadLetters, denied }: QueueStats): string {
+  return `${jobs} jobs acknowledged, ${canceled} canceled, ${deadLetters} dead letters; ${denied} denied`;
+}
+
 /** Aggregates the results of many seeds. */
 export class Summary {
   readonly #options: SummaryOptions;
@@ -22,6 +26,7 @@ export class Summary {
   readonly #violations: { readonly seed: number; readonly violation: ViolationReport }[] = [];
   readonly #share = { seeds: 0, deliveries: 0, acknowledged: 0, deadLetters: 0 };
   readonly #schedule = { seeds: 0, jobs: 0 };
+  readonly #queue = { seeds: 0, jobs: 0, canceled: 0, denied: 0, deadLetters: 0 };
   readonly #backup = { seeds: 0, records: 0 };
   #seeds = 0;
   #simulatedMs = 0;
@@ -50,7 +55,7 @@ export class Summary {
     this.#recordsAcked += outcome.stats.recordsAcked;
     this.#recordsConsumed += outcome.stats.recordsConsumed;
     this.#faultsBegun += outcome.stats.faultsBegun;
-    const { share, scheduledJobs, restoredRecords } = outcome.stats;
+    const { share, queue, scheduledJobs, restoredRecords } = outcome.stats;
     if (restoredRecords !== undefined) {
       this.#backup.seeds++;
       this.#backup.records += restoredRecords;
@@ -62,6 +67,10 @@ export class Summary {
     if (share !== undefined) {
       this.#share.seeds++;
       for (const name of ["deliveries", "acknowledged", "deadLetters"] as const) this.#share[name] += share[name];
+    }
+    if (queue !== undefined) {
+      this.#queue.seeds++;
+      for (const name of ["jobs", "canceled", "denied", "deadLetters"] as const) this.#queue[name] += queue[name];
     }
     this.#marks.add(outcome.marks);
     const differs = hashes.find((hash) => hash !== hashes[0]);
@@ -106,6 +115,9 @@ export class Summary {
         `${this.#recordsAcked} records acknowledged, ${this.#recordsConsumed} consumed`,
       `${this.#share.seeds} seeds with a share group: ${describeShareStats(this.#share)}`,
       `${this.#schedule.seeds} seeds with a schedule topic: ${this.#schedule.jobs} jobs delivered`,
+      ...(this.#queue.seeds > 0
+        ? [`${this.#queue.seeds} seeds with a job queue: ${describeQueueStats(this.#queue)}`]
+        : []),
       `${this.#backup.seeds} seeds with a backup: ${this.#backup.records} records restored`,
       `${simulatedS.toFixed(0)} simulated seconds in ${wallS.toFixed(1)} s: ${rate.toFixed(0)} per second ` +
         `(${(rate / jobs).toFixed(0)} for each of ${jobs} processes), ` +

@@ -10,6 +10,8 @@ export interface InjectedBug extends SourceBug, MayHang {
   readonly needsShareGroup?: boolean;
   /** Likewise for a schedule topic. */
   readonly needsSchedule?: boolean;
+  /** Likewise for a job queue. */
+  readonly needsQueue?: boolean;
   /** Likewise for a backup. */
   readonly needsBackup?: boolean;
   /** Likewise for expiry periods that end within the run. */

@@ -36,6 +36,7 @@ async function tryBug(bug: InjectedBug, seeds: number, jobs: number): Promise<Ou
       seedsFrom(1, seeds, {
         onlyShare: bug.needsShareGroup,
         onlySchedule: bug.needsSchedule,
+        onlyQueue: bug.needsQueue,
         onlyBackup: bug.needsBackup,
         onlyExpiry: bug.needsExpiry,
         onlyUnclean: bug.needsUnclean,

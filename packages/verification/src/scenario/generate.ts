@@ -13,6 +13,7 @@ import { DAY_MS, generateFaults, makeFault } from "./generate-faults.ts";
 import { withinGuarantees } from "./guarantees.ts";
 import { withLostTail } from "./lost-tail-plan.ts";
 import { type AdminPlan, type ClientPlan, type Knobs, mayLoseRecords, type Plan } from "./plan.ts";
+import { hasQueue, QUEUE_SAFETY_MS, queueClients, queueKnobs } from "./queue/queue-plan.ts";
 import { withSchedule } from "./schedule-plan.ts";
 import { withShareGroup } from "./share-plan.ts";
 import { TargetPicker } from "./target-picker.ts";
@@ -36,6 +37,7 @@ const MIB = 1024 * KIB;
  */
 export function generate(seed: number, only?: readonly FaultKind[]): Plan {
   const random = new SeededRandom(Math.imul(seed, 0x9e3779b1) ^ 0x5eed);
+  if (hasQueue(seed)) return generateWithQueue(seed, random, only);
   if (only === undefined && outlivesExpiry(seed)) return generateWithExpiry(seed, random);
   if (only?.includes("uncleanElection") ?? electsUncleanly(seed)) return generateWithLosses(seed, random, only);
   const drawn = only === undefined ? generateKnobs(random) : withCopies(generateKnobs(random));
@@ -81,6 +83,16 @@ function generateWithLosses(seed: number, random: SeededRandom, only?: readonly 
   const clients = withConsumerProtocol(dependentClients(random), seed);
   const faults = generateFaults(random, { knobs, safetyMs: UNCLEAN_SAFETY_MS }, only);
   return withAllFeatures({ seed, knobs, clients, faults, safetyMs: UNCLEAN_SAFETY_MS, healMs: HEAL_MS }, only);
+}
+
+/** Generates a plan with a job queue. See `queue/queue-plan.ts`. */
+function generateWithQueue(seed: number, random: SeededRandom, only?: readonly FaultKind[]): Plan {
+  const drawn = only === undefined ? generateKnobs(random) : withCopies(generateKnobs(random));
+  const knobs = queueKnobs({ ...drawn, ...writeBehind(seed), ...freeSpace(seed) }, random);
+  const clients = queueClients(random, knobs);
+  const faults = withCopyOnWrite(generateFaults(random, { knobs, safetyMs: QUEUE_SAFETY_MS }, only), seed);
+  const plan = { seed, knobs, clients, faults, safetyMs: QUEUE_SAFETY_MS, healMs: HEAL_MS };
+  return withinGuarantees(withSnapshots(plan, only));
 }
 
 function withAllFeatures(drawn: Plan, only?: readonly FaultKind[]): Plan {

@@ -21,6 +21,8 @@ export interface RunStats {
   readonly share?: ShareStats;
   /** Number of scheduled jobs that were delivered. Set only if the run has a schedule topic. */
   readonly scheduledJobs?: number;
+  /** Set only if the run has a job queue. */
+  readonly queue?: QueueStats;
   /** Number of records in the restores that were checked. Set only if the run has a backup. */
   readonly restoredRecords?: number;
 }
@@ -30,6 +32,17 @@ export interface ShareStats {
   readonly deliveries: number;
   /** Confirmed accepts and rejects. */
   readonly acknowledged: number;
+  readonly deadLetters: number;
+}
+
+/** Counts of jobs. */
+export interface QueueStats {
+  /** Acknowledged to their producers. */
+  readonly jobs: number;
+  /** Canceled or replaced. */
+  readonly canceled: number;
+  /** Rejected by an ACL. */
+  readonly denied: number;
   readonly deadLetters: number;
 }
 

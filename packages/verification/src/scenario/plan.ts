@@ -166,7 +166,42 @@ export type ClientPlan =
   | MoverPlan
   | TransactionsPlan
   | SharePlan
-  | SchedulePlan;
+  | SchedulePlan
+  | QueuePlan;
+
+/** A job queue with topics, producers and workers of its own. A plan with one has no share group or schedule topic. */
+export interface QueuePlan {
+  readonly kind: "queue";
+  /**
+   * How the broker recognizes the queue. With `topic`, its group has the topic's name; with `group`, a group of
+   * another name is declared too; with `earlierRelease`, only `share.auto.offset.reset` is set, on the former.
+   */
+  readonly declaration: "topic" | "group" | "earlierRelease";
+  /** Whether the group sets its dead-letter topic. */
+  readonly deadLetters: "derived" | "configured";
+  readonly partitions: number;
+  /** The pauses between two batches of jobs. */
+  readonly immediateIntervalMs: number;
+  readonly delayedIntervalMs: number;
+  readonly valueBytes: number;
+  /** One limit applies at a time. `endsBySize` tells which one does at the start and at the end. */
+  readonly retention: { readonly ageMs: number; readonly sizeBytes: number; readonly endsBySize: boolean };
+  /** When the other limit applies, the queue is paused, and Write on it is denied; null for never. */
+  readonly otherRetention: Rest | null;
+  readonly pauses: Rest | null;
+  readonly denials: Rest | null;
+  readonly workers: QueueWorkersPlan;
+}
+
+export interface QueueWorkersPlan extends ShareFetchOptions, HandlerOptions, ShareLimits {
+  readonly count: number;
+  /** When they first start, unless the faults have ended by then. */
+  readonly startMs: number;
+  /** When all of them are stopped; null for never. */
+  readonly absences: Rest | null;
+  /** Interval at which a worker dies; 0 for never. */
+  readonly churnMs: number;
+}
 
 /** A producer of delayed and repeating jobs, with topics of its own. A plan has at most one. */
 export interface SchedulePlan {
@@ -229,17 +264,21 @@ export interface GroupPlan {
   readonly readCommitted?: boolean;
 }
 
-/** A share group (KIP-932) on the clients' topic. A plan has at most one. */
-export interface SharePlan extends ShareFetchOptions, HandlerOptions {
-  readonly kind: "share";
-  readonly workers: number;
-  /** Interval at which a worker leaves, dies or stalls; 0 for never. */
-  readonly churnMs: number;
+/** The nodes' settings for share groups. */
+export interface ShareLimits {
   readonly lockMs: number;
   /** Maximum number of in-flight records per partition. */
   readonly locksMax: number;
   readonly deliveryLimit: number;
   readonly updatesPerSnapshot: number;
+}
+
+/** A share group (KIP-932) on the clients' topic. A plan has at most one. */
+export interface SharePlan extends ShareFetchOptions, HandlerOptions, ShareLimits {
+  readonly kind: "share";
+  readonly workers: number;
+  /** Interval at which a worker leaves, dies or stalls; 0 for never. */
+  readonly churnMs: number;
   readonly backoff: "off" | "fixed" | "exponential";
   readonly deadLetters: "off" | "headers" | "copies";
   readonly readCommitted: boolean;

@@ -11,6 +11,8 @@ import { lossEvidence } from "./loss-evidence.ts";
 import { recoverFrom } from "./operator.ts";
 import type { RunStats } from "./outcome.ts";
 import type { Plan } from "./plan.ts";
+import { JobQueue } from "./queue/job-queue.ts";
+import { queuePlanOf } from "./queue/queue-plan.ts";
 import { rollBack } from "./rollback.ts";
 import { schedulePlanOf } from "./schedule-plan.ts";
 import { ScheduledJobs } from "./scheduled-jobs.ts";
@@ -53,6 +55,7 @@ export class Run {
   readonly #injector: FaultInjector;
   readonly #shareGroup: ShareGroup | undefined;
   readonly #scheduledJobs: ScheduledJobs | undefined;
+  readonly #jobQueue: JobQueue | undefined;
   /** Id of the clients' topic; null until it exists. */
   #topicId: string | null = null;
   #hasRecoveredQuorum = false;
@@ -80,17 +83,11 @@ export class Run {
     const share = sharePlanOf(plan);
     const clientOptions = (id: string) => this.#workload.clientOptions(id);
     this.#shareGroup = share && new ShareGroup({ plan, share, world, history, clientOptions });
+    const run = { plan, world, until: this.#until.bind(this), read: this.#readUnrecorded.bind(this) };
     const schedule = schedulePlanOf(plan);
-    this.#scheduledJobs =
-      schedule &&
-      new ScheduledJobs({
-        plan,
-        schedule,
-        world,
-        client: clientOptions("scheduler"),
-        until: (rule, missing) => this.#until(rule, missing),
-        read: (...what) => this.#readUnrecorded(...what),
-      });
+    this.#scheduledJobs = schedule && new ScheduledJobs({ ...run, schedule, client: clientOptions("scheduler") });
+    const jobQueue = queuePlanOf(plan);
+    this.#jobQueue = jobQueue && new JobQueue({ ...run, queue: jobQueue, history, clientOptions });
   }
 
   get stats(): RunStats {
@@ -103,6 +100,7 @@ export class Run {
       recordsAcked,
       recordsConsumed,
       ...(this.#scheduledJobs && { scheduledJobs: this.#scheduledJobs.deliveredCount }),
+      ...(this.#jobQueue && { queue: this.#jobQueue.stats }),
       ...(this.#restoredRecords !== undefined && { restoredRecords: this.#restoredRecords }),
     };
     if (this.#shareGroup === undefined) return stats;
@@ -158,13 +156,14 @@ export class Run {
     this.#untilStarted("the cluster does not start", () => (this.#view.allServing ? null : this.#view.whyUnhealthy()));
     this.#createTopic(this.#clientsTopic(), "setup");
     if (this.#shareGroup !== undefined) this.#setUp(this.#shareGroup);
+    if (this.#jobQueue !== undefined) this.#setUp(this.#jobQueue);
     for (const topic of this.#scheduledJobs?.topics ?? []) this.#createOtherTopic(topic);
     this.#untilStarted("the cluster does not start", () => this.#view.whyUnhealthy());
     // Cache the id, because no node may be up later when a client receives a response.
     this.#topicId = this.#view.image!.topicIdByName.get(TOPIC)!;
   }
 
-  #setUp(group: ShareGroup): void {
+  #setUp(group: ShareGroup | JobQueue): void {
     for (const topic of group.topics) this.#createOtherTopic(topic);
     group.configure();
     this.#untilStarted("a group cannot be configured", () => (group.isConfigured ? null : "the share group"));
@@ -220,6 +219,7 @@ export class Run {
     this.#workload.start();
     this.#shareGroup?.start();
     this.#scheduledJobs?.start();
+    this.#jobQueue?.start();
     queue.runUntil(() => this.#checkProgress(), this.#plan.safetyMs);
     this.#until("an accident does not end", () => (this.#injector.accidents.isInProgress ? "nodes are down" : null));
   }
@@ -261,6 +261,7 @@ export class Run {
       });
     }
     this.#scheduledJobs?.finish();
+    this.#jobQueue?.finish();
     const openTransaction = () => this.#view.openTransaction();
     if (this.#plan.knobs.uncleanTopic !== undefined && this.#missingAfter(HANGING_MS, openTransaction) !== null) {
       abortUndecidedTransactions(this.world);

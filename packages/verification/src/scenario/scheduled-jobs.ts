@@ -30,7 +30,7 @@ export class ScheduledJobs {
   constructor(options: ScheduledJobsOptions) {
     const { plan, schedule, client } = options;
     this.#options = options;
-    this.#hasClockFaults = plan.faults.some(({ kind }) => CLOCK_FAULTS.has(kind));
+    this.#hasClockFaults = hasClockFaults(plan);
     const keepsTombstones = schedule.keepsTombstones && !this.#hasClockFaults;
     this.#producer = new ScheduleProducer({ ...client, ...schedule, topic: SCHEDULE_TOPIC, keepsTombstones });
   }
@@ -108,11 +108,19 @@ export class ScheduledJobs {
   }
 
   #whyLate(): string | null {
-    const { cluster } = this.#options.world;
-    const summaries = cluster.ids.flatMap((id) => cluster.inspect(id)?.scheduler.summaries() ?? []);
-    // A leader holds its jobs while the clocks disagree. The final cancellations then show that none is lost.
-    const isHeld = this.#hasClockFaults && summaries[0]?.problem?.includes("agrees on the time") === true;
-    const isPunctual = summaries.length === 1 && summaries[0]!.isLoaded && (summaries[0]!.lateMs === 0 || isHeld);
-    return isPunctual ? null : JSON.stringify(summaries);
+    return whyScheduleIsLate(this.#options.world, this.#hasClockFaults);
   }
+}
+
+export function hasClockFaults({ faults }: Plan): boolean {
+  return faults.some(({ kind }) => CLOCK_FAULTS.has(kind));
+}
+
+/** Describes the run's schedule topic if it has not delivered all that is due, or returns null. */
+export function whyScheduleIsLate({ cluster }: SimWorld, clocksMayDisagree: boolean): string | null {
+  const summaries = cluster.ids.flatMap((id) => cluster.inspect(id)?.scheduler.summaries() ?? []);
+  // A leader holds its jobs while the clocks disagree. The final cancellations then show that none is lost.
+  const isHeld = clocksMayDisagree && summaries[0]?.problem?.includes("agrees on the time") === true;
+  const isPunctual = summaries.length === 1 && summaries[0]!.isLoaded && (summaries[0]!.lateMs === 0 || isHeld);
+  return isPunctual ? null : JSON.stringify(summaries);
 }

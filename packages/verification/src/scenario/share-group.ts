@@ -274,7 +274,7 @@ export class ShareGroup {
   }
 }
 
-function deadLetterOf({ offset: at, value, headers }: PolledRecord): DeadLetter {
+export function deadLetterOf({ offset: at, value, headers }: PolledRecord): DeadLetter {
   const header = (name: string) => {
     const text = headers?.[`__dlq.errors.${name}`];
     demand(text !== undefined, "a dead letter lacks a header", () => `${name} at offset ${at}`);

@@ -1,7 +1,7 @@
 import type { BrokerOptions } from "@chronik/broker";
 import { SeededRandom } from "@chronik/wal/testing";
 import { JOB_BYTES_MAX } from "../client/share/job-producer.ts";
-import { type Knobs, mayLoseRecords, movesPartitions, type Plan, type SharePlan } from "./plan.ts";
+import { type Knobs, mayLoseRecords, movesPartitions, type Plan, type ShareLimits, type SharePlan } from "./plan.ts";
 
 const KIB = 1024;
 const SESSION_TIMEOUT_MS = 1000;
@@ -76,7 +76,7 @@ function withLargeJobs(share: SharePlan, random: SeededRandom): SharePlan {
 }
 
 /** The limits are node settings, because a group's own configurations cannot be this small. */
-export function shareNodeOptions(knobs: Knobs, share: SharePlan): NonNullable<BrokerOptions["shareGroups"]> {
+export function shareNodeOptions(knobs: Knobs, share: ShareLimits): NonNullable<BrokerOptions["shareGroups"]> {
   return {
     sessionTimeoutMs: SESSION_TIMEOUT_MS,
     heartbeatIntervalMs: HEARTBEAT_INTERVAL_MS,

@@ -198,6 +198,8 @@ function simplerClient(client: ClientPlan): Partial<ClientPlan>[] {
         ];
       case "schedule":
         return [{ intervalMs: 150 }, { partitions: 1 }];
+      case "queue":
+        return [{ partitions: 1 }, { otherRetention: null }, { pauses: null }, { denials: null }];
       case "admin":
         return [{ deletesRecords: false }];
       case "transactions":

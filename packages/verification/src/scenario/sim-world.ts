@@ -7,7 +7,8 @@ import { Invariants, SHARE_STATE_TOPIC, Violation } from "../invariants/index.ts
 import { retentionTimeMax } from "../invariants/retention-time-max.ts";
 import { SimBackup } from "./backup/sim-backup.ts";
 import { autoRebalanceConfigs } from "./balancing.ts";
-import { type Knobs, mayLoseRecords, type Plan, type Rest, type SharePlan, TOPIC } from "./plan.ts";
+import { type Knobs, mayLoseRecords, type Plan, type Rest, type ShareLimits, TOPIC } from "./plan.ts";
+import { queuePlanOf } from "./queue/queue-plan.ts";
 import { RunRecorder } from "./run-recorder.ts";
 import { SCHEDULE_TOPIC } from "./schedule-plan.ts";
 import { shareNodeOptions, sharePlanOf } from "./share-plan.ts";
@@ -42,6 +43,8 @@ const SCRUB_STEPS_PER_S = 64;
 const SCRUB_INTERVAL_MS = 300;
 /** Small enough that the journal writes many groups over several event loop turns. */
 const JOURNAL_WRITE_BYTES_MAX = 4096;
+/** The authorizer of a plan with a job queue, whose topic is the only resource with ACLs. */
+const ACLS = { superUsers: new Set<string>(), allowsEveryoneWithoutAcl: true };
 
 /**
  * The environment of a run, without its faults and clients: time, randomness, the network, the cluster and the
@@ -99,12 +102,18 @@ export class SimWorld {
     });
     this.backup =
       knobs.backup === undefined ? null : new SimBackup(knobs.backup, queue, this.streams, this.invariants.replicas);
+    const jobQueue = queuePlanOf({ clients });
+    const common = clusterKnobs(knobs, sharePlanOf({ clients }) ?? jobQueue?.workers);
     this.cluster = new SimCluster({
       streams: this.streams,
       queue,
       trace: this.trace,
       network: this.network,
-      knobs: { ...clusterKnobs(knobs, sharePlanOf({ clients })), createBackup: this.backup?.createService },
+      knobs: {
+        ...common,
+        broker: { ...common.broker, ...(jobQueue && { acls: ACLS }) },
+        createBackup: this.backup?.createService,
+      },
       hooks: {
         ...recorder?.hooks,
         onStep: (node) => this.#observe(node),
@@ -206,7 +215,7 @@ function nodeOf(host: string): number {
   return host.startsWith("node") ? Number(host.slice(4)) : 0;
 }
 
-export function clusterKnobs(knobs: Knobs, share: SharePlan | undefined) {
+export function clusterKnobs(knobs: Knobs, share: ShareLimits | undefined) {
   const { nodeCount, replicationFactor, minInsyncReplicas, segmentBytes, journalFileBytes, raftJournalFileBytes } =
     knobs;
   const { scrubStepBytes: stepBytes, expiry } = knobs;

@@ -18,6 +18,7 @@ import { groupName, OFFSETS_TOPIC, TOPIC } from "./cluster-view.ts";
 import type { FaultKind } from "./fault-plan.ts";
 import type { ClientPlan, GroupPlan, Plan } from "./plan.ts";
 import { type ClientContext, ProducerSlot } from "./producer-slot.ts";
+import { queuePlanOf } from "./queue/queue-plan.ts";
 import { RecordClock } from "./record-clock.ts";
 import { SCHEDULE_TARGET_TOPIC, SCHEDULE_TOPIC, schedulePlanOf } from "./schedule-plan.ts";
 import { sharePlanOf } from "./share-plan.ts";
@@ -156,15 +157,17 @@ export class Workload {
         return;
       case "share":
       case "schedule":
+      case "queue":
         // The run manages it, because it has its own setup and final phase.
         return;
       case "mover": {
         const { nodeCount, replicationFactor: replicaCountMin, offsetsTopicPartitionCount } = this.#plan.knobs;
+        const queue = queuePlanOf(this.#plan);
         const topics = [
           { name: TOPIC, partitions },
           { name: OFFSETS_TOPIC, partitions: offsetsTopicPartitionCount },
-          ...(sharePlanOf(this.#plan) ? [{ name: SHARE_STATE_TOPIC, partitions: 1 }] : []),
-          ...(schedulePlanOf(this.#plan) ? [SCHEDULE_TOPIC, SCHEDULE_TARGET_TOPIC] : []).map((name) => ({
+          ...(sharePlanOf(this.#plan) || queue ? [{ name: SHARE_STATE_TOPIC, partitions: 1 }] : []),
+          ...(schedulePlanOf(this.#plan) || queue ? [SCHEDULE_TOPIC, SCHEDULE_TARGET_TOPIC] : []).map((name) => ({
             name,
             partitions: 1,
           })),
