@@ -76,8 +76,10 @@ function connect(load: NodeJS.Require, port: number): QueueClient {
   return {
     setup: () => queue.waitUntilReady(),
     add: (data, delay) => queue.add("job", data, delay === undefined ? {} : { delay }),
-    addBulk: (jobs, delay) => queue.addBulk(jobs.map((data) => ({ name: "job", data, opts: { delay } }))),
+    addBulk: (jobs) => queue.addBulk(jobs.map(({ data, delay }) => ({ name: "job", data, opts: { delay } }))),
     countDelayed: () => queue.getDelayedCount(),
+    seekDelayed: async (position) => (limit) => queue.getDelayed(position, position + limit - 1),
+    hasJob: async (id) => (await queue.getJob(id)) !== undefined,
     async startWorker({ concurrency, handle, onCompleted, onError }) {
       const worker = new Worker(QUEUE, async (job: { data: JobData }) => handle(job.data), { connection, concurrency });
       await worker.on("completed", onCompleted).on("error", onError).waitUntilReady();

@@ -1,4 +1,5 @@
 /** The loads of the queue benchmark, which are the same for every system. */
+import { randomInt } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { within } from "../../../packages/chaos-cli/src/wait-for.ts";
 import { median } from "../shared/statistics.ts";
@@ -44,13 +45,19 @@ export function measureLatencyMs(client: QueueClient, count: number, load: Load)
   });
 }
 
-export async function addDelayedJobs(client: QueueClient, count: number, { padding, signal }: Load): Promise<void> {
+/** Adds jobs that are due in one to two days, in random order. Returns the id of one job of each bulk. */
+export async function addDelayedJobs(client: QueueClient, count: number, { padding, signal }: Load): Promise<string[]> {
+  const ids: string[] = [];
   for (let first = 0; first < count; first += BULK_JOBS) {
     signal.throwIfAborted();
     const length = Math.min(BULK_JOBS, count - first);
-    const jobs = Array.from({ length }, (_, index) => ({ number: first + index, padding }));
-    await client.addBulk(jobs, DAY_MS);
+    const jobs = Array.from({ length }, (_, index) => ({
+      data: { number: first + index, padding },
+      delay: DAY_MS + randomInt(DAY_MS),
+    }));
+    ids.push((await client.addBulk(jobs))[randomInt(length)]!.id);
   }
+  return ids;
 }
 
 /** Restarts the server after SIGKILL, and verifies that it has kept the delayed jobs. */

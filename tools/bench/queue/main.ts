@@ -22,18 +22,20 @@ import {
   measureRestart,
   withClient,
 } from "./loads.ts";
+import { measureReads, PAGE_JOBS, type ReadTimes } from "./reads.ts";
 import type { System } from "./system.ts";
 
 const HELP = `npm run bench -- queue [options]
 
-Compare @chronik/queue on one node with BullMQ on Redis with appendfsync always: jobs per second, latency, and the cost
-of many delayed jobs. Each server is a process; the producer and the worker share another. BullMQ is installed on demand.
+Compare @chronik/queue on one node with BullMQ on Redis with appendfsync always: jobs per second, latency, the cost of
+many delayed jobs, and the time to list and find them. Each server is a process; the producer and the worker share
+another. BullMQ is installed on demand.
 
   --redis-server <path>  The Redis program (default: redis-server on the PATH)
   --jobs <n>             Jobs per turn (default 50000)
   --concurrency <n>      Slots of the worker, and concurrent calls of add() (default 100)
   --latency-jobs <n>     Jobs per turn that are added one at a time (default 500)
-  --delayed <n>          Jobs that are delayed by a day (default 1000000)
+  --delayed <n>          Jobs that are delayed by one to two days (default 1000000)
   --job-bytes <n>        Padding in a job's data (default 100)
   --rounds <n>           Measured turns per system, after one to warm up (default 3)
   --directory <dir>      Parent of the data directories, which decides the disk (default: the temporary directory)
@@ -63,6 +65,8 @@ const jobBytes = positiveInteger("job-bytes", values["job-bytes"]);
 const rounds = positiveInteger("rounds", values.rounds);
 const redis = values["redis-server"];
 
+const TARGETS = { jobsPerSecondRatio: 3, memoryGrowthBytes: 100e6, readMs: 100 };
+
 interface Figures {
   readonly name: string;
   readonly jobsPerSecond: number;
@@ -71,6 +75,7 @@ interface Figures {
   readonly delayedPerSecond: number;
   readonly throughputRatio: number;
   readonly memoryGrowthBytes: number;
+  readonly reads: ReadTimes;
   readonly readyMs: number;
   readonly schedulingMs: number;
 }
@@ -88,8 +93,9 @@ async function run(directory: string, signal: AbortSignal): Promise<void> {
     }
     const summary = await measure(systems, load);
     const sizes = { jobs, concurrency, latencyJobs, delayed, jobBytes, rounds };
-    if (values.json) console.log(JSON.stringify({ environment: ENVIRONMENT, load: loadavg(), sizes, summary }));
-    else console.log(formatTable(summary));
+    if (values.json)
+      console.log(JSON.stringify({ environment: ENVIRONMENT, load: loadavg(), sizes, targets: TARGETS, summary }));
+    else console.log(`${formatTable(summary)}\n${formatTargets(summary[0]!, summary[1]!)}`);
   } finally {
     await Promise.all(systems.map((system) => system.kill()));
   }
@@ -102,11 +108,14 @@ async function measure(systems: readonly System[], load: Load): Promise<Figures[
   const rates = await takeTurns(systems, { rounds, unit: "jobs/s" }, throughput);
   const bytesBefore = systems.map((system) => system.residentBytes());
   const fillRates: number[] = [];
+  const reads: ReadTimes[] = [];
   for (const system of systems) {
     console.error(`${system.name}: adding ${formatInteger(delayed)} delayed jobs`);
     const startMs = performance.now();
-    await withClient(system, (client) => addDelayedJobs(client, delayed, load));
+    const ids = await withClient(system, (client) => addDelayedJobs(client, delayed, load));
     fillRates.push((1000 * delayed) / (performance.now() - startMs));
+    console.error(`${system.name}: reading delayed jobs`);
+    reads.push(await withClient(system, (client) => measureReads(client, delayed, ids)));
   }
   const loadedRates = await takeTurns(systems, { rounds, unit: "jobs/s beside the delayed jobs" }, throughput);
   const figures: Figures[] = [];
@@ -119,6 +128,7 @@ async function measure(systems: readonly System[], load: Load): Promise<Figures[
       throughputRatio: loadedRates[index]! / rates[index]!,
       // Both readings follow the same load of immediate jobs.
       memoryGrowthBytes: system.residentBytes() - bytesBefore[index]!,
+      reads: reads[index]!,
       ...(await measureRestart(system, delayed, load)),
     });
   }
@@ -127,17 +137,45 @@ async function measure(systems: readonly System[], load: Load): Promise<Figures[
 
 function formatTable(summary: readonly Figures[]): string {
   const row = (label: string, cell: (figures: Figures) => string) => formatRow([label, ...summary.map(cell)], 46, 28);
+  const readRow = (label: string, name: keyof ReadTimes) =>
+    row(label, ({ reads }) => `${reads[name].medianMs.toFixed(1)} ms (slowest ${reads[name].slowestMs.toFixed(1)})`);
   return [
     `Jobs of about ${jobBytes} B, concurrency ${concurrency}; ${ENVIRONMENT_TEXT}`,
     row("", ({ name }) => name),
     row("jobs per second", ({ jobsPerSecond }) => formatInteger(jobsPerSecond)),
     row("median latency from add() to the handler", ({ latencyMs }) => `${latencyMs.toFixed(2)} ms`),
-    `With ${formatInteger(delayed)} jobs delayed by a day:`,
+    `With ${formatInteger(delayed)} jobs delayed by one to two days, in random order:`,
     row("  delayed jobs added per second", ({ delayedPerSecond }) => formatInteger(delayedPerSecond)),
     row("  throughput of immediate jobs", ({ throughputRatio }) => `${Math.round(100 * throughputRatio)}%`),
     row("  growth of the server's resident memory", (each) => `${formatInteger(each.memoryGrowthBytes / 1e6)} MB`),
+    readRow(`  first page of ${PAGE_JOBS} jobs`, "firstPage"),
+    readRow("  the page after 90% of the jobs", "deepPage"),
+    readRow("  lookup of a job by id", "hit"),
+    readRow("  lookup of an unknown id", "miss"),
     row("  restart after SIGKILL until ready", ({ readyMs }) => `${formatInteger(readyMs)} ms`),
     row("  restart until a delayed job is accepted", ({ schedulingMs }) => `${formatInteger(schedulingMs)} ms`),
+  ].join("\n");
+}
+
+function formatTargets(chronik: Figures, bullMq: Figures): string {
+  const ratio = chronik.jobsPerSecond / bullMq.jobsPerSecond;
+  const growthBytes = chronik.memoryGrowthBytes;
+  const readMs = Math.max(...Object.values(chronik.reads).map(({ slowestMs }) => slowestMs));
+  const row = (label: string, value: string, isMet: boolean) =>
+    formatRow([label, value, isMet ? "met" : "MISSED"], 46, 28);
+  return [
+    "Chronik's targets:",
+    row(
+      `  at least ${TARGETS.jobsPerSecondRatio} times BullMQ's jobs per second`,
+      `${ratio.toFixed(2)} times`,
+      ratio >= TARGETS.jobsPerSecondRatio,
+    ),
+    row(
+      `  memory growth under ${TARGETS.memoryGrowthBytes / 1e6} MB`,
+      `${formatInteger(growthBytes / 1e6)} MB`,
+      growthBytes < TARGETS.memoryGrowthBytes,
+    ),
+    row(`  slowest page or lookup under ${TARGETS.readMs} ms`, `${readMs.toFixed(1)} ms`, readMs < TARGETS.readMs),
   ].join("\n");
 }
 

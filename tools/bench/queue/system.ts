@@ -19,8 +19,12 @@ export interface JobData {
 export interface QueueClient {
   setup(): Promise<void>;
   add(data: JobData, delayMs?: number): Promise<unknown>;
-  addBulk(jobs: readonly JobData[], delayMs: number): Promise<unknown>;
+  /** Resolves with the jobs, in the same order. */
+  addBulk(jobs: readonly { data: JobData; delay: number }[]): Promise<readonly { readonly id: string }[]>;
   countDelayed(): Promise<number | null>;
+  /** Returns a function that reads the delayed jobs from this position on, in the order of their due times. */
+  seekDelayed(position: number): Promise<(limit: number) => Promise<readonly unknown[]>>;
+  hasJob(id: string): Promise<boolean>;
   /** Resolves when the worker is ready. */
   startWorker(options: WorkerOptions): Promise<{ close(): Promise<void> }>;
   close(): Promise<void>;
