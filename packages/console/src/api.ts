@@ -418,9 +418,58 @@ export interface QueueCounts {
   readonly active: number | null;
   readonly delayed: number | null;
   readonly dead: number | null;
+  /** Present while the group's workers acquire no jobs. */
+  readonly isPaused?: true;
   /** Why a count is null or an estimate, or why the group may be the wrong one. */
   readonly warnings?: readonly string[];
 }
+
+export type JobState = "waiting" | "active" | "delayed" | "dead";
+
+/** `GET queues/<topic>/<group>/jobs?state=&cursor=&limit=`: up to 50 jobs (the default). */
+export interface JobList {
+  readonly jobs: readonly JobView[];
+  /** The `cursor` of the next page, or null on the last one. A page can be short or empty without being the last. */
+  readonly cursor: string | null;
+}
+
+/**
+ * `GET queues/<topic>/<group>/job?id=`: the job with this id, or with this dead letter id.
+ *
+ * `GET queues/<topic>/<group>/job/value?id=&timeMs=` (or `/key`) downloads all bytes. With the `timeMs` of a
+ * {@link JobView}, it selects that job among those with the id.
+ */
+export interface JobSearch {
+  readonly job: JobView | null;
+  /** Present if no job was found, but the queue has more waiting or active jobs than were searched. */
+  readonly isPartial?: true;
+}
+
+export interface JobView extends Pick<RecordView, "key" | "value" | "headers"> {
+  readonly state: JobState;
+  /** The id that workers see. A retry and a dead letter keep it. */
+  readonly id: string;
+  readonly name: string | null;
+  /** When the job's record was written. */
+  readonly timeMs: number;
+  readonly attemptsMade: number;
+  /** Null unless the job is delayed, as are `principal` and `heldReason`. */
+  readonly dueAtMs: number | null;
+  /** The job's author. */
+  readonly principal: string | null;
+  /** Why the job is not delivered although it is due. */
+  readonly heldReason: string | null;
+  /** Null unless the job is dead, as are `error` and `stack`. */
+  readonly deadLetterId: string | null;
+  readonly error: string | null;
+  readonly stack: string | null;
+}
+
+/**
+ * The body of `POST queues/<topic>/<group>/reschedule`. A delay of 0 runs the job now. `POST …/cancel` takes only `id`.
+ * The status is 409 if the job is not delayed. `POST …/pause` and `POST …/resume` take no body.
+ */
+export type Reschedule = { readonly id: string } & ({ readonly delayMs: number } | { readonly atMs: number });
 
 /** `GET topics/<topic>/schedules?offset=&limit=` */
 export interface ScheduleList {
@@ -465,6 +514,15 @@ export interface RedriveResult {
   readonly sent: number;
   /** Dead letters that held no copy of their job. They are no longer listed. */
   readonly skipped: number;
+}
+
+/** The body of `POST queues/<topic>/<group>/discard`: one dead letter, as in {@link Redrive}, or all up to a limit. */
+export type Discard =
+  | { readonly id: string; readonly timeMs?: number | undefined }
+  | { readonly all: true; readonly limit?: number | undefined };
+
+export interface DiscardResult {
+  readonly discarded: number;
 }
 
 /** `GET /api/timeline?from=&to=`, in milliseconds since the Unix epoch. Default: the last 15 minutes. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { bytes, count, counted, distance, sum, time } from "./format.ts";
+import { bytes, count, counted, distance, fromNow, sum, time } from "./format.ts";
 
 test("numbers keep all digits, even beyond JavaScript's precision", () => {
   expect(count("9223372036854775807")).toBe("9,223,372,036,854,775,807");
@@ -27,4 +27,15 @@ test("sizes have three digits and a unit", () => {
 test("an out-of-range time is shown as invalid", () => {
   expect(time(Number.MAX_SAFE_INTEGER)).toContain("invalid time");
   expect(time(0)).toMatch(/^19(69|70)-\d\d-\d\d \d\d:\d\d:00\.000$/);
+});
+
+test("a relative time uses the largest unit that fits", () => {
+  const offsets = [-59_000, -60_000, 0, 2.9 * 3_600_000, 400 * 86_400_000];
+  expect(offsets.map((ms) => fromNow(ms, 0))).toEqual([
+    "59 sec. ago",
+    "1 min. ago",
+    "in 0 sec.",
+    "in 3 hr.",
+    "in 400 days",
+  ]);
 });

@@ -27,6 +27,32 @@ export function time(ms: number): string {
   return `${day(ms)} ${clock(ms)}`;
 }
 
+const SPANS = [
+  ["day", 86_400_000],
+  ["hour", 3_600_000],
+  ["minute", 60_000],
+] as const;
+const relative = new Intl.RelativeTimeFormat("en", { style: "short" });
+
+/** `in 3 hr.` or `5 min. ago` */
+export function fromNow(ms: number, nowMs = Date.now()): string {
+  const [unit, unitMs] = SPANS.find(([, each]) => Math.abs(ms - nowMs) >= each) ?? (["second", 1000] as const);
+  return relative.format(Math.round((ms - nowMs) / unitMs), unit);
+}
+
+/** `2026-12-24 08:21:34 GMT+1` */
+export function zonedTime(ms: number): string {
+  return `${day(ms)} ${clock(ms).slice(0, 8)} ${localZoneAt(ms)}`;
+}
+
+/** `GMT+1`: the offset of the viewer's time zone at that time. */
+export function localZoneAt(ms: number): string {
+  const date = new Date(ms);
+  if (Number.isNaN(date.getTime())) return "";
+  const parts = new Intl.DateTimeFormat("en", { timeZoneName: "shortOffset" }).formatToParts(date);
+  return parts.find(({ type }) => type === "timeZoneName")!.value;
+}
+
 export function day(ms: number): string {
   const date = new Date(ms);
   if (Number.isNaN(date.getTime())) return "invalid time";

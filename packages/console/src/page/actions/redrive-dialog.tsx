@@ -10,13 +10,14 @@ interface Props {
   /** The API path of the queue. */
   readonly path: string;
   readonly which: Redrive;
+  /** The job of a single dead letter. */
+  readonly jobId?: string;
 }
 
-export function RedriveDialog({ queue, path, which: listed }: Props) {
+export function RedriveDialog({ queue, path, which: listed, jobId }: Props) {
   // The list refreshes behind the dialog, and another dead letter can take the id of the chosen one.
   const [chosen] = useState(listed);
   const which = "id" in chosen ? chosen : listed;
-  const what = "id" in which ? `dead letter ${which.id}` : counted(which.limit, "dead letter");
   const run = async () => {
     const { sent, skipped } = await requestJson<RedriveResult>(`${path}/redrive`, { method: "POST", body: which });
     const remark = skipped === 0 ? "" : ` Dismissed ${counted(skipped, "dead letter")} without a copy of the job.`;
@@ -24,8 +25,8 @@ export function RedriveDialog({ queue, path, which: listed }: Props) {
   };
   return (
     <ActionDialog
-      title={`Send ${what} back to`}
-      subject={queue.topic}
+      title={"id" in which ? "Send back job" : `Send ${counted(which.limit, "dead letter")} back to`}
+      subject={jobId ?? queue.topic}
       consequence={
         <>
           The workers of group <Untrusted text={queue.group} /> run {"id" in which ? "the job" : "each job"} again, with

@@ -1,5 +1,5 @@
 import type { QueueName } from "../../api.ts";
-import { pathSegment } from "../address.ts";
+import { linkTo, pathSegment } from "../address.ts";
 
 export const COUNTS = [
   ["Waiting", "waiting"],
@@ -11,4 +11,8 @@ export const COUNTS = [
 /** Returns the API path of a queue's counts, which its other paths extend. */
 export function pathOf({ topic, group }: QueueName): string {
   return `queues/${pathSegment(topic)}/${pathSegment(group)}`;
+}
+
+export function linkToQueue({ topic, group }: QueueName, query: Parameters<typeof linkTo>[1] = {}): string {
+  return linkTo(["queues", topic, group], query);
 }

@@ -1,33 +1,31 @@
-import type { QueueCounts, QueueName, ScheduleList } from "../../api.ts";
-import { linkTo, pathSegment, type Query } from "../address.ts";
-import { count, time } from "../format.ts";
+import { useEffect } from "preact/hooks";
+import type { QueueCounts, QueueName } from "../../api.ts";
+import { LimitNote } from "../actions/limit-note.tsx";
+import { PauseAction } from "../actions/pause-action.tsx";
+import { linkTo, type Query } from "../address.ts";
+import { count } from "../format.ts";
 import { useLive } from "../live.ts";
+import { replaceAddress } from "../navigation.ts";
 import { Loaded } from "../parts/notice.tsx";
-import { type Column, Table } from "../parts/table.tsx";
+import { Search } from "../parts/search.tsx";
+import { Tabs } from "../parts/tabs.tsx";
 import { Untrusted } from "../parts/text.tsx";
-import { COUNTS, pathOf } from "./counts.ts";
-import { DeadLetters } from "./dead-letters.tsx";
-
-const SCHEDULE_COLUMNS: readonly Column<ScheduleList["schedules"][number]>[] = [
-  { head: "Schedule", cell: ({ id }) => <Untrusted text={id} /> },
-  {
-    head: "Repeats",
-    cell: ({ cron, timezone, everyMs }) =>
-      cron === null ? `every ${count(everyMs!)} ms` : <Untrusted text={`${cron} (${timezone})`} />,
-  },
-  { head: "Next job", cell: ({ nextAtMs }) => `${time(nextAtMs)} ${localZoneAt(nextAtMs)}`, isExtra: true },
-];
-
-/** Times are shown in the browser's zone, which may differ from the zone of the schedule beside them. */
-function localZoneAt(ms: number): string {
-  const date = new Date(ms);
-  if (Number.isNaN(date.getTime())) return "";
-  const parts = new Intl.DateTimeFormat("en", { timeZoneName: "shortOffset" }).formatToParts(date);
-  return parts.find(({ type }) => type === "timeZoneName")!.value;
-}
+import { COUNTS, linkToQueue, pathOf } from "./counts.ts";
+import { FoundJob } from "./job-details.tsx";
+import { Jobs } from "./jobs.tsx";
+import { Schedules } from "./schedules.tsx";
 
 export function QueueView({ queue, query }: { queue: QueueName; query: Query }) {
   const counts = useLive<QueueCounts>(pathOf(queue), 3000);
+  // Links of earlier releases name a dead letter with `letter`.
+  const search = query.search ?? query.letter ?? "";
+  const chosen = COUNTS.find(([, name]) => name === query.state)?.[1];
+  const state = chosen ?? COUNTS.find(([, name]) => counts.data?.[name])?.[1] ?? "waiting";
+  const navigate = (text: string) => replaceAddress(["queues", queue.topic, queue.group], { state, search: text });
+  // The first tab with jobs is the default. Once it is in the address, it no longer changes with the counts.
+  useEffect(() => {
+    if (chosen === undefined && counts.data !== undefined) navigate(search);
+  }, [chosen, counts.data]);
   return (
     <>
       <div class="title">
@@ -40,62 +38,50 @@ export function QueueView({ queue, query }: { queue: QueueName; query: Query }) 
             <Untrusted text={queue.group} />
           </a>
         </p>
+        <Search label="Find a job by id" value={search} onSearch={navigate} />
+        {counts.data && <PauseAction queue={queue} path={pathOf(queue)} isPaused={counts.data.isPaused === true} />}
       </div>
+      <LimitNote />
       <Loaded of={counts}>
         {(data) => (
-          <>
-            <Counts of={data} />
-            {data.dead !== null && <DeadLetters queue={queue} chosen={query.letter} />}
-            {/* Last, because this list can be far longer than that of the dead letters. */}
+          <div class="queue">
+            <Notices of={data} />
+            <Tabs
+              label="Jobs"
+              tabs={COUNTS.map(([head, name]) => ({
+                name: head,
+                badge: data[name] === null ? "unknown" : count(data[name]),
+                href: linkToQueue(queue, { state: name }),
+                isCurrent: search === "" && name === state,
+              }))}
+            />
+            {search === "" ? (
+              <Jobs key={state} queue={queue} state={state} total={data[state]} query={query} />
+            ) : (
+              <FoundJob key={search} queue={queue} id={search} closeLink={linkToQueue(queue, { state })} />
+            )}
+            {/* Last, because this list can be far longer than a page of jobs. */}
             {data.delayed !== null && <Schedules topic={queue.topic} />}
-          </>
+          </div>
         )}
       </Loaded>
     </>
   );
 }
 
-function Counts({ of }: { of: QueueCounts }) {
+function Notices({ of: { isPaused, warnings } }: { of: QueueCounts }) {
   return (
-    <section aria-label="Jobs">
-      <dl class="figures job-counts">
-        {COUNTS.map(([head, name]) => (
-          <div key={name}>
-            <dt>{head}</dt>
-            <dd>{of[name] === null ? "unknown" : count(of[name])}</dd>
-          </div>
-        ))}
-      </dl>
-      {of.warnings?.map((warning) => (
-        <p key={warning} role="status">
+    <div role="status" class="queue-notices">
+      {isPaused && (
+        <p>
+          <span class="tag warn">paused</span>Workers start no jobs until the queue is resumed. Jobs can still be added.
+        </p>
+      )}
+      {warnings?.map((warning) => (
+        <p key={warning}>
           Warning: <Untrusted text={warning} />
         </p>
       ))}
-    </section>
-  );
-}
-
-function Schedules({ topic }: { topic: string }) {
-  const list = useLive<ScheduleList>(`topics/${pathSegment(topic)}/schedules`, 5000);
-  return (
-    <section aria-labelledby="schedules">
-      <h2 id="schedules">Schedules</h2>
-      <Loaded of={list}>
-        {({ total, schedules }) =>
-          total === 0 ? (
-            <p class="muted">This queue has no repeating jobs.</p>
-          ) : (
-            <>
-              <Table caption="Schedules" columns={SCHEDULE_COLUMNS} rows={schedules} rowKey={({ id }) => id} />
-              {total > schedules.length && (
-                <p class="muted">
-                  Showing {count(schedules.length)} of {count(total)}. chronik queues describe lists all.
-                </p>
-              )}
-            </>
-          )
-        }
-      </Loaded>
-    </section>
+    </div>
   );
 }

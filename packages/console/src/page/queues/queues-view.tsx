@@ -10,7 +10,7 @@ import { Search } from "../parts/search.tsx";
 import { type Column, Table } from "../parts/table.tsx";
 import { Untrusted } from "../parts/text.tsx";
 import { requestJson } from "../request.ts";
-import { COUNTS, pathOf } from "./counts.ts";
+import { COUNTS, linkToQueue, pathOf } from "./counts.ts";
 
 const PAGE = 25;
 
@@ -54,10 +54,13 @@ function QueueTable({ queues }: { queues: readonly QueueName[] }) {
   const columns: readonly Column<QueueName>[] = [
     {
       head: "Topic",
-      cell: ({ topic, group }) => (
-        <a href={linkTo(["queues", topic, group])}>
-          <Untrusted text={topic} />
-        </a>
+      cell: (queue) => (
+        <>
+          <a href={linkToQueue(queue)}>
+            <Untrusted text={queue.topic} />
+          </a>{" "}
+          {counts.get(pathOf(queue))?.isPaused && <span class="tag warn">paused</span>}
+        </>
       ),
     },
     { head: "Group", cell: ({ group }) => <Untrusted text={group} /> },
@@ -65,12 +68,13 @@ function QueueTable({ queues }: { queues: readonly QueueName[] }) {
       const cell = (queue: QueueName) => {
         if (!counts.has(pathOf(queue))) return "";
         const value = counts.get(pathOf(queue))?.[name] ?? null;
-        return value === null ? <span class="muted">unknown</span> : count(value);
+        if (value === null) return <span class="muted">unknown</span>;
+        return value === 0 ? 0 : <a href={linkToQueue(queue, { state: name })}>{count(value)}</a>;
       };
       return { head, cell, isNumber: true, isExtra: name === "active" || name === "delayed", class: "w-number" };
     }),
   ];
-  return <Table caption="Queues" columns={columns} rows={queues} rowKey={pathOf} />;
+  return <Table caption="Queues" class="queue-list" columns={columns} rows={queues} rowKey={pathOf} />;
 }
 
 function NoQueues({ isSearch }: { isSearch: boolean }) {

@@ -1,24 +1,22 @@
 import {
   ClientError,
+  type Cluster,
   countDeadLetters,
   type DeadLetter,
   findQueues,
+  isQueuePaused,
   listSchedules,
   queueCounts,
   readOldestDeadLetters,
   within,
 } from "@chronik/client";
-import type { DeadLetterList, DeadLetterView, QueueCounts, QueueList, ScheduleList } from "../../api.ts";
+import type { DeadLetterList, DeadLetterView, QueueCounts, QueueList, QueueName, ScheduleList } from "../../api.ts";
 import { type ApiRequest, pageIn, paginate } from "./api-request.ts";
-import { contentOf } from "./records/content.ts";
+import { clip, LIST_BYTES_MAX, payloadOf } from "./job-view.ts";
 
 const QUEUES_MAX = 100;
 const SCHEDULES_MAX = 1000;
 const DEAD_LETTERS_MAX = 50;
-/** A list ends early at this size, after decompression. */
-const DEAD_LETTER_BYTES_MAX = 16 * 1024 * 1024;
-const HEADERS_MAX = 100;
-const TEXT_LENGTH_MAX = 4096;
 /** Longer than one failing read, whose warning names the cause, and shorter than the timeout of a request. */
 const COUNTS_TIMEOUT_MS = 8000;
 
@@ -38,11 +36,24 @@ export async function readQueueCounts(
   [topic, group]: readonly string[],
 ): Promise<QueueCounts> {
   try {
-    return await within(COUNTS_TIMEOUT_MS, queueCounts(cluster, topic!, group!));
+    const reads = [queueCounts(cluster, topic!, group!), readPause(cluster, { topic: topic!, group: group! })] as const;
+    const [counts, pause] = await within(COUNTS_TIMEOUT_MS, Promise.all(reads));
+    const warnings = [...(counts.warnings ?? []), ...(pause.warnings ?? [])];
+    return { ...counts, ...pause, ...(warnings.length > 0 && { warnings }) };
   } catch (error) {
     if (!(error instanceof ClientError) || error.code !== "TIMED_OUT") throw error;
     const warning = `the jobs are not counted: ${error.message}; check the cluster's health, or use another node`;
     return { waiting: null, active: null, delayed: null, dead: null, warnings: [warning] };
+  }
+}
+
+/** A viewer who may not read the group's configuration still gets the counts. */
+async function readPause(cluster: Cluster, queue: QueueName): Promise<Pick<QueueCounts, "isPaused" | "warnings">> {
+  try {
+    return (await isQueuePaused(cluster, queue)) ? { isPaused: true } : {};
+  } catch (error) {
+    if (!(error instanceof ClientError)) throw error;
+    return { warnings: [`it is unknown whether the queue is paused: ${error.message}`] };
   }
 }
 
@@ -58,30 +69,22 @@ export function readDeadLetters(request: ApiRequest, [topic, group]: readonly st
   const { cluster, limits, signal } = request;
   return limits.lists.during(async () => {
     const queue = { topic: topic!, group: group! };
-    const { letters, isComplete } = await readOldestDeadLetters(
-      cluster,
-      queue,
-      DEAD_LETTERS_MAX,
-      DEAD_LETTER_BYTES_MAX,
-    );
+    const { letters, isComplete } = await readOldestDeadLetters(cluster, queue, DEAD_LETTERS_MAX, LIST_BYTES_MAX);
     const total = isComplete ? letters.length : await countDeadLetters(cluster, topic!, group!);
     return { total, deadLetters: letters.map(viewOf) };
   }, signal);
 }
 
-function viewOf({ id, jobId, name, time, attempts, error, stack, key, value, headers }: DeadLetter): DeadLetterView {
+function viewOf(letter: DeadLetter): DeadLetterView {
+  const { id, jobId, name, time, attempts, error, stack } = letter;
   return {
     id,
-    jobId: jobId?.slice(0, TEXT_LENGTH_MAX) ?? null,
-    name: name?.slice(0, TEXT_LENGTH_MAX) ?? null,
+    jobId: clip(jobId),
+    name: clip(name),
     timeMs: time,
     attempts,
-    error: error?.slice(0, TEXT_LENGTH_MAX) ?? null,
-    stack: stack?.slice(0, TEXT_LENGTH_MAX) ?? null,
-    key: contentOf(key),
-    value: contentOf(value),
-    headers: headers
-      .slice(0, HEADERS_MAX)
-      .map((header) => ({ name: header.key.slice(0, TEXT_LENGTH_MAX), value: contentOf(header.value) })),
+    error: clip(error),
+    stack: clip(stack),
+    ...payloadOf(letter),
   };
 }

@@ -38,10 +38,10 @@ export function parseBody<Body>(
   return parse(whole, 0);
 }
 
-/** @throws RequestError if the request has a body, which could only be meant to limit the deletion. */
-export function rejectBody(body: Uint8Array): void {
+/** @throws RequestError if the request has a body, which could only be meant to limit its effect. */
+export function rejectBody(body: Uint8Array, effect: "deleted" | "changed" = "deleted"): void {
   if (["", "{}", "null"].includes(Buffer.from(body).toString().replace(/\s+/g, ""))) return;
-  throw new RequestError(400, "this request takes no body and cannot be limited; nothing was deleted");
+  throw new RequestError(400, `this request takes no body and cannot be limited; nothing was ${effect}`);
 }
 
 const [QUOTE, BACKSLASH, ...BEFORE_VALUE] = Buffer.from('"\\,[{');

@@ -4,6 +4,7 @@ import { type ApiRequest, type Handler, RequestError } from "./api-request.ts";
 import { readBrokerConfigs } from "./configs.ts";
 import { listAllGroups, readDeliveries, readGroup } from "./groups.ts";
 import { readFreshness, readHealth } from "./health.ts";
+import { downloadJob, readJob, readJobs } from "./jobs.ts";
 import { readOverview } from "./overview.ts";
 import { produceRecord } from "./produce.ts";
 import { listQueues, readDeadLetters, readQueueCounts, readSchedules } from "./queues.ts";
@@ -46,6 +47,9 @@ const ROUTES: readonly Route[] = [
   route("GET queues", listQueues),
   route("GET queues/*/*", readQueueCounts),
   route("GET queues/*/*/dead-letters", readDeadLetters),
+  route("GET queues/*/*/jobs", readJobs),
+  route("GET queues/*/*/job", readJob),
+  route("GET queues/*/*/job/*", downloadJob),
   route("GET subjects", listSubjects),
   route("GET subjects/*", readSubject),
   ...Object.entries(ACTION_ROUTES).map(([definition, handler]) => route(definition, handler)),

@@ -1,17 +1,63 @@
-import { redrive } from "@chronik/client";
+import { cancelJob, discardDeadLetters, redrive, rescheduleJob, setQueuePaused } from "@chronik/client";
 import * as z from "zod/mini";
-import type { Redrive, RedriveResult } from "../../../api.ts";
-import type { ApiRequest } from "../api-request.ts";
-import { parseBody } from "../request-body.ts";
+import type { Discard, DiscardResult, QueueName, Redrive, RedriveResult, Reschedule } from "../../../api.ts";
+import { type ApiRequest, RequestError } from "../api-request.ts";
+import { parseBody, rejectBody } from "../request-body.ts";
+import { NAME } from "./fields.ts";
 
-const REDRIVE = z.union([
-  z.strictObject({ id: z.string().check(z.maxLength(40)), timeMs: z.optional(z.number()) }),
-  z.strictObject({ limit: z.int().check(z.minimum(1)) }),
-]);
+const DEAD_LETTER = z.strictObject({ id: z.string().check(z.maxLength(40)), timeMs: z.optional(z.number()) });
+const LIMIT = z.int().check(z.minimum(1));
+const REDRIVE = z.union([DEAD_LETTER, z.strictObject({ limit: LIMIT })]);
+const DISCARD = z.union([DEAD_LETTER, z.strictObject({ all: z.literal(true), limit: z.optional(LIMIT) })]);
+const MS = z.int().check(z.minimum(0));
+const RESCHEDULE = z.union([z.strictObject({ id: NAME, delayMs: MS }), z.strictObject({ id: NAME, atMs: MS })]);
+const CANCEL = z.strictObject({ id: NAME });
 
 /** `POST queues/<topic>/<group>/redrive` */
 export function sendBack({ ownCluster, body }: ApiRequest, [topic, group]: readonly string[]): Promise<RedriveResult> {
   const options = parseBody<Redrive>(body, REDRIVE, '{"id": "dead-0-12"} or {"limit": 100}');
   // Many dead letters take longer than the shared client's timeout.
   return redrive(ownCluster(), topic!, group!, options);
+}
+
+/** `POST queues/<topic>/<group>/discard` */
+export async function discard({ ownCluster, body }: ApiRequest, names: readonly string[]): Promise<DiscardResult> {
+  const which = parseBody<Discard>(body, DISCARD, '{"id": "dead-0-12"} or {"all": true}');
+  const result = await discardDeadLetters(ownCluster(), queueIn(names), which);
+  if ("all" in which || result.discarded > 0) return result;
+  throw new RequestError(409, `the queue has no dead letter ${which.id}; it may have been sent back or discarded`);
+}
+
+/** `POST queues/<topic>/<group>/reschedule` */
+export async function reschedule({ cluster, body }: ApiRequest, names: readonly string[]): Promise<void> {
+  const form = '{"id": "reminder-7", "delayMs": 0} or {"id": "reminder-7", "atMs": 1900000000000}';
+  const { id, ...when } = parseBody<Reschedule>(body, RESCHEDULE, form);
+  if (!(await rescheduleJob(cluster, queueIn(names), id, when))) throw notDelayed(id);
+}
+
+/** `POST queues/<topic>/<group>/cancel` */
+export async function cancel({ cluster, body }: ApiRequest, names: readonly string[]): Promise<void> {
+  const { id } = parseBody(body, CANCEL, '{"id": "reminder-7"}');
+  if (!(await cancelJob(cluster, queueIn(names), id))) throw notDelayed(id);
+}
+
+/** `POST queues/<topic>/<group>/pause` */
+export function pause({ cluster, body }: ApiRequest, names: readonly string[]): Promise<void> {
+  rejectBody(body, "changed");
+  return setQueuePaused(cluster, queueIn(names), true);
+}
+
+/** `POST queues/<topic>/<group>/resume` */
+export function resume({ cluster, body }: ApiRequest, names: readonly string[]): Promise<void> {
+  rejectBody(body, "changed");
+  return setQueuePaused(cluster, queueIn(names), false);
+}
+
+function queueIn([topic, group]: readonly string[]): QueueName {
+  return { topic: topic!, group: group! };
+}
+
+function notDelayed(id: string): RequestError {
+  const cause = "it may have become due, or have been canceled or replaced";
+  return new RequestError(409, `job "${id.slice(0, 256)}" is not delayed; ${cause}`);
 }

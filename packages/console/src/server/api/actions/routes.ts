@@ -3,7 +3,7 @@ import type { Handler } from "../api-request.ts";
 import { isDenial } from "../failure.ts";
 import { createAcls, deleteAcls, readAcls } from "./acls.ts";
 import { applyReset, deleteGroup, previewReset } from "./groups.ts";
-import { sendBack } from "./queues.ts";
+import { cancel, discard, pause, reschedule, resume, sendBack } from "./queues.ts";
 import { cancelMoves, readMoves } from "./reassignments.ts";
 import { configureTopic, createTopic, deleteTopic, emptyTopic } from "./topics.ts";
 import { createUser, readUsers, removeUser } from "./users.ts";
@@ -11,6 +11,10 @@ import { createUser, readUsers, removeUser } from "./users.ts";
 const RESET = "Read on the group and on its topics";
 const REDRIVE =
   "Write on the topic, DescribeConfigs on the group, and Read on the dead-letter topic and on the redrive group";
+const DISCARD = "DescribeConfigs on the group, and Read on the dead-letter topic and on the redrive group";
+const RESCHEDULE = "Read and Write on the topic, and Write on its schedule topic";
+const CANCEL = "Write on the topic and on its schedule topic";
+const PAUSE = "AlterConfigs on the group, and Describe on the topic";
 
 /** The administrative actions and the lists that they work on, each with the ACL permission that it requires. */
 export const ACTION_ROUTES: Readonly<Record<string, Handler>> = {
@@ -22,6 +26,11 @@ export const ACTION_ROUTES: Readonly<Record<string, Handler>> = {
   "PATCH groups/*/offsets": requiring(RESET, applyReset),
   "DELETE groups/*": requiring("Delete on the group", deleteGroup),
   "POST queues/*/*/redrive": requiring(REDRIVE, sendBack),
+  "POST queues/*/*/discard": requiring(DISCARD, discard),
+  "POST queues/*/*/reschedule": requiring(RESCHEDULE, reschedule),
+  "POST queues/*/*/cancel": requiring(CANCEL, cancel),
+  "POST queues/*/*/pause": requiring(PAUSE, pause),
+  "POST queues/*/*/resume": requiring(PAUSE, resume),
   "GET users": requiring("Describe on the cluster", readUsers),
   "POST users": requiring("Alter on the cluster", createUser),
   "DELETE users": requiring("Alter on the cluster", removeUser),

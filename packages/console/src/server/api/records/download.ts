@@ -1,14 +1,19 @@
 import { errorCodes, fetch } from "@chronik/kafka-protocol";
-import { type ApiRequest, booleanIn, numberIn, parseNumber, RequestError, StreamedResponse } from "../api-request.ts";
+import {
+  type ApiRequest,
+  booleanIn,
+  numberIn,
+  parseNumber,
+  RequestError,
+  type StreamedResponse,
+} from "../api-request.ts";
 import { isOffline, noLeader, partitionOf } from "../described-topic.ts";
-import { contentOf } from "./content.ts";
+import { sendFile } from "../send-file.ts";
 import { decoderOf } from "./decoder.ts";
 import { batchesIn, fetchMarked, type MarkedRecord } from "./marked-batches.ts";
 import { describeSeenTopic } from "./seen-topic.ts";
 
-const CHUNK_BYTES = 256 * 1024;
 const WAIT_MS = 500;
-const ENDINGS = { json: "json", text: "txt", base64: "bin" } as const;
 
 /** `GET topics/<name>/records/<partition>/<offset>/value`, or `/key` */
 export function downloadContent(request: ApiRequest, names: readonly string[]): Promise<StreamedResponse> {
@@ -34,31 +39,11 @@ async function download(
     offset: parseNumber("offset", offset),
     part,
   } as const;
-  const { downloads } = request.limits;
-  const { username } = request;
-  if (!downloads.enter(username))
-    throw new RequestError(503, "too many downloads are in progress on this node; try again");
-  try {
-    return responseOf(await read(request, location), location, () => downloads.leave(username));
-  } catch (error) {
-    downloads.leave(username);
-    throw error;
-  }
-}
-
-function responseOf(
-  { bytes, record: { transaction } }: Download,
-  { topic, partition, offset, part }: RecordLocation,
-  onEnd: () => void,
-): StreamedResponse {
-  const mark = transaction === undefined ? "" : `-${transaction}`;
-  const name = `${topic}-${partition}-${offset}-${part}${mark}.${ENDINGS[contentOf(bytes)!.encoding]}`;
-  const headers = {
-    "content-type": "application/octet-stream",
-    "content-length": String(bytes.length),
-    "content-disposition": `attachment; filename="${name}"`,
-  };
-  return new StreamedResponse(headers, chunksOf(bytes, onEnd));
+  return sendFile(request, async () => {
+    const { bytes, record } = await read(request, location);
+    const mark = record.transaction === undefined ? "" : `-${record.transaction}`;
+    return { bytes, name: `${topic}-${location.partition}-${location.offset}-${part}${mark}` };
+  });
 }
 
 interface RecordLocation {
@@ -117,12 +102,4 @@ async function readContent(
     throw new RequestError(404, `${subject} has no ${part}`);
   }
   throw new RequestError(404, `there is no record at offset ${offset} of ${topic}-${partition}`);
-}
-
-async function* chunksOf(bytes: Uint8Array, onEnd: () => void): AsyncGenerator<Uint8Array, void, undefined> {
-  try {
-    for (let at = 0; at < bytes.length; at += CHUNK_BYTES) yield bytes.subarray(at, at + CHUNK_BYTES);
-  } finally {
-    onEnd();
-  }
 }

@@ -1,0 +1,151 @@
+import type { Discard, DiscardResult, JobView, QueueName, Reschedule } from "../../api.ts";
+import { clock, counted, day, zonedTime } from "../format.ts";
+import { requestJson } from "../request.ts";
+import { Action, ActionDialog } from "./dialog.tsx";
+import { textIn } from "./form.ts";
+import { useCanAdminister } from "./permitted.ts";
+import { RedriveDialog } from "./redrive-dialog.tsx";
+
+interface QueueProps {
+  readonly queue: QueueName;
+  /** The API path of the queue. */
+  readonly path: string;
+}
+
+interface JobProps extends QueueProps {
+  readonly job: JobView;
+}
+
+/** The actions on a delayed or dead job. Renders nothing for other jobs. */
+export function JobActions({ isInRow = false, ...props }: JobProps & { readonly isInRow?: boolean }) {
+  const { queue, path, job } = props;
+  if (!useCanAdminister() || (job.state !== "delayed" && job.state !== "dead")) return null;
+  const button = isInRow ? { class: "quiet", subject: `job ${job.id}` } : {};
+  if (job.deadLetterId !== null) {
+    const which = { id: job.deadLetterId, timeMs: job.timeMs };
+    return (
+      <div class="actions">
+        <Action label="Send back" {...button}>
+          <RedriveDialog queue={queue} path={path} which={which} jobId={job.id} />
+        </Action>
+        <Action label="Discard" {...button}>
+          <ActionDialog
+            title="Discard the dead letter of job"
+            subject={job.id}
+            consequence="The dead letter is no longer listed, and its job cannot be sent back."
+            confirmLabel="Discard"
+            isDestructive
+            run={() => discard(path, which)}
+          />
+        </Action>
+      </div>
+    );
+  }
+  return (
+    <div class="actions">
+      <Action label="Run now" {...button}>
+        <RunDialog {...props} />
+      </Action>
+      <Action label="Reschedule" {...button}>
+        <RescheduleDialog {...props} />
+      </Action>
+      <Action label="Cancel" {...button}>
+        <CancelDialog {...props} />
+      </Action>
+    </div>
+  );
+}
+
+export function AllDeadLetterActions({ queue, path, total }: QueueProps & { readonly total: number }) {
+  if (!useCanAdminister()) return null;
+  return (
+    <div class="actions all-jobs">
+      <Action label="Send all back">
+        <RedriveDialog queue={queue} path={path} which={{ limit: total }} />
+      </Action>
+      <Action label="Discard all">
+        <ActionDialog
+          title="Discard all dead letters of"
+          subject={queue.topic}
+          consequence={`This permanently discards ${counted(total, "dead letter")}. Their jobs cannot be sent back.`}
+          confirmLabel="Discard all"
+          isDestructive
+          requiresSubject
+          run={() => discard(path, { all: true, limit: total })}
+        />
+      </Action>
+    </div>
+  );
+}
+
+async function discard(path: string, body: Discard) {
+  const { discarded } = await requestJson<DiscardResult>(`${path}/discard`, { method: "POST", body });
+  return { message: `Discarded ${counted(discarded, "dead letter")}.` };
+}
+
+function reschedule(path: string, body: Reschedule): Promise<unknown> {
+  return requestJson(`${path}/reschedule`, { method: "POST", body });
+}
+
+function RunDialog({ path, job: { id } }: JobProps) {
+  const run = async () => {
+    await reschedule(path, { id, delayMs: 0 });
+    return { message: `Job ${id} is due now.` };
+  };
+  return (
+    <ActionDialog
+      title="Run job"
+      subject={id}
+      consequence="The job joins the end of the queue now, instead of at its due time. You become its author."
+      confirmLabel="Run now"
+      run={run}
+    />
+  );
+}
+
+function RescheduleDialog({ path, job: { id, dueAtMs } }: JobProps) {
+  const run = async (form: FormData) => {
+    const atMs = new Date(textIn(form, "due")).getTime();
+    if (!(atMs >= 0)) throw new Error("Enter a date and a time from 1970 to 9999.");
+    await reschedule(path, { id, atMs });
+    return { message: `Job ${id} is due at ${zonedTime(atMs)}.` };
+  };
+  return (
+    <ActionDialog
+      title="Reschedule job"
+      subject={id}
+      consequence="The job joins the queue at this time, or now if the time has passed. You become its author."
+      confirmLabel="Reschedule"
+      run={run}
+    >
+      <label>
+        Due time ({Intl.DateTimeFormat().resolvedOptions().timeZone})
+        <input
+          type="datetime-local"
+          name="due"
+          step={1}
+          required
+          defaultValue={`${day(dueAtMs!)}T${clock(dueAtMs!).slice(0, 8)}`}
+        />
+      </label>
+    </ActionDialog>
+  );
+}
+
+function CancelDialog({ path, job: { id, attemptsMade } }: JobProps) {
+  const run = async () => {
+    await requestJson(`${path}/cancel`, { method: "POST", body: { id } });
+    return { message: `Canceled job ${id}.` };
+  };
+  return (
+    <ActionDialog
+      title="Cancel job"
+      subject={id}
+      consequence={`The job ${attemptsMade > 0 ? "is not retried" : "never runs"}, and leaves no dead letter.`}
+      confirmLabel="Cancel job"
+      dismissLabel="Keep job"
+      isDestructive
+      run={run}
+    />
+  );
+}

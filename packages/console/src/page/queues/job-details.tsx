@@ -1,0 +1,140 @@
+import type { ComponentChildren } from "preact";
+import { useEffect, useRef } from "preact/hooks";
+import type { Content, JobSearch, JobView, QueueName } from "../../api.ts";
+import { JobActions } from "../actions/job-actions.tsx";
+import { queryText } from "../address.ts";
+import { useLive } from "../live.ts";
+import { FullContent, Preview } from "../parts/content.tsx";
+import { Loaded } from "../parts/notice.tsx";
+import { Untrusted } from "../parts/text.tsx";
+import { visibleLines } from "../text.ts";
+import { pathOf } from "./counts.ts";
+import { JobTags, JobTime, TIME_LABELS } from "./job-parts.tsx";
+
+interface Props {
+  readonly queue: QueueName;
+  readonly closeLink: string;
+}
+
+/** Looks up a job in all states. */
+export function FoundJob({ queue, id, closeLink }: Props & { readonly id: string }) {
+  const result = useLive<JobSearch>(`${pathOf(queue)}/job${queryText({ id })}`, 5000);
+  const job = result.data?.job;
+  return (
+    <Panel id={job?.id ?? id} closeLink={closeLink}>
+      <p class="unseen" role="status">
+        {result.data && (job ? `The job is ${job.state}` : "No job found")}
+      </p>
+      <Loaded of={result}>
+        {({ isPartial }) =>
+          job ? (
+            // The key closes an open dialog if another job takes the id.
+            <Fields key={`${job.state} ${job.timeMs}`} queue={queue} job={job} />
+          ) : (
+            <p>
+              {isPartial
+                ? "No delayed or dead job has this id. It may still be waiting: only the start of the queue was searched."
+                : "No waiting, active, delayed or dead job has this id."}{" "}
+              <span class="muted">The id must match exactly. Completed and canceled jobs are not listed.</span>
+            </p>
+          )
+        }
+      </Loaded>
+    </Panel>
+  );
+}
+
+export function JobDetails({ queue, job, closeLink }: Props & { readonly job: JobView }) {
+  return (
+    <Panel id={job.id} closeLink={closeLink}>
+      <Fields queue={queue} job={job} />
+    </Panel>
+  );
+}
+
+function Panel({ id, closeLink, children }: { id: string; closeLink: string; children: ComponentChildren }) {
+  const header = useRef<HTMLElement>(null);
+  // On a narrow screen, the panel replaces a list that may have been scrolled.
+  useEffect(() => void header.current!.scrollIntoView({ block: "nearest" }), []);
+  useEffect(() => {
+    const listen = (event: KeyboardEvent) => {
+      if (event.key === "Escape" && document.querySelector("dialog[open]") === null) location.hash = closeLink;
+    };
+    addEventListener("keydown", listen);
+    return () => removeEventListener("keydown", listen);
+  }, [closeLink]);
+  return (
+    <aside class="record job" aria-label="Job details">
+      <header ref={header}>
+        <h2>
+          Job <Untrusted text={id} />
+        </h2>
+        <a href={closeLink}>Close</a>
+      </header>
+      {children}
+    </aside>
+  );
+}
+
+function Fields({ queue, job }: { queue: QueueName; job: JobView }) {
+  const { state, name, timeMs, attemptsMade, dueAtMs, principal, heldReason, deadLetterId, error, stack } = job;
+  const path = pathOf(queue);
+  const query = queryText({ id: deadLetterId ?? job.id, timeMs });
+  const show = (content: Content | null, part: string, label: string) =>
+    content === null || content.sizeBytes === 0 ? (
+      <Preview content={content} />
+    ) : (
+      <FullContent
+        content={content}
+        path={`${path}/job/${part}`}
+        query={query}
+        fileName={`job-${part}`}
+        label={label}
+      />
+    );
+  return (
+    <div class="job-fields">
+      <dl>
+        <Field label="State">
+          {state} <JobTags job={job} />
+        </Field>
+        {heldReason !== null && <Field label="Held because" text={heldReason} />}
+        {dueAtMs !== null && (
+          <Field label="Due">
+            <JobTime ms={dueAtMs} isExact />
+          </Field>
+        )}
+        <Field label={state === "delayed" ? "Scheduled" : TIME_LABELS[state]}>
+          <JobTime ms={timeMs} isExact />
+        </Field>
+        {name !== null && <Field label="Name" text={name} />}
+        {principal !== null && <Field label="Author" text={principal} />}
+        <Field label="Attempts">{attemptsMade}</Field>
+        {deadLetterId !== null && <Field label="Dead letter" text={deadLetterId} />}
+      </dl>
+      <JobActions queue={queue} path={path} job={job} />
+      {(error ?? stack) !== null && <h3>Error</h3>}
+      {error !== null && <pre class="short">{visibleLines(error)}</pre>}
+      {stack !== null && <pre class="short muted">{visibleLines(stack)}</pre>}
+      <h3>Data</h3>
+      {show(job.value, "value", "Data")}
+      {job.key !== null && <h3>Key</h3>}
+      {job.key !== null && show(job.key, "key", "Key")}
+      {job.headers.length > 0 && <h3>Headers</h3>}
+      {job.headers.map((header, index) => (
+        <p key={index} class="short">
+          <Untrusted text={header.name} />: <Preview content={header.value} isWhole />
+        </p>
+      ))}
+    </div>
+  );
+}
+
+function Field({ label, text, children }: { label: string; text?: string; children?: ComponentChildren }) {
+  return (
+    <div>
+      <dt class="muted">{label}</dt>
+      <dd>{text === undefined ? children : <Untrusted text={text} />}</dd>
+    </div>
+  );
+}
