@@ -27,6 +27,7 @@ export const FINDING_KINDS = [
   "stalledRestore",
   "stalledSharePartition",
   "throttle",
+  "unattendedQueue",
   "uncleanElections",
   "unfinalizedUpgrade",
   "unreachableNode",

@@ -108,7 +108,12 @@ export {
 } from "./partitions/replica/read/remote-tier.ts";
 export { restoreRetained } from "./partitions/replica/recovery/retained-restore.ts";
 export type { LogPin } from "./partitions/replica/retention/log-pin.ts";
-export { expiredPart, type Retention } from "./partitions/replica/retention/retention.ts";
+export {
+  expiredPart,
+  type Retention,
+  type RetentionLimit,
+  withinLimit,
+} from "./partitions/replica/retention/retention.ts";
 export { leaderEpochAt } from "./partitions/replica/transactions/in-doubt-transactions.ts";
 export { addLostMarkers, readLostMarkers } from "./partitions/replica/transactions/lost-markers.ts";
 export { ConnectionPace } from "./requests/quotas/connection-pace.ts";

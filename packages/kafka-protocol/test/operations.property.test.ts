@@ -15,6 +15,8 @@ test("each operation keeps its key and its name", () => {
     "20006 CancelReassignments",
     "20007 AcknowledgeLosses",
     "20008 RepairBackup",
+    "20009 ListDelayedJobs",
+    "20010 ListUnfinishedJobs",
   ]);
 });
 

@@ -6,6 +6,7 @@ import {
   type RemoteBatches,
   type RemoteFetch,
   type RemoteTier,
+  type RetentionLimit,
 } from "@chronik/broker/internal";
 import { type Scope, sleep, type Task } from "@chronik/wal/internal";
 import { clip, type Span } from "../bucket/chain.ts";
@@ -106,8 +107,8 @@ export class Tier implements RemoteTier<Partition> {
     });
   }
 
-  applyRetention(partition: Partition, time: { nowMs(ageMs: number): number }): void {
-    this.#retention.add(partition, time);
+  applyRetention(partition: Partition, time: { nowMs(ageMs: number): number }, limit?: RetentionLimit): void {
+    this.#retention.add(partition, time, limit);
   }
 
   /** Forgets the damage that reads of the partition have found. */

@@ -1,4 +1,10 @@
-import { expiredPart, type Partition, type Retention } from "@chronik/broker/internal";
+import {
+  expiredPart,
+  type Partition,
+  type Retention,
+  type RetentionLimit,
+  withinLimit,
+} from "@chronik/broker/internal";
 import { assert, type Scope, type Task, wait } from "@chronik/wal/internal";
 import { type Chain, clip, dataBytesOf, type Span } from "../bucket/chain.ts";
 import { chainOfSpans } from "../bucket/chain-reader.ts";
@@ -45,27 +51,27 @@ export interface TieredRetentionInit {
  */
 export class TieredRetention {
   readonly #init: TieredRetentionInit;
-  readonly #due = new Map<Partition, Time>();
+  readonly #due = new Map<Partition, { readonly time: Time; readonly limit: RetentionLimit | undefined }>();
   readonly #running = new Set<Partition>();
 
   constructor(init: TieredRetentionInit) {
     this.#init = init;
   }
 
-  add(partition: Partition, time: Time): void {
+  add(partition: Partition, time: Time, limit?: RetentionLimit): void {
     if (this.#running.has(partition)) return;
-    this.#due.set(partition, time);
+    this.#due.set(partition, { time, limit });
     if (this.#running.size < PARTITIONS_AT_ONCE) {
       this.#init.scope.run(this.#work());
     }
   }
 
   *#work(): Task {
-    for (const [partition, time] of this.#due) {
+    for (const [partition, { time, limit }] of this.#due) {
       this.#due.delete(partition);
       this.#running.add(partition);
       try {
-        yield* this.#apply(partition, time);
+        yield* this.#apply(partition, time, limit);
         this.#init.onChecked(partition, null);
       } catch (error) {
         this.#init.onChecked(partition, error as Error);
@@ -74,7 +80,7 @@ export class TieredRetention {
     }
   }
 
-  *#apply(partition: Partition, time: Time): Task {
+  *#apply(partition: Partition, time: Time, limit: RetentionLimit | undefined): Task {
     const { leadingEpoch, logStart } = partition;
     if (leadingEpoch === undefined || !logStart.isTiered) return;
     // Any change of the partition's metadata replaces its configuration object, even a change of its start.
@@ -90,7 +96,7 @@ export class TieredRetention {
     const expired = yield* attempt(this.#expiredEnd(partition, usable, time));
     if (!isCurrent()) return;
     // An old object that cannot be read must not keep the new records on disk.
-    const startOffset = expired instanceof BackupError ? partition.startOffset : expired;
+    const startOffset = expired instanceof BackupError ? partition.startOffset : withinLimit(expired, limit);
     const before = partition.startOffset;
     const error = yield* wait<number>((done) => logStart.advanceTiered(startOffset, done));
     // After an error, the next check tries again.

@@ -6,6 +6,7 @@ import { COPY_HEADERS_CONFIG, GROUP_CONFIGS, INTERNAL_GROUP_CONFIGS, isReleaseBa
 import { isFormerTopicConfig } from "./kept-topic-configs.ts";
 import { prefixedConfig } from "./listener-configs.ts";
 import { isNodeConfigName, NODE_CONFIGS } from "./node-configs.ts";
+import { isQueueConfig } from "./queue-configs.ts";
 import { isScheduleConfig } from "./schedule-configs.ts";
 import { isSchemaValidationConfig } from "./schema-validation-configs.ts";
 import { NODE_SYNONYMS, TOPIC_CONFIGS, type TopicConfigName } from "./topic-configs.ts";
@@ -89,6 +90,7 @@ export function describeTopicConfigs(
     !isFormerTopicConfig(name) &&
     !isSchemaValidationConfig(name) &&
     !isScheduleConfig(name) &&
+    !isQueueConfig(name) &&
     name !== DELETION_PROTECTION;
   const shown = Object.keys(TOPIC_CONFIGS).filter((name) => isInKafka(name) || overrides.has(name));
   return (shown as TopicConfigName[]).sort().map((name) => {
@@ -116,7 +118,10 @@ export function describeGroupConfigs(
   dynamic: DynamicConfigs = NOTHING_SET,
 ): DescribedConfig[] {
   const isInKafka = (name: string) =>
-    !INTERNAL_GROUP_CONFIGS.has(name) && !isReleaseBackoffConfig(name) && name !== COPY_HEADERS_CONFIG;
+    !INTERNAL_GROUP_CONFIGS.has(name) &&
+    !isReleaseBackoffConfig(name) &&
+    !isQueueConfig(name) &&
+    name !== COPY_HEADERS_CONFIG;
   const shown = Object.entries(GROUP_CONFIGS).filter(([name]) => isInKafka(name) || overrides.has(name));
   return shown.map(([name, definition]) => {
     const synonyms = nodeSynonyms(`group.${name}`, nodeConfigs, dynamic);

@@ -8,6 +8,7 @@ import {
   longConfig,
   stringConfig,
 } from "./config-definition.ts";
+import { QUEUE_GROUP_CONFIGS } from "./queue-configs.ts";
 import { SHARE_CONFIGS } from "./share-configs.ts";
 
 const NO_STREAMS = "streams groups are not supported.";
@@ -55,6 +56,7 @@ const deadLetterTopicConfig: ConfigDefinition<string, string> = {
  * cluster that has this feature disabled.
  */
 export const GROUP_CONFIGS = {
+  ...QUEUE_GROUP_CONFIGS,
   "consumer.assignment.interval.ms": keptInt(1000, 0, "assignments are computed without delay."),
   "consumer.assignor.offload.enable": keptBoolean(true, "assignments are computed on the event loop."),
   "consumer.heartbeat.interval.ms": intConfig({

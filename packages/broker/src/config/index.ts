@@ -30,7 +30,12 @@ export {
   type NodeConfigMap,
 } from "./describe-configs.ts";
 export { dynamicNodeConfig, isSecretConfig, isUnknownConfig, SHOWN_NODE_CONFIGS } from "./dynamic-node-configs.ts";
-export { effectiveGroupTimeouts, validateGroupConfig, validateGroupConfigs } from "./effective-group-config.ts";
+export {
+  effectiveGroupTimeouts,
+  ownGroupConfig,
+  validateGroupConfig,
+  validateGroupConfigs,
+} from "./effective-group-config.ts";
 export { effectiveTopicConfig, ownTopicConfig, STANDARD_TOPIC_CONFIG } from "./effective-topic-config.ts";
 export { foreignNodeConfig } from "./foreign-node-configs.ts";
 export { COPY_HEADERS_CONFIG, GROUP_CONFIGS, isGroupConfigName, isReleaseBackoffConfig } from "./group-configs.ts";
@@ -39,6 +44,7 @@ export { whyValueIgnored } from "./ignored-values.ts";
 export { canonicalAddress } from "./ip-address.ts";
 export { isDynamicListenerConfig, LISTENER_PREFIX, listenerSettings } from "./listener-configs.ts";
 export { NODE_CONFIGS, type NodeConfigName, type NodeConfigValues } from "./node-configs.ts";
+export { isQueueConfig } from "./queue-configs.ts";
 export { CONFIG_RESOURCE } from "./resource-types.ts";
 export { isScheduleConfig, SCHEDULE_CONFIGS, SCHEDULE_JOBS_MAX } from "./schedule-configs.ts";
 export { isSchemaValidationConfig } from "./schema-validation-configs.ts";

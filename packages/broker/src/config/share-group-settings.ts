@@ -1,3 +1,4 @@
+import { QUEUE_PAUSED_TOPICS } from "@chronik/kafka-protocol/internal";
 import type { BrokerOptions } from "./broker-options.ts";
 import { clampedGroupConfig, clampedTimeouts, ownGroupConfig, withTimelyHeartbeats } from "./effective-group-config.ts";
 import { GROUP_CONFIGS, type OffsetReset } from "./group-configs.ts";
@@ -13,6 +14,8 @@ export interface ShareGroupSettings {
   readonly recordLocksMax: number;
   readonly allowsRenew: boolean;
   readonly isReadCommitted: boolean;
+  /** The topics from which no records are acquired. */
+  readonly pausedTopics: readonly string[];
   /** Where a partition without a start offset begins. */
   readonly offsetReset: OffsetReset;
   /** The delay before a released record is delivered again (KIP-1395). */
@@ -68,6 +71,7 @@ function resolve(configs: Configs, node: NodeOptions): ShareGroupSettings {
     recordLocksMax: clampedGroupConfig("share.partition.max.record.locks", configs, node) ?? defaults.recordLocksMax,
     allowsRenew: ownGroupConfig("share.renew.acknowledge.enable", configs) ?? true,
     isReadCommitted: ownGroupConfig("share.isolation.level", configs) === "read_committed",
+    pausedTopics: ownGroupConfig(QUEUE_PAUSED_TOPICS, configs) ?? [],
     offsetReset: ownGroupConfig("share.auto.offset.reset", configs) ?? "latest",
     releaseBackoff: {
       mode: ownGroupConfig("share.release.backoff.mode", configs) ?? "off",

@@ -13,6 +13,7 @@ import {
   longConfig,
 } from "./config-definition.ts";
 import { FORMER_TOPIC_CONFIGS, KEPT_TOPIC_CONFIGS } from "./kept-topic-configs.ts";
+import { QUEUE_TOPIC_CONFIGS } from "./queue-configs.ts";
 import { SCHEDULE_CONFIGS } from "./schedule-configs.ts";
 import { SCHEMA_VALIDATION_CONFIGS } from "./schema-validation-configs.ts";
 import { THROTTLED_REPLICAS_CONFIGS } from "./throttle-configs.ts";
@@ -34,6 +35,7 @@ const IMPLEMENTED = {
     default: false,
     doc: "Whether share groups may use the topic as their dead-letter topic.",
   }),
+  ...QUEUE_TOPIC_CONFIGS,
   ...SCHEDULE_CONFIGS,
   ...SCHEMA_VALIDATION_CONFIGS,
   ...THROTTLED_REPLICAS_CONFIGS,

@@ -14,6 +14,7 @@ import type { ConfiguredDurability } from "./durability-rules.ts";
 import { checkLinks } from "./link-rules.ts";
 import { describeLosses, FURTHER_LOSSES, hasUnacknowledgedLoss } from "./loss-rules.ts";
 import { checkMoves, MoveWatch, type MoveWatchOptions } from "./move-watch.ts";
+import { describeBacklog, type QueueBacklog } from "./queue-rules.ts";
 import { checkSize, checkVoters, noQuorum, toleratedFailures } from "./quorum-rules.ts";
 import { checkRegistry } from "./registry-rules.ts";
 import { checkSchedule, checkScheduleSources, type ScheduleHealth } from "./schedule-rules.ts";
@@ -55,6 +56,8 @@ export interface NodeHealthOptions extends LocalNode, MoveWatchOptions {
   readonly stalledDeadLetters: () => readonly StalledDeadLetters[];
   readonly stalledSharePartitions: () => readonly StalledSharePartition[];
   readonly schedules: () => readonly ScheduleHealth[];
+  /** Default: none. */
+  readonly backlogs?: () => readonly QueueBacklog[];
   /** Returns why this node's schema registry rejects writes. Default: null. */
   readonly registryProblem?: () => string | null;
   /** Default: backup is off. */
@@ -133,6 +136,7 @@ export class NodeHealth {
     // A node without a quorum may be isolated, and then no longer leads the partitions that it cannot serve.
     if (options.hasLeader()) yield* checkSharePartitions(options.stalledSharePartitions(), image);
     for (const schedule of options.schedules()) yield* checkSchedule(schedule, image);
+    if (options.hasLeader()) yield* options.backlogs?.().map(describeBacklog) ?? [];
     const reader = options.tierReader?.();
     const unreadable = () => options.partitions().filter((partition) => reader?.canRead(partition) !== true);
     yield* options.backup?.()?.findings() ?? checkTierless(options.self, unreadable());

@@ -9,13 +9,37 @@ export interface ScheduleHealth {
   readonly target: string;
   readonly lateMs: number;
   readonly problem: string | null;
+  readonly held?: readonly { readonly reason: string; readonly count: number; readonly deniedPrincipal?: string }[];
+  readonly fromTheFuture?: readonly string[];
 }
 
 const LATE_MS_MAX = 30_000;
 
 export function* checkSchedule(schedule: ScheduleHealth, image: MetadataImage): Iterable<Finding> {
-  const { topic, target, lateMs, problem: reason } = schedule;
-  if (reason === null && lateMs <= LATE_MS_MAX) return;
+  const { topic, target, lateMs, problem: reason, held = [], fromTheFuture = [] } = schedule;
+  if (fromTheFuture.length > 0) {
+    yield problem("lateSchedule", {
+      isLocal: true,
+      topic: target,
+      message:
+        `a clock that was ahead has computed the next due time of ${fromTheFuture.length} of the repeating jobs of ` +
+        `${target}, such as ${JSON.stringify(fromTheFuture[0])}`,
+      advice: "check the clock of this node; if it is correct, write those jobs again",
+    });
+  }
+  for (const { reason: cause, count, deniedPrincipal } of reason === null ? held : []) {
+    const grant = command("acls", "create", `--principal=${deniedPrincipal}`, "--operation=write", `--topic=${target}`);
+    yield problem("lateSchedule", {
+      isLocal: true,
+      topic: target,
+      message: `${count} scheduled ${count === 1 ? "job" : "jobs"} of ${target} cannot be delivered, because ${cause}`,
+      advice:
+        `resolve that${deniedPrincipal === undefined ? "" : ", by allowing the write or deleting the ACL that denies it"}` +
+        ", and they are delivered. Otherwise cancel them, or write them again as another user",
+      commands: deniedPrincipal === undefined ? [] : [grant],
+    });
+  }
+  if (reason === null && (lateMs <= LATE_MS_MAX || held.length > 0)) return;
   const late = `the scheduled jobs of ${target} are up to ${Math.round(lateMs / 1000)} s late`;
   yield problem("lateSchedule", {
     isLocal: true,

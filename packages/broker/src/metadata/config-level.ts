@@ -1,6 +1,7 @@
 import { DELETION_PROTECTION } from "@chronik/kafka-protocol/internal";
 import {
   isLargeLong,
+  isQueueConfig,
   isScheduleConfig,
   isSchemaValidationConfig,
   isTopicConfigName,
@@ -57,6 +58,7 @@ export function levelOfConfigs(configs: Iterable<{ readonly name: string; readon
 
 function levelOfConfig(name: string, value: string): number {
   if (name === "remote.storage.enable" && value.toLowerCase() === "true") return LEVELS.backup;
+  if (isQueueConfig(name)) return LEVELS.queues;
   if (isScheduleConfig(name)) return LEVELS.scheduling;
   if (name === DELETION_PROTECTION) return LEVELS.safeOperations;
   if (isSchemaValidationConfig(name)) return LEVELS.schemaRegistry;

@@ -54,10 +54,12 @@ export const LEVELS = {
   safeguards: 23,
   /** Sealed segments in the backup, and topics that are restored without copying their tiered records first. */
   sealedSegments: 24,
+  /** The configurations that declare and pause a job queue. */
+  queues: 25,
 } as const;
 
 /** The highest feature level that this version supports. Sent in every peer connection handshake. */
-export const FEATURE_LEVEL: number = LEVELS.sealedSegments;
+export const FEATURE_LEVEL: number = LEVELS.queues;
 
 /** Assumed for clusters that have never set a level and for nodes that send none. */
 export const IMPLICIT_LEVEL: number = LEVELS.failedReplicas;

@@ -147,6 +147,7 @@ export { type MapChange, PersistentMap } from "./persistent-map.ts";
 export type { Metadata, ProposalSink } from "./ports.ts";
 export { ProducerIds } from "./producer-ids.ts";
 export { decodeProposal, encodeProposal } from "./proposal-codec.ts";
+export { hasQueueDefaults, type QueueGroup, queueGroups } from "./queues.ts";
 export { NO_NODE, nodeIdOf, raftIdOf } from "./raft-id.ts";
 export { INDEX_GAP, mayFollowRecovery } from "./recovery-gap.ts";
 export { replicasOfNode } from "./replicas-of-node.ts";
@@ -155,6 +156,7 @@ export { isReservedForRegistry, schemaHistoryOf } from "./schema-ids.ts";
 export { SCHEMA_BATCH_BYTES_MAX, schemasTopicRequest } from "./schemas-topic-request.ts";
 export {
   credentialVersion,
+  deletionCount,
   hasHadUsers,
   MECHANISM_NAMES,
   mechanismOf,

@@ -76,10 +76,12 @@ import {
   withRejectionTracking,
 } from "../partitions/index.ts";
 import type { BrokerPorts } from "../ports.ts";
-import type { Handler } from "../requests/index.ts";
+import { BacklogWatch, QueueProgress } from "../queues/index.ts";
+import type { Handler, QuotaKeeper } from "../requests/index.ts";
 import { intercepted } from "../requests/index.ts";
 import { Scheduler } from "../schedule/index.ts";
 import { findTopicProblem, SchemaLogService } from "../schema-log/index.ts";
+import { authorizerOf } from "../security/index.ts";
 import type { PeerTransactionHandler, TransactionCoordinator } from "../transactions/index.ts";
 import { backupHost } from "./backup-host.ts";
 import type { BrokerStats } from "./broker-stats.ts";
@@ -113,6 +115,7 @@ export interface AssemblyInit {
   readonly connections: PeerConnections;
   readonly storage: StorageTuning;
   readonly stats: BrokerStats;
+  readonly quotas: QuotaKeeper;
   readonly createBackup?: ((host: BackupHost) => BackupService) | undefined;
   readonly createTierReader?: ((host: BackupHost) => TierReader) | undefined;
   readonly onLeadership: (leadership: Leadership) => void;
@@ -153,6 +156,7 @@ export interface NodeAssembly {
   readonly clocks: ClockExchange;
   readonly replicas: ReplicaManager;
   readonly retention: RetentionSchedule;
+  readonly backlogWatch: BacklogWatch;
   readonly producerExpiration: ProducerExpiration;
   readonly groups: GroupCoordinator;
   readonly transactions: TransactionCoordinator;
@@ -263,6 +267,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     stalledDeadLetters: () => shareGroups.deadLetters.stalled(),
     stalledSharePartitions: () => shareGroups.stalls.stalled(),
     schedules: () => scheduler.summaries(),
+    backlogs: () => backlogWatch.backlogs,
     registryProblem: () => (ports.subjects ? (findTopicProblem(services) ?? ports.subjects.problem ?? null) : null),
     backup: () => backup,
     tierReader: () => tierReader,
@@ -298,8 +303,18 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
   };
   const appender = routedAppender(services, addressOf);
   const shareGroups = makeShareGroups(services, { directory: directories.shareState, addressOf, appender });
+  const progress = new QueueProgress({ ...services, store: shareGroups.store, endOffsets: shareGroups.endOffsets });
+  const backlogWatch: BacklogWatch = new BacklogWatch({
+    ...services,
+    progress,
+    delivery: shareGroups.delivery,
+    partitions: () => replicas.all(),
+  });
   const scheduler: Scheduler = new Scheduler({
     ...services,
+    progress,
+    authorizer: authorizerOf(services),
+    quotas: init.quotas,
     appender,
     time: clock,
     isCorruptAt: (partition, offset) => scrubber.isCorruptAt(partition, offset),
@@ -330,6 +345,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     replicas.imageChanged(after, delta);
     scrubber.removals.imageChanged(delta);
     shareGroups.delivery.imageChanged(delta);
+    if (before.groupConfigs !== after.groupConfigs) shareGroups.delivery.settingsChanged();
     health.imageChanged(delta);
     rememberElsewhere(memory, { before, after }, delta);
     backup?.topicsChanged(
@@ -406,7 +422,9 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     metadata,
     changeLog,
     replicas,
+    backlogWatch,
     retention: new RetentionSchedule({
+      limits: backlogWatch,
       // Followers of an older version would not advance their log start, and could not rejoin the ISR.
       partitions: () => (metadata.image.featureLevel < LEVELS.operations ? [] : replicas.all()),
       time: recordsTime(retentionTime, ports.clientTime),

@@ -111,6 +111,7 @@ export class BrokerNode {
       connections: this.#connections,
       storage: this.#storage,
       stats: this.stats,
+      quotas: this.#quotas,
       ...this.#remoteStorage,
       onLeadership: (leadership) => this.#onLeadership(leadership),
       onFailure: (code, error) => this.#fail(code, error),
@@ -214,6 +215,7 @@ export class BrokerNode {
         replicas.start(metadata.image, { isNewDirectory }, () => {
           logPossibleLoss(this.#ports.logger, metadata.image, this.#options.nodeId);
           retention.start();
+          this.#open().backlogWatch.start();
           producerExpiration.start();
           cleaner?.start();
           scrubber.start();
@@ -511,6 +513,7 @@ export class BrokerNode {
     opened.diskSpaceWarning.stop();
     opened.journalSpaceWarning.stop();
     retention.stop();
+    opened.backlogWatch.stop();
     producerExpiration.stop();
     replicas.stop();
     metadata.stop();

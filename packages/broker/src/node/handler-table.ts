@@ -6,6 +6,7 @@ import { describeHealthHandler, describeLogDirsHandler } from "../health/index.t
 import { brokerOn, LEVELS } from "../metadata/index.ts";
 import type { AddPartitions } from "../partitions/index.ts";
 import { addPartitionHandlers, DiskFetches } from "../partitions/index.ts";
+import { describeQueueHandler, listDelayedJobsHandler, listUnfinishedJobsHandler } from "../queues/index.ts";
 import type { Handler } from "../requests/index.ts";
 import {
   apiVersionsHandler,
@@ -21,7 +22,6 @@ import type { ShareDelivery } from "../share/index.ts";
 import { addShareHandlers } from "../share/index.ts";
 import type { EndTransaction, TransactionCoordinator } from "../transactions/index.ts";
 import { addTransactionHandlers, TransactionsOffered } from "../transactions/index.ts";
-import { describeQueueHandler } from "./describe-queue.ts";
 import type { CoordinatorDirectories } from "./find-coordinator.ts";
 import { findCoordinatorHandler } from "./find-coordinator.ts";
 import type { NodeServices } from "./services.ts";
@@ -70,6 +70,7 @@ export function handlerTable(
   addControllerHandlers(add, services, authorizerOf(services));
   addPartitionHandlers(add, services, { coordinators: links.coordinators, disk, schedules: scheduler });
   add(describeQueueHandler(services, { scheduler, delivery: shareGroups.delivery }));
+  add(listDelayedJobsHandler(services, scheduler), listUnfinishedJobsHandler(services, shareGroups.delivery));
   addBackupHandlers(add, backup?.operations ?? null);
   add(describeLogDirsHandler(services), describeHealthHandler(services, authorizerOf(services)));
   addTransactionHandlers(add, services, { transactions, offered, partitions: links.partitions });

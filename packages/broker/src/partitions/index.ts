@@ -13,6 +13,7 @@ export type {
   AddPartitions,
   AddPartitionsRequest,
   ConvertedBatch,
+  RecordReport,
   ScheduleIntake,
   TopicPartition,
 } from "./produce/ports.ts";
@@ -40,7 +41,8 @@ export type { RemoteTier } from "./replica/read/remote-tier.ts";
 export { handleLookupError, TieredLookup } from "./replica/read/tiered-lookup.ts";
 export { logEarlyAcks, logPossibleLoss, unsyncedReplicas } from "./replica/recovery/early-acks.ts";
 export { TruncatedReplicas } from "./replica/recovery/truncated-replicas.ts";
-export { RetentionSchedule } from "./replica/retention/retention-schedule.ts";
+export type { RetentionLimit } from "./replica/retention/retention.ts";
+export { type RetentionLimits, RetentionSchedule } from "./replica/retention/retention-schedule.ts";
 export { configuredLimits, throttledFlows } from "./replica/throttle/throttled-flows.ts";
 export {
   type LogPosition,

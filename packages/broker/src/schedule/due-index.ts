@@ -1,7 +1,7 @@
 /**
  * Locates the current record of each key in a schedule topic, by key and in the order of due times.
  *
- * It is a chained hash table and a binary heap over the same slots, in typed arrays: 45 bytes per slot, which the
+ * It is a chained hash table and a binary heap over the same slots, in typed arrays: 49 bytes per slot, which the
  * garbage collector does not have to visit. Keys are compared by 96 bits of a keyed hash, so the probability of a
  * collision among 50 million keys is about 10⁻¹⁴.
  */
@@ -16,6 +16,12 @@ export interface IndexEntry {
   readonly offset: number;
 }
 
+/** A place in the order of due times and offsets. */
+export type Position = Pick<IndexEntry, "dueMs" | "offset">;
+
+/** A parked entry has this added to its due time, which moves it behind all others. */
+const PARKED_MS = 2 ** 44;
+
 const WORDS = 3;
 const CAPACITY_MIN = 64;
 const NONE = -1;
@@ -25,6 +31,8 @@ class Slots {
   readonly types: Uint8Array;
   readonly dueMs: Float64Array;
   readonly offsets: Float64Array;
+  /** A second, weak hash by which entries can be searched; 0 for none. */
+  readonly aliases: Int32Array;
   /** The next slot in the same bucket, or in the free list. */
   readonly next: Int32Array;
   readonly buckets: Int32Array;
@@ -38,6 +46,7 @@ class Slots {
     this.types = new Uint8Array(capacity);
     this.dueMs = new Float64Array(capacity);
     this.offsets = new Float64Array(capacity);
+    this.aliases = new Int32Array(capacity);
     this.next = new Int32Array(capacity);
     this.buckets = new Int32Array(capacity).fill(NONE);
     this.heap = new Int32Array(capacity);
@@ -56,9 +65,10 @@ export class DueIndex {
     return this.#size;
   }
 
-  /** Infinity if the index is empty. */
+  /** Infinity if the index has no entry that is not parked. */
   get earliestMs(): number {
-    return this.#size === 0 ? Number.POSITIVE_INFINITY : this.#slots.dueMs[this.#slots.heap[0]!]!;
+    const dueMs = this.#size === 0 ? PARKED_MS : this.#slots.dueMs[this.#slots.heap[0]!]!;
+    return dueMs < PARKED_MS ? dueMs : Number.POSITIVE_INFINITY;
   }
 
   count(type: number): number {
@@ -70,7 +80,7 @@ export class DueIndex {
     return slot === NONE ? undefined : this.#entry(slot);
   }
 
-  set(words: KeyWords, type: number, dueMs: number, offset: number): void {
+  set(words: KeyWords, type: number, dueMs: number, offset: number, alias = 0): void {
     let slot = this.#find(words);
     if (slot === NONE) slot = this.#insert(words);
     else this.#countByType[this.#slots.types[slot]!]!--;
@@ -78,8 +88,16 @@ export class DueIndex {
     slots.types[slot] = type;
     slots.dueMs[slot] = dueMs;
     slots.offsets[slot] = offset;
+    slots.aliases[slot] = alias;
     this.#countByType[type] = this.count(type) + 1;
     this.#settle(slot, slots.positions[slot]!);
+  }
+
+  /** Changes the due time of an entry that exists. A parked entry is never due, but is still found and listed. */
+  move(words: KeyWords, dueMs: number, { isParked = false } = {}): void {
+    const slot = this.#find(words);
+    this.#slots.dueMs[slot] = dueMs + (isParked ? PARKED_MS : 0);
+    this.#settle(slot, this.#slots.positions[slot]!);
   }
 
   delete(words: KeyWords): void {
@@ -94,6 +112,7 @@ export class DueIndex {
       next[previous] = next[slot]!;
     }
     next[slot] = this.#free;
+    this.#slots.aliases[slot] = 0;
     this.#free = slot;
     this.#countByType[types[slot]!]!--;
     const last = heap[--this.#size]!;
@@ -131,13 +150,59 @@ export class DueIndex {
     return entries;
   }
 
+  /** Returns the first entries of a type that follow a position. Takes a few milliseconds per million entries. */
+  page(type: number, after: Position, countMax: number): IndexEntry[] {
+    const { heap, types, dueMs, offsets } = this.#slots;
+    const timeOf = (slot: number) => (dueMs[slot]! < PARKED_MS ? dueMs[slot]! : dueMs[slot]! - PARKED_MS);
+    const compare = (one: number, other: number) => timeOf(one) - timeOf(other) || offsets[one]! - offsets[other]!;
+    const first: number[] = [];
+    let last = NONE;
+    // The heap is roughly ascending, so few entries get past the comparison with the last one.
+    for (let position = 0; position < this.#size; position++) {
+      const slot = heap[position]!;
+      const timeMs = timeOf(slot);
+      if (timeMs < after.dueMs || (timeMs === after.dueMs && offsets[slot]! <= after.offset)) continue;
+      if ((last !== NONE && compare(slot, last) > 0) || types[slot] !== type) continue;
+      if (first.push(slot) < 2 * countMax) continue;
+      first.sort(compare).length = countMax;
+      last = first.at(-1)!;
+    }
+    return first
+      .sort(compare)
+      .slice(0, countMax)
+      .map((slot) => this.#entry(slot));
+  }
+
+  /** Returns the entries of a type that have the alias. */
+  withAlias(type: number, alias: number): IndexEntry[] {
+    const { aliases, types } = this.#slots;
+    const entries: IndexEntry[] = [];
+    for (let slot = aliases.indexOf(alias); slot >= 0; slot = aliases.indexOf(alias, slot + 1)) {
+      if (types[slot] === type) entries.push(this.#entry(slot));
+    }
+    return entries;
+  }
+
+  /** Returns entries that have the due time, precede the offset, and share their alias with no entry of another type. */
+  unaccompanied(type: number, { dueMs, offset }: Position, countMax: number): IndexEntry[] {
+    const slots = this.#slots;
+    const others = slots.aliases.filter((alias, slot) => alias !== 0 && slots.types[slot] !== type).sort();
+    const entries: IndexEntry[] = [];
+    for (let slot = 0; slot < slots.aliases.length && entries.length < countMax; slot++) {
+      const alias = slots.aliases[slot]!;
+      if (alias === 0 || slots.dueMs[slot] !== dueMs || slots.offsets[slot]! >= offset) continue;
+      if (slots.types[slot] === type && !includesSorted(others, alias)) entries.push(this.#entry(slot));
+    }
+    return entries;
+  }
+
   #entry(slot: number): IndexEntry {
     const { words, types, dueMs, offsets } = this.#slots;
     const at = slot * WORDS;
     return {
       words: [words[at]!, words[at + 1]!, words[at + 2]!],
       type: types[slot]!,
-      dueMs: dueMs[slot]!,
+      dueMs: dueMs[slot]! % PARKED_MS,
       offset: offsets[slot]!,
     };
   }
@@ -184,6 +249,7 @@ export class DueIndex {
       slots.types[position] = old.types[slot]!;
       slots.dueMs[position] = old.dueMs[slot]!;
       slots.offsets[position] = old.offsets[slot]!;
+      slots.aliases[position] = old.aliases[slot]!;
     }
   }
 
@@ -210,4 +276,14 @@ export class DueIndex {
     const { dueMs, offsets } = this.#slots;
     return dueMs[one] === dueMs[other] ? offsets[one]! < offsets[other]! : dueMs[one]! < dueMs[other]!;
   }
+}
+
+function includesSorted(values: Int32Array, value: number): boolean {
+  let low = 0;
+  for (let high = values.length; low < high; ) {
+    const middle = (low + high) >>> 1;
+    if (values[middle]! < value) low = middle + 1;
+    else high = middle;
+  }
+  return values[low] === value;
 }

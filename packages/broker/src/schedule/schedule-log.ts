@@ -5,7 +5,7 @@ import { checkProducedBatch, type Partition } from "../partitions/index.ts";
 import type { BrokerPorts } from "../ports.ts";
 import type { IndexEntry } from "./due-index.ts";
 import type { ScheduleState } from "./schedule-state.ts";
-import { nowMsOf, type ScheduleServices } from "./services.ts";
+import type { ScheduleServices } from "./services.ts";
 import { decodeValue, type Stored, type StoredRecord, visitRecords } from "./stored-records.ts";
 
 /** Bytes that are loaded per event loop turn: about 3 ms. */
@@ -13,13 +13,11 @@ const LOAD_BYTES = 256 * 1024;
 /** A round reads one batch per event loop turn, until it has read or kept this much. */
 const ROUND_READ_BYTES = 32 * 1024 * 1024;
 const ROUND_KEPT_BYTES = 512 * 1024;
-/** A job in a corrupt batch is tried again after this time. Status reports the corruption. */
-const REPAIR_WAIT_MS = 5000;
 
-/** An entry that is due, with its record. The record is null if it is no longer in the log. */
+/** An entry with its record. The record is null if it is no longer in the log. */
 export interface DueRecord {
   readonly entry: IndexEntry;
-  readonly record: { readonly key: Uint8Array; readonly stored: Stored } | null;
+  readonly record: { readonly key: Uint8Array; readonly stored: Stored; readonly timestampMs: number } | null;
 }
 
 /** Receives null, or what failed. A failed step can be repeated. */
@@ -65,25 +63,28 @@ export class ScheduleLog {
 
   /**
    * Reads the records of the first entries, and of the others that are in the same batches. Returns them in their
-   * order. An entry that cannot be read is postponed, so that it does not delay the others.
+   * order. An entry in a corrupt batch is passed to `onCorrupt` instead.
    */
-  readDue(entries: readonly IndexEntry[], done: (result: DueRecord[] | string) => void): void {
+  readEntries(
+    entries: readonly IndexEntry[],
+    onCorrupt: (entry: IndexEntry) => void,
+    done: (result: DueRecord[] | string) => void,
+  ): void {
     const wanted = new Set(entries.map(({ offset }) => offset));
     const records = new Map<number, DueRecord["record"]>();
     let readBytes = 0;
     let keptBytes = 0;
     let count = 0;
+    let timestampMs = 0;
     const keep = (offset: number, key: Uint8Array, value: Uint8Array | null) => {
       keptBytes += value!.length;
-      records.set(offset, { key: key.slice(), stored: decodeValue(value!) });
+      records.set(offset, { key: key.slice(), stored: decodeValue(value!), timestampMs });
     };
-    const postpone = (entry: IndexEntry) =>
-      this.#state.postpone(entry, Math.ceil(nowMsOf({ ports: this.#ports })) + REPAIR_WAIT_MS);
     const step = () => {
       for (let next = entries[count]; next !== undefined; next = entries[++count]) {
         if (records.has(next.offset)) continue;
         if (!this.#isCorruptAt(this.#partition, next.offset)) break;
-        postpone(next);
+        onCorrupt(next);
       }
       if (count === entries.length || readBytes >= ROUND_READ_BYTES || keptBytes >= ROUND_KEPT_BYTES) {
         const found = entries.filter(({ offset }) => records.has(offset));
@@ -96,11 +97,14 @@ export class ScheduleLog {
       const use = (bytes: Uint8Array) => {
         readBytes += bytes.length;
         records.set(entry.offset, null);
-        for (const batch of readBatches(bytes)) visitRecords(bytes, batch, keep, wanted);
+        for (const batch of readBatches(bytes)) {
+          timestampMs = batch.header.maxTimestamp;
+          visitRecords(bytes, batch, keep, wanted);
+        }
       };
       this.#read(entry.offset, 1, use, (problem, isCorrupt) => {
         if (problem !== null && !isCorrupt) return done(problem);
-        if (isCorrupt) postpone(entry);
+        if (isCorrupt) onCorrupt(entry);
         step();
       });
     };

@@ -1,4 +1,4 @@
-import { errorCodes, readBatches } from "@chronik/kafka-protocol";
+import { errorCodes } from "@chronik/kafka-protocol";
 import { SCHEDULE_SOURCE } from "@chronik/kafka-protocol/internal";
 import type { TimerHandle } from "@chronik/wal";
 import { ownTopicConfig, SCHEDULE_CONFIGS, SCHEDULE_JOBS_MAX } from "../config/index.ts";
@@ -12,12 +12,17 @@ import {
   type RejectedBatch,
   rejected,
 } from "../partitions/index.ts";
+import type { RequestContext } from "../ports.ts";
+import { authorOf } from "./authors.ts";
 import { CRON_RECORDS_MAX, convertBatch } from "./convert-batch.ts";
+import { DedupSweep } from "./dedup-sweep.ts";
 import { Dispatcher } from "./dispatcher.ts";
+import { type DelayedPage, type DelayedQuery, listDelayed } from "./list-delayed.ts";
+import { reportsIn } from "./reports.ts";
 import { type Done, ScheduleLog } from "./schedule-log.ts";
-import { type RepeatingJob, ScheduleState } from "./schedule-state.ts";
+import { isFromTheFuture, type RepeatingJob, ScheduleState } from "./schedule-state.ts";
 import { nowMsOf, type ScheduleServices } from "./services.ts";
-import { KEYS, TYPES, visitRecords } from "./stored-records.ts";
+import { TYPES } from "./stored-records.ts";
 
 /** The wall clock can jump, so a timer is not trusted for longer than this. */
 const SLEEP_MS_MAX = 1000;
@@ -25,8 +30,6 @@ const RETRY_MS_MIN = 20;
 const RETRY_MS_MAX = 1000;
 /** Shorter failures are normal during a failover, and are not reported. */
 const STALL_MS = 10_000;
-
-const decoder = new TextDecoder();
 
 export interface ScheduleSummary {
   readonly topic: string;
@@ -40,8 +43,12 @@ export interface ScheduleSummary {
   readonly deliveredCount: number;
   /** How long the oldest record that is not delivered has been due. */
   readonly lateMs: number;
-  /** Why nothing has been delivered for several seconds, if so. */
+  /** Why the topic, or a partition of its target, has received nothing for several seconds, if so. */
   readonly problem: string | null;
+  /** The jobs that have been held for several seconds, by cause. */
+  readonly held: readonly { readonly reason: string; readonly count: number; readonly deniedPrincipal?: string }[];
+  /** The ids of the repeating jobs whose next due time was computed by a clock that was ahead. */
+  readonly fromTheFuture: readonly string[];
 }
 
 /** One uninterrupted leadership of a schedule topic: loads it, accepts records, and runs its dispatcher. */
@@ -51,6 +58,9 @@ export class SchedulePartition {
   readonly #state: ScheduleState;
   readonly #log: ScheduleLog;
   readonly #dispatcher: Dispatcher;
+  readonly #sweep: DedupSweep;
+  /** The listings in flight, which must get a response when the leadership ends. */
+  readonly #listings = new Set<(page: DelayedPage) => void>();
   /** Null while a step is in flight. */
   #timer: { readonly handle: TimerHandle; readonly atMs: number } | null = null;
   #stepSinceMs = 0;
@@ -66,7 +76,9 @@ export class SchedulePartition {
     this.#services = services;
     this.#state = state;
     this.#log = log;
-    this.#dispatcher = new Dispatcher({ services, topic: partition.topic, state, log, target: () => this.#target() });
+    const parts = { services, state, log, target: () => this.#target(), wake: () => this.#wake(-Infinity) };
+    this.#dispatcher = new Dispatcher({ ...parts, topic: partition.topic });
+    this.#sweep = new DedupSweep({ ...parts, deliveredOffset: () => this.#dispatcher.deliveredOffset });
     this.#sleep(0);
   }
 
@@ -78,34 +90,51 @@ export class SchedulePartition {
     return this.#isLoaded() ? this.#state.repeatingJobs : [];
   }
 
-  /** The earliest due time of a record that is not delivered. Null if the last attempt has failed. */
+  /** The earliest due time of a record that is not delivered and not blocked. Null if the last attempt has failed. */
   get earliestMs(): number | null {
     if (this.#failure !== null && this.#timer !== null) return null;
-    return this.#log.isLoaded ? this.#dispatcher.earliestMs : Number.NEGATIVE_INFINITY;
+    return this.#log.isLoaded ? this.#dispatcher.earliestUnblockedMs : Number.NEGATIVE_INFINITY;
   }
 
   summary(): ScheduleSummary {
     const { topic, config } = this.partition;
     const isLoaded = this.#isLoaded();
-    const { index } = this.#state;
+    const { index, held, repeatingJobs } = this.#state;
+    const nowMs = nowMsOf(this.#services);
+    const timestampMs = this.#services.ports.clock.nowMs();
     return {
       topic,
       target: config.scheduleTarget!,
       isLoaded,
-      delayedCount: index.count(TYPES.job) + this.#dispatcher.pendingCount,
+      delayedCount: this.#dispatcher.pending.reduce(
+        (sum, { recordCount }) => sum + recordCount,
+        index.count(TYPES.job),
+      ),
       scheduleCount: index.count(TYPES.repeating),
       deliveredCount: this.#dispatcher.deliveredCount,
-      lateMs: isLoaded ? Math.max(0, nowMsOf(this.#services) - this.#dispatcher.earliestMs) : 0,
-      problem: this.#problem(),
+      lateMs: isLoaded ? Math.max(0, nowMs - this.#dispatcher.earliestMs) : 0,
+      problem: this.#problem() ?? this.#partitionProblem(),
+      held: held.groups
+        .filter(({ dueMs }) => nowMs - dueMs >= STALL_MS)
+        .map(({ blocker: { id, isActive, ...cause }, count }) => ({ ...cause, count })),
+      fromTheFuture: repeatingJobs.filter((job) => isFromTheFuture(job, timestampMs)).map(({ id }) => id),
     };
   }
 
+  listDelayed(query: DelayedQuery, done: (page: DelayedPage) => void): void {
+    if (!this.#isLoaded()) {
+      return done({ errorCode: errorCodes.NOT_ENOUGH_REPLICAS, errorMessage: this.#whyNotLoaded() });
+    }
+    this.#listings.add(done);
+    listDelayed({ state: this.#state, log: this.#log }, query, (page) => this.#listings.delete(done) && done(page));
+  }
+
   /** See `ScheduleIntake`. */
-  convert(batch: FramedBatch): ConvertedBatch | RejectedBatch {
+  convert(batch: FramedBatch, context: RequestContext): ConvertedBatch | RejectedBatch {
     const { partition } = this;
     // Every client retries this error without looking for another leader.
     const notYet = (why: string) => rejected(errorCodes.NOT_ENOUGH_REPLICAS, why);
-    if (!this.#isLoaded()) return notYet(this.#problem() ?? `${partition.topic} is being loaded`);
+    if (!this.#isLoaded()) return notYet(this.#whyNotLoaded());
     // By a clock that is behind, the job would be due early.
     if (!this.#services.time.isCompared) return notYet("the leader has not compared its clock with the others yet");
     const { ports, config, image } = this.#services;
@@ -114,6 +143,7 @@ export class SchedulePartition {
     const configs = image().topics.get(partition.key.topicId)?.configs ?? new Map();
     const conversion = convertBatch(batch, {
       state: this.#state,
+      author: authorOf(this.#services, context),
       decompression: ports.decompression,
       nowMs: Math.ceil(nowMsOf(this.#services)),
       timestampMs: Math.floor(ports.clock.nowMs()),
@@ -126,9 +156,9 @@ export class SchedulePartition {
     const onAppend: ConvertedBatch["onAppend"] = ({ kind, baseOffset }) => {
       if (kind === "appended") this.#state.apply(conversion.bytes);
       this.#wake(this.#state.index.earliestMs);
-      if (!conversion.reportsIgnored.includes(true)) return [];
-      const ignored = ignoredIn(kind === "appended" ? conversion.bytes : this.#storedBatch(baseOffset), baseOffset);
-      return ignored.filter((index) => conversion.reportsIgnored[index]);
+      const { bytes, reports } = conversion;
+      if (reports.every((report) => report === null)) return [];
+      return reportsIn(kind === "appended" ? bytes : this.#storedBatch(baseOffset), baseOffset, reports);
     };
     return { ...conversion, onAppend };
   }
@@ -149,6 +179,13 @@ export class SchedulePartition {
   close(): void {
     this.#log.close();
     this.#timer?.handle.cancel();
+    this.#sweep.stop();
+    for (const done of this.#listings) done({ errorCode: errorCodes.NOT_LEADER_OR_FOLLOWER });
+    this.#listings.clear();
+  }
+
+  #whyNotLoaded(): string {
+    return this.#problem() ?? `${this.partition.topic} is being loaded`;
   }
 
   /** A transaction marker is appended without this class, and must be loaded like the records of an earlier leader. */
@@ -173,6 +210,12 @@ export class SchedulePartition {
     const { topic, highWatermark, replica } = this.partition;
     const isSlow = this.#timer === null && this.#services.ports.clock.monotonicMs() - this.#stepSinceMs >= STALL_MS;
     return isSlow && highWatermark < replica.logEndOffset ? `${topic} has too few in-sync replicas to commit` : null;
+  }
+
+  #partitionProblem(): string | null {
+    const sinceMsMax = this.#services.ports.clock.monotonicMs() - STALL_MS;
+    const stalled = this.#dispatcher.pending.find(({ failure }) => failure !== null && failure.sinceMs <= sinceMsMax);
+    return stalled?.failure?.problem ?? null;
   }
 
   #target(): TopicImage | string {
@@ -212,10 +255,11 @@ export class SchedulePartition {
     this.#stepSinceMs = this.#services.ports.clock.monotonicMs();
     if (!this.isLed) return;
     if (!this.#log.isLoaded) return this.#log.load(this.#onStep);
+    this.#sweep.resume();
     if (this.#dispatcher.step(this.#onStep)) return;
     this.#failure = null;
-    const { earliestMs } = this.#dispatcher;
-    if (Number.isFinite(earliestMs)) this.#sleep(earliestMs - nowMsOf(this.#services));
+    const { idleMs } = this.#dispatcher;
+    if (Number.isFinite(idleMs)) this.#sleep(idleMs);
     else this.#timer = { handle: { cancel() {} }, atMs: Number.POSITIVE_INFINITY };
   }
 
@@ -238,15 +282,4 @@ export class SchedulePartition {
     this.#failure = { problem, sinceMs, isReported };
     this.#sleep(Math.min(Math.max(failingMs, RETRY_MS_MIN), RETRY_MS_MAX));
   };
-}
-
-/** Returns the indexes of the ignored records in a stored batch. Compaction keeps them for delete.retention.ms. */
-function ignoredIn(bytes: Uint8Array, baseOffset: number): number[] {
-  const indexes: number[] = [];
-  for (const batch of readBatches(bytes)) {
-    visitRecords(bytes, batch, (offset, key, value) => {
-      if (value === null && decoder.decode(key) === KEYS.ignored(offset)) indexes.push(offset - baseOffset);
-    });
-  }
-  return indexes;
 }

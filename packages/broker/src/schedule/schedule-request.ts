@@ -2,7 +2,7 @@
 import type { DecodedRecord } from "@chronik/kafka-protocol";
 import { SCHEDULE_HEADERS as HEADERS, SCHEDULE_LIMITS as LIMITS } from "@chronik/kafka-protocol/internal";
 import { nextOccurrence, type Repeat } from "./repeat.ts";
-import type { Payload } from "./stored-records.ts";
+import { encodeKey, type Payload } from "./stored-records.ts";
 
 export type ScheduleRequest = { readonly reportsIgnored: boolean } & (
   | {
@@ -10,8 +10,20 @@ export type ScheduleRequest = { readonly reportsIgnored: boolean } & (
       readonly id: string | null;
       readonly dueMs: number;
       readonly dedupMs: number | null;
+      readonly ifVersion: number | null;
       readonly payload: Payload;
     }
+  | {
+      readonly kind: "dedupJob";
+      readonly dedupId: string;
+      readonly dueMs: number;
+      /** 0 if the job holds the id until it has finished. */
+      readonly ttlMs: number;
+      readonly isExtending: boolean;
+      readonly isReplacing: boolean;
+      readonly payload: Payload;
+    }
+  | { readonly kind: "freeDedupId"; readonly dedupId: string; readonly jobId: string | null }
   | {
       readonly kind: "repeating";
       readonly id: string;
@@ -32,7 +44,9 @@ type Fields = Map<Field, string>;
 const FIELDS = new Map(Object.entries(HEADERS).map(([field, name]) => [name as string, field as Field]));
 /** The fields that may accompany each kind of request. */
 const ALLOWED = {
-  job: ["delayMs", "deliverAt", "jobId", "dedupMs", "report"],
+  job: ["delayMs", "deliverAt", "jobId", "dedupMs", "dedupId", "ifVersion", "report"],
+  dedupJob: ["delayMs", "deliverAt", "dedupId", "dedupMs", "dedupExtend", "dedupReplace", "report"],
+  freeDedupId: ["cancel", "dedupId", "jobId", "report"],
   repeating: ["scheduleId", "cron", "timezone", "everyMs", "delayMs", "deliverAt", "report"],
   cancelJob: ["cancel", "jobId", "report"],
   cancelRepeating: ["cancel", "scheduleId", "report"],
@@ -65,11 +79,12 @@ export function parseRequest({ key, value, headers }: DecodedRecord, nowMs: numb
   const reportsIgnored = isSet(fields, "report");
   if (kind === "cancelJob") return { kind, reportsIgnored, id: required(fields, "jobId", "cancel") };
   if (kind === "cancelRepeating") return { kind, reportsIgnored, id: fields.get("scheduleId")! };
-  const payload = {
-    key,
-    value,
-    headers: headers.filter((header) => !FIELDS.has(header.key) || header.key === HEADERS.jobId),
-  };
+  if (kind === "freeDedupId") {
+    return { kind, reportsIgnored, dedupId: fields.get("dedupId")!, jobId: fields.get("jobId") ?? null };
+  }
+  // The retry of a job tells the next worker which deduplication id to free.
+  const kept: readonly string[] = kind === "job" ? [HEADERS.jobId, HEADERS.dedupId] : [];
+  const payload = { key, value, headers: headers.filter(({ key: name }) => !FIELDS.has(name) || kept.includes(name)) };
   const startMs = startOf(fields, nowMs);
   if (kind === "repeating") {
     const id = required(fields, "scheduleId", fields.has("cron") ? "cron" : "everyMs");
@@ -80,9 +95,23 @@ export function parseRequest({ key, value, headers }: DecodedRecord, nowMs: numb
     return { kind, reportsIgnored, id, dueMs, hasStart: startMs !== null, repeat, payload };
   }
   const dedupMs = fields.has("dedupMs") ? integer(fields, "dedupMs", 0, LIMITS.durationMsMax) : null;
-  const id = dedupMs === null ? (fields.get("jobId") ?? null) : required(fields, "jobId", "dedupMs");
   // A job that was due before it arrived is not late.
-  return { kind, reportsIgnored, id, dueMs: Math.max(nowMs, startMs!), dedupMs, payload };
+  const dueMs = Math.max(nowMs, startMs!);
+  if (kind === "dedupJob") {
+    required(fields, "dedupMs", "dedupId");
+    const [isExtending, isReplacing] = [isSet(fields, "dedupExtend"), isSet(fields, "dedupReplace")];
+    const dedupId = dedupIdOf(fields);
+    return { kind, reportsIgnored, dedupId, dueMs, ttlMs: dedupMs!, isExtending, isReplacing, payload };
+  }
+  for (const field of ["dedupMs", "ifVersion"] as const) if (fields.has(field)) required(fields, "jobId", field);
+  const ifVersion = fields.has("ifVersion") ? integer(fields, "ifVersion", 0, Number.MAX_SAFE_INTEGER) : null;
+  return { kind, reportsIgnored, id: fields.get("jobId") ?? null, dueMs, dedupMs, ifVersion, payload };
+}
+
+function dedupIdOf(fields: Fields): string {
+  const dedupId = fields.get("dedupId")!;
+  if (encodeKey(dedupId).length <= LIMITS.dedupIdBytesMax) return dedupId;
+  throw new InvalidRequest(`the header ${HEADERS.dedupId} can have at most ${LIMITS.dedupIdBytesMax} bytes`);
 }
 
 function kindOf(fields: Fields): ScheduleRequest["kind"] {
@@ -95,6 +124,8 @@ function kindOf(fields: Fields): ScheduleRequest["kind"] {
   }
   let kind: ScheduleRequest["kind"] = cause === "cron" || cause === "everyMs" ? "repeating" : "job";
   if (isSet(fields, "cancel")) kind = fields.has("scheduleId") ? "cancelRepeating" : "cancelJob";
+  if (fields.has("dedupId") && kind === "cancelJob") kind = "freeDedupId";
+  if (fields.has("dedupId") && kind === "job" && !fields.has("jobId")) kind = "dedupJob";
   const other = [...fields.keys()].find((field) => !(ALLOWED[kind] as readonly Field[]).includes(field));
   if (other !== undefined)
     throw conflict(kind === "cancelRepeating" && other === "jobId" ? "scheduleId" : cause, other);
@@ -152,13 +183,13 @@ function integer(fields: Fields, field: Field, min: number, max: number): number
   const text = fields.get(field)!;
   const value = /^\d+$/.test(text) ? Number(text) : Number.NaN;
   if (value >= min && value <= max) return value;
-  const unit = field === "deliverAt" ? "milliseconds since 1970" : "milliseconds";
+  const unit = field === "ifVersion" ? "" : ` of milliseconds${field === "deliverAt" ? " since 1970" : ""}`;
   throw new InvalidRequest(
-    `${HEADERS[field]} must be a whole number of ${unit} from ${min} to ${max}, as text, but is ${JSON.stringify(text)}`,
+    `${HEADERS[field]} must be a whole number${unit} from ${min} to ${max}, as text, but is ${JSON.stringify(text)}`,
   );
 }
 
-function isSet(fields: Fields, field: "cancel" | "report"): boolean {
+function isSet(fields: Fields, field: "cancel" | "report" | "dedupExtend" | "dedupReplace"): boolean {
   const text = fields.get(field);
   if (text === undefined || text === "true") return text !== undefined;
   throw new InvalidRequest(`${HEADERS[field]} must be true or absent, but is ${JSON.stringify(text)}`);

@@ -386,7 +386,7 @@ test("due times that alternate between large batches do not multiply the reads",
   }
   sim.cutPower();
   sim.advance(20_000);
-  const read = vi.spyOn(ScheduleLog.prototype, "readDue");
+  const read = vi.spyOn(ScheduleLog.prototype, "readEntries");
   onTestFinished(() => read.mockRestore());
   sim.start();
   sim.advance(1000);

@@ -8,6 +8,8 @@ import {
   rejected,
   type ScheduleIntake,
 } from "../partitions/index.ts";
+import type { RequestContext } from "../ports.ts";
+import type { DelayedPage, DelayedQuery } from "./list-delayed.ts";
 import { SchedulePartition, type ScheduleSummary } from "./schedule-partition.ts";
 import type { RepeatingJob } from "./schedule-state.ts";
 import type { ScheduleServices } from "./services.ts";
@@ -38,9 +40,9 @@ export class Scheduler implements ScheduleIntake {
     if (this.#led.has(topic)) this.#services.ports.timers.defer(() => this.#current(topic));
   }
 
-  convert(partition: Partition, batch: FramedBatch): ConvertedBatch | RejectedBatch {
+  convert(partition: Partition, batch: FramedBatch, context: RequestContext): ConvertedBatch | RejectedBatch {
     const led = this.#current(partition.topic);
-    if (led?.partition === partition) return led.convert(batch);
+    if (led?.partition === partition) return led.convert(batch, context);
     return rejected(errorCodes.NOT_LEADER_OR_FOLLOWER, `this node does not lead ${partition.topic}`);
   }
 
@@ -51,6 +53,12 @@ export class Scheduler implements ScheduleIntake {
   /** Returns the repeating jobs of a schedule topic; none unless this node leads it and has loaded it. */
   schedules(topic: string): RepeatingJob[] {
     return this.#current(topic)?.repeatingJobs ?? [];
+  }
+
+  listDelayed(query: DelayedQuery, done: (page: DelayedPage) => void): void {
+    const led = this.#current(query.topic);
+    if (led === undefined) done({ errorCode: errorCodes.NOT_LEADER_OR_FOLLOWER });
+    else led.listDelayed(query, done);
   }
 
   /** Checks for due records now, after a test has skipped time. */

@@ -1,6 +1,8 @@
 /**
  * The stored format of a schedule topic. The key names one job, one repeating job or the outbox, so that compaction
  * keeps only its current state. A value starts with its type and the time at which it is due.
+ *
+ * The fields after a payload are optional. Earlier releases do not write them, and ignore them when they read.
  */
 import {
   BATCH_HEADER_BYTES,
@@ -10,19 +12,30 @@ import {
   type RecordHeader,
   Writer,
 } from "@chronik/kafka-protocol";
+import type { RequestOrigin } from "../ports.ts";
 import type { Repeat } from "./repeat.ts";
 
 export const TYPES = {
   /** A job that is waiting. */
   job: 1,
   repeating: 2,
-  /** The id of a delivered job. It is due when its deduplication window ends. */
+  /** The id of a delivered job, or a deduplication id that a job holds. It is due when the id becomes free. */
   takenId: 3,
   /** Batches for the target topic that may not have been appended yet. */
   outbox: 4,
 } as const;
 
 export type StoredType = (typeof TYPES)[keyof typeof TYPES];
+
+/** The end of a deduplication id that is held until its job has finished. It is later than every due time. */
+export const UNTIL_FINISHED_MS: number = 2 ** 43;
+
+/** The client that wrote a job. The job is delivered with its permissions. */
+export interface Author extends RequestOrigin {
+  readonly clientId: string;
+  /** How often a SCRAM user of this name had been deleted when the job was written. */
+  readonly deletionCount: number;
+}
 
 /** What the target topic receives. */
 export interface Payload {
@@ -43,6 +56,10 @@ export interface StoredJob {
   /** How long the id stays taken after the delivery. */
   readonly dedupMs: number;
   readonly payload: Payload;
+  /** Null for a job of an earlier release, or of the node itself. */
+  readonly author: Author | null;
+  /** Until when the job holds the deduplication id in its key; 0 if it holds none. */
+  readonly dedupUntilMs: number;
 }
 
 export interface StoredRepeating {
@@ -51,6 +68,7 @@ export interface StoredRepeating {
   readonly id: string;
   readonly repeat: Repeat;
   readonly payload: Payload;
+  readonly author: Author | null;
 }
 
 export interface StoredOutbox {
@@ -73,6 +91,7 @@ export interface StoredRecord {
 }
 
 const encoder = new TextEncoder();
+const decoder = new TextDecoder("utf-8", { ignoreBOM: true });
 const writer = new Writer();
 
 export const KEYS = {
@@ -80,10 +99,32 @@ export const KEYS = {
   /** A job without an id. */
   anonymous: (offset: number): string => `offset:${offset}`,
   repeating: (id: string): string => `schedule:${id}`,
+  /** How long a job holds its deduplication id. Such a job's id starts with `dedup:`, which no other key does. */
+  holder: (jobId: string): string => jobId,
   outbox: "outbox",
-  /** A tombstone that takes the offset and sequence number of a record that had no effect. */
-  ignored: (offset: number): string => `ignored:${offset}`,
+  /** A tombstone that takes the offset and sequence number of a record that had no effect, and names its cause. */
+  ignored: (offset: number, holderId = ""): string => `ignored:${offset}${holderId && `:${holderId}`}`,
 } as const;
+
+export function decodeText(bytes: Uint8Array): string {
+  return decoder.decode(bytes);
+}
+
+/** Returns null for the key of anything but a job with an id. */
+export function jobIdIn(key: string): string | null {
+  return key.startsWith(KEYS.job("")) ? key.slice(KEYS.job("").length) : null;
+}
+
+export function textHeader(key: string, text: string): RecordHeader {
+  return { key, value: encoder.encode(text) };
+}
+
+/** Returns the last value of a header of a stored payload. */
+export function headerText({ headers }: Payload, name: string): string | null {
+  const matches = ({ keyBytes }: RecordHeader) => keyBytes!.length === name.length && decodeText(keyBytes!) === name;
+  const value = headers.findLast(matches)?.value;
+  return value ? decodeText(value) : null;
+}
 
 export function encodeKey(key: string): Uint8Array {
   return encoder.encode(key);
@@ -95,12 +136,15 @@ export function encodeValue(stored: Stored): Uint8Array {
   if (stored.type === TYPES.job) {
     writer.int64(stored.dedupMs);
     writePayload(stored.payload);
+    writeAuthor(stored.author);
+    if (stored.dedupUntilMs > 0) writer.int64(stored.dedupUntilMs);
   } else if (stored.type === TYPES.repeating) {
     writer.compactString(stored.id);
     writer.compactNullableString(stored.repeat.cron);
     writer.compactNullableString(stored.repeat.timezone);
     writer.int64(stored.repeat.everyMs ?? 0);
     writePayload(stored.payload);
+    writeAuthor(stored.author);
   } else if (stored.type === TYPES.outbox) {
     writer.uvarint(stored.batches.length);
     for (const { partition, bytes } of stored.batches) {
@@ -114,11 +158,13 @@ export function encodeValue(stored: Stored): Uint8Array {
 /** Returns a copy, because the log may reuse the memory of a read. Throws if the value is malformed. */
 export function decodeValue(value: Uint8Array): Stored {
   const reader = new Reader(new Uint8Array(value));
-  const type = reader.int8();
+  const type = reader.int8() as StoredType;
   const dueMs = reader.int64();
   switch (type) {
-    case TYPES.job:
-      return { type, dueMs, dedupMs: reader.int64(), payload: readPayload(reader) };
+    case TYPES.job: {
+      const job = { type, dueMs, dedupMs: reader.int64(), payload: readPayload(reader), author: readAuthor(reader) };
+      return { ...job, dedupUntilMs: reader.remaining > 0 ? reader.int64() : 0 };
+    }
     case TYPES.repeating: {
       const id = reader.compactString();
       const cron = reader.compactNullableString();
@@ -129,6 +175,7 @@ export function decodeValue(value: Uint8Array): Stored {
         id,
         repeat: { cron, timezone, everyMs: reader.int64() || null },
         payload: readPayload(reader),
+        author: readAuthor(reader),
       };
     }
     case TYPES.takenId:
@@ -193,4 +240,18 @@ function readPayload(reader: Reader): Payload {
   const value = reader.compactNullableBytes();
   const readHeader = () => ({ key: "", keyBytes: reader.compactBytes(), value: reader.compactNullableBytes() });
   return { key, value, headers: Array.from({ length: reader.uvarint() }, readHeader) };
+}
+
+function writeAuthor(author: Author | null): void {
+  writer.compactNullableString(author?.principal ?? null);
+  if (author === null) return;
+  for (const text of [author.clientHost, author.listener, author.clientId]) writer.compactString(text);
+  writer.uvarint(author.deletionCount);
+}
+
+function readAuthor(reader: Reader): Author | null {
+  const principal = reader.remaining > 0 ? reader.compactNullableString() : null;
+  if (principal === null) return null;
+  const [clientHost, listener, clientId] = [reader.compactString(), reader.compactString(), reader.compactString()];
+  return { principal, clientHost, listener, clientId, deletionCount: reader.uvarint() };
 }

@@ -24,11 +24,14 @@ export class TargetBatches {
   readonly #topic: TopicImage;
   readonly #producer: TargetProducer;
   readonly #batches = new Map<number, { readonly records: Payload[]; sizeBytes: number }>();
+  readonly #busy: ReadonlySet<number>;
   #keyless: number;
   #sizeBytes = 0;
   #isFull = false;
 
-  constructor(topic: TopicImage, producer: TargetProducer) {
+  /** @param busy The partitions that have an earlier batch in the outbox. Records without a key avoid them. */
+  constructor(topic: TopicImage, producer: TargetProducer, busy: ReadonlySet<number>) {
+    this.#busy = busy;
     this.#topic = topic;
     this.#producer = producer;
     this.#keyless = this.#available(producer.nextPartition);
@@ -39,9 +42,14 @@ export class TargetBatches {
     return this.#isFull;
   }
 
-  add(record: Payload): void {
+  partitionOf(key: Uint8Array | null): number {
+    return key === null ? this.#keyless : partitionOf(key, this.#topic.partitions.length);
+  }
+
+  /** Returns the approximate size of the record. */
+  add(record: Payload): number {
     const { key, value, headers } = record;
-    const partition = key === null ? this.#keyless : partitionOf(key, this.#topic.partitions.length);
+    const partition = this.partitionOf(key);
     const batch = this.#batches.get(partition) ?? { records: [], sizeBytes: 0 };
     this.#batches.set(partition, batch);
     let sizeBytes = RECORD_OVERHEAD_BYTES + (key?.length ?? 0) + (value?.length ?? 0);
@@ -50,9 +58,10 @@ export class TargetBatches {
     batch.sizeBytes += sizeBytes;
     this.#sizeBytes += sizeBytes;
     this.#isFull ||= this.#sizeBytes >= TOTAL_BYTES;
-    if (batch.sizeBytes < BATCH_BYTES) return;
+    if (batch.sizeBytes < BATCH_BYTES) return sizeBytes;
     if (key === null) this.#keyless = this.#available(partition + 1);
     this.#isFull ||= key !== null || this.#batches.has(this.#keyless);
+    return sizeBytes;
   }
 
   /** The target's leader sets the timestamps. */
@@ -75,13 +84,16 @@ export class TargetBatches {
     this.#producer.nextPartition = this.#keyless;
   }
 
-  /** Returns the first partition from `start` on that has a leader, if there is one. */
+  /** Returns the first partition from `start` on that is not busy, and preferably one that has a leader. */
   #available(start: number): number {
     const { partitions } = this.#topic;
-    let partition = start % partitions.length;
-    for (let left = partitions.length; left > 0 && partitions[partition]!.leader === NO_LEADER; left--) {
-      partition = (partition + 1) % partitions.length;
+    let leaderless: number | undefined;
+    for (let step = 0; step < partitions.length; step++) {
+      const partition = (start + step) % partitions.length;
+      if (this.#busy.has(partition)) continue;
+      if (partitions[partition]!.leader !== NO_LEADER) return partition;
+      leaderless ??= partition;
     }
-    return partition;
+    return leaderless ?? start % partitions.length;
   }
 }

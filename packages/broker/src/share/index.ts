@@ -2,11 +2,13 @@
 
 export { DeadLetterService } from "./dead-letters/dead-letter-service.ts";
 export type { DeliveryPorts } from "./delivery/context.ts";
+export { unfinishedWithoutState } from "./delivery/list-unfinished.ts";
 export { ShareDelivery } from "./delivery/share-delivery.ts";
 export { DeliveryCounters, type ShareDeliveryView, type SharePartitionView } from "./delivery/view.ts";
 export { addShareHandlers } from "./handlers/add-handlers.ts";
 export { shareLag, withoutLostRecords } from "./lag.ts";
-export type { SharePartitionKey, ShareStateStore, ShareStateSummary } from "./ports.ts";
+export type { SharePartitionKey, ShareStateStore, ShareStateSummary, StateBatch } from "./ports.ts";
+export { type SettingsKey, settingsFor } from "./settings.ts";
 export { StallWatch } from "./stall-watch.ts";
 export {
   coordinatorKey,

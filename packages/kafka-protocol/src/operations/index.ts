@@ -6,8 +6,10 @@ import { cancelReassignments } from "./cancel-reassignments.ts";
 import { checkReassignments } from "./check-reassignments.ts";
 import { describeHealth } from "./describe-health.ts";
 import { describeQueue } from "./describe-queue.ts";
+import { listDelayedJobs, listUnfinishedJobs } from "./list-jobs.ts";
 
 export * from "./backup.ts";
+export * from "./list-jobs.ts";
 export type { Operation } from "./operation.ts";
 export { acknowledgeLosses, cancelReassignments, checkReassignments, describeHealth, describeQueue };
 
@@ -21,6 +23,8 @@ const declared = [
   cancelReassignments,
   acknowledgeLosses,
   repairBackup,
+  listDelayedJobs,
+  listUnfinishedJobs,
 ] as const;
 
 export type AnyOperation = (typeof declared)[number];

@@ -1,17 +1,24 @@
 /** What the produce path needs from the transaction coordinators and the scheduler. */
 
+import type { RequestContext } from "../../ports.ts";
 import type { FramedBatch, RejectedBatch } from "../replica/append/produced-batch.ts";
 import type { AppendOutcome, Partition } from "../replica/partition.ts";
 
+/** The effect of a record, for the `recordErrors` of a successful response. */
+export interface RecordReport {
+  readonly index: number;
+  readonly message: string;
+}
+
 /** A batch in the stored format of a schedule topic. It has the producer, sequence and record count of the original. */
 export interface ConvertedBatch extends FramedBatch {
-  /** Must be called directly after the append. Returns the indexes of the records to report as ignored. */
-  readonly onAppend: (outcome: Exclude<AppendOutcome, { kind: "refused" }>) => readonly number[];
+  /** Must be called directly after the append. Returns the reports that the producer has asked for. */
+  readonly onAppend: (outcome: Exclude<AppendOutcome, { kind: "refused" }>) => readonly RecordReport[];
 }
 
 export interface ScheduleIntake {
   /** Converts a validated batch. The result depends on the log, so it must be appended at once or not at all. */
-  convert(partition: Partition, batch: FramedBatch): ConvertedBatch | RejectedBatch;
+  convert(partition: Partition, batch: FramedBatch, context: RequestContext): ConvertedBatch | RejectedBatch;
 }
 
 export interface TopicPartition {

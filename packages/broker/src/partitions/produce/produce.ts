@@ -7,7 +7,7 @@ import {
   type RequestOf,
   type ResponseInputOf,
 } from "@chronik/kafka-protocol";
-import { IGNORED_RECORD, SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
+import { SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
 import { TurnBudget } from "@chronik/wal/internal";
 import { awaitsReplicas, isCoordinatorTopic } from "../../metadata/index.ts";
 import type { RequestContext } from "../../ports.ts";
@@ -231,7 +231,7 @@ class ProduceRequest {
 
   #schedule(write: Write, partition: Partition, original: FramedBatch): void {
     const converted =
-      this.#job.schedules?.convert(partition, original) ??
+      this.#job.schedules?.convert(partition, original, this.#job.context) ??
       rejected(errorCodes.INVALID_TOPIC_EXCEPTION, "only clients can write to a schedule topic");
     if (converted.kind === "refused") {
       const report = { ...converted, ok: false } as const;
@@ -282,9 +282,9 @@ class ProduceRequest {
     }
     services.rejections.noteAccepted(partition.topic, write.index, batch);
     if (onAppend !== undefined) {
-      response.recordErrors = onAppend(outcome).map((batchIndex) => ({
-        batchIndex,
-        batchIndexErrorMessage: IGNORED_RECORD,
+      response.recordErrors = onAppend(outcome).map(({ index, message }) => ({
+        batchIndex: index,
+        batchIndexErrorMessage: message,
       }));
     }
     response.baseOffset = outcome.baseOffset;

@@ -47,6 +47,8 @@ const entry = <Api extends AnyApi>(api: Api, describe: Describe<Api>) => [api.ke
 const OPERATION_CHANGES: { readonly [Api in AnyOperation as Api["name"]]: Describe<Api> | null } = {
   DescribeHealth: null,
   DescribeQueue: null,
+  ListDelayedJobs: null,
+  ListUnfinishedJobs: null,
   CheckReassignments: null,
   CancelReassignments: (_request, response) => describeMoves({ topics: [] }, response),
   CreateRestorePoint: describeBackupChange,

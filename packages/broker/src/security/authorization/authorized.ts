@@ -1,4 +1,4 @@
-import { topicNamed } from "../../metadata/index.ts";
+import { scheduleTarget, topicNamed } from "../../metadata/index.ts";
 import type { Authorizer } from "../../ports.ts";
 import type { Handler, Services } from "../../requests/index.ts";
 import { AclAuthorizer } from "./acl-authorizer.ts";
@@ -57,6 +57,10 @@ function topicsOf({ image, options }: Pick<Services, "image" | "options">): Know
     nameOf: (topicId) => image().topics.get(topicId)?.name,
     names: () => image().topicIdByName.keys(),
     has: (name) => topicNamed(image(), name) !== undefined,
+    scheduleTargetOf(name) {
+      const topic = topicNamed(image(), name);
+      return topic && scheduleTarget(topic.configs);
+    },
     autoCreate: options.autoCreateTopics,
   };
 }

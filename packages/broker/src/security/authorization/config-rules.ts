@@ -5,7 +5,8 @@ import {
   incrementalAlterConfigs,
   type RequestOf,
 } from "@chronik/kafka-protocol";
-import { FEATURE_LEVEL_HOLD } from "../../config/index.ts";
+import { QUEUE_TOPICS } from "@chronik/kafka-protocol/internal";
+import { FEATURE_LEVEL_HOLD, splitList } from "../../config/index.ts";
 import { CONFIG_OPERATIONS } from "../../metadata/index.ts";
 import type { ResourceOperation } from "../../ports.ts";
 import type { Rights } from "./rights.ts";
@@ -29,7 +30,7 @@ const denied = ({ resourceType, resourceName }: ConfigResource, errorCode: numbe
 /** Rules for configuration requests. */
 export const CONFIG_RULES = [
   perItem(describeConfigs, "resources", "results", { item: errorOf("describeConfigs"), denied }),
-  perItem(alterConfigs, "resources", "responses", { item: errorOf("alterConfigs"), denied }),
+  perItem(alterConfigs, "resources", "responses", { item: alterError, denied }),
   perItem(incrementalAlterConfigs, "resources", "responses", { item: incrementalError, denied }),
 ] as const;
 
@@ -46,7 +47,18 @@ function incrementalError(
     const errorCode = rights.error("alter", "cluster");
     if (errorCode !== errorCodes.NONE || removals.length === configs.length) return errorCode;
   }
-  return errorOf("alterConfigs")(rights, resource);
+  return alterError(rights, resource);
+}
+
+/** A group that lists a queue keeps its records, so the client must be allowed to know that topic. */
+function alterError(rights: Rights, resource: RequestOf<typeof alterConfigs>["resources"][number]): number {
+  const lists = resource.resourceType === GROUP ? resource.configs.filter(({ name }) => name === QUEUE_TOPICS) : [];
+  return lists
+    .flatMap(({ value }) => splitList(value ?? ""))
+    .reduce(
+      (error, topic) => error || rights.error("describe", "topic", topic),
+      errorOf("alterConfigs")(rights, resource),
+    );
 }
 
 function errorOf(operation: ResourceOperation) {

@@ -8,6 +8,8 @@ import {
   describeHealth,
   describeQueue,
   describeTopicRestore,
+  listDelayedJobs,
+  listUnfinishedJobs,
   repairBackup,
   restoreTopic,
 } from "@chronik/kafka-protocol/internal";
@@ -20,6 +22,17 @@ import { both, open, perItem, type Rule, whole } from "./rule.ts";
 export const OPERATION_RULES: { readonly [Api in AnyOperation as Api["name"]]: Rule<Api> } = {
   DescribeHealth: both(whole(describeHealth, onCluster("describe")), open(describeHealth, withoutHiddenTopics)),
   DescribeQueue: describeQueueRule(),
+  ListDelayedJobs: whole(
+    listDelayedJobs,
+    (rights, { topic, includesRecords }) =>
+      rights.error("describe", "topic", topic) ||
+      rights.targetError(includesRecords ? "read" : "describe", { name: topic }),
+  ),
+  ListUnfinishedJobs: whole(
+    listUnfinishedJobs,
+    (rights, { topic, groupId }) =>
+      rights.error("describe", "group", groupId) || rights.error("describe", "topic", topic),
+  ),
   CheckReassignments: whole(checkReassignments, onCluster("alter")),
   CancelReassignments: whole(cancelReassignments, onCluster("alter")),
   CreateRestorePoint: whole(createRestorePoint, onCluster("alter")),

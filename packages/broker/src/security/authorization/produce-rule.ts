@@ -6,7 +6,7 @@ type Request = RequestOf<typeof produce>;
 
 const perTopic = perItem(produce, "topicData", "responses", {
   whole: transactionError,
-  item: (rights, topic) => rights.topicError("write", topic),
+  item: (rights, topic) => rights.topicError("write", topic) || rights.targetError("write", topic),
   denied: ({ name, topicId, partitionData }, errorCode) => ({
     name,
     topicId,
@@ -14,7 +14,7 @@ const perTopic = perItem(produce, "topicData", "responses", {
   }),
 });
 
-/** Authorizes each topic. With acks=0 there is no response, so a denial closes the connection. */
+/** Authorizes each topic, and the target of a schedule topic. With acks=0 there is no response, so a denial closes the connection. */
 export const PRODUCE_RULE: Rule<typeof produce> = {
   api: produce,
   authorize(request, rights) {

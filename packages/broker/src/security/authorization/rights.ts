@@ -19,6 +19,8 @@ export interface KnownTopics {
   nameOf(topicId: string): string | undefined;
   names(): Iterable<string>;
   has(name: string): boolean;
+  /** Returns the target of a schedule topic; undefined for any other name. */
+  scheduleTargetOf(name: string): string | undefined;
   /** Whether topics are created automatically. */
   readonly autoCreate: boolean;
 }
@@ -79,6 +81,13 @@ export class Rights {
   topicError(operation: ResourceOperation, topic: NamedTopic): number {
     const name = this.nameOf(topic);
     return name === undefined ? errorCodes.NONE : this.error(operation, "topic", name);
+  }
+
+  /** Like {@link topicError}, for the target of a schedule topic. Any other topic passes. */
+  targetError(operation: ResourceOperation, topic: NamedTopic): number {
+    const name = this.nameOf(topic);
+    const target = name === undefined ? undefined : this.topics.scheduleTargetOf(name);
+    return target === undefined ? errorCodes.NONE : this.error(operation, "topic", target);
   }
 
   /** Whether the client may describe a topic that it did not name. */

@@ -4,11 +4,11 @@
  * Ranges queue per share partition. A round writes everything that one partition has queued, and partitions take turns.
  */
 import { errorCodes, errorInfo } from "@chronik/kafka-protocol";
-import { shareGroupSettings } from "../../config/index.ts";
 import type { StalledDeadLetters } from "../../health/index.ts";
 import type { PartitionServices } from "../../partitions/index.ts";
 import { type AppendResult, partitionConfig, type RoutedAppender } from "../../partitions/index.ts";
 import type { DeadLetters, DeadLetterWriter } from "../ports.ts";
+import { settingsFor } from "../settings.ts";
 import { StallWatch } from "../stall-watch.ts";
 import { DeadLetterRound, type PendingLetters } from "./dead-letter-round.ts";
 import { findDeadLetterTopic } from "./dead-letter-topic.ts";
@@ -84,7 +84,7 @@ export class DeadLetterService implements DeadLetterWriter {
   #runRound(key: string, ranges: readonly PendingLetters[], done: () => void): void {
     const { options, ports, config, replicas, image } = this.#options;
     const { groupId, topicId, partition } = ranges[0]!.letters;
-    const { deadLetters } = shareGroupSettings(image().groupConfigs.get(groupId)?.configs, options);
+    const { deadLetters } = settingsFor(image(), options, { groupId, topicId });
     if (deadLetters === null) {
       // The group no longer wants dead letters.
       this.#complete(ranges, errorCodes.NONE);

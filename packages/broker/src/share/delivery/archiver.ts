@@ -37,7 +37,7 @@ export class Archiver {
   resume(): void {
     if (this.isBusy) return;
     const { ports, key } = this.#context;
-    const { deadLetters, deliveryCountLimit } = ports.settings(key.groupId);
+    const { deadLetters, deliveryCountLimit } = ports.settings(key);
     const due = this.#records.ranges.all
       .filter(({ deliveryState, storage }) => deliveryState === DELIVERY_STATES.archiving && storage === "stored")
       .map(({ firstOffset, lastOffset, deliveryCount, cause }): DeadLetters => {

@@ -4,6 +4,7 @@ import type { StalledSharePartition } from "../../health/index.ts";
 import type { Partition } from "../../partitions/index.ts";
 import type { Clock, Logger, Timers } from "../../ports.ts";
 import type { DeadLetterWriter, SharePartitionKey, ShareStateStore } from "../ports.ts";
+import type { SettingsKey } from "../settings.ts";
 import type { StallWatch } from "../stall-watch.ts";
 import type { SyncMetadata } from "./metadata-barrier.ts";
 
@@ -19,7 +20,8 @@ export interface DeliveryPorts {
   readonly clientTimers: Pick<Timers, "set">;
   readonly decompression: Decompression;
   readonly logger: Logger;
-  settings(groupId: string): ShareGroupSettings;
+  /** It is cheap to call again with the same key object. */
+  settings(key: SettingsKey): ShareGroupSettings;
 }
 
 /** What the parts of one share partition have in common. It is valid while this node leads the partition. */

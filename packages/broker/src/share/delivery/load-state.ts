@@ -62,7 +62,7 @@ function findStartOffset(context: PartitionContext, fail: (error: number) => voi
 
 function* search(context: PartitionContext): Task<number> {
   const { ports, key, partition } = context;
-  const { offsetReset } = ports.settings(key.groupId);
+  const { offsetReset } = ports.settings(key);
   if (offsetReset === "earliest") return partition.startOffset;
   while (!isHighWatermarkKnown(context)) yield* sleep(HIGH_WATERMARK_POLL_MS);
   const { highWatermark } = partition;

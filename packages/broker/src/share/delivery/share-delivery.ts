@@ -1,9 +1,11 @@
 import { errorCodes, shareSessionEpochs } from "@chronik/kafka-protocol";
 import type { ShareGroupSettings } from "../../config/index.ts";
 import { type ImageDelta, lastLossEpoch, SHARE_STATE_TOPIC } from "../../metadata/index.ts";
+import type { Partition } from "../../partitions/index.ts";
 import type { ConnectionLifetime } from "../../ports.ts";
-import type { SharePartitionKey } from "../ports.ts";
+import type { SharePartitionKey, StateBatch } from "../ports.ts";
 import type { DeliveryPorts } from "./context.ts";
+import { listUnfinished } from "./list-unfinished.ts";
 import { MetadataBarrier } from "./metadata-barrier.ts";
 import type { SharePartition } from "./share-partition.ts";
 import { SharePartitions } from "./share-partitions.ts";
@@ -55,7 +57,17 @@ export class ShareDelivery implements ShareDeliveryView {
   }
 
   settings(groupId: string): ShareGroupSettings {
-    return this.#ports.settings(groupId);
+    return this.#ports.settings({ groupId });
+  }
+
+  /** Wakes the waiting fetches, because their topic may have been resumed. */
+  settingsChanged(): void {
+    for (const partition of this.#partitions.all()) if (partition.waiters.size > 0) partition.changed();
+  }
+
+  /** Lists the records that a group has not finished, in a partition that this node leads. */
+  listUnfinished(key: SharePartitionKey, partition: Partition, done: (result: StateBatch[] | number) => void): void {
+    listUnfinished({ ports: this.#ports, partitions: this.#partitions, key, partition }, done);
   }
 
   /** Opens a session that ends with the connection, or returns an error. It replaces the member's previous session. */

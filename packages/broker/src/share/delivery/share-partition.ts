@@ -12,6 +12,7 @@ import { clientError, invalidRecordState, type ShareError } from "./errors.ts";
 import { InFlightRecords } from "./in-flight-records.ts";
 import { loadState } from "./load-state.ts";
 import { ReadSize } from "./read-size.ts";
+import type { RecordRanges } from "./record-ranges.ts";
 import { isSuspect, type ReadBatches, type Selection, type SelectionLimits, selectRecords } from "./select-records.ts";
 import { StateWriter } from "./state-writer.ts";
 import type { DeliveryCounters, SharePartitionView } from "./view.ts";
@@ -98,6 +99,15 @@ export class SharePartition implements PartitionContext, SharePartitionView {
     return this.#loaded?.records.ranges.startOffset ?? 0;
   }
 
+  get hasSessions(): boolean {
+    return this.#sessionCount > 0;
+  }
+
+  /** The state of the records from the start offset up to the last one that was delivered. It must be loaded. */
+  get ranges(): Pick<RecordRanges, "all" | "endOffset"> {
+    return this.#loaded!.records.ranges;
+  }
+
   get isLoaded(): boolean {
     return this.#loaded !== null;
   }
@@ -148,7 +158,8 @@ export class SharePartition implements PartitionContext, SharePartitionView {
     if (this.#loaded === null || this.isClosed || this.#isReserved) return null;
     const { records } = this.#loaded;
     const { partition } = this;
-    const { isReadCommitted, deliveryCountLimit } = this.#settings();
+    const { isReadCommitted, deliveryCountLimit, pausedTopics } = this.#settings();
+    if (pausedTopics.includes(partition.topic)) return null;
     const { firstOffset: offset, lastOffset, deliveryCount } = records.nextAvailable(partition.startOffset);
     const limitOffset = Math.max(records.windowEndOffset, deliveryCount > 0 ? lastOffset + 1 : 0);
     const endOffset = isReadCommitted ? partition.lastStableOffset : partition.highWatermark;
@@ -233,7 +244,7 @@ export class SharePartition implements PartitionContext, SharePartitionView {
   }
 
   #settings(): ShareGroupSettings {
-    return this.ports.settings(this.key.groupId);
+    return this.ports.settings(this.key);
   }
 
   get #isBehindLogStart(): boolean {

@@ -3,6 +3,7 @@ import {
   COPY_HEADERS_CONFIG,
   GROUP_CONFIGS,
   isGroupConfigName,
+  isQueueConfig,
   isReleaseBackoffConfig,
   validateGroupConfig,
   validateGroupConfigs,
@@ -62,6 +63,7 @@ function validate(services: Services, command: AlterGroupConfigs): CommandResult
 
 /** Returns the lowest feature level that accepts a group configuration. */
 export function levelOfGroupConfig(name: string): number {
+  if (isQueueConfig(name)) return LEVELS.queues;
   if (name === COPY_HEADERS_CONFIG) return LEVELS.scheduling;
   return isReleaseBackoffConfig(name) ? LEVELS.shareGroups : LEVELS.mixedGroups;
 }

@@ -1,13 +1,20 @@
 import type { TimerHandle } from "@chronik/wal";
 import type { Logger, Timers } from "../../../ports.ts";
 import type { Partition } from "../partition.ts";
+import type { RetentionLimit } from "./retention.ts";
 
 /** Number of partitions checked per event loop turn. */
 const PARTITIONS_PER_TURN = 100;
 /** Number of deletions per check that are logged at level info. The rest are logged at debug and summarized. */
 const LINES_PER_CHECK = 100;
 
+export interface RetentionLimits {
+  /** Finds the limit of a partition that this node leads. Calls `done` once, possibly synchronously. */
+  limitOf(partition: Partition, done: (limit: RetentionLimit) => void): void;
+}
+
 export interface RetentionScheduleOptions {
+  readonly limits: RetentionLimits;
   readonly partitions: () => Iterable<Partition>;
   /** The time that determines the age of records retained for `ageMs`; −Infinity while it is untrusted. */
   readonly time: { nowMs(ageMs: number): number };
@@ -26,6 +33,8 @@ export class RetentionSchedule {
   #timer: TimerHandle | null = null;
   /** Deletions in the current check. */
   #deletionCount = 0;
+  /** The partitions whose limit is being read. */
+  readonly #waiting = new Set<Partition>();
 
   constructor(options: RetentionScheduleOptions) {
     this.#options = options;
@@ -44,7 +53,7 @@ export class RetentionSchedule {
   #check(partitions: readonly Partition[], from: number): void {
     const { timers } = this.#options;
     const to = from + PARTITIONS_PER_TURN;
-    for (const partition of partitions.slice(from, to)) this.#deleteExpired(partition);
+    for (const partition of partitions.slice(from, to)) this.#checkPartition(partition);
     if (to < partitions.length) this.#timer = timers.set(0, () => this.#check(partitions, to));
     else {
       this.#logSummary();
@@ -52,15 +61,21 @@ export class RetentionSchedule {
     }
   }
 
-  #deleteExpired(partition: Partition): void {
+  #checkPartition(partition: Partition): void {
+    if (partition.leadingEpoch === undefined || this.#waiting.has(partition)) return;
+    this.#waiting.add(partition);
+    this.#options.limits.limitOf(partition, (limit) => {
+      this.#waiting.delete(partition);
+      if (this.#timer !== null && partition.leadingEpoch !== undefined) this.#deleteExpired(partition, limit);
+    });
+  }
+
+  #deleteExpired(partition: Partition, limit: RetentionLimit): void {
     const { config, topic, key } = partition;
-    if (partition.logStart.isTiered) {
-      if (partition.leadingEpoch !== undefined) partition.tier.applyRetention(partition, this.#options.time);
-      return;
-    }
+    if (partition.logStart.isTiered) return partition.tier.applyRetention(partition, this.#options.time, limit);
     if (config.retention === null) return;
     const { ageMs, sizeBytes } = config.retention;
-    const deletion = partition.logStart.deleteExpired(this.#options.time.nowMs(ageMs));
+    const deletion = partition.logStart.deleteExpired(this.#options.time.nowMs(ageMs), limit);
     if (deletion === null) return;
     const reason = { age: `older than retention.ms=${ageMs}`, size: `more than retention.bytes=${sizeBytes}` };
     const level = this.#deletionCount++ < LINES_PER_CHECK ? "info" : "debug";

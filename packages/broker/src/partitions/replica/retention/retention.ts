@@ -7,6 +7,20 @@ export interface Retention {
   readonly sizeBytes: number;
 }
 
+/** The first offset that retention must keep, whatever its age. */
+export interface RetentionLimit {
+  readonly offset: number;
+  /** Called if retention would have deleted that offset. */
+  readonly onReached?: () => void;
+}
+
+/** Returns the offset before which retention may delete, given the end of what has expired. */
+export function withinLimit(expiredOffset: number, limit: RetentionLimit | undefined): number {
+  if (limit === undefined || expiredOffset <= limit.offset) return expiredOffset;
+  limit.onReached?.();
+  return limit.offset;
+}
+
 /** The deletable prefix of a log. */
 export interface Expired {
   /** The end offset of the last deletable segment; 0 for none. */

@@ -6,12 +6,24 @@ import {
   describeHealth,
   describeQueue,
   describeTopicRestore,
+  listDelayedJobs,
+  listUnfinishedJobs,
   repairBackup,
   restoreTopic,
 } from "@chronik/kafka-protocol/internal";
-import { bothWithPartitions, type Case, NO_CLUSTER, NO_TOPIC, openWithPartitions, secretDenied, when } from "./case.ts";
+import {
+  bothWithPartitions,
+  type Case,
+  NO_CLUSTER,
+  NO_GROUP,
+  NO_TOPIC,
+  openWithPartitions,
+  secretDenied,
+  when,
+} from "./case.ts";
 
 const NOT_ON_CLUSTER = { errorCode: NO_CLUSTER };
+const unfinished = { topic: "secret", partition: 0, groupId: "g" };
 const restore = { topic: "secret", name: "copy" };
 
 export const OPERATION_CASES: readonly Case[] = [
@@ -42,6 +54,16 @@ export const OPERATION_CASES: readonly Case[] = [
       handled: { ...openWithPartitions, shareGroupId: null },
       response: {},
     },
+  ),
+  ...when(listDelayedJobs, {
+    denied: ["describe topic secret"],
+    request: { topic: "secret" },
+    response: { errorCode: NO_TOPIC },
+  }),
+  ...when(
+    listUnfinishedJobs,
+    { denied: ["describe group g"], request: unfinished, response: { errorCode: NO_GROUP } },
+    { denied: ["describe topic secret"], request: unfinished, response: { errorCode: NO_TOPIC } },
   ),
   ...when(checkReassignments, { denied: ["alter cluster"], request: bothWithPartitions, response: NOT_ON_CLUSTER }),
   ...when(cancelReassignments, { denied: ["alter cluster"], request: bothWithPartitions, response: NOT_ON_CLUSTER }),

@@ -8,6 +8,7 @@ export const SETTINGS: ShareGroupSettings = {
   recordLocksMax: 2000,
   allowsRenew: true,
   isReadCommitted: false,
+  pausedTopics: [],
   offsetReset: "earliest",
   releaseBackoff: { mode: "off", ms: 0, msMax: 0 },
   deadLetters: null,
