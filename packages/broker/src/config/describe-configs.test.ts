@@ -9,6 +9,7 @@ import {
 } from "./describe-configs.ts";
 import { FORMER_TOPIC_CONFIGS } from "./kept-topic-configs.ts";
 import { NODE_CONFIGS } from "./node-configs.ts";
+import { QUEUE_TOPIC_CONFIGS } from "./queue-configs.ts";
 import { SCHEDULE_CONFIGS } from "./schedule-configs.ts";
 import { SCHEMA_VALIDATION_CONFIGS } from "./schema-validation-configs.ts";
 import { TOPIC_CONFIGS } from "./topic-configs.ts";
@@ -25,6 +26,7 @@ it("lists each topic configuration once, sorted by name, and those that Kafka la
       ...FORMER_TOPIC_CONFIGS,
       ...SCHEMA_VALIDATION_CONFIGS,
       ...SCHEDULE_CONFIGS,
+      ...QUEUE_TOPIC_CONFIGS,
       [DELETION_PROTECTION]: null,
     }).map((name) => [name, "1"]),
   );

@@ -4,8 +4,8 @@ import { SCHEDULE_HEADERS, SCHEDULE_LIMITS } from "@chronik/kafka-protocol/inter
 import { ClientError } from "../client-error.ts";
 import { type Cluster, RETRY_TIMEOUT_MS } from "../cluster.ts";
 import { RecordSender, type SentRecord } from "../records/record-sender.ts";
-import { headersOf, readStoredJobs, type StoredJob } from "./delayed-jobs.ts";
-import { isUnsupported } from "./inspection.ts";
+import { headersOf, isUnnamedId, readStoredJobs, type StoredJob } from "./delayed-jobs.ts";
+import { isDenied, isUnsupported } from "./inspection.ts";
 import { checkJobId } from "./job-entry.ts";
 import { type QueueName, scheduleTopicOf } from "./names.ts";
 import { readScheduler } from "./schedules.ts";
@@ -50,7 +50,7 @@ export async function rescheduleJob(cluster: Cluster, queue: QueueName, id: stri
 }
 
 /**
- * Cancels a job that is delayed or waits for a retry. Returns false if there is none. On older nodes, it finds no retry.
+ * Cancels a job that is delayed or waits for a retry. Returns false if there is none. Older nodes find no retry.
  *
  * @throws ClientError
  */
@@ -75,7 +75,7 @@ export async function cancelRetries(cluster: Cluster, queue: QueueName, id: stri
 async function findStoredIds(cluster: Cluster, queue: QueueName, id: string): Promise<string[] | null> {
   checkJobId(id);
   try {
-    return (await findChangeable(cluster, queue, id, false)).map(({ storedId }) => storedId!);
+    return (await findChangeable(cluster, queue, id, false)).map(({ storedId }) => storedId ?? id);
   } catch (error) {
     if (isUnsupported(error)) return null;
     throw error;
@@ -90,8 +90,10 @@ async function findChangeable(
 ): Promise<StoredJob[]> {
   const jobs: StoredJob[] = [];
   for await (const job of readStoredJobs(cluster, queue, id, includesRecords)) {
-    if (job.storedId === null) {
-      const cause = `it was scheduled without the header ${SCHEDULE_HEADERS.jobId}`;
+    // The broker also reports no id for a job whose record is corrupt. Canceling it needs only the id that found it.
+    if (job.storedId === null && (isUnnamedId(id) || includesRecords)) {
+      const unnamed = `it was scheduled without the header ${SCHEDULE_HEADERS.jobId}`;
+      const cause = isUnnamedId(id) ? unnamed : job.heldReason;
       throw new ClientError("REFUSED", `job ${id} cannot be changed, because ${cause}`);
     }
     jobs.push(job);
@@ -101,8 +103,15 @@ async function findChangeable(
 
 /** Returns whether one of the records had an effect. */
 async function write(cluster: Cluster, { topic }: QueueName, records: readonly SentRecord[]): Promise<boolean> {
-  const positions = await Promise.all(records.map((record) => senderOf(cluster, scheduleTopicOf(topic)).send(record)));
-  return positions.some(({ isIgnored }) => !isIgnored);
+  try {
+    const positions = await Promise.all(records.map((each) => senderOf(cluster, scheduleTopicOf(topic)).send(each)));
+    return positions.some(({ isIgnored }) => !isIgnored);
+  } catch (cause) {
+    if (!(cause instanceof ClientError) || !isDenied(cause)) throw cause;
+    // The error names the schedule topic, whichever of the two permissions is missing.
+    const message = `${cause.message}; changing a job needs Write on that topic and on topic ${topic}`;
+    throw new ClientError(cause.code, message, { cause, kafkaCode: cause.kafkaCode! });
+  }
 }
 
 function senderOf(cluster: Cluster, topic: string): RecordSender {
@@ -118,6 +127,8 @@ function rescheduleRecord(job: StoredJob, dueHeader: RecordHeader): SentRecord {
     ...headersOf(job).filter(({ key }) => !REPLACED_HEADERS.has(key)),
     header(SCHEDULE_HEADERS.jobId, job.storedId!),
     dueHeader,
+    ...(job.dedupMs > 0 ? [header(SCHEDULE_HEADERS.dedupMs, job.dedupMs)] : []),
+    header(SCHEDULE_HEADERS.dedupMs, job.dedupMs),
     header(SCHEDULE_HEADERS.ifVersion, job.version),
     header(SCHEDULE_HEADERS.report, "true"),
   ];

@@ -1,0 +1,108 @@
+import { expect, onTestFinished, test, vi } from "vitest";
+import { QueueProgress } from "../queues/index.ts";
+import { start } from "./testing/schedule-rig.ts";
+
+function startWithReports() {
+  const rig = start();
+  const add = (...list: Record<string, unknown>[]) =>
+    rig
+      .send(list.map((each) => ({ "dedup-id": "d", "dedup-ms": 0, "delay-ms": 0, "report-ignored": true, ...each })))
+      .recordErrors.map(({ batchIndexErrorMessage }) => batchIndexErrorMessage!);
+  const restart = () => {
+    rig.sim.cutPower();
+    rig.sim.start();
+    rig.sim.advance(100);
+  };
+  return { ...rig, add, restart };
+}
+
+const ADDED = [expect.stringMatching(/^added dedup:\d+:d$/)];
+const IGNORED = ["ignored dedup:0:d"];
+
+test("a job holds its deduplication id until it is freed for that job", () => {
+  const { sim, add, ignored, delivered, restart } = startWithReports();
+  expect(add({ value: "first" }, { value: "second" })).toEqual(["added dedup:0:d", ...IGNORED]);
+  sim.advance(60_000);
+  restart();
+  expect(delivered()).toMatchObject([
+    { value: "first", headers: { "chronik-job-id": "dedup:0:d", "chronik-dedup-id": "d" } },
+  ]);
+  const free = (jobId: string) => ({ cancel: true, "dedup-id": "d", "job-id": jobId });
+  expect([ignored([free("dedup:7:d")]), add({})]).toEqual([[0], IGNORED]);
+  expect([ignored([free("dedup:0:d")]), add({})]).toEqual([[], ADDED]);
+  sim.advance(1000);
+  expect([ignored([free("dedup:0:d")]), add({})[0]]).toEqual([[0], expect.stringContaining("ignored")]);
+});
+
+test("canceling a waiting job frees its deduplication id, and rescheduling it does not", () => {
+  const { sim, add, send, restart, values } = startWithReports();
+  add({ "delay-ms": 60_000 });
+  send([{ "job-id": "dedup:0:d", "if-version": 0, "delay-ms": 50_000 }]);
+  restart();
+  expect(add({})).toEqual(IGNORED);
+  send([{ "job-id": "dedup:0:d", cancel: true }]);
+  expect(add({ value: "new" })).toEqual(ADDED);
+  sim.advance(70_000);
+  expect(values()).toEqual(["new"]);
+});
+
+test("a ttl starts when the job is added, whether or not that is delivered", () => {
+  const { sim, add, values } = startWithReports();
+  const job = (value: string) => ({ value, "dedup-ms": 1000, "delay-ms": 5000 });
+  add(job("first"));
+  sim.advance(900);
+  expect(add(job("ignored"))).toEqual(IGNORED);
+  sim.advance(200);
+  expect(add(job("second"))).toEqual(ADDED);
+  sim.advance(6000);
+  expect(values()).toEqual(["first", "second"]);
+});
+
+test("an ignored job can extend the ttl", () => {
+  const { sim, add, restart, summary } = startWithReports();
+  const job = { "dedup-ms": 10_000, "dedup-extend": true };
+  add(job);
+  for (let round = 0; round < 3; round++) {
+    sim.advance(6000);
+    restart();
+    expect(add(job)).toEqual(IGNORED);
+  }
+  sim.advance(10_100);
+  expect([summary().lateMs, add(job)]).toEqual([0, ADDED]);
+});
+
+test("debouncing runs the last version, once", () => {
+  const { sim, add, values, restart } = startWithReports();
+  const job = (value: string) => ({
+    value,
+    "delay-ms": 5000,
+    "dedup-ms": 8000,
+    "dedup-extend": true,
+    "dedup-replace": true,
+  });
+  for (const value of ["a", "b", "c"]) {
+    expect(add(job(value))).toEqual(["added dedup:0:d"]);
+    sim.advance(3000);
+    restart();
+  }
+  sim.advance(2500);
+  expect([values(), add(job("too late to replace"))]).toEqual([["c"], IGNORED]);
+});
+
+test("the broker frees the id of a finished job, but not while its retry waits or runs", () => {
+  const { sim, add, send, delivered } = startWithReports();
+  let finishedOffset = 0;
+  const spy = vi.spyOn(QueueProgress.prototype, "hasFinished");
+  onTestFinished(() => spy.mockRestore());
+  spy.mockImplementation((_, [endOffset], done) => done(finishedOffset >= endOffset!));
+  add({});
+  sim.advance(30_000);
+  expect(add({})).toEqual(IGNORED);
+  send([{ "job-id": "retry:1", "original-id": "dedup:0:d", "dedup-id": "d", "delay-ms": 30_000 }]);
+  finishedOffset = 1;
+  sim.advance(60_000);
+  expect([delivered()[1]!.headers["chronik-dedup-id"], add({})]).toEqual(["d", IGNORED]);
+  finishedOffset = 2;
+  sim.advance(15_000);
+  expect(add({})).toEqual(ADDED);
+});
