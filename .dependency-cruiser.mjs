@@ -33,6 +33,7 @@ const brokerLayers = [
   "inspect",
   "node",
   "schema-log",
+  "queues",
   "schedule",
   "groups",
   "share",
@@ -50,7 +51,10 @@ const brokerLayers = [
 ];
 /** The directories of some subsystems from top to bottom. They import nothing else of their subsystem but `base`. */
 const subsystemLayers = {
-  share: { layers: ["dead-letters", "handlers", "delivery", "state"], base: ["ports", "lag", "stall-watch"] },
+  share: {
+    layers: ["dead-letters", "handlers", "delivery", "state"],
+    base: ["ports", "lag", "settings", "stall-watch"],
+  },
   transactions: { layers: ["handlers", "coordinator", "delivery"], base: [] },
   partitions: {
     layers: ["handlers", "fetch", "produce", "compaction", "scrubber", "replica"],

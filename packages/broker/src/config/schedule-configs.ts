@@ -13,7 +13,7 @@ export const SCHEDULE_CONFIGS = {
     min: 1,
     max: 50_000_000,
     doc:
-      "The maximum number of waiting jobs and remembered job ids in a schedule topic. Each takes up to 90 bytes of " +
+      "The maximum number of waiting jobs and remembered job ids in a schedule topic. Each takes up to 100 bytes of " +
       "the leader's memory.",
   }),
   [SCHEDULE_SOURCE]: topicNameConfig("The schedule topic that may deliver its due records to this topic."),

@@ -14,7 +14,9 @@ export interface QueueBacklog {
 
 const STATES = { unattended: "and no workers", paused: "and is paused", working: "and its workers are behind" };
 
-/** A backlog is only a note at first, because workers may run now and then. Past its retention, it can fill the disk. */
+/**
+ * A backlog is only a note at first, because workers may run now and then. Past its retention, it can fill the disk.
+ */
 export function describeBacklog({ topic, groupId, count, state, isRetained }: QueueBacklog): Finding {
   const jobs = `${count} unfinished ${count === 1 ? "job" : "jobs"}`;
   const retention = isRetained ? "; they are kept beyond the topic's retention, and use disk space" : "";

@@ -183,7 +183,9 @@ export class DueIndex {
     return entries;
   }
 
-  /** Returns entries that have the due time, precede the offset, and share their alias with no entry of another type. */
+  /**
+   * Returns entries that have the due time, precede the offset, and share their alias with no entry of another type.
+   */
   unaccompanied(type: number, { dueMs, offset }: Position, countMax: number): IndexEntry[] {
     const slots = this.#slots;
     const others = slots.aliases.filter((alias, slot) => alias !== 0 && slots.types[slot] !== type).sort();

@@ -14,7 +14,13 @@ import {
   type RequestOf,
   shareGroupHeartbeat,
 } from "@chronik/kafka-protocol";
-import { acknowledgeLosses, createRestorePoint, repairBackup } from "@chronik/kafka-protocol/internal";
+import {
+  acknowledgeLosses,
+  createRestorePoint,
+  QUEUE_ENABLE,
+  QUEUE_TOPICS,
+  repairBackup,
+} from "@chronik/kafka-protocol/internal";
 import { CONFIG_RESOURCE, CORDONED_LOG_DIRS } from "../../config/index.ts";
 import { CONFIG_OPERATIONS, LEVELS, levelOfConfigs, type MetadataImage } from "../../metadata/index.ts";
 import { requestedLosses } from "./acknowledge-losses.ts";
@@ -88,6 +94,8 @@ function configUse(resourceType: number, setting: Setting, item: number): Featur
 }
 
 function levelOfSetting(resourceType: number, { name, value }: Setting): number {
+  // A queue client sets these at first use, without being asked, and continues if they are rejected.
+  if (name === QUEUE_ENABLE || name === QUEUE_TOPICS) return LEVELS.first;
   if (resourceType === CONFIG_RESOURCE.topic) return levelOfConfigs([{ name, value }]);
   if (resourceType === CONFIG_RESOURCE.group) return levelOfGroupConfig(name);
   const balances =

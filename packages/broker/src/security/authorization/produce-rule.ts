@@ -14,7 +14,10 @@ const perTopic = perItem(produce, "topicData", "responses", {
   }),
 });
 
-/** Authorizes each topic, and the target of a schedule topic. With acks=0 there is no response, so a denial closes the connection. */
+/**
+ * Authorizes each topic, and the target of a schedule topic. With acks=0 there is no response, so a denial closes the
+ * connection.
+ */
 export const PRODUCE_RULE: Rule<typeof produce> = {
   api: produce,
   authorize(request, rights) {
