@@ -38,6 +38,8 @@ export interface BrokerConnectionOptions {
   readonly endpoint: Endpoint;
   readonly clientId: string;
   readonly versionMax: VersionCaps;
+  /** Whether to ask for the versions of Chronik's own APIs. Default false. */
+  readonly usesOperations?: boolean;
   readonly requestTimeoutMs: number;
   readonly connectTimeoutMs: number;
   /** Called when API versions have been negotiated. */
@@ -122,15 +124,20 @@ export class BrokerConnection {
   }
 
   #requestVersions(): void {
-    const { lifecycle, connectTimeoutMs, versionMax, onReady } = this.#options;
+    const { lifecycle, connectTimeoutMs, versionMax, usesOperations = false, onReady } = this.#options;
     const version = Math.min(apiVersions.versionMax, versionMax[apiVersions.name] ?? Number.POSITIVE_INFINITY);
     const request: Request<typeof apiVersions> = {
       api: apiVersions,
-      body: () => ({ clientSoftwareName: "chronik-simulator", clientSoftwareVersion: "0" }),
+      body: () => ({
+        clientSoftwareName: "chronik-simulator",
+        clientSoftwareVersion: "0",
+        includeOperations: usesOperations,
+      }),
       done: (response) => {
         if (response.kind !== "responded") return;
         if (response.body.errorCode !== errorCodes.NONE) return this.close(`ApiVersions: ${response.body.errorCode}`);
-        this.#ranges = new Map(response.body.apiKeys.map((range) => [range.apiKey, range]));
+        const { apiKeys, operationKeys } = response.body;
+        this.#ranges = new Map([...apiKeys, ...operationKeys].map((range) => [range.apiKey, range]));
         onReady();
         for (const pending of this.#waiting.splice(0)) this.#transmit(pending);
       },

@@ -172,6 +172,7 @@ export class ClusterClient {
       endpoint: link.endpoint,
       clientId: this.id,
       versionMax: this.#versionMax,
+      usesOperations: this.#options.usesOperations ?? false,
       requestTimeoutMs: this.requestTimeoutMs,
       connectTimeoutMs: CONNECT_TIMEOUT_MS,
       onReady: () => {

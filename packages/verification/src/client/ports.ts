@@ -32,6 +32,8 @@ export interface ClientOptions {
   readonly bootstrap: readonly Endpoint[];
   /** Default: the newest versions that both sides support. */
   readonly versionMax?: VersionCaps;
+  /** Whether the client asks for the versions of Chronik's own APIs. Default false. */
+  readonly usesOperations?: boolean;
   /** Time to wait for a response before closing the connection. Default 2000. */
   readonly requestTimeoutMs?: number;
   /** Delay before a retry. Default 50. */

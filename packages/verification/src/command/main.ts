@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { ReportFile } from "@chronik/console/timeline/report-file";
 import { runInjectedBugs } from "../injected-bugs/run.ts";
-import { KNOWN_MARKS } from "../marks/known-marks.ts";
+import { KNOWN_MARKS, QUEUE_MARKS } from "../marks/known-marks.ts";
 import { UNREACHED_MARKS } from "../marks/unreached-marks.ts";
 import { generate } from "../scenario/generate.ts";
 import type { Outcome } from "../scenario/outcome.ts";
@@ -38,7 +38,9 @@ async function main(args: readonly string[]): Promise<number> {
 }
 
 async function runSeeds(work: SeedWork): Promise<number> {
-  const knownMarks = KNOWN_MARKS.filter((mark) => !UNREACHED_MARKS.has(mark));
+  const knownMarks = work.onlyQueue
+    ? QUEUE_MARKS
+    : KNOWN_MARKS.filter((mark) => !UNREACHED_MARKS.has(mark) && !QUEUE_MARKS.includes(mark));
   const summary = new Summary({ knownMarks, jobs: work.jobs });
   const startedMs = performance.now();
   const progress = progressLine(() => `${summary.seeds} seeds, ${summary.violations} violations`);

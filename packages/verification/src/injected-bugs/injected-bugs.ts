@@ -3,6 +3,7 @@ import { BROKER_BUGS } from "./broker-bugs.ts";
 import { EXPIRY_BUGS } from "./expiry-bugs.ts";
 import type { InjectedBug } from "./injected-bug.ts";
 import { LOST_RECORD_BUGS } from "./lost-record-bugs.ts";
+import { QUEUE_BUGS } from "./queue-bugs.ts";
 import { SCHEDULE_BUGS } from "./schedule-bugs.ts";
 import { SHARE_BUGS } from "./share-bugs.ts";
 import { STORAGE_BUGS } from "./storage-bugs.ts";
@@ -19,6 +20,7 @@ export const INJECTED_BUGS: readonly InjectedBug[] = [
   ...BROKER_BUGS,
   ...SHARE_BUGS,
   ...SCHEDULE_BUGS,
+  ...QUEUE_BUGS,
   ...BACKUP_BUGS,
   ...EXPIRY_BUGS,
   ...LOST_RECORD_BUGS,

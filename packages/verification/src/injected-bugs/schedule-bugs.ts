@@ -24,8 +24,8 @@ const BUGS: readonly Omit<InjectedBug, "package">[] = [
   },
   {
     name: "a scheduled job is delivered 20 ms early",
-    find: "state.index.due(nowMsOf(services), ROUND_RECORDS_MAX);",
-    replace: "state.index.due(nowMsOf(services) + 20, ROUND_RECORDS_MAX);",
+    find: "state.index.due(nowMsOf(services), ",
+    replace: "state.index.due(nowMsOf(services) + 20, ",
   },
   {
     name: "storing a repeating job again moves its next occurrence",

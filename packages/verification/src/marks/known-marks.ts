@@ -1,8 +1,16 @@
+/** The marks that `--only-queue` must reach. Other runs need not, because their seeds have no job queue. */
+export const QUEUE_MARKS: readonly string[] = [
+  "a scheduled job is held",
+  "an outbox carries a batch over",
+  "retention stops at an unfinished job",
+];
+
 /**
  * Every coverage mark in the source. Simulations must reach each one occasionally, or they say nothing about that code.
  * A test compares this list with the source, and a long run reports the marks that were not reached.
  */
 export const KNOWN_MARKS: readonly string[] = [
+  ...QUEUE_MARKS,
   "a batch is kept from overtaking one that must be retried",
   "a batch is rejected because of too few in-sync replicas",
   "a bit flips in a closed segment",

@@ -60,7 +60,7 @@ export class DelayedProducer {
 
   constructor(options: DelayedProducerOptions) {
     this.#options = options;
-    this.#cluster = new ClusterClient(options);
+    this.#cluster = new ClusterClient({ ...options, usesOperations: true });
     this.#writer = new JobWriter(this.#cluster, options.topic);
   }
 

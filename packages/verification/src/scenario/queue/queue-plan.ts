@@ -39,10 +39,12 @@ export function queueKnobs(knobs: Omit<Knobs, "compacted">, random: SeededRandom
 export function queueClients(random: SeededRandom, { nodeCount }: Knobs): ClientPlan[] {
   const sometimes = (probability: number): Rest | null =>
     random.chance(probability) ? { afterMs: between(random, 500, 2500), durationMs: between(random, 500, 3000) } : null;
+  const declaration = random.pick(["topic", "group", "earlierRelease"] as const);
   const queue: QueuePlan = {
     kind: "queue",
-    declaration: random.pick(["topic", "group", "earlierRelease"] as const),
-    deadLetters: random.pick(["derived", "configured"] as const),
+    declaration,
+    // The broker derives no settings for a queue of an earlier release.
+    deadLetters: declaration !== "earlierRelease" && random.chance(0.6) ? "derived" : "configured",
     partitions: random.pick([1, 2, 3, 4]),
     immediateIntervalMs: random.pick(INTERVALS_MS),
     delayedIntervalMs: random.pick(INTERVALS_MS),
