@@ -98,13 +98,13 @@ export class PartitionSender implements RecordHolder {
         if (entries.length === 0) return;
         write = this.#encode(entries);
       }
-      const { baseOffset, ignored } = await write.attempt();
+      const { baseOffset, reports } = await write.attempt();
       this.#sequence = (this.#sequence! + entries.length) % 2 ** 31;
       this.lastFailure = null;
       const { partition } = this.#target;
       for (const [index, entry] of entries.entries()) {
         const offset = baseOffset < 0 ? -1 : baseOffset + index;
-        buffer.resolve(entry, { partition, offset, isIgnored: ignored.has(index) });
+        buffer.resolve(entry, { partition, offset, isIgnored: false, ...reports.get(index) });
       }
     };
     const isRetriable = (error: unknown) => {

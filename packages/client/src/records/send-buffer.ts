@@ -8,6 +8,10 @@ export interface RecordPosition {
   readonly offset: number;
   /** Whether the broker reported that the record had no effect, such as a duplicate of a scheduled job. */
   readonly isIgnored: boolean;
+  /**
+   * For a record with a deduplication id, the job that it has added or that holds the id, if the broker reported it.
+   */
+  readonly jobId?: string;
 }
 
 /** A partition's queue, or the lookup of the partitions. */

@@ -1,10 +1,11 @@
 /** The requests of an idempotent producer. */
 import { errorCodes, initProducerId, produce } from "@chronik/kafka-protocol";
-import { IGNORED_RECORD } from "@chronik/kafka-protocol/internal";
+import { DEDUP_OUTCOMES } from "@chronik/kafka-protocol/internal";
 import { ClientError } from "../client-error.ts";
 import { type Cluster, isRetriableError, withDeadline } from "../cluster.ts";
 import { findLeaders, type TopicPartition } from "../topics/partitions.ts";
 import { REQUEST_BYTES_USUAL_MAX } from "./produced-batch.ts";
+import type { RecordPosition } from "./send-buffer.ts";
 
 export interface ProducerId {
   readonly producerId: number;
@@ -16,11 +17,13 @@ export interface WriteTarget extends TopicPartition {
   leader: number | null;
 }
 
+type RecordReport = Pick<RecordPosition, "isIgnored" | "jobId">;
+
 export interface WrittenBatch {
   /** -1 if the broker confirmed a retry without repeating the offset. */
   readonly baseOffset: number;
-  /** The indexes of the records that had no effect. */
-  readonly ignored: ReadonlySet<number>;
+  /** What the broker has reported about single records, by index. */
+  readonly reports: ReadonlyMap<number, RecordReport>;
 }
 
 /** Default deadline of a write, including all retries. */
@@ -30,7 +33,7 @@ const REPLICATION_MS_MAX = 15_000;
 const RESPONSE_MS_MAX = REPLICATION_MS_MAX + 5000;
 const TRANSACTION_TIMEOUT_MS = 30_000;
 const TOO_LARGE: ReadonlySet<number> = new Set([errorCodes.MESSAGE_TOO_LARGE, errorCodes.RECORD_LIST_TOO_LARGE]);
-const NO_RECORDS: ReadonlySet<number> = new Set();
+const NO_REPORTS: ReadonlyMap<number, RecordReport> = new Map();
 
 /** Requests a new producer id, without retries. */
 export async function requestProducerId(cluster: Cluster): Promise<ProducerId> {
@@ -75,9 +78,9 @@ export class BatchWrite {
     const { errorCode, errorMessage, baseOffset, recordErrors } = response.responses[0]!.partitionResponses[0]!;
     if (errorCode === errorCodes.NONE || errorCode === errorCodes.DUPLICATE_SEQUENCE_NUMBER) {
       target.leader = leader;
-      if (recordErrors.length === 0) return { baseOffset, ignored: NO_RECORDS };
-      const ignored = recordErrors.filter(({ batchIndexErrorMessage }) => batchIndexErrorMessage === IGNORED_RECORD);
-      return { baseOffset, ignored: new Set(ignored.map(({ batchIndex }) => batchIndex)) };
+      if (recordErrors.length === 0) return { baseOffset, reports: NO_REPORTS };
+      const reports = recordErrors.map((each) => [each.batchIndex, parseReport(each.batchIndexErrorMessage)] as const);
+      return { baseOffset, reports: new Map(reports) };
     }
     const errorOf = (message: string | null) => cluster.responseError(produce, target, errorCode, message);
     const error = errorOf(errorMessage);
@@ -110,6 +113,14 @@ export class BatchWrite {
       ...(error.kafkaCode !== null && { kafkaCode: error.kafkaCode }),
     });
   }
+}
+
+/** Parses `ignored`, `ignored <job id>` or `added <job id>`. The id can contain spaces. */
+function parseReport(message: string | null): RecordReport {
+  const [outcome, ...id] = (message ?? "").split(" ");
+  const isIgnored = outcome === DEDUP_OUTCOMES.ignored;
+  const hasId = id.length > 0 && (isIgnored || outcome === DEDUP_OUTCOMES.added);
+  return hasId ? { isIgnored, jobId: id.join(" ") } : { isIgnored };
 }
 
 /** Whether a broker returns this error only for a batch that it has not appended, or has deleted with its topic. */
