@@ -1,4 +1,14 @@
-import { addTopics, Cluster, changeConfigs, RecordSender, type SentRecord } from "@chronik/client";
+import {
+  addAcls,
+  addTopics,
+  Cluster,
+  changeConfigs,
+  type JobPage,
+  type ListJobsOptions,
+  listJobs,
+  RecordSender,
+  type SentRecord,
+} from "@chronik/client";
 import { onTestFinished } from "vitest";
 import { startNode } from "../../src/embedded/start.ts";
 import type { NodeOptions, RunningNode } from "../../src/embedded/types.ts";
@@ -15,6 +25,13 @@ export interface LetterInput {
   readonly group?: string;
   readonly headers?: Readonly<Record<string, string>>;
 }
+
+export const JOBS = { topic: "jobs", group: "jobs" } as const;
+export const WITH_ACLS = {
+  "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+  "allow.everyone.if.no.acl.found": true,
+} as const;
+export const DAY_MS = 86_400_000;
 
 /** Starts a node with the queue `jobs`, and closes it after the test. */
 export async function openQueueNode(
@@ -68,4 +85,61 @@ export async function addLetters(client: Cluster, letters: readonly (string | Le
     return recordOf({ ...letter, headers });
   });
   await Promise.all(records.map((record) => sender.send(record)));
+}
+
+/** Creates the schedule topic of `jobs`. Returns a function that delays a job, by a day unless its headers say so. */
+export async function enableScheduling(client: Cluster): Promise<(job: LetterInput) => Promise<unknown>> {
+  await changeConfigs(client, { type: "topic", name: "jobs" }, [
+    { name: "chronik.schedule.source", value: "jobs.scheduled" },
+  ]);
+  const configs = [
+    { name: "cleanup.policy", value: "compact" },
+    { name: "chronik.schedule.target", value: "jobs" },
+  ];
+  await addTopics(client, [{ name: "jobs.scheduled", partitions: 1, replicationFactor: 1, configs }]);
+  const sender = new RecordSender(client, "jobs.scheduled", "none");
+  return (job) => sender.send(recordOf({ ...job, headers: { "chronik-delay-ms": `${DAY_MS}`, ...job.headers } }));
+}
+
+/** Returns the headers with which a worker schedules the retry of a job. */
+export function retryHeaders(jobId: string, group = "jobs"): Record<string, string> {
+  return {
+    "chronik-job-id": `retry:${group}-${jobId}`,
+    "chronik-dedup-ms": "0",
+    "chronik-original-id": jobId,
+    "chronik-attempts-made": "2",
+    "chronik-group": group,
+  };
+}
+
+/** Follows the cursors, and returns the values of the jobs of each page. */
+export async function valuesByPage(
+  client: Cluster,
+  options: ListJobsOptions,
+  queue: { topic: string; group: string } = JOBS,
+): Promise<string[][]> {
+  const pages: string[][] = [];
+  let cursor: string | null = null;
+  do {
+    const page: JobPage = await listJobs(client, queue, { ...options, cursor });
+    pages.push(page.jobs.map(({ value }) => String(value)));
+    cursor = page.cursor;
+  } while (cursor !== null);
+  return pages;
+}
+
+type Acl = Parameters<typeof addAcls>[1][number];
+
+/** Leaves the client only these operations on a resource of a node that has {@link WITH_ACLS}. */
+export async function allowOnly(
+  client: Cluster,
+  resourceType: Acl["resourceType"],
+  resourceName: string,
+  operations: readonly Acl["operation"][],
+): Promise<void> {
+  const acl = { resourceType, resourceName, patternType: "LITERAL", host: "*", permission: "ALLOW" } as const;
+  await addAcls(client, [
+    { ...acl, principal: "User:other", operation: "ALL" },
+    ...operations.map((operation) => ({ ...acl, principal: "User:ANONYMOUS", operation })),
+  ]);
 }

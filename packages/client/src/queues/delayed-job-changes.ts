@@ -127,7 +127,6 @@ function rescheduleRecord(job: StoredJob, dueHeader: RecordHeader): SentRecord {
     ...headersOf(job).filter(({ key }) => !REPLACED_HEADERS.has(key)),
     header(SCHEDULE_HEADERS.jobId, job.storedId!),
     dueHeader,
-    ...(job.dedupMs > 0 ? [header(SCHEDULE_HEADERS.dedupMs, job.dedupMs)] : []),
     header(SCHEDULE_HEADERS.dedupMs, job.dedupMs),
     header(SCHEDULE_HEADERS.ifVersion, job.version),
     header(SCHEDULE_HEADERS.report, "true"),

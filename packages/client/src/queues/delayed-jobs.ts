@@ -57,7 +57,7 @@ export async function fillWithDelayedJobs(
 }
 
 /**
- * Returns the delayed job with this id, or the retry of that job. If there are several, it is the one that is due first.
+ * Returns the delayed job with this id, or the retry of that job. Of several, it returns the one that is due first.
  *
  * @throws ClientError
  */
@@ -89,6 +89,10 @@ export async function* readStoredJobs(
     yield* jobs;
     after = next ?? undefined;
   } while (after !== undefined);
+}
+
+export function isUnnamedId(id: string): boolean {
+  return UNNAMED_ID.test(id);
 }
 
 export function headersOf(job: StoredJob): RecordHeader[] {

@@ -21,6 +21,12 @@ export interface ListJobsOptions {
 }
 
 const PAGE_BYTES_DEFAULT = 16 * 1024 * 1024;
+/** In the order in which a failing job passes through the states, so that it is not missed while it moves on. */
+const SEARCHES = [
+  { covers: ["waiting", "active"], find: findUnfinishedJob },
+  { covers: ["delayed"], find: findDelayedJob },
+  { covers: ["dead"], find: findDeadJob },
+] as const;
 
 /**
  * Returns a page of jobs: delayed ones by due time, and the others by partition and offset.
@@ -50,16 +56,22 @@ export async function listJobs(
  * Finds a job that is delayed, waits for a retry, or is dead. A dead job is also found by the id of its dead letter. A
  * waiting or active job is found only if its id is its position, `<partition>:<offset>`.
  *
+ * @param states Limits the search.
  * @throws ClientError, also if the job was not found and may be in a state that this client cannot read.
  */
-export async function findJob(cluster: Cluster, queue: QueueName, id: string): Promise<JobEntry | null> {
+export async function findJob(
+  cluster: Cluster,
+  queue: QueueName,
+  id: string,
+  states: readonly JobState[] = JOB_STATES,
+): Promise<JobEntry | null> {
   checkJobId(id);
   const obstacles: unknown[] = [];
-  // In the order in which a failing job passes through the states, so that it is not missed while it moves on.
-  for (const find of [findUnfinishedJob, findDelayedJob, findDeadJob]) {
+  for (const { covers, find } of SEARCHES) {
+    if (!covers.some((state) => states.includes(state))) continue;
     try {
       const job = await find(cluster, queue, id);
-      if (job !== null) return job;
+      if (job !== null && states.includes(job.state)) return job;
     } catch (error) {
       if (!isDenied(error) && !isUnsupported(error)) throw error;
       obstacles.push(error);
