@@ -25,3 +25,8 @@ export async function chooseQueue(cluster: Cluster, topic: string, flags: QueueF
 export function nameOf({ topic, group }: QueueName): string {
   return group === topic ? `queue ${topic}` : `queue ${topic} (group ${group})`;
 }
+
+export function resumeCommandOf({ topic, group }: QueueName): string {
+  const word = /^[\w.:-]+$/.test(group) ? group : `'${group.replaceAll("'", "'\\''")}'`;
+  return `chronik queues resume ${topic} --group ${word}`;
+}

@@ -1,10 +1,28 @@
-import { type Command, Option } from "commander";
+import { JOB_STATES, parseDuration } from "@chronik/client";
+import { parseTime } from "@chronik/common";
+import { type Command, InvalidArgumentError, Option } from "commander";
 import { lazyAction } from "../load-client-commands.ts";
 import { addConfirmOptions, clientCommand, parseCount, parseName } from "../options.ts";
 
+const JOBS_EXAMPLES = `
+Examples:
+  chronik queues jobs emails --state delayed
+  chronik queues jobs emails --state dead --limit 1000 --json
+  chronik queues jobs emails --id reminder-42`;
+
+const RESCHEDULE_EXAMPLES = `
+Examples:
+  chronik queues reschedule emails --id reminder-42 --delay 2h
+  chronik queues reschedule emails --id reminder-42 --at 2030-01-31T12:00:00Z`;
+
+const DISCARD_EXAMPLES = `
+Examples:
+  chronik queues discard emails --id dead-0-12
+  chronik queues discard emails --all --yes`;
+
 /** `chronik queues …`. */
 export function addQueueCommands(program: Command): void {
-  const queues = program.command("queues").description("Inspect job queues and send their dead letters back");
+  const queues = program.command("queues").description("Inspect and pause job queues, and manage their jobs");
   clientCommand(queues, "list")
     .description("List queues with their waiting, active, delayed and dead jobs")
     .option("--json", "Print one JSON object per line")
@@ -13,6 +31,7 @@ export function addQueueCommands(program: Command): void {
     .description("Show a queue's job counts and schedules")
     .option("--json", "Print a JSON object")
     .action(lazyAction("describeQueue"));
+  addJobCommands(queues);
   queueCommand(queues, "dead-letters")
     .description("List a queue's dead letters with their errors, oldest first")
     .addOption(idOption("Show only this dead letter, with its headers and stack trace"))
@@ -25,6 +44,56 @@ export function addQueueCommands(program: Command): void {
     .option("--limit <count>", "Send back at most this many (default: all)", parseCount)
     .option("--json", "Print a JSON object")
     .action(lazyAction("redriveCommand"));
+  addConfirmOptions(queueCommand(queues, "discard"))
+    .description("Discard dead letters without running them")
+    .option("--id <id>", "Discard this dead letter, or the newest one of this job", parseName)
+    .addOption(new Option("--all", "Discard all dead letters").conflicts("id"))
+    .option("--json", "Print a JSON object")
+    .addHelpText("after", DISCARD_EXAMPLES)
+    .action(lazyAction("discardCommand"));
+  queueCommand(queues, "pause")
+    .description("Stop a queue's workers from starting jobs; jobs can still be added")
+    .option("--json", "Print a JSON object")
+    .addHelpText("after", example("pause emails"))
+    .action(lazyAction("pauseQueue"));
+  queueCommand(queues, "resume")
+    .description("Resume a paused queue")
+    .option("--json", "Print a JSON object")
+    .addHelpText("after", example("resume emails --group senders"))
+    .action(lazyAction("resumeQueue"));
+}
+
+function addJobCommands(queues: Command): void {
+  queueCommand(queues, "jobs")
+    .description("List a queue's jobs with their data, or show one job")
+    .addOption(new Option("--state <state>", "List the jobs in this state (default: waiting)").choices(JOB_STATES))
+    .addOption(idOption("Show only this job, with its state and headers").conflicts(["state", "cursor"]))
+    .option("--limit <count>", "List at most this many (default: 100)", parseCount)
+    .option("--cursor <cursor>", "Continue a list, with the cursor that it printed", parseName)
+    .option("--json", "Print one JSON object per line")
+    .addHelpText("after", JOBS_EXAMPLES)
+    .action(lazyAction("showJobs"));
+  delayedJobCommand(queues, "promote")
+    .description("Run a delayed job or a retry now")
+    .option("--json", "Print a JSON object")
+    .addHelpText("after", example("promote emails --id reminder-42"))
+    .action(lazyAction("promoteJobCommand"));
+  delayedJobCommand(queues, "reschedule")
+    .description("Change when a delayed job or a retry is due")
+    .option("--delay <duration>", "Run it this long from now, such as 90s or 2h", parseDelay)
+    .addOption(new Option("--at <time>", "Run it at this time, with a zone").argParser(parseDueTime).conflicts("delay"))
+    .option("--json", "Print a JSON object")
+    .addHelpText("after", RESCHEDULE_EXAMPLES)
+    .action(lazyAction("rescheduleJobCommand"));
+  addConfirmOptions(delayedJobCommand(queues, "cancel"))
+    .description("Cancel a job that is delayed or waits for a retry")
+    .option("--json", "Print a JSON object")
+    .addHelpText("after", example("cancel emails --id reminder-42"))
+    .action(lazyAction("cancelJobCommand"));
+}
+
+function delayedJobCommand(parent: Command, name: string): Command {
+  return queueCommand(parent, name).requiredOption("--id <id>", "The job's id", parseName);
 }
 
 function queueCommand(parent: Command, name: string): Command {
@@ -35,4 +104,21 @@ function queueCommand(parent: Command, name: string): Command {
 
 function idOption(description: string): Option {
   return new Option("--id <id>", description).argParser(parseName).conflicts("limit");
+}
+
+function example(words: string): string {
+  return `\nExample:\n  chronik queues ${words}`;
+}
+
+function parseDelay(text: string): number {
+  const delayMs = parseDuration(text);
+  if (delayMs !== null) return delayMs;
+  throw new InvalidArgumentError("It must be a duration like 90s, 5m or 1d12h.");
+}
+
+function parseDueTime(text: string): number {
+  const time = parseTime(text);
+  if (time?.ok) return time.value;
+  const problem = time?.problem ?? "it must be a time like 2030-01-31T12:00:00Z";
+  throw new InvalidArgumentError(`${problem.replace(/^./, (first) => first.toUpperCase())}.`);
 }

@@ -1,4 +1,3 @@
-import { isUtf8 } from "node:buffer";
 import {
   ClientError,
   countDeadLetters,
@@ -13,10 +12,10 @@ import { type ConfirmFlags, confirm } from "../confirm.ts";
 import { DRY_RUN } from "../destructive-change.ts";
 import { note } from "../note.ts";
 import { type Output, printOutcome } from "../output.ts";
-import { jsonField } from "../records/record-json.ts";
 import { type Columns, formatTime, table } from "../table.ts";
 import { withCluster } from "../with-cluster.ts";
 import { chooseQueue, nameOf, type QueueFlags } from "./choose-queue.ts";
+import { contentLines, jsonOf, shorten, textOf } from "./job-format.ts";
 
 export interface DeadLetterFlags extends QueueFlags {
   readonly id?: string;
@@ -24,7 +23,6 @@ export interface DeadLetterFlags extends QueueFlags {
 }
 
 const LISTED_DEFAULT = 100;
-const CELL_LENGTH_MAX = 60;
 
 const COLUMNS: Columns<DeadLetter> = {
   ID: ({ id }) => id,
@@ -87,7 +85,8 @@ export function redriveCommand(topic: string, flags: DeadLetterFlags & ConfirmFl
   });
 }
 
-function detailsOf({ id, jobId, name, time, attempts, error, stack, key, value, headers }: DeadLetter): string[] {
+function detailsOf(letter: DeadLetter): string[] {
+  const { id, jobId, name, time, attempts, error } = letter;
   return [
     `id: ${id}`,
     `job id: ${jobId ?? "-"}`,
@@ -95,29 +94,6 @@ function detailsOf({ id, jobId, name, time, attempts, error, stack, key, value, 
     `time: ${formatTime(time)}`,
     `attempts: ${attempts ?? "-"}`,
     `error: ${error ?? "-"}`,
-    `key: ${textOf(key)}`,
-    `value: ${textOf(value)}`,
-    ...headers.map((header) => `header ${header.key}: ${textOf(header.value)}`),
-    // Indented, so that no line of it can pass for one of the fields.
-    ...(stack === null ? [] : ["stack:", ...stack.split("\n").map((line) => `  ${line}`)]),
+    ...contentLines(letter),
   ];
-}
-
-function jsonOf({ key, value, headers, ...others }: DeadLetter): object {
-  return {
-    ...others,
-    ...jsonField("key", key),
-    ...jsonField("value", value),
-    headers: headers.map((header) => ({ key: header.key, ...jsonField("value", header.value) })),
-  };
-}
-
-function textOf(bytes: Uint8Array | null): string {
-  if (bytes === null) return "-";
-  return isUtf8(bytes) ? Buffer.from(bytes).toString() : `(${counted(bytes.length, "byte")} of binary data)`;
-}
-
-function shorten(text: string): string {
-  const characters = [...text.slice(0, 2 * CELL_LENGTH_MAX + 1)];
-  return characters.length <= CELL_LENGTH_MAX ? text : `${characters.slice(0, CELL_LENGTH_MAX - 3).join("")}...`;
 }

@@ -1,7 +1,9 @@
 import {
   ClientError,
+  type Cluster,
   ESTIMATE_WARNING,
   findQueues,
+  isQueuePaused,
   listSchedules,
   type QueueCounts,
   type QueueName,
@@ -14,10 +16,13 @@ import { note } from "../note.ts";
 import { type Output, printOutcome } from "../output.ts";
 import { type Columns, formatTime, printTable, table } from "../table.ts";
 import { type CommandFlags, withAdminCluster } from "../with-cluster.ts";
-import { chooseQueue, nameOf, type QueueFlags } from "./choose-queue.ts";
+import { chooseQueue, nameOf, type QueueFlags, resumeCommandOf } from "./choose-queue.ts";
 
 /** A queue with an unavailable partition takes seconds, and should not delay the others. */
 const CONCURRENT_QUEUES = 25;
+
+/** `paused` is absent unless the queue is known to be paused. */
+type QueueStatus = QueueCounts & { readonly paused?: true };
 
 const COUNT_COLUMNS: Columns<QueueCounts> = {
   WAITING: ({ waiting }) => waiting ?? "-",
@@ -35,12 +40,12 @@ const SCHEDULE_COLUMNS: Columns<Schedule> = {
 /** `chronik queues list`. */
 export function listQueues(flags: CommandFlags, output: Output): Promise<number> {
   return withAdminCluster(flags, async (cluster) => {
-    const rows: (QueueName & QueueCounts)[] = [];
+    const rows: (QueueName & QueueStatus)[] = [];
     const failures = new Failures();
     const queues = await findQueues(cluster);
     while (queues.length > 0) {
       const counting = queues.splice(0, CONCURRENT_QUEUES).map(async (queue) => {
-        return { ...queue, ...(await queueCounts(cluster, queue.topic, queue.group)) };
+        return { ...queue, ...(await readStatus(cluster, queue)) };
       });
       for (const result of await Promise.allSettled(counting)) {
         if (result.status === "fulfilled") rows.push(result.value);
@@ -48,12 +53,28 @@ export function listQueues(flags: CommandFlags, output: Output): Promise<number>
         else throw result.reason;
       }
     }
-    printTable(output, flags, rows, { TOPIC: ({ topic }) => topic, GROUP: ({ group }) => group, ...COUNT_COLUMNS });
+    printTable(output, flags, rows, {
+      TOPIC: ({ topic }) => topic,
+      GROUP: ({ group }) => group,
+      ...COUNT_COLUMNS,
+      ...(rows.some(({ paused }) => paused) && { PAUSED: ({ paused }) => (paused ? "yes" : "no") }),
+    });
     output.flush?.();
     for (const row of rows) for (const warning of row.warnings ?? []) note(`${nameOf(row)}: ${warning}`);
     failures.end();
     return rows.some(hasProblem) ? 1 : 0;
   });
+}
+
+async function readStatus(cluster: Cluster, queue: QueueName): Promise<QueueStatus> {
+  const [counts, paused] = await Promise.all([
+    queueCounts(cluster, queue.topic, queue.group),
+    isQueuePaused(cluster, queue).catch((error: unknown) =>
+      error instanceof ClientError ? error : Promise.reject(error),
+    ),
+  ]);
+  if (typeof paused === "boolean") return paused ? { ...counts, paused } : counts;
+  return { ...counts, warnings: [...(counts.warnings ?? []), `the queue may be paused: ${paused.message}`] };
 }
 
 function hasProblem({ warnings = [] }: QueueCounts): boolean {
@@ -64,10 +85,11 @@ function hasProblem({ warnings = [] }: QueueCounts): boolean {
 export function describeQueue(topic: string, flags: QueueFlags, output: Output): Promise<number> {
   return withAdminCluster(flags, async (cluster) => {
     const queue = await chooseQueue(cluster, topic, flags);
-    const counts = await queueCounts(cluster, topic, queue.group);
+    const counts = await readStatus(cluster, queue);
     // The schedules are unavailable for the same reasons as the number of delayed jobs.
     const schedules = counts.delayed === null ? null : await listSchedules(cluster, topic);
     const lines = [nameOf(queue), ...table([counts], COUNT_COLUMNS)];
+    if (counts.paused) lines.push("", `The queue is paused. Resume it with ${resumeCommandOf(queue)}`);
     if (schedules?.length) lines.push("", ...table(schedules, SCHEDULE_COLUMNS));
     if (!hasProblem(counts) && Object.values(counts).includes(null)) {
       lines.push("", "A count is - if the cluster does not report it.");

@@ -1,0 +1,186 @@
+/** The commands that list and change jobs. */
+import {
+  ClientError,
+  type Cluster,
+  cancelJob,
+  checkGroupExists,
+  countDeadLetters,
+  type DueTime,
+  discardDeadLetters,
+  findJob,
+  groupWarning,
+  type JobEntry,
+  type JobState,
+  listJobs,
+  type QueueName,
+  rescheduleJob,
+} from "@chronik/client";
+import { counted, nodeClock, UsageError } from "@chronik/common";
+import { type ConfirmFlags, confirm } from "../confirm.ts";
+import { DRY_RUN } from "../destructive-change.ts";
+import { note } from "../note.ts";
+import { type Output, printOutcome } from "../output.ts";
+import { formatTime, table } from "../table.ts";
+import { withCluster } from "../with-cluster.ts";
+import { chooseQueue, nameOf, type QueueFlags } from "./choose-queue.ts";
+import { jobColumns, jobLines, jsonOf } from "./job-format.ts";
+
+export interface JobListFlags extends QueueFlags {
+  readonly state?: JobState;
+  readonly id?: string;
+  readonly limit?: number;
+  readonly cursor?: string;
+}
+
+export interface JobFlags extends QueueFlags {
+  readonly id: string;
+}
+
+export interface RescheduleFlags extends JobFlags {
+  /** In milliseconds. */
+  readonly delay?: number;
+  /** In milliseconds since the Unix epoch. */
+  readonly at?: number;
+}
+
+export interface DiscardFlags extends QueueFlags, ConfirmFlags {
+  readonly id?: string;
+  readonly all?: true;
+}
+
+const LISTED_DEFAULT = 100;
+/** A longer list is printed page by page, so that it takes little memory. */
+const PAGE_JOBS_MAX = 1000;
+
+/** `chronik queues jobs`. */
+export function showJobs(topic: string, flags: JobListFlags, output: Output): Promise<number> {
+  return withCluster(flags, async (cluster) => {
+    const queue = await chooseQueue(cluster, topic, flags);
+    if (flags.id === undefined) return printJobs(cluster, queue, flags, output);
+    const job = await findJob(cluster, queue, flags.id);
+    if (job === null) {
+      const causes = "it may have finished, or it may be waiting or active, which --state lists";
+      throw new ClientError("REFUSED", `found no job ${flags.id} in ${nameOf(queue)}; ${causes}`);
+    }
+    printOutcome(output, flags, jobLines(job), jsonOf(job));
+    return 0;
+  });
+}
+
+async function printJobs(cluster: Cluster, queue: QueueName, flags: JobListFlags, output: Output): Promise<number> {
+  const { state = "waiting", limit = LISTED_DEFAULT } = flags;
+  let cursor = flags.cursor ?? null;
+  let count = 0;
+  do {
+    const page = await listJobs(cluster, queue, { state, cursor, limit: Math.min(limit - count, PAGE_JOBS_MAX) });
+    cursor = page.cursor;
+    const hasTitles = count === 0 && (page.jobs.length > 0 || cursor === null);
+    if (flags.json) for (const job of page.jobs) output.json(jsonOf(job));
+    else for (const line of table(page.jobs, jobColumns(state)).slice(hasTitles ? 0 : 1)) output.line(line);
+    output.flush?.();
+    count += page.jobs.length;
+  } while (cursor !== null && count < limit);
+  if (cursor !== null) note(`more jobs may follow; continue with --state ${state} --cursor ${cursor}`);
+  // For a mistyped group, every job in the topic may be listed as waiting.
+  const warning = count === 0 || state === "waiting" ? await groupWarning(cluster, queue) : null;
+  if (warning !== null) note(warning);
+  return 0;
+}
+
+/** `chronik queues promote`. */
+export function promoteJobCommand(topic: string, flags: JobFlags, output: Output): Promise<number> {
+  return changeDueTime(topic, flags, output, { delayMs: 0 }, "promoted");
+}
+
+/** `chronik queues reschedule`. */
+export async function rescheduleJobCommand(topic: string, flags: RescheduleFlags, output: Output): Promise<number> {
+  const { delay, at } = flags;
+  if (delay !== undefined) return changeDueTime(topic, flags, output, { delayMs: delay }, "rescheduled");
+  if (at === undefined) throw new UsageError("give the new due time with --delay or --at");
+  // A mistyped date would run the job at once, which cannot be undone.
+  if (at < nodeClock.nowMs()) {
+    throw new UsageError(`${formatTime(at)} is in the past; to run the job now, use chronik queues promote`);
+  }
+  return changeDueTime(topic, flags, output, { atMs: at }, "rescheduled");
+}
+
+function changeDueTime(
+  topic: string,
+  flags: JobFlags,
+  output: Output,
+  due: DueTime,
+  result: "promoted" | "rescheduled",
+): Promise<number> {
+  return withCluster(flags, async (cluster) => {
+    const { id } = flags;
+    const queue = await chooseQueue(cluster, topic, flags);
+    if (!(await rescheduleJob(cluster, queue, id, due))) throw notDelayed(queue, id);
+    const dueAtMs = due.atMs ?? nodeClock.nowMs() + due.delayMs;
+    const when = result === "promoted" ? "now" : `at ${formatTime(dueAtMs)}`;
+    printOutcome(output, flags, `job ${id} of ${nameOf(queue)} is due ${when}`, { ...queue, id, dueAtMs, result });
+    return 0;
+  });
+}
+
+/** `chronik queues cancel`. */
+export function cancelJobCommand(topic: string, flags: JobFlags & ConfirmFlags, output: Output): Promise<number> {
+  return withCluster(flags, async (cluster) => {
+    const { id, dryRun, yes } = flags;
+    const queue = await chooseQueue(cluster, topic, flags);
+    const what = `job ${id} of ${nameOf(queue)}`;
+    // Without a preview, the command needs no permission to read jobs, and works with older nodes.
+    if (dryRun || !yes) {
+      const job = await findJob(cluster, queue, id, ["delayed"]);
+      if (job === null) throw notDelayed(queue, id);
+      preview(job, flags, output);
+    }
+    if (dryRun) {
+      printOutcome(output, flags, [`would cancel ${what}`, DRY_RUN], { ...queue, id, result: "wouldCancel" });
+      return 0;
+    }
+    await confirm(`Cancel ${what}?`, flags);
+    if (!(await cancelJob(cluster, queue, id))) throw notDelayed(queue, id);
+    printOutcome(output, flags, `canceled ${what}`, { ...queue, id, result: "canceled" });
+    return 0;
+  });
+}
+
+/** `chronik queues discard`. */
+export async function discardCommand(topic: string, flags: DiscardFlags, output: Output): Promise<number> {
+  const { id, all } = flags;
+  if (id === undefined && !all) throw new UsageError("choose the dead letters to discard with --id or --all");
+  return withCluster(flags, async (cluster) => {
+    const queue = await chooseQueue(cluster, topic, flags);
+    const only = id === undefined ? null : await findJob(cluster, queue, id, ["dead"]);
+    if (id !== undefined && only === null) {
+      throw new ClientError("REFUSED", `${nameOf(queue)} has no dead letter or dead job with the id ${id}`);
+    }
+    const count = only === null ? await countDeadLetters(cluster, topic, queue.group) : 1;
+    if (count === 0) await checkGroupExists(cluster, queue);
+    const letters = only === null ? counted(count, "dead letter") : `dead letter ${only.deadLetterId}`;
+    const what = `${letters} of ${nameOf(queue)}`;
+    if (only !== null) preview(only, flags, output);
+    if (flags.dryRun) {
+      printOutcome(output, flags, [`would discard ${what}`, DRY_RUN], { ...queue, count, result: "wouldDiscard" });
+      return 0;
+    }
+    if (count > 0) await confirm(`Discard ${what}?`, flags);
+    // Jobs may have failed while the question was open. The user has confirmed only this many.
+    const selection =
+      only === null ? ({ all: true, limit: count } as const) : { id: only.deadLetterId!, timeMs: only.time };
+    const { discarded } = count === 0 ? { discarded: 0 } : await discardDeadLetters(cluster, queue, selection);
+    const line = `discarded ${counted(discarded, "dead letter")} of ${nameOf(queue)}`;
+    printOutcome(output, flags, line, { ...queue, count, discarded, result: "discarded" });
+    return 0;
+  });
+}
+
+function preview(job: JobEntry, { json }: QueueFlags, output: Output): void {
+  if (!json) for (const line of table([job], jobColumns(job.state))) output.line(line);
+  output.flush?.();
+}
+
+function notDelayed(queue: QueueName, id: string): ClientError {
+  const problem = `${nameOf(queue)} has no job ${id} that is delayed or waits for a retry`;
+  return new ClientError("REFUSED", `${problem}; it may have become due, or have been canceled`);
+}
