@@ -23,6 +23,8 @@ export { demoteMember, listMembers, promoteMember, removeMember } from "./member
 export { acknowledgeLoss } from "./partitions/acknowledge-loss.ts";
 export { listPartitions } from "./partitions/list-partitions.ts";
 export { redriveCommand, showDeadLetters } from "./queues/dead-letter-commands.ts";
+export * from "./queues/job-commands.ts";
+export * from "./queues/pause-commands.ts";
 export { describeQueue, listQueues } from "./queues/queue-commands.ts";
 export * from "./quotas/quota-commands.ts";
 export { consume } from "./records/consume.ts";

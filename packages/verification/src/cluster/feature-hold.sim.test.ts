@@ -228,6 +228,13 @@ describe("an upgrade without a hold", () => {
     }
   });
 
+  it("is not finalized by the first use of a queue", () => {
+    const { alter, rollBack } = upgraded();
+    expect(alter(TOPIC, "t", { name: "chronik.queue.enable", value: "true" })).toBe(errorCodes.INVALID_CONFIG);
+    expect(alter(GROUP, "t", { name: "chronik.queue.topics", value: "t" })).toBe(errorCodes.INVALID_CONFIG);
+    rollBack();
+  });
+
   it("is not finalized by a validation, an invalid request, or a change of the controller's state", () => {
     const { client, alter, rollBack } = upgraded();
     expect(alter(TOPIC, "t", PROTECTED, true)).toBe(errorCodes.NONE);
