@@ -14,6 +14,7 @@ import {
   findOffsets,
   findPartitions,
   GroupMember,
+  isQueuePaused,
   LATEST,
   listAcls,
   listReassignments,
@@ -23,6 +24,7 @@ import {
   RecordSender,
   readCommitted,
   readConfigs,
+  removeAcls,
   resetOffsets,
   ShareConsumer,
   startReassignments,
@@ -111,26 +113,7 @@ test("changes a topic's setting and removes the override", async () => {
 });
 
 test("shows a queue, and sends one dead letter back and then all", async () => {
-  const configs = [{ name: "errors.deadletterqueue.group.enable", value: "true" }];
-  await addTopics(
-    root,
-    ["emails", "dlq.emails"].map((name) => ({ name, partitions: 1, replicationFactor: 1, configs })),
-  );
-  await changeConfigs(root, { type: "group", name: "emails" }, [
-    { name: "share.auto.offset.reset", value: "earliest" },
-    { name: "errors.deadletterqueue.topic.name", value: "dlq.emails" },
-  ]);
-  await addAcls(root, [...allow("ada", "GROUP", ["DESCRIBE_CONFIGS"]), ...allow("bob", "GROUP", ["DESCRIBE_CONFIGS"])]);
-  await changeConfigs(root, { type: "topic", name: "emails" }, [
-    { name: "chronik.schedule.source", value: "emails.scheduled" },
-  ]);
-  const scheduling = [
-    { name: "cleanup.policy", value: "compact" },
-    { name: "chronik.schedule.target", value: "emails" },
-  ];
-  await addTopics(root, [{ name: "emails.scheduled", partitions: 1, replicationFactor: 1, configs: scheduling }]);
-  const headersOf = (texts: Record<string, string>) =>
-    Object.entries(texts).map(([key, text]) => ({ key, value: Buffer.from(text) }));
+  await addQueue("emails");
   const rule = headersOf({ "chronik-schedule-id": "digest", "chronik-cron": "0 9 29 2 *" });
   await new RecordSender(root, "emails.scheduled", "none").send({ key: null, value: null, headers: rule });
   const headers = headersOf({
@@ -157,18 +140,150 @@ test("shows a queue, and sends one dead letter back and then all", async () => {
   await page.getByText("550 <b>mailbox</b> is full").first().waitFor();
   await page.getByText("0 9 29 2 * (UTC)").waitFor();
   for (const name of ["order-1042", "welcome"]) await page.getByRole("cell", { name }).first().waitFor();
-  expect(await page.getByRole("heading", { level: 2 }).allTextContents()).toEqual(["Dead letters", "Schedules"]);
+  expect(await tabsOf(page)).toEqual(["Waiting 0", "Active 0", "Delayed 0", "Dead 3"]);
   await inspect(page, "queue");
-  await page.getByRole("link", { name: "dead-0-1" }).click();
+  await page.getByRole("link", { name: "order-1042" }).nth(1).click();
   await page.getByText("at sendEmail").waitFor();
   await inspect(page, "dead-letter");
-  await complete(await open(page, "Send back dead letter dead-0-1"), "Sent 1 dead letter back.");
+  await page.goto(`${node.url}#/queues/emails/emails?letter=dead-0-1`);
+  await page.getByRole("searchbox").and(page.locator(":not(:placeholder-shown)")).waitFor();
+  await page.getByRole("complementary").getByText("bob@example.com").waitFor();
+  await complete(await open(page, "Send back"), "Sent 1 dead letter back.");
+  await page.getByRole("link", { name: "Close" }).click();
   await expect
-    .poll(() => page.getByRole("link", { name: /^dead-/ }).allTextContents())
-    .toEqual(["dead-0-0", "dead-0-2"]);
+    .poll(() => page.getByRole("cell", { name: /@example/ }).allTextContents())
+    .toEqual(['{"to":"ada@example.com"}', '{"to":"eve@example.com"}']);
+  await page.getByRole("link", { name: "Dead 2" }).waitFor();
   await complete(await open(page, "Send all back"), "Sent 2 dead letters back.");
   await page.getByText("This queue has no dead letters.").waitFor();
   expect(await queueCounts(root, "emails", "emails")).toMatchObject({ waiting: 3, dead: 0 });
+});
+
+test("pages through delayed jobs, finds one by id, and reschedules, runs and cancels jobs", async () => {
+  await addQueue("reminders");
+  const sender = new RecordSender(root, "reminders.scheduled", "none");
+  const delay = (id: string, hours: number, more: Record<string, string> = {}) => {
+    const texts = { "chronik-job-id": id, "chronik-job-name": "remind", "chronik-delay-ms": `${hours * 3_600_000}` };
+    const value = Buffer.from(JSON.stringify({ customer: hours, note: "<b>Your trial ends soon</b>" }));
+    return sender.send({ key: null, value, headers: headersOf({ ...texts, ...more }) });
+  };
+  const retry = { "chronik-original-id": "<i>7</i>", "chronik-group": "reminders", "chronik-attempts-made": "2" };
+  await delay("retry:1", 1, retry);
+  for (let hours = 2; hours <= 60; hours++) await delay(`customer-${hours}`, hours);
+  const denied = await open(await visit("bob", "#/queues/reminders"), "Run now job customer-2");
+  await expectDenied(denied, "Read and Write on the topic, and Write on its schedule topic");
+
+  const page = await visit("ada", "#/queues/reminders");
+  const link = (name: string) => page.getByRole("link", { name, exact: true });
+  await page.getByRole("cell", { name: /^retry ?<i>7<\/i>/ }).waitFor();
+  await inspect(page, "delayed-jobs");
+  for (const [to, first] of [
+    ["Next", "customer-26"],
+    ["Next", "customer-51"],
+    ["Previous", "customer-26"],
+    ["First", "<i>7</i>"],
+  ] as const) {
+    await link(to).click();
+    await link(first).waitFor();
+  }
+  await link("<i>7</i>").click();
+  const details = page.getByRole("complementary");
+  await details.getByText("<b>Your trial ends soon</b>").waitFor();
+  expect(await page.locator("main b, main i").count()).toBe(0);
+  await inspect(page, "delayed-job");
+  await page.keyboard.press("Escape");
+  await complete(await open(page, "Cancel job <i>7</i>"), "Canceled job <i>7</i>.");
+  await link("Delayed 59").waitFor();
+
+  await page.getByRole("searchbox").fill("customer-99");
+  await details.getByText("No waiting, active, delayed or dead job has this id.").waitFor();
+  await page.getByRole("searchbox").fill("customer-42");
+  await details.getByText("User:root").waitFor();
+  await inspect(page, "found-job");
+  const dialog = await open(page, "Reschedule");
+  const due = `${new Date().getFullYear() + 2}-03-04T05:06:07`;
+  await dialog.getByLabel("Due time").fill(due);
+  await inspect(page, "reschedule-job");
+  await confirm(dialog);
+  await details.getByText(due.replace("T", " ")).waitFor();
+  await details.getByText("User:ada").waitFor();
+  await complete(await open(page, "Run now"), "Job customer-42 is due now.");
+  await details.getByText("The job is waiting").waitFor();
+  await link("Waiting 1").click();
+  await link("customer-42").waitFor();
+  await inspect(page, "waiting-jobs");
+});
+
+test("shows why a job is held, and releases it", async () => {
+  await addQueue("receipts");
+  await upsertUser(root, "kim", { password: passwordOf("kim") });
+  const acls = allow("kim", "TOPIC", ["WRITE"]);
+  await addAcls(root, acls);
+  const denial: Acl[] = [{ ...acls[0]!, permission: "DENY", resourceName: "receipts" }];
+  const sender = new RecordSender(node.client("kim"), "receipts.scheduled", "none");
+  // The author must lose the permission before the job is due. A slow machine tries again with a longer delay.
+  for (let delayMs = 1000; ; delayMs *= 2) {
+    const dueMs = Date.now() + delayMs;
+    const headers = headersOf({ "chronik-job-id": "receipt-7", "chronik-deliver-at": `${dueMs}` });
+    await sender.send({ key: null, value: Buffer.from("{}"), headers });
+    await addAcls(root, denial);
+    if (Date.now() < dueMs) break;
+    await removeAcls(root, denial);
+  }
+
+  const page = await visit("ada", "#/queues/receipts?state=delayed");
+  await page
+    .getByRole("cell", { name: /^held ?receipt-7/ })
+    .getByRole("link")
+    .click();
+  await page
+    .getByRole("definition")
+    .getByText(/User:kim may not/)
+    .waitFor();
+  await inspect(page, "held-job");
+  await complete(await open(page, "Run now"), "Job receipt-7 is due now.");
+  await page.getByRole("link", { name: "Delayed 0" }).waitFor();
+});
+
+test("discards one dead letter, and then all after the queue's name is typed", async () => {
+  await addQueue("exports");
+  const sender = new RecordSender(root, "dlq.exports", "none");
+  for (const id of ["a", "b", "c"]) {
+    const texts = { "chronik-original-id": id, "__dlq.errors.topic": "exports", "__dlq.errors.group": "exports" };
+    await sender.send({ key: null, value: Buffer.from("{}"), headers: headersOf(texts) });
+  }
+  const denied = await open(await visit("bob", "#/queues/exports"), "Discard job b");
+  await expectDenied(denied, "DescribeConfigs on the group, .+ and on the redrive group");
+
+  const page = await visit("ada", "#/queues/exports");
+  await complete(await open(page, "Discard job b"), "Discarded 1 dead letter.");
+  await expect.poll(() => page.getByRole("cell").getByRole("link").allTextContents()).toEqual(["a", "c"]);
+  const dialog = await open(page, "Discard all");
+  expect(await submitOf(dialog).isDisabled()).toBe(true);
+  await dialog.getByLabel("Type the name").fill("exports");
+  await complete(dialog, "Discarded 2 dead letters.");
+  await page.getByText("This queue has no dead letters.").waitFor();
+  expect(await queueCounts(root, "exports", "exports")).toMatchObject({ waiting: 0, dead: 0 });
+});
+
+test("pauses and resumes a queue, and shows that in the list", async () => {
+  await addQueue("reports");
+  await addAcls(root, [{ ...allow("ada", "GROUP", ["ALTER_CONFIGS"])[0]!, resourceName: "reports" }]);
+  const denied = await open(await visit("bob", "#/queues/reports"), "Pause");
+  await expectDenied(denied, "AlterConfigs on the group, and Describe on the topic");
+
+  const page = await visit("ada", "#/queues/reports");
+  await complete(await open(page, "Pause"), "Paused queue reports.");
+  await page.getByText("Workers start no jobs").waitFor();
+  await inspect(page, "paused-queue");
+  await page.goto(`${node.url}#/queues`);
+  const cell = page.getByRole("cell", { name: "reports paused" });
+  await cell.waitFor();
+  await inspect(page, "paused-queues");
+  await cell.getByRole("link").click();
+  await complete(await open(page, "Resume"), "Resumed queue reports.");
+  await button(page, "Pause").waitFor();
+  expect(await isQueuePaused(root, { topic: "reports", group: "reports" })).toBe(false);
 });
 
 test("empties a topic after its name is typed", async () => {
@@ -433,6 +548,9 @@ test("shows and cancels reassignments", async () => {
 
 test("a read-only console shows no actions, and rejects those of a page that was already open", async () => {
   await fill("ledger", "auditors");
+  await addQueue("audits");
+  const headers = headersOf({ "chronik-job-id": "yearly", "chronik-delay-ms": "86400000" });
+  await new RecordSender(root, "audits.scheduled", "none").send({ key: null, value: null, headers });
   const stale = await visit("root", "#/topics/ledger");
   const dialog = await openTyped(stale, "Empty", "ledger");
   // A poll without a session would replace the dialog with the login form.
@@ -452,13 +570,17 @@ test("a read-only console shows no actions, and rejects those of a page that was
     ["#/topics", "ledger"],
     ["#/topics/ledger", "1:9"],
     ["#/groups/auditors", "ledger"],
+    ["#/queues/audits", "yearly"],
+    ["#/queues/audits?search=yearly", "User:root"],
     ["#/access", "SCRAM-SHA-256"],
     ["#/reassignments", /archive-0|No partitions are moving/],
     ["#/access/acls", "User:ada"],
   ] as const) {
     await page.goto(node.url + address);
     await page.getByRole("main").getByText(text).first().waitFor();
-    const actions = page.getByRole("button", { name: /^(Create|Configure|Empty|Delete|Reset|Cancel|Produce)/ });
+    const actions = page.getByRole("button", {
+      name: /^(Create|Configure|Empty|Delete|Reset|Cancel|Produce|Pause|Run|Reschedule)/,
+    });
     expect(await actions.count(), address).toBe(0);
   }
   await inspect(page, "read-only");
@@ -468,6 +590,32 @@ function allow(user: string, resourceType: Acl["resourceType"], operations: read
   const resourceName = resourceType === "CLUSTER" ? "kafka-cluster" : "*";
   const entry = { principal: `User:${user}`, permission: "ALLOW", patternType: "LITERAL", host: "*" } as const;
   return operations.map((operation) => ({ ...entry, resourceType, resourceName, operation }));
+}
+
+/** Creates the topics of a queue and configures its group, whose configuration Ada and Bob may read. */
+async function addQueue(name: string): Promise<void> {
+  const topics = {
+    [name]: { "chronik.schedule.source": `${name}.scheduled` },
+    [`${name}.scheduled`]: { "cleanup.policy": "compact", "chronik.schedule.target": name },
+    [`dlq.${name}`]: { "errors.deadletterqueue.group.enable": "true" },
+  };
+  for (const [topic, settings] of Object.entries(topics)) {
+    const configs = Object.entries(settings).map(([name, value]) => ({ name, value }));
+    await addTopics(root, [{ name: topic, partitions: 1, replicationFactor: 1, configs }]);
+  }
+  await changeConfigs(root, { type: "group", name }, [
+    { name: "share.auto.offset.reset", value: "earliest" },
+    { name: "errors.deadletterqueue.topic.name", value: `dlq.${name}` },
+  ]);
+  await addAcls(root, [...allow("ada", "GROUP", ["DESCRIBE_CONFIGS"]), ...allow("bob", "GROUP", ["DESCRIBE_CONFIGS"])]);
+}
+
+function headersOf(texts: Record<string, string>) {
+  return Object.entries(texts).map(([key, text]) => ({ key, value: Buffer.from(text) }));
+}
+
+function tabsOf(page: Page): Promise<string[]> {
+  return page.getByRole("navigation", { name: "Jobs", exact: true }).getByRole("link").allTextContents();
 }
 
 /** Creates a topic with ten records in each of two partitions, of which the group has consumed four. */

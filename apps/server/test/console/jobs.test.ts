@@ -232,3 +232,12 @@ test("a viewer who may only describe a queue gets its counts, but no data and no
     expect(await post(action, body), action).toMatchObject(denied);
   }
 });
+
+test("canceling needs only Write, and rescheduling also Read", async () => {
+  const { client, delay, post } = await openQueue(AUTHORIZER);
+  await delay("a", "a");
+  const acl = { principal: "User:ANONYMOUS", host: "*", permission: "ALLOW", operation: "WRITE" } as const;
+  await addAcls(client, [{ ...acl, resourceType: "TOPIC", resourceName: "jobs", patternType: "PREFIXED" }]);
+  expect((await post("reschedule", { id: "a", delayMs: 0 })).status).toBe(403);
+  expect((await post("cancel", { id: "a" })).status).toBe(200);
+});

@@ -49,7 +49,7 @@ export function JobActions({ isInRow = false, ...props }: JobProps & { readonly 
       <Action label="Reschedule" {...button}>
         <RescheduleDialog {...props} />
       </Action>
-      <Action label="Cancel" {...button}>
+      <Action label={isInRow ? "Cancel" : "Cancel job"} {...button}>
         <CancelDialog {...props} />
       </Action>
     </div>
