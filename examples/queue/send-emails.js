@@ -10,15 +10,16 @@ const topic = `queue-example-${Date.now()}`;
 const addresses = ["ada@example.com", "busy@example.com", "down@example.com", "not an address"];
 
 const queue = new Queue(topic, { brokers });
+// Optional: the first job would create the queue, with five attempts.
 await queue.setup({ attempts: 3 });
 await queue.addBulk(addresses.map((to) => ({ data: { to } })));
 await queue.close();
 
-async function sendEmail({ data: { to }, deliveryCount, signal }) {
+async function sendEmail({ data: { to }, attemptsMade, signal }) {
   if (!to.includes("@")) throw new UnrecoverableError("invalid address");
   await sleep(50, undefined, { signal });
   if (to.startsWith("down")) throw new Error("the mail server is down");
-  if (to.startsWith("busy") && deliveryCount === 1) throw new Error("the mail server is busy");
+  if (to.startsWith("busy") && attemptsMade === 0) throw new Error("the mail server is busy");
 }
 
 const outcomes = {};
@@ -32,9 +33,9 @@ function record(to, outcome) {
 }
 
 const worker = new Worker(topic, sendEmail, { brokers, concurrency: 4, signal });
-worker.on("completed", (job) => record(job.data.to, `sent on attempt ${job.deliveryCount}`));
+worker.on("completed", (job) => record(job.data.to, `sent on attempt ${job.attemptsMade + 1}`));
 worker.on("failed", (job, error) =>
-  console.log(`${job.data.to}: attempt ${job.deliveryCount} failed: ${error.message}`),
+  console.log(`${job.data.to}: attempt ${job.attemptsMade + 1} of ${job.attempts} failed: ${error.message}`),
 );
 
 // The dead-letter topic is a queue too.

@@ -26,14 +26,20 @@ export function warnOfArguments(call: string, extra: readonly unknown[]): void {
   process.emitWarning(`arguments are ignored; the call is ${call}`, { type: "QueueWarning" });
 }
 
-/** Returns whether `close` must force. Any truthy value does, but an options object is rejected as a mistake. */
+/**
+ * Returns whether `close` must force. As a listener, it receives a signal's name, an exit code, an event or an error,
+ * none of which does.
+ */
 export function checkForce(force: unknown): boolean {
-  if (isRecord(force) && ("force" in force || (force.constructor?.name === "Object" && Object.keys(force).length > 0)))
-    throw invalid("the argument of close(force)", "true or false", force);
-  if (force && force !== true) {
-    process.emitWarning("close(force) forces, because its argument is truthy", { type: "QueueWarning" });
+  if (!isRecord(force)) {
+    if (force === 1 || force === "true")
+      process.emitWarning("close(force) is graceful, because its argument is not true", { type: "QueueWarning" });
+    return force === true;
   }
-  return Boolean(force);
+  const { force: value = false } = force as { force?: unknown };
+  const isPlain = (force.constructor?.name ?? "Object") === "Object";
+  if (typeof value === "boolean" && !(isPlain && Object.keys(force).some((name) => name !== "force"))) return value;
+  throw new TypeError("the argument of close(force) must be true or false, or { force: true or false }");
 }
 
 export function checkInteger(what: string, value: unknown, min: number, max = INT32_MAX): number {

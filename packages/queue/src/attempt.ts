@@ -12,8 +12,14 @@ export class Attempt {
   #abortReason: Error | null = null;
   #controller: AbortController | null = null;
 
-  constructor(delivery: Delivery) {
-    this.job = toJob(delivery, () => this.#signal());
+  /** @param canCopy See {@link toJob}. */
+  constructor(delivery: Delivery, canCopy: boolean) {
+    this.job = toJob(delivery, canCopy, () => this.#signal());
+  }
+
+  /** @param attempts Null if the limit is unknown. */
+  limit(attempts: number | null): void {
+    Object.assign(this.job, { attempts, isLastAttempt: attempts !== null && this.job.attemptsMade + 1 >= attempts });
   }
 
   lose(why: Error): void {

@@ -4,7 +4,6 @@ const RETENTION = "jobs stay in the topic until its retention.ms removes them, s
 const REPEAT = "use upsertSchedule(id, { cron, tz } or { every }, data)";
 const NO_ORDER = "jobs have no priority or order; use a separate queue for urgent jobs";
 const NO_FLOWS = "flows are not supported; add the next job from the handler";
-const DEDUPLICATION = "use jobId, and the queue's deduplicationWindow";
 const NO_END = "a schedule repeats until removeSchedule(id) is called";
 
 export const BULLMQ_ADVICE: ReadonlyMap<string, string> = new Map([
@@ -20,8 +19,8 @@ export const BULLMQ_ADVICE: ReadonlyMap<string, string> = new Map([
   ["endDate", NO_END],
   ["removeOnComplete", RETENTION],
   ["removeOnFail", "failed jobs stay in the dead-letter topic until its retention.ms removes them"],
-  ["deduplication", DEDUPLICATION],
-  ["debounce", DEDUPLICATION],
+  ["deduplication", "only add() and addBulk() take it"],
+  ["debounce", "use deduplication: { id, ttl, extend: true, replace: true } with a delay"],
   ["parent", NO_FLOWS],
   ["children", NO_FLOWS],
   ["timeout", "use the worker's timeout for a job, or the queue's callTimeout for a call"],

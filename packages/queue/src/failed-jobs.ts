@@ -2,18 +2,22 @@ import {
   type Acknowledgement,
   ClientError,
   type Cluster,
+  type ConsumedRecord,
   mayBeCompacted,
   type SentRecord,
   withDeadline,
   within,
 } from "@chronik/client";
 import { nodeClock } from "@chronik/common";
+import { errorCodes } from "@chronik/kafka-protocol";
 import { publicError } from "./connect.ts";
+import { toRelease } from "./deduplication.ts";
 import { QueueError, UnrecoverableError } from "./errors.ts";
 import { type Failure, toCopy, toDeadLetter, toScheduledCopy } from "./failure-records.ts";
 import { FailureWriter, isOutage, WRITE_TIMEOUT_MS } from "./failure-writer.ts";
 import { FreshRead } from "./fresh-read.ts";
 import { DEFAULT_DELIVERY_LIMIT, type GroupSettings, type GroupSettingsCache } from "./group-settings.ts";
+import { attemptsOfCopies, isDeadLetter } from "./job.ts";
 import { type RetryPolicy, retryDelayMs } from "./retry-policy.ts";
 import { linkProblem, readScheduleLink, scheduleTopicOf } from "./schedule-topic.ts";
 
@@ -25,9 +29,19 @@ export interface FailedAttempt extends Failure {
   hold(waitMs: number): Promise<boolean>;
 }
 
+export interface Settlement {
+  readonly acknowledgement: Acknowledgement;
+  /** Whether the job does not run again. */
+  readonly isFinal: boolean;
+}
+
+export const RELEASED: Settlement = { acknowledgement: "release", isFinal: false };
+const COPIED: Settlement = { acknowledgement: "accept", isFinal: false };
 const SCHEDULE_RETRY_MS = 1000;
+/** How long optional copies are omitted after a rejection. Long, because brokers log every denied request. */
+const REJECTED_MS = 60_000;
 const CLEANUP_POLICY_AGE_MS_MAX = 10_000;
-const CLEANUP_POLICY_TIMEOUT_MS = 2000;
+const READ_TIMEOUT_MS = 2000;
 
 /**
  * Decides what becomes of a job whose attempt has failed. A job is accepted only after its dead letter or its copy has
@@ -40,6 +54,8 @@ export class FailedJobs {
   readonly #writers = new Map<string, FailureWriter>();
   /** Null before the first scheduled copy, and after a failure. */
   #scheduleCheck: Promise<void> | null = null;
+  /** When the cluster last showed that the worker cannot schedule, on the monotonic clock. */
+  #rejectedAtMs: number | null = null;
   #link: FreshRead<string | null> | null = null;
   #compaction: { readonly isPossible: Promise<boolean>; readonly expiresAtMs: number } | null = null;
 
@@ -49,8 +65,27 @@ export class FailedJobs {
     this.#onError = onError;
   }
 
-  /** Returns the acknowledgement for the job's record. Never rejects. */
-  async settle(attempt: FailedAttempt): Promise<Acknowledgement> {
+  /** Whether a job without its own backoff can be retried as a scheduled copy, as far as the worker knows. */
+  get canCopy(): boolean {
+    return this.#settings.latest !== null && this.#rejectedAtMs === null;
+  }
+
+  /** Finds out whether the queue has a schedule topic. Never rejects. */
+  async probe(topic: string): Promise<void> {
+    // A job that needs a copy reports the cause.
+    await within(READ_TIMEOUT_MS, this.#checkScheduleTopic(topic)).catch((error) => this.#noteFailure(error));
+  }
+
+  /** Frees the deduplication id of a job that has ended. Never rejects, because the broker frees it later too. */
+  freeDeduplicationId(record: ConsumedRecord, jobId: string): Promise<void> | null {
+    const release = toRelease(record, jobId);
+    if (release === null) return null;
+    const writing = this.#writerOf(scheduleTopicOf(record.topic)).write(release);
+    return writing.catch((error) => this.#report(`cannot free a deduplication id of ${record.topic} at once`, error));
+  }
+
+  /** Never rejects. */
+  async settle(attempt: FailedAttempt): Promise<Settlement> {
     await this.#settings.reload();
     const settings = this.#settings.latest;
     const { error, policy, attemptCount, deliveryCount } = attempt;
@@ -58,41 +93,76 @@ export class FailedJobs {
     const isUnrecoverable = error instanceof UnrecoverableError || error.name === "UnrecoverableError";
     if (isUnrecoverable) return this.#giveUp(attempt, settings);
     // Only the broker knows the limit.
-    if (settings === null && policy.attempts === null && policy.backoff === null) return "release";
+    if (settings === null && policy.attempts === null && policy.backoff === null) return RELEASED;
     const deliveryLimit = settings?.deliveryLimit ?? DEFAULT_DELIVERY_LIMIT;
     const attemptsLeft = (policy.attempts ?? deliveryLimit) - attemptCount;
     if (attemptsLeft <= 0) return this.#giveUp(attempt, settings);
     const canRelease = settings !== null && deliveryCount < deliveryLimit;
     // Otherwise a crash on the record's last delivery would end a job that has attempts left. A copy starts from zero.
     const hasEnoughDeliveries = canRelease && attemptsLeft <= deliveryLimit - deliveryCount;
-    // The broker doubles the group's backoff for each delivery of the record, and knows nothing of earlier copies.
-    const needsCopy =
-      policy.backoff !== null || (settings?.backoff?.type === "exponential" && attemptCount > deliveryCount);
-    if (hasEnoughDeliveries && !needsCopy) return "release";
+    const backoff = policy.backoff ?? settings?.backoff ?? null;
+    const delayMs = backoff === null ? 0 : retryDelayMs(backoff, attemptCount);
+    // The next worker would count the interrupted deliveries, unless a copy records the number of attempts.
+    const wasInterrupted = attemptCount < attemptsOfCopies(attempt.record) + deliveryCount;
+    // A neighbor's crash on the record's last delivery would take the job's last attempt.
+    const hasSpareDelivery = deliveryCount + 1 < deliveryLimit;
+    if (backoff === null && hasEnoughDeliveries && hasSpareDelivery && !wasInterrupted) return RELEASED;
     const { topic, key } = attempt.record;
-    const copy = toCopy(attempt, key !== null && (await this.#mayBeCompacted(topic)));
-    const backoff = policy.backoff ?? settings?.backoff;
-    if (await this.#scheduleOrHold(attempt, copy, backoff ? retryDelayMs(backoff, attemptCount) : 0)) return "accept";
+    const makeCopy = async () => toCopy(attempt, key !== null && (await this.#mayBeCompacted(topic)));
+    // The broker can retry such a job as well, so the worker needs neither scheduling nor the permission to write.
+    if (policy.backoff === null && (policy.attempts === null || hasEnoughDeliveries)) {
+      const isWorthTrying = this.#rejectedAtMs === null || nodeClock.monotonicMs() >= this.#rejectedAtMs + REJECTED_MS;
+      if (isWorthTrying && !isDeadLetter(attempt.record) && (await this.#tryCopy(attempt, await makeCopy(), delayMs)))
+        return COPIED;
+      return canRelease ? RELEASED : this.#giveUp(attempt, settings);
+    }
+    const copy = await makeCopy();
+    if (await this.#scheduleOrHold(attempt, copy, delayMs)) return COPIED;
     // The remaining ways to retry lose the job's own backoff, and an immediate copy also loses the group's.
-    if (hasEnoughDeliveries || (canRelease && settings.backoff !== null)) return "release";
-    if (await this.#write(attempt, topic, copy)) return "accept";
-    return canRelease || settings === null ? "release" : this.#giveUp(attempt, settings);
+    if (hasEnoughDeliveries || (canRelease && settings.backoff !== null)) return RELEASED;
+    if (await this.#write(attempt, topic, copy)) return COPIED;
+    return canRelease || settings === null ? RELEASED : this.#giveUp(attempt, settings);
+  }
+
+  /** Schedules a copy for which there is an equivalent fallback, so that a failure needs no report. */
+  async #tryCopy(attempt: FailedAttempt, copy: SentRecord, delayMs: number): Promise<boolean> {
+    const { topic } = attempt.record;
+    try {
+      this.#scheduleCheck ??= this.#checkScheduleTopic(topic);
+      await this.#scheduleCheck;
+      if (!(await attempt.checkHeld())) return false;
+      await this.#writerOf(scheduleTopicOf(topic)).write(toScheduledCopy(attempt, copy, delayMs));
+      // The topic may have been replaced since the first check.
+      await this.#checkScheduleTopic(topic);
+      this.#rejectedAtMs = null;
+      return true;
+    } catch (error) {
+      this.#noteFailure(error);
+      return false;
+    }
+  }
+
+  #noteFailure(error: unknown): void {
+    this.#scheduleCheck = null;
+    const isOfJob = error instanceof ClientError && error.kafkaCode === errorCodes.MESSAGE_TOO_LARGE;
+    if (!isOutage(error) && !isOfJob) this.#rejectedAtMs = nodeClock.monotonicMs();
   }
 
   /** Cached, and true if the policy cannot be read. */
   #mayBeCompacted(topic: string): Promise<boolean> {
     const nowMs = nodeClock.monotonicMs();
     if (this.#compaction === null || nowMs >= this.#compaction.expiresAtMs) {
-      const isPossible = within(CLEANUP_POLICY_TIMEOUT_MS, mayBeCompacted(this.#cluster, topic)).catch(() => true);
+      const isPossible = within(READ_TIMEOUT_MS, mayBeCompacted(this.#cluster, topic)).catch(() => true);
       this.#compaction = { isPossible, expiresAtMs: nowMs + CLEANUP_POLICY_AGE_MS_MAX };
     }
     return this.#compaction.isPossible;
   }
 
   /** After a rejection, the broker writes a dead letter without the error. */
-  async #giveUp(attempt: FailedAttempt, settings: GroupSettings | null): Promise<Acknowledgement> {
+  async #giveUp(attempt: FailedAttempt, settings: GroupSettings | null): Promise<Settlement> {
     const topic = settings?.deadLetterTopic;
-    return topic && (await this.#write(attempt, topic, toDeadLetter(attempt))) ? "accept" : "reject";
+    const isWritten = topic && (await this.#write(attempt, topic, toDeadLetter(attempt)));
+    return { acknowledgement: isWritten ? "accept" : "reject", isFinal: true };
   }
 
   /** While the schedule topic is unavailable, the backoff runs here. Otherwise an outage would use up the attempts. */
@@ -143,15 +213,19 @@ export class FailedJobs {
   /** Returns whether the write was confirmed. */
   async #write(attempt: FailedAttempt, topic: string, record: SentRecord): Promise<boolean> {
     if (!(await attempt.checkHeld())) return false;
-    const writer = this.#writers.get(topic) ?? new FailureWriter(this.#cluster, topic);
-    this.#writers.set(topic, writer);
     try {
-      await writer.write(record);
+      await this.#writerOf(topic).write(record);
       return true;
     } catch (error) {
       this.#report(`cannot write a failed job to ${topic}`, error);
       return false;
     }
+  }
+
+  #writerOf(topic: string): FailureWriter {
+    const writer = this.#writers.get(topic) ?? new FailureWriter(this.#cluster, topic);
+    this.#writers.set(topic, writer);
+    return writer;
   }
 
   #report(what: string, failure: unknown): void {

@@ -2,10 +2,10 @@
 import { createHash } from "node:crypto";
 import { type ConsumedRecord, ERROR_HEADER_PREFIX, jobKeyOf, type SentRecord } from "@chronik/client";
 import type { RecordHeader } from "@chronik/kafka-protocol";
-import { SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
+import { RETRY_ID_PREFIX, SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
 import { plainMessageOf, publicError } from "./connect.ts";
 import { QUEUE_HEADERS } from "./headers.ts";
-import { assignedIdOf, hasAmbiguousId, retryHeader } from "./job.ts";
+import { assignedIdOf, hasAmbiguousId, hasOwnBackoff, retryHeader, totalDeliveriesOf } from "./job.ts";
 
 export interface Failure {
   readonly record: ConsumedRecord;
@@ -25,7 +25,10 @@ const STACK_LENGTH_MAX = 4000;
  */
 const DEDUP_MS = 0;
 const OF_RETRIES = [QUEUE_HEADERS.attempts, QUEUE_HEADERS.attemptsMade, QUEUE_HEADERS.backoff];
-const OF_SCHEDULE: ReadonlySet<string> = new Set(Object.values(SCHEDULE_HEADERS));
+/** A copy keeps the deduplication id, so that the worker that finishes it can free that. */
+const OF_SCHEDULE: ReadonlySet<string> = new Set(
+  Object.values(SCHEDULE_HEADERS).filter((name) => name !== SCHEDULE_HEADERS.dedupId),
+);
 
 /** Converts what a handler has thrown to an error. Returns a generic one if reading its properties throws. */
 export function toReadableError(thrown: unknown): Error {
@@ -41,10 +44,20 @@ export function toReadableError(thrown: unknown): Error {
 export function toDeadLetter({ record, group, deliveryCount, error }: Failure): SentRecord {
   const { topic, partition, offset, value } = record;
   const message = truncate(messageOf(error), MESSAGE_LENGTH_MAX);
-  const fields = { topic, partition, offset, group, "delivery.count": deliveryCount, message };
+  const fields = {
+    topic,
+    partition,
+    offset,
+    group,
+    "delivery.count": totalDeliveriesOf(record, deliveryCount),
+    message,
+  };
   // If the record is itself a dead letter, some of its headers describe another queue.
   const omitted: string[] = [
     QUEUE_HEADERS.originalKey,
+    SCHEDULE_HEADERS.dedupId,
+    // Readers add this to the delivery count, which already includes it.
+    ...(hasOwnBackoff(record) ? [] : [QUEUE_HEADERS.attemptsMade]),
     ...(assignedIdOf(record) === null ? [QUEUE_HEADERS.originalId, SCHEDULE_HEADERS.jobId] : []),
     ...OF_RETRIES.filter((name) => retryHeader(record, name) === null),
   ];
@@ -90,7 +103,7 @@ export function toScheduledCopy(failure: Failure, copy: SentRecord, delayMs: num
 function copyIdOf({ record: { partition, offset, timestamp }, group }: Failure): string {
   // The timestamp tells apart the records of a topic that was created again. A group id may be too long for a job id.
   const digest = createHash("sha256").update(`${partition}:${offset}:${timestamp}:${group}`).digest("hex");
-  return `retry:${digest.slice(0, 32)}`;
+  return `${RETRY_ID_PREFIX}${digest.slice(0, 32)}`;
 }
 
 function stackOf(error: Error, message: string): string {

@@ -1,5 +1,6 @@
-import { type Cluster, isRetriableError, readConfigs, within } from "@chronik/client";
+import { type Cluster, type Config, isRetriableError, readConfigs, within } from "@chronik/client";
 import { nodeClock } from "@chronik/common";
+import { DEAD_LETTER_TOPIC } from "@chronik/kafka-protocol/internal";
 import type { BackoffOptions } from "./types.ts";
 
 /** What a worker needs to know about its share group to handle failed jobs. */
@@ -8,6 +9,8 @@ export interface GroupSettings {
   readonly backoff: BackoffOptions | null;
   /** Null unless the group has a dead-letter topic to which it copies records. */
   readonly deadLetterTopic: string | null;
+  /** Whether the group has chosen to keep no failed jobs. Without a choice, the broker may keep them by default. */
+  readonly discards: boolean;
 }
 
 /** The default of Chronik and of Kafka. */
@@ -55,7 +58,7 @@ export class GroupSettingsCache {
     let ageMsMax = AGE_MS_MAX;
     try {
       const configs = await within(READ_TIMEOUT_MS, readConfigs(this.#cluster, { type: "group", name: this.#group }));
-      this.latest = toSettings(new Map(configs.map(({ name, value }) => [name, value?.trim()])));
+      this.latest = toSettings(configs);
       this.#hasFailed = false;
     } catch (error) {
       this.#hasFailed = true;
@@ -66,15 +69,19 @@ export class GroupSettingsCache {
   }
 }
 
-function toSettings(configs: ReadonlyMap<string, string | undefined>): GroupSettings {
+function toSettings(all: readonly Config[]): GroupSettings {
+  const configs = new Map(all.map(({ name, value }) => [name, value?.trim()]));
+  const copiesRecords = configs.get("errors.deadletterqueue.copy.record.enable")?.toLowerCase() === "true";
+  const deadLetterTopic = (copiesRecords && configs.get(DEAD_LETTER_TOPIC)) || null;
   const type = configs.get("share.release.backoff.mode");
   // Brokers list the backoff settings only if the group sets them.
   const delay = Number(configs.get("share.release.backoff.ms") ?? 2000);
   const maxDelay = Number(configs.get("share.release.backoff.max.ms") ?? 60_000);
-  const copiesRecords = configs.get("errors.deadletterqueue.copy.record.enable")?.toLowerCase() === "true";
   return {
     deliveryLimit: Number(configs.get("share.delivery.count.limit") ?? DEFAULT_DELIVERY_LIMIT),
     backoff: type === "fixed" || type === "exponential" ? { type, delay, maxDelay } : null,
-    deadLetterTopic: (copiesRecords && configs.get("errors.deadletterqueue.topic.name")) || null,
+    deadLetterTopic,
+    discards:
+      deadLetterTopic === null && all.some(({ name, source }) => name === DEAD_LETTER_TOPIC && source === "group"),
   };
 }

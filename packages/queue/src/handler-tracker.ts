@@ -1,9 +1,11 @@
 /**
  * Knows which handler is waiting for `close()` or `pause()`, which therefore cannot wait for that handler's job.
  *
- * A handler consists of its function and the continuations of the promises that it creates. `AsyncLocalStorage` would
- * also include its timers and the process's `unhandledRejection` listener, where `close()` must wait for every job.
+ * A handler consists of its function and the continuations of the promises that it creates. Its async context also
+ * includes its timers, its callbacks and the process's `unhandledRejection` listener. A call from one of those waits
+ * for every job at first, and counts as the handler's own after a deadline, because the handler may be waiting for it.
  */
+import { AsyncLocalStorage } from "node:async_hooks";
 import { promiseHooks } from "node:v8";
 import { nodeClock } from "@chronik/common";
 
@@ -28,6 +30,8 @@ const LONG_WAIT_MS = 10_000;
 const LONG_WAIT =
   "a handler is still waiting for close() or pause(). This never ends if another handler awaits a promise that wraps " +
   "the call; each handler must await the worker's own promise, or none";
+const LONG_CALLBACK_WAIT =
+  "close() or pause() was called from a callback of a handler that is still running, and no longer waits for its job";
 const LONG_OUTSIDE_WAIT_MS = 30_000;
 const LONG_OUTSIDE_WAIT =
   "close() or pause() is still waiting for a job. This never ends if the job's handler waits for the call through a " +
@@ -35,6 +39,7 @@ const LONG_OUTSIDE_WAIT =
 const CONTEXT = Symbol("handler");
 type TrackedPromise = Promise<unknown> & { [CONTEXT]?: Context };
 
+const origins = new AsyncLocalStorage<Context>();
 let current: Context | null = null;
 let resumedAtMs = 0;
 let trackerCount = 0;
@@ -70,7 +75,7 @@ export class HandlerTracker {
     const outer = current;
     current = { status, waiting: this.#waiting, afterContinuation: this.#pulse };
     try {
-      return run();
+      return origins.run(current, run);
     } finally {
       current = outer;
     }
@@ -81,19 +86,35 @@ export class HandlerTracker {
    * of waiting handlers are left.
    */
   exceptWaiting(all: Promise<void>, drained: Drained): Promise<void> {
-    const waitingCount = () => new Set(this.#waiting.filter(({ isRunning }) => isRunning)).size;
     return new PerCallerPromise(all, () => {
-      if (!current?.status.isRunning) return this.#warnIfLong(all, drained);
-      const { status, waiting } = current;
-      waiting.push(status);
-      // A handler that has returned did not await the promise.
-      const others = drained(waitingCount)?.then(() => (status.isRunning && waitingCount() > 0 ? undefined : all));
-      const warn = () => status.isRunning && process.emitWarning(LONG_WAIT, { type: "QueueWarning" });
-      const timer = setTimeout(warn, LONG_WAIT_MS).unref();
-      return Promise.race([all, others ?? all]).finally(() => {
-        clearTimeout(timer);
-        waiting.splice(waiting.indexOf(status), 1);
+      if (current?.status.isRunning) return this.#exceptHandler(current, all, drained);
+      const origin = origins.getStore();
+      if (!origin?.status.isRunning) return this.#warnIfLong(all, drained);
+      return new Promise<void>((resolve) => {
+        const timer = setTimeout(() => {
+          if (!origin.status.isRunning) return;
+          process.emitWarning(LONG_CALLBACK_WAIT, { type: "QueueWarning" });
+          resolve(this.#exceptHandler(origin, all, drained));
+        }, LONG_WAIT_MS).unref();
+        const finish = () => {
+          clearTimeout(timer);
+          resolve(all);
+        };
+        all.then(finish, finish);
       });
+    });
+  }
+
+  #exceptHandler({ status, waiting }: Context, all: Promise<void>, drained: Drained): Promise<void> {
+    const waitingCount = () => new Set(this.#waiting.filter(({ isRunning }) => isRunning)).size;
+    waiting.push(status);
+    // A handler that has returned did not await the promise.
+    const others = drained(waitingCount)?.then(() => (status.isRunning && waitingCount() > 0 ? undefined : all));
+    const warn = () => status.isRunning && process.emitWarning(LONG_WAIT, { type: "QueueWarning" });
+    const timer = setTimeout(warn, LONG_WAIT_MS).unref();
+    return Promise.race([all, others ?? all]).finally(() => {
+      clearTimeout(timer);
+      waiting.splice(waiting.indexOf(status), 1);
     });
   }
 
@@ -121,6 +142,7 @@ export class HandlerTracker {
   close(): void {
     if (this.#isOpen && --trackerCount === 0) {
       removeHooks();
+      origins.disable();
       current = null;
     }
     this.#isOpen = false;

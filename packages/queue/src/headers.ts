@@ -1,4 +1,5 @@
 import { QUEUE_HEADERS } from "@chronik/client";
+import type { RecordHeader } from "@chronik/kafka-protocol";
 import { SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
 
 export { QUEUE_HEADERS };
@@ -9,3 +10,7 @@ export const RESERVED_HEADERS: ReadonlySet<string> = new Set(
     (name) => name !== QUEUE_HEADERS.errorStack,
   ),
 );
+
+export function header(key: string, value: string | number): RecordHeader {
+  return { key, value: Buffer.from(String(value)) };
+}

@@ -2,10 +2,16 @@ export { QueueError, UnrecoverableError } from "./errors.ts";
 export type {
   DeadLetter,
   DeadLetterOptions,
+  DiscardOptions,
+  GetJobsOptions,
   GroupOptions,
   JobCounts,
+  JobInfo,
+  JobPage,
+  JobState,
   RedriveOptions,
   RedriveResult,
+  RescheduleOptions,
   Schedule,
 } from "./inspection-types.ts";
 export { Queue } from "./queue.ts";
@@ -14,6 +20,7 @@ export type {
   BackoffOptions,
   Compression,
   ConnectionOptions,
+  DeduplicationOptions,
   DefaultJobOptions,
   JobOptions,
   QueueOptions,

@@ -1,4 +1,4 @@
-/** The types of the methods that inspect a queue. */
+/** The types of the methods that inspect and change the jobs of a queue. */
 
 export interface GroupOptions {
   /** The share group of the workers. Defaults to the queue's `group`. */
@@ -10,13 +10,65 @@ export interface JobCounts {
   /** Jobs that are due and that no worker holds. Includes the active ones if `active` is null. */
   readonly waiting: number | null;
   readonly active: number | null;
-  /** Jobs that have not reached the topic yet, because of a delay or their own backoff, for all groups. */
+  /** Jobs that have not reached the topic yet, because of a delay or a backoff, for all groups. */
   readonly delayed: number | null;
   /** Dead letters that have not been sent back. */
   readonly dead: number | null;
   /** Why a count is null or an estimate, or why the group may be the wrong one. Absent if there are none. */
   readonly warnings?: readonly string[];
 }
+
+/** A job that waits for a retry after a backoff is `delayed`. Completed jobs are not listed. */
+export type JobState = "waiting" | "active" | "delayed" | "dead";
+
+export interface GetJobsOptions extends GroupOptions {
+  readonly state: JobState;
+  /** Maximum number of jobs. Default 100. */
+  readonly limit?: number | undefined;
+  /** The cursor of the previous page. */
+  readonly cursor?: string | null | undefined;
+}
+
+export interface JobPage<Data = unknown> {
+  readonly jobs: JobInfo<Data>[];
+  /** Null on the last page. An earlier page can have fewer jobs than the limit. */
+  readonly cursor: string | null;
+}
+
+/** A job as it was when it was read. */
+export interface JobInfo<Data = unknown> {
+  /** The id that `add` has returned, also for a retry or a dead letter. */
+  readonly id: string;
+  readonly state: JobState;
+  readonly name: string | null;
+  /** Undefined if the value cannot be parsed. */
+  readonly data: Data | undefined;
+  readonly value: Buffer | null;
+  readonly key: string | null;
+  readonly headers: Readonly<Record<string, string>>;
+  /** When its current record was written, in milliseconds since the Unix epoch. */
+  readonly timestamp: number;
+  readonly attemptsMade: number;
+  /** When a delayed job is due, in milliseconds since the Unix epoch. */
+  readonly runAt: number | null;
+  /** Why a delayed job is not delivered although it is due. */
+  readonly heldReason: string | null;
+  /** For a dead job, the id that `redrive` takes. */
+  readonly deadLetterId: string | null;
+  /** For a dead job, the message of the last error. */
+  readonly error: string | null;
+  readonly stack: string | null;
+}
+
+export type RescheduleOptions = GroupOptions &
+  (
+    | { readonly delay: number; readonly runAt?: undefined }
+    | { readonly runAt: Date | number; readonly delay?: undefined }
+  );
+
+/** `id` is that of a dead letter or of its job. */
+export type DiscardOptions = GroupOptions &
+  ({ readonly id: string; readonly all?: undefined } | { readonly all: true; readonly id?: never });
 
 /** A repeating job. It has either `cron` and `tz`, or `every`. */
 export interface Schedule {

@@ -2,25 +2,25 @@
 import { randomUUID } from "node:crypto";
 import { types } from "node:util";
 import type { SentRecord } from "@chronik/client";
-import { nodeClock } from "@chronik/common";
 import type { RecordHeader } from "@chronik/kafka-protocol";
 import { SCHEDULE_HEADERS, SCHEDULE_LIMITS } from "@chronik/kafka-protocol/internal";
-import { checkDuration, checkId, checkInteger, checkText, invalid, isRecord } from "./arguments.ts";
-import { parseBackoff } from "./backoff-option.ts";
-import { QUEUE_HEADERS, RESERVED_HEADERS } from "./headers.ts";
+import { checkDuration, checkId, checkText, invalid, isRecord } from "./arguments.ts";
+import { checkDeduplicationId, parseDeduplication } from "./deduplication.ts";
+import { header, QUEUE_HEADERS, RESERVED_HEADERS } from "./headers.ts";
+import { attemptsOf, backoffOf, checkRunAt, delayOf } from "./job-options.ts";
 import { checkOptionNames } from "./option-names.ts";
 import type { DefaultJobOptions, JobOptions, ScheduleRule } from "./types.ts";
 
 /** A record to write. */
 export interface JobRecord extends SentRecord {
-  /** The id of the job or schedule if the record goes to the schedule topic, and otherwise null. */
+  /** The job id, schedule id or deduplication id if the record goes to the schedule topic, and otherwise null. */
   readonly scheduledId: string | null;
   /** The option or method for which the schedule topic must exist, if any. */
   readonly schedulingFeature: string | null;
+  /** Whether `scheduledId` is a deduplication id. The broker then chooses the id of the job. */
+  readonly isDeduplicated?: true;
 }
 
-/** A smaller `runAt`, which would be before 1974, is a delay or a time in seconds. */
-const RUN_AT_MS_MIN = 1e11;
 const REPORT_IGNORED = header(SCHEDULE_HEADERS.report, "true");
 /** Approximate heap usage of a waiting record and of each of its headers, without their bytes. */
 const RECORD_OVERHEAD_BYTES = 896;
@@ -29,21 +29,28 @@ const HEADER_OVERHEAD_BYTES = 160;
 /** Applies the defaults to the options that are undefined. Headers are merged. */
 export function withDefaults(options: JobOptions, defaults: DefaultJobOptions | undefined): JobOptions {
   if (defaults === undefined) return options;
-  const { jobId, runAt, name = defaults.name, key = defaults.key, headers = {} } = options;
+  const { jobId, deduplication, runAt, name = defaults.name, key = defaults.key, headers = {} } = options;
   const { attempts = defaults.attempts, backoff = defaults.backoff } = options;
   const { delay = runAt === undefined ? defaults.delay : undefined } = options;
   const merged = isRecord(headers) ? { ...defaults.headers, ...headers } : headers;
-  return { jobId, runAt, name, key, attempts, backoff, delay, headers: merged };
+  return { jobId, deduplication, runAt, name, key, attempts, backoff, delay, headers: merged };
 }
 
 /** @param dedupMs How long a `jobId` stays taken after its job is due. */
 export function jobRecord(value: string | Uint8Array, options: JobOptions, dedupMs: number): JobRecord {
-  const { jobId, delay, runAt, backoff } = options;
+  const { jobId, deduplication = null, runAt, backoff = null } = options;
+  const delay = delayOf(options.delay);
   const { key, headers, bytes } = contentOf(value, options);
   const due = dueHeader(options);
+  if (deduplication !== null) {
+    if (jobId !== undefined) throw new TypeError("pass either jobId or deduplication, not both");
+    const { id: scheduledId, headers: own } = parseDeduplication(deduplication);
+    headers.push(due ?? header(SCHEDULE_HEADERS.delayMs, 0), ...own, REPORT_IGNORED);
+    return { key, value: bytes, headers, scheduledId, schedulingFeature: "deduplication", isDeduplicated: true };
+  }
   if (jobId === undefined && (due === null || delay === 0)) {
     // The worker writes each retry to the schedule topic.
-    const schedulingFeature = backoff === undefined ? null : "the backoff of a job";
+    const schedulingFeature = backoff === null || backoff === false ? null : "the backoff of a job";
     return { key, value: bytes, headers, scheduledId: null, schedulingFeature };
   }
   const scheduledId = jobId === undefined ? randomUUID() : checkId("jobId", jobId);
@@ -79,6 +86,15 @@ export function cancelRecord(kind: "jobId" | "scheduleId", id: string): JobRecor
   return { key: null, value: null, headers, scheduledId, schedulingFeature };
 }
 
+/** Returns the record that frees a deduplication id, whichever job holds it. */
+export function freeingRecord(id: string | number): JobRecord {
+  const scheduledId = checkDeduplicationId(id);
+  const { dedupId, cancel } = SCHEDULE_HEADERS;
+  const headers = [header(dedupId, scheduledId), header(cancel, "true"), REPORT_IGNORED];
+  const schedulingFeature = "removeDeduplicationKey()";
+  return { key: null, value: null, headers, scheduledId, schedulingFeature, isDeduplicated: true };
+}
+
 /** Returns the approximate memory that a record uses while it waits for the cluster. */
 export function memoryOf({ key, value, headers }: JobRecord): number {
   let bytes = (key?.length ?? 0) + (value?.length ?? 0) + RECORD_OVERHEAD_BYTES;
@@ -93,8 +109,9 @@ function contentOf(
 ) {
   const headers = own === undefined ? [] : ownHeaders(own);
   if (name !== null) headers.push(header(QUEUE_HEADERS.name, checkText("name", name)));
-  if (attempts !== undefined) headers.push(header(QUEUE_HEADERS.attempts, checkInteger("attempts", attempts, 1)));
-  if (backoff !== undefined) headers.push(header(QUEUE_HEADERS.backoff, JSON.stringify(parseBackoff(backoff))));
+  if (attempts !== undefined) headers.push(header(QUEUE_HEADERS.attempts, attemptsOf(attempts)));
+  const policy = backoffOf(backoff);
+  if (policy !== undefined) headers.push(header(QUEUE_HEADERS.backoff, JSON.stringify(policy)));
   if (value === undefined) throw new TypeError("the serialized data is undefined; for a job without data, pass null");
   const bytes = toBytes("the serialized data", value);
   return { key: key === null ? null : toBytes("the key", key), headers, bytes };
@@ -108,15 +125,12 @@ function ownHeaders(headers: NonNullable<JobOptions["headers"]>): RecordHeader[]
   });
 }
 
-function dueHeader({ delay, runAt }: JobOptions): RecordHeader | null {
+function dueHeader(options: JobOptions): RecordHeader | null {
+  const { runAt } = options;
+  const delay = delayOf(options.delay);
   if (delay !== undefined && runAt !== undefined) throw new TypeError("pass either delay or runAt, not both");
   if (delay !== undefined) return header(SCHEDULE_HEADERS.delayMs, checkDuration("delay", delay));
-  if (runAt === undefined) return null;
-  const ms = types.isDate(runAt) ? runAt.getTime() : runAt;
-  if (typeof ms === "number" && ms >= RUN_AT_MS_MIN && ms <= nodeClock.nowMs() + SCHEDULE_LIMITS.durationMsMax) {
-    return header(SCHEDULE_HEADERS.deliverAt, Math.ceil(ms));
-  }
-  throw invalid("runAt", "a Date or milliseconds since the Unix epoch, from 1974 to ten years from now", runAt);
+  return runAt === undefined ? null : header(SCHEDULE_HEADERS.deliverAt, checkRunAt(runAt));
 }
 
 /** The broker checks the syntax of the expression and the time zone. */
@@ -134,10 +148,6 @@ function ruleHeaders(rule: ScheduleRule): RecordHeader[] {
   if (cron === undefined || every !== undefined) throw new TypeError(`the rule of a schedule must be either ${forms}`);
   const zone = tz === undefined ? [] : [header(SCHEDULE_HEADERS.timezone, checkText("tz", tz))];
   return [header(SCHEDULE_HEADERS.cron, checkText("cron", cron)), ...zone];
-}
-
-function header(key: string, value: string | number): RecordHeader {
-  return { key, value: Buffer.from(String(value)) };
 }
 
 /** Copies bytes, so that the caller can reuse them while the job waits to be sent. */

@@ -1,6 +1,8 @@
 import { ClientError, type Cluster, type RecordPosition, RecordSender, withDeadline, within } from "@chronik/client";
 import { errorCodes } from "@chronik/kafka-protocol";
+import { SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
 import { QueueError } from "./errors.ts";
+import type { FirstWrite } from "./first-write.ts";
 import { FreshRead } from "./fresh-read.ts";
 import { type JobRecord, memoryOf } from "./job-record.ts";
 import { linkProblem, readScheduleLink, scheduleTopicOf } from "./schedule-topic.ts";
@@ -13,6 +15,7 @@ export interface WriterOptions {
   /** See `BudgetOptions`. */
   readonly acceptsBursts: boolean;
   readonly deadlineMs: number;
+  readonly firstWrite: FirstWrite;
 }
 
 /** Lets the timeout of a single step, which names its cause, come before that of the whole write. */
@@ -27,8 +30,6 @@ const BUFFER_SHARE = 0.25;
  * checked before each scheduled write, so that nothing is written in vain, and after it, in case one was replaced.
  */
 export class JobWriter {
-  /** Why the last `setup` of this process could not enable scheduling. */
-  setupProblem: string | null = null;
   readonly #cluster: Cluster;
   readonly #topic: string;
   readonly #options: WriterOptions;
@@ -84,8 +85,11 @@ export class JobWriter {
   }
 
   #writePart(records: readonly JobRecord[], feature: string | null): Promise<RecordPosition[]> {
-    if (feature === null) return this.#send(records);
-    return within(this.#options.deadlineMs + DEADLINE_GRACE_MS, this.#sendChecked(records, feature));
+    const { firstWrite, deadlineMs } = this.#options;
+    const mustWait = firstWrite.mustWait(feature !== null);
+    if (feature === null && !mustWait) return this.#send(records);
+    const send = () => (feature === null ? this.#send(records) : this.#sendChecked(records, feature));
+    return within(deadlineMs + DEADLINE_GRACE_MS * (mustWait ? 2 : 1), mustWait ? firstWrite.after(send) : send());
   }
 
   /** Not an async function, because a suspended one costs memory for each waiting call. */
@@ -100,9 +104,13 @@ export class JobWriter {
     await this.#requireLink(feature);
     const positions = await this.#send(records).catch(async (error: unknown) => {
       // An ordinary topic may reject the scheduling headers.
-      if (error instanceof ClientError && error.kafkaCode === errorCodes.INVALID_RECORD)
-        await this.#requireLink(feature);
-      throw error;
+      if (!(error instanceof ClientError) || error.kafkaCode !== errorCodes.INVALID_RECORD) throw error;
+      await this.#requireLink(feature);
+      // An older node does not know the deduplication headers, and therefore misses the job's id.
+      const isOlder = error.message.includes(SCHEDULE_HEADERS.jobId) && records.some((each) => each.isDeduplicated);
+      if (!isOlder) throw error;
+      const message = `deduplication needs a newer version of Chronik on every node (${error.message})`;
+      throw new QueueError(message, { retriable: false, code: "SCHEDULING_UNAVAILABLE" });
     });
     if (records.some(({ scheduledId }) => scheduledId !== null)) await this.#requireLink(feature);
     return positions;
@@ -112,10 +120,11 @@ export class JobWriter {
     const problem = linkProblem(this.#topic, await this.#link.get());
     this.#wasLinked = problem === null;
     if (problem === null) return;
+    const cause = this.#options.firstWrite.readiness?.scheduleProblem ?? null;
     const advice =
-      this.setupProblem === null
-        ? "call setup() first. Apache Kafka and older versions of Chronik do not support scheduling"
-        : `setup() could not enable it: ${this.setupProblem}; call it again once that has changed`;
+      cause === null
+        ? "call setup() to restore it"
+        : `it could not be enabled: ${cause}; call setup() once that has changed`;
     const message = `${feature} needs scheduling, but ${problem}; ${advice}`;
     throw new QueueError(message, { retriable: false, code: "SCHEDULING_UNAVAILABLE" });
   }

@@ -7,15 +7,19 @@ import type { Job } from "./worker-types.ts";
 const FAILED_TOPIC = `${ERROR_HEADER_PREFIX}topic`;
 const POSITION = /^\d+:\d+$/;
 
-/** Returns the job of a delivery, before its data is parsed. `signal` is called when the job's signal is read. */
-export function toJob({ record, deliveryCount, wasReleased }: Delivery, signal: () => AbortSignal): Job<undefined> {
+/**
+ * Returns the job of a delivery, before its data is parsed.
+ *
+ * @param canCopy Whether a failure can be retried as a scheduled copy, whose deliveries start from zero.
+ * @param signal Called when the job's signal is read.
+ */
+export function toJob(delivery: Delivery, canCopy: boolean, signal: () => AbortSignal): Job<undefined> {
+  const { record, deliveryCount, wasReleased } = delivery;
   const { topic, partition, offset, value, headers, timestamp } = record;
   const visible = headers.filter((header) => !RESERVED_HEADERS.has(header.key));
-  const attemptsOfCopies = Number(retryHeader(record, QUEUE_HEADERS.attemptsMade));
-  // A job with its own backoff is retried as a copy, so its record is redelivered only after an interruption, or if
-  // the worker could not write the copy and released it.
-  const countsDeliveries = deliveryCount === 1 || wasReleased || retryHeader(record, QUEUE_HEADERS.backoff) === null;
-  const attemptsOfRecord = countsDeliveries ? deliveryCount - 1 : 0;
+  // The broker does not report how many of the earlier deliveries were interrupted, so none of them counts if any was.
+  const countsDeliveries =
+    deliveryCount === 1 || wasReleased || !(hasOwnBackoff(record) || (canCopy && !isDeadLetter(record)));
   return {
     id: assignedIdOf(record) ?? `${partition}:${offset}`,
     name: lastHeader(record, QUEUE_HEADERS.name),
@@ -28,12 +32,38 @@ export function toJob({ record, deliveryCount, wasReleased }: Delivery, signal: 
     key: toText(jobKeyOf(record)),
     headers: Object.fromEntries(visible.map((header) => [header.key, toText(header.value) ?? ""])),
     timestamp,
-    deliveryCount,
-    attemptsMade: (Number.isSafeInteger(attemptsOfCopies) ? Math.max(0, attemptsOfCopies) : 0) + attemptsOfRecord,
+    deliveryCount: totalDeliveriesOf(record, deliveryCount),
+    attemptsMade: attemptsOfCopies(record) + (countsDeliveries ? deliveryCount - 1 : 0),
+    attempts: null,
+    isLastAttempt: false,
     get signal() {
       return signal();
     },
   };
+}
+
+/** Returns the number of attempts that the earlier records of a retried job have used. */
+export function attemptsOfCopies(record: ConsumedRecord): number {
+  const count = Number(retryHeader(record, QUEUE_HEADERS.attemptsMade));
+  return Number.isSafeInteger(count) ? Math.max(0, count) : 0;
+}
+
+/**
+ * Continues the count in the copies of a job without its own backoff. Whether such a job is copied or released is the
+ * worker's choice, and programs rely on `deliveryCount` to number its attempts.
+ */
+export function totalDeliveriesOf(record: ConsumedRecord, deliveryCount: number): number {
+  const earlier = attemptsOfCopies(record);
+  return earlier === 0 || hasOwnBackoff(record) ? deliveryCount : earlier + deliveryCount;
+}
+
+/** A copy of such a job would count as another dead letter of the queue that it has failed in. */
+export function isDeadLetter(record: ConsumedRecord): boolean {
+  return lastHeader(record, FAILED_TOPIC) !== null;
+}
+
+export function hasOwnBackoff(record: ConsumedRecord): boolean {
+  return retryHeader(record, QUEUE_HEADERS.backoff) !== null;
 }
 
 /**

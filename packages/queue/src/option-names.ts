@@ -41,7 +41,7 @@ export const DEFAULT_JOB_OPTIONS: readonly (keyof DefaultJobOptions)[] = [
   "delay",
 ];
 export const SCHEDULE_OPTIONS: readonly (keyof ScheduleOptions)[] = [...DEFAULT_JOB_OPTIONS, "runAt"];
-export const JOB_OPTIONS: readonly (keyof JobOptions)[] = [...SCHEDULE_OPTIONS, "jobId"];
+export const JOB_OPTIONS: readonly (keyof JobOptions)[] = [...SCHEDULE_OPTIONS, "jobId", "deduplication"];
 
 /**
  * @param call The signature to show in the error.

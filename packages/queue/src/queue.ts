@@ -1,40 +1,43 @@
-import {
-  type Cluster,
-  checkGroupExists,
-  checkLimit,
-  listDeadLetters,
-  listSchedules,
-  queueCounts,
-  type RecordPosition,
-  redrive,
-  withDeadline,
-} from "@chronik/client";
+import { type Cluster, type RecordPosition, withDeadline } from "@chronik/client";
 import {
   checkDuration,
   checkForce,
   checkInteger,
   checkNoMoreArguments,
-  checkText,
   INT32_MAX,
   invalid,
   isRecord,
 } from "./arguments.ts";
 import { checkName, connect, publicError } from "./connect.ts";
-import { toDeadLetter } from "./dead-letter.ts";
 import { QueueError } from "./errors.ts";
+import { FirstWrite } from "./first-write.ts";
 import type {
   DeadLetter,
   DeadLetterOptions,
+  DiscardOptions,
+  GetJobsOptions,
   GroupOptions,
   JobCounts,
+  JobInfo,
+  JobPage,
   RedriveOptions,
   RedriveResult,
+  RescheduleOptions,
   Schedule,
 } from "./inspection-types.ts";
-import { cancelRecord, type JobRecord, jobRecord, scheduleRecord, withDefaults } from "./job-record.ts";
+import { JobAdmin } from "./job-admin.ts";
+import { cancelRecord, freeingRecord, type JobRecord, jobRecord, scheduleRecord, withDefaults } from "./job-record.ts";
 import { JobWriter } from "./job-writer.ts";
 import { checkOptionNames, DEFAULT_JOB_OPTIONS, JOB_OPTIONS, SCHEDULE_OPTIONS } from "./option-names.ts";
-import { checkSetupOptions, setUp, setUpIfNew } from "./setup.ts";
+import {
+  checkSetupOptions,
+  type Exclusive,
+  exclusiveFor,
+  prepareQueue,
+  type Readiness,
+  setUp,
+  warnOnceOfRisks,
+} from "./provisioning/index.ts";
 import type {
   AddedJob,
   Compression,
@@ -56,14 +59,18 @@ const CALL_TIMEOUT_MS_MAX = Math.floor(INT32_MAX / 2);
 const DEDUPLICATION_MS = 5 * 60_000;
 const DATA_FIRST = "instead of add(name, data, options), call add(data, { name, ...options })";
 
-/** Adds jobs to a topic. It connects on first use, and keeps the process alive until it is closed. */
+/** Adds jobs to a topic. Its first write creates the queue. It keeps the process alive until it is closed. */
 export class Queue<Data = unknown> {
   readonly topic: string;
   readonly #group: string;
   readonly #cluster: Cluster;
   readonly #writer: JobWriter;
+  readonly #firstWrite: FirstWrite;
+  readonly #exclusive: Exclusive;
+  readonly #warnOfRisks: (readiness: Readiness) => void;
+  readonly #hasGroup: boolean;
   readonly #serialize: (data: Data) => string | Uint8Array;
-  readonly #parse: (value: Buffer) => Data | Promise<Data>;
+  readonly #admin: JobAdmin<Data>;
   readonly #defaults: DefaultJobOptions | undefined;
   readonly #deduplicationMs: number;
   readonly #timeoutMs: number;
@@ -72,7 +79,8 @@ export class Queue<Data = unknown> {
   #isClosing = false;
 
   /** @throws TypeError if an option is invalid. */
-  constructor(topic: string, options: QueueOptions<Data>) {
+  constructor(topic: string, options: QueueOptions<Data>, ...extra: never[]) {
+    checkNoMoreArguments("new Queue(topic, { brokers })", extra);
     this.topic = checkName("topic", topic);
     this.#cluster = connect(options, this.#disconnected.signal);
     if (Reflect.get(options, "timeout") !== undefined) {
@@ -86,29 +94,29 @@ export class Queue<Data = unknown> {
     if (typeof parse !== "function") throw invalid("parse", "a function", parse);
     this.#group = checkName("group", group);
     this.#serialize = serialize;
-    this.#parse = parse;
     this.#defaults = defaultJobOptions === undefined ? undefined : checkDefaults(defaultJobOptions);
     this.#deduplicationMs = checkDuration("deduplicationWindow", deduplicationWindow);
     this.#timeoutMs = checkInteger("callTimeout", callTimeout, 1, CALL_TIMEOUT_MS_MAX);
     checkInteger("bufferBytes", bufferBytes, 1, Number.MAX_SAFE_INTEGER);
     const limits = { bufferBytes, acceptsBursts: options.bufferBytes === undefined, deadlineMs: this.#timeoutMs };
-    this.#writer = new JobWriter(this.#cluster, topic, { compression, ...limits });
+    this.#admin = new JobAdmin(this.#cluster, { topic, group }, parse, this.#timeoutMs);
+    this.#hasGroup = options.group !== undefined;
+    this.#exclusive = exclusiveFor(options, topic);
+    this.#warnOfRisks = warnOnceOfRisks(topic);
+    this.#firstWrite = new FirstWrite(() => this.#prepare(), this.#timeoutMs);
+    this.#writer = new JobWriter(this.#cluster, topic, { compression, firstWrite: this.#firstWrite, ...limits });
   }
 
-  /**
-   * Creates the topic, its dead-letter topic and its schedule topic if they are missing, and configures the workers'
-   * share group. It is safe to call at every start.
-   */
-  setup(options: SetupOptions = {}): Promise<void> {
+  /** Changes the queue's settings, and creates what is missing. It is optional, and safe to call at every start. */
+  setup(options: SetupOptions = {}, ...extra: never[]): Promise<void> {
     return this.#track(async () => {
-      const checked = checkSetupOptions(options, this.topic);
-      await withDeadline(this.#timeoutMs, async () => {
-        this.#writer.setupProblem = await setUp(this.#cluster, this.topic, checked);
-        if (options.group !== undefined || this.#group === this.topic) return;
-        const outcome = await setUpIfNew(this.#cluster, this.topic, { ...checked, group: this.#group });
-        const advice = `${outcome}; to manage group ${this.#group}, call setup({ group })`;
-        process.emitWarning(`setup() configures group ${this.topic}; ${advice}`, { type: "QueueWarning" });
-      });
+      checkNoMoreArguments("setup(options)", extra);
+      const checked = checkSetupOptions(options, this.topic, this.#group);
+      const apply = () => this.#exclusive(() => setUp(this.#cluster, this.topic, checked));
+      const readiness = await withDeadline(this.#timeoutMs, apply);
+      this.#warnOfRisks(readiness);
+      // Otherwise the first write still has to declare the queue's own group.
+      if (!this.#hasGroup || checked.group === this.#group) this.#firstWrite.adopt(readiness);
     });
   }
 
@@ -140,14 +148,29 @@ export class Queue<Data = unknown> {
     });
   }
 
-  /**
-   * Removes a job that is not due yet. Resolves with false if no job with this id was waiting. A job that waits for a
-   * retry has been due, so it cannot be removed, although it may count as delayed.
-   */
-  cancel(id: string, ...extra: never[]): Promise<boolean> {
+  /** Removes a job that is delayed or waits for a retry. Resolves with whether there was one. */
+  cancel(id: string, options: GroupOptions = {}, ...extra: never[]): Promise<boolean> {
     return this.#track(async () => {
-      checkNoMoreArguments("cancel(id)", extra);
-      return this.#takesEffect(cancelRecord("jobId", id));
+      const cancelRetries = this.#admin.retryCanceler(id, options, extra);
+      return (await this.#takesEffect(cancelRecord("jobId", id))) || cancelRetries();
+    });
+  }
+
+  /** Makes a job due now if it is delayed or waits for a retry. Resolves with whether there was one. */
+  promote(id: string, options: GroupOptions = {}, ...extra: never[]): Promise<boolean> {
+    return this.#track(() => this.#admin.promote(id, options, extra));
+  }
+
+  /** Changes the due time of a job that is delayed or waits for a retry. Resolves with whether there was one. */
+  reschedule(id: string, options: RescheduleOptions, ...extra: never[]): Promise<boolean> {
+    return this.#track(() => this.#admin.reschedule(id, options, extra));
+  }
+
+  /** Frees a deduplication id without removing the job that holds it. Resolves with whether a job held it. */
+  removeDeduplicationKey(id: string | number, ...extra: never[]): Promise<boolean> {
+    return this.#track(async () => {
+      checkNoMoreArguments("removeDeduplicationKey(id)", extra);
+      return this.#takesEffect(freeingRecord(id));
     });
   }
 
@@ -183,35 +206,27 @@ export class Queue<Data = unknown> {
 
   /** Returns the repeating jobs, sorted by id. */
   getSchedules(...extra: never[]): Promise<Schedule[]> {
-    return this.#track(async () => {
-      checkNoMoreArguments("getSchedules()", extra);
-      const schedules = await this.#inspect(() => listSchedules(this.#cluster, this.topic));
-      return schedules.map(({ id, cron, timezone, everyMs, nextAtMs }) => {
-        return { id, cron, tz: timezone, every: everyMs, next: nextAtMs };
-      });
-    });
+    return this.#track(() => this.#admin.getSchedules(extra));
   }
 
   /** Counts the jobs in each state. A job that changes its state meanwhile can be counted twice or not at all. */
   getJobCounts(options: GroupOptions = {}, ...extra: never[]): Promise<JobCounts> {
-    return this.#track(async () => {
-      const group = this.#groupOf("getJobCounts({ group })", options, [], extra);
-      return this.#inspect(() => queueCounts(this.#cluster, this.topic, group));
-    });
+    return this.#track(() => this.#admin.getJobCounts(options, extra));
   }
 
-  /** Returns the oldest dead letters that have not been sent back. */
+  /** Returns a page of the jobs in one state: delayed ones by due time, and the others by partition and offset. */
+  getJobs(options: GetJobsOptions, ...extra: never[]): Promise<JobPage<Data>> {
+    return this.#track(() => this.#admin.getJobs(options, extra));
+  }
+
+  /** Finds a delayed or dead job, or a waiting or active one whose id is `<partition>:<offset>`. */
+  getJob(id: string, options: GroupOptions = {}, ...extra: never[]): Promise<JobInfo<Data> | null> {
+    return this.#track(() => this.#admin.getJob(id, options, extra));
+  }
+
+  /** Returns the oldest dead letters that have not been sent back or discarded. */
   getDeadLetters(options: DeadLetterOptions = {}, ...extra: never[]): Promise<DeadLetter<Data>[]> {
-    return this.#track(async () => {
-      const group = this.#groupOf("getDeadLetters({ limit, group })", options, ["limit"], extra);
-      const limit = limitOf(options);
-      const list = async () => {
-        const letters = await listDeadLetters(this.#cluster, this.topic, group, { limit });
-        if (letters.length === 0) await checkGroupExists(this.#cluster, { topic: this.topic, group });
-        return Promise.all(letters.map((letter) => toDeadLetter(letter, this.#parse)));
-      };
-      return this.#inspect(list);
-    });
+    return this.#track(() => this.#admin.getDeadLetters(options, extra));
   }
 
   /**
@@ -219,32 +234,45 @@ export class Queue<Data = unknown> {
    * `callTimeout`, because its duration depends on their number.
    */
   redrive(options: RedriveOptions = {}, ...extra: never[]): Promise<RedriveResult> {
-    return this.#track(async () => {
-      const group = this.#groupOf("redrive({ id, limit, group })", options, ["id", "limit"], extra);
-      // An id that is missing by mistake must not send back every dead letter.
-      const id = "id" in options ? checkText("id", options.id) : undefined;
-      return redrive(this.#cluster, this.topic, group, { id, limit: limitOf(options) });
-    });
+    return this.#track(() => this.#admin.redrive(options, extra));
   }
 
-  /** Waits for the calls in progress, and disconnects. With `force`, those calls fail instead. */
-  async close(force = false): Promise<void> {
+  /** Removes dead letters from the counts and lists without running them. It is not limited by `callTimeout`. */
+  discardDeadLetters(options: DiscardOptions, ...extra: never[]): Promise<{ readonly discarded: number }> {
+    return this.#track(() => this.#admin.discardDeadLetters(options, extra));
+  }
+
+  /** Stops all workers of the group from acquiring jobs. Active jobs continue, and jobs can still be added. */
+  pause(options: GroupOptions = {}, ...extra: never[]): Promise<void> {
+    return this.#track(() => this.#onceCreated(this.#admin.pauser(true, options, extra)));
+  }
+
+  /** Ends a pause of the queue. It does not affect `worker.pause()`. */
+  resume(options: GroupOptions = {}, ...extra: never[]): Promise<void> {
+    return this.#track(() => this.#onceCreated(this.#admin.pauser(false, options, extra)));
+  }
+
+  isPaused(options: GroupOptions = {}, ...extra: never[]): Promise<boolean> {
+    return this.#track(() => this.#admin.isPaused(options, extra));
+  }
+
+  /** Waits for the calls in progress, and disconnects. With `true` or `{ force: true }`, those calls fail instead. */
+  async close(force: boolean | { readonly force?: boolean | undefined } = false): Promise<void> {
     const isForced = checkForce(force);
     this.#isClosing = true;
     if (!isForced) await Promise.allSettled(this.#pending);
     this.#disconnected.abort();
   }
 
-  /** Checks the arguments of a method that inspects the queue, and returns its group. */
-  #groupOf(call: string, options: GroupOptions, others: readonly string[], extra: readonly unknown[]): string {
-    checkNoMoreArguments(call, extra);
-    checkOptionNames(call, options, [...others, "group"]);
-    return options.group === undefined ? this.#group : checkText("group", options.group);
+  async #prepare(): Promise<Readiness> {
+    const use = { topic: this.topic, group: this.#hasGroup ? this.#group : null, exclusive: this.#exclusive };
+    const readiness = await prepareQueue(this.#cluster, use);
+    this.#warnOfRisks(readiness);
+    return readiness;
   }
 
-  #inspect<Result>(read: () => Promise<Result>): Promise<Result> {
-    // `read` retries internally, so a timeout would otherwise not say that the cluster is unreachable.
-    return withDeadline(this.#timeoutMs, () => this.#cluster.brokers().then(read));
+  #onceCreated(change: () => Promise<void>): Promise<void> {
+    return this.#firstWrite.mustWait(false) ? this.#firstWrite.after(change) : change();
   }
 
   #toRecord(data: Data, options: JobOptions): JobRecord {
@@ -318,17 +346,10 @@ function checkDefaults(defaults: DefaultJobOptions): DefaultJobOptions {
   return withDefaults({}, defaults);
 }
 
-/** Reports an invalid limit as a `TypeError`, and before the queue connects. */
-function limitOf({ limit }: DeadLetterOptions): number | undefined {
-  try {
-    if (limit !== undefined) checkLimit(limit);
-    return limit;
-  } catch (error) {
-    throw new TypeError(publicError(error).message);
+function toAddedJob({ scheduledId }: JobRecord, position: RecordPosition): AddedJob {
+  const { partition, offset, isIgnored, jobId } = position;
+  if (scheduledId !== null) {
+    return { id: jobId ?? scheduledId, partition: -1, offset: -1, deduplicated: isIgnored };
   }
-}
-
-function toAddedJob({ scheduledId }: JobRecord, { partition, offset, isIgnored }: RecordPosition): AddedJob {
-  if (scheduledId !== null) return { id: scheduledId, partition: -1, offset: -1, deduplicated: isIgnored };
   return { id: `${partition}:${offset}`, partition, offset, deduplicated: false };
 }

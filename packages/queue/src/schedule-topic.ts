@@ -3,7 +3,7 @@ import { type Cluster, NO_SCHEDULE_TOPIC, scheduleTopicOf } from "@chronik/clien
 import { describeConfigs } from "@chronik/kafka-protocol";
 import { SCHEDULE_SOURCE, SCHEDULE_TARGET } from "@chronik/kafka-protocol/internal";
 
-export const TOPIC_RESOURCE = 2;
+const TOPIC_RESOURCE = 2;
 
 /** The value of each topic's scheduling configuration: null if it is not set, undefined if the topic is missing. */
 export interface ScheduleLink {

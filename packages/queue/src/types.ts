@@ -30,9 +30,11 @@ export interface QueueOptions<Data = unknown> extends ConnectionOptions {
   readonly compression?: Compression | undefined;
   /** Encodes a job's data. Default `JSON.stringify`. */
   readonly serialize?: ((data: Data) => string | Uint8Array) | undefined;
-  /** Decodes the data of a dead letter. Defaults to JSON. */
+  /** Decodes the data of the jobs that the queue lists. Defaults to JSON. */
   readonly parse?: ((value: Buffer) => Data | Promise<Data>) | undefined;
-  /** The share group to inspect. Defaults to the name of the topic. `setup` has a `group` of its own. */
+  /**
+   * The share group of the workers, which the queue sets up, inspects and pauses. Defaults to the name of the topic.
+   */
   readonly group?: string | undefined;
   /** Applies to every job and schedule that does not set the option itself. */
   readonly defaultJobOptions?: DefaultJobOptions | undefined;
@@ -60,9 +62,9 @@ export interface BackoffOptions {
  * resets its `maxDelay`.
  */
 export interface SetupOptions {
-  /** The share group of the workers. Defaults to the name of the topic. */
+  /** The share group of the workers. Defaults to the queue's `group`. */
   readonly group?: string | undefined;
-  /** Applies only if the topic is created. */
+  /** Applies if the topic is created, or has fewer partitions and has never had a job. */
   readonly partitions?: number | undefined;
   /** Applies only to topics that are created. */
   readonly replicationFactor?: number | undefined;
@@ -82,15 +84,15 @@ export interface SetupOptions {
 export interface DefaultJobOptions {
   /** A label for the handler, as `job.name`. */
   readonly name?: string | null | undefined;
-  /** Maximum number of attempts, instead of the group's. */
-  readonly attempts?: number | undefined;
+  /** Maximum number of attempts, instead of the group's. Null and numbers below 1 mean one attempt. */
+  readonly attempts?: number | null | undefined;
   /** The delay before a retry, instead of the group's. A number is a fixed delay. Needs scheduling. */
-  readonly backoff?: number | BackoffOptions | undefined;
+  readonly backoff?: number | BackoffOptions | false | null | undefined;
   /** Selects the partition. It does not order or deduplicate jobs. */
   readonly key?: string | Uint8Array | null | undefined;
   readonly headers?: Readonly<Record<string, string | Uint8Array>> | undefined;
-  /** Milliseconds until the job is due, or until a schedule starts. Needs scheduling, unless it is 0. */
-  readonly delay?: number | undefined;
+  /** Milliseconds until the job is due, or until a schedule starts. Needs scheduling, unless it is 0 or less. */
+  readonly delay?: number | null | undefined;
 }
 
 export interface ScheduleOptions extends DefaultJobOptions {
@@ -101,6 +103,19 @@ export interface ScheduleOptions extends DefaultJobOptions {
 export interface JobOptions extends ScheduleOptions {
   /** While a job with this id waits, and for `deduplicationWindow` after it is due, adding another does nothing. */
   readonly jobId?: string | undefined;
+  /** Instead of `jobId`, deduplicates, throttles or debounces jobs as in BullMQ. Needs scheduling. */
+  readonly deduplication?: DeduplicationOptions | null | undefined;
+}
+
+export interface DeduplicationOptions {
+  /** While a job holds this id, adding another with it does nothing. */
+  readonly id: string | number;
+  /** Milliseconds after `add` for which the job holds the id. By default, until it has completed or failed for good. */
+  readonly ttl?: number | null | undefined;
+  /** Whether each duplicate restarts `ttl`. */
+  readonly extend?: boolean | undefined;
+  /** Whether a duplicate replaces the job, including its due time, if that is still delayed. */
+  readonly replace?: boolean | undefined;
 }
 
 /** A cron expression of five fields, or six with seconds, in an IANA time zone (default UTC); or milliseconds. */
@@ -109,11 +124,16 @@ export type ScheduleRule =
   | { readonly every: number; readonly cron?: null | undefined; readonly tz?: null | undefined };
 
 export interface AddedJob {
-  /** The `jobId`, a random id if the job is delayed, and otherwise `<partition>:<offset>`. The worker sees the same. */
+  /**
+   * The `jobId`, a generated id if the job has a delay or `deduplication`, and otherwise `<partition>:<offset>`. The
+   * worker sees the same. For a duplicate, the id of the earlier job.
+   */
   readonly id: string;
-  /** -1 for a job with `delay`, `runAt` or `jobId`, which reaches the topic later. So is its `offset`. */
+  /**
+   * -1 for a job with `delay`, `runAt`, `jobId` or `deduplication`, which reaches the topic later. So is its `offset`.
+   */
   readonly partition: number;
   readonly offset: number;
-  /** Whether the job was not added because its `jobId` is taken. */
+  /** Whether the job was not added because its `jobId` or its deduplication id is taken. */
   readonly deduplicated: boolean;
 }

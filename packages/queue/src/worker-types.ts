@@ -19,10 +19,17 @@ export interface Job<Data = unknown> {
    * added, or the broker's time when it delivered a scheduled job.
    */
   readonly timestamp: number;
-  /** Number of deliveries of this record. It starts again at 1 if the job is retried as a copy. */
+  /** Number of deliveries, including interrupted ones. It starts again at 1 after a job's own `backoff`. */
   readonly deliveryCount: number;
-  /** Number of earlier attempts. Unless the job has its own `backoff`, it includes those that were interrupted. */
+  /** Number of earlier attempts. Interrupted ones count only if the worker cannot schedule retries. */
   readonly attemptsMade: number;
+  /** Maximum number of attempts: the job's own, or the group's. Null if the worker may not read the group's. */
+  readonly attempts: number | null;
+  /**
+   * In the handler, whether the job becomes a dead letter if this attempt fails. In the `failed` event, whether the
+   * failure was final, as that of an `UnrecoverableError` is.
+   */
+  readonly isLastAttempt: boolean;
   /** Aborted if the handler times out, or the worker loses the job's lock or is closed by force. */
   readonly signal: AbortSignal;
 }
@@ -46,8 +53,8 @@ export interface WorkerOptions<Data = unknown> extends ConnectionOptions {
    */
   readonly parse?: ((value: Buffer) => Data | Promise<Data>) | undefined;
   /**
-   * Whether to set the group's `share.auto.offset.reset` to `earliest` if it is not set, so that a new group also
-   * receives the jobs that were added before its first worker started. Default true.
+   * Whether a new group also receives the jobs that were added before its first worker started, unless it has its own
+   * `share.auto.offset.reset`. Default true.
    */
   readonly fromBeginning?: boolean | undefined;
   /** Closes the worker gracefully when it is aborted. */

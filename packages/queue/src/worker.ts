@@ -6,25 +6,27 @@ import {
   Backoff,
   ClientError,
   type Cluster,
+  checkShareSupport,
   type Delivery,
   isRetriableError,
   pause,
   ShareConsumer,
 } from "@chronik/client";
-import { escapeLine, escapeLines, nodeClock } from "@chronik/common";
+import { nodeClock } from "@chronik/common";
 import { errorCodes } from "@chronik/kafka-protocol";
 import { checkForce, warnOfArguments } from "./arguments.ts";
 import { Attempt } from "./attempt.ts";
 import { checkName, connect, publicError } from "./connect.ts";
 import { QueueError, UnrecoverableError } from "./errors.ts";
-import { FailedJobs } from "./failed-jobs.ts";
+import { FailedJobs, RELEASED } from "./failed-jobs.ts";
 import { toReadableError } from "./failure-records.ts";
 import { DEFAULT_DELIVERY_LIMIT, GroupSettingsCache } from "./group-settings.ts";
 import { HandlerTracker } from "./handler-tracker.ts";
 import { QUEUE_HEADERS } from "./headers.ts";
 import { retryHeader } from "./job.ts";
+import { exclusiveFor, prepareQueue, type Use, warnOnceOfRisks } from "./provisioning/index.ts";
 import { GROUP_POLICY, type RetryPolicy, readRetryPolicy } from "./retry-policy.ts";
-import { startFromBeginning } from "./setup.ts";
+import { warn } from "./warnings.ts";
 import { checkWorkerArguments, MISSING_EVENTS } from "./worker-arguments.ts";
 import type { Handler, Job, WorkerEvents, WorkerOptions } from "./worker-types.ts";
 
@@ -32,7 +34,7 @@ import type { Handler, Job, WorkerEvents, WorkerOptions } from "./worker-types.t
 const HELD_MAX = 100;
 /** An error that keeps occurring is reported at most this often. */
 const REPEAT_INTERVAL_MS = 30_000;
-/** The errors of a worker that may not or cannot configure its group, but may still be able to join it. */
+/** The errors of a worker that may not or cannot read its group's settings, but may still be able to join it. */
 const CANNOT_CONFIGURE: ReadonlySet<number | null> = new Set([
   errorCodes.GROUP_AUTHORIZATION_FAILED,
   errorCodes.INVALID_CONFIG,
@@ -93,8 +95,9 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
     setMaxListeners(0, this.#stopping.signal);
     (this as EventEmitter).on("newListener", warnOfMissingEvent);
     signal?.addEventListener("abort", this.#onAbort);
+    const use = { topic, group, fromBeginning: Boolean(fromBeginning), exclusive: exclusiveFor(options, topic) };
     if (signal?.aborted) void this.close();
-    else this.#start(cluster, fromBeginning).catch((error) => this.#onError(error));
+    else this.#start(cluster, use).catch((error) => this.#onError(error));
   }
 
   /** Maximum number of jobs in progress. It can be changed while the worker runs. */
@@ -149,12 +152,12 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
   }
 
   /**
-   * Stops acquiring jobs, waits for those in progress, and disconnects. With `force`, which may follow a graceful call,
-   * it aborts their signals and disconnects at once, and the broker delivers them again.
+   * Stops acquiring jobs, waits for those in progress, and disconnects. With `true` or `{ force: true }`, which may
+   * follow a graceful call, it aborts their signals and disconnects at once, and the broker delivers them again.
    *
    * In a handler, it resolves when the other jobs have finished, and the worker closes after the handler has returned.
    */
-  close(force = false): Promise<void> {
+  close(force: boolean | { readonly force?: boolean | undefined } = false): Promise<void> {
     const isForced = checkForce(force);
     this.#closing ??= this.#close();
     if (!isForced) return this.#exceptCaller(this.#closing);
@@ -178,9 +181,9 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
     this.#notify(() => this.emit("closed"));
   }
 
-  async #start(cluster: Cluster, fromBeginning: boolean): Promise<void> {
-    if (fromBeginning) await this.#configureGroup(cluster);
-    await this.#settings.refresh();
+  async #start(cluster: Cluster, use: Use): Promise<void> {
+    await this.#prepare(cluster, use);
+    await Promise.all([this.#settings.refresh(), this.#failedJobs.probe(this.topic)]);
     cluster.close();
     if (this.#stopping.signal.aborted) return;
     this.#handlers.open();
@@ -197,21 +200,15 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
     this.#updateCapacity();
   }
 
-  async #configureGroup(cluster: Cluster): Promise<void> {
+  async #prepare(cluster: Cluster, use: Use): Promise<void> {
     const { signal } = this.#stopping;
     const backoff = new Backoff((error) => this.#onError(error));
     while (!signal.aborted) {
       try {
-        await startFromBeginning(cluster, this.group);
-        return;
+        await checkShareSupport(cluster);
+        return warnOnceOfRisks(this.topic)(await prepareQueue(cluster, use));
       } catch (error) {
         if (signal.aborted) return;
-        if (error instanceof ClientError && CANNOT_CONFIGURE.has(error.kafkaCode)) {
-          return warn(
-            `${error.message}. If group ${this.group} is new, it skips the jobs that are already in the topic unless ` +
-              "its share.auto.offset.reset is earliest. Set fromBeginning to false to skip this check.",
-          );
-        }
         if (!isRetriableError(error)) throw error;
         await pause(backoff.fail(error), signal);
       }
@@ -247,16 +244,23 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
     const { record, deliveryCount } = delivery;
     const { group } = this;
     if ((retryHeader(record, QUEUE_HEADERS.group) ?? group) !== group) return void acknowledge(delivery, "accept");
-    const attempt = new Attempt(delivery);
+    const attempt = new Attempt(delivery, this.#failedJobs.canCopy);
     const job = attempt.job as Job<Data>;
     const { id: jobId, attemptsMade } = job;
     delivery.onLost = (why) => this.#onLockLost(attempt, why);
+    if (attemptsMade > 0) {
+      // Whether this is the last attempt depends on the group's limit, which may have changed.
+      await this.#settings.refresh();
+      if (!delivery.isHeld()) return void acknowledge(delivery, "release");
+    }
     let policy = GROUP_POLICY;
+    const updateLimit = () => attempt.limit(policy.attempts ?? this.#settings.latest?.deliveryLimit ?? null);
     let result: Result;
     try {
       result = await attempt.run(() => {
         // An asynchronous `parse` can block the event loop like a handler.
         policy = this.#handlers.track(attempt.status, () => this.#parseJob(job, record));
+        updateLimit();
         return this.#handle(attempt);
       }, this.#timeoutMs);
     } catch (thrown) {
@@ -273,13 +277,21 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
         checkHeld: delivery.checkHeld,
         hold,
       };
-      const outcome = delivery.isHeld() ? await this.#failedJobs.settle(failure) : "release";
+      const { acknowledgement, isFinal } = delivery.isHeld() ? await this.#failedJobs.settle(failure) : RELEASED;
       if (this.#held.delete(delivery)) this.#updateCapacity();
-      if ((await acknowledge(delivery, outcome)) && outcome === "reject") this.#warnIfDiscarded(jobId);
+      if (isFinal && delivery.isHeld()) await this.#failedJobs.freeDeduplicationId(record, jobId);
+      const isConfirmed = await acknowledge(delivery, acknowledgement);
+      if (isConfirmed && acknowledgement === "reject") this.#warnIfDiscarded(jobId);
+      updateLimit();
+      // Without a confirmation, only a dead letter that the worker has written shows that the job has ended.
+      Object.assign(job, { isLastAttempt: isFinal && (isConfirmed || acknowledgement === "accept") });
       // The handler may merely have stopped because its signal was aborted.
       if (attempt.loss !== null && (error === attempt.loss || error.cause === attempt.loss)) return;
       return this.#notify(() => this.emit("failed", job, error) || warn(`job ${jobId} of ${job.topic} failed`, error));
     }
+    // Before the acknowledgement, so that `close` waits for it, and a listener of `completed` can add the next job.
+    const freeing = this.#failedJobs.freeDeduplicationId(record, jobId);
+    if (freeing !== null) await freeing;
     if (await acknowledge(delivery, "accept")) this.#notify(() => this.emit("completed", job, result));
   }
 
@@ -308,12 +320,14 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
     return !signal.aborted && !this.#isPaused && delivery.isHeld();
   }
 
-  /** Warns once, because the cause may be a mistyped group or a missing `setup`. */
+  /** Warns once, because another queue of the group or an earlier `setup` may have made the choice. */
   #warnIfDiscarded(jobId: string): void {
-    if (this.#hasDiscarded || this.#settings.latest?.deadLetterTopic !== null) return;
+    if (this.#hasDiscarded || !this.#settings.latest?.discards) return;
     this.#hasDiscarded = true;
     const cause = `group ${this.group} does not copy failed jobs to a dead-letter topic`;
-    warn(`job ${jobId} of ${this.topic} is discarded, because ${cause}; to keep later ones, call setup({ group })`);
+    warn(
+      `job ${jobId} of ${this.topic} is discarded, because ${cause}; to keep later ones, call setup({ deadLetterTopic })`,
+    );
   }
 
   #onLockLost(attempt: Attempt, why: Error): void {
@@ -403,11 +417,4 @@ function acknowledge(delivery: Delivery, type: Acknowledgement): Promise<boolean
 
 function warnOfMissingEvent(name: unknown): void {
   if (MISSING_EVENTS.has(name)) warn(`a worker never emits "${name}": ${MISSING_EVENTS.get(name)}`);
-}
-
-/** Reports what no listener handles. */
-function warn(message: string, error?: Error): void {
-  // Job ids and errors may contain text from producers, which must not control the terminal.
-  const detail = error && escapeLines(String(error.stack ?? error.message));
-  process.emitWarning(escapeLine(message), { type: "QueueWarning", ...(detail && { detail }) });
 }

@@ -6,7 +6,6 @@ const kafka = await startNode(); // or use the brokers of your cluster
 const { brokers } = kafka;
 
 const queue = new Queue<{ to: string }>("emails", { brokers });
-await queue.setup({ attempts: 3 });
 await queue.add({ to: "ada@example.com" });
 
 const worker = new Worker<{ to: string }>("emails", async (job) => console.log(`sending to ${job.data.to}`), {

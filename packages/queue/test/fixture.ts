@@ -1,3 +1,4 @@
+import { Cluster, readConfigs } from "@chronik/client";
 import {
   type ConnectionOptions,
   type Handler,
@@ -22,6 +23,26 @@ export async function openNode(options: NodeOptions = {}): Promise<RunningNode> 
   const kafka = await startNode({ ...options, configs: { ...FAST, ...options.configs } });
   onTestFinished(() => kafka.close());
   return kafka;
+}
+
+export function adminOf({ port }: Pick<RunningNode, "port">): Cluster {
+  const cluster = new Cluster([{ host: "127.0.0.1", port }]);
+  onTestFinished(() => cluster.close());
+  return cluster;
+}
+
+/** Returns the values that are set on a topic or a group itself. */
+export async function ownConfigs(kafka: RunningNode, type: "topic" | "group", name: string): Promise<object> {
+  const own = (await readConfigs(adminOf(kafka), { type, name })).filter(({ source }) => source === type);
+  return Object.fromEntries(own.map(({ name, value }) => [name, value]));
+}
+
+/** Collects the messages of process warnings until the test ends. */
+export function captureWarnings(): string[] {
+  const messages: string[] = [];
+  const spy = vi.spyOn(process, "emitWarning").mockImplementation((message) => void messages.push(String(message)));
+  onTestFinished(() => spy.mockRestore());
+  return messages;
 }
 
 export function openQueue<Data>(topic: string, options: QueueOptions<Data>): Queue<Data> {

@@ -6,7 +6,7 @@ import { Cluster, readConfigs } from "@chronik/client";
 import { UnrecoverableError } from "@chronik/queue";
 import { readmeExample } from "@chronik/testkit/readme-example";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { numberedJobs, openNode, openQueue, openWorker, roundTrip, until } from "./fixture.ts";
+import { numberedJobs, openNode, openQueue, openWorker, ownConfigs, roundTrip, until } from "./fixture.ts";
 
 it.for(["none", "gzip", "snappy", "lz4", "zstd"] as const)("sends and receives jobs with %s", async (compression) => {
   const { brokers } = await openNode();
@@ -92,33 +92,17 @@ it("does not keep the data of a waiting call in memory", async () => {
   expect(await calls).toMatchObject([{ reason: { retriable: true } }, { reason: { retriable: true } }]);
 });
 
-it("leaves the signal of shared options to the worker, and sets up their group besides the default one", async () => {
-  const options = { brokers: (await openNode()).brokers, signal: AbortSignal.abort(), group: "audit" };
-  const queue = openQueue("jobs", options);
-  await queue.setup();
+it("leaves the signal of shared options to the worker, and sets up their group", async () => {
+  const kafka = await openNode();
+  const { brokers } = kafka;
+  const ownOf = (name: string) => ownConfigs(kafka, "group", name);
+  const queue = openQueue("jobs", { brokers, signal: AbortSignal.abort(), group: "audit" } as { brokers: string[] });
+  await queue.setup({ attempts: 2 });
+  await queue.setup({ attempts: 3, group: "other" });
   expect(await queue.add(1)).toEqual({ id: "0:0", partition: 0, offset: 0, deduplicated: false });
-  expect(await queue.getJobCounts({ group: "jobs" })).toMatchObject({ waiting: 1, dead: 0 });
-  openWorker("jobs", () => Promise.reject(new UnrecoverableError("invalid")), { brokers: options.brokers });
-  await until(async () => (await queue.getDeadLetters({ group: "jobs" })).length === 1);
-  openWorker("jobs", () => Promise.reject(new UnrecoverableError("invalid")), { ...options, signal: undefined });
-  await until(async () => (await queue.getDeadLetters()).length === 1);
-});
-
-it("changes neither the settings nor the start of a group that setup does not name", async () => {
-  const warning = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
-  const { brokers, port } = await openNode();
-  const cluster = new Cluster([{ host: "127.0.0.1", port }]);
-  onTestFinished(() => cluster.close());
-  const queue = openQueue("jobs", { brokers, group: "audit" });
-  await queue.setup({ attempts: 3 });
-  await queue.setup({ attempts: 2, deadLetterTopic: false });
-  const configs = await readConfigs(cluster, { type: "group", name: "audit" });
-  expect(Object.fromEntries(configs.map(({ name, value }) => [name, value]))).toMatchObject({
-    "share.auto.offset.reset": "latest",
-    "share.delivery.count.limit": "5",
-    "errors.deadletterqueue.topic.name": "dlq.jobs",
-  });
-  expect(warning.mock.lastCall![0]).toContain("keeps its settings; to manage group audit, call setup({ group })");
+  expect(await ownOf("audit")).toMatchObject({ "share.delivery.count.limit": "2", "chronik.queue.topics": "jobs" });
+  expect(await ownOf("other")).toMatchObject({ "share.delivery.count.limit": "3", "chronik.queue.topics": "jobs" });
+  expect(await ownOf("jobs")).toEqual({});
 });
 
 it("accepts numeric strings, null and a backoff without a delay in setup, and any argument of close", async () => {
@@ -180,7 +164,8 @@ it("keeps the settings that setup omits, and removes those that are false", asyn
   await queue.setup();
   expect(await read()).toEqual(["dlq.all", "fixed"]);
   await queue.setup({ deadLetterTopic: false, backoff: false });
-  expect(await read()).toEqual([]);
+  await queue.setup();
+  expect(await read()).toEqual([""]);
 });
 
 it("has a README that starts with the example", () => {

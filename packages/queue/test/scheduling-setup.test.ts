@@ -1,32 +1,19 @@
 /** @module-tag long */
 
-import {
-  type AclOperation,
-  addAcls,
-  addTopics,
-  Cluster,
-  changeConfigs,
-  readConfigs,
-  removeTopics,
-} from "@chronik/client";
-import { type RunningNode, startCluster } from "@chronik/server";
+import { type AclOperation, addAcls, addTopics, changeConfigs, readConfigs, removeTopics } from "@chronik/client";
+import { startCluster } from "@chronik/server";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { openNode, openQueue, until } from "./fixture.ts";
+import { adminOf, openNode, openQueue, until } from "./fixture.ts";
 
 const UNAVAILABLE = { name: "QueueError", code: "SCHEDULING_UNAVAILABLE", retriable: false };
-
-function adminOf({ port }: Pick<RunningNode, "port">): Cluster {
-  const cluster = new Cluster([{ host: "127.0.0.1", port }]);
-  onTestFinished(() => cluster.close());
-  return cluster;
-}
 
 function unavailable(text: string): object {
   return { ...UNAVAILABLE, message: expect.stringContaining(text) };
 }
 
-it("writes and creates nothing for a call that needs scheduling before setup", async () => {
+it("writes nothing for a call that needs scheduling if the cluster rejects schedule topics", async () => {
   const kafka = await openNode();
+  kafka.failNext("CreateTopics", "INVALID_CONFIG");
   const queue = openQueue("jobs", { brokers: kafka.brokers });
   const calls = [
     queue.add(1, { delay: 1 }),
@@ -34,13 +21,13 @@ it("writes and creates nothing for a call that needs scheduling before setup", a
     queue.add(1, { jobId: "a" }),
     queue.add(1, { backoff: 1 }),
     queue.addBulk([{ data: 1 }, { data: 2, delay: 1 }]),
+    queue.add(1, { deduplication: { id: "a" } }),
     queue.cancel("a"),
     queue.upsertSchedule("a", { every: 1000 }, 1),
     queue.removeSchedule("a"),
   ];
-  const reason = unavailable("jobs.scheduled does not exist; call setup() first");
+  const reason = unavailable("jobs.scheduled does not exist; it could not be enabled: the cluster is Apache Kafka");
   expect(await Promise.allSettled(calls)).toMatchObject(calls.map(() => ({ reason })));
-  expect((await adminOf(kafka).describe(null)).topics).toEqual([]);
   expect(await queue.add(1, { delay: 0 })).toMatchObject({ offset: 0 });
 });
 

@@ -83,6 +83,6 @@ it("warns if it may not configure its group", async () => {
   const warning = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
   const kafka = await openNode({ topics: ["jobs"] });
   kafka.failNext("IncrementalAlterConfigs", "GROUP_AUTHORIZATION_FAILED");
-  await openWorker("jobs", () => {}, { brokers: kafka.brokers }).worker.waitUntilReady();
+  await openWorker("jobs", () => {}, { brokers: kafka.brokers, group: "mailers" }).worker.waitUntilReady();
   expect(warning).toHaveBeenCalledWith(expect.stringContaining("share.auto.offset.reset"), expect.anything());
 });

@@ -37,7 +37,12 @@ it("writes a dead letter with the job's key, value and headers, and the last err
     tenant: "acme",
     "__dlq.errors.topic": "letters",
     "__dlq.errors.partition": "0",
-    "__dlq.errors.offset": "0",
+    // The last attempt runs as a copy.
+    "chronik-job-id": expect.stringMatching(/^retry:/),
+    "chronik-due-at": expect.any(String),
+    "chronik-original-id": "0:0",
+    "chronik-group": "letters",
+    "__dlq.errors.offset": "1",
     "__dlq.errors.group": "letters",
     "__dlq.errors.delivery.count": "2",
     "__dlq.errors.message": "failure 2",
@@ -140,9 +145,8 @@ it("warns of an existing topic that is compacted only by the cluster's default",
   const node = await openNode({ configs: { "log.cleanup.policy": "compact" } });
   await node.createTopic({ name: "chosen", configs: { "cleanup.policy": "compact" } });
   await openQueue("chosen", { brokers: node.brokers }).setup();
-  const queue = openQueue("automatic", { brokers: node.brokers });
-  await queue.add(1, { key: "a" });
-  await queue.setup();
+  await node.createTopic("automatic");
+  await openQueue("automatic", { brokers: node.brokers }).setup();
   expect(warn.mock.calls).toMatchObject([[expect.stringContaining("automatic is compacted by the cluster's"), {}]]);
 });
 
@@ -220,6 +224,7 @@ it("keeps a jobId that looks like a position for a worker of the dead-letter top
 it("warns once if its group discards failed jobs", async () => {
   const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
   onTestFinished(() => warn.mockRestore());
+  await openQueue("discarded", { brokers }).setup({ deadLetterTopic: false });
   await openQueue("discarded", { brokers }).addBulk([{ data: 1 }, { data: 2 }]);
   const { failed } = openWorker("discarded", () => Promise.reject(new UnrecoverableError()), { brokers });
   await until(() => failed.length === 2);
@@ -303,7 +308,11 @@ it.for([true, false])("keeps a job's own attempts after failures and a crash (sc
   const topic = `mixed-${schedules}`;
   const queue = openQueue(topic, { brokers });
   await queue.setup({ attempts: 2 });
-  if (!schedules) await kafka.deleteTopic(`${topic}.scheduled`);
+  if (!schedules) {
+    // The workers would create a missing one again.
+    await kafka.deleteTopic(`${topic}.scheduled`);
+    await kafka.createTopic(`${topic}.scheduled`);
+  }
   await queue.add(1, { attempts: 12 });
   const { worker } = openWorker(topic, (job): unknown => (job.attemptsMade === 1 ? worker.close(true) : fail(job)), {
     brokers,
@@ -312,7 +321,7 @@ it.for([true, false])("keeps a job's own attempts after failures and a crash (sc
   const { completed } = openWorker(topic, () => {}, { brokers });
   await kafka.untilConsumed(topic);
   expect(await kafka.records(`dlq.${topic}`)).toEqual([]);
-  await until(() => completed[0]?.attemptsMade === 2);
+  await until(() => completed[0]?.attemptsMade === (schedules ? 1 : 2));
 });
 
 it("keeps the attempts and the error of a job that fits only if it is compressed", async () => {

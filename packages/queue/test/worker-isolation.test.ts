@@ -50,25 +50,42 @@ it.for([2, 5])("dead-letters only the job that crashes its worker, with %i attem
   expect(await kafka.records(`dlq.${topic}`)).toMatchObject([{ value: "3", headers: { tenant: "acme" } }]);
 });
 
-it("does not count a neighbor's crashes as attempts of a job with its own backoff", async () => {
-  const queue = openQueue("neighbors", { brokers, defaultJobOptions: { attempts: 2, backoff: 0 } });
-  await queue.setup({ partitions: 1 });
-  await queue.addBulk(numberedJobs(3));
-  for (let crashes = 0; crashes < 2; crashes++) {
-    const { handler, calls } = manualHandler();
-    const { worker } = openWorker("neighbors", handler, { brokers, concurrency: 3 });
-    await until(() => calls.length === 3);
-    await worker.close(true);
-  }
-  const attempts: number[] = [];
-  const fail = ({ attemptsMade }: Job): never => {
-    attempts.push(attemptsMade);
-    throw new Error("failed");
-  };
-  openWorker("neighbors", fail, { brokers });
-  await until(async () => (await queue.getDeadLetters()).length === 3);
-  expect(attempts.sort()).toEqual([0, 0, 0, 1, 1, 1]);
-  expect((await queue.getDeadLetters()).map((letter) => letter.attempts)).toEqual([2, 2, 2]);
+it.for([{ attempts: 2, backoff: 0 }, { attempts: 2 }, {}])(
+  "does not count a neighbor's crashes as attempts of a job with %j",
+  async (defaultJobOptions, { task }) => {
+    const topic = `neighbors-${task.id}`;
+    const queue = openQueue(topic, { brokers, defaultJobOptions });
+    const limit = defaultJobOptions.attempts ?? 5;
+    await queue.setup({ partitions: 1 });
+    await queue.addBulk(numberedJobs(3));
+    for (let crashes = 0; crashes < 2; crashes++) {
+      const { handler, calls } = manualHandler();
+      const { worker } = openWorker(topic, handler, { brokers, concurrency: 3 });
+      await until(() => calls.length === 3);
+      await worker.close(true);
+    }
+    const attempts: number[] = [];
+    const fail = ({ attemptsMade }: Job): never => {
+      attempts.push(attemptsMade);
+      throw new Error("failed");
+    };
+    openWorker(topic, fail, { brokers });
+    await until(async () => (await queue.getDeadLetters()).length === 3);
+    expect(attempts.sort()).toEqual(Array.from({ length: 3 * limit }, (_, index) => Math.floor(index / 3)));
+    expect((await queue.getDeadLetters()).map((letter) => letter.attempts)).toEqual([limit, limit, limit]);
+  },
+);
+
+it("runs a job again if a neighbor's crash interrupts its last attempt", async () => {
+  const queue = openQueue("last", { brokers });
+  await queue.setup({ attempts: 3 });
+  await queue.add(1);
+  const handler = (job: Job): unknown => (job.isLastAttempt ? worker.close(true) : Promise.reject(new Error("failed")));
+  const { worker } = openWorker("last", handler, { brokers });
+  await once(worker, "closed");
+  const { completed } = openWorker("last", () => {}, { brokers });
+  await until(() => completed.length === 1);
+  expect(completed).toMatchObject([{ id: "0:0", attemptsMade: 2, attempts: 3, isLastAttempt: true, deliveryCount: 4 }]);
 });
 
 it("runs other jobs during the last attempt of a job that has failed in another worker", async () => {
@@ -177,6 +194,14 @@ it("waits for a handler's job in a timer that the handler has started", async ()
   const { worker, completed } = openWorker("timer", handler, { brokers });
   await until(() => completedAtClose !== undefined);
   expect(completedAtClose).toBe(1);
+});
+
+it("stops waiting for a handler that waits for a close() in its callback", async () => {
+  await openQueue("callback", { brokers }).add(1);
+  const handler = () => new Promise((resolve) => setTimeout(() => worker.close().then(resolve)));
+  const { worker, completed } = openWorker("callback", handler, { brokers });
+  await once(worker, "closed");
+  expect(completed).toHaveLength(1);
 });
 
 it("runs other jobs during a backoff, however many there are", async () => {

@@ -111,6 +111,8 @@ it("does not report a dead letter as completed if the lock has expired only on t
   const kafka = await openNode();
   const { brokers } = kafka;
   const queue = openQueue("expired", { brokers });
+  // Without a schedule topic, the second attempt is the last delivery of the same record.
+  await kafka.createTopic("expired.scheduled");
   await queue.setup({ partitions: 1, attempts: 2 });
   await queue.add(1);
   const { handler, calls } = manualHandler();

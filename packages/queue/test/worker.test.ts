@@ -229,17 +229,35 @@ it("warns of arguments that its methods do not have, and of an event that it nev
     await Reflect.apply(method, worker, [true]);
     expect(warning.mock.lastCall![0]).toContain(`arguments are ignored; the call is ${method.name}()`);
   }
-  expect(() => Reflect.apply(worker.close, worker, [{ force: false }])).toThrow("must be true or false");
-  await Reflect.apply(worker.close, worker, ["SIGTERM", 15]);
-  expect(warning.mock.lastCall![0]).toBe("close(force) forces, because its argument is truthy");
+  expect(() => Reflect.apply(worker.close, worker, [{ graceful: true }])).toThrow("must be true or false");
+  await Reflect.apply(worker.close, worker, [1]);
+  expect(warning.mock.lastCall![0]).toBe("close(force) is graceful, because its argument is not true");
   openWorker("topic", (_job: unknown, _done?: unknown) => {}, { brokers });
   expect(warning.mock.lastCall![0]).toContain("a handler receives only the job");
   Reflect.apply(worker.on, worker, ["stalled", () => {}]);
   expect(warning).toHaveBeenCalledWith('a worker never emits "stalled": listen to "lockLost"', expect.anything());
 });
 
-it("reports a missing topic, and a group id that a consumer group has", LONG, async () => {
-  const { errors } = openWorker("misspelled", () => {}, { brokers });
+it.for([
+  [["SIGTERM", 15], false],
+  [[new Event("abort")], false],
+  [[{ force: false }], false],
+  [[{ force: true }], true],
+] as const)("closes with %j (forced: %s)", async ([args, isForced], { task }) => {
+  const topic = `closing-${task.id}`;
+  await openQueue(topic, { brokers }).add(1);
+  const { handler, calls } = manualHandler();
+  const { worker, completed } = openWorker(topic, handler, { brokers });
+  await until(() => calls.length === 1);
+  const closing = Reflect.apply(worker.close, worker, args);
+  calls[0]!.finish();
+  await closing;
+  expect([calls[0]!.job.signal.aborted, completed.length]).toEqual([isForced, isForced ? 0 : 1]);
+});
+
+it("reports a topic that it cannot create, and a group id that a consumer group has", LONG, async () => {
+  kafka.failNext("CreateTopics", "TOPIC_AUTHORIZATION_FAILED", { clientId: "misspelled", times: 3 });
+  const { errors } = openWorker("misspelled", () => {}, { brokers, clientId: "misspelled" });
   await openQueue("taken", { brokers }).add(1);
   const cluster = new Cluster([{ host: "127.0.0.1", port: kafka.port }]);
   onTestFinished(() => cluster.close());

@@ -2,7 +2,7 @@
 import { ClientError, type Cluster } from "@chronik/client";
 import { type DescribeConfigsResponse, describeConfigs, errorCodes } from "@chronik/kafka-protocol";
 import { SCHEDULE_SOURCE } from "@chronik/kafka-protocol/internal";
-import { TOPIC_RESOURCE } from "./schedule-topic.ts";
+import { RESOURCE_TYPES } from "./configs.ts";
 
 /** The source of a value that is set on a topic. */
 const TOPIC_SOURCE = 1;
@@ -50,7 +50,7 @@ export async function inheritSettings(
  */
 async function readSettings(cluster: Cluster, topic: string, mayBeMissing: boolean): Promise<Configs> {
   const configurationKeys = [MESSAGE_BYTES, MIN_ISR, SCHEDULE_SOURCE];
-  const resources = [{ resourceType: TOPIC_RESOURCE, resourceName: topic, configurationKeys }];
+  const resources = [{ resourceType: RESOURCE_TYPES.topic, resourceName: topic, configurationKeys }];
   const body = { resources, includeSynonyms: true, includeDocumentation: false };
   const result = (await cluster.request("any", describeConfigs, body)).results[0]!;
   if (result.errorCode === errorCodes.TOPIC_AUTHORIZATION_FAILED) return [];
@@ -71,7 +71,7 @@ function raisedAmong(configs: Configs): InheritedSettings["configs"] {
 
 function warnOfHiddenReplicas(topic: string): void {
   process.emitWarning(
-    `setup() may not describe ${topic}, so new schedule and dead-letter topics get the cluster's replication factor, ` +
+    `you may not describe ${topic}, so new schedule and dead-letter topics get the cluster's replication factor, ` +
       "which may be lower than the queue's; check them with chronik topics describe",
     { type: "QueueWarning" },
   );

@@ -1,0 +1,105 @@
+/** @module-tag long */
+
+/** Tests the methods that list, find and change jobs. */
+import { type Job, UnrecoverableError } from "@chronik/queue";
+import { type RunningNode, startNode } from "@chronik/server";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { FAST, manualHandler, numberedJobs, openQueue, openWorker, until } from "./fixture.ts";
+
+let kafka: RunningNode;
+let brokers: string[];
+beforeAll(async () => {
+  kafka = await startNode({ configs: FAST });
+  brokers = kafka.brokers;
+});
+afterAll(() => kafka.close());
+
+const DAY_MS = 86_400_000;
+
+it("lists waiting and active jobs in pages, with their data", async () => {
+  const queue = openQueue<number>("listed", { brokers });
+  await queue.addBulk(numberedJobs(4));
+  const { handler, calls } = manualHandler();
+  openWorker("listed", handler, { brokers });
+  await until(() => calls.length === 1);
+  const first = await queue.getJobs({ state: "waiting", limit: 2 });
+  const second = await queue.getJobs({ state: "waiting", limit: 2, cursor: first.cursor });
+  expect([first, second]).toMatchObject([{ jobs: [{ data: 1 }, { data: 2 }] }, { jobs: [{ data: 3 }], cursor: null }]);
+  expect(await queue.getJobs({ state: "active" })).toMatchObject({ jobs: [{ id: "0:0", data: 0 }] });
+  expect(await queue.getJob("0:3")).toMatchObject({ state: "waiting", data: 3 });
+  expect(await queue.getJob("unknown")).toBeNull();
+});
+
+it("finds, reschedules and promotes a delayed job", async () => {
+  const queue = openQueue("moved", { brokers });
+  const { id } = await queue.add({ to: "ada" }, { delay: DAY_MS, name: "mail", key: "k", headers: { trace: "1" } });
+  const runAt = Date.now() + 2 * DAY_MS;
+  expect(await queue.reschedule(id, { runAt: new Date(runAt) })).toBe(true);
+  const job = { id, name: "mail", data: { to: "ada" }, key: "k", headers: { trace: "1" } };
+  expect(await queue.getJob(id)).toMatchObject({ ...job, state: "delayed", runAt });
+  expect(await queue.promote(id)).toBe(true);
+  const { completed } = openWorker("moved", () => {}, { brokers });
+  await until(() => completed.length === 1);
+  expect(completed).toMatchObject([job]);
+  expect([await queue.promote(id), await queue.reschedule(id, { delay: -1 })]).toEqual([false, false]);
+});
+
+it("finds, promotes and cancels a job in the group's backoff", async () => {
+  const queue = openQueue("retried", { brokers });
+  await queue.setup({ backoff: 60_000 });
+  const { id } = await queue.add(1);
+  const { failed } = openWorker("retried", () => Promise.reject(new Error("failed")), { brokers });
+  await until(() => failed.length === 1);
+  expect(await queue.getJob(id)).toMatchObject({ state: "delayed", attemptsMade: 1 });
+  expect(await queue.promote(id)).toBe(true);
+  await until(() => failed.length === 2);
+  expect(failed[1]![0]).toMatchObject({ id, attemptsMade: 1, deliveryCount: 2 });
+  expect([await queue.cancel(id), await queue.cancel(id)]).toEqual([true, false]);
+  expect(await queue.getJobCounts()).toMatchObject({ waiting: 0, delayed: 0, dead: 0 });
+});
+
+it("tells the handler and the listener of the last attempt", async () => {
+  const queue = openQueue("final", { brokers });
+  await queue.setup({ attempts: 3 });
+  await queue.addBulk([{ data: "group" }, { data: "own", attempts: 2 }, { data: "invalid" }]);
+  const seen: string[] = [];
+  const describe = ({ data, attemptsMade, attempts }: Job) => `${data} ${attemptsMade + 1}/${attempts}`;
+  const handler = (job: Job): never => {
+    if (job.isLastAttempt) seen.push(describe(job));
+    throw job.data === "invalid" ? new UnrecoverableError("invalid") : new Error("failed");
+  };
+  const { failed } = openWorker("final", handler, { brokers });
+  await until(() => failed.length === 6);
+  expect(seen.sort()).toEqual(["group 3/3", "own 2/2"]);
+  const final = failed.flatMap(([job]) => (job.isLastAttempt ? describe(job) : []));
+  expect(final.sort()).toEqual(["group 3/3", "invalid 1/3", "own 2/2"]);
+});
+
+it("finds and discards dead letters", async () => {
+  const queue = openQueue("dead", { brokers });
+  await queue.addBulk(numberedJobs(3));
+  const { failed } = openWorker("dead", () => Promise.reject(new UnrecoverableError("invalid")), { brokers });
+  await until(() => failed.length === 3);
+  expect(await queue.getJob("0:1")).toMatchObject({
+    state: "dead",
+    data: 1,
+    error: "invalid",
+    deadLetterId: "dead-0-1",
+  });
+  expect(await queue.discardDeadLetters({ id: "0:1" })).toEqual({ discarded: 1 });
+  expect(await queue.getJobs({ state: "dead" })).toMatchObject({ jobs: [{ data: 0 }, { data: 2 }] });
+  expect(await queue.discardDeadLetters({ all: true })).toEqual({ discarded: 2 });
+});
+
+it("pauses one group of a new queue", async () => {
+  const queue = openQueue("paused", { brokers });
+  await queue.pause();
+  const { worker, completed } = openWorker("paused", () => {}, { brokers });
+  await worker.waitUntilReady();
+  await queue.add(1);
+  const other = openWorker("paused", () => {}, { brokers, group: "audit" });
+  await until(() => other.completed.length === 1);
+  expect([await queue.isPaused(), await queue.isPaused({ group: "audit" }), completed]).toEqual([true, false, []]);
+  await queue.resume();
+  await until(() => completed.length === 1);
+});
