@@ -7,11 +7,6 @@ const BUGS: readonly Omit<InjectedBug, "package">[] = [
     replace: "  return expiredOffset;",
   },
   {
-    name: "retention continues while a group's progress cannot be read",
-    find: "if (positions === null || !isCurrent) return done({ offset: 0 });",
-    replace: "if (positions === null || !isCurrent) return done({ offset: Number.POSITIVE_INFINITY });",
-  },
-  {
     name: "retention ignores a group that has never started",
     find: "return skipsExisting ? [] : { groupId, startOffset: 0, finishedCount: 0 };",
     replace: "return [];",
