@@ -216,11 +216,11 @@ test("pages through delayed jobs, finds one by id, and reschedules, runs and can
 
 test("shows why a job is held, and releases it", async () => {
   await addQueue("receipts");
-  await upsertUser(root, "kim", { password: passwordOf("kim") });
-  const acls = allow("kim", "TOPIC", ["WRITE"]);
+  const acls = allow("eve", "TOPIC", ["WRITE"]);
   await addAcls(root, acls);
   const denial: Acl[] = [{ ...acls[0]!, permission: "DENY", resourceName: "receipts" }];
-  const sender = new RecordSender(node.client("kim"), "receipts.scheduled", "none");
+  onTestFinished(() => removeAcls(root, [...acls, ...denial]));
+  const sender = new RecordSender(node.client("eve"), "receipts.scheduled", "none");
   // The author must lose the permission before the job is due. A slow machine tries again with a longer delay.
   for (let delayMs = 1000; ; delayMs *= 2) {
     const dueMs = Date.now() + delayMs;
@@ -238,7 +238,7 @@ test("shows why a job is held, and releases it", async () => {
     .click();
   await page
     .getByRole("definition")
-    .getByText(/User:kim may not/)
+    .getByText(/User:eve may not/)
     .waitFor();
   await inspect(page, "held-job");
   await complete(await open(page, "Run now"), "Job receipt-7 is due now.");

@@ -33,7 +33,7 @@ export function FoundJob({ queue, id, closeLink }: Props & { readonly id: string
           ) : (
             <p>
               {isPartial
-                ? "No delayed or dead job has this id. It may still be waiting: only the start of the queue was searched."
+                ? "No delayed or dead job has this id. It may be waiting: only the start of the queue was searched."
                 : "No waiting, active, delayed or dead job has this id."}{" "}
               <span class="muted">The id must match exactly. Completed and canceled jobs are not listed.</span>
             </p>
