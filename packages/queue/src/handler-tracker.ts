@@ -67,7 +67,7 @@ export class HandlerTracker {
 
   run<Job, Result>(status: HandlerStatus, handler: (job: Job) => Result, job: Job): Promise<Awaited<Result>> {
     // Inside, so that a returned `close()` counts as awaited by the handler.
-    return this.track(status, () => Promise.resolve(handler(job)));
+    return this.track(status, () => Promise.resolve(origins.run(current!, handler, job)));
   }
 
   /** Treats the function and its continuations as part of a handler. */
@@ -75,7 +75,7 @@ export class HandlerTracker {
     const outer = current;
     current = { status, waiting: this.#waiting, afterContinuation: this.#pulse };
     try {
-      return origins.run(current, run);
+      return run();
     } finally {
       current = outer;
     }

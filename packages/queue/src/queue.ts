@@ -35,8 +35,8 @@ import {
   exclusiveFor,
   prepareQueue,
   type Readiness,
+  riskReporterFor,
   setUp,
-  warnOnceOfRisks,
 } from "./provisioning/index.ts";
 import type {
   AddedJob,
@@ -102,7 +102,7 @@ export class Queue<Data = unknown> {
     this.#admin = new JobAdmin(this.#cluster, { topic, group }, parse, this.#timeoutMs);
     this.#hasGroup = options.group !== undefined;
     this.#exclusive = exclusiveFor(options, topic);
-    this.#warnOfRisks = warnOnceOfRisks(topic);
+    this.#warnOfRisks = riskReporterFor(options, topic);
     this.#firstWrite = new FirstWrite(() => this.#prepare(), this.#timeoutMs);
     this.#writer = new JobWriter(this.#cluster, topic, { compression, firstWrite: this.#firstWrite, ...limits });
   }

@@ -24,7 +24,7 @@ import { DEFAULT_DELIVERY_LIMIT, GroupSettingsCache } from "./group-settings.ts"
 import { HandlerTracker } from "./handler-tracker.ts";
 import { QUEUE_HEADERS } from "./headers.ts";
 import { retryHeader } from "./job.ts";
-import { exclusiveFor, prepareQueue, type Use, warnOnceOfRisks } from "./provisioning/index.ts";
+import { exclusiveFor, prepareQueue, type Readiness, riskReporterFor, type Use } from "./provisioning/index.ts";
 import { GROUP_POLICY, type RetryPolicy, readRetryPolicy } from "./retry-policy.ts";
 import { warn } from "./warnings.ts";
 import { checkWorkerArguments, MISSING_EVENTS } from "./worker-arguments.ts";
@@ -53,6 +53,7 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
   readonly #timeoutMs: number | undefined;
   readonly #settings: GroupSettingsCache;
   readonly #failedJobs: FailedJobs;
+  readonly #warnOfRisks: (readiness: Readiness) => void;
   readonly #handlers = new HandlerTracker((busyMs) => this.#consumer?.keepAlive(busyMs));
   readonly #signal: AbortSignal | undefined;
   readonly #onAbort = (): void => void this.close();
@@ -90,6 +91,7 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
     this.#timeoutMs = options.timeout;
     this.#settings = new GroupSettingsCache(cluster, group, (error) => this.#onSettingsError(error));
     this.#failedJobs = new FailedJobs(cluster, this.#settings, (error) => this.#reportOnce(error));
+    this.#warnOfRisks = riskReporterFor(options, topic);
     this.#signal = signal;
     // Every held job listens to it.
     setMaxListeners(0, this.#stopping.signal);
@@ -206,7 +208,7 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
     while (!signal.aborted) {
       try {
         await checkShareSupport(cluster);
-        return warnOnceOfRisks(this.topic)(await prepareQueue(cluster, use));
+        return this.#warnOfRisks(await prepareQueue(cluster, use));
       } catch (error) {
         if (signal.aborted) return;
         if (!isRetriableError(error)) throw error;
@@ -325,9 +327,8 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
     if (this.#hasDiscarded || !this.#settings.latest?.discards) return;
     this.#hasDiscarded = true;
     const cause = `group ${this.group} does not copy failed jobs to a dead-letter topic`;
-    warn(
-      `job ${jobId} of ${this.topic} is discarded, because ${cause}; to keep later ones, call setup({ deadLetterTopic })`,
-    );
+    const advice = "to keep later ones, call setup({ deadLetterTopic })";
+    warn(`job ${jobId} of ${this.topic} is discarded, because ${cause}; ${advice}`);
   }
 
   #onLockLost(attempt: Attempt, why: Error): void {

@@ -131,7 +131,7 @@ it("warns once of what it may not create or declare", async () => {
   await allowOnly(kafka, "WRITE", "DESCRIBE_CONFIGS");
   const warnings = captureWarnings();
   const queue = openQueue("jobs", { brokers: kafka.brokers });
-  for (const data of [1, 2]) await queue.add(data);
+  for (const each of [queue, queue, openQueue("jobs", { brokers: kafka.brokers })]) await each.add(1);
   expect(warnings).toEqual([expect.stringMatching(/not fully protected: failed jobs .* Also, retention can delete/)]);
   await expect(queue.add(1, { delay: 1 })).rejects.toMatchObject({ code: "SCHEDULING_UNAVAILABLE" });
 });

@@ -1,4 +1,5 @@
 /** What a first use or `setup` could not do. None of it is an error, because the queue works without it. */
+import type { ConnectionOptions } from "../types.ts";
 import { warn } from "../warnings.ts";
 
 export interface Readiness {
@@ -11,14 +12,17 @@ export interface Readiness {
 export const RETENTION_RISK = "retention can delete jobs that have not run, so retention.ms must outlast any backlog";
 export const UNDECLARED = "the cluster is Apache Kafka, or has a node with an older version of Chronik";
 
-/** Returns a function that prints the first risks that it receives, in one warning. */
-export function warnOnceOfRisks(topic: string): (readiness: Readiness) => void {
-  let hasWarned = false;
+const reported = new Set<string>();
+
+/** Returns a function that prints risks in one warning, except those that this process has printed for the queue. */
+export function riskReporterFor({ brokers }: ConnectionOptions, topic: string): (readiness: Readiness) => void {
   return ({ risks }) => {
-    if (hasWarned || risks.length === 0) return;
-    hasWarned = true;
-    const distinct = risks.filter(([risk], index) => risks.findIndex(([other]) => other === risk) === index);
-    const text = distinct.map(([risk, cause]) => `${risk}; cause: ${cause}`).join(". Also, ");
-    warn(`queue ${topic} is not fully protected: ${text}`);
+    const texts: string[] = [];
+    for (const [risk, cause] of risks) {
+      const key = `${brokers} ${topic} ${risk}`;
+      if (!reported.has(key)) texts.push(`${risk}; cause: ${cause}`);
+      reported.add(key);
+    }
+    if (texts.length > 0) warn(`queue ${topic} is not fully protected: ${texts.join(". Also, ")}`);
   };
 }
