@@ -24,7 +24,7 @@ export function* checkSchedule(schedule: ScheduleHealth, image: MetadataImage): 
       message:
         `a clock that was ahead has computed the next due time of ${fromTheFuture.length} of the repeating jobs of ` +
         `${target}, such as ${JSON.stringify(fromTheFuture[0])}`,
-      advice: "check the clock of this node; if it is correct, write those jobs again",
+      advice: "check the clock of this node; if it is correct, remove those jobs and add them again",
     });
   }
   for (const { reason: cause, count, deniedPrincipal } of reason === null ? held : []) {

@@ -3,7 +3,7 @@ import { SCHEDULE_JOBS_MAX } from "../config/index.ts";
 import type { Holder } from "./dedup-holders.ts";
 import { isSameRepeat, nextOccurrence } from "./repeat.ts";
 import type { ScheduleRequest } from "./schedule-request.ts";
-import { isFromTheFuture, type ScheduleState } from "./schedule-state.ts";
+import type { ScheduleState } from "./schedule-state.ts";
 import { type Author, encodeKey, KEYS, type Stored, TYPES, textHeader, UNTIL_FINISHED_MS } from "./stored-records.ts";
 
 /** Repeating jobs are kept in memory as objects. */
@@ -121,16 +121,18 @@ export class Decisions {
     const earlier = this.#earlier.get(key);
     const entry = earlier === undefined ? state.find(encodeKey(key)) : undefined;
     const job = entry && state.repeatingJobOf(entry);
-    const current = job === undefined ? (earlier ?? null) : { dueMs: job.nextAtMs, repeat: job };
+    const current = job === undefined ? (earlier ?? null) : { ...job, dueMs: job.nextAtMs, repeat: job };
     if (current === null && state.index.count(TYPES.repeating) + this.#addedRepeating++ >= REPEATING_MAX) {
       return `a schedule topic holds at most ${REPEATING_MAX} repeating jobs; remove one first`;
     }
-    const stored = { type: TYPES.repeating, dueMs, id, repeat, payload, author };
-    if (current === null || !("repeat" in current) || (job && isFromTheFuture(job, timestampMs)))
-      return { key, stored };
+    const stored = { type: TYPES.repeating, dueMs, id, repeat, payload, author, computedAtMs: timestampMs };
+    if (current === null || !("repeat" in current)) return { key, stored };
     // A change of the rule must not discard an occurrence that is waiting for its delivery.
     const isOverdue = !hasStart && current.dueMs <= nowMs;
-    if (isOverdue || isSameRepeat(current.repeat, repeat)) return { key, stored: { ...stored, dueMs: current.dueMs } };
+    const kept = { ...stored, dueMs: current.dueMs };
+    if (isOverdue || isSameRepeat(current.repeat, repeat)) {
+      return { key, stored: { ...kept, computedAtMs: current.computedAtMs } };
+    }
     // The old rule has covered the time up to here, so a start in the past could repeat one of its occurrences.
     const coveredMs = Math.min(nowMs, current.dueMs) - 1;
     if (dueMs > coveredMs) return { key, stored };

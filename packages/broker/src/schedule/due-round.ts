@@ -103,7 +103,8 @@ export class DueRound {
       next = this.#takeOccurrence(key, job, dueMs);
     }
     if (typeof next === "object" && next !== null && dueMs === job.dueMs) return next;
-    this.#store(key, next === null ? null : { ...job, dueMs });
+    const computedAtMs = Math.floor(this.#context.services.ports.clock.nowMs());
+    this.#store(key, next === null ? null : { ...job, dueMs, computedAtMs });
     return null;
   }
 

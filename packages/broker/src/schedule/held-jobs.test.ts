@@ -110,7 +110,7 @@ test.each(["fails", "never responds"])("a partition that %s delays only its own 
   expect([delivered(1).length, findings(rig)]).toEqual([21, []]);
 });
 
-test("a repeating job that a fast clock has postponed is a finding until it is written again", () => {
+test("a repeating job that a fast clock has postponed is a finding until it is removed", () => {
   const rig = start();
   const { sim, send, values, nowMs } = rig;
   const job = { "schedule-id": "s", "every-ms": 10_000, value: "tick" };
@@ -118,9 +118,10 @@ test("a repeating job that a fast clock has postponed is a finding until it is w
   onTestFinished(() => clock.mockRestore());
   send([job]);
   clock.mockRestore();
+  send([job]);
   sim.advance(30_000);
   expect([values(), findings(rig)]).toEqual([[], [expect.stringContaining("a clock that was ahead")]]);
-  send([job]);
+  send([{ "schedule-id": "s", cancel: true }, job]);
   sim.advance(11_000);
   expect([values(), findings(rig)]).toEqual([["tick"], []]);
 });

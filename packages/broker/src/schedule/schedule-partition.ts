@@ -20,7 +20,7 @@ import { Dispatcher } from "./dispatcher.ts";
 import { type DelayedPage, type DelayedQuery, listDelayed } from "./list-delayed.ts";
 import { reportsIn } from "./reports.ts";
 import { type Done, ScheduleLog } from "./schedule-log.ts";
-import { isFromTheFuture, type RepeatingJob, ScheduleState } from "./schedule-state.ts";
+import { type RepeatingJob, ScheduleState } from "./schedule-state.ts";
 import { nowMsOf, type ScheduleServices } from "./services.ts";
 import { TYPES } from "./stored-records.ts";
 
@@ -30,6 +30,8 @@ const RETRY_MS_MIN = 20;
 const RETRY_MS_MAX = 1000;
 /** Shorter failures are normal during a failover, and are not reported. */
 const STALL_MS = 10_000;
+/** More than the clocks of two leaders differ. */
+const CLOCK_ERROR_MS_MAX = 120_000;
 
 export interface ScheduleSummary {
   readonly topic: string;
@@ -101,7 +103,7 @@ export class SchedulePartition {
     const isLoaded = this.#isLoaded();
     const { index, held, repeatingJobs } = this.#state;
     const nowMs = nowMsOf(this.#services);
-    const timestampMs = this.#services.ports.clock.nowMs();
+    const futureMs = this.#services.ports.clock.nowMs() + CLOCK_ERROR_MS_MAX;
     return {
       topic,
       target: config.scheduleTarget!,
@@ -117,7 +119,7 @@ export class SchedulePartition {
       held: held.groups
         .filter(({ dueMs }) => nowMs - dueMs >= STALL_MS)
         .map(({ blocker: { id, isActive, ...cause }, count }) => ({ ...cause, count })),
-      fromTheFuture: repeatingJobs.filter((job) => isFromTheFuture(job, timestampMs)).map(({ id }) => id),
+      fromTheFuture: repeatingJobs.filter(({ computedAtMs }) => computedAtMs > futureMs).map(({ id }) => id),
     };
   }
 

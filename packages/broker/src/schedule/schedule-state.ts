@@ -22,20 +22,13 @@ export interface RepeatingJob extends Repeat {
   readonly id: string;
   /** The next due time, in milliseconds since the Unix epoch. */
   readonly nextAtMs: number;
-  /** The time at which `nextAtMs` was computed. */
-  readonly writtenAtMs: number;
+  /** See `StoredRepeating`. */
+  readonly computedAtMs: number;
 }
 
 const RETRY_KEY = encodeKey(KEYS.job(RETRY_ID_PREFIX));
 const DEDUP_JOB_KEY = encodeKey(KEYS.job("dedup:"));
 const HOLDER_KEY = encodeKey(KEYS.holder("dedup:"));
-/** More than the clocks of two leaders differ. */
-const CLOCK_ERROR_MS_MAX = 120_000;
-
-/** Returns whether a clock that was ahead has computed the job's next due time. */
-export function isFromTheFuture({ writtenAtMs }: Pick<RepeatingJob, "writtenAtMs">, timestampMs: number): boolean {
-  return writtenAtMs > timestampMs + CLOCK_ERROR_MS_MAX;
-}
 
 /**
  * What the leader of a schedule topic keeps in memory. Payloads stay in the log.
@@ -53,8 +46,6 @@ export class ScheduleState {
   /** By the offset of the current record. */
   readonly #repeating = new Map<number, RepeatingJob>();
   #startOffset: number;
-  /** The timestamp of the batch that is being applied. */
-  #batchMs = 0;
 
   constructor(hash: KeyHash, startOffset: number) {
     this.#hash = hash;
@@ -88,7 +79,6 @@ export class ScheduleState {
   /** Applies the next batches of the log. Throws if a record is malformed. */
   apply(bytes: Uint8Array): void {
     for (const batch of readBatches(bytes)) {
-      this.#batchMs = batch.header.maxTimestamp;
       visitRecords(bytes, batch, this.#applyRecord);
       this.endOffset = batch.header.baseOffset + batch.header.lastOffsetDelta + 1;
     }
@@ -139,8 +129,8 @@ export class ScheduleState {
     if (type === TYPES.job || type === TYPES.takenId) return;
     const stored = decodeValue(value);
     if (stored.type !== TYPES.repeating) return;
-    const { id, repeat, dueMs } = stored;
-    this.#repeating.set(offset, { id, ...repeat, nextAtMs: dueMs, writtenAtMs: this.#batchMs });
+    const { id, repeat, dueMs, computedAtMs } = stored;
+    this.#repeating.set(offset, { id, ...repeat, nextAtMs: dueMs, computedAtMs });
   };
 
   /** Updates the holders. Returns the alias that links a retry, or a holder's record, to the id of its job; else 0. */

@@ -69,6 +69,8 @@ export interface StoredRepeating {
   readonly repeat: Repeat;
   readonly payload: Payload;
   readonly author: Author | null;
+  /** The time at which `dueMs` was computed, without time skipped by a test; 0 if unknown. */
+  readonly computedAtMs: number;
 }
 
 export interface StoredOutbox {
@@ -145,6 +147,7 @@ export function encodeValue(stored: Stored): Uint8Array {
     writer.int64(stored.repeat.everyMs ?? 0);
     writePayload(stored.payload);
     writeAuthor(stored.author);
+    writer.int64(stored.computedAtMs);
   } else if (stored.type === TYPES.outbox) {
     writer.uvarint(stored.batches.length);
     for (const { partition, bytes } of stored.batches) {
@@ -176,6 +179,7 @@ export function decodeValue(value: Uint8Array): Stored {
         repeat: { cron, timezone, everyMs: reader.int64() || null },
         payload: readPayload(reader),
         author: readAuthor(reader),
+        computedAtMs: reader.remaining > 0 ? reader.int64() : 0,
       };
     }
     case TYPES.takenId:
