@@ -37,13 +37,3 @@ test("a batch that was written again after its producer expired allows one more 
   expect(check(3, ["a"], [])).toBe("a scheduled job is delivered twice");
   expect(check(2, ["b"], ["b"])).toBe("a scheduled job is delivered twice");
 });
-
-test("a repeating job may restart with a new phase only after a wrong clock, and must not skip within a phase", () => {
-  const check = (mayRestart: boolean, dueTimes: number[]) => {
-    const delivered = dueTimes.map((dueMs) => record(`s:${dueMs}`, dueMs));
-    return checkSchedule({ jobs: [], everyMs: 100, delivered, clockErrorMs: 2, mayRestart })?.[0];
-  };
-  expect(check(true, [100, 200, 130, 230])).toBeUndefined();
-  expect(check(false, [100, 200, 130, 230])).toBe("a repeating job misses an occurrence");
-  expect(check(true, [100, 200, 130, 330])).toBe("a repeating job misses an occurrence");
-});

@@ -1,5 +1,4 @@
 /** Checks what a schedule topic delivered against what its client was told. */
-import { groupBy } from "@chronik/common";
 import type { PolledRecord } from "./polled-record.ts";
 
 /** Whether a request had an effect. `unknown` if the report of a retry may have been compacted away. */
@@ -26,11 +25,6 @@ export interface ScheduleEvidence {
   readonly delivered: readonly PolledRecord[];
   /** How far two clocks can be apart; Infinity if one has jumped. */
   readonly clockErrorMs: number;
-  /**
-   * Whether a clock was so far off that a leader may find the repeating job written in its future. Storing the job
-   * again then restarts it, with a new phase. Default false.
-   */
-  readonly mayRestart?: boolean;
   /**
    * The id of each job in a batch that was written again after its producer had expired, once per extra copy: by the
    * client to the schedule topic, or by the scheduler to the target. Each allows one more delivery. Default: none.
@@ -64,11 +58,7 @@ export function checkSchedule(evidence: ScheduleEvidence): readonly [string, str
   const others = [...byId.values()].sort((one, other) => dueMsOf(one) - dueMsOf(other));
   const unknown = others.find(({ headers }) => headers?.["chronik-schedule-id"] === undefined);
   if (unknown !== undefined) return ["a job is delivered that was never scheduled", JSON.stringify(unknown)];
-  if (evidence.mayRestart !== true) return checkOccurrences(others, evidence);
-  const phases = groupBy(others, (record) => dueMsOf(record) % evidence.everyMs);
-  return (
-    [...phases.values()].map((phase) => checkOccurrences(phase, evidence)).find((anomaly) => anomaly !== null) ?? null
-  );
+  return checkOccurrences(others, evidence);
 }
 
 function anomalyOf(job: ScheduledJob, record: PolledRecord | undefined, clockErrorMs: number): string | null {
@@ -92,7 +82,7 @@ function anomalyOfRewritten(job: ScheduledJob, record: PolledRecord | undefined)
 
 function checkOccurrences(
   occurrences: readonly PolledRecord[],
-  { everyMs, clockErrorMs, mayRestart }: ScheduleEvidence,
+  { everyMs, clockErrorMs }: ScheduleEvidence,
 ): readonly [string, string] | null {
   if (occurrences.length === 0 && Number.isFinite(clockErrorMs))
     return ["a repeating job never fires", "no occurrence"];
@@ -101,8 +91,6 @@ function checkOccurrences(
     const gapMs = dueMsOf(record) - dueMsOf(before);
     const maySkip = before.timestamp! - dueMsOf(before) >= CATCH_UP_MS - clockErrorMs;
     if (gapMs === everyMs || (maySkip && gapMs % everyMs === 0)) continue;
-    // A restart can have the same phase by chance.
-    if (mayRestart === true && gapMs > CATCH_UP_MS) continue;
     return ["a repeating job misses an occurrence", JSON.stringify([before, record])];
   }
   return null;

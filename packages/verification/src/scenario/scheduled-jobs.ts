@@ -9,8 +9,6 @@ import { SCHEDULE_TARGET_TOPIC, SCHEDULE_TOPIC } from "./schedule-plan.ts";
 import type { SimWorld } from "./sim-world.ts";
 
 const CLOCK_FAULTS: ReadonlySet<string> = new Set(["clockSkew", "clockJump", "wrongClock"]);
-/** A leader restarts a repeating job that was written more than this far in its future. */
-const RESTART_ERROR_MS = 120_000;
 
 export interface ScheduledJobsOptions {
   readonly plan: Plan;
@@ -55,7 +53,7 @@ export class ScheduledJobs {
 
   /** Waits for the jobs that are due soon, cancels the others, and checks the result. The cluster must be healthy. */
   finish(): void {
-    const { plan, world, schedule, until } = this.#options;
+    const { world, schedule, until } = this.#options;
     const untilIdle = () =>
       until("a schedule topic cannot be written", () => (this.#producer.idle ? null : "it waits"));
     this.#producer.stop();
@@ -76,7 +74,6 @@ export class ScheduledJobs {
       everyMs: schedule.everyMs,
       delivered,
       clockErrorMs: this.#clockErrorMs,
-      mayRestart: plan.faults.some((fault) => "byMs" in fault && Math.abs(fault.byMs) > RESTART_ERROR_MS),
       rewritten: this.#rewritten(logs),
     });
     if (anomaly !== null) throw new Violation(...anomaly);
