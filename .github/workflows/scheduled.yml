@@ -99,4 +99,5 @@ jobs:
         with:
           node-version: 24
       # Each run covers new seeds. A failure prints the command that replays its seed.
-      - run: npm run sim -- --minutes 240 --from "$((GITHUB_RUN_NUMBER * 1000000))"
+      - run: npm run sim -- --minutes 220 --from "$((GITHUB_RUN_NUMBER * 1000000))"
+      - run: npm run sim -- --minutes 20 --only-queue --from "$((GITHUB_RUN_NUMBER * 1000000))"

@@ -24,9 +24,10 @@ setInterval(() => {
   lastTickMs = machineTimeMs();
 }, TICK_MS).unref();
 
-async function handle({ data: job, id: jobId, partition, offset, deliveryCount }: Job<number>): Promise<void> {
+async function handle(received: Job<number>): Promise<void> {
+  const { data: job, id: jobId, partition, offset, deliveryCount, attemptsMade } = received;
   const id = `${partition}:${offset}`;
-  const start = { job, id, atMs: previousTickMs, wallMs: Date.now() };
+  const start = { job, id, atMs: previousTickMs, wallMs: Date.now(), ...(attemptsMade > 0 && { isRetry: true }) };
   // The id of an occurrence is `<schedule id>:<due time>`.
   if (job === REPEATING_JOB) return record({ event: "repeated", ...start, dueMs: Number(jobId.split(":")[1]) });
   record({ event: "started", ...start });

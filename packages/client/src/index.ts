@@ -99,6 +99,7 @@ export {
   queueCounts,
   SKIP_WARNING,
 } from "./queues/queue-counts.ts";
+export { readQueueState } from "./queues/queue-state.ts";
 export { type RedriveOptions, type RedriveResult, redrive } from "./queues/redrive.ts";
 export { mayBeCompacted, readCompaction, withGzipFallback } from "./queues/rewrite-job.ts";
 export { listSchedules, type Schedule } from "./queues/schedules.ts";

@@ -152,7 +152,8 @@ export class Queue<Data = unknown> {
   cancel(id: string, options: GroupOptions = {}, ...extra: never[]): Promise<boolean> {
     return this.#track(async () => {
       const cancelRetries = this.#admin.retryCanceler(id, options, extra);
-      return (await this.#takesEffect(cancelRecord("jobId", id))) || cancelRetries();
+      const wasDelayed = await this.#takesEffect(cancelRecord("jobId", id));
+      return (await cancelRetries()) || wasDelayed;
     });
   }
 

@@ -24,12 +24,12 @@ export interface Job<Data = unknown> {
   /** Number of earlier attempts. Interrupted ones count only if the worker cannot schedule retries. */
   readonly attemptsMade: number;
   /** Maximum number of attempts: the job's own, or the group's. Null if the worker may not read the group's. */
-  readonly attempts: number | null;
+  readonly attempts?: number | null;
   /**
    * In the handler, whether the job becomes a dead letter if this attempt fails. In the `failed` event, whether the
    * failure was final, as that of an `UnrecoverableError` is.
    */
-  readonly isLastAttempt: boolean;
+  readonly isLastAttempt?: boolean;
   /** Aborted if the handler times out, or the worker loses the job's lock or is closed by force. */
   readonly signal: AbortSignal;
 }

@@ -126,6 +126,14 @@ it("works silently with only Write and Read on a queue that is set up, also with
   expect([warnings, errors]).toEqual([[], []]);
 });
 
+it("warns a client with only Write that its topic is not a queue", async () => {
+  const kafka = await openNode({ configs: AUTHORIZER, topics: ["jobs"] });
+  await allowOnly(kafka, "WRITE");
+  const warnings = captureWarnings();
+  await openQueue("jobs", { brokers: kafka.brokers }).add(1);
+  expect(warnings).toEqual([expect.stringContaining("the topic is not a queue")]);
+});
+
 it("warns once of what it may not create or declare", async () => {
   const kafka = await openNode({ configs: AUTHORIZER, topics: ["jobs"] });
   await allowOnly(kafka, "WRITE", "DESCRIBE_CONFIGS");

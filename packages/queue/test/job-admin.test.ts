@@ -103,3 +103,13 @@ it("pauses one group of a new queue", async () => {
   await queue.resume();
   await until(() => completed.length === 1);
 });
+
+it("frees the deduplication id of a job that is canceled while it waits for a retry", async () => {
+  const queue = openQueue("freed", { brokers });
+  const options = { deduplication: { id: "sync" }, backoff: 600_000 };
+  const { id } = await queue.add(1, options);
+  const { failed } = openWorker("freed", () => Promise.reject(new Error("failed")), { brokers });
+  await until(() => failed.length === 1);
+  expect(await queue.cancel(id)).toBe(true);
+  expect(await queue.add(2, options)).toMatchObject({ deduplicated: false });
+});

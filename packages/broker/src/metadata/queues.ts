@@ -1,7 +1,7 @@
 /** Derives from configurations which topics are job queues, and which share groups work on them (ADR 58). */
 import { defaultDeadLetterTopic, QUEUE_ENABLE, QUEUE_TOPICS } from "@chronik/kafka-protocol/internal";
 import { ownGroupConfig, ownTopicConfig } from "../config/index.ts";
-import type { MetadataImage, TopicImage } from "./image.ts";
+import { type MetadataImage, type TopicImage, topicNamed } from "./image.ts";
 import { scheduleSource } from "./schedule-topics.ts";
 
 export interface QueueGroup {
@@ -10,8 +10,8 @@ export interface QueueGroup {
    * When the group counts before it has read the topic.
    *
    * - `declared`: always.
-   * - `default`: if no other group counts. It is named after the topic, but the workers may use another group.
-   * - `possible`: never. It is configured like a worker's group, but its configuration names no topic.
+   * - `default`: if no other group counts. Only names link it to the topic, so the workers may use another group.
+   * - `possible`: never. It is configured like a worker's group, but nothing links it to the topic.
    */
   readonly role: "declared" | "default" | "possible";
 }
@@ -23,9 +23,7 @@ interface GroupIndex {
   readonly earlier: Set<string>;
   readonly earlierByDeadLetterTopic: Map<string, string[]>;
   /** The earlier groups that list no topic. */
-  readonly unlisted: string[];
-  /** The groups with an empty list. */
-  readonly excluded: Set<string>;
+  readonly unlisted: Set<string>;
 }
 
 const indexes = new WeakMap<MetadataImage["groupConfigs"], GroupIndex>();
@@ -35,23 +33,30 @@ export function queueGroups(image: MetadataImage, topic: TopicImage): QueueGroup
   const { name, configs } = topic;
   const isEnabled = ownTopicConfig(QUEUE_ENABLE, configs);
   if (isEnabled === false) return [];
-  const { earlier, earlierByDeadLetterTopic, unlisted, excluded } = indexOf(image);
+  const { earlier, earlierByDeadLetterTopic, unlisted } = indexOf(image);
+  // The list of a group says nothing about a topic that only clients of an earlier release have used.
+  const undeclared = isEnabled ? unlisted : earlier;
   const roles = new Map<string, QueueGroup["role"]>();
-  if (earlier.has(name) || (isEnabled && !excluded.has(name))) roles.set(name, "default");
-  for (const groupId of earlierByDeadLetterTopic.get(defaultDeadLetterTopic(name)) ?? []) {
-    if (groupId !== name) roles.set(groupId, "declared");
+  if (undeclared.has(name) || (isEnabled && !hasList(image, name))) roles.set(name, "default");
+  const deadLetterTopic = topicNamed(image, defaultDeadLetterTopic(name));
+  for (const groupId of (deadLetterTopic && earlierByDeadLetterTopic.get(deadLetterTopic.name)) ?? []) {
+    if (undeclared.has(groupId)) roles.set(groupId, "default");
   }
   for (const groupId of listingGroups(image, topic)) roles.set(groupId, "declared");
   if (roles.size === 0 && !isEnabled && !hasOwnScheduleTopic(topic)) return [];
-  for (const groupId of unlisted) if (!roles.has(groupId)) roles.set(groupId, "possible");
+  for (const groupId of undeclared) if (!roles.has(groupId)) roles.set(groupId, "possible");
   return Array.from(roles, ([groupId, role]) => ({ groupId, role }));
 }
 
 /** Returns whether the queue's defaults apply to the group. A queue of an earlier release keeps its behavior. */
 export function hasQueueDefaults(image: MetadataImage, topic: TopicImage, groupId: string): boolean {
   const isEnabled = ownTopicConfig(QUEUE_ENABLE, topic.configs);
-  if (isEnabled === false || indexOf(image).excluded.has(groupId)) return false;
-  return (isEnabled === true && groupId === topic.name) || listingGroups(image, topic).includes(groupId);
+  if (isEnabled === true && groupId === topic.name && !hasList(image, groupId)) return true;
+  return isEnabled !== false && listingGroups(image, topic).includes(groupId);
+}
+
+function hasList({ groupConfigs }: MetadataImage, groupId: string): boolean {
+  return groupConfigs.get(groupId)?.configs.has(QUEUE_TOPICS) === true;
 }
 
 /** A topic must agree, or a client that may configure any group could keep the records of every topic. */
@@ -73,17 +78,14 @@ function indexOf({ groupConfigs }: MetadataImage): GroupIndex {
     listing: new Map(),
     earlier: new Set(),
     earlierByDeadLetterTopic: new Map(),
-    unlisted: [],
-    excluded: new Set(),
+    unlisted: new Set(),
   };
   for (const { groupId, configs } of groupConfigs.values()) {
     const topics = ownGroupConfig(QUEUE_TOPICS, configs);
     for (const topic of topics ?? []) addTo(index.listing, topic, groupId);
-    if (topics?.length === 0) index.excluded.add(groupId);
-    else if (configs.has("share.auto.offset.reset")) {
+    if (topics?.length !== 0 && configs.has("share.auto.offset.reset")) {
       index.earlier.add(groupId);
-      if (topics !== undefined) continue;
-      index.unlisted.push(groupId);
+      if (topics === undefined) index.unlisted.add(groupId);
       const deadLetterTopic = ownGroupConfig("errors.deadletterqueue.topic.name", configs);
       if (deadLetterTopic) addTo(index.earlierByDeadLetterTopic, deadLetterTopic, groupId);
     }

@@ -1,8 +1,9 @@
-import { acknowledgeTypes, createTopics, incrementalAlterConfigs } from "@chronik/kafka-protocol";
+import { acknowledgeTypes, createTopics, errorCodes, incrementalAlterConfigs } from "@chronik/kafka-protocol";
 import { listUnfinishedJobs } from "@chronik/kafka-protocol/internal";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { assemblyOf } from "../node/broker-node.ts";
 import { ShareRig } from "../share/handlers/testing/share-rig.ts";
+import { RoutedStateStore } from "../share/index.ts";
 
 const { accept, reject } = acknowledgeTypes;
 const QUEUE = { "chronik.queue.enable": "true" };
@@ -35,6 +36,8 @@ function start(topicConfigs: Record<string, string>, groups: Record<string, Reco
 }
 
 const EARLIEST = { "share.auto.offset.reset": "earliest" };
+const EARLIER_OTHER = { ...EARLIEST, "errors.deadletterqueue.topic.name": "dlq.jobs" };
+const LISTS_ANOTHER = { "chronik.queue.topics": "another" };
 const LISTED = { "chronik.queue.topics": "jobs" };
 
 test.each([
@@ -45,13 +48,15 @@ test.each([
   ["a queue without a group", QUEUE, {}, 0],
   ["a declared group that has never started", QUEUE, { other: LISTED }, 0],
   ["an earlier release's default group", {}, { jobs: EARLIEST }, 0],
+  ["an earlier release's started group", { "chronik.schedule.source": "jobs.scheduled" }, { workers: EARLIEST }, 0],
+  ["a group that names a missing dead-letter topic", {}, { other: EARLIER_OTHER }, 8],
+  ["a default group that lists only other queues", QUEUE, { jobs: { ...EARLIEST, ...LISTS_ANOTHER } }, 8],
   [
-    "an earlier release's other group",
+    "an earlier release's group that has since declared another queue",
     {},
-    { other: { ...EARLIEST, "errors.deadletterqueue.topic.name": "dlq.jobs" } },
+    { jobs: { ...EARLIEST, ...LISTS_ANOTHER } },
     0,
   ],
-  ["an earlier release's started group", { "chronik.schedule.source": "jobs.scheduled" }, { workers: EARLIEST }, 0],
 ])("retention with %s", (_name, topic, groups, expected) => {
   const { startOffset, findings } = start(topic, groups);
   expect(startOffset()).toBe(expected);
@@ -122,4 +127,23 @@ test("a failed job of a queue waits for the default dead-letter topic, unless th
   rig.configure({ "errors.deadletterqueue.topic.name": "" });
   member.acknowledge([[7, 7, reject]]);
   expect([startOffset(), assemblyOf(rig.sim.node)!.replicas.partition(topicId, 0)!.highWatermark]).toEqual([8, 1]);
+});
+
+test("retention waits for an earlier release's group that only its dead-letter topic links to the queue", () => {
+  const { rig, startOffset } = start({}, { other: EARLIER_OTHER });
+  rig.client.createTopic("dlq.jobs");
+  expect(startOffset()).toBe(0);
+});
+
+test("retention deletes nothing while the progress of a group cannot be read", () => {
+  const { rig, startOffset } = start(QUEUE, { workers: LISTED });
+  const member = rig.member("a");
+  member.take();
+  const summarize = vi.spyOn(RoutedStateStore.prototype, "summarize");
+  onTestFinished(() => summarize.mockRestore());
+  summarize.mockImplementation((_, done) => done(errorCodes.COORDINATOR_NOT_AVAILABLE));
+  member.acknowledge([[0, 7, accept]]);
+  expect(startOffset()).toBe(0);
+  summarize.mockRestore();
+  expect(startOffset()).toBe(8);
 });

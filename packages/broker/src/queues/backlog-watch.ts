@@ -104,7 +104,7 @@ export class BacklogWatch implements RetentionLimits {
   }
 
   #findBacklogs(partition: Partition, done: (backlogs: QueueBacklog[]) => void): void {
-    const { delivery, progress } = this.#options;
+    const { delivery, progress, image } = this.#options;
     const { topic, key, highWatermark } = partition;
     const retained = this.#retained.get(partition);
     const retainedFor = retained?.sinceEpoch === partition.leadingSinceEpoch ? retained?.groupId : undefined;
@@ -115,7 +115,10 @@ export class BacklogWatch implements RetentionLimits {
     // While a group works on the partition, most of the possible groups have never read it.
     const isOfInterest = ({ groupId, role }: QueueGroup) =>
       groupId === retainedFor || isPaused(groupId) || (role === "declared" && !hasWorkers(groupId));
-    progress.positions(key, isServed ? all.filter(isOfInterest) : all, (positions) => {
+    // Otherwise each idle queue of an earlier release would read the groups of all others, at every check.
+    const isLikely = ({ groupId, role }: QueueGroup) => role !== "possible" || !image().topicIdByName.has(groupId);
+    const groups = all.filter((group) => isOfInterest(group) || (!isServed && isLikely(group)));
+    progress.positions(key, groups, (positions) => {
       const backlogs = (positions ?? []).flatMap(({ groupId, startOffset, finishedCount }): QueueBacklog | [] => {
         const count = Math.min(highWatermark - startOffset - finishedCount, highWatermark - partition.startOffset);
         const isRetained = groupId === retainedFor && startOffset <= retained!.startOffset;

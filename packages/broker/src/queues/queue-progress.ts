@@ -66,12 +66,13 @@ export class QueueProgress implements TargetProgress {
   }
 
   hasFinished(topic: TopicImage, endOffsets: readonly number[], done: (isFinished: boolean) => void): void {
-    const groups = queueGroups(this.#options.image(), topic);
+    const known = queueGroups(this.#options.image(), topic);
+    const groups = known.length > 0 ? known : [{ groupId: topic.name, role: "default" } as const];
     const check = (partition: number, checked: (isFinished: boolean) => void) => {
       const endOffset = endOffsets[partition]!;
       if (endOffset === 0) return checked(true);
       this.positions({ topicId: topic.topicId, partition }, groups, (positions) =>
-        checked(positions !== null && positions.length > 0 && positions.every((each) => each.startOffset >= endOffset)),
+        checked(positions?.some(({ startOffset }) => startOffset >= endOffset) === true),
       );
     };
     mapConcurrently([...endOffsets.keys()], check, (results) => done(!results.includes(false)));

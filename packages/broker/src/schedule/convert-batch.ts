@@ -14,7 +14,6 @@ import {
 import { SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
 import { type FramedBatch, type RejectedBatch, rejected } from "../partitions/index.ts";
 import { type DecisionContext, Decisions } from "./decisions.ts";
-import type { Report } from "./reports.ts";
 import { InvalidRequest, parseRequest, type ScheduleRequest } from "./schedule-request.ts";
 import { encodeKey, encodeValue } from "./stored-records.ts";
 
@@ -32,15 +31,14 @@ export interface ConvertContext extends DecisionContext {
 }
 
 export interface Conversion extends FramedBatch {
-  /** What the producer wants to know about the record at each index. */
-  readonly reports: readonly Report[];
+  readonly requests: readonly ScheduleRequest[];
 }
 
 export function convertBatch(batch: FramedBatch, context: ConvertContext): Conversion | RejectedBatch {
   const records = decode(batch, context);
   if (!Array.isArray(records)) return records;
   const decisions = new Decisions(context);
-  const reports: Report[] = [];
+  const requests: ScheduleRequest[] = [];
   const converted = [];
   for (const [index, record] of records.entries()) {
     const reject = (error: number, message: string) => rejected(error, message, [{ index, message }]);
@@ -53,14 +51,14 @@ export function convertBatch(batch: FramedBatch, context: ConvertContext): Conve
     }
     const decision = decisions.decide(request, context.state.endOffset + index);
     if (typeof decision === "string") return reject(errorCodes.POLICY_VIOLATION, decision);
-    reports.push(!request.reportsIgnored ? null : request.kind === "dedupJob" ? "holder" : "ignored");
+    requests.push(request);
     const { key, stored } = decision;
     converted.push({ timestamp: context.timestampMs, key: encodeKey(key), value: stored && encodeValue(stored) });
   }
   const { producerId, producerEpoch, baseSequence } = batch.header;
   const bytes = encodeBatch({ producerId, producerEpoch, baseSequence, records: converted });
   const [stored] = readBatches(bytes);
-  return { kind: "framed", bytes, header: stored!.header, reports };
+  return { kind: "framed", bytes, header: stored!.header, requests };
 }
 
 function decode({ bytes, header }: FramedBatch, context: ConvertContext): DecodedRecord[] | RejectedBatch {

@@ -30,7 +30,7 @@ interface Barrier {
  * Frees the deduplication ids that workers have not freed, for example because the broker wrote the dead letter. Such
  * an id would otherwise discard every later job.
  *
- * A job has finished if all groups have passed a barrier, and no retry of it waits. A worker schedules a retry before
+ * A job has finished if a group has passed a barrier, and no retry of it waits. A worker schedules a retry before
  * it acknowledges the job, and the delivery of a retry rewrites the holder's record, which moves it past the barrier.
  */
 export class DedupSweep {

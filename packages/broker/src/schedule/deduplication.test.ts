@@ -2,8 +2,8 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { QueueProgress } from "../queues/index.ts";
 import { start } from "./testing/schedule-rig.ts";
 
-function startWithReports() {
-  const rig = start();
+function startWithReports(schedule = {}) {
+  const rig = start({ schedule });
   const add = (...list: Record<string, unknown>[]) =>
     rig
       .send(list.map((each) => ({ "dedup-id": "d", "dedup-ms": 0, "delay-ms": 0, "report-ignored": true, ...each })))
@@ -104,5 +104,18 @@ test("the broker frees the id of a finished job, but not while its retry waits o
   expect([delivered()[1]!.headers["chronik-dedup-id"], add({})]).toEqual(["d", IGNORED]);
   finishedOffset = 2;
   sim.advance(15_000);
+  expect(add({})).toEqual(ADDED);
+});
+
+test("an id that was freed while its job waits stays free after compaction", () => {
+  const compacted = { "segment.ms": "1000", "delete.retention.ms": "0", "min.cleanable.dirty.ratio": "0" };
+  const { sim, add, send, restart } = startWithReports(compacted);
+  add({ "delay-ms": 3_600_000 });
+  send([{ cancel: true, "dedup-id": "d" }]);
+  for (let round = 0; round < 4; round++) {
+    sim.advance(20_000);
+    send([{ "delay-ms": 0 }]);
+  }
+  restart();
   expect(add({})).toEqual(ADDED);
 });

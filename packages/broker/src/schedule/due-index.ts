@@ -188,14 +188,18 @@ export class DueIndex {
    */
   unaccompanied(type: number, { dueMs, offset }: Position, countMax: number): IndexEntry[] {
     const slots = this.#slots;
-    const others = slots.aliases.filter((alias, slot) => alias !== 0 && slots.types[slot] !== type).sort();
-    const entries: IndexEntry[] = [];
-    for (let slot = 0; slot < slots.aliases.length && entries.length < countMax; slot++) {
+    const candidates = new Map<number, number[]>();
+    for (let slot = 0, count = 0; slot < slots.aliases.length && count < countMax; slot++) {
       const alias = slots.aliases[slot]!;
-      if (alias === 0 || slots.dueMs[slot] !== dueMs || slots.offsets[slot]! >= offset) continue;
-      if (slots.types[slot] === type && !includesSorted(others, alias)) entries.push(this.#entry(slot));
+      if (slots.dueMs[slot] !== dueMs || alias === 0 || slots.types[slot] !== type) continue;
+      if (slots.offsets[slot]! >= offset) continue;
+      candidates.set(alias, [...(candidates.get(alias) ?? []), slot]);
+      count++;
     }
-    return entries;
+    for (let slot = 0; slot < slots.aliases.length && candidates.size > 0; slot++) {
+      if (slots.aliases[slot] !== 0 && slots.types[slot] !== type) candidates.delete(slots.aliases[slot]!);
+    }
+    return [...candidates.values()].flat().map((slot) => this.#entry(slot));
   }
 
   #entry(slot: number): IndexEntry {
@@ -278,14 +282,4 @@ export class DueIndex {
     const { dueMs, offsets } = this.#slots;
     return dueMs[one] === dueMs[other] ? offsets[one]! < offsets[other]! : dueMs[one]! < dueMs[other]!;
   }
-}
-
-function includesSorted(values: Int32Array, value: number): boolean {
-  let low = 0;
-  for (let high = values.length; low < high; ) {
-    const middle = (low + high) >>> 1;
-    if (values[middle]! < value) low = middle + 1;
-    else high = middle;
-  }
-  return values[low] === value;
 }

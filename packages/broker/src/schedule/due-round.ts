@@ -2,6 +2,7 @@
 import type { RecordHeader } from "@chronik/kafka-protocol";
 import { parseDedupJobId, RETRY_HEADERS, RETRY_ID_PREFIX, SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
 import { charge, findDenial, findRepeatLimit } from "./authors.ts";
+import type { IndexEntry } from "./due-index.ts";
 import type { Blocker } from "./held-jobs.ts";
 import { nextOccurrence } from "./repeat.ts";
 import type { DueRecord } from "./schedule-log.ts";
@@ -26,6 +27,8 @@ import type { TargetBatches } from "./target-batches.ts";
 
 /** Occurrences that a failover delayed are all delivered. Older ones, missed in an outage, are delivered as one. */
 const CATCH_UP_MS = 60_000;
+/** Time for the delivery of a job that is due. */
+const JOB_WAIT_MS = 10_000;
 /** Bounds how long a round holds the event loop. */
 const CRON_EVALUATIONS_MAX = 20;
 
@@ -40,7 +43,7 @@ export interface TakeContext {
   readonly partitionBlocker: (partition: number) => Blocker | null;
 }
 
-/** One round of the dispatcher. It holds the jobs that are blocked, and changes the state in no other way. */
+/** One round of the dispatcher. It changes the state only by setting aside what cannot be taken yet. */
 export class DueRound {
   /** The records for the schedule topic. */
   readonly records: StoredRecord[] = [];
@@ -64,7 +67,7 @@ export class DueRound {
       let blocker: Blocker | null = null;
       if (stored.type === TYPES.repeating) blocker = this.#takeRepeating(key, stored);
       else if (stored.type === TYPES.job) blocker = this.#takeJob(key, stored);
-      else this.#store(key, null);
+      else this.#takeId(entry, key);
       if (blocker === null) continue;
       SIMULATION: globalThis.chronikSometimes?.("a scheduled job is held");
       this.#context.state.hold(entry, blocker);
@@ -73,6 +76,15 @@ export class DueRound {
 
   get #isFull(): boolean {
     return this.#context.batches.isFull || this.#cronCount >= CRON_EVALUATIONS_MAX;
+  }
+
+  /** The record that has freed a deduplication id must outlast the job's own, which still claims the id. */
+  #takeId(entry: IndexEntry, key: Uint8Array): void {
+    const { state } = this.#context;
+    const jobId = decodeText(key);
+    const job = parseDedupJobId(jobId) === null ? undefined : state.find(encodeKey(KEYS.job(jobId)));
+    if (job === undefined) this.#store(key, null);
+    else state.postpone(entry, Math.max(job.dueMs, Math.ceil(this.#nowMs)) + JOB_WAIT_MS);
   }
 
   #takeJob(key: Uint8Array, job: StoredJob): Blocker | null {

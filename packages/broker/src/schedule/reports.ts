@@ -1,25 +1,39 @@
 /** Tells a producer the effect of its records. It is read from the stored batch, so a retry gets the same result. */
 import { readBatches } from "@chronik/kafka-protocol";
-import { DEDUP_OUTCOMES, IGNORED_RECORD } from "@chronik/kafka-protocol/internal";
+import { DEDUP_OUTCOMES, formatDedupJobId, IGNORED_RECORD } from "@chronik/kafka-protocol/internal";
 import type { RecordReport } from "../partitions/index.ts";
+import type { DedupHolders } from "./dedup-holders.ts";
+import type { ScheduleRequest } from "./schedule-request.ts";
 import { decodeText, jobIdIn, KEYS, visitRecords } from "./stored-records.ts";
 
-/** `ignored` asks whether a record had no effect, and `holder` which job holds its deduplication id. */
-export type Report = "ignored" | "holder" | null;
+/** @param requests Those of the batch's records. */
+export function reportsIn(
+  { bytes, baseOffset }: { readonly bytes: Uint8Array; readonly baseOffset: number },
+  requests: readonly ScheduleRequest[],
+  holders: DedupHolders,
+): RecordReport[] {
+  const keys = new Map<number, string>();
+  for (const batch of readBatches(bytes))
+    visitRecords(bytes, batch, (offset, key) => keys.set(offset, decodeText(key)));
+  return requests.flatMap((request, index) => {
+    const offset = baseOffset + index;
+    const key = keys.get(offset);
+    if (!request.reportsIgnored) return [];
+    // Compaction keeps the tombstones of ignored records for delete.retention.ms.
+    if (request.kind !== "dedupJob") return key === KEYS.ignored(offset) ? { index, message: IGNORED_RECORD } : [];
+    return { index, message: key === undefined ? likelyOutcome(request, offset, holders) : outcomeOf(key, offset) };
+  });
+}
 
-/** Compaction keeps the tombstones of ignored records for delete.retention.ms. */
-export function reportsIn(bytes: Uint8Array, baseOffset: number, wanted: readonly Report[]): RecordReport[] {
-  const reports: RecordReport[] = [];
-  for (const batch of readBatches(bytes)) {
-    visitRecords(bytes, batch, (offset, keyBytes, value) => {
-      const index = offset - baseOffset;
-      if (wanted[index] === "holder") reports.push({ index, message: outcomeOf(decodeText(keyBytes), offset) });
-      else if (wanted[index] === "ignored" && value === null && decodeText(keyBytes) === KEYS.ignored(offset)) {
-        reports.push({ index, message: IGNORED_RECORD });
-      }
-    });
-  }
-  return reports;
+/**
+ * The outcome of a record that compaction has removed before its retry. It can name the wrong job only if the record
+ * has replaced or extended an earlier one, which has ended since.
+ */
+function likelyOutcome(request: ScheduleRequest & { kind: "dedupJob" }, offset: number, holders: DedupHolders): string {
+  const { dedupId, isReplacing } = request;
+  const generation = Math.min(offset, holders.get(dedupId)?.generation ?? offset);
+  const outcome = generation === offset || isReplacing ? DEDUP_OUTCOMES.added : DEDUP_OUTCOMES.ignored;
+  return `${outcome} ${formatDedupJobId({ generation, dedupId })}`;
 }
 
 function outcomeOf(key: string, offset: number): string {

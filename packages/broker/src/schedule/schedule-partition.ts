@@ -158,9 +158,9 @@ export class SchedulePartition {
     const onAppend: ConvertedBatch["onAppend"] = ({ kind, baseOffset }) => {
       if (kind === "appended") this.#state.apply(conversion.bytes);
       this.#wake(this.#state.index.earliestMs);
-      const { bytes, reports } = conversion;
-      if (reports.every((report) => report === null)) return [];
-      return reportsIn(kind === "appended" ? bytes : this.#storedBatch(baseOffset), baseOffset, reports);
+      if (!conversion.requests.some(({ reportsIgnored }) => reportsIgnored)) return [];
+      const bytes = kind === "appended" ? conversion.bytes : this.#storedBatch(baseOffset);
+      return reportsIn({ bytes, baseOffset }, conversion.requests, this.#state.holders);
     };
     return { ...conversion, onAppend };
   }

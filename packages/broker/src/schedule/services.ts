@@ -18,7 +18,7 @@ export interface ScheduleServices extends Pick<PartitionServices, "ports" | "con
 export interface TargetProgress {
   /** Returns the end offset of each partition, or null if one is unknown. */
   endOffsets(topic: TopicImage, done: (offsets: readonly number[] | null) => void): void;
-  /** Returns whether the topic is a queue whose groups have finished all records before these offsets. */
+  /** Returns whether, in each partition, one of the groups has finished all records before these offsets. */
   hasFinished(topic: TopicImage, endOffsets: readonly number[], done: (isFinished: boolean) => void): void;
 }
 

@@ -17,6 +17,8 @@ export interface JournalEntry {
   readonly atMs: number;
   /** For `started` and `repeated`, when the handler was called, by `Date.now()`. */
   readonly wallMs?: number;
+  /** For `started`, whether an earlier attempt has failed. Default false. */
+  readonly isRetry?: boolean;
   /** For `repeated`, when the occurrence was due. */
   readonly dueMs?: number;
 }

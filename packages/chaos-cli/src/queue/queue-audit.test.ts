@@ -47,6 +47,11 @@ describe("auditQueue", () => {
     expect(verdict).toMatchObject({ passed: true, redeliveries: 2, duplicates: 1, duplicateDeadLetters: 1 });
   });
 
+  it("accepts the copy of a retried job at another offset, even after the original was confirmed", () => {
+    const copy = plus({ ...entry("started", PLAIN, 40, "1:9"), isRetry: true });
+    expect(auditQueue({ ...HEALTHY, ...copy }).violations).toEqual([]);
+  });
+
   it("accepts a dead letter for a job that faults kept from completing", () => {
     const verdict = auditQueue({ ...HEALTHY, ...unfinished, deadLetters: ["1", "2", "3"] });
     expect(verdict).toMatchObject({ passed: true, deadLetters: 3, exhausted: 1 });

@@ -135,21 +135,24 @@ function findRepeated(entries: readonly JournalEntry[]): number[] {
   return entries.filter(({ job }, index) => lastIndex.get(job) !== index).map(({ job }) => job);
 }
 
-/** Returns the jobs that reached a worker after their first confirmation. */
+/**
+ * Returns the jobs whose record reached a worker after its first confirmation. The copy that a worker writes for a
+ * retry is another record: if that worker is killed before it acknowledges the original, both run.
+ */
 function findRestarted(journal: readonly JournalEntry[]): number[] {
-  const confirmedMs = new Map<number, number>();
-  for (const { event, job, atMs } of journal) {
-    if (event === "confirmed") confirmedMs.set(job, Math.min(atMs, confirmedMs.get(job) ?? atMs));
+  const confirmedMs = new Map<string, number>();
+  for (const { event, id, atMs } of journal) {
+    if (event === "confirmed") confirmedMs.set(id, Math.min(atMs, confirmedMs.get(id) ?? atMs));
   }
-  const late = journal.filter(({ event, job, atMs }) => event === "started" && atMs > (confirmedMs.get(job) ?? atMs));
+  const late = journal.filter(({ event, id, atMs }) => event === "started" && atMs > (confirmedMs.get(id) ?? atMs));
   return [...new Set(late.map(({ job }) => job))];
 }
 
-/** Returns the jobs that were seen with different ids. */
+/** Returns the jobs whose first attempts had different positions. A retry can be a copy. */
 function findMoved(acked: ReadonlyMap<number, string>, starts: readonly JournalEntry[]): number[] {
   const ids = new Map(acked);
   const moved = new Set<number>();
-  for (const { job, id } of starts) {
+  for (const { job, id } of starts.filter(({ isRetry }) => isRetry !== true)) {
     if ((ids.get(job) ?? id) !== id) moved.add(job);
     ids.set(job, id);
   }

@@ -1,6 +1,6 @@
 /** Reschedules and cancels delayed jobs, by writing to the queue's schedule topic. */
 import type { RecordHeader } from "@chronik/kafka-protocol";
-import { SCHEDULE_HEADERS, SCHEDULE_LIMITS } from "@chronik/kafka-protocol/internal";
+import { parseDedupJobId, SCHEDULE_HEADERS, SCHEDULE_LIMITS } from "@chronik/kafka-protocol/internal";
 import { ClientError } from "../client-error.ts";
 import { type Cluster, RETRY_TIMEOUT_MS } from "../cluster.ts";
 import { RecordSender, type SentRecord } from "../records/record-sender.ts";
@@ -58,7 +58,7 @@ export async function cancelJob(cluster: Cluster, queue: QueueName, id: string):
   const storedIds = await findStoredIds(cluster, queue, id);
   // An ordinary topic with the schedule topic's name would accept the record.
   if (storedIds === null && (await readScheduler(cluster, queue.topic)) === null) return false;
-  return write(cluster, queue, (storedIds ?? [id]).map(cancelRecord));
+  return cancel(cluster, queue, id, storedIds ?? [id]);
 }
 
 /**
@@ -68,7 +68,17 @@ export async function cancelJob(cluster: Cluster, queue: QueueName, id: string):
  */
 export async function cancelRetries(cluster: Cluster, queue: QueueName, id: string): Promise<boolean> {
   const retryIds = (await findStoredIds(cluster, queue, id))?.filter((storedId) => storedId !== id) ?? [];
-  return write(cluster, queue, retryIds.map(cancelRecord));
+  return cancel(cluster, queue, id, retryIds);
+}
+
+async function cancel(cluster: Cluster, queue: QueueName, id: string, storedIds: readonly string[]): Promise<boolean> {
+  if (!(await write(cluster, queue, storedIds.map(cancelRecord)))) return false;
+  // The broker frees a deduplication id when its job is canceled, but a retry has an id of its own.
+  const dedupId = storedIds.some((each) => each !== id) ? parseDedupJobId(id)?.dedupId : undefined;
+  if (dedupId === undefined) return true;
+  const record = cancelRecord(id);
+  await write(cluster, queue, [{ ...record, headers: [...record.headers, header(SCHEDULE_HEADERS.dedupId, dedupId)] }]);
+  return true;
 }
 
 /** Returns null if the node cannot look up jobs. */

@@ -12,6 +12,8 @@ export interface LedPartition extends TopicPartition {
   readonly logStartOffset: number;
   /** Null if the leader is Apache Kafka or an older Chronik. */
   readonly state: QueueState | null;
+  /** Whether retention stops at unfinished jobs. */
+  readonly isQueue: boolean;
 }
 
 /**
@@ -32,9 +34,9 @@ export async function readQueueState(
       return (await cluster.request(leader, describeQueue, body)).topics[0]!.partitions;
     }),
   );
-  return results.flat().map(({ partitionIndex: partition, errorCode, logStartOffset, state }) => {
+  return results.flat().map(({ partitionIndex: partition, errorCode, logStartOffset, state, isQueue }) => {
     cluster.checkResponse(describeQueue, { topic, partition }, { errorCode });
-    return { topic, partition, logStartOffset, state };
+    return { topic, partition, logStartOffset, state, isQueue };
   });
 }
 

@@ -50,6 +50,8 @@ export const describeQueue = defineOperation({
             logStartOffset: int64({ default: -1 }),
             /** Null after an error, or if the broker does not report it. */
             state: struct({ nullable: true, default: null, of: queueState }),
+            /** Whether retention stops at unfinished jobs. The legacy encoding does not have it. */
+            isQueue: bool({ tag: 0 }),
           },
         }),
       },

@@ -2,7 +2,7 @@
  * Creates and declares what a queue lacks, with the defaults of `setup`. It changes no value that is set, and therefore
  * nothing that it may not read. A step that the cluster rejects does not fail the others.
  */
-import { ClientError, type Cluster, OFFSET_RESET, type QueueName } from "@chronik/client";
+import { ClientError, type Cluster, OFFSET_RESET, type QueueName, readQueueState } from "@chronik/client";
 import { errorCodes } from "@chronik/kafka-protocol";
 import {
   DEAD_LETTER_TOPIC,
@@ -55,6 +55,8 @@ interface Found {
   readonly deadLetters: (Settings & { readonly name: string }) | null;
 }
 
+const MAY_NOT_DECLARE =
+  "the topic is not a queue, and this client may not declare it; call setup() as an administrator";
 const DISCARD_RISK = "failed jobs may not be kept as dead letters";
 
 /** Costs one request if the queue is complete, or two if it has a dead-letter topic with another name. */
@@ -114,7 +116,9 @@ async function complete(cluster: Cluster, use: Use, found: Found): Promise<Readi
       ? deadLetters.own.has(ACCEPTS_DEAD_LETTERS)
       : await attempt(DISCARD_RISK, prepareDeadLetters(cluster, deadLetters, inherited)));
   let isDeclared = false;
-  if (!isHidden) {
+  if (isHidden) {
+    if (await isKnownAsOrdinary(cluster, topic)) risks.push([RETENTION_RISK, MAY_NOT_DECLARE]);
+  } else {
     const isPrepared = await attempt(RETENTION_RISK, prepareTopic(cluster, topic, isNew, scheduleProblem === null));
     isDeclared = isPrepared && found.topic.own.get(QUEUE_ENABLE) !== "false";
     if (!isLinked(found, topic) && (isPrepared || !isNew))
@@ -130,6 +134,16 @@ async function complete(cluster: Cluster, use: Use, found: Found): Promise<Readi
   }
   // The broker derives safe settings for the group that is named after a declared topic.
   return { scheduleProblem, risks: isDeclared && group === topic ? topicRisks : risks };
+}
+
+/** Needs only Describe. If the leader cannot be asked, the caller's own request reports that. */
+async function isKnownAsOrdinary(cluster: Cluster, topic: string): Promise<boolean> {
+  try {
+    return !(await readQueueState(cluster, [{ topic, partition: 0 }], {}))[0]!.isQueue;
+  } catch (error) {
+    if (error instanceof ClientError && !cluster.isAborted) return false;
+    throw error;
+  }
 }
 
 function skipRisk({ group, fromBeginning }: Use): string {

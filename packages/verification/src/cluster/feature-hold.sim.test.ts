@@ -228,7 +228,7 @@ describe("an upgrade without a hold", () => {
     }
   });
 
-  it("is not finalized by the first use of a queue", () => {
+  it("is not finalized by the settings that declare a queue", () => {
     const { alter, rollBack } = upgraded();
     expect(alter(TOPIC, "t", { name: "chronik.queue.enable", value: "true" })).toBe(errorCodes.INVALID_CONFIG);
     expect(alter(GROUP, "t", { name: "chronik.queue.topics", value: "t" })).toBe(errorCodes.INVALID_CONFIG);

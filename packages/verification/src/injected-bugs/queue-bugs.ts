@@ -18,8 +18,8 @@ const BUGS: readonly Omit<InjectedBug, "package">[] = [
   },
   {
     name: "a queue of an earlier release is not recognized",
-    find: 'else if (configs.has("share.auto.offset.reset")) {',
-    replace: "else if (false) {",
+    find: '&& configs.has("share.auto.offset.reset")) {',
+    replace: "&& false) {",
   },
   {
     name: "a group without a dead-letter setting discards failed jobs",

@@ -46,7 +46,7 @@ const legacy: typeof typed = {
   health: (node) => askBytes(node, describeLogDirs, 5, HEALTH_BYTES),
   queue(node) {
     const found = askBytes(node, listOffsets, 9, QUEUE_BYTES).topics[0]!.partitions[0]!;
-    return { ...found, logStartOffset: found.offset, state: found.queueState };
+    return { ...found, logStartOffset: found.offset, state: found.queueState, isQueue: false };
   },
   check(node) {
     const response = askBytes(node, alterPartitionReassignments, 1, CHECK_BYTES);
