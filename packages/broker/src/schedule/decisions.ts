@@ -90,7 +90,8 @@ export class Decisions {
     const holder = request.isExtending && ttlMs > 0 ? { ...current, untilMs: nowMs + ttlMs } : current;
     if (!request.isReplacing) return holder === current ? ignored(offset, jobId) : this.#changeHolder(holder);
     const isWaiting = this.#current(KEYS.job(jobId))?.type === TYPES.job;
-    return isWaiting ? this.#storeHolder(request, holder) : ignored(offset, jobId);
+    if (!isWaiting) return ignored(offset, jobId);
+    return this.#storeHolder(request, ttlMs === 0 ? { ...holder, untilMs: UNTIL_FINISHED_MS } : holder);
   }
 
   #storeHolder(request: RequestOf<"dedupJob">, holder: Holder): Decision {
@@ -110,7 +111,7 @@ export class Decisions {
   #free({ dedupId, jobId }: RequestOf<"freeDedupId">, offset: number): Decision {
     const holder = this.#holder(dedupId);
     if (holder === null) return ignored(offset);
-    const mayFree = jobId === null || (jobId === formatDedupJobId(holder) && holder.untilMs === UNTIL_FINISHED_MS);
+    const mayFree = jobId === null || jobId === formatDedupJobId(holder);
     return mayFree ? this.#changeHolder({ ...holder, untilMs: this.#context.nowMs }) : ignored(offset);
   }
 

@@ -119,3 +119,11 @@ test("an id that was freed while its job waits stays free after compaction", () 
   restart();
   expect(add({})).toEqual(ADDED);
 });
+
+test("a replacement without a ttl holds the id until it has finished, and a holder with a ttl can be freed", () => {
+  const { sim, add, ignored } = startWithReports();
+  add({ "dedup-ms": 1000, "delay-ms": 60_000 }, { "dedup-replace": true, "delay-ms": 60_000 });
+  sim.advance(2000);
+  expect(add({ "dedup-ms": 60_000, "dedup-extend": true })).toEqual(IGNORED);
+  expect([ignored([{ cancel: true, "dedup-id": "d", "job-id": "dedup:0:d" }]), add({})]).toEqual([[], ADDED]);
+});

@@ -32,7 +32,7 @@ export const SCHEDULE_HEADERS = {
   everyMs: "chronik-every-ms",
   /**
    * Removes the waiting job or the schedule with the record's id. With `dedupId`, frees that id instead; with `jobId`
-   * as well, only if that job holds it until it has finished. The value is `true`.
+   * as well, only if that job holds it. The value is `true`.
    */
   cancel: "chronik-cancel",
   /** Asks for an entry in the response's `recordErrors` if the record has no effect. The value is `true`. */
