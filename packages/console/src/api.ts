@@ -441,8 +441,6 @@ export interface JobList {
  */
 export interface JobSearch {
   readonly job: JobView | null;
-  /** Present if no job was found, but the queue has more waiting or active jobs than were searched. */
-  readonly isPartial?: true;
 }
 
 export interface JobView extends Pick<RecordView, "key" | "value" | "headers"> {

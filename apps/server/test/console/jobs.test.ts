@@ -98,11 +98,13 @@ test("lists the jobs of each state in pages, and finds them by id", async () => 
   for (const id of ["reminder", "0:99", "9:0", "dead-0-99", "x".repeat(256)]) expect(await find(id), id).toBeNull();
 });
 
-test("limits a page, and reports a search that did not reach the end of the queue", async () => {
+test("limits a page, and searches to the end of the queue", async () => {
   const { browser, add } = await openQueue();
   await Promise.all(Array.from({ length: 1001 }, () => add("a")));
   expect((await browser.get(`${QUEUE}/jobs?state=waiting&limit=1000`)).body.jobs).toHaveLength(50);
-  expect((await browser.get(`${QUEUE}/job?id=other`)).body).toEqual({ job: null, isPartial: true });
+  expect((await browser.get(`${QUEUE}/job?id=other`)).body).toEqual({ job: null });
+  await add("b", { "chronik-job-id": "last" });
+  expect((await browser.get(`${QUEUE}/job?id=last`)).body.job).toMatchObject({ state: "waiting" });
 });
 
 test("truncates large data, and downloads that of the listed job among several with its id", async () => {

@@ -5,6 +5,7 @@ import {
   listQueues,
   pauseQueue,
   promoteJobCommand,
+  redriveCommand,
   rescheduleJobCommand,
   resumeQueue,
   showJobs,
@@ -97,4 +98,11 @@ test("pauses and resumes a queue, and shows that it is paused", async () => {
   expect((await run(describeQueue, { json: true })).objects).toMatchObject([{ paused: true }]);
   expect((await run(resumeQueue, { group: "jobs" })).lines).toEqual(["resumed queue jobs"]);
   expect((await run(resumeQueue, {})).lines).toEqual(["queue jobs was not paused"]);
+});
+
+test("sends back the dead letter of a job by the job's id", async () => {
+  const { client, run } = await openCommands();
+  await addLetters(client, ["a", { value: "b", headers: { "chronik-job-id": "b" } }]);
+  expect((await run(redriveCommand, { id: "b", yes: true, json: true })).objects).toMatchObject([{ sent: 1 }]);
+  expect((await run(showJobs, { id: "b" })).lines).toContain("state: waiting");
 });

@@ -254,8 +254,8 @@ test("a client that may not record its progress sends nothing", async () => {
 
 test("rejects an invalid id, group, limit or topic", async () => {
   const { client } = await openQueueNode();
-  await expect(redrive(client, "jobs", "jobs", { id: "" })).rejects.toThrow("is not the id of a dead letter");
-  await expect(redrive(client, "jobs", "jobs", { id: "0:0" })).rejects.toThrow("get it from getDeadLetters()");
+  await expect(redrive(client, "jobs", "jobs", { id: "" })).rejects.toThrow("the id of a job must be text");
+  await expect(redrive(client, "jobs", "jobs", { id: "0:0" })).rejects.toThrow("the queue has no dead letter 0:0");
   await expect(redrive(client, "jobs", "typo")).rejects.toThrow("group typo has no dead-letter topic");
   await expect(redrive(client, "jobs", "jobs", { limit: 0 })).rejects.toThrow("limit must be a positive integer");
   await expect(listDeadLetters(client, "jobs", "jobs", { limit: 1.5 })).rejects.toThrow("limit must be");

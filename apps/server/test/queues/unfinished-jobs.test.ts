@@ -111,3 +111,19 @@ test("needs Describe on the group and Read on the topic", async () => {
   await allowOnly(client, "TOPIC", "jobs", ["DESCRIBE"]);
   await expect(list("jobs")).rejects.toThrow("may not read topic jobs");
 });
+
+test("finds a waiting job by any id, chooses among several by time, and stops when it is aborted", async () => {
+  const { client } = await openWithJobs([
+    ...Array.from({ length: 30 }, () => ({ value: "x".repeat(100_000) })),
+    { value: "retry", headers: { "chronik-original-id": "0:99", "chronik-job-id": "retry:1" } },
+    { value: "named", headers: { "chronik-job-id": "order-7" } },
+  ]);
+  expect(await findJob(client, JOBS, "0:99")).toMatchObject({ state: "waiting", value: Buffer.from("retry") });
+  const job = (await findJob(client, JOBS, "order-7"))!;
+  expect(await findJob(client, JOBS, "order-7", { timeMs: job.time })).toMatchObject({ value: Buffer.from("named") });
+  expect(await findJob(client, JOBS, "order-7", { timeMs: job.time - 1 })).toBeNull();
+  const stop = new AbortController();
+  const finding = findJob(client, JOBS, "order-7", { states: ["waiting"], signal: stop.signal });
+  stop.abort(new Error("stopped"));
+  await expect(finding).rejects.toThrow("stopped");
+});

@@ -40,7 +40,7 @@ export function addQueueCommands(program: Command): void {
     .action(lazyAction("showDeadLetters"));
   addConfirmOptions(queueCommand(queues, "redrive"))
     .description("Send dead letters back to their queue")
-    .addOption(idOption("Send back only this dead letter"))
+    .addOption(idOption("Send back only this dead letter, or the newest one of this job"))
     .option("--limit <count>", "Send back at most this many (default: all)", parseCount)
     .option("--json", "Print a JSON object")
     .action(lazyAction("redriveCommand"));

@@ -76,8 +76,8 @@ export function redriveCommand(topic: string, flags: DeadLetterFlags & ConfirmFl
     output.flush?.();
     if (count > 0) await confirm(`Send ${what}?`, flags);
     // Jobs may have failed while the question was open. The user has confirmed only this many.
-    const { sent, skipped } =
-      count === 0 ? { sent: 0, skipped: 0 } : await redrive(cluster, topic, group, { id, limit: count });
+    const selection = { id: only?.id, timeMs: only?.time, limit: count };
+    const { sent, skipped } = count === 0 ? { sent: 0, skipped: 0 } : await redrive(cluster, topic, group, selection);
     const lines = [`sent ${counted(sent, "dead letter")} back to ${nameOf(queue)}`];
     if (skipped > 0) lines.push(`dismissed ${counted(skipped, "dead letter")} without a copy of the job`);
     printOutcome(output, flags, lines, { ...queue, count, sent, skipped, result: "redriven" });

@@ -59,8 +59,10 @@ export function showJobs(topic: string, flags: JobListFlags, output: Output): Pr
     if (flags.id === undefined) return printJobs(cluster, queue, flags, output);
     const job = await findJob(cluster, queue, flags.id);
     if (job === null) {
-      const causes = "it may have finished, or it may be waiting or active, which --state lists";
-      throw new ClientError("REFUSED", `found no job ${flags.id} in ${nameOf(queue)}; ${causes}`);
+      throw new ClientError(
+        "REFUSED",
+        `found no job ${flags.id} in ${nameOf(queue)}; it may have been completed or canceled`,
+      );
     }
     printOutcome(output, flags, jobLines(job), jsonOf(job));
     return 0;
@@ -130,7 +132,7 @@ export function cancelJobCommand(topic: string, flags: JobFlags & ConfirmFlags, 
     const what = `job ${id} of ${nameOf(queue)}`;
     // Without a preview, the command needs no permission to read jobs, and works with older nodes.
     if (dryRun || !yes) {
-      const job = await findJob(cluster, queue, id, ["delayed"]);
+      const job = await findJob(cluster, queue, id, { states: ["delayed"] });
       if (job === null) throw notDelayed(queue, id);
       preview(job, flags, output);
     }
@@ -151,7 +153,7 @@ export async function discardCommand(topic: string, flags: DiscardFlags, output:
   if (id === undefined && !all) throw new UsageError("choose the dead letters to discard with --id or --all");
   return withCluster(flags, async (cluster) => {
     const queue = await chooseQueue(cluster, topic, flags);
-    const only = id === undefined ? null : await findJob(cluster, queue, id, ["dead"]);
+    const only = id === undefined ? null : await findJob(cluster, queue, id, { states: ["dead"] });
     if (id !== undefined && only === null) {
       throw new ClientError("REFUSED", `${nameOf(queue)} has no dead letter or dead job with the id ${id}`);
     }

@@ -119,13 +119,10 @@ export function isDeadLetterId(id: string): boolean {
   return ID.test(id);
 }
 
-/** @throws ClientError if the value does not have the form of a dead letter's id. */
-export function parseId(id: string): { readonly partition: number; readonly offset: number } {
-  const match = typeof id === "string" ? ID.exec(id) : null;
-  if (match !== null) return { partition: Number(match[1]), offset: Number(match[2]) };
-  const form = `${JSON.stringify(id)} is not the id of a dead letter, which looks like "dead-0-12"`;
-  const advice = "get it from getDeadLetters() or chronik queues dead-letters";
-  throw new ClientError("REFUSED", `${form} and differs from the id of its job; ${advice}`);
+/** Returns null if the id does not have the form of a dead letter's. */
+export function parseId(id: string): { readonly partition: number; readonly offset: number } | null {
+  const match = ID.exec(id);
+  return match && { partition: Number(match[1]), offset: Number(match[2]) };
 }
 
 /** @throws ClientError */

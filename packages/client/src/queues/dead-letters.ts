@@ -4,15 +4,8 @@ import { ClientError } from "../client-error.ts";
 import type { Cluster } from "../cluster.ts";
 import { findPartitions } from "../topics/partitions.ts";
 import { type Failure, failureIn, jobHeadersIn, jobIdIn, jobKeyOf } from "./dead-letter-headers.ts";
-import {
-  checkLimit,
-  type DeadLetterLog,
-  idOf,
-  isDeadLetterId,
-  openDeadLetterLogs,
-  parseId,
-  readPages,
-} from "./dead-letter-log.ts";
+import { checkLimit, type DeadLetterLog, idOf, openDeadLetterLogs, parseId, readPages } from "./dead-letter-log.ts";
+import { checkJobId } from "./job-entry.ts";
 import type { QueueName } from "./names.ts";
 import { memoryOf } from "./record-pages.ts";
 
@@ -142,12 +135,13 @@ export interface FoundLetter {
 }
 
 /**
- * Returns one remaining dead letter, and its partition.
+ * Like {@link searchLogs}, but requires the dead letter.
  *
  * @throws ClientError if there is none with this id.
  */
 export async function findInLogs(cluster: Cluster, logs: readonly DeadLetterLog[], id: string): Promise<FoundLetter> {
-  const found = await readById(cluster, logs, id);
+  checkJobId(id);
+  const found = await searchLogs(cluster, logs, id);
   if (found === null) throw unknownDeadLetter(id);
   return found;
 }
@@ -163,7 +157,7 @@ export async function searchLogs(
   logs: readonly DeadLetterLog[],
   id: string,
 ): Promise<FoundLetter | null> {
-  let found = isDeadLetterId(id) ? await readById(cluster, logs, id) : null;
+  let found = await readById(cluster, logs, id);
   if (found !== null) return found;
   for (const log of logs) {
     for await (const { letters } of readPages(cluster, log)) {
@@ -177,7 +171,9 @@ export async function searchLogs(
 }
 
 async function readById(cluster: Cluster, logs: readonly DeadLetterLog[], id: string): Promise<FoundLetter | null> {
-  const { partition, offset } = parseId(id);
+  const position = parseId(id);
+  if (position === null) return null;
+  const { partition, offset } = position;
   const log = logs[partition];
   if (log !== undefined) {
     for await (const { letters } of readPages(cluster, { ...log, end: Math.min(log.end, offset + 1) }, offset)) {
@@ -187,7 +183,7 @@ async function readById(cluster: Cluster, logs: readonly DeadLetterLog[], id: st
   return null;
 }
 
-/** @throws ClientError if the queue has no remaining dead letter with this id. */
+/** @throws ClientError if the queue has no remaining dead letter with this id, or of the job with this id. */
 export async function findDeadLetter(cluster: Cluster, topic: string, group: string, id: string): Promise<DeadLetter> {
   await findPartitions(cluster, topic);
   const logs = await openDeadLetterLogs(cluster, { topic, group });

@@ -5,7 +5,7 @@ import { ClientError } from "../client-error.ts";
 import { type Cluster, RETRY_TIMEOUT_MS } from "../cluster.ts";
 import { RecordSender, type SentRecord } from "../records/record-sender.ts";
 import { headersOf, isUnnamedId, readStoredJobs, type StoredJob } from "./delayed-jobs.ts";
-import { isDenied, isUnsupported } from "./inspection.ts";
+import { isDenied, isUnsupported, unlessDenied } from "./inspection.ts";
 import { checkJobId } from "./job-entry.ts";
 import { type QueueName, scheduleTopicOf } from "./names.ts";
 import { readScheduler } from "./schedules.ts";
@@ -71,13 +71,21 @@ export async function cancelRetries(cluster: Cluster, queue: QueueName, id: stri
   return cancel(cluster, queue, id, retryIds);
 }
 
+/**
+ * Frees the deduplication id of a job, if the job still holds it and the client may write to the schedule topic.
+ *
+ * @throws ClientError
+ */
+export async function freeDeduplicationId(cluster: Cluster, queue: QueueName, id: string): Promise<void> {
+  // An ordinary topic with the schedule topic's name would accept the record.
+  if (parseDedupJobId(id) === null || (await unlessDenied(readScheduler(cluster, queue.topic))) === null) return;
+  await unlessDenied(write(cluster, queue, freeingRecords(id)));
+}
+
 async function cancel(cluster: Cluster, queue: QueueName, id: string, storedIds: readonly string[]): Promise<boolean> {
   if (!(await write(cluster, queue, storedIds.map(cancelRecord)))) return false;
   // The broker frees a deduplication id when its job is canceled, but a retry has an id of its own.
-  const dedupId = storedIds.some((each) => each !== id) ? parseDedupJobId(id)?.dedupId : undefined;
-  if (dedupId === undefined) return true;
-  const record = cancelRecord(id);
-  await write(cluster, queue, [{ ...record, headers: [...record.headers, header(SCHEDULE_HEADERS.dedupId, dedupId)] }]);
+  if (storedIds.some((each) => each !== id)) await write(cluster, queue, freeingRecords(id));
   return true;
 }
 
@@ -147,6 +155,14 @@ function rescheduleRecord(job: StoredJob, dueHeader: RecordHeader): SentRecord {
 function cancelRecord(storedId: string): SentRecord {
   const { jobId, cancel, report } = SCHEDULE_HEADERS;
   return { key: null, value: null, headers: [header(jobId, storedId), header(cancel, "true"), header(report, "true")] };
+}
+
+/** Returns no record if the job has no deduplication id. */
+function freeingRecords(id: string): SentRecord[] {
+  const dedupId = parseDedupJobId(id)?.dedupId;
+  if (dedupId === undefined) return [];
+  const record = cancelRecord(id);
+  return [{ ...record, headers: [...record.headers, header(SCHEDULE_HEADERS.dedupId, dedupId)] }];
 }
 
 /** The broker checks the range of a time, against its own clock. */

@@ -2,9 +2,11 @@
 import { ClientError } from "../client-error.ts";
 import { type Cluster, RETRY_TIMEOUT_MS } from "../cluster.ts";
 import { findPartitions } from "../topics/partitions.ts";
+import { jobIdIn } from "./dead-letter-headers.ts";
 import { checkLimit, type DeadLetterLog, openDeadLetterLogs, readPages } from "./dead-letter-log.ts";
 import { checkTime, inTurn, rangesToRemove } from "./dead-letter-removal.ts";
 import { searchLogs } from "./dead-letters.ts";
+import { freeDeduplicationId } from "./delayed-job-changes.ts";
 import { checkJobId } from "./job-entry.ts";
 import type { QueueName } from "./names.ts";
 import { addProgress } from "./redrive-progress.ts";
@@ -26,6 +28,7 @@ export type DiscardSelection =
 
 /**
  * Removes dead letters from the queue's counts and lists, without running them. An unknown id discards none.
+ * Discarding one by its id also frees the deduplication id of its job.
  *
  * @throws ClientError
  */
@@ -58,7 +61,11 @@ async function discardOne(
   const found = await searchLogs(cluster, logs, id);
   if (found === null) return 0;
   checkTime(found, timeMs);
-  await addProgress(cluster, found.log, await rangesToRemove(cluster, found.log, found.record.offset));
+  const ranges = await rangesToRemove(cluster, found.log, found.record.offset);
+  const jobId = jobIdIn(found.record.headers);
+  // First, so that the call can be repeated if this fails.
+  if (jobId !== null) await freeDeduplicationId(cluster, found.log.queue, jobId);
+  await addProgress(cluster, found.log, ranges);
   return 1;
 }
 

@@ -2,13 +2,13 @@
 import { ClientError } from "../client-error.ts";
 import type { Cluster } from "../cluster.ts";
 import { fillWithDeadJobs, findDeadJob } from "./dead-jobs.ts";
-import { checkLimit } from "./dead-letter-log.ts";
+import { checkLimit, isDeadLetterId } from "./dead-letter-log.ts";
 import { fillWithDelayedJobs, findDelayedJob } from "./delayed-jobs.ts";
 import { isDenied, isUnsupported } from "./inspection.ts";
 import { checkJobId, JOB_STATES, type JobEntry, type JobState } from "./job-entry.ts";
 import { formatCursor, type JobPage, PageBuilder, type PagePosition, parseCursor } from "./job-page.ts";
 import type { QueueName } from "./names.ts";
-import { fillWithUnfinishedJobs, findUnfinishedJob } from "./unfinished-jobs.ts";
+import { fillWithUnfinishedJobs, findUnfinishedJob, type UnfinishedSearch } from "./unfinished-jobs.ts";
 
 export interface ListJobsOptions {
   readonly state: JobState;
@@ -20,13 +20,20 @@ export interface ListJobsOptions {
   readonly bytesMax?: number | undefined;
 }
 
+export interface FindJobOptions extends UnfinishedSearch {
+  /** Limits the search. Default: all states. */
+  readonly states?: readonly JobState[] | undefined;
+}
+
+interface Search {
+  readonly covers: readonly JobState[];
+  readonly find: (cluster: Cluster, queue: QueueName, id: string, options: FindJobOptions) => Promise<JobEntry | null>;
+}
+
 const PAGE_BYTES_DEFAULT = 16 * 1024 * 1024;
-/** In the order in which a failing job passes through the states, so that it is not missed while it moves on. */
-const SEARCHES = [
-  { covers: ["waiting", "active"], find: findUnfinishedJob },
-  { covers: ["delayed"], find: findDelayedJob },
-  { covers: ["dead"], find: findDeadJob },
-] as const;
+const DELAYED: Search = { covers: ["delayed"], find: findDelayedJob };
+const UNFINISHED: Search = { covers: ["waiting", "active"], find: findUnfinishedJob };
+const DEAD: Search = { covers: ["dead"], find: findDeadJob };
 
 /**
  * Returns a page of jobs: delayed ones by due time, and the others by partition and offset.
@@ -53,30 +60,34 @@ export async function listJobs(
 }
 
 /**
- * Finds a job that is delayed, waits for a retry, or is dead. A dead job is also found by the id of its dead letter. A
- * waiting or active job is found only if its id is its position, `<partition>:<offset>`.
+ * Finds a job in any state. A dead job is also found by the id of its dead letter. Delayed jobs, dead letters' ids and
+ * jobs that are still at the position in their id are looked up; for others, the search reads the queue.
  *
- * @param states Limits the search.
  * @throws ClientError, also if the job was not found and may be in a state that this client cannot read.
  */
 export async function findJob(
   cluster: Cluster,
   queue: QueueName,
   id: string,
-  states: readonly JobState[] = JOB_STATES,
+  options: FindJobOptions = {},
 ): Promise<JobEntry | null> {
   checkJobId(id);
-  const obstacles: unknown[] = [];
-  for (const { covers, find } of SEARCHES) {
-    if (!covers.some((state) => states.includes(state))) continue;
+  const { states = JOB_STATES, timeMs, signal } = options;
+  // In the order in which a job passes through the states: one that fails during the scan is delayed again, or dead.
+  const searches = isDeadLetterId(id) ? [DELAYED, DEAD, UNFINISHED, DELAYED] : [DELAYED, UNFINISHED, DELAYED, DEAD];
+  const wanted = searches.filter(({ covers }) => covers.some((state) => states.includes(state)));
+  const obstacles = new Map<Search, unknown>();
+  for (const [index, search] of wanted.entries()) {
+    if (search === wanted[index - 1] || obstacles.has(search)) continue;
+    signal?.throwIfAborted();
     try {
-      const job = await find(cluster, queue, id);
-      if (job !== null && states.includes(job.state)) return job;
+      const job = await search.find(cluster, queue, id, options);
+      if (job !== null && states.includes(job.state) && job.time === (timeMs ?? job.time)) return job;
     } catch (error) {
       if (!isDenied(error) && !isUnsupported(error)) throw error;
-      obstacles.push(error);
+      obstacles.set(search, error);
     }
   }
-  if (obstacles.length > 0) throw obstacles[0];
+  if (obstacles.size > 0) throw [...obstacles.values()][0];
   return null;
 }

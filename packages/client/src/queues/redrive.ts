@@ -17,7 +17,7 @@ import { addProgress } from "./redrive-progress.ts";
 import { mayBeCompacted, withGzipFallback } from "./rewrite-job.ts";
 
 export interface RedriveOptions {
-  /** Sends back only this dead letter. */
+  /** Sends back only this dead letter, or the newest one of the job with this id. */
   readonly id?: string | undefined;
   /** The `time` that the dead letter `id` must have. Ids are reused if their topic is recreated or loses records. */
   readonly timeMs?: number | undefined;

@@ -20,6 +20,13 @@ interface Source extends TopicPartition {
   readonly isolation: IsolationLevel;
 }
 
+export interface UnfinishedSearch {
+  /** The `time` that the job must have. It distinguishes jobs with the same id. */
+  readonly timeMs?: number | undefined;
+  /** Stops a long search, which then rejects with the signal's reason. */
+  readonly signal?: AbortSignal | undefined;
+}
+
 const POSITION = /^(\d{1,9}):(\d{1,15})$/;
 const FAILED_TOPIC = `${ERROR_HEADER_PREFIX}topic`;
 
@@ -52,20 +59,41 @@ export async function fillWithUnfinishedJobs(
 }
 
 /**
- * Returns the waiting or active job whose id is its position, `<partition>:<offset>`.
+ * Returns the waiting or active job with this id. Unless the job is at the position that its id names, this reads the
+ * unfinished jobs, one page at a time.
  *
  * @throws ClientError
  */
-export async function findUnfinishedJob(cluster: Cluster, queue: QueueName, id: string): Promise<JobEntry | null> {
-  const match = POSITION.exec(id);
-  const source = match && (await findSources(cluster, queue))[Number(match[1])];
-  if (!source) return null;
-  const offset = Number(match[2]);
-  const range = rangeFrom(await readRanges(cluster, source), offset);
-  if (range === undefined || range.firstOffset > offset) return null;
-  for await (const { jobs } of readJobs(cluster, source, [{ ...range, lastOffset: offset }], offset)) {
-    const job = jobs[0] && toEntry(source, jobs[0].record, range);
-    if (job?.id === id) return job;
+export async function findUnfinishedJob(
+  cluster: Cluster,
+  queue: QueueName,
+  id: string,
+  { timeMs, signal }: UnfinishedSearch,
+): Promise<JobEntry | null> {
+  const scan = async (source: Source, ranges: readonly Range[]): Promise<JobEntry | null> => {
+    for await (const { jobs } of readJobs(cluster, source, ranges, 0)) {
+      signal?.throwIfAborted();
+      for (const { record, range } of jobs) {
+        const hasTime = timeMs === undefined || record.timestamp === timeMs;
+        if (hasTime && idOf(source, record) === id) return toEntry(source, record, range);
+      }
+    }
+    return null;
+  };
+  const sources = await findSources(cluster, queue);
+  const position = POSITION.exec(id);
+  const home = position && sources[Number(position[1])];
+  if (home) {
+    const offset = Number(position[2]);
+    const range = rangeFrom(await readRanges(cluster, home), offset);
+    const isUnfinished = range !== undefined && range.firstOffset <= offset;
+    const job = isUnfinished ? await scan(home, [{ ...range, firstOffset: offset, lastOffset: offset }]) : null;
+    if (job !== null) return job;
+  }
+  // A retry or a redriven job keeps its id at another position, which may be in another partition.
+  for (const source of sources) {
+    const job = await scan(source, await readRanges(cluster, source));
+    if (job !== null) return job;
   }
   return null;
 }
@@ -128,19 +156,23 @@ function stateOf({ state }: Range): "waiting" | "active" {
   return state === UNFINISHED_STATES.active ? "active" : "waiting";
 }
 
-/** Derives the id and the attempts as a worker does. */
-function toEntry({ topic, partition }: Source, record: DecodedRecord, range: Range): JobEntry {
-  const { headers, offset, timestamp: time } = record;
-  const ofRetries = retryHeadersIn(headers, topic);
+/** Derives the id as a worker does. */
+function idOf({ topic, partition }: Source, { headers, offset }: DecodedRecord): string {
   const originalId = textOf(headers, QUEUE_HEADERS.originalId);
   const isPosition = POSITION.test(originalId ?? "") && textOf(headers, QUEUE_HEADERS.customId) === null;
   const assignedId = isPosition
-    ? textOf(ofRetries, QUEUE_HEADERS.originalId)
+    ? textOf(retryHeadersIn(headers, topic), QUEUE_HEADERS.originalId)
     : (originalId ?? textOf(headers, SCHEDULE_HEADERS.jobId));
+  return assignedId ?? `${partition}:${offset}`;
+}
+
+/** Derives the attempts as a worker does. */
+function toEntry(source: Source, record: DecodedRecord, range: Range): JobEntry {
+  const ofRetries = retryHeadersIn(record.headers, source.topic);
   const state = stateOf(range);
   const endedDeliveries = Math.max(0, range.deliveryCount - (state === "active" ? 1 : 0));
   const attemptsMade = (countOf(ofRetries, QUEUE_HEADERS.attemptsMade) ?? 0) + endedDeliveries;
-  return toJobEntry(record, { state, id: assignedId ?? `${partition}:${offset}`, time, attemptsMade });
+  return toJobEntry(record, { state, id: idOf(source, record), time: record.timestamp, attemptsMade });
 }
 
 /**

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { useEffect, useRef } from "preact/hooks";
+import { useEffect, useMemo, useRef } from "preact/hooks";
 import type { Content, JobSearch, JobView, QueueName } from "../../api.ts";
 import { JobActions } from "../actions/job-actions.tsx";
 import { queryText } from "../address.ts";
@@ -7,9 +7,11 @@ import { useLive } from "../live.ts";
 import { FullContent, Preview } from "../parts/content.tsx";
 import { Loaded } from "../parts/notice.tsx";
 import { Untrusted } from "../parts/text.tsx";
+import { requestJson } from "../request.ts";
 import { visibleLines } from "../text.ts";
 import { pathOf } from "./counts.ts";
 import { JobTags, JobTime, TIME_LABELS } from "./job-parts.tsx";
+import { paceSearches } from "./search-pace.ts";
 
 interface Props {
   readonly queue: QueueName;
@@ -18,7 +20,8 @@ interface Props {
 
 /** Looks up a job in all states. */
 export function FoundJob({ queue, id, closeLink }: Props & { readonly id: string }) {
-  const result = useLive<JobSearch>(`${pathOf(queue)}/job${queryText({ id })}`, 5000);
+  const read = useMemo(() => paceSearches(requestJson<JobSearch>), []);
+  const result = useLive(`${pathOf(queue)}/job${queryText({ id })}`, 5000, read);
   const job = result.data?.job;
   return (
     <Panel id={job?.id ?? id} closeLink={closeLink}>
@@ -26,15 +29,13 @@ export function FoundJob({ queue, id, closeLink }: Props & { readonly id: string
         {result.data && (job ? `The job is ${job.state}` : "No job found")}
       </p>
       <Loaded of={result}>
-        {({ isPartial }) =>
+        {() =>
           job ? (
             // The key closes an open dialog if another job takes the id.
             <Fields key={`${job.state} ${job.timeMs}`} queue={queue} job={job} />
           ) : (
             <p>
-              {isPartial
-                ? "No delayed or dead job has this id. It may be waiting: only the start of the queue was searched."
-                : "No waiting, active, delayed or dead job has this id."}{" "}
+              No waiting, active, delayed or dead job has this id.{" "}
               <span class="muted">The id must match exactly. Completed and canceled jobs are not listed.</span>
             </p>
           )
