@@ -107,7 +107,7 @@ export interface DeadLetter<Data = unknown> {
 }
 
 export interface RedriveOptions extends GroupOptions {
-  /** Sends back only the dead letter with this id, which is not the id of its job. */
+  /** Sends back only the dead letter with this id, or the newest one of the job with this id. */
   readonly id?: string;
   /** Maximum number of dead letters, oldest first. Defaults to all. */
   readonly limit?: number | undefined;

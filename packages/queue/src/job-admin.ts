@@ -1,5 +1,6 @@
 /** Lists, finds and changes the jobs of a queue. `Queue` documents the methods, and tracks their calls. */
 import {
+  ClientError,
   type Cluster,
   cancelRetries,
   checkGroupExists,
@@ -18,8 +19,10 @@ import {
   redrive,
   rescheduleJob,
   setQueuePaused,
+  topicExists,
   withDeadline,
 } from "@chronik/client";
+import { errorCodes } from "@chronik/kafka-protocol";
 import { checkDuration, checkId, checkNoMoreArguments, checkText, invalid, isRecord } from "./arguments.ts";
 import { publicError } from "./connect.ts";
 import type {
@@ -85,7 +88,7 @@ export class JobAdmin<Data> {
       throw new TypeError(invalid("state", `one of ${STATES}`, state).message + (STATE_ADVICE.get(state) ?? ""));
     if (cursor !== null) checkText("cursor", cursor);
     const limit = limitOf(options);
-    return this.#run(async () => {
+    return this.#runIfCreated<JobPage<Data>>({ jobs: [], cursor: null }, async () => {
       const page = await listJobs(this.#cluster, queue, { state, limit, cursor });
       return { jobs: await Promise.all(page.jobs.map((job) => this.#toInfo(job))), cursor: page.cursor };
     });
@@ -94,7 +97,12 @@ export class JobAdmin<Data> {
   getJob(id: string, options: GroupOptions, extra: Extra): Promise<JobInfo<Data> | null> {
     const queue = this.#queueOf("getJob(id, { group })", options, [], extra);
     checkId("the id of a job", id);
-    return this.#run(() => findJob(this.#cluster, queue, id).then((job) => job && this.#toInfo(job)));
+    // A scan would otherwise continue after the call has timed out.
+    const ended = new AbortController();
+    return this.#runIfCreated(null, async () => {
+      const job = await findJob(this.#cluster, queue, id, { signal: ended.signal });
+      return job && this.#toInfo(job);
+    }).finally(() => ended.abort());
   }
 
   promote(id: string, options: GroupOptions, extra: Extra): Promise<boolean> {
@@ -106,8 +114,8 @@ export class JobAdmin<Data> {
     const queue = this.#queueOf(call, options, ["delay", "runAt"], extra);
     const { delay, runAt } = options;
     if ((delay === undefined) === (runAt === undefined)) throw new TypeError(`the call is ${call}`);
-    const due = runAt === undefined ? { delayMs: checkDuration("delay", delayOf(delay)) } : { atMs: checkRunAt(runAt) };
-    return this.#move(queue, id, due);
+    if (runAt !== undefined) return this.#move(queue, id, { atMs: checkRunAt(runAt) });
+    return this.#move(queue, id, { delayMs: checkDuration("delay", delayOf(delay) ?? delay) });
   }
 
   /** Checks the arguments of `cancel`, and returns the function that cancels the job's retries. */
@@ -154,7 +162,7 @@ export class JobAdmin<Data> {
 
   #move(queue: QueueName, id: string, due: DueTime): Promise<boolean> {
     checkId("the id of a job", id);
-    return this.#run(() => rescheduleJob(this.#cluster, queue, id, due));
+    return this.#runIfCreated(false, () => rescheduleJob(this.#cluster, queue, id, due));
   }
 
   #toInfo(job: JobEntry): Promise<JobInfo<Data>> {
@@ -166,6 +174,17 @@ export class JobAdmin<Data> {
     checkNoMoreArguments(call, extra);
     checkOptionNames(call, options, [...others, "group"]);
     return options.group === undefined ? this.#queue : { ...this.#queue, group: checkText("group", options.group) };
+  }
+
+  /** Resolves with `empty` if the queue's topic does not exist, as before its first use. */
+  #runIfCreated<Result>(empty: Result, request: () => Promise<Result>): Promise<Result> {
+    return this.#run(() =>
+      request().catch(async (error: unknown) => {
+        const isUnknown = error instanceof ClientError && error.kafkaCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
+        if (isUnknown && !(await topicExists(this.#cluster, this.#queue.topic))) return empty;
+        throw error;
+      }),
+    );
   }
 
   #run<Result>(request: () => Promise<Result>): Promise<Result> {

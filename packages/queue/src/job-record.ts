@@ -19,6 +19,8 @@ export interface JobRecord extends SentRecord {
   readonly schedulingFeature: string | null;
   /** Whether `scheduledId` is a deduplication id. The broker then chooses the id of the job. */
   readonly isDeduplicated?: true;
+  /** Whether the job replaces a delayed holder of its deduplication id. */
+  readonly isReplacing?: boolean;
 }
 
 const REPORT_IGNORED = header(SCHEDULE_HEADERS.report, "true");
@@ -38,7 +40,7 @@ export function withDefaults(options: JobOptions, defaults: DefaultJobOptions | 
 
 /** @param dedupMs How long a `jobId` stays taken after its job is due. */
 export function jobRecord(value: string | Uint8Array, options: JobOptions, dedupMs: number): JobRecord {
-  const { jobId, deduplication = null, runAt, backoff = null } = options;
+  const { jobId, deduplication = null, runAt } = options;
   const delay = delayOf(options.delay);
   const { key, headers, bytes } = contentOf(value, options);
   const due = dueHeader(options);
@@ -46,11 +48,12 @@ export function jobRecord(value: string | Uint8Array, options: JobOptions, dedup
     if (jobId !== undefined) throw new TypeError("pass either jobId or deduplication, not both");
     const { id: scheduledId, headers: own } = parseDeduplication(deduplication);
     headers.push(due ?? header(SCHEDULE_HEADERS.delayMs, 0), ...own, REPORT_IGNORED);
-    return { key, value: bytes, headers, scheduledId, schedulingFeature: "deduplication", isDeduplicated: true };
+    const kind = { isDeduplicated: true, isReplacing: deduplication.replace === true } as const;
+    return { key, value: bytes, headers, scheduledId, schedulingFeature: "deduplication", ...kind };
   }
   if (jobId === undefined && (due === null || delay === 0)) {
-    // The worker writes each retry to the schedule topic.
-    const schedulingFeature = backoff === null || backoff === false ? null : "the backoff of a job";
+    // The worker writes each retry to the schedule topic. Without a delay, it can also release the job.
+    const schedulingFeature = backoffOf(options.backoff)?.delay ? "the backoff of a job" : null;
     return { key, value: bytes, headers, scheduledId: null, schedulingFeature };
   }
   const scheduledId = jobId === undefined ? randomUUID() : checkId("jobId", jobId);

@@ -38,6 +38,7 @@ import {
   riskReporterFor,
   setUp,
 } from "./provisioning/index.ts";
+import { Replacements } from "./replacements.ts";
 import type {
   AddedJob,
   Compression,
@@ -65,6 +66,7 @@ export class Queue<Data = unknown> {
   readonly #group: string;
   readonly #cluster: Cluster;
   readonly #writer: JobWriter;
+  readonly #replacements: Replacements;
   readonly #firstWrite: FirstWrite;
   readonly #exclusive: Exclusive;
   readonly #warnOfRisks: (readiness: Readiness) => void;
@@ -105,6 +107,10 @@ export class Queue<Data = unknown> {
     this.#warnOfRisks = riskReporterFor(options, topic);
     this.#firstWrite = new FirstWrite(() => this.#prepare(), this.#timeoutMs);
     this.#writer = new JobWriter(this.#cluster, topic, { compression, firstWrite: this.#firstWrite, ...limits });
+    this.#replacements = new Replacements(
+      (records) => this.#writer.write(records),
+      (id) => this.#admin.retryCanceler(id, {}, [])(),
+    );
   }
 
   /** Changes the queue's settings, and creates what is missing. It is optional, and safe to call at every start. */
@@ -220,7 +226,7 @@ export class Queue<Data = unknown> {
     return this.#track(() => this.#admin.getJobs(options, extra));
   }
 
-  /** Finds a delayed or dead job, or a waiting or active one whose id is `<partition>:<offset>`. */
+  /** Finds a job that is not completed or canceled. Unless it is delayed, this may read all waiting and dead jobs. */
   getJob(id: string, options: GroupOptions = {}, ...extra: never[]): Promise<JobInfo<Data> | null> {
     return this.#track(() => this.#admin.getJob(id, options, extra));
   }
@@ -283,11 +289,13 @@ export class Queue<Data = unknown> {
 
   /** These two are separate methods, so that their callbacks do not keep the caller's data in memory. */
   #addOne(record: JobRecord): Promise<AddedJob> {
-    return this.#writer.write([record]).then(([position]) => toAddedJob(record, position!));
+    return this.#replacements.write([record]).then(([position]) => toAddedJob(record, position!));
   }
 
   #addAll(records: readonly JobRecord[]): Promise<AddedJob[]> {
-    return this.#writer.write(records).then((all) => all.map((position, at) => toAddedJob(records[at]!, position)));
+    return this.#replacements
+      .write(records)
+      .then((all) => all.map((position, at) => toAddedJob(records[at]!, position)));
   }
 
   async #takesEffect(record: JobRecord): Promise<boolean> {

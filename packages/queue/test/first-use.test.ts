@@ -1,10 +1,10 @@
 /** @module-tag long */
 
 /** Tests what a queue or a worker creates and declares without `setup`. */
-import { type AclOperation, addAcls } from "@chronik/client";
+import { type AclOperation, addAcls, Cluster } from "@chronik/client";
 import { UnrecoverableError } from "@chronik/queue";
 import { type RunningNode, startCluster } from "@chronik/server";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { adminOf, captureWarnings, openNode, openQueue, openWorker, ownConfigs, until } from "./fixture.ts";
 
 const ENABLE = "chronik.queue.enable";
@@ -170,4 +170,22 @@ it("protects the dead letters of the other queues of a group, and warns of their
     [TOPICS]: "first,second",
     [DEAD_LETTERS]: "dlq.first",
   });
+});
+
+it("reports that failed jobs are discarded, and how setup accepts that, if the cluster has no dead letters", async () => {
+  const { brokers } = await openNode();
+  const { request } = Cluster.prototype;
+  // The node rejects the changed name as Apache Kafka 4.3 rejects the real one.
+  const rename = (body: unknown) => JSON.parse(JSON.stringify(body).replace("deadletterqueue.group.enable", "$&.x"));
+  const spy = vi.spyOn(Cluster.prototype, "request").mockImplementation(function (this: Cluster, ...args) {
+    if (["CreateTopics", "IncrementalAlterConfigs"].includes(args[1].name)) args[2] = rename(args[2]);
+    return request.apply(this, args);
+  });
+  onTestFinished(() => spy.mockRestore());
+  const warnings = captureWarnings();
+  const queue = openQueue("jobs", { brokers });
+  await queue.add(1);
+  expect(warnings).toEqual([expect.stringContaining("failed jobs are discarded")]);
+  await expect(queue.setup()).rejects.toThrow("pass deadLetterTopic: false");
+  await queue.setup({ deadLetterTopic: false });
 });

@@ -113,3 +113,62 @@ it("frees the deduplication id of a job that is canceled while it waits for a re
   expect(await queue.cancel(id)).toBe(true);
   expect(await queue.add(2, options)).toMatchObject({ deduplicated: false });
 });
+
+it.for([
+  ["add", 0],
+  ["add", DAY_MS],
+  ["concurrent adds", DAY_MS],
+  ["addBulk", DAY_MS],
+] as const)("replaces a job that waits for a retry, by %s with the ttl %i", async ([call, ttl]) => {
+  const queue = openQueue<number>(`replaced-${call.length}-${ttl}`, { brokers });
+  const deduplication = { id: "doc", ttl, extend: true, replace: true };
+  await queue.add(1, { deduplication, backoff: DAY_MS });
+  const { failed } = openWorker(queue.topic, () => Promise.reject(new Error("failed")), { brokers });
+  await until(() => failed.length === 1);
+  const options = { deduplication, delay: DAY_MS };
+  const all = call === "add" ? [3] : [2, 3];
+  const added = await (call === "addBulk"
+    ? queue.addBulk(all.map((data) => ({ data, ...options })))
+    : Promise.all(all.map((data) => queue.add(data, options))));
+  expect(added.at(-1)).toMatchObject({ deduplicated: false });
+  expect((await queue.getJobs({ state: "delayed" })).jobs).toMatchObject([{ id: added.at(-1)!.id, data: 3 }]);
+});
+
+it("finds an active job by its deduplicated id, and does not replace it", async () => {
+  const queue = openQueue("running", { brokers });
+  const options = { deduplication: { id: "doc", replace: true } };
+  const { id } = await queue.add(1, options);
+  const { handler, calls } = manualHandler();
+  openWorker("running", handler, { brokers });
+  await until(() => calls.length === 1);
+  expect(await queue.add(2, options)).toMatchObject({ id, deduplicated: true });
+  expect(await queue.getJob(id)).toMatchObject({ state: "active", data: 1 });
+});
+
+it("frees the id of a job whose dead letter is discarded, and sends back another by its job's id", async () => {
+  const queue = openQueue("throttled", { brokers });
+  const options = { deduplication: { id: "a", ttl: DAY_MS } };
+  const [first, second] = await queue.addBulk([{ data: 1, ...options }, { data: 2 }]);
+  const { worker, failed } = openWorker("throttled", () => Promise.reject(new UnrecoverableError("no")), { brokers });
+  await until(() => failed.length === 2);
+  await worker.close();
+  expect(await queue.add(3, options)).toMatchObject({ deduplicated: true });
+  await queue.discardDeadLetters({ id: first!.id });
+  expect(await queue.add(3, options)).toMatchObject({ deduplicated: false });
+  expect(await queue.redrive({ id: second!.id })).toEqual({ sent: 1, skipped: 0 });
+  expect(await queue.getJob(second!.id)).toMatchObject({ state: "waiting", data: 2 });
+});
+
+it("finds nothing in a queue that does not exist yet", async () => {
+  const queue = openQueue("unused", { brokers });
+  const states = ["waiting", "active", "delayed", "dead"] as const;
+  const pages = await Promise.all(states.map((state) => queue.getJobs({ state })));
+  expect(pages).toEqual(states.map(() => ({ jobs: [], cursor: null })));
+  const calls = [queue.getJob("0:0"), queue.isPaused(), queue.promote("a"), queue.reschedule("a", { delay: 1 })];
+  expect(await Promise.all(calls)).toEqual([null, false, false, false]);
+  await expect(queue.getJobCounts()).rejects.toThrow("topic unused does not exist");
+});
+
+it("names null as the invalid delay of reschedule", async () => {
+  await expect(openQueue("unused", { brokers }).reschedule("a", { delay: null as never })).rejects.toThrow(/is null$/);
+});

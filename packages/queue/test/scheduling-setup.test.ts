@@ -3,7 +3,7 @@
 import { type AclOperation, addAcls, addTopics, changeConfigs, readConfigs, removeTopics } from "@chronik/client";
 import { startCluster } from "@chronik/server";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { adminOf, openNode, openQueue, until } from "./fixture.ts";
+import { adminOf, openNode, openQueue, openWorker, until } from "./fixture.ts";
 
 const UNAVAILABLE = { name: "QueueError", code: "SCHEDULING_UNAVAILABLE", retriable: false };
 
@@ -170,4 +170,17 @@ it("fails a write during which the schedule topic was replaced", async () => {
   await addTopics(admin, [{ name: "jobs.scheduled", configs: [] }]);
   kafka.resetFaults();
   expect(await added).toMatchObject([{ reason: UNAVAILABLE }]);
+});
+
+it("retries a job whose backoff means none if the cluster rejects schedule topics", async () => {
+  const kafka = await openNode();
+  const { brokers } = kafka;
+  kafka.failNext("CreateTopics", "INVALID_CONFIG");
+  const queue = openQueue("jobs", { brokers });
+  const backoffs = [0, -1, { type: "exponential", delay: 0 }] as const;
+  await queue.addBulk(backoffs.map((backoff) => ({ data: 1, attempts: 2, backoff })));
+  kafka.failNext("CreateTopics", "INVALID_CONFIG", { times: Number.POSITIVE_INFINITY });
+  const { failed, errors } = openWorker("jobs", () => Promise.reject(new Error("failed")), { brokers });
+  await until(() => failed.filter(([job]) => job.isLastAttempt).length === 3);
+  expect([failed.length, errors]).toEqual([6, []]);
 });

@@ -34,6 +34,7 @@ import {
   checkPrefix,
   declareTopic,
   enableScheduling,
+  lacksDeadLetters,
   notVisible,
 } from "./topics.ts";
 
@@ -58,6 +59,7 @@ interface Found {
 const MAY_NOT_DECLARE =
   "the topic is not a queue, and this client may not declare it; call setup() as an administrator";
 const DISCARD_RISK = "failed jobs may not be kept as dead letters";
+const DISCARD_CERTAINTY = "failed jobs are discarded, because the cluster does not support dead letters";
 
 /** Costs one request if the queue is complete, or two if it has a dead-letter topic with another name. */
 export async function prepareQueue(cluster: Cluster, use: Use): Promise<Readiness> {
@@ -93,7 +95,7 @@ async function complete(cluster: Cluster, use: Use, found: Found): Promise<Readi
   const risks: [risk: string, cause: string][] = [];
   const attempt = async (risk: string, step: Promise<unknown>): Promise<boolean> => {
     const cause = await rejectionOf(cluster, step);
-    if (cause !== null) risks.push([risk, cause]);
+    if (cause !== null) risks.push([lacksDeadLetters(cause) ? DISCARD_CERTAINTY : risk, cause]);
     return cause === null;
   };
   const { errorCode } = (await cluster.describe([topic])).topics[0] ?? {};

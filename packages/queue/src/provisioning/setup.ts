@@ -20,6 +20,7 @@ import {
   checkPrefix,
   declareTopic,
   enableScheduling,
+  lacksDeadLetters,
 } from "./topics.ts";
 
 type GroupConfigs = ReadonlyMap<string, string | null>;
@@ -30,6 +31,8 @@ const BACKOFF_MODE = "share.release.backoff.mode";
 const BACKOFF_DELAY = "share.release.backoff.ms";
 const BACKOFF_MAX = "share.release.backoff.max.ms";
 
+const NO_DEAD_LETTERS_ADVICE =
+  "the cluster does not support dead letters; to discard failed jobs, pass deadLetterTopic: false to setup()";
 const LIMIT_ADVICE: readonly (readonly [brokerMessage: RegExp, advice: string])[] = [
   [/unknown.*backoff/i, "Apache Kafka and older versions of Chronik do not support backoff"],
   [
@@ -107,7 +110,8 @@ export async function setUp(cluster: Cluster, topic: string, options: CheckedSet
   if (outcome === "existing") await adoptLayout(cluster, topic, options);
   if (deadLetterTopic) {
     await addDeadLetterTopic(cluster, deadLetterTopic, inherited);
-    await configure(cluster, { type: "topic", name: deadLetterTopic }, { [ACCEPTS_DEAD_LETTERS]: true });
+    const accepting = configure(cluster, { type: "topic", name: deadLetterTopic }, { [ACCEPTS_DEAD_LETTERS]: true });
+    await accepting.catch((error) => Promise.reject(withAdvice(error)));
     await checkDeadLetterCompaction(cluster, deadLetterTopic);
   }
 
@@ -177,10 +181,12 @@ async function setDeadLetterTopic(cluster: Cluster, group: string, name: string,
   if (name !== "" && !current.has(COPY_HEADERS)) await copyHeaders(cluster, group);
 }
 
-/** Names the alternative to a group setting that the broker has rejected. */
+/** Names the alternative to a setting that the broker has rejected. */
 function withAdvice(error: unknown): unknown {
   if (!isInvalidConfig(error)) return error;
-  const advice = LIMIT_ADVICE.find(([pattern]) => pattern.test(error.message))?.[1];
+  const advice = lacksDeadLetters(error.message)
+    ? NO_DEAD_LETTERS_ADVICE
+    : LIMIT_ADVICE.find(([pattern]) => pattern.test(error.message))?.[1];
   if (advice === undefined) return error;
   return new ClientError("REFUSED", `${error.message}; ${advice}`, { kafkaCode: errorCodes.INVALID_CONFIG });
 }

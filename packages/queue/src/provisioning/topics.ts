@@ -72,6 +72,11 @@ export function addDeadLetterTopic(
   return addIfMissing(cluster, { name, partitions: 1, ...inherited, configs: all });
 }
 
+/** Returns whether an error message shows that the cluster has no dead letters, like Apache Kafka before 4.4. */
+export function lacksDeadLetters(message: string): boolean {
+  return /unknown/i.test(message) && message.includes(ACCEPTS_DEAD_LETTERS);
+}
+
 /** Brokers accept a dead-letter topic without their prefix, but never write to it. */
 export async function checkPrefix(cluster: Cluster, deadLetterTopic: string): Promise<void> {
   const broker = { type: "broker", id: await cluster.controller() } as const;
