@@ -1,7 +1,18 @@
 /** The rules for schedule topics that do not deliver their jobs in time. */
 import { SCHEDULE_SOURCE } from "@chronik/kafka-protocol/internal";
+import { SCHEDULE_JOBS_MAX } from "../config/index.ts";
 import { command, type Finding, problem, topicArgument } from "../finding.ts";
 import { type MetadataImage, scheduleSource, scheduleTarget, topicNamed } from "../metadata/index.ts";
+
+/** The due jobs that one cause keeps from being delivered. */
+export interface HeldJobsHealth {
+  readonly reason: string;
+  readonly count: number;
+  /** The principal that lacks Write on the target, if that is the cause. */
+  readonly deniedPrincipal?: string;
+  /** The id of the first one, if it is a repeating job. */
+  readonly scheduleId?: string | undefined;
+}
 
 /** The state of a schedule topic that this node leads. */
 export interface ScheduleHealth {
@@ -9,7 +20,8 @@ export interface ScheduleHealth {
   readonly target: string;
   readonly lateMs: number;
   readonly problem: string | null;
-  readonly held?: readonly { readonly reason: string; readonly count: number; readonly deniedPrincipal?: string }[];
+  readonly held?: readonly HeldJobsHealth[];
+  readonly isFull?: boolean;
   readonly fromTheFuture?: readonly string[];
 }
 
@@ -27,18 +39,12 @@ export function* checkSchedule(schedule: ScheduleHealth, image: MetadataImage): 
       advice: "check the clock of this node; if it is correct, remove those jobs and add them again",
     });
   }
-  for (const { reason: cause, count, deniedPrincipal } of reason === null ? held : []) {
-    const grant = command("acls", "create", `--principal=${deniedPrincipal}`, "--operation=write", `--topic=${target}`);
-    yield problem("lateSchedule", {
-      isLocal: true,
-      topic: target,
-      message: `${count} scheduled ${count === 1 ? "job" : "jobs"} of ${target} cannot be delivered, because ${cause}`,
-      advice:
-        `resolve that${deniedPrincipal === undefined ? "" : ", by allowing the write or deleting the ACL that denies it"}` +
-        ", and they are delivered. Otherwise cancel them, or write them again as another user",
-      commands: deniedPrincipal === undefined ? [] : [grant],
-    });
+  if (schedule.isFull) {
+    const message = `${topic} is full, so it rejects further delayed jobs and retries`;
+    const advice = `raise its ${SCHEDULE_JOBS_MAX}, or cancel jobs`;
+    yield problem("lateSchedule", { isLocal: true, topic: target, message, advice });
   }
+  if (reason === null) yield* held.map((jobs) => describeHeld(jobs, target));
   if (reason === null && (lateMs <= LATE_MS_MAX || held.length > 0)) return;
   const late = `the scheduled jobs of ${target} are up to ${Math.round(lateMs / 1000)} s late`;
   yield problem("lateSchedule", {
@@ -50,6 +56,17 @@ export function* checkSchedule(schedule: ScheduleHealth, image: MetadataImage): 
         ? "this is normal after many jobs were due at once; if the delay does not shrink, check the node's disk and CPU"
         : "resolve that, and the jobs are delivered. Deleting the schedule topic would discard them",
     commands: commandsFor(schedule, image),
+  });
+}
+
+function describeHeld({ reason, count, deniedPrincipal, scheduleId }: HeldJobsHealth, target: string): Finding {
+  const example = scheduleId === undefined ? "" : ` (the first is the repeating job ${JSON.stringify(scheduleId)})`;
+  const remedy = deniedPrincipal === undefined ? "resolve that" : "allow the write, or delete the ACL that denies it";
+  return problem("lateSchedule", {
+    isLocal: true,
+    topic: target,
+    message: `${count} scheduled ${count === 1 ? "job" : "jobs"} of ${target} cannot be delivered, because ${reason}${example}`,
+    advice: `${remedy}. Otherwise cancel the jobs, or write them again as a user who may`,
   });
 }
 

@@ -3,7 +3,7 @@ import { listDelayedJobs, listUnfinishedJobs } from "@chronik/kafka-protocol/int
 import { SHARE_STATE_TOPIC, topicNamed } from "../metadata/index.ts";
 import { findLed, findTopic, type PartitionServices } from "../partitions/index.ts";
 import { type Handler, handler } from "../requests/index.ts";
-import type { Scheduler } from "../schedule/index.ts";
+import type { DelayedPage, Scheduler } from "../schedule/index.ts";
 import {
   SHARE_GROUP_ID_LENGTH_MAX,
   type ShareDelivery,
@@ -15,19 +15,34 @@ import {
 /**
  * ListDelayedJobs (a Chronik operation).
  *
- * Behavior: returns a page of at most 1,000 jobs, and ends it early once it has about 512 KB. A page scans the index
- * once, and reads one batch per event loop turn.
+ * Behavior: returns a page of at most 200 jobs, and ends it early once it has about 512 KB. A page scans the index
+ * once, and reads one batch per event loop turn. It counts against `consumer_byte_rate`, and is empty if that is
+ * exceeded.
  */
 export function listDelayedJobsHandler(
   services: PartitionServices,
   scheduler: Pick<Scheduler, "listDelayed">,
 ): Handler<typeof listDelayedJobs> {
-  return handler(listDelayedJobs, (request, _context, respond) => {
+  return handler(listDelayedJobs, (request, context, respond) => {
     const led = findLed(services, findTopic(services.image(), { name: request.topic }), { partition: 0 });
     if ("error" in led) return respond({ errorCode: led.error });
-    if (led.partition.config.scheduleTarget !== undefined) return scheduler.listDelayed(request, respond);
-    respond({ errorCode: errorCodes.INVALID_REQUEST, errorMessage: `${request.topic} is not a schedule topic` });
+    if (led.partition.config.scheduleTarget === undefined) {
+      return respond({
+        errorCode: errorCodes.INVALID_REQUEST,
+        errorMessage: `${request.topic} is not a schedule topic`,
+      });
+    }
+    const done = (page: DelayedPage): void => {
+      if (context.quota?.takeFetched(sizeOf(page)) !== false) return respond(page);
+      respond({ nextDueMs: Math.max(0, request.afterDueMs), nextVersion: request.afterVersion });
+    };
+    scheduler.listDelayed({ query: request, isAbandoned: () => context.connection?.isOver === true, done });
   });
+}
+
+function sizeOf({ jobs = [] }: DelayedPage): number {
+  const parts = jobs.flatMap(({ key, value, headers = [] }) => [key, value, ...headers.map((header) => header.value)]);
+  return parts.reduce((sum, part) => sum + (part?.length ?? 0), 0);
 }
 
 /**

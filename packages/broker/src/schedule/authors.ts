@@ -1,5 +1,5 @@
 /** Applies the permissions and the quota of a job's author to its delivery. */
-import { deletionCount, scramUsers } from "../metadata/index.ts";
+import { deletionCount } from "../metadata/index.ts";
 import type { RequestContext } from "../ports.ts";
 import type { Blocker } from "./held-jobs.ts";
 import type { ScheduleServices } from "./services.ts";
@@ -35,8 +35,10 @@ export function findRepeatLimit(services: Services, author: Author): Blocker | n
   const { image, ports, quotas } = services;
   const { principal, clientId } = author;
   const user = userOf(author);
-  const isDeleted = () => deletionCount(image(), user) > author.deletionCount && !scramUsers(image()).has(user);
-  if (isDeleted()) return { id: `deleted ${principal}`, reason: `${principal} was deleted`, isActive: isDeleted };
+  // A user is deleted and created again after its password has leaked, so the new one does not inherit the job.
+  if (deletionCount(image(), user) > author.deletionCount) {
+    return { id: `deleted ${principal}`, reason: `${principal} was deleted`, isActive: () => true };
+  }
   const isOverQuota = () => {
     const nowMs = ports.clock.monotonicMs();
     const share = quotas.hasAny ? quotas.produced.of(user, clientId, nowMs) : null;

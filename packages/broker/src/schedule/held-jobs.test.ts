@@ -57,7 +57,7 @@ test("jobs are held without reads while their author may not write, also after a
   expect([values(), findings(rig)]).toEqual([["once", "repeating"], []]);
 });
 
-test("a repeating job stops when its user is deleted, and a delayed job still runs", () => {
+test("a repeating job stops when its user is deleted, even if it is created again, and a delayed job still runs", () => {
   const rig = start();
   const { sim, client, send, values } = rig;
   const user = { name: "ANONYMOUS", mechanism: 1 };
@@ -68,8 +68,10 @@ test("a repeating job stops when its user is deleted, and a delayed job still ru
     { "delay-ms": 2000, value: "once" },
   ]);
   expect(client.ask(alterUserScramCredentials, { deletions: [user] })!.results[0]!.errorCode).toBe(0);
+  expect(client.ask(alterUserScramCredentials, { upsertions })!.results[0]!.errorCode).toBe(0);
   sim.advance(15_000);
-  expect([values(), findings(rig)]).toEqual([["once"], [expect.stringContaining("User:ANONYMOUS was deleted")]]);
+  const reason = 'User:ANONYMOUS was deleted (the first is the repeating job "s")';
+  expect([values(), findings(rig)]).toEqual([["once"], [expect.stringContaining(reason)]]);
 });
 
 test("a repeating job does not exceed the quota of its author", () => {
@@ -102,6 +104,8 @@ test.each(["fails", "never responds"])("a partition that %s delays only its own 
   sim.advance(100);
   expect([delivered(1).length, summary().delayedCount]).toEqual([21, 20]);
   expect(findings(rig)).toEqual([expect.stringContaining("jobs-0")]);
+  const { jobs } = rig.client.ask(listDelayedJobs, { topic: "jobs.scheduled" })!;
+  if (fault === "fails") expect(jobs.map(({ isSent }) => isSent)).toEqual([true, ...Array(19).fill(false)]);
   spy.mockRestore();
   sim.cutPower();
   sim.start();
@@ -124,4 +128,10 @@ test("a repeating job that a fast clock has postponed is a finding until it is r
   send([{ "schedule-id": "s", cancel: true }, job]);
   sim.advance(11_000);
   expect([values(), findings(rig)]).toEqual([["tick"], []]);
+});
+
+test("a full schedule topic is a finding", () => {
+  const rig = start({ schedule: { "chronik.schedule.max.jobs": "1" } });
+  rig.send([{ "delay-ms": 60_000 }]);
+  expect(findings(rig)).toEqual([expect.stringContaining("jobs.scheduled is full")]);
 });

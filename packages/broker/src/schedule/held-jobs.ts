@@ -14,7 +14,8 @@ export interface Blocker {
 export interface HeldGroup {
   readonly blocker: Blocker;
   readonly count: number;
-  /** The earliest due time. */
+  /** The job that was due first, and its due time. */
+  readonly first: IndexEntry;
   readonly dueMs: number;
 }
 
@@ -28,7 +29,8 @@ export class HeldJobs {
 
   get groups(): HeldGroup[] {
     return Array.from(this.#groups.values(), ({ blocker, index }) => {
-      return { blocker, count: index.size, dueMs: index.earliestMs };
+      const [first] = index.due(index.earliestMs, 1);
+      return { blocker, count: index.size, first: first!, dueMs: first!.dueMs };
     });
   }
 

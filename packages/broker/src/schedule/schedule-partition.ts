@@ -2,6 +2,7 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import { SCHEDULE_SOURCE } from "@chronik/kafka-protocol/internal";
 import type { TimerHandle } from "@chronik/wal";
 import { ownTopicConfig, SCHEDULE_CONFIGS, SCHEDULE_JOBS_MAX } from "../config/index.ts";
+import type { HeldJobsHealth } from "../health/index.ts";
 import { scheduleSource, type TopicImage, topicNamed } from "../metadata/index.ts";
 import {
   type ConvertedBatch,
@@ -16,8 +17,8 @@ import type { RequestContext } from "../ports.ts";
 import { authorOf } from "./authors.ts";
 import { CRON_RECORDS_MAX, convertBatch } from "./convert-batch.ts";
 import { DedupSweep } from "./dedup-sweep.ts";
+import { DelayedLister, type Listing } from "./delayed-lister.ts";
 import { Dispatcher } from "./dispatcher.ts";
-import { type DelayedPage, type DelayedQuery, listDelayed } from "./list-delayed.ts";
 import { reportsIn } from "./reports.ts";
 import { type Done, ScheduleLog } from "./schedule-log.ts";
 import { type RepeatingJob, ScheduleState } from "./schedule-state.ts";
@@ -48,7 +49,9 @@ export interface ScheduleSummary {
   /** Why the topic, or a partition of its target, has received nothing for several seconds, if so. */
   readonly problem: string | null;
   /** The jobs that have been held for several seconds, by cause. */
-  readonly held: readonly { readonly reason: string; readonly count: number; readonly deniedPrincipal?: string }[];
+  readonly held: readonly HeldJobsHealth[];
+  /** Whether it rejects further jobs. */
+  readonly isFull: boolean;
   /** The ids of the repeating jobs whose next due time was computed by a clock that was ahead. */
   readonly fromTheFuture: readonly string[];
 }
@@ -61,8 +64,7 @@ export class SchedulePartition {
   readonly #log: ScheduleLog;
   readonly #dispatcher: Dispatcher;
   readonly #sweep: DedupSweep;
-  /** The listings in flight, which must get a response when the leadership ends. */
-  readonly #listings = new Set<(page: DelayedPage) => void>();
+  readonly #lister: DelayedLister;
   /** Null while a step is in flight. */
   #timer: { readonly handle: TimerHandle; readonly atMs: number } | null = null;
   #stepSinceMs = 0;
@@ -80,6 +82,7 @@ export class SchedulePartition {
     this.#log = log;
     const parts = { services, state, log, target: () => this.#target(), wake: () => this.#wake(-Infinity) };
     this.#dispatcher = new Dispatcher({ ...parts, topic: partition.topic });
+    this.#lister = new DelayedLister({ state, log, pending: () => this.#dispatcher.pending });
     this.#sweep = new DedupSweep({ ...parts, deliveredOffset: () => this.#dispatcher.deliveredOffset });
     this.#sleep(0);
   }
@@ -118,17 +121,17 @@ export class SchedulePartition {
       problem: this.#problem() ?? this.#partitionProblem(),
       held: held.groups
         .filter(({ dueMs }) => nowMs - dueMs >= STALL_MS)
-        .map(({ blocker: { id, isActive, ...cause }, count }) => ({ ...cause, count })),
+        .map(({ blocker: { id, isActive, ...cause }, count, first }) => {
+          return { ...cause, count, scheduleId: this.#state.repeatingJobOf(first)?.id };
+        }),
+      isFull: index.size - index.count(TYPES.repeating) >= this.#jobsMax(),
       fromTheFuture: repeatingJobs.filter(({ computedAtMs }) => computedAtMs > futureMs).map(({ id }) => id),
     };
   }
 
-  listDelayed(query: DelayedQuery, done: (page: DelayedPage) => void): void {
-    if (!this.#isLoaded()) {
-      return done({ errorCode: errorCodes.NOT_ENOUGH_REPLICAS, errorMessage: this.#whyNotLoaded() });
-    }
-    this.#listings.add(done);
-    listDelayed({ state: this.#state, log: this.#log }, query, (page) => this.#listings.delete(done) && done(page));
+  listDelayed(listing: Listing): void {
+    if (this.#isLoaded()) this.#lister.add(listing);
+    else listing.done({ errorCode: errorCodes.NOT_ENOUGH_REPLICAS, errorMessage: this.#whyNotLoaded() });
   }
 
   /** See `ScheduleIntake`. */
@@ -139,10 +142,9 @@ export class SchedulePartition {
     if (!this.#isLoaded()) return notYet(this.#whyNotLoaded());
     // By a clock that is behind, the job would be due early.
     if (!this.#services.time.isCompared) return notYet("the leader has not compared its clock with the others yet");
-    const { ports, config, image } = this.#services;
+    const { ports, config } = this.#services;
     const target = this.#target();
     const targetBytesMax = typeof target === "string" ? Infinity : partitionConfig(config, target).maxMessageBytes;
-    const configs = image().topics.get(partition.key.topicId)?.configs ?? new Map();
     const conversion = convertBatch(batch, {
       state: this.#state,
       author: authorOf(this.#services, context),
@@ -150,7 +152,7 @@ export class SchedulePartition {
       nowMs: Math.ceil(nowMsOf(this.#services)),
       timestampMs: Math.floor(ports.clock.nowMs()),
       bytesMax: Math.min(partition.config.maxMessageBytes, targetBytesMax),
-      jobsMax: ownTopicConfig(SCHEDULE_JOBS_MAX, configs) ?? Number(SCHEDULE_CONFIGS[SCHEDULE_JOBS_MAX].default),
+      jobsMax: this.#jobsMax(),
       targetProblem: typeof target === "string" ? target : null,
       admitsCron: (count) => this.#admitsCron(count),
     });
@@ -182,8 +184,12 @@ export class SchedulePartition {
     this.#log.close();
     this.#timer?.handle.cancel();
     this.#sweep.stop();
-    for (const done of this.#listings) done({ errorCode: errorCodes.NOT_LEADER_OR_FOLLOWER });
-    this.#listings.clear();
+    this.#lister.close();
+  }
+
+  #jobsMax(): number {
+    const configs = this.#services.image().topics.get(this.partition.key.topicId)?.configs ?? new Map();
+    return ownTopicConfig(SCHEDULE_JOBS_MAX, configs) ?? Number(SCHEDULE_CONFIGS[SCHEDULE_JOBS_MAX].default);
   }
 
   #whyNotLoaded(): string {

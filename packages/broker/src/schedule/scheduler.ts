@@ -9,7 +9,7 @@ import {
   type ScheduleIntake,
 } from "../partitions/index.ts";
 import type { RequestContext } from "../ports.ts";
-import type { DelayedPage, DelayedQuery } from "./list-delayed.ts";
+import type { Listing } from "./delayed-lister.ts";
 import { SchedulePartition, type ScheduleSummary } from "./schedule-partition.ts";
 import type { RepeatingJob } from "./schedule-state.ts";
 import type { ScheduleServices } from "./services.ts";
@@ -55,10 +55,10 @@ export class Scheduler implements ScheduleIntake {
     return this.#current(topic)?.repeatingJobs ?? [];
   }
 
-  listDelayed(query: DelayedQuery, done: (page: DelayedPage) => void): void {
-    const led = this.#current(query.topic);
-    if (led === undefined) done({ errorCode: errorCodes.NOT_LEADER_OR_FOLLOWER });
-    else led.listDelayed(query, done);
+  listDelayed(listing: Listing): void {
+    const led = this.#current(listing.query.topic);
+    if (led === undefined) listing.done({ errorCode: errorCodes.NOT_LEADER_OR_FOLLOWER });
+    else led.listDelayed(listing);
   }
 
   /** Checks for due records now, after a test has skipped time. */

@@ -114,6 +114,9 @@ async function findChangeable(
       const cause = isUnnamedId(id) ? unnamed : job.heldReason;
       throw new ClientError("REFUSED", `job ${id} cannot be changed, because ${cause}`);
     }
+    if (job.isSent) {
+      throw new ClientError("REFUSED", `job ${id} cannot be changed, because it has been sent to ${queue.topic}`);
+    }
     jobs.push(job);
   }
   return jobs;

@@ -1,8 +1,8 @@
 import { array, bool, bytes, int8, int16, int32, int64, string } from "../schema/field.ts";
 import { defineOperation } from "./operation.ts";
 
-/** The largest page of ListDelayedJobs. */
-export const DELAYED_JOBS_PER_PAGE_MAX = 1000;
+/** The largest page of ListDelayedJobs. Each job can take a read of its own. */
+export const DELAYED_JOBS_PER_PAGE_MAX = 200;
 
 /**
  * Lists the jobs that wait in a schedule topic, by due time and then by version. It is sent to that topic's leader.
@@ -44,6 +44,8 @@ export const listDelayedJobs = defineOperation({
         group: string({ nullable: true, default: null }),
         /** Why it is not delivered although it is due. */
         heldReason: string({ nullable: true, default: null }),
+        /** Whether it was sent to a partition that has not confirmed it. It can then no longer be changed. */
+        isSent: bool(),
         /** The principal that wrote it. Null for a job of an earlier release. */
         principal: string({ nullable: true, default: null }),
         key: bytes({ nullable: true, default: null }),

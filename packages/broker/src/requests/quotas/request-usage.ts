@@ -7,6 +7,7 @@ import {
   produce,
   writeTxnMarkers,
 } from "@chronik/kafka-protocol";
+import { listDelayedJobs } from "@chronik/kafka-protocol/internal";
 import { isFetchApi } from "../../metrics/index.ts";
 import type { RequestContext, RequestQuota } from "../../ports.ts";
 import type { QuotaKeeper, Share } from "./quota-keeper.ts";
@@ -67,7 +68,8 @@ export class RequestUsage implements RequestQuota {
     this.#worked = keeper.worked.of(this.#user, this.#clientId, nowMs);
     this.#mutations = MUTATIONS_REJECTED_FROM.has(api) ? keeper.mutations.of(this.#user, this.#clientId, nowMs) : null;
     if (this.#worked !== null) this.#workedFromMs = nowMs;
-    if (isFetchApi(api.key)) this.#fetched = keeper.fetched.of(this.#user, this.#clientId, nowMs);
+    if (isFetchApi(api.key) || api === listDelayedJobs)
+      this.#fetched = keeper.fetched.of(this.#user, this.#clientId, nowMs);
     if (api === produce) this.#produced(requestBytes, nowMs);
   }
 

@@ -1,4 +1,4 @@
-import { errorCodes } from "@chronik/kafka-protocol";
+import { alterClientQuotas, errorCodes } from "@chronik/kafka-protocol";
 import { listDelayedJobs } from "@chronik/kafka-protocol/internal";
 import { expect, test, vi } from "vitest";
 import { assemblyOf } from "../node/broker-node.ts";
@@ -67,4 +67,23 @@ test("listing a corrupt job does not make it due", () => {
   isCorrupt.mockRestore();
   sim.advance(20_000);
   expect(values()).toEqual([]);
+});
+
+test("listings run one at a time, and those beyond a limit are rejected", () => {
+  const { sim, client, send } = start();
+  send([{ "delay-ms": 3_600_000 }]);
+  const listings = Array.from({ length: 110 }, () => client.send(listDelayedJobs, { topic }));
+  sim.until(() => listings.every(({ settled }) => settled));
+  const results = listings.map(({ response }) => response!.errorCode || response!.jobs.length);
+  expect(results).toEqual([...Array(100).fill(1), ...Array(10).fill(errorCodes.REQUEST_TIMED_OUT)]);
+});
+
+test("a listing counts against the consumer's quota", () => {
+  const { client, send } = start();
+  send([{ "delay-ms": 3_600_000, value: "x".repeat(8000) }]);
+  const entity = [{ entityType: "user", entityName: "ANONYMOUS" }];
+  client.ask(alterClientQuotas, { entries: [{ entity, ops: [{ key: "consumer_byte_rate", value: 1000 }] }] });
+  expect(client.ask(listDelayedJobs, { topic })!.jobs).toHaveLength(1);
+  const throttled = client.ask(listDelayedJobs, { topic })!;
+  expect([throttled.jobs, throttled.nextDueMs, throttled.throttleTimeMs > 0]).toEqual([[], 0, true]);
 });
