@@ -62,6 +62,16 @@ export function checkText(what: string, value: unknown): string {
 /** Checks the id of a job or a schedule. */
 export function checkId(what: string, value: unknown): string {
   const id = checkText(what, value);
-  if (Buffer.byteLength(id) <= SCHEDULE_LIMITS.idBytesMax) return id;
+  if (fitsIdHeader(id)) return id;
   throw invalid(what, `at most ${SCHEDULE_LIMITS.idBytesMax} bytes long`, value);
+}
+
+/** Checks the id of an existing job. That of an occurrence is its schedule's id and a time, so it can be longer. */
+export function checkJobId(what: string, value: unknown): string {
+  const id = checkText(what, value);
+  return fitsIdHeader(id.replace(/[:@]\d{1,16}$/, "")) ? id : checkId(what, id);
+}
+
+export function fitsIdHeader(id: string): boolean {
+  return Buffer.byteLength(id) <= SCHEDULE_LIMITS.idBytesMax;
 }

@@ -165,7 +165,7 @@ export class FailedJobs {
     return { acknowledgement: isWritten ? "accept" : "reject", isFinal: true };
   }
 
-  /** While the schedule topic is unavailable, the backoff runs here. Otherwise an outage would use up the attempts. */
+  /** While the schedule topic is unavailable or full, the backoff runs here, so that the attempts are not used up. */
   async #scheduleOrHold(attempt: FailedAttempt, copy: SentRecord, delayMs: number): Promise<boolean> {
     const dueMs = nodeClock.monotonicMs() + delayMs;
     for (let leftMs = delayMs; ; ) {
@@ -184,10 +184,14 @@ export class FailedJobs {
   ): Promise<"written" | "unavailable" | "rejected"> {
     const { topic } = attempt.record;
     const scheduled = scheduleTopicOf(topic);
+    let isFull = false;
+    const onFailure = (error: unknown) => {
+      isFull = error instanceof ClientError && error.kafkaCode === errorCodes.POLICY_VIOLATION;
+    };
     try {
       this.#scheduleCheck ??= this.#checkScheduleTopic(topic);
       await this.#scheduleCheck;
-      if (await this.#write(attempt, scheduled, toScheduledCopy(attempt, copy, delayMs))) {
+      if (await this.#write(attempt, scheduled, toScheduledCopy(attempt, copy, delayMs), onFailure)) {
         // The topic may have been replaced since the first check.
         await this.#checkScheduleTopic(topic);
         return "written";
@@ -198,7 +202,7 @@ export class FailedJobs {
       return isOutage(error) ? "unavailable" : "rejected";
     }
     this.#scheduleCheck = null;
-    return this.#writers.get(scheduled)?.isUnavailable ? "unavailable" : "rejected";
+    return isFull || this.#writers.get(scheduled)?.isUnavailable ? "unavailable" : "rejected";
   }
 
   /** An ordinary topic of that name would accept a copy, and never deliver it. */
@@ -211,12 +215,18 @@ export class FailedJobs {
   }
 
   /** Returns whether the write was confirmed. */
-  async #write(attempt: FailedAttempt, topic: string, record: SentRecord): Promise<boolean> {
+  async #write(
+    attempt: FailedAttempt,
+    topic: string,
+    record: SentRecord,
+    onFailure?: (error: unknown) => void,
+  ): Promise<boolean> {
     if (!(await attempt.checkHeld())) return false;
     try {
       await this.#writerOf(topic).write(record);
       return true;
     } catch (error) {
+      onFailure?.(error);
       this.#report(`cannot write a failed job to ${topic}`, error);
       return false;
     }

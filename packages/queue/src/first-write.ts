@@ -45,6 +45,12 @@ export class FirstWrite {
     });
   }
 
+  /** Runs the first use again, after the queue's topic has been deleted. Later writes wait for it. */
+  repeat(): Promise<void> {
+    this.readiness = null;
+    return this.after(() => Promise.resolve());
+  }
+
   /** Records the result of `setup`, which makes the first use unnecessary. */
   adopt(readiness: Readiness): void {
     if (this.readiness === null && this.#waiters.length > 0) return;

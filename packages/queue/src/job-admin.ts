@@ -23,7 +23,7 @@ import {
   withDeadline,
 } from "@chronik/client";
 import { errorCodes } from "@chronik/kafka-protocol";
-import { checkDuration, checkId, checkNoMoreArguments, checkText, invalid, isRecord } from "./arguments.ts";
+import { checkDuration, checkJobId, checkNoMoreArguments, checkText, invalid, isRecord } from "./arguments.ts";
 import { publicError } from "./connect.ts";
 import type {
   DeadLetter,
@@ -96,7 +96,7 @@ export class JobAdmin<Data> {
 
   getJob(id: string, options: GroupOptions, extra: Extra): Promise<JobInfo<Data> | null> {
     const queue = this.#queueOf("getJob(id, { group })", options, [], extra);
-    checkId("the id of a job", id);
+    checkJobId("the id of a job", id);
     // A scan would otherwise continue after the call has timed out.
     const ended = new AbortController();
     return this.#runIfCreated(null, async () => {
@@ -121,6 +121,7 @@ export class JobAdmin<Data> {
   /** Checks the arguments of `cancel`, and returns the function that cancels the job's retries. */
   retryCanceler(id: string, options: GroupOptions, extra: Extra): () => Promise<boolean> {
     const queue = this.#queueOf("cancel(id, { group })", options, [], extra);
+    checkJobId("the id of a job", id);
     return () => this.#run(() => cancelRetries(this.#cluster, queue, id));
   }
 
@@ -146,7 +147,7 @@ export class JobAdmin<Data> {
     const queue = this.#queueOf(call, options, ["id", "all"], extra);
     // An id that is missing by mistake must not discard every dead letter.
     if ("id" in options ? options.all !== undefined : options.all !== true) throw new TypeError(`the call is ${call}`);
-    return discardDeadLetters(this.#cluster, queue, options.all ? { all: true } : { id: checkId("id", options.id) });
+    return discardDeadLetters(this.#cluster, queue, options.all ? { all: true } : { id: checkJobId("id", options.id) });
   }
 
   /** Checks the arguments of `pause` or `resume`, and returns the function that applies it. */
@@ -161,7 +162,7 @@ export class JobAdmin<Data> {
   }
 
   #move(queue: QueueName, id: string, due: DueTime): Promise<boolean> {
-    checkId("the id of a job", id);
+    checkJobId("the id of a job", id);
     return this.#runIfCreated(false, () => rescheduleJob(this.#cluster, queue, id, due));
   }
 

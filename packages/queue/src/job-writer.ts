@@ -1,6 +1,7 @@
 import { ClientError, type Cluster, type RecordPosition, RecordSender, withDeadline, within } from "@chronik/client";
 import { errorCodes } from "@chronik/kafka-protocol";
 import { SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
+import { guardCreation } from "./creation-guard.ts";
 import { QueueError } from "./errors.ts";
 import type { FirstWrite } from "./first-write.ts";
 import { FreshRead } from "./fresh-read.ts";
@@ -53,7 +54,8 @@ export class JobWriter {
     this.#scheduledBudget = new WriteBudget({ ...budget, callBytes: 3072 });
     // The budgets limit the senders, and also cover the time that a record spends outside them.
     const limits = { deadlineMs, bufferBytes: Number.POSITIVE_INFINITY };
-    this.#immediate = new RecordSender(cluster, topic, compression, limits);
+    const guarded = guardCreation(cluster, () => options.firstWrite.repeat());
+    this.#immediate = new RecordSender(guarded, topic, compression, limits);
     this.#scheduled = new RecordSender(cluster, scheduleTopicOf(topic), compression, {
       ...limits,
       createsTopic: false,
@@ -101,8 +103,9 @@ export class JobWriter {
   }
 
   async #sendChecked(records: readonly JobRecord[], feature: string): Promise<RecordPosition[]> {
-    await this.#requireLink(feature);
+    await this.#requireLink(feature, true);
     const positions = await this.#send(records).catch(async (error: unknown) => {
+      if (records.some(({ scheduledId }) => scheduledId !== null)) this.#explainDenial(error, feature);
       // An ordinary topic may reject the scheduling headers.
       if (!(error instanceof ClientError) || error.kafkaCode !== errorCodes.INVALID_RECORD) throw error;
       await this.#requireLink(feature);
@@ -116,11 +119,25 @@ export class JobWriter {
     return positions;
   }
 
-  async #requireLink(feature: string): Promise<void> {
-    const problem = linkProblem(this.#topic, await this.#link.get());
+  /** @throws ClientError for a denied write, whose own error names only one topic, whichever permission is missing. */
+  #explainDenial(cause: unknown, feature: string): void {
+    if (!(cause instanceof ClientError) || cause.kafkaCode !== errorCodes.TOPIC_AUTHORIZATION_FAILED) return;
+    const need = `${feature} needs Write on both ${scheduleTopicOf(this.#topic)} and ${this.#topic}`;
+    throw new ClientError(cause.code, `${cause.message}; ${need}`, { cause, kafkaCode: cause.kafkaCode });
+  }
+
+  /** @param restoresTopic Whether to create a deleted queue again. After a write, that would hide the deletion. */
+  async #requireLink(feature: string, restoresTopic = false): Promise<void> {
+    const { firstWrite } = this.#options;
+    let link = await this.#link.get();
+    if (restoresTopic && link.source === undefined && !firstWrite.readiness?.scheduleProblem) {
+      await firstWrite.repeat();
+      link = await this.#link.get();
+    }
+    const problem = linkProblem(this.#topic, link);
     this.#wasLinked = problem === null;
     if (problem === null) return;
-    const cause = this.#options.firstWrite.readiness?.scheduleProblem ?? null;
+    const cause = firstWrite.readiness?.scheduleProblem ?? null;
     const advice =
       cause === null
         ? "call setup() to restore it"

@@ -4,6 +4,7 @@ import {
   checkForce,
   checkInteger,
   checkNoMoreArguments,
+  fitsIdHeader,
   INT32_MAX,
   invalid,
   isRecord,
@@ -158,7 +159,8 @@ export class Queue<Data = unknown> {
   cancel(id: string, options: GroupOptions = {}, ...extra: never[]): Promise<boolean> {
     return this.#track(async () => {
       const cancelRetries = this.#admin.retryCanceler(id, options, extra);
-      const wasDelayed = await this.#takesEffect(cancelRecord("jobId", id));
+      // A longer id belongs to an occurrence of a schedule, which is delayed only as a retry.
+      const wasDelayed = fitsIdHeader(id) && (await this.#takesEffect(cancelRecord("jobId", id)));
       return (await cancelRetries()) || wasDelayed;
     });
   }

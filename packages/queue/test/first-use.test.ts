@@ -189,3 +189,40 @@ it("reports that failed jobs are discarded, and how setup accepts that, if the c
   await expect(queue.setup()).rejects.toThrow("pass deadLetterTopic: false");
   await queue.setup({ deadLetterTopic: false });
 });
+
+it.for([
+  ["a running queue", {}, true],
+  ["a running queue with a delayed job", { delay: 1 }, true],
+  ["a queue that has only been set up", {}, false],
+] as const)("declares the deleted topic of %s again", async ([, options, hasAdded]) => {
+  const kafka = await openNode();
+  const queue = openQueue("jobs", { brokers: kafka.brokers });
+  await (hasAdded ? queue.add("first") : queue.setup());
+  await kafka.deleteTopic("jobs");
+  await queue.add("second", options);
+  expect(await ownConfigs(kafka, "topic", "jobs")).toMatchObject({ [ENABLE]: "true" });
+  await kafka.untilRecords("jobs", 1);
+});
+
+it("falls back to automatic creation if it cannot create its deleted topic", async () => {
+  const kafka = await openNode();
+  const warnings = captureWarnings();
+  const queue = openQueue("jobs", { brokers: kafka.brokers });
+  await queue.add(1);
+  await kafka.deleteTopic("jobs");
+  kafka.failNext("CreateTopics", "TOPIC_AUTHORIZATION_FAILED", { times: Number.POSITIVE_INFINITY });
+  expect(await queue.add(2)).toMatchObject({ offset: 0 });
+  expect(warnings).toEqual([expect.stringContaining("not fully protected")]);
+});
+
+it("names both topics if a delayed job is denied", async () => {
+  const kafka = await openNode({ configs: AUTHORIZER });
+  const queue = openQueue("jobs", { brokers: kafka.brokers });
+  await queue.setup();
+  await allowOnly(kafka, "DESCRIBE", "DESCRIBE_CONFIGS");
+  const acl = { principal: "User:ANONYMOUS", permission: "ALLOW", patternType: "LITERAL", host: "*" } as const;
+  await addAcls(adminOf(kafka), [
+    { ...acl, resourceType: "TOPIC", resourceName: "jobs.scheduled", operation: "WRITE" },
+  ]);
+  await expect(queue.add(1, { delay: 1 })).rejects.toThrow("delay needs Write on both jobs.scheduled and jobs");
+});

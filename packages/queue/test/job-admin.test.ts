@@ -1,10 +1,11 @@
 /** @module-tag long */
 
 /** Tests the methods that list, find and change jobs. */
+import { awaitConfigs, changeConfigs } from "@chronik/client";
 import { type Job, UnrecoverableError } from "@chronik/queue";
 import { type RunningNode, startNode } from "@chronik/server";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { FAST, manualHandler, numberedJobs, openQueue, openWorker, until } from "./fixture.ts";
+import { adminOf, FAST, manualHandler, numberedJobs, openQueue, openWorker, until } from "./fixture.ts";
 
 let kafka: RunningNode;
 let brokers: string[];
@@ -171,4 +172,50 @@ it("finds nothing in a queue that does not exist yet", async () => {
 
 it("names null as the invalid delay of reschedule", async () => {
   await expect(openQueue("unused", { brokers }).reschedule("a", { delay: null as never })).rejects.toThrow(/is null$/);
+});
+
+it("rejects a pause of a group that is not the workers', and names theirs", async () => {
+  await openWorker("grouped", () => {}, { brokers, group: "senders" }).worker.waitUntilReady();
+  const queue = openQueue("grouped", { brokers });
+  for (const options of [{}, { group: "typo" }]) {
+    await expect(queue.pause(options)).rejects.toThrow(/its groups: senders$/);
+    await expect(queue.resume(options)).rejects.toThrow(/its groups: senders$/);
+  }
+  await queue.pause({ group: "senders" });
+  expect([await queue.isPaused(), await queue.isPaused({ group: "senders" })]).toEqual([false, true]);
+});
+
+it("keeps the backoff of a job while the schedule topic is full", async () => {
+  const queue = openQueue("full", { brokers });
+  await queue.add("filler", { delay: DAY_MS });
+  const limit = [
+    { type: "topic", name: "full.scheduled" },
+    [{ name: "chronik.schedule.max.jobs", value: "1" }],
+  ] as const;
+  await changeConfigs(adminOf(kafka), ...limit);
+  await awaitConfigs(adminOf(kafka), ...limit);
+  await queue.add(1, { attempts: 2, backoff: 1500 });
+  const runs: number[] = [];
+  const handler = () => {
+    if (runs.push(performance.now()) === 1) throw new Error("failed");
+  };
+  const { errors } = openWorker("full", handler, { brokers });
+  await until(() => runs.length === 2);
+  expect(errors[0]).toMatchObject({ code: "POLICY_VIOLATION" });
+  expect(runs[1]! - runs[0]!).toBeGreaterThanOrEqual(1400);
+});
+
+it("manages the retry of an occurrence of a schedule with the longest id", async () => {
+  const queue = openQueue("longest", { brokers });
+  const scheduleId = "s".repeat(256);
+  await queue.upsertSchedule(scheduleId, { every: 200 }, 1, { attempts: 3, backoff: DAY_MS });
+  const { failed } = openWorker("longest", () => Promise.reject(new Error("failed")), { brokers });
+  await until(() => failed.length > 0);
+  await queue.removeSchedule(scheduleId);
+  const { id } = failed[0]![0];
+  expect(await queue.getJob(id)).toMatchObject({ id, state: "delayed" });
+  expect(await queue.promote(id)).toBe(true);
+  await until(() => failed.filter(([job]) => job.id === id).length === 2);
+  expect([await queue.cancel(id), await queue.cancel(id), await queue.promote(id)]).toEqual([true, false, false]);
+  expect(await queue.getJob(`t${id.slice(1)}`)).toBeNull();
 });

@@ -52,6 +52,9 @@ test("lists jobs in pages as text, and shows one", async () => {
 test("reschedules, promotes and cancels jobs, and asks before it cancels", async () => {
   const { run, delay } = await openCommands();
   for (const id of ["a", "b"]) await delay({ value: id, headers: { "chronik-job-id": id } });
+  const mistyped = { id: "a", group: "typo" };
+  await expect(run(promoteJobCommand, mistyped)).rejects.toThrow("no share group typo has read");
+  await expect(run(cancelJobCommand, { ...mistyped, yes: true })).rejects.toThrow("no share group typo has read");
   const at = Date.now() + 9 * DAY_MS;
   await expect(run(rescheduleJobCommand, { id: "a" })).rejects.toThrow("--delay or --at");
   await expect(run(rescheduleJobCommand, { id: "a", at: at - 10 * DAY_MS })).rejects.toThrow("is in the past");

@@ -60,6 +60,8 @@ test("a paused queue delivers nothing until it is resumed, and leaves the group'
   const { kafka, client } = await openQueueNode();
   await kafka.createTopic("mail");
   const mail = { topic: "mail", group: "jobs" };
+  await expect(setQueuePaused(client, mail, true)).rejects.toThrow("it has no known group");
+  await declare(client, "jobs", "mail");
   await Promise.all([JOBS, JOBS, mail].map((queue) => setQueuePaused(client, queue, true)));
   await new RecordSender(client, "jobs", "none").send(recordOf({ value: "a" }));
   await (await ShareMember.join(client, "audit", "jobs")).acquire();

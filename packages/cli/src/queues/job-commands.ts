@@ -116,6 +116,7 @@ function changeDueTime(
   return withCluster(flags, async (cluster) => {
     const { id } = flags;
     const queue = await chooseQueue(cluster, topic, flags);
+    if (flags.group !== undefined) await checkGroupExists(cluster, queue);
     if (!(await rescheduleJob(cluster, queue, id, due))) throw notDelayed(queue, id);
     const dueAtMs = due.atMs ?? nodeClock.nowMs() + due.delayMs;
     const when = result === "promoted" ? "now" : `at ${formatTime(dueAtMs)}`;
@@ -129,6 +130,7 @@ export function cancelJobCommand(topic: string, flags: JobFlags & ConfirmFlags, 
   return withCluster(flags, async (cluster) => {
     const { id, dryRun, yes } = flags;
     const queue = await chooseQueue(cluster, topic, flags);
+    if (flags.group !== undefined) await checkGroupExists(cluster, queue);
     const what = `job ${id} of ${nameOf(queue)}`;
     // Without a preview, the command needs no permission to read jobs, and works with older nodes.
     if (dryRun || !yes) {

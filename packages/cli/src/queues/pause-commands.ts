@@ -7,8 +7,8 @@ import { chooseQueue, nameOf, type QueueFlags, resumeCommandOf } from "./choose-
 export function pauseQueue(topic: string, flags: QueueFlags, output: Output): Promise<number> {
   return withAdminCluster(flags, async (cluster) => {
     const queue = await chooseQueue(cluster, topic, flags);
-    // Pausing a mistyped group would succeed, while the workers continue.
-    await checkGroupExists(cluster, queue);
+    // `setQueuePaused` checks other groups, but accepts this one for a topic that is not a queue.
+    if (queue.group === topic) await checkGroupExists(cluster, queue);
     await setQueuePaused(cluster, queue, true);
     const line = `paused ${nameOf(queue)}; resume it with ${resumeCommandOf(queue)}`;
     printOutcome(output, flags, line, { ...queue, result: "paused" });
@@ -20,7 +20,7 @@ export function pauseQueue(topic: string, flags: QueueFlags, output: Output): Pr
 export function resumeQueue(topic: string, flags: QueueFlags, output: Output): Promise<number> {
   return withAdminCluster(flags, async (cluster) => {
     const queue = await chooseQueue(cluster, topic, flags);
-    await checkGroupExists(cluster, queue);
+    if (queue.group === topic) await checkGroupExists(cluster, queue);
     // It only words the result, because the node that responds may not have applied a recent pause yet.
     const wasPaused = await isQueuePaused(cluster, queue);
     await setQueuePaused(cluster, queue, false);

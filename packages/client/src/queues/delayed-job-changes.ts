@@ -56,6 +56,8 @@ export async function rescheduleJob(cluster: Cluster, queue: QueueName, id: stri
  */
 export async function cancelJob(cluster: Cluster, queue: QueueName, id: string): Promise<boolean> {
   const storedIds = await findStoredIds(cluster, queue, id);
+  // The broker would reject the id of such an occurrence, under which it stores no job.
+  if (storedIds === null && Buffer.byteLength(id) > SCHEDULE_LIMITS.idBytesMax) return false;
   // An ordinary topic with the schedule topic's name would accept the record.
   if (storedIds === null && (await readScheduler(cluster, queue.topic)) === null) return false;
   return cancel(cluster, queue, id, storedIds ?? [id]);

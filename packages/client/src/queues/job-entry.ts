@@ -68,7 +68,8 @@ export function checkJobId(id: string): void {
   const { idBytesMax } = SCHEDULE_LIMITS;
   // A lone surrogate would be sent as U+FFFD, and could select another job.
   const isText = typeof id === "string" && id !== "" && Buffer.from(id).toString() === id;
-  if (isText && Buffer.byteLength(id) <= idBytesMax) return;
+  // The id of an occurrence is that of its schedule, followed by a time.
+  if (isText && Buffer.byteLength(id.replace(/[:@]\d{1,16}$/, "")) <= idBytesMax) return;
   const shown = typeof id === "string" ? JSON.stringify(id.slice(0, idBytesMax)) : `of type ${typeof id}`;
   throw new ClientError("REFUSED", `the id of a job must be text of 1 to ${idBytesMax} bytes, but is ${shown}`);
 }

@@ -143,7 +143,7 @@ function unstartedWarning({ topic, group }: QueueName, configs: readonly Config[
 }
 
 /** Returns the partitions of the topic in which the group has a start offset, by {@link keyOf}. */
-function readStartOffsets(cluster: Cluster, { topic, group }: QueueName): Promise<Map<string, GroupOffset>> {
+export function readStartOffsets(cluster: Cluster, { topic, group }: QueueName): Promise<Map<string, GroupOffset>> {
   return readSoon(`group ${group}`, async () => {
     if (await hasNoOffsetsTopic(cluster)) return new Map();
     const offsets = await readShareOffsets(linkTo(cluster, await cluster.coordinatorOf(group), group), group);

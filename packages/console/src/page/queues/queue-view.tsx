@@ -14,11 +14,11 @@ import { COUNTS, linkToQueue, pathOf } from "./counts.ts";
 import { FoundJob } from "./job-details.tsx";
 import { Jobs } from "./jobs.tsx";
 import { Schedules } from "./schedules.tsx";
+import { searchTextOf } from "./search-text.ts";
 
 export function QueueView({ queue, query }: { queue: QueueName; query: Query }) {
   const counts = useLive<QueueCounts>(pathOf(queue), 3000);
-  // Links of earlier releases name a dead letter with `letter`.
-  const search = query.search ?? query.letter ?? "";
+  const search = searchTextOf(query);
   const chosen = COUNTS.find(([, name]) => name === query.state)?.[1];
   const state = chosen ?? COUNTS.find(([, name]) => counts.data?.[name])?.[1] ?? "waiting";
   const navigate = (text: string) => replaceAddress(["queues", queue.topic, queue.group], { state, search: text });
@@ -38,7 +38,7 @@ export function QueueView({ queue, query }: { queue: QueueName; query: Query }) 
             <Untrusted text={queue.group} />
           </a>
         </p>
-        <Search label="Find a job by id" value={search} onSearch={navigate} />
+        <Search label="Find a job by id" value={query.search ?? search} onSearch={navigate} />
         {counts.data && <PauseAction queue={queue} path={pathOf(queue)} isPaused={counts.data.isPaused === true} />}
       </div>
       <LimitNote />

@@ -11,11 +11,12 @@ import { type Column, Table } from "../parts/table.tsx";
 import { Untrusted } from "../parts/text.tsx";
 import { requestJson } from "../request.ts";
 import { COUNTS, linkToQueue, pathOf } from "./counts.ts";
+import { searchTextOf } from "./search-text.ts";
 
 const PAGE = 25;
 
 export function QueuesView({ query }: { query: Query }) {
-  const { search = "" } = query;
+  const search = searchTextOf(query);
   const from = pageOffsetIn(query.from);
   const list = useLive<QueueList>(`queues${queryText({ search, offset: from, limit: PAGE })}`, 10_000);
   return (
@@ -24,7 +25,7 @@ export function QueuesView({ query }: { query: Query }) {
         <h1>Queues</h1>
         <Search
           label="Search queues"
-          value={search}
+          value={query.search ?? ""}
           onSearch={(text) => replaceAddress(["queues"], { search: text })}
         />
       </div>
