@@ -167,7 +167,8 @@ export function queueService(
           group: "workers",
           partitions: 2,
           attempts: 10,
-          backoff: 100,
+          // With a backoff, a retry is a scheduled copy, and no job is released.
+          backoff: deadLetterTopic === false ? false : 100,
           lockDuration: 15_000,
           deadLetterTopic,
         });
