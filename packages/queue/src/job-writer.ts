@@ -1,7 +1,6 @@
 import { ClientError, type Cluster, type RecordPosition, RecordSender, withDeadline, within } from "@chronik/client";
 import { errorCodes } from "@chronik/kafka-protocol";
 import { SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
-import { guardCreation } from "./creation-guard.ts";
 import { QueueError } from "./errors.ts";
 import type { FirstWrite } from "./first-write.ts";
 import { FreshRead } from "./fresh-read.ts";
@@ -54,8 +53,9 @@ export class JobWriter {
     this.#scheduledBudget = new WriteBudget({ ...budget, callBytes: 3072 });
     // The budgets limit the senders, and also cover the time that a record spends outside them.
     const limits = { deadlineMs, bufferBytes: Number.POSITIVE_INFINITY };
-    const guarded = guardCreation(cluster, () => options.firstWrite.repeat());
-    this.#immediate = new RecordSender(guarded, topic, compression, limits);
+    // Automatic creation would replace a deleted queue with an ordinary topic, whose retention loses jobs.
+    const onMissingTopic = () => options.firstWrite.repeat();
+    this.#immediate = new RecordSender(cluster, topic, compression, { ...limits, onMissingTopic });
     this.#scheduled = new RecordSender(cluster, scheduleTopicOf(topic), compression, {
       ...limits,
       createsTopic: false,

@@ -18,6 +18,8 @@ export interface RecordSenderOptions {
   readonly deadlineMs?: number | undefined;
   /** Whether the cluster may create the topic automatically if it is missing. Default true. */
   readonly createsTopic?: boolean | undefined;
+  /** Awaited if the topic is missing, before the cluster may create it automatically. */
+  readonly onMissingTopic?: (() => Promise<void>) | undefined;
 }
 
 interface Layout {
@@ -39,6 +41,7 @@ const LOOKUP_RETRY_MS = 250;
 export class RecordSender {
   readonly #topic: string;
   readonly #createsTopic: boolean;
+  readonly #onMissingTopic: RecordSenderOptions["onMissingTopic"];
   readonly #context: SenderContext;
   readonly #partitions: PartitionSender[] = [];
   /** The records that wait for the layout. */
@@ -56,6 +59,7 @@ export class RecordSender {
     const { bufferBytes = BUFFER_BYTES, deadlineMs = DELIVERY_MS_MAX, createsTopic = true } = options;
     this.#topic = topic;
     this.#createsTopic = createsTopic;
+    this.#onMissingTopic = options.onMissingTopic;
     this.#context = {
       cluster,
       buffer: new SendBuffer(topic, bufferBytes, deadlineMs),
@@ -134,11 +138,13 @@ export class RecordSender {
 
   async #readLayout(): Promise<Layout> {
     const { cluster } = this.#context;
-    const [topic] = (await cluster.describe([this.#topic], this.#createsTopic)).topics;
+    const creating = this.#createsTopic && this.#onMissingTopic === undefined;
+    const [topic] = (await cluster.describe([this.#topic], creating)).topics;
     if (topic?.errorCode === errorCodes.NONE && topic.partitions.length > 0) {
       const online = topic.partitions.flatMap(({ leaderId, partitionIndex }) => (leaderId < 0 ? [] : partitionIndex));
       return { count: topic.partitions.length, online };
     }
+    if (topic?.errorCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION) await this.#onMissingTopic?.();
     // Waits for a new topic, or explains the error.
     const partitions = await awaitPartitions(cluster, this.#topic, this.#createsTopic);
     return { count: partitions.length, online: partitions.map(({ partition }) => partition) };
