@@ -65,6 +65,8 @@ const DATA_FIRST = "instead of add(name, data, options), call add(data, { name, 
 export class Queue<Data = unknown> {
   readonly topic: string;
   readonly #group: string;
+  /** The worker's `fromBeginning: false`, which must also apply if the queue declares the group first. */
+  readonly #skipsExisting: boolean;
   readonly #cluster: Cluster;
   readonly #writer: JobWriter;
   readonly #replacements: Replacements;
@@ -104,6 +106,7 @@ export class Queue<Data = unknown> {
     const limits = { bufferBytes, acceptsBursts: options.bufferBytes === undefined, deadlineMs: this.#timeoutMs };
     this.#admin = new JobAdmin(this.#cluster, { topic, group }, parse, this.#timeoutMs);
     this.#hasGroup = options.group !== undefined;
+    this.#skipsExisting = Reflect.get(options, "fromBeginning") === false;
     this.#exclusive = exclusiveFor(options, topic);
     this.#warnOfRisks = riskReporterFor(options, topic);
     this.#firstWrite = new FirstWrite(() => this.#prepare(), this.#timeoutMs);
@@ -161,7 +164,7 @@ export class Queue<Data = unknown> {
       const cancelRetries = this.#admin.retryCanceler(id, options, extra);
       // A longer id belongs to an occurrence of a schedule, which is delayed only as a retry.
       const wasDelayed = fitsIdHeader(id) && (await this.#takesEffect(cancelRecord("jobId", id)));
-      return (await cancelRetries()) || wasDelayed;
+      return wasDelayed || cancelRetries();
     });
   }
 
@@ -275,7 +278,7 @@ export class Queue<Data = unknown> {
 
   async #prepare(): Promise<Readiness> {
     const use = { topic: this.topic, group: this.#hasGroup ? this.#group : null, exclusive: this.#exclusive };
-    const readiness = await prepareQueue(this.#cluster, use);
+    const readiness = await prepareQueue(this.#cluster, this.#skipsExisting ? { ...use, fromBeginning: false } : use);
     this.#warnOfRisks(readiness);
     return readiness;
   }

@@ -134,6 +134,18 @@ it("warns a client with only Write that its topic is not a queue", async () => {
   expect(warnings).toEqual([expect.stringContaining("the topic is not a queue")]);
 });
 
+it("leaves the default group undeclared in setup(), and respects a shared fromBeginning: false", async () => {
+  const kafka = await openNode();
+  const { brokers } = kafka;
+  const queue = openQueue("jobs", { brokers });
+  await queue.setup();
+  await queue.add(1);
+  expect(await ownConfigs(kafka, "group", "jobs")).not.toHaveProperty([TOPICS]);
+  const shared = { brokers, group: "audit", fromBeginning: false };
+  await openQueue("jobs", shared).add(2);
+  expect(await ownConfigs(kafka, "group", "audit")).toMatchObject({ "share.auto.offset.reset": "latest" });
+});
+
 it("warns once of what it may not create or declare", async () => {
   const kafka = await openNode({ configs: AUTHORIZER, topics: ["jobs"] });
   await allowOnly(kafka, "WRITE", "DESCRIBE_CONFIGS");

@@ -219,3 +219,11 @@ it("manages the retry of an occurrence of a schedule with the longest id", async
   expect([await queue.cancel(id), await queue.cancel(id), await queue.promote(id)]).toEqual([true, false, false]);
   expect(await queue.getJob(`t${id.slice(1)}`)).toBeNull();
 });
+
+it("finds a job while it moves from the schedule topic to the queue", async () => {
+  const queue = openQueue("moving", { brokers });
+  for (let index = 0; index < 20; index++) {
+    const { id } = await queue.add(index, { jobId: `job-${index}` });
+    expect(await queue.getJob(id)).toMatchObject({ data: index });
+  }
+});

@@ -1,6 +1,6 @@
 /** The rules for schedule topics that do not deliver their jobs in time. */
-import { SCHEDULE_SOURCE } from "@chronik/kafka-protocol/internal";
-import { SCHEDULE_JOBS_MAX } from "../config/index.ts";
+import { QUEUE_ENABLE, SCHEDULE_SOURCE } from "@chronik/kafka-protocol/internal";
+import { ownTopicConfig, SCHEDULE_JOBS_MAX } from "../config/index.ts";
 import { command, type Finding, problem, topicArgument } from "../finding.ts";
 import { type MetadataImage, scheduleSource, scheduleTarget, topicNamed } from "../metadata/index.ts";
 
@@ -75,6 +75,13 @@ export function* checkScheduleSources(image: MetadataImage): Iterable<Finding> {
   for (const { name, configs } of image.topics.values()) {
     const sourceName = scheduleSource(configs);
     const source = sourceName === undefined ? undefined : topicNamed(image, sourceName);
+    if (sourceName !== undefined && source === undefined && ownTopicConfig(QUEUE_ENABLE, configs)) {
+      yield problem("lateSchedule", {
+        topic: name,
+        message: `the schedule topic of queue ${name} was deleted, and with it the delayed and repeating jobs`,
+        advice: "start a worker or call setup(), which creates it again, and add those jobs again",
+      });
+    }
     if (source === undefined || scheduleTarget(source.configs) === name) continue;
     const optOut = command("configs", "delete", "--topic", name, SCHEDULE_SOURCE);
     // The schedule topic of another target works, and must not be deleted.

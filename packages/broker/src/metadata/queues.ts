@@ -37,7 +37,7 @@ export function queueGroups(image: MetadataImage, topic: TopicImage): QueueGroup
   // The list of a group says nothing about a topic that only clients of an earlier release have used.
   const undeclared = isEnabled ? unlisted : earlier;
   const roles = new Map<string, QueueGroup["role"]>();
-  if (undeclared.has(name) || (isEnabled && !hasList(image, name))) roles.set(name, "default");
+  if (earlier.has(name) || (isEnabled && !isExcluded(image, name))) roles.set(name, "default");
   const deadLetterTopic = topicNamed(image, defaultDeadLetterTopic(name));
   for (const groupId of (deadLetterTopic && earlierByDeadLetterTopic.get(deadLetterTopic.name)) ?? []) {
     if (undeclared.has(groupId)) roles.set(groupId, "default");
@@ -51,15 +51,16 @@ export function queueGroups(image: MetadataImage, topic: TopicImage): QueueGroup
 /** Returns whether the queue's defaults apply to the group. A queue of an earlier release keeps its behavior. */
 export function hasQueueDefaults(image: MetadataImage, topic: TopicImage, groupId: string): boolean {
   const isEnabled = ownTopicConfig(QUEUE_ENABLE, topic.configs);
-  if (isEnabled === true && groupId === topic.name && !hasList(image, groupId)) return true;
+  if (isEnabled === true && groupId === topic.name && !isExcluded(image, groupId)) return true;
   return isEnabled !== false && listingGroups(image, topic).includes(groupId);
 }
 
-function hasList({ groupConfigs }: MetadataImage, groupId: string): boolean {
-  return groupConfigs.get(groupId)?.configs.has(QUEUE_TOPICS) === true;
+/** Whether the group has an empty list. */
+function isExcluded({ groupConfigs }: MetadataImage, groupId: string): boolean {
+  return groupConfigs.get(groupId)?.configs.get(QUEUE_TOPICS)?.trim() === "";
 }
 
-/** A topic must agree, or a client that may configure any group could keep the records of every topic. */
+/** A topic must agree, or one group could keep the records of every topic that it lists. */
 function listingGroups(image: MetadataImage, topic: TopicImage): readonly string[] {
   const groups = indexOf(image).listing.get(topic.name) ?? [];
   if (ownTopicConfig(QUEUE_ENABLE, topic.configs) || hasOwnScheduleTopic(topic)) return groups;

@@ -50,7 +50,7 @@ test.each([
   ["an earlier release's default group", {}, { jobs: EARLIEST }, 0],
   ["an earlier release's started group", { "chronik.schedule.source": "jobs.scheduled" }, { workers: EARLIEST }, 0],
   ["a group that names a missing dead-letter topic", {}, { other: EARLIER_OTHER }, 8],
-  ["a default group that lists only other queues", QUEUE, { jobs: { ...EARLIEST, ...LISTS_ANOTHER } }, 8],
+  ["a default group that lists only other queues", QUEUE, { jobs: { ...EARLIEST, ...LISTS_ANOTHER } }, 0],
   [
     "an earlier release's group that has since declared another queue",
     {},

@@ -127,3 +127,17 @@ test("a replacement without a ttl holds the id until it has finished, and a hold
   expect(add({ "dedup-ms": 60_000, "dedup-extend": true })).toEqual(IGNORED);
   expect([ignored([{ cancel: true, "dedup-id": "d", "job-id": "dedup:0:d" }]), add({})]).toEqual([[], ADDED]);
 });
+
+test("an extended id stays free after its job was canceled and the topic compacted", () => {
+  const compacted = { "segment.ms": "1000", "delete.retention.ms": "0", "min.cleanable.dirty.ratio": "0" };
+  const { sim, add, send, restart } = startWithReports(compacted);
+  const job = { "delay-ms": 3_600_000, "dedup-ms": 3_600_000, "dedup-extend": true };
+  add(job, job);
+  send([{ cancel: true, "job-id": "dedup:0:d" }]);
+  for (let round = 0; round < 4; round++) {
+    sim.advance(20_000);
+    send([{ "delay-ms": 0 }]);
+  }
+  restart();
+  expect(add({})).toEqual(ADDED);
+});

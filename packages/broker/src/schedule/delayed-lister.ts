@@ -125,18 +125,18 @@ export class DelayedLister {
     return own?.type === TYPES.job ? [own, ...others] : others;
   }
 
-  /** Returns the jobs whose partition has failed to append them. Any other batch is in the outbox only for a moment. */
+  /** Most batches are in the outbox only for a moment, so a page omits them unless their partition has failed. */
   #findSent(query: Query): SentJob[] {
     const counts = new Map<number, number>();
     return this.#options.pending().flatMap(({ batch: { partition, bytes }, failure }) => {
-      return (failure === null ? [] : decodeRecords(bytes, 0, { lossless: true })).flatMap(
+      return (failure === null && query.jobId === null ? [] : decodeRecords(bytes, 0, { lossless: true })).flatMap(
         ({ key, value, headers }) => {
           const payload = { key, value, headers: headers.map((each) => ({ keyBytes: encodeKey(each.key), ...each })) };
           const dueMs = Number(headerText(payload, SCHEDULE_HEADERS.dueAt));
           const storedId = headerText(payload, SCHEDULE_HEADERS.jobId);
           counts.set(partition, (counts.get(partition) ?? 0) + 1);
           const offset = SENT_VERSION_MIN + partition * SENT_VERSIONS_PER_PARTITION + counts.get(partition)!;
-          const fields = { storedId, dueMs, writtenAtMs: dueMs, heldReason: failure!.problem, isSent: true };
+          const fields = { storedId, dueMs, writtenAtMs: dueMs, heldReason: failure?.problem ?? null, isSent: true };
           return matches(storedId, payload, query) ? { dueMs, offset, payload, fields } : [];
         },
       );
@@ -156,7 +156,7 @@ function matches(storedId: string | null | undefined, payload: Payload, { jobId 
 function toJob({ offset: version }: Position, payload: Payload, fields: ListedJob, query: Query): ListedJob | null {
   if (!matches(fields.storedId, payload, query)) return null;
   const job = { ...fields, version, group: headerText(payload, RETRY_HEADERS.group) };
-  if (!query.includesRecords) return { ...job, heldReason: null, principal: null };
+  if (!query.includesRecords) return { ...job, heldReason: job.isSent ? job.heldReason : null, principal: null };
   const headers = payload.headers.map(({ keyBytes, value }) => ({ name: keyBytes!, value }));
   return { ...job, key: payload.key, value: payload.value, headers };
 }

@@ -1,4 +1,4 @@
-import { alterClientQuotas, alterUserScramCredentials, errorCodes } from "@chronik/kafka-protocol";
+import { alterClientQuotas, alterUserScramCredentials, deleteTopics, errorCodes } from "@chronik/kafka-protocol";
 import { listDelayedJobs, partitionOf } from "@chronik/kafka-protocol/internal";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { ClusterClock } from "../controller/index.ts";
@@ -134,4 +134,10 @@ test("a full schedule topic is a finding", () => {
   const rig = start({ schedule: { "chronik.schedule.max.jobs": "1" } });
   rig.send([{ "delay-ms": 60_000 }]);
   expect(findings(rig)).toEqual([expect.stringContaining("jobs.scheduled is full")]);
+});
+
+test("a queue whose schedule topic was deleted is a finding", () => {
+  const rig = start({ target: { "chronik.queue.enable": "true" } });
+  rig.client.ask(deleteTopics, { topics: [{ name: "jobs.scheduled" }], timeoutMs: 5000 });
+  expect(findings(rig)).toEqual([expect.stringContaining("the schedule topic of queue jobs was deleted")]);
 });

@@ -46,6 +46,8 @@ export class ScheduleState {
   /** By the offset of the current record. */
   readonly #repeating = new Map<number, RepeatingJob>();
   #startOffset: number;
+  /** The timestamp of the batch that is being applied. */
+  #batchMs = 0;
 
   constructor(hash: KeyHash, startOffset: number) {
     this.#hash = hash;
@@ -79,6 +81,7 @@ export class ScheduleState {
   /** Applies the next batches of the log. Throws if a record is malformed. */
   apply(bytes: Uint8Array): void {
     for (const batch of readBatches(bytes)) {
+      this.#batchMs = batch.header.maxTimestamp;
       visitRecords(bytes, batch, this.#applyRecord);
       this.endOffset = batch.header.baseOffset + batch.header.lastOffsetDelta + 1;
     }
@@ -145,6 +148,9 @@ export class ScheduleState {
       return originalId === null ? 0 : this.#aliasOf(originalId);
     }
     if (stored === null) {
+      // Otherwise the holder's record would revive a canceled job's id after compaction. A delivery writes it again.
+      const holder = isHolder ? undefined : this.find(encodeKey(KEYS.holder(jobId)));
+      if (holder !== undefined) this.postpone(holder, this.#batchMs);
       // A job that still waits holds the id by its own record, which may have been extended since.
       if (!isHolder || this.find(encodeKey(KEYS.job(jobId))) === undefined) this.holders.delete(job);
     } else if (isHolder) this.holders.set(job, stored.dueMs);

@@ -116,6 +116,8 @@ async function findChangeable(
       const cause = isUnnamedId(id) ? unnamed : job.heldReason;
       throw new ClientError("REFUSED", `job ${id} cannot be changed, because ${cause}`);
     }
+    // It is on its way to the queue, so it is no longer delayed.
+    if (job.isSent && job.heldReason === null) continue;
     if (job.isSent) {
       throw new ClientError("REFUSED", `job ${id} cannot be changed, because it has been sent to ${queue.topic}`);
     }

@@ -166,7 +166,7 @@ function idOf({ topic, partition }: Source, { headers, offset }: DecodedRecord):
   return assignedId ?? `${partition}:${offset}`;
 }
 
-/** Derives the attempts as a worker does. */
+/** Counts interrupted deliveries as attempts, unlike a worker, because the leader does not report how they ended. */
 function toEntry(source: Source, record: DecodedRecord, range: Range): JobEntry {
   const ofRetries = retryHeadersIn(record.headers, source.topic);
   const state = stateOf(range);

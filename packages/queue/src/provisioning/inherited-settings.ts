@@ -62,7 +62,9 @@ async function readSettings(cluster: Cluster, topic: string, mayBeMissing: boole
   return result.configs;
 }
 
-/** Returns the topic's overrides that exceed the cluster's default. The synonyms list the override, then the default. */
+/**
+ * Returns the topic's overrides that exceed the cluster's default. The synonyms list the override, then the default.
+ */
 function raisedAmong(configs: Configs): InheritedSettings["configs"] {
   return configs.flatMap(({ name, synonyms: [own, inherited] }) =>
     own?.source === TOPIC_SOURCE && Number(own.value) > Number(inherited?.value) ? { name, value: own.value! } : [],

@@ -129,7 +129,9 @@ export async function setUp(cluster: Cluster, topic: string, options: CheckedSet
   await checkCompaction(cluster, topic);
   let topicCause = outcome === "plain" ? UNDECLARED : null;
   if (outcome === "existing") topicCause = await rejectionOf(cluster, declareTopic(cluster, topic));
-  const isDeclared = queuesOf(current).includes(topic);
+  // Declaring the default group would keep all records for it, even if the workers use another group.
+  const isDeclared =
+    queuesOf(current).includes(topic) || (group === topic && topicCause === null && others.length === 0);
   const groupCause = isDeclared ? null : await rejectionOf(cluster, declareGroup(cluster, { topic, group }));
   // The broker counts the group that is named after a declared topic.
   const cause = topicCause ?? (group === topic ? null : groupCause);
