@@ -50,15 +50,13 @@ function incrementalError(
   return alterError(rights, resource);
 }
 
-/** A group that lists a queue keeps its records, so the client must be allowed to know that topic. */
+/** A group that lists a queue keeps its records, so the client must be one of its producers, workers or owners. */
 function alterError(rights: Rights, resource: RequestOf<typeof alterConfigs>["resources"][number]): number {
   const lists = resource.resourceType === GROUP ? resource.configs.filter(({ name }) => name === QUEUE_TOPICS) : [];
   return lists
     .flatMap(({ value }) => splitList(value ?? ""))
-    .reduce(
-      (error, topic) => error || rights.error("describe", "topic", topic),
-      errorOf("alterConfigs")(rights, resource),
-    );
+    .filter((topic) => !rights.may("write", "topic", topic) && !rights.may("alterConfigs", "topic", topic))
+    .reduce((error, topic) => error || rights.error("read", "topic", topic), errorOf("alterConfigs")(rights, resource));
 }
 
 function errorOf(operation: ResourceOperation) {

@@ -23,8 +23,20 @@ const allowed = (request: ReturnType<typeof changing>) => {
   return { request, handled: request, handlerResponse: withError(0), response: withError(0) };
 };
 
+const QUEUE_LIST = { name: "chronik.queue.topics", configOperation: 0, value: "secret" };
+const DECLARING = { resources: [{ resourceType: 32, resourceName: "g", configs: [QUEUE_LIST] }] };
+
 /** Cases for configuration requests. */
 export const CONFIG_CASES: readonly Case[] = [
+  ...when(
+    kafka.incrementalAlterConfigs,
+    {
+      denied: ["read topic secret", "write topic secret", "alterConfigs topic secret"],
+      request: DECLARING,
+      response: { responses: [{ resourceName: "g", errorCode: NO_TOPIC }] },
+    },
+    { denied: ["read topic secret"], request: DECLARING, handled: DECLARING, response: {} },
+  ),
   ...when(kafka.describeConfigs, {
     denied: withoutConfigs("describeConfigs"),
     request: { resources },
