@@ -243,3 +243,12 @@ test("canceling needs only Write, and rescheduling also Read", async () => {
   expect((await post("reschedule", { id: "a", delayMs: 0 })).status).toBe(403);
   expect((await post("cancel", { id: "a" })).status).toBe(200);
 });
+
+test("rejects a due time that is more than a minute in the past", async () => {
+  const { delay, post, list } = await openQueue();
+  await delay("a", "a");
+  const rejected = { status: 400, body: { error: expect.stringContaining("is in the past") } };
+  expect(await post("reschedule", { id: "a", atMs: Date.now() - 61_000 })).toEqual(rejected);
+  expect(await list("delayed")).toEqual(["a"]);
+  expect((await post("reschedule", { id: "a", atMs: Date.now() - 1 })).status).toBe(200);
+});

@@ -114,7 +114,7 @@ function RescheduleDialog({ path, job: { id, dueAtMs } }: JobProps) {
     <ActionDialog
       title="Reschedule job"
       subject={id}
-      consequence="The job joins the queue at this time, or now if the time has passed. You become its author."
+      consequence="The job joins the queue at this time. You become its author."
       confirmLabel="Reschedule"
       run={run}
     >

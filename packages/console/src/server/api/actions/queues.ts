@@ -1,4 +1,5 @@
 import { cancelJob, discardDeadLetters, redrive, rescheduleJob, setQueuePaused } from "@chronik/client";
+import { nodeClock } from "@chronik/common";
 import * as z from "zod/mini";
 import type { Discard, DiscardResult, QueueName, Redrive, RedriveResult, Reschedule } from "../../../api.ts";
 import { type ApiRequest, RequestError } from "../api-request.ts";
@@ -12,6 +13,8 @@ const DISCARD = z.union([DEAD_LETTER, z.strictObject({ all: z.literal(true), lim
 const MS = z.int().check(z.minimum(0));
 const RESCHEDULE = z.union([z.strictObject({ id: NAME, delayMs: MS }), z.strictObject({ id: NAME, atMs: MS })]);
 const CANCEL = z.strictObject({ id: NAME });
+/** Allows for the time that it takes to submit the form, and for a browser whose clock differs. */
+const PAST_MS_MAX = 60_000;
 
 /** `POST queues/<topic>/<group>/redrive` */
 export function sendBack({ ownCluster, body }: ApiRequest, [topic, group]: readonly string[]): Promise<RedriveResult> {
@@ -32,6 +35,10 @@ export async function discard({ ownCluster, body }: ApiRequest, names: readonly 
 export async function reschedule({ cluster, body }: ApiRequest, names: readonly string[]): Promise<void> {
   const form = '{"id": "reminder-7", "delayMs": 0} or {"id": "reminder-7", "atMs": 1900000000000}';
   const { id, ...when } = parseBody<Reschedule>(body, RESCHEDULE, form);
+  // A mistyped date would run the job at once, which cannot be undone.
+  if ("atMs" in when && when.atMs < nodeClock.nowMs() - PAST_MS_MAX) {
+    throw new RequestError(400, 'the due time is in the past; enter a later one, or use "Run now"');
+  }
   if (!(await rescheduleJob(cluster, queueIn(names), id, when))) throw notDelayed(id);
 }
 
