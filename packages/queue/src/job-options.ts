@@ -36,7 +36,8 @@ export function backoffOf(backoff: JobOptions["backoff"]): BackoffOptions | unde
     ...backoff,
     type: backoff.type,
     maxDelay: backoff.maxDelay,
-    delay: fromDigits(backoff.delay ?? 0),
+    // An exponential backoff from 0 would never wait, so a missing delay is a mistake.
+    delay: fromDigits(backoff.type === "exponential" ? backoff.delay : (backoff.delay ?? 0)),
   });
 }
 

@@ -29,6 +29,7 @@ it.for<[method: string, args: unknown[], message: string]>([
   ["add", [1, { name: "" }], "name must be"],
   ["add", [1, { attempts: "many" }], "attempts must be"],
   ["add", [1, { backoff: { type: "linear", delay: 1 } }], "backoff.type must be"],
+  ["add", [1, { backoff: { type: "exponential" } }], "backoff.delay must be"],
   ["add", [1, { backoff: { type: "fixed", delay: -1 } }], "backoff.delay must be"],
   ["add", [1, { backoff: { type: "exponential", delay: 2, maxDelay: 1 } }], "backoff.maxDelay must be"],
   ["add", [1, { key: new Uint16Array(1) }], "the key must be"],
