@@ -45,7 +45,7 @@ export class FirstWrite {
     });
   }
 
-  /** Runs the first use again, after the queue's topic has been deleted. Later writes wait for it. */
+  /** Runs the first use again, after one of the queue's topics has been deleted. Later writes wait for it. */
   repeat(): Promise<void> {
     this.readiness = null;
     return this.after(() => Promise.resolve());

@@ -126,11 +126,12 @@ export class JobWriter {
     throw new ClientError(cause.code, `${cause.message}; ${need}`, { cause, kafkaCode: cause.kafkaCode });
   }
 
-  /** @param restoresTopic Whether to create a deleted queue again. After a write, that would hide the deletion. */
+  /** @param restoresTopic Whether to create a deleted topic again. After a write, that would hide the deletion. */
   async #requireLink(feature: string, restoresTopic = false): Promise<void> {
     const { firstWrite } = this.#options;
     let link = await this.#link.get();
-    if (restoresTopic && link.source === undefined && !firstWrite.readiness?.scheduleProblem) {
+    const isDeleted = link.source === undefined || link.target === undefined;
+    if (restoresTopic && isDeleted && !firstWrite.readiness?.scheduleProblem) {
       await firstWrite.repeat();
       link = await this.#link.get();
     }

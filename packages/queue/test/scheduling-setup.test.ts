@@ -149,7 +149,6 @@ it("does not write to an ordinary topic that has replaced the schedule topic", a
   await queue.setup();
   await queue.add(1, { delay: 60_000 });
   await removeTopics(admin, ["jobs.scheduled"]);
-  await expect(queue.add(1, { delay: 1 })).rejects.toMatchObject(unavailable("does not exist"));
   await addTopics(admin, [{ name: "jobs.scheduled", configs: [] }]);
   const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
   onTestFinished(() => warn.mockRestore());
@@ -183,4 +182,17 @@ it("retries a job whose backoff means none if the cluster rejects schedule topic
   const { failed, errors } = openWorker("jobs", () => Promise.reject(new Error("failed")), { brokers });
   await until(() => failed.filter(([job]) => job.isLastAttempt).length === 3);
   expect([failed.length, errors]).toEqual([6, []]);
+});
+
+it("creates its deleted schedule topic again, or says why it cannot", async () => {
+  const kafka = await openNode();
+  const queue = openQueue("jobs", { brokers: kafka.brokers });
+  await queue.add("lost", { delay: 600_000 });
+  await kafka.deleteTopic("jobs.scheduled");
+  await Promise.all([queue.add("a", { delay: 1 }), queue.add("b", { delay: 1 })]);
+  await kafka.untilRecords("jobs", 2);
+  await kafka.deleteTopic("jobs.scheduled");
+  kafka.failNext("CreateTopics", "TOPIC_AUTHORIZATION_FAILED", { times: Number.POSITIVE_INFINITY });
+  const reason = unavailable("does not exist; it could not be enabled");
+  await expect(queue.add("c", { delay: 1 })).rejects.toMatchObject(reason);
 });
