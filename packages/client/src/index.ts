@@ -81,7 +81,9 @@ export {
   listDeadLetters,
   readOldestDeadLetters,
 } from "./queues/dead-letters.ts";
+export { findDefaultGroups } from "./queues/default-group.ts";
 export { cancelJob, cancelRetries, type DueTime, rescheduleJob } from "./queues/delayed-job-changes.ts";
+export { isDelayedForAllGroups } from "./queues/delayed-jobs.ts";
 export { type DiscardSelection, discardDeadLetters } from "./queues/discard.ts";
 export { findQueues } from "./queues/find-queues.ts";
 export { JOB_STATES, type JobEntry, type JobState } from "./queues/job-entry.ts";

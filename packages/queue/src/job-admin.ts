@@ -25,6 +25,7 @@ import {
 import { errorCodes } from "@chronik/kafka-protocol";
 import { checkDuration, checkJobId, checkNoMoreArguments, checkText, invalid, isRecord } from "./arguments.ts";
 import { publicError } from "./connect.ts";
+import { GroupChoice } from "./group-choice.ts";
 import type {
   DeadLetter,
   DeadLetterOptions,
@@ -42,9 +43,14 @@ import type {
 import { checkRunAt, delayOf } from "./job-options.ts";
 import { type Parse, toDeadLetter, toJobInfo } from "./listed-jobs.ts";
 import { checkOptionNames } from "./option-names.ts";
+import { warn } from "./warnings.ts";
 
 type Extra = readonly unknown[];
+/** The group that a call or its queue names, or null. */
+type NamedGroup = string | null;
 
+/** How long a call that can do without the choice of a group waits for it. */
+const CHOICE_TIMEOUT_MS = 5000;
 const GET_JOBS = "getJobs({ state, limit, cursor, group })";
 const STATES = JOB_STATES.map((state) => `"${state}"`).join(", ");
 /** What to do instead, by a state of BullMQ. */
@@ -56,125 +62,157 @@ const STATE_ADVICE: ReadonlyMap<unknown, string> = new Map([
 
 export class JobAdmin<Data> {
   readonly #cluster: Cluster;
-  readonly #queue: QueueName;
+  readonly #topic: string;
+  readonly #group: NamedGroup;
+  readonly #choice: GroupChoice;
   readonly #parse: Parse<Data>;
   readonly #timeoutMs: number;
+  #hasWarned = false;
 
-  constructor(cluster: Cluster, queue: QueueName, parse: Parse<Data>, timeoutMs: number) {
+  constructor(cluster: Cluster, topic: string, group: NamedGroup, parse: Parse<Data>, timeoutMs: number) {
     this.#cluster = cluster;
-    this.#queue = queue;
+    this.#topic = topic;
+    this.#group = group;
+    this.#choice = new GroupChoice(cluster, topic);
     this.#parse = parse;
     this.#timeoutMs = timeoutMs;
   }
 
   async getSchedules(extra: Extra): Promise<Schedule[]> {
     checkNoMoreArguments("getSchedules()", extra);
-    const schedules = await this.#run(() => listSchedules(this.#cluster, this.#queue.topic));
+    const schedules = await this.#run(() => listSchedules(this.#cluster, this.#topic));
     return schedules.map(({ id, cron, timezone, everyMs, nextAtMs }) => {
       return { id, cron, tz: timezone, every: everyMs, next: nextAtMs };
     });
   }
 
   getJobCounts(options: GroupOptions, extra: Extra): Promise<JobCounts> {
-    const { topic, group } = this.#queueOf("getJobCounts({ group })", options, [], extra);
-    return this.#run(() => queueCounts(this.#cluster, topic, group));
+    const named = this.#groupOf("getJobCounts({ group })", options, [], extra);
+    return this.#run(async () => {
+      const warnings: string[] = [];
+      const { topic, group } = await this.#queueOrDefault(named, (warning) => warnings.push(warning));
+      const counts = await queueCounts(this.#cluster, topic, group);
+      return warnings.length === 0 ? counts : { ...counts, warnings: [...(counts.warnings ?? []), ...warnings] };
+    });
   }
 
   getJobs(options: GetJobsOptions, extra: Extra): Promise<JobPage<Data>> {
     if (!isRecord(options)) throw new TypeError(`the call is ${GET_JOBS}, with one of the states ${STATES}`);
-    const queue = this.#queueOf(GET_JOBS, options, ["state", "limit", "cursor"], extra);
+    const named = this.#groupOf(GET_JOBS, options, ["state", "limit", "cursor"], extra);
     const { state, cursor = null } = options;
     if (!JOB_STATES.includes(state))
       throw new TypeError(invalid("state", `one of ${STATES}`, state).message + (STATE_ADVICE.get(state) ?? ""));
     if (cursor !== null) checkText("cursor", cursor);
     const limit = limitOf(options);
     return this.#runIfCreated<JobPage<Data>>({ jobs: [], cursor: null }, async () => {
-      const page = await listJobs(this.#cluster, queue, { state, limit, cursor });
+      const page = await listJobs(this.#cluster, await this.#queue(named), { state, limit, cursor });
       return { jobs: await Promise.all(page.jobs.map((job) => this.#toInfo(job))), cursor: page.cursor };
     });
   }
 
   getJob(id: string, options: GroupOptions, extra: Extra): Promise<JobInfo<Data> | null> {
-    const queue = this.#queueOf("getJob(id, { group })", options, [], extra);
+    const named = this.#groupOf("getJob(id, { group })", options, [], extra);
     checkJobId("the id of a job", id);
     // A scan would otherwise continue after the call has timed out.
     const ended = new AbortController();
     return this.#runIfCreated(null, async () => {
-      const job = await findJob(this.#cluster, queue, id, { signal: ended.signal });
+      const job = await findJob(this.#cluster, await this.#queue(named), id, { signal: ended.signal });
       return job && this.#toInfo(job);
     }).finally(() => ended.abort());
   }
 
   promote(id: string, options: GroupOptions, extra: Extra): Promise<boolean> {
-    return this.#move(this.#queueOf("promote(id, { group })", options, [], extra), id, { delayMs: 0 });
+    return this.#move(this.#groupOf("promote(id, { group })", options, [], extra), id, { delayMs: 0 });
   }
 
   reschedule(id: string, options: RescheduleOptions, extra: Extra): Promise<boolean> {
     const call = "reschedule(id, { delay } or { runAt })";
-    const queue = this.#queueOf(call, options, ["delay", "runAt"], extra);
+    const named = this.#groupOf(call, options, ["delay", "runAt"], extra);
     const { delay, runAt } = options;
     if ((delay === undefined) === (runAt === undefined)) throw new TypeError(`the call is ${call}`);
-    if (runAt !== undefined) return this.#move(queue, id, { atMs: checkRunAt(runAt) });
-    return this.#move(queue, id, { delayMs: checkDuration("delay", delayOf(delay) ?? delay) });
+    if (runAt !== undefined) return this.#move(named, id, { atMs: checkRunAt(runAt) });
+    return this.#move(named, id, { delayMs: checkDuration("delay", delayOf(delay) ?? delay) });
   }
 
   /** Checks the arguments of `cancel`, and returns the function that cancels the job's retries. */
   retryCanceler(id: string, options: GroupOptions, extra: Extra): () => Promise<boolean> {
-    const queue = this.#queueOf("cancel(id, { group })", options, [], extra);
+    const named = this.#groupOf("cancel(id, { group })", options, [], extra);
     checkJobId("the id of a job", id);
-    return () => this.#run(() => cancelRetries(this.#cluster, queue, id));
+    return () => this.#run(async () => cancelRetries(this.#cluster, await this.#queueOrDefault(named), id));
   }
 
   getDeadLetters(options: DeadLetterOptions, extra: Extra): Promise<DeadLetter<Data>[]> {
-    const queue = this.#queueOf("getDeadLetters({ limit, group })", options, ["limit"], extra);
+    const named = this.#groupOf("getDeadLetters({ limit, group })", options, ["limit"], extra);
     const limit = limitOf(options);
     return this.#run(async () => {
+      const queue = await this.#queueOrDefault(named);
       const letters = await listDeadLetters(this.#cluster, queue.topic, queue.group, { limit });
       if (letters.length === 0) await checkGroupExists(this.#cluster, queue);
       return Promise.all(letters.map((letter) => toDeadLetter(letter, this.#parse)));
     });
   }
 
-  redrive(options: RedriveOptions, extra: Extra): Promise<RedriveResult> {
-    const { topic, group } = this.#queueOf("redrive({ id, limit, group })", options, ["id", "limit"], extra);
+  async redrive(options: RedriveOptions, extra: Extra): Promise<RedriveResult> {
+    const named = this.#groupOf("redrive({ id, limit, group })", options, ["id", "limit"], extra);
     // An id that is missing by mistake must not send back every dead letter.
     const id = "id" in options ? checkText("id", options.id) : undefined;
-    return redrive(this.#cluster, topic, group, { id, limit: limitOf(options) });
+    const limit = limitOf(options);
+    const { topic, group } = await this.#queueOrDefault(named);
+    return redrive(this.#cluster, topic, group, { id, limit });
   }
 
-  discardDeadLetters(options: DiscardOptions, extra: Extra): Promise<{ readonly discarded: number }> {
+  async discardDeadLetters(options: DiscardOptions, extra: Extra): Promise<{ readonly discarded: number }> {
     const call = "discardDeadLetters({ id } or { all: true })";
-    const queue = this.#queueOf(call, options, ["id", "all"], extra);
+    const named = this.#groupOf(call, options, ["id", "all"], extra);
     // An id that is missing by mistake must not discard every dead letter.
     if ("id" in options ? options.all !== undefined : options.all !== true) throw new TypeError(`the call is ${call}`);
-    return discardDeadLetters(this.#cluster, queue, options.all ? { all: true } : { id: checkJobId("id", options.id) });
+    const selection = options.all ? ({ all: true } as const) : { id: checkJobId("id", options.id) };
+    return discardDeadLetters(this.#cluster, await this.#run(() => this.#queue(named)), selection);
   }
 
   /** Checks the arguments of `pause` or `resume`, and returns the function that applies it. */
   pauser(isPaused: boolean, options: GroupOptions, extra: Extra): () => Promise<void> {
-    const queue = this.#queueOf(`${isPaused ? "pause" : "resume"}({ group })`, options, [], extra);
-    return () => this.#run(() => setQueuePaused(this.#cluster, queue, isPaused));
+    const named = this.#groupOf(`${isPaused ? "pause" : "resume"}({ group })`, options, [], extra);
+    return () => this.#run(async () => setQueuePaused(this.#cluster, await this.#queue(named), isPaused));
   }
 
   isPaused(options: GroupOptions, extra: Extra): Promise<boolean> {
-    const queue = this.#queueOf("isPaused({ group })", options, [], extra);
-    return this.#run(() => isQueuePaused(this.#cluster, queue));
+    const named = this.#groupOf("isPaused({ group })", options, [], extra);
+    return this.#run(async () => isQueuePaused(this.#cluster, await this.#queue(named)));
   }
 
-  #move(queue: QueueName, id: string, due: DueTime): Promise<boolean> {
+  #move(named: NamedGroup, id: string, due: DueTime): Promise<boolean> {
     checkJobId("the id of a job", id);
-    return this.#runIfCreated(false, () => rescheduleJob(this.#cluster, queue, id, due));
+    return this.#runIfCreated(false, async () => rescheduleJob(this.#cluster, await this.#queue(named), id, due));
   }
 
   #toInfo(job: JobEntry): Promise<JobInfo<Data>> {
     return toJobInfo(job, this.#parse);
   }
 
-  /** Checks the arguments of a call, and returns the queue with the call's group. */
-  #queueOf(call: string, options: GroupOptions, others: readonly string[], extra: Extra): QueueName {
+  /** Checks the arguments of a call, and returns its group. */
+  #groupOf(call: string, options: GroupOptions, others: readonly string[], extra: Extra): NamedGroup {
     checkNoMoreArguments(call, extra);
     checkOptionNames(call, options, [...others, "group"]);
-    return options.group === undefined ? this.#queue : { ...this.#queue, group: checkText("group", options.group) };
+    return options.group === undefined ? this.#group : checkText("group", options.group);
+  }
+
+  async #queue(named: NamedGroup): Promise<QueueName> {
+    return { topic: this.#topic, group: named ?? (await this.#choice.choose()) };
+  }
+
+  /** For `add`, and for the calls that succeeded in earlier releases whichever groups the topic had. */
+  async #queueOrDefault(
+    named: NamedGroup,
+    onWarning: (warning: string) => void = (warning) => this.#warnOnce(warning),
+  ): Promise<QueueName> {
+    const timeoutMs = Math.min(CHOICE_TIMEOUT_MS, Math.ceil(this.#timeoutMs / 4));
+    return { topic: this.#topic, group: named ?? (await this.#choice.chooseOrWarn(timeoutMs, onWarning)) };
+  }
+
+  #warnOnce(warning: string): void {
+    if (!this.#hasWarned) warn(warning);
+    this.#hasWarned = true;
   }
 
   /** Resolves with `empty` if the queue's topic does not exist, as before its first use. */
@@ -182,7 +220,7 @@ export class JobAdmin<Data> {
     return this.#run(() =>
       request().catch(async (error: unknown) => {
         const isUnknown = error instanceof ClientError && error.kafkaCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
-        if (isUnknown && !(await topicExists(this.#cluster, this.#queue.topic))) return empty;
+        if (isUnknown && !(await topicExists(this.#cluster, this.#topic))) return empty;
         throw error;
       }),
     );

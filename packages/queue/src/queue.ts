@@ -104,8 +104,8 @@ export class Queue<Data = unknown> {
     this.#timeoutMs = checkInteger("callTimeout", callTimeout, 1, CALL_TIMEOUT_MS_MAX);
     checkInteger("bufferBytes", bufferBytes, 1, Number.MAX_SAFE_INTEGER);
     const limits = { bufferBytes, acceptsBursts: options.bufferBytes === undefined, deadlineMs: this.#timeoutMs };
-    this.#admin = new JobAdmin(this.#cluster, { topic, group }, parse, this.#timeoutMs);
     this.#hasGroup = options.group !== undefined;
+    this.#admin = new JobAdmin(this.#cluster, topic, this.#hasGroup ? group : null, parse, this.#timeoutMs);
     this.#skipsExisting = Reflect.get(options, "fromBeginning") === false;
     this.#exclusive = exclusiveFor(options, topic);
     this.#warnOfRisks = riskReporterFor(options, topic);

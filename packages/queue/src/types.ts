@@ -34,6 +34,7 @@ export interface QueueOptions<Data = unknown> extends ConnectionOptions {
   readonly parse?: ((value: Buffer) => Data | Promise<Data>) | undefined;
   /**
    * The share group of the workers, which the queue sets up, inspects and pauses. Defaults to the name of the topic.
+   * If that group is not in use and the topic has one other, the queue inspects and pauses that one.
    */
   readonly group?: string | undefined;
   /** Applies to every job and schedule that does not set the option itself. */

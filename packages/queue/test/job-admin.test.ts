@@ -5,7 +5,16 @@ import { awaitConfigs, changeConfigs } from "@chronik/client";
 import { type Job, UnrecoverableError } from "@chronik/queue";
 import { type RunningNode, startNode } from "@chronik/server";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { adminOf, FAST, manualHandler, numberedJobs, openQueue, openWorker, until } from "./fixture.ts";
+import {
+  adminOf,
+  captureWarnings,
+  FAST,
+  manualHandler,
+  numberedJobs,
+  openQueue,
+  openWorker,
+  until,
+} from "./fixture.ts";
 
 let kafka: RunningNode;
 let brokers: string[];
@@ -177,12 +186,13 @@ it("names null as the invalid delay of reschedule", async () => {
 it("rejects a pause of a group that is not the workers', and names theirs", async () => {
   await openWorker("grouped", () => {}, { brokers, group: "senders" }).worker.waitUntilReady();
   const queue = openQueue("grouped", { brokers });
-  for (const options of [{}, { group: "typo" }]) {
+  for (const options of [{ group: "grouped" }, { group: "typo" }]) {
     await expect(queue.pause(options)).rejects.toThrow(/its groups: senders$/);
     await expect(queue.resume(options)).rejects.toThrow(/its groups: senders$/);
   }
-  await queue.pause({ group: "senders" });
-  expect([await queue.isPaused(), await queue.isPaused({ group: "senders" })]).toEqual([false, true]);
+  await queue.pause();
+  const groups = [undefined, "senders", "grouped"];
+  expect(await Promise.all(groups.map((group) => queue.isPaused({ group })))).toEqual([true, true, false]);
 });
 
 it("keeps the backoff of a job while the schedule topic is full", async () => {
@@ -226,4 +236,51 @@ it("finds a job while it moves from the schedule topic to the queue", async () =
     const { id } = await queue.add(index, { jobId: `job-${index}` });
     expect(await queue.getJob(id)).toMatchObject({ data: index });
   }
+});
+
+it("uses the only group of the topic if the queue names none", async () => {
+  const handler = ({ data }: Job): void => {
+    if (data !== "ok") throw data === "bad" ? new UnrecoverableError("bad") : new Error("failed");
+  };
+  const { worker, completed, failed } = openWorker("unnamed", handler, { brokers, group: "only" });
+  await worker.waitUntilReady();
+  const queue = openQueue("unnamed", { brokers, defaultJobOptions: { attempts: 2, backoff: DAY_MS } });
+  const debounced = { deduplication: { id: "k", ttl: DAY_MS, replace: true } };
+  await queue.addBulk(["ok", "bad", "retry"].map((data) => ({ data, jobId: data })));
+  await queue.add("v1", debounced);
+  await until(() => completed.length === 1 && failed.length === 3);
+  await expect
+    .poll(() => queue.getJobCounts(), { timeout: 60_000 })
+    .toEqual({ waiting: 0, active: 0, delayed: 2, dead: 1 });
+  const jobs = await Promise.all(["ok", "bad", "retry"].map((id) => queue.getJob(id)));
+  expect(jobs).toMatchObject([null, { state: "dead" }, { state: "delayed" }]);
+  expect([await queue.reschedule("retry", { delay: DAY_MS }), await queue.cancel("retry")]).toEqual([true, true]);
+  expect(await queue.add("ok", debounced)).toMatchObject({ deduplicated: false });
+  expect(await queue.getDeadLetters()).toMatchObject([{ jobId: "bad" }]);
+  expect(await queue.discardDeadLetters({ all: true })).toEqual({ discarded: 1 });
+});
+
+it("names the groups of the topic if the queue names none of several", async () => {
+  for (const group of ["one", "two"]) await openQueue("several", { brokers, group }).add(1);
+  const warnings = captureWarnings();
+  const queue = openQueue("several", { brokers });
+  const problem = "topic several has several share groups; choose one with the option group: one, two";
+  await expect(queue.getJob("a")).rejects.toThrow(problem);
+  await expect(queue.getJobs({ state: "delayed" })).rejects.toThrow(problem);
+  await expect(queue.promote("a")).rejects.toThrow(problem);
+  await expect(queue.discardDeadLetters({ all: true })).rejects.toThrow(problem);
+  await expect(queue.pause()).rejects.toThrow(problem);
+  expect(await queue.getJobCounts()).toMatchObject({ waiting: 2, warnings: [expect.stringContaining(problem)] });
+  expect([await queue.cancel("a"), await queue.getDeadLetters()]).toEqual([false, []]);
+  expect(await queue.redrive()).toMatchObject({ sent: 0 });
+  expect(warnings).toEqual([expect.stringContaining(problem)]);
+  expect(await queue.getJob("0:0", { group: "two" })).toMatchObject({ state: "waiting" });
+});
+
+it("resumes the default group that was paused before it read the topic", async () => {
+  await openQueue("early", { brokers }).pause();
+  await openQueue("early", { brokers, group: "late" }).add(1);
+  const queue = openQueue("early", { brokers });
+  await queue.resume();
+  expect(await queue.isPaused({ group: "early" })).toBe(false);
 });

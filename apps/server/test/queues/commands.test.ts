@@ -59,17 +59,27 @@ test("reschedules, promotes and cancels jobs, and asks before it cancels", async
   await expect(run(rescheduleJobCommand, { id: "a" })).rejects.toThrow("--delay or --at");
   await expect(run(rescheduleJobCommand, { id: "a", at: at - 10 * DAY_MS })).rejects.toThrow("is in the past");
   expect((await run(rescheduleJobCommand, { id: "a", at, json: true })).objects).toEqual([
-    { topic: "jobs", group: "jobs", id: "a", dueAtMs: at, result: "rescheduled" },
+    { topic: "jobs", group: null, id: "a", dueAtMs: at, result: "rescheduled" },
   ]);
-  expect((await run(promoteJobCommand, { id: "a" })).lines).toEqual(["job a of queue jobs is due now"]);
+  expect((await run(promoteJobCommand, { id: "a" })).lines).toEqual(["job a of queue jobs (all groups) is due now"]);
   await expect
     .poll(async () => (await run(showJobs, { json: true })).objects, { timeout: 60_000 })
     .toMatchObject([{ id: "a" }]);
-  await expect(run(cancelJobCommand, { id: "b" })).rejects.toThrow("Cancel job b of queue jobs? Add --yes");
-  expect((await run(cancelJobCommand, { id: "b", dryRun: true })).lines).toContain("would cancel job b of queue jobs");
-  expect((await run(cancelJobCommand, { id: "b", yes: true })).lines).toEqual(["canceled job b of queue jobs"]);
+  await expect(run(cancelJobCommand, { id: "b" })).rejects.toThrow(
+    "Cancel job b of queue jobs (all groups)? Add --yes",
+  );
+  expect((await run(cancelJobCommand, { id: "b", dryRun: true })).lines).toContain(
+    "would cancel job b of queue jobs (all groups)",
+  );
+  expect((await run(cancelJobCommand, { id: "b", yes: true })).lines).toEqual([
+    "canceled job b of queue jobs (all groups)",
+  ]);
   await expect(run(cancelJobCommand, { id: "b", yes: true })).rejects.toThrow("has no job b that is delayed");
   await expect(run(promoteJobCommand, { id: "b" })).rejects.toThrow("has no job b that is delayed");
+  await delay({ value: "c", headers: retryHeaders("c") });
+  expect((await run(cancelJobCommand, { id: "c", yes: true, json: true })).objects).toEqual([
+    { topic: "jobs", group: "jobs", id: "c", result: "canceled" },
+  ]);
 });
 
 test("discards dead letters only after a selection and a confirmation", async () => {

@@ -9,6 +9,7 @@ import {
   discardDeadLetters,
   findJob,
   groupWarning,
+  isDelayedForAllGroups,
   type JobEntry,
   type JobState,
   listJobs,
@@ -117,10 +118,11 @@ function changeDueTime(
     const { id } = flags;
     const queue = await chooseQueue(cluster, topic, flags);
     if (flags.group !== undefined) await checkGroupExists(cluster, queue);
+    const { what, fields } = await subjectOf(cluster, queue, id);
     if (!(await rescheduleJob(cluster, queue, id, due))) throw notDelayed(queue, id);
     const dueAtMs = due.atMs ?? nodeClock.nowMs() + due.delayMs;
     const when = result === "promoted" ? "now" : `at ${formatTime(dueAtMs)}`;
-    printOutcome(output, flags, `job ${id} of ${nameOf(queue)} is due ${when}`, { ...queue, id, dueAtMs, result });
+    printOutcome(output, flags, `${what} is due ${when}`, { ...fields, dueAtMs, result });
     return 0;
   });
 }
@@ -131,7 +133,7 @@ export function cancelJobCommand(topic: string, flags: JobFlags & ConfirmFlags, 
     const { id, dryRun, yes } = flags;
     const queue = await chooseQueue(cluster, topic, flags);
     if (flags.group !== undefined) await checkGroupExists(cluster, queue);
-    const what = `job ${id} of ${nameOf(queue)}`;
+    const { what, fields } = await subjectOf(cluster, queue, id);
     // Without a preview, the command needs no permission to read jobs, and works with older nodes.
     if (dryRun || !yes) {
       const job = await findJob(cluster, queue, id, { states: ["delayed"] });
@@ -139,12 +141,12 @@ export function cancelJobCommand(topic: string, flags: JobFlags & ConfirmFlags, 
       preview(job, flags, output);
     }
     if (dryRun) {
-      printOutcome(output, flags, [`would cancel ${what}`, DRY_RUN], { ...queue, id, result: "wouldCancel" });
+      printOutcome(output, flags, [`would cancel ${what}`, DRY_RUN], { ...fields, result: "wouldCancel" });
       return 0;
     }
     await confirm(`Cancel ${what}?`, flags);
     if (!(await cancelJob(cluster, queue, id))) throw notDelayed(queue, id);
-    printOutcome(output, flags, `canceled ${what}`, { ...queue, id, result: "canceled" });
+    printOutcome(output, flags, `canceled ${what}`, { ...fields, result: "canceled" });
     return 0;
   });
 }
@@ -177,6 +179,14 @@ export async function discardCommand(topic: string, flags: DiscardFlags, output:
     printOutcome(output, flags, line, { ...queue, count, discarded, result: "discarded" });
     return 0;
   });
+}
+
+/** Names a job in text and in JSON. A retry belongs to one group, but a change of any other delayed job affects all. */
+async function subjectOf(cluster: Cluster, queue: QueueName, id: string): Promise<{ what: string; fields: object }> {
+  const { topic } = queue;
+  return (await isDelayedForAllGroups(cluster, queue, id))
+    ? { what: `job ${id} of queue ${topic} (all groups)`, fields: { topic, group: null, id } }
+    : { what: `job ${id} of ${nameOf(queue)}`, fields: { ...queue, id } };
 }
 
 function preview(job: JobEntry, { json }: QueueFlags, output: Output): void {

@@ -13,8 +13,8 @@ import { ClientError } from "../client-error.ts";
 import type { Cluster } from "../cluster.ts";
 import { findPartitions } from "../topics/partitions.ts";
 import { countOf, textOf } from "./dead-letter-headers.ts";
-import { readSoon, requireSupport } from "./inspection.ts";
-import { type JobEntry, toJobEntry } from "./job-entry.ts";
+import { isUnsupported, readSoon, requireSupport } from "./inspection.ts";
+import { checkJobId, type JobEntry, toJobEntry } from "./job-entry.ts";
 import type { PageBuilder, PagePosition } from "./job-page.ts";
 import { NO_SCHEDULE_TOPIC, QUEUE_HEADERS, type QueueName, scheduleTopicOf } from "./names.ts";
 
@@ -64,6 +64,23 @@ export async function fillWithDelayedJobs(
 export async function findDelayedJob(cluster: Cluster, queue: QueueName, id: string): Promise<JobEntry | null> {
   for await (const job of readStoredJobs(cluster, queue, id, true)) return toEntry(job);
   return null;
+}
+
+/**
+ * Returns whether the id belongs to a job that every group will receive, unlike a retry.
+ *
+ * @throws ClientError
+ */
+export async function isDelayedForAllGroups(cluster: Cluster, queue: QueueName, id: string): Promise<boolean> {
+  checkJobId(id);
+  try {
+    for await (const { group } of readStoredJobs(cluster, queue, id, false)) if (group === null) return true;
+    return false;
+  } catch (error) {
+    // An older node finds no retry by the id of its job.
+    if (isUnsupported(error)) return true;
+    throw error;
+  }
 }
 
 /**
