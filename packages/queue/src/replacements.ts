@@ -4,8 +4,9 @@ import type { JobRecord } from "./job-record.ts";
 /** The replacing jobs of one deduplication id whose calls overlap. */
 interface Burst {
   latest: JobRecord;
-  /** Whether one of them has canceled a retry. */
-  hasCanceled: Promise<boolean>;
+  count: number;
+  /** The replacement of a holder that is in flight or has succeeded. It resolves with null if there was no retry. */
+  attempt: { readonly holderId: string; readonly result: Promise<RecordPosition | null> } | null;
 }
 
 type Write = (records: readonly JobRecord[]) => Promise<RecordPosition[]>;
@@ -17,7 +18,7 @@ const LOOKUPS_MAX = 16;
  * Applies `deduplication.replace` to a holder that waits for a retry. The broker ignores such a job, because a retry
  * is stored under an id of its own. The retry is therefore canceled, which frees the id, and the job is added again.
  *
- * Only the latest job of an id is added again. An earlier one could arrive after it, and replace it.
+ * It is the latest job of an id that is added again. An earlier one would arrive after it, and replace it.
  */
 export class Replacements {
   readonly #write: Write;
@@ -35,17 +36,17 @@ export class Replacements {
   }
 
   async #writeReplacing(records: readonly JobRecord[]): Promise<RecordPosition[]> {
-    for (const record of records.filter(({ isReplacing }) => isReplacing)) {
-      const burst = this.#bursts.get(record.scheduledId) ?? { latest: record, hasCanceled: Promise.resolve(false) };
-      burst.latest = record;
-      this.#bursts.set(record.scheduledId, burst);
+    const replacing = records.filter(({ isReplacing }) => isReplacing);
+    for (const record of replacing) {
+      const burst = this.#bursts.get(record.scheduledId) ?? { latest: record, count: 0, attempt: null };
+      this.#bursts.set(record.scheduledId, Object.assign(burst, { latest: record, count: burst.count + 1 }));
     }
     try {
       const positions = await this.#write(records);
-      const ignored = [...records.keys()].filter((at) => positions[at]!.isIgnored && this.#isLatest(records[at]!));
+      const ignored = [...records.keys()].filter((at) => positions[at]!.isIgnored && records[at]!.isReplacing);
       for (let start = 0; start < ignored.length; start += LOOKUPS_MAX) {
         const repeat = async (at: number) => {
-          positions[at] = await this.#replaceRetry(records[at]!, positions[at]!);
+          positions[at] = (await this.#replaceRetry(records[at]!, positions[at]!.jobId!)) ?? positions[at]!;
         };
         // A failure must not end the call while another job is between its cancellation and its write.
         const results = await Promise.allSettled(ignored.slice(start, start + LOOKUPS_MAX).map(repeat));
@@ -53,21 +54,26 @@ export class Replacements {
       }
       return positions;
     } finally {
-      for (const record of records) if (this.#isLatest(record)) this.#bursts.delete(record.scheduledId);
+      for (const { scheduledId } of replacing) {
+        if (--this.#bursts.get(scheduledId)!.count === 0) this.#bursts.delete(scheduledId);
+      }
     }
   }
 
-  async #replaceRetry(record: JobRecord, ignored: RecordPosition): Promise<RecordPosition> {
-    const { jobId } = ignored;
-    if (!jobId || !this.#isLatest(record)) return ignored;
+  #replaceRetry(record: JobRecord, holderId: string): Promise<RecordPosition | null> {
     const burst = this.#bursts.get(record.scheduledId)!;
-    // An earlier job may have canceled the retry, and left the write to this one. Its own call reports its failure.
-    const cancel = async (hadCanceled: boolean) => (await this.#cancelRetries(jobId)) || hadCanceled;
-    burst.hasCanceled = burst.hasCanceled.catch(() => true).then(cancel);
-    return (await burst.hasCanceled) && this.#isLatest(record) ? (await this.#write([record]))[0]! : ignored;
-  }
-
-  #isLatest(record: JobRecord): boolean {
-    return this.#bursts.get(record.scheduledId)?.latest === record;
+    const run = async (): Promise<RecordPosition | null> => {
+      let position: RecordPosition | null = null;
+      try {
+        if (!(await this.#cancelRetries(holderId))) return null;
+        // The latest job may be invalid, which its own call reports.
+        position = (await this.#write([burst.latest]).catch(() => this.#write([record])))[0]!;
+        return position;
+      } finally {
+        if (position === null && burst.attempt?.holderId === holderId) burst.attempt = null;
+      }
+    };
+    if (burst.attempt?.holderId !== holderId) burst.attempt = { holderId, result: run() };
+    return burst.attempt.result;
   }
 }

@@ -130,3 +130,9 @@ it.for(["completed", "failed"])("holds the id during retries, and frees it befor
   await until(() => completed.length + failed.length === 2);
   expect(await queue.add(3, options)).toMatchObject({ deduplicated: false });
 });
+
+it("applies overlapping calls of pause and resume in their order", async () => {
+  const queue = newQueue();
+  await Promise.all([queue.pause(), queue.resume(), queue.pause(), queue.resume()]);
+  expect(await queue.isPaused()).toBe(false);
+});

@@ -11,6 +11,9 @@ import type { QueueName } from "./names.ts";
 import { readGroupConfigs, valueIn } from "./queue-configs.ts";
 import { readStartOffsets } from "./queue-counts.ts";
 
+/** The last change that each client has started. */
+const lastChanges = new WeakMap<Cluster, Promise<unknown>>();
+
 /** @throws ClientError */
 export async function isQueuePaused(cluster: Cluster, { topic, group }: QueueName): Promise<boolean> {
   return isPausedIn(await readGroupConfigs(cluster, group), topic);
@@ -18,11 +21,17 @@ export async function isQueuePaused(cluster: Cluster, { topic, group }: QueueNam
 
 /**
  * Stops or resumes the acquisition of jobs by the queue's group. Active jobs continue, and jobs can still be added.
- * Resolves when all live nodes apply the change.
+ * Resolves when all live nodes apply the change. Overlapping calls take effect in their order.
  *
  * @throws ClientError, also if the group is not one of the queue's groups.
  */
-export async function setQueuePaused(cluster: Cluster, { topic, group }: QueueName, isPaused: boolean): Promise<void> {
+export function setQueuePaused(cluster: Cluster, queue: QueueName, isPaused: boolean): Promise<void> {
+  const result = Promise.allSettled([lastChanges.get(cluster)]).then(() => changePause(cluster, queue, isPaused));
+  lastChanges.set(cluster, result);
+  return result;
+}
+
+async function changePause(cluster: Cluster, { topic, group }: QueueName, isPaused: boolean): Promise<void> {
   await findPartitions(cluster, topic);
   await checkGroup(cluster, { topic, group }, isPaused);
   const resource = { type: "group", name: group } as const;
