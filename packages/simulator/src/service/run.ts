@@ -7,7 +7,7 @@ import { FaultInjector } from "./fault-injector.ts";
 import { type Fault, planFaults } from "./fault-plan.ts";
 import type { JournalEntry } from "./journal.ts";
 import { type ClusterContents, Operator } from "./operator.ts";
-import type { Database } from "./postgres/database.ts";
+import type { Databases } from "./postgres/databases.ts";
 import type { Wait } from "./postgres/wait.ts";
 import type { Settings } from "./settings.ts";
 import { settle } from "./settle.ts";
@@ -24,6 +24,8 @@ export interface Run {
   readonly journal: readonly JournalEntry[];
   /** What the check saw last. Null if the run ended before that. */
   readonly contents: ClusterContents | null;
+  /** When the simulator began to read `contents`. They may lack what was written later. */
+  readonly readAtMs: number;
   /** A wait for an advisory lock that had not ended. */
   readonly lockWait?: Wait | undefined;
   readonly trace: string;
@@ -32,7 +34,7 @@ export interface Run {
 
 /** The settings, and what all runs of a simulation share. */
 export interface Simulation extends Settings {
-  readonly database?: Database | undefined;
+  readonly database?: Databases | undefined;
 }
 
 /** Returns all faults of a seed. */
@@ -50,23 +52,26 @@ export async function runSeed(
 ): Promise<Run> {
   await abortable(settings.beforeRun({ seed }), settings.signal);
   await settings.database?.reset(seed);
-  const world = new World(seed, settings, settings.database?.engine);
+  const world = new World(seed, settings, settings.database?.engines);
   world.journal.onEntry = onEntry;
   const operator = new Operator(world, settings);
   const injector = new FaultInjector(world);
   const supervisors = settings.instances.map((instance) => new Supervisor(instance, world, injector));
   let contents: ClusterContents | null = null;
+  let readAtMs = 0;
 
   const read = async () => {
+    const startMs = world.nowMs;
     contents = await operator.read();
+    readAtMs = startMs;
     return contents;
   };
   const runOf = (failure: RunFailure | null): Run => {
     const journal = [...world.journal.entries];
     const { nowMs: simulatedMs } = world;
     const trace = world.trace.hash();
-    const lockWait = world.postgres?.server.lockWait;
-    return { seed, failure, plan, faults: injector.begun, journal, contents, lockWait, trace, simulatedMs };
+    const lockWait = world.postgres?.lockWait;
+    return { seed, failure, plan, faults: injector.begun, journal, contents, readAtMs, lockWait, trace, simulatedMs };
   };
   try {
     world.startCluster();

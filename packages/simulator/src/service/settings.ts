@@ -62,13 +62,7 @@ export function settingsOf(options: SimulationOptions): Settings {
   expect(signal === undefined || typeof signal?.aborted === "boolean", "signal", "an AbortSignal", signal);
   const { postgres, http = {}, beforeRun = () => {} } = options;
   expect(typeof beforeRun === "function", "beforeRun", "a function", beforeRun);
-  if (postgres !== undefined) {
-    checkNames("postgres", postgres, ["setup"]);
-    const isValid = ["undefined", "string", "function"].includes(typeof postgres.setup);
-    expect(isValid, "postgres.setup", "SQL text or a function that runs migrations", postgres.setup);
-    const isPath = typeof postgres.setup === "string" && /^\S*[./]\S*$/.test(postgres.setup);
-    expect(!isPath, "postgres.setup", "SQL text, not a path; read the file with readFileSync()", postgres.setup);
-  }
+  if (postgres !== undefined) checkPostgres(postgres);
   const handlers = handlersOf(http);
   const limit = (name: Limit) => positive(name, options[name] ?? LIMITS[name]);
   return {
@@ -88,6 +82,27 @@ export function settingsOf(options: SimulationOptions): Settings {
     timeline,
     signal,
   };
+}
+
+function checkPostgres(postgres: PostgresOptions): void {
+  checkNames("postgres", postgres, ["setup", "databases"]);
+  checkSetup("postgres.setup", postgres.setup);
+  const { databases = {} } = postgres;
+  expect(isObject(databases), "postgres.databases", "an object such as { orders: { setup }, billing: {} }", databases);
+  for (const [name, database] of Object.entries(databases)) {
+    if (name === "postgres") {
+      throw new TypeError("postgres.databases.postgres is the default database; move its setup to postgres.setup");
+    }
+    checkNames(`postgres.databases.${name}`, database, ["setup"]);
+    checkSetup(`postgres.databases.${name}.setup`, database.setup);
+  }
+}
+
+function checkSetup(path: string, setup: PostgresOptions["setup"]): void {
+  const isValid = ["undefined", "string", "function"].includes(typeof setup);
+  expect(isValid, path, "SQL text or a function that runs migrations", setup);
+  const isPath = typeof setup === "string" && /^\S*[./]\S*$/.test(setup);
+  expect(!isPath, path, "SQL text, not a path; read the file with readFileSync()", setup);
 }
 
 function handlersOf(http: NonNullable<SimulationOptions["http"]>): Settings["http"] {

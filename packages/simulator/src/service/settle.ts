@@ -4,9 +4,10 @@ import { abortable } from "@chronik/common";
 import { RunFailure } from "./failure.ts";
 import type { FaultInjector } from "./fault-injector.ts";
 import type { ClusterContents, Operator } from "./operator.ts";
+import type { DatabaseReaders } from "./postgres/simulated-postgres.ts";
 import type { Settings } from "./settings.ts";
 import type { Supervisor } from "./supervisor.ts";
-import type { RunResult, Sql } from "./types.ts";
+import type { RunResult } from "./types.ts";
 import type { World } from "./world.ts";
 
 export interface SettleInit {
@@ -27,7 +28,12 @@ const CRASH_LOOP_FAILURES = 2;
 /** A transaction may wait for a Kafka request, which takes 30 s to time out. */
 const DATABASE_WAIT_MS_MAX = 60_000;
 
-const NO_SQL: Sql = () => Promise.reject(new TypeError("sql() needs the postgres option of simulate()"));
+const NO_DATABASE: DatabaseReaders = {
+  sql: () => Promise.reject(new TypeError("sql() needs the postgres option of simulate()")),
+  database() {
+    throw new TypeError("database() needs the postgres option of simulate()");
+  },
+};
 
 /**
  * Resolves once the groups have caught up and the check has held for `stableMs`, without a fault or a failing process
@@ -54,7 +60,7 @@ export async function settle({
     while (sinceFaultsMs() < 0) await operator.wait(Math.min(POLL_MS, Math.ceil(-sinceFaultsMs())));
     requireProgress();
     // The database is held meanwhile, so that the check sees rows and records of the same moment.
-    const outcome = await (world.postgres?.read(observe, waitForDatabase) ?? observe(NO_SQL));
+    const outcome = await (world.postgres?.read(observe, waitForDatabase) ?? observe(NO_DATABASE));
     if (outcome instanceof RunFailure) throw outcome;
     if (outcome === "passed") return;
     const holds = outcome === "holds";
@@ -64,9 +70,9 @@ export async function settle({
   }
 
   /** Only the last check passes or fails the run. */
-  async function observe(sql: Sql): Promise<RunFailure | "passed" | "holds" | "pending"> {
+  async function observe(readers: DatabaseReaders): Promise<RunFailure | "passed" | "holds" | "pending"> {
     const contents = await read();
-    const runCheck = () => check(resultOf(seed, contents, world, sql), settings);
+    const runCheck = () => check(resultOf(seed, contents, world, readers), settings);
     if (sinceFaultsMs() >= settleMs) {
       return crashLoop(supervisors, world.nowMs - settleMs / 2) ?? (await runCheck()) ?? "passed";
     }
@@ -111,12 +117,17 @@ async function check(result: RunResult, settings: Settings): Promise<RunFailure 
   }
 }
 
-function resultOf(seed: number, { topics, groups }: ClusterContents, { store }: World, sql: Sql): RunResult {
+function resultOf(
+  seed: number,
+  { topics, groups }: ClusterContents,
+  { store }: World,
+  readers: DatabaseReaders,
+): RunResult {
   const missing = (kind: string, name: string, names: readonly string[]) =>
     new Error(`${kind} ${name} does not exist; the ${kind}s are: ${names.join(", ") || "none"}`);
   return {
     seed,
-    sql,
+    ...readers,
     records(topic) {
       const records = topics.get(topic);
       if (records === undefined) throw missing("topic", topic, [...topics.keys()]);

@@ -3,7 +3,7 @@ import { assertRealTimers } from "../sandbox/fake-timers.ts";
 import { installSandbox } from "../sandbox/install.ts";
 import { currentProcess } from "../sandbox/virtual-process.ts";
 import { errorText, RunFailure } from "./failure.ts";
-import { Database } from "./postgres/database.ts";
+import { Databases } from "./postgres/databases.ts";
 import { type Replay, replayOf, selectFaults } from "./report/replay.ts";
 import { Reporter } from "./report/reporter.ts";
 import type { SimulationError } from "./report/simulation-error.ts";
@@ -36,7 +36,7 @@ export async function simulate(options: SimulationOptions): Promise<SimulationSu
 }
 
 async function runAll(options: Settings, replay: Replay | undefined, reporter: Reporter): Promise<SimulationSummary> {
-  const database = options.postgres && (await Database.open(options.postgres, options.signal));
+  const database = options.postgres && (await Databases.open(options.postgres, options.signal));
   const settings = { ...options, database };
   try {
     return await watchingResources(async () => ({

@@ -36,7 +36,13 @@ export interface SimulationOptions {
   readonly signal?: AbortSignal;
 }
 
-export interface PostgresOptions {
+/** Its `setup` is that of the default database. */
+export interface PostgresOptions extends DatabaseOptions {
+  /** Further databases, by name, which share no tables. A connection to any other name reaches the default database. */
+  readonly databases?: Readonly<Record<string, DatabaseOptions>>;
+}
+
+export interface DatabaseOptions {
   /**
    * SQL, or a function that runs migrations. It runs once, outside the simulation, and every run starts from its
    * result. The function's `postgresUrl` is valid until it returns.
@@ -162,8 +168,10 @@ export interface RunResult {
   records(topic: string): TopicRecord[];
   /** Returns a consumer group or share group. Throws if it does not exist. */
   group(id: string): GroupResult;
-  /** Reads what is committed in the database. Rejects without the `postgres` option. */
+  /** Reads what is committed in the default database. Rejects without the `postgres` option. */
   readonly sql: Sql;
+  /** Returns one of `postgres.databases`. Throws if it is not declared. */
+  database(name: string): { readonly sql: Sql };
   readonly store: {
     get<Value = unknown>(key: string): Value | undefined;
     /** See {@link StoreOperations.entries}. */

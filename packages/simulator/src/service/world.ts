@@ -63,7 +63,7 @@ export class World {
   readonly #steps = new Map<string, number>();
   #stepCount = 0;
 
-  constructor(seed: number, settings: Settings, engine?: Engine) {
+  constructor(seed: number, settings: Settings, engines?: readonly Engine[]) {
     const onLimit = (error: Error) => this.loop.abort(new RunFailure("limit", error.message, error));
     this.loop = new EventLoop((process) => this.#onStep(process), { seed, onLimit });
     const { queue } = this.loop;
@@ -96,8 +96,8 @@ export class World {
           ? error
           : new RunFailure("internal", `the database failed with ${errorText(error)}`, error),
       );
-    this.postgres = engine
-      ? new SimulatedPostgres(engine, this.startProcess(POSTGRES_ADDRESS.host, onDatabaseBug))
+    this.postgres = engines
+      ? new SimulatedPostgres(engines, this.startProcess(POSTGRES_ADDRESS.host, onDatabaseBug))
       : null;
     this.http = new HttpServices(this, settings.http);
   }

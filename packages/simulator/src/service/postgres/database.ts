@@ -1,11 +1,11 @@
-/** The database of a simulation: set up once, and restored before each run. */
+/** One database of a simulation: set up once, and restored before each run. */
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { abortable } from "@chronik/common";
 import { errorText } from "../failure.ts";
-import type { PostgresOptions } from "../types.ts";
-import { Engine } from "./engine.ts";
+import type { DatabaseOptions } from "../types.ts";
+import { DEFAULT_DATABASE, Engine } from "./engine.ts";
 import { type Request, RequestReader } from "./requests.ts";
 import { PostgresServer } from "./server.ts";
 import { waitText } from "./wait.ts";
@@ -26,8 +26,8 @@ export class Database {
   }
 
   /** @throws Error if PGlite is missing, or if the setup fails. */
-  static async open({ setup = "" }: PostgresOptions, signal: AbortSignal | undefined): Promise<Database> {
-    const starting = Engine.acquire();
+  static async open(name: string, setup: DatabaseOptions["setup"], signal: AbortSignal | undefined): Promise<Database> {
+    const starting = Engine.acquire(name);
     const engine = await abortable(starting, signal).catch((error: unknown) => {
       // The start cannot be canceled. If it fails, the next simulation reports that.
       starting.then(
@@ -37,13 +37,14 @@ export class Database {
       throw error;
     });
     try {
-      if (typeof setup === "string") runScript(engine, setup.replace(PG_DUMP_GUARD, ""));
-      else await runFunction(engine, setup, signal);
+      if (typeof setup === "function") await runFunction(engine, setup, signal);
+      else runScript(engine, setup?.replace(PG_DUMP_GUARD, "") ?? "");
       return new Database(engine);
     } catch (cause) {
       engine.release();
       signal?.throwIfAborted();
-      throw new Error(`postgres.setup failed: ${errorText(cause).replace(/^error: /i, "")}`, { cause });
+      const path = name === DEFAULT_DATABASE ? "postgres" : `postgres.databases.${name}`;
+      throw new Error(`${path}.setup failed: ${errorText(cause).replace(/^error: /i, "")}`, { cause });
     }
   }
 
@@ -62,7 +63,7 @@ export class Database {
 }
 
 function runScript(engine: Engine, sql: string): void {
-  const server = new PostgresServer(engine, "");
+  const server = new PostgresServer(engine, null);
   let problem: string | undefined;
   const connection = server.connect({
     name: "the setup",
@@ -74,7 +75,7 @@ function runScript(engine: Engine, sql: string): void {
       if (rolledBack) problem ??= "it left a transaction open; add COMMIT";
     },
   });
-  server.submit(connection, { kind: "password", password: "" });
+  server.submit(connection, { kind: "startup", parameters: new Map() });
   const statement = { sql, parameters: [] };
   server.submit(connection, { kind: "commands", messages: [message("Q", sql)], statement, executes: true });
   server.submit(connection, { kind: "end" });
@@ -85,7 +86,7 @@ function runScript(engine: Engine, sql: string): void {
 /** Migration tools read files and import modules, so they run outside the simulation and need a real port. */
 async function runFunction(
   engine: Engine,
-  setup: Exclude<PostgresOptions["setup"], string | undefined>,
+  setup: Exclude<DatabaseOptions["setup"], string | undefined>,
   signal: AbortSignal | undefined,
 ): Promise<void> {
   const password = randomUUID();

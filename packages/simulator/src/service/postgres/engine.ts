@@ -15,6 +15,9 @@ import { type FileSystem, takeSnapshot } from "./snapshot.ts";
 import { StatementGuard } from "./statement-guard.ts";
 import { errorOf, type Message, message, messagesOf, rowOf } from "./wire.ts";
 
+/** The database of every connection that does not name a declared one. */
+export const DEFAULT_DATABASE = "postgres";
+
 const PACKAGE = "@electric-sql/pglite";
 /** The modules of PGlite that `CREATE EXTENSION` can use. */
 const EXTENSIONS = "btree_gin btree_gist citext hstore ltree pg_trgm pgcrypto unaccent uuid_ossp".split(" ");
@@ -34,6 +37,8 @@ const ENOENT = 44;
 const idle = sharedState("postgres engines", (): Engine[] => []);
 
 export class Engine {
+  /** The name by which clients select it. In SQL, the database is always `postgres`. */
+  database: string = DEFAULT_DATABASE;
   /** Returns the simulated milliseconds since the start of the run. */
   clock = (): number => 0;
   /** Called with a request such as `lock 7` when SQL uses an advisory lock. Returns whether it succeeds. */
@@ -51,8 +56,9 @@ export class Engine {
   #restoreEmpty = (): void => {};
 
   /** Resolves with an empty database. @throws Error if PGlite is not installed. */
-  static async acquire(): Promise<Engine> {
+  static async acquire(database: string): Promise<Engine> {
     const engine = idle.pop() ?? (await new Engine().#start());
+    engine.database = database;
     engine.clear();
     return engine;
   }
@@ -93,7 +99,9 @@ export class Engine {
   }
 
   seed(seed: number): void {
-    this.#random = new RandomStreams(seed).stream("postgres");
+    // Two databases must not generate the same UUIDs.
+    const stream = this.database === DEFAULT_DATABASE ? "postgres" : `database ${this.database}`;
+    this.#random = new RandomStreams(seed).stream(stream);
     this.#sleptMs = 0;
     this.#wallUs = 0;
     this.#unreportedXid = Number(this.#transactions._ReadNextFullTransactionId());

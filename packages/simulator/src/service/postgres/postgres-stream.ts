@@ -6,10 +6,10 @@ import type { Caller } from "../caller.ts";
 import type { QueryEvent } from "../journal.ts";
 import type { Connection, Execution } from "./connection.ts";
 import { type Commands, type Request, RequestReader } from "./requests.ts";
-import { DEADLOCK } from "./server.ts";
+import { DEADLOCK, type PostgresServer } from "./server.ts";
 import { POSTGRES_ADDRESS, type SimulatedPostgres } from "./simulated-postgres.ts";
 import { transactionCommandOf } from "./sql-text.ts";
-import { errorOf, rowOf, type SqlError, tagsOf } from "./wire.ts";
+import { errorOf, NO_ENCRYPTION, rowOf, type SqlError, tagsOf } from "./wire.ts";
 
 const TIMEOUT = { code: "57014", message: "canceling statement due to statement timeout" };
 /** What a report shows for a request that commits without a statement, as the one that closes a cursor does. */
@@ -33,7 +33,10 @@ export class PostgresStream implements ByteStream {
   readonly #init: PostgresStreamInit;
   readonly #id: number;
   readonly #reader = new RequestReader();
-  readonly #connection: Connection;
+  /** The server of the database that the startup message names. */
+  #server: PostgresServer;
+  /** Null until the startup message arrives. */
+  #connection: Connection | null = null;
   /** The writes, and the commits of transactions that have written. */
   readonly #effects = new WeakSet<Commands["messages"]>();
   /** Null once the connection is closed for the client. */
@@ -48,17 +51,7 @@ export class PostgresStream implements ByteStream {
   constructor(init: PostgresStreamInit) {
     this.#init = init;
     this.#id = init.postgres.nextConnectionId();
-    this.#connection = init.postgres.server.connect({
-      name: init.caller.name,
-      send: (bytes, execution) => this.#respond(bytes, execution),
-      end: (rolledBack) => {
-        if (rolledBack) init.caller.record({ kind: "rollback", connection: this.#id });
-        this.#deliver((handlers) => {
-          handlers.ended();
-          this.destroy();
-        });
-      },
-    });
+    this.#server = init.postgres.serverOf(undefined);
     init.siblings.add(this);
   }
 
@@ -98,8 +91,12 @@ export class PostgresStream implements ByteStream {
 
   #request(request: Request): void {
     const { caller } = this.#init;
+    if (request.kind === "startup") {
+      // As in PostgreSQL, the user's name is the default.
+      this.#server = this.#init.postgres.serverOf(request.parameters.get("database") || request.parameters.get("user"));
+    }
     const statement = request.kind === "commands" && request.executes ? request.statement : null;
-    const kind = statement === null ? null : this.#init.postgres.server.kindOf(statement);
+    const kind = statement === null ? null : this.#server.kindOf(statement);
     const isEffect = kind === "write" || (kind === "commit" && this.#hasUncommitted);
     // A write before BEGIN was outside a transaction, so it has committed.
     if (kind !== null && kind !== "read" && kind !== "savepoint") this.#hasUncommitted = kind === "write";
@@ -133,10 +130,28 @@ export class PostgresStream implements ByteStream {
 
   #send(request: Request & { readonly error?: SqlError }, delayMs = 0): void {
     const { postgres, latencyMs } = this.#init;
-    const { process, server } = postgres;
+    const { process } = postgres;
     this.#requestMs = Math.max(this.#requestMs, process.nowMs + delayMs + latencyMs());
-    const submit = (): void => process.post(() => server.submit(this.#connection, request));
+    const submit = (): void => process.post(() => this.#submit(request));
     process.environment.loop.queue.at(this.#requestMs, submit);
+  }
+
+  #submit(request: Request): void {
+    // A client asks for encryption before it names its database.
+    if (request.kind === "encryption") return this.#respond(NO_ENCRYPTION);
+    const { caller } = this.#init;
+    this.#connection ??= this.#server.connect({
+      name: caller.name,
+      send: (bytes, execution) => this.#respond(bytes, execution),
+      end: (rolledBack) => {
+        if (rolledBack) caller.record({ kind: "rollback", connection: this.#id });
+        this.#deliver((handlers) => {
+          handlers.ended();
+          this.destroy();
+        });
+      },
+    });
+    this.#server.submit(this.#connection, request);
   }
 
   #respond(bytes: Buffer, execution?: Execution): void {

@@ -13,7 +13,16 @@ import type { Commands, Statement } from "./requests.ts";
 import { Session, SessionState } from "./session.ts";
 import { kindOf, readsTypes, type SqlKind } from "./sql-text.ts";
 import type { Wait } from "./wait.ts";
-import { channelOf, errorMessage, errorOf, type Message, message, type SqlError, tagsOf } from "./wire.ts";
+import {
+  channelOf,
+  errorMessage,
+  errorOf,
+  type Message,
+  message,
+  NO_ENCRYPTION,
+  type SqlError,
+  tagsOf,
+} from "./wire.ts";
 
 type Delay = (delayMs: number, callback: () => void) => void;
 
@@ -29,7 +38,7 @@ export class PostgresServer {
   /** Number of requests that have run in the session. */
   executionCount = 0;
   readonly #engine: Engine;
-  readonly #password: string;
+  readonly #password: string | null;
   readonly #session: Session;
   readonly #locks = new AdvisoryLocks<Connection | null>();
   readonly #connections = new Set<Connection>();
@@ -41,8 +50,11 @@ export class PostgresServer {
   #isSleeping = false;
   readonly #after: Delay;
 
-  /** @param after Calls back after simulated time. By default, statements take none. */
-  constructor(engine: Engine, password: string, after: Delay = (_, callback) => callback()) {
+  /**
+   * @param password Null to accept every client without asking for one, as PostgreSQL's `trust` method does.
+   * @param after Calls back after simulated time. By default, statements take none.
+   */
+  constructor(engine: Engine, password: string | null, after: Delay = (_, callback) => callback()) {
     this.#after = after;
     this.#engine = engine;
     this.#password = password;
@@ -139,13 +151,13 @@ export class PostgresServer {
   #run(connection: Connection): void {
     const { task, atMs } = connection.tasks.shift()!;
     const { peer, state } = connection;
-    if (task.kind === "encryption") peer.send(Buffer.from("N"));
+    if (task.kind === "encryption") peer.send(NO_ENCRYPTION);
     else if (task.kind === "startup") {
       state.start(task.parameters);
-      peer.send(message("R", Buffer.of(0, 0, 0, 3)).bytes);
+      if (this.#password === null) this.#accept(connection);
+      else peer.send(message("R", Buffer.of(0, 0, 0, 3)).bytes);
     } else if (task.kind === "password" && task.password === this.#password) {
-      connection.phase = "authenticated";
-      peer.send(Buffer.concat(this.#engine.greeting.map(({ bytes }) => bytes)));
+      this.#accept(connection);
     } else if (task.kind === "reserve") {
       this.#hold(connection);
       task.granted();
@@ -161,6 +173,11 @@ export class PostgresServer {
       if (error === undefined) this.#execute(connection, task, { atMs, isFirst });
       else this.#close(connection, error);
     }
+  }
+
+  #accept(connection: Connection): void {
+    connection.phase = "authenticated";
+    connection.peer.send(Buffer.concat(this.#engine.greeting.map(({ bytes }) => bytes)));
   }
 
   #hold(connection: Connection): SqlError | undefined {

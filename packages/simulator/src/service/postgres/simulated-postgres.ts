@@ -6,33 +6,54 @@ import type { PeerAddress } from "@chronik/transport-tcp";
 import type { VirtualProcess } from "../../sandbox/virtual-process.ts";
 import { markRows } from "../checks.ts";
 import { errorText, RunFailure } from "../failure.ts";
-import type { Sql } from "../types.ts";
-import type { Engine } from "./engine.ts";
+import type { RunResult, Sql } from "../types.ts";
+import { DEFAULT_DATABASE, type Engine } from "./engine.ts";
 import { PostgresServer } from "./server.ts";
-import { waitText } from "./wait.ts";
+import { type Wait, waitText } from "./wait.ts";
 
 export const POSTGRES_ADDRESS: PeerAddress = { host: "postgres", port: 5432 };
-const PASSWORD = "postgres";
-export const POSTGRES_URL: string = `postgres://postgres:${PASSWORD}@${POSTGRES_ADDRESS.host}:${POSTGRES_ADDRESS.port}/postgres`;
+export const POSTGRES_URL: string = `postgres://postgres:postgres@${POSTGRES_ADDRESS.host}:${POSTGRES_ADDRESS.port}/${DEFAULT_DATABASE}`;
 
 const POLL_MS_MAX = 500;
+/** Time for which the check at first holds some databases while it waits for another. */
+const PARTIAL_HOLD_MS = 100;
 /** Real time after which a check that still runs statements is taken to wait for a change. */
 const CHECK_MS_MAX = 30_000;
 const POLLING =
   `the check was still running statements after ${CHECK_MS_MAX / 1000} s. The database does not change during a ` +
   "check, so assert once instead of polling; the simulator calls the check again later.";
 
-export class SimulatedPostgres {
+/** How a check reads the databases. */
+export type DatabaseReaders = Pick<RunResult, "sql" | "database">;
+
+interface ServedDatabase {
+  readonly engine: Engine;
   readonly server: PostgresServer;
+}
+
+export class SimulatedPostgres {
   readonly process: VirtualProcess;
-  readonly #engine: Engine;
+  /** By name. */
+  readonly #databases = new Map<string | undefined, ServedDatabase>();
   #connectionCount = 0;
 
-  constructor(engine: Engine, process: VirtualProcess) {
-    engine.clock = () => process.nowMs;
-    this.#engine = engine;
+  constructor(engines: readonly Engine[], process: VirtualProcess) {
     this.process = process;
-    this.server = new PostgresServer(engine, PASSWORD, (delayMs, callback) => process.after(delayMs, callback));
+    for (const engine of engines) {
+      engine.clock = () => process.nowMs;
+      const server = new PostgresServer(engine, null, (delayMs, callback) => process.after(delayMs, callback));
+      this.#databases.set(engine.database, { engine, server });
+    }
+  }
+
+  /** A wait for an advisory lock, if any. */
+  get lockWait(): Wait | undefined {
+    return [...this.#databases.values()].flatMap(({ server }) => server.lockWait ?? [])[0];
+  }
+
+  /** Returns the server of the default database unless the name is declared. */
+  serverOf(name: string | undefined): PostgresServer {
+    return (this.#databases.get(name) ?? this.#databases.get(DEFAULT_DATABASE)!).server;
   }
 
   nextConnectionId(): number {
@@ -41,8 +62,10 @@ export class SimulatedPostgres {
 
   /** @throws RunFailure if a connection has waited for the same transaction since this time. */
   requireProgress(sinceMs: number): void {
-    const { wait } = this.server;
-    if (wait !== undefined && wait.sinceMs <= sinceMs) throw new RunFailure("limit", waitText(wait));
+    for (const { server } of this.#databases.values()) {
+      const { wait } = server;
+      if (wait !== undefined && wait.sinceMs <= sinceMs) throw new RunFailure("limit", waitText(wait));
+    }
   }
 
   /**
@@ -50,16 +73,16 @@ export class SimulatedPostgres {
    *
    * @param wait Advances simulated time, or throws to give up.
    */
-  async read<Result>(body: (sql: Sql) => Promise<Result>, wait: (ms: number) => Promise<void>): Promise<Result> {
-    const { server } = this;
-    const connection = server.connect({ name: "the check", send: () => {}, end: () => {} });
-    const state = { isGranted: false, isOver: false };
-    server.submit(connection, { kind: "reserve", granted: () => Object.assign(state, { isGranted: true }) });
-    for (let delayMs = 4; !state.isGranted; delayMs = Math.min(POLL_MS_MAX, 2 * delayMs)) await wait(delayMs);
+  async read<Result>(
+    body: (readers: DatabaseReaders) => Promise<Result>,
+    wait: (ms: number) => Promise<void>,
+  ): Promise<Result> {
+    const releases = await this.#holdAll(wait);
+    const state = { isOver: false };
     const polling = new AbortController();
     const endMs = performance.now() + CHECK_MS_MAX;
     let last: Promise<unknown> = Promise.resolve();
-    const sql = <Row>(text: string, parameters: readonly unknown[] = []): Promise<Row[]> => {
+    const query = <Row>(engine: Engine, text: string, parameters: readonly unknown[] = []): Promise<Row[]> => {
       const site = new Error();
       const rows = last.then(async () => {
         // Lets the signal's timer fire.
@@ -70,7 +93,7 @@ export class SimulatedPostgres {
           // The check might catch an error and try again.
           return new Promise<never>(() => {});
         }
-        return this.#select<Row>(text, parameters).catch((error: Error) => {
+        return select<Row>(engine, text, parameters).catch((error: Error) => {
           // The report names the line of the check.
           throw Object.assign(error, { stack: site.stack?.replace(/^.*/, () => errorText(error)) });
         });
@@ -83,24 +106,66 @@ export class SimulatedPostgres {
       await last;
       state.isOver = true;
     };
-    const result = await abortable(body(sql).finally(end), polling.signal);
+    const database = (name: string): { sql: Sql } => {
+      const { engine } = this.#declared(name);
+      return { sql: (text, parameters) => query(engine, text, parameters) };
+    };
+    const result = await abortable(body({ ...database(DEFAULT_DATABASE), database }).finally(end), polling.signal);
     // Throws if a statement was terminated, even if the check has caught the error.
-    this.#engine.query("");
-    this.process.post(() => server.submit(connection, { kind: "end" }));
+    for (const { engine } of this.#databases.values()) engine.query("");
+    for (const release of releases) release();
     return result;
   }
 
-  async #select<Row>(text: string, parameters: readonly unknown[]): Promise<Row[]> {
-    if (typeof text !== "string" || !Array.isArray(parameters)) {
-      throw new TypeError('sql() takes a text and an array of parameters, as in sql("SELECT $1::int", [1])');
+  #declared(name: string): ServedDatabase {
+    const database = this.#databases.get(name);
+    if (database !== undefined) return database;
+    const names = [...this.#databases.keys()].filter((each) => each !== DEFAULT_DATABASE).join(", ") || "none";
+    throw new Error(
+      `database ${name} is not in postgres.databases, which has: ${names}. Use sql() to read the default database.`,
+    );
+  }
+
+  /**
+   * Takes the sessions of all databases, and returns the functions that release them.
+   *
+   * A process may query database A during its transaction in B. If the check held A until it got B, both would wait
+   * forever. So it releases what it holds if the wait takes long, and takes that again once it has B. The timeout
+   * doubles, so that the check also succeeds if every database always has a transaction open.
+   */
+  async #holdAll(wait: (ms: number) => Promise<void>): Promise<(() => void)[]> {
+    const held = new Map<PostgresServer, () => void>();
+    let timeoutMs = PARTIAL_HOLD_MS;
+    for (;;) {
+      const server = [...this.#databases.values()].find((each) => !held.has(each.server))?.server;
+      if (server === undefined) return [...held.values()];
+      const connection = server.connect({ name: "the check", send: () => {}, end: () => {} });
+      const state = { isGranted: false };
+      server.submit(connection, { kind: "reserve", granted: () => Object.assign(state, { isGranted: true }) });
+      const endMs = this.process.nowMs + timeoutMs;
+      for (let delayMs = 4; !state.isGranted; delayMs = Math.min(POLL_MS_MAX, 2 * delayMs)) {
+        if (held.size > 0 && this.process.nowMs >= endMs) {
+          for (const release of held.values()) release();
+          held.clear();
+          timeoutMs *= 2;
+        }
+        await wait(delayMs);
+      }
+      held.set(server, () => this.process.post(() => server.submit(connection, { kind: "end" })));
     }
-    // PGlite converts only these formats.
-    this.#engine.query("BEGIN READ ONLY; SET LOCAL datestyle = ISO; SET LOCAL bytea_output = hex");
-    try {
-      return markRows(inThisRealm(await this.#engine.rows<Row>(text, parameters)) as Row[]);
-    } finally {
-      this.#engine.query("ROLLBACK");
-    }
+  }
+}
+
+async function select<Row>(engine: Engine, text: string, parameters: readonly unknown[]): Promise<Row[]> {
+  if (typeof text !== "string" || !Array.isArray(parameters)) {
+    throw new TypeError('sql() takes a text and an array of parameters, as in sql("SELECT $1::int", [1])');
+  }
+  // PGlite converts only these formats.
+  engine.query("BEGIN READ ONLY; SET LOCAL datestyle = ISO; SET LOCAL bytea_output = hex");
+  try {
+    return markRows(inThisRealm(await engine.rows<Row>(text, parameters)) as Row[]);
+  } finally {
+    engine.query("ROLLBACK");
   }
 }
 

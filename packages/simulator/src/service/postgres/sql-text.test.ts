@@ -4,6 +4,7 @@ import { kindOf, maySet, readsTypes, subscriptionsOf, writersAmong } from "./sql
 const WRITERS = writersAmong([
   ["Pay", "SELECT charge(1)"],
   ["charge", "BEGIN INSERT INTO t VALUES (1); END"],
+  ["highest", "DECLARE m int; BEGIN SELECT max(n) INTO m FROM t; RETURN m; END"],
   ["total", "SELECT sum(n) FROM t"],
 ]);
 
@@ -19,6 +20,18 @@ test.for([
   ["SELECT * FROM billing.charge($1)", "write"],
   ["SELECT count(*) FROM t WHERE note = 'insert' FOR UPDATE", "read"],
   ["SELECT * FROM generate_series(1, 3)", "read"],
+  ["SELECT * INTO archive FROM t", "write"],
+  ["CREATE TABLE archive AS SELECT * FROM t", "write"],
+  ["EXPLAIN ANALYZE CREATE MATERIALIZED VIEW v AS TABLE t", "write"],
+  ["REFRESH MATERIALIZED VIEW v", "write"],
+  ["BEGIN; ALTER TABLE t ADD m int", "write"],
+  ["DO $$ BEGIN DROP TABLE t; END $$", "write"],
+  ["GRANT SELECT ON t TO app", "write"],
+  ["COMMENT ON TABLE t IS 'a'", "write"],
+  ["SELECT setval('s', 1)", "write"],
+  ["DO $$ DECLARE m int; BEGIN SELECT n INTO m FROM t; END $$", "read"],
+  ["SELECT highest()", "read"],
+  ["SELECT 'into', \"create\", created_at, refresh, drop FROM t JOIN comment ON true", "read"],
   ["/* delete */ COMMIT", "commit"],
   ["ROLLBACK TO SAVEPOINT a", "savepoint"],
   ["; BEGIN", "begin"],

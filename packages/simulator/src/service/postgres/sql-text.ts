@@ -15,13 +15,23 @@ const DOLLAR_QUOTE = /(?<![\w$])\$([a-z_]\w*)?\$([\s\S]*?)\$\1\$/;
 const COMMENT = /--.*|\/\*[\s\S]*?\*\//;
 const QUOTED = new RegExp([STRING, DOLLAR_QUOTE, COMMENT].map(({ source }) => source).join("|"), "gi");
 const WRITE = /\b(insert|delete|merge|truncate|call|execute|notify|pg_notify)\b|(?<!\b(for|key)\s+)\bupdate\b/i;
+/** Changes of the schema, of privileges and of sequences. Apart from `create`, the words can also name columns. */
+const DEFINITION =
+  /\b(create|(alter|drop)\s+(?!from\b)[a-z]+|refresh\s+materialized|setval)\b|(^|;)\s*(grant|revoke|comment|reassign)\b/i;
 /** The lookbehinds keep the time linear in the length of a word. */
 const CALL = /(?<![\w$\u0080-\uffff])([\w$\u0080-\uffff]+)"?\s*\(/g;
 const DOTTED_NAME = /(?<![\w$\u0080-\uffff])[a-z_\u0080-\uffff][\w$\u0080-\uffff]*(\.[\w$\u0080-\uffff]+)+/gi;
 
 /** @param writers See {@link writersAmong}. */
 export function kindOf(sql: string, writers: ReadonlySet<string>): SqlKind {
-  return WRITE.test(codeOf(sql)) || callsAny(sql, writers) ? "write" : (transactionCommandOf(sql) ?? "read");
+  // `SELECT INTO` creates a table, except in a block or a function, where it assigns a variable.
+  const selectsInto = /\binto\b/i.test(sql.replace(QUOTED, " "));
+  return selectsInto || mayWrite(sql, writers) ? "write" : (transactionCommandOf(sql) ?? "read");
+}
+
+function mayWrite(sql: string, writers: ReadonlySet<string>): boolean {
+  const code = codeOf(sql);
+  return WRITE.test(code) || DEFINITION.test(code) || callsAny(sql, writers);
 }
 
 /** Classifies the first command, if it begins, subdivides or ends a transaction. */
@@ -35,7 +45,7 @@ export function writersAmong(functions: readonly (readonly [name: string, source
   const writers = new Set<string>();
   for (let count = -1; count < writers.size; ) {
     count = writers.size;
-    for (const [name, source] of functions) if (kindOf(source, writers) === "write") writers.add(name.toLowerCase());
+    for (const [name, source] of functions) if (mayWrite(source, writers)) writers.add(name.toLowerCase());
   }
   return writers;
 }

@@ -16,6 +16,9 @@ export interface SqlError {
   readonly position?: number;
 }
 
+/** The response to a request for TLS or GSSAPI encryption. */
+export const NO_ENCRYPTION: Buffer = Buffer.from("N");
+
 /** Builds a message. Strings get their terminating zero. */
 export function message(type: string, ...parts: readonly (string | Uint8Array)[]): Message {
   const fields = parts.map((part) => (typeof part === "string" ? Buffer.from(`${part}\0`) : part));
