@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { atLeastOnce, caughtUp, exactlyOnce, inOrderPerKey } from "./checks.ts";
+import { atLeastOnce, caughtUp, exactlyOnce, inOrderPerKey, markRows } from "./checks.ts";
 import type { TopicRecord } from "./types.ts";
 
 /** Each text is `key:value`. */
@@ -46,6 +46,34 @@ describe("exactlyOnce", () => {
     [["a:1", "b:2", "a:3", "c:4"], "no input has the id 4 of the output out-0@3"],
   ])("rejects %j", (texts, message) => {
     expect(() => exactlyOnce(inputs, out(...texts), byValue)).toThrow(message);
+  });
+});
+
+describe("inputs that are not records", () => {
+  const rows = markRows([{ order: 1 }, { order: 2 }]);
+  const outputId = ({ value }: TopicRecord) => value;
+
+  it("are matched by their id function", () => {
+    expect(() => exactlyOnce(rows, out("a:2", "a:1"), { id: (row) => row.order, outputId })).not.toThrow();
+    expect(() => atLeastOnce(rows, out("a:1"), { id: (row) => row.order, outputId })).toThrow(
+      "Input 2 (row { order: 2 }) has no output in out",
+    );
+    expect(() =>
+      exactlyOnce([{ url: "/1" }], out("/1:", "/1:"), { id: ({ url }) => url, outputId: ({ key }) => key }),
+    ).toThrow("Input /1 ({ url: '/1' }) has 2 outputs");
+  });
+
+  it("are told from swapped arguments", () => {
+    for (const id of [outputId, ({ value }: TopicRecord) => JSON.parse(value!)]) {
+      expect(() => atLeastOnce(rows as never, inputs, { id })).toThrow(/^the inputs come first.*swap the arguments/);
+    }
+    expect(() => atLeastOnce(rows, inputs)).toThrow("or other objects with an id function");
+    expect(() => atLeastOnce([1] as never, inputs, byValue)).toThrow("or other objects with an id function");
+    expect(() => atLeastOnce(rows, inputs, { id: () => expect.fail("own error") })).toThrow("own error");
+  });
+
+  it("have no order", () => {
+    expect(() => inOrderPerKey(rows as never, inputs, byValue)).toThrow("must be records");
   });
 });
 

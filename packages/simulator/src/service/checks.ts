@@ -1,4 +1,4 @@
-/** Ready-made checks. Each compares input records with their results: records, rows or store entries. */
+/** Ready-made checks. Each compares inputs with their results, such as records, rows or store entries. */
 import { inspect } from "node:util";
 import { counted } from "@chronik/common";
 import type { GroupResult, StoreEntry, TopicRecord } from "./types.ts";
@@ -7,18 +7,18 @@ import type { GroupResult, StoreEntry, TopicRecord } from "./types.ts";
 export type Output = TopicRecord | StoreEntry;
 
 /** How to find the input that an output belongs to. Ids are compared as strings. */
-export interface Matching<Result extends object> {
-  /** Returns the id of an input, which must be unique. Default: its key. */
-  readonly id?: (input: TopicRecord) => string | number | bigint | null;
+export interface Matching<Result extends object, Input extends object = TopicRecord> {
+  /** Returns the id of an input, which must be unique. Required unless the inputs are records. Default: the key. */
+  readonly id?: (input: Input) => string | number | bigint | null;
   /** Returns the id of the input that an output belongs to. Default: the same function as `id`. */
   readonly outputId?: (output: Result) => string | number | bigint | null;
 }
 
-/** What a failed check is about. The report follows these records through the run. */
+/** What a failed check is about. The report follows these inputs through the run. */
 export interface Evidence {
   readonly problem: "lost" | "duplicated" | "unexpected" | "reordered" | "lagging";
   /** The first input that was lost or duplicated, or the two that were swapped. */
-  readonly inputs: readonly TopicRecord[];
+  readonly inputs: readonly object[];
   /** The ids of those inputs. */
   readonly ids?: readonly string[];
   /** Where the outputs of the other inputs are: the name of a topic, or a phrase such as `the store`. */
@@ -28,6 +28,8 @@ export interface Evidence {
   /** The group that is lagging. */
   readonly group?: GroupResult;
 }
+
+const RECORDS_FIRST = 'the inputs come first and must be records, such as records("orders")';
 
 /** Thrown by the ready-made checks. */
 export class CheckError extends Error {
@@ -45,20 +47,23 @@ export class CheckError extends Error {
   }
 }
 
-/** Throws unless every input has at least one output. */
-export function atLeastOnce<Result extends object>(
-  inputs: readonly TopicRecord[],
+/** Throws unless every input has at least one output. The inputs are records, or any objects with `matching.id`. */
+export function atLeastOnce<Result extends object, Input extends object = TopicRecord>(
+  inputs: readonly Input[],
   outputs: readonly Result[],
-  matching: Matching<Result> = {},
+  matching: Matching<Result, Input> = {},
 ): void {
   requireOutputs(match(inputs, outputs, matching));
 }
 
-/** Throws unless every input has exactly one output, and every output has an input. */
-export function exactlyOnce<Result extends object>(
-  inputs: readonly TopicRecord[],
+/**
+ * Throws unless every input has exactly one output, and every output has an input. The inputs are records, or any
+ * objects with `matching.id`.
+ */
+export function exactlyOnce<Result extends object, Input extends object = TopicRecord>(
+  inputs: readonly Input[],
   outputs: readonly Result[],
-  matching: Matching<Result> = {},
+  matching: Matching<Result, Input> = {},
 ): void {
   const matches = match(inputs, outputs, matching);
   requireOutputs(matches);
@@ -87,11 +92,12 @@ export function inOrderPerKey<Result extends object>(
   outputs: readonly Result[],
   matching: Matching<Result> = {},
 ): void {
+  if (Array.isArray(inputs) && !inputs.every(hasOffset)) throw new TypeError(RECORDS_FIRST);
   const matches = match(inputs, outputs, matching);
   const processed = matches.pairs.filter((pair) => pair.outputs.length > 0);
   if (processed.length === 0) requireOutputs(matches);
   const positions = new Map<object, number>(outputs.map((output, index) => [output, index]));
-  const latest = new Map<string, Pair>();
+  const latest = new Map<string, Pair<TopicRecord>>();
   for (const pair of processed) {
     const { key } = pair.input;
     if (key === null) continue;
@@ -146,30 +152,31 @@ export function isEntry(item: object): item is StoreEntry {
   return !rows.has(item) && "key" in item && "value" in item && !isRecord(item);
 }
 
-/** Returns where a record or an entry is stored, such as `orders-1@17`, or the contents of a row. */
+/** Returns where a record or an entry is stored, such as `orders-1@17`, or the contents of any other object. */
 export function locationOf(item: object): string {
   if (isRecord(item)) return `${item.topic}-${item.partition}@${item.offset}`;
   if (isEntry(item)) return `store key ${item.key}`;
-  return `row ${inspect({ ...item }, { breakLength: Infinity, depth: 0, maxStringLength: 40 })}`;
+  const contents = inspect({ ...item }, { breakLength: Infinity, depth: 0, maxStringLength: 40 });
+  return rows.has(item) ? `row ${contents}` : contents;
 }
 
-interface Pair {
+interface Pair<Input extends object = object> {
   readonly id: string;
-  readonly input: TopicRecord;
+  readonly input: Input;
   readonly outputs: object[];
 }
 
-interface Matches {
+interface Matches<Input extends object = object> {
   /** In the order of the inputs. */
-  readonly pairs: readonly Pair[];
+  readonly pairs: readonly Pair<Input>[];
   readonly unmatched: readonly { readonly id: string; readonly output: object }[];
 }
 
-function match<Result extends object>(
-  inputs: readonly TopicRecord[],
+function match<Result extends object, Input extends object>(
+  inputs: readonly Input[],
   outputs: readonly Result[],
-  matching: Matching<Result>,
-): Matches {
+  matching: Matching<Result, Input>,
+): Matches<Input> {
   if (!Array.isArray(inputs) || !Array.isArray(outputs)) {
     throw new TypeError('the inputs and outputs must be arrays, such as records("orders") or await sql("SELECT …")');
   }
@@ -179,13 +186,22 @@ function match<Result extends object>(
   if (typeof matching !== "object" || Object.keys(matching).some((name) => name !== "id" && name !== "outputId")) {
     throw new TypeError(`the third argument must be { id, outputId }, but is ${inspect(matching)}`);
   }
-  if (!inputs.every((input) => "offset" in Object(input))) {
-    throw new TypeError('the inputs come first and must be records, such as records("orders")');
+  const areRecords = inputs.every(hasOffset);
+  if (!areRecords && (matching.id === undefined || !inputs.every((input) => Object(input) === input))) {
+    throw new TypeError(`${RECORDS_FIRST}, or other objects with an id function, as in { id: (row) => row.id }`);
   }
-  if (inputs.length === 0) throw new Error("there are no inputs to check; give the topic an input or a producer");
-  const { id: inputId = ({ key }) => key } = matching;
-  const { outputId = inputId as (output: object) => string | number | bigint | null } = matching;
-  const pairs = new Map<string, Pair>();
+  if (inputs.length === 0) {
+    throw new Error("there are no inputs to check; give the topic an input, or add a process that creates them");
+  }
+  const { id: inputId = (input) => (input as TopicRecord).key } = matching;
+  const { outputId = inputId as (output: object) => unknown } = matching;
+  if (!areRecords && outputs[0] !== undefined && !hasId(inputs[0]!, inputId) && hasId(outputs[0], inputId)) {
+    throw new TypeError(
+      `the inputs come first, but id finds no id in the input ${locationOf(inputs[0]!)}, and finds one in the ` +
+        `output ${locationOf(outputs[0])}; swap the arguments, or correct id`,
+    );
+  }
+  const pairs = new Map<string, Pair<Input>>();
   for (const input of inputs) {
     const id = idOf(input, inputId);
     const twin = pairs.get(id)?.input;
@@ -205,6 +221,20 @@ function match<Result extends object>(
     else pair.outputs.push(output);
   }
   return { pairs: [...pairs.values()], unmatched };
+}
+
+function hasOffset(input: unknown): boolean {
+  return "offset" in Object(input);
+}
+
+function hasId(item: object, read: (item: never) => unknown): boolean {
+  try {
+    idOf(item as never, read);
+    return true;
+  } catch {
+    // Unless the arguments are swapped, the check calls the function again, and reports its error.
+    return false;
+  }
 }
 
 function idOf<Item extends object>(item: Item, read: (item: Item) => unknown): string {

@@ -41,6 +41,8 @@ type KafkaEvent =
       readonly records: readonly SentRecord[];
       /** The offset of the first record, if the broker responded with one. */
       readonly offset: number | null;
+      /** When the response arrived or was lost. Null if there was none. */
+      readonly respondedAtMs: number | null;
       readonly node: number;
       readonly version: number;
       readonly acks: number;
@@ -111,6 +113,10 @@ class Exchange {
     this.header = kafka.decodeRequest(request);
     this.#request = request;
     this.#response = response;
+  }
+
+  get respondedAtMs(): number | null {
+    return this.#response?.atMs ?? null;
   }
 
   request<Api extends kafka.AnyApi>(api: Api): kafka.RequestOf<Api> {
@@ -279,6 +285,7 @@ class ProcessDecoder {
           partition: this.#partition(topic, index),
           records: records.map(({ key, value }) => ({ key: textOf(key), value: textOf(value) })),
           offset: result?.errorCode === 0 ? result.baseOffset : null,
+          respondedAtMs: exchange.respondedAtMs,
           node,
           version: exchange.header.apiVersion,
           acks,

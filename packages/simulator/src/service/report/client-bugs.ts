@@ -8,8 +8,6 @@ import { sourceOf, timeText } from "./text.ts";
 
 /** The newest version of Produce that KafkaJS has. The other clients that run in the simulator use later ones. */
 const KAFKAJS_PRODUCE_VERSION = 7;
-/** KafkaJS waits longer than this before a retry. A send that it rejects instead ends at once. */
-const BACKOFF_MS_MIN = 20;
 const KAFKAJS_FETCH_LOOP = /kafkajs.src.consumer.fetchManager\.js/;
 
 /** Returns the sends that the client dropped without an error. */
@@ -63,18 +61,14 @@ function omittedFromRetry(
   const sequel = later.slice(at).find((each) => isWrite(each) || ["exit", "leave", "commit"].includes(each.kind));
   if (sibling === undefined || sequel === undefined || sequel.kind === "exit" || sequel.kind === "leave")
     return undefined;
-  // An early sequel is either the handling of an error or unrelated work, such as a consumer beside an outbox relay.
-  const condition =
-    sequel.atMs > moved.atMs + BACKOFF_MS_MIN
-      ? "Unless your code ignores an error of send(),"
-      : "First check whether your code ignores an error of send(). If it does not,";
   return {
     activities: [sibling, last],
     remark:
-      `${condition} a known bug in the client, KafkaJS 2.2.4, lost these records. ` +
-      `${partition} moved from broker ${last.node} to broker ${leader}, which had already acknowledged its part of the ` +
-      `send at ${timeText(first.atMs)}. KafkaJS then omits the partition from its retry, and send() still resolves. ` +
-      'To avoid this, send to one partition at a time. See "KafkaJS 2.2.4 loses a batch" in troubleshooting-clients.md.',
+      `No broker acknowledged the send at ${timeText(last.atMs)}, and ${process} did not repeat it. ` +
+      `${partition} moved from broker ${last.node} to broker ${leader}, which had already acknowledged another send ` +
+      `from ${timeText(first.atMs)}. This matches a known bug in the client, KafkaJS 2.2.4, which then omits the ` +
+      "partition from its retry, and resolves send(). The simulator cannot see whether send() resolved or rejected. " +
+      'To avoid the bug, send to one partition at a time. See "KafkaJS 2.2.4 loses a batch" in troubleshooting-clients.md.',
   };
 }
 
@@ -85,9 +79,9 @@ function reusedSequence(send: Produce, sends: readonly Produce[], run: Run): Fin
   return {
     activities: [earlier, send],
     remark:
-      "A known bug in the client, KafkaJS 2.2.4, lost these records. After a failed send, its " +
-      "idempotent producer used the same sequence number for other records, which the broker dropped as a duplicate. " +
-      "To avoid this, do not set idempotent. Also check that your code awaits send() and handles its errors. " +
+      `The sends at ${timeText(earlier.atMs)} and ${timeText(send.atMs)} had the same sequence number but different ` +
+      "records, and the check did not find those of the second. This matches a known bug in the client, KafkaJS " +
+      "2.2.4, after a failed send. To avoid the bug, do not set idempotent. " +
       'See "KafkaJS 2.2.4 reuses sequence numbers" in troubleshooting-clients.md.',
   };
 }

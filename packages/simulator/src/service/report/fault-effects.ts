@@ -66,8 +66,7 @@ function staleWrite(
     activities: [takeover, overwritten, write],
     remark:
       `${process} wrote at ${timeText(write.atMs)}, directly after its pause, although ` +
-      `${takeover.process} had taken over and made a similar write. If both have the same key, the stale one can overwrite or repeat the newer one. ` +
-      "Make it conditional, for example on the offset or a version.",
+      `${takeover.process} had taken over and had written at ${timeText(overwritten.atMs)}.`,
   };
 }
 
@@ -90,7 +89,7 @@ function interruptedWork(
   const isSkipped = next?.kind === "query" && !includesCall(later, { ...next.statement, kind: "query" });
   const remark =
     isSkipped && mayBeMarker(write, next.statement.sql) && isRedelivered(process, earlier, later)
-      ? skippedText("that the crash prevented")
+      ? skippedText(write, "that the crash prevented")
       : undefined;
   return [{ activities: [write], remark }];
 }
@@ -108,19 +107,18 @@ function ignoredFailure(call: Call, own: readonly Activity[], all: readonly Acti
   if (isRedelivered(call.process, earlier, later)) {
     const write = recentWrite(call.process, earlier, call.atMs);
     return write !== undefined && mayBeMarker(write, endpointOf(call))
-      ? { activities: [write, call], remark: skippedText(failed) }
+      ? { activities: [write, call], remark: skippedText(write, failed) }
       : { activities: [call] };
   }
   const next = own
     .slice(own.indexOf(call))
     .find(({ kind }) => ["exit", "leave", "commit", "acknowledge"].includes(kind));
   if (next === undefined || next.kind === "exit" || next.kind === "leave") return { activities: [call] };
-  const [what, advice] =
-    call.kind === "query" ? ["statement", "catches the error"] : ["request", "catches the error or ignores the status"];
-  const remark = (consequence: string): string =>
-    `${call.process} never repeated the ${what} ${failed}${consequence}. Look for code that ${advice}, and continues.`;
+  const what = call.kind === "query" ? "statement" : "request";
+  const remark = (ending: string): string =>
+    `${call.process} never repeated the ${what} ${failed} with the same values${ending}.`;
   return hasUncommittedRecords(call.process, earlier)
-    ? { activities: [call, next], remark: remark(", and committed its offset anyway") }
+    ? { activities: [call, next], remark: remark(`, and committed an offset at ${timeText(next.atMs)}`) }
     : { activities: [call], remark: remark("") };
 }
 
@@ -146,10 +144,10 @@ function mayBeMarker(write: Call, nextEndpoint: string): boolean {
   return isAlone && !hasFailed(write) && endpointOf(write) !== nextEndpoint;
 }
 
-function skippedText(which: string): string {
+function skippedText(write: Call, which: string): string {
   return (
-    `The record was delivered again, but the call ${which} was never made with the same values. If an earlier write ` +
-    "marks the record as done, make both in one transaction."
+    `The write at ${timeText(write.atMs)} took effect outside a transaction. Records were delivered again, but the ` +
+    `call ${which} was never made with the same values.`
   );
 }
 

@@ -1,14 +1,16 @@
-/** Follows the records that a failed check is about through a run. */
-import { groupBy } from "@chronik/common";
+/** Follows the inputs that a failed check is about through a run. */
+import { counted, groupBy } from "@chronik/common";
 import { type Evidence, isEntry, isRecord, locationOf } from "../checks.ts";
 import type { Run } from "../run.ts";
 import type { TopicRecord } from "../types.ts";
 import type { Activity, SentRecord } from "./activity.ts";
 import { actorOf } from "./activity-text.ts";
-import { hasFailed, isCall, isStored, type Produce, transactionEnd } from "./calls.ts";
+import { hasFailed, isCall, isStored, isWrite, type Produce, transactionEnd } from "./calls.ts";
+import { isNumeric, mentions, mentionsGenerated } from "./mentions.ts";
+import { timeText } from "./text.ts";
 
-/** More deliveries than the faults of a run can explain. */
-const RETRIED_FETCHES = 6;
+/** Time within which a record that only the leader has acknowledged becomes visible to consumers. */
+const REPLICATION_MS = 1000;
 
 /** What happened to one input. */
 interface Trail {
@@ -25,7 +27,7 @@ export interface RecordStory {
   readonly subject: string;
   readonly partitions: readonly string[];
   readonly activities: ReadonlySet<Activity>;
-  /** What the activities show, in one sentence. */
+  /** What the activities and the check show. It states no cause, because the code of the service is unknown. */
   readonly conclusion: string | undefined;
 }
 
@@ -34,20 +36,22 @@ const logsByContent = new WeakMap<readonly TopicRecord[], ReadonlyMap<string, re
 
 /** Returns undefined if the evidence names no record. */
 export function recordStory(run: Run, all: readonly Activity[], evidence: Evidence): RecordStory | undefined {
-  const sources = all.filter((each) => each.kind === "produce" && evidence.inputs.some((input) => writes(each, input)));
+  const records = evidence.inputs.filter(isRecord);
+  if (records.length < evidence.inputs.length) return idStory(all, evidence);
+  const sources = all.filter((each) => each.kind === "produce" && records.some((input) => writes(each, input)));
   const results = all.filter((each) => !sources.includes(each) && isResult(each, evidence));
   const trails =
     evidence.problem === "lagging"
       ? stuckTrail(run, all, evidence)
-      : evidence.inputs.map((input) => withoutIdleFetches(trailOf(input, all), results));
+      : records.map((input) => withoutIdleFetches(trailOf(input, all), results));
   const inputs = trails.map(({ input }) => input);
   const subjects = inputs.length > 0 ? inputs : evidence.outputs;
   if (subjects.length === 0) return undefined;
   const steps = [...sources, ...results, ...trails.flatMap(({ fetches, commits }) => [...fetches, ...commits])];
   const skips = evidence.problem === "duplicated" ? [] : trails.flatMap(({ skip }) => skip ?? []);
   // A parameter that equals a numeric id may be another record's amount, so no conclusion rests on it.
-  const isNumeric = evidence.ids?.some((id) => !Number.isNaN(Number(id)));
-  const certain = results.filter((each) => !(isNumeric && each.kind === "query" && each.parameters.length > 1));
+  const isAmbiguous = evidence.ids?.some(isNumeric);
+  const certain = results.filter((each) => !(isAmbiguous && each.kind === "query" && each.parameters.length > 1));
   return {
     subject: subjects.map(locationOf).join(" and "),
     partitions: inputs.map(partitionOf),
@@ -57,23 +61,44 @@ export function recordStory(run: Run, all: readonly Activity[], evidence: Eviden
   };
 }
 
-/** Whether the broker acknowledged a send whose records the check did not find at their offsets. */
+/** Follows an input that is not a record, such as a row or a request. Only its id connects it with the run. */
+function idStory(all: readonly Activity[], evidence: Evidence): RecordStory {
+  const id = evidence.ids![0]!;
+  const steps = all.filter((each) => mentionsGenerated(each, id) || isResult(each, evidence));
+  let conclusion: string | undefined;
+  if (steps.length === 0) conclusion = `No statement, HTTP request, store write or sent record mentions ${id}.`;
+  else if (evidence.problem === "lost" && !steps.some(({ kind }) => kind === "produce")) {
+    const sends = all.filter((each) => each.kind === "produce");
+    if (sends.some((send) => topicOf(send) === evidence.destination)) conclusion = `No sent record mentions ${id}.`;
+  }
+  return {
+    subject: `input ${id}`,
+    partitions: [],
+    activities: new Set([...steps, ...steps.flatMap((step) => transactionEnd(step, all) ?? [])]),
+    conclusion,
+  };
+}
+
+/** Whether the broker had acknowledged a send before the topics were read, and its records were not at their offsets. */
 export function isMissingFromLog(activity: Activity, run: Run): boolean {
-  const { contents, simulatedMs } = run;
   if (activity.kind !== "produce" || activity.offset === null || activity.isTransactional) return false;
-  // The topics were read shortly before the end.
-  if (contents === null || activity.atMs > simulatedMs - 1000) return false;
+  // A run that is aborted can continue for long after the last check.
+  if (run.contents === null || (activity.respondedAtMs ?? Infinity) > run.readAtMs - REPLICATION_MS) return false;
   return !isInLog(activity, run);
 }
 
 /** Whether the check found any record of a send. */
 export function isInLog(send: Produce, { contents }: Run): boolean {
-  const log = contents?.topics.get(send.partition.replace(/-\d+$/, "")) ?? [];
+  const log = contents?.topics.get(topicOf(send)) ?? [];
   if (!logsByContent.has(log)) logsByContent.set(log, groupBy(log, contentOf));
   const byContent = logsByContent.get(log)!;
   return [...new Set(send.records.map(contentOf))].some((content) =>
     byContent.get(content)?.some((record) => writes(send, record)),
   );
+}
+
+function topicOf({ partition }: Produce): string {
+  return partition.replace(/-\d+$/, "");
 }
 
 function contentOf({ key, value }: SentRecord): string {
@@ -125,38 +150,27 @@ function trailOf(input: TopicRecord, all: readonly Activity[], group?: string): 
 
 /** Whether an activity wrote one of the outputs, or anything else that mentions the id of an input. */
 function isResult(activity: Activity, { outputs, ids = [] }: Pick<Evidence, "outputs" | "ids">): boolean {
-  const mentions = ({ key, value }: SentRecord) =>
-    // In a value, a bare number is more likely an amount than an id.
-    ids.some((id) => hasWord(key, id) || (Number.isNaN(Number(id)) && hasWord(value, id)));
-  if (activity.kind === "store") {
-    const isOutput = (key: string) => outputs.some((output) => isEntry(output) && output.key === key);
-    return activity.writes.some(([key]) => isOutput(key) || mentions({ key, value: null }));
-  }
-  if (activity.kind === "http") return activity.isWrite && mentions({ key: activity.url, value: activity.body });
-  if (activity.kind === "query") {
-    const { sql, parameters, returned, isWrite } = activity;
-    const value = [sql, ...parameters, ...returned].join(" ");
-    return isWrite && (mentions({ key: null, value }) || ids.some((id) => parameters.includes(id)));
-  }
-  if (activity.kind !== "produce") return false;
-  return outputs.some((output) => isRecord(output) && writes(activity, output)) || activity.records.some(mentions);
+  if (activity.kind !== "produce" && !isWrite(activity)) return false;
+  const wrote = (output: object): boolean => {
+    if (activity.kind === "produce") return isRecord(output) && writes(activity, output);
+    return activity.kind === "store" && isEntry(output) && activity.writes.some(([key]) => key === output.key);
+  };
+  return outputs.some(wrote) || ids.some((id) => mentions(activity, id));
 }
 
-/** Explains two swapped inputs if the first attempt for the earlier one failed. */
+/** Describes two swapped inputs if the later one was written between a failed write of the earlier one and the next. */
 function lateRetry({ ids = [], inputs }: Evidence, results: readonly Activity[]): string | undefined {
-  const first = results.find((each) => isResult(each, { outputs: [], ids: ids.slice(0, 1) }));
-  const isFailed =
-    first?.kind === "produce"
-      ? first.error !== null || first.response === "none"
-      : first && isCall(first) && hasFailed(first);
-  if (!isFailed) return undefined;
+  const [[first] = [], [overtaking] = []] = ids.map((id) => results.filter((each) => mentions(each, id)));
+  if (first === undefined || overtaking === undefined || !isUnsuccessful(first)) return undefined;
+  const retry = results.find((each) => mentions(each, ids[0]!) && !isUnsuccessful(each));
+  if (retry === undefined || results.indexOf(retry) <= results.indexOf(overtaking)) return undefined;
   const [earlier, later] = inputs.map(locationOf);
-  return `The first attempt for ${earlier} failed, and ${later} was processed before the retry. Finish the retries of a record before the next one.`;
+  return `The first attempt for ${earlier} failed, and ${later} was processed before the retry.`;
 }
 
-function hasWord(text: string | null, word: string): boolean {
-  const parts = text === null || word === "" ? [] : text.split(word);
-  return parts.some((after, index) => index > 0 && !/[a-z\d]$/i.test(parts[index - 1]!) && !/^[a-z\d]/i.test(after));
+function isUnsuccessful(write: Activity): boolean {
+  if (write.kind === "produce") return write.error !== null || write.response === "none";
+  return isCall(write) && hasFailed(write);
 }
 
 /** Whether a send wrote the record. Without an offset in the response, the contents decide. */
@@ -168,69 +182,94 @@ function writes({ partition, offset, records }: Produce, record: TopicRecord): b
   );
 }
 
+interface History {
+  readonly run: Run;
+  readonly all: readonly Activity[];
+}
+
 function conclusionOf(
-  { problem, destination }: Evidence,
+  evidence: Evidence,
   trail: Trail,
   results: readonly Activity[],
-  { run, all }: { readonly run: Run; readonly all: readonly Activity[] },
+  history: History,
 ): string | undefined {
-  const { input, fetches, commits, skip } = trail;
-  const name = locationOf(input);
-  const output = destination === undefined ? "its output" : `its output in ${destination}`;
-  const sends = results.filter((each) => each.kind === "produce");
-  if (fetches.length === 0) {
-    if (skip === undefined) return `No process ever fetched ${name}.${subscriptions(run, input)}`;
-    return (
-      `No process ever fetched ${name}. A group without a committed offset starts at the end of the log, unless the ` +
-      "consumer asks for the earliest offset."
-    );
+  if (trail.fetches.length === 0) return neverFetchedText(trail, history);
+  if (evidence.problem === "duplicated") return duplicateText(trail, results);
+  if (evidence.problem === "lost") return lossText(evidence, trail, results, history);
+  return `${deliveriesText(trail)}, and ${commitText(trail)}.`;
+}
+
+function neverFetchedText({ input, skip }: Trail, { run, all }: History): string {
+  const text = `No process ever fetched ${locationOf(input)}.`;
+  if (skip?.kind !== "position") return text + subscriptions(run, input);
+  const earlier = all.slice(0, all.indexOf(skip));
+  const hasCommit = earlier.some((each) => each.kind === "commit" && each.partition === skip.partition);
+  const start = `${text} ${skip.process} started reading ${skip.partition} at offset ${skip.offset}`;
+  if (hasCommit) return `${start}.`;
+  return `${start}, before any commit. To read the earlier records, a consumer must ask for the earliest offset.`;
+}
+
+function duplicateText(trail: Trail, results: readonly Activity[]): string | undefined {
+  const lastMs = trail.fetches.at(-1)!.atMs;
+  if (trail.fetches.length > 1 && lastMs > (results[0]?.atMs ?? 0)) {
+    const wasCommitted = trail.commits.some((each) => each.atMs <= lastMs && isAccepted(each));
+    return `${deliveriesText(trail)}.${wasCommitted ? "" : " No commit of it was acknowledged before the last delivery."}`;
   }
-  const deliveries = `${name} was delivered ${["once", "twice"][fetches.length - 1] ?? `${fetches.length} times`}`;
-  const isRetried =
-    fetches.length > RETRIED_FETCHES && commits.length === 0 && !all.some(({ kind }) => kind === "expelled");
-  const retried = isRetried ? " The handler probably throws; the client's log shows the error." : "";
-  if (problem === "lagging") {
-    return `${deliveries}, and ${commits.length === 0 ? "no process tried to commit it" : "no commit took effect"}.${retried}`;
-  }
-  if (problem === "duplicated") {
-    const firstWrite = results[0]?.atMs ?? 0;
-    const isRedelivered = fetches.length > 1 && fetches.at(-1)!.atMs > firstWrite;
-    if (isRedelivered) return `${deliveries}, because its offset was not committed in time, and was processed again.`;
-    if (sends.length < 2 || (sends[0]!.error === null && sends[0]!.response === "received")) return undefined;
-    return sends[0]!.sequence === null
-      ? "The first send reached the log, and so did its retry, because the producer is not idempotent."
-      : "The first send reached the log, and so did its retry, which had a new producer id or sequence number.";
-  }
-  if (sends.some((send) => isMissingFromLog(send, run))) {
-    const { acks } = sends[0]!;
-    return `The output was acknowledged with acks=${acks}, but is not in the log.${acks === 1 ? " Use acks=all." : ""}`;
-  }
-  if (results.some((each) => each.kind === "produce" && each.isTransactional)) return undefined;
-  if (destination === undefined && results.some((each) => !isCall(each) || isStored(each, all))) {
-    const hasFailedCall = all.some((each) => isCall(each) && hasFailed(each));
-    if (hasFailedCall)
-      return "The check found no output for any input. Review the failed calls, and the check's arguments.";
-    return "The check found no output for any input, although the service wrote results. Review the check's arguments.";
-  }
-  const consumers = new Set(fetches.map(actorOf));
-  const handlers = new Set(all.flatMap((each) => (each.kind === "http" ? new URL(each.url).host : [])));
-  const relay = results.find(
-    (each) => each.atMs > fetches[0]!.atMs && !consumers.has(actorOf(each)) && !handlers.has(actorOf(each)),
+  const [first, ...later] = results.filter((each) => each.kind === "produce");
+  if (first === undefined || (first.error === null && first.response === "received")) return undefined;
+  const sent = new Set(first.records.map(contentOf));
+  const again = later.find(
+    (each) => topicOf(each) === topicOf(first) && each.records.some((record) => sent.has(contentOf(record))),
   );
-  if (relay !== undefined) return `${actorOf(relay)} took over the result of ${name}, but ${output} was never written.`;
-  const stored = results.find(
-    (each) => each.atMs > fetches[0]!.atMs && consumers.has(actorOf(each)) && isStored(each, all),
+  if (again === undefined) return undefined;
+  const text =
+    `${first.process} got no acknowledgment for its send at ${timeText(first.atMs)}, and the same record was sent ` +
+    `again at ${timeText(again.atMs)}.`;
+  if (first.sequence === null) return `${text} The producer is not idempotent.`;
+  return first.sequence === again.sequence ? text : `${text} It had a new producer id or sequence number.`;
+}
+
+function lossText(
+  { destination, ids = [] }: Evidence,
+  trail: Trail,
+  results: readonly Activity[],
+  { run, all }: History,
+): string {
+  const missing = results.find((each) => isMissingFromLog(each, run));
+  if (missing?.kind === "produce") {
+    const acks = missing.acks === -1 ? "all" : missing.acks;
+    return `The send at ${timeText(missing.atMs)} was acknowledged with acks=${acks}, but the check did not find it in ${missing.partition}.`;
+  }
+  const finding =
+    destination === undefined
+      ? "The check found no output for any input."
+      : `The check found no output for it in ${destination}.`;
+  const stored = results.findLast((each) => each.atMs > trail.fetches[0]!.atMs && isStored(each, all));
+  const write =
+    stored === undefined
+      ? ""
+      : ` ${actorOf(stored)} made the last write to the ${stored.kind === "store" ? "store" : "database"} that mentions ` +
+        `${ids[0]}, at ${timeText(stored.atMs)}.`;
+  return `${deliveriesText(trail)}, and ${commitText(trail)}. ${finding}${write}`;
+}
+
+function deliveriesText({ input, fetches }: Trail): string {
+  return `${locationOf(input)} was delivered ${["once", "twice"][fetches.length - 1] ?? counted(fetches.length, "time")}`;
+}
+
+function commitText({ commits }: Trail): string {
+  const commit = commits.find(isAccepted);
+  if (commit === undefined)
+    return commits.length === 0 ? "no process tried to commit it" : "no commit of it was acknowledged";
+  const verb = commit.kind === "acknowledge" ? "acknowledged" : "committed";
+  const scope = commit.kind === "commit" && commit.isTransactional ? " in a transaction" : "";
+  return `${actorOf(commit)} ${verb} it${scope} at ${timeText(commit.atMs)}`;
+}
+
+function isAccepted(commit: Activity): boolean {
+  return (
+    (commit.kind === "commit" || commit.kind === "acknowledge") && commit.error === null && commit.response !== "none"
   );
-  const target = stored?.kind === "store" ? "store" : "database";
-  if (stored !== undefined && fetches.at(-1)!.atMs > stored.atMs) {
-    return `${name} updated the ${target} and was delivered again, but ${output} was never written.`;
-  }
-  if (commits.length === 0)
-    return `${deliveries}, but ${output} was never written, and it was not committed.${retried}`;
-  if (stored !== undefined && stored.atMs < commits[0]!.atMs) {
-    return `${name} updated the ${target} and was committed, but ${output} was never written.`;
-  }
-  return `${name} was committed although ${output} had not been written, so it was not delivered again.`;
 }
 
 /** Returns a sentence if the groups subscribe only to other topics, as after a typo. */

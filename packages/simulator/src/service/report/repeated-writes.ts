@@ -21,9 +21,7 @@ type Repetition = readonly [first: Call, again: Call];
 const REPETITIONS_MAX = 3;
 /** Each one takes a pass over the run, and a handler that keeps failing causes thousands. */
 const REDELIVERIES_MAX = 20;
-const ADVICE =
-  "This repetition may be harmless, but every write that can be repeated must be idempotent, for example through a " +
-  "unique key.";
+const LIMITATION = "The simulator cannot tell whether this repetition is harmless.";
 
 /** @param call A call whose response was lost. */
 export function retriedWrites(call: Call, all: readonly Activity[]): Finding {
@@ -37,7 +35,7 @@ export function retriedWrites(call: Call, all: readonly Activity[]): Finding {
   if (repetitions.length === 0) return { activities: [...parts, call] };
   return {
     activities: [call, ...repetitions.flat()],
-    remark: `${subjectOf(repetitions)} took effect although ${call.process} got an error, ${againText(repetitions)}. ${ADVICE}`,
+    remark: `${subjectOf(repetitions)} took effect although ${call.process} got an error, ${againText(repetitions)}. ${LIMITATION}`,
   };
 }
 
@@ -65,7 +63,7 @@ function repeatedAfter(first: Fetch, again: Fetch, all: readonly Activity[]): Fi
   if (repetitions.length === 0) return undefined;
   return {
     activities: [first, again, ...repetitions.flat()],
-    remark: `${subjectOf(repetitions)} took effect before the redelivery of ${offsetsText(again)}, ${againText(repetitions)}. ${ADVICE}`,
+    remark: `${subjectOf(repetitions)} took effect before the redelivery of ${offsetsText(again)}, ${againText(repetitions)}. ${LIMITATION}`,
   };
 }
 
@@ -85,7 +83,9 @@ function repetitionsOf(earlier: readonly Call[], later: readonly Activity[], all
 
 function mayChange(call: Call): boolean {
   const isCommit = call.kind === "query" && transactionCommandOf(call.sql) === "commit";
-  return call.isWrite && !hasFailed(call) && !isCommit;
+  // Many services run `CREATE TABLE IF NOT EXISTS` at every start.
+  const isMigration = call.kind === "query" && /^(CREATE|ALTER|DROP)\b/.test(call.result ?? "");
+  return call.isWrite && !hasFailed(call) && !isCommit && !isMigration;
 }
 
 /** A polling `DELETE … RETURNING` has the same text every time. It repeats a write only if it returns the same rows. */

@@ -20,7 +20,7 @@ import { timelineOf } from "./timeline.ts";
 const PRINTED_ENDS: readonly FaultKind[] = ["brokerCrashes", "networkPartitions", "processPauses"];
 
 const NONDETERMINISM_CAUSES = [
-  "Likely causes:",
+  "The simulator cannot tell why. Check for these sources of nondeterminism:",
   "  - State in a module variable or a closure outlives a run. Create it inside the process function.",
   "  - A library keeps a global registry or cache. Set it up once outside the process, or give each process its own.",
   "  - A module saved a real random, clock or timer function. Import @chronik/simulator before all other modules.",

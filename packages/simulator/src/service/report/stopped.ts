@@ -1,11 +1,12 @@
 /** Finds the processes and consumers that have stopped working, and the output that explains why. */
 import { groupBy } from "@chronik/common";
 import * as kafka from "@chronik/kafka-protocol";
+import type { Exit } from "../../sandbox/virtual-process.ts";
 import type { JournalEntry } from "../journal.ts";
 import type { Run } from "../run.ts";
 import type { Activity } from "./activity.ts";
 import { actorOf } from "./activity-text.ts";
-import { hasFailed, isCall } from "./calls.ts";
+import { hasFailed, isCall, isWrite } from "./calls.ts";
 import { clipped, exitText, linesOf, timeText } from "./text.ts";
 
 export interface Stop {
@@ -23,26 +24,59 @@ const ERROR_LINE = /error|crash|fatal|exception|failed/i;
 
 export function stopsOf(run: Run, all: readonly Activity[], story: readonly Activity[]): Stop[] {
   return [...groupBy(all, actorOf)].flatMap(([process, own]) => {
-    const exit = exited(process, own, story);
+    const exit = exited(process, own, story, run);
     return (exit === undefined ? stoppedConsumers(process, own, run) : [exit]).map((stop) => ({ process, ...stop }));
   });
 }
 
-function exited(name: string, own: readonly Activity[], story: readonly Activity[]): Omit<Stop, "process"> | undefined {
+/** Returns the processes that have exited with code 0 and were not started again. */
+export function finishedProcesses(all: readonly Activity[]): Set<string> {
+  const finished = new Set<string>();
+  for (const each of all) {
+    if (each.kind === "start") finished.delete(each.process);
+    if (each.kind === "exit" && isSuccess(each.exit)) finished.add(each.process);
+  }
+  return finished;
+}
+
+function isSuccess(exit: Exit): boolean {
+  return exit.kind === "exited" && exit.code === 0;
+}
+
+function exited(
+  name: string,
+  own: readonly Activity[],
+  story: readonly Activity[],
+  run: Run,
+): Omit<Stop, "process"> | undefined {
   const exits = own
     .filter((each) => each.kind === "exit")
     .filter(({ exit, followsSigterm }) => exit.kind !== "killed" && !followsSigterm);
   const last = exits.at(-1);
   if (last === undefined) return undefined;
   const { atMs, exit } = last;
-  if (exit.kind === "exited" && exit.code === 0) {
-    // A producer that has sent its records is expected to exit.
-    const isProducer = own.some(({ kind }) => kind === "produce") && !own.some(({ kind }) => kind === "position");
-    if (isProducer || own.slice(own.indexOf(last)).some(({ kind }) => kind === "start")) return undefined;
-    return { atMs, remark: `${name} exited with code 0 at ${timeText(atMs)}, so it was not restarted.` };
+  if (isSuccess(exit)) {
+    const state = finishedProcesses(own).has(name) ? unfinishedWork(own, run) : undefined;
+    if (state === undefined) return undefined;
+    return { atMs, remark: `${name} exited with code 0 at ${timeText(atMs)}, so it was not restarted. ${state}` };
   }
+  if (exits.length <= 2) return undefined;
   const reason = story.includes(last) ? "" : `: it ${exitText(exit)}`;
-  return exits.length > 2 ? { atMs, remark: `${name} keeps failing (${exits.length} times)${reason}.` } : undefined;
+  return { atMs, remark: `${name} failed ${exits.length} times, last at ${timeText(atMs)}${reason}.` };
+}
+
+/** Returns what shows that a process exited too early, if anything does. A migration or a producer is meant to exit. */
+function unfinishedWork(own: readonly Activity[], { contents }: Run): string | undefined {
+  const groups = new Set(own.flatMap((each) => ("group" in each ? each.group : [])));
+  const lagging = contents?.groups.find(
+    ({ id, partitions }) => groups.has(id) && partitions.some(({ lag }) => lag > 0),
+  );
+  if (lagging !== undefined) return `Its group ${lagging.id} has not caught up.`;
+  const last = own.findLast(
+    (each) => isCall(each) || isWrite(each) || each.kind === "produce" || each.kind === "fetch",
+  );
+  if (last === undefined) return "It had not fetched, sent or written anything.";
+  return isCall(last) && hasFailed(last) ? `Its last call, at ${timeText(last.atMs)}, had failed.` : undefined;
 }
 
 function stoppedConsumers(name: string, own: readonly Activity[], run: Run): Omit<Stop, "process">[] {
@@ -57,9 +91,8 @@ function stoppedConsumers(name: string, own: readonly Activity[], run: Run): Omi
     if (atMs > run.simulatedMs - (last.kind === "leave" ? SILENCE_MS / 4 : SILENCE_MS)) return [];
     const remark =
       last.kind === "leave"
-        ? `${consumer} stopped at ${timeText(last.atMs)} and never rejoined, but the process kept running. If the service ` +
-          "did not disconnect it, it crashed; with KafkaJS, log the error of its CRASH event and exit."
-        : `${consumer} sent no heartbeat after ${timeText(atMs)}. Unless its heartbeat interval is that long, it has stopped, or a handler never returns.`;
+        ? `${consumer} stopped at ${timeText(last.atMs)} and never rejoined, but the process kept running.`
+        : `${consumer} sent no heartbeat after ${timeText(atMs)}, but the process kept running.`;
     return [{ atMs, remark }];
   });
 }

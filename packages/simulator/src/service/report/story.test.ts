@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { atLeastOnce, caughtUp, exactlyOnce } from "../checks.ts";
+import { atLeastOnce, caughtUp, exactlyOnce, inOrderPerKey } from "../checks.ts";
 import { RunFailure } from "../failure.ts";
 import type { Run } from "../run.ts";
 import type { GroupResult, TopicRecord } from "../types.ts";
@@ -24,7 +24,10 @@ const CRASH = {
 
 /** Tells the story of a check that fails after activities of w-1, which are one second apart. */
 function told(check: () => void, events: readonly object[], fields: Partial<Run> = {}): string[] {
-  const all = events.map((event, index) => ({ atMs: 1000 * (index + 1), process: "w-1", ...event }) as Activity);
+  const all = events.map((event, index) => {
+    const atMs = 1000 * (index + 1);
+    return { atMs, respondedAtMs: atMs, process: "w-1", ...event } as Activity;
+  });
   let failure: RunFailure | null = null;
   try {
     check();
@@ -47,13 +50,14 @@ test("follows a record that was committed before the work, and omits other recor
     "5.000 s  w-1  crashes and is down for 1.5 s [fault 2]",
     "6.000 s  w-1  starts",
     "7.000 s  w-1  starts reading in-0 at offset 6",
-    "in-0@5 was committed although its output in out had not been written, so it was not delivered again.",
+    "in-0@5 was delivered once, and w-1 committed it at 4.000 s. The check found no output for it in out.",
   ]);
 });
 
 test("explains a write to the store without its record", () => {
   expect(told(lost, [FETCH, STORE, CRASH, FETCH, COMMIT]).at(-1)).toBe(
-    "in-0@5 updated the store and was delivered again, but its output in out was never written.",
+    "in-0@5 was delivered twice, and w-1 committed it at 5.000 s. The check found no output for it in out. " +
+      "w-1 made the last write to the store that mentions order-1, at 2.000 s.",
   );
 });
 
@@ -61,12 +65,14 @@ test("does not blame the consumer if a relay loses the result", () => {
   const deletion = { kind: "store", process: "relay-1", writes: [["paid/order-1", undefined]] };
   expect(told(lost, [FETCH, STORE, COMMIT, deletion]).slice(-2)).toEqual([
     "4.000 s  relay-1  deletes paid/order-1",
-    "relay-1 took over the result of in-0@5, but its output in out was never written.",
+    expect.stringContaining("relay-1 made the last write to the store that mentions order-1, at 4.000 s."),
   ]);
 });
 
-test("points to the check if it finds none of the results", () => {
-  expect(told(() => atLeastOnce([INPUT], []), [FETCH, STORE, COMMIT]).at(-1)).toMatch(/Review the check's arguments/);
+test("states that the check finds none of the results", () => {
+  expect(told(() => atLeastOnce([INPUT], []), [FETCH, STORE, COMMIT]).at(-1)).toMatch(
+    /found no output for any input\. w-1 made the last write/,
+  );
 });
 
 test("names the subscriptions if none matches the input's topic", () => {
@@ -78,15 +84,85 @@ test("names the subscriptions if none matches the input's topic", () => {
 
 test("explains a record that was never delivered", () => {
   expect(told(lost, [{ kind: "position", partition: "in-0", offset: 7 }]).at(-1)).toMatch(
-    /^No process ever fetched in-0@5\. A group without a committed offset starts at the end/,
+    /^No process ever fetched in-0@5\. w-1 started reading in-0 at offset 7, before any commit/,
   );
 });
 
 test("reports an acknowledged send that is not in the log", () => {
   const contents = { topics: new Map([["out", [recordOf("out", 0, "order-2")]]]), groups: [] };
   expect(told(lost, [FETCH, { ...SEND, acks: 1 }, COMMIT], { contents }).at(-1)).toBe(
-    "The output was acknowledged with acks=1, but is not in the log. Use acks=all.",
+    "The send at 2.000 s was acknowledged with acks=1, but the check did not find it in out-0.",
   );
+});
+
+test("does not miss a send that was acknowledged after the topics were read", () => {
+  const contents = { topics: new Map([["out", []]]), groups: [] };
+  const story = (send: object, readAtMs: number) => told(custom, [send], { contents, readAtMs }).join();
+  expect(story(SEND, 5000)).toMatch(/did not find it/);
+  expect(story(SEND, 500)).not.toMatch(/did not find it/);
+  expect(story({ ...SEND, respondedAtMs: 9000 }, 5000)).not.toMatch(/did not find it/);
+});
+
+test("does not call a record committed if its commit failed", () => {
+  expect(told(lost, [FETCH, { ...COMMIT, error: "ILLEGAL_GENERATION" }]).at(-1)).toMatch(/no commit of it was ack/);
+});
+
+test("shows what mentions the id of an input that is not a record", () => {
+  const check = (id: string | number) => () =>
+    atLeastOnce([{ id }, { id: "b" }], [recordOf("out", 0, "b")], { id: (row) => row.id, outputId: ({ key }) => key });
+  const events = [
+    { ...INSERT, parameters: ["tea"], returned: ["7"], connection: 1, isInTransaction: true },
+    { ...INSERT, sql: "COMMIT", result: "COMMIT", parameters: [], connection: 1 },
+    { ...INSERT, parameters: ['{"orderId":7}'] },
+    { ...INSERT, parameters: ['{"orderId":17,"paid":7}'], returned: ["17"] },
+    { ...SEND, records: [{ key: "b", value: null }] },
+  ];
+  expect(told(check(7), events)).toEqual([
+    "1.000 s  w-1  runs INSERT [tea]: 1 row",
+    "2.000 s  w-1  runs COMMIT",
+    '3.000 s  w-1  runs INSERT [{"orderId":7}]: 1 row',
+    "No sent record mentions 7.",
+  ]);
+  expect(told(check("x"), events).at(-1)).toBe("No statement, HTTP request, store write or sent record mentions x.");
+});
+
+test("does not blame a process that has finished", () => {
+  const exit = { kind: "exit", exit: { kind: "exited", code: 0 } };
+  const seeder = [{ ...INSERT, parameters: [] }, { kind: "output", text: "done" }, exit].map((each) => ({
+    ...each,
+    process: "seed-1",
+  }));
+  const groups = [{ id: "g", partitions: [{ topic: "in", partition: 0, committed: 5, lag: 1 }] }];
+  const contents = { topics: new Map(), groups };
+  expect(told(lost, [FETCH, ...seeder], { contents }).join()).not.toContain("seed-1");
+  expect(told(lost, [FETCH, COMMIT, exit]).join()).not.toContain("not restarted");
+  expect(told(lost, [FETCH, COMMIT, exit], { contents }).at(-1)).toMatch(/not restarted\. Its group g has not caught/);
+  const crash = [
+    { kind: "output", text: "oops" },
+    { kind: "exit", exit: { kind: "exited", code: 1 } },
+  ];
+  const outputFor = (message: string) =>
+    told(custom, [...crash, ...seeder], { failure: new RunFailure("process", message) }).filter((line) =>
+      line.startsWith("Last output"),
+    );
+  expect(outputFor("process w-1 keeps failing with exit code 1")).toEqual(["Last output of w-1:"]);
+  expect(outputFor("the HTTP handler for https://pay.test threw")).toEqual([]);
+});
+
+test("names a late retry only if it came after the write of the later input", () => {
+  const inputs = [5, 6].map((offset) => ({ ...recordOf("in", offset), value: `v-${offset}` }));
+  const swapped = () => inOrderPerKey(inputs, inputs.toReversed(), { id: ({ value }) => value });
+  const [earlier, later] = inputs.map(({ value }) => ({ ...INSERT, parameters: [value] }));
+  const failed = { ...earlier, error: { code: "57014", message: "timeout" } };
+  expect(told(swapped, [FETCH, failed, later!, earlier!]).at(-1)).toBe(
+    "The first attempt for in-0@5 failed, and in-0@6 was processed before the retry.",
+  );
+  expect(told(swapped, [FETCH, failed, earlier!, later!]).join()).not.toMatch(/before the retry/);
+});
+
+test("does not report the migrations of each start as repeated writes", () => {
+  const migration = { ...INSERT, sql: "CREATE TABLE IF NOT EXISTS t ()", parameters: [], result: "CREATE TABLE" };
+  expect(told(custom, [FETCH, migration, FETCH, migration]).join()).not.toMatch(/sent again/);
 });
 
 test("tells a retry from a redelivery", () => {
@@ -95,11 +171,12 @@ test("tells a retry from a redelivery", () => {
   expect(told(duplicated, [FETCH, { ...SEND, response: "lost" }, again]).slice(1)).toEqual([
     "2.000 s  w-1  sends a record with key order-1 to out-0@0, which succeeds, but the response is lost",
     "3.000 s  w-1  sends a record with key order-1 to out-0@1",
-    "The first send reached the log, and so did its retry, because the producer is not idempotent.",
+    "w-1 got no acknowledgment for its send at 2.000 s, and the same record was sent again at 3.000 s. " +
+      "The producer is not idempotent.",
   ]);
   const lines = told(duplicated, [FETCH, SEND, { ...COMMIT, error: "ILLEGAL_GENERATION" }, FETCH, again]);
   expect(lines[2]).toBe("3.000 s  w-1  commits offset 6 of in-0, which fails with ILLEGAL_GENERATION");
-  expect(lines.at(-1)).toMatch(/^in-0@5 was delivered twice, because its offset was not committed/);
+  expect(lines.at(-1)).toMatch(/^in-0@5 was delivered twice\. No commit of it was acknowledged before/);
 });
 
 test("collapses the rounds of a handler that outlasts its session", () => {
@@ -111,7 +188,7 @@ test("collapses the rounds of a handler that outlasts its session", () => {
     "2.000 s  w-1  has been removed from group g: no heartbeat for 8 s (session timeout: 6 s) " +
       "(15 times until 30.000 s)",
     "in-0@5 was delivered 15 times, and no process tried to commit it.",
-    "No fault held up the heartbeats. Look for a handler that takes longer than the session timeout.",
+    "No fault held up the heartbeats.",
   ]);
 });
 
@@ -133,13 +210,13 @@ test("names the root cause and the last output of a process that keeps failing o
   const output = { kind: "output", text: '{"level":"ERROR","message":"Crash","error":"no leader"}' };
   expect(told(lost, [...Array(3).fill({ kind: "exit", exit: { kind: "threw", error } }), output]).slice(1)).toEqual([
     expect.stringMatching(
-      /^w-1 keeps failing \(3 times\).*AggregateError: gave up, caused by TypeError: root \(.*story.test.ts:\d+\)/,
+      /^w-1 failed 3 times, last at 3.000 s.*AggregateError: gave up, caused by TypeError: root \(.*story.test.ts:\d+\)/,
     ),
     "Last output of w-1:",
     "4.000 s  Crash: no leader",
   ]);
   expect(told(lost, [{ kind: "exit", exit: { kind: "exited", code: 0 } }])).toContain(
-    "w-1 exited with code 0 at 1.000 s, so it was not restarted.",
+    "w-1 exited with code 0 at 1.000 s, so it was not restarted. It had not fetched, sent or written anything.",
   );
 });
 
@@ -167,10 +244,10 @@ test("names the bug of KafkaJS only if the partition moved to a broker that had 
   const last = (send: object, leaders: object) => told(lost, [FETCH, SIBLING, send, leaders, COMMIT]).at(-1);
   expect(last(REJECTED, movedTo(2))).toMatch(/KafkaJS 2.2.4 loses a batch/);
   const withoutBackoff = { ...movedTo(2), atMs: 4999 };
-  expect(last(REJECTED, withoutBackoff)).toMatch(/^First check whether your code ignores an error/);
-  expect(last({ ...REJECTED, atMs: 3005 }, movedTo(2))).toMatch(/was committed although/);
-  expect(last(REJECTED, movedTo(3))).toMatch(/was committed although/);
-  expect(last({ ...REJECTED, version: 11 }, movedTo(2))).toMatch(/was committed although/);
+  expect(last(REJECTED, withoutBackoff)).toMatch(/cannot see whether send\(\) resolved or rejected/);
+  expect(last({ ...REJECTED, atMs: 3005 }, movedTo(2))).toMatch(/^in-0@5 was delivered once, and w-1 committed it/);
+  expect(last(REJECTED, movedTo(3))).toMatch(/^in-0@5 was delivered once, and w-1 committed it/);
+  expect(last({ ...REJECTED, version: 11 }, movedTo(2))).toMatch(/^in-0@5 was delivered once, and w-1 committed it/);
 });
 
 test("names the bug of KafkaJS if it reused a sequence number", () => {
@@ -233,11 +310,15 @@ test("shows a custom check each write that a redelivery or a retry has repeated"
 });
 
 test("does not blame the commit of an offset for what a background task does later", () => {
-  expect(told(lost, [FETCH, STORE, COMMIT]).at(-1)).toMatch(/updated the store and was committed, but its output/);
+  expect(told(lost, [FETCH, STORE, COMMIT]).at(-1)).toMatch(
+    /committed it at 3.000 s.*write to the store .* at 2.000 s/,
+  );
   const failed = { ...INSERT, parameters: [], error: { code: "57014", message: "timeout" } };
   const after = (...earlier: object[]) => told(custom, [...earlier, faultOf("databaseErrors"), failed, COMMIT]).at(-1);
-  expect(after(FETCH)).toMatch(/never repeated .* committed its offset anyway/);
-  expect(after(FETCH, { ...COMMIT, offset: 7 })).toMatch(/never repeated the statement that failed at 4.000 s\. Look/);
+  expect(after(FETCH)).toMatch(/never repeated .* committed an offset at 4.000 s/);
+  expect(after(FETCH, { ...COMMIT, offset: 7 })).toMatch(
+    /never repeated the statement that failed at 4.000 s with the same values\.$/,
+  );
 });
 
 test("does not call the next poll of an outbox a retry", () => {
@@ -281,7 +362,7 @@ test("does not take another record's amount for a numeric id", () => {
     ["5", "6"],
   ].map((parameters) => ({ ...INSERT, parameters }));
   expect(told(lostNumber, [FETCH, before!, faultOf("databaseErrors"), failed, after!, COMMIT]).slice(-2)).toEqual([
-    expect.stringMatching(/was committed although/),
+    expect.stringMatching(/committed it at 6.000 s\. The check found no output for it in out\.$/),
     expect.stringMatching(/never repeated/),
   ]);
 });
@@ -303,8 +384,8 @@ test("reports a failed statement with 20,000 values", () => {
 
 test("does not blame only the check if a statement of the service fails", () => {
   const failed = { ...INSERT, parameters: ["order-1"], error: { code: "42703", message: "no column" } };
-  expect(told(() => atLeastOnce([INPUT], []), [FETCH, STORE, failed, COMMIT]).at(-1)).toMatch(
-    /Review the failed calls/,
+  expect(told(() => atLeastOnce([INPUT], []), [FETCH, STORE, failed, COMMIT])).toContain(
+    "3.000 s  w-1  runs INSERT [order-1], which fails with 42703: no column",
   );
 });
 

@@ -10,7 +10,7 @@ import { clientBugs, clientLoop } from "./client-bugs.ts";
 import { faultEffects } from "./fault-effects.ts";
 import { isMissingFromLog, type RecordStory, recordStory } from "./record-story.ts";
 import { redeliveredWrites } from "./repeated-writes.ts";
-import { lastOutput, loggedError, stopsOf } from "./stopped.ts";
+import { finishedProcesses, lastOutput, loggedError, stopsOf } from "./stopped.ts";
 import { durationText, timeText } from "./text.ts";
 
 export interface Story {
@@ -40,7 +40,8 @@ export function storyOf(run: Run, all: readonly Activity[]): Story {
   const evidence = CheckError.evidenceOf(cause);
   const record = evidence && recordStory(run, all, evidence);
   const faults = all.filter((each) => each.kind === "fault" && each.phase === "begins");
-  const details = record === undefined ? aroundFaults(run, all, faults) : aroundRecord(record, all);
+  const isFollowed = record !== undefined && (record.activities.size > 0 || record.partitions.length > 0);
+  const details = isFollowed ? aroundRecord(record, all) : aroundFaults(run, all, faults);
   // A bug of the client matters only if it lost the record that the check misses.
   const [bug] = clientBugs(run, all).filter(({ send }) =>
     record === undefined ? run.failure?.kind === "check" : evidence?.problem === "lost" && record.activities.has(send),
@@ -52,13 +53,7 @@ export function storyOf(run: Run, all: readonly Activity[]): Story {
   );
   const isUnexplained = run.failure?.kind === "check" && record === undefined && !effects.some(({ remark }) => remark);
   const repeated = isUnexplained ? redeliveredWrites(all) : [];
-  const caveat = record === undefined ? "The client dropped records, which may be why the check failed. " : "";
-  const findings = [
-    ...(bug === undefined ? [] : [{ ...bug, remark: caveat + bug.remark }]),
-    ...effects,
-    ...repeated,
-    ...databaseWait(run, all),
-  ];
+  const findings = [...(bug === undefined ? [] : [bug]), ...effects, ...repeated, ...databaseWait(run, all)];
   const found = findings.flatMap(({ activities }) => activities);
   const chosen = new Set([...faults, ...details, ...found, all.find(({ kind }) => kind === "undecodable")]);
   const activities = all.filter((each) => chosen.has(each));
@@ -66,14 +61,14 @@ export function storyOf(run: Run, all: readonly Activity[]): Story {
   const witness = run.failure?.kind === "process" ? culpritOf(run, all) : stops[0]?.process;
   const output = lastOutput(all, witness ?? stalledProcess(run, all, activities), stops[0]?.atMs);
   return {
-    title: record === undefined ? "What happened" : `What happened to ${record.subject}`,
+    title: isFollowed ? `What happened to ${record.subject}` : "What happened",
     activities,
     remarks: [
       ...(record?.conclusion === undefined ? [] : [record.conclusion]),
       ...new Set(findings.flatMap(({ remark }) => remark ?? [])),
       ...(run.lockWait === undefined ? [] : [lockWaitText(run.lockWait)]),
       ...clientLoop(run),
-      ...slowHandler(run, activities),
+      ...missedHeartbeats(run, activities),
       ...stops.slice(0, 3).map(({ remark }) => remark),
       ...(output.length > 0 ? output : loggedError(all, activities)),
     ],
@@ -89,7 +84,7 @@ export function storyLines({ activities }: Story, run: Run): string[] {
     const isCollapsed = same.length > 3;
     if (isCollapsed && each !== same[0]) return [];
     const more = isCollapsed ? ` (${same.length} times until ${timeText(same.at(-1)!.atMs)})` : "";
-    const missing = isMissingFromLog(each, run) ? "; the broker acknowledges it, but it is not in the log" : "";
+    const missing = isMissingFromLog(each, run) ? "; the broker acknowledges it, but the check did not find it" : "";
     return [
       `${timeText(each.atMs).padStart(9)}  ${actorOf(each).padEnd(width)}  ${activityText(each)}${missing}${more}`,
     ];
@@ -200,18 +195,18 @@ function isSetback(activity: Activity): boolean {
   return activity.kind === "expelled" || activity.kind === "leave";
 }
 
-/** Returns the process that ended the run. */
+/** Returns the process that ended the run. Others may have exited after it, and an HTTP handler has no exit. */
 function culpritOf({ failure }: Run, all: readonly Activity[]): string | undefined {
   if (failure?.kind !== "process" && failure?.kind !== "escape") return undefined;
-  const exit = all.findLast(({ kind }) => kind === "exit");
+  const exit = all.findLast((each) => each.kind === "exit" && failure.message.startsWith(`process ${each.process} `));
   return exit && actorOf(exit);
 }
 
-/** Explains an expired session, unless a fault can have held up the heartbeats. */
-function slowHandler({ faults }: Run, story: readonly Activity[]): string[] {
+/** Rules out the faults as the cause of an expired session, unless one can have held up the heartbeats. */
+function missedHeartbeats({ faults }: Run, story: readonly Activity[]): string[] {
   const expelled = story.find((each) => each.kind === "expelled" && each.silence !== null);
   if (expelled === undefined || faults.some(({ kind }) => kind !== "processCrashes")) return [];
-  return ["No fault held up the heartbeats. Look for a handler that takes longer than the session timeout."];
+  return ["No fault held up the heartbeats."];
 }
 
 /** Warns of the longest wait, which a real database might not have had. */
@@ -220,8 +215,7 @@ function databaseWait({ failure }: Run, all: readonly Activity[]): Finding[] {
   if (longest === undefined || longest.waitedMs < DATABASE_WAIT_MS_MIN || failure?.kind === "limit") return [];
   const remark =
     `Statements waited up to ${durationText(longest.waitedMs)} for other connections or the check, because the simulated database runs one ` +
-    "transaction at a time. If that caused a timeout or slow progress, a real database may not have this failure. " +
-    "Such a wait also occurs if code inside a transaction uses the pool instead of the transaction's client.";
+    "transaction at a time. A real database does not have this limit.";
   return [{ activities: [longest], remark }];
 }
 
@@ -235,6 +229,7 @@ function stalledProcess(
   const isLagging = contents?.groups.some(({ partitions }) => partitions.some(({ lag }) => lag > 0));
   const hasNotFetched =
     CheckError.evidenceOf(failure?.cause) !== undefined && !all.some(({ kind }) => kind === "fetch");
-  const last = all.findLast(({ kind }) => kind === "output");
+  const finished = finishedProcesses(all);
+  const last = all.findLast((each) => each.kind === "output" && !finished.has(each.process));
   return last && (isLagging || hasNotFetched || failure?.kind === "limit") ? actorOf(last) : undefined;
 }

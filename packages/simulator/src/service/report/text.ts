@@ -82,7 +82,7 @@ export function faultText(fault: Fault): string {
 
 export function exitText(exit: Exit): string {
   if (exit.kind === "killed") {
-    if (exit.cause === "unhandledSignal") return "ends at once, because its function added no handler for SIGTERM";
+    if (exit.cause === "unhandledSignal") return "ends at once, because it added no handler for SIGTERM";
     return exit.cause === "gracePeriod" ? "is killed at the end of its grace period" : "is killed";
   }
   if (exit.kind === "exited") return `exits with code ${exit.code}`;
