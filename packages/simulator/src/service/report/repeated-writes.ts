@@ -105,6 +105,6 @@ function againText(repetitions: readonly Repetition[]): string {
 }
 
 /** Removes the number of the instance. */
-function serviceOf(process: string): string {
+export function serviceOf(process: string): string {
   return process.replace(/-\d+$/, "");
 }

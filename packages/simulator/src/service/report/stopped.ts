@@ -76,7 +76,8 @@ function unfinishedWork(own: readonly Activity[], { contents }: Run): string | u
     (each) => isCall(each) || isWrite(each) || each.kind === "produce" || each.kind === "fetch",
   );
   if (last === undefined) return "It had not fetched, sent or written anything.";
-  return isCall(last) && hasFailed(last) ? `Its last call, at ${timeText(last.atMs)}, had failed.` : undefined;
+  if (last.kind !== "query" || !hasFailed(last)) return undefined;
+  return `Its last statement, at ${timeText(last.atMs)}, had failed.`;
 }
 
 function stoppedConsumers(name: string, own: readonly Activity[], run: Run): Omit<Stop, "process">[] {

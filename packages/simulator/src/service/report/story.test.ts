@@ -146,6 +146,7 @@ test("does not blame a process that has finished", () => {
       line.startsWith("Last output"),
     );
   expect(outputFor("process w-1 keeps failing with exit code 1")).toEqual(["Last output of w-1:"]);
+  expect(outputFor("process w has not listened on a port")).toEqual(["Last output of w-1:"]);
   expect(outputFor("the HTTP handler for https://pay.test threw")).toEqual([]);
 });
 

@@ -9,7 +9,7 @@ import { type Finding, isCall } from "./calls.ts";
 import { clientBugs, clientLoop } from "./client-bugs.ts";
 import { faultEffects } from "./fault-effects.ts";
 import { isMissingFromLog, type RecordStory, recordStory } from "./record-story.ts";
-import { redeliveredWrites } from "./repeated-writes.ts";
+import { redeliveredWrites, serviceOf } from "./repeated-writes.ts";
 import { finishedProcesses, lastOutput, loggedError, stopsOf } from "./stopped.ts";
 import { durationText, timeText } from "./text.ts";
 
@@ -195,11 +195,12 @@ function isSetback(activity: Activity): boolean {
   return activity.kind === "expelled" || activity.kind === "leave";
 }
 
-/** Returns the process that ended the run. Others may have exited after it, and an HTTP handler has no exit. */
+/** Returns the process that ended the run. Others may have exited after it. */
 function culpritOf({ failure }: Run, all: readonly Activity[]): string | undefined {
   if (failure?.kind !== "process" && failure?.kind !== "escape") return undefined;
-  const exit = all.findLast((each) => each.kind === "exit" && failure.message.startsWith(`process ${each.process} `));
-  return exit && actorOf(exit);
+  const isNamed = (name: string) => failure.message.startsWith(`process ${name} `);
+  const last = all.findLast((each) => "process" in each && [each.process, serviceOf(each.process)].some(isNamed));
+  return last && actorOf(last);
 }
 
 /** Rules out the faults as the cause of an expired session, unless one can have held up the heartbeats. */
