@@ -7,7 +7,7 @@ import { AsyncResource, createHook } from "node:async_hooks";
 import { nextTick } from "node:process";
 import type { MessagePort } from "node:worker_threads";
 import { USE_NO_THREADS } from "./escapes.ts";
-import { isCapturedWrite, USE_NO_FILES } from "./escapes-files.ts";
+import { isCapturedWrite, USE_NO_FILES } from "./files.ts";
 import { adoptComputation } from "./thread-pool.ts";
 import { adoptImmediate, adoptTimeout } from "./timers.ts";
 import { currentProcess, type VirtualProcess } from "./virtual-process.ts";

@@ -36,15 +36,10 @@ async function escapeOf(main: () => unknown): Promise<Error> {
 
 describe("a call that leads outside fails the run before it takes effect", () => {
   test.each<[string, () => unknown]>([
-    ['called fs.writeFileSync("FILE"). Files are not simulated', () => fs.writeFileSync(file, "")],
-    ['called fs.appendFile("FILE")', () => fs.appendFile(file, "", () => {})],
-    ['called fs.existsSync("FILE")', () => fs.existsSync(Buffer.from(file))],
-    ['called fs.promises.mkdir("FILE")', () => fs.promises.mkdir(file)],
-    ['called fs.createWriteStream("FILE")', () => fs.createWriteStream(file).end("text")],
+    ['called fs.symlinkSync("FILE"). That file operation is not', () => fs.symlinkSync(file, file)],
     ['called fs.watch("FILE")', () => fs.watch(file)],
     ['called fs.writeFile("FILE")', () => saved(fs, "writeFileSync")(file, "")],
     ['called fs.watch("FILE")', () => saved(fs, "watch")(file)],
-    ["called fs.", () => saved(fs, "writeFile")(file, "", () => {})],
     ['called fs.mkdir("FILE")', () => saved(fs, "mkdir")(file, () => {})],
     ['called fs.open("FILE")', () => saved(fs.promises, "open")(file, "w")],
     ['called child_process.spawn("NODE"). Call the code directly', () => childProcess.spawn(node, ["-e", script])],
@@ -55,10 +50,10 @@ describe("a call that leads outside fails the run before it takes effect", () =>
     ['called new Worker("FILE")', () => new workerThreads.Worker(file)],
     ["called MessagePort.postMessage()", () => new MessageChannel().port1.postMessage(1)],
     ["called Atomics.notify()", () => Atomics.notify(new Int32Array(new SharedArrayBuffer(4)), 0)],
-    ["called server.listen(0). A simulated process cannot", () => http.createServer().listen(0, "127.0.0.1")],
+    ['called server.listen("FILE"). A simulated process can serve only', () => http.createServer().listen(file)],
     ['called dgram.createSocket("udp4")', () => dgram.createSocket("udp4")],
-    ['called dns.lookup("127.0.0.1")', () => dns.lookup("127.0.0.1", () => {})],
-    ['called dns.promises.lookup("127.0.0.1")', () => dns.promises.lookup("127.0.0.1")],
+    ['called dns.lookup("127.0.0.2")', () => dns.lookup("127.0.0.2", () => {})],
+    ['called dns.lookup("127.0.0.2")', () => dns.promises.lookup("127.0.0.2")],
     ["called dns.Resolver.setServers()", () => new dns.Resolver().setServers([])],
     ['called process.chdir("FILE")', () => process.chdir(file)],
   ])("%s", async (message, main) => {
@@ -68,7 +63,7 @@ describe("a call that leads outside fails the run before it takes effect", () =>
   });
 
   test("even if the process catches the error", async () => {
-    await escapeOf(() => expect(() => fs.mkdirSync(file)).toThrow());
+    await escapeOf(() => expect(() => fs.symlinkSync(file, file)).toThrow());
   });
 
   test("but not if the process is already dead", async () => {
@@ -110,6 +105,14 @@ describe("a call that leads outside fails the run before it takes effect", () =>
   });
 });
 
+test("a saved function that calls the replaced ones writes to memory", async () => {
+  const { result } = await runProcess(async () => {
+    await promisify(saved(fs, "writeFile"))(file, "text");
+    return fs.readFileSync(file, "utf8");
+  });
+  expect(result).toBe("text");
+});
+
 describe("the async hook", () => {
   test("names an operation that no replaced function has rejected", async () => {
     const Worker = saved(workerThreads, "Worker");
@@ -120,7 +123,7 @@ describe("the async hook", () => {
 
   test("rejects a file request that bypasses the replaced functions", async () => {
     const error = await escapeOf(() => saved(fs, "opendir")(file, () => {}));
-    expect(error.message).toContain("accessed a file (FSREQCALLBACK). Files are not simulated");
+    expect(error.message).toContain("accessed a file (FSREQCALLBACK). That file operation is not simulated");
   });
 
   test("allows resources that do not complete in real time", async () => {

@@ -8,7 +8,6 @@ import childProcess from "node:child_process";
 import cluster from "node:cluster";
 import dgram from "node:dgram";
 import dns from "node:dns";
-import net from "node:net";
 import workerThreads from "node:worker_threads";
 import { bindingOf, describeCall, forbid, forbidAll, functionsOf } from "./forbid.ts";
 import { intercept, replace } from "./intercept.ts";
@@ -18,12 +17,10 @@ import { currentProcess, loadingProcess } from "./virtual-process.ts";
 
 export const USE_PROCESSES = "Call the code directly, or declare it as another entry in `processes`.";
 export const USE_NO_THREADS = `${USE_PROCESSES} Configure a logger without a transport.`;
-const USE_NO_DNS = "Pass the process's `brokers` to the Kafka client as they are: they need no lookup.";
+export const USE_NO_DNS =
+  "Connect to the host by its name, which needs no lookup, and add it to `aliases` if necessary.";
 const USE_NO_UDP = "Replace the client, such as a metrics or log exporter, with a function.";
 export const USE_STORE = "Use the process's `store` in place of a database.";
-const USE_NO_SERVER =
-  "A simulated process cannot accept connections. Start servers, such as a health endpoint, only in production, " +
-  "outside the function that you pass to simulate().";
 
 export function installEscapes(): void {
   forbidProcesses();
@@ -56,7 +53,6 @@ function forbidThreads(): void {
 }
 
 function forbidNetwork(): void {
-  forbid(net.Server.prototype, "listen", (args) => describeCall("server.listen", args), USE_NO_SERVER);
   forbidAll(dgram, "dgram", USE_NO_UDP, ["createSocket"]);
   forbidAll(dgram.Socket.prototype, "dgram.Socket", USE_NO_UDP, ["bind", "connect", "send"]);
   for (const [name, api] of Object.entries({ dns, "dns.promises": dns.promises })) {
@@ -91,7 +87,7 @@ function forbidNetworkWhileLoading(): void {
         if (key !== "getaddrinfo") self.close();
         throw loader.escape(
           `loaded a module whose top-level code ${key === "listen" ? "starts a server" : `connects to ${args[1]}`}`,
-          "Export a function that starts the service, and call it from the process.",
+          "Pass the module as the `entry` of a process.",
         );
       },
     });

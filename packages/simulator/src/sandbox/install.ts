@@ -1,13 +1,14 @@
 import { installClocks } from "./clocks.ts";
 import { installEscapes } from "./escapes.ts";
-import { installFileEscapes } from "./escapes-files.ts";
 import { installNativeEscapes } from "./escapes-native.ts";
+import { installFiles } from "./files.ts";
 import { installHttp } from "./http.ts";
 import { installModuleLoading } from "./module-loading.ts";
 import { installOutput } from "./output.ts";
 import { installProcessObject } from "./process-object.ts";
 import { installRandomness } from "./randomness.ts";
 import { mainGlobal } from "./realms.ts";
+import { installServers } from "./servers.ts";
 import { installSockets } from "./sockets.ts";
 import { installThreadPool } from "./thread-pool.ts";
 import { installTimers } from "./timers.ts";
@@ -32,7 +33,8 @@ export function installSandbox(): void {
   if (!isInstalled) {
     installHttp();
     installEscapes();
-    installFileEscapes();
+    installServers();
+    installFiles();
   }
   isInstalled = true;
   // Jest's own `node:module` has a function of this name that does nothing.

@@ -36,7 +36,7 @@ test("a module whose top-level code connects fails the run before it connects", 
   const sockets = () => process.getActiveResourcesInfo().filter((name) => name === "TCPSocketWrap").length;
   const before = sockets();
   await expect(runProcess(() => load("./main.cjs"))).rejects.toThrow(
-    "loaded a module whose top-level code connects to 127.0.0.1. Export a function that starts the service",
+    "loaded a module whose top-level code connects to 127.0.0.1. Pass the module as the `entry`",
   );
   await expect.poll(sockets, { timeout: 60_000 }).toBeLessThanOrEqual(before);
   expect(connections).toBe(0);

@@ -49,8 +49,8 @@ function loadOutside(owner: object, key: string): void {
 }
 
 /** Whether the caller is a module loader that is executing an `import()`. */
-export function isImporting(): boolean {
-  return IMPORT_FRAME.test(callers() ?? "");
+export function isImporting(frames: string | null = callers()): boolean {
+  return IMPORT_FRAME.test(frames ?? "");
 }
 
 export function rejectImport(process: VirtualProcess, specifier?: string): EscapeError {

@@ -1,7 +1,6 @@
 /** Makes the `process` object act on the simulated process that calls it. */
 import os from "node:os";
 import { USE_PROCESSES } from "./escapes.ts";
-import { USE_NO_FILES } from "./escapes-files.ts";
 import { forbidAll } from "./forbid.ts";
 import { type Call, intercept, replace } from "./intercept.ts";
 import { GLOBALS, mainGlobal, sharedState } from "./realms.ts";
@@ -40,9 +39,10 @@ export function installProcessObject(): void {
       },
       configurable: true,
     });
+    intercept(object, "cwd", ({ process, original }) => process.environment.cwd ?? original());
     // The IPC channel belongs to the test runner.
     intercept(object, "send", () => true);
-    forbidAll(object, "process", USE_NO_FILES, ["chdir", "loadEnvFile"]);
+    forbidAll(object, "process", "Set the `cwd` and `env` options of the process instead.", ["chdir", "loadEnvFile"]);
     forbidAll(object, "process", USE_PROCESSES, ["execve", "disconnect"]);
   }
 }

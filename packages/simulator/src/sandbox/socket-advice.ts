@@ -2,13 +2,16 @@
 import type { PeerAddress } from "@chronik/transport-tcp";
 
 export const ADVICE = {
-  brokers: "Pass the `brokers` that the process function receives to the Kafka client.",
-  schemaRegistry: "Pass the `schemaRegistry` URL that the process function receives to the registry client.",
-  postgres: "Set the `postgres` option of simulate(), and pass the `postgresUrl` that the process function receives.",
-  store: "Only PostgreSQL is simulated. Use the `store` that the process function receives for other databases.",
+  brokers: 'If that is a broker, add it to the `aliases` option of simulate(), as in { "kafka:29092": "kafka" }.',
+  schemaRegistry: 'If that is the schema registry, add it to `aliases`, as in { "registry:8081": "schemaRegistry" }.',
+  postgres:
+    'Set the `postgres` option of simulate(), and add the address to `aliases`, as in { "db:5432": "postgres" }.',
+  store:
+    "Only PostgreSQL is simulated, and not Redis or other databases. Turn off the feature that needs it, or use the " +
+    "`store` that a process function receives.",
   other:
-    "Only the `brokers`, the `schemaRegistry` and the `postgresUrl` that the process function receives are reachable, " +
-    "and the origins in the `http` option of simulate(). Add a handler there, or use a mock. Handlers serve the global " +
+    "Only the simulated servers, the other processes and the origins in the `http` option of simulate() are reachable. " +
+    "Add the address to `aliases`, add a handler to `http`, or use a mock. Handlers serve the global " +
     "fetch, node:http and node:https, but not clients that open their own TLS sockets, such as undici.",
   noSecurity: "The simulation has no TLS or SASL. Leave them out of the client's options in the simulation.",
   onlyKafka: "Use `brokers` only with a Kafka client, and `schemaRegistry` for the schema registry.",

@@ -192,11 +192,11 @@ describe("an address outside the simulation", () => {
   });
 
   it.each([
-    [9092, false, /^Pass the `brokers`/],
-    [9093, true, /no TLS or SASL.*`brokers`/],
-    [8081, false, /^Pass the `schemaRegistry`/],
-    [5432, true, /no TLS.*`postgresUrl`/],
-    [6379, false, /`store`.*other databases/],
+    [9092, false, /a broker.*`aliases`/],
+    [9093, true, /no TLS or SASL.*a broker/],
+    [8081, false, /schema registry.*`aliases`/],
+    [5432, true, /no TLS.*`postgres` option/],
+    [6379, false, /not Redis or other databases/],
     [443, true, /`http` option/],
   ])("gets advice that fits port %i", (port, isTls, advice) => {
     expect(adviceFor({ host: "localhost", port }, { isTls })).toMatch(advice);

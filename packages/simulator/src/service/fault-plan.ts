@@ -57,6 +57,8 @@ export interface PlanOptions {
   readonly nodes: readonly number[];
   /** The processes that faults may hit. */
   readonly processes: readonly string[];
+  /** The processes whose requests HTTP faults may hit. Default: the same. */
+  readonly httpCallers?: readonly string[];
   readonly durationMs: number;
 }
 
@@ -65,7 +67,7 @@ const FAULTS_MAX = 5;
 
 export function planFaults(random: SeededRandom, options: PlanOptions): Fault[] {
   const possible = options.kinds.filter(
-    (kind) => options.processes.length > 0 || kind === "brokerCrashes" || kind === "networkPartitions",
+    (kind) => targetsOf(kind, options).length > 0 || kind === "brokerCrashes" || kind === "networkPartitions",
   );
   const weighted = possible.flatMap((kind) => Array<FaultKind>(WEIGHTS[kind]).fill(kind));
   if (weighted.length === 0) return [];
@@ -74,12 +76,18 @@ export function planFaults(random: SeededRandom, options: PlanOptions): Fault[] 
     .map((atMs, index) => drawFault(random, random.pick(weighted), { id: index + 1, atMs }, options));
 }
 
+function targetsOf(kind: FaultKind, { processes, httpCallers = processes }: PlanOptions): readonly string[] {
+  return kind.startsWith("http") ? httpCallers : processes;
+}
+
 function drawFault(
   random: SeededRandom,
   kind: FaultKind,
   position: { readonly id: number; readonly atMs: number },
-  { nodes, processes }: PlanOptions,
+  options: PlanOptions,
 ): Fault {
+  const { nodes } = options;
+  const processes = targetsOf(kind, options);
   const brief = { ...position, durationMs: 200 + random.below(3000) };
   // One in four outlasts a short session timeout, and some of those outlast the clients' defaults of 30 to 45 s.
   const lasting = random.chance(0.25)

@@ -1,8 +1,12 @@
-/** Serves the test's HTTP handlers. Each runs as a simulated process that never crashes; faults act on its requests. */
+/**
+ * Serves the test's HTTP handlers. Each runs as a simulated process that never crashes; faults act on its requests. A
+ * request to a process passes through a handler too, which forwards it.
+ */
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import { buffer } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { inspect } from "node:util";
+import { formatAddress } from "@chronik/common";
 import type { ByteStream, PeerAddress, Sockets } from "@chronik/transport-tcp";
 import { addressOfUrl } from "../sandbox/http.ts";
 import { acceptSocket } from "../sandbox/sockets.ts";
@@ -10,16 +14,20 @@ import { outside, type VirtualProcess } from "../sandbox/virtual-process.ts";
 import type { Caller } from "./caller.ts";
 import { errorText, RunFailure } from "./failure.ts";
 import type { HttpEvent, JournalEntry } from "./journal.ts";
+import type { ProcessPort, Routes } from "./routes.ts";
 import type { Settings } from "./settings.ts";
 import type { HttpHandler, Store } from "./types.ts";
 
 const READS = /^(GET|HEAD|OPTIONS)\b/;
+/** These describe one connection, so they are not forwarded. */
+const HOP_HEADERS = ["connection", "expect", "keep-alive", "transfer-encoding", "upgrade"];
 const ABSOLUTE_URL = /^https?:\/\/[^/]*/;
 
 /** What the handlers need from a run. */
 interface Host {
   readonly loop: { abort(error: unknown): void };
-  startProcess(name: string, onError: (error: unknown) => void): VirtualProcess;
+  startProcess(name: string, onError: (error: unknown) => void, connect?: () => ByteStream): VirtualProcess;
+  readonly routes: Pick<Routes, "find" | "next">;
   storeOf(process: VirtualProcess, onEffect: () => void): Store;
   sockets(host: string): Sockets;
 }
@@ -34,34 +42,55 @@ interface Service {
 }
 
 export class HttpServices {
-  readonly #services: Service[];
+  readonly #world: Host;
+  readonly #services: Service[] = [];
+  /** By the origin that callers use, and the port to which it leads. */
+  readonly #proxies = new Map<string, Service>();
   /** The current incarnation of each process that has connected, by host. */
   readonly #callers = new Map<string, Caller>();
 
   constructor(world: Host, handlers: Settings["http"]) {
+    this.#world = world;
+    for (const { url, handler } of handlers) this.#services.push(this.#start(url, handler));
+  }
+
+  /** Connects to a port of a process, which the caller knows under this address. */
+  connectToProcess(caller: Caller, sockets: Sockets, address: PeerAddress, target: ProcessPort): ByteStream {
+    const { routes } = this.#world;
+    if (routes.find(target.process, target.port) === undefined) return sockets.connect(routes.next(target));
+    const url = new URL(`http://${formatAddress(address)}`);
+    const key = `${url.origin} ${target.process}`;
+    if (!this.#proxies.has(key))
+      this.#proxies.set(
+        key,
+        outside(() => this.#start(url, forward, target)),
+      );
+    return this.#connectTo(this.#proxies.get(key)!, caller, sockets);
+  }
+
+  #start(url: URL, handler: HttpHandler, target?: ProcessPort): Service {
+    const world = this.#world;
     // The first use loads Node.js's HTTP client, which compiles WebAssembly in the background.
-    if (handlers.length > 0) outside(() => Request);
-    this.#services = handlers.map(({ url, handler }, index) => {
-      const fail = (error: unknown): void =>
-        world.loop.abort(
-          new RunFailure("process", `the HTTP handler for ${url.origin} threw ${errorText(error)}`, error),
-        );
-      const process = world.startProcess(url.host, fail);
-      const address = { host: `http ${index}`, port: 80 };
-      const service = { url, handler, process, address, store: world.storeOf(process, () => {}) };
-      const sockets = world.sockets(address.host);
-      process.post(() => {
-        const server = createServer({ requireHostHeader: false }, (request, response) => {
-          this.#serve(service, request, response).catch(fail);
-        });
-        sockets.listen(address, {
-          listening: () => {},
-          failed: fail,
-          accepted: (stream) => acceptSocket(process, stream, (socket) => server.emit("connection", socket)),
-        });
+    outside(() => Request);
+    const fail = (error: unknown): void =>
+      world.loop.abort(
+        new RunFailure("process", `the HTTP handler for ${url.origin} threw ${errorText(error)}`, error),
+      );
+    const address = { host: `http ${this.#services.length + this.#proxies.size}`, port: 80 };
+    const process = world.startProcess(url.host, fail, target && (() => sockets.connect(world.routes.next(target))));
+    const service = { url, handler, process, address, store: world.storeOf(process, () => {}) };
+    const sockets: Sockets = world.sockets(address.host);
+    process.post(() => {
+      const server = createServer({ requireHostHeader: false }, (request, response) => {
+        this.#serve(service, request, response).catch(fail);
       });
-      return service;
+      sockets.listen(address, {
+        listening: () => {},
+        failed: fail,
+        accepted: (stream) => acceptSocket(process, stream, (socket) => server.emit("connection", socket)),
+      });
     });
+    return service;
   }
 
   /** Returns null if no handler has this address. */
@@ -70,7 +99,10 @@ export class HttpServices {
       const own = addressOfUrl(url);
       return own.host === host && own.port === port && isTls === (url.protocol === "https:");
     });
-    if (service === undefined) return null;
+    return service === undefined ? null : this.#connectTo(service, caller, sockets);
+  }
+
+  #connectTo(service: Service, caller: Caller, sockets: Sockets): ByteStream {
     this.#callers.set(caller.name, caller);
     return withEffects(sockets.connect(service.address), caller, service.url.origin);
   }
@@ -118,6 +150,17 @@ export class HttpServices {
     for (const [name, value] of response.headers) outgoing.appendHeader(name, value);
     outgoing.end(bytes);
   }
+}
+
+async function forward(request: Request): Promise<Response> {
+  const withoutHops = (headers: Headers) => [...headers].filter(([name]) => !HOP_HEADERS.includes(name));
+  const init = { method: request.method, headers: withoutHops(request.headers), redirect: "manual" } as const;
+  const body = request.body && (await request.arrayBuffer());
+  // The process has crashed, or has closed the connection.
+  const response = await fetch(request.url, { ...init, body }).catch(() => Response.error());
+  if (response.type === "error") return response;
+  const { status, statusText } = response;
+  return new Response(response.body, { status, statusText, headers: withoutHops(response.headers) });
 }
 
 async function call({ handler, store }: Service, request: Request): Promise<Response> {

@@ -9,10 +9,13 @@ import type { JournalEntry } from "./journal.ts";
 import { type ClusterContents, Operator } from "./operator.ts";
 import type { Databases } from "./postgres/databases.ts";
 import type { Wait } from "./postgres/wait.ts";
+import { REQUEST_SENDER, requestSender } from "./requests.ts";
 import type { Settings } from "./settings.ts";
 import { settle } from "./settle.ts";
 import { Supervisor } from "./supervisor.ts";
 import { NODES, World } from "./world.ts";
+
+const REQUESTS_POLL_MS = 100;
 
 export interface Run {
   readonly seed: number;
@@ -38,9 +41,17 @@ export interface Simulation extends Settings {
 }
 
 /** Returns all faults of a seed. */
-export function planOf(seed: number, { faultKinds: kinds, instances, durationMs }: Settings): Fault[] {
+export function planOf(seed: number, settings: Settings): Fault[] {
+  const { faultKinds: kinds, instances, durationMs, hasHttpCallers, requests } = settings;
   const processes = instances.filter(({ hasFaults }) => hasFaults).map(({ name }) => name);
-  return planFaults(new RandomStreams(seed).stream("faults"), { kinds, nodes: NODES, processes, durationMs });
+  const httpCallers = [...(hasHttpCallers ? processes : []), ...(requests.length > 0 ? [REQUEST_SENDER] : [])];
+  return planFaults(new RandomStreams(seed).stream("faults"), {
+    kinds,
+    nodes: NODES,
+    processes,
+    httpCallers,
+    durationMs,
+  });
 }
 
 /** Rejects only if the options are invalid, `beforeRun` throws, the signal aborts, or the database has crashed before. */
@@ -57,6 +68,7 @@ export async function runSeed(
   const operator = new Operator(world, settings);
   const injector = new FaultInjector(world);
   const supervisors = settings.instances.map((instance) => new Supervisor(instance, world, injector));
+  const sender = new Supervisor(requestSender(world, settings), world, injector);
   let contents: ClusterContents | null = null;
   let readAtMs = 0;
 
@@ -78,14 +90,16 @@ export async function runSeed(
     await operator.createTopics(settings.topics);
     for (const supervisor of supervisors) supervisor.start();
     injector.start(plan, supervisors);
+    if (settings.requests.length > 0) sender.start();
     await operator.writeInput(settings.topics, settings.durationMs);
+    while (sender.process !== null) await operator.wait(REQUESTS_POLL_MS);
     await settle({ seed, settings, world, operator, injector, supervisors, read });
     return runOf(null);
   } catch (error) {
     if (!(error instanceof RunFailure)) throw error;
     return runOf(error);
   } finally {
-    for (const supervisor of supervisors) supervisor.kill();
+    for (const supervisor of [...supervisors, sender]) supervisor.kill();
     operator.close();
     world.close();
   }

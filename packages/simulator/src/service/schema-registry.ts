@@ -12,8 +12,8 @@ import { VirtualProcess } from "../sandbox/virtual-process.ts";
 import type { RandomStreams } from "../world/random-streams.ts";
 import { errorText, RunFailure } from "./failure.ts";
 
-const ADDRESS: PeerAddress = { host: "schema-registry", port: 8081 };
-export const REGISTRY_URL = `http://${ADDRESS.host}:${ADDRESS.port}`;
+export const REGISTRY_ADDRESS: PeerAddress = { host: "schema-registry", port: 8081 };
+export const REGISTRY_URL = `http://${REGISTRY_ADDRESS.host}:${REGISTRY_ADDRESS.port}`;
 
 export class SimulatedRegistry {
   readonly #loop: EventLoop;
@@ -29,7 +29,7 @@ export class SimulatedRegistry {
 
   /** Returns null if the address is not the registry's. */
   connect(sockets: Sockets, address: PeerAddress): ByteStream | null {
-    if (address.host !== ADDRESS.host || address.port !== ADDRESS.port) return null;
+    if (address.host !== REGISTRY_ADDRESS.host || address.port !== REGISTRY_ADDRESS.port) return null;
     this.#process ??= this.#start();
     return sockets.connect(address);
   }
@@ -41,9 +41,9 @@ export class SimulatedRegistry {
   #start(): VirtualProcess {
     const loop = this.#loop;
     const process = new VirtualProcess({
-      name: ADDRESS.host,
+      name: REGISTRY_ADDRESS.host,
       loop,
-      random: this.#streams.stream(ADDRESS.host),
+      random: this.#streams.stream(REGISTRY_ADDRESS.host),
       connect: () => null,
       onOutput: () => {},
       onEscape: this.#fail,
@@ -71,7 +71,7 @@ export class SimulatedRegistry {
       request.url = request.url?.replace(REGISTRY_URL, "");
       registry.handle(request, response);
     });
-    this.#network.sockets(ADDRESS.host, UNGUARDED).listen(ADDRESS, {
+    this.#network.sockets(REGISTRY_ADDRESS.host, UNGUARDED).listen(REGISTRY_ADDRESS, {
       listening: () => {},
       failed: this.#fail,
       accepted: (stream) => acceptSocket(process, stream, (socket) => server.emit("connection", socket)),

@@ -1,44 +1,33 @@
 /** Validates the options of `simulate` and applies their defaults. */
-import { inspect } from "node:util";
-import { nearestName } from "@chronik/kafka-protocol/internal";
 import { FAULT_KINDS, type FaultKind } from "./fault-plan.ts";
-import type {
-  HttpHandler,
-  InputRecord,
-  PostgresOptions,
-  ProcessFunction,
-  ProcessOptions,
-  SimulationOptions,
-  TopicOptions,
-} from "./types.ts";
+import { checkNames, expect, isList, isObject, positive } from "./option-checks.ts";
+import { aliasesOf, type Instance, instancesOf, type RequestList, requestsOf } from "./process-settings.ts";
+import type { Route } from "./routes.ts";
+import type { HttpHandler, InputRecord, PostgresOptions, SimulationOptions, TopicOptions } from "./types.ts";
 
 export interface Settings extends Required<Pick<SimulationOptions, "check" | "store" | "beforeRun" | Limit>> {
   readonly postgres: PostgresOptions | undefined;
   readonly http: readonly { readonly url: URL; readonly handler: HttpHandler }[];
   readonly topics: readonly ({ readonly name: string } & Required<TopicOptions>)[];
   readonly instances: readonly Instance[];
+  readonly aliases: ReadonlyMap<string, Route>;
+  readonly requests: readonly RequestList[];
+  /** Whether processes send requests that HTTP faults can hit. */
+  readonly hasHttpCallers: boolean;
   readonly seeds: readonly number[];
   readonly faultKinds: readonly FaultKind[];
   readonly timeline: string | undefined;
   readonly signal: AbortSignal | undefined;
 }
 
-/** One copy of a process. */
-export interface Instance {
-  readonly name: string;
-  readonly run: ProcessFunction;
-  readonly hasFaults: boolean;
-  readonly gracePeriodMs: number;
-}
-
 const LIMITS = { durationMs: 5000, settleMs: 120_000, stableMs: 3000, maxEvents: 1_000_000 };
-/** As in Kubernetes. */
-const GRACE_PERIOD_MS = 30_000;
 type Limit = keyof typeof LIMITS;
 
 const OPTIONS = [
   "topics",
   "processes",
+  "aliases",
+  "requests",
   "check",
   "store",
   "postgres",
@@ -64,17 +53,26 @@ export function settingsOf(options: SimulationOptions): Settings {
   expect(typeof beforeRun === "function", "beforeRun", "a function", beforeRun);
   if (postgres !== undefined) checkPostgres(postgres);
   const handlers = handlersOf(http);
+  const instances = instancesOf(processes);
+  const requests = requestsOf(options.requests ?? {}, instances);
+  const hasHttpCallers = handlers.length > 0 || Object.values(processes).filter((each) => "entry" in each).length > 1;
   const limit = (name: Limit) => positive(name, options[name] ?? LIMITS[name]);
   return {
     topics: topicsOf(topics),
-    instances: instancesOf(processes),
+    instances,
+    aliases: aliasesOf(options.aliases ?? {}, instances),
+    requests,
+    hasHttpCallers,
     check,
     store,
     seeds: seedsOf(seeds),
     postgres,
     http: handlers,
     beforeRun,
-    faultKinds: possibleKinds(faults, { database: postgres !== undefined, http: handlers.length > 0 }),
+    faultKinds: possibleKinds(faults, {
+      database: postgres !== undefined,
+      http: hasHttpCallers || requests.length > 0,
+    }),
     durationMs: limit("durationMs"),
     settleMs: limit("settleMs"),
     stableMs: limit("stableMs"),
@@ -169,29 +167,6 @@ export function checkInput(topic: string, input: readonly InputRecord[]): void {
   }
 }
 
-function instancesOf(processes: SimulationOptions["processes"]): Instance[] {
-  const isValid = isObject(processes) && Object.keys(processes).length > 0;
-  expect(isValid, "processes", "an object with at least one process, such as { billing: startBilling }", processes);
-  return Object.entries(processes).flatMap(([name, process]) => {
-    const path = `processes.${name}`;
-    const isGiven = typeof process === "function" || (isObject(process) && !("then" in process));
-    expect(isGiven, path, "a function that starts the process; do not call it yourself", process);
-    const options: ProcessOptions = typeof process === "function" ? { run: process } : process;
-    checkNames(path, options, ["run", "instances", "faults", "gracePeriodMs"]);
-    const { run, instances = 1, faults = true } = options;
-    expect(typeof run === "function", `${path}.run`, "a function that starts the process", run);
-    expect(typeof faults === "boolean", `${path}.faults`, "true or false", faults);
-    const length = positive(`${path}.instances`, instances);
-    const gracePeriodMs = positive(`${path}.gracePeriodMs`, options.gracePeriodMs ?? GRACE_PERIOD_MS);
-    return Array.from({ length }, (_, index) => ({
-      name: `${name}-${index + 1}`,
-      run,
-      hasFaults: faults,
-      gracePeriodMs,
-    }));
-  });
-}
-
 function seedsOf(seeds: number | readonly number[]): readonly number[] {
   if (!Array.isArray(seeds)) return Array.from({ length: positive("seeds", seeds) }, (_, index) => index + 1);
   expect(seeds.length > 0, "seeds", "a number or a list with at least one seed", seeds);
@@ -212,30 +187,4 @@ function faultKindsOf(faults: NonNullable<SimulationOptions["faults"]>): readonl
     expect(typeof isEnabled === "boolean", `faults.${kind}`, "true or false", isEnabled);
     return isEnabled;
   });
-}
-
-function checkNames(path: string, options: object, known: readonly string[]): void {
-  expect(isObject(options), path, `an object with ${known.join(", ")}`, options);
-  const unknown = Object.keys(options).find((name) => !known.includes(name));
-  if (unknown === undefined) return;
-  const meant = nearestName(unknown, known);
-  const advice = meant === undefined ? `expected ${known.join(", ")}` : `did you mean ${meant}?`;
-  throw new TypeError(`unknown option ${unknown} in ${path}; ${advice}`);
-}
-
-function positive(path: string, value: unknown): number {
-  expect(Number.isSafeInteger(value) && (value as number) > 0, path, "a positive integer", value);
-  return value as number;
-}
-
-function isList(value: unknown): value is readonly unknown[] {
-  return Array.isArray(value);
-}
-
-function isObject(value: unknown): boolean {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
-}
-
-function expect(isValid: boolean, path: string, expected: string, value: unknown): void {
-  if (!isValid) throw new TypeError(`${path} must be ${expected}, but is ${inspect(value, { depth: 0 })}`);
 }

@@ -120,7 +120,7 @@ async function check(result: RunResult, settings: Settings): Promise<RunFailure 
 function resultOf(
   seed: number,
   { topics, groups }: ClusterContents,
-  { store }: World,
+  { store, requests }: World,
   readers: DatabaseReaders,
 ): RunResult {
   const missing = (kind: string, name: string, names: readonly string[]) =>
@@ -132,6 +132,11 @@ function resultOf(
       const records = topics.get(topic);
       if (records === undefined) throw missing("topic", topic, [...topics.keys()]);
       return [...records];
+    },
+    requests(name) {
+      const sent = requests.get(name);
+      if (sent === undefined) throw missing("request list", name, [...requests.keys()]);
+      return [...sent];
     },
     group(id) {
       const group = groups.find((each) => each.id === id);

@@ -1,5 +1,7 @@
 import { formatAddress } from "@chronik/common";
 import type { ByteStream, PeerAddress, Sockets } from "@chronik/transport-tcp";
+import { hostOf, KAFKA_PORT } from "../cluster/addresses.ts";
+import type { SimSockets } from "../network/sim-sockets.ts";
 import { type Exit, VirtualProcess } from "../sandbox/virtual-process.ts";
 import type { Caller } from "./caller.ts";
 import { errorText, RunFailure } from "./failure.ts";
@@ -8,9 +10,10 @@ import type { Effect, JournalEntry, ProcessEvent } from "./journal.ts";
 import { KafkaStream } from "./kafka-stream.ts";
 import { PostgresStream } from "./postgres/postgres-stream.ts";
 import { POSTGRES_ADDRESS, POSTGRES_URL } from "./postgres/simulated-postgres.ts";
-import { REGISTRY_URL } from "./schema-registry.ts";
-import type { Instance } from "./settings.ts";
-import { nodeAt, type World } from "./world.ts";
+import type { Instance } from "./process-settings.ts";
+import type { SERVERS } from "./routes.ts";
+import { REGISTRY_ADDRESS, REGISTRY_URL } from "./schema-registry.ts";
+import { NODES, nodeAt, type World } from "./world.ts";
 
 /** The points at which faults act on a process. See {@link Caller}. */
 export interface FaultPoints {
@@ -70,6 +73,8 @@ export class Supervisor {
       connect: (address, isTls = false) =>
         this.#world.http.connect(caller, sockets, address, isTls) ??
         (isTls ? null : this.#connect(caller, sockets, address, databaseConnections)),
+      listen: (port, accept) => this.#listen(process, sockets, port, accept),
+      cwd: this.#instance.cwd,
       onOutput: (text) => this.#record({ kind: "output", text }),
       onEscape: (error) => loop.abort(new RunFailure("escape", error.message, error)),
       onExit: (exit) => {
@@ -113,8 +118,40 @@ export class Supervisor {
     this.#world.loop.queue.after(this.gracePeriodMs, () => process.exit({ kind: "killed", cause: "gracePeriod" }));
   }
 
-  #connect(caller: Caller, sockets: Sockets, address: PeerAddress, siblings: Set<PostgresStream>): ByteStream | null {
-    const { postgres, schemaRegistry, streams } = this.#world;
+  #listen(
+    process: VirtualProcess,
+    sockets: SimSockets,
+    wanted: number,
+    accepted: (stream: ByteStream) => void,
+  ): { readonly port: number; close(): void } | null {
+    const { routes } = this.#world;
+    const address = { host: this.name, port: wanted || sockets.host.freePort() };
+    if (routes.isOpen(address)) return null;
+    const listener = sockets.listen(address, { listening: () => {}, failed: () => {}, accepted });
+    const release = routes.open(this.#instance, address.port);
+    process.handles.add({ isActive: false, release });
+    const close = () => {
+      release();
+      listener.close(() => {});
+    };
+    return { port: address.port, close };
+  }
+
+  #addressOf(server: (typeof SERVERS)[number]): PeerAddress {
+    if (server !== "kafka") return server === "postgres" ? POSTGRES_ADDRESS : REGISTRY_ADDRESS;
+    // As with a name that has several addresses, one failed broker does not keep a client from starting.
+    return { host: hostOf(this.#world.cluster.readyNodes[0] ?? NODES[0]!), port: KAFKA_PORT };
+  }
+
+  #connect(caller: Caller, sockets: Sockets, wanted: PeerAddress, siblings: Set<PostgresStream>): ByteStream | null {
+    const { postgres, schemaRegistry, streams, routes, http } = this.#world;
+    // A process may have the name of a simulated server.
+    const isServer =
+      nodeAt(wanted) !== undefined ||
+      [POSTGRES_ADDRESS, REGISTRY_ADDRESS].map(formatAddress).includes(formatAddress(wanted));
+    const route = isServer ? undefined : routes.resolve(wanted, this.#instance);
+    if (typeof route === "object") return http.connectToProcess(caller, sockets, wanted, route);
+    const address = route === undefined ? wanted : this.#addressOf(route);
     const node = nodeAt(address);
     if (node !== undefined) return new KafkaStream({ stream: sockets.connect(address), node, caller });
     if (postgres === null || formatAddress(address) !== formatAddress(POSTGRES_ADDRESS)) {

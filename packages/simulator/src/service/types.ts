@@ -4,7 +4,14 @@ export interface SimulationOptions {
   /** The topics that exist when the processes start, by name. */
   readonly topics?: Readonly<Record<string, TopicOptions>>;
   /** The processes of the service, by name. */
-  readonly processes: Readonly<Record<string, ProcessFunction | ProcessOptions>>;
+  readonly processes: Readonly<Record<string, ProcessFunction | ProcessOptions | EntryOptions>>;
+  /**
+   * Further addresses of `"kafka"`, `"postgres"`, `"schemaRegistry"` or a process, such as `{ "kafka:29092": "kafka" }`
+   * or `{ "orders.internal:80": "api:3000" }`. Ports 9092, 5432 and 8081 of `localhost` need none.
+   */
+  readonly aliases?: Readonly<Record<string, string>>;
+  /** Lists of HTTP requests that the simulator sends to the processes during the run, by name. */
+  readonly requests?: Readonly<Record<string, RequestOptions>>;
   /**
    * Throws if the result is wrong. Called several times after the faults have ended: a run passes once the check has
    * held for `stableMs`, and fails if it still throws after `settleMs`. It runs outside the simulation.
@@ -94,6 +101,47 @@ export interface ProcessOptions {
   readonly gracePeriodMs?: number;
 }
 
+/** A service that runs unmodified. Each start has its own modules, globals, `process.env` and signal handlers. */
+export interface EntryOptions extends Omit<ProcessOptions, "run"> {
+  /** The path of a CommonJS or ES module, relative to `cwd` if that is given. */
+  readonly entry: string;
+  /** The process inherits only `HOME`, `PATH`, `TMPDIR` and `TZ`. */
+  readonly env?: Readonly<Record<string, string | number | boolean>>;
+  /** The command-line arguments. */
+  readonly args?: readonly string[];
+  /** The working directory. Default: the nearest directory of the entry point that has a `package.json`. */
+  readonly cwd?: string;
+}
+
+export interface RequestOptions {
+  /** The name of a process, followed by a port if it listens on several, as in `api:3000`. */
+  readonly to: string;
+  /** They are sent in order, one at a time, and are not retried. */
+  readonly input: readonly InputRequest[];
+}
+
+export interface InputRequest {
+  /** Default: `POST` with a body, and otherwise `GET`. */
+  readonly method?: string;
+  /** Starts with a slash. */
+  readonly path: string;
+  readonly headers?: Readonly<Record<string, string>>;
+  /** Anything but a string is sent as JSON. */
+  // biome-ignore lint/suspicious/noExplicitAny: a check reads it back without a declared type
+  readonly body?: any;
+}
+
+export interface SentRequest extends Required<InputRequest> {
+  /** Its position in the input. */
+  readonly index: number;
+  /** Null if no response arrived. The request may have taken effect nevertheless. */
+  readonly status: number | null;
+  /** The body of the response. */
+  readonly response: string | null;
+  /** Whether the status is from 200 to 299. */
+  readonly isAcknowledged: boolean;
+}
+
 export interface ProcessContext {
   /** The bootstrap servers, as `host:port`. */
   readonly brokers: string[];
@@ -166,6 +214,8 @@ export interface RunResult {
   readonly seed: number;
   /** Returns a topic's committed records, by partition and offset. Throws if the topic does not exist. */
   records(topic: string): TopicRecord[];
+  /** Returns the requests of a list in the `requests` option, with their outcomes. Throws if there is no such list. */
+  requests(name: string): SentRequest[];
   /** Returns a consumer group or share group. Throws if it does not exist. */
   group(id: string): GroupResult;
   /** Reads what is committed in the default database. Rejects without the `postgres` option. */

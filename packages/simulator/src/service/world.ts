@@ -1,6 +1,6 @@
 import { gzipSync } from "node:zlib";
 import { nodeDecompression } from "@chronik/common/compression";
-import type { PeerAddress } from "@chronik/transport-tcp";
+import type { ByteStream, PeerAddress } from "@chronik/transport-tcp";
 import { hostOf, KAFKA_PORT } from "../cluster/addresses.ts";
 import { type ClusterKnobs, defaultOptions, SMALL_STORAGE } from "../cluster/knobs.ts";
 import { reportedEvent } from "../cluster/reported-event.ts";
@@ -17,10 +17,11 @@ import { HttpServices } from "./http-services.ts";
 import { Journal } from "./journal.ts";
 import type { Engine } from "./postgres/engine.ts";
 import { POSTGRES_ADDRESS, SimulatedPostgres } from "./postgres/simulated-postgres.ts";
+import { Routes } from "./routes.ts";
 import { SimulatedRegistry } from "./schema-registry.ts";
 import type { Settings } from "./settings.ts";
 import { StoreData, storeClient } from "./store.ts";
-import type { Store } from "./types.ts";
+import type { SentRequest, Store } from "./types.ts";
 
 export const NODES: readonly number[] = [1, 2, 3];
 /** The host and process name of the simulator's own client. */
@@ -57,6 +58,9 @@ export class World {
   readonly schemaRegistry: SimulatedRegistry;
   readonly postgres: SimulatedPostgres | null;
   readonly http: HttpServices;
+  readonly routes: Routes;
+  /** The requests of the test that have been sent, by the name of their list. */
+  readonly requests = new Map<string, readonly SentRequest[]>();
   readonly #settings: Settings;
   readonly #dependencies: VirtualProcess[] = [];
   /** Number of callbacks by process name. */
@@ -99,6 +103,7 @@ export class World {
     this.postgres = engines
       ? new SimulatedPostgres(engines, this.startProcess(POSTGRES_ADDRESS.host, onDatabaseBug))
       : null;
+    this.routes = new Routes(settings.aliases, settings.instances);
     this.http = new HttpServices(this, settings.http);
   }
 
@@ -120,12 +125,13 @@ export class World {
   }
 
   /** Creates the process of a dependency. No fault hits it, and it lives until {@link close}. */
-  startProcess(name: string, onError: (error: unknown) => void): VirtualProcess {
+  startProcess(name: string, onError: (error: unknown) => void, connect?: () => ByteStream): VirtualProcess {
     const process: VirtualProcess = new VirtualProcess({
       name,
       loop: this.loop,
       random: this.streams.stream(`dependency ${name}`),
       connect() {
+        if (connect !== undefined) return connect();
         throw process.escape(
           "opened a connection",
           "A handler cannot make requests. Call a function, or use its store.",

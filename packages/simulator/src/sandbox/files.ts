@@ -1,15 +1,27 @@
-/** Rejects file I/O, except for standard output and the files that Node.js and test runners read for themselves. */
+/**
+ * Redirects file I/O to the files of the calling process, and rejects what they do not simulate. Standard output, and the
+ * files that Node.js and test runners read for themselves, are exempt.
+ */
 import { callers } from "./call-stack.ts";
 import { bindingOf, describeCall, forbid, functionsOf } from "./forbid.ts";
 import { type Call, intercept } from "./intercept.ts";
 import { isImporting, rejectImport } from "./module-loading.ts";
 import { writeOutput } from "./output.ts";
+import { FILE_OPERATIONS, ProcessFiles } from "./process-files.ts";
 import { mainGlobal } from "./realms.ts";
-import { outside } from "./virtual-process.ts";
+import { deliver } from "./thread-pool.ts";
+import { outside, type VirtualProcess } from "./virtual-process.ts";
 
 export const USE_NO_FILES =
-  "Files are not simulated. Read them before calling simulate(), run migrations in `postgres.setup`, and keep durable " +
-  "state in the database or the process's `store`.";
+  "That file operation is not simulated. Turn off the feature that needs it, such as watching for changes, and import " +
+  "@chronik/simulator before all other modules.";
+
+/** These only call other functions of the module. */
+const STREAMS = ["createReadStream", "createWriteStream"];
+/** Their callbacks also receive the buffer. */
+const TRANSFERS = ["read", "readv", "write", "writev"];
+
+const filesByProcess = new WeakMap<VirtualProcess, ProcessFiles>();
 
 /** `assert(value)` quotes its source code in the message, and Jest resolves modules in JavaScript. */
 const TOOL_FRAME = /^(getErrMessage|getErrorSource\w*) node:|[\\/]jest-(resolve|message-util)[\\/]/m;
@@ -24,12 +36,20 @@ const WRITES: Readonly<Record<string, (args: Call["args"]) => Buffer>> = {
   writeFileUtf8: ([, text]) => Buffer.from(text),
 };
 
-export function installFileEscapes(): void {
+export function installFiles(): void {
   // Not imported, because Jest would substitute the test's mock of the module.
   const fs = mainGlobal.process.getBuiltinModule("node:fs");
   for (const [name, api] of Object.entries({ fs, "fs.promises": fs.promises })) {
-    for (const key of functionsOf(api)) {
-      intercept(api, key, (call) => (isOutput(call) ? call.original() : reject(`${name}.${key}`, call)));
+    for (const key of functionsOf(api).filter((each) => !STREAMS.includes(each))) {
+      const operation = key.replace(/Sync$/, "");
+      const style = api !== fs ? "promise" : key === operation ? "callback" : "sync";
+      const handle = (call: Call): unknown => {
+        if (isOutput(call)) return call.original();
+        if (FILE_OPERATIONS.has(operation) && !isForLoader()) return simulate(operation, style, call);
+        return reject(`${name}.${key}`, call);
+      };
+      if (operation === "realpath" && api === fs) intercept(Reflect.get(fs, key), "native", handle);
+      intercept(api, key, handle);
     }
   }
   // All of the above end here, including the references that modules saved before they were replaced.
@@ -50,6 +70,33 @@ export function installFileEscapes(): void {
 /** Whether an asynchronous request wrote to standard output or standard error. */
 export function isCapturedWrite(request: object): boolean {
   return CAPTURED in request;
+}
+
+/** Whether Node.js or the test runner is reading a module or a source file. */
+function isForLoader(): boolean {
+  const frames = callers();
+  return frames === null || TOOL_FRAME.test(frames) || isImporting(frames);
+}
+
+/** An asynchronous operation takes effect at once, and reports its result in a later event. */
+function simulate(operation: string, style: "sync" | "callback" | "promise", { process, args }: Call): unknown {
+  const files = filesByProcess.get(process) ?? new ProcessFiles();
+  filesByProcess.set(process, files);
+  if (style === "sync") return files.run(operation, args);
+  if (style === "promise" && operation === "open") return files.openHandle(args);
+  const callback = style === "callback" && typeof args.at(-1) === "function" ? args.pop() : () => {};
+  const finish = (done: (error: unknown, result?: unknown) => void): void => {
+    try {
+      const result = files.run(operation, args);
+      deliver(process, () => done(null, result));
+    } catch (error) {
+      deliver(process, () => done(error));
+    }
+  };
+  if (style === "promise")
+    return new Promise((resolve, fail) => finish((error, result) => (error ? fail(error) : resolve(result))));
+  if (operation === "exists") return finish((_, exists) => callback(exists));
+  return finish((error, result) => callback(error, result, ...(TRANSFERS.includes(operation) ? [args[1]] : [])));
 }
 
 function isOutput({ args: [descriptor] }: Call): boolean {

@@ -1,0 +1,145 @@
+/** Validates the options that declare processes and refer to them. Each function throws a `TypeError`. */
+import { CodeCache, openEntry } from "../entry/index.ts";
+import { isLoopback } from "../sandbox/servers.ts";
+import { checkNames, expect, isList, isObject, positive } from "./option-checks.ts";
+import { type Route, SERVERS } from "./routes.ts";
+import type { EntryOptions, InputRequest, ProcessFunction, ProcessOptions, SimulationOptions } from "./types.ts";
+
+/** One copy of a process. */
+export interface Instance {
+  readonly name: string;
+  /** The key in `processes`. */
+  readonly process: string;
+  readonly run: ProcessFunction;
+  readonly cwd: string | undefined;
+  readonly hasFaults: boolean;
+  readonly gracePeriodMs: number;
+}
+
+export interface RequestList {
+  readonly name: string;
+  readonly to: { readonly process: string; readonly port: number | undefined };
+  readonly input: readonly InputRequest[];
+}
+
+/** As in Kubernetes. */
+const GRACE_PERIOD_MS = 30_000;
+const COMMON = ["instances", "faults", "gracePeriodMs"];
+
+export function instancesOf(processes: SimulationOptions["processes"]): Instance[] {
+  const isValid = isObject(processes) && Object.keys(processes).length > 0;
+  expect(isValid, "processes", "an object with at least one process, such as { billing: startBilling }", processes);
+  const cache = new CodeCache();
+  return Object.entries(processes).flatMap(([name, process]) => {
+    const path = `processes.${name}`;
+    const isGiven = typeof process === "function" || (isObject(process) && !("then" in process));
+    expect(isGiven, path, "a function that starts the process, or { entry }; do not call it yourself", process);
+    const options = typeof process === "function" ? { run: process } : process;
+    const { run, cwd } = "entry" in options ? entryOf(path, options, cache) : functionOf(path, options);
+    const { instances = 1, faults: hasFaults = true } = options as Omit<ProcessOptions, "run">;
+    expect(typeof hasFaults === "boolean", `${path}.faults`, "true or false", hasFaults);
+    const length = positive(`${path}.instances`, instances);
+    const gracePeriodMs = positive(
+      `${path}.gracePeriodMs`,
+      (options as ProcessOptions).gracePeriodMs ?? GRACE_PERIOD_MS,
+    );
+    return Array.from({ length }, (_, index) => {
+      return { name: `${name}-${index + 1}`, process: name, run, cwd, hasFaults, gracePeriodMs };
+    });
+  });
+}
+
+function functionOf(path: string, options: ProcessOptions): Pick<Instance, "run" | "cwd"> {
+  checkNames(path, options, ["run", "entry", ...COMMON]);
+  expect(typeof options.run === "function", `${path}.run`, "a function that starts the process", options.run);
+  return { run: options.run, cwd: undefined };
+}
+
+function entryOf(path: string, options: EntryOptions, cache: CodeCache): Pick<Instance, "run" | "cwd"> {
+  checkNames(path, options, ["entry", "env", "args", "cwd", ...COMMON]);
+  const { entry, env = {}, args = [], cwd } = options;
+  const isText = (value: unknown) => typeof value === "string";
+  expect(isText(entry), `${path}.entry`, 'a path, such as "dist/main.js"', entry);
+  expect(cwd === undefined || isText(cwd), `${path}.cwd`, "a path", cwd);
+  expect(isList(args) && args.every(isText), `${path}.args`, "an array of strings", args);
+  expect(isObject(env), `${path}.env`, "an object of names and values", env);
+  const variables = Object.entries(env).map(([name, value]) => {
+    expect(
+      ["string", "number", "boolean"].includes(typeof value),
+      `${path}.env.${name}`,
+      "a string or a number",
+      value,
+    );
+    return [name, String(value)];
+  });
+  try {
+    return openEntry(cache, { entry, env: Object.fromEntries(variables), args, cwd });
+  } catch (cause) {
+    const problem = (cause as Error).message.split("\n")[0];
+    throw new TypeError(`${path}.entry cannot be loaded: ${problem}. Has the service been built?`, { cause });
+  }
+}
+
+export function aliasesOf(
+  aliases: NonNullable<SimulationOptions["aliases"]>,
+  instances: readonly Instance[],
+): Map<string, Route> {
+  expect(isObject(aliases), "aliases", 'an object such as { "kafka:29092": "kafka" }', aliases);
+  const entries = Object.entries(aliases).map(([address, target]): [string, Route] => {
+    const [, host = "", port] = /^([^\s/]+):(\d+)$/.exec(address) ?? [];
+    expect(port !== undefined, "a key of aliases", 'a host and a port, such as "kafka:29092"', address);
+    const key = isLoopback(host) ? `localhost:${port}` : address;
+    const server = SERVERS.find((name) => name === target);
+    if (server !== undefined) return [key, server];
+    const to = targetOf(`aliases["${address}"]`, target, instances, SERVERS);
+    return [key, { process: to.process, port: to.port ?? Number(port) }];
+  });
+  return new Map(entries);
+}
+
+export function requestsOf(
+  requests: NonNullable<SimulationOptions["requests"]>,
+  instances: readonly Instance[],
+): RequestList[] {
+  expect(isObject(requests), "requests", 'an object such as { orders: { to: "api", input } }', requests);
+  return Object.entries(requests).map(([name, list]) => {
+    const path = `requests.${name}`;
+    checkNames(path, list, ["to", "input"]);
+    expect(isList(list.input), `${path}.input`, 'an array such as [{ path: "/orders", body }]', list.input);
+    for (const [index, request] of list.input.entries()) checkRequest(`${path}.input[${index}]`, request);
+    return { name, to: targetOf(`${path}.to`, list.to, instances), input: list.input };
+  });
+}
+
+function checkRequest(path: string, request: InputRequest): void {
+  checkNames(path, request, ["method", "path", "headers", "body"]);
+  const { method = "POST", headers = {}, body } = request;
+  expect(
+    typeof request.path === "string" && request.path.startsWith("/"),
+    `${path}.path`,
+    "a path that starts with /",
+    request.path,
+  );
+  try {
+    new Request("http://host", { method, headers, body: body === undefined ? null : JSON.stringify(body) });
+  } catch (cause) {
+    throw new TypeError(`${path} is invalid: ${(cause as Error).message}`, { cause });
+  }
+}
+
+function targetOf(
+  path: string,
+  target: string,
+  instances: readonly Instance[],
+  others: readonly string[] = [],
+): RequestList["to"] {
+  const [, process = "", port] = /^(.+?)(?::(\d+))?$/.exec(typeof target === "string" ? target : "") ?? [];
+  const names = [...new Set(instances.map((each) => each.process))];
+  expect(
+    names.includes(process),
+    path,
+    `one of ${[...others, ...names].join(", ")}; a process may have a port`,
+    target,
+  );
+  return { process, port: port === undefined ? undefined : Number(port) };
+}

@@ -1,0 +1,63 @@
+/** Sends the test's requests to the processes, and records which of them were acknowledged. */
+import { setTimeout as sleep } from "node:timers/promises";
+import { RunFailure } from "./failure.ts";
+import type { Instance } from "./process-settings.ts";
+import type { Settings } from "./settings.ts";
+import type { InputRequest, SentRequest } from "./types.ts";
+import type { World } from "./world.ts";
+
+/** The name of the process that sends them. */
+export const REQUEST_SENDER = "requests";
+
+const POLL_MS = 50;
+const TIMEOUT_MS = 30_000;
+
+/** Returns the process that sends the requests. Only HTTP faults act on it. */
+export function requestSender(world: World, settings: Settings): Instance {
+  const run = () => Promise.all(settings.requests.map((list) => sendAll(world, settings, list)));
+  return { name: REQUEST_SENDER, process: REQUEST_SENDER, run, hasFaults: false, gracePeriodMs: 0, cwd: undefined };
+}
+
+/** Sends one request at a time, each once. As behind a load balancer, a request waits until an instance listens. */
+async function sendAll(
+  world: World,
+  settings: Settings,
+  { name, to, input }: Settings["requests"][number],
+): Promise<void> {
+  const sent: SentRequest[] = [];
+  world.requests.set(name, sent);
+  for (const [index, request] of input.entries()) {
+    await sleep((2 * Math.random() * settings.durationMs) / input.length);
+    const deadlineMs = world.nowMs + settings.settleMs;
+    while (world.routes.find(to.process, to.port) === undefined) {
+      if (world.nowMs < deadlineMs) await sleep(POLL_MS);
+      else {
+        const what = `process ${to.process} has not listened on ${to.port === undefined ? "a port" : `port ${to.port}`}`;
+        return world.loop.abort(new RunFailure("process", `${what} for ${settings.settleMs} ms`));
+      }
+    }
+    const { port } = world.routes.find(to.process, to.port)!;
+    sent.push({ index, ...(await send(`http://${to.process}:${port}`, request)) });
+  }
+}
+
+async function send(origin: string, request: InputRequest): Promise<Omit<SentRequest, "index">> {
+  const { body, path, method = body === undefined ? "GET" : "POST" } = request;
+  const isJson = body !== undefined && typeof body !== "string";
+  const headers = new Headers(request.headers);
+  if (isJson && !headers.has("content-type")) headers.set("content-type", "application/json");
+  const init = { method, headers, body: isJson ? JSON.stringify(body) : (body ?? null) };
+  const input = { method, path, headers: request.headers ?? {}, body };
+  try {
+    const response = await fetch(origin + path, {
+      ...init,
+      redirect: "manual",
+      signal: AbortSignal.timeout(TIMEOUT_MS),
+    });
+    return { ...input, status: response.status, response: await response.text(), isAcknowledged: response.ok };
+  } catch (error) {
+    // Anything else is a mistake in the request.
+    if ((error as Error).name !== "TimeoutError" && (error as Error).message !== "fetch failed") throw error;
+    return { ...input, status: null, response: null, isAcknowledged: false };
+  }
+}
