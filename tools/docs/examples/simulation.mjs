@@ -5,10 +5,12 @@ import { codeBlocks } from "./markdown.mjs";
 import { installExample, pack } from "./pack.mjs";
 import { runCommand } from "./steps.mjs";
 
-/** Each guide, with the correction that it describes. */
+/** Each guide, with the file that has its bug, and the correction that it describes. */
 const GUIDES = {
-  "simulation.md": (service) => service.replace("  charge(", "  await charge("),
-  "simulation-postgres.md": (service) => service.replace(/console\.error\(`.*/, "$& throw error;"),
+  "simulation.md": ["billing.js", (code) => code.replace("  charge(", "  await charge(")],
+  "simulation-postgres.md": ["billing.js", (code) => code.replace(/console\.error\(`.*/, "$& throw error;")],
+  "simulation-nestjs.md": ["main.ts", (code) => code.replace("  lastValueFrom(", "  await lastValueFrom(")],
+  "simulation-outbox.md": ["relay.js", (code) => code.replace(/(.*DELETE.*\n)(.*\n)/, "$2$1")],
 };
 
 export async function runSimulationExample({ steps, directory, root }) {
@@ -19,10 +21,10 @@ export async function runSimulationExample({ steps, directory, root }) {
     return installExample("simulation", project, { devDependencies });
   });
   if (!isInstalled) return;
-  for (const [name, correct] of Object.entries(GUIDES)) {
+  for (const [name, correction] of Object.entries(GUIDES)) {
     const page = `docs/testing/${name}`;
     await steps.try(`simulation: ${page}`, () =>
-      followGuide(join(root, page), join(directory, name), tarball, correct),
+      followGuide(join(root, page), join(directory, name), tarball, correction),
     );
   }
   await steps.try("simulation: npm run typecheck", () => runCommand("npm run typecheck", project));
@@ -35,22 +37,25 @@ export async function runSimulationExample({ steps, directory, root }) {
 }
 
 /** Installs and writes what the guide says, expects the bug, replays it, and applies the correction. */
-async function followGuide(page, project, tarball, correct) {
+export async function followGuide(page, project, tarball, [file, correct]) {
   const blocks = codeBlocks(page);
   mkdirSync(project);
   writeFileSync(join(project, "package.json"), '{ "type": "module" }');
   const install = blocks.find(({ heading }) => heading === "Install").code;
   await runCommand(install.replace("/path/to/chronik/packed/chronik-simulator.tgz", tarball), project);
-  for (const { above, code } of blocks.filter(({ language }) => language === "js")) {
+  for (const { above, code } of blocks.filter(({ language }) => language === "js" || language === "ts")) {
     writeFileSync(join(project, above.slice(1, -2)), code);
   }
+  const build = blocks.find(({ heading }) => heading === "Build")?.code ?? "true";
+  await runCommand(build, project);
   const report = await runCommand("! npx vitest run", project);
   const [problem] = /Input order-\d+ .* has no output/.exec(report) ?? [];
   const [command] = /SIMULATION_SEED=.*/.exec(report) ?? [];
   if (problem === undefined || command === undefined) throw new Error(`the report is missing:\n${report}`);
   const replay = await runCommand(`! ${command}`, project);
   if (!replay.includes(problem)) throw new Error(`the replay differs from the first run:\n${replay}`);
-  const service = join(project, "billing.js");
+  const service = join(project, file);
   writeFileSync(service, correct(readFileSync(service, "utf8")));
+  await runCommand(build, project);
   await runCommand("npx vitest run", project);
 }

@@ -1,6 +1,6 @@
 import { CHARGE, CHARGES, chargedOnce, consume, poolOf, topics, twice } from "../common.mjs";
 
-export const report = /was committed although its output in the database had not been written/;
+export const report = /committed it at [\d.]+ s\. The check found no output for it in the database/;
 
 export const simulation = (isFixed) => ({
   topics,

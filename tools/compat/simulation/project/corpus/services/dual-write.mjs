@@ -5,7 +5,7 @@ import { drizzle } from "drizzle-orm/node-postgres";
 import { integer, pgTable, text } from "drizzle-orm/pg-core";
 import { CHARGES, consume, id, invoicer, poolOf, topics, twice } from "../common.mjs";
 
-export const report = /updated the database and was delivered again, but its output in invoices was never written/;
+export const report = /delivered (twice|\d+ times).* no output for it in invoices\. .* last write to the database/;
 
 const charges = pgTable("charges", { orderId: text("order_id"), cents: integer("cents") });
 const outbox = pgTable("outbox", { orderId: text("order_id") });

@@ -1,7 +1,7 @@
 import { consume, topics, twice } from "../common.mjs";
 import { http, PAYMENTS, paidOnce } from "../payments.mjs";
 
-export const report = /status 503[\s\S]*never repeated the request .* ignores the status/;
+export const report = /status 503[\s\S]*never repeated the request that failed/;
 
 export const simulation = (isFixed) => ({
   topics,

@@ -2,7 +2,7 @@ import knex from "knex";
 import { BALANCES, balancesAreSums } from "../balances.mjs";
 import { consume, topics, twice } from "../common.mjs";
 
-export const report = /insert into "processed"[\s\S]*update "balances"[\s\S]*make both in one transaction/;
+export const report = /insert into "processed"[\s\S]*update "balances"[\s\S]*outside a transaction.* never made/;
 
 const connect = ({ postgresUrl }) => knex({ client: "pg", connection: postgresUrl });
 

@@ -1,7 +1,7 @@
 // The service accepts that a crash loses its buffer, but a deployment must not.
 import { CHARGE, CHARGES, chargedOnce, consume, poolOf, topics, twice } from "../common.mjs";
 
-export const report = /receives SIGTERM[\s\S]*added no handler for SIGTERM[\s\S]*was committed although/;
+export const report = /receives SIGTERM[\s\S]*added no handler for SIGTERM[\s\S]*committed it at .* found no output/;
 
 export const simulation = (isFixed) => ({
   topics,

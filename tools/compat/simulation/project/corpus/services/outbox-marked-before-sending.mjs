@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { atLeastOnce } from "@chronik/simulator";
 import { consume, id, invoicer, poolOf, topics } from "../common.mjs";
 
-export const report = /UPDATE outbox SET is_sent[\s\S]*relay-1 took over the result/;
+export const report = /UPDATE outbox SET is_sent[\s\S]*relay-1 made the last write to the database/;
 
 export const simulation = (isFixed) => ({
   topics: { ...topics, invoices: {} },

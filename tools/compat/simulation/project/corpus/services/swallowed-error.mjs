@@ -1,7 +1,7 @@
 // The example in docs/testing/simulation-postgres.md.
 import { CHARGE, CHARGES, chargedOnce, consume, poolOf, topics, twice } from "../common.mjs";
 
-export const report = /never repeated the statement that failed .* Look for code that catches the error/;
+export const report = /never repeated the statement that failed .* and committed an offset/;
 
 export const simulation = (isFixed) => ({
   topics,
