@@ -18,6 +18,10 @@ const { createRequire, isBuiltin } = mainGlobal.process.getBuiltinModule("node:m
 /** The errors for which Node.js tries a file without a declared type again as an ES module. */
 const MODULE_SYNTAX = /import|export|await is only valid/;
 
+const COMPILE_FIRST =
+  "Compile it with the service's build or, if it runs with tsx, with " +
+  "`esbuild <entry> --bundle --platform=node --packages=external --outdir=dist` (and --format=esm for ES modules)";
+
 export class CodeCache {
   /** Failures too, because libraries probe for optional dependencies at every start. */
   readonly #resolutions = new Map<string, string | Error>();
@@ -44,8 +48,7 @@ export class CodeCache {
   #compile(file: string): Code {
     const extension = extname(file);
     if (extension === ".node") return { format: "addon" };
-    if (/^\.[cm]?tsx?$/.test(extension))
-      throw new Error(`cannot load ${file}; compile the service to JavaScript first`);
+    if (/^\.[cm]?tsx?$/.test(extension)) throw new Error(`${file} is TypeScript. ${COMPILE_FIRST}`);
     const text = fs.readFileSync(file, "utf8").replace(/^\uFEFF/, "");
     if (extension === ".json") return { format: "json", text };
     const type = { ".mjs": "module", ".cjs": "commonjs" }[extension] ?? this.#typeIn(dirname(file));

@@ -120,3 +120,27 @@ test("a process reads the project's files, and its writes stay in memory until i
     true,
   ]);
 });
+
+test("a rejected call names the packages that made it", async () => {
+  const { start } = project({
+    "main.js": 'require("@scope/config").load()',
+    "node_modules/@scope/config/index.js": 'exports.load = () => require("watcher").watch()',
+    "node_modules/watcher/index.js": 'exports.watch = () => require("fs").watch(__dirname)',
+  });
+  await expect(start()).rejects.toThrow(/fs\.watch.* came from the package watcher, through @scope\/config\.$/);
+});
+
+test("the entries for a pino transport become the output of the process", async () => {
+  const { start } = project({
+    "main.js": `
+      const stream = new (require("thread-stream"))({ filename: "pino-pretty" });
+      stream.on("ready", () => stream.flush(() => stream.end())).on("close", () => console.log("closed"));
+      stream.write("entry\\n");`,
+    "node_modules/thread-stream/index.js": 'module.exports = require("worker_threads").Worker',
+  });
+  expect(await start()).toEqual(["entry", "closed"]);
+});
+
+test("a TypeScript entry point is rejected with a command that compiles it", () => {
+  expect(() => project({ "main.ts": "" })).toThrow(/main\.ts is TypeScript\. .*esbuild/);
+});

@@ -6,6 +6,7 @@ import { outside } from "../sandbox/virtual-process.ts";
 import type { CodeCache } from "./code-cache.ts";
 import type { Binding, ModuleCode } from "./compile.ts";
 import { copyOf, type Scope } from "./scope.ts";
+import { THREAD_STREAM, ThreadStream } from "./thread-stream.ts";
 
 type Namespace = Record<string | symbol, unknown>;
 
@@ -73,6 +74,7 @@ export class Loader {
   #require(file: string, parent: object | null): unknown {
     if (file.startsWith("node:")) return file === "node:module" ? this.#moduleApi : this.#scope.builtIn(file);
     if (file in this.#commonJs) return this.#commonJs[file]!.exports;
+    if (THREAD_STREAM.test(file)) return ThreadStream;
     const code = this.#cache.codeOf(file);
     if (code.format === "module") return this.#requireModule(file);
     // An addon cannot be loaded twice.

@@ -10,6 +10,7 @@ const DEPTH = 50;
 const CALLER_DEPTH = 11;
 /** Node.js, and the sources of this directory. */
 const NOT_A_CALLER = /^node:|[\\/]sandbox[\\/][\w-]+\.ts$/;
+const TOOL_PACKAGE = /^(@chronik\/simulator|@?(vite|vitest|jest)\b.*|tsx)$/;
 const PACKAGE_NAME = /^.*\/node_modules\/((@[^/]+\/)?[^/]+)/;
 
 /**
@@ -38,6 +39,22 @@ export function callingPackage(): string {
   const files = describeFrames(CALLER_DEPTH, (site) => site.getFileName() ?? "node:") ?? [];
   const caller = files.find((file) => file !== files[0] && !NOT_A_CALLER.test(file));
   return PACKAGE_NAME.exec(caller?.replaceAll("\\", "/") ?? "")?.[1] ?? "";
+}
+
+/**
+ * Returns a sentence that names the packages between an intercepted call and the user's code, or "" if there are none.
+ * The stack trace alone does not do: a report shows only the user's line, and a timer of a library has no such line.
+ */
+export function describeCallingPackages(): string {
+  const files = describeFrames(DEPTH, (site) => site.getFileName() ?? "node:") ?? [];
+  const names = files
+    .filter((file) => file !== files[0] && !NOT_A_CALLER.test(file))
+    .map((file) => PACKAGE_NAME.exec(file.replaceAll("\\", "/"))?.[1]);
+  const end = names.indexOf(undefined);
+  const packages = (end === -1 ? names : names.slice(0, end)).filter((name) => !TOOL_PACKAGE.test(name!));
+  const [inner, outer] = [packages[0], packages.at(-1)];
+  if (inner === undefined) return "";
+  return `The call came from the package ${inner}${outer === inner ? "" : `, through ${outer}`}.`;
 }
 
 /** Creates an error whose stack trace starts at the caller of the intercepted function. */

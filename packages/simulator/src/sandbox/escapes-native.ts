@@ -30,6 +30,16 @@ const ADDONS: ReadonlyMap<string, Addon> = new Map([
   ["better_sqlite3.node", { name: "better-sqlite3", classes: ["Database"], alternative: USE_STORE }],
 ]);
 
+/** The name of its binary depends on the platform. */
+const PRISMA_BINARY = /^(lib)?query_engine[\w.-]*\.node$/;
+const PRISMA: Addon = {
+  name: "of Prisma (its Rust query engine)",
+  classes: ["QueryEngine"],
+  alternative:
+    "The engine has its own threads and sockets, which cannot be simulated. Use @prisma/adapter-pg, with Prisma 7 or " +
+    'with engineType = "client" in Prisma 6.16 or later.',
+};
+
 export function installNativeEscapes(): void {
   for (const [path, module] of Object.entries(Module._cache)) forbidAddon(path, module.exports);
   replace(mainGlobal.process, "dlopen", {
@@ -41,7 +51,7 @@ export function installNativeEscapes(): void {
 }
 
 function forbidAddon(path: string, exports: Record<string, { prototype: object } | undefined>): void {
-  const addon = ADDONS.get(basename(path));
+  const addon = PRISMA_BINARY.test(basename(path)) ? PRISMA : ADDONS.get(basename(path));
   if (addon === undefined) return;
   const describe = () => `used the native client ${addon.name}`;
   for (const key of addon.classes) {

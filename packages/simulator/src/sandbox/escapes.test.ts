@@ -51,6 +51,10 @@ describe("a call that leads outside fails the run before it takes effect", () =>
     ["called MessagePort.postMessage()", () => new MessageChannel().port1.postMessage(1)],
     ["called Atomics.notify()", () => Atomics.notify(new Int32Array(new SharedArrayBuffer(4)), 0)],
     ['called server.listen("FILE"). A simulated process can serve only', () => http.createServer().listen(file)],
+    [
+      "called http.request() for POST http://localhost:4318/v1/traces. If that is an OpenTelemetry collector",
+      () => http.request("http://localhost:4318/v1/traces", { method: "POST" }).end(),
+    ],
     ['called dgram.createSocket("udp4")', () => dgram.createSocket("udp4")],
     ['called dns.lookup("127.0.0.2")', () => dns.lookup("127.0.0.2", () => {})],
     ['called dns.lookup("127.0.0.2")', () => dns.promises.lookup("127.0.0.2")],
@@ -102,6 +106,14 @@ describe("a call that leads outside fails the run before it takes effect", () =>
     for (const main of [() => new exports.Producer(), () => producer.connect()]) {
       expect((await escapeOf(main)).message).toMatch(new RegExp(`native client ${name}\\. .* Use KafkaJS or`));
     }
+  });
+
+  test("the native query engine of Prisma", async () => {
+    const exports = { QueryEngine: class {} };
+    const path = join(directory, "libquery_engine-debian-openssl-3.0.x.so.node");
+    Reflect.set(Module._cache, path, { exports });
+    onTestFinished(() => void Reflect.deleteProperty(Module._cache, path));
+    expect((await escapeOf(() => new exports.QueryEngine())).message).toMatch(/of Prisma .* Use @prisma\/adapter-pg/);
   });
 });
 

@@ -9,6 +9,7 @@ export const ADVICE = {
   store:
     "Only PostgreSQL is simulated, and not Redis or other databases. Turn off the feature that needs it, or use the " +
     "`store` that a process function receives.",
+  telemetry: 'If that is an OpenTelemetry collector, add OTEL_SDK_DISABLED: "true" to the `env` of the process.',
   other:
     "Only the simulated servers, the other processes and the origins in the `http` option of simulate() are reachable. " +
     "Add the address to `aliases`, add a handler to `http`, or use a mock. Handlers serve the global " +
@@ -20,13 +21,15 @@ export const ADVICE = {
 };
 
 /**
- * The usual ports of brokers, the registry, and PostgreSQL, MySQL, Redis, MongoDB, SQL Server, Cassandra, memcached.
+ * The usual ports of brokers, the registry, PostgreSQL, other databases (MySQL, Redis, MongoDB, SQL Server, Cassandra,
+ * memcached) and OTLP collectors.
  */
 const PORTS: readonly (readonly [advice: string, ports: readonly number[]])[] = [
   [ADVICE.brokers, [9092, 9093, 9094, 19092, 29092]],
   [ADVICE.schemaRegistry, [8081]],
   [ADVICE.postgres, [5432]],
   [ADVICE.store, [3306, 6379, 27017, 1433, 9042, 11211]],
+  [ADVICE.telemetry, [4317, 4318]],
 ];
 
 /** @param address An address, or the path of an IPC socket. */

@@ -12,7 +12,7 @@ import type { ByteStream, PeerAddress } from "@chronik/transport-tcp";
 import type { SeededRandom } from "@chronik/wal/testing";
 import type { EventHandle, EventQueue } from "../world/event-queue.ts";
 import { RandomStreams } from "../world/random-streams.ts";
-import { errorAtCaller } from "./call-stack.ts";
+import { describeCallingPackages, errorAtCaller } from "./call-stack.ts";
 import { sharedState } from "./realms.ts";
 
 /** The context of the top-level code of a module that a process loads. That code is not simulated. */
@@ -244,7 +244,7 @@ export class VirtualProcess {
    * @param alternative What to do instead, as a sentence.
    */
   escape(what: string, alternative: string): EscapeError {
-    const message = `process ${this.environment.name} ${what}. ${alternative}`;
+    const message = `process ${this.environment.name} ${what}. ${alternative} ${describeCallingPackages()}`.trimEnd();
     // Outside, because formatting a stack trace may read source maps.
     const error = outside(() => errorAtCaller(() => new EscapeError(message)));
     if (!this.isDead) outside(() => this.environment.onEscape(error));
