@@ -15,7 +15,7 @@ const TEST_CODE = [
   /^\.\.\/testkit\/(?!src\/seeded-random\.ts$)/,
   /\/node_modules\/@?vitest\//,
 ];
-const BUNDLE_BYTES_MAX = 5_000_000;
+const BUNDLE_BYTES_MAX = 5_500_000;
 
 const checkContents: Plugin = {
   name: "check-contents",
@@ -32,8 +32,19 @@ const checkContents: Plugin = {
   },
 };
 
+/** The command loads the library's bundle, instead of containing a second copy of it. */
+const shareBundle: Plugin = {
+  name: "share-bundle",
+  setup(build) {
+    build.onResolve({ filter: /^\.\.\/index\.ts$/ }, ({ importer }) =>
+      /compare[\\/]cli\.ts$/.test(importer) ? { path: "./index.js", external: true } : undefined,
+    );
+  },
+};
+
 export default defineConfig({
   ...baseOptions,
+  entry: { index: "src/index.ts", cli: "src/compare/cli.ts" },
   format: "cjs",
   outDir: "dist/cjs",
   outExtension: () => ({ js: ".js" }),
@@ -48,7 +59,7 @@ export default defineConfig({
     baseOptions.esbuildOptions?.(options, context);
     options.conditions = ["source"];
   },
-  esbuildPlugins: [checkContents, licenses],
+  esbuildPlugins: [shareBundle, checkContents, licenses],
   async onSuccess() {
     await writeDeclarations();
     writeFileSync("dist/cjs/package.json", '{ "type": "commonjs" }\n');

@@ -8,11 +8,19 @@ import { inParallel } from "./project.mjs";
 const BUG_SEEDS = 100;
 /** Number of seeds that run again in a fresh process. */
 const REPEATED_SEEDS = 5;
+/** The default of chronik-simulate. */
+const COMPARISON_SEEDS = 30;
+const COMPARISON_BUGS_MIN = 8;
 
-export async function checkCorpus(steps, project, count) {
+function corpusOf(project) {
   const names = readdirSync(join(project, "corpus/services")).map((file) => basename(file, ".mjs"));
   const run = async (...args) =>
     JSON.parse((await runCommand(`node corpus/run.mjs ${args.join(" ")}`, project)).split("\n")[0]);
+  return { names, run };
+}
+
+export async function checkCorpus(steps, project, count) {
+  const { names, run } = corpusOf(project);
   const rows = {};
   const job = (name) => () =>
     steps.try(`${name}: the bug is found, and the twin passes ${count} seeds`, async () => {
@@ -25,4 +33,21 @@ export async function checkCorpus(steps, project, count) {
     });
   await inParallel(names.map(job));
   console.table(rows);
+}
+
+/** Measures what the comparison with runs without faults finds, in place of the services' own checks. */
+export async function checkComparison(steps, project, count) {
+  const { names, run } = corpusOf(project);
+  const rows = {};
+  const job = (name) => () =>
+    steps.try(`${name}: the twin passes the comparison in ${count} seeds`, async () => {
+      const { seed } = await run(name, "compare", count, COMPARISON_SEEDS);
+      rows[name] = { "fails at seed": seed ?? "missed" };
+    });
+  await inParallel(names.map(job));
+  console.table(rows);
+  const found = Object.values(rows).filter((row) => row["fails at seed"] !== "missed").length;
+  const passed = Object.keys(rows).length;
+  const result = `finds ${found} of ${names.length} bugs in ${COMPARISON_SEEDS} seeds, and passes ${passed} twins`;
+  await steps.try(`the comparison ${result}`, () => assert.ok(found >= COMPARISON_BUGS_MIN, "it finds too few bugs"));
 }

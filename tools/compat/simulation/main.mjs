@@ -4,7 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { exitWithUsageError, parseFlags, positiveInteger } from "../../command.mjs";
 import { Steps } from "../../docs/examples/steps.mjs";
-import { checkCorpus } from "./corpus.mjs";
+import { checkCommand } from "./command.mjs";
+import { checkComparison, checkCorpus } from "./corpus.mjs";
 import { installProject } from "./project.mjs";
 import { checkRepeatability } from "./repeatability.mjs";
 import { checkRunners } from "./runners.mjs";
@@ -15,9 +16,17 @@ const USAGE = `Usage: npm run verify simulation -- [options]
                    runners        vitest, Jest and node:test, each with KafkaJS and @platformatic/kafka
                    repeatability  every seed in two fresh processes, on Node.js 20 and on Node.js 24
                    corpus         twelve services with one bug each, which must fail, and their corrected twins
+                   comparison     the corpus without its checks, compared with runs without faults
+                   command        chronik-simulate, with the replay command and the test file that it prints
   --seeds <n>    Number of seeds for repeatability and for each twin (default: 10)
   --keep         Keep the temporary project`;
-const PARTS = { runners: checkRunners, repeatability: checkRepeatability, corpus: checkCorpus };
+const PARTS = {
+  runners: checkRunners,
+  repeatability: checkRepeatability,
+  corpus: checkCorpus,
+  comparison: checkComparison,
+  command: checkCommand,
+};
 
 const { values } = parseFlags(USAGE, {
   options: { only: { type: "string" }, seeds: { type: "string", default: "10" }, keep: { type: "boolean" } },

@@ -128,6 +128,7 @@ function resultOf(
   return {
     seed,
     ...readers,
+    topics: [...topics.keys()].sort(),
     records(topic) {
       const records = topics.get(topic);
       if (records === undefined) throw missing("topic", topic, [...topics.keys()]);

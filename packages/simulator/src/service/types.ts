@@ -212,6 +212,8 @@ export interface StoreEntry<Value = unknown> {
 /** The state of the topics, the groups, the database and the store, as the check sees it. */
 export interface RunResult {
   readonly seed: number;
+  /** The names of all topics, except the internal ones. */
+  readonly topics: readonly string[];
   /** Returns a topic's committed records, by partition and offset. Throws if the topic does not exist. */
   records(topic: string): TopicRecord[];
   /** Returns the requests of a list in the `requests` option, with their outcomes. Throws if there is no such list. */

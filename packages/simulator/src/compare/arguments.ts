@@ -1,0 +1,113 @@
+/** The command line of `chronik-simulate`. */
+import { basename, dirname, parse, resolve } from "node:path";
+import { parseArgs } from "node:util";
+import type { EntryOptions } from "../service/types.ts";
+
+export const HELP = `Usage: chronik-simulate <entry point>... --input <file> [options]
+
+Run a service without faults and then with them, and report how its final rows and output records differ.
+An entry point is a built JavaScript file. Write api=dist/main.js to name its process.
+
+Options:
+  --input <file>             Input records and HTTP requests, one JSON object per line (repeatable)
+  --env <name=value>         Set an environment variable of all processes (repeatable)
+  --alias <host:port=target> Route an address to kafka, postgres, schemaRegistry or a process (repeatable)
+  --postgres [setup.sql]     Add a database at localhost:5432 (needs @electric-sql/pglite)
+  --instances <n>            Number of copies of each process (default: 1)
+  --seeds <n>                Number of runs with faults (default: 30)
+  --ignore <name>            Do not compare a table, topic or field, such as outbox.attempts (repeatable)
+  -h, --help                 Show this help
+
+Input lines (the default topic is the file's name, and the default "to" is the first process):
+  {"topic": "orders", "key": "ada", "value": {"id": "order-1"}, "headers": {"source": "web"}}
+  {"to": "api", "method": "POST", "path": "/orders", "body": {"id": "order-2"}}
+
+Example:
+  npx chronik-simulate dist/main.js --input orders.jsonl --postgres schema.sql \\
+    --env KAFKA_BROKERS=kafka:29092 --alias kafka:29092=kafka
+
+Kafka is at localhost:9092. Exit code: 0 if no run differs, 1 if a run fails, 2 if the simulation cannot start.`;
+
+export interface Command {
+  readonly processes: Readonly<Record<string, EntryOptions>>;
+  readonly inputFiles: readonly string[];
+  /** Undefined without a database. */
+  readonly postgres: { readonly setupFile: string | undefined } | undefined;
+  /** The options that need no file. */
+  readonly options: {
+    readonly seeds: number;
+    readonly aliases?: Readonly<Record<string, string>>;
+    readonly ignore?: readonly string[];
+  };
+}
+
+const LIST = { type: "string", multiple: true } as const;
+
+/** @throws TypeError if the arguments are invalid. */
+export function commandOf(args: readonly string[]): Command | "help" {
+  // The value of --postgres is optional, which parseArgs does not support.
+  const hasNoSetup = (index: number) => /^(-|$)|\.[cm]?[jt]s$/.test(args[index + 1] ?? "");
+  const { values, positionals } = parseArgs({
+    args: args.map((arg, index) => (arg === "--postgres" && hasNoSetup(index) ? "--postgres=" : arg)),
+    allowPositionals: true,
+    options: {
+      input: LIST,
+      env: LIST,
+      alias: LIST,
+      ignore: LIST,
+      postgres: { type: "string" },
+      instances: { type: "string" },
+      seeds: { type: "string", default: "30" },
+      help: { type: "boolean", short: "h" },
+    },
+  });
+  if (values.help) return "help";
+  if (positionals.length === 0) throw new TypeError("name the entry point of the service, such as dist/main.js");
+  if (values.input === undefined) throw new TypeError("name a file of input records, such as --input orders.jsonl");
+  const shared = {
+    ...(values.env && { env: pairsOf("env", values.env, "LOG_LEVEL=debug") }),
+    ...(values.instances !== undefined && { instances: countOf("instances", values.instances) }),
+  };
+  return {
+    processes: Object.fromEntries(entriesOf(positionals).map(([name, entry]) => [name, { entry, ...shared }])),
+    inputFiles: values.input,
+    postgres: values.postgres === undefined ? undefined : { setupFile: values.postgres || undefined },
+    options: {
+      ...(values.alias && { aliases: pairsOf("alias", values.alias, "kafka:29092=kafka") }),
+      ...(values.ignore && { ignore: values.ignore }),
+      seeds: countOf("seeds", values.seeds),
+    },
+  };
+}
+
+/** A process is named after its file, or after its project's directory if several files have the same name. */
+function entriesOf(words: readonly string[]): [name: string, entry: string][] {
+  const entries = words.map((word): [string, string] => {
+    const [, name, entry] = /^([\w-]+)=(.+)$/.exec(word) ?? [];
+    if (name !== undefined) return [name, entry!];
+    const file = parse(word).name;
+    if (words.filter((other) => parse(other).name === file).length === 1) return [file, word];
+    return [basename(dirname(resolve(word)).replace(/([\\/](dist|build|lib|src))+$/, "")), word];
+  });
+  const names = entries.map(([name]) => name);
+  const repeated = names.find((name, index) => names.indexOf(name) < index);
+  if (repeated !== undefined) {
+    throw new TypeError(`two processes are named ${repeated}; give each a name, as in api=dist/main.js`);
+  }
+  return entries;
+}
+
+function pairsOf(option: string, words: readonly string[], example: string): Record<string, string> {
+  return Object.fromEntries(
+    words.map((word) => {
+      const at = word.indexOf("=");
+      if (at < 1) throw new TypeError(`--${option} must have the form ${example}, but is ${word}`);
+      return [word.slice(0, at), word.slice(at + 1)];
+    }),
+  );
+}
+
+function countOf(option: string, word: string): number {
+  if (!/^[1-9]\d{0,5}$/.test(word)) throw new TypeError(`--${option} must be from 1 to 999999, but is ${word}`);
+  return Number(word);
+}

@@ -1,0 +1,72 @@
+#!/usr/bin/env node
+/** The `chronik-simulate` command. It is built separately, and reaches the simulator only through its public API. */
+import { readFileSync } from "node:fs";
+import { counted, escapeLine } from "@chronik/common";
+import { type ComparisonSummary, readInput, SimulationError, simulateAndCompare } from "../index.ts";
+import { type Command, commandOf, HELP } from "./arguments.ts";
+import { testFileOf } from "./test-file.ts";
+
+const TEST_FILE = "simulation.test.mjs";
+const CLEAR_LINE = "\r\x1b[K";
+
+async function main(): Promise<number> {
+  const command = commandOf(process.argv.slice(2));
+  if (command === "help") {
+    console.log(HELP);
+    return 0;
+  }
+  const { processes, inputFiles, options } = command;
+  const input = readInput(inputFiles, { to: Object.keys(processes)[0]! });
+  const isReplay = Boolean(process.env.SIMULATION_SEED);
+  // A replay prints the output of the processes between the lines.
+  const overwrites = process.stderr.isTTY && !isReplay;
+  const onProgress = (line: string, kind: "run" | "note") =>
+    process.stderr.write(overwrites ? `${CLEAR_LINE}${line}${kind === "run" ? "" : "\n"}` : `${line}\n`);
+  const outcome = await simulateAndCompare({ ...input, ...databaseOf(command), ...options, processes, onProgress })
+    .catch((error: unknown) => (error instanceof SimulationError ? error : Promise.reject(error)))
+    .finally(() => process.stderr.write(overwrites ? CLEAR_LINE : "\n"));
+  const hasFailed = outcome instanceof SimulationError;
+  console.log(hasFailed ? outcome.message : summaryText(outcome));
+  if (!isReplay) {
+    console.log(`To keep this as a test, save the following as ${TEST_FILE}, and run: node --test ${TEST_FILE}\n`);
+    console.log(testFileOf(command, Object.keys(input.requests).length > 0));
+  }
+  return hasFailed ? 1 : 0;
+}
+
+function databaseOf({ postgres }: Command): { postgres?: { setup?: string } } {
+  if (postgres === undefined) return {};
+  if (postgres.setupFile === undefined) return { postgres: {} };
+  try {
+    return { postgres: { setup: readFileSync(postgres.setupFile, "utf8") } };
+  } catch (cause) {
+    throw new TypeError(`cannot read the SQL file of --postgres: ${(cause as Error).message}`, { cause });
+  }
+}
+
+function summaryText({ runs, repeated, inconclusive }: ComparisonSummary): string {
+  const faults = runs.reduce((sum, run) => sum + run.faults, 0);
+  const lines = [
+    `No difference was found in ${counted(runs.length, "seed")} with ${counted(faults, "fault")}.`,
+    ...repeated.map(
+      ({ topic, seeds }) =>
+        `Topic ${topic} had repeated records in ${counted(seeds.length, "seed")}, first in seed ${seeds[0]}. ` +
+        "This is at-least-once delivery, not a failure; its consumers must be idempotent.",
+    ),
+    ...(inconclusive.length === 0
+      ? []
+      : [`These seeds prove nothing, because too many of their requests failed: ${inconclusive.join(", ")}.`]),
+  ];
+  return `${lines.map(escapeLine).join("\n")}\n`;
+}
+
+main().then(
+  (code) => {
+    process.exitCode = code;
+  },
+  (error: Error) => {
+    console.error(`chronik-simulate: ${error.message.split("\n").map(escapeLine).join("\n")}`);
+    console.error("Run chronik-simulate --help for the options and an example.");
+    process.exitCode = 2;
+  },
+);

@@ -1,0 +1,78 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { type Command, commandOf } from "./arguments.ts";
+import { readInput } from "./input-file.ts";
+import { testFileOf } from "./test-file.ts";
+
+const parse = (line: string) => commandOf(line.split(" ")) as Command;
+
+function fileWith(text: string): string {
+  const directory = mkdtempSync(join(tmpdir(), "chronik-input-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  writeFileSync(join(directory, "orders.jsonl"), text);
+  return join(directory, "orders.jsonl");
+}
+
+test.each([
+  ["a.js --input i", undefined],
+  ["a.js --input i --postgres", { setupFile: undefined }],
+  ["a.js --postgres --input i", { setupFile: undefined }],
+  ["--postgres a.js --input i", { setupFile: undefined }],
+  ["a.js --postgres setup.sql --input i", { setupFile: "setup.sql" }],
+])("the file of --postgres is optional: %s", (line, postgres) => {
+  expect(parse(line)).toMatchObject({ processes: { a: { entry: "a.js" } }, postgres });
+});
+
+test("names processes after their files or projects", () => {
+  const { processes } = parse("orders/dist/main.js billing/dist/src/main.js relay.js api=x.js --input i");
+  expect(Object.keys(processes)).toEqual(["orders", "billing", "relay", "api"]);
+});
+
+test.each([
+  ["--input i", "name the entry point"],
+  ["a.js", "such as --input orders.jsonl"],
+  ["a.js a.js --input i", "two processes are named"],
+  ["a.js --input i --env A", "--env must have the form"],
+  ["a.js --input i --seeds 0", "--seeds must be from 1"],
+  ["a.js --input i --seed 1", "Unknown option '--seed'"],
+])("rejects %s", (line, message) => {
+  expect(() => parse(line)).toThrow(message);
+});
+
+test("the test file has every option of the command", () => {
+  const line = 'a.js --input i --env A=b="c" --alias k:1=kafka --postgres s.sql --instances 2 --seeds 3 --ignore t';
+  expect(testFileOf(parse(line), true)).toContain(`
+    ...readInput("i", { to: "a" }),
+    processes: {
+      a: { entry: "a.js", env: { A: "b=\\"c\\"" }, instances: 2 },
+    },
+    postgres: { setup: readFileSync("s.sql", "utf8") },
+    aliases: { "k:1": "kafka" },
+    ignore: ["t"],
+    seeds: 3,
+`);
+});
+
+test("reads records and requests", () => {
+  const file = fileWith('\ufeff{"key":1,"value":{"a":1}}\r\n\n{"topic":"t","value":null}\n{"path":"/x","body":{}}\n');
+  expect(readInput(file, { to: "api" })).toEqual({
+    topics: {
+      orders: { input: [{ key: "1", value: '{"a":1}', headers: {} }] },
+      t: { input: [{ key: null, value: null, headers: {} }] },
+    },
+    requests: { api: { to: "api", input: [{ path: "/x", body: {} }] } },
+  });
+});
+
+test.each([
+  ["", /is empty/],
+  ['{"value":1}\n{', /line 2 of .* is not JSON/],
+  ["[]", /is not an object/],
+  ['{"id":1}', /unknown field id\. Each line is a record/],
+  ['{"key":"a"}', /neither a value nor a path/],
+  ['{"path":"/"}', /must name a process/],
+])("rejects the input %j", (text, message) => {
+  expect(() => readInput(fileWith(text))).toThrow(message);
+});

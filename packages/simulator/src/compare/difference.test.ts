@@ -1,0 +1,93 @@
+import { expect, test } from "vitest";
+import { CheckError } from "../service/checks.ts";
+import { differenceOf, errorOf } from "./difference.ts";
+import { modelOf } from "./model.ts";
+import { type Collection, type Snapshot, without } from "./snapshot.ts";
+import { fieldsOf, InputValues } from "./values.ts";
+
+const KNOWN_UUID = "11111111-1111-4111-8111-111111111111";
+const INPUTS = [{ id: "a" }, { id: "b" }, { id: "c" }, { id: KNOWN_UUID, at: "2020-01-01T00:00:00Z" }];
+const input = new InputValues(
+  INPUTS.map((each) => [each, each]),
+  INPUTS,
+);
+
+/** The column `id` of the table is a serial. */
+function snapshot(rows: readonly object[], values: readonly object[] = []): Snapshot {
+  const itemsOf = (list: readonly object[]) => list.map((source) => ({ source, fields: fieldsOf(source, input.mask) }));
+  const records = values.map((value) => ({ value: JSON.stringify(value) }));
+  const collections = new Map<string, Collection>([
+    ["table t", { kind: "table", name: "t", items: itemsOf(rows), serials: ["id"] }],
+    ["topic out", { kind: "topic", name: "out", items: itemsOf(records), serials: [] }],
+  ]);
+  return { collections, input, requests: [] };
+}
+
+function compare(baselines: readonly Snapshot[], actual: Snapshot) {
+  const difference = differenceOf(baselines[0]!, actual, modelOf(baselines));
+  return { ...difference, error: errorOf(difference, actual) };
+}
+
+const orders = (names: string) => [...names].map((order) => ({ order }));
+
+test("masks UUIDs and times, except those of the input", () => {
+  expect(input.mask(`x/${crypto.randomUUID()} at 2023-11-14T22:13:20.000Z, 1700000001234`)).toBe(
+    "x/<uuid> at <time>, <time>",
+  );
+  expect(input.mask(`${KNOWN_UUID} 2020-01-01T00:00:00.000Z 1700`)).toBe(`${KNOWN_UUID} 2020-01-01T00:00:00.000Z 1700`);
+});
+
+test("ignores the order of rows, records, fields and array elements", () => {
+  const before = snapshot(orders("abc"), [{ x: 1, list: [1, 2] }, { x: 2 }]);
+  expect(compare([before], snapshot(orders("cab"), [{ x: 2 }, { list: [2, 1], x: 1 }])).size).toBe(0);
+});
+
+test("ignores gaps in a serial and in its copies, even if the runs without faults agree on them", () => {
+  const run = (ids: number[]) =>
+    snapshot(
+      ids.map((id, at) => ({ id, order: "abc"[at] })),
+      ids.map((id, at) => ({ orderId: id, row: id, label: `No. ${id}`, order: "abc"[at], sourceOffset: 7 * id })),
+    );
+  expect(compare([run([1, 2, 3]), run([1, 2, 3])], run([1, 3, 7])).size).toBe(0);
+});
+
+test("learns random values and counters, and still compares the other fields", () => {
+  const run = (names: string, salt: string) =>
+    snapshot([...names].map((order, at) => ({ position: at, order, token: salt + at })));
+  const baselines = [run("abc", "x"), run("bca", "y")];
+  expect(compare(baselines, run("cba", "z")).size).toBe(0);
+  expect(compare(baselines, run("cbb", "z")).error.message).toContain("- { order: a, position: *, token: * }");
+});
+
+test("compares whether a time is null", () => {
+  const run = (sentAt: Date | null) => snapshot([{ order: "a", sentAt }]);
+  expect(compare([run(new Date(1))], run(new Date(2))).size).toBe(0);
+  expect(compare([run(new Date(1))], run(null)).size).toBe(2);
+});
+
+test("a repeated record is at-least-once delivery, but a repeated row fails", () => {
+  const before = snapshot(orders("ab"), orders("ab"));
+  expect(compare([before], snapshot(orders("ab"), orders("abb")))).toMatchObject({ size: 0, repeated: ["out"] });
+  const { error } = compare([before], snapshot(orders("abb"), orders("ab")));
+  expect(error.message).toContain("table t has 1 unexpected row:\n  + { order: b } (2 instead of 1)");
+  expect(CheckError.evidenceOf(error)).toMatchObject({ problem: "duplicated", inputs: [INPUTS[1]] });
+});
+
+test("a missing record fails although another is repeated, and so does an unknown one", () => {
+  const before = snapshot([], orders("ab"));
+  const { error } = compare([before], snapshot([], orders("bb")));
+  expect(CheckError.evidenceOf(error)).toMatchObject({ problem: "lost", ids: ["a"], destination: "out" });
+  expect(compare([before], snapshot([], orders("abc"))).error.message).toContain("has 1 unexpected record");
+});
+
+test("compares a topic that repeats records without faults, but not one that has different records", () => {
+  expect(compare([snapshot([], orders("abb")), snapshot([], orders("ab"))], snapshot([], orders("ab"))).size).toBe(0);
+  expect(compare([snapshot([], orders("abb")), snapshot([], orders("ab"))], snapshot([], orders("b"))).size).toBe(1);
+  expect(modelOf([snapshot([], orders("abc")), snapshot([], orders("ab"))]).get("topic out")).toBeNull();
+});
+
+test("omits what the user ignores", () => {
+  const run = (tries: number) => snapshot([{ order: "a", tries }], [{ meta: { tries } }]);
+  const sizeWith = (...ignore: string[]) => compare([without(run(1), ignore)], without(run(2), ignore)).size;
+  expect([sizeWith(), sizeWith("t.tries"), sizeWith("t", "out.value.meta")]).toEqual([4, 2, 0]);
+});

@@ -1,0 +1,97 @@
+/** Compares the result of a run with that of a run without faults. */
+import { counted } from "@chronik/common";
+import { CheckError } from "../service/checks.ts";
+import { clipped } from "../service/report/text.ts";
+import { EXACT, groupsOf, type Model } from "./model.ts";
+import type { Collection, Item, Snapshot } from "./snapshot.ts";
+
+/** Items that are equal, and how many of them the two runs have. */
+interface Mismatch {
+  readonly text: string;
+  readonly expected: readonly Item[];
+  readonly actual: readonly Item[];
+}
+
+interface CollectionDifference {
+  readonly title: string;
+  readonly collection: Collection;
+  readonly missing: readonly Mismatch[];
+  readonly extra: readonly Mismatch[];
+}
+
+export interface Difference {
+  readonly collections: readonly CollectionDifference[];
+  /** The topics that have more copies of an expected record. */
+  readonly repeated: readonly string[];
+  /** Number of mismatches. It is 0 if the run passes. */
+  readonly size: number;
+}
+
+const EXAMPLES_MAX = 3;
+const TEXT_MAX = 300;
+const NOUNS = { table: "row", topic: "record", store: "value" };
+
+export function differenceOf(reference: Snapshot, snapshot: Snapshot, model: Model): Difference {
+  const collections: CollectionDifference[] = [];
+  const repeated: string[] = [];
+  for (const [title, collection] of new Map([...reference.collections, ...snapshot.collections])) {
+    const rule = model.get(title);
+    if (rule === null) continue;
+    const { isCounted } = rule ?? EXACT;
+    const groupsIn = (run: Snapshot) => groupsOf(run.collections.get(title)?.items ?? [], rule ?? EXACT);
+    const [before, after] = [groupsIn(reference), groupsIn(snapshot)];
+    const all = [...new Set([...before.keys(), ...after.keys()])].map((text) => ({
+      text,
+      expected: (before.get(text) ?? []).slice(0, isCounted ? undefined : 1),
+      actual: after.get(text) ?? [],
+    }));
+    const missing = all.filter(({ expected, actual }) => actual.length < expected.length);
+    const surplus = all.filter(({ expected, actual }) => actual.length > expected.length);
+    const extra = surplus.filter(({ expected }) => collection.kind !== "topic" || expected.length === 0);
+    if (extra.length < surplus.length) repeated.push(collection.name);
+    if (missing.length + extra.length > 0) collections.push({ title, collection, missing, extra });
+  }
+  const size = collections.reduce((sum, { missing, extra }) => sum + missing.length + extra.length, 0);
+  return { collections, repeated, size };
+}
+
+/** Returns the error for a difference. If it concerns one input, the report follows that input through the run. */
+export function errorOf({ collections, repeated }: Difference, { input }: Snapshot): Error {
+  const message = [
+    `the result differs from a run without faults in ${collections.map(({ title }) => title).join(", ")}`,
+    ...collections.flatMap(linesOf),
+    ...repeated.map((topic) => `topic ${topic} has repeated records: at-least-once delivery, not a failure`),
+  ].join("\n");
+  for (const { title, collection, missing, extra } of collections) {
+    // An item that has changed was neither lost nor duplicated.
+    if (missing.length > 0 && extra.length > 0) continue;
+    const { expected, actual } = (missing[0] ?? extra[0])!;
+    const values = [...(expected[0]?.fields.values() ?? [])].flat().filter((value) => input.inputWith(value));
+    // A number is more likely an amount than an id.
+    const id = values.find((value) => Number.isNaN(Number(value))) ?? values[0];
+    if (id === undefined) continue;
+    return new CheckError(message, {
+      problem: missing.length > 0 ? "lost" : "duplicated",
+      inputs: [input.inputWith(id)!],
+      ids: [id],
+      destination: { topic: collection.name, table: "the database", store: title }[collection.kind],
+      outputs: actual.map(({ source }) => source),
+    });
+  }
+  return new Error(message);
+}
+
+function linesOf({ title, collection, missing, extra }: CollectionDifference): string[] {
+  const countOf = (list: readonly Mismatch[]) =>
+    list.reduce((sum, { expected, actual }) => sum + Math.abs(expected.length - actual.length), 0);
+  const section = (list: readonly Mismatch[], sign: string, verb: string, adjective: string) => {
+    if (list.length === 0) return [];
+    const examples = list.slice(0, EXAMPLES_MAX).map(({ text, expected, actual }) => {
+      const isInBoth = expected.length > 0 && actual.length > 0;
+      const counts = isInBoth ? ` (${actual.length} instead of ${expected.length})` : "";
+      return `  ${sign} ${clipped(text, TEXT_MAX)}${counts}`;
+    });
+    return [`${title} ${verb} ${counted(countOf(list), `${adjective} ${NOUNS[collection.kind]}`)}:`, ...examples];
+  };
+  return [...section(missing, "-", "lacks", "expected"), ...section(extra, "+", "has", "unexpected")];
+}

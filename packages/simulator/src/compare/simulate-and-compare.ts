@@ -1,0 +1,75 @@
+import { counted, escapeLine } from "@chronik/common";
+import { expect, isList, isObject } from "../service/option-checks.ts";
+import { simulateWith } from "../service/search.ts";
+import type { RunResult, SimulationSummary } from "../service/types.ts";
+import { requireAwait } from "../service/unawaited.ts";
+import { type Baseline, baselineOf } from "./baseline.ts";
+import { Comparison } from "./comparison.ts";
+import { snapshotOf, without } from "./snapshot.ts";
+import type { ComparisonOptions, ComparisonSummary } from "./types.ts";
+
+/**
+ * Runs a service without faults and then with them, and requires the same final rows and output records. Generated ids,
+ * times, offsets and order are not compared, and records may be repeated.
+ *
+ * @throws SimulationError for the first seed that differs, or if the runs without faults crash or have no output.
+ * @throws TypeError if the options or the environment variables are invalid.
+ */
+export async function simulateAndCompare(options: ComparisonOptions): Promise<ComparisonSummary> {
+  expect(isObject(options), "the options", "an object with processes and topics", options);
+  const { ignore = [], onProgress = () => {}, ...rest } = options;
+  const isNames = isList(ignore) && ignore.every((name) => typeof name === "string");
+  expect(isNames, "ignore", 'an array such as ["outbox.attempts"]', ignore);
+  expect(typeof onProgress === "function", "onProgress", "a function", onProgress);
+  if ("check" in rest) throw new TypeError("simulateAndCompare() has no option check; pass a check to simulate()");
+  for (const [name, topic] of Object.entries(rest.topics ?? {})) {
+    const expected = "an array, because all runs need the same input";
+    expect(typeof topic?.input !== "function", `topics.${name}.input`, expected, topic?.input);
+  }
+  let comparison!: Comparison;
+  let ignored: string[] = [];
+  const simulation = simulateWith({ ...rest, check: () => {} }, async (settings, reporter, isReplay) => {
+    const read = async (result: RunResult) => without(await snapshotOf(result, settings), ignore);
+    const context = { settings, reporter, isReplay, read, onProgress };
+    const baseline = await baselineOf(context);
+    comparison = new Comparison(context, baseline);
+    ignored = ignoredOf(baseline);
+    onProgress(escapeLine(`Comparing: ${comparedOf(baseline).join(", ")}`), "note");
+    if (ignored.length > 0)
+      onProgress(escapeLine(`Generated or varying, so not compared: ${ignored.join(", ")}`), "note");
+    let previous: number | undefined;
+    return (seed, plan, onEntry) => {
+      const position = isReplay ? "" : ` (${settings.seeds.indexOf(seed) + 1} of ${settings.seeds.length})`;
+      onProgress(
+        `${seed === previous ? "Repeating" : "Running"} seed ${seed}${position} with ${counted(plan.length, "fault")}`,
+        "run",
+      );
+      previous = seed;
+      return comparison.run(seed, plan, onEntry);
+    };
+  });
+  return requireAwait(simulation.then((summary) => summaryOf(summary, comparison, ignored)));
+}
+
+function summaryOf({ runs }: SimulationSummary, comparison: Comparison, ignored: string[]): ComparisonSummary {
+  const bySeed = [...comparison.repeated];
+  const repeated = [...new Set(bySeed.flatMap(([, topics]) => topics))].map((topic) => ({
+    topic,
+    seeds: bySeed.filter(([, topics]) => topics.includes(topic)).map(([seed]) => seed),
+  }));
+  return { runs, repeated, ignored, inconclusive: [...comparison.inconclusive] };
+}
+
+function comparedOf({ model, reference }: Baseline): string[] {
+  return [...reference.collections]
+    .filter(([title, { kind, items }]) => model.get(title) !== null && (kind !== "store" || items.length > 0))
+    .map(([title, { items }]) => `${title} (${items.length})`);
+}
+
+function ignoredOf({ model, reference }: Baseline): string[] {
+  return [...model].flatMap(([title, rule]) =>
+    rule === null
+      ? [`all of ${title}`]
+      : [...rule.relaxed.keys()].map((path) => `${reference.collections.get(title)!.name}.${path}`),
+  );
+}

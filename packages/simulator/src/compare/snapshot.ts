@@ -1,0 +1,99 @@
+/** Reads everything that a run has produced: all tables, all topics that are not input, and the store. */
+import { DEFAULT_DATABASE } from "../service/postgres/engine.ts";
+import type { Settings } from "../service/settings.ts";
+import type { RunResult, SentRequest, Sql, TopicRecord } from "../service/types.ts";
+import { type Fields, fieldsOf, InputValues } from "./values.ts";
+
+/** A row, a record or an entry of the store. */
+export interface Item {
+  readonly source: object;
+  readonly fields: Fields;
+}
+
+export interface Collection {
+  readonly kind: "table" | "topic" | "store";
+  /** A table's name has its database and its schema as prefixes, unless they are the defaults. */
+  readonly name: string;
+  readonly items: readonly Item[];
+  /** The columns that a sequence fills, and the foreign keys to such columns. */
+  readonly serials: readonly string[];
+}
+
+export interface Snapshot {
+  /** By title, such as `table orders`. */
+  readonly collections: ReadonlyMap<string, Collection>;
+  readonly input: InputValues;
+  readonly requests: readonly SentRequest[];
+}
+
+const TABLES = `
+  WITH serials AS (
+    SELECT attrelid, attnum FROM pg_attribute LEFT JOIN pg_attrdef ON (adrelid, adnum) = (attrelid, attnum)
+    WHERE attrelid >= 16384 AND (attidentity <> '' OR pg_get_expr(adbin, adrelid) LIKE '%nextval(%')
+  ), generated AS (
+    SELECT * FROM serials UNION
+    SELECT conrelid, conkey[array_position(confkey, attnum)] FROM pg_constraint JOIN serials ON confrelid = attrelid
+  )
+  SELECT format('%I.%I', nspname, relname) AS identifier,
+    concat(nullif(nspname, 'public') || '.', relname) AS name,
+    ARRAY(SELECT attname::text FROM pg_attribute JOIN generated USING (attrelid, attnum) WHERE attrelid = c.oid) AS serials
+  FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
+  WHERE relkind IN ('r', 'p') AND NOT relispartition AND nspname !~ '^(pg_|information_schema$)'
+  ORDER BY name`;
+
+/** @param settings Those of the whole simulation, which declare the input topics even if this run has no input. */
+export async function snapshotOf(result: RunResult, settings: Settings): Promise<Snapshot> {
+  const inputTopics = settings.topics.filter(({ input }) => input.length > 0).map(({ name }) => name);
+  const requests = settings.requests.flatMap(({ name }) => result.requests(name));
+  const input = new InputValues(
+    [
+      ...inputTopics.flatMap((topic) => result.records(topic)).map((each) => [each, contentOf(each)] as const),
+      ...requests.map((each) => [each, [each.path.split(/[/?&=]/), each.headers, each.body]] as const),
+    ],
+    [...settings.topics, ...settings.requests].map((each) => each.input),
+  );
+  const itemOf = (source: object, content: object = source) => ({ source, fields: fieldsOf(content, input.mask) });
+  const all: Collection[] = [];
+  const databases = settings.postgres ? [DEFAULT_DATABASE, ...Object.keys(settings.postgres.databases ?? {})] : [];
+  for (const database of databases) {
+    const sql: Sql = result.database(database).sql;
+    const prefix = database === DEFAULT_DATABASE ? "" : `${database}.`;
+    for (const { identifier, name, serials } of await sql(TABLES)) {
+      const items = (await sql(`SELECT * FROM ${identifier}`)).map((row) => itemOf(row));
+      all.push({ kind: "table", name: prefix + name, items, serials });
+    }
+  }
+  for (const name of result.topics.filter((topic) => !inputTopics.includes(topic))) {
+    const items = result.records(name).map((record) => itemOf(record, contentOf(record)));
+    all.push({ kind: "topic", name, items, serials: [] });
+  }
+  all.push({ kind: "store", name: "store", items: result.store.entries().map((each) => itemOf(each)), serials: [] });
+  const titleOf = ({ kind, name }: Collection) => (kind === "store" ? "the store" : `${kind} ${name}`);
+  return { collections: new Map(all.map((each) => [titleOf(each), each])), input, requests };
+}
+
+/** Decoding binary data as UTF-8 would make different values equal. */
+function contentOf({ key, value, headers, keyBytes, valueBytes }: TopicRecord): object {
+  return {
+    key: key?.includes("\ufffd") ? keyBytes : key,
+    value: value?.includes("\ufffd") ? valueBytes : value,
+    headers,
+  };
+}
+
+/** Removes the collections and fields that the user has listed. A name also covers the fields below it. */
+export function without(snapshot: Snapshot, ignore: readonly string[]): Snapshot {
+  if (ignore.length === 0) return snapshot;
+  const isIgnored = (path: string) =>
+    ignore.some((name) => path === name || path.startsWith(`${name}.`) || path.startsWith(`${name}[`));
+  const collections = [...snapshot.collections]
+    .filter(([, { name }]) => !ignore.includes(name))
+    .map(([title, collection]): [string, Collection] => {
+      const items = collection.items.map(({ source, fields }) => ({
+        source,
+        fields: new Map([...fields].filter(([path]) => !isIgnored(`${collection.name}.${path}`))),
+      }));
+      return [title, { ...collection, items }];
+    });
+  return { ...snapshot, collections: new Map(collections) };
+}

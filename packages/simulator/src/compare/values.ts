@@ -1,0 +1,83 @@
+/** Turns rows and records into flat fields, and masks the values that are evidently generated. */
+import { types } from "node:util";
+
+/** The values by path, such as `value.items[].sku`. A path has several values if it leads through an array. */
+export type Fields = ReadonlyMap<string, readonly string[]>;
+
+export const NULL = "null";
+
+const UUID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/gi;
+const ISO_TIME = /\d{4}-\d\d-\d\d[T ]\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d(?::?\d\d)?)?/g;
+/** Seconds to nanoseconds since 1970, within four months after the simulated time starts. */
+const EPOCH_TIME = /(?<![\d.])170\d{7}(?:\d{3}){0,3}(?:\.\d+)?(?!\d)/g;
+
+/** Flattens a value. Text that holds a JSON object or array counts as that object or array. */
+export function fieldsOf(root: unknown, mask: (text: string) => string = (text) => text): Fields {
+  const fields = new Map<string, string[]>();
+  const add = (path: string, text: string) => {
+    if (!fields.has(path)) fields.set(path, []);
+    fields.get(path)!.push(mask(text));
+  };
+  const visit = (path: string, given: unknown): void => {
+    const value = typeof given === "string" ? parsed(given) : given;
+    if (types.isDate(value)) add(path, value.toJSON() ?? "infinity");
+    else if (types.isUint8Array(value)) add(path, `0x${Buffer.from(value).toString("hex")}`);
+    else if (Array.isArray(value)) for (const each of value) visit(`${path}[]`, each);
+    else if (typeof value !== "object" || value === null) add(path, String(value ?? NULL));
+    else for (const [key, each] of Object.entries(value)) visit(path === "" ? key : `${path}.${mask(key)}`, each);
+  };
+  visit("", root);
+  for (const values of fields.values()) values.sort();
+  return fields;
+}
+
+function parsed(text: string): unknown {
+  if (!/^\s*[[{]/.test(text)) return text;
+  try {
+    return JSON.parse(text);
+  } catch {
+    // Text that merely starts with a bracket.
+    return text;
+  }
+}
+
+/** The values that occur in the input. They are never taken for generated values. */
+export class InputValues {
+  /** The inputs that contain a value. */
+  readonly #inputs = new Map<string, Set<object>>();
+  readonly #literals = new Set<string | number>();
+
+  /**
+   * @param inputs Each input record or request of the run, with the part of it that the service receives.
+   * @param declared The whole input of the simulation. A run that omits some of it must mask the same values.
+   */
+  constructor(inputs: readonly (readonly [input: object, content: unknown])[], declared: unknown) {
+    for (const [input, content] of inputs) {
+      for (const value of [...fieldsOf(content).values()].flat()) {
+        this.#inputs.set(value, (this.#inputs.get(value) ?? new Set()).add(input));
+      }
+    }
+    for (const value of [...fieldsOf(declared).values()].flat()) {
+      for (const uuid of value.match(UUID) ?? []) this.#literals.add(uuid.toLowerCase());
+      for (const time of value.match(ISO_TIME) ?? []) this.#literals.add(Date.parse(time));
+      for (const time of value.match(EPOCH_TIME) ?? []) this.#literals.add(time);
+    }
+  }
+
+  has(value: string): boolean {
+    return this.#inputs.has(value);
+  }
+
+  /** Returns the input that contains a value, if exactly one does. */
+  inputWith(value: string): object | undefined {
+    const inputs = this.#inputs.get(value);
+    return inputs?.size === 1 ? [...inputs][0] : undefined;
+  }
+
+  /** Replaces the UUIDs and times that the input does not contain. */
+  readonly mask = (text: string): string =>
+    text
+      .replace(UUID, (uuid) => (this.#literals.has(uuid.toLowerCase()) ? uuid : "<uuid>"))
+      .replace(ISO_TIME, (time) => (this.#literals.has(Date.parse(time)) ? time : "<time>"))
+      .replace(EPOCH_TIME, (time) => (this.#literals.has(time) ? time : "<time>"));
+}
