@@ -1,6 +1,6 @@
 /**
- * Compiles a module to a function that can be evaluated once for each start of a process. Node.js evaluates an ES module
- * only once, so such a module is rewritten. Lines keep their numbers.
+ * Compiles a module to a function that can be evaluated once for each start of a process. Node.js evaluates an ES
+ * module only once, so such a module is rewritten. Lines keep their numbers.
  */
 import { Script } from "node:vm";
 import type { AnyNode, Identifier, Literal, ModuleDeclaration, Pattern, Program } from "acorn";

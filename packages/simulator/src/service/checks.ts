@@ -152,10 +152,13 @@ export function isEntry(item: object): item is StoreEntry {
   return !rows.has(item) && "key" in item && "value" in item && !isRecord(item);
 }
 
-/** Returns where a record or an entry is stored, such as `orders-1@17`, or the contents of any other object. */
+/** Names a record, an entry or a request, as in `orders-1@17`, or returns the contents of any other object. */
 export function locationOf(item: object): string {
   if (isRecord(item)) return `${item.topic}-${item.partition}@${item.offset}`;
   if (isEntry(item)) return `store key ${item.key}`;
+  if (!rows.has(item) && "isAcknowledged" in item && "index" in item && "method" in item && "path" in item) {
+    return `request ${item.index}, ${item.method} ${item.path}`;
+  }
   const contents = inspect({ ...item }, { breakLength: Infinity, depth: 0, maxStringLength: 40 });
   return rows.has(item) ? `row ${contents}` : contents;
 }

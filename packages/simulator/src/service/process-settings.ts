@@ -76,7 +76,8 @@ function entryOf(path: string, options: EntryOptions, cache: CodeCache): Pick<In
     return openEntry(cache, { entry, env: Object.fromEntries(variables), args, cwd });
   } catch (cause) {
     const problem = (cause as Error).message.split("\n")[0];
-    throw new TypeError(`${path}.entry cannot be loaded: ${problem}. Has the service been built?`, { cause });
+    const hint = Object(cause).code === "MODULE_NOT_FOUND" ? " Has the service been built?" : "";
+    throw new TypeError(`${path}.entry cannot be loaded: ${problem}.${hint}`, { cause });
   }
 }
 

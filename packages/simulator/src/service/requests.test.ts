@@ -62,12 +62,13 @@ test("a process reaches another by its name, its port on localhost or an alias",
   });
 });
 
-test.each<[Partial<SimulationOptions>, string]>([
+test.each<[Partial<SimulationOptions>, string | RegExp]>([
   [{ processes: { api: { entry: "dist/missing.js" } } }, "Has the service been built?"],
+  [{ processes: { api: { entry: fileURLToPath(import.meta.url) } } }, /is TypeScript\. [^?]*$/],
   [{ aliases: { kafka: "kafka" } }, "a host and a port"],
   [{ aliases: { "db:5432": "postgresql" } }, "one of kafka, postgres, schemaRegistry, api"],
   [{ requests: { orders: { to: "api", input: [{ method: "GET", path: "/", body: 1 }] } } }, "input[0] is invalid"],
-  [{ processes: { api() {} }, settleMs: 2000, seeds: 1, faults: false }, "api has not listened on a port"],
+  [{ processes: { api() {} }, settleMs: 2000, seeds: 1, faults: false }, "for process api to listen on a port"],
 ])("rejects %j", async (options, message) => {
   await expect(simulate({ ...orders({}), ...options })).rejects.toThrow(message);
 });

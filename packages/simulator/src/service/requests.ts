@@ -32,8 +32,9 @@ async function sendAll(
     while (world.routes.find(to.process, to.port) === undefined) {
       if (world.nowMs < deadlineMs) await sleep(POLL_MS);
       else {
-        const what = `process ${to.process} has not listened on ${to.port === undefined ? "a port" : `port ${to.port}`}`;
-        return world.loop.abort(new RunFailure("process", `${what} for ${settings.settleMs} ms`));
+        const port = to.port === undefined ? "a port" : `port ${to.port}`;
+        const problem = `a request has waited ${settings.settleMs} ms for process ${to.process} to listen on ${port}`;
+        return world.loop.abort(new RunFailure("process", problem));
       }
     }
     const { port } = world.routes.find(to.process, to.port)!;

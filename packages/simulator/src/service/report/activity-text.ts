@@ -4,6 +4,9 @@ import type { Statement } from "../postgres/requests.ts";
 import type { Activity, Offsets, Outcome } from "./activity.ts";
 import { clipped, durationText, exitText, faultText, listText, targetOf } from "./text.ts";
 
+/** Ids can share a long prefix, so a parameter of this length is shown whole. */
+const UUID_LENGTH = 36;
+
 /** Shorter waits occur in most runs, because the check holds the database while it reads the topics. */
 export const DATABASE_WAIT_MS_MIN = 300;
 
@@ -89,7 +92,7 @@ function effectText(effect: Effect): string {
 
 function statementText({ sql, parameters }: Statement): string {
   const values = listText(
-    parameters.map((value) => clipped(value ?? "NULL", 24)),
+    parameters.map((value) => clipped(value ?? "NULL", UUID_LENGTH)),
     4,
   );
   return `${clipped(sql.replace(/\s+/g, " ").trim().replace(/;$/, ""), 70)}${values === "" ? "" : ` [${values}]`}`;

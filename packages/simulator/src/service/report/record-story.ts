@@ -79,7 +79,9 @@ function idStory(all: readonly Activity[], evidence: Evidence): RecordStory {
   };
 }
 
-/** Whether the broker had acknowledged a send before the topics were read, and its records were not at their offsets. */
+/**
+ * Whether the broker had acknowledged a send before the topics were read, and its records were not at their offsets.
+ */
 export function isMissingFromLog(activity: Activity, run: Run): boolean {
   if (activity.kind !== "produce" || activity.offset === null || activity.isTransactional) return false;
   // A run that is aborted can continue for long after the last check.
@@ -202,11 +204,21 @@ function conclusionOf(
 function neverFetchedText({ input, skip }: Trail, { run, all }: History): string {
   const text = `No process ever fetched ${locationOf(input)}.`;
   if (skip?.kind !== "position") return text + subscriptions(run, input);
+  const start = `${skip.process} started reading ${skip.partition} at offset ${skip.offset}.`;
+  return `${text} ${uncommittedSkipText(skip, all) ?? start}`;
+}
+
+/** Describes a consumer that started after an input although nothing had been committed for its partition. */
+function uncommittedSkipText(skip: Activity | undefined, all: readonly Activity[]): string | undefined {
+  if (skip?.kind !== "position") return undefined;
   const earlier = all.slice(0, all.indexOf(skip));
-  const hasCommit = earlier.some((each) => each.kind === "commit" && each.partition === skip.partition);
-  const start = `${text} ${skip.process} started reading ${skip.partition} at offset ${skip.offset}`;
-  if (hasCommit) return `${start}.`;
-  return `${start}, before any commit. To read the earlier records, a consumer must ask for the earliest offset.`;
+  const commits = earlier.filter((each) => each.kind === "commit").filter((each) => each.partition === skip.partition);
+  // A commit without a response may have taken effect.
+  if (commits.some(({ error }) => error === null)) return undefined;
+  return (
+    `${skip.process} started reading ${skip.partition} at offset ${skip.offset}, before any commit. ` +
+    "To read the earlier records, a consumer must ask for the earliest offset."
+  );
 }
 
 function duplicateText(trail: Trail, results: readonly Activity[]): string | undefined {
@@ -250,7 +262,8 @@ function lossText(
       ? ""
       : ` ${actorOf(stored)} made the last write to the ${stored.kind === "store" ? "store" : "database"} that mentions ` +
         `${ids[0]}, at ${timeText(stored.atMs)}.`;
-  return `${deliveriesText(trail)}, and ${commitText(trail)}. ${finding}${write}`;
+  const skip = uncommittedSkipText(trail.skip, all);
+  return `${deliveriesText(trail)}, and ${commitText(trail)}. ${finding}${write}${skip === undefined ? "" : ` ${skip}`}`;
 }
 
 function deliveriesText({ input, fetches }: Trail): string {

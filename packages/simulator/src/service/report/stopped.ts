@@ -3,6 +3,7 @@ import { groupBy } from "@chronik/common";
 import * as kafka from "@chronik/kafka-protocol";
 import type { Exit } from "../../sandbox/virtual-process.ts";
 import type { JournalEntry } from "../journal.ts";
+import { REQUEST_SENDER } from "../requests.ts";
 import type { Run } from "../run.ts";
 import type { Activity } from "./activity.ts";
 import { actorOf } from "./activity-text.ts";
@@ -56,6 +57,7 @@ function exited(
   if (last === undefined) return undefined;
   const { atMs, exit } = last;
   if (isSuccess(exit)) {
+    if (name === REQUEST_SENDER) return undefined;
     const state = finishedProcesses(own).has(name) ? unfinishedWork(own, run) : undefined;
     if (state === undefined) return undefined;
     return { atMs, remark: `${name} exited with code 0 at ${timeText(atMs)}, so it was not restarted. ${state}` };
@@ -138,9 +140,13 @@ export function loggedError(all: readonly Activity[], story: readonly Activity[]
     .map(({ process, atMs, text }) => `${process} printed at ${timeText(atMs)}: ${logText(text)}`);
 }
 
-/** Returns the first line. Of a JSON log entry, such as those of KafkaJS and pino, it returns the message and error. */
+/**
+ * Returns the first line, or all lines if the first one only opens an object or an array. Of a JSON log entry, such as
+ * those of KafkaJS and pino, it returns the message and error.
+ */
 function logText(text: string): string {
-  const line = linesOf(text)[0] ?? "";
+  const lines = linesOf(text).map((each) => each.trim());
+  const line = /[[{]$/.test(lines[0] ?? "") ? lines.join(" ") : (lines[0] ?? "");
   const fields = [...line.matchAll(/[{,]"(?:message|msg|error)":"((?:[^"\\]|\\.)*)"/g)].map(([, value]) => value);
   return clipped(fields.join(": ") || line, 200);
 }

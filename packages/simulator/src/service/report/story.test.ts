@@ -54,6 +54,27 @@ test("follows a record that was committed before the work, and omits other recor
   ]);
 });
 
+test("says that a consumer rejoined after a record that it had fetched but not committed", () => {
+  const skip = { kind: "position", partition: "in-0", offset: 7 };
+  expect(told(lost, [FETCH, skip]).at(-1)).toContain("w-1 started reading in-0 at offset 7, before any commit.");
+});
+
+test("does not remark on the exit of the simulator's request sender", () => {
+  const exit = { kind: "exit", process: "requests", exit: { kind: "exited", code: 0 } };
+  expect(told(lost, [exit]).join("\n")).not.toContain("was not restarted");
+});
+
+test("shows the contents of a printed object that spans several lines", () => {
+  const output = { kind: "output", text: "{\n  code: 'failed',\n  id: 7\n}" };
+  const exit = { kind: "exit", exit: { kind: "exited", code: 0 } };
+  expect(told(lost, [output, exit])).toContain("1.000 s  { code: 'failed', id: 7 }");
+});
+
+test("names a request by its method and path", () => {
+  const request = { index: 3, method: "POST", path: "/orders", body: { id: "a" }, isAcknowledged: true };
+  expect(() => atLeastOnce([request], [], { id: () => "a" })).toThrow("Input a (request 3, POST /orders) has");
+});
+
 test("explains a write to the store without its record", () => {
   expect(told(lost, [FETCH, STORE, CRASH, FETCH, COMMIT]).at(-1)).toBe(
     "in-0@5 was delivered twice, and w-1 committed it at 5.000 s. The check found no output for it in out. " +
