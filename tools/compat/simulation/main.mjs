@@ -6,6 +6,7 @@ import { exitWithUsageError, parseFlags, positiveInteger } from "../../command.m
 import { Steps } from "../../docs/examples/steps.mjs";
 import { checkCommand } from "./command.mjs";
 import { checkComparison, checkCorpus } from "./corpus.mjs";
+import { checkNest } from "./nest.mjs";
 import { installProject } from "./project.mjs";
 import { checkRepeatability } from "./repeatability.mjs";
 import { checkRunners } from "./runners.mjs";
@@ -18,7 +19,8 @@ const USAGE = `Usage: npm run verify simulation -- [options]
                    corpus         twelve services with one bug each, which must fail, and their corrected twins
                    comparison     the corpus without its checks, compared with runs without faults
                    command        chronik-simulate, with the replay command and the test file that it prints
-  --seeds <n>    Number of seeds for repeatability and for each twin (default: 10)
+                   nest           the entry point of a NestJS service: time per seed, memory, and repeatability
+  --seeds <n>    Number of seeds for repeatability, for nest and for each twin (default: 10)
   --keep         Keep the temporary project`;
 const PARTS = {
   runners: checkRunners,
@@ -26,6 +28,7 @@ const PARTS = {
   corpus: checkCorpus,
   comparison: checkComparison,
   command: checkCommand,
+  nest: checkNest,
 };
 
 const { values } = parseFlags(USAGE, {
