@@ -5,9 +5,10 @@ import type { Command } from "commander";
 import { createProgram } from "../../src/commands/program.ts";
 import { commandsOf, inlineCode, type Page } from "./markdown.ts";
 
-/** Where the commands of package.json read their flags. */
+/** Where the commands of package.json and of the packages read their flags. */
 const SOURCES: Readonly<Record<string, string>> = {
   chaos: "packages/chaos-cli/src/cli.ts",
+  "chronik-simulate": "packages/simulator/src/compare/arguments.ts",
   clients: "tools/compat/clients/main.mjs",
   "clients -- security": "tools/compat/security/main.ts",
   "clients -- import": "tools/compat/import/main.ts",
