@@ -61,7 +61,9 @@ export class ChronikProcess {
   /** Resolves when stdout contains the text. */
   async prints(text: string | RegExp): Promise<void> {
     const has = () => (typeof text === "string" ? this.stdout.includes(text) : text.test(this.stdout));
-    await eventually(`${text} in:\n${this.stdout}\n${this.stderr}`, () => Promise.resolve(has()));
+    await eventually(String(text), () => Promise.resolve(has())).catch((error) => {
+      throw new Error(`${error.message} in:\n${this.stdout}\n${this.stderr}`);
+    });
   }
 }
 
@@ -106,11 +108,16 @@ const PORTS = { from: 11_000, count: 19_000 };
 const PORTS_OF_WORKER = Math.floor(PORTS.count / INTEGRATION_WORKERS);
 const FIRST_PORT = PORTS.from + ((Number(process.env.VITEST_POOL_ID ?? 1) - 1) % INTEGRATION_WORKERS) * PORTS_OF_WORKER;
 
+/** A test may ask twice before it binds the first ports, which then still look free. */
+const reservedPorts = new Set<number>();
+
 /** Finds a base port such that three ports `step` apart are free, as are those 100 and 200 above them. */
 export async function findBasePort(step = 1): Promise<number> {
   for (;;) {
     const base = FIRST_PORT + Math.floor(Math.random() * (PORTS_OF_WORKER - 300));
     const ports = [0, 100, 200].flatMap((above) => [0, 1, 2].map((index) => base + above + index * step));
+    if (ports.some((port) => reservedPorts.has(port))) continue;
+    for (const port of ports) reservedPorts.add(port);
     const free = await Promise.all(ports.map(isFree));
     if (free.every(Boolean)) return base;
   }
