@@ -1,9 +1,12 @@
+import { type Crc32c, createFolding } from "./folding.ts";
 import { crc32cSlicing } from "./slicing.ts";
 
 export { crc32cConcat } from "./concat.ts";
 
 /** Input size at which hardware instructions outweigh the cost of the native call. */
 const NATIVE_BYTES_MIN = 200;
+/** Input size at which folding outweighs the cost of its copies. */
+const FOLDING_BYTES_MIN = 6 * 1024;
 
 /** Declared here so that the package compiles without the Node.js types. */
 declare const process: {
@@ -14,10 +17,19 @@ declare const process: {
   };
 };
 
-type Crc32c = (bytes: Uint8Array, seed: number) => number;
-
 /** Falls back to JavaScript, which is several times slower, if no binary is installed for this platform. */
-const crc32cLong = native() ?? crc32cSlicing;
+const crc32cMedium = native() ?? crc32cSlicing;
+/** Created at the first long input, so that it does not delay the startup. */
+let crc32cLong: Crc32c | undefined;
+
+/** WebAssembly is missing under `--jitless`, and its memory does not fit every limit on the address space. */
+function folding(): Crc32c | null {
+  try {
+    return createFolding(crc32cMedium);
+  } catch {
+    return null;
+  }
+}
 
 function native(): Crc32c | null {
   try {
@@ -55,5 +67,8 @@ function withoutFullReport(load: () => Crc32c): Crc32c {
  * @returns An unsigned 32-bit integer.
  */
 export function crc32c(bytes: Uint8Array, seed = 0): number {
-  return bytes.length < NATIVE_BYTES_MIN ? crc32cSlicing(bytes, seed) : crc32cLong(bytes, seed);
+  if (bytes.length < NATIVE_BYTES_MIN) return crc32cSlicing(bytes, seed);
+  if (bytes.length < FOLDING_BYTES_MIN) return crc32cMedium(bytes, seed);
+  crc32cLong ??= folding() ?? crc32cMedium;
+  return crc32cLong(bytes, seed);
 }
