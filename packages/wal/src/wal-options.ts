@@ -41,6 +41,11 @@ export interface WalOptions {
    */
   readonly recentBytes: number;
   /**
+   * Memory for the newest batches of logs whose readers keep up, across all logs. Only reads with `isShared` use it.
+   * Default 8 MiB. 0 turns it off.
+   */
+  readonly tailBytes?: number;
+  /**
    * Bytes verified or written per event loop turn ahead of a large append. Applies to batches of more than four times
    * this size. Default 1 MiB.
    */
@@ -69,6 +74,7 @@ export function walOptions(options: Partial<WalOptions> = {}): Required<WalOptio
     writeBehindBytes: options.writeBehindBytes ?? 32 * MiB,
     filesOpenMax: options.filesOpenMax ?? 3000,
     recentBytes: options.recentBytes ?? 128 * MiB,
+    tailBytes: options.tailBytes ?? 8 * MiB,
     sliceBytes: options.sliceBytes ?? MiB,
     inPlaceBytesMin: options.inPlaceBytesMin ?? 192 * 1024,
     diskFullRetryMs: options.diskFullRetryMs ?? 1000,

@@ -10,6 +10,7 @@ import { JOURNAL_END_FILE, JournalEnd } from "./journal/journal-end.ts";
 import { JOURNAL_DIRECTORY } from "./journal/layout.ts";
 import { BatchWalk } from "./log/batch-walk.ts";
 import { BlockedLogs } from "./log/blocked-logs.ts";
+import { TailMemory } from "./log/cached-tail.ts";
 import type { CorruptRange } from "./log/corrupt-ranges.ts";
 import { DirectoryNames } from "./log/directory-names.ts";
 import { FilePool } from "./log/file-pool.ts";
@@ -170,7 +171,8 @@ export class Wal {
     const pageCache = { passedBytes: 0, keptBytes: this.#options.recentBytes };
     const { sliceBytes } = this.#options;
     const walk = new BatchWalk(framing);
-    this.#context = { disk, framing, pool, pageCache, walk, wallClock, sliceBytes, defer, allocate };
+    const tailMemory = new TailMemory(this.#options.tailBytes, allocate);
+    this.#context = { disk, framing, pool, pageCache, tailMemory, walk, wallClock, sliceBytes, defer, allocate };
     this.#pacer = new Pacer(defer);
     this.#sweeper = new Pacer(defer, 1);
     this.#trash = new Trash({ disk, timers, log: this.#log });

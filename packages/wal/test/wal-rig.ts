@@ -43,11 +43,12 @@ export function openWal(disk: SimDisk, scheduler: SimScheduler, init: Partial<Op
 export function readAll(
   log: PartitionLog,
   bytesMax = 1000,
+  isShared = false,
 ): { bytes: Uint8Array; baseOffset: number; lastOffset: number }[] {
   const batches = [];
   let offset = log.logStartOffset;
   while (offset < log.readableEndOffset) {
-    const bytes = log.read({ offset, bytesMax });
+    const bytes = log.read({ offset, bytesMax, isShared });
     // The read's own flush of pending writes may have found the disk full.
     if (bytes.length === 0 && offset >= log.readableEndOffset) break;
     if (bytes.length === 0) throw new Error(`nothing to read at ${offset}, before ${log.readableEndOffset}`);

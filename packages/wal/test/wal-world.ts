@@ -120,7 +120,8 @@ export class WalWorld implements CrashSubject {
     this.reached = reached;
     this.explorer = new CrashExplorer(this, policy, new SeededRandom(this.#random.seed()));
     const writeBehindBytes = seed % 7 < 3 ? 1024 : 16 * 1024;
-    this.#options = { ...someOptions(new SeededRandom(this.#random.seed())), writeBehindBytes };
+    const tailBytes = seed % 2 === 0 ? 4096 : 64 * 1024;
+    this.#options = { ...someOptions(new SeededRandom(this.#random.seed())), writeBehindBytes, tailBytes };
     this.#scheduler = new SimScheduler(this.#random);
     this.disk = new SimDisk(this.#scheduler);
     this.disk.copiesOnWrite = seed % 4 === 3;
@@ -433,12 +434,14 @@ export class WalWorld implements CrashSubject {
         throw new Error(`[${log.logStartOffset},${log.logEndOffset}) is not [${model.startOffset},${model.endOffset})`);
       }
       if (log.durableEndOffset > log.logEndOffset) throw new Error("the durable end is past the log end");
-      const readable = readAll(log);
-      const expected = model.read(isReplacing(log)).filter((batch) => batch.lastOffset < log.readableEndOffset);
-      if (readable.length !== expected.length) throw new Error(`${readable.length} batches, not ${expected.length}`);
-      readable.forEach(({ bytes }, at) => {
-        if (!sameBytes(bytes, expected[at]!.bytes)) throw new Error(`batch ${at} of ${keyOf(log)} differs`);
-      });
+      for (const isShared of [false, true]) {
+        const readable = readAll(log, 1000, isShared);
+        const expected = model.read(isReplacing(log)).filter((batch) => batch.lastOffset < log.readableEndOffset);
+        if (readable.length !== expected.length) throw new Error(`${readable.length} batches, not ${expected.length}`);
+        readable.forEach(({ bytes }, at) => {
+          if (!sameBytes(bytes, expected[at]!.bytes)) throw new Error(`batch ${at} of ${keyOf(log)} differs`);
+        });
+      }
       if (log.segments().length > 1) this.reached.roll++;
     }
   }

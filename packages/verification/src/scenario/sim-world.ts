@@ -34,6 +34,8 @@ const SEGMENT_MS = 604_800_000;
 const STATE_SNAPSHOT_BYTES = 256;
 /** Small enough that consumers often read from disk, concurrently with other events. */
 const RECENT_BYTES = 4096;
+/** Small enough that batches are often evicted before every reader has them. */
+const TAIL_BYTES = 4096;
 /** Small enough that many batches are processed over several event loop turns. */
 const SLICE_BYTES = 256;
 /** Small enough that many appends are written only to their segments. */
@@ -288,6 +290,7 @@ export function clusterKnobs(knobs: Knobs, share: ShareLimits | undefined) {
         checkpointIntervalMs: knobs.checkpointIntervalMs,
         stateSnapshotBytes: expiry?.stateSnapshotBytes ?? STATE_SNAPSHOT_BYTES,
         recentBytes: RECENT_BYTES,
+        tailBytes: TAIL_BYTES,
         sliceBytes: SLICE_BYTES,
         inPlaceBytesMin: IN_PLACE_BYTES_MIN,
         ...(knobs.writeBehindBytes !== undefined && {

@@ -110,12 +110,12 @@ export class LogReader {
   #readable(range: ReadRange): StoreRange | null {
     const { files, epochAt, catchUp } = this.#access;
     catchUp();
-    const { offset, bytesMax, loaded } = range;
+    const { offset, bytesMax, loaded, isShared = false } = range;
     if (offset < this.#log.logStartOffset || offset > this.#log.logEndOffset)
       throw new OffsetOutOfRangeError(offset, this.#log);
     const endOffset = Math.min(range.endOffset ?? Number.POSITIVE_INFINITY, files.readableEndOffset);
     if (offset >= endOffset) return null;
-    if (loaded === undefined) return { offset, bytesMax, endOffset, epochAt };
-    return { offset, bytesMax, endOffset, epochAt, loaded };
+    if (loaded === undefined) return { offset, bytesMax, endOffset, epochAt, isShared };
+    return { offset, bytesMax, endOffset, epochAt, isShared, loaded };
   }
 }

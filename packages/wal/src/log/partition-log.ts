@@ -107,8 +107,8 @@ export interface PartitionLog extends ReplicaLog {
 
   /**
    * See {@link ReplicaLog.read}. To avoid blocking the event loop, a read stops at the end of a segment or after 4 MiB,
-   * so it may return less than is available. It verifies every batch, and stops before a corrupt one. The caller
-   * owns the result and its buffer.
+   * so it may return less than is available. It verifies every batch that comes from a file, and stops before a
+   * corrupt one. The caller owns the result and its buffer, unless it sets `isShared`.
    *
    * @throws OffsetOutOfRangeError outside `[logStartOffset, logEndOffset]`.
    * @throws WalError `partitionOffline`, `partitionQuarantined`, `corruptBatch` or `closed`, or `diskFull` if no file

@@ -1,5 +1,6 @@
 import type { BatchFraming, Defer, Disk, WallClock } from "../ports.ts";
 import type { BatchWalk } from "./batch-walk.ts";
+import type { TailMemory } from "./cached-tail.ts";
 import type { FilePool } from "./file-pool.ts";
 import type { PageCacheUse } from "./recent-writes.ts";
 
@@ -11,6 +12,7 @@ export interface SegmentContext {
   /** Shared, so only one operation may use it at a time. */
   readonly walk: BatchWalk;
   readonly pageCache: PageCacheUse;
+  readonly tailMemory: TailMemory;
   readonly wallClock: WallClock;
   /** Bytes of a large batch that are verified or written per event loop turn. */
   readonly sliceBytes: number;

@@ -2,6 +2,7 @@ import { assert, isShortage } from "../errors.ts";
 import type { Replacement } from "../frames.ts";
 import type { BatchFrame } from "../ports.ts";
 import { isLargeBatch } from "./append-ahead.ts";
+import { CachedTail } from "./cached-tail.ts";
 import type { CorruptRange } from "./corrupt-ranges.ts";
 import type { WrittenRun } from "./effects.ts";
 import type { PooledFile } from "./file-pool.ts";
@@ -51,6 +52,7 @@ export class SegmentStore {
   #segments: Segment[];
   #sizeBytes: number;
   readonly #recent: RecentWrites;
+  readonly #tail: CachedTail;
   /** End of the last large batch. Reading one is slow even from cache, so reads below this use another thread. */
   #largeEndOffset = 0;
   #hints: BatchLocation[] = [];
@@ -66,6 +68,7 @@ export class SegmentStore {
     this.#segments = [...segments];
     this.#sizeBytes = segments.reduce((sum, segment) => sum + segment.sizeBytes, 0);
     this.#recent = new RecentWrites(home.context.pageCache, this.endOffset);
+    this.#tail = new CachedTail(home.context.tailMemory);
   }
 
   get startOffset(): number {
@@ -134,6 +137,7 @@ export class SegmentStore {
       this.#active.undo(before);
       throw error;
     }
+    this.#tail.append(frames, buffers);
     return runs;
   }
 
@@ -180,11 +184,13 @@ export class SegmentStore {
   /** Reads whole batches from one segment. See `ReplicaLog.read`. `range.offset` must be below the end of the store. */
   read(range: StoreRange): Uint8Array {
     const { loaded } = range;
+    const bytesMax = Math.min(range.bytesMax, READ_BYTES_MAX);
+    const cached = range.isShared ? this.#tail.read(range.offset, range.endOffset, bytesMax) : null;
+    if (cached !== null) return cached;
     if (loaded instanceof SegmentPart && loaded.isValidFor(range.offset, this.segmentOf(range.offset))) {
       return this.#readLoaded(range, loaded);
     }
     const { segment, position } = this.#locate(range.offset);
-    const bytesMax = Math.min(range.bytesMax, READ_BYTES_MAX);
     let target = this.#home.context.allocate(Math.min(bytesMax, segment.sizeBytes - position));
     let sizeBytes = this.readInto(range, target);
     if (sizeBytes < 0) {
@@ -255,12 +261,13 @@ export class SegmentStore {
     }
     if (problem !== null && end === 0) throw segment.corruptionAt(position, problem);
     this.#hint({ offset, segment, position: position + end });
+    if (range.isShared && offset >= range.endOffset) this.#tail.readerCaughtUp();
     return end;
   }
 
   /** See `LogCorruption.overwrite`. */
   overwrite(segment: Segment, range: CorruptRange, batches: Uint8Array, position: number): void {
-    this.#forgetHints();
+    this.#forgetReads();
     segment.overwrite(range, batches, position);
   }
 
@@ -295,7 +302,7 @@ export class SegmentStore {
     this.segmentOf(offset).file.requireNoFlush();
     this.#removeSnapshotsAbove(offset);
     this.#recent.truncateAt(offset);
-    this.#forgetHints();
+    this.#forgetReads();
     while (this.#active.baseOffset > offset) this.#drop(this.#segments.pop()!);
     const last = this.#active;
     if (last.endOffset <= offset) return;
@@ -308,7 +315,7 @@ export class SegmentStore {
   reset(offset: number): void {
     this.#removeSnapshotsAbove(-1);
     this.#recent.truncateAt(offset);
-    this.#forgetHints();
+    this.#forgetReads();
     for (const segment of this.#segments) this.#drop(segment);
     this.#segments = [this.#create(offset)];
     this.#sizeBytes = 0;
@@ -325,7 +332,7 @@ export class SegmentStore {
   /** Like {@link deleteBefore}, but always keeps the last segment. */
   deleteSealedBefore(offset: number): void {
     while (this.#segments.length > 1 && this.#segments[0]!.endOffset <= offset) {
-      this.#forgetHints();
+      this.#forgetReads();
       this.#drop(this.#segments.shift()!);
       // State derived from the deleted segments can no longer be rebuilt, so force a snapshot.
       this.bytesSinceSnapshot = Number.POSITIVE_INFINITY;
@@ -346,7 +353,7 @@ export class SegmentStore {
     const from = this.#segments.findIndex(({ baseOffset }) => baseOffset === states[0]!.baseOffset);
     const to = this.#segments.findIndex(({ endOffset }) => endOffset === states.at(-1)!.endOffset) + 1;
     assert(from >= 0 && to > from && to < this.#segments.length, "whole segments are replaced, and never the last");
-    this.#forgetHints();
+    this.#forgetReads();
     for (const segment of this.#segments.slice(from, to)) this.#drop(segment);
     // These file names are reused immediately.
     for (const { baseOffset } of states) this.#removeNow(baseOffset);
@@ -404,6 +411,7 @@ export class SegmentStore {
    * latter, or the whole directory is removed.
    */
   close(): void {
+    this.#forgetReads();
     for (const segment of this.#segments) segment.close();
     this.#dropped.clear();
   }
@@ -501,7 +509,9 @@ export class SegmentStore {
     this.#nextHint = (this.#nextHint + 1) % HINTS_MAX;
   }
 
-  #forgetHints(): void {
+  /** Must precede every change of the segments other than an append. */
+  #forgetReads(): void {
+    this.#tail.clear();
     this.#hints = [];
     this.#nextHint = 0;
   }

@@ -27,6 +27,11 @@ export interface ReadRange {
    * corruption quarantines it. By default, the log survives corruption only with `OpenWalOptions.onCorruptRead`.
    */
   readonly staysOnline?: boolean;
+  /**
+   * If true, the caller neither modifies nor transfers the result, which other readers may then get too. The newest
+   * batches may come from memory, so such a read does not show that the file is intact. See `WalOptions.tailBytes`.
+   */
+  readonly isShared?: boolean;
 }
 
 /** Prefetched bytes of a log. Only the log can determine whether they are still valid. */

@@ -68,7 +68,7 @@ export class BatchReader {
         return shared;
     }
     const offset = Math.max(range.offset, log.logStartOffset);
-    const read = log.read({ endOffset: log.logEndOffset, ...range, offset });
+    const read = log.read({ endOffset: log.logEndOffset, ...range, offset, isShared: true });
     if (read.byteLength === 0) return null;
     const payload = this.#from(range.offset, read);
     const run = { baseOffset: range.offset, endOffset: this.#endOf(payload, range.offset), payload };

@@ -45,7 +45,7 @@ export interface ReplicaLog {
   /**
    * Reads whole batches, starting with the one that contains `offset`: at least one if available, up to `bytesMax`, and
    * none past `endOffset`. The result is empty at the log end, or while an earlier truncation is in flight. The caller
-   * owns the result.
+   * owns the result, unless it sets `isShared`.
    */
   read(range: ReadRange): Uint8Array;
   /**

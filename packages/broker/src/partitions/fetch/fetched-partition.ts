@@ -154,7 +154,12 @@ export class FetchedPartition implements PartitionResponse {
     const bytesMax = Math.min(wanted.partitionMaxBytes, bytesLeft);
     if (partition === null || this.availableBytes === 0 || (bytesMax <= 0 && !isFirst)) return 0;
     try {
-      const range = { offset: wanted.fetchOffset, bytesMax: Math.max(1, bytesMax), endOffset: this.#endOffset };
+      const range = {
+        offset: wanted.fetchOffset,
+        bytesMax: Math.max(1, bytesMax),
+        endOffset: this.#endOffset,
+        isShared: true,
+      };
       const records =
         remote === null
           ? readForConsumer(partition.replica, loaded === null ? range : { ...range, loaded })

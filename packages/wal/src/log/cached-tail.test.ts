@@ -1,0 +1,113 @@
+import { describe, expect, test } from "vitest";
+import { emptyBatch, makeBatch } from "../../test/kafka-batch.ts";
+import { segmentFile, WalFixture } from "../../test/wal-fixture.ts";
+
+const BATCH_BYTES = 161;
+
+function start(options = {}) {
+  const fixture = new WalFixture({ options: { writeBehindBytes: 0, ...options }, onCorruptRead: () => {} });
+  const log = fixture.create();
+  return { fixture, log };
+}
+
+const shared = (log, offset, bytesMax = 1) => log.read({ offset, bytesMax, isShared: true });
+
+/** Appends batches one at a time, each of which a reader fetches at once. */
+function follow(fixture, log, count) {
+  for (let left = count; left > 0; left--) {
+    fixture.append(log, { payloadBytes: 100 });
+    fixture.settle();
+    shared(log, log.logEndOffset - 1);
+  }
+}
+
+/** A read of the file allocates its result, so two readers get the same buffer only from the cache. */
+const isCached = (log, offset) => shared(log, offset).buffer === shared(log, offset).buffer;
+
+describe("the cached tail", () => {
+  test("returns what the file has, for every range", () => {
+    const { fixture, log } = start();
+    follow(fixture, log, 1);
+    fixture.append(log, { records: 3 }, { payloadBytes: 300 }, { records: 2 });
+    fixture.settle();
+    expect(isCached(log, 2)).toBe(true);
+    for (let offset = 0; offset <= 7; offset++) {
+      for (let endOffset = offset; endOffset <= 8; endOffset++) {
+        for (const bytesMax of [0, 81, 441, 442, 443, 10_000]) {
+          const range = { offset, endOffset, bytesMax };
+          expect(log.read({ ...range, isShared: true })).toEqual(log.read(range));
+        }
+      }
+    }
+  });
+
+  test("keeps the appended bytes although the caller reuses its buffer and the file rots", () => {
+    const { fixture, log } = start();
+    follow(fixture, log, 1);
+    const batch = makeBatch({ baseOffset: 1, fill: 7 });
+    const original = batch.bytes.slice();
+    log.appendAsLeader([batch], () => batch.bytes.fill(0));
+    fixture.settle();
+    fixture.disk.rot(fixture.file(segmentFile(0)), BATCH_BYTES + 70);
+    expect(shared(log, 1)).toEqual(original);
+    expect(() => log.read({ offset: 1, bytesMax: 1 })).toThrow("checksum");
+  });
+
+  test("starts when a reader has caught up, and stops when it has gone", () => {
+    const { fixture, log } = start();
+    fixture.append(log, {}, {});
+    fixture.settle();
+    shared(log, 0);
+    follow(fixture, log, 2);
+    expect([isCached(log, 2), isCached(log, 3)]).toEqual([false, true]);
+    for (let count = 0; count < 20; count++) {
+      fixture.append(log, {});
+      fixture.settle();
+    }
+    expect([isCached(log, 3), isCached(log, 23)]).toEqual([false, false]);
+  });
+
+  test("evicts the oldest batches of all logs, and leaves the bytes of earlier reads unchanged", () => {
+    const { fixture, log } = start({ tailBytes: 4 * (BATCH_BYTES + 256) });
+    follow(fixture, log, 4);
+    const held = shared(log, 1);
+    follow(fixture, fixture.create(1), 3);
+    expect([1, 2, 3].map((offset) => isCached(log, offset))).toEqual([false, true, true]);
+    expect(held).toEqual(log.read({ offset: 1, bytesMax: 1 }));
+  });
+
+  test("has no gap after an append that is too large for it", () => {
+    const { fixture, log } = start({ tailBytes: 4000 });
+    follow(fixture, log, 2);
+    fixture.append(log, { payloadBytes: 1000 });
+    fixture.settle();
+    follow(fixture, log, 1);
+    expect(shared(log, 1, 10_000)).toEqual(log.read({ offset: 1, bytesMax: 10_000 }));
+    expect([isCached(log, 2), isCached(log, 3)]).toEqual([false, true]);
+  });
+
+  test.each([
+    ["a truncation", (log) => log.truncateTo(5, () => {})],
+    ["a reset", (log) => log.resetTo(5, () => {})],
+    [
+      "a compaction",
+      (log) => {
+        const replacement = log.replaceable.begin({ baseOffset: 4, endOffset: 8 });
+        replacement.append(emptyBatch({ baseOffset: 4, lastOffset: 7, leaderEpoch: 0 }));
+        replacement.commit(() => {});
+      },
+    ],
+  ])("does not outlive %s", (_name, change) => {
+    const { fixture, log } = start({ log: { segmentBytesMax: 700 } });
+    follow(fixture, log, 10);
+    fixture.checkpoint();
+    const before = shared(log, 5);
+    expect(isCached(log, 5)).toBe(true);
+    change(log);
+    fixture.settle();
+    fixture.append(log, { leaderEpoch: 1, payloadBytes: 10 });
+    fixture.settle();
+    expect(shared(log, 5)).not.toEqual(before);
+    expect(shared(log, 5)).toEqual(log.read({ offset: 5, bytesMax: 1 }));
+  });
+});
