@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import { crc32c as reference } from "@node-rs/crc32";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { COARSE_BYTES_MIN, createFolding, FOLDED_BYTES_MIN } from "./folding.ts";
+import { COARSE_BYTES_MIN, type Crc32c, createFolding, FOLDED_BYTES_MIN } from "./folding.ts";
 import { crc32c } from "./index.ts";
 import { crc32cSlicing } from "./slicing.ts";
 
@@ -12,7 +12,7 @@ const SEEDS = [0, 1, 0x80000000, 0xe3069283, 0xffffffff];
 const folding = createFolding(crc32cSlicing);
 
 /** Returns the inputs of these lengths for which the function differs from the reference. */
-function mismatches(compute, lengths, alignments, seeds) {
+function mismatches(compute: Crc32c, lengths: number[], alignments: number[], seeds: number[]) {
   const found = [];
   for (const length of lengths) {
     for (const alignment of alignments) {
@@ -25,7 +25,7 @@ function mismatches(compute, lengths, alignments, seeds) {
   return found.slice(0, 5);
 }
 
-const range = (from, to) => Array.from({ length: to - from }, (_, index) => from + index);
+const range = (from: number, to: number) => Array.from({ length: to - from }, (_, index) => from + index);
 
 describe("folding", () => {
   test("equals the reference for all small lengths, alignments and seeds", () => {

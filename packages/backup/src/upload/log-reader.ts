@@ -114,7 +114,7 @@ export class LogReader {
   #readNow(range: ReadRange): Uint8Array | null {
     const { replica } = this.partition;
     try {
-      const bytes = this.#isCurrent() ? replica.read({ ...range, endOffset: this.endOffset, isShared: true }) : null;
+      const bytes = this.#isCurrent() ? replica.read({ ...range, endOffset: this.endOffset }) : null;
       if (bytes !== null && bytes.length > 0) return bytes;
       this.problem = bytes === null ? "its leader has changed" : "its log is not readable yet";
     } catch (error) {

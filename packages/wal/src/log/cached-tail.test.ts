@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { emptyBatch, makeBatch } from "../../test/kafka-batch.ts";
 import { segmentFile, WalFixture } from "../../test/wal-fixture.ts";
+import type { PartitionLog } from "./partition-log.ts";
 
 const BATCH_BYTES = 161;
 
@@ -10,10 +11,10 @@ function start(options = {}) {
   return { fixture, log };
 }
 
-const shared = (log, offset, bytesMax = 1) => log.read({ offset, bytesMax, isShared: true });
+const shared = (log: PartitionLog, offset: number, bytesMax = 1) => log.read({ offset, bytesMax, isShared: true });
 
 /** Appends batches one at a time, each of which a reader fetches at once. */
-function follow(fixture, log, count) {
+function follow(fixture: WalFixture, log: PartitionLog, count: number) {
   for (let left = count; left > 0; left--) {
     fixture.append(log, { payloadBytes: 100 });
     fixture.settle();
@@ -22,7 +23,10 @@ function follow(fixture, log, count) {
 }
 
 /** A read of the file allocates its result, so two readers get the same buffer only from the cache. */
-const isCached = (log, offset) => shared(log, offset).buffer === shared(log, offset).buffer;
+function isCached(log: PartitionLog, offset: number) {
+  const first = shared(log, offset);
+  return shared(log, offset).buffer === first.buffer;
+}
 
 describe("the cached tail", () => {
   test("returns what the file has, for every range", () => {
@@ -87,11 +91,11 @@ describe("the cached tail", () => {
   });
 
   test.each([
-    ["a truncation", (log) => log.truncateTo(5, () => {})],
-    ["a reset", (log) => log.resetTo(5, () => {})],
+    ["a truncation", (log: PartitionLog) => log.truncateTo(5, () => {})],
+    ["a reset", (log: PartitionLog) => log.resetTo(5, () => {})],
     [
       "a compaction",
-      (log) => {
+      (log: PartitionLog) => {
         const replacement = log.replaceable.begin({ baseOffset: 4, endOffset: 8 });
         replacement.append(emptyBatch({ baseOffset: 4, lastOffset: 7, leaderEpoch: 0 }));
         replacement.commit(() => {});
