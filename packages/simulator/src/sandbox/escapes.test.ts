@@ -9,6 +9,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { monitorEventLoopDelay } from "node:perf_hooks";
 import { promisify } from "node:util";
+import v8 from "node:v8";
 import workerThreads from "node:worker_threads";
 import { afterAll, afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { Module } from "./module-loading.ts";
@@ -59,7 +60,9 @@ describe("a call that leads outside fails the run before it takes effect", () =>
     ['called dns.lookup("127.0.0.2")', () => dns.lookup("127.0.0.2", () => {})],
     ['called dns.lookup("127.0.0.2")', () => dns.promises.lookup("127.0.0.2")],
     ["called dns.Resolver.setServers()", () => new dns.Resolver().setServers([])],
-    ['called process.chdir("FILE")', () => process.chdir(file)],
+    ['called process.loadEnvFile("FILE")', () => process.loadEnvFile(file)],
+    ['called process.report.writeReport("FILE"). It would write', () => process.report.writeReport(file)],
+    ['called v8.writeHeapSnapshot("FILE")', () => v8.writeHeapSnapshot(file)],
   ])("%s", async (message, main) => {
     const error = await escapeOf(main);
     expect(error.message).toContain(`process test-1 ${message.replace("FILE", file).replace("NODE", node)}`);

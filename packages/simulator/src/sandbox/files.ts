@@ -7,21 +7,21 @@ import { bindingOf, describeCall, forbid, functionsOf } from "./forbid.ts";
 import { type Call, intercept } from "./intercept.ts";
 import { isImporting, rejectImport } from "./module-loading.ts";
 import { writeOutput } from "./output.ts";
-import { FILE_OPERATIONS, ProcessFiles } from "./process-files.ts";
+import { FILE_OPERATIONS, filesOf } from "./process-files.ts";
+import { forbidDiagnosticFiles, isReadOnly, rejectWriteWhileLoading } from "./real-disk.ts";
 import { mainGlobal } from "./realms.ts";
 import { deliver } from "./thread-pool.ts";
-import { outside, type VirtualProcess } from "./virtual-process.ts";
+import { outside } from "./virtual-process.ts";
 
-export const USE_NO_FILES =
-  "That file operation is not simulated. Turn off the feature that needs it, such as watching for changes, and import " +
-  "@chronik/simulator before all other modules.";
+const NOT_SIMULATED = "That file operation is not simulated. Turn off the feature that needs it.";
+/** For a call that has bypassed the public functions. */
+export const USE_NO_FILES = `${NOT_SIMULATED} If a module saved the function, import @chronik/simulator before it.`;
 
-/** These only call other functions of the module. */
 const STREAMS = ["createReadStream", "createWriteStream"];
+/** These only call other functions of the module. */
+const COMPOSITES = [...STREAMS, "glob", "globSync"];
 /** Their callbacks also receive the buffer. */
 const TRANSFERS = ["read", "readv", "write", "writev"];
-
-const filesByProcess = new WeakMap<VirtualProcess, ProcessFiles>();
 
 /** `assert(value)` quotes its source code in the message, and Jest resolves modules in JavaScript. */
 const TOOL_FRAME = /^(getErrMessage|getErrorSource\w*) node:|[\\/]jest-(resolve|message-util)[\\/]/m;
@@ -40,23 +40,35 @@ export function installFiles(): void {
   // Not imported, because Jest would substitute the test's mock of the module.
   const fs = mainGlobal.process.getBuiltinModule("node:fs");
   for (const [name, api] of Object.entries({ fs, "fs.promises": fs.promises })) {
-    for (const key of functionsOf(api).filter((each) => !STREAMS.includes(each))) {
+    for (const key of functionsOf(api).filter((each) => !COMPOSITES.includes(each))) {
       const operation = key.replace(/Sync$/, "");
       const style = api !== fs ? "promise" : key === operation ? "callback" : "sync";
       const handle = (call: Call): unknown => {
         if (isOutput(call)) return call.original();
-        if (FILE_OPERATIONS.has(operation) && !isForLoader()) return simulate(operation, style, call);
-        return reject(`${name}.${key}`, call);
+        const isRead = isReadOnly(operation, call.args);
+        if (FILE_OPERATIONS.has(operation) && !(isRead && isForLoader(style === "sync")))
+          return simulate(operation, style, call);
+        return reject(`${name}.${key}`, call, isRead, NOT_SIMULATED);
       };
       if (operation === "realpath" && api === fs) intercept(Reflect.get(fs, key), "native", handle);
       intercept(api, key, handle);
     }
   }
+  for (const key of STREAMS) {
+    // Node.js accepts only its own class of file handle.
+    intercept(fs, key, ({ args: [, options], original }) => options?.fd?.[key]?.(options) ?? original());
+  }
   // All of the above end here, including the references that modules saved before they were replaced.
   const binding = bindingOf("fs");
   for (const key of functionsOf(binding)) {
     const name = `fs.${key.replace(/(Utf8|Buffers?|String|FileHandle)$/, "")}`;
-    intercept(binding, key, (call) => (isOutput(call) ? completeOutput(key, call) : reject(name, call)));
+    const operation = key.replace(/Sync$/, "");
+    intercept(
+      binding,
+      key,
+      (call) => (isOutput(call) ? completeOutput(key, call) : reject(name, call, isReadOnly(operation, call.args))),
+      (args) => rejectWriteWhileLoading(operation, args),
+    );
   }
   for (const watcher of [bindingOf("fs_event_wrap").FSEvent!, binding.StatWatcher!]) {
     forbid(watcher.prototype, "start", (args) => describeCall("fs.watch", args), USE_NO_FILES);
@@ -65,6 +77,7 @@ export function installFiles(): void {
   for (const [job, name] of Object.entries({ ReadFileJob: "readFile", WriteFileJob: "writeFile", CpDirJob: "cp" })) {
     forbid(binding[job]?.prototype ?? {}, "run", () => `called fs.${name}()`, USE_NO_FILES);
   }
+  forbidDiagnosticFiles();
 }
 
 /** Whether an asynchronous request wrote to standard output or standard error. */
@@ -73,18 +86,21 @@ export function isCapturedWrite(request: object): boolean {
 }
 
 /** Whether Node.js or the test runner is reading a module or a source file. */
-function isForLoader(): boolean {
+function isForLoader(isSync: boolean): boolean {
   const frames = callers();
-  return frames === null || TOOL_FRAME.test(frames) || isImporting(frames);
+  return frames === null ? isSync : TOOL_FRAME.test(frames) || isImporting(frames);
 }
 
 /** An asynchronous operation takes effect at once, and reports its result in a later event. */
 function simulate(operation: string, style: "sync" | "callback" | "promise", { process, args }: Call): unknown {
-  const files = filesByProcess.get(process) ?? new ProcessFiles();
-  filesByProcess.set(process, files);
+  const files = filesOf(process);
   if (style === "sync") return files.run(operation, args);
   if (style === "promise" && operation === "open") return files.openHandle(args);
   const callback = style === "callback" && typeof args.at(-1) === "function" ? args.pop() : () => {};
+  if (operation === "cp") {
+    const copied = files.copyTree(args);
+    return style === "promise" ? copied : void copied.then(() => callback(null), callback);
+  }
   const finish = (done: (error: unknown, result?: unknown) => void): void => {
     try {
       const result = files.run(operation, args);
@@ -103,18 +119,19 @@ function isOutput({ args: [descriptor] }: Call): boolean {
   return descriptor === 1 || descriptor === 2;
 }
 
-function reject(name: string, { process, args, original }: Call): unknown {
+/** Only a tool that reads may reach the real files. */
+function reject(name: string, { process, args, original }: Call, isRead: boolean, advice = USE_NO_FILES): unknown {
   const frames = callers();
   // Without frames, a stack trace is being formatted, which reads source maps.
-  if (frames === null || TOOL_FRAME.test(frames)) return outside(original);
+  if (isRead && (frames === null || TOOL_FRAME.test(frames))) return outside(original);
   if (isImporting()) throw rejectImport(process);
-  throw process.escape(describeCall(name, args), USE_NO_FILES);
+  throw process.escape(describeCall(name, args), advice);
 }
 
 /** Captures a write to standard output or standard error. Other operations on them, such as fsync, do nothing. */
 function completeOutput(key: string, call: Call): unknown {
   const request = call.args.find((each) => typeof each?.oncomplete === "function");
-  if (key === "fstat") return request === undefined ? call.original() : reject("fs.fstat", call);
+  if (key === "fstat") return request === undefined ? call.original() : reject("fs.fstat", call, true);
   const data = WRITES[key]?.(call.args);
   if (data !== undefined) writeOutput(call.process, data.toString());
   if (request === undefined) return data?.length;

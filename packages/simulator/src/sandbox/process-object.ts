@@ -1,8 +1,11 @@
 /** Makes the `process` object act on the simulated process that calls it. */
 import os from "node:os";
+import { resolve } from "node:path";
+import { Readable } from "node:stream";
 import { USE_PROCESSES } from "./escapes.ts";
 import { forbidAll } from "./forbid.ts";
 import { type Call, intercept, replace } from "./intercept.ts";
+import { filesOf } from "./process-files.ts";
 import { GLOBALS, mainGlobal, sharedState } from "./realms.ts";
 import { currentProcess, execution, ownerOfContext, type VirtualProcess } from "./virtual-process.ts";
 import { countOperation } from "./watchdog.ts";
@@ -27,6 +30,10 @@ const EMITTER_METHODS = [
   "setMaxListeners",
 ] as const;
 
+/** The working directories of the processes that have changed theirs. */
+const directories = sharedState("directories", () => new WeakMap<VirtualProcess, string>());
+const inputs = new WeakMap<VirtualProcess, Readable>();
+
 export function installProcessObject(): void {
   intercept(os, "hostname", ({ process }) => process.environment.name);
   for (const { process: object } of GLOBALS) {
@@ -39,12 +46,37 @@ export function installProcessObject(): void {
       },
       configurable: true,
     });
-    intercept(object, "cwd", ({ process, original }) => process.environment.cwd ?? original());
+    intercept(
+      object,
+      "cwd",
+      ({ process, original }) => directories.get(process) ?? process.environment.cwd ?? original(),
+    );
+    intercept(object, "chdir", changeDirectory);
+    installInput(object);
     // The IPC channel belongs to the test runner.
     intercept(object, "send", () => true);
-    forbidAll(object, "process", "Set the `cwd` and `env` options of the process instead.", ["chdir", "loadEnvFile"]);
+    forbidAll(object, "process", "A function shares the test's variables. Run it as an `entry`.", ["loadEnvFile"]);
     forbidAll(object, "process", USE_PROCESSES, ["execve", "disconnect"]);
   }
+}
+
+function changeDirectory({ process, args: [directory] }: Call): void {
+  const path = resolve(directory);
+  if (!Object(filesOf(process).run("stat", [path])).isDirectory()) {
+    throw Object.assign(new Error(`ENOTDIR: not a directory, chdir '${directory}'`), { code: "ENOTDIR" });
+  }
+  directories.set(process, path);
+}
+
+/** Standard input is empty, as in a container without a terminal. */
+function installInput(object: NodeJS.Process): void {
+  const descriptor = Object.getOwnPropertyDescriptor(object, "stdin");
+  if (descriptor === undefined) return;
+  intercept(descriptor, "get", ({ process }) => {
+    if (!inputs.has(process)) inputs.set(process, Object.assign(Readable.from([], { objectMode: false }), { fd: 0 }));
+    return inputs.get(process);
+  });
+  Object.defineProperty(object, "stdin", descriptor);
 }
 
 function installEvents(object: NodeJS.Process): void {

@@ -1,7 +1,7 @@
 /** Lets simulated processes accept connections. A server remains a real `net.Server`, with an imitation of its handle. */
 import { AsyncResource } from "node:async_hooks";
 import dns from "node:dns";
-import type { ServerResponse } from "node:http";
+import { Server as HttpServer, type ServerResponse } from "node:http";
 import net from "node:net";
 import tls from "node:tls";
 import { USE_NO_DNS } from "./escapes.ts";
@@ -46,7 +46,8 @@ function listen({ process, self, args }: Call): unknown {
   }
   if (typeof args.at(-1) === "function") server.once("listening", args.at(-1));
   const accept = AsyncResource.bind((socket: net.Socket) => connect(server, socket));
-  const listener = process.environment.listen(port, (stream) => acceptSocket(process, stream, accept));
+  const isHttp = self instanceof HttpServer;
+  const listener = process.environment.listen(port, (stream) => acceptSocket(process, stream, accept), isHttp);
   if (listener === null) {
     const error = new Error(`listen EADDRINUSE: address already in use :::${port}`);
     deliver(process, () => server.emit("error", Object.assign(error, { code: "EADDRINUSE", syscall: "listen", port })));

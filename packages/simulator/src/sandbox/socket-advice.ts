@@ -15,6 +15,7 @@ export const ADVICE = {
     "Add the address to `aliases`, add a handler to `http`, or use a mock. Handlers serve the global " +
     "fetch, node:http and node:https, but not clients that open their own TLS sockets, such as undici.",
   noSecurity: "The simulation has no TLS or SASL. Leave them out of the client's options in the simulation.",
+  onlyHttp: "A simulated process can serve only HTTP/1.1, and not gRPC or plain TCP. Use an HTTP or Kafka transport.",
   onlyKafka: "Use `brokers` only with a Kafka client, and `schemaRegistry` for the schema registry.",
   onlyPostgres: "Use `postgresUrl` only with a PostgreSQL client, and without TLS.",
   sharedClient: "Create every client inside the process function, so that each start has its own connections.",

@@ -72,7 +72,11 @@ export interface ProcessEnvironment {
   /** Returns null if the address is not part of the simulation. A stream is never encrypted, even with `isTls`. */
   connect(address: PeerAddress, isTls?: boolean): ByteStream | null;
   /** Returns null if the port is in use. Default: the process cannot accept connections. */
-  listen?(port: number, accept: (stream: ByteStream) => void): { readonly port: number; close(): void } | null;
+  listen?(
+    port: number,
+    accept: (stream: ByteStream) => void,
+    isHttp: boolean,
+  ): { readonly port: number; close(): void } | null;
   /** Default: that of the test. */
   readonly cwd?: string | undefined;
   /** Receives console output. */
