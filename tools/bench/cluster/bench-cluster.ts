@@ -2,13 +2,17 @@ import { join } from "node:path";
 import { findChronik } from "../../../packages/chaos-cli/src/chronik-command.ts";
 import { Cluster } from "../../../packages/chaos-cli/src/cluster.ts";
 import { sumOf } from "./figures.ts";
+import { prepareTlsListener, type TlsListener } from "./tls-listener.ts";
 
 /** A system under load. */
 export interface Target {
   readonly name: string;
   readonly bootstrapServers: readonly string[];
+  readonly tls?: TlsListener | undefined;
   /** Total CPU time of its processes since they started, or NaN if unavailable. */
   readonly cpuMs: () => number;
+  /** The part of that time that JIT compiler threads used. Only a JVM has this. */
+  readonly compilerMs?: () => number;
   /** Sum of the peak memory of its processes, or NaN if unavailable. */
   readonly memoryBytes: () => number;
 }
@@ -25,12 +29,14 @@ export interface BenchClusterOptions {
   readonly nodeCount: number;
   /** Node settings other than addresses, each as name=value. */
   readonly settings: readonly string[];
+  /** Whether to add a TLS listener. Requires a single node. */
+  readonly hasTls?: boolean;
   readonly signal: AbortSignal;
 }
 
 /** @param path Path of another build. Defaults to this checkout's. */
 export async function prepareChronik(
-  { directory, settings, ...options }: BenchClusterOptions,
+  { directory, settings, hasTls, ...options }: BenchClusterOptions,
   { name, path }: { readonly name: string; readonly path?: string | undefined } = { name: "Chronik" },
 ): Promise<BenchCluster> {
   const cluster = await Cluster.prepare({
@@ -40,8 +46,17 @@ export async function prepareChronik(
     basePort: undefined,
     overrides: () => settings,
   });
+  const tls = hasTls ? await prepareTlsListener(cluster.directory, cluster.ports) : undefined;
+  if (tls !== undefined) {
+    const [plaintext, controller] = cluster.ports.map((port) => `${tls.host}:${port}`);
+    cluster.configure(() => [
+      `listeners=PLAINTEXT://${plaintext},CONTROLLER://${controller},${tls.url}`,
+      ...tls.settings,
+    ]);
+  }
   return {
     name,
+    tls,
     bootstrapServers: cluster.bootstrapServers,
     cpuMs: () => sumOf(cluster.nodeIds, (nodeId) => cluster.usage(nodeId)?.cpuMs),
     memoryBytes: () => sumOf(cluster.nodeIds, (nodeId) => cluster.usage(nodeId)?.residentBytesPeak),

@@ -1,9 +1,32 @@
-import { existsSync, readFileSync } from "node:fs";
-import { type ProcessUsage, readProcessUsage } from "../../../packages/chaos-cli/src/process-usage.ts";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import {
+  type ProcessUsage,
+  parseProcessUsage,
+  readProcessUsage,
+} from "../../../packages/chaos-cli/src/process-usage.ts";
 
 /** Returns the total CPU time of the processes, or NaN if unavailable. */
 export function cpuMsOf(pids: readonly (number | undefined)[]): number {
   return sumOf(pids, (pid) => usageOf(pid)?.cpuMs);
+}
+
+/** Returns a function that reports the total CPU time of the JIT compiler threads of JVMs (0 if unavailable). */
+export function watchCompilerThreads(pids: () => readonly (number | undefined)[]): () => number {
+  // A JVM ends surplus compiler threads, whose time must stay in the total.
+  const cpuMsByThread = new Map<string, number>();
+  return () => {
+    for (const tasks of pids().map((pid) => `/proc/${pid}/task`)) {
+      for (const thread of existsSync(tasks) ? readdirSync(tasks) : []) {
+        try {
+          const stat = readFileSync(`${tasks}/${thread}/stat`, "utf8");
+          if (/\(C[12] Compiler/.test(stat)) cpuMsByThread.set(thread, parseProcessUsage(stat, "").cpuMs);
+        } catch {
+          // The thread has exited since the listing.
+        }
+      }
+    }
+    return sumOf([...cpuMsByThread.values()], (cpuMs) => cpuMs);
+  };
 }
 
 /** Returns the total CPU time of this process's children that have exited, or NaN if unavailable. */

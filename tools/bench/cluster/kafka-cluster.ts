@@ -4,8 +4,9 @@ import { findFreePorts } from "../../../packages/chaos-cli/src/free-ports.ts";
 import { fetchClusterMetadata } from "../../../packages/chaos-cli/src/metadata.ts";
 import { waitFor } from "../../../packages/chaos-cli/src/wait-for.ts";
 import type { BenchCluster, BenchClusterOptions } from "./bench-cluster.ts";
-import { cpuMsOf, memoryBytesOf } from "./figures.ts";
+import { cpuMsOf, memoryBytesOf, watchCompilerThreads } from "./figures.ts";
 import { KafkaNode } from "./kafka-node.ts";
+import { prepareTlsListener } from "./tls-listener.ts";
 
 const HOST = "127.0.0.1";
 /** A JVM takes many seconds to start on a busy machine. */
@@ -32,6 +33,8 @@ export async function prepareKafka(libs: string, options: BenchClusterOptions): 
   const basePort = await findFreePorts(2 * nodeCount);
   const ports = Array.from({ length: nodeCount }, (_, index) => basePort + index);
   const voters = ports.map((port, index) => `${index + 1}@${HOST}:${port + nodeCount}`);
+  const reserved = ports.flatMap((port) => [port, port + nodeCount]);
+  const tls = options.hasTls ? await prepareTlsListener(directory, reserved) : undefined;
   const nodes: KafkaNode[] = [];
   let isStopped = false;
 
@@ -42,8 +45,8 @@ export async function prepareKafka(libs: string, options: BenchClusterOptions): 
       "process.roles=broker,controller",
       `node.id=${index + 1}`,
       `log.dirs=${join(directory, name)}`,
-      `listeners=PLAINTEXT://${HOST}:${port},CONTROLLER://${HOST}:${port + nodeCount}`,
-      "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT",
+      `listeners=PLAINTEXT://${HOST}:${port},CONTROLLER://${HOST}:${port + nodeCount}${tls ? `,${tls.url}` : ""}`,
+      ...(tls?.settings ?? ["listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT"]),
       "controller.listener.names=CONTROLLER",
       `controller.quorum.voters=${voters.join(",")}`,
       ...settings,
@@ -62,7 +65,9 @@ export async function prepareKafka(libs: string, options: BenchClusterOptions): 
   return {
     name: `Apache Kafka ${kafkaVersion(libs)}`,
     bootstrapServers: ports.map((port) => `${HOST}:${port}`),
+    tls,
     cpuMs: () => cpuMsOf(nodes.map(({ pid }) => pid)),
+    compilerMs: watchCompilerThreads(() => nodes.map(({ pid }) => pid)),
     memoryBytes: () => memoryBytesOf(nodes.map(({ pid }) => pid)),
     start: () => Promise.all(ports.map(startNode)),
     stop: () => {

@@ -9,13 +9,17 @@
 import { rmSync, writeFileSync } from "node:fs";
 import { cpus, loadavg } from "node:os";
 import { join } from "node:path";
+import { findChronik } from "../../../packages/chaos-cli/src/chronik-command.ts";
 import { megabytes } from "../../../packages/chaos-cli/src/process-usage.ts";
-import { inTempDir, parseFlags, positiveInteger } from "../../command.mjs";
+import { exitWithUsageError, inTempDir, parseFlags, positiveInteger } from "../../command.mjs";
+import { hasMinio, NO_MINIO } from "../../minio.mjs";
 import { DIRECTORY_FLAGS, OUTPUT_FLAGS } from "../shared/flags.ts";
+import { BACKUP_CASE, measureBackup } from "./kafka/backup-case.ts";
 import { CASES, type Case, type Tools } from "./kafka/cases.ts";
 import { listCaveats } from "./kafka/caveats.ts";
 import { bareDisk } from "./kafka/ceilings.ts";
-import { byCluster, type Measured, measure } from "./kafka/clusters.ts";
+import { CHECKSUM_CASES, measureChecksums } from "./kafka/checksums.ts";
+import { type Baseline, byCluster, type Measured, type MeasureOptions, measure } from "./kafka/clusters.ts";
 import { formatHeadline, HEADLINE } from "./kafka/headline.ts";
 import { plotLatency } from "./kafka/latency-plot.ts";
 import { plot } from "./kafka/plot.ts";
@@ -27,24 +31,28 @@ Compare Chronik with Apache Kafka, and with the limits of this machine: the disk
 Node.js must do on one node (the null broker) and on three (the floor).
 
   --headline                 Run only the headline cases, without the null broker and flushed Kafka,
-                             and print a Markdown table with their targets
+                             and print a Markdown table with their targets. Adds the CRC-32C cases,
+                             and the backup case if minio is on the PATH
   --kafka-libs <dir>         Apache Kafka's jars, which need Java 17 (see docs/reference/clients.md).
                              Without them, Kafka and the cases that use its tools are skipped
   --rdkafka <program>        Path of rdkafka_performance, built by "make examples" in librdkafka
   --python <program>         Python with the confluent-kafka package, for the open-loop cases
-  --baseline <chronik.js>    Also measure another Chronik build
+  --baseline [name=]<path>   Also measure the Chronik build with this chronik.js (repeatable).
+                             The target for fetches refers to the first
   --only <text>              Run only cases whose name contains this text (repeatable)
   --seconds <n>              Duration of each turn (default 10, or 4 with --headline)
   --rounds <n>               Measured rounds (default 3)
   --latency-seconds <n>      Duration of the single open-loop turn (default 120, or 30 with --headline;
                              at most 20 for the CPU case)
+  --warm-up-seconds <n>      Time limit for the warm-up of one server in one case (default 300)
   --directory <path>         Directory for data (default: a temporary directory)
   --keep                     Keep data and logs (always kept after an error)
   --json                     Print one JSON document instead of the table
   --plot <file.svg>          Also plot the medians
   --latency-plot <file.svg>  Also plot the p99 of each second of the open-loop latency cases
 
-Each server is warmed up until two consecutive results (three for open-loop latency) differ by less than 15%. Dirty
+Each server is warmed up until the median of the last third of its turns is within 10% of that of the third before, and
+Kafka also until its JIT compiler uses at most 5% of its CPU time. A server that does not settle gets no figure. Dirty
 pages are flushed between turns. A turn with more than 10% CPU steal is repeated, at most twice. Progress is printed to
 stderr.`;
 
@@ -57,11 +65,12 @@ const { values } = parseFlags(HELP, {
     "kafka-libs": { type: "string" },
     rdkafka: { type: "string" },
     python: { type: "string" },
-    baseline: { type: "string" },
+    baseline: { type: "string", multiple: true, default: [] },
     only: { type: "string", multiple: true, default: [""] },
     seconds: { type: "string" },
     rounds: { type: "string", default: "3" },
     "latency-seconds": { type: "string" },
+    "warm-up-seconds": { type: "string", default: "300" },
     ...DIRECTORY_FLAGS,
     keep: { type: "boolean", default: false },
     plot: { type: "string" },
@@ -70,64 +79,102 @@ const { values } = parseFlags(HELP, {
   },
 });
 
+/** Cases that run together, in a directory of their own. */
+type Group = (directory: string, options: MeasureOptions) => Promise<Measured>;
+
 async function run(): Promise<void> {
   const tools: Tools = { libs: values["kafka-libs"], rdkafka: values.rdkafka, python: values.python };
   const options = {
     ...tools,
-    baseline: values.baseline,
+    baselines: values.baseline.map(parseBaseline),
+    warmUpSeconds: positiveInteger("warm-up-seconds", values["warm-up-seconds"]),
     seconds: Number(values.seconds ?? (values.headline ? 4 : 10)),
     rounds: Number(values.rounds),
     latencySeconds: positiveInteger("latency-seconds", values["latency-seconds"] ?? (values.headline ? "30" : "120")),
   };
   if (tools.libs === undefined) console.error("skipping Apache Kafka: --kafka-libs was not given");
-  const chosen = chooseCases(tools);
+  if (new Set(options.baselines.map(({ name }) => name)).size < options.baselines.length) {
+    exitWithUsageError("each --baseline needs a different name");
+  }
+  const { cases, groups, skipped } = chooseCases(tools);
   await inTempDir(
     { name: "bench", parent: values.directory ?? values.folder, keep: values.keep },
     async (directory, signal) => {
       const diskS = values.headline ? Math.min(options.seconds, HEADLINE_DISK_S_MAX) : options.seconds;
       const diskBytesPerS = await bareDisk(directory, diskS);
-      const groups: Measured[] = [];
-      for (const [index, cases] of byCluster(chosen).entries()) {
+      const results: Measured[] = [];
+      for (const [index, group] of groups.entries()) {
         const groupDirectory = join(directory, `${index + 1}`);
-        groups.push(await measure(cases, groupDirectory, { ...options, signal }));
-        if (!values.keep) rmSync(groupDirectory, { recursive: true });
+        results.push(await group(groupDirectory, { ...options, signal }));
+        if (!values.keep) rmSync(groupDirectory, { recursive: true, force: true });
       }
-      report(chosen, groups, diskBytesPerS);
+      report(cases, results, { diskBytesPerS, skipped, baselines: options.baselines.map(({ name }) => name) });
     },
   );
 }
 
-/** @throws Error if no case can run. */
-function chooseCases(tools: Tools): Case[] {
+/** @throws Error if the build does not exist. */
+function parseBaseline(text: string, index: number): Baseline {
+  const [, name = `baseline ${index + 1}`, path = ""] = /^(?:([^=/\\]+)=)?(.*)$/.exec(text)!;
+  findChronik(path);
+  return { name: `Chronik ${name}`, path };
+}
+
+/** Returns the cases that can run, and the reason for each that cannot. @throws Error if none can run. */
+function chooseCases(tools: Tools): { cases: Case[]; groups: Group[]; skipped: string[] } {
   const available = values.headline
     ? CASES.filter(({ name }) => HEADLINE.has(name)).map((each) => ({ ...each, hasCeiling: false, isFlushed: false }))
     : CASES;
-  const chosen = available.filter(({ name, needs, needsRoot }) => {
-    if (!values.only.some((text) => name.includes(text))) return false;
-    const lacksTool = needs !== undefined && tools[needs] === undefined;
-    const lacksRoot = needsRoot && process.getuid?.() !== 0;
-    if (lacksTool || lacksRoot) console.error(`skipped, requires ${lacksTool ? TOOL_FLAGS[needs] : "root"}: ${name}`);
-    return !lacksTool && !lacksRoot;
-  });
-  if (chosen.length > 0) return chosen;
-  throw new Error(`no case matches; available cases: ${available.map(({ name }) => name).join("; ")}`);
+  const names = values.headline ? [...HEADLINE] : available.map(({ name }) => name);
+  const skipped: string[] = [];
+  const isChosen = (name: string, findObstacle: () => string | null = () => null): boolean => {
+    if (!names.includes(name) || !values.only.some((text) => name.includes(text))) return false;
+    const obstacle = findObstacle();
+    if (obstacle !== null) skipped.push(`Skipped: ${name} (${obstacle})`);
+    return obstacle === null;
+  };
+  const cases = available.filter(({ name, needs, needsRoot }) =>
+    isChosen(name, () => {
+      if (needs !== undefined && tools[needs] === undefined) return `requires ${TOOL_FLAGS[needs]}`;
+      return needsRoot && process.getuid?.() !== 0 ? "requires root" : null;
+    }),
+  );
+  const groups = byCluster(cases).map(
+    (own): Group =>
+      (directory, options) =>
+        measure(own, directory, options),
+  );
+  if (Object.values(CHECKSUM_CASES).some((name) => isChosen(name))) groups.unshift(measureChecksums);
+  if (isChosen(BACKUP_CASE, () => (hasMinio() ? null : NO_MINIO))) groups.push(measureBackup);
+  for (const line of skipped) console.error(line);
+  if (groups.length > 0) return { cases, groups, skipped };
+  throw new Error(`no matching case can run; available cases: ${names.join("; ")}`);
 }
 
-function report(cases: readonly Case[], groups: readonly Measured[], diskBytesPerS: number): void {
+interface ReportContext {
+  readonly diskBytesPerS: number;
+  readonly skipped: readonly string[];
+  readonly baselines: readonly string[];
+}
+
+function report(cases: readonly Case[], groups: readonly Measured[], context: ReportContext): void {
+  const { diskBytesPerS, skipped, baselines } = context;
   const turns = groups.flatMap((group) => group.turns);
   const warmUps = groups.flatMap((group) => group.warmUps);
   const clusters = groups.flatMap((group) => group.clusters);
-  const rows = summarize(cases, turns);
+  const notes = [...groups.flatMap((group) => group.notes ?? []), ...skipped];
+  const rows = summarize(cases, turns, warmUps);
   const caveats = listCaveats(turns, warmUps);
   if (values.json) {
     const machine = { cpus: cpus().length, load: loadavg(), diskBytesPerS };
-    console.log(JSON.stringify({ ...machine, clusters, rows, turns, warmUps, caveats }));
+    console.log(JSON.stringify({ ...machine, clusters, rows, turns, warmUps, notes, caveats }));
   } else {
-    const disk = `${(diskBytesPerS / 1e6).toFixed(0)} MB/s`;
     const lines = values.headline
-      ? [formatHeadline(turns, clusters)]
-      : [`the disk alone: ${disk}`, formatTable(rows), ...clusters.map(formatCluster)];
-    console.log([...lines, ...caveats.map((caveat) => `- Warning: ${caveat}`)].join("\n"));
+      ? [formatHeadline({ turns, warmUps, clusters }, baselines)]
+      : [formatTable(rows), ...clusters.map(formatCluster)];
+    const disk = `The disk's durable rate: ${(diskBytesPerS / 1e6).toFixed(0)} MB/s`;
+    const remarks = [disk, ...notes, ...caveats.map((caveat) => `Warning: ${caveat}`)];
+    console.log([...lines, ...remarks.map((remark) => `- ${remark}`)].join("\n"));
   }
   if (values.plot !== undefined) writeFileSync(values.plot, plot(rows));
   const latencyPlot = values["latency-plot"];

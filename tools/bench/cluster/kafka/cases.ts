@@ -5,11 +5,13 @@ import { fetchClusterMetadata, fetchTopicMetadata } from "../../../../packages/c
 import type { Target } from "../bench-cluster.ts";
 import type { Endpoint } from "../exchange.ts";
 import { DISK, FLOOR } from "./ceilings.ts";
+import { EVENT_BYTES, encodeEventBatch } from "./compressed.ts";
+import { runFanOut } from "./fan-out.ts";
 import { runLibrdkafka } from "./librdkafka.ts";
 import { type Latency, runOpenLoop } from "./open-loop.ts";
 import { PACED_RECORD_BYTES, sendPaced } from "./paced.ts";
 import { runConsumerTool, runPerfTool } from "./perf-tool.ts";
-import { CONNECTIONS, prebuiltRequest, RECORD_BYTES, sendPrebuilt } from "./prebuilt.ts";
+import { CONNECTIONS, encodeBatchRequest, prebuiltRequest, RECORD_BYTES, sendPrebuilt } from "./prebuilt.ts";
 import { prebuiltFetches, sendFetches, writeRecordsToFetch } from "./prebuilt-fetches.ts";
 
 /** Paths of third-party tools. */
@@ -27,7 +29,7 @@ export interface BenchContext extends Tools {
   readonly signal: AbortSignal;
 }
 
-export type Unit = "MB/s" | "ms p99" | "CPU s" | "% of a core";
+export type Unit = "MB/s" | "ms p99" | "CPU s" | "CPU s/GB" | "% of a core";
 
 export interface Case {
   readonly name: string;
@@ -45,6 +47,8 @@ export interface Case {
   readonly limit?: typeof DISK | typeof FLOOR;
   /** Whether Chronik also runs with its journal on tmpfs. */
   readonly hasTmpfsJournal?: boolean;
+  /** Whether the servers need a TLS listener. */
+  readonly hasTls?: boolean;
   /** The tool that this case requires. */
   readonly needs?: keyof Tools;
   /** Whether the case is one long run at a fixed rate, on a topic with the default segment size and retention. */
@@ -84,6 +88,40 @@ function prebuilt(name: string, shape: RequestShape): Case {
       const request = prebuiltRequest(topicName, { ...shape, partitions });
       const bytesPerS = await sendPrebuilt(endpointOf(bootstrapServers[0]!), request, seconds);
       return { value: bytesPerS / 1e6, bytes: bytesPerS * seconds };
+    },
+  };
+}
+
+const EVENTS_PER_BATCH = 500;
+
+/** The figures count the bytes of the record values before compression. */
+const COMPRESSED: Case = {
+  name: "1 node, requests of 12 LZ4 batches of 500 x 100 B",
+  topic: { name: "compressed", partitions: 12 },
+  nodes: 1,
+  unit: "MB/s",
+  hasCeiling: false,
+  run: async ({ bootstrapServers }, { seconds }, topic) => {
+    const partitions = Array.from({ length: COMPRESSED.topic.partitions }, (_, index) => index);
+    const request = encodeBatchRequest(topic, partitions, await encodeEventBatch(EVENTS_PER_BATCH));
+    const requestsPerS = (await sendPrebuilt(endpointOf(bootstrapServers[0]!), request, seconds)) / request.length;
+    const bytesPerS = requestsPerS * partitions.length * EVENTS_PER_BATCH * EVENT_BYTES;
+    return { value: bytesPerS / 1e6, bytes: bytesPerS * seconds };
+  },
+};
+
+function fanOut(name: string, { hasTls }: { readonly hasTls: boolean }): Case {
+  return {
+    name,
+    hasTls,
+    topic: { name: "fan-out", partitions: 1 },
+    nodes: 1,
+    unit: "CPU s/GB",
+    hasCeiling: false,
+    run: async ({ bootstrapServers, tls, cpuMs }, { seconds, signal }, topic) => {
+      const endpoint = hasTls ? { host: tls!.host, port: tls!.port, ca: tls!.ca } : endpointOf(bootstrapServers[0]!);
+      const { bytes, latency, ...used } = await runFanOut({ endpoint, topic, seconds, cpuMs, signal });
+      return { value: used.cpuMs / 1000 / (bytes / 1e9), bytes, latency };
     },
   };
 }
@@ -277,6 +315,9 @@ const SMALL = { recordBytes: 100, recordsPerS: 500_000 } as const;
 const WRITTEN = prebuilt("1 node, requests of 12 x 64 KB", { partitions: 12, batchBytes: 64_000 });
 
 export const CASES: readonly Case[] = [
+  // A JVM compiles a method after a number of calls, so the cases with the most requests warm it up for the others.
+  fanOut("1 node, fan-out to 5 consumers, plaintext", { hasTls: false }),
+  fanOut("1 node, fan-out to 5 consumers, TLS", { hasTls: true }),
   prebuilt("1 node, requests of one 1 MB batch", { partitions: 1, batchBytes: 1_000_000 }),
   WRITTEN,
   fetching("1 node, requests of 12 x 64 KB fetched, just written", WRITTEN, { isCold: false }),
@@ -284,6 +325,7 @@ export const CASES: readonly Case[] = [
   fetching("1 node, requests of 12 x 64 KB fetched, from the disk", WRITTEN, { isCold: true }),
   reading("1 node, Kafka's consumer tool, from the disk", WRITTEN, { isCold: true }),
   { ...prebuilt("1 node, requests of 12 x 16 KB", { partitions: 12, batchBytes: 16_000 }), hasTmpfsJournal: true },
+  COMPRESSED,
   shared("2 nodes, requests of 12 x 64 KB", { partitions: 12, batchBytes: 64_000 }),
   shared("2 nodes, requests of 12 x 16 KB", { partitions: 12, batchBytes: 16_000 }),
   withTool({ name: "1 node, Kafka's tool, 1 KiB", nodes: 1, unit: "MB/s", partitions: 12, ...KILOBYTE }),
@@ -311,13 +353,12 @@ export const CASES: readonly Case[] = [
     recordBytes: 100,
     recordsPerS: 20_000,
   }),
-  // These run last, when the throughput cases have also warmed up the JIT compilers.
+  paced("3 nodes, 2,000 requests/s", 2000),
+  paced("3 nodes, one request at a time", null),
+  paced("3 nodes, 500 requests/s", 500),
   openLoop("3 nodes, open loop, 10,000 records/s", 10_000, "ms p99"),
   openLoop("3 nodes, open loop, 2,000 records/s", 2000, "ms p99"),
   openLoop("3 nodes, open loop, 500 records/s, broker CPU", 500, "CPU s"),
-  paced("3 nodes, one request at a time", null),
-  paced("3 nodes, 500 requests/s", 500),
-  paced("3 nodes, 2,000 requests/s", 2000),
   IDLE,
 ];
 

@@ -9,7 +9,7 @@ const IDLE_CORES_MAX = 0.1;
 export function listCaveats(turns: readonly Turn[], warmUps: readonly WarmUp[]): string[] {
   const unsettled = warmUps
     .filter(({ isSettled }) => !isSettled)
-    .map((each) => `${each.case}: ${each.contender} had not settled after ${each.results.length} warm-up rounds`);
+    .map((each) => `${each.case}: ${each.contender} had not settled after ${each.results.length} warm-up turns`);
   const stolen = turns
     .filter((turn) => turn.stolen > STOLEN_MAX)
     .map(

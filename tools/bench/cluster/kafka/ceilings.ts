@@ -7,6 +7,9 @@ import { fileURLToPath } from "node:url";
 import type { BenchCluster } from "../bench-cluster.ts";
 import { cpuMsOf, memoryBytesOf } from "../figures.ts";
 
+export const CHRONIK = "Chronik";
+export const NODE_RS = "@node-rs/crc32";
+export const BACKUP_OFF = "backup off";
 export const NULL_BROKER = "null broker";
 export const FLOOR = "floor";
 export const DISK = "disk";

@@ -22,15 +22,22 @@ interface Server extends Contender {
   stop(): Promise<unknown>;
 }
 
+/** Another Chronik build to compare with. */
+export interface Baseline {
+  readonly name: string;
+  readonly path: string;
+}
+
 export interface MeasureOptions extends Schedule {
-  /** Path of another Chronik build to compare with. */
-  readonly baseline: string | undefined;
+  readonly baselines: readonly Baseline[];
 }
 
 export interface Measured {
   readonly turns: readonly Turn[];
   readonly warmUps: readonly WarmUp[];
   readonly clusters: readonly Started[];
+  /** Details to print below the table. */
+  readonly notes?: readonly string[];
 }
 
 /**
@@ -48,10 +55,11 @@ export async function measure(cases: readonly Case[], directory: string, context
   const started: (Omit<Started, "memoryBytes"> & { readonly cluster: BenchCluster })[] = [];
   const journalDir = cases.some(({ hasTmpfsJournal }) => hasTmpfsJournal) ? makeTmpfsDirectory() : null;
   try {
-    const { libs, baseline, signal } = context;
+    const { libs, baselines, signal } = context;
     const { nodes } = cases[0]!;
     const partitions = Math.max(...cases.map(({ topic }) => topic.partitions));
-    const options = { directory, nodeCount: nodes, settings: settingsFor(nodes), signal };
+    const hasTls = cases.some((each) => each.hasTls);
+    const options = { directory, nodeCount: nodes, hasTls, settings: settingsFor(nodes), signal };
     const chronikOptions = { ...options, settings: ["min.insync.replicas=1", ...options.settings] };
     const start = async (cluster: BenchCluster, suffixes: readonly string[]) => {
       console.error(`starting ${cluster.name}, ${nodes === 1 ? "1 node" : `${nodes} nodes`}`);
@@ -61,9 +69,7 @@ export async function measure(cases: readonly Case[], directory: string, context
     };
     // The first contender is the numerator of every ratio.
     await start(await prepareChronik(chronikOptions), [""]);
-    if (baseline !== undefined) {
-      await start(await prepareChronik(chronikOptions, { name: "Chronik baseline", path: baseline }), [""]);
-    }
+    for (const baseline of baselines) await start(await prepareChronik(chronikOptions, baseline), [""]);
     if (libs !== undefined) {
       const kafka = await prepareKafka(libs, options);
       await start(kafka, ["", FLUSHED]);

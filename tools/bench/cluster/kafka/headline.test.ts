@@ -1,9 +1,11 @@
 import { expect, test } from "vitest";
+import { BACKUP_CASE } from "./backup-case.ts";
 import { CASES } from "./cases.ts";
 import { listCaveats } from "./caveats.ts";
+import { CHECKSUM_CASES } from "./checksums.ts";
 import { formatHeadline, HEADLINE } from "./headline.ts";
 import { plotLatency } from "./latency-plot.ts";
-import type { Turn } from "./summary.ts";
+import type { Turn, WarmUp } from "./summary.ts";
 
 const KAFKA = "Apache Kafka 4.4.0";
 const LATENCY = "3 nodes, open loop, 10,000 records/s";
@@ -13,11 +15,11 @@ function turn(name: string, contender: string, value: number, rest: Partial<Turn
   return { case: name, contender, value, cpuSPerGb: 1, stolen: 0, ...rest };
 }
 
-function format(turns: readonly Turn[]): string[] {
+function format(turns: readonly Turn[], baselines: readonly string[] = [], warmUps: readonly WarmUp[] = []): string[] {
   const cluster = { nodes: 3, partitions: 12, readyMs: 1 };
   const names = [...new Set(turns.map(({ contender }) => contender))];
   const clusters = names.slice(0, 2).map((name, index) => ({ ...cluster, name, memoryBytes: 4 ** index * 1e8 }));
-  return formatHeadline(turns, clusters).split("\n");
+  return formatHeadline({ turns, warmUps, clusters }, baselines).split("\n");
 }
 
 const TURNS = [
@@ -29,23 +31,39 @@ const TURNS = [
 ];
 
 test("every headline row names a case", () => {
-  expect(CASES.map(({ name }) => name)).toEqual(expect.arrayContaining([...HEADLINE.keys()]));
+  const names = [...CASES.map(({ name }) => name), ...Object.values(CHECKSUM_CASES), BACKUP_CASE];
+  expect(names).toEqual(expect.arrayContaining([...HEADLINE.keys()]));
 });
 
 test("the table compares each ratio with its target", () => {
   expect(format(TURNS)).toEqual([
-    `| Case | Figure | Chronik | ${KAFKA} | disk | Target | Result |`,
+    `| Case | Figure | Chronik | ${KAFKA} | Reference | Target | Result |`,
     "| --- | --- | --- | --- | --- | --- | --- |",
-    `| ${THROUGHPUT} | MB/s | 140 | 100 | 200 | ≥ 0.95 × disk | 0.70, missed |`,
-    `| ${LATENCY} | p99, ms | 25 | 100 |  | ≤ 0.5 × Apache Kafka | 0.25, met |`,
+    `| ${THROUGHPUT} | MB/s | 140 | 100 | disk: 200 | ≥ 0.95 × disk | 0.70, missed |`,
+    `| ${LATENCY} | p99, ms | 25 | 100 |  | ≤ 0.5 × ${KAFKA} | 0.25, met |`,
     "",
     `- Peak memory, 3 nodes: Chronik 100 MB, ${KAFKA} 400 MB (ratio 0.25)`,
   ]);
 });
 
 test("a baseline build does not stand in for a missing reference", () => {
-  const lines = format([turn(THROUGHPUT, "Chronik", 140), turn(THROUGHPUT, "Chronik baseline", 70)]);
-  expect(lines[2]).toBe(`| ${THROUGHPUT} | MB/s | 140 | 70 | ≥ 0.95 × disk | not measured |`);
+  const lines = format([turn(THROUGHPUT, "Chronik", 140), turn(THROUGHPUT, "Chronik old", 70)], ["Chronik old"]);
+  expect(lines[2]).toBe(`| ${THROUGHPUT} | MB/s | 140 | 70 (ratio 2.00) |  | ≥ 0.95 × disk | not measured |`);
+});
+
+test("fetches are compared with every baseline, and their target refers to the first", () => {
+  const name = "1 node, requests of 12 x 64 KB fetched, just written";
+  const lines = format([turn(name, "Chronik", 90), turn(name, "b", 45), turn(name, "a", 100)], ["a", "b"]);
+  expect(lines[2]).toBe(`| ${name} | MB/s | 90 | 100 (ratio 0.90) | 45 (ratio 2.00) |  | ≥ 1 × a | 0.90, missed |`);
+});
+
+test.each([
+  [KAFKA, "25 | not settled"],
+  ["Chronik", "not settled | 100"],
+])("if %s has not settled, it has no figure and the row has no ratio", (contender, cells) => {
+  const turns = TURNS.filter((each) => each.case === LATENCY && each.contender !== contender);
+  const lines = format(turns, [], [{ case: LATENCY, contender, results: [], isSettled: false }]);
+  expect(lines[2]).toBe(`| ${LATENCY} | p99, ms | ${cells} |  | ≤ 0.5 × ${KAFKA} | not settled |`);
 });
 
 test("the latency plot has a logarithmic scale", () => {
@@ -59,11 +77,11 @@ test("an unsettled warm-up, CPU steal and a busy idle server are reported", () =
     turn("a", "theirs", 1, { idleCores: { ours: 0.01 } }),
   ];
   const warmUps = [
-    { case: "a", contender: "ours", results: [1, 1], isSettled: true },
-    { case: "a", contender: "theirs", results: [1, 2, 4], isSettled: false },
+    { case: "a", contender: "ours", results: [], isSettled: true },
+    { case: "a", contender: "theirs", results: [1, 2, 4].map((value) => ({ figures: [value] })), isSettled: false },
   ];
   expect(listCaveats(turns, warmUps)).toEqual([
-    "a: theirs had not settled after 3 warm-up rounds",
+    "a: theirs had not settled after 3 warm-up turns",
     "a: 20% CPU steal for ours after 2 repeats",
     "a: theirs used 30% of a core while idle",
   ]);

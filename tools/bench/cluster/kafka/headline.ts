@@ -1,14 +1,21 @@
 /* Formats the headline cases as a Markdown table that compares each ratio with its target. */
 import { megabytes } from "../../../../packages/chaos-cli/src/process-usage.ts";
 import { median } from "../../shared/statistics.ts";
-import { DISK, FLOOR, TMPFS_JOURNAL } from "./ceilings.ts";
+import { BACKUP_CASE } from "./backup-case.ts";
+import { BACKUP_OFF, CHRONIK, DISK, FLOOR, NODE_RS, TMPFS_JOURNAL } from "./ceilings.ts";
+import { CHECKSUM_CASES } from "./checksums.ts";
+import type { Measured } from "./clusters.ts";
 import { PACED_RECORD_BYTES } from "./paced.ts";
-import type { Started, Turn } from "./summary.ts";
+import { NOT_SETTLED, type Started, type Turn, unsettledIn } from "./summary.ts";
 
+/** In a target, these stand for Kafka of any version and for the first baseline. */
+const BASELINE = "baseline";
 const KAFKA = "Apache Kafka";
 
 const FIGURES = {
   "MB/s": ({ value }) => value,
+  "GB/s": ({ value }) => value,
+  "CPU s per GB delivered": ({ value }) => value,
   "CPU s/GB": ({ cpuSPerGb }) => cpuSPerGb,
   "median, ms": ({ latency }) => latency!.p50,
   "p99, ms": ({ latency }) => latency!.p99,
@@ -21,55 +28,102 @@ type Target = readonly [relation: "≤" | "≥", bound: number, reference?: stri
 type Targets = { readonly [Figure in keyof typeof FIGURES]?: Target | null };
 
 const floor = (bound: number): Target => ["≤", bound, FLOOR];
+const fanOut = (bound: number): Targets => ({
+  "CPU s per GB delivered": ["≤", bound, KAFKA],
+  "median, ms": null,
+  "p99, ms": null,
+});
 
 /** The figures of each headline case, in the order of the table. */
 const ROWS: Readonly<Record<string, Targets>> = {
+  [CHECKSUM_CASES.medium]: { "GB/s": ["≥", 2, NODE_RS] },
+  [CHECKSUM_CASES.large]: { "GB/s": ["≥", 2, NODE_RS] },
+  [CHECKSUM_CASES.worst]: { "GB/s": ["≥", 1, NODE_RS] },
   "1 node, requests of one 1 MB batch": { "MB/s": ["≥", 0.95, DISK] },
   "1 node, requests of 12 x 64 KB": { "MB/s": ["≥", 0.9, DISK], "CPU s/GB": ["≤", 4] },
-  "1 node, requests of 12 x 16 KB": { "MB/s": ["≥", 1.5, "Chronik", TMPFS_JOURNAL] },
-  "1 node, requests of 12 x 64 KB fetched, just written": { "MB/s": null },
+  "1 node, requests of 12 x 16 KB": { "MB/s": ["≥", 1.5, CHRONIK, TMPFS_JOURNAL] },
+  "1 node, requests of 12 LZ4 batches of 500 x 100 B": { "MB/s": null, "CPU s/GB": null },
+  [BACKUP_CASE]: { "MB/s": ["≥", 0.85, BACKUP_OFF] },
+  "1 node, requests of 12 x 64 KB fetched, just written": { "MB/s": ["≥", 1, BASELINE] },
+  "1 node, fan-out to 5 consumers, plaintext": fanOut(1),
+  "1 node, fan-out to 5 consumers, TLS": fanOut(0.7),
   "3 nodes, one request at a time": { "median, ms": floor(1.7), "CPU ms per request": floor(1.7) },
   "3 nodes, 500 requests/s": { "median, ms": floor(1.5), "p99, ms": floor(1.5), "CPU ms per request": floor(1.5) },
-  "3 nodes, 2,000 requests/s": { "median, ms": floor(2.5), "p99, ms": floor(2.5) },
+  "3 nodes, 2,000 requests/s": { "median, ms": floor(2), "p99, ms": floor(2) },
   "3 nodes, open loop, 10,000 records/s": { "p99, ms": ["≤", 0.5, KAFKA] },
   "3 nodes, idle": { "% of a core": ["≤", 2] },
 };
 
 export const HEADLINE: ReadonlySet<string> = new Set(Object.keys(ROWS));
 
-/** Prints the median of each contender's turns. Chronik must be the first. */
-export function formatHeadline(turns: readonly Turn[], clusters: readonly Started[]): string {
-  const names = [...new Set(turns.map(({ contender }) => contender))];
-  const head = ["Case", "Figure", ...names, "Target", "Result"];
+/** Each contender's figure in one row, by name. */
+type Figures = ReadonlyMap<string, number | typeof NOT_SETTLED>;
+
+/** Prints the median of each contender's turns. A baseline's figure is followed by Chronik's ratio to it. */
+export function formatHeadline({ turns, warmUps, clusters }: Measured, baselines: readonly string[]): string {
+  const kafka = [...turns, ...warmUps].find(({ contender }) => contender.startsWith(KAFKA))?.contender;
+  const columns = [CHRONIK, ...baselines, ...(kafka === undefined ? [] : [kafka])];
+  const aliases = { [KAFKA]: kafka, [BASELINE]: baselines[0] };
+  const head = ["Case", "Figure", ...columns, "Reference", "Target", "Result"];
   const body = Object.entries(ROWS).flatMap(([name, targets]) => {
     const own = turns.filter((turn) => turn.case === name);
-    if (own.length === 0) return [];
+    const unsettled = unsettledIn(name, warmUps);
+    if (own.length + unsettled.length === 0) return [];
     return Object.entries(targets).map(([figure, target]) => {
-      const read = FIGURES[figure as keyof Targets];
-      const values = names.map((each) => median(own.filter(({ contender }) => contender === each).map(read)));
-      return [name, figure, ...values.map(format), ...(target ? verdictOf(target, names, values) : ["", ""])];
+      const figures = figuresOf(own, unsettled, FIGURES[figure as keyof Targets]);
+      const cells = columns.map((column) => {
+        const ratio = baselines.includes(column) ? ratioOf(figures, CHRONIK, column) : null;
+        return `${format(figures.get(column))}${typeof ratio === "number" ? ` (ratio ${ratio.toFixed(2)})` : ""}`;
+      });
+      const references = [...figures]
+        .filter(([contender, value]) => !columns.includes(contender) && !Number.isNaN(value))
+        .map(([contender, value]) => `${contender}: ${format(value)}`);
+      return [
+        name,
+        figure,
+        ...cells,
+        references.join("; "),
+        ...(target ? verdictOf(target, figures, aliases) : ["", ""]),
+      ];
     });
   });
   const table = [head, head.map(() => "---"), ...body].map((cells) => `| ${cells.join(" | ")} |`);
   return [...table, "", ...memoryLines(clusters)].join("\n");
 }
 
-function verdictOf(
-  [relation, bound, reference, subject]: Target,
-  names: readonly string[],
-  values: readonly number[],
-): string[] {
-  const figureOf = (prefix: string) => values[names.findIndex((name) => name.startsWith(prefix))] ?? Number.NaN;
-  const value = (subject ? figureOf(subject) : values[0]!) / (reference ? figureOf(reference) : 1);
-  const isMet = relation === "≤" ? value <= bound : value >= bound;
-  return [
-    `${subject ? `${subject} ` : ""}${relation} ${bound}${reference ? ` × ${reference}` : ""}`,
-    Number.isNaN(value) ? "not measured" : `${format(value)}, ${isMet ? "met" : "missed"}`,
-  ];
+function figuresOf(turns: readonly Turn[], unsettled: readonly string[], read: (turn: Turn) => number): Figures {
+  const figures = new Map<string, number | typeof NOT_SETTLED>();
+  for (const name of new Set(turns.map(({ contender }) => contender))) {
+    figures.set(name, median(turns.filter(({ contender }) => contender === name).map(read)));
+  }
+  for (const name of unsettled) figures.set(name, NOT_SETTLED);
+  return figures;
 }
 
-function format(value: number): string {
-  return Number.isNaN(value) ? "" : value.toFixed(value < 10 ? 2 : 0);
+/** Returns the ratio, or the reason why there is none. Without a reference, returns the subject's figure. */
+function ratioOf(figures: Figures, subject: string, reference: string | undefined): number | string {
+  const numerator = figures.get(subject) ?? Number.NaN;
+  const denominator = reference === undefined ? 1 : (figures.get(reference) ?? Number.NaN);
+  if (numerator === NOT_SETTLED || denominator === NOT_SETTLED) return NOT_SETTLED;
+  return Number.isNaN(numerator / denominator) ? "not measured" : numerator / denominator;
+}
+
+function verdictOf(
+  [relation, bound, alias, subject]: Target,
+  figures: Figures,
+  aliases: Readonly<Record<string, string | undefined>>,
+): string[] {
+  const reference = alias && (aliases[alias] ?? alias);
+  const target = `${subject ? `${subject} ` : ""}${relation} ${bound}${reference ? ` × ${reference}` : ""}`;
+  const value = ratioOf(figures, subject ?? CHRONIK, reference);
+  if (typeof value === "string") return [target, value];
+  const isMet = relation === "≤" ? value <= bound : value >= bound;
+  return [target, `${format(value)}, ${isMet ? "met" : "missed"}`];
+}
+
+function format(value: number | string = ""): string {
+  if (typeof value === "string") return value;
+  return Number.isNaN(value) ? "" : value.toFixed(value < 10 ? 2 : value < 20 ? 1 : 0);
 }
 
 function memoryLines(clusters: readonly Started[]): string[] {

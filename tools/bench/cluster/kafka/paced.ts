@@ -29,12 +29,7 @@ export async function sendPaced(load: PacedLoad): Promise<{ requests: number; la
   try {
     await Promise.all(sockets.map((socket) => once(socket, "connect")));
     const bySecond = await collectLatencies(sockets, load);
-    const all = bySecond.flat();
-    const p50 = quantile(all, 0.5);
-    const p99 = quantile(all, 0.99);
-    const p999 = quantile(all, 0.999);
-    const p99BySecond = bySecond.flatMap((latencies) => quantile(latencies, 0.99));
-    return { requests: all.length, latency: { p50, p99, p999, p99BySecond } };
+    return { requests: bySecond.flat().length, latency: summarizeLatencies(bySecond) };
   } finally {
     for (const socket of sockets) socket.destroy();
   }
@@ -88,6 +83,13 @@ function collectLatencies(
     if (requestsPerS !== null) timers.push(setInterval(send, 1));
     send();
   }).finally(() => timers.forEach(clearTimeout));
+}
+
+/** @param bySecond The latencies of the requests that were sent in each second. */
+export function summarizeLatencies(bySecond: readonly (readonly number[])[]): Latency {
+  const all = bySecond.flat();
+  const p99BySecond = bySecond.flatMap((latencies) => quantile(latencies, 0.99));
+  return { p50: quantile(all, 0.5), p99: quantile(all, 0.99), p999: quantile(all, 0.999), p99BySecond };
 }
 
 function quantile(values: readonly number[], fraction: number): number {

@@ -1,5 +1,5 @@
-import { encodeProduceRequest, readBaseOffset } from "../../../../packages/chaos-cli/src/produce.ts";
-import { sendRequest } from "../../../../packages/chaos-cli/src/wire.ts";
+import { encodeProduceRequest, PRODUCE, readBaseOffset } from "../../../../packages/chaos-cli/src/produce.ts";
+import { encodeRequest, sendRequest } from "../../../../packages/chaos-cli/src/wire.ts";
 import { type Endpoint, exchange } from "../exchange.ts";
 
 export const CONNECTIONS = 2;
@@ -20,6 +20,12 @@ interface RequestContents {
 export function prebuiltRequest(topic: string, { partitions, batchBytes }: RequestContents): Buffer {
   const recordCount = Math.max(1, Math.round(batchBytes / RECORD_BYTES));
   return encodeProduceRequest(topic, RECORD_BYTES, { partitions, recordCount });
+}
+
+/** Encodes a produce request with acks=all that has the batch once for each partition. */
+export function encodeBatchRequest(topic: string, partitions: readonly number[], records: Uint8Array): Buffer {
+  const topicData = [{ name: topic, partitionData: partitions.map((index) => ({ index, records })) }];
+  return encodeRequest(PRODUCE, { transactionalId: null, acks: -1, timeoutMs: RESPONSE_MS_MAX / 2, topicData });
 }
 
 /**

@@ -1,18 +1,50 @@
 import { expect, test } from "vitest";
-import { hasSettled, repeatIfStolen } from "./rules.ts";
+import { hasSettled, repeatIfStolen, type WarmUpTurn } from "./rules.ts";
+
+function turnsOf(values: readonly number[], compilerShare?: number): WarmUpTurn[] {
+  return values.map((value) => ({ figures: [value], ...(compilerShare !== undefined && { compilerShare }) }));
+}
 
 test.each([
   [[], false],
-  [[100], false],
-  [[100, 114], true],
-  [[114, 100], true],
-  [[100, 115], false],
-  [[115, 100], false],
-  [[100, 100, 200], false],
-  [[10, 100, 101], true],
-  [[Number.NaN, Number.NaN], false],
+  [[100, 100, 100], false],
+  [[100, 100, 110, 110], true],
+  [[100, 100, 111, 111], false],
+  [[111, 111, 100, 100], false],
+  [[10, 30, 70, 100, 101, 99, 100, 300, 102], true],
+  [[Number.NaN, Number.NaN, Number.NaN, Number.NaN], false],
 ])("warm-up results %j have settled: %s", (results, expected) => {
-  expect(hasSettled(results)).toBe(expected);
+  expect(hasSettled(turnsOf(results))).toBe(expected);
+});
+
+test("a JVM that gains 4% in each turn never settles, even if its compiler is quiet", () => {
+  const turns = turnsOf(
+    Array.from({ length: 60 }, (_, index) => 1.04 ** index),
+    0,
+  );
+  expect(turns.filter((_, index) => hasSettled(turns.slice(0, index + 1)))).toEqual([]);
+});
+
+test("a slower drift adds up in a long warm-up", () => {
+  expect(
+    hasSettled(
+      turnsOf(
+        Array.from({ length: 36 }, (_, index) => 1.01 ** index),
+        0,
+      ),
+    ),
+  ).toBe(false);
+});
+
+test("a JVM on a plateau settles only when its compiler is quiet", () => {
+  const busy = turnsOf(Array(6).fill(100), 0.2);
+  expect(hasSettled(busy)).toBe(false);
+  expect(hasSettled([...busy, ...turnsOf([100], 0.01)])).toBe(false);
+  expect(hasSettled([...busy, ...turnsOf([100, 100, 100], 0.01)])).toBe(true);
+});
+
+test("every figure must settle", () => {
+  expect(hasSettled([8, 6, 4, 2].map((cpu) => ({ figures: [1, cpu] })))).toBe(false);
 });
 
 test.each([
@@ -23,12 +55,4 @@ test.each([
 ])("with steal times %j, a turn is repeated %i times", async (steals, repeats) => {
   const turn = await repeatIfStolen(async (repeat) => ({ repeat, stolen: steals[repeat]! }));
   expect(turn.repeat).toBe(repeats);
-});
-
-test("a slow trend does not settle if three results must agree", () => {
-  expect([hasSettled([100, 90, 81]), hasSettled([100, 90, 81], 3), hasSettled([100, 90, 95], 3)]).toEqual([
-    true,
-    false,
-    true,
-  ]);
 });

@@ -31,3 +31,10 @@ test("a result with high CPU steal is flagged", () => {
   const rows = summarize([CASE], [{ case: CASE.name, contender: "ours", value: 1, cpuSPerGb: 2, stolen: 0.4 }]);
   expect(formatTable(rows)).toContain("40 % CPU steal");
 });
+
+test("if Chronik has not settled, no other contender takes its place in the ratios", () => {
+  const turns = ["a", "b"].map((contender) => ({ case: CASE.name, contender, value: 1, cpuSPerGb: 2, stolen: 0 }));
+  const rows = summarize([CASE], turns, [{ case: CASE.name, contender: "Chronik", results: [], isSettled: false }]);
+  expect(formatTable(rows)).toMatch(/Chronik +not settled$/);
+  expect(formatTable(rows)).not.toContain(" x ");
+});

@@ -1,7 +1,8 @@
 import { median } from "../../shared/statistics.ts";
 import type { Case, Unit } from "./cases.ts";
+import { CHRONIK } from "./ceilings.ts";
 import type { Latency } from "./open-loop.ts";
-import { STOLEN_MAX } from "./rules.ts";
+import { STOLEN_MAX, type WarmUpTurn } from "./rules.ts";
 
 /** One contender's result in one round. */
 export interface Turn {
@@ -15,14 +16,15 @@ export interface Turn {
   /** Average number of cores that each other contender used during the turn, by name. */
   readonly idleCores?: Readonly<Record<string, number>>;
   readonly latency?: Latency;
+  /** The fraction of a JVM's CPU time that its JIT compiler threads used. */
+  readonly compilerShare?: number;
 }
 
 /** One contender's warm-up for one case. */
 export interface WarmUp {
   readonly case: string;
   readonly contender: string;
-  /** The value of each round, or its median latency for an open-loop latency case. */
-  readonly results: readonly number[];
+  readonly results: readonly WarmUpTurn[];
   readonly isSettled: boolean;
 }
 
@@ -49,18 +51,28 @@ export interface Row {
     readonly cpuSPerGb: number;
     /** Median of the rounds. */
     readonly stolen: number;
-    /** The first contender's median divided by this one's. */
+    /** The first contender's median divided by this one's, or NaN if Chronik did not settle. */
     readonly ratio: number;
   }[];
+  /** The contenders that have no figures because they did not settle. */
+  readonly unsettled: readonly string[];
 }
 
-export function summarize(cases: readonly Case[], turns: readonly Turn[]): Row[] {
+export const NOT_SETTLED = "not settled";
+
+/** Returns the names of the contenders that did not settle in a case. */
+export function unsettledIn(name: string, warmUps: readonly WarmUp[]): string[] {
+  return warmUps.filter((each) => each.case === name && !each.isSettled).map(({ contender }) => contender);
+}
+
+export function summarize(cases: readonly Case[], turns: readonly Turn[], warmUps: readonly WarmUp[] = []): Row[] {
   return cases.flatMap(({ name, unit }) => {
     const own = turns.filter((turn) => turn.case === name);
     const names = [...new Set(own.map(({ contender }) => contender))];
-    if (names.length === 0) return [];
+    const unsettled = unsettledIn(name, warmUps);
+    if (names.length + unsettled.length === 0) return [];
     const of = (contender: string) => own.filter((turn) => turn.contender === contender);
-    const first = median(of(names[0]!).map(({ value }) => value));
+    const first = unsettled.includes(CHRONIK) ? Number.NaN : median(of(names[0]!).map(({ value }) => value));
     const contenders = names.map((contender) => {
       const values = of(contender).map(({ value }) => value);
       const middle = median(values);
@@ -74,7 +86,7 @@ export function summarize(cases: readonly Case[], turns: readonly Turn[]): Row[]
         ratio: first / middle,
       };
     });
-    return [{ case: name, unit, contenders }];
+    return [{ case: name, unit, contenders, unsettled }];
   });
 }
 
@@ -85,11 +97,12 @@ export function formatTable(rows: readonly Row[]): string {
       ...row.contenders.map(({ name, median: middle, least, most, cpuSPerGb, stolen, ratio }, index) => {
         const range = `${rounded(least)}–${rounded(most)}`;
         const cost = Number.isNaN(cpuSPerGb) ? "" : `${cpuSPerGb.toFixed(1)} s CPU/GB`;
-        const compared = index === 0 ? "" : `x ${ratio.toFixed(2)}`;
+        const compared = index === 0 || Number.isNaN(ratio) ? "" : `x ${ratio.toFixed(2)}`;
         const doubt = stolen > STOLEN_MAX ? `  (${(stolen * 100).toFixed(0)} % CPU steal)` : "";
         const figures = `${rounded(middle).padStart(8)}${range.padStart(16)}${cost.padStart(18)}`;
         return `  ${name.padEnd(30)}${figures}${compared.padStart(10)}${doubt}`;
       }),
+      ...row.unsettled.map((name) => `  ${name.padEnd(30)}${NOT_SETTLED}`),
     ])
     .join("\n");
 }

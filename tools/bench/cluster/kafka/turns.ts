@@ -6,13 +6,13 @@ import { formatNumber } from "../../shared/output.ts";
 import type { Target } from "../bench-cluster.ts";
 import { watchSteal } from "../figures.ts";
 import type { BenchContext, Case } from "./cases.ts";
-import { hasSettled, repeatIfStolen, WARM_UP_ROUNDS_MAX } from "./rules.ts";
+import { DISK } from "./ceilings.ts";
+import { hasSettled, repeatIfStolen, type WarmUpTurn } from "./rules.ts";
 import type { Turn, WarmUp } from "./summary.ts";
 
-const WARM_UP_S = 2;
-/** Under a fixed load, a JVM keeps getting faster for about a minute, so that two short rounds prove little. */
-const LATENCY_WARM_UP = { seconds: 10, settledRounds: 3 } as const;
-const CPU_WARM_UP_S = 4;
+const WARM_UP_TURN_S = 2;
+/** Longer, because a JVM drifts slowly, and the open-loop producer takes a while to start. */
+const LONG_WARM_UP_TURN_S = 4;
 const CPU_CASE_S_MAX = 20;
 /** A server below this fraction of a core has finished the background work of its turn. */
 const CALM_CORES = 0.25;
@@ -29,19 +29,21 @@ export interface Contender extends Target {
 export interface Schedule extends BenchContext {
   readonly rounds: number;
   readonly latencySeconds: number;
+  /** Time limit for the warm-up of one contender in one case. */
+  readonly warmUpSeconds: number;
 }
 
-/** Reverses the order of the contenders in each round. An open-loop case has one long round. */
+/**
+ * Reverses the order of the contenders in each round. An open-loop case has one long round. A contender that does not
+ * settle is not measured.
+ */
 export async function measureCase(
   each: Case,
   contenders: readonly Contender[],
   schedule: Schedule,
 ): Promise<{ turns: Turn[]; warmUps: WarmUp[] }> {
-  const { rounds, seconds, warmUpS } = durationsOf(each, schedule);
-  const isSettled = (results: readonly number[]): boolean => {
-    return each.unit === "% of a core" || hasSettled(results, isLatencyRun(each) ? LATENCY_WARM_UP.settledRounds : 2);
-  };
-  const take = (contender: Contender, forS: number, label: string) => {
+  const { rounds, seconds } = durationsOf(each, schedule);
+  const take = (contender: Contender, forS: number, label: string): Promise<Turn> => {
     return takeTurn(each, { contender, contenders, label }, { ...schedule, seconds: forS });
   };
   if (each.prepare !== undefined) {
@@ -50,41 +52,50 @@ export async function measureCase(
       await quiesce(contender);
     }
   }
-  const warming = contenders.map((contender) => ({ contender, results: [] as number[] }));
-  for (let round = 1; round <= WARM_UP_ROUNDS_MAX; round++) {
-    for (const { contender, results } of warming.filter(({ results }) => !isSettled(results))) {
-      const { value, latency } = await take(contender, warmUpS, `warm-up ${round}`);
-      // The p99 of a few seconds is too noisy to settle.
-      results.push(latency?.p50 ?? value);
+  const warmUps: WarmUp[] = [];
+  // A JVM goes first, so that the others are not idle for minutes between their warm-up and their turns.
+  for (const contender of contenders.toSorted((a, b) => Number(isJvm(b)) - Number(isJvm(a)))) {
+    const needsWarmUp = contender.name !== DISK && each.unit !== "% of a core";
+    const turnS = Math.min(seconds, isJvm(contender) || each.isOpenLoop ? LONG_WARM_UP_TURN_S : WARM_UP_TURN_S);
+    const endMs = performance.now() + schedule.warmUpSeconds * 1000;
+    const results: WarmUpTurn[] = [];
+    while (needsWarmUp && !hasSettled(results) && performance.now() < endMs) {
+      results.push(toWarmUpTurn(await take(contender, turnS, `warm-up ${results.length + 1}`)));
     }
+    warmUps.push({
+      case: each.name,
+      contender: contender.name,
+      results,
+      isSettled: !needsWarmUp || hasSettled(results),
+    });
   }
+  const settled = contenders.filter(({ name }) => warmUps.some((own) => own.contender === name && own.isSettled));
   const turns: Turn[] = [];
   for (let round = 1; round <= rounds; round++) {
-    for (const contender of round % 2 === 1 ? contenders : contenders.toReversed()) {
+    for (const contender of round % 2 === 1 ? settled : settled.toReversed()) {
       const label = (repeat: number) => `round ${round} of ${rounds}${repeat > 0 ? `, repeat ${repeat}` : ""}`;
       turns.push(await repeatIfStolen((repeat) => take(contender, seconds, label(repeat))));
     }
   }
-  const warmUps = warming.map(({ contender, results }) => {
-    return { case: each.name, contender: contender.name, results, isSettled: isSettled(results) };
-  });
   return { turns, warmUps };
 }
 
-function isLatencyRun({ isOpenLoop, unit }: Case): boolean {
-  return isOpenLoop === true && unit === "ms p99";
+function isJvm({ compilerMs }: Contender): boolean {
+  return compilerMs !== undefined;
+}
+
+function toWarmUpTurn({ value, latency, cpuSPerGb, compilerShare }: Turn): WarmUpTurn {
+  // The p99 of a few seconds is too noisy to settle. CPU time is available only on Linux.
+  const figures = latency === undefined ? [value] : [latency.p50, cpuSPerGb].filter(Number.isFinite);
+  return { figures, ...(compilerShare !== undefined && { compilerShare }) };
 }
 
 function durationsOf(
   { isOpenLoop, unit }: Case,
   { rounds, seconds, latencySeconds }: Schedule,
-): { rounds: number; seconds: number; warmUpS: number } {
-  if (!isOpenLoop) return { rounds, seconds, warmUpS: Math.min(seconds, WARM_UP_S) };
-  return {
-    rounds: 1,
-    seconds: unit === "CPU s" ? Math.min(latencySeconds, CPU_CASE_S_MAX) : latencySeconds,
-    warmUpS: Math.min(latencySeconds, unit === "CPU s" ? CPU_WARM_UP_S : LATENCY_WARM_UP.seconds),
-  };
+): { rounds: number; seconds: number } {
+  if (!isOpenLoop) return { rounds, seconds };
+  return { rounds: 1, seconds: unit === "CPU s" ? Math.min(latencySeconds, CPU_CASE_S_MAX) : latencySeconds };
 }
 
 interface TurnOptions {
@@ -105,19 +116,23 @@ async function takeTurn(
     .filter(({ suffix, cpuMs }) => suffix === undefined && cpuMs !== contender.cpuMs)
     .map((other) => ({ name: other.name, cores: watchCores(other) }));
   const cpuMs = contender.cpuMs();
+  const compilerMs = contender.compilerMs?.();
   const stolen = watchSteal();
   const { value, bytes, latency } = await (contender.run ?? each.run)(contender, context, topicOf(each, contender));
+  const usedMs = contender.cpuMs() - cpuMs;
   const turn: Turn = {
     case: each.name,
     contender: contender.name,
     value,
-    cpuSPerGb: (contender.cpuMs() - cpuMs) / 1000 / (bytes / 1e9),
+    cpuSPerGb: usedMs / 1000 / (bytes / 1e9),
     stolen: stolen(),
     idleCores: Object.fromEntries(idle.map(({ name, cores }) => [name, cores()])),
     ...(latency !== undefined && { latency }),
+    ...(compilerMs !== undefined && { compilerShare: (contender.compilerMs!() - compilerMs) / usedMs }),
   };
   const median = latency === undefined ? "" : `, ${formatNumber(latency.p50)} ms p50`;
-  const figures = `${formatNumber(value)} ${each.unit}${median}, ${(turn.stolen * 100).toFixed(0)}% steal`;
+  const compiler = turn.compilerShare === undefined ? "" : `, ${(turn.compilerShare * 100).toFixed(0)}% JIT`;
+  const figures = `${formatNumber(value)} ${each.unit}${median}${compiler}, ${(turn.stolen * 100).toFixed(0)}% steal`;
   console.error(`[${process.uptime().toFixed(0)} s] ${each.name}; ${contender.name}, ${label}: ${figures}`);
   await quiesce(contender);
   return turn;
