@@ -10,7 +10,7 @@ import { simulationOf } from "./simulation.ts";
 
 const BUGS: [name: string, handler: OrderHandler, failure: RegExp][] = [
   // The crash comes before the charge or before the invoice.
-  ["a commit before the work", commitBeforeWork, /never processed/],
+  ["a commit before the work", commitBeforeWork, /lacks? a result/],
   ["a missing await", missingAwait, /has no output in the store/],
   ["a retry without idempotence", retryWithoutIdempotence, /processed more than once/],
   ["a non-atomic write to database and topic", nonAtomicWrite, /has no output in invoices/],

@@ -30,7 +30,7 @@ export async function runSimulationExample({ steps, directory, root }) {
   await steps.try("simulation: npm run typecheck", () => runCommand("npm run typecheck", project));
   await steps.try("simulation: npm run demo fails with a report and a timeline", async () => {
     const output = await runCommand("! npm run demo", project);
-    if (!output.includes("never processed")) throw new Error(`the report is missing:\n${output}`);
+    if (!/lacks? a result/.test(output)) throw new Error(`the report is missing:\n${output}`);
     if (!existsSync(join(project, "timeline.html"))) throw new Error(`timeline.html is missing:\n${output}`);
   });
   await steps.try("simulation: npm test, five bugs and 1,000 seeds", () => runCommand("npm test", project));

@@ -109,9 +109,15 @@ export class VirtualProcess {
   readonly #parked: (() => void)[] = [];
   /** What it sent in the callback in which it was paused. */
   readonly #unsent: (() => void)[] = [];
+  readonly #enters: (() => () => void)[] = [];
+  /** What must be undone after the current callback. */
+  readonly #leaves: (() => void)[] = [];
+  readonly #cleanups: (() => void)[] = [];
   #state: "running" | "paused" | "dead" = "running";
   #hasReturned = false;
   #isEnding = false;
+  /** Whether it has emitted `beforeExit` since it last had an active handle. */
+  #isDrained = false;
   /** Its own `process.exitCode` between callbacks, and the real one during a callback. */
   #otherExitCode: typeof process.exitCode;
 
@@ -177,6 +183,25 @@ export class VirtualProcess {
     else if (this.#state === "paused") this.#unsent.push(effect);
   }
 
+  /**
+   * Switches real global state for the current callback and for each later one, including their microtasks.
+   *
+   * @param enter Returns the function that switches back.
+   */
+  aroundCallbacks(enter: () => () => void): void {
+    this.#enters.push(enter);
+    this.#leaves.push(enter());
+  }
+
+  /** Calls back once the process has ended and its last callback has finished. */
+  afterEnd(cleanup: () => void): void {
+    this.#cleanups.push(cleanup);
+  }
+
+  #cleanUp(): void {
+    for (const cleanup of this.#cleanups.splice(0)) cleanup();
+  }
+
   /** SIGSTOP. The current callback finishes, but its effects wait; see {@link whenRunning}. */
   pause(): void {
     if (this.#state === "running") this.#state = "paused";
@@ -237,6 +262,7 @@ export class VirtualProcess {
     outside(() => {
       for (const handle of this.handles) handle.release?.();
       this.handles.clear();
+      if (execution.running !== this) this.#cleanUp();
       this.environment.onExit(exit);
     });
   }
@@ -274,6 +300,7 @@ export class VirtualProcess {
   /** @internal */
   execute(callback: () => void): void {
     this.#swapExitCode();
+    for (const enter of this.#enters) this.#leaves.push(enter());
     try {
       execution.storage.run(this, callback);
     } catch (error) {
@@ -284,9 +311,18 @@ export class VirtualProcess {
   /** @internal Called after each callback and its microtasks. */
   afterCallback(): void {
     this.#swapExitCode();
+    while (this.#leaves.length > 0) this.#leaves.pop()!();
+    if (this.isDead) this.#cleanUp();
     if (!this.#hasReturned || this.#state !== "running") return;
-    for (const handle of this.handles) if (handle.isActive) return;
-    if (this.events.listenerCount("exit") > 0) this.post(() => this.end());
+    for (const handle of this.handles) {
+      if (!handle.isActive) continue;
+      this.#isDrained = false;
+      return;
+    }
+    if (!this.#isDrained && this.events.listenerCount("beforeExit") > 0) {
+      this.#isDrained = true;
+      this.post(() => this.#emit("beforeExit", Number(process.exitCode ?? 0)));
+    } else if (this.events.listenerCount("exit") > 0) this.post(() => this.end());
     else this.exit({ kind: "exited", code: Number(this.#otherExitCode ?? 0) });
   }
 

@@ -19,7 +19,7 @@ describe("atLeastOnce", () => {
 
   it("names the first lost input", () => {
     expect(() => atLeastOnce(inputs, out("a:1"), byValue)).toThrow(
-      "2 of 3 inputs were never processed. Input 2 (in-0@1) has no output in out",
+      "2 of 3 inputs lack a result. Input 2 (in-0@1) has no output in out",
     );
   });
 
@@ -41,7 +41,7 @@ describe("exactlyOnce", () => {
   });
 
   it.each([
-    [["a:1", "b:2"], "1 of 3 inputs was never processed"],
+    [["a:1", "b:2"], "1 of 3 inputs lacks a result"],
     [["a:1", "b:2", "a:3", "b:2"], "Input 2 (in-0@1) has 2 outputs: out-0@1, out-0@3"],
     [["a:1", "b:2", "a:3", "c:4"], "no input has the id 4 of the output out-0@3"],
   ])("rejects %j", (texts, message) => {
@@ -99,7 +99,7 @@ describe("inOrderPerKey", () => {
   });
 
   it("does not pass without any output", () => {
-    expect(() => inOrderPerKey(inputs, [], byValue)).toThrow("3 of 3 inputs were never processed");
+    expect(() => inOrderPerKey(inputs, [], byValue)).toThrow("3 of 3 inputs lack a result");
   });
 });
 

@@ -1,6 +1,7 @@
 /** Ready-made checks. Each compares inputs with their results, such as records, rows or store entries. */
 import { inspect } from "node:util";
 import { counted } from "@chronik/common";
+import { areEmptyInputsAllowed, NoInputsError } from "./empty-inputs.ts";
 import type { GroupResult, StoreEntry, TopicRecord } from "./types.ts";
 
 /** The result of processing an input. The checks also accept rows, which may be any other object. */
@@ -21,6 +22,8 @@ export interface Evidence {
   readonly inputs: readonly object[];
   /** The ids of those inputs. */
   readonly ids?: readonly string[];
+  /** All inputs of the check, by which the report recognizes the activities of the others. */
+  readonly allInputs?: readonly object[];
   /** Where the outputs of the other inputs are: the name of a topic, or a phrase such as `the store`. */
   readonly destination?: string | undefined;
   /** The outputs of those inputs. */
@@ -73,7 +76,13 @@ export function exactlyOnce<Result extends object, Input extends object = TopicR
     const message =
       `${share(duplicated, inputs)} processed more than once. ${nameOf(duplicated[0])} has ${own.length} outputs: ` +
       own.slice(0, 3).map(locationOf).join(", ");
-    throw new CheckError(message, { problem: "duplicated", inputs: [input], ids: [id], outputs: own });
+    throw new CheckError(message, {
+      problem: "duplicated",
+      inputs: [input],
+      ids: [id],
+      outputs: own,
+      allInputs: inputs,
+    });
   }
   const [unexpected] = matches.unmatched;
   if (unexpected !== undefined) {
@@ -193,9 +202,7 @@ function match<Result extends object, Input extends object>(
   if (!areRecords && (matching.id === undefined || !inputs.every((input) => Object(input) === input))) {
     throw new TypeError(`${RECORDS_FIRST}, or other objects with an id function, as in { id: (row) => row.id }`);
   }
-  if (inputs.length === 0) {
-    throw new Error("there are no inputs to check; give the topic an input, or add a process that creates them");
-  }
+  if (inputs.length === 0 && (matching.id === undefined || !areEmptyInputsAllowed())) throw new NoInputsError();
   const { id: inputId = (input) => (input as TopicRecord).key } = matching;
   const { outputId = inputId as (output: object) => unknown } = matching;
   if (!areRecords && outputs[0] !== undefined && !hasId(inputs[0]!, inputId) && hasId(outputs[0], inputId)) {
@@ -258,13 +265,15 @@ function requireOutputs({ pairs, unmatched: [unmatched] }: Matches): void {
   const sample = pairs.flatMap(({ outputs }) => outputs)[0];
   const destination = sample && destinationOf(sample);
   const where = destination === undefined ? "" : ` in ${destination}`;
-  const message = `${share(lost, pairs)} never processed. ${nameOf(lost[0])} has no output${where}${hint}`;
+  const count = `${lost.length} of ${counted(pairs.length, "input")} ${lost.length === 1 ? "lacks" : "lack"} a result`;
+  const message = `${count}. ${nameOf(lost[0])} has no output${where}${hint}`;
   throw new CheckError(message, {
     problem: "lost",
     inputs: [lost[0].input],
     ids: [lost[0].id],
     destination,
     outputs: [],
+    allInputs: pairs.map(({ input }) => input),
   });
 }
 

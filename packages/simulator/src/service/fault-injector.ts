@@ -25,6 +25,9 @@ export class FaultInjector implements FaultPoints {
   #supervisors: readonly Supervisor[] = [];
   /** When each fault that has begun ends, or ends at the latest. */
   readonly #ends = new Map<Fault, number>();
+  /** The processes that have made an HTTP request. */
+  readonly #httpCallers = new Set<string>();
+  #isStopped = false;
 
   constructor(world: World) {
     this.#world = world;
@@ -37,12 +40,20 @@ export class FaultInjector implements FaultPoints {
 
   start(plan: readonly Fault[], supervisors: readonly Supervisor[]): void {
     this.#supervisors = supervisors;
-    for (const fault of plan) {
-      this.#world.loop.queue.after(fault.atMs, () => {
+    for (const planned of plan) {
+      this.#world.loop.queue.after(planned.atMs, () => {
+        if (this.#isStopped) return;
+        const fault = "fallback" in planned && !this.#httpCallers.has(planned.process) ? planned.fallback! : planned;
         if ("effects" in fault && fault.effects > 0) this.#armed.add({ fault, effectsLeft: fault.effects });
         else this.#inject(fault);
       });
     }
+  }
+
+  /** Skips the faults that have not begun. */
+  stop(): void {
+    this.#isStopped = true;
+    this.#armed.clear();
   }
 
   onEffect(process: string, effect: Effect): void {
@@ -51,6 +62,7 @@ export class FaultInjector implements FaultPoints {
   }
 
   take(process: string, kinds: readonly FaultKind[], isWrite: boolean): Fault | undefined {
+    if (kinds.includes("httpErrors")) this.#httpCallers.add(process);
     const fault = this.#due(process, kinds, isWrite);
     if (fault !== undefined) this.#begin(fault, () => {});
     return fault;

@@ -49,6 +49,8 @@ export type Fault = {
       readonly hitsReads?: boolean;
       /** Whether the process's session timeout is added to the duration. */
       readonly outlastsSession?: boolean;
+      /** Replaces an HTTP fault if the process has made no request by `atMs`. It has the same id and time. */
+      readonly fallback?: Fault;
     }
 );
 
@@ -66,14 +68,31 @@ export interface PlanOptions {
 const FAULTS_MAX = 5;
 
 export function planFaults(random: SeededRandom, options: PlanOptions): Fault[] {
-  const possible = options.kinds.filter(
-    (kind) => targetsOf(kind, options).length > 0 || kind === "brokerCrashes" || kind === "networkPartitions",
-  );
-  const weighted = possible.flatMap((kind) => Array<FaultKind>(WEIGHTS[kind]).fill(kind));
+  const weighted = weightedKindsOf(options);
   if (weighted.length === 0) return [];
   return Array.from({ length: 1 + random.below(FAULTS_MAX) }, () => random.below(options.durationMs))
     .sort((one, other) => one - other)
     .map((atMs, index) => drawFault(random, random.pick(weighted), { id: index + 1, atMs }, options));
+}
+
+/** Gives each HTTP fault of a process a fallback of another kind, because the process may never make a request. */
+export function withFallbacks(plan: readonly Fault[], random: SeededRandom, options: PlanOptions): Fault[] {
+  const weighted = weightedKindsOf({ ...options, httpCallers: [] });
+  return plan.map((fault) => {
+    const isUncertain =
+      "effects" in fault && fault.kind.startsWith("http") && options.processes.includes(fault.process);
+    if (!isUncertain || weighted.length === 0) return fault;
+    return {
+      ...fault,
+      fallback: drawFault(random, random.pick(weighted), { id: fault.id, atMs: fault.atMs }, options),
+    };
+  });
+}
+
+function weightedKindsOf(options: PlanOptions): FaultKind[] {
+  return options.kinds
+    .filter((kind) => targetsOf(kind, options).length > 0 || kind === "brokerCrashes" || kind === "networkPartitions")
+    .flatMap((kind) => Array<FaultKind>(WEIGHTS[kind]).fill(kind));
 }
 
 function targetsOf(kind: FaultKind, { processes, httpCallers = processes }: PlanOptions): readonly string[] {

@@ -9,6 +9,7 @@ import { inspect } from "node:util";
 import { formatAddress } from "@chronik/common";
 import type { ByteStream, PeerAddress, Sockets } from "@chronik/transport-tcp";
 import { addressOfUrl } from "../sandbox/http.ts";
+import { ADVICE } from "../sandbox/socket-advice.ts";
 import { acceptSocket } from "../sandbox/sockets.ts";
 import { outside, type VirtualProcess } from "../sandbox/virtual-process.ts";
 import type { Caller } from "./caller.ts";
@@ -20,14 +21,14 @@ import type { HttpHandler, Store } from "./types.ts";
 
 const READS = /^(GET|HEAD|OPTIONS)\b/;
 /** These describe one connection, so they are not forwarded. */
-const HOP_HEADERS = ["connection", "expect", "keep-alive", "transfer-encoding", "upgrade"];
+export const HOP_HEADERS: readonly string[] = ["connection", "expect", "keep-alive", "transfer-encoding", "upgrade"];
 const ABSOLUTE_URL = /^https?:\/\/[^/]*/;
 
 /** What the handlers need from a run. */
 interface Host {
   readonly loop: { abort(error: unknown): void };
   startProcess(name: string, onError: (error: unknown) => void, connect?: () => ByteStream): VirtualProcess;
-  readonly routes: Pick<Routes, "find" | "next">;
+  readonly routes: Pick<Routes, "find" | "next" | "servesHttp">;
   storeOf(process: VirtualProcess, onEffect: () => void): Store;
   sockets(host: string): Sockets;
 }
@@ -58,6 +59,10 @@ export class HttpServices {
   connectToProcess(caller: Caller, sockets: Sockets, address: PeerAddress, target: ProcessPort): ByteStream {
     const { routes } = this.#world;
     if (routes.find(target.process, target.port) === undefined) return sockets.connect(routes.next(target));
+    if (!routes.servesHttp(target)) {
+      const action = `connected to ${formatAddress(address)}, where process ${target.process} has a server that is not an http.Server`;
+      caller.process.escape(action, ADVICE.onlyHttp);
+    }
     const url = new URL(`http://${formatAddress(address)}`);
     const key = `${url.origin} ${target.process}`;
     if (!this.#proxies.has(key))

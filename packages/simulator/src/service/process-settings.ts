@@ -89,7 +89,7 @@ export function aliasesOf(
   const entries = Object.entries(aliases).map(([address, target]): [string, Route] => {
     const [, host = "", port] = /^([^\s/]+):(\d+)$/.exec(address) ?? [];
     expect(port !== undefined, "a key of aliases", 'a host and a port, such as "kafka:29092"', address);
-    const key = isLoopback(host) ? `localhost:${port}` : address;
+    const key = isLoopback(host.toLowerCase()) ? `localhost:${port}` : address.toLowerCase();
     const server = SERVERS.find((name) => name === target);
     if (server !== undefined) return [key, server];
     const to = targetOf(`aliases["${address}"]`, target, instances, SERVERS);
@@ -108,8 +108,21 @@ export function requestsOf(
     checkNames(path, list, ["to", "input"]);
     expect(isList(list.input), `${path}.input`, 'an array such as [{ path: "/orders", body }]', list.input);
     for (const [index, request] of list.input.entries()) checkRequest(`${path}.input[${index}]`, request);
-    return { name, to: targetOf(`${path}.to`, list.to, instances), input: list.input };
+    const to = targetOf(`${path}.to`, list.to, instances);
+    checkHostName(to.process, instances);
+    return { name, to, input: list.input };
   });
+}
+
+/** The test's requests use the name of their process as the host of a URL. */
+function checkHostName(process: string, instances: readonly Instance[]): void {
+  const host = process.toLowerCase();
+  const isHost = URL.canParse(`http://${host}`) && new URL(`http://${host}`).hostname === host && !isLoopback(host);
+  if (isHost && instances.every((each) => each.process === process || each.process.toLowerCase() !== host)) return;
+  throw new TypeError(
+    `process ${process} receives requests, so its name must be a host name that no other process has in any case; ` +
+      "rename it, for example to orders-api",
+  );
 }
 
 function checkRequest(path: string, request: InputRequest): void {

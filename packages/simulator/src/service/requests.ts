@@ -1,8 +1,10 @@
 /** Sends the test's requests to the processes, and records which of them were acknowledged. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { RunFailure } from "./failure.ts";
+import type { FaultInjector } from "./fault-injector.ts";
+import { HOP_HEADERS } from "./http-services.ts";
 import type { Instance } from "./process-settings.ts";
-import type { Settings } from "./settings.ts";
+import type { Simulation } from "./run.ts";
 import type { InputRequest, SentRequest } from "./types.ts";
 import type { World } from "./world.ts";
 
@@ -13,21 +15,26 @@ const POLL_MS = 50;
 const TIMEOUT_MS = 30_000;
 
 /** Returns the process that sends the requests. Only HTTP faults act on it. */
-export function requestSender(world: World, settings: Settings): Instance {
-  const run = () => Promise.all(settings.requests.map((list) => sendAll(world, settings, list)));
+export function requestSender(world: World, settings: Simulation, faults: FaultInjector): Instance {
+  const run = () => Promise.all(settings.requests.map((list) => sendAll(world, settings, faults, list)));
   return { name: REQUEST_SENDER, process: REQUEST_SENDER, run, hasFaults: false, gracePeriodMs: 0, cwd: undefined };
 }
 
 /** Sends one request at a time, each once. As behind a load balancer, a request waits until an instance listens. */
 async function sendAll(
   world: World,
-  settings: Settings,
-  { name, to, input }: Settings["requests"][number],
+  settings: Simulation,
+  faults: FaultInjector,
+  { name, to, input }: Simulation["requests"][number],
 ): Promise<void> {
   const sent: SentRequest[] = [];
   world.requests.set(name, sent);
   for (const [index, request] of input.entries()) {
     await sleep((2 * Math.random() * settings.durationMs) / input.length);
+    if (settings.heldRequests?.list === name && index === input.length - settings.heldRequests.count) {
+      faults.stop();
+      await sleep(Math.max(0, faults.endMs - world.nowMs) + settings.settleMs);
+    }
     const deadlineMs = world.nowMs + settings.settleMs;
     while (world.routes.find(to.process, to.port) === undefined) {
       if (world.nowMs < deadlineMs) await sleep(POLL_MS);
@@ -46,6 +53,8 @@ async function send(origin: string, request: InputRequest): Promise<Omit<SentReq
   const { body, path, method = body === undefined ? "GET" : "POST" } = request;
   const isJson = body !== undefined && typeof body !== "string";
   const headers = new Headers(request.headers);
+  // Headers that were copied from another request describe its connection and its encoding of the body.
+  for (const name of [...HOP_HEADERS, "content-length"]) headers.delete(name);
   if (isJson && !headers.has("content-type")) headers.set("content-type", "application/json");
   const init = { method, headers, body: isJson ? JSON.stringify(body) : (body ?? null) };
   const input = { method, path, headers: request.headers ?? {}, body };

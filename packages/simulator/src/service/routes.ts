@@ -2,6 +2,7 @@
 import { formatAddress } from "@chronik/common";
 import type { PeerAddress } from "@chronik/transport-tcp";
 import { isLoopback } from "../sandbox/servers.ts";
+import { ADVICE, adviceFor } from "../sandbox/socket-advice.ts";
 
 /** What routing needs to know of one copy of a process. */
 interface Instance {
@@ -32,21 +33,55 @@ export class Routes {
   readonly #open = new Set<PeerAddress>();
   /** The process that has first listened on each port. It stays there while the process is down. */
   readonly #owners = new Map<number, string>();
+  /** The open ports whose servers speak another protocol than HTTP. */
+  readonly #foreign = new WeakSet<PeerAddress>();
+  /** The first connection to each loopback port that had no owner at the time. */
+  readonly #early = new Map<number, Error>();
 
   constructor(aliases: ReadonlyMap<string, Route>, instances: readonly Instance[]) {
     this.#aliases = aliases;
     this.#instances = instances;
   }
 
-  /** Returns undefined if the address has no other meaning. */
+  /** Describes a connection to a loopback port on which no process has listened so far, if there was one. */
+  get unserved(): Error | undefined {
+    return [...this.#early].find(([port]) => !this.#owners.has(port))?.[1];
+  }
+
+  /** Returns undefined if the address has no other meaning. Host names are case-insensitive. */
   resolve(address: PeerAddress, caller: Instance): Route | undefined {
-    const { host, port } = address;
-    const alias = this.#aliases.get(formatAddress(isLoopback(host) ? { host: "localhost", port } : address));
+    const { port } = address;
+    const host = address.host.toLowerCase();
+    const alias = this.#aliases.get(formatAddress({ host: isLoopback(host) ? "localhost" : host, port }));
     if (alias !== undefined) return alias;
-    if (!isLoopback(host))
-      return this.#instances.some(({ process }) => process === host) ? { process: host, port } : undefined;
+    if (!isLoopback(host)) {
+      const named = this.#instances.find(({ process }) => process.toLowerCase() === host);
+      return named && { process: named.process, port };
+    }
     const process = this.isOpen({ host: caller.name, port }) ? caller.process : this.#owners.get(port);
-    return process === undefined ? LOOPBACK_PORTS.get(port) : { process, port };
+    if (process !== undefined) return { process, port };
+    return LOOPBACK_PORTS.get(port) ?? this.#refusing(address, caller);
+  }
+
+  /** Another process may still be starting, so the connection is refused, unless the port has a well-known use. */
+  #refusing(address: PeerAddress, caller: Instance): ProcessPort | undefined {
+    const other = this.#instances.find(({ process }) => process !== caller.process);
+    if (other === undefined || adviceFor(address) !== ADVICE.other) return undefined;
+    if (!this.#early.has(address.port)) {
+      const problem = `connected to ${formatAddress(address)}, but no process ever listened on that port`;
+      this.#early.set(address.port, new Error(`process ${caller.name} ${problem}.\n${ADVICE.other}`));
+    }
+    return { process: other.process, port: address.port };
+  }
+
+  /** Returns the open ports of an instance. */
+  portsOf({ name }: Instance): number[] {
+    return [...this.#open].filter(({ host }) => host === name).map(({ port }) => port);
+  }
+
+  /** The port must be open. */
+  servesHttp({ process, port }: ProcessPort): boolean {
+    return !this.#foreign.has(this.find(process, port)!);
   }
 
   isOpen({ host, port }: PeerAddress): boolean {
@@ -54,9 +89,10 @@ export class Routes {
   }
 
   /** Returns the function that closes the port. */
-  open({ name, process }: Instance, port: number): () => void {
+  open({ name, process }: Instance, port: number, isHttp: boolean): () => void {
     const address = { host: name, port };
     this.#open.add(address);
+    if (!isHttp) this.#foreign.add(address);
     if (!this.#owners.has(port)) this.#owners.set(port, process);
     return () => this.#open.delete(address);
   }

@@ -4,8 +4,9 @@ import { abortable } from "@chronik/common";
 import { RandomStreams } from "../world/random-streams.ts";
 import { RunFailure } from "./failure.ts";
 import { FaultInjector } from "./fault-injector.ts";
-import { type Fault, planFaults } from "./fault-plan.ts";
+import { type Fault, planFaults, withFallbacks } from "./fault-plan.ts";
 import type { JournalEntry } from "./journal.ts";
+import { LateConsumer, LateConsumerDetector } from "./late-consumers.ts";
 import { type ClusterContents, Operator } from "./operator.ts";
 import type { Databases } from "./postgres/databases.ts";
 import type { Wait } from "./postgres/wait.ts";
@@ -13,9 +14,12 @@ import { REQUEST_SENDER, requestSender } from "./requests.ts";
 import type { Settings } from "./settings.ts";
 import { settle } from "./settle.ts";
 import { Supervisor } from "./supervisor.ts";
-import { NODES, World } from "./world.ts";
+import { NODES, OPERATOR, World } from "./world.ts";
 
 const REQUESTS_POLL_MS = 100;
+/** Time that a late consumer gets in addition, in which the other instances can join its group. */
+const STARTUP_MARGIN_MS = 5000;
+const RESTARTS_MAX = 3;
 
 export interface Run {
   readonly seed: number;
@@ -38,6 +42,12 @@ export interface Run {
 /** The settings, and what all runs of a simulation share. */
 export interface Simulation extends Settings {
   readonly database?: Databases | undefined;
+  /** Time between the start of the processes and that of the input and the faults. Default: 0. */
+  readonly startupMs?: number;
+  /** Called at the end of `startupMs`. `wait` advances simulated time. */
+  readonly beforeInput?: (world: World, wait: (durationMs: number) => Promise<void>) => Promise<void>;
+  /** The last requests of a list, which wait until the service has had `settleMs` to recover from the faults. */
+  readonly heldRequests?: { readonly list: string; readonly count: number };
 }
 
 /** Returns all faults of a seed. */
@@ -45,13 +55,11 @@ export function planOf(seed: number, settings: Settings): Fault[] {
   const { faultKinds: kinds, instances, durationMs, hasHttpCallers, requests } = settings;
   const processes = instances.filter(({ hasFaults }) => hasFaults).map(({ name }) => name);
   const httpCallers = [...(hasHttpCallers ? processes : []), ...(requests.length > 0 ? [REQUEST_SENDER] : [])];
-  return planFaults(new RandomStreams(seed).stream("faults"), {
-    kinds,
-    nodes: NODES,
-    processes,
-    httpCallers,
-    durationMs,
-  });
+  const streams = new RandomStreams(seed);
+  const options = { kinds, nodes: NODES, processes, httpCallers, durationMs };
+  const plan = planFaults(streams.stream("faults"), options);
+  // Without a handler, nothing in the options shows whether a process makes requests.
+  return settings.http.length > 0 ? plan : withFallbacks(plan, streams.stream("fallback faults"), options);
 }
 
 /** Rejects only if the options are invalid, `beforeRun` throws, the signal aborts, or the database has crashed before. */
@@ -61,14 +69,36 @@ export async function runSeed(
   settings: Simulation,
   onEntry?: (entry: JournalEntry) => void,
 ): Promise<Run> {
+  let { startupMs = 0 } = settings;
+  for (let restarts = 0; ; restarts++) {
+    const outcome = await attempt(seed, plan, { ...settings, startupMs }, restarts < RESTARTS_MAX, onEntry);
+    if (!("lateAtMs" in outcome)) return outcome;
+    startupMs = Math.ceil(outcome.lateAtMs) + STARTUP_MARGIN_MS;
+    const text = `A consumer starts at the latest offset, so the run starts again, with the input after ${startupMs} ms.`;
+    onEntry?.({ kind: "output", atMs: outcome.lateAtMs, process: OPERATOR, text });
+  }
+}
+
+/** @param canRestart Whether a late consumer ends the attempt. */
+async function attempt(
+  seed: number,
+  plan: readonly Fault[],
+  settings: Simulation,
+  canRestart: boolean,
+  onEntry: ((entry: JournalEntry) => void) | undefined,
+): Promise<Run | { readonly lateAtMs: number }> {
   await abortable(settings.beforeRun({ seed }), settings.signal);
   await settings.database?.reset(seed);
   const world = new World(seed, settings, settings.database?.engines);
-  world.journal.onEntry = onEntry;
+  const detector = new LateConsumerDetector(settings);
+  world.journal.onEntry = (entry) => {
+    onEntry?.(entry);
+    if (canRestart && detector.isLate(entry)) world.loop.abort(new LateConsumer());
+  };
   const operator = new Operator(world, settings);
   const injector = new FaultInjector(world);
   const supervisors = settings.instances.map((instance) => new Supervisor(instance, world, injector));
-  const sender = new Supervisor(requestSender(world, settings), world, injector);
+  const sender = new Supervisor(requestSender(world, settings, injector), world, injector);
   let contents: ClusterContents | null = null;
   let readAtMs = 0;
 
@@ -78,7 +108,8 @@ export async function runSeed(
     readAtMs = startMs;
     return contents;
   };
-  const runOf = (failure: RunFailure | null): Run => {
+  const runOf = (outcome: RunFailure | null): Run => {
+    const failure = withUnservedPort(outcome, world.routes.unserved);
     const journal = [...world.journal.entries];
     const { nowMs: simulatedMs } = world;
     const trace = world.trace.hash();
@@ -89,6 +120,8 @@ export async function runSeed(
     world.startCluster();
     await operator.createTopics(settings.topics);
     for (const supervisor of supervisors) supervisor.start();
+    if (settings.startupMs) await operator.wait(settings.startupMs);
+    if (settings.beforeInput) await settings.beforeInput(world, (durationMs) => operator.wait(durationMs));
     injector.start(plan, supervisors);
     if (settings.requests.length > 0) sender.start();
     await operator.writeInput(settings.topics, settings.durationMs);
@@ -96,6 +129,7 @@ export async function runSeed(
     await settle({ seed, settings, world, operator, injector, supervisors, read });
     return runOf(null);
   } catch (error) {
+    if (error instanceof LateConsumer) return { lateAtMs: world.nowMs };
     if (!(error instanceof RunFailure)) throw error;
     return runOf(error);
   } finally {
@@ -103,4 +137,12 @@ export async function runSeed(
     operator.close();
     world.close();
   }
+}
+
+/** A connection to a port on which no process ever listened was meant for a server outside the simulation. */
+function withUnservedPort(failure: RunFailure | null, unserved: Error | undefined): RunFailure | null {
+  if (unserved === undefined) return failure;
+  if (failure === null || failure.kind === "check") return new RunFailure("escape", unserved.message, unserved);
+  // This failure may be the reason why the port was never opened.
+  return new RunFailure(failure.kind, `${failure.message}\nAlso, ${unserved.message}`, failure.cause);
 }

@@ -76,7 +76,7 @@ async function search(settings: Prepared, reporter: Reporter): Promise<RunSummar
   return runs;
 }
 
-/** Runs the seed exactly once, so that a breakpoint is hit only in the run that fails. */
+/** Neither shrinks nor repeats the seed, so that a breakpoint is hit only in the runs that decide it. */
 async function runReplay(replay: Replay, settings: Prepared, reporter: Reporter): Promise<RunSummary> {
   const plan = selectFaults(planOf(replay.seed, settings), replay);
   const run = await settings.run(replay.seed, plan, reporter.live);

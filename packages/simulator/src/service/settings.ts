@@ -127,11 +127,11 @@ function possibleKinds(
   has: { readonly database: boolean; readonly http: boolean },
 ): FaultKind[] {
   return faultKindsOf(faults).filter((kind) => {
-    const [isPossible, option] = kind.startsWith("http")
-      ? [has.http, "http"]
-      : [has.database || !kind.startsWith("database"), "postgres"];
+    const [isPossible, needs] = kind.startsWith("http")
+      ? [has.http, "the option http or requests, or several entry points"]
+      : [has.database || !kind.startsWith("database"), "the option postgres"];
     const isNamed = isList(faults) || (typeof faults === "object" && faults[kind] === true);
-    if (!isPossible && isNamed) throw new TypeError(`the fault ${kind} needs the option ${option}`);
+    if (!isPossible && isNamed) throw new TypeError(`the fault ${kind} needs ${needs}`);
     return isPossible;
   });
 }

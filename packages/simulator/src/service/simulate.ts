@@ -1,4 +1,7 @@
-import { runSeed } from "./run.ts";
+import { allowingEmptyInputs, NoInputsError } from "./empty-inputs.ts";
+import type { Fault } from "./fault-plan.ts";
+import type { JournalEntry } from "./journal.ts";
+import { type Run, runSeed, type Simulation } from "./run.ts";
 import { simulateWith } from "./search.ts";
 import type { SimulationOptions, SimulationSummary } from "./types.ts";
 import { requireAwait } from "./unawaited.ts";
@@ -13,6 +16,27 @@ import { requireAwait } from "./unawaited.ts";
  */
 export async function simulate(options: SimulationOptions): Promise<SimulationSummary> {
   return requireAwait(
-    simulateWith(options, async (settings) => (seed, plan, onEntry) => runSeed(seed, plan, settings, onEntry)),
+    simulateWith(options, async (settings) => (seed, plan, onEntry) => runChecked(seed, plan, settings, onEntry)),
   );
+}
+
+/**
+ * Faults can make all requests fail, so that a check of the accepted ones, or of their rows, has no inputs. The check
+ * then runs again and accepts that, but only if the seed passes without faults, which shows that it can have inputs.
+ */
+async function runChecked(
+  seed: number,
+  plan: readonly Fault[],
+  settings: Simulation,
+  onEntry?: (entry: JournalEntry) => void,
+): Promise<Run> {
+  let hasFailedRequest = false;
+  const check: Simulation["check"] = (result) => {
+    hasFailedRequest = settings.requests.some(({ name }) => result.requests(name).some((each) => !each.isAcknowledged));
+    return settings.check(result);
+  };
+  const run = await runSeed(seed, plan, { ...settings, check }, onEntry);
+  if (!(run.failure?.cause instanceof NoInputsError) || !hasFailedRequest || run.faults.length === 0) return run;
+  if ((await runSeed(seed, [], settings)).failure !== null) return run;
+  return runSeed(seed, plan, { ...settings, check: (result) => allowingEmptyInputs(() => settings.check(result)) });
 }

@@ -73,7 +73,7 @@ export class Supervisor {
       connect: (address, isTls = false) =>
         this.#world.http.connect(caller, sockets, address, isTls) ??
         (isTls ? null : this.#connect(caller, sockets, address, databaseConnections)),
-      listen: (port, accept) => this.#listen(process, sockets, port, accept),
+      listen: (port, accept, isHttp) => this.#listen(process, sockets, port, accept, isHttp),
       cwd: this.#instance.cwd,
       onOutput: (text) => this.#record({ kind: "output", text }),
       onEscape: (error) => loop.abort(new RunFailure("escape", error.message, error)),
@@ -123,12 +123,14 @@ export class Supervisor {
     sockets: SimSockets,
     wanted: number,
     accepted: (stream: ByteStream) => void,
+    isHttp: boolean,
   ): { readonly port: number; close(): void } | null {
     const { routes } = this.#world;
     const address = { host: this.name, port: wanted || sockets.host.freePort() };
     if (routes.isOpen(address)) return null;
     const listener = sockets.listen(address, { listening: () => {}, failed: () => {}, accepted });
-    const release = routes.open(this.#instance, address.port);
+    const release = routes.open(this.#instance, address.port, isHttp);
+    this.#world.requireUnambiguousRequests(this.#instance);
     process.handles.add({ isActive: false, release });
     const close = () => {
       release();

@@ -17,6 +17,7 @@ import { HttpServices } from "./http-services.ts";
 import { Journal } from "./journal.ts";
 import type { Engine } from "./postgres/engine.ts";
 import { POSTGRES_ADDRESS, SimulatedPostgres } from "./postgres/simulated-postgres.ts";
+import type { Instance } from "./process-settings.ts";
 import { Routes } from "./routes.ts";
 import { SimulatedRegistry } from "./schema-registry.ts";
 import type { Settings } from "./settings.ts";
@@ -156,6 +157,16 @@ export class World {
       onEffect,
       onWrite: (writes) => this.journal.add({ kind: "store", writes, process: name }),
     });
+  }
+
+  /** Ends the simulation if the instance has several ports, and requests to its process do not name one. */
+  requireUnambiguousRequests(instance: Instance): void {
+    const { process } = instance;
+    const ports = this.routes.portsOf(instance).sort((one, other) => one - other);
+    const isUnnamed = this.#settings.requests.some(({ to }) => to.process === process && to.port === undefined);
+    if (ports.length < 2 || !isUnnamed) return;
+    const problem = `process ${process} listens on the ports ${ports.join(" and ")}, so its requests must name one`;
+    this.loop.abort(new TypeError(`${problem}, as in "to": "${process}:${ports[0]}"`));
   }
 
   close(): void {

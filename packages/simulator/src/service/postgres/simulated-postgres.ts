@@ -117,6 +117,13 @@ export class SimulatedPostgres {
     return result;
   }
 
+  /** Waits until no transaction is open, and lets the simulator change each database. */
+  async change(body: (engine: Engine) => void, wait: (ms: number) => Promise<void>): Promise<void> {
+    const releases = await this.#holdAll(wait);
+    for (const { engine } of this.#databases.values()) body(engine);
+    for (const release of releases) release();
+  }
+
   #declared(name: string): ServedDatabase {
     const database = this.#databases.get(name);
     if (database !== undefined) return database;

@@ -21,6 +21,8 @@ export interface Offsets {
 export interface SentRecord {
   readonly key: string | null;
   readonly value: string | null;
+  /** The values of its headers. */
+  readonly headerValues?: readonly (string | null)[];
 }
 
 type KafkaEvent =
@@ -283,7 +285,11 @@ class ProcessDecoder {
         yield {
           kind: "produce",
           partition: this.#partition(topic, index),
-          records: records.map(({ key, value }) => ({ key: textOf(key), value: textOf(value) })),
+          records: records.map(({ key, value, headers }) => ({
+            key: textOf(key),
+            value: textOf(value),
+            headerValues: headers.map((header) => textOf(header.value)),
+          })),
           offset: result?.errorCode === 0 ? result.baseOffset : null,
           respondedAtMs: exchange.respondedAtMs,
           node,

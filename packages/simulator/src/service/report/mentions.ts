@@ -1,4 +1,5 @@
 /** Finds the activities whose data contains the id of an input. */
+import { groupBy } from "@chronik/common";
 import type { Activity } from "./activity.ts";
 
 /** Whether a statement, an HTTP request, a write to the store or a sent record contains the id. */
@@ -13,10 +14,15 @@ export function mentions(activity: Activity, id: string): boolean {
       return isInKey(activity.url) || isInValue(activity.body);
     case "query": {
       const { sql, parameters, returned } = activity;
-      return parameters.includes(id) || isInValue([sql, ...parameters, ...returned].join(" "));
+      const isParameter = parameters.some(
+        (value, index) => value === id && (!isNumeric(id) || mayBeId(sql, index + 1)),
+      );
+      return isParameter || isInValue([sql, ...parameters, ...returned].join(" "));
     }
     case "produce":
-      return activity.records.some(({ key, value }) => isInKey(key) || isInValue(value));
+      return activity.records.some(
+        ({ key, value, headerValues = [] }) => isInKey(key) || [value, ...headerValues].some(isInValue),
+      );
     default:
       return false;
   }
@@ -32,6 +38,28 @@ export function mentionsGenerated(activity: Activity, id: string): boolean {
   return valuesOf(activity).some((value) => (isNumeric(id) ? idFieldsOf(value).includes(id) : hasWord(value, id)));
 }
 
+/** Whether the id occurs anywhere in the data, even as a number that may mean something else. */
+export function mayMention(activity: Activity, id: string): boolean {
+  return textsOf(activity).some((text) => hasWord(text, id));
+}
+
+/**
+ * Returns a predicate for the activities that have a text of another input, and none of these. A numeric id alone does
+ * not connect such an activity with its input: the number 7 in another order's INSERT may be that of its customer.
+ */
+export function belongsToOthers(own: readonly object[], all: readonly object[]): (activity: Activity) => boolean {
+  const ownWords = new Set(own.flatMap(wordsOf));
+  const holders = groupBy(
+    all.flatMap((input) => [...new Set(wordsOf(input))]),
+    (word) => word,
+  );
+  return (activity) => {
+    const words = textsOf(activity).flatMap(wordsOf);
+    const distinctive = words.filter((word) => holders.get(word)?.length === 1);
+    return distinctive.length > 0 && !distinctive.some((word) => ownWords.has(word));
+  };
+}
+
 export function isNumeric(id: string): boolean {
   return !Number.isNaN(Number(id));
 }
@@ -39,6 +67,38 @@ export function isNumeric(id: string): boolean {
 function hasWord(text: string | null, word: string): boolean {
   const parts = text === null || word === "" ? [] : text.split(word);
   return parts.some((after, index) => index > 0 && !/[a-z\d]$/i.test(parts[index - 1]!) && !/^[a-z\d]/i.test(after));
+}
+
+/** Returns the words in the texts of a value, without numbers. */
+function wordsOf(value: unknown): string[] {
+  if (typeof value === "string") return value.match(/[\w@.-]+/g)?.filter((word) => !isNumeric(word)) ?? [];
+  return typeof value === "object" && value !== null && !ArrayBuffer.isView(value)
+    ? Object.values(value).flatMap(wordsOf)
+    : [];
+}
+
+/** False if the statement shows that the parameter at this position belongs to a column such as `quantity`. */
+function mayBeId(sql: string, position: number): boolean {
+  const marker = new RegExp(`\\$${position}(?!\\d)`);
+  const [, names, tuples = ""] = /\binsert\s+into\s[^(]+\(([^)]+)\)\s*values\s*(.*)/is.exec(sql) ?? [];
+  const tuple = tuples
+    .match(/\([^()]*\)/g)
+    ?.find((each) => marker.test(each))
+    ?.split(",");
+  const columns = names?.split(",");
+  const column =
+    tuple !== undefined && tuple.length === columns?.length
+      ? columns[tuple.findIndex((each) => marker.test(each))]
+      : new RegExp(`(\\w+)"?\\s*[-+=]\\s*${marker.source}`).exec(sql)?.[1];
+  return column === undefined || /(id|key|no|number|ref)"?\s*$/i.test(column);
+}
+
+function textsOf(activity: Activity): (string | null)[] {
+  if (activity.kind === "store") return activity.writes.flatMap(([key, json]) => [key, json ?? null]);
+  if (activity.kind === "query") return [activity.sql, ...activity.parameters, ...activity.returned];
+  if (activity.kind === "http") return [activity.url, activity.body];
+  if (activity.kind !== "produce") return [];
+  return activity.records.flatMap(({ key, value, headerValues = [] }) => [key, value, ...headerValues]);
 }
 
 function valuesOf(activity: Activity): string[] {

@@ -6,7 +6,7 @@ import type { TopicRecord } from "../types.ts";
 import type { Activity, SentRecord } from "./activity.ts";
 import { actorOf } from "./activity-text.ts";
 import { hasFailed, isCall, isStored, isWrite, type Produce, transactionEnd } from "./calls.ts";
-import { isNumeric, mentions, mentionsGenerated } from "./mentions.ts";
+import { belongsToOthers, isNumeric, mayMention, mentions, mentionsGenerated } from "./mentions.ts";
 import { timeText } from "./text.ts";
 
 /** Time within which a record that only the leader has acknowledged becomes visible to consumers. */
@@ -39,7 +39,10 @@ export function recordStory(run: Run, all: readonly Activity[], evidence: Eviden
   const records = evidence.inputs.filter(isRecord);
   if (records.length < evidence.inputs.length) return idStory(all, evidence);
   const sources = all.filter((each) => each.kind === "produce" && records.some((input) => writes(each, input)));
-  const results = all.filter((each) => !sources.includes(each) && isResult(each, evidence));
+  const results = withoutOthers(
+    all.filter((each) => !sources.includes(each) && isResult(each, evidence)),
+    evidence,
+  );
   const trails =
     evidence.problem === "lagging"
       ? stuckTrail(run, all, evidence)
@@ -64,10 +67,14 @@ export function recordStory(run: Run, all: readonly Activity[], evidence: Eviden
 /** Follows an input that is not a record, such as a row or a request. Only its id connects it with the run. */
 function idStory(all: readonly Activity[], evidence: Evidence): RecordStory {
   const id = evidence.ids![0]!;
-  const steps = all.filter((each) => mentionsGenerated(each, id) || isResult(each, evidence));
+  const steps = withoutOthers(
+    all.filter((each) => mentionsGenerated(each, id) || isResult(each, evidence)),
+    evidence,
+  );
+  const candidates = all.filter((each) => steps.includes(each) || mayMention(each, id));
   let conclusion: string | undefined;
-  if (steps.length === 0) conclusion = `No statement, HTTP request, store write or sent record mentions ${id}.`;
-  else if (evidence.problem === "lost" && !steps.some(({ kind }) => kind === "produce")) {
+  if (candidates.length === 0) conclusion = `No statement, HTTP request, store write or sent record mentions ${id}.`;
+  else if (evidence.problem === "lost" && !candidates.some(({ kind }) => kind === "produce")) {
     const sends = all.filter((each) => each.kind === "produce");
     if (sends.some((send) => topicOf(send) === evidence.destination)) conclusion = `No sent record mentions ${id}.`;
   }
@@ -77,6 +84,13 @@ function idStory(all: readonly Activity[], evidence: Evidence): RecordStory {
     activities: new Set([...steps, ...steps.flatMap((step) => transactionEnd(step, all) ?? [])]),
     conclusion,
   };
+}
+
+/** Drops the writes that match a numeric id, but are evidently about another input. A batch may be about both. */
+function withoutOthers(steps: Activity[], { ids = [], inputs, allInputs = [] }: Evidence): Activity[] {
+  if (!ids.some(isNumeric)) return steps;
+  const isForeign = belongsToOthers(inputs, allInputs);
+  return steps.filter((each) => (each.kind === "produce" && each.records.length > 1) || !isForeign(each));
 }
 
 /**

@@ -424,3 +424,26 @@ test("calls a write stale only if the same group gave its partition to another p
   expect(story("g")).toMatch(/w-2 had taken over/);
   expect(story("audit")).not.toMatch(/taken over/);
 });
+
+test("does not show another order's INSERT for a numeric id", () => {
+  const orders = [
+    { id: 7, name: "ada" },
+    { id: 8, name: "ben" },
+  ];
+  const insert = (columns: string, ...parameters: string[]) => {
+    const sql = `INSERT INTO orders (${columns}) VALUES ($1, $2)`;
+    return { kind: "query", sql, parameters, returned: [], isWrite: true, result: "INSERT 0 1", waitedMs: 0, ...OK };
+  };
+  const inserts = [
+    insert("id, name", "7", "ada"),
+    insert("id, quantity", "8", "7"),
+    insert("shop_id, name", "7", "ben"),
+  ];
+  const lines = told(() => atLeastOnce(orders, [], { id: ({ id }) => id }), inserts);
+  expect(lines.filter((line) => line.includes("INSERT"))).toEqual([expect.stringContaining("[7, ada]")]);
+});
+
+test.each([{ value: '{"order":7}' }, { value: "", headerValues: ["7"] }])("does not deny that %j has 7", (record) => {
+  const check = () => atLeastOnce([{ id: 7 }], [], { id: ({ id }) => id });
+  expect(told(check, [{ ...SEND, records: [{ key: null, ...record }] }]).join()).not.toContain("mentions 7");
+});

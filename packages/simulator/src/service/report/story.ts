@@ -2,6 +2,7 @@
 import { groupBy } from "@chronik/common";
 import { CheckError } from "../checks.ts";
 import { lockWaitText } from "../postgres/wait.ts";
+import { REQUEST_SENDER } from "../requests.ts";
 import type { Run } from "../run.ts";
 import type { Activity } from "./activity.ts";
 import { activityText, actorOf, DATABASE_WAIT_MS_MIN } from "./activity-text.ts";
@@ -191,6 +192,7 @@ function aroundFaults(run: Run, all: readonly Activity[], faults: readonly Activ
 }
 
 function isSetback(activity: Activity): boolean {
+  if (actorOf(activity) === REQUEST_SENDER) return false;
   if (activity.kind === "exit") return activity.exit.kind !== "killed" || activity.exit.cause !== undefined;
   return activity.kind === "expelled" || activity.kind === "leave";
 }
