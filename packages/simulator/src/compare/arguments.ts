@@ -13,8 +13,11 @@ Options:
   --env <name=value>         Set an environment variable of all processes (repeatable)
   --alias <host:port=target> Route an address to kafka, postgres, schemaRegistry or a process (repeatable)
   --postgres [setup.sql]     Add a database at localhost:5432 (needs @electric-sql/pglite)
+  --database <name[=file]>   Add a separate database, optionally with an SQL file that sets it up (repeatable)
   --instances <n>            Number of copies of each process (default: 1)
   --seeds <n>                Number of runs with faults (default: 30)
+  --duration <seconds>       Simulated time in which the input and the faults occur (default: 5)
+  --settle <seconds>         Simulated time that the service has to recover (default: 120)
   --ignore <name>            Do not compare a table, topic or field, such as outbox.attempts (repeatable)
   -h, --help                 Show this help
 
@@ -26,16 +29,25 @@ Example:
   npx chronik-simulate dist/main.js --input orders.jsonl --postgres schema.sql \\
     --env KAFKA_BROKERS=kafka:29092 --alias kafka:29092=kafka
 
-Kafka is at localhost:9092. Exit code: 0 if no run differs, 1 if a run fails, 2 if the simulation cannot start.`;
+Kafka is at localhost:9092.
+Exit code: 0 if no run differs, 1 if a run with faults fails, 2 if nothing could be compared.`;
 
 export interface Command {
   readonly processes: Readonly<Record<string, EntryOptions>>;
   readonly inputFiles: readonly string[];
   /** Undefined without a database. */
-  readonly postgres: { readonly setupFile: string | undefined } | undefined;
+  readonly postgres:
+    | {
+        readonly setupFile: string | undefined;
+        /** The setup files of the separate databases, by name. */
+        readonly databases: Readonly<Record<string, string | undefined>>;
+      }
+    | undefined;
   /** The options that need no file. */
   readonly options: {
     readonly seeds: number;
+    readonly durationMs?: number;
+    readonly settleMs?: number;
     readonly aliases?: Readonly<Record<string, string>>;
     readonly ignore?: readonly string[];
   };
@@ -55,8 +67,11 @@ export function commandOf(args: readonly string[]): Command | "help" {
       env: LIST,
       alias: LIST,
       ignore: LIST,
+      database: LIST,
       postgres: { type: "string" },
       instances: { type: "string" },
+      duration: { type: "string" },
+      settle: { type: "string" },
       seeds: { type: "string", default: "30" },
       help: { type: "boolean", short: "h" },
     },
@@ -71,10 +86,15 @@ export function commandOf(args: readonly string[]): Command | "help" {
   return {
     processes: Object.fromEntries(entriesOf(positionals).map(([name, entry]) => [name, { entry, ...shared }])),
     inputFiles: values.input,
-    postgres: values.postgres === undefined ? undefined : { setupFile: values.postgres || undefined },
+    postgres:
+      (values.postgres ?? values.database) === undefined
+        ? undefined
+        : { setupFile: values.postgres || undefined, databases: databasesOf(values.database ?? []) },
     options: {
       ...(values.alias && { aliases: pairsOf("alias", values.alias, "kafka:29092=kafka") }),
       ...(values.ignore && { ignore: values.ignore }),
+      ...(values.duration !== undefined && { durationMs: 1000 * countOf("duration", values.duration) }),
+      ...(values.settle !== undefined && { settleMs: 1000 * countOf("settle", values.settle) }),
       seeds: countOf("seeds", values.seeds),
     },
   };
@@ -103,6 +123,17 @@ function pairsOf(option: string, words: readonly string[], example: string): Rec
       const at = word.indexOf("=");
       if (at < 1) throw new TypeError(`--${option} must have the form ${example}, but is ${word}`);
       return [word.slice(0, at), word.slice(at + 1)];
+    }),
+  );
+}
+
+function databasesOf(words: readonly string[]): Record<string, string | undefined> {
+  return Object.fromEntries(
+    words.map((word) => {
+      const [, name, file] = /^([\w-]+)(?:=(.+))?$/.exec(word) ?? [];
+      if (name === undefined)
+        throw new TypeError(`--database must have the form orders or orders=orders.sql, but is ${word}`);
+      return [name, file];
     }),
   );
 }

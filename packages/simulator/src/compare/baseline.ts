@@ -1,11 +1,14 @@
 /** Runs the service without faults, to obtain the results that the other runs are compared with. */
 import { RunFailure } from "../service/failure.ts";
+import { activitiesOf } from "../service/report/activity.ts";
 import type { Reporter } from "../service/report/reporter.ts";
-import { exitText } from "../service/report/text.ts";
+import { durationText, exitText } from "../service/report/text.ts";
 import { type Run, runSeed, type Simulation } from "../service/run.ts";
 import type { RunResult } from "../service/types.ts";
 import { differenceOf } from "./difference.ts";
 import { digestOf, EXACT, type Model, modelOf } from "./model.ts";
+import { lagOf, workMsOf } from "./pace.ts";
+import { advanceSequences } from "./sequences.ts";
 import type { Snapshot } from "./snapshot.ts";
 
 export interface Context {
@@ -21,21 +24,38 @@ export interface Baseline {
   readonly reference: Snapshot;
   /** Time for which a run without faults must be quiet before its result counts as final. */
   readonly stableMs: number;
+  /** The option of that name, plus the time that the service needs for its backlog. */
+  readonly settleMs: number;
+  /** What the user should know about these runs. */
+  readonly notes: readonly string[];
+}
+
+interface Rest {
+  readonly run: Run;
+  readonly snapshot: Snapshot;
 }
 
 /** A field with two possible values on one row agrees by chance in one of 16 cases. */
 const SEEDS = [1, 2, 3, 4, 5];
 
 /**
- * The first run waits this long for a change, because a relay may poll only once a minute. A reference that lacked its
- * records would fail every run that a fault prolongs. The other runs wait as long only if the first had a late change.
+ * A run waits this long for a change, because a relay may poll only once a minute. A reference that lacked its records
+ * would fail every run that a fault prolongs.
  */
 const SLOW_STABLE_MS = 65_000;
 
+/** The multiples of `settleMs` that a service gets, one after the other, if it is still working at the end. */
+const SETTLE_FACTORS = [4, 16];
+
+/**
+ * Delay of the input in the last run. Faults delay the processing by as much, so this reveals the fields that depend on
+ * the clock in any format, such as "22:13". The migrations have also ended by then.
+ */
+const LATE_INPUT_MS = 65_000;
+
 const NO_OUTPUT =
-  "the input has no effect: without any fault, it changes no row and produces no record, so there is nothing to " +
-  "compare.\nCheck the names of the input topics and the format of the input. A consumer must read from the earliest " +
-  "offset.";
+  "the input has no effect: without any fault, it changes no row and produces no record, other than ignored ones, so " +
+  "there is nothing to compare.\nCheck the names of the input topics and the format of the input.";
 
 /** Returns a text that changes whenever the result does, apart from times, UUIDs and repeated records. */
 export function stateOf({ collections }: Snapshot): string {
@@ -59,24 +79,81 @@ export async function baselineOf(context: Context): Promise<Baseline> {
     idle = (await runToRest(context, 1, { ...settings, topics, requests })).snapshot;
   }
   const idleState = idle === undefined ? "" : stateOf(idle);
+  const stableMs = Math.max(settings.stableMs, Math.min(SLOW_STABLE_MS, settings.settleMs));
+  onProgress(`Running without faults (1 of ${SEEDS.length})`, "run");
+  const first = await runToEnd(context, { ...settings, stableMs }, idleState);
+  const workMs = workMsOf(first.run);
+  const backlogMs = Math.max(0, Math.ceil(workMs) - settings.durationMs);
+  // After a crash, the service may have to process its whole backlog again.
+  const settleMs = settings.settleMs + (isFinished(first.run) ? 2 * backlogMs : 0);
+  const patient = { ...settings, stableMs, settleMs };
   const snapshots: Snapshot[] = [];
-  let last!: Run;
-  let stableMs = Math.max(settings.stableMs, Math.min(SLOW_STABLE_MS, settings.settleMs));
   for (const seed of SEEDS) {
-    onProgress(`Running without faults (${seed} of ${SEEDS.length})`, "run");
-    const { run, snapshot, isSlow } = await runToRest(context, seed, { ...settings, stableMs }, idleState);
-    if (snapshots.length === 0 && !isSlow) stableMs = settings.stableMs;
-    const failure = crashOf(run) ?? (stateOf(snapshot) === idleState ? noOutput(snapshot) : undefined);
-    if (failure !== undefined) throw await reportOf(context, { ...run, failure }, settings);
+    const isFirst = snapshots.length === 0;
+    if (!isFirst) onProgress(`Running without faults (${seed} of ${SEEDS.length})`, "run");
+    const startupMs = hasInput && seed === SEEDS.at(-1) ? LATE_INPUT_MS : 0;
+    const { run, snapshot } = isFirst ? first : await runToRest(context, seed, { ...patient, startupMs }, idleState);
+    const hasOutput = stateOf(snapshot) !== idleState;
+    const failure = crashOf(run, snapshot, settings) ?? (hasOutput ? undefined : noOutput(run, snapshot, settings));
+    if (failure !== undefined) throw await reportOf(context, { ...run, failure }, { ...patient, startupMs });
     snapshots.push(snapshot);
-    last = run;
   }
-  const model = modelOf(snapshots);
+  const model = modelOf(snapshots, await shiftedResultOf(context, patient, hasInput, idleState));
   const [reference] = snapshots as [Snapshot];
   if (differenceOf(reference, idle ?? { ...reference, collections: new Map() }, model).size === 0) {
-    throw await reportOf(context, { ...last, failure: incomparable(model, snapshots) }, settings);
+    throw await reportOf(context, { ...first.run, failure: incomparable(model, snapshots) }, settings);
   }
-  return { model, reference, stableMs };
+  const lateWork =
+    `Warning: the service writes until ${durationText(workMs)}, but faults are scheduled only in the first ` +
+    `${durationText(settings.durationMs)}. To cover its later work, raise --duration, or the option durationMs.`;
+  const notes = isFinished(first.run) && backlogMs > settings.durationMs ? [lateWork] : [];
+  return { model, reference, stableMs, settleMs, notes };
+}
+
+/** Runs the first seed, and gives it more time for as long as that lets the service get further. */
+async function runToEnd(context: Context, settings: Simulation, idleState: string): Promise<Rest> {
+  let rest = await runToRest(context, 1, settings, idleState);
+  if (stateOf(rest.snapshot) === idleState) return rest;
+  for (const factor of SETTLE_FACTORS) {
+    if (isFinished(rest.run)) return rest;
+    const longer = await runToRest(context, 1, { ...settings, settleMs: factor * settings.settleMs }, idleState);
+    // A service may never commit, or may write on a timer forever.
+    if (!isFinished(longer.run) && lagOf(longer.run) >= lagOf(rest.run)) return rest;
+    rest = longer;
+  }
+  if (lagOf(rest.run) === 0) return rest;
+  const message =
+    `the service is still working on its input after ${durationText(rest.run.simulatedMs)} without any fault, so ` +
+    "nothing was compared.\nUse less input, or raise --settle, or the option settleMs.";
+  throw await reportOf(context, { ...rest.run, failure: new RunFailure("limit", message) }, settings);
+}
+
+function isFinished(run: Run): boolean {
+  return run.failure === null && lagOf(run) === 0;
+}
+
+/**
+ * Returns the result of a run with advanced sequences. That run may fail, because an input can refer to a generated id.
+ * The sequences advance after the startup, so that they exist and the rows of the migrations keep their ids.
+ */
+async function shiftedResultOf(
+  context: Context,
+  settings: Simulation,
+  hasInput: boolean,
+  idleState: string,
+): Promise<Snapshot | undefined> {
+  if (settings.postgres === undefined) return undefined;
+  context.onProgress("Running with other values of the database's sequences", "run");
+  const beforeInput: Simulation["beforeInput"] = ({ postgres }, wait) => {
+    const sinceMs = postgres!.process.nowMs;
+    return postgres!.change(advanceSequences, (durationMs) => {
+      if (postgres!.process.nowMs > sinceMs + settings.settleMs) postgres!.requireProgress(Infinity);
+      return wait(durationMs);
+    });
+  };
+  // A service without input creates its own data from the start.
+  const startupMs = hasInput ? LATE_INPUT_MS : 0;
+  return (await tryToRest(context, 1, { ...settings, startupMs, beforeInput }, idleState)).snapshot;
 }
 
 /**
@@ -89,24 +166,31 @@ export async function runToRest(
   seed: number,
   settings: Simulation,
   idleState?: string,
-): Promise<{ run: Run; snapshot: Snapshot; isSlow: boolean }> {
+): Promise<Rest> {
+  const { run, snapshot, isRead } = await tryToRest(context, seed, settings, idleState);
+  if (run.failure !== null && (run.failure.kind !== "check" || !isRead)) throw await reportOf(context, run, settings);
+  return { run, snapshot: snapshot! };
+}
+
+async function tryToRest(
+  context: Context,
+  seed: number,
+  settings: Simulation,
+  idleState: string | undefined,
+): Promise<{ run: Run; snapshot: Snapshot | undefined; isRead: boolean }> {
   let snapshot: Snapshot | undefined;
   let state: string | undefined;
   let isRead = false;
-  let checkCount = 0;
-  let isSlow = false;
   const check = async (result: RunResult) => {
     const previous = state;
     isRead = false;
     snapshot = await context.read(result);
     isRead = true;
     state = stateOf(snapshot);
-    if (++checkCount > 2 && state !== previous) isSlow = true;
     return state === previous && state !== idleState;
   };
   const run = await runSeed(seed, [], { ...settings, check });
-  if (run.failure !== null && (run.failure.kind !== "check" || !isRead)) throw await reportOf(context, run, settings);
-  return { run, snapshot: snapshot!, isSlow };
+  return { run, snapshot, isRead };
 }
 
 /** A replay repeats the run, to print the console output that the report has promised. */
@@ -115,9 +199,18 @@ async function reportOf({ reporter, isReplay }: Context, run: Run, settings: Sim
   return reporter.failure(run, []);
 }
 
-function crashOf({ journal }: Run): RunFailure | undefined {
-  for (const entry of journal) {
-    if (entry.kind !== "exit") continue;
+/**
+ * Instances that start at the same time can collide, as on the lock of their migrations, and succeed after a restart.
+ * Such a crash is accepted if the instance has not touched any input.
+ */
+function crashOf({ journal }: Run, { requests }: Snapshot, { instances }: Simulation): RunFailure | undefined {
+  const hasSibling = (one: Simulation["instances"][number]) =>
+    instances.some((other) => other !== one && other.process === one.process);
+  const areRequestsServed = requests.every(({ status }) => status !== null);
+  const starting = new Set(areRequestsServed ? instances.filter(hasSibling).map(({ name }) => name) : []);
+  for (const entry of activitiesOf(journal)) {
+    if (entry.kind === "fetch" || entry.kind === "produce") starting.delete(entry.process);
+    if (entry.kind !== "exit" || starting.has(entry.process)) continue;
     const { exit } = entry;
     if (exit.kind === "killed" || (exit.kind === "exited" && exit.code === 0)) continue;
     const message = `process ${entry.process} crashes without any fault, so nothing was compared. It ${exitText(exit)}`;
@@ -126,10 +219,16 @@ function crashOf({ journal }: Run): RunFailure | undefined {
   return undefined;
 }
 
-function noOutput({ requests }: Snapshot): RunFailure {
+function noOutput({ contents }: Run, { requests }: Snapshot, { topics }: Simulation): RunFailure {
+  const subscribed = new Set(contents?.groups.flatMap(({ partitions }) => partitions.map(({ topic }) => topic)));
+  const unread = topics.filter(({ name, input }) => input.length > 0 && !subscribed.has(name)).map(({ name }) => name);
+  const mismatch =
+    subscribed.size > 0 && unread.length > 0
+      ? `\nThe input went to ${unread.join(", ")}, but the groups subscribe only to ${[...subscribed].join(", ")}.`
+      : "";
   const rejected = requests.find(({ isAcknowledged }) => !isAcknowledged);
   const status = rejected && `\n${rejected.method} ${rejected.path} got ${rejected.status ?? "no response"}.`;
-  return new RunFailure("check", NO_OUTPUT + (status ?? ""));
+  return new RunFailure("check", NO_OUTPUT + mismatch + (status ?? ""));
 }
 
 function incomparable(model: Model, snapshots: readonly Snapshot[]): RunFailure {
@@ -140,7 +239,7 @@ function incomparable(model: Model, snapshots: readonly Snapshot[]): RunFailure 
   const lines = [
     "the runs without faults disagree with each other, so there is nothing to compare. Their numbers of results are:",
     ...sizes,
-    "Check that consumers read from the earliest offset, or write a check for simulate().",
+    "Write a check for simulate() instead.",
   ];
   return new RunFailure("check", lines.join("\n"));
 }

@@ -2,8 +2,15 @@
 /** The `chronik-simulate` command. It is built separately, and reaches the simulator only through its public API. */
 import { readFileSync } from "node:fs";
 import { counted, escapeLine } from "@chronik/common";
-import { type ComparisonSummary, readInput, SimulationError, simulateAndCompare } from "../index.ts";
+import {
+  type ComparisonSummary,
+  type PostgresOptions,
+  readInput,
+  SimulationError,
+  simulateAndCompare,
+} from "../index.ts";
 import { type Command, commandOf, HELP } from "./arguments.ts";
+import { withCommandAdvice } from "./command-advice.ts";
 import { testFileOf } from "./test-file.ts";
 
 const TEST_FILE = "simulation.test.mjs";
@@ -20,42 +27,52 @@ async function main(): Promise<number> {
   const isReplay = Boolean(process.env.SIMULATION_SEED);
   // A replay prints the output of the processes between the lines.
   const overwrites = process.stderr.isTTY && !isReplay;
-  const onProgress = (line: string, kind: "run" | "note") =>
+  let hasBaseline = false;
+  const onProgress = (line: string, kind: "run" | "note") => {
+    // The first note lists what is compared.
+    hasBaseline ||= kind === "note";
     process.stderr.write(overwrites ? `${CLEAR_LINE}${line}${kind === "run" ? "" : "\n"}` : `${line}\n`);
+  };
   const outcome = await simulateAndCompare({ ...input, ...databaseOf(command), ...options, processes, onProgress })
     .catch((error: unknown) => (error instanceof SimulationError ? error : Promise.reject(error)))
     .finally(() => process.stderr.write(overwrites ? CLEAR_LINE : "\n"));
   const hasFailed = outcome instanceof SimulationError;
-  console.log(hasFailed ? outcome.message : summaryText(outcome));
+  console.log(hasFailed ? withCommandAdvice(outcome.message) : summaryText(outcome));
   if (!isReplay) {
     console.log(`To keep this as a test, save the following as ${TEST_FILE}, and run: node --test ${TEST_FILE}\n`);
     console.log(testFileOf(command, Object.keys(input.requests).length > 0));
   }
+  if (!hasBaseline) return 2;
   return hasFailed ? 1 : 0;
 }
 
-function databaseOf({ postgres }: Command): { postgres?: { setup?: string } } {
+function databaseOf({ postgres }: Command): { postgres?: PostgresOptions } {
   if (postgres === undefined) return {};
-  if (postgres.setupFile === undefined) return { postgres: {} };
+  const databases = Object.entries(postgres.databases).map(([name, file]) => [name, setupOf("database", file)]);
+  return { postgres: { ...setupOf("postgres", postgres.setupFile), databases: Object.fromEntries(databases) } };
+}
+
+function setupOf(option: string, file: string | undefined): { setup?: string } {
   try {
-    return { postgres: { setup: readFileSync(postgres.setupFile, "utf8") } };
+    return file === undefined ? {} : { setup: readFileSync(file, "utf8") };
   } catch (cause) {
-    throw new TypeError(`cannot read the SQL file of --postgres: ${(cause as Error).message}`, { cause });
+    throw new TypeError(`cannot read the SQL file of --${option}: ${(cause as Error).message}`, { cause });
   }
 }
 
 function summaryText({ runs, repeated, inconclusive }: ComparisonSummary): string {
-  const faults = runs.reduce((sum, run) => sum + run.faults, 0);
+  const judged = runs.filter(({ seed }) => !inconclusive.includes(seed));
+  const faults = judged.reduce((sum, run) => sum + run.faults, 0);
   const lines = [
-    `No difference was found in ${counted(runs.length, "seed")} with ${counted(faults, "fault")}.`,
+    `No difference was found in ${counted(judged.length, "seed")} with ${counted(faults, "fault")}.`,
     ...repeated.map(
       ({ topic, seeds }) =>
         `Topic ${topic} had repeated records in ${counted(seeds.length, "seed")}, first in seed ${seeds[0]}. ` +
         "This is at-least-once delivery, not a failure; its consumers must be idempotent.",
     ),
-    ...(inconclusive.length === 0
-      ? []
-      : [`These seeds prove nothing, because too many of their requests failed: ${inconclusive.join(", ")}.`]),
+    ...inconclusive.map(
+      (seed) => `Seed ${seed} is inconclusive and not counted, because too many of its requests failed.`,
+    ),
   ];
   return `${lines.map(escapeLine).join("\n")}\n`;
 }

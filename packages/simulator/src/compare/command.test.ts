@@ -2,7 +2,9 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { adviceFor } from "../sandbox/socket-advice.ts";
 import { type Command, commandOf } from "./arguments.ts";
+import { withCommandAdvice } from "./command-advice.ts";
 import { readInput } from "./input-file.ts";
 import { testFileOf } from "./test-file.ts";
 
@@ -75,4 +77,14 @@ test.each([
   ['{"path":"/"}', /must name a process/],
 ])("rejects the input %j", (text, message) => {
   expect(() => readInput(fileWith(text))).toThrow(message);
+});
+
+test("the test file has the separate databases and the times", () => {
+  const file = testFileOf(parse("a.js --input i --database a=a.sql --database b --duration 60 --settle 9"), false);
+  expect(file).toContain('postgres: { databases: { a: { setup: readFileSync("a.sql", "utf8") }, b: {} } },');
+  expect(file).toContain("durationMs: 60000,\n    settleMs: 9000,");
+});
+
+test.each([5432, 29092, 8081, 80])("the advice for port %i names a flag", (port) => {
+  expect(withCommandAdvice(adviceFor({ host: "server", port }))).toContain("--alias");
 });

@@ -5,17 +5,29 @@
  * without faults from which some of those requests are omitted. These further runs cannot start during a check, because
  * all runs share the database. So the seed first runs until it comes to rest. If no further run matches that result, the
  * seed runs again, with the whole of `settleMs` to reach one of them.
+ *
+ * A service that fails every request after a fault would match the run that omits them all. So if a list ends with
+ * several failed requests, the seed also runs with the last of them held back until the service has had time to recover.
  */
+import { RunFailure } from "../service/failure.ts";
 import type { Fault } from "../service/fault-plan.ts";
 import type { JournalEntry } from "../service/journal.ts";
-import { type Run, runSeed } from "../service/run.ts";
-import type { RunResult } from "../service/types.ts";
+import { type Run, runSeed, type Simulation } from "../service/run.ts";
+import type { RunResult, SentRequest } from "../service/types.ts";
 import { type Baseline, type Context, runToRest, stateOf } from "./baseline.ts";
 import { differenceOf, errorOf } from "./difference.ts";
 import type { Snapshot } from "./snapshot.ts";
 
 /** With more failed requests than this, only two of their subsets are tried: all and none. */
 const UNCERTAIN_MAX = 4;
+/** More than one, because a client may notice a broken connection only when it next uses it. */
+const HELD_REQUESTS = 2;
+
+/** A run that decides a seed, and the settings that repeat it. */
+interface Verdict {
+  readonly run: Run;
+  readonly settings: Simulation;
+}
 
 export class Comparison {
   /** The topics with repeated records, by seed. */
@@ -33,7 +45,15 @@ export class Comparison {
   }
 
   async run(seed: number, plan: readonly Fault[], onEntry?: (entry: JournalEntry) => void): Promise<Run> {
-    const { settings, read } = this.#context;
+    // With requests, it takes several runs to find the one whose output a replay must print.
+    const isDecidedAtOnce = this.#context.settings.requests.length === 0;
+    const { run, settings } = await this.#judge(seed, plan, isDecidedAtOnce ? onEntry : undefined);
+    if (onEntry !== undefined && !isDecidedAtOnce) await runSeed(seed, plan, settings, onEntry);
+    return run;
+  }
+
+  async #judge(seed: number, plan: readonly Fault[], onEntry?: (entry: JournalEntry) => void): Promise<Verdict> {
+    const { read } = this.#context;
     let unjudged: Snapshot | undefined;
     const check = async (result: RunResult) => {
       const previous = unjudged;
@@ -43,25 +63,63 @@ export class Comparison {
       unjudged = snapshot;
       return previous !== undefined && stateOf(previous) === stateOf(snapshot);
     };
-    const run = await runSeed(seed, plan, { ...settings, check }, onEntry);
-    if (unjudged === undefined || (run.failure !== null && run.failure.kind !== "check")) return run;
+    const settings = { ...this.#context.settings, check };
+    const run = await runSeed(seed, plan, settings, onEntry);
+    const result = unjudged;
+    unjudged = undefined;
+    if (result === undefined || (run.failure !== null && run.failure.kind !== "check")) return { run, settings };
+    const stuck = await this.#findStuckList(seed, plan, result);
+    if (stuck !== undefined) return stuck;
 
-    const uncertain = this.#uncertainOf(unjudged);
+    const passed = { run: { ...run, failure: null }, settings };
+    const uncertain = this.#uncertainOf(result);
     const isExhaustive = uncertain.length <= UNCERTAIN_MAX;
     const references: Snapshot[] = [];
     for (const omitted of isExhaustive ? subsetsOf(uncertain) : [[], uncertain]) {
       references.push(await this.#referenceWithout(omitted));
-      const { size, repeated } = differenceOf(references.at(-1)!, unjudged, this.#baseline.model);
+      const { size, repeated } = differenceOf(references.at(-1)!, result, this.#baseline.model);
       if (size > 0) continue;
       this.repeated.set(seed, repeated);
-      return { ...run, failure: null };
+      return passed;
     }
     if (!isExhaustive) {
       this.inconclusive.add(seed);
-      return { ...run, failure: null };
+      return passed;
     }
-    const recheck = async (result: RunResult) => this.#require(seed, await read(result), references);
-    return runSeed(seed, plan, { ...settings, check: recheck });
+    const again = { ...settings, check: async (last: RunResult) => this.#require(seed, await read(last), references) };
+    return { run: await runSeed(seed, plan, again), settings: again };
+  }
+
+  /** Returns a failed run if the last requests of a list still fail `settleMs` after the faults. */
+  async #findStuckList(seed: number, plan: readonly Fault[], result: Snapshot): Promise<Verdict | undefined> {
+    const uncertain = this.#uncertainOf(result);
+    let end = 0;
+    for (const { name, input } of this.#context.settings.requests) {
+      end += input.length;
+      if (input.length <= HELD_REQUESTS) continue;
+      const start = end - HELD_REQUESTS;
+      const haveFailed = ({ requests }: Snapshot) => requests.slice(start, end).every(isServerFailure);
+      if (!haveFailed(result) || !uncertain.includes(end - 1)) continue;
+      let held: Snapshot | undefined;
+      const check = async (last: RunResult) => {
+        held = await this.#context.read(last);
+      };
+      const settings = { ...this.#context.settings, check, heldRequests: { list: name, count: HELD_REQUESTS } };
+      const run = await runSeed(seed, plan, settings);
+      if (run.failure !== null) return { run, settings };
+      if (!haveFailed(held!)) continue;
+      // They may fail only because they depend on an earlier request that has failed.
+      const omitted = this.#uncertainOf(held!).filter((position) => position < start || position >= end);
+      const shift = omitted.filter((position) => position < start).length;
+      const expected = (await this.#referenceWithout(omitted)).requests[end - 1 - shift]!;
+      if (isServerFailure(expected)) continue;
+      const { method, path, status } = held!.requests[end - 1]!;
+      const message =
+        `the service does not recover. The last ${HELD_REQUESTS} requests of ${name} were sent ${settings.settleMs} ms ` +
+        `after the faults had ended, and failed.\n${method} ${path} got ${status ?? "no response"} instead of ${expected.status}.`;
+      return { run: { ...run, failure: new RunFailure("check", message) }, settings };
+    }
+    return undefined;
   }
 
   /** @throws Error with the smallest difference, unless the snapshot matches one of the references. */
@@ -101,4 +159,8 @@ export class Comparison {
 
 function subsetsOf(list: readonly number[]): number[][] {
   return Array.from({ length: 2 ** list.length }, (_, bits) => list.filter((_, at) => (bits >> at) & 1));
+}
+
+function isServerFailure({ status }: SentRequest): boolean {
+  return status === null || status >= 500;
 }

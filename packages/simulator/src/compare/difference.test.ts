@@ -23,8 +23,8 @@ function snapshot(rows: readonly object[], values: readonly object[] = []): Snap
   return { collections, input, requests: [] };
 }
 
-function compare(baselines: readonly Snapshot[], actual: Snapshot) {
-  const difference = differenceOf(baselines[0]!, actual, modelOf(baselines));
+function compare(baselines: readonly Snapshot[], actual: Snapshot, shifted?: Snapshot) {
+  const difference = differenceOf(baselines[0]!, actual, modelOf(baselines, shifted));
   return { ...difference, error: errorOf(difference, actual) };
 }
 
@@ -48,7 +48,22 @@ test("ignores gaps in a serial and in its copies, even if the runs without fault
       ids.map((id, at) => ({ id, order: "abc"[at] })),
       ids.map((id, at) => ({ orderId: id, row: id, label: `No. ${id}`, order: "abc"[at], sourceOffset: 7 * id })),
     );
-  expect(compare([run([1, 2, 3]), run([1, 2, 3])], run([1, 3, 7])).size).toBe(0);
+  expect(compare([run([1, 2, 3]), run([1, 2, 3])], run([1, 3, 7]), run([7920, 7921, 7922])).size).toBe(0);
+});
+
+test("ignores encoded values of a sequence, but compares ids that merely equal them", () => {
+  const run = (orderIds: number[], first: number) =>
+    snapshot(
+      orderIds.map((_, at) => ({ id: first + at })),
+      orderIds.map((orderId, at) => ({ orderId, code: `c${(first + at).toString(36)}` })),
+    );
+  expect(compare([run([1, 2, 3], 1)], run([1, 2, 3], 2), run([1, 2, 3], 7920)).size).toBe(0);
+  expect(compare([run([1, 2, 3], 1)], run([1, 1, 1], 1), run([1, 2, 3], 7920)).size).toBe(2);
+});
+
+test("compares a date that is far from the current time, and names the field that differs", () => {
+  const run = (paidUntil: string) => snapshot([{ order: "a", paidUntil: new Date(paidUntil) }]);
+  expect(compare([run("2024-04-30")], run("2024-05-30")).error.message).toContain("--ignore t.paidUntil");
 });
 
 test("learns random values and counters, and still compares the other fields", () => {
@@ -61,8 +76,8 @@ test("learns random values and counters, and still compares the other fields", (
 
 test("compares whether a time is null", () => {
   const run = (sentAt: Date | null) => snapshot([{ order: "a", sentAt }]);
-  expect(compare([run(new Date(1))], run(new Date(2))).size).toBe(0);
-  expect(compare([run(new Date(1))], run(null)).size).toBe(2);
+  expect(compare([run(new Date(1.7e12))], run(new Date(1.7e12 + 1))).size).toBe(0);
+  expect(compare([run(new Date(1.7e12))], run(null)).size).toBe(2);
 });
 
 test("a repeated record is at-least-once delivery, but a repeated row fails", () => {

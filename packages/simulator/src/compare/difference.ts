@@ -2,7 +2,7 @@
 import { counted } from "@chronik/common";
 import { CheckError } from "../service/checks.ts";
 import { clipped } from "../service/report/text.ts";
-import { EXACT, groupsOf, type Model } from "./model.ts";
+import { EXACT, groupsOf, type Model, type Rule } from "./model.ts";
 import type { Collection, Item, Snapshot } from "./snapshot.ts";
 
 /** Items that are equal, and how many of them the two runs have. */
@@ -15,6 +15,7 @@ interface Mismatch {
 interface CollectionDifference {
   readonly title: string;
   readonly collection: Collection;
+  readonly rule: Rule;
   readonly missing: readonly Mismatch[];
   readonly extra: readonly Mismatch[];
 }
@@ -49,7 +50,7 @@ export function differenceOf(reference: Snapshot, snapshot: Snapshot, model: Mod
     const surplus = all.filter(({ expected, actual }) => actual.length > expected.length);
     const extra = surplus.filter(({ expected }) => collection.kind !== "topic" || expected.length === 0);
     if (extra.length < surplus.length) repeated.push(collection.name);
-    if (missing.length + extra.length > 0) collections.push({ title, collection, missing, extra });
+    if (missing.length + extra.length > 0) collections.push({ title, collection, rule: rule ?? EXACT, missing, extra });
   }
   const size = collections.reduce((sum, { missing, extra }) => sum + missing.length + extra.length, 0);
   return { collections, repeated, size };
@@ -59,7 +60,7 @@ export function differenceOf(reference: Snapshot, snapshot: Snapshot, model: Mod
 export function errorOf({ collections, repeated }: Difference, { input }: Snapshot): Error {
   const message = [
     `the result differs from a run without faults in ${collections.map(({ title }) => title).join(", ")}`,
-    ...collections.flatMap(linesOf),
+    ...collections.flatMap((each) => [...linesOf(each), ...changedFieldLines(each)]),
     ...repeated.map((topic) => `topic ${topic} has repeated records: at-least-once delivery, not a failure`),
   ].join("\n");
   for (const { title, collection, missing, extra } of collections) {
@@ -74,6 +75,7 @@ export function errorOf({ collections, repeated }: Difference, { input }: Snapsh
       problem: missing.length > 0 ? "lost" : "duplicated",
       inputs: [input.inputWith(id)!],
       ids: [id],
+      allInputs: input.all,
       destination: { topic: collection.name, table: "the database", store: title }[collection.kind],
       outputs: actual.map(({ source }) => source),
     });
@@ -91,7 +93,25 @@ function linesOf({ title, collection, missing, extra }: CollectionDifference): s
       const counts = isInBoth ? ` (${actual.length} instead of ${expected.length})` : "";
       return `  ${sign} ${clipped(text, TEXT_MAX)}${counts}`;
     });
+    if (list.length > EXAMPLES_MAX) examples.push(`  and ${countOf(list.slice(EXAMPLES_MAX))} more`);
     return [`${title} ${verb} ${counted(countOf(list), `${adjective} ${NOUNS[collection.kind]}`)}:`, ...examples];
   };
   return [...section(missing, "-", "lacks", "expected"), ...section(extra, "+", "has", "unexpected")];
+}
+
+/** Names the field if an unexpected item equals the first missing one in all others. */
+function changedFieldLines({ collection, rule, missing, extra }: CollectionDifference): string[] {
+  const expected = missing[0]?.expected[0];
+  if (expected === undefined || expected.fields.size < 2) return [];
+  const candidates = extra.map(({ actual }) => actual[0]!);
+  const path = [...expected.fields.keys()].find((each) => {
+    const relaxed: Rule = { ...rule, relaxed: new Map([...rule.relaxed, [each, "ignored"]]) };
+    const [group] = groupsOf([expected, ...candidates], relaxed).values();
+    return group!.length > 1;
+  });
+  if (path === undefined) return [];
+  return [
+    `The first missing ${NOUNS[collection.kind]} differs from an unexpected one only in ${path}. If faults may change ` +
+      `that field, pass --ignore ${collection.name}.${path}, or the option ignore.`,
+  ];
 }

@@ -7,6 +7,7 @@
  * agree, because a rollback or a repeated record shifts them.
  */
 import { groupBy } from "@chronik/common";
+import { followsSequence } from "./sequences.ts";
 import type { Collection, Item, Snapshot } from "./snapshot.ts";
 import { type InputValues, NULL } from "./values.ts";
 
@@ -23,21 +24,16 @@ export type Model = ReadonlyMap<string, Rule | null>;
 
 export const EXACT: Rule = { relaxed: new Map(), isCounted: true };
 
-const ID_NAME = /(?:^|[._-])(?:ids?|key)(?:\[\])?$|[a-z](?:Ids?|ID)(?:\[\])?$/;
 const OFFSET_NAME = /(?:^|[._-])offset$|[a-z]Offset$/;
-/** A field that has all the values of a serial is taken for a copy of it, if there are at least this many. */
-const COPIED_SERIALS_MIN = 3;
 
-export function modelOf(snapshots: readonly Snapshot[]): Model {
+/** @param shifted The result of a run with advanced sequences, if there is one. */
+export function modelOf(snapshots: readonly Snapshot[], shifted?: Snapshot): Model {
   const [first] = snapshots as [Snapshot];
-  const serials = [...first.collections.values()].flatMap(({ items, serials }) =>
-    serials.map((path) => valuesOf(items, path)),
-  );
   const all = new Map(snapshots.flatMap(({ collections }) => [...collections]));
   return new Map(
     [...all].map(([title, collection]) => {
       const runs = snapshots.map(({ collections }) => collections.get(title)?.items ?? []);
-      return [title, ruleOf(collection, runs, serials, first.input)];
+      return [title, ruleOf(collection, runs, shifted?.collections.get(title)?.items ?? [], first.input)];
     }),
   );
 }
@@ -45,7 +41,7 @@ export function modelOf(snapshots: readonly Snapshot[]): Model {
 function ruleOf(
   collection: Collection,
   runs: readonly (readonly Item[])[],
-  serials: readonly ReadonlySet<string>[],
+  shifted: readonly Item[],
   input: InputValues,
 ): Rule | null {
   const [first] = runs as [readonly Item[]];
@@ -55,10 +51,11 @@ function ruleOf(
   const candidates = [...paths].map((path) => {
     const values = valuesOf(first, path);
     const isInput = values.size > 0 && [...values].every((value) => input.has(value));
+    const shiftedValues = valuesOf(shifted, path);
+    // A service may insert the input's ids into a serial column.
+    const isSerial = collection.serials.includes(path) && !(isInput && shiftedValues.size > 0);
     const isGenerated =
-      collection.serials.includes(path) ||
-      OFFSET_NAME.test(path) ||
-      serials.some((serial) => holdsSerial(path, values, isInput, serial));
+      isSerial || OFFSET_NAME.test(path) || followsSequence(valuesOf(runs.flat(), path), shiftedValues);
     return { path, isInput, isGenerated, count: values.size };
   });
   // If two fields agree separately but not together, the one that identifies the input must remain.
@@ -76,22 +73,6 @@ function ruleOf(
   // The sizes must differ by repetitions only, and not because the runs have processed different inputs.
   const identifying = candidates.filter(({ isInput, isGenerated, count }) => isInput && !isGenerated && count > 1);
   return identifying.length > 0 && identifying.every(({ path }) => !relaxed.has(path)) ? rule : null;
-}
-
-/** Whether a field appears to hold the values of a serial, alone or within a text such as `invoice-17`. */
-function holdsSerial(
-  path: string,
-  values: ReadonlySet<string>,
-  isInput: boolean,
-  serial: ReadonlySet<string>,
-): boolean {
-  const list = [...values];
-  if (list.length > 0 && list.every((value) => serial.has(value))) {
-    return ID_NAME.test(path) || (values.size === serial.size && serial.size >= COPIED_SERIALS_MIN);
-  }
-  if (isInput || serial.size < COPIED_SERIALS_MIN) return false;
-  const numbers = new Set(list.flatMap((value) => value.match(/\d+/g) ?? []));
-  return [...serial].every((value) => numbers.has(value));
 }
 
 function valuesOf(items: readonly Item[], path: string): Set<string> {

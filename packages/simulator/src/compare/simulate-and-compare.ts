@@ -5,14 +5,16 @@ import type { RunResult, SimulationSummary } from "../service/types.ts";
 import { requireAwait } from "../service/unawaited.ts";
 import { type Baseline, baselineOf } from "./baseline.ts";
 import { Comparison } from "./comparison.ts";
-import { snapshotOf, without } from "./snapshot.ts";
+import { hasName, snapshotOf, without } from "./snapshot.ts";
 import type { ComparisonOptions, ComparisonSummary } from "./types.ts";
+import { isMasked } from "./values.ts";
 
 /**
  * Runs a service without faults and then with them, and requires the same final rows and output records. Generated ids,
  * times, offsets and order are not compared, and records may be repeated.
  *
  * @throws SimulationError for the first seed that differs, or if the runs without faults crash or have no output.
+ * @throws Error if every seed is inconclusive.
  * @throws TypeError if the options or the environment variables are invalid.
  */
 export async function simulateAndCompare(options: ComparisonOptions): Promise<ComparisonSummary> {
@@ -29,14 +31,26 @@ export async function simulateAndCompare(options: ComparisonOptions): Promise<Co
   let comparison!: Comparison;
   let ignored: string[] = [];
   const simulation = simulateWith({ ...rest, check: () => {} }, async (settings, reporter, isReplay) => {
-    const read = async (result: RunResult) => without(await snapshotOf(result, settings), ignore);
+    const unmatched = new Set(ignore);
+    const read = async (result: RunResult) => {
+      const snapshot = await snapshotOf(result, settings);
+      for (const name of unmatched) if (hasName(snapshot, name)) unmatched.delete(name);
+      return without(snapshot, ignore);
+    };
     const context = { settings, reporter, isReplay, read, onProgress };
     const baseline = await baselineOf(context);
-    comparison = new Comparison(context, baseline);
+    comparison = new Comparison({ ...context, settings: { ...settings, settleMs: baseline.settleMs } }, baseline);
     ignored = ignoredOf(baseline);
     onProgress(escapeLine(`Comparing: ${comparedOf(baseline).join(", ")}`), "note");
     if (ignored.length > 0)
       onProgress(escapeLine(`Generated or varying, so not compared: ${ignored.join(", ")}`), "note");
+    const masked = maskedOf(baseline).join(", ");
+    if (masked !== "") onProgress(escapeLine(`Compared without UUIDs and current times: ${masked}`), "note");
+    for (const note of baseline.notes) onProgress(note, "note");
+    // Not an error, because a dead-letter topic or a field for errors may appear only with faults.
+    for (const name of unmatched) {
+      onProgress(escapeLine(`Warning: the ignored name ${name} matches nothing in the runs without faults`), "note");
+    }
     let previous: number | undefined;
     return (seed, plan, onEntry) => {
       const position = isReplay ? "" : ` (${settings.seeds.indexOf(seed) + 1} of ${settings.seeds.length})`;
@@ -52,6 +66,11 @@ export async function simulateAndCompare(options: ComparisonOptions): Promise<Co
 }
 
 function summaryOf({ runs }: SimulationSummary, comparison: Comparison, ignored: string[]): ComparisonSummary {
+  if (runs.every(({ seed }) => comparison.inconclusive.has(seed))) {
+    throw new Error(
+      "nothing was compared, because too many requests failed in every seed; use fewer requests or more seeds",
+    );
+  }
   const bySeed = [...comparison.repeated];
   const repeated = [...new Set(bySeed.flatMap(([, topics]) => topics))].map((topic) => ({
     topic,
@@ -72,4 +91,15 @@ function ignoredOf({ model, reference }: Baseline): string[] {
       ? [`all of ${title}`]
       : [...rule.relaxed.keys()].map((path) => `${reference.collections.get(title)!.name}.${path}`),
   );
+}
+
+function maskedOf({ model, reference }: Baseline): string[] {
+  return [...reference.collections].flatMap(([title, { name, items }]) => {
+    const paths = items.flatMap(({ fields }) =>
+      [...fields].filter(([, values]) => values.some(isMasked)).map(([path]) => path),
+    );
+    return [...new Set(paths)]
+      .filter((path) => model.get(title)?.relaxed.has(path) === false)
+      .map((path) => `${name}.${path}`);
+  });
 }

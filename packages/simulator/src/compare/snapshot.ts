@@ -84,8 +84,7 @@ function contentOf({ key, value, headers, keyBytes, valueBytes }: TopicRecord): 
 /** Removes the collections and fields that the user has listed. A name also covers the fields below it. */
 export function without(snapshot: Snapshot, ignore: readonly string[]): Snapshot {
   if (ignore.length === 0) return snapshot;
-  const isIgnored = (path: string) =>
-    ignore.some((name) => path === name || path.startsWith(`${name}.`) || path.startsWith(`${name}[`));
+  const isIgnored = (path: string) => ignore.some((name) => covers(name, path));
   const collections = [...snapshot.collections]
     .filter(([, { name }]) => !ignore.includes(name))
     .map(([title, collection]): [string, Collection] => {
@@ -96,4 +95,17 @@ export function without(snapshot: Snapshot, ignore: readonly string[]): Snapshot
       return [title, { ...collection, items }];
     });
   return { ...snapshot, collections: new Map(collections) };
+}
+
+/** Whether an entry of `ignore` names any collection or field of the snapshot. */
+export function hasName({ collections }: Snapshot, name: string): boolean {
+  return [...collections.values()].some(
+    (each) =>
+      each.name === name ||
+      each.items.some(({ fields }) => [...fields.keys()].some((path) => covers(name, `${each.name}.${path}`))),
+  );
+}
+
+function covers(name: string, path: string): boolean {
+  return path === name || path.startsWith(`${name}.`) || path.startsWith(`${name}[`);
 }

@@ -2,12 +2,11 @@ import type { Command } from "./arguments.ts";
 
 /** Returns the source of a `node:test` file that does what the command does, in the same working directory. */
 export function testFileOf({ processes, inputFiles, postgres, options }: Command, hasRequests: boolean): string {
-  const setupFile = postgres?.setupFile;
+  const readsFiles = [postgres?.setupFile, ...Object.values(postgres?.databases ?? {})].some(Boolean);
   const defaults = hasRequests ? `, ${literal({ to: Object.keys(processes)[0] })}` : "";
-  const database = setupFile === undefined ? "{}" : `{ setup: readFileSync(${literal(setupFile)}, "utf8") }`;
   return [
     'import { readInput, simulateAndCompare } from "@chronik/simulator";',
-    ...(setupFile === undefined ? [] : ['import { readFileSync } from "node:fs";']),
+    ...(readsFiles ? ['import { readFileSync } from "node:fs";'] : []),
     'import { test } from "node:test";',
     "",
     'test("faults do not change the result", async ({ signal }) => {',
@@ -16,12 +15,28 @@ export function testFileOf({ processes, inputFiles, postgres, options }: Command
     "    processes: {",
     ...Object.entries(processes).map((entry) => `      ${property(entry)},`),
     "    },",
-    ...(postgres === undefined ? [] : [`    postgres: ${database},`]),
+    ...(postgres === undefined ? [] : [`    postgres: ${databaseText(postgres.setupFile, postgres.databases)},`]),
     ...Object.entries(options).map((entry) => `    ${property(entry)},`),
     "    signal,",
     "  });",
     "});",
   ].join("\n");
+}
+
+function databaseText(
+  setupFile: string | undefined,
+  databases: Readonly<Record<string, string | undefined>> = {},
+): string {
+  const separate = Object.entries(databases).map(([name, file]) => `${keyText(name)}: ${databaseText(file)}`);
+  const fields = [
+    ...(setupFile === undefined ? [] : [`setup: readFileSync(${literal(setupFile)}, "utf8")`]),
+    ...(separate.length === 0 ? [] : [`databases: { ${separate.join(", ")} }`]),
+  ];
+  return fields.length === 0 ? "{}" : `{ ${fields.join(", ")} }`;
+}
+
+function keyText(name: string): string {
+  return /^[a-z_]\w*$/i.test(name) ? name : JSON.stringify(name);
 }
 
 function literal(value: unknown): string {
@@ -31,5 +46,5 @@ function literal(value: unknown): string {
 }
 
 function property([name, value]: [string, unknown]): string {
-  return `${/^[a-z_]\w*$/i.test(name) ? name : JSON.stringify(name)}: ${literal(value)}`;
+  return `${keyText(name)}: ${literal(value)}`;
 }

@@ -1,5 +1,6 @@
 /** Turns rows and records into flat fields, and masks the values that are evidently generated. */
 import { types } from "node:util";
+import { WALL_START_MS } from "../machine/sim-clock.ts";
 
 /** The values by path, such as `value.items[].sku`. A path has several values if it leads through an array. */
 export type Fields = ReadonlyMap<string, readonly string[]>;
@@ -10,6 +11,17 @@ const UUID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/gi;
 const ISO_TIME = /\d{4}-\d\d-\d\d[T ]\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d(?::?\d\d)?)?/g;
 /** Seconds to nanoseconds since 1970, within four months after the simulated time starts. */
 const EPOCH_TIME = /(?<![\d.])170\d{7}(?:\d{3}){0,3}(?:\.\d+)?(?!\d)/g;
+
+/** A time that is further from the start, such as a due date, is compared unless it varies without faults. */
+const CURRENT_MS = 86_400_000;
+
+export function isMasked(value: string): boolean {
+  return /<uuid>|<time>/.test(value);
+}
+
+function isDistant(timeMs: number): boolean {
+  return Math.abs(timeMs - WALL_START_MS) > CURRENT_MS;
+}
 
 /** Flattens a value. Text that holds a JSON object or array counts as that object or array. */
 export function fieldsOf(root: unknown, mask: (text: string) => string = (text) => text): Fields {
@@ -43,6 +55,7 @@ function parsed(text: string): unknown {
 
 /** The values that occur in the input. They are never taken for generated values. */
 export class InputValues {
+  readonly all: readonly object[];
   /** The inputs that contain a value. */
   readonly #inputs = new Map<string, Set<object>>();
   readonly #literals = new Set<string | number>();
@@ -52,6 +65,7 @@ export class InputValues {
    * @param declared The whole input of the simulation. A run that omits some of it must mask the same values.
    */
   constructor(inputs: readonly (readonly [input: object, content: unknown])[], declared: unknown) {
+    this.all = inputs.map(([input]) => input);
     for (const [input, content] of inputs) {
       for (const value of [...fieldsOf(content).values()].flat()) {
         this.#inputs.set(value, (this.#inputs.get(value) ?? new Set()).add(input));
@@ -74,10 +88,14 @@ export class InputValues {
     return inputs?.size === 1 ? [...inputs][0] : undefined;
   }
 
-  /** Replaces the UUIDs and times that the input does not contain. */
+  /** Replaces the UUIDs and current times that the input does not contain. */
   readonly mask = (text: string): string =>
     text
       .replace(UUID, (uuid) => (this.#literals.has(uuid.toLowerCase()) ? uuid : "<uuid>"))
-      .replace(ISO_TIME, (time) => (this.#literals.has(Date.parse(time)) ? time : "<time>"))
-      .replace(EPOCH_TIME, (time) => (this.#literals.has(time) ? time : "<time>"));
+      .replace(ISO_TIME, (time) =>
+        this.#literals.has(Date.parse(time)) || isDistant(Date.parse(time)) ? time : "<time>",
+      )
+      .replace(EPOCH_TIME, (time) =>
+        this.#literals.has(time) || isDistant(1000 * Number(time.slice(0, 10))) ? time : "<time>",
+      );
 }
