@@ -20,7 +20,7 @@ const USAGE = `Usage: npm run verify simulation -- [options]
                    comparison     the corpus without its checks, compared with runs without faults
                    command        chronik-simulate, with the replay command and the test file that it prints
                    nest           the entry point of a NestJS service: time per seed, memory, and repeatability
-  --seeds <n>    Number of seeds for repeatability, for nest and for each twin (default: 10)
+  --seeds <n>    Number of seeds for repeatability, for each twin, and for nest, which runs at least 30 (default: 10)
   --keep         Keep the temporary project`;
 const PARTS = {
   runners: checkRunners,

@@ -4,15 +4,18 @@ import { atLeastOnce, simulate } from "@chronik/simulator";
 
 const [file, ...seeds] = process.argv.slice(2);
 const input = Array.from({ length: 30 }, (_, n) => ({ key: `p${n}`, value: JSON.stringify({ id: `p${n}` }) }));
-const measurements = [];
-let startMs;
+/** The first run of each seed. The simulator repeats some seeds, to detect nondeterminism. */
+const measurements = new Map();
+let current;
 
-function measure() {
-  const elapsedMs = performance.now() - startMs;
+function measure(next) {
+  const endMs = performance.now();
   globalThis.gc();
   const { heapUsed, rss } = process.memoryUsage();
-  if (startMs !== undefined) measurements.push({ elapsedMs, heapUsed, rss });
-  startMs = performance.now();
+  if (current !== undefined && !measurements.has(current.seed)) {
+    measurements.set(current.seed, { elapsedMs: endMs - current.startMs, heapUsed, rss });
+  }
+  current = { seed: next?.seed, startMs: performance.now() };
 }
 
 const { runs } = await simulate({
@@ -26,4 +29,4 @@ const { runs } = await simulate({
   },
 });
 measure();
-writeFileSync(file, JSON.stringify(runs.map(({ seed, trace }, index) => ({ seed, trace, ...measurements[index] }))));
+writeFileSync(file, JSON.stringify(runs.map(({ seed, trace }) => ({ seed, trace, ...measurements.get(seed) }))));
