@@ -353,8 +353,9 @@ export const CASES: readonly Case[] = [
     recordBytes: 100,
     recordsPerS: 20_000,
   }),
-  paced("3 nodes, 2,000 requests/s", 2000),
+  // A cold JVM cannot sustain the fixed rates, so the case that waits for each response goes first.
   paced("3 nodes, one request at a time", null),
+  paced("3 nodes, 2,000 requests/s", 2000),
   paced("3 nodes, 500 requests/s", 500),
   openLoop("3 nodes, open loop, 10,000 records/s", 10_000, "ms p99"),
   openLoop("3 nodes, open loop, 2,000 records/s", 2000, "ms p99"),

@@ -13,7 +13,8 @@ import { encodeBatchRequest, RECORD_BYTES } from "./prebuilt.ts";
 
 const CONSUMERS = 5;
 const BATCH_RECORDS = 64;
-const BYTES_PER_S = 40e6;
+/** Low enough that the server and the clients leave CPU time to spare on two cores, also with TLS. */
+const BYTES_PER_S = 20e6;
 const DRAIN_MS_MAX = 60_000;
 const FETCH = { api: fetch, version: 11 };
 /** The defaults of Kafka's Java consumer. */
