@@ -79,5 +79,8 @@ function connect(server: Server, socket: net.Socket): void {
     server._connections--;
     server._emitCloseIfDrained();
   });
-  server.emit("connection", Object.assign(socket, { server }));
+  const local = server.address();
+  // Services parse and store the client's IP address, and simulated hosts have only names.
+  const remote = { address: LOOPBACK.address, family: "IPv4", port: socket.remotePort };
+  server.emit("connection", Object.assign(socket, { server, _getsockname: () => local, _getpeername: () => remote }));
 }
