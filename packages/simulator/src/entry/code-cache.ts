@@ -39,17 +39,19 @@ export class CodeCache {
     throw Object.assign(new mainGlobal.Error(result.message), result);
   }
 
-  codeOf(file: string): Code {
-    const code = this.#code.get(file) ?? outside(() => this.#compile(file));
+  /** @param text Replaces the real file, for a process that has its own version. */
+  codeOf(file: string, text: string | null = null): Code {
+    if (text !== null) return outside(() => this.#compile(file, text));
+    const code = this.#code.get(file) ?? outside(() => this.#compile(file, null));
     this.#code.set(file, code);
     return code;
   }
 
-  #compile(file: string): Code {
+  #compile(file: string, own: string | null): Code {
     const extension = extname(file);
     if (extension === ".node") return { format: "addon" };
     if (/^\.[cm]?tsx?$/.test(extension)) throw new Error(`${file} is TypeScript. ${COMPILE_FIRST}`);
-    const text = fs.readFileSync(file, "utf8").replace(/^\uFEFF/, "");
+    const text = (own ?? fs.readFileSync(file, "utf8")).replace(/^\uFEFF/, "");
     if (extension === ".json") return { format: "json", text };
     const type = { ".mjs": "module", ".cjs": "commonjs" }[extension] ?? this.#typeIn(dirname(file));
     if (type === "module") return compileModule(text, file);

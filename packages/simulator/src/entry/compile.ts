@@ -3,7 +3,16 @@
  * module only once, so such a module is rewritten. Lines keep their numbers.
  */
 import { Script } from "node:vm";
-import type { AnyNode, Identifier, Literal, ModuleDeclaration, Pattern, Program } from "acorn";
+import type {
+  AnyNode,
+  CallExpression,
+  Identifier,
+  Literal,
+  ModuleDeclaration,
+  NewExpression,
+  Pattern,
+  Program,
+} from "acorn";
 import { loadLibrary } from "../sandbox/libraries.ts";
 
 /** The globals of which each start has its own. */
@@ -12,7 +21,7 @@ export const SCOPED_GLOBALS = ["global", "globalThis", "process", "console", "Re
 /** Stands for `import` in `import()` and `import.meta`, and has the same length. */
 const IMPORT = "$mport";
 const DEFAULT = "$default";
-const MAY_IMPORT = /\bimport\s*\(/;
+export const MAY_IMPORT = /\bimport\s*\(/;
 
 /** Takes the values of {@link SCOPED_GLOBALS}, and then the function for `import()`. */
 type Scoped<Body> = (...globals: unknown[]) => Body;
@@ -37,6 +46,8 @@ export interface ModuleCode {
   readonly specifiers: readonly string[];
   readonly imports: readonly Binding[];
   readonly reexports: readonly Binding[];
+  /** The names that it exports, except through `export * from`. */
+  readonly exported: ReadonlySet<string>;
   /** The specifiers of `export * from`. */
   readonly stars: readonly string[];
   /** The first step passes getters for the exports to `define`, and the second evaluates the body. */
@@ -53,9 +64,14 @@ export function compileCommonJs(source: string, filename: string): CommonJsCode 
   return { format: "commonjs", create: compile(head, applyEdits(source, edits), "}", filename) };
 }
 
+/** Rewrites `import()` in code for `eval`, which must run where a compiled module's variables are visible. */
+export function rewriteImports(source: string, filename: string): string {
+  return MAY_IMPORT.test(source) ? applyEdits(source, inspect(parse(source, "script", filename)).edits) : source;
+}
+
 export function compileModule(source: string, filename: string): ModuleCode {
   const program = parse(source, "module", filename);
-  const { edits, isAsync } = inspect(program);
+  const { edits, isAsync } = inspect(program, importedNames(program));
   const links: Links = { specifiers: [], imports: [], reexports: [], stars: [], exports: [], edits };
   for (const node of program.body)
     if (/^(Import|Export)/.test(node.type)) link(node as ModuleDeclaration, source, links);
@@ -66,7 +82,8 @@ export function compileModule(source: string, filename: string): ModuleCode {
     `"use strict"; $define({ ${getters} }); yield;`;
   const { specifiers, imports, reexports, stars } = links;
   const create = compile<ModuleCode["create"]>(head, applyEdits(source, edits), "} }", filename);
-  return { format: "module", specifiers, imports, reexports, stars, create };
+  const exported = new Set([...links.exports.map(([name]) => name), ...reexports.map(({ name }) => name)]);
+  return { format: "module", specifiers, imports, reexports, exported, stars, create };
 }
 
 function compile<Create>(head: string, body: string, tail: string, filename: string): Create {
@@ -86,20 +103,48 @@ function parse(source: string, sourceType: "script" | "module", filename: string
   }
 }
 
-/** Finds `import()`, `import.meta` and top-level `await`. */
-function inspect(program: Program): { edits: Edit[]; isAsync: boolean } {
+function importedNames({ body }: Program): Set<string> {
+  const specifiers = body.flatMap((node) => (node.type === "ImportDeclaration" ? node.specifiers : []));
+  return new Set(specifiers.map(({ local }) => local.name));
+}
+
+/** Finds `import()`, `import.meta`, top-level `await`, code that is compiled at run time, and calls of imports. */
+function inspect(program: Program, imported = new Set<string>()): { edits: Edit[]; isAsync: boolean } {
   const found = { edits: [] as Edit[], isAsync: false };
+  const statementStarts = new Set<number>();
   const pending: [node: AnyNode, isTopLevel: boolean][] = [[program, true]];
   for (const [node, isTopLevel] of pending) {
     if (node.type === "ImportExpression" || (node.type === "MetaProperty" && node.meta.name === "import")) {
       found.edits.push([node.start, node.start + IMPORT.length, IMPORT]);
     }
+    if (node.type === "ExpressionStatement") statementStarts.add(node.start);
+    const callee = node.type === "CallExpression" ? node.callee : node.type === "TaggedTemplateExpression" && node.tag;
+    if (callee && callee.type === "Identifier" && imported.has(callee.name)) {
+      // `with` would pass its object as `this`. A leading parenthesis would continue a line that has no semicolon.
+      const prefix = statementStarts.has(callee.start) ? "0," : "";
+      found.edits.push([callee.start, callee.end, `${prefix}(0,${callee.name})`]);
+    } else if (node.type === "CallExpression" || node.type === "NewExpression") found.edits.push(...wrapCompiler(node));
     if (node.type === "AwaitExpression" || (node.type === "ForOfStatement" && node.await)) found.isAsync ||= isTopLevel;
     for (const child of Object.values(node).flat()) {
       if (typeof child?.type === "string") pending.push([child, isTopLevel && !node.type.includes("Function")]);
     }
   }
   return found;
+}
+
+/** Passes the code for `eval` and `Function` through the loader. Libraries hide `import()` from TypeScript that way. */
+function wrapCompiler({ type, callee, arguments: [code] }: CallExpression | NewExpression): Edit[] {
+  const surround = ({ start, end }: AnyNode, before: string, after: string): Edit[] => [
+    [start, start, before],
+    [end, end, after],
+  ];
+  const last = callee.type === "SequenceExpression" ? callee.expressions.at(-1)! : callee;
+  const named = last.type === "MemberExpression" && last.object.type === "Identifier" ? last.property : last;
+  if (named.type !== "Identifier" || code === undefined || code.type === "SpreadElement") return [];
+  if (named === callee && named.name === "eval") return surround(code, `${IMPORT}.rewrite((`, "))");
+  if (named.name !== "Function" && named.name !== "eval") return [];
+  if (last.type === "MemberExpression" && !/^global(This)?$/.test((last.object as Identifier).name)) return [];
+  return type === "NewExpression" ? surround(last, `(${IMPORT}.wrap(`, "))") : surround(last, `${IMPORT}.wrap(`, ")");
 }
 
 interface Links {
@@ -118,7 +163,10 @@ function link(node: ModuleDeclaration, source: string, links: Links): void {
     const id = declaration.type.endsWith("Declaration") ? (declaration as { id: Identifier | null }).id : null;
     const keywordsEnd = source.indexOf("default", node.start) + "default".length;
     links.exports.push(["default", id?.name ?? DEFAULT]);
-    links.edits.push([node.start, keywordsEnd, id ? ";" : `;const ${DEFAULT} =`], [node.end, node.end, ";"]);
+    const end = source[node.end - 1] === ";" ? node.end - 1 : node.end;
+    // The property gives an anonymous function or class the name "default".
+    const [before, after] = id ? [";", ";"] : [`;const ${DEFAULT} = { default:`, "}.default;"];
+    links.edits.push([node.start, keywordsEnd, before], [end, end, after]);
     return;
   }
   const declaration = node.type === "ExportNamedDeclaration" ? node.declaration : null;

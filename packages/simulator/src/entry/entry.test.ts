@@ -1,3 +1,4 @@
+import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -139,6 +140,171 @@ test("the entries for a pino transport become the output of the process", async 
     "node_modules/thread-stream/index.js": 'module.exports = require("worker_threads").Worker',
   });
   expect(await start()).toEqual(["entry", "closed"]);
+});
+
+/** Expects two starts to print what Node.js prints. */
+async function expectSameAsNode(files: Record<string, string>, env: Record<string, string> = {}): Promise<void> {
+  const { directory, start } = project(files, env);
+  const outputs = [await start(), await start()];
+  const options = { cwd: directory, env: { ...process.env, ...env }, encoding: "utf8" } as const;
+  const expected = execFileSync(process.execPath, [Object.keys(files)[0]!, "serve"], options)
+    .trimEnd()
+    .split("\n");
+  expect(outputs).toEqual([expected, expected]);
+}
+
+test.each<[string, Record<string, string>]>([
+  [
+    "concurrent imports wait for a shared top-level await, and see its failure",
+    {
+      "main.mjs": `console.log((await Promise.all([import("./a.mjs"), import("./b.mjs")])).map(({ x }) => x).join());
+        console.log((await Promise.allSettled([import("./c.mjs"), import("./d.mjs")])).map(({ reason }) => reason).join());`,
+      "a.mjs": 'import { db } from "./db.mjs"; export const x = db;',
+      "b.mjs": 'import { db } from "./db.mjs"; export const x = db;',
+      "c.mjs": 'import "./fails.mjs";',
+      "d.mjs": 'import "./fails.mjs";',
+      "db.mjs": 'import "./db.mjs"; export const db = await new Promise((resolve) => setTimeout(resolve, 10, "db"));',
+      "fails.mjs": 'await new Promise((resolve) => setTimeout(resolve, 10)); throw "failed";',
+    },
+  ],
+  [
+    "a module does not wait for the top-level await of a sibling",
+    {
+      "main.mjs": 'import "./a.mjs"; import "./b.mjs"; console.log("main");',
+      "a.mjs": 'console.log("a1"); await new Promise((resolve) => setTimeout(resolve, 10)); console.log("a2");',
+      "b.mjs": 'console.log("b");',
+    },
+  ],
+  [
+    "a missing export is a SyntaxError, imports are called without this, and a default export is named",
+    {
+      "main.mjs": `import Anonymous, { f, say } from "./a.mjs"; import arrow, { g } from "./star.mjs"
+        say(f(), f?.(), f\`\`, g(), Anonymous.name, arrow.name)
+        if (!f) say("never")
+        else say\`tag\`
+        for (const name of ["b", "c"]) await import(\`./\${name}.mjs\`).catch((error) => say(error.name));`,
+      "a.mjs": `export function f() { return typeof this }; export default class {}
+        export const say = (...words) => console.log(words.join());`,
+      "star.mjs": 'export * from "./star.mjs"; export { f as g } from "./a.mjs"; export default (() => {});',
+      "b.mjs": 'import { missing } from "./star.mjs";',
+      "c.mjs": 'export { missing } from "node:fs";',
+    },
+  ],
+  [
+    "import() works in code that is compiled at run time",
+    {
+      "main.cjs": `const path = __dirname + "/a.mjs"; globalThis.path = path;
+        Promise.all([
+          Function("return (p) => import(p)")()(path), new Function("p", "return import(p)")(path),
+          new globalThis.Function("p", "return import(p)")(path), eval("import(path)"), (0, eval)("import(path)"),
+          import(path),
+        ]).then((all) => console.log(new Set(all).size, all[0].x, Function("return 1")(), eval(2)));`,
+      "a.mjs": "export const x = 1;",
+    },
+  ],
+  [
+    "globals and patches of built-in objects end with the start",
+    {
+      "main.cjs": `const { globalAgent } = require("http"), events = require("events"), { Server } = require("net");
+        console.log(typeof implicit, typeof late, typeof 1n.toJSON, typeof Server.prototype.patched, btoa("a"));
+        console.log(globalAgent.maxSockets, events.defaultMaxListeners, Error.stackTraceLimit === 77);
+        implicit = 1; btoa = () => "patched"; Server.prototype.patched = true;
+        for (const each of [BigInt, Symbol]) Object.defineProperty(each.prototype, "toJSON", { value() {} });
+        globalAgent.maxSockets = events.defaultMaxListeners = Error.stackTraceLimit = 77;
+        const original = structuredClone;
+        globalThis.structuredClone = (value) => original(value) + 1; globalThis.TextEncoder = "replaced";
+        setTimeout(() => { late = 1; console.log(++implicit, global.implicit, structuredClone(1), TextEncoder); });`,
+    },
+  ],
+  [
+    "subscribers of diagnostics channels end with the start",
+    {
+      "main.cjs": `const dc = require("diagnostics_channel"), log = (message) => console.log(message);
+        console.log(dc.hasSubscribers("test"), dc.hasSubscribers("tracing:test:start"));
+        dc.subscribe("test", log); dc.tracingChannel("test").subscribe({ start: log }); dc.channel("test").publish(1);
+        console.log(dc.unsubscribe("test", log)); dc.channel("test").subscribe(log); dc.channel("test").publish(2);`,
+    },
+  ],
+  [
+    "require goes through the Module class",
+    {
+      "main.cjs": `const Module = require("module"), original = Module.prototype.require;
+        Module.prototype.require = function (id) { console.log(id); return original.call(this, id) };
+        module.paths.push(__dirname + "/lib");
+        console.log(require("a"), module.constructor === Module, module.children.length);
+        console.log(process.getBuiltinModule("module") === Module);`,
+      "lib/a.js": 'module.exports = require("path").basename(module.parent.filename);',
+    },
+  ],
+  [
+    "a process has its own arguments and .env file, and requires what it has written",
+    {
+      "main.cjs": `console.log(require("util").parseArgs({ allowPositionals: true }).positionals.join());
+        process.env.KEPT = "kept"; process.loadEnvFile();
+        console.log(process.env.KEPT, process.env.ADDED);
+        require("fs").writeFileSync("new.json", "1"); require("fs").writeFileSync("old.json", "2");
+        console.log(require("./new"), require("./old.json"));`,
+      ".env": "KEPT=lost\nADDED=1",
+      "old.json": "1",
+    },
+  ],
+])("%s", (_, files) => expectSameAsNode(files));
+
+test("TZ sets the time zone of one process", async () => {
+  const before = new Date(0).toString();
+  const main = `console.log(new Date(0).getHours()); process.env.TZ = "America/Lima"; console.log(new Date(0).getHours());
+    setTimeout(() => console.log(new Date(0).getHours()));`;
+  await expectSameAsNode({ "main.cjs": main }, { TZ: "Asia/Tokyo" });
+  expect(new Date(0).toString()).toBe(before);
+});
+
+test("code that is compiled at run time sees the variables of its process", () =>
+  expectSameAsNode({ "main.cjs": 'console.log(new Function("return process.env.GIVEN")())' }, { GIVEN: "given" }));
+
+test("import() in code that the loader cannot see is rejected with advice", async () => {
+  const { start } = project({ "main.cjs": `const compile = Function; compile("return import('fs')")();` });
+  await expect(start()).rejects.toThrow(/called import\(\) in code .*main\.cjs compiled.* Call import\(\) in a module/);
+});
+
+test("beforeExit is emitted whenever a process has nothing left to do", () =>
+  expectSameAsNode({
+    "main.cjs": `let count = 0; process.on("exit", () => console.log("exit"));
+      process.on("beforeExit", (code) => { console.log(code, count); if (count++ < 2) setTimeout(() => {}, 1) });`,
+  }));
+
+test("a start has the process id of its instance", async () => {
+  const { start } = project({ "main.cjs": "console.log(process.pid)" });
+  expect(await start()).toEqual([String((await runProcess(() => process.pid)).result)]);
+  expect(await start()).not.toEqual([String(process.pid)]);
+});
+
+test("a start does not inherit the globals of the test", async () => {
+  const registry: number[] = [];
+  for (const owner of [globalThis, Reflect, process]) {
+    Object.assign(owner, { ofTest: registry });
+    onTestFinished(() => void Reflect.deleteProperty(owner, "ofTest"));
+  }
+  await expectSameAsNode({
+    "main.cjs": "console.log((global.ofTest ??= []).push(1), ofTest.push(2), Reflect.ofTest, process.ofTest);",
+  });
+  expect([registry, Reflect.get(globalThis, "ofTest") === registry]).toEqual([[], true]);
+});
+
+test("the storages and hooks of a start are disabled when it ends, even if it uses them afterward", async () => {
+  const { start } = project({
+    "main.cjs": `const { AsyncLocalStorage, createHook } = require("async_hooks");
+      const state = { storage: new (class extends AsyncLocalStorage {})(), calls: 0 };
+      createHook({ init: () => state.calls++ }).enable();
+      state.storage.disable = function () {
+        state.isDisabled = state.isUsed; AsyncLocalStorage.prototype.disable.call(this);
+      };
+      Promise.resolve().then(() => state.storage.run(1, () => { state.isUsed = true }));
+      throw Object.assign(new Error(), { state });`,
+  });
+  const { state } = await start().catch((error) => error);
+  const { calls } = state;
+  await new Promise((resolve) => setTimeout(resolve));
+  expect(state).toMatchObject({ isDisabled: true, calls });
 });
 
 test("a TypeScript entry point is rejected with a command that compiles it", () => {

@@ -1,65 +1,55 @@
 /** The module registry of one start of a process: `require`, `import` and `import()`, with fresh module state. */
-import { dirname } from "node:path";
+import { dirname, resolve as resolvePath } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { filesOf, type ProcessFiles } from "../sandbox/process-files.ts";
 import { mainGlobal } from "../sandbox/realms.ts";
 import { outside } from "../sandbox/virtual-process.ts";
-import type { CodeCache } from "./code-cache.ts";
+import type { Code, CodeCache } from "./code-cache.ts";
+import { type CommonJsModule, createModule, createModuleApi, createRequire, type ModuleApi } from "./commonjs.ts";
 import type { Binding, ModuleCode } from "./compile.ts";
-import { copyOf, type Scope } from "./scope.ts";
+import { compilersFor } from "./runtime-code.ts";
+import type { Scope } from "./scope.ts";
 import { THREAD_STREAM, ThreadStream } from "./thread-stream.ts";
 
 type Namespace = Record<string | symbol, unknown>;
-
-interface CommonJsModule {
-  readonly filename: string;
-  exports: unknown;
-  loaded: boolean;
-}
 
 interface EsModule {
   readonly code: ModuleCode;
   readonly namespace: Namespace;
   readonly body: Generator | AsyncGenerator;
   isStarted: boolean;
+  /** Set while it waits for its own top-level `await`, or for that of a module that it imports. */
+  pending?: Promise<unknown> | undefined;
   failure?: { readonly error: unknown };
 }
 
-const RealModule = mainGlobal.process.getBuiltinModule("node:module");
-const { _nodeModulePaths: modulePathsOf } = RealModule as unknown as { _nodeModulePaths(directory: string): string[] };
+const { createRequire: createRealRequire, isBuiltin } = mainGlobal.process.getBuiltinModule("node:module");
+const SUFFIXES = ["", ".js", ".json", "/index.js"];
 
 export class Loader {
   readonly #cache: CodeCache;
   readonly #scope: Scope;
+  readonly #files: ProcessFiles;
   readonly #entry: string;
-  /** `require.cache` */
-  readonly #commonJs: Record<string, CommonJsModule> = Object.create(null);
   readonly #modules = new Map<string, EsModule>();
   readonly #imports = new Map<string, Promise<Namespace>>();
   /** The namespaces of everything but ES modules. */
   readonly #facades = new Map<string, Namespace>();
-  /** What `require("node:module")` returns. Path aliases replace its `_resolveFilename`. */
-  readonly #moduleApi;
+  /** What `require("node:module")` returns. */
+  readonly #moduleApi: ModuleApi;
 
   constructor(cache: CodeCache, scope: Scope, entry: string) {
     this.#cache = cache;
     this.#scope = scope;
+    this.#files = filesOf(scope.owner);
     this.#entry = entry;
-    const api = Object.assign(
-      function Module() {},
-      { ...copyOf(RealModule) },
-      {
-        _cache: this.#commonJs,
-        _resolveFilename: (
-          request: string,
-          parent: { filename: string },
-          _?: boolean,
-          options?: { paths?: string[] },
-        ) => cache.resolve(request, parent.filename, "require", options?.paths),
-        createRequire: (from: string | URL) =>
-          this.#requireOf({ filename: String(from).startsWith("file:") ? fileURLToPath(String(from)) : String(from) }),
-      },
-    );
-    this.#moduleApi = Object.assign(api, { Module: api });
+    this.#moduleApi = createModuleApi({
+      entry,
+      resolve: (request, parent, paths) => this.#resolve(request, parent, "require", paths),
+      load: (file, parent) => this.#require(file, parent),
+    });
+    scope.process.getBuiltinModule = (name: string): unknown =>
+      isBuiltin(name) ? this.#require(this.#resolve(name, entry, "require"), null) : undefined;
   }
 
   /** Evaluates the entry point. Returns a promise if that is an ES module. */
@@ -67,55 +57,56 @@ export class Loader {
     return this.#isModule(this.#entry) ? this.#import(this.#entry) : void this.#require(this.#entry, null);
   }
 
-  #isModule(file: string): boolean {
-    return !file.startsWith("node:") && this.#cache.codeOf(file).format === "module";
+  /** Also finds the files that the process has written. */
+  #resolve(specifier: string, parent: string, how: "require" | "import", paths?: string[]): string {
+    try {
+      return this.#cache.resolve(specifier, parent, how, paths);
+    } catch (error) {
+      if (!/^([./]|file:)/.test(specifier)) throw error;
+      const path = specifier.startsWith("file:") ? fileURLToPath(specifier) : resolvePath(dirname(parent), specifier);
+      const candidates = how === "require" ? SUFFIXES.map((suffix) => path + suffix) : [path];
+      const written = candidates.find((file) => this.#files.textInMemory(file) !== null);
+      if (written === undefined) throw error;
+      return written;
+    }
   }
 
-  #require(file: string, parent: object | null): unknown {
+  #codeOf(file: string): Code {
+    return this.#cache.codeOf(file, this.#files.textInMemory(file));
+  }
+
+  #isModule(file: string): boolean {
+    return this.#modules.has(file) || (!file.startsWith("node:") && this.#codeOf(file).format === "module");
+  }
+
+  #require(file: string, parent: CommonJsModule | null): unknown {
     if (file.startsWith("node:")) return file === "node:module" ? this.#moduleApi : this.#scope.builtIn(file);
-    if (file in this.#commonJs) return this.#commonJs[file]!.exports;
+    const { _cache: loaded } = this.#moduleApi;
+    if (file in loaded) return loaded[file]!.exports;
     if (THREAD_STREAM.test(file)) return ThreadStream;
-    const code = this.#cache.codeOf(file);
+    const code = this.#codeOf(file);
     if (code.format === "module") return this.#requireModule(file);
     // An addon cannot be loaded twice.
-    if (code.format === "addon") return outside(() => RealModule.createRequire(file)(file));
-    const path = dirname(file);
-    const id = file === this.#entry ? "." : file;
-    const module = { id, filename: file, path, paths: modulePathsOf(path), parent, children: [], loaded: false };
-    const created = Object.assign(module, {
-      exports: code.format === "json" ? mainGlobal.JSON.parse(code.text) : new mainGlobal.Object(),
-    });
-    this.#commonJs[file] = created;
-    if (file === this.#entry) this.#scope.process.mainModule = created;
-    const require = this.#requireOf(created);
-    Object.assign(created, { require });
+    if (code.format === "addon") return outside(() => createRealRequire(file)(file));
+    const module = createModule(this.#moduleApi, file, parent);
+    if (code.format === "json") module.exports = mainGlobal.JSON.parse(code.text);
+    loaded[file] = module;
+    if (file === this.#entry) this.#scope.process.mainModule = Object.assign(module, { id: "." });
+    const require = createRequire(this.#moduleApi, module, this.#entry);
     try {
       const body = code.format === "commonjs" ? code.create(...this.#scope.globals, this.#importOf(file)) : null;
-      body?.call(created.exports, created.exports, require, created, file, path);
+      body?.call(module.exports, module.exports, require, module, file, module.path);
     } catch (error) {
-      delete this.#commonJs[file];
+      delete loaded[file];
       throw error;
     }
-    created.loaded = true;
-    return created.exports;
-  }
-
-  #requireOf(module: { readonly filename: string }): (request: string) => unknown {
-    const locate = (request: string, options?: { paths?: string[] }): string =>
-      this.#moduleApi._resolveFilename(request, module, false, options);
-    const resolve = (request: string, options?: { paths?: string[] }) =>
-      RealModule.isBuiltin(request) ? request : locate(request, options);
-    return Object.assign((request: string) => this.#require(locate(request), module), {
-      resolve: Object.assign(resolve, { paths: () => modulePathsOf(dirname(module.filename)) }),
-      main: this.#commonJs[this.#entry],
-      cache: this.#commonJs,
-      extensions: { ".js": () => {}, ".json": () => {}, ".node": () => {} },
-    });
+    module.loaded = true;
+    return module.exports;
   }
 
   #requireModule(file: string): Namespace {
     const { namespace } = this.#link(file);
-    if (!this.#evaluate(file).next().done) {
+    if (this.#evaluate(file) !== undefined) {
       const error = new mainGlobal.Error(`require() cannot load ${file}, because it uses top-level await`);
       throw Object.assign(error, { code: "ERR_REQUIRE_ASYNC_MODULE" });
     }
@@ -126,24 +117,26 @@ export class Loader {
   }
 
   #importOf(file: string): (specifier: unknown) => Promise<Namespace> {
-    const resolve = (specifier: unknown) => this.#cache.resolve(String(specifier), file, "import");
+    const resolve = (specifier: unknown) => this.#resolve(String(specifier), file, "import");
     const meta = {
       url: pathToFileURL(file).href,
       filename: file,
       dirname: dirname(file),
       main: file === this.#entry,
       resolve: (specifier: string) =>
-        RealModule.isBuiltin(specifier) ? resolve(specifier) : pathToFileURL(resolve(specifier)).href,
+        isBuiltin(specifier) ? resolve(specifier) : pathToFileURL(resolve(specifier)).href,
     };
     // The importing module must finish its own evaluation first.
     const load = (specifier: unknown) => Promise.resolve().then(() => this.#import(resolve(specifier)));
-    return Object.assign(load, { meta });
+    return Object.assign(load, { meta }, compilersFor(file, [...this.#scope.globals, load]));
   }
 
   #import(file: string): Promise<Namespace> {
     const run = async () => {
       if (this.#isModule(file)) this.#link(file);
-      for (const pending of this.#evaluate(file)) await pending;
+      // An asynchronous body reaches its first `yield` in a microtask. Only then does `next()` resume it at once.
+      await undefined;
+      await this.#evaluate(file);
       return this.#namespaceOf(file);
     };
     if (!this.#imports.has(file)) this.#imports.set(file, run());
@@ -154,11 +147,15 @@ export class Loader {
   #link(file: string): EsModule {
     const known = this.#modules.get(file);
     if (known !== undefined) return known;
-    const code = this.#cache.codeOf(file) as ModuleCode;
+    const code = this.#codeOf(file) as ModuleCode;
     const namespace: Namespace = Object.create(null, { [Symbol.toStringTag]: { value: "Module" } });
     const imports: Namespace = Object.create(null);
     const bind = (target: Namespace, { name, specifier, imported }: Binding): void => {
-      const source = this.#cache.resolve(specifier, file, "import");
+      const source = this.#resolve(specifier, file, "import");
+      if (imported !== null && !this.#mayExport(source, imported)) {
+        const message = `The requested module '${specifier}' does not provide an export named '${imported}'`;
+        throw new mainGlobal.SyntaxError(`${message}, which ${file} imports`);
+      }
       addGetter(target, name, () => (imported === null ? this.#namespaceOf(source) : this.#exportOf(source, imported)));
     };
     for (const binding of code.imports) bind(imports, binding);
@@ -175,26 +172,48 @@ export class Loader {
     return module;
   }
 
-  /** Yields a promise for each top-level `await`. An ES module must be linked. */
-  *#evaluate(file: string): Generator<Promise<unknown>> {
+  /** The exports of a CommonJS module are unknown until it has run. */
+  #mayExport(file: string, name: string, visited = new Set<string>()): boolean {
+    if (file.startsWith("node:")) return name === "default" || name in Object(this.#require(file, null));
+    const code = this.#codeOf(file);
+    if (code.format !== "module") return code.format !== "json" || name === "default";
+    if (code.exported.has(name)) return true;
+    if (name === "default" || visited.has(file)) return false;
+    visited.add(file);
+    return this.#resolveAll(code.stars, file).some((source) => this.#mayExport(source, name, visited));
+  }
+
+  /**
+   * Returns a promise if the module waits for a top-level `await`. Its siblings do not wait for it. A module that is
+   * reached again through a cycle has no promise yet, so it is not awaited. An ES module must be linked.
+   */
+  #evaluate(file: string): Promise<unknown> | undefined {
     const module = this.#modules.get(file);
     if (module === undefined) return void this.#require(file, null);
     if (module.failure !== undefined) throw module.failure.error;
-    if (module.isStarted) return;
+    if (module.isStarted) return module.pending;
     module.isStarted = true;
-    try {
-      for (const source of this.#resolveAll(module.code.specifiers, file)) yield* this.#evaluate(source);
+    const runBody = (): Promise<unknown> | undefined => {
       for (const source of this.#resolveAll(module.code.stars, file)) this.#exportAll(source, module.namespace);
       const result = module.body.next();
-      if ("then" in result) yield result;
+      return "then" in result ? result : undefined;
+    };
+    try {
+      const waits = this.#resolveAll(module.code.specifiers, file).flatMap((source) => this.#evaluate(source) ?? []);
+      module.pending = waits.length > 0 ? Promise.all(waits).then(runBody) : runBody();
     } catch (error) {
       module.failure = { error };
       throw error;
     }
+    module.pending?.then(
+      () => Object.assign(module, { pending: undefined }),
+      (error) => Object.assign(module, { failure: { error } }),
+    );
+    return module.pending;
   }
 
   #resolveAll(specifiers: readonly string[], parent: string): string[] {
-    return specifiers.map((specifier) => this.#cache.resolve(specifier, parent, "import"));
+    return specifiers.map((specifier) => this.#resolve(specifier, parent, "import"));
   }
 
   #exportAll(source: string, target: Namespace): void {

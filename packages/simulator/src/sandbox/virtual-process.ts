@@ -217,6 +217,12 @@ export class VirtualProcess {
 
   /** Handles an uncaught exception as Node.js does: the process survives if it listens for the event. */
   threw(error: unknown, origin = "uncaughtException"): void {
+    if (/^ERR_VM_DYNAMIC_IMPORT_CALLBACK_MISSING/.test(Object(error).code)) {
+      // Without the line, because the origin of compiled code ignores the loader's line offset.
+      const file = outside(() => /eval at [^(]*\(([^()]+):\d+:\d+\)/.exec(String(Object(error).stack))?.[1]);
+      const what = `called import() in code that ${file ?? "it"} compiled at run time`;
+      return void this.escape(what, "Call import() in a module, or pass the code directly to Function() or eval().");
+    }
     try {
       this.#emit("uncaughtExceptionMonitor", error, origin);
       if (!this.#emit("uncaughtException", error, origin)) this.exit({ kind: "threw", error });
