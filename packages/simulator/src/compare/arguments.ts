@@ -10,7 +10,7 @@ An entry point is a built JavaScript file. Write api=dist/main.js to name its pr
 
 Options:
   --input <file>             Input records and HTTP requests, one JSON object per line (repeatable)
-  --env <name=value>         Set an environment variable of all processes (repeatable)
+  --env <name=value>         Set an environment variable of all processes, or with api:name=value of one (repeatable)
   --alias <host:port=target> Route an address to kafka, postgres, schemaRegistry or a process (repeatable)
   --postgres [setup.sql]     Add a database at localhost:5432 (needs @electric-sql/pglite)
   --database <name[=file]>   Add a separate database, optionally with an SQL file that sets it up (repeatable)
@@ -79,12 +79,27 @@ export function commandOf(args: readonly string[]): Command | "help" {
   if (values.help) return "help";
   if (positionals.length === 0) throw new TypeError("name the entry point of the service, such as dist/main.js");
   if (values.input === undefined) throw new TypeError("name a file of input records, such as --input orders.jsonl");
-  const shared = {
-    ...(values.env && { env: pairsOf("env", values.env, "LOG_LEVEL=debug") }),
-    ...(values.instances !== undefined && { instances: countOf("instances", values.instances) }),
+  const entries = entriesOf(positionals);
+  const variables = Object.entries(pairsOf("env", values.env ?? [], "LOG_LEVEL=debug"));
+  const unknown = variables.find(([key]) => key.includes(":") && !entries.some(([name]) => key.startsWith(`${name}:`)));
+  if (unknown !== undefined) {
+    throw new TypeError(
+      `--env ${unknown[0]} names no process; the processes are ${entries.map(([name]) => name).join(", ")}`,
+    );
+  }
+  const optionsOf = (name: string, entry: string): EntryOptions => {
+    const own = variables.flatMap(([key, value]) =>
+      key.startsWith(`${name}:`) ? [[key.slice(name.length + 1), value]] : [],
+    );
+    const env = [...variables.filter(([key]) => !key.includes(":")), ...own];
+    return {
+      entry,
+      ...(env.length > 0 && { env: Object.fromEntries(env) }),
+      ...(values.instances !== undefined && { instances: countOf("instances", values.instances) }),
+    };
   };
   return {
-    processes: Object.fromEntries(entriesOf(positionals).map(([name, entry]) => [name, { entry, ...shared }])),
+    processes: Object.fromEntries(entries.map(([name, entry]) => [name, optionsOf(name, entry)])),
     inputFiles: values.input,
     postgres:
       (values.postgres ?? values.database) === undefined

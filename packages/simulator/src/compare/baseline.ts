@@ -107,6 +107,7 @@ export async function baselineOf(context: Context): Promise<Baseline> {
     `Warning: the service writes until ${durationText(workMs)}, but faults are scheduled only in the first ` +
     `${durationText(settings.durationMs)}. To cover its later work, raise --duration, or the option durationMs.`;
   const notes = isFinished(first.run) && backlogMs > settings.durationMs ? [lateWork] : [];
+  if (first.run.sharingWarning !== undefined) notes.push(first.run.sharingWarning);
   return { model, reference, stableMs, settleMs, notes };
 }
 

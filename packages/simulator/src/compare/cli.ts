@@ -68,7 +68,8 @@ function summaryText({ runs, repeated, inconclusive }: ComparisonSummary): strin
     ...repeated.map(
       ({ topic, seeds }) =>
         `Topic ${topic} had repeated records in ${counted(seeds.length, "seed")}, first in seed ${seeds[0]}. ` +
-        "This is at-least-once delivery, not a failure; its consumers must be idempotent.",
+        "This is at-least-once delivery, not a failure; its consumers must be idempotent. The repetitions may differ in " +
+        "generated fields, such as an event id.",
     ),
     ...inconclusive.map(
       (seed) => `Seed ${seed} is inconclusive and not counted, because too many of its requests failed.`,

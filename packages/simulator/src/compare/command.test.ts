@@ -88,3 +88,9 @@ test("the test file has the separate databases and the times", () => {
 test.each([5432, 29092, 8081, 80])("the advice for port %i names a flag", (port) => {
   expect(withCommandAdvice(adviceFor({ host: "server", port }))).toContain("--alias");
 });
+
+test("a variable of one process overrides that of all", () => {
+  const { processes } = parse("a.js b.js --input i --env b:PORT=2 --env PORT=1");
+  expect(processes).toEqual({ a: { entry: "a.js", env: { PORT: "1" } }, b: { entry: "b.js", env: { PORT: "2" } } });
+  expect(() => parse("a.js --input i --env c:PORT=2")).toThrow("names no process; the processes are a");
+});

@@ -58,9 +58,13 @@ export function differenceOf(reference: Snapshot, snapshot: Snapshot, model: Mod
 
 /** Returns the error for a difference. If it concerns one input, the report follows that input through the run. */
 export function errorOf({ collections, repeated }: Difference, { input }: Snapshot): Error {
+  const changed = collections.flatMap(changedFieldLines);
   const message = [
     `the result differs from a run without faults in ${collections.map(({ title }) => title).join(", ")}`,
-    ...collections.flatMap((each) => [...linesOf(each), ...changedFieldLines(each)]),
+    ...collections.flatMap(linesOf),
+    ...(changed.length > 0
+      ? changed
+      : [`If faults may change this, pass --ignore ${collections[0]?.collection.name}, or the option ignore.`]),
     ...repeated.map((topic) => `topic ${topic} has repeated records: at-least-once delivery, not a failure`),
   ].join("\n");
   for (const { title, collection, missing, extra } of collections) {
@@ -111,7 +115,7 @@ function changedFieldLines({ collection, rule, missing, extra }: CollectionDiffe
   });
   if (path === undefined) return [];
   return [
-    `The first missing ${NOUNS[collection.kind]} differs from an unexpected one only in ${path}. If faults may change ` +
+    `The first missing ${NOUNS[collection.kind]} of ${collection.name} differs from an unexpected one only in ${path}. If faults may change ` +
       `that field, pass --ignore ${collection.name}.${path}, or the option ignore.`,
   ];
 }

@@ -160,3 +160,18 @@ test("names the topics if the input goes to one that no group reads", async () =
   const options = { ...consumer(() => {}), topics: { order: { input }, orders: {} } };
   await expect(simulateAndCompare(options)).rejects.toThrow("went to order, but the groups subscribe only to orders");
 });
+
+test("finds a UUID that refers to no row, and warns of databases that share their tables", async () => {
+  const options = consumer(async (key, { store }) => {
+    const client = new pg.Client(`postgres://app@localhost/${key < "order-4" ? "shop" : "pay"}`);
+    await client.connect();
+    const id = crypto.randomUUID();
+    await client.query("INSERT INTO invoices VALUES ($1, $2) ON CONFLICT DO NOTHING", [id, key]);
+    await client.end();
+    await store.set(key, id);
+  });
+  const postgres = { setup: "CREATE TABLE invoices (id uuid PRIMARY KEY, order_id text UNIQUE)" };
+  await expect(simulateAndCompare({ ...options, postgres })).rejects.toThrow(
+    /- .*<row-uuid>[\s\S]*\+ .*<uuid>[\s\S]*databases pay and shop share their tables/,
+  );
+});

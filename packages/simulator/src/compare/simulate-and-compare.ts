@@ -33,7 +33,7 @@ export async function simulateAndCompare(options: ComparisonOptions): Promise<Co
   const simulation = simulateWith({ ...rest, check: () => {} }, async (settings, reporter, isReplay) => {
     const unmatched = new Set(ignore);
     const read = async (result: RunResult) => {
-      const snapshot = await snapshotOf(result, settings);
+      const snapshot = await snapshotOf(result, settings, ignore);
       for (const name of unmatched) if (hasName(snapshot, name)) unmatched.delete(name);
       return without(snapshot, ignore);
     };

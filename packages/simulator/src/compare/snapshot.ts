@@ -36,13 +36,20 @@ const TABLES = `
   )
   SELECT format('%I.%I', nspname, relname) AS identifier,
     concat(nullif(nspname, 'public') || '.', relname) AS name,
-    ARRAY(SELECT attname::text FROM pg_attribute JOIN generated USING (attrelid, attnum) WHERE attrelid = c.oid) AS serials
+    ARRAY(SELECT attname::text FROM pg_attribute JOIN generated USING (attrelid, attnum) WHERE attrelid = c.oid) AS serials,
+    ARRAY(
+      SELECT attname::text FROM pg_attribute JOIN pg_constraint ON conrelid = attrelid AND conkey = ARRAY[attnum]
+      WHERE attrelid = c.oid AND contype = 'p'
+    ) AS keys
   FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
   WHERE relkind IN ('r', 'p') AND NOT relispartition AND nspname !~ '^(pg_|information_schema$)'
   ORDER BY name`;
 
-/** @param settings Those of the whole simulation, which declare the input topics even if this run has no input. */
-export async function snapshotOf(result: RunResult, settings: Settings): Promise<Snapshot> {
+/**
+ * @param settings Those of the whole simulation, which declare the input topics even if this run has no input.
+ * @param ignore The rows of these tables may be missing, so a reference to one is like any other UUID.
+ */
+export async function snapshotOf(result: RunResult, settings: Settings, ignore: readonly string[]): Promise<Snapshot> {
   const inputTopics = settings.topics.filter(({ input }) => input.length > 0).map(({ name }) => name);
   const requests = settings.requests.flatMap(({ name }) => result.requests(name));
   const input = new InputValues(
@@ -52,17 +59,13 @@ export async function snapshotOf(result: RunResult, settings: Settings): Promise
     ],
     [...settings.topics, ...settings.requests].map((each) => each.input),
   );
-  const itemOf = (source: object, content: object = source) => ({ source, fields: fieldsOf(content, input.mask) });
-  const all: Collection[] = [];
-  const databases = settings.postgres ? [DEFAULT_DATABASE, ...Object.keys(settings.postgres.databases ?? {})] : [];
-  for (const database of databases) {
-    const sql: Sql = result.database(database).sql;
-    const prefix = database === DEFAULT_DATABASE ? "" : `${database}.`;
-    for (const { identifier, name, serials } of await sql(TABLES)) {
-      const items = (await sql(`SELECT * FROM ${identifier}`)).map((row) => itemOf(row));
-      all.push({ kind: "table", name: prefix + name, items, serials });
-    }
-  }
+  const tables = await tablesOf(result, settings);
+  const keys = new Set(tables.filter(({ name }) => !ignore.includes(name)).flatMap((table) => table.keys));
+  const mask = (text: string) => input.mask(text, keys);
+  const itemOf = (source: object, content: object = source) => ({ source, fields: fieldsOf(content, mask) });
+  const all = tables.map(
+    ({ name, rows, serials }): Collection => ({ kind: "table", name, items: rows.map((row) => itemOf(row)), serials }),
+  );
   for (const name of result.topics.filter((topic) => !inputTopics.includes(topic))) {
     const items = result.records(name).map((record) => itemOf(record, contentOf(record)));
     all.push({ kind: "topic", name, items, serials: [] });
@@ -70,6 +73,26 @@ export async function snapshotOf(result: RunResult, settings: Settings): Promise
   all.push({ kind: "store", name: "store", items: result.store.entries().map((each) => itemOf(each)), serials: [] });
   const titleOf = ({ kind, name }: Collection) => (kind === "store" ? "the store" : `${kind} ${name}`);
   return { collections: new Map(all.map((each) => [titleOf(each), each])), input, requests };
+}
+
+interface Table extends Pick<Collection, "name" | "serials"> {
+  readonly rows: readonly object[];
+  /** The values of its primary key in lowercase, unless that has several columns. */
+  readonly keys: readonly string[];
+}
+
+async function tablesOf(result: RunResult, { postgres }: Settings): Promise<Table[]> {
+  const tables: Table[] = [];
+  for (const database of postgres ? [DEFAULT_DATABASE, ...Object.keys(postgres.databases ?? {})] : []) {
+    const sql: Sql = result.database(database).sql;
+    const prefix = database === DEFAULT_DATABASE ? "" : `${database}.`;
+    for (const { identifier, name, serials, keys: columns } of await sql(TABLES)) {
+      const rows = await sql(`SELECT * FROM ${identifier}`);
+      const keys = rows.flatMap((row) => columns.map((column: string) => String(row[column]).toLowerCase()));
+      tables.push({ name: prefix + name, rows, serials, keys });
+    }
+  }
+  return tables;
 }
 
 /** Decoding binary data as UTF-8 would make different values equal. */

@@ -16,7 +16,7 @@ const EPOCH_TIME = /(?<![\d.])170\d{7}(?:\d{3}){0,3}(?:\.\d+)?(?!\d)/g;
 const CURRENT_MS = 86_400_000;
 
 export function isMasked(value: string): boolean {
-  return /<uuid>|<time>/.test(value);
+  return /<(uuid|row-uuid|time)>/.test(value);
 }
 
 function isDistant(timeMs: number): boolean {
@@ -88,10 +88,17 @@ export class InputValues {
     return inputs?.size === 1 ? [...inputs][0] : undefined;
   }
 
-  /** Replaces the UUIDs and current times that the input does not contain. */
-  readonly mask = (text: string): string =>
+  /**
+   * Replaces the UUIDs and current times that the input does not contain.
+   *
+   * @param keys The primary keys of all rows. A UUID that identifies a row differs from one that refers to nothing.
+   */
+  readonly mask = (text: string, keys?: ReadonlySet<string>): string =>
     text
-      .replace(UUID, (uuid) => (this.#literals.has(uuid.toLowerCase()) ? uuid : "<uuid>"))
+      .replace(UUID, (uuid) => {
+        if (this.#literals.has(uuid.toLowerCase())) return uuid;
+        return keys?.has(uuid.toLowerCase()) ? "<row-uuid>" : "<uuid>";
+      })
       .replace(ISO_TIME, (time) =>
         this.#literals.has(Date.parse(time)) || isDistant(Date.parse(time)) ? time : "<time>",
       )

@@ -6,7 +6,10 @@ let allowanceCount = 0;
 
 export class NoInputsError extends Error {
   constructor() {
-    super("there are no inputs to check; give the topic an input, or add a process that creates them");
+    super(
+      "there are no inputs to check. If they are records, give the topic an input; if they are accepted requests or " +
+        "their rows, look at the statuses of the requests",
+    );
   }
 }
 

@@ -35,6 +35,8 @@ export interface Run {
   readonly readAtMs: number;
   /** A wait for an advisory lock that had not ended. */
   readonly lockWait?: Wait | undefined;
+  /** Set if connections to different databases have reached the same one. */
+  readonly sharingWarning?: string | undefined;
   readonly trace: string;
   readonly simulatedMs: number;
 }
@@ -113,8 +115,19 @@ async function attempt(
     const journal = [...world.journal.entries];
     const { nowMs: simulatedMs } = world;
     const trace = world.trace.hash();
-    const lockWait = world.postgres?.lockWait;
-    return { seed, failure, plan, faults: injector.begun, journal, contents, readAtMs, lockWait, trace, simulatedMs };
+    const database = { lockWait: world.postgres?.lockWait, sharingWarning: world.postgres?.sharingWarning };
+    return {
+      seed,
+      failure,
+      plan,
+      faults: injector.begun,
+      journal,
+      contents,
+      readAtMs,
+      ...database,
+      trace,
+      simulatedMs,
+    };
   };
   try {
     world.startCluster();

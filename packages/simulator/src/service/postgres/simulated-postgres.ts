@@ -35,6 +35,8 @@ export class SimulatedPostgres {
   readonly process: VirtualProcess;
   /** By name. */
   readonly #databases = new Map<string | undefined, ServedDatabase>();
+  /** The names by which clients have reached the default database, apart from its own. */
+  readonly #undeclared = new Set<string>();
   #connectionCount = 0;
 
   constructor(engines: readonly Engine[], process: VirtualProcess) {
@@ -51,8 +53,18 @@ export class SimulatedPostgres {
     return [...this.#databases.values()].flatMap(({ server }) => server.lockWait ?? [])[0];
   }
 
+  /** A warning if clients have asked for different databases, and have got the same one. */
+  get sharingWarning(): string | undefined {
+    if (this.#undeclared.size < 2) return undefined;
+    return (
+      `The databases ${[...this.#undeclared].sort().join(" and ")} share their tables, because they are not declared. ` +
+      "To separate them, add them to postgres.databases, or pass --database to chronik-simulate."
+    );
+  }
+
   /** Returns the server of the default database unless the name is declared. */
   serverOf(name: string | undefined): PostgresServer {
+    if (name !== undefined && !this.#databases.has(name)) this.#undeclared.add(name);
     return (this.#databases.get(name) ?? this.#databases.get(DEFAULT_DATABASE)!).server;
   }
 

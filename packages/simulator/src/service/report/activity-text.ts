@@ -117,7 +117,7 @@ function queryText(query: QueryEvent): string {
 function httpText({ method, url, body, status, response }: HttpEvent): string {
   const text = `${method} ${clipped(url, 80)}${body === "" ? "" : ` ${clipped(body, 50)}`}`;
   if (response === "none") return `loses its connection while it sends ${text}`;
-  if (status === null) return `sends ${text}, and the handler closes the connection`;
+  if (status === null) return `sends ${text}, and the connection is closed without a response`;
   return `sends ${text}: status ${status}${response === "lost" ? ", but the response is lost or too late" : ""}`;
 }
 

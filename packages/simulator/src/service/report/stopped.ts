@@ -94,7 +94,7 @@ function stoppedConsumers(name: string, own: readonly Activity[], run: Run): Omi
     if (atMs > run.simulatedMs - (last.kind === "leave" ? SILENCE_MS / 4 : SILENCE_MS)) return [];
     const remark =
       last.kind === "leave"
-        ? `${consumer} stopped at ${timeText(last.atMs)} and never rejoined, but the process kept running.`
+        ? `${consumer} stopped at ${timeText(last.atMs)} and had not rejoined when the run ended, but the process kept running.`
         : `${consumer} sent no heartbeat after ${timeText(atMs)}, but the process kept running.`;
     return [{ atMs, remark }];
   });

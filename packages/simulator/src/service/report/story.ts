@@ -68,6 +68,7 @@ export function storyOf(run: Run, all: readonly Activity[]): Story {
       ...(record?.conclusion === undefined ? [] : [record.conclusion]),
       ...new Set(findings.flatMap(({ remark }) => remark ?? [])),
       ...(run.lockWait === undefined ? [] : [lockWaitText(run.lockWait)]),
+      ...(run.sharingWarning === undefined ? [] : [run.sharingWarning]),
       ...clientLoop(run),
       ...missedHeartbeats(run, activities),
       ...stops.slice(0, 3).map(({ remark }) => remark),
