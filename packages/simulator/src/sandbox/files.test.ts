@@ -5,8 +5,10 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { finished } from "node:stream/promises";
 import { pathToFileURL } from "node:url";
+import { runInThisContext } from "node:vm";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { runProcess } from "./testing/run-process.ts";
+import { currentProcess, execution } from "./virtual-process.ts";
 
 let directory: string;
 let file: string;
@@ -88,6 +90,15 @@ test.each(["mkdir.cjs", "stream.cjs"])("a module that a function requires cannot
     await new Promise((resolve) => setTimeout(resolve, 10));
   };
   await expect(run(main)).rejects.toThrow(/top-level code called fs\.\w+\(.*would change a real file\. Run the/);
+});
+
+test("the same holds under Jest, whose compiler may still write its cache", async () => {
+  const inJest = (name: string, body: () => void) => () =>
+    execution.storage.run({ loadedBy: currentProcess()! }, () =>
+      runInThisContext("(body) => body()", { filename: `/node_modules/${name}/build/index.js` })(body),
+    );
+  await expect(run(inJest("jest-runtime", () => fs.mkdirSync(missing)))).rejects.toThrow("would change a real file");
+  await run(inJest("@jest/transform", () => fs.mkdirSync(directory, { recursive: true })));
 });
 
 test("devices discard what is written, or make it the output of the process", async () => {

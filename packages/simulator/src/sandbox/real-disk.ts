@@ -11,8 +11,9 @@ const READS =
 const OPENS = /^(open|openFileHandle|readFile|readFileUtf8)$/;
 
 /** The frames of module loaders, and of the compilers that save their caches after a module has been loaded. */
-const LOADER_FRAME = /^.*(node:internal\/modules\/|[\\/](jest-runtime|tsx|@babel[\\/]register)[\\/]).*$/m;
-const EVALUATES_MODULE = /^(Module\._compile node:|_?execModule |runSync )/;
+const LOADER_FRAME =
+  /^.*(node:internal\/modules\/|[\\/](jest-runtime|@jest[\\/]transform|tsx|@babel[\\/]register)[\\/]).*$/m;
+const EVALUATES_MODULE = /^(Module\._compile|runSync) node:|[\\/]jest-runtime[\\/]/;
 
 /** @param operation The name of a function of `node:fs` or of its binding, without the suffix `Sync`. */
 export function isReadOnly(operation: string, [, options]: readonly unknown[]): boolean {
