@@ -5,10 +5,8 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { finished } from "node:stream/promises";
 import { pathToFileURL } from "node:url";
-import { runInThisContext } from "node:vm";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { runProcess } from "./testing/run-process.ts";
-import { currentProcess, execution } from "./virtual-process.ts";
 
 let directory: string;
 let file: string;
@@ -27,10 +25,6 @@ beforeEach(() => {
   [file, missing] = [join(directory, "file"), join(directory, "missing")];
   fs.writeFileSync(file, "a\nb\n");
   fs.writeFileSync(join(directory, "mkdir.cjs"), 'require("fs").mkdirSync(__dirname + "/logs")');
-  fs.writeFileSync(
-    join(directory, "stream.cjs"),
-    'module.exports = require("fs").createWriteStream(__dirname + "/log")',
-  );
   before = describeDisk();
 });
 
@@ -83,22 +77,10 @@ test("no function of node:fs changes the real disk, even while a stack trace is 
   }
 }, 60_000);
 
-test.each(["mkdir.cjs", "stream.cjs"])("a module that a function requires cannot write: %s", async (name) => {
-  const main = async (): Promise<void> => {
-    const module = createRequire(file)(`./${name}`);
-    module.on?.("error", () => {});
-    await new Promise((resolve) => setTimeout(resolve, 10));
-  };
-  await expect(run(main)).rejects.toThrow(/top-level code called fs\.\w+\(.*would change a real file\. Run the/);
-});
-
-test("the same holds under Jest, whose compiler may still write its cache", async () => {
-  const inJest = (name: string, body: () => void) => () =>
-    execution.storage.run({ loadedBy: currentProcess()! }, () =>
-      runInThisContext("(body) => body()", { filename: `/node_modules/${name}/build/index.js` })(body),
-    );
-  await expect(run(inJest("jest-runtime", () => fs.mkdirSync(missing)))).rejects.toThrow("would change a real file");
-  await run(inJest("@jest/transform", () => fs.mkdirSync(directory, { recursive: true })));
+test("a module that a function requires runs outside the simulation, where it may write", async () => {
+  await runProcess(async () => void createRequire(file)("./mkdir.cjs"));
+  expect(fs.existsSync(join(directory, "logs"))).toBe(true);
+  before = describeDisk();
 });
 
 test("devices discard what is written, or make it the output of the process", async () => {

@@ -8,7 +8,7 @@ import { type Call, intercept } from "./intercept.ts";
 import { isImporting, rejectImport } from "./module-loading.ts";
 import { writeOutput } from "./output.ts";
 import { FILE_OPERATIONS, filesOf } from "./process-files.ts";
-import { forbidDiagnosticFiles, isReadOnly, rejectWriteWhileLoading } from "./real-disk.ts";
+import { forbidDiagnosticFiles, isReadOnly } from "./real-disk.ts";
 import { mainGlobal } from "./realms.ts";
 import { deliver } from "./thread-pool.ts";
 import { outside } from "./virtual-process.ts";
@@ -63,11 +63,8 @@ export function installFiles(): void {
   for (const key of functionsOf(binding)) {
     const name = `fs.${key.replace(/(Utf8|Buffers?|String|FileHandle)$/, "")}`;
     const operation = key.replace(/Sync$/, "");
-    intercept(
-      binding,
-      key,
-      (call) => (isOutput(call) ? completeOutput(key, call) : reject(name, call, isReadOnly(operation, call.args))),
-      (args) => rejectWriteWhileLoading(operation, args),
+    intercept(binding, key, (call) =>
+      isOutput(call) ? completeOutput(key, call) : reject(name, call, isReadOnly(operation, call.args)),
     );
   }
   for (const watcher of [bindingOf("fs_event_wrap").FSEvent!, binding.StatWatcher!]) {

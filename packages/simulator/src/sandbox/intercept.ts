@@ -44,24 +44,12 @@ export function ownersOf(instance: object, key: string): object[] {
   return [Object.getPrototypeOf(instance), ...(Object.hasOwn(instance, key) ? [instance] : [])];
 }
 
-/**
- * Passes the calls that simulated processes make to `owner[key]` to a handler.
- *
- * @param checkOthers Receives the arguments of every other call, before it is made.
- */
-export function intercept(
-  owner: object,
-  key: string,
-  handler: (call: Call) => unknown,
-  checkOthers?: (args: readonly unknown[]) => void,
-): void {
+/** Passes the calls that simulated processes make to `owner[key]` to a handler. */
+export function intercept(owner: object, key: string, handler: (call: Call) => unknown): void {
   replace(owner, key, {
     apply(target, self, args) {
       const process = currentProcess();
-      if (process === undefined) {
-        checkOthers?.(args);
-        return Reflect.apply(target, self, args);
-      }
+      if (process === undefined) return Reflect.apply(target, self, args);
       const original = (...others: unknown[]) => Reflect.apply(target, self, others.length > 0 ? others : args);
       return handler({ process, self, args, original });
     },
