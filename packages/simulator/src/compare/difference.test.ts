@@ -106,3 +106,8 @@ test("omits what the user ignores", () => {
   const sizeWith = (...ignore: string[]) => compare([without(run(1), ignore)], without(run(2), ignore)).size;
   expect([sizeWith(), sizeWith("t.tries"), sizeWith("t", "out.value.meta")]).toEqual([4, 2, 0]);
 });
+
+test("suggests ignoring a table with new rows, but not one with lost or repeated rows", () => {
+  const messageOf = (names: string) => compare([snapshot(orders("ab"))], snapshot(orders(names))).error.message;
+  expect(["abc", "a", "abb"].map((names) => messageOf(names).includes("--ignore t"))).toEqual([true, false, false]);
+});

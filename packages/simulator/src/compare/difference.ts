@@ -58,13 +58,10 @@ export function differenceOf(reference: Snapshot, snapshot: Snapshot, model: Mod
 
 /** Returns the error for a difference. If it concerns one input, the report follows that input through the run. */
 export function errorOf({ collections, repeated }: Difference, { input }: Snapshot): Error {
-  const changed = collections.flatMap(changedFieldLines);
   const message = [
     `the result differs from a run without faults in ${collections.map(({ title }) => title).join(", ")}`,
     ...collections.flatMap(linesOf),
-    ...(changed.length > 0
-      ? changed
-      : [`If faults may change this, pass --ignore ${collections[0]?.collection.name}, or the option ignore.`]),
+    ...collections.flatMap(ignoreAdviceOf),
     ...repeated.map((topic) => `topic ${topic} has repeated records: at-least-once delivery, not a failure`),
   ].join("\n");
   for (const { title, collection, missing, extra } of collections) {
@@ -103,8 +100,11 @@ function linesOf({ title, collection, missing, extra }: CollectionDifference): s
   return [...section(missing, "-", "lacks", "expected"), ...section(extra, "+", "has", "unexpected")];
 }
 
-/** Names the field if an unexpected item equals the first missing one in all others. */
-function changedFieldLines({ collection, rule, missing, extra }: CollectionDifference): string[] {
+/** Suggests what to ignore if items were only added, or have changed in one field. A loss is never harmless. */
+function ignoreAdviceOf({ title, collection, rule, missing, extra }: CollectionDifference): string[] {
+  if (missing.length === 0 && extra.every(({ expected }) => expected.length === 0)) {
+    return [`If faults may add to ${title}, pass --ignore ${collection.name}, or the option ignore.`];
+  }
   const expected = missing[0]?.expected[0];
   if (expected === undefined || expected.fields.size < 2) return [];
   const candidates = extra.map(({ actual }) => actual[0]!);
