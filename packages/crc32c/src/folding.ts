@@ -4,8 +4,8 @@
  *
  * A CRC is the remainder of a polynomial division, so first dividing by any multiple of the CRC polynomial does not
  * change it. If that multiple has only a few terms, and they are whole bytes apart, each byte of the quotient is the
- * input byte XOR a few earlier bytes of the quotient. SIMD computes sixteen of them at once. The square of a multiple is
- * a multiple with twice the exponents, which turns distances in bits into distances in bytes.
+ * input byte XOR a few earlier bytes of the quotient. SIMD computes sixteen of them at once. The square of a multiple
+ * is a multiple with twice the exponents, which turns distances in bits into distances in bytes.
  */
 import { assembleXorModule, type XorFunction } from "./xor-module.ts";
 

@@ -10,6 +10,7 @@ const FOLDING_BYTES_MIN = 6 * 1024;
 
 /** Declared here so that the package compiles without the Node.js types. */
 declare const process: {
+  arch: string;
   report?: { getReport(): object };
   getBuiltinModule(name: "node:fs"): { readFileSync(path: string, encoding: "latin1"): string };
   getBuiltinModule(name: "node:module"): {
@@ -25,6 +26,8 @@ let crc32cLong: Crc32c | undefined;
 /** WebAssembly is missing under `--jitless`, and its memory does not fit every limit on the address space. */
 function folding(): Crc32c | null {
   try {
+    // The gain over the CPU's instructions has been measured only on x64.
+    if (crc32cMedium !== crc32cSlicing && process.arch !== "x64") return null;
     return createFolding(crc32cMedium);
   } catch {
     return null;

@@ -7,7 +7,7 @@
 const STEP_BYTES = 128;
 const VECTOR_BYTES = 16;
 
-/** For each `i` below `sizeBytes`, in order, and for each distance `d`: `memory[target + i] ^= memory[source + i - d]`. */
+/** For each `i` below `sizeBytes`, in order, and each distance `d`: `memory[target + i] ^= memory[source + i - d]`. */
 export type XorFunction = (target: number, source: number, sizeBytes: number) => void;
 
 type Code = readonly number[];

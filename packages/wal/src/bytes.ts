@@ -81,9 +81,12 @@ export class ByteReader {
   }
 }
 
-/** Concatenates buffers into a new one. */
-export function concatenate(buffers: readonly Uint8Array[]): Uint8Array {
-  const whole = new Uint8Array(buffers.reduce((sum, { length }) => sum + length, 0));
+/** Concatenates buffers into a new one, which `allocate` may leave uninitialized. */
+export function concatenate(
+  buffers: readonly Uint8Array[],
+  allocate = (sizeBytes: number): Uint8Array => new Uint8Array(sizeBytes),
+): Uint8Array {
+  const whole = allocate(buffers.reduce((sum, { length }) => sum + length, 0));
   let position = 0;
   for (const buffer of buffers) {
     whole.set(buffer, position);

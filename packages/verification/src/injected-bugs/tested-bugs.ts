@@ -829,4 +829,14 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
       name: "never replays the old journal if it is put back",
     },
   },
+  {
+    name: "the cached tail of a log skips a large append",
+    package: "wal",
+    find: "APPEND_SHARE_MAX) return this.clear();",
+    replace: "APPEND_SHARE_MAX) return;",
+    test: {
+      file: "packages/wal/src/log/cached-tail.test.ts",
+      name: "has no gap after an append that is too large for it",
+    },
+  },
 ];

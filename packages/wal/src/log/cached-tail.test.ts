@@ -32,11 +32,17 @@ describe("the cached tail", () => {
   test("returns what the file has, for every range", () => {
     const { fixture, log } = start();
     follow(fixture, log, 1);
-    fixture.append(log, { records: 3 }, { payloadBytes: 300 }, { records: 2 });
-    fixture.settle();
-    expect(isCached(log, 2)).toBe(true);
-    for (let offset = 0; offset <= 7; offset++) {
-      for (let endOffset = offset; endOffset <= 8; endOffset++) {
+    const uncached = start({ tailBytes: 0 });
+    follow(uncached.fixture, uncached.log, 1);
+    for (const each of [{ fixture, log }, uncached]) {
+      each.fixture.append(each.log, { records: 3 }, { payloadBytes: 300 }, { records: 2 });
+      each.fixture.settle();
+      follow(each.fixture, each.log, 1);
+    }
+    expect([isCached(log, 4), isCached(uncached.log, 4)]).toEqual([true, false]);
+    for (let offset = 0; offset <= 8; offset++) {
+      for (let endOffset = offset; endOffset <= 9; endOffset++) {
+        expect(log.sizeBetween(offset, endOffset)).toBe(uncached.log.sizeBetween(offset, endOffset));
         for (const bytesMax of [0, 81, 441, 442, 443, 10_000]) {
           const range = { offset, endOffset, bytesMax };
           expect(log.read({ ...range, isShared: true })).toEqual(log.read(range));
@@ -69,6 +75,28 @@ describe("the cached tail", () => {
       fixture.settle();
     }
     expect([isCached(log, 3), isCached(log, 23)]).toEqual([false, false]);
+  });
+
+  test("does not start for a reader whose batches would have been evicted", () => {
+    const { fixture, log } = start({ tailBytes: 4000 });
+    const busy = fixture.create(1);
+    fixture.append(log, {});
+    fixture.settle();
+    follow(fixture, busy, 20);
+    shared(log, 0);
+    fixture.append(log, {});
+    fixture.settle();
+    expect(isCached(log, 1)).toBe(false);
+  });
+
+  test("shares the batches of one append, but does not let a small read keep them in memory", () => {
+    const { fixture, log } = start();
+    follow(fixture, log, 1);
+    fixture.append(log, {}, {}, {}, {});
+    fixture.settle();
+    const whole = shared(log, 1, 1000);
+    expect(shared(log, 2, 1000).buffer).toBe(whole.buffer);
+    expect(shared(log, 4).buffer.byteLength).toBe(whole.length / 4);
   });
 
   test("evicts the oldest batches of all logs, and leaves the bytes of earlier reads unchanged", () => {

@@ -1,9 +1,11 @@
 /*
- * Keeps the newest batches of logs in memory, so that readers at the end of a log share one copy. The batches were
- * verified when they arrived and never come from a file, so they are not verified again.
+ * Keeps the newest batches of logs in memory, so that readers at the end of a log need neither the file nor a checksum.
+ * A follower's log verifies batches when they are appended, and a leader's relies on its caller for that.
  */
+import { concatenate } from "../bytes.ts";
 import type { BatchFrame } from "../ports.ts";
 import { Fifo } from "./fifo.ts";
+import { type PageCacheUse, RecentWrites } from "./recent-writes.ts";
 
 /** Estimated heap memory of a cached batch, besides its bytes. */
 const ENTRY_BYTES = 256;
@@ -15,6 +17,8 @@ const UNREAD_APPENDS_MAX = 16;
 interface CachedBatch {
   readonly baseOffset: number;
   readonly lastOffset: number;
+  /** Total size of the batches that were cached before it. */
+  readonly position: number;
   readonly bytes: Uint8Array;
 }
 
@@ -22,12 +26,15 @@ interface CachedBatch {
 export class TailMemory {
   readonly bytesMax: number;
   readonly allocate: (sizeBytes: number) => Uint8Array;
+  /** Counts the appends of all logs, cached or not. */
+  readonly traffic: PageCacheUse;
   readonly #appends = new Fifo<{ readonly sizeBytes: number; readonly evict: () => void }>();
   #usedBytes = 0;
 
   constructor(bytesMax: number, allocate: (sizeBytes: number) => Uint8Array) {
     this.bytesMax = bytesMax;
-    this.allocate = allocate;
+    this.allocate = (sizeBytes) => allocate(sizeBytes).subarray(0, sizeBytes);
+    this.traffic = { passedBytes: 0, keptBytes: bytesMax };
   }
 
   /** Accounts for an append. `evict` is called when it has to leave. */
@@ -52,33 +59,42 @@ export class TailMemory {
  */
 export class CachedTail {
   readonly #memory: TailMemory;
+  /** Estimates which batches would still be cached if every log cached all of its appends. */
+  readonly #recent: RecentWrites;
   #batches = new Fifo<CachedBatch>();
+  #endPosition = 0;
   /** Appends that are still cached unless there is another read. */
   #appendsLeft = 0;
   /** Incremented by {@link clear}, after which the evictions of earlier appends have nothing to remove. */
   #generation = 0;
 
-  constructor(memory: TailMemory) {
+  constructor(memory: TailMemory, endOffset: number) {
     this.#memory = memory;
+    this.#recent = new RecentWrites(memory.traffic, endOffset);
   }
 
-  /** Records that a reader has caught up, and will probably read the next append. */
-  readerCaughtUp(): void {
-    this.#appendsLeft = UNREAD_APPENDS_MAX;
+  /**
+   * Records that a reader has read from `offset` to the end in the file. Caching starts only if it would have served
+   * that read: a reader that polls rarely would find its batches evicted every time.
+   */
+  readerCaughtUp(offset: number): void {
+    if (offset >= this.#recent.startOffset) this.#appendsLeft = UNREAD_APPENDS_MAX;
   }
 
   /** Copies appended batches, whose bytes are the concatenation of `buffers`. */
   append(frames: readonly BatchFrame[], buffers: readonly Uint8Array[]): void {
-    if (this.#appendsLeft === 0) return this.clear();
-    this.#appendsLeft--;
     const costBytes = frames.reduce((sum, { sizeBytes }) => sum + sizeBytes + ENTRY_BYTES, 0);
-    if (costBytes > this.#memory.bytesMax * APPEND_SHARE_MAX) return this.clear();
-    const copy = this.#join(buffers);
-    let position = 0;
+    this.#recent.append(frames[0]!.baseOffset, costBytes);
+    if (this.#appendsLeft === 0 || costBytes > this.#memory.bytesMax * APPEND_SHARE_MAX) return this.clear();
+    this.#appendsLeft--;
+    const copy = concatenate(buffers, this.#memory.allocate);
+    let at = 0;
     for (const { baseOffset, lastOffset, sizeBytes } of frames) {
-      this.#batches.push({ baseOffset, lastOffset, bytes: copy.subarray(position, position + sizeBytes) });
-      position += sizeBytes;
+      const bytes = copy.subarray(at, at + sizeBytes);
+      this.#batches.push({ baseOffset, lastOffset, position: this.#endPosition + at, bytes });
+      at += sizeBytes;
     }
+    this.#endPosition += at;
     this.#memory.add(costBytes, this.#eviction(frames.length));
   }
 
@@ -88,16 +104,27 @@ export class CachedTail {
     const first = this.#indexOf(offset);
     if (first < 0) return null;
     SIMULATION: globalThis.chronikSometimes?.("a read is served from the cached tail");
-    this.readerCaughtUp();
+    this.#appendsLeft = UNREAD_APPENDS_MAX;
     const parts: Uint8Array[] = [];
     let sizeBytes = 0;
     for (let index = first; index < batches.length; index++) {
       const { lastOffset, bytes } = batches.peek(index)!;
-      sizeBytes += bytes.length;
-      if (lastOffset >= endOffset || (index > first && sizeBytes > bytesMax)) break;
+      if (lastOffset >= endOffset || (index > first && sizeBytes + bytes.length > bytesMax)) break;
       parts.push(bytes);
+      sizeBytes += bytes.length;
     }
-    return parts.length === 1 ? parts[0]! : this.#join(parts);
+    const { buffer, byteOffset } = batches.peek(first)!.bytes;
+    // A small part must not keep a large buffer in memory, because a response accounts only for its own size.
+    const isView = parts.at(-1)?.buffer === buffer && 2 * sizeBytes >= buffer.byteLength;
+    return isView ? new Uint8Array(buffer, byteOffset, sizeBytes) : concatenate(parts, this.#memory.allocate);
+  }
+
+  /** Returns the size from the batch with `offset` up to the one with `endOffset`, or null if it is not cached. */
+  sizeBetween(offset: number, endOffset: number): number | null {
+    const first = this.#indexOf(offset);
+    if (first < 0) return null;
+    const end = this.#indexOf(endOffset);
+    return (end < 0 ? this.#endPosition : this.#batches.peek(end)!.position) - this.#batches.peek(first)!.position;
   }
 
   clear(): void {
@@ -127,16 +154,5 @@ export class CachedTail {
       else high = middle;
     }
     return low;
-  }
-
-  #join(parts: readonly Uint8Array[]): Uint8Array {
-    const sizeBytes = parts.reduce((sum, { length }) => sum + length, 0);
-    const whole = this.#memory.allocate(sizeBytes).subarray(0, sizeBytes);
-    let position = 0;
-    for (const part of parts) {
-      whole.set(part, position);
-      position += part.length;
-    }
-    return whole;
   }
 }

@@ -89,7 +89,7 @@ export interface PartitionLog extends ReplicaLog {
 
   /**
    * Appends batches that this node, as leader, has stamped with offsets and an epoch. They must start at the log end
-   * offset, and their epoch must not be older than the last one.
+   * offset, and their epoch must not be older than the last one. The caller verifies their checksums.
    *
    * @param batches Their bytes must not change until `done` is called.
    * @throws WalError `badBatch`, `overloaded`, `diskFull`, `appendTooLarge`, `partitionOffline`, `partitionQuarantined`

@@ -68,7 +68,7 @@ export class SegmentStore {
     this.#segments = [...segments];
     this.#sizeBytes = segments.reduce((sum, segment) => sum + segment.sizeBytes, 0);
     this.#recent = new RecentWrites(home.context.pageCache, this.endOffset);
-    this.#tail = new CachedTail(home.context.tailMemory);
+    this.#tail = new CachedTail(home.context.tailMemory, this.endOffset);
   }
 
   get startOffset(): number {
@@ -131,13 +131,13 @@ export class SegmentStore {
         position += sizeBytes;
         from = to;
       }
+      this.#tail.append(frames, buffers);
     } catch (error) {
       for (const segment of this.#segments.splice(count)) this.#drop(segment);
       this.#sizeBytes += before.sizeBytes - this.#active.sizeBytes;
       this.#active.undo(before);
       throw error;
     }
-    this.#tail.append(frames, buffers);
     return runs;
   }
 
@@ -261,7 +261,7 @@ export class SegmentStore {
     }
     if (problem !== null && end === 0) throw segment.corruptionAt(position, problem);
     this.#hint({ offset, segment, position: position + end });
-    if (range.isShared && offset >= range.endOffset) this.#tail.readerCaughtUp();
+    if (range.isShared && offset >= range.endOffset) this.#tail.readerCaughtUp(range.offset);
     return end;
   }
 
@@ -280,6 +280,8 @@ export class SegmentStore {
   sizeBetween(offset: number, endOffset: number): number {
     const segment = this.segmentOf(offset);
     if (segment !== this.#active || endOffset > segment.endOffset) return Number.POSITIVE_INFINITY;
+    const cached = this.#tail.sizeBetween(offset, endOffset);
+    if (cached !== null) return cached;
     const end = endOffset === segment.endOffset ? segment.sizeBytes : this.#locate(endOffset).position;
     return end - this.#locate(offset).position;
   }
