@@ -25,7 +25,8 @@ export function watchCompilerThreads(pids: () => readonly (number | undefined)[]
         }
       }
     }
-    return sumOf([...cpuMsByThread.values()], (cpuMs) => cpuMs);
+    // Without a recognized compiler thread the time is unknown, and 0 would pass for a quiet compiler.
+    return cpuMsByThread.size === 0 ? Number.NaN : sumOf([...cpuMsByThread.values()], (cpuMs) => cpuMs);
   };
 }
 

@@ -51,10 +51,18 @@ Node.js must do on one node (the null broker) and on three (the floor).
   --plot <file.svg>          Also plot the medians
   --latency-plot <file.svg>  Also plot the p99 of each second of the open-loop latency cases
 
-Each server is warmed up until the median of the last third of its turns is within 10% of that of the third before, and
-Kafka also until its JIT compiler uses at most 5% of its CPU time. A server that does not settle gets no figure. Dirty
-pages are flushed between turns. A turn with more than 10% CPU steal is repeated, at most twice. Progress is printed to
-stderr.`;
+Each server is warmed up until the median of the last third of its turns is within 10% of that of the third before.
+Kafka must meet this rule after three consecutive turns, with its JIT compiler at no more than 5% of its CPU time, and
+its cluster must have had 150 s of load (in every case, if the compiler's share is unavailable). A server that does not
+settle within --warm-up-seconds gets no figure. The CRC-32C and backup cases have a fixed warm-up instead, and the idle
+case has none.
+
+In the backup case, a proxy discards the uploads, and there is no verdict if the upload rate is below 80% of the produce
+rate. A fan-out case has no verdict if a side's median latency is above 100 ms, which shows a backlog.
+
+Dirty pages are flushed between turns. A turn with more than 10% CPU steal is repeated, at most twice. Progress is
+printed to stderr. After an error, the results of the groups of cases that finished are printed, and the exit code
+is 1.`;
 
 const TOOL_FLAGS = { libs: "--kafka-libs", rdkafka: "--rdkafka", python: "--python" } as const;
 const HEADLINE_DISK_S_MAX = 2;
@@ -103,12 +111,19 @@ async function run(): Promise<void> {
       const diskS = values.headline ? Math.min(options.seconds, HEADLINE_DISK_S_MAX) : options.seconds;
       const diskBytesPerS = await bareDisk(directory, diskS);
       const results: Measured[] = [];
-      for (const [index, group] of groups.entries()) {
-        const groupDirectory = join(directory, `${index + 1}`);
-        results.push(await group(groupDirectory, { ...options, signal }));
-        if (!values.keep) rmSync(groupDirectory, { recursive: true, force: true });
+      try {
+        for (const [index, group] of groups.entries()) {
+          const groupDirectory = join(directory, `${index + 1}`);
+          results.push(await group(groupDirectory, { ...options, signal }));
+          if (!values.keep) rmSync(groupDirectory, { recursive: true, force: true });
+        }
+      } catch (error) {
+        skipped.push(`Incomplete: an error ended the run after ${results.length} of ${groups.length} groups of cases`);
+        throw error;
+      } finally {
+        const baselines = options.baselines.map(({ name }) => name);
+        if (results.length > 0) report(cases, results, { diskBytesPerS, skipped, baselines });
       }
-      report(cases, results, { diskBytesPerS, skipped, baselines: options.baselines.map(({ name }) => name) });
     },
   );
 }

@@ -2,6 +2,7 @@ import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { findChronik } from "../../../../packages/chaos-cli/src/chronik-command.ts";
 import { formatNumber } from "../../shared/output.ts";
+import { median } from "../../shared/statistics.ts";
 import { type BackupSystem, backupSettings, compareBackup, THROUGHPUT, withStore } from "../backup-turns.ts";
 import { BACKUP_OFF, CHRONIK } from "./ceilings.ts";
 import type { Measured, MeasureOptions } from "./clusters.ts";
@@ -22,11 +23,18 @@ export function measureBackup(directory: string, options: MeasureOptions): Promi
     systems.push({ name: BACKUP_OFF, cluster: await clusters.start("off", []), hasBackup: false });
     const results = await compareBackup(systems, THROUGHPUT, { proxy, seconds, rounds });
     const shared = { case: BACKUP_CASE, cpuSPerGb: Number.NaN, stolen: Number.NaN };
-    const turns = systems.map(({ name }, index) => ({ ...shared, contender: name, value: results[index]!.median }));
+    const turns = systems.map(({ name, hasBackup }, index) => {
+      const { median: value, uploadRates } = results[index]!;
+      return { ...shared, contender: name, value, ...(hasBackup && { uploadRate: median(uploadRates) }) };
+    });
     const uploads = systems.flatMap(({ name, hasBackup }, index) => {
       return hasBackup ? `${name} ${results[index]!.uploadRates.map(formatNumber).join(", ")} MB/s` : [];
     });
-    return { turns, warmUps: [], clusters: [], notes: [`Backup, uploaded in each round: ${uploads.join("; ")}`] };
+    const notes = [
+      "Backup: the warm-up is fixed, and a proxy discards the uploads, so the row excludes the object store's work",
+      `Backup, uploaded in each round: ${uploads.join("; ")}`,
+    ];
+    return { turns, warmUps: [], clusters: [], notes };
   });
 }
 

@@ -51,7 +51,7 @@ export interface Case {
   readonly hasTls?: boolean;
   /** The tool that this case requires. */
   readonly needs?: keyof Tools;
-  /** Whether the case is one long run at a fixed rate, on a topic with the default segment size and retention. */
+  /** Whether the case is one long run at a fixed rate. */
   readonly isOpenLoop?: boolean;
   /** Writes the records that the case reads. Called once for each server. */
   readonly prepare?: (target: Target, topic: string) => Promise<void>;

@@ -8,6 +8,8 @@ import type { BenchCluster } from "../bench-cluster.ts";
 import { cpuMsOf, memoryBytesOf } from "../figures.ts";
 
 export const CHRONIK = "Chronik";
+/** A contender's name continues with the version. */
+export const KAFKA = "Apache Kafka";
 export const NODE_RS = "@node-rs/crc32";
 export const BACKUP_OFF = "backup off";
 export const NULL_BROKER = "null broker";

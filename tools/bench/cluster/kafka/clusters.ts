@@ -135,11 +135,11 @@ function topicsOf(cases: readonly Case[], suffixes: readonly string[]): ITopicCo
   // Several cases can share a topic.
   const flushed = new Set(cases.filter(({ isFlushed }) => isFlushed).map(({ topic }) => topic.name));
   const topics = new Map(cases.map((each) => [each.topic.name, each]));
-  return [...topics.values()].flatMap(({ topic, nodes, isOpenLoop }) =>
+  return [...topics.values()].flatMap(({ topic, nodes }) =>
     suffixes
       .filter((suffix) => suffix === "" || flushed.has(topic.name))
       .map((suffix) => {
-        const configs = { ...(!isOpenLoop && PRODUCED), ...(suffix === FLUSHED && { "flush.messages": 1 }) };
+        const configs = { ...PRODUCED, ...(suffix === FLUSHED && { "flush.messages": 1 }) };
         const configEntries = Object.entries(configs).map(([name, value]) => ({ name, value: String(value) }));
         const shape = { numPartitions: topic.partitions, replicationFactor: topic.replicas ?? nodes, configEntries };
         return { topic: `${topic.name}${suffix}`, ...shape };

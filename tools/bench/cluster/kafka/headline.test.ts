@@ -5,7 +5,8 @@ import { listCaveats } from "./caveats.ts";
 import { CHECKSUM_CASES } from "./checksums.ts";
 import { formatHeadline, HEADLINE } from "./headline.ts";
 import { plotLatency } from "./latency-plot.ts";
-import type { Turn, WarmUp } from "./summary.ts";
+import { plot } from "./plot.ts";
+import { summarize, type Turn, type WarmUp } from "./summary.ts";
 
 const KAFKA = "Apache Kafka 4.4.0";
 const LATENCY = "3 nodes, open loop, 10,000 records/s";
@@ -64,6 +65,38 @@ test.each([
   const turns = TURNS.filter((each) => each.case === LATENCY && each.contender !== contender);
   const lines = format(turns, [], [{ case: LATENCY, contender, results: [], isSettled: false }]);
   expect(lines[2]).toBe(`| ${LATENCY} | p99, ms | ${cells} |  | ≤ 0.5 × ${KAFKA} | not settled |`);
+});
+
+test.each([
+  [0.9996, "0.9996, missed"],
+  [1.0004, "1.00, met"],
+])("a ratio of %f is printed as %s", (ratio, result) => {
+  const { worst } = CHECKSUM_CASES;
+  expect(format([turn(worst, "Chronik", ratio), turn(worst, "@node-rs/crc32", 1)])[2]).toContain(`| ${result} |`);
+});
+
+test.each([
+  [80, "1.00, met"],
+  [79, "no verdict: the backup did not keep up"],
+])("a backup that uploads %i of 100 MB/s: %s", (uploadRate, result) => {
+  const turns = [turn(BACKUP_CASE, "Chronik", 100, { uploadRate }), turn(BACKUP_CASE, "backup off", 100)];
+  expect(format(turns)[2]).toContain(`| ${result} |`);
+});
+
+test.each([
+  [100, 100, "1.00, met"],
+  [101, 1, "no verdict: the consumers of Chronik had a backlog"],
+  [1, 101, `no verdict: the consumers of ${KAFKA} had a backlog`],
+])("fan-out with median latencies of %i and %i ms: %s", (ours, theirs, result) => {
+  const side = (name: string, p50: number) =>
+    turn("1 node, fan-out to 5 consumers, plaintext", name, 1, { latency: { p50, p99: 0, p999: 0, p99BySecond: [] } });
+  expect(format([side("Chronik", ours), side(KAFKA, theirs)])[2]).toContain(`| ${result} |`);
+});
+
+test("Kafka keeps its color if Chronik has no figure", () => {
+  const turns = TURNS.filter(({ contender }) => contender === KAFKA);
+  expect(plot(summarize(CASES, turns)).match(/(?<=<rect .*fill=")[^"]+/g)).toEqual(["#9ca3af", "#9ca3af"]);
+  expect(plotLatency(turns)).toMatch(/<polyline .*stroke="#d97706"/);
 });
 
 test("the latency plot has a logarithmic scale", () => {

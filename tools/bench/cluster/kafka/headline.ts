@@ -2,15 +2,15 @@
 import { megabytes } from "../../../../packages/chaos-cli/src/process-usage.ts";
 import { median } from "../../shared/statistics.ts";
 import { BACKUP_CASE } from "./backup-case.ts";
-import { BACKUP_OFF, CHRONIK, DISK, FLOOR, NODE_RS, TMPFS_JOURNAL } from "./ceilings.ts";
+import { BACKUP_OFF, CHRONIK, DISK, FLOOR, KAFKA, NODE_RS, TMPFS_JOURNAL } from "./ceilings.ts";
 import { CHECKSUM_CASES } from "./checksums.ts";
 import type { Measured } from "./clusters.ts";
 import { PACED_RECORD_BYTES } from "./paced.ts";
+import { hasBacklog, isBackupBehind } from "./rules.ts";
 import { NOT_SETTLED, type Started, type Turn, unsettledIn } from "./summary.ts";
 
-/** In a target, these stand for Kafka of any version and for the first baseline. */
+/** In a target, this stands for the first baseline, as {@link KAFKA} does for Kafka of any version. */
 const BASELINE = "baseline";
-const KAFKA = "Apache Kafka";
 
 const FIGURES = {
   "MB/s": ({ value }) => value,
@@ -78,13 +78,9 @@ export function formatHeadline({ turns, warmUps, clusters }: Measured, baselines
       const references = [...figures]
         .filter(([contender, value]) => !columns.includes(contender) && !Number.isNaN(value))
         .map(([contender, value]) => `${contender}: ${format(value)}`);
-      return [
-        name,
-        figure,
-        ...cells,
-        references.join("; "),
-        ...(target ? verdictOf(target, figures, aliases) : ["", ""]),
-      ];
+      const findObstacle = (side: string) => obstacleOf(side, own, figure as keyof Targets);
+      const verdict = target ? verdictOf(target, figures, aliases, findObstacle) : ["", ""];
+      return [name, figure, ...cells, references.join("; "), ...verdict];
     });
   });
   const table = [head, head.map(() => "---"), ...body].map((cells) => `| ${cells.join(" | ")} |`);
@@ -108,17 +104,33 @@ function ratioOf(figures: Figures, subject: string, reference: string | undefine
   return Number.isNaN(numerator / denominator) ? "not measured" : numerator / denominator;
 }
 
+/** Returns the reason why a contender's figure cannot support a verdict, if there is one. */
+function obstacleOf(side: string, turns: readonly Turn[], figure: keyof Targets): string[] {
+  const own = turns.filter(({ contender }) => contender === side);
+  if (figure === "CPU s per GB delivered" && hasBacklog(median(own.map(FIGURES["median, ms"])))) {
+    return [`the consumers of ${side} had a backlog`];
+  }
+  const isBehind = own.some(({ uploadRate, value }) => uploadRate !== undefined && isBackupBehind(uploadRate, value));
+  return isBehind ? ["the backup did not keep up"] : [];
+}
+
 function verdictOf(
   [relation, bound, alias, subject]: Target,
   figures: Figures,
   aliases: Readonly<Record<string, string | undefined>>,
+  findObstacle: (side: string) => string[],
 ): string[] {
   const reference = alias && (aliases[alias] ?? alias);
   const target = `${subject ? `${subject} ` : ""}${relation} ${bound}${reference ? ` × ${reference}` : ""}`;
   const value = ratioOf(figures, subject ?? CHRONIK, reference);
   if (typeof value === "string") return [target, value];
-  const isMet = relation === "≤" ? value <= bound : value >= bound;
-  return [target, `${format(value)}, ${isMet ? "met" : "missed"}`];
+  const obstacles = [subject ?? CHRONIK, ...(reference ? [reference] : [])].flatMap(findObstacle);
+  if (obstacles.length > 0) return [target, `no verdict: ${obstacles.join("; ")}`];
+  const meets = (ratio: number) => (relation === "≤" ? ratio <= bound : ratio >= bound);
+  // Adds digits if rounding would contradict the verdict, as in "1.00, missed".
+  let text = format(value);
+  for (let digits = 3; meets(Number(text)) !== meets(value); digits++) text = value.toFixed(digits);
+  return [target, `${text}, ${meets(value) ? "met" : "missed"}`];
 }
 
 function format(value: number | string = ""): string {

@@ -1,3 +1,4 @@
+import { CHRONIK, KAFKA } from "./ceilings.ts";
 import { escaped, svgDocument } from "./plot.ts";
 import type { Turn } from "./summary.ts";
 
@@ -8,8 +9,8 @@ const HEIGHT = 180;
 const ABOVE = 50;
 const BELOW = 30;
 const TIME_TICKS_MAX = 8;
-/** In the order of the contenders. Each has enough contrast on both white and black. */
-const STROKES = ["#3b82f6", "#d97706", "#10a37f"];
+/** Each has enough contrast on both white and black. */
+const STROKES = { chronik: "#3b82f6", kafka: "#d97706", others: ["#10a37f", "#a855f7", "#e11d48"] } as const;
 
 /** Draws the p99 of each second on a logarithmic scale, with one chart for each case that measured latency. */
 export function plotLatency(turns: readonly Turn[]): string {
@@ -42,7 +43,7 @@ function drawChart(name: string, turns: readonly Turn[], top: number): string[] 
     parts.push(`<text x="${x(second)}" y="${top + HEIGHT + 16}" text-anchor="middle">${second} s</text>`);
   }
   for (const [index, { contender }] of turns.entries()) {
-    const stroke = `fill="none" stroke="${STROKES[index % STROKES.length]}" stroke-width="1.5"`;
+    const stroke = `fill="none" stroke="${strokeOf(contender, turns)}" stroke-width="1.5"`;
     const points = series[index]!.map((ms, second) => `${x(second + 0.5)},${y(ms)}`).join(" ");
     const left = LEFT + index * 180;
     parts.push(
@@ -52,4 +53,11 @@ function drawChart(name: string, turns: readonly Turn[], top: number): string[] 
     );
   }
   return parts;
+}
+
+function strokeOf(name: string, turns: readonly Turn[]): string {
+  if (name === CHRONIK) return STROKES.chronik;
+  if (name.startsWith(KAFKA)) return STROKES.kafka;
+  const others = turns.filter(({ contender }) => contender !== CHRONIK && !contender.startsWith(KAFKA));
+  return STROKES.others[others.findIndex(({ contender }) => contender === name) % STROKES.others.length]!;
 }

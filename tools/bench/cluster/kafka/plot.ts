@@ -1,3 +1,4 @@
+import { CHRONIK, KAFKA } from "./ceilings.ts";
 import type { Row } from "./summary.ts";
 
 const WIDTH = 860;
@@ -6,8 +7,6 @@ const BAR_WIDTH_MAX = 560;
 const BAR_HEIGHT = 14;
 const LINE = 18;
 const CASE_GAP = 26;
-/** In the order of the contenders; the first is Chronik's. */
-const FILLS = ["#2563eb", "#9ca3af", "#9ca3af", "#d97706", "#d97706", "#d97706"];
 
 /** Draws a group of bars for each case, as an SVG for light and dark pages. */
 export function plot(rows: readonly Row[]): string {
@@ -22,16 +21,21 @@ export function plot(rows: readonly Row[]): string {
       const top = y + 8 + at * LINE;
       const width = Math.max(1, Math.round((median / most) * BAR_WIDTH_MAX));
       const baseline = top + BAR_HEIGHT - 3;
-      const fill = FILLS[at % FILLS.length]!;
+      const fill = fillOf(contender);
       parts.push(
         `<text x="${LABEL_WIDTH - 8}" y="${baseline}" text-anchor="end">${escaped(contender)}</text>`,
         `<rect x="${LABEL_WIDTH}" y="${top}" width="${width}" height="${BAR_HEIGHT}" fill="${fill}"/>`,
-        `<text x="${LABEL_WIDTH + width + 6}" y="${baseline}">${median.toFixed(median < 10 ? 1 : 0)}</text>`,
+        `<text x="${LABEL_WIDTH + width + 6}" y="${baseline}">${median.toFixed(median < 10 ? 2 : median < 20 ? 1 : 0)}</text>`,
       );
     }
     y += 8 + contenders.length * LINE;
   }
   return svgDocument("Chronik beside Apache Kafka", y + 10, parts);
+}
+
+function fillOf(contender: string): string {
+  if (contender === CHRONIK) return "#2563eb";
+  return contender.startsWith(KAFKA) ? "#9ca3af" : "#d97706";
 }
 
 /** Wraps SVG elements in a document whose text color follows the page's color scheme. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { hasSettled, repeatIfStolen, type WarmUpTurn } from "./rules.ts";
+import { hasSettled, isWarm, repeatIfStolen, type WarmUpTurn } from "./rules.ts";
 
 function turnsOf(values: readonly number[], compilerShare?: number): WarmUpTurn[] {
   return values.map((value) => ({ figures: [value], ...(compilerShare !== undefined && { compilerShare }) }));
@@ -42,6 +42,29 @@ test("a JVM on a plateau settles only when its compiler is quiet", () => {
   expect(hasSettled([...busy, ...turnsOf([100], 0.01)])).toBe(false);
   expect(hasSettled([...busy, ...turnsOf([100, 100, 100], 0.01)])).toBe(true);
 });
+
+const LONG = { totalS: 150, inCaseS: 150 };
+
+test("a JVM that passes once by noise is not warm", () => {
+  const turns = turnsOf([100, 105, 110, 115, 120, 125, 130, 118], 0);
+  expect(hasSettled(turns)).toBe(true);
+  expect(isWarm(turns, LONG)).toBe(false);
+});
+
+test.each([
+  { count: 7, share: 0, load: LONG, expected: false },
+  { count: 8, share: 0, load: LONG, expected: true },
+  { count: 8, share: 0, load: { totalS: 149, inCaseS: 149 }, expected: false },
+  { count: 8, share: 0, load: { totalS: 150, inCaseS: 32 }, expected: true },
+  { count: 8, share: Number.NaN, load: { totalS: 900, inCaseS: 149 }, expected: false },
+  { count: 8, share: Number.NaN, load: LONG, expected: true },
+  { count: 4, share: undefined, load: { totalS: 8, inCaseS: 8 }, expected: true },
+])(
+  "$count equal turns with compiler share $share and $load are warm: $expected",
+  ({ count, share, load, expected }) => {
+    expect(isWarm(turnsOf(Array(count).fill(100), share), load)).toBe(expected);
+  },
+);
 
 test("every figure must settle", () => {
   expect(hasSettled([8, 6, 4, 2].map((cpu) => ({ figures: [1, cpu] })))).toBe(false);

@@ -7,12 +7,16 @@ export const REPEATS_MAX = 2;
 const SETTLED_DIFFERENCE = 0.1;
 const COMPILER_SHARE_MAX = 0.05;
 const WINDOW_TURNS_MIN = { node: 2, jvm: 3 } as const;
+const JVM_CONSECUTIVE_TURNS = 3;
+const JVM_LOAD_S_MIN = 150;
+const BACKLOG_MS = 100;
+const UPLOAD_SHARE_MIN = 0.8;
 
 /** One turn of a warm-up. */
 export interface WarmUpTurn {
   /** The figures that must stop changing. */
   readonly figures: readonly number[];
-  /** The fraction of a JVM's CPU time that its JIT compiler threads used. */
+  /** The fraction of a JVM's CPU time that its JIT compiler threads used, or NaN if it is unavailable. */
   readonly compilerShare?: number;
 }
 
@@ -34,6 +38,38 @@ export function hasSettled(turns: readonly WarmUpTurn[]): boolean {
     const later = median(values.slice(-window));
     return Math.abs(later - earlier) <= SETTLED_DIFFERENCE * Math.min(earlier, later);
   });
+}
+
+/** Seconds of load that a cluster has received. */
+export interface LoadTime {
+  readonly totalS: number;
+  readonly inCaseS: number;
+}
+
+/**
+ * Returns whether a warm-up can end. {@link hasSettled} is retested after each turn, so a JVM that is still getting
+ * faster would eventually pass it by noise. A JVM must therefore pass after three consecutive turns, and needs 150 s of
+ * load in total. If its compiler share is unavailable, nothing shows whether the code for this case is compiled yet, so
+ * only the load in this case counts.
+ */
+export function isWarm(turns: readonly WarmUpTurn[], { totalS, inCaseS }: LoadTime): boolean {
+  if (turns[0]?.compilerShare === undefined) return hasSettled(turns);
+  const lacksShare = turns.some(({ compilerShare }) => Number.isNaN(compilerShare));
+  if ((lacksShare ? inCaseS : totalS) < JVM_LOAD_S_MIN) return false;
+  for (let back = 0; back < JVM_CONSECUTIVE_TURNS; back++) {
+    if (!hasSettled(turns.slice(0, turns.length - back))) return false;
+  }
+  return true;
+}
+
+/** Consumers with a backlog fetch many batches at once, which costs less CPU per byte than following the log's end. */
+export function hasBacklog(medianLatencyMs: number): boolean {
+  return medianLatencyMs > BACKLOG_MS;
+}
+
+/** A backup that falls behind postpones its work, so the produce rate does not show its cost. */
+export function isBackupBehind(uploadRate: number, produceRate: number): boolean {
+  return !(uploadRate >= UPLOAD_SHARE_MIN * produceRate);
 }
 
 /** Repeats a turn while the host steals too much CPU time, at most {@link REPEATS_MAX} times. Returns the last one. */

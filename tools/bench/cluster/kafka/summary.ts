@@ -18,6 +18,8 @@ export interface Turn {
   readonly latency?: Latency;
   /** The fraction of a JVM's CPU time that its JIT compiler threads used. */
   readonly compilerShare?: number;
+  /** The rate of the backup's uploads, in MB/s. */
+  readonly uploadRate?: number;
 }
 
 /** One contender's warm-up for one case. */

@@ -7,7 +7,7 @@ import type { Target } from "../bench-cluster.ts";
 import { watchSteal } from "../figures.ts";
 import type { BenchContext, Case } from "./cases.ts";
 import { DISK } from "./ceilings.ts";
-import { hasSettled, repeatIfStolen, type WarmUpTurn } from "./rules.ts";
+import { isWarm, repeatIfStolen, type WarmUpTurn } from "./rules.ts";
 import type { Turn, WarmUp } from "./summary.ts";
 
 const WARM_UP_TURN_S = 2;
@@ -18,6 +18,9 @@ const CPU_CASE_S_MAX = 20;
 const CALM_CORES = 0.25;
 const CALM_CHECK_MS = 200;
 const CALM_CHECKS_MAX = 10;
+
+/** Seconds of load on each cluster across cases. The key is `cpuMs`, which the contenders on one cluster share. */
+const loadSeconds = new WeakMap<Target["cpuMs"], number>();
 
 export interface Contender extends Target {
   /** Appended to the topic names of the cases. */
@@ -59,15 +62,15 @@ export async function measureCase(
     const turnS = Math.min(seconds, isJvm(contender) || each.isOpenLoop ? LONG_WARM_UP_TURN_S : WARM_UP_TURN_S);
     const endMs = performance.now() + schedule.warmUpSeconds * 1000;
     const results: WarmUpTurn[] = [];
-    while (needsWarmUp && !hasSettled(results) && performance.now() < endMs) {
+    const earlierS = loadSecondsOf(contender);
+    const isSettled = (): boolean => {
+      const totalS = loadSecondsOf(contender);
+      return !needsWarmUp || isWarm(results, { totalS, inCaseS: totalS - earlierS });
+    };
+    while (!isSettled() && performance.now() < endMs) {
       results.push(toWarmUpTurn(await take(contender, turnS, `warm-up ${results.length + 1}`)));
     }
-    warmUps.push({
-      case: each.name,
-      contender: contender.name,
-      results,
-      isSettled: !needsWarmUp || hasSettled(results),
-    });
+    warmUps.push({ case: each.name, contender: contender.name, results, isSettled: isSettled() });
   }
   const settled = contenders.filter(({ name }) => warmUps.some((own) => own.contender === name && own.isSettled));
   const turns: Turn[] = [];
@@ -78,6 +81,10 @@ export async function measureCase(
     }
   }
   return { turns, warmUps };
+}
+
+function loadSecondsOf({ cpuMs }: Contender): number {
+  return loadSeconds.get(cpuMs) ?? 0;
 }
 
 function isJvm({ compilerMs }: Contender): boolean {
@@ -118,8 +125,12 @@ async function takeTurn(
   const cpuMs = contender.cpuMs();
   const compilerMs = contender.compilerMs?.();
   const stolen = watchSteal();
+  const startMs = performance.now();
   const { value, bytes, latency } = await (contender.run ?? each.run)(contender, context, topicOf(each, contender));
   const usedMs = contender.cpuMs() - cpuMs;
+  // A turn can end early, and the time beyond its duration is mostly the startup of a client.
+  const loadS = Math.min(context.seconds, (performance.now() - startMs) / 1000);
+  loadSeconds.set(contender.cpuMs, loadSecondsOf(contender) + loadS);
   const turn: Turn = {
     case: each.name,
     contender: contender.name,
