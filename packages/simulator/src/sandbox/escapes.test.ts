@@ -63,6 +63,10 @@ describe("a call that leads outside fails the run before it takes effect", () =>
     ['called process.loadEnvFile("FILE")', () => process.loadEnvFile(file)],
     ['called process.report.writeReport("FILE"). It would write', () => process.report.writeReport(file)],
     ['called v8.writeHeapSnapshot("FILE")', () => v8.writeHeapSnapshot(file)],
+    [
+      "called trace_events.createTracing(). It would write",
+      () => process.getBuiltinModule("node:trace_events").createTracing({ categories: ["node"] }),
+    ],
   ])("%s", async (message, main) => {
     const error = await escapeOf(main);
     expect(error.message).toContain(`process test-1 ${message.replace("FILE", file).replace("NODE", node)}`);

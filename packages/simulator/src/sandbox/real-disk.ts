@@ -1,4 +1,5 @@
 /** Keeps the real disk unchanged on the paths by which a process bypasses its own files. */
+import { isMainThread } from "node:worker_threads";
 import { forbidAll } from "./forbid.ts";
 import { GLOBALS, mainGlobal } from "./realms.ts";
 
@@ -21,5 +22,8 @@ export function forbidDiagnosticFiles(): void {
   const advice = "It would write a real file. Turn off that diagnostic in the simulation.";
   const v8 = mainGlobal.process.getBuiltinModule("node:v8");
   forbidAll(v8, "v8", advice, ["writeHeapSnapshot", "setHeapSnapshotNearHeapLimit", "takeCoverage"]);
+  // The module is missing in a worker thread.
+  const tracing = isMainThread ? mainGlobal.process.getBuiltinModule("node:trace_events") : {};
+  forbidAll(tracing, "trace_events", advice, ["createTracing"]);
   for (const { process } of GLOBALS) forbidAll(process.report, "process.report", advice, ["writeReport"]);
 }
