@@ -3,6 +3,7 @@
  * files that Node.js and test runners read for themselves, are exempt.
  */
 import { callers } from "./call-stack.ts";
+import { invalidType, isIterable, throwIfAborted, WRITES_DATA, withReadBuffer } from "./file-arguments.ts";
 import { bindingOf, describeCall, forbid, functionsOf } from "./forbid.ts";
 import { type Call, intercept } from "./intercept.ts";
 import { isImporting, rejectImport } from "./module-loading.ts";
@@ -89,17 +90,28 @@ function isForLoader(isSync: boolean): boolean {
 }
 
 /** An asynchronous operation takes effect at once, and reports its result in a later event. */
-function simulate(operation: string, style: "sync" | "callback" | "promise", { process, args }: Call): unknown {
+function simulate(operation: string, style: "sync" | "callback" | "promise", call: Call): unknown {
+  const { process } = call;
   const files = filesOf(process);
+  let args: readonly unknown[] = call.args;
   if (style === "sync") return files.run(operation, args);
   if (style === "promise" && operation === "open") return files.openHandle(args);
-  const callback = style === "callback" && typeof args.at(-1) === "function" ? args.pop() : () => {};
+  if (style === "promise" && WRITES_DATA.includes(operation) && isIterable(args[1])) {
+    return files.writeAll(operation, args).finally(() => new Promise<void>((done) => deliver(process, done)));
+  }
+  // Callers that forward their own optional arguments pass `undefined` after the callback.
+  const index = style === "callback" ? args.findLastIndex((each) => typeof each === "function") : -1;
+  if (index >= 0) args = args.slice(0, index);
+  else if (style === "callback" && operation !== "close") throw invalidType("cb", "of type function");
+  const callback = call.args[index] ?? (() => {});
+  if (operation === "read") args = withReadBuffer(args);
   if (operation === "cp") {
     const copied = files.copyTree(args);
     return style === "promise" ? copied : void copied.then(() => callback(null), callback);
   }
   const finish = (done: (error: unknown, result?: unknown) => void): void => {
     try {
+      if (operation.endsWith("File")) throwIfAborted(args.at(-1));
       const result = files.run(operation, args);
       deliver(process, () => done(null, result));
     } catch (error) {
