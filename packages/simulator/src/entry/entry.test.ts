@@ -1,9 +1,10 @@
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { runProcess } from "../sandbox/testing/run-process.ts";
+import { outside, VirtualProcess } from "../sandbox/virtual-process.ts";
 import { CodeCache, openEntry } from "./index.ts";
 
 /** The first file is the entry point. */
@@ -23,7 +24,7 @@ function project(files: Record<string, string>, env: Record<string, string> = {}
     if (exit.kind === "threw") throw exit.error;
     return output;
   };
-  return { directory, start };
+  return { directory, entry, start };
 }
 
 test("each start has its own modules, globals, environment and patches", async () => {
@@ -122,6 +123,15 @@ test("a process reads the project's files, and its writes stay in memory until i
   ]);
 });
 
+test("every file operation takes the arguments and gives the results that it does in Node.js", async () => {
+  const main = readFileSync(new URL("testing/file-calls.cjs", import.meta.url), "utf8");
+  const { directory, start } = project({ "main.cjs": main, "real/file": "file", "real/sub/a": "a" });
+  for (const name of ["file", "sub"]) symlinkSync(name, join(directory, `real/to-${name}`));
+  const output = await start();
+  const expected = execFileSync(process.execPath, ["main.cjs"], { cwd: directory, encoding: "utf8", stdio: "pipe" });
+  expect(output).toEqual(expected.trimEnd().split("\n"));
+}, 60_000);
+
 test("a rejected call names the packages that made it", async () => {
   const { start } = project({
     "main.js": 'require("@scope/config").load()',
@@ -217,6 +227,38 @@ test.each<[string, Record<string, string>]>([
     },
   ],
   [
+    "patches of nested objects end with the start",
+    {
+      "main.cjs": `const fs = require("fs"), util = require("util"), { globalAgent } = require("https");
+        const wrap = (owner, key) => {
+          const original = owner[key], depth = (original.depth ?? 0) + 1;
+          owner[key] = Object.assign(function (...args) { return original.apply(this, args) }, { depth });
+          return depth;
+        };
+        console.log(wrap(process.stdout, "write"), wrap(process.stderr, "end"), wrap(process.hrtime, "bigint"));
+        console.log(wrap(require("module")._extensions, ".js"), wrap(fs.promises, "readFile"), wrap(util.types, "isDate"));
+        console.log(wrap(fs.realpath, "native"), wrap(performance, "mark"), wrap(globalAgent, "addRequest"));
+        console.log(wrap(require("stream").promises, "finished"), wrap(require("path").posix, "join"));
+        console.log(util.inspect.defaultOptions.depth++, globalAgent.options.ca, process.versions.added);
+        globalAgent.options.ca = process.versions.added = "patched";
+        console.log(fs.promises === require("fs/promises"), process.stdout.on("custom", () => {}).listenerCount("custom"));
+        try { undeclared } catch (error) { console.log(error.name) }
+        global.undeclared = 1;`,
+    },
+  ],
+  [
+    "a module can be compiled from text, and loaded by a custom extension",
+    {
+      "main.cjs": `const Module = require("module"), compiled = new Module("text"), loaded = new Module("file");
+        compiled._compile("module.exports = [require('./a.js'), process.argv[2], __filename].join()", "text.js");
+        loaded.load(__dirname + "/a.js");
+        require.extensions[".sql"] = (module, file) => { module.exports = require("fs").readFileSync(file, "utf8") };
+        console.log(compiled.exports, loaded.exports, require("./q.sql"), require.extensions === Module._extensions);`,
+      "a.js": 'module.exports = "a"',
+      "q.sql": "SELECT 1",
+    },
+  ],
+  [
     "subscribers of diagnostics channels end with the start",
     {
       "main.cjs": `const dc = require("diagnostics_channel"), log = (message) => console.log(message);
@@ -264,6 +306,34 @@ test("code that is compiled at run time sees the variables of its process", () =
 test("import() in code that the loader cannot see is rejected with advice", async () => {
   const { start } = project({ "main.cjs": `const compile = Function; compile("return import('fs')")();` });
   await expect(start()).rejects.toThrow(/called import\(\) in code .*main\.cjs compiled.* Call import\(\) in a module/);
+});
+
+test("a restart drops the wrapper of stdout and the global names, even while another process is alive", async () => {
+  const { entry } = project({
+    "main.cjs": `const write = process.stdout.write.bind(process.stdout);
+      process.stdout.write = (text) => write("> " + text);
+      try { undeclared } catch (error) { process.stdout.write(error.name) }
+      global.undeclared = 1;`,
+  });
+  const other = project({ "main.cjs": "" }).entry;
+  const { output } = await runProcess(async ({ environment }) => {
+    other.run();
+    for (let count = 0; count < 2; count++) {
+      outside(() => new VirtualProcess({ ...environment, onExit() {} }).start(entry.run));
+      await new Promise((resolve) => setTimeout(resolve, 1000));
+    }
+  });
+  expect(output).toEqual(["> ReferenceError", "> ReferenceError"]);
+});
+
+test("module.register() is rejected with advice", async () => {
+  const { start } = project({ "main.cjs": 'require("module").register("./hook.mjs")' });
+  await expect(start()).rejects.toThrow(/called module\.register\(\)\. Module customization hooks/);
+});
+
+test("descriptors do not depend on earlier starts", async () => {
+  const { start } = project({ "main.cjs": 'console.log(require("fs").openSync(__filename))' });
+  expect(await start()).toEqual(await start());
 });
 
 test("beforeExit is emitted whenever a process has nothing left to do", () =>

@@ -16,6 +16,10 @@ const shared = sharedState("global objects", () => ({
   byProcess: new WeakMap<VirtualProcess, Properties>(),
   /** The getters by which the real global object forwards names. */
   forwarders: new WeakSet<object>(),
+  /** The global objects of the processes that are alive. */
+  alive: new Set<Properties>(),
+  /** For each forwarded name that the real global object did not have, the function that removes it again. */
+  removers: new Map<string, () => void>(),
   /** What the test and its libraries add is omitted, because all starts and seeds would share it. */
   builtIns: Reflect.ownKeys(mainGlobal).filter(isBuiltIn),
   reflectKeys: runInNewContext("Reflect.ownKeys(Reflect)") as PropertyKey[],
@@ -43,6 +47,13 @@ export function createGlobal(owner: VirtualProcess, values: Properties): Propert
   define(own, { global, globalThis: global, Reflect: copyOf(mainGlobal.Reflect, shared.reflectKeys), ...values });
   shared.byProcess.set(owner, own);
   owner.aroundCallbacks(() => adoptImplicitGlobals(global));
+  shared.alive.add(own);
+  owner.afterEnd(() => {
+    shared.alive.delete(own);
+    for (const [name, remove] of shared.removers) {
+      if (![...shared.alive].some((each) => Object.hasOwn(each, name))) remove();
+    }
+  });
   return global;
 }
 
@@ -88,5 +99,14 @@ function forward(name: string): void {
     else define(own, { [name]: value });
   };
   shared.forwarders.add(get);
+  // While the getter exists, reading the name cannot throw a ReferenceError.
+  if (!(name in mainGlobal)) {
+    shared.removers.set(name, () => {
+      shared.removers.delete(name);
+      if (Object.getOwnPropertyDescriptor(mainGlobal, name)?.get !== get) return;
+      Reflect.deleteProperty(mainGlobal, name);
+      if (real !== undefined) Reflect.set(mainGlobal, name, real);
+    });
+  }
   Object.defineProperty(mainGlobal, name, { configurable, enumerable, get, set });
 }

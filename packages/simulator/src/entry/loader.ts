@@ -5,8 +5,15 @@ import { filesOf, type ProcessFiles } from "../sandbox/process-files.ts";
 import { mainGlobal } from "../sandbox/realms.ts";
 import { outside } from "../sandbox/virtual-process.ts";
 import type { Code, CodeCache } from "./code-cache.ts";
-import { type CommonJsModule, createModule, createModuleApi, createRequire, type ModuleApi } from "./commonjs.ts";
-import type { Binding, ModuleCode } from "./compile.ts";
+import {
+  type CommonJsModule,
+  createModule,
+  createModuleApi,
+  createRequire,
+  customExtensionOf,
+  type ModuleApi,
+} from "./commonjs.ts";
+import { type Binding, type CommonJsCode, compileCommonJs, type ModuleCode } from "./compile.ts";
 import { compilersFor } from "./runtime-code.ts";
 import type { Scope } from "./scope.ts";
 import { THREAD_STREAM, ThreadStream } from "./thread-stream.ts";
@@ -44,9 +51,16 @@ export class Loader {
     this.#files = filesOf(scope.owner);
     this.#entry = entry;
     this.#moduleApi = createModuleApi({
+      owner: scope.owner,
       entry,
       resolve: (request, parent, paths) => this.#resolve(request, parent, "require", paths),
       load: (file, parent) => this.#require(file, parent),
+      compile: (module, source, file = "") =>
+        this.#run(
+          module,
+          outside(() => compileCommonJs(source, file)),
+          file,
+        ),
     });
     scope.process.getBuiltinModule = (name: string): unknown =>
       isBuiltin(name) ? this.#require(this.#resolve(name, entry, "require"), null) : undefined;
@@ -84,24 +98,30 @@ export class Loader {
     const { _cache: loaded } = this.#moduleApi;
     if (file in loaded) return loaded[file]!.exports;
     if (THREAD_STREAM.test(file)) return ThreadStream;
-    const code = this.#codeOf(file);
-    if (code.format === "module") return this.#requireModule(file);
+    const extension = customExtensionOf(this.#moduleApi, file);
+    const code = extension === undefined ? this.#codeOf(file) : null;
+    if (code?.format === "module") return this.#requireModule(file);
     // An addon cannot be loaded twice.
-    if (code.format === "addon") return outside(() => createRealRequire(file)(file));
+    if (code?.format === "addon") return outside(() => createRealRequire(file)(file));
     const module = createModule(this.#moduleApi, file, parent);
-    if (code.format === "json") module.exports = mainGlobal.JSON.parse(code.text);
+    if (code?.format === "json") module.exports = mainGlobal.JSON.parse(code.text);
     loaded[file] = module;
     if (file === this.#entry) this.#scope.process.mainModule = Object.assign(module, { id: "." });
-    const require = createRequire(this.#moduleApi, module, this.#entry);
     try {
-      const body = code.format === "commonjs" ? code.create(...this.#scope.globals, this.#importOf(file)) : null;
-      body?.call(module.exports, module.exports, require, module, file, module.path);
+      if (code?.format === "commonjs") this.#run(module, code, file);
+      else extension?.(module, file);
     } catch (error) {
       delete loaded[file];
       throw error;
     }
     module.loaded = true;
     return module.exports;
+  }
+
+  #run(module: CommonJsModule, code: CommonJsCode, file: string): unknown {
+    const require = createRequire(this.#moduleApi, module, this.#entry);
+    const body = code.create(...this.#scope.globals, this.#importOf(file));
+    return body.call(module.exports, module.exports, require, module, file, dirname(file));
   }
 
   #requireModule(file: string): Namespace {

@@ -18,6 +18,11 @@ export interface ScopeOptions {
   readonly argv: readonly string[];
 }
 
+/** The exports that may also be modules, as `fs.promises` is `node:fs/promises`. */
+const SUBMODULES = ["posix", "promises", "types", "win32"];
+
+const { isBuiltin } = mainGlobal.process.getBuiltinModule("node:module");
+
 const INITIAL_KEYS = sharedState("process keys", () => new Set(Reflect.ownKeys(mainGlobal.process)));
 
 /** Omits what the test's libraries have added, but not the sandbox's replacements for inherited methods. */
@@ -33,6 +38,8 @@ export class Scope {
   /** The values of {@link SCOPED_GLOBALS}. */
   readonly globals: readonly unknown[];
   readonly #builtIns = new Map<string, unknown>();
+  /** By original, because one module can have two names. */
+  readonly #copies = new Map<object, Properties>();
 
   /** It must be called in a callback of the process. */
   constructor(owner: VirtualProcess, { env, argv }: ScopeOptions) {
@@ -44,6 +51,8 @@ export class Scope {
       argv: [...argv],
       execArgv: [],
       send: undefined,
+      versions: copyOf(mainGlobal.process.versions),
+      release: copyOf(mainGlobal.process.release),
       loadEnvFile: (path?: string | URL) => loadEnvFile(variables, path),
       // Its settings would make the real process write reports.
       report: copyOf(mainGlobal.process.report),
@@ -70,7 +79,14 @@ export class Scope {
   }
 
   #copyModule(name: string, module: object): Properties {
+    if (this.#copies.has(module)) return this.#copies.get(module)!;
     const copy = copyOf(module);
+    this.#copies.set(module, copy);
+    for (const key of SUBMODULES.filter((each) => each in copy)) {
+      const submodule = `${name.split("/")[0]}/${key}`;
+      const set = (value: unknown) => define(copy, { [key]: value });
+      if (isBuiltin(submodule)) Object.defineProperty(copy, key, { get: () => this.builtIn(submodule), set });
+    }
     scopeInstrumentation(this.owner, name, copy);
     if (name === "node:util") {
       const args = (): string[] => (this.process.argv as string[]).slice(2);

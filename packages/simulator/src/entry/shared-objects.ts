@@ -1,6 +1,6 @@
 /**
- * Undoes patches to the built-in classes and prototypes, which cannot be copied for each start. Processes that are alive
- * at the same time share them, and they are restored when the last one ends, so no patch reaches the next run.
+ * Undoes patches to the built-in classes, prototypes and instances, which cannot be copied for each start. Processes that
+ * are alive at the same time share them, and they are restored when the last one ends, so no patch reaches the next run.
  */
 import { replace } from "../sandbox/intercept.ts";
 import { mainGlobal, sharedState } from "../sandbox/realms.ts";
@@ -15,6 +15,15 @@ const SETTINGS: Readonly<Record<string, (module: Properties) => readonly [owner:
   "node:https": ({ globalAgent }) => [globalAgent, ["keepAlive", "maxSockets", "maxFreeSockets", "maxTotalSockets"]],
 };
 
+/** The objects that are deeper in a module than its exports, or behind a getter. */
+const NESTED: Readonly<Record<string, (module: Properties) => readonly unknown[]>> = {
+  "node:util": ({ inspect }) => ["defaultOptions", "colors", "styles"].map((key) => Object(inspect)[key]),
+  "node:stream": ({ promises }) => [promises],
+  "node:crypto": ({ webcrypto, subtle }) => [webcrypto, subtle],
+  "node:http": ({ globalAgent }) => [globalAgent, Object(globalAgent).options],
+  "node:https": ({ globalAgent }) => [globalAgent, Object(globalAgent).options],
+};
+
 const state = sharedState("shared objects", () => ({
   processes: new Set<VirtualProcess>(),
   /** The function that restores each object. */
@@ -27,6 +36,9 @@ export function guardSharedObjects(owner: VirtualProcess): void {
     keepPatchesConfigurable();
     guardClassesOf(mainGlobal, BUILT_IN_GLOBALS);
     guardBuiltInGlobals();
+    const { hrtime, memoryUsage, stdout, stderr } = mainGlobal.process;
+    for (const object of [hrtime, memoryUsage, stdout, stderr, mainGlobal.performance]) guardNested(object);
+    for (const stream of [stdout, stderr]) scopeWrite(stream);
   }
   state.processes.add(owner);
   owner.afterEnd(() => {
@@ -44,6 +56,12 @@ export function guardModule(name: string, module: object): void {
   state.modules.add(name);
   guardClassesOf(module, Object.keys(module));
   if (typeof module === "function") guard(module);
+  for (const key of Object.keys(module).filter((each) => /^[a-z]/.test(each))) {
+    const { value } = Object.getOwnPropertyDescriptor(module, key)!;
+    // Such as `fs.realpath`, which has `native`.
+    if (typeof value === "function" && Object.keys(value).length > 0) guard(value);
+  }
+  for (const object of NESTED[name]?.(module as Properties) ?? []) guardNested(object);
   const [owner, keys] = SETTINGS[name]?.(module as Properties) ?? [];
   if (keys === undefined) return;
   const values = Object.fromEntries(keys.map((key) => [key, Object(owner)[key]]));
@@ -59,11 +77,34 @@ function guardClassesOf(holder: object, keys: readonly PropertyKey[]): void {
   }
 }
 
-function guard(object: object): void {
+/** Restores only the methods of an instance, because its other properties are state that the test also changes. */
+function guardNested(object: unknown): void {
+  if (Object(object) !== object) return;
+  const prototype = Object.getPrototypeOf(object);
+  const isInstance = typeof object !== "function" && prototype !== null && prototype !== mainGlobal.Object.prototype;
+  guard(object as object, isInstance ? (key) => typeof Reflect.get(object as object, key) === "function" : undefined);
+}
+
+/** Gives each start its own `write`. Loggers wrap it, and after a restart the old wrapper would otherwise still run. */
+function scopeWrite(stream: NodeJS.WriteStream): void {
+  const byProcess = new WeakMap<VirtualProcess, unknown>();
+  let shared: unknown = stream.write;
+  Object.defineProperty(stream, "write", {
+    configurable: true,
+    get: () => byProcess.get(ownerOfContext()!) ?? shared,
+    set(write) {
+      if (state.processes.has(ownerOfContext()!)) byProcess.set(ownerOfContext()!, write);
+      else shared = write;
+    },
+  });
+}
+
+function guard(object: object, isGuarded = (_: PropertyKey) => true): void {
   if (state.restorers.has(object)) return;
-  const saved = new Map(Reflect.ownKeys(object).map((key) => [key, Object.getOwnPropertyDescriptor(object, key)!]));
+  const keys = () => Reflect.ownKeys(object).filter(isGuarded);
+  const saved = new Map(keys().map((key) => [key, Object.getOwnPropertyDescriptor(object, key)!]));
   state.restorers.set(object, () => {
-    for (const key of Reflect.ownKeys(object)) if (!saved.has(key)) Reflect.deleteProperty(object, key);
+    for (const key of keys()) if (!saved.has(key)) Reflect.deleteProperty(object, key);
     for (const [key, descriptor] of saved) {
       const present = Object.getOwnPropertyDescriptor(object, key);
       const isSame = present && Object.is(present.value, descriptor.value) && present.get === descriptor.get;

@@ -38,6 +38,14 @@ function captureWrites(stream: object): void {
     if (typeof callback === "function") process.nextTick(callback);
     return true;
   });
+  // A listener would otherwise stay on the real stream, and retain the whole process. `once` calls `on`.
+  for (const method of ["on", "addListener", "prependListener"]) {
+    intercept(stream, method, ({ process: caller, self, args: [event, listener], original }) => {
+      const result = original();
+      caller.afterEnd(() => self.removeListener(event, listener));
+      return result;
+    });
+  }
 }
 
 function consoleOf(process: VirtualProcess): Console {
