@@ -26,6 +26,7 @@ const ABSOLUTE_URL = /^https?:\/\/[^/]*/;
 
 /** What the handlers need from a run. */
 interface Host {
+  readonly nowMs: number;
   readonly loop: { abort(error: unknown): void };
   startProcess(name: string, onError: (error: unknown) => void, connect?: () => ByteStream): VirtualProcess;
   readonly routes: Pick<Routes, "find" | "next" | "servesHttp">;
@@ -43,6 +44,8 @@ interface Service {
 }
 
 export class HttpServices {
+  /** When a request was first forwarded to each instance. */
+  readonly firstRequestAtMs: Map<string, number> = new Map();
   readonly #world: Host;
   readonly #services: Service[] = [];
   /** By the origin that callers use, and the port to which it leads. */
@@ -82,7 +85,7 @@ export class HttpServices {
         new RunFailure("process", `the HTTP handler for ${url.origin} threw ${errorText(error)}`, error),
       );
     const address = { host: `http ${this.#services.length + this.#proxies.size}`, port: 80 };
-    const process = world.startProcess(url.host, fail, target && (() => sockets.connect(world.routes.next(target))));
+    const process = world.startProcess(url.host, fail, target && (() => sockets.connect(this.#next(target))));
     const service = { url, handler, process, address, store: world.storeOf(process, () => {}) };
     const sockets: Sockets = world.sockets(address.host);
     process.post(() => {
@@ -96,6 +99,12 @@ export class HttpServices {
       });
     });
     return service;
+  }
+
+  #next(target: ProcessPort): PeerAddress {
+    const address = this.#world.routes.next(target);
+    if (!this.firstRequestAtMs.has(address.host)) this.firstRequestAtMs.set(address.host, this.#world.nowMs);
+    return address;
   }
 
   /** Returns null if no handler has this address. */

@@ -37,6 +37,10 @@ export interface Run {
   readonly lockWait?: Wait | undefined;
   /** Set if connections to different databases have reached the same one. */
   readonly sharingWarning?: string | undefined;
+  /** The delay of the input and the faults, if a late consumer made the run start again. */
+  readonly postponedMs?: number;
+  /** When each instance first got an HTTP request. */
+  readonly firstRequestAtMs: ReadonlyMap<string, number>;
   readonly trace: string;
   readonly simulatedMs: number;
 }
@@ -46,6 +50,10 @@ export interface Simulation extends Settings {
   readonly database?: Databases | undefined;
   /** Time between the start of the processes and that of the input and the faults. Default: 0. */
   readonly startupMs?: number;
+  /** Whether a late consumer makes the run start again only if the run fails. Otherwise it does so at once. */
+  readonly postponesOnlyOnFailure?: boolean;
+  /** Called before anything runs in a new world. */
+  readonly onWorld?: (world: World) => void;
   /** Called at the end of `startupMs`. `wait` advances simulated time. */
   readonly beforeInput?: (world: World, wait: (durationMs: number) => Promise<void>) => Promise<void>;
   /** The last requests of a list, which wait until the service has had `settleMs` to recover from the faults. */
@@ -72,9 +80,12 @@ export async function runSeed(
   onEntry?: (entry: JournalEntry) => void,
 ): Promise<Run> {
   let { startupMs = 0 } = settings;
+  const hasInput = [...settings.topics, ...settings.requests].some(
+    ({ input }) => typeof input === "function" || input.length > 0,
+  );
   for (let restarts = 0; ; restarts++) {
-    const outcome = await attempt(seed, plan, { ...settings, startupMs }, restarts < RESTARTS_MAX, onEntry);
-    if (!("lateAtMs" in outcome)) return outcome;
+    const outcome = await attempt(seed, plan, { ...settings, startupMs }, hasInput && restarts < RESTARTS_MAX, onEntry);
+    if (!("lateAtMs" in outcome)) return restarts === 0 ? outcome : { ...outcome, postponedMs: startupMs };
     startupMs = Math.ceil(outcome.lateAtMs) + STARTUP_MARGIN_MS;
     const text = `A consumer starts at the latest offset, so the run starts again, with the input after ${startupMs} ms.`;
     onEntry?.({ kind: "output", atMs: outcome.lateAtMs, process: OPERATOR, text });
@@ -92,10 +103,12 @@ async function attempt(
   await abortable(settings.beforeRun({ seed }), settings.signal);
   await settings.database?.reset(seed);
   const world = new World(seed, settings, settings.database?.engines);
+  settings.onWorld?.(world);
   const detector = new LateConsumerDetector(settings);
   world.journal.onEntry = (entry) => {
     onEntry?.(entry);
-    if (canRestart && detector.isLate(entry)) world.loop.abort(new LateConsumer());
+    if (canRestart) detector.observe(entry);
+    if (detector.lateAtMs !== undefined && !settings.postponesOnlyOnFailure) world.loop.abort(new LateConsumer());
   };
   const operator = new Operator(world, settings);
   const injector = new FaultInjector(world);
@@ -125,6 +138,7 @@ async function attempt(
       contents,
       readAtMs,
       ...database,
+      firstRequestAtMs: world.http.firstRequestAtMs,
       trace,
       simulatedMs,
     };
@@ -135,6 +149,7 @@ async function attempt(
     for (const supervisor of supervisors) supervisor.start();
     if (settings.startupMs) await operator.wait(settings.startupMs);
     if (settings.beforeInput) await settings.beforeInput(world, (durationMs) => operator.wait(durationMs));
+    detector.hasInputBegun = true;
     injector.start(plan, supervisors);
     if (settings.requests.length > 0) sender.start();
     await operator.writeInput(settings.topics, settings.durationMs);
@@ -142,9 +157,11 @@ async function attempt(
     await settle({ seed, settings, world, operator, injector, supervisors, read });
     return runOf(null);
   } catch (error) {
-    if (error instanceof LateConsumer) return { lateAtMs: world.nowMs };
+    const { lateAtMs } = detector;
+    if (error instanceof LateConsumer) return { lateAtMs: lateAtMs! };
     if (!(error instanceof RunFailure)) throw error;
-    return runOf(error);
+    const mayStemFromSkipping = error.kind === "check" || error.kind === "process";
+    return lateAtMs !== undefined && mayStemFromSkipping ? { lateAtMs } : runOf(error);
   } finally {
     for (const supervisor of [...supervisors, sender]) supervisor.kill();
     operator.close();

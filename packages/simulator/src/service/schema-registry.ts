@@ -3,6 +3,7 @@
  * hits and that the journal omits. It is loaded and started by the first connection, so other runs pay nothing for it.
  */
 import { createServer } from "node:http";
+import type { SchemaLog } from "@chronik/schema-registry";
 import type { ByteStream, PeerAddress, Sockets } from "@chronik/transport-tcp";
 import { UNGUARDED } from "../network/process-guard.ts";
 import type { SimNetwork } from "../network/sim-network.ts";
@@ -16,6 +17,8 @@ export const REGISTRY_ADDRESS: PeerAddress = { host: "schema-registry", port: 80
 export const REGISTRY_URL = `http://${REGISTRY_ADDRESS.host}:${REGISTRY_ADDRESS.port}`;
 
 export class SimulatedRegistry {
+  /** Undefined until a process has connected. */
+  log: SchemaLog | undefined;
   readonly #loop: EventLoop;
   readonly #network: SimNetwork;
   readonly #streams: RandomStreams;
@@ -62,8 +65,9 @@ export class SimulatedRegistry {
     process: VirtualProcess,
     { SchemaRegistry, MemorySchemaLog }: typeof import("@chronik/schema-registry"),
   ): void {
+    this.log = new MemorySchemaLog();
     // The client receives the errors behind 5xx responses.
-    const registry = new SchemaRegistry({ log: new MemorySchemaLog(), onError: () => {} });
+    const registry = new SchemaRegistry({ log: this.log, onError: () => {} });
     const server = createServer({ requireHostHeader: false }, (request, response) => {
       // Node.js caches this header across runs, with a timer.
       response.sendDate = false;

@@ -16,7 +16,11 @@ import { requireAwait } from "./unawaited.ts";
  */
 export async function simulate(options: SimulationOptions): Promise<SimulationSummary> {
   return requireAwait(
-    simulateWith(options, async (settings) => (seed, plan, onEntry) => runChecked(seed, plan, settings, onEntry)),
+    simulateWith(options, async (settings) => {
+      // A function is written for the simulator, and may rely on the time of the input. An entry point is not.
+      const postponesOnlyOnFailure = Object.values(options.processes).every((process) => !("entry" in process));
+      return (seed, plan, onEntry) => runChecked(seed, plan, { ...settings, postponesOnlyOnFailure }, onEntry);
+    }),
   );
 }
 

@@ -106,7 +106,7 @@ export function activitiesOf(journal: readonly JournalEntry[]): Activity[] {
 }
 
 /** A request and its response, if there is one. */
-class Exchange {
+export class Exchange {
   readonly header: kafka.RequestHeader;
   readonly #request: Uint8Array;
   readonly #response: Response | undefined;
@@ -145,7 +145,7 @@ interface Membership {
 }
 
 /** Decodes the traffic of one incarnation of a process. */
-class ProcessDecoder {
+export class ProcessDecoder {
   /** By topic id. */
   readonly #topicNames: Map<string, string>;
   /** The latest fetch offset by partition. Incremental fetch requests omit the partitions that have not changed. */
@@ -160,12 +160,9 @@ class ProcessDecoder {
     const exchange = new Exchange(frame, response);
     switch (exchange.header.api) {
       case kafka.fetch:
-        for (const { topic, topicId, partitions } of exchange.request(kafka.fetch).topics) {
-          for (const { partition: index, fetchOffset: offset } of partitions) {
-            const partition = this.#partition({ name: topic, topicId }, index);
-            if (!this.#positions.has(partition)) yield { kind: "position", partition, offset };
-            this.#positions.set(partition, offset);
-          }
+        for (const { partition, offset } of this.fetchOffsets(exchange)) {
+          if (!this.#positions.has(partition)) yield { kind: "position", partition, offset };
+          this.#positions.set(partition, offset);
         }
         return;
       case kafka.produce:
@@ -252,6 +249,15 @@ class ProcessDecoder {
         const { errorCode, assignment } = exchange.response(kafka.consumerGroupHeartbeat)!;
         yield* this.#groupResponse(groupId, "ConsumerGroupHeartbeat", errorCode, atMs);
         if (assignment !== null) yield this.#assignment(groupId, assignment.topicPartitions);
+      }
+    }
+  }
+
+  /** Returns the offsets that a fetch request asks for. */
+  *fetchOffsets(exchange: Exchange): Generator<{ partition: string; offset: number }> {
+    for (const { topic, topicId, partitions } of exchange.request(kafka.fetch).topics) {
+      for (const { partition, fetchOffset: offset } of partitions) {
+        yield { partition: this.#partition({ name: topic, topicId }, partition), offset };
       }
     }
   }

@@ -14,7 +14,7 @@ import { type Replay, variablesOf } from "./replay.ts";
 import { commandOf, currentInvocation } from "./replay-command.ts";
 import { SimulationError } from "./simulation-error.ts";
 import { type Story, storyLines, storyOf } from "./story.ts";
-import { faultText, linesOf, sourceOf, targetOf, timeText } from "./text.ts";
+import { durationText, faultText, linesOf, sourceOf, targetOf, timeText } from "./text.ts";
 import { timelineOf } from "./timeline.ts";
 
 const PRINTED_ENDS: readonly FaultKind[] = ["brokerCrashes", "networkPartitions", "processPauses"];
@@ -50,6 +50,7 @@ export class Reporter {
     const message = paragraphs(
       headline(run),
       faultLines(run, original),
+      postponementLines(run),
       table.length === 0 ? [] : [`${story.title}:`, ...table],
       story.remarks,
       [
@@ -155,6 +156,13 @@ function faultLines({ faults }: Run, original: Run | undefined): string[] {
   else if (original !== undefined)
     title = `It takes ${["1 fault", "both faults"][total - 1] ?? `all ${total} faults`}:`;
   return [title, ...faults.map((fault) => `  fault ${fault.id}: ${targetOf(fault)} ${faultText(fault)}`)];
+}
+
+function postponementLines({ postponedMs }: Run): string[] {
+  if (postponedMs === undefined) return [];
+  return [
+    `The input and the faults were postponed by ${durationText(postponedMs)}, because a consumer starts at the latest offset.`,
+  ];
 }
 
 function paragraphs(...all: (readonly string[])[]): string {
