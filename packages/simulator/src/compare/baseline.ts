@@ -1,4 +1,5 @@
 /** Runs the service without faults, to obtain the results that the other runs are compared with. */
+import { escapeLine } from "@chronik/common";
 import { RunFailure } from "../service/failure.ts";
 import { activitiesOf } from "../service/report/activity.ts";
 import type { Reporter } from "../service/report/reporter.ts";
@@ -6,6 +7,7 @@ import { durationText, exitText } from "../service/report/text.ts";
 import { type Run, runSeed, type Simulation } from "../service/run.ts";
 import type { RunResult } from "../service/types.ts";
 import { differenceOf } from "./difference.ts";
+import { withEventIds } from "./event-ids.ts";
 import { digestOf, EXACT, type Model, modelOf } from "./model.ts";
 import { lagOf, workMsOf } from "./pace.ts";
 import { advanceSequences } from "./sequences.ts";
@@ -26,6 +28,8 @@ export interface Baseline {
   readonly stableMs: number;
   /** The option of that name, plus the time that the service needs for its backlog. */
   readonly settleMs: number;
+  /** Whether the result depends on the values of a sequence, as when a request names a serial id. */
+  readonly dependsOnSequences: boolean;
   /** What the user should know about these runs. */
   readonly notes: readonly string[];
 }
@@ -56,6 +60,10 @@ const LATE_INPUT_MS = 65_000;
 const NO_OUTPUT =
   "the input has no effect: without any fault, it changes no row and produces no record, other than ignored ones, so " +
   "there is nothing to compare.\nCheck the names of the input topics and the format of the input.";
+
+const DEPENDS_ON_SEQUENCES =
+  "Warning: the result depends on the values of a sequence, as when the input names a serial id. A seed in which " +
+  "such ids shift and rows change is inconclusive. To judge every seed, name rows by ids that the input provides.";
 
 /** Returns a text that changes whenever the result does, apart from times, UUIDs and repeated records. */
 export function stateOf({ collections }: Snapshot): string {
@@ -98,8 +106,9 @@ export async function baselineOf(context: Context): Promise<Baseline> {
     if (failure !== undefined) throw await reportOf(context, { ...run, failure }, { ...patient, startupMs });
     snapshots.push(snapshot);
   }
-  const model = modelOf(snapshots, await shiftedResultOf(context, patient, hasInput, idleState));
+  const shifted = await shiftedResultOf(context, patient, hasInput, idleState);
   const [reference] = snapshots as [Snapshot];
+  const model = withEventIds(modelOf(snapshots, shifted), first.run, reference);
   if (differenceOf(reference, idle ?? { ...reference, collections: new Map() }, model).size === 0) {
     throw await reportOf(context, { ...first.run, failure: incomparable(model, snapshots) }, settings);
   }
@@ -108,7 +117,17 @@ export async function baselineOf(context: Context): Promise<Baseline> {
     `${durationText(settings.durationMs)}. To cover its later work, raise --duration, or the option durationMs.`;
   const notes = isFinished(first.run) && backlogMs > settings.durationMs ? [lateWork] : [];
   if (first.run.sharingWarning !== undefined) notes.push(first.run.sharingWarning);
-  return { model, reference, stableMs, settleMs, notes };
+  const failed = reference.requests.filter(({ isAcknowledged }) => !isAcknowledged);
+  if (failed.length > 0) {
+    const { method, path, status } = failed[0]!;
+    notes.push(
+      `Warning: ${failed.length} of ${reference.requests.length} requests got no status from 200 to 299 without any ` +
+        `fault, so they may test nothing. The first, ${escapeLine(`${method} ${path}`)}, got ${status ?? "no response"}.`,
+    );
+  }
+  const dependsOnSequences = shifted !== undefined && differenceOf(reference, shifted, model).size > 0;
+  if (dependsOnSequences) notes.push(DEPENDS_ON_SEQUENCES);
+  return { model, reference, stableMs, settleMs, dependsOnSequences, notes };
 }
 
 /** Runs the first seed, and gives it more time for as long as that lets the service get further. */
@@ -204,14 +223,19 @@ async function reportOf({ reporter, isReplay }: Context, run: Run, settings: Sim
  * Instances that start at the same time can collide, as on the lock of their migrations, and succeed after a restart.
  * Such a crash is accepted if the instance has not touched any input.
  */
-function crashOf({ journal }: Run, { requests }: Snapshot, { instances }: Simulation): RunFailure | undefined {
+function crashOf(
+  { journal, firstRequestAtMs }: Run,
+  { requests }: Snapshot,
+  { instances }: Simulation,
+): RunFailure | undefined {
   const hasSibling = (one: Simulation["instances"][number]) =>
     instances.some((other) => other !== one && other.process === one.process);
   const areRequestsServed = requests.every(({ status }) => status !== null);
   const starting = new Set(areRequestsServed ? instances.filter(hasSibling).map(({ name }) => name) : []);
   for (const entry of activitiesOf(journal)) {
     if (entry.kind === "fetch" || entry.kind === "produce") starting.delete(entry.process);
-    if (entry.kind !== "exit" || starting.has(entry.process)) continue;
+    if (entry.kind !== "exit") continue;
+    if (starting.has(entry.process) && entry.atMs < (firstRequestAtMs.get(entry.process) ?? Infinity)) continue;
     const { exit } = entry;
     if (exit.kind === "killed" || (exit.kind === "exited" && exit.code === 0)) continue;
     const message = `process ${entry.process} crashes without any fault, so nothing was compared. It ${exitText(exit)}`;

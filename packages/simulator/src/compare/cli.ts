@@ -72,7 +72,8 @@ function summaryText({ runs, repeated, inconclusive }: ComparisonSummary): strin
         "generated fields, such as an event id.",
     ),
     ...inconclusive.map(
-      (seed) => `Seed ${seed} is inconclusive and not counted, because too many of its requests failed.`,
+      (seed) =>
+        `Seed ${seed} is inconclusive and not counted, because too many of its requests failed, or serial ids that the input names shifted.`,
     ),
   ];
   return `${lines.map(escapeLine).join("\n")}\n`;

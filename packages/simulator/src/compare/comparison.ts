@@ -15,7 +15,8 @@ import type { JournalEntry } from "../service/journal.ts";
 import { type Run, runSeed, type Simulation } from "../service/run.ts";
 import type { RunResult, SentRequest } from "../service/types.ts";
 import { type Baseline, type Context, runToRest, stateOf } from "./baseline.ts";
-import { differenceOf, errorOf } from "./difference.ts";
+import { differenceOf, errorOf, hasOnlyChanges } from "./difference.ts";
+import { haveSameSerials } from "./sequences.ts";
 import type { Snapshot } from "./snapshot.ts";
 
 /** With more failed requests than this, only two of their subsets are tried: all and none. */
@@ -28,6 +29,9 @@ interface Verdict {
   readonly run: Run;
   readonly settings: Simulation;
 }
+
+/** A rollback has used up a serial id, so an input that names a later id may have reached another row. */
+class ShiftedIds extends Error {}
 
 export class Comparison {
   /** The topics with repeated records, by seed. */
@@ -49,7 +53,9 @@ export class Comparison {
     const isDecidedAtOnce = this.#context.settings.requests.length === 0;
     const { run, settings } = await this.#judge(seed, plan, isDecidedAtOnce ? onEntry : undefined);
     if (onEntry !== undefined && !isDecidedAtOnce) await runSeed(seed, plan, settings, onEntry);
-    return run;
+    if (run.failure?.kind !== "check" || !(run.failure.cause instanceof ShiftedIds)) return run;
+    this.inconclusive.add(seed);
+    return { ...run, failure: null };
   }
 
   async #judge(seed: number, plan: readonly Fault[], onEntry?: (entry: JournalEntry) => void): Promise<Verdict> {
@@ -127,6 +133,9 @@ export class Comparison {
     const differences = references.map((reference) => differenceOf(reference, snapshot, this.#baseline.model));
     const smallest = differences.reduce((least, each) => (each.size < least.size ? each : least));
     if (smallest.size === 0) return void this.repeated.set(seed, smallest.repeated);
+    const isShifted = (reference: Snapshot, at: number) =>
+      hasOnlyChanges(differences[at]!) && !haveSameSerials(reference, snapshot);
+    if (this.#baseline.dependsOnSequences && references.some(isShifted)) throw new ShiftedIds();
     const error = errorOf(smallest, snapshot);
     if (references.length > 1) {
       error.message +=
@@ -135,10 +144,15 @@ export class Comparison {
     throw error;
   }
 
-  /** Returns the positions of the requests whose status is not the one that they have without faults. */
+  /**
+   * Returns the positions of the requests that failed, with another status than without faults. An acknowledged request
+   * must take effect, whatever its status.
+   */
   #uncertainOf({ requests }: Snapshot): number[] {
     const expected = this.#baseline.reference.requests;
-    return requests.flatMap(({ status }, position) => (status === expected[position]?.status ? [] : [position]));
+    return requests.flatMap(({ status, isAcknowledged }, position) =>
+      isAcknowledged || status === expected[position]?.status ? [] : [position],
+    );
   }
 
   async #referenceWithout(omitted: readonly number[]): Promise<Snapshot> {

@@ -111,3 +111,15 @@ test("suggests ignoring a table with new rows, but not one with lost or repeated
   const messageOf = (names: string) => compare([snapshot(orders("ab"))], snapshot(orders(names))).error.message;
   expect(["abc", "a", "abb"].map((names) => messageOf(names).includes("--ignore t"))).toEqual([true, false, false]);
 });
+
+test("ignores generated property names, but compares their values", () => {
+  const run = (name: string, count: number) => snapshot([], [{ order: "a", lines: { [name]: { count } } }]);
+  const sizeWith = (count: number) => compare([run("x", 1), run("y", 1)], run("z", count)).size;
+  expect([sizeWith(1), sizeWith(2)]).toEqual([0, 2]);
+});
+
+test("masks a UUID in binary data, and compares the other bytes", () => {
+  const run = (last: number) => snapshot([{ data: Buffer.from([255, ...Buffer.from(crypto.randomUUID()), last]) }]);
+  const sizeWith = (last: number) => compare([run(1), run(1)], run(last)).size;
+  expect([sizeWith(1), sizeWith(2)]).toEqual([0, 2]);
+});

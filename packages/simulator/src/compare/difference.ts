@@ -48,12 +48,37 @@ export function differenceOf(reference: Snapshot, snapshot: Snapshot, model: Mod
     }));
     const missing = all.filter(({ expected, actual }) => actual.length < expected.length);
     const surplus = all.filter(({ expected, actual }) => actual.length > expected.length);
-    const extra = surplus.filter(({ expected }) => collection.kind !== "topic" || expected.length === 0);
+    const isRepetition = ({ expected, actual }: Mismatch) =>
+      expected.length > 0 || before.has(originalOf(actual[0]!, rule ?? EXACT));
+    const extra = surplus.filter((mismatch) => collection.kind !== "topic" || !isRepetition(mismatch));
     if (extra.length < surplus.length) repeated.push(collection.name);
     if (missing.length + extra.length > 0) collections.push({ title, collection, rule: rule ?? EXACT, missing, extra });
   }
   const size = collections.reduce((sum, { missing, extra }) => sum + missing.length + extra.length, 0);
   return { collections, repeated, size };
+}
+
+/** Returns the text that a record would have if a consumer had stored its event id. */
+function originalOf({ source, fields }: Item, rule: Rule): string {
+  const stored = new Map(fields);
+  for (const path of rule.eventIds ?? []) {
+    const values = fields.get(path)?.map((value) => value.replaceAll("<uuid>", "<row-uuid>"));
+    if (values !== undefined) stored.set(path, values);
+  }
+  const [text] = groupsOf([{ source, fields: stored }], rule).keys();
+  return text!;
+}
+
+/** Whether items have only changed, so that none was lost and none was added. */
+export function hasOnlyChanges({ collections }: Difference): boolean {
+  return collections.every(({ collection, missing, extra }) =>
+    // The changed records may also be repeated.
+    collection.kind === "topic" ? countOf(missing) === extra.length : countOf(missing) === countOf(extra),
+  );
+}
+
+function countOf(list: readonly Mismatch[]): number {
+  return list.reduce((sum, { expected, actual }) => sum + Math.abs(expected.length - actual.length), 0);
 }
 
 /** Returns the error for a difference. If it concerns one input, the report follows that input through the run. */
@@ -85,8 +110,6 @@ export function errorOf({ collections, repeated }: Difference, { input }: Snapsh
 }
 
 function linesOf({ title, collection, missing, extra }: CollectionDifference): string[] {
-  const countOf = (list: readonly Mismatch[]) =>
-    list.reduce((sum, { expected, actual }) => sum + Math.abs(expected.length - actual.length), 0);
   const section = (list: readonly Mismatch[], sign: string, verb: string, adjective: string) => {
     if (list.length === 0) return [];
     const examples = list.slice(0, EXAMPLES_MAX).map(({ text, expected, actual }) => {

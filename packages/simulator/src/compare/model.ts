@@ -7,6 +7,7 @@
  * agree, because a rollback or a repeated record shifts them.
  */
 import { groupBy } from "@chronik/common";
+import { findKeyedObjects, withoutKeys } from "./generated-keys.ts";
 import { followsSequence } from "./sequences.ts";
 import type { Collection, Item, Snapshot } from "./snapshot.ts";
 import { type InputValues, NULL } from "./values.ts";
@@ -17,6 +18,10 @@ export interface Rule {
   readonly relaxed: ReadonlyMap<string, "nullness" | "ignored">;
   /** False for a topic whose records are repeated even without faults. */
   readonly isCounted: boolean;
+  /** The paths of the objects whose property names are generated. */
+  readonly keyedObjects?: readonly string[];
+  /** The fields in which a repeated record may have a new UUID that no row has as its key. */
+  readonly eventIds?: readonly string[];
 }
 
 /** The rules by title. A collection whose size varies without faults has null, and is not compared. */
@@ -33,7 +38,10 @@ export function modelOf(snapshots: readonly Snapshot[], shifted?: Snapshot): Mod
   return new Map(
     [...all].map(([title, collection]) => {
       const runs = snapshots.map(({ collections }) => collections.get(title)?.items ?? []);
-      return [title, ruleOf(collection, runs, shifted?.collections.get(title)?.items ?? [], first.input)];
+      const keyedObjects = findKeyedObjects(runs[0]!, runs.slice(1).flat());
+      const renamed = (items: readonly Item[] = []) => items.map((item) => withoutKeys(item, keyedObjects));
+      const rule = ruleOf(collection, runs.map(renamed), renamed(shifted?.collections.get(title)?.items), first.input);
+      return [title, rule && { ...rule, keyedObjects }];
     }),
   );
 }
@@ -80,9 +88,9 @@ function valuesOf(items: readonly Item[], path: string): Set<string> {
 }
 
 /** Groups the items that are equal under a rule. The keys are readable, and appear in reports. */
-export function groupsOf(items: readonly Item[], { relaxed }: Rule): Map<string, Item[]> {
-  return groupBy(items, ({ fields }) => {
-    const texts = [...fields].flatMap(([path, values]) => {
+export function groupsOf(items: readonly Item[], { relaxed, keyedObjects = [] }: Rule): Map<string, Item[]> {
+  return groupBy(items, (item) => {
+    const texts = [...withoutKeys(item, keyedObjects).fields].flatMap(([path, values]) => {
       const mode = relaxed.get(path);
       if (mode === "ignored") return [];
       const shown = values.map((value) => (mode === "nullness" && value !== NULL ? "*" : quoted(value)));

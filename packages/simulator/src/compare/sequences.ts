@@ -5,6 +5,7 @@
  * run has all sequences advanced before its input, and the fields that follow them are generated.
  */
 import type { Engine } from "../service/postgres/engine.ts";
+import type { Snapshot } from "./snapshot.ts";
 
 /** Fits a smallint and four digits, and is unlikely to be the difference between two amounts. */
 const SHIFT = 7919;
@@ -31,6 +32,18 @@ export function followsSequence(plain: ReadonlySet<string>, shifted: ReadonlySet
   if (fresh.flatMap(numbersOf).some((number) => numbers.has(number - BigInt(SHIFT)))) return true;
   // Amounts can differ for another reason: an input that refers to a generated id finds no row in that run.
   return plain.size > 1 && fresh.length === plain.size && fresh.some((value) => Number.isNaN(Number(value)));
+}
+
+/** Whether two results have the same values in each serial column. */
+export function haveSameSerials(one: Snapshot, other: Snapshot): boolean {
+  const textOf = ({ collections }: Snapshot) =>
+    [...collections]
+      .flatMap(([title, { serials, items }]) =>
+        serials.flatMap((column) => items.map(({ source }) => `${title} ${column} ${Reflect.get(source, column)}`)),
+      )
+      .sort()
+      .join("\n");
+  return textOf(one) === textOf(other);
 }
 
 function numbersOf(value: string): bigint[] {

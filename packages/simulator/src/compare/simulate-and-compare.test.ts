@@ -175,3 +175,101 @@ test("finds a UUID that refers to no row, and warns of databases that share thei
     /- .*<row-uuid>[\s\S]*\+ .*<uuid>[\s\S]*databases pay and shop share their tables/,
   );
 });
+
+/** Returns a service that gets one request per path, and responds with the status that `handle` returns. */
+function server(paths: string[], handle: (path: string, context: ProcessContext) => Promise<number>, instances = 1) {
+  const run = (context: ProcessContext) =>
+    void createServer(async ({ url }, response) => response.writeHead(await handle(url!, context)).end()).listen(3000);
+  const requests = { orders: { to: "api", input: paths.map((path) => ({ method: "POST", path })) } };
+  return { ...QUICK, processes: { api: { run, instances } }, requests } satisfies ComparisonOptions;
+}
+
+async function execute({ postgresUrl }: ProcessContext, sql: string, values: unknown[] = []): Promise<void> {
+  const client = new pg.Client(postgresUrl);
+  await client.connect();
+  await client.query(sql, values).finally(() => client.end());
+}
+
+const PATHS = input.map(({ key }) => `/${key}`);
+/** Faults that the service sees as a failed call of `isInStock`. */
+const STOCK = { http: { "http://stock": () => new Response() }, faults: ["httpErrors"] } as const;
+const isInStock = async () => (await fetch("http://stock", { method: "POST" })).ok;
+
+test("finds a lost request that was acknowledged with another status", async () => {
+  const options = server(PATHS, async (path, { store }) => {
+    if (!(await isInStock())) return 202;
+    await store.set(path, true);
+    return 201;
+  });
+  await expect(simulateAndCompare({ ...options, ...STOCK })).rejects.toThrow("the store lacks");
+});
+
+test("does not accept the crash of one of several instances that has served a request", async () => {
+  const handle = async (path: string, { store }: ProcessContext) => {
+    await store.set(path, true);
+    if (path === PATHS.at(-1)) setTimeout(() => process.exit(3), 100);
+    return 201;
+  };
+  await expect(simulateAndCompare(server(PATHS, handle, 2))).rejects.toThrow("crashes without any fault");
+});
+
+test("does not blame a service whose input names a serial id that has shifted, unless it loses a row", async () => {
+  const failingWith = (status: number): ComparisonOptions => ({
+    ...server([...PATHS, "/pay"], async (path, context) => {
+      if (path === "/pay") await execute(context, "UPDATE orders SET paid = true WHERE id = 7");
+      else if (await isInStock()) await execute(context, "INSERT INTO orders (name) VALUES ($1)", [path]);
+      else return execute(context, "SELECT nextval('orders_id_seq')").then(() => status);
+      return 200;
+    }),
+    ...STOCK,
+    postgres: { setup: "CREATE TABLE orders (id serial, name text, paid boolean)" },
+    seeds: 6,
+  });
+  expect((await simulateAndCompare(failingWith(500))).inconclusive).not.toEqual([]);
+  await expect(simulateAndCompare(failingWith(200))).rejects.toThrow("table orders lacks");
+});
+
+test("accepts a repeated event with a new id, unless the id should name a row of its producer", async () => {
+  const insert = (context: ProcessContext, id: string, key: string) =>
+    execute(context, "INSERT INTO invoices VALUES ($1, $2) ON CONFLICT DO NOTHING", [id, key]);
+  const publisher = (inserts: boolean): ComparisonOptions => ({
+    ...consumer(async (key, context) => {
+      const id = crypto.randomUUID();
+      if (inserts) await insert(context, id, key);
+      const producer = new Kafka({ brokers: context.brokers, logLevel: logLevel.NOTHING }).producer();
+      await producer.connect();
+      await producer.send({ topic: "events", messages: [{ key, value: id }] });
+      await producer.disconnect();
+    }),
+    topics: { orders: { input }, events: {} },
+    postgres: { setup: "CREATE TABLE invoices (id uuid PRIMARY KEY, order_id text UNIQUE)" },
+    seeds: 5,
+  });
+  async function run(context: ProcessContext) {
+    const consumer = new Kafka({ brokers: context.brokers, logLevel: logLevel.NOTHING }).consumer({ groupId: "down" });
+    await consumer.subscribe({ topic: "events", fromBeginning: true });
+    await consumer.run({ eachMessage: ({ message }) => insert(context, `${message.value}`, `${message.key}`) });
+  }
+  const options = publisher(false);
+  const processes = { ...options.processes, down: { run, faults: false } };
+  expect((await simulateAndCompare({ ...options, processes })).repeated).toMatchObject([{ topic: "events" }]);
+  await expect(simulateAndCompare(publisher(true))).rejects.toThrow(/topic events has \d+ unexpected record/);
+});
+
+test("decodes the records that a service adds to its input topic, and warns of requests that always fail", async () => {
+  const fields = ["token", "total"].map((name) => ({ name, type: "int" }));
+  const schema = JSON.stringify({ type: "record", name: "Total", fields });
+  const options = server(["/orders", "/typo"], async (path, { brokers, schemaRegistry }) => {
+    if (path === "/typo") return 404;
+    const headers = { "content-type": "application/json" };
+    await fetch(`${schemaRegistry}/subjects/t/versions`, { method: "POST", headers, body: JSON.stringify({ schema }) });
+    const producer = new Kafka({ brokers, logLevel: logLevel.NOTHING }).producer();
+    await producer.connect();
+    const value = Buffer.from([0, 0, 0, 0, 1, Math.floor(128 * Math.random()), 2]);
+    await producer.send({ topic: "orders", messages: [{ value }] });
+    return 201;
+  });
+  expect(await notesOf({ ...options, topics: { orders: { input } }, faults: false, seeds: 1 })).toMatch(
+    /topic orders \(1\)\n.*not compared: orders.value.token\n.*1 of 2 requests.*POST \/typo, got 404/,
+  );
+});

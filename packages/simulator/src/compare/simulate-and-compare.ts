@@ -1,10 +1,13 @@
 import { counted, escapeLine } from "@chronik/common";
 import { expect, isList, isObject } from "../service/option-checks.ts";
+import type { Simulation } from "../service/run.ts";
+import type { SimulatedRegistry } from "../service/schema-registry.ts";
 import { simulateWith } from "../service/search.ts";
 import type { RunResult, SimulationSummary } from "../service/types.ts";
 import { requireAwait } from "../service/unawaited.ts";
 import { type Baseline, baselineOf } from "./baseline.ts";
 import { Comparison } from "./comparison.ts";
+import { decoderOf } from "./schema-decoder.ts";
 import { hasName, snapshotOf, without } from "./snapshot.ts";
 import type { ComparisonOptions, ComparisonSummary } from "./types.ts";
 import { isMasked } from "./values.ts";
@@ -30,10 +33,17 @@ export async function simulateAndCompare(options: ComparisonOptions): Promise<Co
   }
   let comparison!: Comparison;
   let ignored: string[] = [];
-  const simulation = simulateWith({ ...rest, check: () => {} }, async (settings, reporter, isReplay) => {
+  const simulation = simulateWith({ ...rest, check: () => {} }, async (given, reporter, isReplay) => {
+    let registry: SimulatedRegistry | undefined;
+    const settings: Simulation = {
+      ...given,
+      onWorld(world) {
+        registry = world.schemaRegistry;
+      },
+    };
     const unmatched = new Set(ignore);
     const read = async (result: RunResult) => {
-      const snapshot = await snapshotOf(result, settings, ignore);
+      const snapshot = await snapshotOf(result, settings, ignore, registry?.log && (await decoderOf(registry.log)));
       for (const name of unmatched) if (hasName(snapshot, name)) unmatched.delete(name);
       return without(snapshot, ignore);
     };
@@ -68,7 +78,8 @@ export async function simulateAndCompare(options: ComparisonOptions): Promise<Co
 function summaryOf({ runs }: SimulationSummary, comparison: Comparison, ignored: string[]): ComparisonSummary {
   if (runs.every(({ seed }) => comparison.inconclusive.has(seed))) {
     throw new Error(
-      "nothing was compared, because too many requests failed in every seed; use fewer requests or more seeds",
+      "nothing was compared, because in every seed too many requests failed, or serial ids that the input names " +
+        "shifted; use fewer requests or more seeds",
     );
   }
   const bySeed = [...comparison.repeated];

@@ -1,12 +1,16 @@
-/** Reads everything that a run has produced: all tables, all topics that are not input, and the store. */
+/** Reads everything that a run has produced: all tables, all records that are not input, and the store. */
+import { textOf } from "../service/operator.ts";
 import { DEFAULT_DATABASE } from "../service/postgres/engine.ts";
 import type { Settings } from "../service/settings.ts";
-import type { RunResult, SentRequest, Sql, TopicRecord } from "../service/types.ts";
+import type { InputRecord, RunResult, SentRequest, Sql, TopicRecord } from "../service/types.ts";
+import type { Decode } from "./schema-decoder.ts";
 import { type Fields, fieldsOf, InputValues } from "./values.ts";
 
 /** A row, a record or an entry of the store. */
 export interface Item {
   readonly source: object;
+  /** The unmasked data from which the fields come. */
+  readonly content?: object;
   readonly fields: Fields;
 }
 
@@ -49,12 +53,28 @@ const TABLES = `
  * @param settings Those of the whole simulation, which declare the input topics even if this run has no input.
  * @param ignore The rows of these tables may be missing, so a reference to one is like any other UUID.
  */
-export async function snapshotOf(result: RunResult, settings: Settings, ignore: readonly string[]): Promise<Snapshot> {
+export async function snapshotOf(
+  result: RunResult,
+  settings: Settings,
+  ignore: readonly string[],
+  decode: Decode | undefined,
+): Promise<Snapshot> {
   const inputTopics = settings.topics.filter(({ input }) => input.length > 0).map(({ name }) => name);
+  const declared = new Set(
+    settings.topics.flatMap(({ name, input }) =>
+      typeof input === "function" ? [] : input.map((each) => idOf(name, each)),
+    ),
+  );
+  // A service may write its own records to an input topic.
+  const isInput = (record: TopicRecord) =>
+    inputTopics.includes(record.topic) && declared.has(idOf(record.topic, record));
   const requests = settings.requests.flatMap(({ name }) => result.requests(name));
   const input = new InputValues(
     [
-      ...inputTopics.flatMap((topic) => result.records(topic)).map((each) => [each, contentOf(each)] as const),
+      ...inputTopics
+        .flatMap((topic) => result.records(topic))
+        .filter(isInput)
+        .map((each) => [each, contentOf(each)] as const),
       ...requests.map((each) => [each, [each.path.split(/[/?&=]/), each.headers, each.body]] as const),
     ],
     [...settings.topics, ...settings.requests].map((each) => each.input),
@@ -62,13 +82,16 @@ export async function snapshotOf(result: RunResult, settings: Settings, ignore: 
   const tables = await tablesOf(result, settings);
   const keys = new Set(tables.filter(({ name }) => !ignore.includes(name)).flatMap((table) => table.keys));
   const mask = (text: string) => input.mask(text, keys);
-  const itemOf = (source: object, content: object = source) => ({ source, fields: fieldsOf(content, mask) });
+  const itemOf = (source: object, content: object = source) => ({ source, content, fields: fieldsOf(content, mask) });
   const all = tables.map(
     ({ name, rows, serials }): Collection => ({ kind: "table", name, items: rows.map((row) => itemOf(row)), serials }),
   );
-  for (const name of result.topics.filter((topic) => !inputTopics.includes(topic))) {
-    const items = result.records(name).map((record) => itemOf(record, contentOf(record)));
-    all.push({ kind: "topic", name, items, serials: [] });
+  for (const name of result.topics) {
+    const items: Item[] = [];
+    for (const record of result.records(name).filter((each) => !isInput(each))) {
+      items.push(itemOf(record, contentOf(record, await decode?.(record, "key"), await decode?.(record, "value"))));
+    }
+    if (items.length > 0 || !inputTopics.includes(name)) all.push({ kind: "topic", name, items, serials: [] });
   }
   all.push({ kind: "store", name: "store", items: result.store.entries().map((each) => itemOf(each)), serials: [] });
   const titleOf = ({ kind, name }: Collection) => (kind === "store" ? "the store" : `${kind} ${name}`);
@@ -95,11 +118,22 @@ async function tablesOf(result: RunResult, { postgres }: Settings): Promise<Tabl
   return tables;
 }
 
+function idOf(topic: string, { key = null, value }: Pick<InputRecord, "key" | "value">): string {
+  return JSON.stringify([
+    topic,
+    ...[key, value].map((data) => textOf(typeof data === "string" ? Buffer.from(data) : data)),
+  ]);
+}
+
 /** Decoding binary data as UTF-8 would make different values equal. */
-function contentOf({ key, value, headers, keyBytes, valueBytes }: TopicRecord): object {
+function contentOf(
+  { key, value, headers, keyBytes, valueBytes }: TopicRecord,
+  keyJson?: string,
+  valueJson?: string,
+): object {
   return {
-    key: key?.includes("\ufffd") ? keyBytes : key,
-    value: value?.includes("\ufffd") ? valueBytes : value,
+    key: keyJson ?? (key?.includes("\ufffd") ? keyBytes : key),
+    value: valueJson ?? (value?.includes("\ufffd") ? valueBytes : value),
     headers,
   };
 }
@@ -111,9 +145,9 @@ export function without(snapshot: Snapshot, ignore: readonly string[]): Snapshot
   const collections = [...snapshot.collections]
     .filter(([, { name }]) => !ignore.includes(name))
     .map(([title, collection]): [string, Collection] => {
-      const items = collection.items.map(({ source, fields }) => ({
-        source,
-        fields: new Map([...fields].filter(([path]) => !isIgnored(`${collection.name}.${path}`))),
+      const items = collection.items.map((item) => ({
+        ...item,
+        fields: new Map([...item.fields].filter(([path]) => !isIgnored(`${collection.name}.${path}`))),
       }));
       return [title, { ...collection, items }];
     });

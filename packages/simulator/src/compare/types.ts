@@ -13,6 +13,6 @@ export interface ComparisonSummary extends SimulationSummary {
   readonly repeated: readonly { readonly topic: string; readonly seeds: readonly number[] }[];
   /** The tables, topics and fields that were not compared, because they are generated or vary without faults. */
   readonly ignored: readonly string[];
-  /** The seeds that prove nothing, because too many requests had an unknown outcome. */
+  /** The seeds that prove nothing, because too many requests failed, or serial ids that the input names shifted. */
   readonly inconclusive: readonly number[];
 }

@@ -7,7 +7,7 @@ export type Fields = ReadonlyMap<string, readonly string[]>;
 
 export const NULL = "null";
 
-const UUID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/gi;
+export const UUID: RegExp = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/gi;
 const ISO_TIME = /\d{4}-\d\d-\d\d[T ]\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d(?::?\d\d)?)?/g;
 /** Seconds to nanoseconds since 1970, within four months after the simulated time starts. */
 const EPOCH_TIME = /(?<![\d.])170\d{7}(?:\d{3}){0,3}(?:\.\d+)?(?!\d)/g;
@@ -33,7 +33,7 @@ export function fieldsOf(root: unknown, mask: (text: string) => string = (text) 
   const visit = (path: string, given: unknown): void => {
     const value = typeof given === "string" ? parsed(given) : given;
     if (types.isDate(value)) add(path, value.toJSON() ?? "infinity");
-    else if (types.isUint8Array(value)) add(path, `0x${Buffer.from(value).toString("hex")}`);
+    else if (types.isUint8Array(value)) add(path, hexOf(value));
     else if (Array.isArray(value)) for (const each of value) visit(`${path}[]`, each);
     else if (typeof value !== "object" || value === null) add(path, String(value ?? NULL));
     else for (const [key, each] of Object.entries(value)) visit(path === "" ? key : `${path}.${mask(key)}`, each);
@@ -41,6 +41,14 @@ export function fieldsOf(root: unknown, mask: (text: string) => string = (text) 
   visit("", root);
   for (const values of fields.values()) values.sort();
   return fields;
+}
+
+/** A UUID in binary data remains text, so that it can be masked. */
+function hexOf(bytes: Uint8Array): string {
+  const parts = Buffer.from(bytes)
+    .toString("latin1")
+    .split(new RegExp(`(${UUID.source})`, "i"));
+  return `0x${parts.map((part, at) => (at % 2 === 1 ? part : Buffer.from(part, "latin1").toString("hex"))).join(" ")}`;
 }
 
 function parsed(text: string): unknown {

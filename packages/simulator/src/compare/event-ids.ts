@@ -1,0 +1,48 @@
+/**
+ * Finds the fields of records whose UUIDs are primary keys only because a consumer copies them into its rows.
+ *
+ * A producer that repeats an event may give it a new id, which a consumer that deduplicates never stores. That is
+ * correct. The final result looks the same as that of a bug, in which a producer announces a row that it has not
+ * inserted. The two differ in their order: a consumer fetches the id before any statement mentions it.
+ */
+import { contentOf } from "../service/journal.ts";
+import { activitiesOf } from "../service/report/activity.ts";
+import type { Run } from "../service/run.ts";
+import type { TopicRecord } from "../service/types.ts";
+import type { Model } from "./model.ts";
+import type { Collection, Item, Snapshot } from "./snapshot.ts";
+import { fieldsOf, UUID } from "./values.ts";
+
+/** Returns the model with the event ids that a run without faults shows. */
+export function withEventIds(model: Model, { journal }: Run, { collections }: Snapshot): Model {
+  const activities = activitiesOf(journal);
+  const isCopied = ({ topic, partition, offset }: TopicRecord, uuid: string) => {
+    const readers = new Set<string>();
+    for (const each of activities) {
+      if (each.kind === "fetch" && each.partition === `${topic}-${partition}`) {
+        if (each.first <= offset && offset <= each.last) readers.add(each.process);
+      } else if (each.kind === "query" && [contentOf(each), ...each.returned].some((text) => text.includes(uuid))) {
+        return readers.has(each.process);
+      }
+    }
+    return false;
+  };
+  const eventIdsOf = ({ items }: Collection) => {
+    const samples = new Map<string, Item>();
+    for (const item of items) {
+      for (const [path, values] of item.fields) {
+        if (values.some((value) => value.includes("<row-uuid>"))) samples.set(path, item);
+      }
+    }
+    return [...samples].flatMap(([path, { source, content }]) => {
+      const uuids = fieldsOf(content).get(path)?.join().match(UUID);
+      return uuids?.every((uuid) => isCopied(source as TopicRecord, uuid)) ? [path] : [];
+    });
+  };
+  return new Map(
+    [...model].map(([title, rule]) => {
+      const collection = collections.get(title);
+      return [title, rule && collection?.kind === "topic" ? { ...rule, eventIds: eventIdsOf(collection) } : rule];
+    }),
+  );
+}

@@ -1,0 +1,41 @@
+/** Handles objects whose property names are generated, such as order lines by a random id. */
+import type { Item } from "./snapshot.ts";
+
+/** Returns the paths of the objects that have no property name in common between two runs, each with a final dot. */
+export function findKeyedObjects(one: readonly Item[], other: readonly Item[]): string[] {
+  const found: string[] = [];
+  for (;;) {
+    const [names, otherNames] = [namesOf(one, found), namesOf(other, found)];
+    const next = [...names].find(([parent, own]) => {
+      const others = otherNames.get(parent);
+      return others !== undefined && [...own].every((name) => !others.has(name));
+    });
+    if (next === undefined) return found;
+    found.push(next[0]);
+  }
+}
+
+/** Renames each property of those objects to `*`, so that its values are still compared. */
+export function withoutKeys(item: Item, parents: readonly string[]): Item {
+  if (parents.length === 0) return item;
+  const fields = new Map<string, readonly string[]>();
+  for (const [path, values] of item.fields) {
+    const renamed = parents.reduce(
+      (text, parent) => (text.startsWith(parent) ? parent + text.slice(parent.length).replace(/^[^.[]*/, "*") : text),
+      path,
+    );
+    fields.set(renamed, [...(fields.get(renamed) ?? []), ...values]);
+  }
+  return { ...item, fields };
+}
+
+function namesOf(items: readonly Item[], parents: readonly string[]): Map<string, Set<string>> {
+  const names = new Map<string, Set<string>>();
+  for (const path of items.flatMap((item) => [...withoutKeys(item, parents).fields.keys()])) {
+    for (const { 0: name, index } of path.matchAll(/(?<=\.)[^.[]*/g)) {
+      const parent = path.slice(0, index);
+      names.set(parent, (names.get(parent) ?? new Set<string>()).add(name));
+    }
+  }
+  return names;
+}
