@@ -125,6 +125,8 @@ export async function baselineOf(context: Context): Promise<Baseline> {
         `fault, so they may test nothing. The first, ${escapeLine(`${method} ${path}`)}, got ${status ?? "no response"}.`,
     );
   }
+  const unread = unreadInputOf(first.run, settings);
+  if (unread !== undefined) notes.push(`Warning: some input may test nothing. ${unread}`);
   const dependsOnSequences = shifted !== undefined && differenceOf(reference, shifted, model).size > 0;
   if (dependsOnSequences) notes.push(DEPENDS_ON_SEQUENCES);
   return { model, reference, stableMs, settleMs, dependsOnSequences, notes };
@@ -244,13 +246,17 @@ function crashOf(
   return undefined;
 }
 
-function noOutput({ contents }: Run, { requests }: Snapshot, { topics }: Simulation): RunFailure {
+/** Describes the input topics to which no group subscribes, if there are groups. */
+function unreadInputOf({ contents }: Run, { topics }: Simulation): string | undefined {
   const subscribed = new Set(contents?.groups.flatMap(({ partitions }) => partitions.map(({ topic }) => topic)));
   const unread = topics.filter(({ name, input }) => input.length > 0 && !subscribed.has(name)).map(({ name }) => name);
-  const mismatch =
-    subscribed.size > 0 && unread.length > 0
-      ? `\nThe input went to ${unread.join(", ")}, but the groups subscribe only to ${[...subscribed].join(", ")}.`
-      : "";
+  if (subscribed.size === 0 || unread.length === 0) return undefined;
+  return `The input went to ${unread.join(", ")}, but the groups subscribe only to ${[...subscribed].join(", ")}.`;
+}
+
+function noOutput(run: Run, { requests }: Snapshot, settings: Simulation): RunFailure {
+  const unread = unreadInputOf(run, settings);
+  const mismatch = unread === undefined ? "" : `\n${unread}`;
   const rejected = requests.find(({ isAcknowledged }) => !isAcknowledged);
   const status = rejected && `\n${rejected.method} ${rejected.path} got ${rejected.status ?? "no response"}.`;
   return new RunFailure("check", NO_OUTPUT + mismatch + (status ?? ""));

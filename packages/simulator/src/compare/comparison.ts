@@ -6,8 +6,8 @@
  * all runs share the database. So the seed first runs until it comes to rest. If no further run matches that result, the
  * seed runs again, with the whole of `settleMs` to reach one of them.
  *
- * A service that fails every request after a fault would match the run that omits them all. So if a list ends with
- * several failed requests, the seed also runs with the last of them held back until the service has had time to recover.
+ * A service that fails every request after a fault would match the run that omits them all. So if the last failures of a
+ * list are consecutive, the seed also runs with those requests held back until the service has had time to recover.
  */
 import { RunFailure } from "../service/failure.ts";
 import type { Fault } from "../service/fault-plan.ts";
@@ -96,21 +96,28 @@ export class Comparison {
     return { run: await runSeed(seed, plan, again), settings: again };
   }
 
-  /** Returns a failed run if the last requests of a list still fail `settleMs` after the faults. */
+  /** Returns a failed run if the last failed requests of a list still fail `settleMs` after the faults. */
   async #findStuckList(seed: number, plan: readonly Fault[], result: Snapshot): Promise<Verdict | undefined> {
     const uncertain = this.#uncertainOf(result);
-    let end = 0;
+    const { reference, dependsOnSequences } = this.#baseline;
+    // A shifted serial id explains a status such as 404.
+    const hasFailed = (request: SentRequest, position: number) =>
+      isServerFailure(request) ||
+      (!dependsOnSequences && !request.isAcknowledged && reference.requests[position]!.isAcknowledged);
+    let listEnd = 0;
     for (const { name, input } of this.#context.settings.requests) {
-      end += input.length;
-      if (input.length <= HELD_REQUESTS) continue;
+      listEnd += input.length;
+      const end = Math.max(-1, ...uncertain.filter((position) => position < listEnd)) + 1;
       const start = end - HELD_REQUESTS;
-      const haveFailed = ({ requests }: Snapshot) => requests.slice(start, end).every(isServerFailure);
-      if (!haveFailed(result) || !uncertain.includes(end - 1)) continue;
+      if (start <= listEnd - input.length) continue;
+      const haveFailed = ({ requests }: Snapshot) =>
+        requests.slice(start, end).every((request, at) => hasFailed(request, start + at));
+      if (!haveFailed(result)) continue;
       let held: Snapshot | undefined;
       const check = async (last: RunResult) => {
         held = await this.#context.read(last);
       };
-      const settings = { ...this.#context.settings, check, heldRequests: { list: name, count: HELD_REQUESTS } };
+      const settings = { ...this.#context.settings, check, heldRequests: { list: name, count: listEnd - start } };
       const run = await runSeed(seed, plan, settings);
       if (run.failure !== null) return { run, settings };
       if (!haveFailed(held!)) continue;
@@ -118,10 +125,10 @@ export class Comparison {
       const omitted = this.#uncertainOf(held!).filter((position) => position < start || position >= end);
       const shift = omitted.filter((position) => position < start).length;
       const expected = (await this.#referenceWithout(omitted)).requests[end - 1 - shift]!;
-      if (isServerFailure(expected)) continue;
+      if (hasFailed(expected, end - 1)) continue;
       const { method, path, status } = held!.requests[end - 1]!;
       const message =
-        `the service does not recover. The last ${HELD_REQUESTS} requests of ${name} were sent ${settings.settleMs} ms ` +
+        `the service does not recover. ${HELD_REQUESTS} requests of ${name} were sent ${settings.settleMs} ms ` +
         `after the faults had ended, and failed.\n${method} ${path} got ${status ?? "no response"} instead of ${expected.status}.`;
       return { run: { ...run, failure: new RunFailure("check", message) }, settings };
     }

@@ -273,3 +273,23 @@ test("decodes the records that a service adds to its input topic, and warns of r
     /topic orders \(1\)\n.*not compared: orders.value.token\n.*1 of 2 requests.*POST \/typo, got 404/,
   );
 });
+
+test("finds a service that responds with 400 forever, although its last request succeeds", async () => {
+  const broken = new WeakSet<ProcessContext>();
+  const options = server([...PATHS, "/health"], async (path, context) => {
+    if (path === "/health") return 200;
+    if (!(await isInStock())) broken.add(context);
+    if (broken.has(context)) return 400;
+    await context.store.set(path, true);
+    return 201;
+  });
+  await expect(simulateAndCompare({ ...options, ...STOCK })).rejects.toThrow(
+    /does not recover[\s\S]*400 instead of 201/,
+  );
+});
+
+test("warns of an input topic that no group reads, although other input has an effect", async () => {
+  const options = consumer((key, { store }) => store.set(key, true));
+  const topics = { orders: { input }, order: { input } };
+  expect(await notesOf({ ...options, topics, faults: false, seeds: 1 })).toContain("The input went to order, but");
+});
