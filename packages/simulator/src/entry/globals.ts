@@ -3,6 +3,7 @@
  * real global object, which forwards the names that a process has set to the calling process.
  */
 import { runInNewContext } from "node:vm";
+import { isLoadingLibrary } from "../sandbox/libraries.ts";
 import { mainGlobal, sharedState } from "../sandbox/realms.ts";
 import { outside, ownerOfContext, type VirtualProcess } from "../sandbox/virtual-process.ts";
 import { SCOPED_GLOBALS } from "./compile.ts";
@@ -94,6 +95,8 @@ function forward(name: string): void {
     return own === undefined ? real : own[name];
   };
   const set = (value: unknown): void => {
+    // Otherwise a global of the simulator's own dependency would appear when the forwarder is removed.
+    if (isLoadingLibrary()) return;
     const own = ownGlobals();
     if (own === undefined) real = value;
     else define(own, { [name]: value });
