@@ -1,4 +1,5 @@
 /** Gives simulated processes the simulated time. */
+import os from "node:os";
 import { performance } from "node:perf_hooks";
 import { WALL_START_MS } from "../machine/sim-clock.ts";
 import { hasFakeClocks } from "./fake-timers.ts";
@@ -18,6 +19,9 @@ const TEMPORAL_NOW = {
   zonedDateTimeISO: null,
 };
 
+/** How long the host has been up when a run starts, in seconds. */
+const HOST_UPTIME_START = 3600;
+
 const replacedDates = sharedState("dates", () => new WeakSet<object>());
 
 export function installClocks(): void {
@@ -32,10 +36,11 @@ export function installClocks(): void {
       const elapsed = nanoseconds(process) - BigInt(seconds) * 1_000_000_000n - BigInt(rest);
       return [Number(elapsed / 1_000_000_000n), Number(elapsed % 1_000_000_000n)];
     });
-    intercept(global.process, "uptime", ({ process }) => read(process).uptimeMs / 1000);
+    intercept(global.process, "uptime", ({ process }) => uptimeMs(process) / 1000);
   }
+  intercept(os, "uptime", ({ process }) => HOST_UPTIME_START + read(process).nowMs / 1000);
   const prototype = Object.getPrototypeOf(performance);
-  for (const owner of ownersOf(performance, "now")) intercept(owner, "now", ({ process }) => read(process).uptimeMs);
+  for (const owner of ownersOf(performance, "now")) intercept(owner, "now", ({ process }) => uptimeMs(process));
   interceptGetter(prototype, "timeOrigin", ({ process }) => WALL_START_MS + process.nowMs - process.uptimeMs);
 }
 
@@ -85,6 +90,10 @@ function nowArgs(): number[] {
 
 export function wallMs(process: VirtualProcess): number {
   return Math.floor(WALL_START_MS + read(process).nowMs);
+}
+
+export function uptimeMs(process: VirtualProcess): number {
+  return read(process).uptimeMs;
 }
 
 function nanoseconds(process: VirtualProcess): bigint {

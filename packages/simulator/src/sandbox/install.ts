@@ -8,6 +8,7 @@ import { installOutput } from "./output.ts";
 import { installProcessObject } from "./process-object.ts";
 import { installRandomness } from "./randomness.ts";
 import { mainGlobal } from "./realms.ts";
+import { installResourceUsage } from "./resource-usage.ts";
 import { installServers } from "./servers.ts";
 import { installSockets } from "./sockets.ts";
 import { installThreadPool } from "./thread-pool.ts";
@@ -26,6 +27,7 @@ export function installSandbox(): void {
   installThreadPool();
   installSockets();
   installProcessObject();
+  installResourceUsage();
   installOutput();
   installModuleLoading();
   installNativeEscapes();
