@@ -63,7 +63,8 @@ function entryOf(path: string, options: EntryOptions, cache: CodeCache): Pick<In
   expect(cwd === undefined || isText(cwd), `${path}.cwd`, "a path", cwd);
   expect(isList(args) && args.every(isText), `${path}.args`, "an array of strings", args);
   expect(isObject(env), `${path}.env`, "an object of names and values", env);
-  const variables = Object.entries(env).map(([name, value]) => {
+  const defined = Object.entries(env).filter(([, value]) => value !== undefined);
+  const variables = defined.map(([name, value]) => {
     expect(
       ["string", "number", "boolean"].includes(typeof value),
       `${path}.env.${name}`,

@@ -1,3 +1,4 @@
+import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
 import { FAULT_KINDS } from "./fault-plan.ts";
 import { planOf } from "./run.ts";
@@ -56,4 +57,9 @@ it("spares a process without faults", () => {
 
 it("sends no SIGTERM by default if crashes are switched off", () => {
   expect(plans({ faults: { processCrashes: false } }).map(({ kind }) => kind)).not.toContain("processTerminations");
+});
+
+it("accepts an undefined environment variable", () => {
+  const entry = fileURLToPath(new URL("testing/orders/api.cjs", import.meta.url));
+  expect(() => settingsOf({ ...valid, processes: { api: { entry, env: { X: undefined } } } })).not.toThrow();
 });

@@ -106,7 +106,7 @@ export interface EntryOptions extends Omit<ProcessOptions, "run"> {
   /** The path of a CommonJS or ES module, relative to `cwd` if that is given. */
   readonly entry: string;
   /** The process inherits only `HOME`, `PATH`, `TMPDIR` and `TZ`. */
-  readonly env?: Readonly<Record<string, string | number | boolean>>;
+  readonly env?: Readonly<Record<string, string | number | boolean | undefined>>;
   /** The command-line arguments. */
   readonly args?: readonly string[];
   /** The working directory. Default: the nearest directory of the entry point that has a `package.json`. */
