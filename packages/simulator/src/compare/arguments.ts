@@ -57,6 +57,11 @@ const LIST = { type: "string", multiple: true } as const;
 
 /** @throws TypeError if the arguments are invalid. */
 export function commandOf(args: readonly string[]): Command | "help" {
+  if (args.some((arg) => /^--seed(=|$)/.test(arg))) {
+    throw new TypeError(
+      "there is no option --seed; pass --seeds 3 to run three seeds, or set SIMULATION_SEED=3 to replay one",
+    );
+  }
   // The value of --postgres is optional, which parseArgs does not support.
   const hasNoSetup = (index: number) => /^(-|$)|\.[cm]?[jt]s$/.test(args[index + 1] ?? "");
   const { values, positionals } = parseArgs({

@@ -38,7 +38,7 @@ test.each([
   ["a.js a.js --input i", "two processes are named"],
   ["a.js --input i --env A", "--env must have the form"],
   ["a.js --input i --seeds 0", "--seeds must be from 1"],
-  ["a.js --input i --seed 1", "Unknown option '--seed'"],
+  ["a.js --input i --seed 1", "set SIMULATION_SEED=3"],
 ])("rejects %s", (line, message) => {
   expect(() => parse(line)).toThrow(message);
 });
