@@ -218,7 +218,7 @@ async function tryToRest(
 /** A replay repeats the run, to print the console output that the report has promised. */
 async function reportOf({ reporter, isReplay }: Context, run: Run, settings: Simulation): Promise<Error> {
   if (isReplay) await runSeed(run.seed, [], { ...settings, check: () => false }, reporter.live);
-  return reporter.failure(run, []);
+  return reporter.referenceFailure(run);
 }
 
 /**

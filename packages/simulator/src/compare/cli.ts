@@ -60,7 +60,7 @@ function setupOf(option: string, file: string | undefined): { setup?: string } {
   }
 }
 
-function summaryText({ runs, repeated, inconclusive }: ComparisonSummary): string {
+function summaryText({ runs, repeated, inconclusive, warnings }: ComparisonSummary): string {
   const judged = runs.filter(({ seed }) => !inconclusive.includes(seed));
   const faults = judged.reduce((sum, run) => sum + run.faults, 0);
   const lines = [
@@ -71,12 +71,8 @@ function summaryText({ runs, repeated, inconclusive }: ComparisonSummary): strin
         "This is at-least-once delivery, not a failure; its consumers must be idempotent. The repetitions may differ in " +
         "generated fields, such as an event id.",
     ),
-    ...inconclusive.map(
-      (seed) =>
-        `Seed ${seed} is inconclusive and not counted, because too many of its requests failed, or serial ids that the input names shifted.`,
-    ),
   ];
-  return `${lines.map(escapeLine).join("\n")}\n`;
+  return `${[...lines.map(escapeLine), ...warnings].join("\n")}\n`;
 }
 
 main().then(

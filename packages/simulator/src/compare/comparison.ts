@@ -37,6 +37,8 @@ export class Comparison {
   /** The topics with repeated records, by seed. */
   readonly repeated: Map<number, readonly string[]> = new Map();
   readonly inconclusive: Set<number> = new Set();
+  /** The statuses of the requests that failed only with faults, by seed. Null stands for no response. */
+  readonly failedStatuses: Map<number, readonly (number | null)[]> = new Map();
   readonly #context: Context;
   readonly #baseline: Baseline;
   /** The results without faults, by the positions of the omitted requests. */
@@ -65,7 +67,9 @@ export class Comparison {
       const previous = unjudged;
       unjudged = undefined;
       const snapshot = await read(result);
-      if (this.#uncertainOf(snapshot).length === 0) return this.#require(seed, snapshot, [this.#baseline.reference]);
+      const statuses = this.#uncertainOf(snapshot).map((position) => snapshot.requests[position]!.status);
+      this.failedStatuses.set(seed, statuses);
+      if (statuses.length === 0) return this.#require(seed, snapshot, [this.#baseline.reference]);
       unjudged = snapshot;
       return previous !== undefined && stateOf(previous) === stateOf(snapshot);
     };

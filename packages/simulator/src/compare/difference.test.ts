@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { CheckError } from "../service/checks.ts";
 import { differenceOf, errorOf } from "./difference.ts";
 import { modelOf } from "./model.ts";
-import { type Collection, type Snapshot, without } from "./snapshot.ts";
+import { type Collection, fullNamesOf, type Snapshot, without } from "./snapshot.ts";
 import { fieldsOf, InputValues } from "./values.ts";
 
 const KNOWN_UUID = "11111111-1111-4111-8111-111111111111";
@@ -14,7 +14,9 @@ const input = new InputValues(
 
 /** The column `id` of the table is a serial. */
 function snapshot(rows: readonly object[], values: readonly object[] = []): Snapshot {
-  const itemsOf = (list: readonly object[]) => list.map((source) => ({ source, fields: fieldsOf(source, input.mask) }));
+  const keys = new Set(rows.flatMap((row) => ("key" in row ? [`${row.key}`] : [])));
+  const itemsOf = (list: readonly object[]) =>
+    list.map((source) => ({ source, keys, fields: fieldsOf(source, input.mask) }));
   const records = values.map((value) => ({ value: JSON.stringify(value) }));
   const collections = new Map<string, Collection>([
     ["table t", { kind: "table", name: "t", items: itemsOf(rows), serials: ["id"] }],
@@ -122,4 +124,39 @@ test("masks a UUID in binary data, and compares the other bytes", () => {
   const run = (last: number) => snapshot([{ data: Buffer.from([255, ...Buffer.from(crypto.randomUUID()), last]) }]);
   const sizeWith = (last: number) => compare([run(1), run(1)], run(last)).size;
   expect([sizeWith(1), sizeWith(2)]).toEqual([0, 2]);
+});
+
+const statuses = (text: string) => [...text].map((status, at) => ({ order: `o${at}`, status }));
+
+test("compares the counts of values that move between rows", () => {
+  const baselines = [snapshot(statuses("yyynn")), snapshot(statuses("ynyny"))];
+  expect(compare(baselines, snapshot(statuses("nnyyy"))).size).toBe(0);
+  expect(compare(baselines, snapshot(statuses("nnnyy"))).error.message).toContain("t.status is y 2 times instead of 3");
+});
+
+test("accepts the counts of repeated records", () => {
+  const baselines = [snapshot([], statuses("yyynn")), snapshot([], statuses("ynyny"))];
+  expect(compare(baselines, snapshot([], [...statuses("nnyyy"), ...statuses("nn")])).size).toBe(0);
+});
+
+test("singles out a varying field that is neither an id nor a time", () => {
+  const run = (text: string) =>
+    snapshot(statuses(text).map((row) => ({ ...row, workerId: row.status, x: Math.random() })));
+  expect(modelOf([run("yyynn"), run("ynnny")]).get("table t")).toMatchObject({ tallied: [], unexplained: ["status"] });
+});
+
+test("compares the stable elements of an array that also has random ones", () => {
+  const run = (total: number) => snapshot([], [{ attrs: [{ v: Math.random() }, { v: total }] }]);
+  expect([5, 6].map((total) => compare([run(5), run(5), run(5)], run(total)).size)).toEqual([0, 2]);
+});
+
+test("finds an id of any format that refers to no row", () => {
+  const run = (key: string, invoice: string) => snapshot([{ key }], [{ invoice }]);
+  const baselines = [run("k1", "k1"), run("k2", "k2")];
+  expect(compare(baselines, run("k3", "k3")).size).toBe(0);
+  expect(compare(baselines, run("k3", "k4")).error.message).toContain("+ { value.invoice: <id> }");
+});
+
+test("finds the full name of a field", () => {
+  expect(fullNamesOf(snapshot([], [{ requestId: 1 }]), "requestId")).toEqual(["out.value.requestId"]);
 });

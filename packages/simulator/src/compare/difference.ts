@@ -2,8 +2,10 @@
 import { counted } from "@chronik/common";
 import { CheckError } from "../service/checks.ts";
 import { clipped } from "../service/report/text.ts";
+import { withoutKeys } from "./generated-keys.ts";
 import { EXACT, groupsOf, type Model, type Rule } from "./model.ts";
 import type { Collection, Item, Snapshot } from "./snapshot.ts";
+import { tallyOf } from "./varying-fields.ts";
 
 /** Items that are equal, and how many of them the two runs have. */
 interface Mismatch {
@@ -18,6 +20,8 @@ interface CollectionDifference {
   readonly rule: Rule;
   readonly missing: readonly Mismatch[];
   readonly extra: readonly Mismatch[];
+  /** Descriptions of the tallied fields whose values have other counts. */
+  readonly tallies: readonly string[];
 }
 
 export interface Difference {
@@ -52,20 +56,46 @@ export function differenceOf(reference: Snapshot, snapshot: Snapshot, model: Mod
       expected.length > 0 || before.has(originalOf(actual[0]!, rule ?? EXACT));
     const extra = surplus.filter((mismatch) => collection.kind !== "topic" || !isRepetition(mismatch));
     if (extra.length < surplus.length) repeated.push(collection.name);
-    if (missing.length + extra.length > 0) collections.push({ title, collection, rule: rule ?? EXACT, missing, extra });
+    const isEqual = missing.length + extra.length === 0;
+    const tallies = isEqual && rule ? talliesOf(collection, rule, before, after) : [];
+    if (isEqual && tallies.length === 0) continue;
+    collections.push({ title, collection, rule: rule ?? EXACT, missing, extra, tallies });
   }
-  const size = collections.reduce((sum, { missing, extra }) => sum + missing.length + extra.length, 0);
+  const size = collections.reduce(
+    (sum, { missing, extra, tallies }) => sum + missing.length + extra.length + tallies.length,
+    0,
+  );
   return { collections, repeated, size };
 }
 
+/** Describes the first value of each tallied field that has become rarer. Repeated records only add to the counts. */
+function talliesOf({ name }: Collection, rule: Rule, ...runs: Map<string, Item[]>[]): string[] {
+  return (rule.tallied ?? []).flatMap((path) => {
+    const [before, after] = runs.map((groups) =>
+      tallyOf(
+        [...groups.values()].flat().map((item) => withoutKeys(item, rule.keyedObjects ?? [])),
+        path,
+      ),
+    );
+    const rarer = [...before!].find(([value, count]) => (after!.get(value) ?? 0) < count);
+    if (rarer === undefined) return [];
+    const [value, count] = rarer;
+    return (
+      `${name}.${path} is ${clipped(value, TEXT_MAX)} ${counted(after!.get(value) ?? 0, "time")} instead of ${count}. ` +
+      `If faults may change that count, pass --ignore ${name}.${path}, or the option ignore.`
+    );
+  });
+}
+
 /** Returns the text that a record would have if a consumer had stored its event id. */
-function originalOf({ source, fields }: Item, rule: Rule): string {
+function originalOf(item: Item, rule: Rule): string {
+  const { fields } = item;
   const stored = new Map(fields);
   for (const path of rule.eventIds ?? []) {
     const values = fields.get(path)?.map((value) => value.replaceAll("<uuid>", "<row-uuid>"));
     if (values !== undefined) stored.set(path, values);
   }
-  const [text] = groupsOf([{ source, fields: stored }], rule).keys();
+  const [text] = groupsOf([{ ...item, fields: stored }], rule).keys();
   return text!;
 }
 
@@ -86,12 +116,13 @@ export function errorOf({ collections, repeated }: Difference, { input }: Snapsh
   const message = [
     `the result differs from a run without faults in ${collections.map(({ title }) => title).join(", ")}`,
     ...collections.flatMap(linesOf),
+    ...collections.flatMap(({ tallies }) => tallies),
     ...collections.flatMap(ignoreAdviceOf),
     ...repeated.map((topic) => `topic ${topic} has repeated records: at-least-once delivery, not a failure`),
   ].join("\n");
   for (const { title, collection, missing, extra } of collections) {
     // An item that has changed was neither lost nor duplicated.
-    if (missing.length > 0 && extra.length > 0) continue;
+    if (missing.length > 0 === extra.length > 0) continue;
     const { expected, actual } = (missing[0] ?? extra[0])!;
     const values = [...(expected[0]?.fields.values() ?? [])].flat().filter((value) => input.inputWith(value));
     // A number is more likely an amount than an id.
@@ -125,7 +156,7 @@ function linesOf({ title, collection, missing, extra }: CollectionDifference): s
 
 /** Suggests what to ignore if items were only added, or have changed in one field. A loss is never harmless. */
 function ignoreAdviceOf({ title, collection, rule, missing, extra }: CollectionDifference): string[] {
-  if (missing.length === 0 && extra.every(({ expected }) => expected.length === 0)) {
+  if (missing.length === 0 && extra.length > 0 && extra.every(({ expected }) => expected.length === 0)) {
     return [`If faults may add to ${title}, pass --ignore ${collection.name}, or the option ignore.`];
   }
   const expected = missing[0]?.expected[0];

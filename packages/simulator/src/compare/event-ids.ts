@@ -9,9 +9,9 @@ import { contentOf } from "../service/journal.ts";
 import { activitiesOf } from "../service/report/activity.ts";
 import type { Run } from "../service/run.ts";
 import type { TopicRecord } from "../service/types.ts";
-import type { Model } from "./model.ts";
+import type { Model, Rule } from "./model.ts";
 import type { Collection, Item, Snapshot } from "./snapshot.ts";
-import { fieldsOf, UUID } from "./values.ts";
+import { fieldsOf, NULL, UUID } from "./values.ts";
 
 /** Returns the model with the event ids that a run without faults shows. */
 export function withEventIds(model: Model, { journal }: Run, { collections }: Snapshot): Model {
@@ -39,10 +39,23 @@ export function withEventIds(model: Model, { journal }: Run, { collections }: Sn
       return uuids?.every((uuid) => isCopied(source as TopicRecord, uuid)) ? [path] : [];
     });
   };
+  // A copied id of another format is not required to name a row.
+  const relaxedOf = ({ items }: Collection, rule: Rule) => {
+    const relaxed = new Map(rule.relaxed);
+    for (const [path, mode] of relaxed) {
+      if (mode !== "reference") continue;
+      const idsOf = ({ fields }: Item) => fields.get(path)?.filter((value) => value !== NULL) ?? [];
+      const sample = items.findLast((item) => idsOf(item).length > 0);
+      if (!sample || idsOf(sample).some((id) => isCopied(sample.source as TopicRecord, id)))
+        relaxed.set(path, "nullness");
+    }
+    return relaxed;
+  };
   return new Map(
     [...model].map(([title, rule]) => {
       const collection = collections.get(title);
-      return [title, rule && collection?.kind === "topic" ? { ...rule, eventIds: eventIdsOf(collection) } : rule];
+      if (rule === null || collection?.kind !== "topic") return [title, rule];
+      return [title, { ...rule, relaxed: relaxedOf(collection, rule), eventIds: eventIdsOf(collection) }];
     }),
   );
 }

@@ -11,11 +11,22 @@ import { findKeyedObjects, withoutKeys } from "./generated-keys.ts";
 import { followsSequence } from "./sequences.ts";
 import type { Collection, Item, Snapshot } from "./snapshot.ts";
 import { type InputValues, NULL } from "./values.ts";
+import { hasStableTally, isKey, isReference, looksGenerated, stableValuesOf } from "./varying-fields.ts";
+
+/**
+ * What is compared of a field that varies: nothing, whether it is null, whether it is also the primary key of a row, or
+ * the values in a set.
+ */
+export type Relaxation = "ignored" | "nullness" | "reference" | ReadonlySet<string>;
 
 /** How the items of one collection are compared. */
 export interface Rule {
-  /** The fields whose values are not compared. Of those that are `nullness`, only their being null is. */
-  readonly relaxed: ReadonlyMap<string, "nullness" | "ignored">;
+  /** The fields whose values are not compared in full. */
+  readonly relaxed: ReadonlyMap<string, Relaxation>;
+  /** The relaxed fields in which each value must still occur as often as without faults. */
+  readonly tallied?: readonly string[];
+  /** The relaxed fields that do not look like ids or times, so that omitting them may hide a bug. */
+  readonly unexplained?: readonly string[];
   /** False for a topic whose records are repeated even without faults. */
   readonly isCounted: boolean;
   /** The paths of the objects whose property names are generated. */
@@ -68,7 +79,7 @@ function ruleOf(
   });
   // If two fields agree separately but not together, the one that identifies the input must remain.
   candidates.sort((one, other) => Number(other.isInput) - Number(one.isInput) || other.count - one.count);
-  const relaxed = new Map<string, "nullness" | "ignored">([...paths].map((path) => [path, "ignored"]));
+  const relaxed = new Map<string, Relaxation>([...paths].map((path) => [path, "ignored"]));
   const rule = { relaxed, isCounted };
   const agree = () => new Set(runs.map((items) => digestOf(items, rule))).size === 1;
   for (const { path, isGenerated } of candidates) {
@@ -77,10 +88,26 @@ function ruleOf(
     relaxed.set(path, "nullness");
     if (!agree()) relaxed.set(path, "ignored");
   }
-  if (isCounted) return rule;
+  // A second pass, so that a partial comparison never displaces a full one.
+  const [tallied, unexplained]: [string[], string[]] = [[], []];
+  for (const { path, isGenerated } of candidates) {
+    const fallback = relaxed.get(path);
+    if (isGenerated || fallback === undefined) continue;
+    const partial = isReference(runs, path) ? "reference" : stableValuesOf(runs, path);
+    if (partial !== undefined) {
+      relaxed.set(path, partial);
+      if (agree()) continue;
+      relaxed.set(path, fallback);
+    }
+    if (looksGenerated(runs, path)) continue;
+    (isCounted && hasStableTally(runs, path) ? tallied : unexplained).push(path);
+  }
+  if (isCounted) return { ...rule, tallied, unexplained };
   // The sizes must differ by repetitions only, and not because the runs have processed different inputs.
   const identifying = candidates.filter(({ isInput, isGenerated, count }) => isInput && !isGenerated && count > 1);
-  return identifying.length > 0 && identifying.every(({ path }) => !relaxed.has(path)) ? rule : null;
+  return identifying.length > 0 && identifying.every(({ path }) => !relaxed.has(path))
+    ? { ...rule, unexplained }
+    : null;
 }
 
 function valuesOf(items: readonly Item[], path: string): Set<string> {
@@ -93,11 +120,17 @@ export function groupsOf(items: readonly Item[], { relaxed, keyedObjects = [] }:
     const texts = [...withoutKeys(item, keyedObjects).fields].flatMap(([path, values]) => {
       const mode = relaxed.get(path);
       if (mode === "ignored") return [];
-      const shown = values.map((value) => (mode === "nullness" && value !== NULL ? "*" : quoted(value)));
+      const shown = values.map((value) => shownOf(item, value, mode));
       return `${path}: ${shown.sort().join(" ")}`;
     });
     return `{ ${texts.sort().join(", ")} }`;
   });
+}
+
+function shownOf(item: Item, value: string, mode: Relaxation | undefined): string {
+  if (mode === undefined || value === NULL || (typeof mode === "object" && mode.has(value))) return quoted(value);
+  if (mode === "reference") return isKey(item, value) ? "<row-id>" : "<id>";
+  return "*";
 }
 
 function quoted(value: string): string {

@@ -59,7 +59,7 @@ test("finds a repeated side effect, and follows its input", async () => {
 test("does not pass a service without output", async () => {
   const app = ({ store }: ProcessContext) => store.set("migrated", true);
   const options = { ...QUICK, topics: { orders: { input } }, processes: { app } };
-  await expect(simulateAndCompare(options)).rejects.toThrow("the input has no effect");
+  await expect(simulateAndCompare(options)).rejects.toThrow(/^Seed 1 cannot be compared: the input has no effect/);
 });
 
 test("does not pass a service that crashes without faults, even if it recovers", async () => {
@@ -225,16 +225,20 @@ test("does not blame a service whose input names a serial id that has shifted, u
     postgres: { setup: "CREATE TABLE orders (id serial, name text, paid boolean)" },
     seeds: 6,
   });
-  expect((await simulateAndCompare(failingWith(500))).inconclusive).not.toEqual([]);
+  const { warnings } = await simulateAndCompare(failingWith(500));
+  expect(warnings.join("\n")).toMatch(/is inconclusive.*\d with status 500.*SIMULATION_SEED=\d/);
   await expect(simulateAndCompare(failingWith(200))).rejects.toThrow("table orders lacks");
 });
 
-test("accepts a repeated event with a new id, unless the id should name a row of its producer", async () => {
+test.each([
+  ["UUID", () => crypto.randomUUID()],
+  ["short id", () => Math.random().toString(36).slice(2)],
+])("accepts a repeated event with a new %s, unless it should name a row of its producer", async (_, createId) => {
   const insert = (context: ProcessContext, id: string, key: string) =>
     execute(context, "INSERT INTO invoices VALUES ($1, $2) ON CONFLICT DO NOTHING", [id, key]);
   const publisher = (inserts: boolean): ComparisonOptions => ({
     ...consumer(async (key, context) => {
-      const id = crypto.randomUUID();
+      const id = createId();
       if (inserts) await insert(context, id, key);
       const producer = new Kafka({ brokers: context.brokers, logLevel: logLevel.NOTHING }).producer();
       await producer.connect();
@@ -242,7 +246,7 @@ test("accepts a repeated event with a new id, unless the id should name a row of
       await producer.disconnect();
     }),
     topics: { orders: { input }, events: {} },
-    postgres: { setup: "CREATE TABLE invoices (id uuid PRIMARY KEY, order_id text UNIQUE)" },
+    postgres: { setup: "CREATE TABLE invoices (id text PRIMARY KEY, order_id text UNIQUE)" },
     seeds: 5,
   });
   async function run(context: ProcessContext) {
@@ -292,4 +296,14 @@ test("warns of an input topic that no group reads, although other input has an e
   const options = consumer((key, { store }) => store.set(key, true));
   const topics = { orders: { input }, order: { input } };
   expect(await notesOf({ ...options, topics, faults: false, seeds: 1 })).toContain("The input went to order, but");
+});
+
+test("warns of a field that varies, and of requests that get a 4xx status only with faults", async () => {
+  const options = server(PATHS, async (path, { store }) => {
+    if (!(await isInStock())) return 404;
+    await store.set(path, { discount: Math.random() < 0.5 });
+    return 201;
+  });
+  const { warnings } = await simulateAndCompare({ ...options, ...STOCK, seeds: 4 });
+  expect(warnings.join("\n")).toMatch(/a bug in store.value.discount[\s\S]*got a 4xx status.*\d with status 404/);
 });

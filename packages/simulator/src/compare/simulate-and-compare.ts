@@ -7,10 +7,12 @@ import type { RunResult, SimulationSummary } from "../service/types.ts";
 import { requireAwait } from "../service/unawaited.ts";
 import { type Baseline, baselineOf } from "./baseline.ts";
 import { Comparison } from "./comparison.ts";
+import type { Rule } from "./model.ts";
 import { decoderOf } from "./schema-decoder.ts";
-import { hasName, snapshotOf, without } from "./snapshot.ts";
+import { fullNamesOf, hasName, snapshotOf, without } from "./snapshot.ts";
 import type { ComparisonOptions, ComparisonSummary } from "./types.ts";
 import { isMasked } from "./values.ts";
+import { seedWarningsOf, unexplainedOf, unexplainedWarningsOf } from "./warnings.ts";
 
 /**
  * Runs a service without faults and then with them, and requires the same final rows and output records. Generated ids,
@@ -33,6 +35,7 @@ export async function simulateAndCompare(options: ComparisonOptions): Promise<Co
   }
   let comparison!: Comparison;
   let ignored: string[] = [];
+  let warningsOf!: () => string[];
   const simulation = simulateWith({ ...rest, check: () => {} }, async (given, reporter, isReplay) => {
     let registry: SimulatedRegistry | undefined;
     const settings: Simulation = {
@@ -52,14 +55,23 @@ export async function simulateAndCompare(options: ComparisonOptions): Promise<Co
     comparison = new Comparison({ ...context, settings: { ...settings, settleMs: baseline.settleMs } }, baseline);
     ignored = ignoredOf(baseline);
     onProgress(escapeLine(`Comparing: ${comparedOf(baseline).join(", ")}`), "note");
-    if (ignored.length > 0)
-      onProgress(escapeLine(`Generated or varying, so not compared: ${ignored.join(", ")}`), "note");
+    warningsOf = () => [...unexplainedWarningsOf(baseline), ...seedWarningsOf(comparison, reporter)].map(escapeLine);
+    const unexplained = unexplainedOf(baseline);
+    const generated = ignored.filter((name) => !unexplained.includes(name)).join(", ");
+    if (generated !== "") onProgress(escapeLine(`Generated, so not compared: ${generated}`), "note");
+    const partial = relaxedOf(baseline, isPartial).join(", ");
+    if (partial !== "") onProgress(escapeLine(`Compared only by their stable values or counts: ${partial}`), "note");
     const masked = maskedOf(baseline).join(", ");
     if (masked !== "") onProgress(escapeLine(`Compared without UUIDs and current times: ${masked}`), "note");
-    for (const note of baseline.notes) onProgress(note, "note");
+    for (const note of [...baseline.notes, ...warningsOf()]) onProgress(note, "note");
     // Not an error, because a dead-letter topic or a field for errors may appear only with faults.
     for (const name of unmatched) {
-      onProgress(escapeLine(`Warning: the ignored name ${name} matches nothing in the runs without faults`), "note");
+      const fullNames = fullNamesOf(baseline.reference, name).join(" or ");
+      const hint = fullNames === "" ? "" : `; did you mean ${fullNames}?`;
+      onProgress(
+        escapeLine(`Warning: the ignored name ${name} matches nothing in the runs without faults${hint}`),
+        "note",
+      );
     }
     let previous: number | undefined;
     return (seed, plan, onEntry) => {
@@ -72,14 +84,19 @@ export async function simulateAndCompare(options: ComparisonOptions): Promise<Co
       return comparison.run(seed, plan, onEntry);
     };
   });
-  return requireAwait(simulation.then((summary) => summaryOf(summary, comparison, ignored)));
+  return requireAwait(simulation.then((summary) => summaryOf(summary, comparison, ignored, warningsOf())));
 }
 
-function summaryOf({ runs }: SimulationSummary, comparison: Comparison, ignored: string[]): ComparisonSummary {
+function summaryOf(
+  { runs }: SimulationSummary,
+  comparison: Comparison,
+  ignored: string[],
+  warnings: string[],
+): ComparisonSummary {
   if (runs.every(({ seed }) => comparison.inconclusive.has(seed))) {
     throw new Error(
       "nothing was compared, because in every seed too many requests failed, or serial ids that the input names " +
-        "shifted; use fewer requests or more seeds",
+        `shifted; use fewer requests or more seeds\n${warnings.join("\n")}`,
     );
   }
   const bySeed = [...comparison.repeated];
@@ -87,7 +104,7 @@ function summaryOf({ runs }: SimulationSummary, comparison: Comparison, ignored:
     topic,
     seeds: bySeed.filter(([, topics]) => topics.includes(topic)).map(([seed]) => seed),
   }));
-  return { runs, repeated, ignored, inconclusive: [...comparison.inconclusive] };
+  return { runs, repeated, ignored, inconclusive: [...comparison.inconclusive], warnings };
 }
 
 function comparedOf({ model, reference }: Baseline): string[] {
@@ -96,12 +113,21 @@ function comparedOf({ model, reference }: Baseline): string[] {
     .map(([title, { items }]) => `${title} (${items.length})`);
 }
 
-function ignoredOf({ model, reference }: Baseline): string[] {
+function ignoredOf(baseline: Baseline): string[] {
+  const omitted = [...baseline.model].filter(([, rule]) => rule === null).map(([title]) => `all of ${title}`);
+  return [...omitted, ...relaxedOf(baseline, (rule, path) => !isPartial(rule, path))];
+}
+
+function relaxedOf({ model, reference }: Baseline, isListed: (rule: Rule, path: string) => boolean): string[] {
   return [...model].flatMap(([title, rule]) =>
-    rule === null
-      ? [`all of ${title}`]
-      : [...rule.relaxed.keys()].map((path) => `${reference.collections.get(title)!.name}.${path}`),
+    [...(rule?.relaxed.keys() ?? [])]
+      .filter((path) => isListed(rule!, path))
+      .map((path) => `${reference.collections.get(title)!.name}.${path}`),
   );
+}
+
+function isPartial({ relaxed, tallied = [] }: Rule, path: string): boolean {
+  return typeof relaxed.get(path) === "object" || tallied.includes(path);
 }
 
 function maskedOf({ model, reference }: Baseline): string[] {

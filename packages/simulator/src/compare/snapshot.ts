@@ -12,6 +12,8 @@ export interface Item {
   /** The unmasked data from which the fields come. */
   readonly content?: object;
   readonly fields: Fields;
+  /** The primary keys of all rows of its run, in lowercase. */
+  readonly keys?: ReadonlySet<string>;
 }
 
 export interface Collection {
@@ -82,7 +84,12 @@ export async function snapshotOf(
   const tables = await tablesOf(result, settings);
   const keys = new Set(tables.filter(({ name }) => !ignore.includes(name)).flatMap((table) => table.keys));
   const mask = (text: string) => input.mask(text, keys);
-  const itemOf = (source: object, content: object = source) => ({ source, content, fields: fieldsOf(content, mask) });
+  const itemOf = (source: object, content: object = source) => ({
+    source,
+    content,
+    keys,
+    fields: fieldsOf(content, mask),
+  });
   const all = tables.map(
     ({ name, rows, serials }): Collection => ({ kind: "table", name, items: rows.map((row) => itemOf(row)), serials }),
   );
@@ -161,6 +168,14 @@ export function hasName({ collections }: Snapshot, name: string): boolean {
       each.name === name ||
       each.items.some(({ fields }) => [...fields.keys()].some((path) => covers(name, `${each.name}.${path}`))),
   );
+}
+
+/** Returns the full names of the fields that end with a name, such as `events.value.host` for `host`. */
+export function fullNamesOf({ collections }: Snapshot, name: string): string[] {
+  const all = [...collections.values()].flatMap((each) =>
+    each.items.flatMap(({ fields }) => [...fields.keys()].map((path) => `${each.name}.${path}`)),
+  );
+  return [...new Set(all)].filter((path) => path.replace(/(\[\])+$/, "").endsWith(`.${name}`));
 }
 
 function covers(name: string, path: string): boolean {

@@ -15,4 +15,6 @@ export interface ComparisonSummary extends SimulationSummary {
   readonly ignored: readonly string[];
   /** The seeds that prove nothing, because too many requests failed, or serial ids that the input names shifted. */
   readonly inconclusive: readonly number[];
+  /** Messages about data that varies without being an id or a time, inconclusive seeds, and new 4xx statuses. */
+  readonly warnings: readonly string[];
 }

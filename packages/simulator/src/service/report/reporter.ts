@@ -41,14 +41,19 @@ export class Reporter {
    * @param original The run from which `run` was shrunk, if shrinking was tried.
    */
   failure(run: Run, faultIds: Replay["faultIds"], original?: Run): SimulationError {
+    const title = `Seed ${run.seed} failed${run.failure!.kind === "check" ? " the check" : ""}`;
+    return this.#failure(run, title, faultIds, original);
+  }
+
+  #failure(run: Run, title: string, faultIds: Replay["faultIds"], original?: Run): SimulationError {
     const { seed } = run;
     const { kind, cause } = run.failure!;
-    const replay = commandOf(this.#invocation, variablesOf({ seed, faultIds }));
+    const replay = this.replayCommand(seed, faultIds);
     const activities = activitiesOf(run.journal);
     const story = storyOf(run, activities);
     const table = storyLines(story, run);
     const message = paragraphs(
-      headline(run),
+      headline(run, title),
       faultLines(run, original),
       postponementLines(run),
       table.length === 0 ? [] : [`${story.title}:`, ...table],
@@ -60,6 +65,15 @@ export class Reporter {
       ],
     );
     return new SimulationError(message, { kind, seed, replay, cause });
+  }
+
+  /** Reports a run without faults that was meant as the reference of a comparison, and so has no check of the user. */
+  referenceFailure(run: Run): SimulationError {
+    return this.#failure(run, `Seed ${run.seed} cannot be compared`, []);
+  }
+
+  replayCommand(seed: number, faultIds?: Replay["faultIds"]): string {
+    return commandOf(this.#invocation, variablesOf({ seed, faultIds }));
   }
 
   /** A replay would run the seed only once, so the command repeats the whole simulation. */
@@ -120,12 +134,12 @@ export class Reporter {
   }
 }
 
-function headline({ seed, failure }: Run): string[] {
+function headline({ failure }: Run, title: string): string[] {
   const { kind, message, cause } = failure!;
   const [first = "", ...rest] = [...linesOf(message), ...comparedValues(cause)];
   const source = kind === "internal" ? undefined : sourceOf(cause);
   return [
-    `Seed ${seed} failed${kind === "check" ? " the check" : ""}: ${first}`,
+    `${title}: ${first}`,
     ...rest.map((line) => `  ${line}`),
     ...(source === undefined ? [] : [`Source: ${source}`]),
     ...(kind === "internal"
