@@ -16,6 +16,11 @@ export interface ObjectStore {
   readonly parameters?: string;
   /** Stores an object atomically and durably. Takes ownership of the chunks, none of which may share its buffer. */
   put(key: string, content: Content, done: (error: Error | null) => void): Abort;
+  /**
+   * Copies bytes into chunks that are cheaper to keep until their {@link put}, or returns null. The caller must pass on
+   * the chunks themselves: a view of one may be overwritten.
+   */
+  hold?(bytes: Uint8Array): readonly Uint8Array[] | null;
   /** Reads an object, or a range of it. The result is null if the object does not exist. */
   get(key: string, range: ByteRange | null, done: (result: Uint8Array | null | Error) => void): Abort;
   /** Frees a result of {@link get} sooner than the garbage collector would. The bytes must not be used afterward. */

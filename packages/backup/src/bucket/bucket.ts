@@ -97,6 +97,12 @@ export class Bucket {
     this.#stats.uploadedBytes += size;
   }
 
+  /** Returns chunks with these bytes for a later {@link put}. Takes ownership of the buffer. */
+  hold(bytes: Uint8Array): readonly Uint8Array[] {
+    // A small part must not keep a large buffer in memory.
+    return this.#store.hold?.(bytes) ?? [bytes.length < bytes.buffer.byteLength / 2 ? new Uint8Array(bytes) : bytes];
+  }
+
   /** Reads an extent and verifies its checksum. */
   read(extent: Extent): Task<Uint8Array> {
     const { position, size, crc } = extent;

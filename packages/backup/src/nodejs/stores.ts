@@ -20,6 +20,10 @@ export class Stores implements ObjectStore {
     return this.#own?.put(key, content, done) ?? failUnset(done);
   }
 
+  hold(bytes: Uint8Array): readonly Uint8Array[] | null {
+    return this.#own?.hold(bytes) ?? null;
+  }
+
   get(key: string, range: ByteRange | null, done: (result: Uint8Array | null | Error) => void): Abort {
     return this.#own?.get(key, range, done) ?? failUnset(done);
   }

@@ -4,6 +4,7 @@ import { rejected } from "../error.ts";
 import type { Abort, ByteRange, Content, ListPage, ObjectStore } from "../ports.ts";
 import { type Driver, type FromThread, storeError, type ToThread } from "./driver.ts";
 import { formatParameters, type StoreLocation } from "./store-url.ts";
+import { UploadBuffers } from "./upload-buffers.ts";
 
 const WORKER_FILE = "./object-store-worker.cjs";
 /** Bounds the memory that requests hold while the thread is blocked, for example by a network file system. */
@@ -15,6 +16,8 @@ interface Request {
   /** Null once it is aborted. */
   done: ((result: never) => void) | null;
   readonly bytes: number;
+  /** The thread may read them until it responds, even after an abort. */
+  readonly chunks: readonly Uint8Array[];
 }
 
 /**
@@ -26,6 +29,7 @@ export class ThreadStore implements ObjectStore {
   readonly parameters: string;
   readonly #location: StoreLocation;
   readonly #requests = new Map<number, Request>();
+  readonly #buffers = new UploadBuffers();
   #worker: Worker | null = null;
   #nextId = 0;
   #unansweredBytes = 0;
@@ -38,6 +42,10 @@ export class ThreadStore implements ObjectStore {
 
   put(key: string, content: Content, done: (error: Error | null) => void): Abort {
     return this.#send({ operation: "put", key, argument: content }, done, content.chunks);
+  }
+
+  hold(bytes: Uint8Array): readonly Uint8Array[] | null {
+    return this.#buffers.hold(bytes);
   }
 
   get(key: string, range: ByteRange | null, done: (result: Uint8Array | null | Error) => void): Abort {
@@ -77,11 +85,12 @@ export class ThreadStore implements ObjectStore {
       return () => clearImmediate(immediate);
     }
     const id = this.#nextId++;
-    const request: Request = { done, bytes: chunks.reduce((sum, { length }) => sum + length, REQUEST_BYTES) };
+    const bytes = chunks.reduce((sum, { length }) => sum + length, REQUEST_BYTES);
+    const request: Request = { done, bytes, chunks };
     this.#worker ??= this.#start();
     this.#requests.set(id, request);
     this.#unansweredBytes += request.bytes;
-    const buffers = chunks.map(({ buffer }) => buffer as ArrayBuffer);
+    const buffers = chunks.flatMap(({ buffer }) => (buffer instanceof SharedArrayBuffer ? [] : [buffer]));
     this.#worker.postMessage({ id, ...message } satisfies ToThread, buffers);
     return () => {
       request.done = null;
@@ -121,6 +130,7 @@ export class ThreadStore implements ObjectStore {
     if (request === undefined) return;
     this.#requests.delete(id);
     this.#unansweredBytes -= request.bytes;
+    this.#buffers.release(request.chunks);
     request.done?.(result as never);
   }
 }

@@ -32,7 +32,7 @@ export class SealedChange {
     this.directory = segmentDirectory(chainKey(partition.key));
     this.#leaderEpoch = leadingEpoch;
     const isCurrent = () => partition.leadingEpoch === leadingEpoch;
-    this.#log = new LogReader(partition, node.host.ports.clock, partition.lastStableOffset, isCurrent);
+    this.#log = new LogReader(partition, node, partition.lastStableOffset, isCurrent);
   }
 
   /** The end of the records that may be sealed. */

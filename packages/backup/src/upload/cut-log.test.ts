@@ -16,7 +16,11 @@ import { Packs } from "./packs.ts";
 const PRODUCER_ID = 7;
 const IN_TRANSACTION = { transactional: true, producerId: PRODUCER_ID, producerEpoch: 0, baseSequence: 0 };
 const HOME = { directory: "", location: "memory:" };
-const NODE = { ...HOME, host: { ports: { clock: { nowMs: () => 0, monotonicMs: () => 0 } } } } as unknown as BackupNode;
+const NODE = {
+  ...HOME,
+  bucket: new Bucket(new MemoryStore(new ManualTime()), ""),
+  host: { ports: { clock: { nowMs: () => 0, monotonicMs: () => 0 } } },
+} as unknown as BackupNode;
 
 /** A tiered partition. The batch with each offset from the log's start on is at that index. */
 function logOf(batches: readonly Uint8Array[], logStartOffset = 0, image: Partial<Partition["image"]> = {}): CutLog {

@@ -24,7 +24,7 @@ export class CutLog extends LogReader {
   constructor(partition: Partition, node: BackupNode, isFull: boolean) {
     // A transaction that is open at the cut may commit, but a restore aborts it, so it must not supersede anything.
     const pin = { fromOffset: partition.replica.logStartOffset, endOffset: partition.lastStableOffset };
-    super(partition, node.host.ports.clock, partition.highWatermark, () => partition.logStart.pin === pin);
+    super(partition, node, partition.highWatermark, () => partition.logStart.pin === pin);
     this.key = chainKey(partition.key);
     this.leaderEpoch = partition.image.leaderEpoch;
     this.startOffset = partition.startOffset;

@@ -1,4 +1,3 @@
-import type { Clock } from "@chronik/broker";
 import { hasRemovedTombstones, type Partition } from "@chronik/broker/internal";
 import { crc32c, crc32cConcat } from "@chronik/crc32c";
 import { readBatches } from "@chronik/kafka-protocol";
@@ -9,6 +8,7 @@ import type { Chain } from "../bucket/chain.ts";
 import { endOffsetOf } from "../bucket/chain-reader.ts";
 import { TransactionScan } from "../bucket/transactions.ts";
 import { REPAIR_ADVICE } from "../messages.ts";
+import type { BackupNode } from "../node.ts";
 
 /** Limits of the bytes read in one event loop turn. */
 const READ_BYTES = { min: 32 * 1024, max: 512 * 1024 };
@@ -40,20 +40,15 @@ export class LogReader {
   readonly endOffset: number;
   /** Why the last read failed. */
   problem: string | null = null;
-  readonly #clock: Pick<Clock, "monotonicMs" | "nowMs">;
+  readonly #node: BackupNode;
   readonly #isCurrent: () => boolean;
   #readBytes = READ_BYTES.min;
 
   /** @param isCurrent Returns false once the log may have been truncated. */
-  constructor(
-    partition: Partition,
-    clock: Pick<Clock, "monotonicMs" | "nowMs">,
-    endOffset: number,
-    isCurrent: () => boolean,
-  ) {
+  constructor(partition: Partition, node: BackupNode, endOffset: number, isCurrent: () => boolean) {
     this.partition = partition;
     this.endOffset = endOffset;
-    this.#clock = clock;
+    this.#node = node;
     this.#isCurrent = isCurrent;
   }
 
@@ -66,13 +61,14 @@ export class LogReader {
     const chunks: Uint8Array[] = [];
     const transactions = new TransactionScan(open);
     const run = { sizeBytes: 0, endOffset: offset, lastEpoch: -1, maxTimestamp: -1, lacksTombstones: false };
-    const nowMs = this.#clock.nowMs();
+    const { clock } = this.#node.host.ports;
+    const nowMs = clock.nowMs();
     let crc = 0;
     while (run.endOffset < endOffset && run.sizeBytes < bytesMax) {
-      const startMs = this.#clock.monotonicMs();
+      const startMs = clock.monotonicMs();
       const range = { offset: run.endOffset, bytesMax: Math.min(this.#readBytes, bytesMax - run.sizeBytes) };
       const loaded = yield* this.#prefetch(range);
-      const wanted = READ_BATCHES.min + READ_BATCHES.perMsOfOtherWork * (this.#clock.monotonicMs() - startMs);
+      const wanted = READ_BATCHES.min + READ_BATCHES.perMsOfOtherWork * (clock.monotonicMs() - startMs);
       const bytes = this.#readNow(loaded === null ? range : { ...range, loaded });
       if (bytes === null) return null;
       if (run.sizeBytes > 0 && run.sizeBytes + bytes.length > bytesMax) break;
@@ -92,9 +88,7 @@ export class LogReader {
         run.maxTimestamp = Math.max(run.maxTimestamp, isUntimed ? nowMs : header.maxTimestamp);
         run.lacksTombstones ||= hasRemovedTombstones(header);
       }
-      // A small part must not keep a large buffer in memory.
-      const chunk = bytes.subarray(0, size);
-      chunks.push(size < bytes.buffer.byteLength / 2 ? new Uint8Array(chunk) : chunk);
+      chunks.push(...this.#node.bucket.hold(bytes.subarray(0, size)));
       run.sizeBytes += size;
       this.#readBytes = Math.min(READ_BYTES.max, Math.max(READ_BYTES.min, Math.ceil((wanted * size) / (count || 1))));
     }
