@@ -7,7 +7,7 @@ import type {
   RecordsReport,
 } from "@chronik/kafka-protocol";
 import type { NodeId, RaftNetwork } from "@chronik/raft-core";
-import type { Disk, ReplicationNetwork, TimerHandle } from "@chronik/wal";
+import type { Disk, ReplicationNetwork, TimerHandle, VerifyingReader } from "@chronik/wal";
 import type { ClusterEventListener, Logger, ProduceTracer } from "./monitoring-ports.ts";
 
 export type * from "./monitoring-ports.ts";
@@ -499,6 +499,8 @@ export interface BrokerPorts {
   readonly disk: Disk;
   /** Allocates a possibly uninitialized buffer for disk reads and client requests. Default: a new `Uint8Array`. */
   readonly allocate?: (sizeBytes: number) => Uint8Array;
+  /** Reads large ranges of recent records for consumers. Default: they are read on the event loop. */
+  readonly verifyingReader?: VerifyingReader;
   readonly network: PeerNetwork;
   /** Decompresses small produced batches, and batches that timestamp lookups or compaction decode. */
   readonly decompression: Decompression;

@@ -13,6 +13,7 @@ export { DirectoryNames } from "./log/directory-names.ts";
 export { listLogDirectories, listLogs } from "./log/find-logs.ts";
 export { isLogFileName, segmentFileName } from "./log/kafka-files.ts";
 export type { SegmentState } from "./log/segment-state.ts";
+export { verifyRead } from "./log/verify-read.ts";
 export { copyFile, setAside } from "./move.ts";
 export { salvageRaftLog } from "./raft/salvage-log.ts";
 export { type RebuiltWal, rebuildWal } from "./rebuild/rebuild-wal.ts";

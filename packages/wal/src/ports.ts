@@ -16,6 +16,11 @@ export interface DiskFile {
    * without it, the scrubber reads through the cache.
    */
   readUncached?(target: Uint8Array, position: number, done: (error: Error | null, sizeBytes: number) => void): void;
+  /**
+   * Lends the operating system's descriptor to a {@link VerifyingReader}. Returns null if part of the range has not
+   * been written to it yet. Optional.
+   */
+  lend?(position: number, sizeBytes: number): DescriptorLoan | null;
   /** Writes all buffers consecutively at `position`, or throws. Keeps no reference to them. */
   write(buffers: readonly Uint8Array[], position: number): void;
   /**
@@ -86,6 +91,29 @@ export interface BatchFrame {
   readonly leaderEpoch: number;
   /** Milliseconds since the Unix epoch, or −1 if the batch has no timestamp. */
   readonly maxTimestamp: number;
+}
+
+/** A descriptor that stays open until {@link end} is called, even if its file is closed. */
+export interface DescriptorLoan {
+  readonly descriptor: number;
+  end(): void;
+}
+
+export interface VerifiedRead {
+  readonly bytes: Uint8Array;
+  /** Size of the whole batches with a valid checksum at the start of the bytes. */
+  readonly verifiedBytes: number;
+}
+
+/** Reads batches from the page cache and verifies them, both on another thread. */
+export interface VerifyingReader {
+  /** Smaller reads are cheaper on the event loop. */
+  readonly bytesMin: number;
+  /**
+   * Reads a range that starts with a batch. Returns false if it declines. Otherwise `done` is called once,
+   * asynchronously, with null unless the whole range was read.
+   */
+  read(file: DiskFile, position: number, sizeBytes: number, done: (result: VerifiedRead | null) => void): boolean;
 }
 
 /** Defines the batch format of the logs. */

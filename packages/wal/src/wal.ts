@@ -25,7 +25,7 @@ import type { PartitionLog } from "./log/partition-log.ts";
 import type { SegmentContext } from "./log/segment-context.ts";
 import { DEFAULT_LOG_SETTINGS, type Done } from "./log/types.ts";
 import { WriteBehind } from "./log/write-behind.ts";
-import type { BatchFraming, Defer, Disk, EventLog, TimerHandle, Timers, WallClock } from "./ports.ts";
+import type { BatchFraming, Defer, Disk, EventLog, TimerHandle, Timers, VerifyingReader, WallClock } from "./ports.ts";
 import { removeKept } from "./recovery/kept-batches.ts";
 import { recover } from "./recovery/recover.ts";
 import { keyOf, type PartitionKey } from "./replication/message.ts";
@@ -53,6 +53,8 @@ export interface OpenWalOptions extends DirectoryOption {
   readonly options?: Partial<WalOptions>;
   /** Allocates a read buffer, which may be uninitialized. Defaults to `new Uint8Array`. */
   readonly allocate?: (sizeBytes: number) => Uint8Array;
+  /** Serves `PartitionLog.loadRecent`. Default: recent data is read on the event loop. */
+  readonly verifyingReader?: VerifyingReader | undefined;
   /**
    * Called once if the journal fails. Nothing more becomes durable, every `done` gets the error, and the node must
    * stop.
@@ -172,7 +174,8 @@ export class Wal {
     const { sliceBytes } = this.#options;
     const walk = new BatchWalk(framing);
     const tailMemory = new TailMemory(this.#options.tailBytes, allocate);
-    this.#context = { disk, framing, pool, pageCache, tailMemory, walk, wallClock, sliceBytes, defer, allocate };
+    const reading = { pageCache, tailMemory, verifyingReader: init.verifyingReader, allocate };
+    this.#context = { disk, framing, pool, walk, wallClock, sliceBytes, defer, ...reading };
     this.#pacer = new Pacer(defer);
     this.#sweeper = new Pacer(defer, 1);
     this.#trash = new Trash({ disk, timers, log: this.#log });

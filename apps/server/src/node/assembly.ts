@@ -11,6 +11,7 @@ import { onViolation } from "@chronik/wal/internal";
 import { nodeAllocate } from "@chronik/wal/node";
 import { openFilesLimit } from "../adapters/file-limit.ts";
 import { type HeldPort, type HeldPorts, holdPort } from "../adapters/held-port.ts";
+import { readingThread } from "../adapters/threads/reading-thread.ts";
 import { compactionThread, recompressionThread, recordsThreads } from "../adapters/threads/threads.ts";
 import type { HttpServer } from "../admin/http-server.ts";
 import { pageCacheBytes } from "../config/memory-shares.ts";
@@ -226,6 +227,7 @@ export class Assembly {
     const close = (part: { close(): void | Promise<void> }) => part.close();
     const threads = {
       recordsReader: await membership.start(() => recordsThreads({ logger }), close),
+      verifyingReader: await membership.start(() => readingThread({ logger }), close),
       recompressor: await membership.start(() => recompressionThread({ logger }), close),
       compactionThread: await membership.start(() => compactionThread({ logger }), close),
     };

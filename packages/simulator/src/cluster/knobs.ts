@@ -25,6 +25,8 @@ export interface ClusterKnobs {
   readonly createTierReader?: BrokerNodeInit["createTierReader"];
   /** Default: the codec in `run-length-codec.ts`. */
   readonly codecs?: Pick<BrokerPorts, "decompression" | "gzip">;
+  /** Default: recent records are read synchronously. */
+  readonly verifyingReader?: BrokerPorts["verifyingReader"];
   /** Default: 0.5 to 1.5 ms. */
   readonly diskLatency?: DiskLatency;
   /** See `SimDisk.writesLater`. Default false. */

@@ -110,6 +110,7 @@ export class SimNode implements Program {
         logger,
         ...(hooks.onEvent && { onEvent: (event) => hooks.onEvent!(id, event) }),
         network: this.network,
+        ...(knobs.verifyingReader && { verifyingReader: knobs.verifyingReader }),
         ...(knobs.codecs ?? runLengthPorts(timers)),
       },
       options: {

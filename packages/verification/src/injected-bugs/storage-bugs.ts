@@ -44,8 +44,8 @@ export const STORAGE_BUGS: readonly InjectedBug[] = [
   {
     name: "corruption: a read does not verify the checksum",
     package: "wal",
-    find: "else if (!framing.verify(target.subarray(end, end + frame.sizeBytes))) {",
-    replace: "else if (end < 0) {",
+    find: "!framing.verify(target.subarray(end, end + frame.sizeBytes))) {",
+    replace: "end < 0) {",
     fault: "batchRot",
   },
   {

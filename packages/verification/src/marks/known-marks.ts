@@ -85,6 +85,7 @@ export const KNOWN_MARKS: readonly string[] = [
   "a producer finds the transaction of its predecessor open",
   "a producer retries EndTxn",
   "a read is served from the cached tail",
+  "a read is verified on another thread",
   "a replica empties a log that does not continue the tiered records",
   "a replica's producers come from a snapshot",
   "a response waits for an earlier one",

@@ -1,8 +1,8 @@
-import { type BrokerError, STANDARD_TOPIC_CONFIG } from "@chronik/broker";
+import { type BrokerError, kafkaBatchFraming, STANDARD_TOPIC_CONFIG } from "@chronik/broker";
 import type { MetadataImage } from "@chronik/broker/testing";
 import { membersOf } from "@chronik/raft-core";
 import { defaultOptions, EventQueue, RandomStreams, SimCluster, SimNetwork, Trace } from "@chronik/simulator/internal";
-import type { SeededRandom } from "@chronik/wal/testing";
+import { type SeededRandom, simVerifyingReader } from "@chronik/wal/testing";
 import { Invariants, SHARE_STATE_TOPIC, Violation } from "../invariants/index.ts";
 import { retentionTimeMax } from "../invariants/retention-time-max.ts";
 import { SimBackup } from "./backup/sim-backup.ts";
@@ -36,6 +36,8 @@ const STATE_SNAPSHOT_BYTES = 256;
 const RECENT_BYTES = 4096;
 /** Small enough that batches are often evicted before every reader has them. */
 const TAIL_BYTES = 4096;
+/** Small enough that consumers often read recent batches on another thread. */
+const THREAD_READ_BYTES_MIN = 200;
 /** Small enough that many batches are processed over several event loop turns. */
 const SLICE_BYTES = 256;
 /** Small enough that many appends are written only to their segments. */
@@ -115,6 +117,7 @@ export class SimWorld {
         ...common,
         broker: { ...common.broker, ...(jobQueue && { acls: ACLS }) },
         createBackup: this.backup?.createService,
+        verifyingReader: simVerifyingReader(kafkaBatchFraming, THREAD_READ_BYTES_MIN),
       },
       hooks: {
         ...recorder?.hooks,

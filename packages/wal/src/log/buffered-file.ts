@@ -1,5 +1,5 @@
 import { assert, isShortage, NotWrittenError } from "../errors.ts";
-import type { DiskFile } from "../ports.ts";
+import type { DescriptorLoan, DiskFile } from "../ports.ts";
 import type { Done } from "./types.ts";
 import type { FlushTarget, WriteBehind } from "./write-behind.ts";
 
@@ -97,9 +97,16 @@ export class BufferedFile implements DiskFile, FlushTarget {
     return end <= this.#end ? count : count + this.#file.read(target.subarray(count), this.#end);
   }
 
+  lend(position: number, sizeBytes: number): DescriptorLoan | null {
+    return this.#isOnDisk(position, sizeBytes) ? (this.#file.lend?.(position, sizeBytes) ?? null) : null;
+  }
+
+  #isOnDisk(position: number, sizeBytes: number): boolean {
+    return this.#isEmpty || position + sizeBytes <= this.#start || position >= this.#end;
+  }
+
   readLater(target: Uint8Array, position: number, done: (error: Error | null, sizeBytes: number) => void): void {
-    const isOnDisk = this.#isEmpty || position + target.length <= this.#start || position >= this.#end;
-    if (isOnDisk) return this.#file.readLater!(target, position, done);
+    if (this.#isOnDisk(position, target.length)) return this.#file.readLater!(target, position, done);
     const headBytes = Math.max(0, this.#start - position);
     let tailBytes = 0;
     let tailError: Error | null = null;

@@ -98,6 +98,10 @@ export class CachedTail {
     this.#memory.add(costBytes, this.#eviction(frames.length));
   }
 
+  has(offset: number): boolean {
+    return this.#indexOf(offset) >= 0;
+  }
+
   /** Returns whole batches as a read of the segments would, or null if the batch with `offset` is not cached. */
   read(offset: number, endOffset: number, bytesMax: number): Uint8Array | null {
     const batches = this.#batches;

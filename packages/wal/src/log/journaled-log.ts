@@ -249,6 +249,10 @@ export class JournaledLog implements OwnedLog {
     this.#reader.readAhead(range, done);
   }
 
+  loadRecent(range: ReadRange, done: (part: LoadedPart | null) => void): boolean {
+    return this.#reader.loadRecent(range, done);
+  }
+
   sizeBetween(offset: number, endOffset: number): number {
     return this.#reader.sizeBetween(offset, endOffset);
   }

@@ -1,6 +1,7 @@
-import { describe, expect, test } from "vitest";
-import { emptyBatch } from "../../test/kafka-batch.ts";
+import { describe, expect, test, vi } from "vitest";
+import { emptyBatch, framing } from "../../test/kafka-batch.ts";
 import { segmentFile, TOPIC_ID, WalFixture } from "../../test/wal-fixture.ts";
+import { simVerifyingReader } from "../testing/sim-verifying-reader.ts";
 import type { PartitionLog } from "./partition-log.ts";
 import type { LoadedPart } from "./types.ts";
 
@@ -44,23 +45,69 @@ function outcome(log: PartitionLog, loaded?: LoadedPart): string {
   }
 }
 
-describe("prefetched data is used only while it is still valid, if the log", () => {
-  test.each(Object.entries(CHANGES))("%s", (_what, change) => {
-    for (let steps = 0; steps < 4; steps++) {
-      const fixture = new WalFixture();
-      const log = grown(fixture);
-      const parts: (LoadedPart | null)[] = [];
-      log.readAhead({ offset: OFFSET, bytesMax: 10_000 }, (part) => parts.push(part));
-      for (let left = steps; left > 0; left--) fixture.scheduler.step();
-      change(fixture, log);
-      do {
-        const [part] = parts;
-        if (part) expect(outcome(log, part)).toBe(outcome(log));
-      } while (fixture.scheduler.step());
-      expect(parts).toHaveLength(1);
-      expect(fixture.faults).toEqual([]);
+const verifyingReader = simVerifyingReader(framing, 200);
+
+describe.each(["readAhead", "loadRecent"] as const)(
+  "data from %s is used only while it is valid, if the log",
+  (load) => {
+    test.each(Object.entries(CHANGES))("%s", (_what, change) => {
+      for (let steps = 0; steps < 4; steps++) {
+        const fixture = new WalFixture({ verifyingReader });
+        const log = grown(fixture);
+        const parts: (LoadedPart | null)[] = [];
+        log[load]!({ offset: OFFSET, bytesMax: 10_000 }, (part) => parts.push(part));
+        for (let left = steps; left > 0; left--) fixture.scheduler.step();
+        change(fixture, log);
+        do {
+          const [part] = parts;
+          if (part) expect(outcome(log, part)).toBe(outcome(log));
+        } while (fixture.scheduler.step());
+        expect(parts).toHaveLength(1);
+        expect(fixture.faults).toEqual([]);
+      }
+    });
+  },
+);
+
+test("a large recent read is verified only by the reader, and a small one is declined", () => {
+  const verify = vi.fn(framing.verify);
+  const fixture = new WalFixture({ verifyingReader, framing: { ...framing, verify } });
+  const log = grown(fixture);
+  const parts: (LoadedPart | null)[] = [];
+  expect(log.loadRecent!({ offset: OFFSET, bytesMax: 199 }, (part) => parts.push(part))).toBe(false);
+  expect(log.loadRecent!({ offset: OFFSET, bytesMax: 10_000 }, (part) => parts.push(part))).toBe(true);
+  fixture.settle();
+  const plain = outcome(log);
+  verify.mockClear();
+  expect(parts.map((part) => outcome(log, part!))).toEqual([plain]);
+  expect(verify).not.toHaveBeenCalled();
+});
+
+test("no flipped bit changes the result of a read that was verified on another thread", () => {
+  const fixture = new WalFixture({ verifyingReader });
+  const log = grown(fixture);
+  const range = { offset: OFFSET, bytesMax: 10_000, staysOnline: true };
+  const read = (loaded?: LoadedPart | null): string => {
+    try {
+      return log.read({ ...range, ...(loaded && { loaded }) }).join();
+    } catch (error) {
+      return (error as { code: string }).code;
     }
-  });
+  };
+  const results = new Set<string>();
+  const segmentBytes = log.read({ offset: 4, bytesMax: 10_000 }).length;
+  const batchBytes = segmentBytes / 4;
+  for (let byte = batchBytes; byte < segmentBytes; byte++) {
+    fixture.disk.rot(fixture.file(segmentFile(4)), byte, 1);
+    let loaded: LoadedPart | null = null;
+    expect(log.loadRecent!(range, (part) => (loaded = part))).toBe(true);
+    fixture.settle();
+    expect(read(loaded), `byte ${byte}`).toBe(read());
+    results.add(read(loaded));
+    fixture.disk.rot(fixture.file(segmentFile(4)), byte, 1);
+  }
+  // An error, one batch, or two.
+  expect(results.size).toBe(3);
 });
 
 test("a read uses prefetched data, also from the middle of a batch or for an oversized batch", () => {

@@ -55,6 +55,16 @@ export class LogReader {
     this.#log.home.context.defer(() => done(null));
   }
 
+  loadRecent(range: ReadRange, done: (part: LoadedPart | null) => void): boolean {
+    try {
+      const whole = this.#readable(range);
+      return whole !== null && this.#onSegments(range, (segments) => segments.loadRecent(whole, done));
+    } catch {
+      // The next read reports the error.
+      return false;
+    }
+  }
+
   sizeBetween(offset: number, endOffset: number): number {
     const whole = this.#readable({ offset, endOffset, bytesMax: 0 });
     if (whole === null) return this.#access.files.waiting === null ? 0 : Number.POSITIVE_INFINITY;

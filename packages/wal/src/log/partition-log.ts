@@ -139,6 +139,12 @@ export interface PartitionLog extends ReplicaLog {
   readAhead(range: ReadRange, done: (part: LoadedPart | null) => void): void;
 
   /**
+   * Like {@link readAhead} for a recent range, whose checksums it also verifies on the other thread. Returns false
+   * without calling `done` if the caller should read the range at once, for example because it is small.
+   */
+  loadRecent?(range: ReadRange, done: (part: LoadedPart | null) => void): boolean;
+
+  /**
    * Returns the total size of the batches from the one containing `offset` that end before `endOffset`. Returns
    * `Infinity` if they are not all in the last segment, which is enough data for any reader.
    *

@@ -1,4 +1,4 @@
-import type { BatchFraming, Defer, Disk, WallClock } from "../ports.ts";
+import type { BatchFraming, Defer, Disk, VerifyingReader, WallClock } from "../ports.ts";
 import type { BatchWalk } from "./batch-walk.ts";
 import type { TailMemory } from "./cached-tail.ts";
 import type { FilePool } from "./file-pool.ts";
@@ -13,6 +13,7 @@ export interface SegmentContext {
   readonly walk: BatchWalk;
   readonly pageCache: PageCacheUse;
   readonly tailMemory: TailMemory;
+  readonly verifyingReader: VerifyingReader | undefined;
   readonly wallClock: WallClock;
   /** Bytes of a large batch that are verified or written per event loop turn. */
   readonly sliceBytes: number;

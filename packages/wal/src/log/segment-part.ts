@@ -12,6 +12,8 @@ export class SegmentPart implements LoadedPart {
   readonly position: number;
   readonly first: BatchFrame;
   readonly bytes: Uint8Array;
+  /** See `VerifiedRead`. */
+  readonly verifiedBytes: number;
   readonly #truncations: number;
 
   constructor(
@@ -21,12 +23,14 @@ export class SegmentPart implements LoadedPart {
       readonly position: number;
       readonly first: BatchFrame;
       readonly bytes: Uint8Array;
+      readonly verifiedBytes?: number;
     },
   ) {
     this.segment = segment;
     this.position = part.position;
     this.first = part.first;
     this.bytes = part.bytes;
+    this.verifiedBytes = part.verifiedBytes ?? 0;
     this.#truncations = part.truncations;
   }
 
@@ -39,6 +43,7 @@ export class SegmentPart implements LoadedPart {
 
 /** The part of a segment to prefetch. */
 export interface WantedPart {
+  readonly segment: Segment;
   readonly offset: number;
   /** The batch that contains the offset, or an earlier one. */
   readonly from: BatchAnchor;
@@ -51,8 +56,7 @@ export interface WantedPart {
  */
 export function loadPart(
   context: Pick<SegmentContext, "allocate" | "framing" | "defer" | "pageCache">,
-  segment: Segment,
-  { offset, from, sizeBytes }: WantedPart,
+  { segment, offset, from, sizeBytes }: WantedPart,
   done: (part: SegmentPart | null) => void,
 ): void {
   const { truncations } = segment;
@@ -75,7 +79,31 @@ export function loadPart(
     // The batch starts here or later and was not read completely. If there is no more to read, the segment is corrupt.
     const neededBytes = Math.max(sizeBytes, first?.sizeBytes ?? 0);
     if (at === 0 && Math.min(neededBytes, segment.sizeBytes - position) <= readBytes) return done(null);
-    loadPart(context, segment, { offset, from: anchor, sizeBytes: neededBytes }, done);
+    loadPart(context, { segment, offset, from: anchor, sizeBytes: neededBytes }, done);
+  });
+}
+
+/** Like {@link loadPart}, with the verifying reader. Returns false if the part is too small or the reader declines. */
+export function loadVerifiedPart(
+  context: Pick<SegmentContext, "framing" | "verifyingReader">,
+  { segment, offset, from, sizeBytes }: WantedPart,
+  done: (part: SegmentPart | null) => void,
+): boolean {
+  const reader = context.verifyingReader!;
+  const { truncations } = segment;
+  const bytesMax = Math.min(sizeBytes, segment.sizeBytes - from.position);
+  const handle = bytesMax < reader.bytesMin ? null : openedFile(segment);
+  if (handle === null) return false;
+  return reader.read(handle, from.position, bytesMax, (read) => {
+    const found = read && find(context, read.bytes, from, offset);
+    if (!found?.first) return done(null);
+    const { position } = found.anchor;
+    const at = position - from.position;
+    const verifiedBytes = read!.verifiedBytes - at;
+    if (verifiedBytes < found.first.sizeBytes) return done(null);
+    SIMULATION: globalThis.chronikSometimes?.("a read is verified on another thread");
+    const bytes = read!.bytes.subarray(at);
+    done(new SegmentPart(segment, { truncations, position, first: found.first, bytes, verifiedBytes }));
   });
 }
 

@@ -1,6 +1,6 @@
 import { assert, isShortage } from "../errors.ts";
 import type { Replacement } from "../frames.ts";
-import type { BatchFrame } from "../ports.ts";
+import type { BatchFrame, VerifiedRead } from "../ports.ts";
 import { isLargeBatch } from "./append-ahead.ts";
 import { CachedTail } from "./cached-tail.ts";
 import type { CorruptRange } from "./corrupt-ranges.ts";
@@ -9,7 +9,7 @@ import type { PooledFile } from "./file-pool.ts";
 import { finishReplacement } from "./finish-replacement.ts";
 import { RecentWrites } from "./recent-writes.ts";
 import { Segment } from "./segment.ts";
-import { loadPart, SegmentPart } from "./segment-part.ts";
+import { loadPart, loadVerifiedPart, SegmentPart, type WantedPart } from "./segment-part.ts";
 import type { SegmentHome, SegmentState } from "./segment-state.ts";
 import { slice } from "./slice.ts";
 import { StateSnapshots } from "./state-snapshots.ts";
@@ -172,13 +172,27 @@ export class SegmentStore {
   }
 
   /** See `PartitionLog.readAhead`. `range.offset` must be below the end of the store. */
-  readAhead({ offset, bytesMax }: StoreRange, done: (part: SegmentPart | null) => void): void {
+  readAhead(range: StoreRange, done: (part: SegmentPart | null) => void): void {
+    const wanted = this.#wantedPart(range);
+    if (wanted === null) this.#home.context.defer(() => done(null));
+    else loadPart(this.#home.context, wanted, done);
+  }
+
+  /** See `PartitionLog.loadRecent`. `range.offset` must be below the end of the store. */
+  loadRecent(range: StoreRange, done: (part: SegmentPart | null) => void): boolean {
+    const { context } = this.#home;
+    if (context.verifyingReader === undefined || (range.isShared && this.#tail.has(range.offset))) return false;
+    const wanted = this.#wantedPart(range);
+    return wanted !== null && loadVerifiedPart(context, wanted, done);
+  }
+
+  #wantedPart({ offset, bytesMax }: StoreRange): WantedPart | null {
     const hint = this.#hintAt(offset);
     const segment = hint?.segment ?? this.segmentOf(offset);
     // A prefetch would trust the length in the header.
-    if (segment.corrupt.containing(offset) !== undefined) return this.#home.context.defer(() => done(null));
+    if (segment.corrupt.containing(offset) !== undefined) return null;
     const from = hint ? { position: hint.position, baseOffset: offset } : segment.anchorBefore(offset);
-    loadPart(this.#home.context, segment, { offset, from, sizeBytes: Math.min(bytesMax, READ_BYTES_MAX) }, done);
+    return { segment, offset, from, sizeBytes: Math.min(bytesMax, READ_BYTES_MAX) };
   }
 
   /** Reads whole batches from one segment. See `ReplicaLog.read`. `range.offset` must be below the end of the store. */
@@ -221,10 +235,16 @@ export class SegmentStore {
     const wanted = Math.min(bytesMax, target.length, segment.sizeBytes - position);
     const read = segment.file.handle.read(target.subarray(0, wanted), position);
     if (read < wanted) throw segment.corruptionAt(position + read, "the file ends here");
-    return this.#wholeBatches(range, { segment, position, offset: baseOffset }, target, wanted);
+    return this.#wholeBatches(
+      range,
+      { segment, position, offset: baseOffset },
+      { bytes: target, verifiedBytes: 0 },
+      wanted,
+    );
   }
 
-  #readLoaded(range: StoreRange, { segment, position, first, bytes }: SegmentPart): Uint8Array {
+  #readLoaded(range: StoreRange, part: SegmentPart): Uint8Array {
+    const { segment, position, first, bytes } = part;
     if (first.lastOffset >= range.endOffset) {
       segment.requireIntact(position, first);
       return bytes.subarray(0, 0);
@@ -232,14 +252,15 @@ export class SegmentStore {
     const bytesMax = Math.max(Math.min(range.bytesMax, READ_BYTES_MAX), first.sizeBytes);
     const wanted = Math.min(bytesMax, bytes.length);
     const location = { segment, position, offset: first.baseOffset };
-    return bytes.subarray(0, this.#wholeBatches(range, location, bytes, wanted));
+    return bytes.subarray(0, this.#wholeBatches(range, location, part, wanted));
   }
 
   /**
    * Verifies the bytes read at `location`, which start with a whole batch. Returns the length of the whole batches
    * below the end of the range and before any corruption. Throws if the first batch is corrupt.
    */
-  #wholeBatches(range: StoreRange, location: BatchLocation, target: Uint8Array, wanted: number): number {
+  #wholeBatches(range: StoreRange, location: BatchLocation, read: VerifiedRead, wanted: number): number {
+    const { bytes: target, verifiedBytes } = read;
     const { framing } = this.#home.context;
     const { segment, position } = location;
     let end = 0;
@@ -249,7 +270,7 @@ export class SegmentStore {
       const frame = framing.frame(target, end);
       if (frame?.baseOffset !== offset) problem = `offset ${offset} should start here`;
       else if (frame.lastOffset >= range.endOffset || end + frame.sizeBytes > wanted) break;
-      else if (!framing.verify(target.subarray(end, end + frame.sizeBytes))) {
+      else if (end + frame.sizeBytes > verifiedBytes && !framing.verify(target.subarray(end, end + frame.sizeBytes))) {
         problem = `the checksum of the batch with offset ${offset} does not match`;
       } else if (frame.leaderEpoch !== range.epochAt(frame.lastOffset)) {
         // Kafka's checksum excludes the epoch, because leaders stamp it.

@@ -16,7 +16,7 @@ import { dirname } from "node:path";
 import { performance } from "node:perf_hooks";
 import { slice } from "../log/slice.ts";
 import type { Done } from "../log/types.ts";
-import type { DiskFile } from "../ports.ts";
+import type { DescriptorLoan, DiskFile } from "../ports.ts";
 import { blockFreer } from "./block-freer.ts";
 import { closeFile } from "./close-file.ts";
 import { openDirect, readDirect, writeDirect } from "./direct-io.ts";
@@ -107,6 +107,11 @@ export class NodeFile implements DiskFile {
       else done(outcome, 0);
     };
     if (!readDirect(directFd, { target, position }, ended)) ended("unsupported");
+  }
+
+  lend(): DescriptorLoan {
+    this.#callsInFlight++;
+    return { descriptor: this.#fd, end: () => this.#callEnded() };
   }
 
   write(buffers: readonly Uint8Array[], position: number): void {

@@ -13,3 +13,4 @@ export { NO_SEGMENTS } from "./no-segments.ts";
 export { SeededRandom } from "./random.ts";
 export { SimDisk } from "./sim-disk.ts";
 export { SimScheduler } from "./sim-scheduler.ts";
+export { simVerifyingReader } from "./sim-verifying-reader.ts";

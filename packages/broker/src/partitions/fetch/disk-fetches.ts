@@ -21,7 +21,8 @@ export interface ReadingFetch {
 class DiskFetch {
   readonly #fetch: ReadingFetch;
   readonly #parts: readonly FetchedPartition[];
-  readonly #ended: () => void;
+  /** Null unless the fetch is one of those that may read from disk. */
+  readonly #ended: (() => void) | null;
   #bytesLeft: number;
   #isFirst = true;
   #at = 0;
@@ -30,7 +31,7 @@ class DiskFetch {
   constructor(
     fetch: ReadingFetch,
     parts: readonly FetchedPartition[],
-    { bytesMax, ended }: { readonly bytesMax: number; readonly ended: () => void },
+    { bytesMax, ended }: { readonly bytesMax: number; readonly ended: (() => void) | null },
   ) {
     this.#fetch = fetch;
     this.#parts = parts;
@@ -39,23 +40,27 @@ class DiskFetch {
   }
 
   resume(): void {
+    const mayReadDisk = this.#ended !== null;
+    const mayBeStale = mayReadDisk || this.#loads > 0;
     while (this.#at < this.#parts.length && (this.#bytesLeft > 0 || this.#isFirst)) {
       const part = this.#parts[this.#at++]!;
-      if (part.isRecent) this.#read(part);
-      else if (this.#loads < PARTITIONS_MAX) return this.#load(part);
+      const loaded = (): void => this.#continueWith(part);
+      if (!mayReadDisk || part.isRecent) {
+        if (this.#loads > 0) this.#fetch.refresh([part]);
+        if (part.loadRecent(this.#bytesLeft, loaded)) return;
+        this.#read(part);
+      } else if (this.#loads < PARTITIONS_MAX) return part.load(this.#bytesLeft, loaded);
     }
-    this.#fetch.refresh(this.#parts);
+    if (mayBeStale) this.#fetch.refresh(this.#parts);
     this.#fetch.respond();
-    this.#ended();
+    this.#ended?.();
   }
 
-  #load(part: FetchedPartition): void {
+  #continueWith(part: FetchedPartition): void {
     this.#loads++;
-    part.load(this.#bytesLeft, () => {
-      this.#fetch.refresh([part]);
-      this.#read(part);
-      this.resume();
-    });
+    this.#fetch.refresh([part]);
+    this.#read(part);
+    this.resume();
   }
 
   #read(part: FetchedPartition): void {
@@ -63,6 +68,11 @@ class DiskFetch {
     this.#bytesLeft -= sizeBytes;
     if (sizeBytes > 0) this.#isFirst = false;
   }
+}
+
+/** Reads partitions whose records are in memory or in the page cache. Responds at once unless a read is large. */
+export function readRecent(fetch: ReadingFetch, parts: readonly FetchedPartition[], bytesMax: number): void {
+  new DiskFetch(fetch, parts, { bytesMax, ended: null }).resume();
 }
 
 /**

@@ -144,6 +144,23 @@ export class FetchedPartition implements PartitionResponse {
     );
   }
 
+  /** Like {@link load} for recent records. Returns false without calling `done` if they should be read at once. */
+  loadRecent(bytesLeft: number, done: () => void): boolean {
+    if (this.#remote !== null || this.availableBytes === 0) return false;
+    const { fetchOffset: offset, partitionMaxBytes } = this.wanted;
+    const range = {
+      offset,
+      bytesMax: Math.min(partitionMaxBytes, bytesLeft),
+      endOffset: this.#endOffset,
+      isShared: true,
+    };
+    const isStarted = this.partition!.replica.log.loadRecent?.(range, (loaded) => {
+      this.#loaded = loaded;
+      done();
+    });
+    return isStarted === true;
+  }
+
   /** Reads up to `bytesLeft` bytes and returns the size. With `isFirst`, reads at least one batch of any size. */
   read({ bytesLeft, isFirst }: { readonly bytesLeft: number; readonly isFirst: boolean }): number {
     const { partition, wanted } = this;

@@ -4,7 +4,7 @@ import { LeaderHints } from "../leader-hint.ts";
 import { findReadable, findReplica } from "../partition-lookup.ts";
 import type { PartitionServices } from "../services.ts";
 import { ClosestReplica } from "./closest-replica.ts";
-import type { DiskFetches } from "./disk-fetches.ts";
+import { type DiskFetches, readRecent } from "./disk-fetches.ts";
 import { FetchBudget } from "./fetch-budget.ts";
 import type { FetchResults } from "./fetch-session.ts";
 import type { FetchSessions } from "./fetch-sessions.ts";
@@ -86,10 +86,8 @@ export abstract class PendingFetch implements FetchResults {
     const parts = this.parts.filter(({ availableBytes }) => availableBytes > 0);
     const { memoryBytes, bytesMax } = this.#budget;
     if (memoryBytes === 0 && parts.length > 0) return this.#awaitMemory();
-    if (parts.some(({ isRecent }) => !isRecent)) return this.node.disk.read(this, parts, bytesMax);
-    let bytes = 0;
-    for (const part of parts) bytes += part.read({ bytesLeft: bytesMax - bytes, isFirst: bytes === 0 });
-    this.respond();
+    if (parts.every(({ isRecent }) => isRecent)) readRecent(this, parts, bytesMax);
+    else this.node.disk.read(this, parts, bytesMax);
   }
 
   /**
