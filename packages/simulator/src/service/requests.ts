@@ -4,9 +4,14 @@ import { RunFailure } from "./failure.ts";
 import type { FaultInjector } from "./fault-injector.ts";
 import { HOP_HEADERS } from "./http-services.ts";
 import type { Instance } from "./process-settings.ts";
-import type { Simulation } from "./run.ts";
+import type { Settings } from "./settings.ts";
 import type { InputRequest, SentRequest } from "./types.ts";
 import type { World } from "./world.ts";
+
+export interface RequestSettings extends Settings {
+  /** The last requests of a list, which wait until the service has had `settleMs` to recover from the faults. */
+  readonly heldRequests?: { readonly list: string; readonly count: number };
+}
 
 /** The name of the process that sends them. */
 export const REQUEST_SENDER = "requests";
@@ -15,7 +20,7 @@ const POLL_MS = 50;
 const TIMEOUT_MS = 30_000;
 
 /** Returns the process that sends the requests. Only HTTP faults act on it. */
-export function requestSender(world: World, settings: Simulation, faults: FaultInjector): Instance {
+export function requestSender(world: World, settings: RequestSettings, faults: FaultInjector): Instance {
   const run = () => Promise.all(settings.requests.map((list) => sendAll(world, settings, faults, list)));
   return { name: REQUEST_SENDER, process: REQUEST_SENDER, run, hasFaults: false, gracePeriodMs: 0, cwd: undefined };
 }
@@ -23,9 +28,9 @@ export function requestSender(world: World, settings: Simulation, faults: FaultI
 /** Sends one request at a time, each once. As behind a load balancer, a request waits until an instance listens. */
 async function sendAll(
   world: World,
-  settings: Simulation,
+  settings: RequestSettings,
   faults: FaultInjector,
-  { name, to, input }: Simulation["requests"][number],
+  { name, to, input }: Settings["requests"][number],
 ): Promise<void> {
   const sent: SentRequest[] = [];
   world.requests.set(name, sent);

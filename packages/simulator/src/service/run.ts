@@ -10,7 +10,7 @@ import { LateConsumer, LateConsumerDetector } from "./late-consumers.ts";
 import { type ClusterContents, Operator } from "./operator.ts";
 import type { Databases } from "./postgres/databases.ts";
 import type { Wait } from "./postgres/wait.ts";
-import { REQUEST_SENDER, requestSender } from "./requests.ts";
+import { REQUEST_SENDER, type RequestSettings, requestSender } from "./requests.ts";
 import type { Settings } from "./settings.ts";
 import { settle } from "./settle.ts";
 import { Supervisor } from "./supervisor.ts";
@@ -46,7 +46,7 @@ export interface Run {
 }
 
 /** The settings, and what all runs of a simulation share. */
-export interface Simulation extends Settings {
+export interface Simulation extends RequestSettings {
   readonly database?: Databases | undefined;
   /** Time between the start of the processes and that of the input and the faults. Default: 0. */
   readonly startupMs?: number;
@@ -56,8 +56,6 @@ export interface Simulation extends Settings {
   readonly onWorld?: (world: World) => void;
   /** Called at the end of `startupMs`. `wait` advances simulated time. */
   readonly beforeInput?: (world: World, wait: (durationMs: number) => Promise<void>) => Promise<void>;
-  /** The last requests of a list, which wait until the service has had `settleMs` to recover from the faults. */
-  readonly heldRequests?: { readonly list: string; readonly count: number };
 }
 
 /** Returns all faults of a seed. */
