@@ -1,6 +1,6 @@
 import type { TimerHandle } from "@chronik/wal";
 import type { ClientConnection, ResponseMemoryBudget } from "../../ports.ts";
-import { type Reader, type ResponseMemoryPool, STALLED_MS } from "./memory-pool.ts";
+import { type Reader, type ResponseMemoryPool, SMALL_BYTES_MIN, STALLED_MS } from "./memory-pool.ts";
 
 /** More than the socket buffers at both ends can hold, so a client that has accepted this much is reading. */
 const PROVEN_READER_BYTES = 8 * 1024 * 1024;
@@ -85,6 +85,14 @@ export class ClientReader implements Reader, ResponseMemoryBudget {
     return this.#options.connection.takenBytes === undefined ? 0 : this.#unsentBytes;
   }
 
+  /**
+   * Responses are written in order. If a fetch waits for memory while later responses of its connection fill the pool,
+   * only closing the connection releases them.
+   */
+  get isBlocked(): boolean {
+    return this.#waiting.length > 0 && this.#readyBytes > SMALL_BYTES_MIN;
+  }
+
   get movedBytes(): number {
     return this.#options.connection.takenBytes ?? 0;
   }
@@ -166,9 +174,9 @@ export class ClientReader implements Reader, ResponseMemoryBudget {
   }
 
   evict(): void {
-    this.#options.close(
-      `it does not read its responses, which hold ${this.idleBytes} bytes that other clients wait for ` +
-        "(queued.max.response.bytes)",
-    );
+    const reason = this.isBlocked
+      ? `it has pipelined requests behind a fetch, and their responses hold ${this.#readyBytes} bytes`
+      : `it does not read its responses, which hold ${this.idleBytes} bytes`;
+    this.#options.close(`${reason} that other clients wait for (queued.max.response.bytes)`);
   }
 }

@@ -29,6 +29,8 @@ const EVICTIONS_PER_TURN = 20;
 export interface PoolMember {
   /** Bytes held until the client sends or reads more; 0 if the connection is waiting for the broker. */
   readonly idleBytes: number;
+  /** Whether the member holds memory that it cannot release until it is admitted. */
+  readonly isBlocked?: boolean;
   /** Total bytes that the client has transferred. */
   readonly movedBytes: number;
   /** Called when a waiter is admitted. */
@@ -145,7 +147,7 @@ abstract class MemoryPool<Member extends PoolMember> {
   }
 
   #isStalled(member: Member): boolean {
-    if (member.idleBytes === 0 || this.waiting.has(member)) {
+    if (!member.isBlocked && (member.idleBytes === 0 || this.waiting.has(member))) {
       this.#progress.delete(member);
       return false;
     }
@@ -245,7 +247,7 @@ export class RequestMemoryPool extends MemoryPool<Sender> {
 /** The kernel accepts a response of this size immediately, as long as the client keeps reading. */
 const SMALL_BYTES = 64 * 1024;
 /** The size allowed for a small response however full the pool is. */
-const SMALL_BYTES_MIN = 4 * 1024;
+export const SMALL_BYTES_MIN = 4 * 1024;
 /** Response bytes per event loop turn after which unproven readers queue. Producing them takes a few milliseconds. */
 const RESPONSE_BYTES_PER_TURN = 4 * 1024 * 1024;
 /** Interval between admissions of readers, which leaves the event loop free for other clients. */

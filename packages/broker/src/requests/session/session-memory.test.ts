@@ -42,8 +42,8 @@ function produceOf(sizeBytes: number): Uint8Array {
 }
 
 /** Builds a fetch for this many bytes of records. */
-function fetchOf(sizeBytes: number): Uint8Array {
-  const waits = { maxWaitMs: 1, minBytes: 1, maxBytes: sizeBytes };
+function fetchOf(sizeBytes: number, maxWaitMs = 1): Uint8Array {
+  const waits = { maxWaitMs, minBytes: 1, maxBytes: sizeBytes };
   return request(fetch, { ...waits, isolationLevel: 0, sessionEpoch: 0, topics: [] });
 }
 
@@ -60,13 +60,14 @@ class Node {
     [produce.key, handler(produce, (_request, _context, respond) => respond({ responses: [] })) as unknown as Handler],
     [
       fetch.key,
-      handler(fetch, ({ maxBytes }, { responseMemory }, respond) => {
+      handler(fetch, ({ maxBytes, maxWaitMs }, { responseMemory }, respond) => {
         const response = { partitionIndex: 0, errorCode: 0, highWatermark: 1, abortedTransactions: null };
         const records = new Uint8Array(maxBytes);
         const send = () =>
           respond({ errorCode: 0, sessionId: 0, responses: [{ topic: "t", partitions: [{ ...response, records }] }] });
-        if (maxBytes <= responseMemory!.bytesMax) send();
-        else responseMemory!.wait(send);
+        const read = () => (maxBytes <= responseMemory!.bytesMax ? send() : responseMemory!.wait(send));
+        if (maxWaitMs > 1) this.turns.set(maxWaitMs, read);
+        else read();
       }) as unknown as Handler,
     ],
   ]);
@@ -224,6 +225,18 @@ describe("the response memory pool", () => {
     }
     expect(slow!.connection.closeReason).toBe(null);
     expect(deaf.filter(({ connection }) => connection.closeReason !== null).length).toBeGreaterThan(5);
+  });
+
+  it("evicts a client whose later responses fill the pool while its first fetch waits for memory", () => {
+    const node = new Node();
+    const blocked = new Client(node, Buffer.concat([fetchOf(300 * KB, 500), LARGE, LARGE, LARGE]));
+    node.run([blocked], 1000);
+    const other = new Client(node, LARGE);
+    node.run([blocked, other], 5000);
+    expect([blocked.responseCount, other.responseCount]).toEqual([0, 0]);
+    node.run([blocked, other], 6000);
+    expect(blocked.connection.closeReason).toContain("pipelined requests behind a fetch");
+    expect(other.responseCount).toBe(1);
   });
 
   it("admits pipelining clients last, and with little memory", () => {
