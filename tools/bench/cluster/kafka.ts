@@ -57,7 +57,7 @@ its cluster must have had 150 s of load (in every case, if the compiler's share 
 settle within --warm-up-seconds gets no figure. The CRC-32C and backup cases have a fixed warm-up instead, and the idle
 case has none.
 
-In the backup case, a proxy discards the uploads, and there is no verdict if the upload rate is below 80% of the produce
+In the backup case, a proxy discards the uploads, and there is no verdict if the upload rate is below 95% of the produce
 rate. A fan-out case has no verdict if a side's median latency is above 100 ms, which shows a backlog.
 
 Dirty pages are flushed between turns. A turn with more than 10% CPU steal is repeated, at most twice. Progress is

@@ -76,8 +76,8 @@ test.each([
 });
 
 test.each([
-  [80, "1.00, met"],
-  [79, "no verdict: the backup did not keep up"],
+  [95, "1.00, met"],
+  [94, "no verdict: the backup did not keep up"],
 ])("a backup that uploads %i of 100 MB/s: %s", (uploadRate, result) => {
   const turns = [turn(BACKUP_CASE, "Chronik", 100, { uploadRate }), turn(BACKUP_CASE, "backup off", 100)];
   expect(format(turns)[2]).toContain(`| ${result} |`);

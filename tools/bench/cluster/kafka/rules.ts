@@ -10,7 +10,7 @@ const WINDOW_TURNS_MIN = { node: 2, jvm: 3 } as const;
 const JVM_CONSECUTIVE_TURNS = 3;
 const JVM_LOAD_S_MIN = 150;
 const BACKLOG_MS = 100;
-const UPLOAD_SHARE_MIN = 0.8;
+const UPLOAD_SHARE_MIN = 0.95;
 
 /** One turn of a warm-up. */
 export interface WarmUpTurn {
