@@ -14,7 +14,10 @@ export interface ObjectStore {
   readonly url: string;
   /** What follows a path in the store's URL: empty, or a query that begins with `?`. Default: empty. */
   readonly parameters?: string;
-  /** Stores an object atomically and durably. Takes ownership of the chunks, none of which may share its buffer. */
+  /**
+   * Stores an object atomically and durably. Takes ownership of the chunks, so each can be stored only once. Unless it
+   * comes from {@link hold}, a chunk must not share its buffer.
+   */
   put(key: string, content: Content, done: (error: Error | null) => void): Abort;
   /**
    * Copies bytes into chunks that are cheaper to keep until their {@link put}, or returns null. The caller must pass on

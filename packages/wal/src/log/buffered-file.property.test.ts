@@ -22,7 +22,8 @@ test("a buffered file behaves like an array of bytes, and a sync makes it durabl
         bytesMax: 16_384,
         inPlaceBytesMin: 800,
       });
-      const file = new BufferedFile(disk.open(PATH, "create"), shared);
+      const inner = Object.assign(disk.open(PATH, "create"), { lend: () => ({ descriptor: 3, end: () => {} }) });
+      const file = new BufferedFile(inner, shared);
       disk.syncFolderNow("/data");
       let model: number[] = [];
       const append = (sizeBytes: number, first: number) => {
@@ -62,6 +63,9 @@ test("a buffered file behaves like an array of bytes, and a sync makes it durabl
         } else if (kind === "step") scheduler.step();
         else if (kind === "wait") scheduler.advance(a);
         expect(file.size()).toBe(model.length);
+        const last = model.slice(position);
+        if (file.lend(position, last.length) !== null)
+          expect([...disk.contents(PATH).subarray(position)]).toEqual(last);
       }
       scheduler.advance(2000);
       expect([...disk.contents(PATH)]).toEqual(model);

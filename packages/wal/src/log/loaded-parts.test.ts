@@ -1,6 +1,7 @@
 import { describe, expect, test, vi } from "vitest";
 import { emptyBatch, framing } from "../../test/kafka-batch.ts";
 import { segmentFile, TOPIC_ID, WalFixture } from "../../test/wal-fixture.ts";
+import type { VerifyingReader } from "../ports.ts";
 import { simVerifyingReader } from "../testing/sim-verifying-reader.ts";
 import type { PartitionLog } from "./partition-log.ts";
 import type { LoadedPart } from "./types.ts";
@@ -45,7 +46,11 @@ function outcome(log: PartitionLog, loaded?: LoadedPart): string {
   }
 }
 
-const verifyingReader = simVerifyingReader(framing, 200);
+/** A new simulated reader accepts its first read. */
+const verifyingReader: VerifyingReader = {
+  bytesMin: 200,
+  read: (...args) => simVerifyingReader(framing, 0).read(...args),
+};
 
 describe.each(["readAhead", "loadRecent"] as const)(
   "data from %s is used only while it is valid, if the log",

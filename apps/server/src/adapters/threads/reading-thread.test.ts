@@ -61,10 +61,10 @@ it("verifies up to the first corrupt or incomplete batch, also if the file is cl
   expect(warnings).toEqual([]);
 }, 30_000);
 
-it("completes the reads of a thread that fails, and declines later ones", async () => {
+it.for(["throw new Error()", "process.exit()"])("completes reads, and declines later ones, after %s", async (end) => {
   const { reader, file, warnings } = await started(`
     const { parentPort } = require("node:worker_threads");
-    parentPort.on("message", () => { throw new Error("broken"); }).postMessage("ready");`);
+    parentPort.on("message", () => { ${end} }).postMessage("ready");`);
   expect(await Promise.all([read(reader, file, 0, 10), read(reader, file, 0, 10)])).toEqual([null, null]);
   expect(await read(reader, file, 0, 10)).toBe("declined");
   expect(warnings).toHaveLength(1);

@@ -51,7 +51,7 @@ export function readingThread({ logger, start }: ThreadsOptions): VerifyingReade
       if (message === "ready") state = "ready";
       else complete(message);
     });
-    thread.unref();
+    thread.on("exit", (code) => fail(new Error(`it exited with code ${code}`))).unref();
   }
 
   return {

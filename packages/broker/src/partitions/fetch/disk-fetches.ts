@@ -26,7 +26,10 @@ class DiskFetch {
   #bytesLeft: number;
   #isFirst = true;
   #at = 0;
-  #loads = 0;
+  #diskReads = 0;
+  #hasWaited = false;
+  /** Set once a batch has not fit. Those of further partitions probably do not either, and are not worth a wait. */
+  #isNearlyFull = false;
 
   constructor(
     fetch: ReadingFetch,
@@ -41,23 +44,22 @@ class DiskFetch {
 
   resume(): void {
     const mayReadDisk = this.#ended !== null;
-    const mayBeStale = mayReadDisk || this.#loads > 0;
     while (this.#at < this.#parts.length && (this.#bytesLeft > 0 || this.#isFirst)) {
       const part = this.#parts[this.#at++]!;
       const loaded = (): void => this.#continueWith(part);
       if (!mayReadDisk || part.isRecent) {
-        if (this.#loads > 0) this.#fetch.refresh([part]);
-        if (part.loadRecent(this.#bytesLeft, loaded)) return;
+        if (this.#hasWaited) this.#fetch.refresh([part]);
+        if (!this.#isNearlyFull && part.loadRecent(this.#bytesLeft, loaded)) return;
         this.#read(part);
-      } else if (this.#loads < PARTITIONS_MAX) return part.load(this.#bytesLeft, loaded);
+      } else if (this.#diskReads++ < PARTITIONS_MAX) return part.load(this.#bytesLeft, loaded);
     }
-    if (mayBeStale) this.#fetch.refresh(this.#parts);
+    if (mayReadDisk || this.#hasWaited) this.#fetch.refresh(this.#parts);
     this.#fetch.respond();
     this.#ended?.();
   }
 
   #continueWith(part: FetchedPartition): void {
-    this.#loads++;
+    this.#hasWaited = true;
     this.#fetch.refresh([part]);
     this.#read(part);
     this.resume();
@@ -65,6 +67,7 @@ class DiskFetch {
 
   #read(part: FetchedPartition): void {
     const sizeBytes = part.read({ bytesLeft: this.#bytesLeft, isFirst: this.#isFirst });
+    if (sizeBytes === 0 && !this.#isFirst) this.#isNearlyFull = true;
     this.#bytesLeft -= sizeBytes;
     if (sizeBytes > 0) this.#isFirst = false;
   }

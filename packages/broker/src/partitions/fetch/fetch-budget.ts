@@ -1,9 +1,6 @@
 import type { RequestContext, ResponseMemoryBudget } from "../../ports.ts";
 
-/**
- * Maximum response size, regardless of the request. It is read and verified in one event loop turn: 8 MiB take about 3
- * ms.
- */
+/** Maximum response size, regardless of the request. Reading it on the event loop takes about 3 ms. */
 const RESPONSE_BYTES_MAX = 8 * 1024 * 1024;
 
 /** The limits on the records of one Fetch or ShareFetch response. */

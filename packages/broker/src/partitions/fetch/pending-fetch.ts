@@ -43,6 +43,11 @@ export abstract class PendingFetch implements FetchResults {
   readonly #closest: ClosestReplica | null;
   #availableBytes = 0;
   #isUrgent = false;
+  /**
+   * What the memory pool allowed when the read of recent records began. It still holds afterward, because later
+   * responses on this connection may have filled the pool meanwhile, and those wait for this one.
+   */
+  #allowedBytes = 0;
 
   constructor(node: FetchNode, received: ReceivedFetch) {
     const { request, context } = received;
@@ -86,7 +91,9 @@ export abstract class PendingFetch implements FetchResults {
     const parts = this.parts.filter(({ availableBytes }) => availableBytes > 0);
     const { memoryBytes, bytesMax } = this.#budget;
     if (memoryBytes === 0 && parts.length > 0) return this.#awaitMemory();
-    if (parts.every(({ isRecent }) => isRecent)) readRecent(this, parts, bytesMax);
+    const isRecent = parts.every((part) => part.isRecent);
+    this.#allowedBytes = isRecent ? memoryBytes : 0;
+    if (isRecent) readRecent(this, parts, bytesMax);
     else this.node.disk.read(this, parts, bytesMax);
   }
 
@@ -94,7 +101,8 @@ export abstract class PendingFetch implements FetchResults {
    * Called when all reads are complete. If a batch exceeds the available memory, it is dropped and read again later.
    */
   respond(): void {
-    if (this.#budget.allows(this.#recordsBytes())) return this.sendResponse();
+    const bytes = this.#recordsBytes();
+    if (bytes <= this.#allowedBytes || this.#budget.allows(bytes)) return this.sendResponse();
     for (const part of this.parts) part.drop();
     this.#awaitMemory();
   }
