@@ -28,13 +28,15 @@ export class ThreadStore implements ObjectStore {
   readonly url: string;
   readonly parameters: string;
   readonly #location: StoreLocation;
+  readonly #startWorker: (location: StoreLocation) => Worker;
   readonly #requests = new Map<number, Request>();
   readonly #buffers = new UploadBuffers();
   #worker: Worker | null = null;
   #nextId = 0;
   #unansweredBytes = 0;
 
-  constructor(location: StoreLocation) {
+  constructor(location: StoreLocation, start: (location: StoreLocation) => Worker = startWorker) {
+    this.#startWorker = start;
     this.url = location.url;
     this.parameters = formatParameters(location);
     this.#location = location;
@@ -99,16 +101,7 @@ export class ThreadStore implements ObjectStore {
   }
 
   #start(): Worker {
-    const file = URL.canParse(WORKER_FILE, import.meta.url) ? new URL(WORKER_FILE, import.meta.url) : null;
-    if (file === null || !existsSync(file)) {
-      throw rejected("the code of the backup's thread is missing; in a bundler, mark @chronik/server as external");
-    }
-    const worker = new Worker(file, {
-      workerData: this.#location,
-      // Otherwise the SDK prints a warning about the end of its support for Node.js 20, and with DEBUG=*, the proxy
-      // agents print credentials.
-      env: { ...process.env, DEBUG: "", AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED: "true" },
-    });
+    const worker = this.#startWorker(this.#location);
     worker.on("message", (response: FromThread) => {
       this.#complete(
         response.id,
@@ -133,4 +126,17 @@ export class ThreadStore implements ObjectStore {
     this.#buffers.release(request.chunks);
     request.done?.(result as never);
   }
+}
+
+function startWorker(location: StoreLocation): Worker {
+  const file = URL.canParse(WORKER_FILE, import.meta.url) ? new URL(WORKER_FILE, import.meta.url) : null;
+  if (file === null || !existsSync(file)) {
+    throw rejected("the code of the backup's thread is missing; in a bundler, mark @chronik/server as external");
+  }
+  return new Worker(file, {
+    workerData: location,
+    // Otherwise the SDK prints a warning about the end of its support for Node.js 20, and with DEBUG=*, the proxy
+    // agents print credentials.
+    env: { ...process.env, DEBUG: "", AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED: "true" },
+  });
 }

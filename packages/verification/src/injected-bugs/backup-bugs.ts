@@ -4,8 +4,8 @@ const BUGS: readonly InjectedBug[] = [
   {
     name: "a cut includes uncommitted records",
     package: "backup",
-    find: "ports.clock, partition.highWatermark, () =>",
-    replace: "ports.clock, partition.replica.logEndOffset, () =>",
+    find: "node, partition.highWatermark, () =>",
+    replace: "node, partition.replica.logEndOffset, () =>",
   },
   {
     name: "a point that lacks a partition counts as complete",
