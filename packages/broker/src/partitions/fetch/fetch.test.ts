@@ -1,7 +1,8 @@
-import { deleteRecords, deleteTopics, errorCodes, fetch, readBatches } from "@chronik/kafka-protocol";
+import { deleteRecords, deleteTopics, errorCodes, fetch } from "@chronik/kafka-protocol";
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import { SimClient } from "../../testing/sim-client.ts";
 import { SimNode } from "../../testing/sim-node.ts";
+import { finishFetch } from "./testing/results.ts";
 
 let sim: SimNode;
 let client: SimClient;
@@ -35,17 +36,7 @@ function fetchBoth() {
   return waiting;
 }
 
-/** Returns each partition's error or batch count. */
-function resultsOf(waiting: ReturnType<typeof fetchBoth>): (string | number)[] {
-  sim.until(() => {
-    reads.shift()?.();
-    return waiting.settled;
-  });
-  return waiting.response!.responses.map(({ partitions: [partition] }) => {
-    const { errorCode, records } = partition!;
-    return errorCode === errorCodes.NONE ? [...readBatches(records!)].length : `error ${errorCode}`;
-  });
-}
+const resultsOf = (waiting: ReturnType<typeof fetchBoth>) => finishFetch(sim, reads, waiting);
 
 describe("a fetch of records that are not in the page cache", () => {
   // As in Kafka. Otherwise a large batch would starve the partitions after it, for a client that keeps their order.

@@ -133,32 +133,26 @@ export class FetchedPartition implements PartitionResponse {
 
   /** Prefetches on another thread, so that {@link read} does not block. */
   load(bytesLeft: number, done: () => void): void {
-    const { wanted } = this;
-    const bytesMax = Math.max(1, Math.min(wanted.partitionMaxBytes, bytesLeft));
-    this.partition!.replica.log.readAhead(
-      { offset: wanted.fetchOffset, bytesMax, endOffset: this.#endOffset },
-      (loaded) => {
-        this.#loaded = loaded;
-        done();
-      },
-    );
+    this.partition!.replica.log.readAhead(this.#rangeOf(bytesLeft), (loaded) => {
+      this.#loaded = loaded;
+      done();
+    });
   }
 
   /** Like {@link load} for recent records. Returns false without calling `done` if they should be read at once. */
   loadRecent(bytesLeft: number, done: () => void): boolean {
     if (this.#remote !== null || this.availableBytes === 0) return false;
-    const { fetchOffset: offset, partitionMaxBytes } = this.wanted;
-    const range = {
-      offset,
-      bytesMax: Math.min(partitionMaxBytes, bytesLeft),
-      endOffset: this.#endOffset,
-      isShared: true,
-    };
-    const isStarted = this.partition!.replica.log.loadRecent?.(range, (loaded) => {
+    const isStarted = this.partition!.replica.log.loadRecent?.(this.#rangeOf(bytesLeft), (loaded) => {
       this.#loaded = loaded;
       done();
     });
     return isStarted === true;
+  }
+
+  #rangeOf(bytesLeft: number): { offset: number; bytesMax: number; endOffset: number; isShared: true } {
+    const { fetchOffset: offset, partitionMaxBytes } = this.wanted;
+    const bytesMax = Math.max(1, Math.min(partitionMaxBytes, bytesLeft));
+    return { offset, bytesMax, endOffset: this.#endOffset, isShared: true };
   }
 
   /** Reads up to `bytesLeft` bytes and returns the size. With `isFirst`, reads at least one batch of any size. */
@@ -171,12 +165,7 @@ export class FetchedPartition implements PartitionResponse {
     const bytesMax = Math.min(wanted.partitionMaxBytes, bytesLeft);
     if (partition === null || this.availableBytes === 0 || (bytesMax <= 0 && !isFirst)) return 0;
     try {
-      const range = {
-        offset: wanted.fetchOffset,
-        bytesMax: Math.max(1, bytesMax),
-        endOffset: this.#endOffset,
-        isShared: true,
-      };
+      const range = this.#rangeOf(bytesLeft);
       const records =
         remote === null
           ? readForConsumer(partition.replica, loaded === null ? range : { ...range, loaded })

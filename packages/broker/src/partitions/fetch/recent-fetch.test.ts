@@ -1,4 +1,4 @@
-import { deleteTopics, encodeRequest, errorCodes, fetch, readBatches } from "@chronik/kafka-protocol";
+import { deleteTopics, encodeRequest, errorCodes, fetch } from "@chronik/kafka-protocol";
 import type { VerifyingReader } from "@chronik/wal";
 import { verifyRead } from "@chronik/wal/internal";
 import { beforeEach, describe, expect, it } from "vitest";
@@ -6,6 +6,7 @@ import { RecordingConnection } from "../../testing/recording-connection.ts";
 import { SimClient } from "../../testing/sim-client.ts";
 import { SimNode } from "../../testing/sim-node.ts";
 import { kafkaBatchFraming } from "../replica/log/batch-framing.ts";
+import { finishFetch } from "./testing/results.ts";
 
 const TOPICS = ["a", "b", "c", "d"];
 const VALUE_BYTES = 6000;
@@ -50,17 +51,7 @@ function send(maxBytes?: number) {
   return client.send(fetch, requestOf(maxBytes), { version: 11 });
 }
 
-/** Returns each partition's error or batch count. */
-function resultsOf(waiting: ReturnType<typeof send>): (string | number)[] {
-  sim.until(() => {
-    reads.shift()?.();
-    return waiting.settled;
-  });
-  return waiting.response!.responses.map(({ partitions: [partition] }) => {
-    const { errorCode, records } = partition!;
-    return errorCode === errorCodes.NONE ? [...readBatches(records!)].length : `error ${errorCode}`;
-  });
-}
+const resultsOf = (waiting: ReturnType<typeof send>) => finishFetch(sim, reads, waiting);
 
 describe("a fetch of recent records that are read on another thread", () => {
   it("responds although the response to a later fetch has filled the memory pool meanwhile", () => {
