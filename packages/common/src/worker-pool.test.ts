@@ -66,3 +66,27 @@ it("completes no job after it is closed", async () => {
   expect(threads.map(({ isTerminated }) => isTerminated)).toEqual([true]);
   expect(results).toEqual([]);
 });
+
+it("completes the jobs of a thread that exits without an error, and reports a failed thread only once", () => {
+  const threads: EventEmitter[] = [];
+  const [errors, results]: [string[], string[]] = [[], []];
+  const start = () => {
+    const thread = Object.assign(new EventEmitter(), { unref: () => {}, postMessage: () => {} });
+    threads.push(thread);
+    return thread as unknown as Worker;
+  };
+  const pool = new WorkerPool<BatchWork, string>({
+    start,
+    threadsMax: 2,
+    jobsPerThreadMax: 1,
+    replacesFailed: false,
+    onError: ({ message }) => errors.push(message),
+    fallback: (_job, done) => done("fallback"),
+  });
+  for (let count = 0; count < 2; count++) pool.run({ batch: new Uint8Array(1) }, (result) => results.push(result));
+  threads[0]!.emit("exit", 0);
+  threads[1]!.emit("error", new Error("broken"));
+  threads[1]!.emit("exit", 1);
+  expect(results).toEqual(["fallback", "fallback"]);
+  expect(errors).toEqual(["it exited with code 0", "broken"]);
+});
