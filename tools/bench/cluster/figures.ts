@@ -10,7 +10,7 @@ export function cpuMsOf(pids: readonly (number | undefined)[]): number {
   return sumOf(pids, (pid) => usageOf(pid)?.cpuMs);
 }
 
-/** Returns a function that reports the total CPU time of the JIT compiler threads of JVMs (0 if unavailable). */
+/** Returns a function that reports the total CPU time of the JIT compiler threads of JVMs (NaN if unavailable). */
 export function watchCompilerThreads(pids: () => readonly (number | undefined)[]): () => number {
   // A JVM ends surplus compiler threads, whose time must stay in the total.
   const cpuMsByThread = new Map<string, number>();

@@ -7,7 +7,7 @@ import { CHECKSUM_CASES } from "./checksums.ts";
 import type { Measured } from "./clusters.ts";
 import { PACED_RECORD_BYTES } from "./paced.ts";
 import { hasBacklog, isBackupBehind } from "./rules.ts";
-import { NOT_SETTLED, type Started, type Turn, unsettledIn } from "./summary.ts";
+import { formatFigure, NOT_SETTLED, type Started, type Turn, unsettledIn } from "./summary.ts";
 
 /** In a target, this stands for the first baseline, as {@link KAFKA} does for Kafka of any version. */
 const BASELINE = "baseline";
@@ -135,7 +135,7 @@ function verdictOf(
 
 function format(value: number | string = ""): string {
   if (typeof value === "string") return value;
-  return Number.isNaN(value) ? "" : value.toFixed(value < 10 ? 2 : value < 20 ? 1 : 0);
+  return Number.isNaN(value) ? "" : formatFigure(value);
 }
 
 function memoryLines(clusters: readonly Started[]): string[] {

@@ -1,5 +1,5 @@
 import { CHRONIK, KAFKA } from "./ceilings.ts";
-import type { Row } from "./summary.ts";
+import { formatFigure, type Row } from "./summary.ts";
 
 const WIDTH = 860;
 const LABEL_WIDTH = 190;
@@ -25,7 +25,7 @@ export function plot(rows: readonly Row[]): string {
       parts.push(
         `<text x="${LABEL_WIDTH - 8}" y="${baseline}" text-anchor="end">${escaped(contender)}</text>`,
         `<rect x="${LABEL_WIDTH}" y="${top}" width="${width}" height="${BAR_HEIGHT}" fill="${fill}"/>`,
-        `<text x="${LABEL_WIDTH + width + 6}" y="${baseline}">${median.toFixed(median < 10 ? 2 : median < 20 ? 1 : 0)}</text>`,
+        `<text x="${LABEL_WIDTH + width + 6}" y="${baseline}">${formatFigure(median)}</text>`,
       );
     }
     y += 8 + contenders.length * LINE;

@@ -112,3 +112,8 @@ export function formatTable(rows: readonly Row[]): string {
 function rounded(value: number): string {
   return value.toFixed(value < 10 ? 1 : 0);
 }
+
+/** Keeps about three significant digits. */
+export function formatFigure(value: number): string {
+  return value.toFixed(value < 10 ? 2 : value < 20 ? 1 : 0);
+}
