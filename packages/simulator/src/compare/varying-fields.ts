@@ -1,4 +1,4 @@
-/** Finds what can still be compared of a field that varies between the runs without faults. */
+/** Finds partial comparisons, such as counts of values, for fields that vary even between runs without faults. */
 import type { Item } from "./snapshot.ts";
 import { NULL } from "./values.ts";
 
@@ -7,7 +7,7 @@ type Runs = readonly (readonly Item[])[];
 /** A field with more values than this is a counter or an amount rather than a status. */
 const TALLIED_VALUES_MAX = 8;
 
-/** A few values can agree by chance, such as the first links of a hash chain. */
+/** Minimum share of a field's values that all runs must have in common. A smaller share may be a coincidence. */
 const STABLE_SHARE_MIN = 0.25;
 
 const ID_OR_TIME_NAME = /(?:^|[._-])(?:u?u?ids?|token|at|time|timestamp|date|hour|minute|ms)(?:\[\])*$/i;

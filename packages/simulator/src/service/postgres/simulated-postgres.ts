@@ -53,7 +53,7 @@ export class SimulatedPostgres {
     return [...this.#databases.values()].flatMap(({ server }) => server.lockWait ?? [])[0];
   }
 
-  /** A warning if clients have asked for different databases, and have got the same one. */
+  /** A warning if connections to several undeclared databases have all reached the default database. */
   get sharingWarning(): string | undefined {
     if (this.#undeclared.size < 2) return undefined;
     return (
