@@ -12,6 +12,8 @@ const logger = { debug: ignore, info: ignore, warn: (message: string) => warning
 
 afterEach(async () => {
   await Promise.all(threads.splice(0).map((thread) => thread.terminate()));
+  // The pool reports each terminated thread, so clear the warnings last.
+  warnings.length = 0;
 });
 
 function started(code: string): () => Worker {

@@ -17,8 +17,9 @@ const batch = encodeBatch({ records });
 const CODECS = ["zstd", "gzip", "snappy", "lz4", "none"] as const;
 
 afterEach(async () => {
-  warnings.length = 0;
   await Promise.all(threads.splice(0).map((thread) => thread.terminate()));
+  // The pool reports each terminated thread, so clear the warnings last.
+  warnings.length = 0;
 });
 
 function recompress(thread: BatchRecompressor, codec: CompressionTarget["codec"], bytes = batch) {

@@ -13,8 +13,9 @@ const ignore = () => {};
 const logger = { debug: ignore, info: ignore, warn: (message: string) => warnings.push(message), error: ignore };
 
 afterEach(async () => {
-  warnings.length = 0;
   await Promise.all(threads.splice(0).map((thread) => thread.terminate()));
+  // The pool reports each terminated thread, so clear the warnings last.
+  warnings.length = 0;
 });
 
 /** Reads a one-record batch that is part of a larger buffer, as in a request. */
