@@ -4,7 +4,7 @@ import { mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { globalEnvironment } from "./command.mjs";
 import { followPage } from "./follow.mjs";
-import { TARBALL_IN_DOCS } from "./pack.mjs";
+import { withTarballs } from "./pack.mjs";
 import { freePorts } from "./ports.mjs";
 
 /** Kafka, Raft and admin ports. */
@@ -20,7 +20,7 @@ export async function followFirstCluster({ steps, directory, tarball, root }) {
         page: join(root, "docs/operations/first-cluster.md"),
         project,
         environment: globalEnvironment(directory),
-        toOwn: (code) => exchange(code, PORTS_OF_PAGE, ports).replaceAll(TARBALL_IN_DOCS, tarball),
+        toOwn: (code) => withTarballs(exchange(code, PORTS_OF_PAGE, ports), { server: tarball }),
         asOnPage: (output) => exchange(output, ports, PORTS_OF_PAGE),
       });
     } catch (error) {

@@ -21,5 +21,15 @@ export async function installExample(name, project, { dependencies, devDependenc
   await runCommand("npm install --no-audit --no-fund", project);
 }
 
-/** The path that the docs use for the packed server. */
-export const TARBALL_IN_DOCS = "/path/to/chronik/packed/chronik-server.tgz";
+/**
+ * Makes the `npm install` commands of a page install this checkout's packages instead of the registry's.
+ *
+ * @param tarballs The packed file of each package, by its name without the scope.
+ */
+export function withTarballs(code, tarballs) {
+  const tarballOf = (name, shortName) => {
+    if (!Object.hasOwn(tarballs, shortName)) throw new Error(`the page installs ${name}, which was not packed`);
+    return tarballs[shortName];
+  };
+  return code.replace(/^npm install .*$/gm, (line) => line.replace(/@chronik\/([\w-]+)(?:@\S+)?/g, tarballOf));
+}

@@ -2,7 +2,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { codeBlocks } from "./markdown.mjs";
-import { installExample, pack } from "./pack.mjs";
+import { installExample, pack, withTarballs } from "./pack.mjs";
 import { runCommand } from "./steps.mjs";
 
 /** Each guide, with the file that has its bug, and the correction that it describes. */
@@ -42,7 +42,7 @@ export async function followGuide(page, project, tarball, [file, correct]) {
   mkdirSync(project);
   writeFileSync(join(project, "package.json"), '{ "type": "module" }');
   const install = blocks.find(({ heading }) => heading === "Install").code;
-  await runCommand(install.replace("/path/to/chronik/packed/chronik-simulator.tgz", tarball), project);
+  await runCommand(withTarballs(install, { simulator: tarball }), project);
   for (const { above, code } of blocks.filter(({ language }) => language === "js" || language === "ts")) {
     writeFileSync(join(project, above.slice(1, -2)), code);
   }

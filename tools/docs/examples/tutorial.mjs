@@ -3,7 +3,7 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { followPage } from "./follow.mjs";
-import { TARBALL_IN_DOCS } from "./pack.mjs";
+import { withTarballs } from "./pack.mjs";
 
 const PORT_OF_PAGE = "localhost:9092";
 
@@ -20,7 +20,7 @@ export async function followTutorial({ steps, directory, tarball, root }) {
       page: join(root, "docs/getting-started/tutorial.md"),
       project,
       environment,
-      toOwn: (code) => code.replaceAll(TARBALL_IN_DOCS, tarball),
+      toOwn: (code) => withTarballs(code, { server: tarball }),
       asOnPage: (output) => output.replaceAll(environment.BROKER ?? /localhost:\d+/g, PORT_OF_PAGE),
       onOutput(output) {
         environment.BROKER ??= /localhost:\d+/.exec(output)?.[0];

@@ -12,11 +12,5 @@ export function firstExample(readme) {
   const [first, ...commands] = installing.text.trim().split("\n");
   const program = blocks.find(({ language }) => SCRIPT.test(language));
   if (commands.length === 0 && program === undefined) throw new Error("its README has no example");
-  return { install: first.split(" ").slice(2).flatMap(toPackageNames), commands, program };
-}
-
-/** The READMEs install packed files, such as `chronik-{wal,crc32c}.tgz`. A release publishes them by name. */
-function toPackageNames(argument) {
-  const names = /\/packed\/chronik-\{?([\w,-]+)\}?\.tgz$/.exec(argument)?.[1];
-  return names === undefined ? argument : names.split(",").map((name) => `@chronik/${name}`);
+  return { install: first.split(" ").slice(2), commands, program };
 }
