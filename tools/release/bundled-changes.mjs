@@ -1,6 +1,7 @@
 // A private package has no version and no changesets: its code reaches users only in the bundles of published packages.
 // This finds the published packages that need a new version because a private package in their bundle has changed.
-import { execFileSync, spawnSync } from "node:child_process";
+import { spawnSync } from "node:child_process";
+import { git } from "./git.mjs";
 import { allPackages, readManifest } from "./public-packages.mjs";
 
 /** Git pathspecs of the files in a private package that may be bundled. */
@@ -59,8 +60,4 @@ function versionCommit({ directory, version }) {
 function hasChanged({ name, directory }, commit) {
   const files = name === "@chronik/testkit" ? BUNDLED_TESTKIT_FILES : BUNDLED_FILES;
   return git(directory, "diff", "--name-only", commit, "--", ...files) !== "";
-}
-
-function git(cwd, ...args) {
-  return execFileSync("git", args, { cwd, encoding: "utf8" }).trim();
 }

@@ -1,16 +1,22 @@
-// Publishes the packages to a local registry, installs each into an empty project as its README says, and runs the
-// README's first example on every supported Node.js version.
+// Runs `npm run release` against a local registry, and checks what the registry then holds. Installs each package into
+// an empty project as its README says, and runs the README's first example on every supported Node.js version.
+import assert from "node:assert/strict";
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { root, toolEnvironment } from "../../../scripts/bootstrap.mjs";
+import { root } from "../../../scripts/bootstrap.mjs";
 import { command } from "../command.mjs";
 import { publicPackages, readManifest } from "../public-packages.mjs";
+import { releasedRepository } from "../repository.mjs";
 import { runExample } from "./example.mjs";
+import { checkPublished, fetchPackument } from "./published.mjs";
 import { firstExample } from "./readme.mjs";
 import { installTools } from "./tools.mjs";
+
+/** On a domain that is reserved for examples. */
+const REPOSITORY_URL = "https://example.com/owner/chronik";
 
 const names = process.argv.slice(2);
 const directories = publicPackages().filter(
@@ -25,7 +31,7 @@ if (directories.length < names.length || directories.length === 0) {
   process.exit(1);
 }
 const scratch = mkdtempSync(join(tmpdir(), "chronik-release-"));
-const { verdaccio, nodes } = installTools();
+const { verdaccio, nodes, render } = installTools();
 const registry = fork(join(import.meta.dirname, "registry.mjs"), [verdaccio, scratch], {
   stdio: ["ignore", 2, 2, "ipc"],
 });
@@ -34,7 +40,7 @@ let failed = 0;
 try {
   const [address] = await Promise.race([once(registry, "message"), once(registry, "exit")]);
   if (typeof address !== "string") throw new Error("the registry did not start; see the messages above");
-  publish(address);
+  await publishTwice(address);
   for (const directory of directories) await check(directory, address);
 } finally {
   registry.kill();
@@ -43,22 +49,35 @@ try {
 console.log(`release: ${passed} passed, ${failed} failed`);
 if (failed > 0 || passed === 0) process.exit(1);
 
-function publish(address) {
-  const userconfig = join(scratch, "npmrc");
-  writeFileSync(userconfig, `//${new URL(address).host}/:_authToken=unused\n`);
-  const env = { ...toolEnvironment(), npm_config_registry: address, npm_config_userconfig: userconfig };
-  command(process.execPath, [join(root, "tools/release/publish.mjs"), "--rehearse"], { cwd: root, env });
+/** Checks that a release is safe to rerun, and that it leaves the manifests and the pages of the checkout unchanged. */
+async function publishTwice(address) {
+  const env = { ...process.env, npm_config_registry: address, REPOSITORY_URL };
+  const publish = () => command("npm", ["run", "release", "--", "--rehearse"], { cwd: root, env });
+  const readRegistry = () =>
+    Promise.all(publicPackages().map((one) => fetchPackument(address, readManifest(one).name)));
+  const readCheckout = () =>
+    publicPackages().flatMap((one) =>
+      ["package.json", "README.md", "CHANGELOG.md"].map((file) => readFileSync(join(one, file), "utf8")),
+    );
+  const checkout = readCheckout();
+  publish();
+  const published = await readRegistry();
+  assert.doesNotMatch(publish(), /is being published/, "the second run tried to publish");
+  assert.deepEqual(await readRegistry(), published, "the second run changed the registry");
+  assert.deepEqual(readCheckout(), checkout, "the release changed the checkout");
+  console.log(`ok      published ${published.length} packages, and none in a second run`);
 }
 
 async function check(directory, address) {
   const { name, version } = readManifest(directory);
   const project = join(scratch, name.split("/")[1]);
   try {
+    await checkPublished(directory, { address, repository: releasedRepository(root, { REPOSITORY_URL }), render });
     const example = firstExample(readFileSync(join(directory, "README.md"), "utf8"));
     mkdirSync(project);
     writeFileSync(join(project, "package.json"), JSON.stringify({ private: true }));
     const options = [
-      `--@chronik:registry=${address}`,
+      `--${name.split("/")[0]}:registry=${address}`,
       `--prefix=${project}`,
       "--prefer-offline",
       "--no-audit",
