@@ -1,0 +1,47 @@
+import { join } from "node:path";
+import { defineConfig } from "vitepress";
+import { readEnvironment } from "../src/environment.mjs";
+import { markdownOptions } from "../src/markdown-options.mjs";
+import { STAGE, WORK } from "../src/paths.mjs";
+import { searchOptions } from "../src/search.mjs";
+import { sidebar } from "../src/sidebar.mjs";
+
+const { base, siteUrl, repositoryUrl } = readEnvironment();
+
+// The theme's named icons can be fetched from another host.
+const CODE_ICON =
+  '<svg viewBox="0 0 24 24"><path d="m8 6-6 6 6 6m8-12 6 6-6 6" fill="none" stroke="currentColor" stroke-width="2"/></svg>';
+
+export default defineConfig({
+  title: "Chronik",
+  description: "A Kafka-compatible message broker written in TypeScript, for tests and for replicated clusters.",
+  lang: "en-US",
+  base,
+  srcDir: STAGE,
+  cacheDir: join(WORK, "vite"),
+  // src/dead-links.mjs checks the result instead, including its anchors.
+  ignoreDeadLinks: true,
+  // Keeps the sidebar and the list of pages out of every HTML file.
+  metaChunk: true,
+  sitemap: siteUrl === undefined ? undefined : { hostname: siteUrl },
+  head: [["link", { rel: "icon", type: "image/svg+xml", href: `${base}logo.svg` }]],
+  markdown: markdownOptions(base),
+  // The search index is one large chunk, which is loaded only when the reader searches.
+  vite: { build: { chunkSizeWarningLimit: 3000 } },
+  themeConfig: {
+    logo: { src: "/logo.svg", alt: "" },
+    nav: [
+      { text: "Get started", link: "/getting-started/install.html", activeMatch: "^/getting-started/" },
+      { text: "Testing", link: "/testing/nodejs.html", activeMatch: "^/testing/" },
+      { text: "Operations", link: "/operations/", activeMatch: "^/(operations|deploy)/" },
+      { text: "Reference", link: "/reference/cli.html", activeMatch: "^/reference/" },
+      { text: "All pages", link: "/contents.html" },
+    ],
+    sidebar: sidebar(),
+    outline: [2, 3],
+    search: { provider: "local", options: searchOptions },
+    socialLinks: repositoryUrl && [{ icon: { svg: CODE_ICON }, link: repositoryUrl, ariaLabel: "Source repository" }],
+    footer: { message: "Licensed under Apache-2.0." },
+    notFound: { quote: "This page may have moved. Try the search." },
+  },
+});

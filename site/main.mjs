@@ -1,0 +1,59 @@
+// Implements `npm run site`. The site has its own dependencies, so that nothing else in the repository installs them.
+import { createHash } from "node:crypto";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { parseArgs } from "node:util";
+import { run } from "../scripts/bootstrap.mjs";
+import { DIST, SITE } from "./src/paths.mjs";
+import { SiteError } from "./src/site-error.mjs";
+
+const HELP = `npm run site -- <command> [options]
+
+  dev       Serve the site, and reload a page when its source changes
+  build     Write the site to site/dist; fail on a dead link or anchor, or a page that the navigation omits
+  preview   Serve site/dist
+  check     Build the site with a base path, and test it in Chromium
+
+  --port <port>   Listen on this port of 127.0.0.1 (default: 5173 for dev, 4173 for preview, any for check)
+
+SITE_URL is the public URL of the site, which may have a path. REPOSITORY_URL adds a link to the repository. Both are
+optional. check uses the browser given by CHROMIUM, or the first one on PATH, and saves screenshots if SCREENSHOTS names
+a directory.`;
+
+/** @type {Record<string, (port: number | undefined) => Promise<unknown>>} Imports must wait for the installation. */
+const commands = {
+  dev: async (port = 5173) => (await import("./src/serve.mjs")).serveSources(port),
+  build: async () => (await import("./src/build.mjs")).buildSite(DIST),
+  preview: async (port = 4173) => (await (await import("./src/serve.mjs")).serveBuild(DIST, port)).printUrls(),
+  check: async (port = 0) => (await import("./src/check.mjs")).checkSite(port),
+};
+
+/** Installs the site's dependencies if they differ from its lockfile. */
+function ensureInstalled() {
+  const stamp = join(SITE, "node_modules/.chronik-install");
+  const lockfile = readFileSync(join(SITE, "package-lock.json"));
+  const wanted = createHash("sha256").update(lockfile).update(process.platform).update(process.arch).digest("hex");
+  if (existsSync(stamp) && readFileSync(stamp, "utf8") === wanted) return;
+  run("npm", ["ci", "--include=dev", "--no-audit", "--no-fund"], { cwd: SITE, shell: process.platform === "win32" });
+  writeFileSync(stamp, wanted);
+}
+
+try {
+  const options = { port: { type: "string" }, help: { type: "boolean" } };
+  const { values, positionals } = parseArgs({ options, allowPositionals: true });
+  const command = positionals.join(" ");
+  if (values.help || command === "") {
+    console.log(HELP);
+  } else {
+    if (!Object.hasOwn(commands, command)) throw new SiteError(`unknown command ${command}\n\n${HELP}`);
+    if (values.port !== undefined && !(/^\d+$/.test(values.port) && Number(values.port) < 65536)) {
+      throw new SiteError(`--port must be a number from 0 to 65535, not ${values.port}`);
+    }
+    ensureInstalled();
+    await commands[command](values.port === undefined ? undefined : Number(values.port));
+  }
+} catch (error) {
+  if (!(error instanceof SiteError) && !String(error.code).startsWith("ERR_PARSE_ARGS")) throw error;
+  console.error(error.message);
+  process.exitCode = 1;
+}

@@ -1,0 +1,96 @@
+// Finds what the site contains: the manual, the pages of the published packages, and everything that they link to.
+import { execFileSync } from "node:child_process";
+import { existsSync, readdirSync, statSync } from "node:fs";
+import { join, posix, relative } from "node:path";
+import { root } from "../../scripts/bootstrap.mjs";
+import { publicPackages } from "../../tools/release/public-packages.mjs";
+import { resolveLink } from "./addresses.mjs";
+import { linksIn, parse } from "./github-markdown.mjs";
+import { CONTENTS, HOME, read } from "./paths.mjs";
+
+/**
+ * @typedef {object} Content
+ * @property {Map<string, string>} pages The Markdown of each page, by path.
+ * @property {Set<string>} images
+ * @property {Set<string>} files Files to display and to offer for download.
+ * @property {Map<string, string[]>} directories The files of each directory that has a listing.
+ * @property {string[]} deadLinks
+ */
+
+/** The READMEs whose readers need the whole directory, not only the files that are linked. */
+const PROJECT_README = /^(deploy|examples\/.+)\/README\.md$/;
+
+/** @param {string} path */
+const slashed = (path) => path.replaceAll("\\", "/");
+
+/** Returns the paths of the pages in `docs/`, except for the generated `docs/api/`. */
+export function manualPages() {
+  return filesBelow("docs").filter((path) => path.endsWith(".md") && !path.startsWith("docs/api/"));
+}
+
+/** @returns {Content} */
+export function collectContent() {
+  const content = { pages: new Map(), images: new Set(), files: new Set(), directories: new Map(), deadLinks: [] };
+  // The home page names its image in its front matter.
+  content.images.add("docs/images/console-cluster.webp");
+  const packages = publicPackages().map((directory) => slashed(relative(root, directory)));
+  const readmes = packages.map((directory) => `${directory}/README.md`);
+  const pending = new Set([HOME, ...manualPages(), ...readmes, "CONTRIBUTING.md", "SECURITY.md"]);
+  const addDirectory = (directory) => {
+    const files = committedFiles(directory);
+    content.directories.set(directory, files);
+    for (const file of files.filter(isListed)) (file.endsWith(".md") ? pending : content.files).add(file);
+  };
+  // The iteration includes the pages that it adds.
+  for (const path of pending) {
+    const text = readmes.includes(path) ? withChangelog(path) : textOf(path);
+    content.pages.set(path, text);
+    if (PROJECT_README.test(path)) addDirectory(posix.dirname(path));
+    for (const { token, attribute } of linksIn(parse(text))) {
+      const target = resolveLink(path, token.attrGet(attribute));
+      if (target?.kind === "page") pending.add(target.path);
+      else if (target?.kind === "image") content.images.add(target.path);
+      else if (target?.kind === "file") content.files.add(target.path);
+      else if (target?.kind === "directory") addDirectory(target.path);
+      else if (target?.kind === "missing") content.deadLinks.push(`${path}: there is no ${target.path}`);
+    }
+  }
+  return content;
+}
+
+/**
+ * Whether a listing shows the file. Many web servers do not serve dotfiles, so those are only in the archive.
+ * @param {string} path
+ */
+export const isListed = (path) => !path.includes("/.");
+
+/** @param {string} path */
+function textOf(path) {
+  // The site is published after the packages.
+  return path === CONTENTS ? read(path).replace(/^Chronik is not on npm yet.*?\n\n/ms, "") : read(path);
+}
+
+/** @param {string} readme The README of a published package. */
+function withChangelog(readme) {
+  const text = read(readme);
+  const needsLink = !text.includes("](CHANGELOG.md") && existsSync(join(root, readme, "../CHANGELOG.md"));
+  return needsLink ? `${text}\nThe [changelog](CHANGELOG.md) lists the changes in each release.\n` : text;
+}
+
+/**
+ * Asks git, so that the site never publishes an untracked file, such as a key. An exported tree has no such files.
+ * @param {string} directory
+ */
+function committedFiles(directory) {
+  if (!existsSync(join(root, ".git"))) return filesBelow(directory).filter((path) => !path.includes("/node_modules/"));
+  const output = execFileSync("git", ["ls-files", "-z", "--", directory], { cwd: root, encoding: "utf8" });
+  return output.split("\0").filter((path) => path !== "" && existsSync(join(root, path)));
+}
+
+/** @param {string} directory */
+function filesBelow(directory) {
+  return readdirSync(join(root, directory), { recursive: true })
+    .map((name) => `${directory}/${slashed(name)}`)
+    .filter((path) => statSync(join(root, path)).isFile())
+    .sort();
+}

@@ -1,0 +1,50 @@
+// Configures the search, which runs in the browser. Each setting and each metric is a result of its own.
+
+/** The pages that list settings or metrics, one per list item. */
+const LISTS = ["docs/reference/configuration.md", "docs/reference/metrics.md"];
+
+/**
+ * A markdown-it rule that gives each setting and metric its name as an anchor. A repeated name gets a number.
+ * @param {import("markdown-it").StateCore} state
+ */
+export function anchorEntries({ tokens, env }) {
+  if (!LISTS.includes(env.frontmatter?.source)) return;
+  const taken = new Set(tokens.map((token) => token.attrGet("id")));
+  for (const [index, token] of tokens.entries()) {
+    if (token.type !== "list_item_open") continue;
+    const [first, second] = tokens[index + 2].children ?? [];
+    if (first?.type !== "code_inline" || !/^(:| \()/.test(second?.content ?? "")) continue;
+    const name = /^[a-z][\w.]*/.exec(first.content)?.[0];
+    if (name === undefined) continue;
+    let id = name;
+    for (let count = 1; taken.has(id); count++) id = `${name}-${count}`;
+    taken.add(id);
+    token.attrSet("id", id);
+  }
+}
+
+/** @type {import("vitepress").DefaultTheme.LocalSearchOptions} The browser gets these functions as source text. */
+export const searchOptions = {
+  _render(source, env, md) {
+    const html = md.render(source, env);
+    if (env.frontmatter.search === false) return "";
+    // VitePress starts a result at each heading.
+    return html.replace(/<li id="(.+?)">\s*(?:<p>)?<code>([\w.]+)/g, '\n<h6>$2<a href="#$1"></a></h6>\n');
+  },
+  miniSearch: {
+    options: {
+      // A name such as log.retention.ms is indexed both whole and by its words, so that the exact name ranks first.
+      tokenize: (text) => [
+        ...(text.match(/[\p{L}\p{N}]+/gu) ?? []),
+        ...(text.match(/[a-z\d]+(?:[._][a-z\d]+)+/gi) ?? []),
+      ],
+    },
+    searchOptions: {
+      combineWith: "AND",
+      fuzzy: (term) => (term.length > 5 && !/[._]/.test(term) ? 1 : false),
+      // Prefers the start of a page to its sections, and the manual to the internals.
+      boostDocument: (id, _term, stored) =>
+        (/\/internals\/|CHANGELOG|CONTRIBUTING/.test(id) ? 0.4 : 1) * (stored.titles.length === 0 ? 2 : 1),
+    },
+  },
+};

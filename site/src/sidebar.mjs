@@ -1,0 +1,67 @@
+// Derives the sidebar from the manual's indexes, so that there is only one table of contents.
+import { addressOf, pageAddress, resolveLink } from "./addresses.mjs";
+import { manualPages } from "./content.mjs";
+import { linksIn, parse } from "./github-markdown.mjs";
+import { CONTENTS, read } from "./paths.mjs";
+
+/** @typedef {{ text: string, link?: string, items?: Item[], collapsed?: boolean }} Item */
+
+const OPERATIONS = "docs/operations/README.md";
+const DECISIONS = "docs/internals/adr/README.md";
+
+/** @returns {Item[]} */
+export function sidebar() {
+  const seen = new Set();
+  const groups = readIndex(CONTENTS, seen);
+  const operations = groups.find(({ items }) => items.some(({ link }) => link === pageAddress(OPERATIONS)));
+  operations?.items.push(...readIndex(OPERATIONS, seen));
+  return groups.map((group, index) => ({ ...group, collapsed: index > 0 }));
+}
+
+/** Returns the pages in `docs/` that are neither in the sidebar nor in the index of design decisions. */
+export function omittedPages() {
+  const linksOf = (item) => [item.link?.split("#")[0], ...(item.items ?? []).flatMap(linksOf)];
+  const decisions = linksIn(parse(read(DECISIONS)))
+    .map(({ token, attribute }) => resolveLink(DECISIONS, token.attrGet(attribute)))
+    .filter((target) => target?.path.startsWith("docs/internals/adr/"))
+    .map(({ path }) => pageAddress(path));
+  const reached = new Set([pageAddress(CONTENTS), ...sidebar().flatMap(linksOf), ...decisions]);
+  return manualPages().filter((path) => !reached.has(pageAddress(path)));
+}
+
+/**
+ * Makes a group of each `##` or `###` heading, and an entry of the first link in each list item.
+ * @param {string} path
+ * @param {Set<string>} seen The addresses that have an entry. A second one would make the "Next page" links loop.
+ * @returns {Item[]}
+ */
+function readIndex(path, seen) {
+  const groups = [];
+  let group;
+  const tokens = parse(read(path));
+  for (const [index, token] of tokens.entries()) {
+    if (token.type === "heading_open" && token.tag !== "h1") {
+      group = { text: labelOf(tokens[index + 1].children), items: [], collapsed: true };
+      (token.tag === "h2" ? groups : (groups.at(-1)?.items ?? groups)).push(group);
+    } else if (token.type === "list_item_open" && group !== undefined) {
+      const inline = tokens[index + 2].children ?? [];
+      const [start, end] = ["link_open", "link_close"].map((type) => inline.findIndex((child) => child.type === type));
+      if (start < 0) continue;
+      const href = inline[start].attrGet("href");
+      const target = resolveLink(path, href);
+      const link = target === undefined ? href : addressOf(target);
+      if (!seen.has(link)) group.items.push({ text: labelOf(inline.slice(start, end)), link });
+      seen.add(link);
+    }
+  }
+  return groups.filter(({ items }) => items.length > 0);
+}
+
+/**
+ * Returns the text of inline tokens as HTML, which is what the theme expects.
+ * @param {import("markdown-it").Token[]} tokens
+ */
+function labelOf(tokens) {
+  const text = tokens.map((token) => (token.type === "softbreak" ? " " : token.content)).join("");
+  return text.replaceAll("&", "&amp;").replaceAll("<", "&lt;");
+}
