@@ -11,7 +11,8 @@ const DROPPED = /^(?:npm_config_|npm_.*token$|node_auth_token$|github_|actions_)
  * enough: a scope's registry, from any npmrc file or variable, takes precedence over it.
  *
  * @param {NodeJS.ProcessEnv} env
- * @param {string} directory Receives the configuration files that replace the user's and the machine's.
+ * @param {string} directory The staged workspace, in which npm must run, because it has no project npmrc. It receives
+ *   the files that replace the user's and the machine's.
  * @returns {NodeJS.ProcessEnv}
  * @throws {Error} If the registry is not on 127.0.0.1.
  */
@@ -23,14 +24,11 @@ export function confineToLoopback(env, directory) {
     );
   const registry = `http://${host}/`;
   const scopes = new Set(publicPackages().map((one) => readManifest(one).name.split("/")[0]));
-  const settings = [...scopes].map((scope) => `${scope}:registry`);
-  const lines = settings.map((setting) => `${setting}=${registry}`);
+  const lines = [...scopes].map((scope) => `${scope}:registry=${registry}`);
   writeFileSync(join(directory, "user.npmrc"), [...lines, `//${host}/:_authToken=unused`].join("\n"));
   writeFileSync(join(directory, "global.npmrc"), "");
   return {
     ...Object.fromEntries(Object.entries(env).filter(([name]) => !DROPPED.test(name))),
-    // Only a variable overrides a project's npmrc. The file is needed too, because a shell may drop such a name.
-    ...Object.fromEntries(settings.map((setting) => [`npm_config_${setting}`, registry])),
     npm_config_registry: registry,
     npm_config_userconfig: join(directory, "user.npmrc"),
     npm_config_globalconfig: join(directory, "global.npmrc"),

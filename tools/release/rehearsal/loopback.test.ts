@@ -1,5 +1,5 @@
 import { execSync } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
@@ -22,11 +22,14 @@ test.each([undefined, OTHER, "http://127.0.0.1:1@example.com/", "http://127.0.0.
 test("overrides the scope's registry in the user's npmrc", { timeout: 60_000 }, () => {
   writeFileSync(join(home, ".npmrc"), `@chronik:registry=${OTHER}\nupdate-notifier=false\n`);
   const user = { PATH: process.env.PATH, HOME: home, USERPROFILE: home, npm_config_registry: LOCAL };
+  const workspace = join(home, "workspace");
+  mkdirSync(workspace);
+  writeFileSync(join(workspace, "package.json"), "{}");
   // This reads the configuration, and sends no request.
   const registryIn = (env: NodeJS.ProcessEnv) =>
-    execSync("npm config get @chronik:registry", { cwd: home, env, encoding: "utf8" }).trim();
+    execSync("npm config get @chronik:registry", { cwd: workspace, env, encoding: "utf8" }).trim();
   expect(registryIn(user)).toBe(OTHER);
-  expect(registryIn(confineToLoopback(user, home))).toBe(LOCAL);
+  expect(registryIn(confineToLoopback(user, workspace))).toBe(LOCAL);
 });
 
 test("drops registries, proxies, tokens and the workflow's identity from the environment", () => {
