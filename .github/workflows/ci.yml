@@ -4,6 +4,8 @@ on:
   push:
     branches: [main]
   pull_request:
+  # The release workflow runs these jobs before it publishes.
+  workflow_call:
 
 permissions:
   contents: read
@@ -22,19 +24,19 @@ jobs:
       matrix:
         lane: [core, simulation, storage, chaos, clients, console, release, windows]
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           persist-credentials: false
           # The changeset check compares private packages with the commit of each release.
           fetch-depth: 0
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v6
         with:
           # The oldest supported major version. The release check also runs Node.js 22 and 24.
           node-version: 20
       - name: Allow the user namespaces in which the examples run the container image
         if: matrix.lane == 'release'
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-      # The script installs MinIO with it.
+      # The script installs MinIO, Helm and actionlint with it.
       - uses: mamba-org/setup-micromamba@v2
         if: matrix.lane == 'release'
       # The script installs missing system packages, so it runs as root.
@@ -45,12 +47,12 @@ jobs:
     runs-on: windows-latest
     timeout-minutes: 20
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           persist-credentials: false
           # npm clones this checkout below.
           fetch-depth: 0
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v6
         with:
           node-version: 20
       - run: npm start -- --version
