@@ -188,7 +188,9 @@ jobs:
           cd "$RUNNER_TEMP"
           sed --in-place "/^image:/,/^[a-z]/ s|^  repository: \"\"|  repository: ghcr.io/$OWNER/chronik|" chronik/values.yaml
           helm package chronik --version "$VERSION" --app-version "$VERSION"
-          helm template chronik "chronik-$VERSION.tgz" | grep --fixed-strings "ghcr.io/$OWNER/chronik:$VERSION"
+          # Without a cluster, the chart renders only with the name of a Secret.
+          helm template chronik "chronik-$VERSION.tgz" --set existingSecret=unused |
+            grep --fixed-strings "ghcr.io/$OWNER/chronik:$VERSION"
       - name: Push the chart, unless this version exists
         env:
           GITHUB_TOKEN: ${{ github.token }}
