@@ -56,7 +56,9 @@ async function startSecured(cluster, { project, run, block }) {
   await cluster.start();
   writeFileSync(join(project, "admin.properties"), cluster.localize(block("security", "# admin.properties")));
   await run(`chronik topics create orders --partitions ${PARTITIONS} --replication-factor 2`);
-  await run(block("replication-factor", "topics alter"));
+  for (const part of ["--replication-factor 3 --yes", "min.insync.replicas=2"]) {
+    await run(block("replication-factor", part).replace("clicks", "orders"));
+  }
   await run(block("security", "chronik users create"));
   await run(block("security", "chronik acls create"));
 }
@@ -65,6 +67,7 @@ async function grow(cluster, { run, block }) {
   await Promise.all(NEW_NODES.map((node) => cluster.addNode(node, block("add-a-node", "chronik start"))));
   for (const node of NEW_NODES) await run(forNode(block("add-a-node", "member promote"), node));
   await run(block("rebalance", "--dry-run"));
+  await run(block("rebalance", "--throttle"));
   await checkBalance(run, 5);
 }
 
