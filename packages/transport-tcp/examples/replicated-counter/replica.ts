@@ -1,0 +1,64 @@
+import { randomInt } from "node:crypto";
+import { resolve } from "node:path";
+import { LogMirror, MessageLoop, NO_NODE, type StateMachine } from "@chronik/raft-core";
+import { type PeerAddress, TcpPeerNetwork } from "@chronik/transport-tcp";
+import { createDurableDirectory, nodePorts, SocketLock } from "@chronik/wal/node";
+import { DurableRaftLog } from "@chronik/wal/raft";
+
+/** Starts one member of a Raft group. `peers` has the address of every member, including this one. */
+export async function startReplica(
+  id: number,
+  peers: ReadonlyMap<number, PeerAddress>,
+  stateMachine: StateMachine,
+): Promise<MessageLoop> {
+  // The disk. The lock keeps a second process out of the directory until this one exits.
+  const directory = resolve(`data/node-${id}`);
+  createDurableDirectory(directory);
+  await SocketLock.acquire(directory, () => new Error(`node ${id} is already running`));
+  const log = DurableRaftLog.open({
+    ...nodePorts,
+    directory: resolve(directory, "raft"),
+    mirror: new LogMirror(),
+    onFailure: exit,
+  });
+
+  // The network.
+  const network = new TcpPeerNetwork({
+    clusterId: "counter",
+    nodeId: id,
+    listen: peers.get(id)!,
+    peers,
+    handlers: {
+      onRaftMessage: (message) => loop.step(message),
+      onConnection({ node, channel, state }) {
+        // Messages in flight were probably lost, so a leader has to find out where the peer's log ends.
+        if (channel === "raft" && state === "down") loop.reportUnreachable(node);
+      },
+    },
+  });
+
+  // The consensus algorithm, which connects both to the state machine.
+  const loop: MessageLoop = new MessageLoop({
+    node: { id, voters: [...peers.keys()], random: { below: (bound) => randomInt(bound) } },
+    log,
+    network: network.raft,
+    stateMachine,
+    snapshotIntervalEntries: 10, // Far below the defaults, so that you can watch snapshots happen.
+    snapshotKeepEntries: 2,
+    onLeadership({ leader, term, ready }) {
+      if (ready || (leader !== NO_NODE && leader !== id)) console.log(`node ${leader} leads in term ${term}`);
+    },
+    onFailure: exit,
+  });
+  loop.start();
+  await network.listen();
+  network.start();
+  setInterval(() => loop.tick(), 100); // A follower calls an election after 10 to 20 ticks without a leader.
+  return loop;
+}
+
+/** A node whose disk or state machine has failed must not continue. */
+function exit(error: Error): never {
+  console.error(error);
+  process.exit(1);
+}
