@@ -11,6 +11,7 @@ import { checkDeployFiles } from "./deploy.mjs";
 import { followFirstCluster } from "./first-cluster.mjs";
 import { installFromGit } from "./git.mjs";
 import { growAndShrink } from "./grow-and-shrink.mjs";
+import { tryHelmChart } from "./helm.mjs";
 import { tryImage } from "./image.mjs";
 import { followOperations } from "./operations.mjs";
 import { pack } from "./pack.mjs";
@@ -24,7 +25,7 @@ import { followTutorial } from "./tutorial.mjs";
 const HELP = `npm run verify examples -- [--only <name>] [--confluent] [--keep]
 
   --only <name>  Run one of vitest, jest, node-test, queue, simulation, git, tutorial, first-cluster, operations,
-                 backup, security, grow-and-shrink, image, deploy
+                 backup, security, grow-and-shrink, image, deploy, helm
   --confluent    Also test @confluentinc/kafka-javascript. npm downloads its native addon from GitHub, or compiles
                  it in a few minutes with npm_config_build_from_source=true and CKJS_LINKING=dynamic
   --keep         Keep the working directories`;
@@ -53,6 +54,7 @@ try {
     "grow-and-shrink": growAndShrink,
     image: tryImage,
     deploy: checkDeployFiles,
+    helm: tryHelmChart,
   };
   if (flags.only !== undefined && !Object.hasOwn(chosen, flags.only)) {
     console.error(`unknown example ${flags.only}; choose one of: ${Object.keys(chosen).join(", ")}`);

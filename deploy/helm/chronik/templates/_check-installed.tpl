@@ -1,0 +1,95 @@
+{{/* Rejects values that would harm the cluster whose StatefulSet, claims or Secret are in the namespace. */}}
+{{- define "chronik.checkInstalled" -}}
+{{- $name := include "chronik.name" . -}}
+{{- $secretName := include "chronik.secretName" . -}}
+{{- $installed := include "chronik.installed" . | fromJson -}}
+{{- $secret := (lookup "v1" "Secret" .Release.Namespace $secretName).data | default dict -}}
+{{- $exists := or $installed.claims $installed.replicas -}}
+
+{{- if and (not .Values.existingSecret) (not $installed.connected) -}}
+  {{- include "chronik.fail" (list
+    "existingSecret is required without a connection to Kubernetes, as in \"helm template\" and Argo CD:"
+    "each rendering would generate another cluster secret, and restarted nodes could not rejoin."
+    "Create a Secret with the keys cluster-secret, admin-token and admin-password, each from \"openssl rand -hex 32\","
+    "and set existingSecret to its name. To preview \"helm install\" or \"helm upgrade\", use --dry-run=server.") -}}
+{{- end -}}
+
+{{- if and (not .Values.existingSecret) (not $secret) $exists -}}
+  {{- include "chronik.fail" (list
+    (printf "the cluster %[1]s exists, but the Secret %[1]s does not," $name)
+    "and a generated one would not match the nodes' cluster secret and the admin user's password."
+    (printf "Set existingSecret to the cluster's Secret, which was %s." (get $installed.state "secret" | default $name))
+    "If that Secret is lost, see \"The Secret is lost\" in the guide \"Run on Kubernetes\".") -}}
+{{- end -}}
+
+{{- /* A Secret that is missing may be created later, for example by an operator. The pods wait for it. */ -}}
+{{- if $secret -}}
+  {{- $password := .Values.sasl.enabled | ternary "admin-password" "" -}}
+  {{- range $key := list "cluster-secret" "admin-token" $password | compact -}}
+    {{- if not (get $secret $key) -}}
+      {{- include "chronik.fail" (list
+        (printf "the Secret %s has no key %s." $secretName $key)
+        "Add it, with a value from \"openssl rand -hex 32\".") -}}
+    {{- end -}}
+  {{- end -}}
+{{- end -}}
+
+{{- $previousName := get $installed.state "secret" | default $secretName -}}
+{{- $previous := (lookup "v1" "Secret" .Release.Namespace $previousName).data -}}
+{{- if and $installed.replicas $previous (ne $previousName $secretName) -}}
+  {{- $inUse := get $previous "cluster-secret" | b64dec | regexFind "\\S+" -}}
+  {{- if not (has $inUse (regexFindAll "\\S+" (get $secret "cluster-secret" | b64dec) -1)) -}}
+    {{- include "chronik.fail" (list
+      (printf "the Secret %s lacks the cluster secret that the nodes use," $secretName)
+      "so restarted nodes could not rejoin."
+      (printf "Copy the key cluster-secret from the Secret %[1]s, or set existingSecret=%[1]s." $previousName)) -}}
+  {{- end -}}
+{{- end -}}
+
+{{- if and $installed.connected (not $exists) (eq (include "chronik.bootstrapPolicy" .) "never") -}}
+  {{- include "chronik.fail" (list
+    (printf "the bootstrap policy is never, but there are no claims data-%s-<id>, so no node could start." $name)
+    "To keep an earlier cluster, restore its claims."
+    (printf "To start an empty one, run \"kubectl delete configmap %s-state\"," $name)
+    "and leave bootstrapPolicy at auto.") -}}
+{{- end -}}
+
+{{- $fixed := dict "initialVoters" (toString .Values.initialVoters) "clusterId" (include "chronik.clusterId" .) -}}
+{{- range $annotations := $installed.claims -}}
+  {{- range $value, $now := $fixed -}}
+    {{- $first := get $annotations (printf "chronik/%s" (kebabcase $value)) | default $now -}}
+    {{- if ne $first $now -}}
+      {{- include "chronik.fail" (list
+        (printf "%s cannot change from %s to %s, because the cluster's volumes exist." $value $first $now)
+        (printf "Set %s=%s. To start another cluster, use another release name." $value $first)) -}}
+    {{- end -}}
+  {{- end -}}
+{{- end -}}
+
+{{- $isSoleVoter := and (eq (int .Values.initialVoters) 1) (gt (int .Values.replicas) 1) -}}
+{{- if and $isSoleVoter (eq (include "chronik.bootstrapPolicy" .) "all") -}}
+  {{- include "chronik.fail" (list
+    "with initialVoters=1 and more replicas, node 0 would start a second cluster if it lost its volume."
+    "For a new cluster, set initialVoters=3. To expand a single node that has run, set bootstrapPolicy=never.") -}}
+{{- end -}}
+
+{{- /* The claims also reveal the nodes of a release that was uninstalled, or scaled down with kubectl. */ -}}
+{{- $removed := .Values.removedNodes | default list | toStrings -}}
+{{- range $id := concat (keys $installed.claims | sortAlpha) (until (int $installed.replicas) | toStrings) -}}
+  {{- if and (ge (int $id) (int $.Values.replicas)) (not (has $id $removed)) -}}
+    {{- include "chronik.fail" (list
+      (printf "replicas=%v leaves out node %s, which may have the only copy of some records." $.Values.replicas $id)
+      (printf "Raise replicas, or run \"chronik member remove %[1]s --drain\" and add %[1]s to removedNodes." $id)) -}}
+  {{- end -}}
+{{- end -}}
+
+{{- /* "helm upgrade --set" without the values file resets all other values, which would turn authentication off. */ -}}
+{{- $protocol := include "chronik.protocol" . -}}
+{{- $previousProtocol := get $installed.state "protocol" | default $protocol -}}
+{{- if and $exists (ne $previousProtocol $protocol) (ne .Values.changeProtocolTo $protocol) -}}
+  {{- include "chronik.fail" (list
+    (printf "these values change the client port from %s to %s." $previousProtocol $protocol)
+    "If that is a mistake, pass the values file of the last installation."
+    (printf "Otherwise add --set changeProtocolTo=%s, and reconfigure every client." $protocol)) -}}
+{{- end -}}
+{{- end -}}

@@ -1,0 +1,113 @@
+{{/* Fails with a list of sentences, so that a long message can be wrapped in the source. */}}
+{{- define "chronik.fail" -}}
+{{- fail (join " " .) -}}
+{{- end -}}
+
+{{/* Rejects the combinations of values that values.schema.json cannot explain. */}}
+{{- define "chronik.checkValues" -}}
+{{- $name := include "chronik.name" . -}}
+{{- $replicas := int .Values.replicas -}}
+{{- $removed := .Values.removedNodes | default list | toStrings -}}
+
+{{- if not .Values.image.repository -}}
+  {{- include "chronik.fail" (list
+    "image.repository is required."
+    "Build deploy/Dockerfile, push the image to your registry, and pass --set image.repository=<registry>/chronik.") -}}
+{{- end -}}
+
+{{- /* Kubernetes appends 11 characters to the name in a label of at most 63. */ -}}
+{{- if not (regexMatch "^[a-z][a-z0-9-]{0,51}$" $name) -}}
+  {{- include "chronik.fail" (list
+    (printf "%s cannot be the name of a Service and a StatefulSet." $name)
+    "Choose a release name that starts with a letter, has no dots, and has at most 44 characters.") -}}
+{{- end -}}
+
+{{- range $id := untilStep $replicas (int .Values.initialVoters) 1 -}}
+  {{- if not (has (toString $id) $removed) -}}
+    {{- include "chronik.fail" (list
+      (printf "replicas=%d leaves out node %d, which is an initial voter." $replicas $id)
+      "For a new cluster, lower initialVoters or raise replicas."
+      (printf "To shrink a cluster, run \"chronik member remove %d --drain\", and add %d to removedNodes." $id $id)) -}}
+  {{- end -}}
+{{- end -}}
+
+{{- range $id := $removed -}}
+  {{- if lt (int $id) $replicas -}}
+    {{- include "chronik.fail" (list
+      (printf "node %s is in removedNodes, but replicas=%d still runs it." $id $replicas)
+      "To scale down, lower replicas: only the nodes with the highest ids can leave."
+      (printf "To add the node again, delete the claim data-%s-%s, and take %s off removedNodes." $name $id $id)) -}}
+  {{- end -}}
+{{- end -}}
+
+{{- $minInsyncMax := max 1 (sub $replicas 1) -}}
+{{- if gt (int64 .Values.minInsyncReplicas) $minInsyncMax -}}
+  {{- include "chronik.fail" (list
+    (printf "minInsyncReplicas=%v needs more than %d replicas," .Values.minInsyncReplicas $replicas)
+    "or writes fail whenever a node restarts."
+    (printf "Set minInsyncReplicas=%d, or raise replicas." $minInsyncMax)) -}}
+{{- end -}}
+
+{{- if and .Values.tls.enabled (not .Values.tls.existingSecret) -}}
+  {{- include "chronik.fail" (list
+    "tls.enabled needs a certificate. Set tls.existingSecret to the name of a Secret with tls.crt and tls.key,"
+    (printf "issued for %[1]s and *.%[1]s." (include "chronik.domain" .))) -}}
+{{- end -}}
+{{- if and .Values.tls.existingSecret (not .Values.tls.enabled) -}}
+  {{- fail "tls.existingSecret is set, but TLS is off. Set tls.enabled=true, or remove tls.existingSecret." -}}
+{{- end -}}
+
+{{- if and .Values.backup.existingSecret (not .Values.backup.url) -}}
+  {{- fail "backup.existingSecret is set, but the backup is off. Set backup.url, such as s3://backups/chronik." -}}
+{{- end -}}
+{{- if hasPrefix "file://" .Values.backup.url -}}
+  {{- $isMounted := false -}}
+  {{- range .Values.extraVolumeMounts -}}
+    {{- $mount := printf "file://%s/" (trimSuffix "/" .mountPath) -}}
+    {{- $isMounted = or $isMounted (hasPrefix $mount (printf "%s/" $.Values.backup.url)) -}}
+  {{- end -}}
+  {{- if not $isMounted -}}
+    {{- include "chronik.fail" (list
+      (printf "backup.url=%s is not on a mounted volume." .Values.backup.url)
+      "Mount a volume that all nodes share with extraVolumes and extraVolumeMounts, or use an s3:// URL.") -}}
+  {{- end -}}
+{{- end -}}
+
+{{- range $label := list "app.kubernetes.io/name" "app.kubernetes.io/instance" -}}
+  {{- if hasKey ($.Values.podLabels | default dict) $label -}}
+    {{- fail (printf "the chart selects its pods by the label %s. Remove it from podLabels." $label) -}}
+  {{- end -}}
+{{- end -}}
+
+{{- /* Overriding these would break the probes, or bypass the checks of the chart. */ -}}
+{{- $managed := dict
+  "(node|broker)\\.id|log\\.dirs?|chronik\\.nodes" "each pod is one node, with its own id and volume"
+  "(advertised\\.)?listeners|controller\\.listener\\.names" "the chart defines the listeners"
+  "listener\\.security\\.protocol\\.map|chronik\\.admin\\.ssl" "use tls.enabled and sasl.enabled"
+  "chronik\\.admin\\.(host|port)" "the probes depend on it"
+  "chronik\\.(admin\\.token|cluster\\.secret)(\\.file)?" "use existingSecret"
+  "chronik\\.bootstrap\\.users(\\.file)?" "use sasl.adminUser"
+  "ssl\\.keystore\\.(location|type|key|certificate\\.chain)" "use tls.existingSecret"
+  "controller\\.quorum\\.(voters|bootstrap\\.servers)" "use initialVoters"
+  "cluster\\.id" "use clusterId"
+  "cluster\\.bootstrap\\.policy" "use bootstrapPolicy"
+  "min\\.insync\\.replicas" "use minInsyncReplicas"
+  "remote\\.storage\\.url" "use backup.url" -}}
+{{- $given := dict -}}
+{{- range $setting, $_ := .Values.config -}}
+  {{- $_ := set $given $setting (printf "%s from config" $setting) -}}
+{{- end -}}
+{{- range .Values.extraEnv -}}
+  {{- if regexMatch "^(KAFKA_|CLUSTER_ID$)" .name -}}
+    {{- $setting := regexReplaceAll "^KAFKA_(CFG_)?" .name "" | lower | replace "_" "." -}}
+    {{- $_ := set $given $setting (printf "%s from extraEnv" .name) -}}
+  {{- end -}}
+{{- end -}}
+{{- range $setting, $source := $given -}}
+  {{- range $pattern, $advice := $managed -}}
+    {{- if regexMatch (printf "^(%s)$" $pattern) $setting -}}
+      {{- fail (printf "the chart manages %s. Remove %s: %s." $setting $source $advice) -}}
+    {{- end -}}
+  {{- end -}}
+{{- end -}}
+{{- end -}}

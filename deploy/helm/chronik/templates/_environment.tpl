@@ -1,0 +1,124 @@
+{{/*
+The node's settings. They are part of the pod template and not of a ConfigMap, so a change restarts the pods one at a
+time, and a pod that crashes while a bad change is stalled comes back with its previous settings.
+*/}}
+{{- define "chronik.environment" -}}
+{{- $name := include "chronik.name" . -}}
+{{- $domain := include "chronik.domain" . -}}
+{{- $secret := include "chronik.secretName" . -}}
+{{- $voters := list -}}
+{{- range $id := until (int .Values.initialVoters) -}}
+  {{- $voters = append $voters (printf "%d@%s-%d.%s:9192" $id $name $id $domain) -}}
+{{- end -}}
+{{- /* At least three, so that node 0 of a cluster that began with one node can rejoin after losing its volume. */ -}}
+{{- $servers := list -}}
+{{- range $id := until (int (max 3 .Values.initialVoters)) -}}
+  {{- $servers = append $servers (printf "%s-%d.%s:9192" $name $id $domain) -}}
+{{- end -}}
+- name: POD_NAME
+  valueFrom:
+    fieldRef:
+      fieldPath: metadata.name
+- name: KAFKA_NODE_ID
+  valueFrom:
+    fieldRef:
+      fieldPath: metadata.labels['apps.kubernetes.io/pod-index']
+- name: CLUSTER_ID
+  value: {{ include "chronik.clusterId" . | quote }}
+- name: KAFKA_LISTENERS
+  value: CLIENT://:9092,CONTROLLER://:9192
+- name: KAFKA_ADVERTISED_LISTENERS
+  value: CLIENT://$(POD_NAME).{{ $domain }}:9092,CONTROLLER://$(POD_NAME).{{ $domain }}:9192
+- name: KAFKA_LISTENER_SECURITY_PROTOCOL_MAP
+  value: CLIENT:{{ include "chronik.protocol" . }},CONTROLLER:PLAINTEXT
+- name: KAFKA_CONTROLLER_QUORUM_VOTERS
+  value: {{ join "," $voters | quote }}
+- name: KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS
+  value: {{ join "," $servers | quote }}
+{{- /* The policy matters only at a start, so a change needs no restart. */}}
+- name: KAFKA_CLUSTER_BOOTSTRAP_POLICY
+  valueFrom:
+    configMapKeyRef:
+      name: {{ $name }}-state
+      key: bootstrap-policy
+- name: KAFKA_MIN_INSYNC_REPLICAS
+  value: {{ .Values.minInsyncReplicas | quote }}
+{{ include "chronik.fromSecret" (list "KAFKA_CHRONIK_CLUSTER_SECRET" $secret "cluster-secret") }}
+{{- /* Probes come from outside the pod. The token is always set, because a sidecar makes requests look local. */}}
+- name: KAFKA_CHRONIK_ADMIN_HOST
+  value: 0.0.0.0
+{{ include "chronik.fromSecret" (list "KAFKA_CHRONIK_ADMIN_TOKEN" $secret "admin-token") }}
+{{- /* The CHRONIK_* variables configure the commands that an operator runs with "kubectl exec". */}}
+- name: CHRONIK_BOOTSTRAP_SERVER
+  value: $(POD_NAME).{{ $domain }}:9092
+
+{{- with .Values.tls }}
+{{- if .enabled }}
+- name: KAFKA_SSL_KEYSTORE_TYPE
+  value: PEM
+{{- if .combinedPemKey }}
+- name: KAFKA_SSL_KEYSTORE_LOCATION
+  value: /etc/chronik-tls/{{ .combinedPemKey }}
+{{- else }}
+{{ include "chronik.fromSecret" (list "KAFKA_SSL_KEYSTORE_KEY" .existingSecret "tls.key") }}
+{{ include "chronik.fromSecret" (list "KAFKA_SSL_KEYSTORE_CERTIFICATE_CHAIN" .existingSecret "tls.crt") }}
+{{- end }}
+- name: KAFKA_CHRONIK_ADMIN_SSL
+  value: "true"
+- name: CHRONIK_TLS
+  value: "true"
+{{- if .caKey }}
+- name: CHRONIK_TLS_CA
+  value: /etc/chronik-tls/{{ .caKey }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{- with .Values.sasl }}
+{{- if .enabled }}
+- name: CHRONIK_SASL_USERNAME
+  value: {{ .adminUser | quote }}
+{{ include "chronik.fromSecret" (list "CHRONIK_SASL_PASSWORD" $secret "admin-password") }}
+- name: KAFKA_SASL_ENABLED_MECHANISMS
+  value: SCRAM-SHA-256,SCRAM-SHA-512
+{{- $user := printf "[name=%s,password=\"$(CHRONIK_SASL_PASSWORD)\"]" .adminUser }}
+- name: KAFKA_CHRONIK_BOOTSTRAP_USERS
+  value: {{ printf "SCRAM-SHA-256=%[1]s,SCRAM-SHA-512=%[1]s" $user | quote }}
+{{- if .acls }}
+- name: KAFKA_AUTHORIZER_CLASS_NAME
+  value: org.apache.kafka.metadata.authorizer.StandardAuthorizer
+- name: KAFKA_SUPER_USERS
+  value: User:{{ .adminUser }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{- with .Values.backup }}
+{{- if .url }}
+- name: KAFKA_REMOTE_STORAGE_URL
+  value: {{ include "chronik.literal" .url }}
+{{- end }}
+{{- if .existingSecret }}
+{{ include "chronik.fromSecret" (list "AWS_ACCESS_KEY_ID" .existingSecret "AWS_ACCESS_KEY_ID") }}
+{{ include "chronik.fromSecret" (list "AWS_SECRET_ACCESS_KEY" .existingSecret "AWS_SECRET_ACCESS_KEY") }}
+{{- end }}
+{{- end }}
+
+{{- with .Values.extraEnv }}
+{{ toYaml . }}
+{{- end }}
+{{- end -}}
+
+{{/* A variable from a list of its name, a Secret and a key. */}}
+{{- define "chronik.fromSecret" -}}
+- name: {{ index . 0 }}
+  valueFrom:
+    secretKeyRef:
+      name: {{ index . 1 | quote }}
+      key: {{ index . 2 }}
+{{- end -}}
+
+{{/* Quotes a text so that Kubernetes does not expand $(NAME) in it. */}}
+{{- define "chronik.literal" -}}
+{{- replace "$" "$$" . | quote -}}
+{{- end -}}

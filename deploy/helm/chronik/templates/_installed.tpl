@@ -1,0 +1,38 @@
+{{/*
+Returns, as JSON, what earlier installations have left in the namespace. Without a connection to Kubernetes, as in
+"helm template", lookup returns nothing, and "connected" is false. With one, even an empty list has a kind.
+*/}}
+{{- define "chronik.installed" -}}
+{{- $name := include "chronik.name" . -}}
+{{- $list := lookup "v1" "PersistentVolumeClaim" .Release.Namespace "" -}}
+{{- $claims := dict -}}
+{{- range $list.items -}}
+  {{- if regexMatch (printf "^data-%s-[0-9]+$" $name) .metadata.name -}}
+    {{- $_ := set $claims (splitList "-" .metadata.name | last) (.metadata.annotations | default dict) -}}
+  {{- end -}}
+{{- end -}}
+{{- $set := lookup "apps/v1" "StatefulSet" .Release.Namespace $name -}}
+{{- $state := lookup "v1" "ConfigMap" .Release.Namespace (printf "%s-state" $name) -}}
+{{- dict
+  "connected" (not (empty $list))
+  "claims" $claims
+  "replicas" (dig "spec" "replicas" 0 $set)
+  "readyReplicas" (dig "status" "readyReplicas" 0 $set)
+  "state" ($state.data | default dict)
+  | toJson -}}
+{{- end -}}
+
+{{/*
+Resolves bootstrapPolicy=auto. An upgrade alone does not prove that the cluster exists: the first installation may have
+failed, and "never" would then keep it from ever starting. A ready pod does prove it.
+*/}}
+{{- define "chronik.bootstrapPolicy" -}}
+{{- $installed := include "chronik.installed" . | fromJson -}}
+{{- if ne .Values.bootstrapPolicy "auto" -}}
+  {{- .Values.bootstrapPolicy -}}
+{{- else if or $installed.readyReplicas (eq (get $installed.state "bootstrap-policy") "never") -}}
+  never
+{{- else -}}
+  all
+{{- end -}}
+{{- end -}}

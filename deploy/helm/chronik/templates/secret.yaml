@@ -1,0 +1,17 @@
+{{- if not .Values.existingSecret }}
+{{- $kept := (lookup "v1" "Secret" .Release.Namespace (include "chronik.name" .)).data | default dict -}}
+# Generated once, and kept as long as the volumes: the admin user's password is stored in both.
+apiVersion: v1
+kind: Secret
+metadata:
+  name: {{ include "chronik.name" . }}
+  namespace: {{ .Release.Namespace | quote }}
+  labels:
+    {{- include "chronik.labels" . | nindent 4 }}
+  annotations:
+    helm.sh/resource-policy: keep
+data:
+  {{- range $key := list "cluster-secret" "admin-token" "admin-password" }}
+  {{ $key }}: {{ get $kept $key | default (randAlphaNum 43 | b64enc) | quote }}
+  {{- end }}
+{{- end }}

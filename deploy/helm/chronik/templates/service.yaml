@@ -1,0 +1,20 @@
+# Gives each node a DNS name that resolves before the pod is ready, which startup requires.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ include "chronik.name" . }}
+  namespace: {{ .Release.Namespace | quote }}
+  labels:
+    {{- include "chronik.labels" . | nindent 4 }}
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector:
+    {{- include "chronik.selector" . | nindent 4 }}
+  ports:
+    - name: kafka
+      port: 9092
+    - name: nodes
+      port: 9192
+    - name: admin
+      port: 9292

@@ -1,0 +1,76 @@
+// Checks what the chart rejects, and what it keeps from one installation to the next.
+import assert from "node:assert/strict";
+import { RELEASE } from "./helm-namespace.mjs";
+
+/** @typedef {import("./helm-namespace.mjs").Namespace} Namespace */
+
+const STATE = `${RELEASE}-state`;
+
+/** @type {[object, RegExp][]} */
+const INVALID = [
+  [{ image: { repository: "" } }, /image.repository is required/],
+  [{ existingSecret: "" }, /existingSecret is required without a connection/],
+  [{ replicaCount: 5 }, /schema.*replicaCount/s],
+  [{ sasl: { enable: true } }, /schema.*enable/s],
+  [{ tls: { enabled: "false" } }, /schema.*enabled/s],
+  [{ initialVoters: 2 }, /schema.*initialVoters/s],
+  [{ replicas: 1 }, /leaves out node 1, which is an initial voter/],
+  [{ replicas: 1, initialVoters: 1 }, /Set minInsyncReplicas=1/],
+  [{ initialVoters: 1 }, /node 0 would start a second cluster/],
+  [{ removedNodes: [1] }, /node 1 is in removedNodes/],
+  [{ tls: { enabled: true } }, /tls.enabled needs a certificate/],
+  [{ tls: { existingSecret: "tls" } }, /Set tls.enabled=true/],
+  [{ backup: { existingSecret: "s3" } }, /Set backup.url/],
+  [{ backup: { url: "file:///backup" } }, /is not on a mounted volume/],
+  [{ podLabels: { "app.kubernetes.io/name": "kafka" } }, /Remove it from podLabels/],
+  [{ config: { "chronik.admin.port": 0 } }, /Remove chronik.admin.port from config/],
+  [{ extraEnv: [{ name: "KAFKA_CONTROLLER_QUORUM_VOTERS", value: "" }] }, /use initialVoters/],
+];
+
+/** @param {Namespace} namespace */
+export async function checkInvalidValues(namespace) {
+  const render = (values) => namespace.helm("template", { existingSecret: "mine", ...values }, RELEASE);
+  assert.equal(await render({}), await render({}), "the manifests differ between two renderings");
+  for (const [values, message] of INVALID) await assert.rejects(render(values), message, JSON.stringify(values));
+}
+
+/** @param {Namespace} namespace */
+export async function checkLifecycle(namespace) {
+  const policy = () => namespace.get("ConfigMap", STATE).data["bootstrap-policy"];
+  const identity = () => [namespace.get("Secret").data, namespace.get("StatefulSet").spec.template];
+  const secure = { sasl: { enabled: true } };
+  const apply = (values) => namespace.apply({ ...secure, ...values });
+
+  await apply({});
+  const first = identity();
+  await apply({});
+  assert.equal(policy(), "all", "a cluster that never started must still be able to");
+  namespace.markReady();
+  await apply({ replicas: 5 });
+  assert.equal(policy(), "never");
+  assert.deepEqual(identity(), first, "scaling changes the secret or restarts the pods");
+
+  await assert.rejects(apply({ replicas: 4 }), /leaves out node 4, which may have the only copy/);
+  await assert.rejects(apply({ replicas: 5, initialVoters: 5 }), /initialVoters cannot change from 3 to 5/);
+  await assert.rejects(apply({ replicas: 5, clusterId: "other" }), /clusterId cannot change/);
+  await assert.rejects(namespace.apply({ replicas: 5 }), /from SASL_PLAINTEXT to PLAINTEXT/);
+  namespace.addSecret("mine", { "cluster-secret": "another", "admin-token": "token" });
+  await assert.rejects(apply({ replicas: 5, existingSecret: "mine" }), /has no key admin-password/);
+  await assert.rejects(apply({ replicas: 5, existingSecret: "mistyped" }), /lacks the cluster secret/);
+
+  namespace.uninstall();
+  await assert.rejects(apply({}), /leaves out node 3/);
+  await apply({ removedNodes: [3, 4] });
+  assert.equal(policy(), "never");
+  assert.deepEqual(identity(), first, "a reinstallation changes the secret or the pods");
+
+  namespace.uninstall();
+  namespace.delete("Secret");
+  await assert.rejects(apply({ replicas: 5 }), /the cluster chronik exists, but the Secret chronik does not/);
+  for (let id = 0; id < 5; id++) namespace.delete("PersistentVolumeClaim", `data-${RELEASE}-${id}`);
+  await assert.rejects(apply({}), /kubectl delete configmap chronik-state/);
+  namespace.delete("ConfigMap", STATE);
+  await apply({});
+  assert.equal(policy(), "all");
+  assert.notDeepEqual(identity()[0], first[0]);
+}

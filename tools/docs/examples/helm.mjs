@@ -1,0 +1,163 @@
+// Lints the chart in deploy/helm/chronik, and runs real nodes from the manifests that Helm renders.
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { hasMinio, NO_MINIO, startMinio } from "../../minio.mjs";
+import { installCommand } from "./command.mjs";
+import { checkInvalidValues, checkLifecycle } from "./helm-checks.mjs";
+import { NAMESPACE, Namespace, RELEASE } from "./helm-namespace.mjs";
+import { Pods } from "./helm-pods.mjs";
+import { runCommand } from "./steps.mjs";
+
+const NO_HELM = "helm is not on the PATH; install Helm, for example the package kubernetes-helm from conda-forge";
+
+const SECURE = {
+  existingSecret: "mine",
+  tls: { enabled: true, existingSecret: "tls" },
+  sasl: { enabled: true },
+  backup: { url: "s3://backups/chronik", existingSecret: "s3" },
+  metrics: { serviceMonitor: { enabled: true } },
+};
+
+/** @param {{ steps: import("./steps.mjs").Steps, directory: string, tarball: string, root: string }} options */
+export async function tryHelmChart({ steps, directory, tarball, root }) {
+  const chart = join(root, "deploy/helm/chronik");
+  const inNamespace = (name, work) => Namespace.use({ chart, directory: join(directory, `helm-${name}`) }, work);
+  const withPods = async (name, work) => {
+    const { PATH } = await installCommand({ directory, tarball });
+    const project = join(directory, `helm-${name}`);
+    await inNamespace(name, (namespace) =>
+      Pods.use({ namespace, directory: project, root, PATH }, (pods) => work(namespace, pods, project)),
+    );
+  };
+  if (!(await steps.try("helm: lint", () => inNamespace("lint", lint)))) return;
+  await steps.try("helm: invalid values are rejected", () => inNamespace("invalid", checkInvalidValues));
+  await steps.try("helm: upgrades and reinstallations keep the cluster", () => inNamespace("kept", checkLifecycle));
+  await steps.try("helm: nodes run with the defaults", () => withPods("defaults", runDefaults));
+  await steps.try("helm: nodes run with TLS, SASL, backup and metrics", () => withPods("secure", runSecure));
+}
+
+/** @param {Namespace} namespace */
+async function lint(namespace) {
+  if (spawnSync("helm", ["version"]).error !== undefined) throw new Error(NO_HELM);
+  for (const values of [{ existingSecret: "mine" }, SECURE]) await namespace.helm("lint", values, "--strict");
+}
+
+/** @param {Namespace} namespace @param {Pods} pods */
+async function runDefaults(namespace, pods) {
+  await namespace.apply({});
+  await pods.start();
+  await pods.exec(0, "echo before | chronik produce orders");
+
+  const config = { "log.retention.ms": 1_209_600_000, "broker.rack": "$(POD_NAME)" };
+  await namespace.apply({ config });
+  await pods.rollingRestart();
+  await produceAndConsume(pods);
+  const settings = await pods.exec(0, "chronik configs describe --broker 0");
+  assert.match(settings, /^log.retention.ms +static +1209600000$/m);
+  assert.match(settings, /^broker.rack +static +\$\(POD_NAME\)$/m);
+  assert.match(settings, /^min.insync.replicas +static +2$/m);
+
+  await namespace.apply({ config, replicas: 4 });
+  await pods.start();
+  await pods.exec(0, "chronik member remove 3 --drain --yes");
+  assert.equal(await pods.exitCode(3), 1);
+  await namespace.apply({ config, removedNodes: [3] });
+
+  await pods.killAll();
+  for (const id of pods.ids) {
+    rmSync(pods.volume(id), { recursive: true });
+    pods.create(id);
+  }
+  for (const id of pods.ids) {
+    await pods.probeUntil(id, "startupProbe", ({ status, body }) => status === 503 && /policy is never/.test(body));
+  }
+}
+
+/** @param {Namespace} namespace @param {Pods} pods @param {string} directory */
+async function runSecure(namespace, pods, directory) {
+  if (!hasMinio()) throw new Error(NO_MINIO);
+  const minio = await startMinio(join(directory, "minio"));
+  try {
+    namespace.addSecret("s3", minio.environment);
+    namespace.addSecret("tls", await createCertificate(directory));
+    namespace.addSecret("mine", {
+      "cluster-secret": "the-cluster-secret-of-this-test",
+      "admin-token": "the-admin-token-of-this-test",
+      "admin-password": "a password, with] marks=\\n",
+    });
+    const values = {
+      ...SECURE,
+      backup: { ...SECURE.backup, url: minio.url },
+      // Keeps the S3 client from looking for a role if the credentials do not arrive.
+      extraEnv: [{ name: "AWS_EC2_METADATA_DISABLED", value: "true" }],
+    };
+    await namespace.apply(values);
+    await pods.start();
+    await pods.exec(0, "echo before | chronik produce orders");
+
+    await namespace.apply({ ...values, tls: { ...SECURE.tls, combinedPemKey: "tls-combined.pem" } });
+    await pods.rollingRestart();
+    await produceAndConsume(pods);
+    assert.match(await pods.exec(0, "chronik backup now"), /the backup has everything/);
+    await checkClientAccess(pods);
+    await checkAdminPort(namespace, pods);
+  } finally {
+    await pods.killAll();
+    await minio.stop();
+  }
+}
+
+/** @param {Pods} pods */
+async function produceAndConsume(pods) {
+  await pods.exec(1, "echo after | chronik produce orders");
+  assert.match(await pods.exec(2, "chronik consume orders"), /^before\nafter\n/);
+  assert.doesNotMatch(pods.log, /partition offline/);
+}
+
+/** @param {Pods} pods */
+async function checkClientAccess(pods) {
+  const anonymous = "CHRONIK_SASL_USERNAME= CHRONIK_SASL_PASSWORD= chronik topics list";
+  await assert.rejects(pods.exec(0, anonymous), /exited with code 1\n.*(SASL|authenticat)/s);
+  await pods.exec(0, "echo alice-secret | chronik users create alice --password-stdin");
+  const asAlice = "chronik consume orders --user alice --password alice-secret";
+  await assert.rejects(pods.exec(0, asAlice), /exited with code 1\n.*authoriz/s);
+}
+
+/** Scrapes as the ServiceMonitor tells Prometheus to. @param {Namespace} namespace @param {Pods} pods */
+async function checkAdminPort(namespace, pods) {
+  const [endpoint] = namespace.get("ServiceMonitor").spec.endpoints;
+  const scrape = {
+    headers: { authorization: `Bearer ${namespace.read("Secret", endpoint.authorization.credentials)}` },
+    ca: namespace.read("Secret", endpoint.tlsConfig.ca.secret),
+    servername: endpoint.tlsConfig.serverName,
+    rejectUnauthorized: true,
+  };
+  assert.match((await pods.request(0, endpoint, scrape)).body, /^chronik_backup_age_seconds/m);
+  for (const path of ["/metrics", "/status", "/api/topics"]) {
+    assert.equal((await pods.request(0, { ...endpoint, path })).status, 401, `${path} without the token`);
+  }
+  const { status } = await pods.request(0, { ...endpoint, path: "/api/topics" }, scrape);
+  assert.equal(status, 401, "the token of Prometheus must not replace a user's password");
+}
+
+/**
+ * Returns the keys of a Secret as cert-manager writes them, for the names in the guide and for loopback.
+ *
+ * @param {string} directory
+ */
+async function createCertificate(directory) {
+  const domain = `${RELEASE}.${NAMESPACE}.svc`;
+  const request = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 1";
+  await runCommand(`${request} -subj /CN=ca -keyout ca.key -out ca.crt`, directory);
+  await runCommand(
+    `${request} -CA ca.crt -CAkey ca.key -subj /CN=chronik -addext basicConstraints=CA:FALSE ` +
+      `-addext 'subjectAltName=DNS:${domain},DNS:*.${domain},IP:127.0.0.1' -keyout tls.key -out tls.crt`,
+    directory,
+  );
+  const [ca, key, certificate] = ["ca.crt", "tls.key", "tls.crt"].map((file) =>
+    readFileSync(join(directory, file), "utf8"),
+  );
+  return { "ca.crt": ca, "tls.key": key, "tls.crt": certificate, "tls-combined.pem": key + certificate };
+}
