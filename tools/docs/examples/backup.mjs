@@ -1,5 +1,6 @@
-// Follows the backup guide against MinIO, as two drills: a topic is deleted and restored, and a three-node cluster is
-// destroyed under transactional load, restored and expanded. The tiered topic of the other page is part of both.
+// Follows the backup guide: its exercise on one node with a directory as the store, and then two drills against MinIO.
+// A topic is deleted and restored, and a three-node cluster is destroyed under transactional load, restored and
+// expanded. The tiered topic of the other page is part of both drills.
 import assert from "node:assert/strict";
 import { mkdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
@@ -14,12 +15,16 @@ import { RECORDS_PER_TRANSACTION, TransactionalLoad } from "./transactional-load
 const AGE_MS_MAX = 6000;
 const NODES = [1, 2, 3];
 const CLICKS = 20_000;
+/** The page's `chronik start` commands take the address of node 1. */
+const LISTENERS = "--override listeners=PLAINTEXT://host1:9092,CONTROLLER://host1:9192";
+const TIME_OF_PAGE = "2026-01-31T12:00:00.000Z";
 
 export async function drillBackup({ steps, directory, tarball, root }) {
-  if (!hasMinio()) return steps.notTried("backup", NO_MINIO);
+  const installed = await installCommand({ directory, tarball });
+  await steps.try("backup: the exercise for a laptop", () => tryOnLaptop({ directory, root, installed }));
+  if (!hasMinio()) return steps.notTried("backup: the drills against MinIO", NO_MINIO);
   const project = join(directory, "backup");
   mkdirSync(project);
-  const installed = await installCommand({ directory, tarball });
   const minio = await startMinio(join(project, "minio"));
   const cluster = await Cluster.prepare(project, {
     ...installed,
@@ -28,13 +33,11 @@ export async function drillBackup({ steps, directory, tarball, root }) {
     KAFKA_REMOTE_BACKUP_MAX_AGE_MS: AGE_MS_MAX,
     KAFKA_LOG_RETENTION_CHECK_INTERVAL_MS: 500,
   });
-  // The restored node takes the address of node 1.
-  const start = "--override listeners=PLAINTEXT://host1:9092,CONTROLLER://host1:9192";
-  const adapt = (code) =>
-    cluster.toOwn(code.replace("s3://backups/chronik", `'${minio.url}'`).replace(/chronik start .*/, `$& ${start}`));
+  const adapt = (code) => cluster.toOwn(withListeners(code.replace("s3://backups/chronik", `'${minio.url}'`)));
+  const asOnPage = (output) => withTimeOfPage(output).replaceAll(cluster.toOwn("/var/lib/chronik"), "/var/lib/chronik");
   const follow = (name, sections) => {
     const page = join(root, `docs/operations/${name}.md`);
-    return followPage({ page, sections, project, environment: cluster.environment, toOwn: adapt });
+    return followPage({ page, sections, project, environment: cluster.environment, toOwn: adapt, asOnPage });
   };
   const drill = { cluster, project, follow, adapt };
   try {
@@ -46,6 +49,31 @@ export async function drillBackup({ steps, directory, tarball, root }) {
     await cluster.stop();
     await minio.stop();
   }
+}
+
+async function tryOnLaptop({ directory, root, installed }) {
+  const project = join(directory, "backup-laptop");
+  mkdirSync(project);
+  // The cluster only provides the ports. The page starts its own node.
+  const cluster = await Cluster.prepare(project, installed);
+  await followPage({
+    page: join(root, "docs/operations/backup-and-restore.md"),
+    sections: ["Try it on your laptop"],
+    project,
+    environment: cluster.environment,
+    toOwn: (code) => cluster.toOwn(withListeners(code)),
+    asOnPage: withTimeOfPage,
+  });
+}
+
+/** @param {string} code */
+function withListeners(code) {
+  return code.replace(/chronik start .*/, `$& ${LISTENERS}`);
+}
+
+/** @param {string} output */
+function withTimeOfPage(output) {
+  return output.replaceAll(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, TIME_OF_PAGE);
 }
 
 async function tier({ cluster, follow }) {
