@@ -23,6 +23,8 @@ export default defineConfig({
   ignoreDeadLinks: true,
   // Keeps the sidebar and the list of pages out of every HTML file.
   metaChunk: true,
+  // Otherwise every link in the sidebar is downloaded in advance.
+  router: { prefetchLinks: false },
   sitemap: siteUrl === undefined ? undefined : { hostname: siteUrl },
   head: [["link", { rel: "icon", type: "image/svg+xml", href: `${base}logo.svg` }]],
   markdown: markdownOptions(base),

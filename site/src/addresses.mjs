@@ -49,11 +49,11 @@ export function pageAddress(path) {
 }
 
 /**
- * Returns the address at which a file is served unchanged.
+ * Returns the address at which a file is served unchanged. Many web servers hide names that start with a dot.
  * @param {string} path
  */
 export function downloadAddress(path) {
-  return `/${path.replace(/^docs\//, "")}`;
+  return `/${path.replace(/^docs\//, "")}`.replaceAll("/.", "/");
 }
 
 /** @param {Target} target */

@@ -16,7 +16,7 @@ export async function checkSite(port) {
   process.env.SITE_URL = "http://127.0.0.1/base/path";
   await buildSite(outDir);
   const pages = builtFiles(outDir).filter((file) => file.endsWith(".html"));
-  const problems = [];
+  const failed = [];
   const server = await serveBuild(outDir, port);
   let browser;
   try {
@@ -25,14 +25,14 @@ export async function checkSite(port) {
     const everyPage = { name: `open ${pages.length} pages`, viewport: DESKTOP, run: (visit) => openAll(visit, pages) };
     for (const scenario of [...scenarios, everyPage]) {
       const found = await runScenario(browser, url, scenario);
-      console.log(`${found.length === 0 ? "passed" : "FAILED"}: ${scenario.name}`);
-      problems.push(...found);
+      console.log([`${found.length === 0 ? "passed" : "FAILED"}: ${scenario.name}`, ...new Set(found)].join("\n  "));
+      if (found.length > 0) failed.push(scenario.name);
     }
   } finally {
     await browser?.close();
     await server.close();
   }
-  failOn("The site failed its check", problems);
+  failOn("The site failed these checks", failed);
 }
 
 /**
@@ -41,7 +41,7 @@ export async function checkSite(port) {
  * @param {string} url
  * @param {(typeof scenarios)[number]} scenario
  */
-async function runScenario(browser, url, { name, viewport, run }) {
+async function runScenario(browser, url, { viewport, run }) {
   const problems = [];
   const page = await browser.newPage({ viewport, reducedMotion: "reduce" });
   const report = (problem) => problems.push(`${page.url()}: ${problem}`);
@@ -50,7 +50,7 @@ async function runScenario(browser, url, { name, viewport, run }) {
   page.on("request", (request) => request.url().startsWith(url) || report(`requested ${request.url()}`));
   page.on("response", (response) => response.status() >= 400 && report(`${response.status()} for ${response.url()}`));
   page.on("requestfailed", (request) => {
-    // Leaving a page aborts its prefetches.
+    // The browser reports a download as aborted.
     const { errorText } = request.failure();
     if (errorText !== "net::ERR_ABORTED") report(`${errorText} for ${request.url()}`);
   });
@@ -58,7 +58,7 @@ async function runScenario(browser, url, { name, viewport, run }) {
     await open(page, url);
     await run({ page, url, screenshot: (name) => screenshot(page, name) });
   } catch (error) {
-    problems.push(`${name}: ${error.message}`);
+    problems.push(error.message);
   }
   await page.close();
   return problems;
@@ -71,16 +71,19 @@ async function runScenario(browser, url, { name, viewport, run }) {
  */
 async function openAll({ page, url }, files) {
   const problems = [];
+  const viewports = [PHONE, DESKTOP];
   for (const file of files) {
     await open(page, url + file.replace(/(^|\/)index\.html$/, "$1"));
     const text = await page.locator("#VPContent").textContent();
     if (/not (yet on npm|on npm yet)/.test(text)) problems.push(`${file} says that Chronik is not on npm`);
-    for (const viewport of [DESKTOP, PHONE]) {
+    for (const viewport of viewports) {
       await page.setViewportSize(viewport);
       const excess = await page.evaluate(() => document.documentElement.scrollWidth - document.body.clientWidth);
       if (excess > 0) problems.push(`${file} is ${excess} px too wide for ${viewport.width} px`);
       if (PHOTOGRAPHED.test(file)) await screenshot(page, file.replace(".html", "").replaceAll("/", "-"));
     }
+    // The next page starts at the current width, which saves a layout.
+    viewports.reverse();
   }
   failOn("some pages are wrong", problems);
 }

@@ -17,15 +17,14 @@ export const scenarios = [
     async run({ page, url }) {
       await page.locator(".VPNavBarMenu").getByRole("link", { name: "Operations" }).click();
       await page.waitForURL(`${url}operations/`);
-      const link = page.locator('.VPSidebar a[href$="/operations/backup-and-restore.html"]');
-      await page
-        .locator(".VPSidebarItem.level-1", { has: page.locator('a[href$="/backup-and-restore.html"]') })
-        .click();
-      await link.click();
+      const guide = page.locator('a[href$="/operations/backup-and-restore.html"]');
+      const group = page.locator(".VPSidebarItem.level-1", { has: guide });
+      await group.locator(".caret").click();
+      await group.locator(guide).click();
       await page.getByRole("heading", { level: 1, name: "Back up" }).waitFor();
-      const section = page.locator(".VPDocAsideOutline a", { hasText: "Troubleshooting" });
-      await section.click();
-      await waitUntilInView(page, "troubleshooting");
+      const section = await page.locator(".vp-doc h2").last().getAttribute("id");
+      await page.locator(`.VPDocAsideOutline a[href="#${section}"]`).click();
+      await waitUntilInView(page, section);
     },
   },
   {
@@ -47,6 +46,7 @@ export const scenarios = [
     async run(visit) {
       await search(visit, "log.retention.ms", "reference/configuration.html#log.retention.ms");
       await waitUntilInView(visit.page, "log.retention.ms");
+      await visit.screenshot("setting");
     },
   },
   {

@@ -38,13 +38,17 @@ export const searchOptions = {
         ...(text.match(/[\p{L}\p{N}]+/gu) ?? []),
         ...(text.match(/[a-z\d]+(?:[._][a-z\d]+)+/gi) ?? []),
       ],
+      // Every word of a query must match, so filler words are dropped.
+      processTerm: (term) => (/^(a|an|the|how|do|i|to)$/i.test(term) ? null : term.toLowerCase()),
     },
     searchOptions: {
       combineWith: "AND",
       fuzzy: (term) => (term.length > 5 && !/[._]/.test(term) ? 1 : false),
-      // Prefers the start of a page to its sections, and the manual to the internals.
-      boostDocument: (id, _term, stored) =>
-        (/\/internals\/|CHANGELOG|CONTRIBUTING/.test(id) ? 0.4 : 1) * (stored.titles.length === 0 ? 2 : 1),
+      boostDocument: (id, term, { title, titles }) => {
+        if (term === title && /[._]/.test(term)) return 10;
+        // Prefers the start of a page to its sections, and the manual to the libraries and the internals.
+        return (titles.length === 0 ? 2 : 1) * (/\/(internals|packages)\/|CHANGELOG|CONTRIBUTING/.test(id) ? 0.4 : 1);
+      },
     },
   },
 };
