@@ -29,7 +29,9 @@ export function stagePages({ pages, files, directories }) {
 export function stageDownloads({ images, files, directories }) {
   const downloads = join(STAGE, "public");
   cpSync(join(SITE, "public"), downloads, { recursive: true });
-  for (const path of [...images, ...files]) cpSync(join(root, path), join(downloads, downloadAddress(path)));
+  for (const path of [...images, ...files]) {
+    writeIfChanged(join(downloads, downloadAddress(path)), readFileSync(join(root, path)));
+  }
   for (const [directory, listed] of directories) {
     const parent = posix.dirname(directory);
     const file = join(downloads, archiveAddress(directory));
@@ -40,7 +42,7 @@ export function stageDownloads({ images, files, directories }) {
 }
 
 /**
- * Writes a page if it has changed. Its front matter names its source, from which its links are resolved.
+ * Writes a page. Its front matter names its source, from which its links are resolved.
  * @param {string} path
  * @param {string} text
  * @param {string[]} frontMatter
@@ -49,7 +51,16 @@ function writePage(path, text, frontMatter = []) {
   const file = join(STAGE, pageAddress(path).replace(/\/$/, "/index.html").replace(/html$/, "md"));
   const header = ["---", `source: ${JSON.stringify(path)}`, ...frontMatter].join("\n");
   const staged = text.startsWith("---\n") ? header + text.slice("---".length) : `${header}\n---\n\n${text}`;
-  if (existsSync(file) && readFileSync(file, "utf8") === staged) return;
+  writeIfChanged(file, Buffer.from(staged));
+}
+
+/**
+ * The development server reloads the browser for each file that is written.
+ * @param {string} file
+ * @param {Buffer} bytes
+ */
+function writeIfChanged(file, bytes) {
+  if (existsSync(file) && readFileSync(file).equals(bytes)) return;
   mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, staged);
+  writeFileSync(file, bytes);
 }
