@@ -2,7 +2,7 @@
 // cluster is set up and changed with the code blocks of the operations guide.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { installCommand } from "./command.mjs";
@@ -31,7 +31,7 @@ export async function growAndShrink({ steps, directory, tarball, root }) {
   await steps.try("grow-and-shrink: from three secured nodes to five and back, under load", async () => {
     let load;
     try {
-      await startSecured(cluster, { project, run, block });
+      await startSecured(cluster, { run, block });
       load = startLoad(project, environment);
       await grow(cluster, { run, block });
       await run(block("remove-a-node", "member drain"));
@@ -47,20 +47,19 @@ export async function growAndShrink({ steps, directory, tarball, root }) {
   });
 }
 
-async function startSecured(cluster, { project, run, block }) {
-  const settings = (part) => block("security", part).trim().split("\n").slice(1);
+async function startSecured(cluster, { run, block }) {
   await run(block("security", "for host in").replace("host3;", "host3 host4 host5;"));
-  for (const part of ["chronik.bootstrap.users", "authorizer.class.name", "allow.everyone.if.no.acl.found=false"]) {
-    cluster.set(settings(part));
-  }
+  await run(block("security", "> first-users"));
+  const settings = block("security", "authorizer.class.name").split("\n");
+  cluster.set(settings.filter((line) => line !== "" && !line.startsWith("#")));
   await cluster.start();
-  writeFileSync(join(project, "admin.properties"), cluster.localize(block("security", "# admin.properties")));
+  await run(block("security", "cat > admin.properties"));
   await run(`chronik topics create orders --partitions ${PARTITIONS} --replication-factor 2`);
   for (const part of ["--replication-factor 3 --yes", "min.insync.replicas=2"]) {
     await run(block("replication-factor", part).replace("clicks", "orders"));
   }
   await run(block("security", "chronik users create"));
-  await run(block("security", "chronik acls create"));
+  await run("chronik acls create --principal alice --producer --topic orders");
 }
 
 async function grow(cluster, { run, block }) {
@@ -90,8 +89,13 @@ async function checkBalance(run, nodeCount) {
 
 /** Writes consecutive numbers as a user whom an ACL allows to. `stop` returns how many were acknowledged. */
 function startLoad(cwd, environment) {
-  const args = ["produce", "orders", "--command-config", "alice.properties"];
-  const child = spawn("chronik", args, { cwd, env: userEnvironment(environment), stdio: ["pipe", "ignore", "pipe"] });
+  const password = readFileSync(join(cwd, "alice.password"), "utf8").trim();
+  const env = userEnvironment({ ...environment, CHRONIK_SASL_PASSWORD: password });
+  const child = spawn("chronik", ["produce", "orders", "--user", "alice"], {
+    cwd,
+    env,
+    stdio: ["pipe", "ignore", "pipe"],
+  });
   const ended = Promise.all([once(child, "close"), text(child.stderr)]);
   let count = 0;
   const timer = setInterval(() => {
