@@ -103,7 +103,10 @@ export function unreachablePeers(network: TcpPeerNetwork): string[] {
   const peers = network.status();
   // A joining node that has not found any peer yet.
   if (peers.length === 0) {
-    return [network.distrust ?? "no cluster responds at controller.quorum.bootstrap.servers (--join)"];
+    const notFound =
+      "no node at controller.quorum.bootstrap.servers (--join) has accepted this node; check that one is running " +
+      "there, and that it has the same cluster.id";
+    return [network.distrust ?? notFound];
   }
   return peers.flatMap(({ reachable, error }) => (reachable || error === null ? [] : [error.message]));
 }

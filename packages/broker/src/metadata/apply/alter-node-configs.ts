@@ -51,7 +51,7 @@ function validateAgreedConfigs(nodeId: NodeId, configs: ReadonlyMap<string, stri
     const value = configs.get(name);
     if (value === undefined) continue;
     if (nodeId !== ALL_NODES)
-      return `${name} cannot be set for one node: set it for all (--entity-default), or for a topic`;
+      return `${name} cannot be set for one node: set it for all (--cluster, or --entity-default in kafka-configs), or for a topic`;
     const parsed = TOPIC_CONFIGS[name].parse(value);
     if (!parsed.ok) return `${name}=${value} ${parsed.problem}`;
   }

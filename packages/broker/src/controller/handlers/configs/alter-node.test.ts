@@ -150,7 +150,7 @@ describe("rejects", () => {
       "1",
       ["min.insync.replicas", SET, "1"],
       errorCodes.INVALID_CONFIG,
-      /--entity-default/,
+      /--cluster, or --entity-default/,
     ],
   ])("%s", (_, resourceName, change, errorCode, message) => {
     const errorMessage = expect.stringMatching(message);

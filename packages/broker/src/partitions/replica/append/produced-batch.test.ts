@@ -132,6 +132,7 @@ describe("a batch whose records were read", () => {
     const timestamp = { index: 4, kind: "timestamp", message: "too late" } as const;
     const keyless = accept(bytes, { ok: false, kind: "faults", faults: [key], count: 1 });
     expect(keyless).toMatchObject({ error: errorCodes.INVALID_RECORD, records: [key] });
+    expect(keyless).toMatchObject({ message: "record 0 of the batch is invalid: no key" });
     const both = accept(bytes, { ok: false, kind: "faults", faults: [key, timestamp], count: 2 });
     expect(both).toMatchObject({ error: errorCodes.INVALID_TIMESTAMP, records: [key, timestamp] });
   });

@@ -223,7 +223,9 @@ function rejectInvalid({
   const first = faults.find(({ kind }) => kind === "timestamp") ?? faults[0]!;
   const isTimestamp = first.kind === "timestamp";
   const help = isTimestamp ? `; ${TIMESTAMP_HELP}` : "";
-  const message = `${count} records are invalid, such as record ${first.index} of the batch: ${first.message}${help}`;
+  const record = `record ${first.index} of the batch`;
+  const which = count === 1 ? `${record} is invalid` : `${count} records are invalid, such as ${record}`;
+  const message = `${which}: ${first.message}${help}`;
   return rejected(isTimestamp ? errorCodes.INVALID_TIMESTAMP : errorCodes.INVALID_RECORD, message, faults);
 }
 
