@@ -37,7 +37,8 @@ export function ensureInstalled() {
     process.exit(1);
   }
   // The compiled modules contain resolved import paths, which depend on the manifests.
-  rmSync(join(modules, ".cache/vitest"), { recursive: true, force: true });
+  // A running test may still write there.
+  rmSync(join(modules, ".cache/vitest"), { recursive: true, force: true, maxRetries: 5 });
   writeFileSync(stampFile, wanted);
   // An accidental `npm install` reads this file first; without it, npm fails on pnpm's layout. scripts/prepare.mjs then
   // restores the workspace.
