@@ -5,15 +5,23 @@
 #
 # Configure it with variables: KAFKA_NUM_PARTITIONS=3 sets num.partitions=3. deploy/compose.yaml runs three nodes.
 
-FROM node:24-slim AS build
+# The package has no native code, so a build for several platforms runs this stage once, without emulation.
+FROM --platform=$BUILDPLATFORM node:24-slim AS pack
 WORKDIR /src
 COPY . .
 # Packing also builds the package.
-RUN npm pack --pack-destination /tmp \
- && npm install --global --prefix /opt/chronik --ignore-scripts --no-audit --no-fund /tmp/chronik-*.tgz
+RUN mkdir /packed && npm pack --pack-destination /packed
+
+# This stage runs on the target platform, so that npm selects the native dependencies for it. They are optional, so npm
+# would not report a missing one: loading them does.
+FROM node:24-slim AS install
+COPY --from=pack /packed /packed
+RUN npm install --global --prefix /opt/chronik --ignore-scripts --no-audit --no-fund /packed/chronik-*.tgz
+WORKDIR /opt/chronik/lib/node_modules/chronik
+RUN node --require @node-rs/crc32 --require lz4-napi --require snappy --eval 0
 
 FROM node:24-slim
-COPY --from=build /opt/chronik /opt/chronik
+COPY --from=install /opt/chronik /opt/chronik
 COPY deploy/docker /etc/chronik
 # Writable by group 0, because OpenShift runs containers as an arbitrary user in that group.
 RUN mkdir -p /var/lib/chronik && chown 1000:0 /var/lib/chronik && chmod 770 /var/lib/chronik
