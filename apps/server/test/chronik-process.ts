@@ -111,11 +111,13 @@ const FIRST_PORT = PORTS.from + ((Number(process.env.VITEST_POOL_ID ?? 1) - 1) %
 /** A test may ask twice before it binds the first ports, which then still look free. */
 const reservedPorts = new Set<number>();
 
-/** Finds a base port such that three ports `step` apart are free, as are those 100 and 200 above them. */
-export async function findBasePort(step = 1): Promise<number> {
+/** Finds a base port such that `count` ports `step` apart are free, as are those 100 and 200 above them. */
+export async function findBasePort(step = 1, count = 3): Promise<number> {
   for (;;) {
     const base = FIRST_PORT + Math.floor(Math.random() * (PORTS_OF_WORKER - 300));
-    const ports = [0, 100, 200].flatMap((above) => [0, 1, 2].map((index) => base + above + index * step));
+    const ports = [0, 100, 200].flatMap((above) =>
+      Array.from({ length: count }, (_, index) => base + above + index * step),
+    );
     if (ports.some((port) => reservedPorts.has(port))) continue;
     for (const port of ports) reservedPorts.add(port);
     const free = await Promise.all(ports.map(isFree));

@@ -15,10 +15,12 @@ const UNCLEAN = 1;
 
 let cwd: string;
 let basePort: number;
+let initialVoters: number[];
 const nodes = new Map<number, ChronikProcess>();
 beforeEach(async () => {
   cwd = mkdtempSync(join(tmpdir(), "chronik-recovery-"));
-  basePort = await findBasePort();
+  basePort = await findBasePort(1, 5);
+  initialVoters = [1, 2, 3];
 });
 afterEach(async () => {
   for (const node of nodes.values()) node.signal("SIGKILL");
@@ -32,7 +34,7 @@ const raftAddress = (node: number) => `127.0.0.1:${server(node).port + RAFT_PORT
 
 /** Always uses the same configuration. */
 function start(node: number): ChronikProcess {
-  const voters = [1, 2, 3].map((voter) => `${voter}@${raftAddress(voter)}`).join(",");
+  const voters = initialVoters.map((voter) => `${voter}@${raftAddress(voter)}`).join(",");
   const listeners = `listeners=PLAINTEXT://127.0.0.1:${server(node).port},CONTROLLER://${raftAddress(node)}`;
   const identity = ["--node-id", String(node), "--cluster-id", "test", "--data", `node-${node}`, "--admin-port", "0"];
   const chronik = new ChronikProcess(["start", ...identity, "--override", listeners, "--voters", voters], { cwd });
@@ -149,4 +151,36 @@ it("names the most up-to-date survivor, and is unnecessary if a majority has its
     output: expect.stringContaining("nodes 2, 3 are a majority of the voters 1, 2, 3: start them"),
   });
   expect(await recover(2, "--compare", "node2.json")).toMatchObject({ code: 2 });
+});
+
+it("tells the operator to keep the data of a second survivor, which then rejoins with it", {
+  tags: "long",
+}, async () => {
+  initialVoters = [1, 2, 3, 4, 5];
+  await Promise.all(initialVoters.map((node) => start(node).prints(READY)));
+  const produceOn = async (node: number) => {
+    const producer = new SteadyProducer([server(1), server(node)], `only-on-${node}`);
+    await producer.start([node]);
+    await expect.poll(() => producer.acknowledged, { timeout: 30_000 }).toBeGreaterThan(10);
+    await producer.stop();
+    return producer;
+  };
+  const producers = [await produceOn(2)];
+  await stop("SIGTERM", 2);
+  // Node 2 misses the creation of this topic, so node 1 is the better survivor.
+  producers.push(await produceOn(1));
+  await stop("SIGKILL", 3, 4, 5);
+  await stop("SIGTERM", 1);
+  loseDisks(3, 4, 5);
+  for (const node of [1, 2]) writeFileSync(join(cwd, `node${node}.json`), (await recover(node, "--json")).output);
+
+  expect((await recover(2, "--compare", "node1.json")).output).toContain("Nodes 1, 3, 4, 5 must never");
+  const { output } = await recover(1, "--compare", "node2.json", "--yes");
+  expect(output).toContain("Nodes 3, 4, 5 must never");
+  expect(output).toContain("then node 2 with the existing data, and the other nodes with empty data");
+
+  await Promise.all(initialVoters.map((node) => start(node).prints(READY)));
+  for (const producer of producers) {
+    expect(await producer.consume()).toEqual(Array.from({ length: producer.acknowledged }, (_, value) => value));
+  }
 });

@@ -4,12 +4,12 @@ import type { MetaProperties } from "@chronik/broker/internal";
 import { nodeRandom } from "@chronik/broker/node";
 import { planRecovery, type RecoveryPlan, recoverQuorum } from "@chronik/broker/recovery";
 import type { Output } from "@chronik/cli";
-import { existingDirectory } from "@chronik/common";
+import { counted, existingDirectory } from "@chronik/common";
 import type { Survivor } from "@chronik/raft-core";
 import { nodeDisk, nodeTimers } from "@chronik/wal/node";
 import { lockDirectory, requireMeta } from "../storage/stopped-node.ts";
 import { findMachineDirectories } from "./machine-directories.ts";
-import { rankAmong, readSurvivor, type SurvivorRecord } from "./survivor-record.ts";
+import { rankAmong, readSurvivor } from "./survivor-record.ts";
 
 export interface RecoverFlags {
   readonly json?: true;
@@ -28,6 +28,9 @@ export class RecoveryRejectedError extends Error {
 
 /** The data directories of the other nodes on the same machine, by node id. */
 type Neighbors = ReadonlyMap<number, string>;
+
+/** The survivors, best recovery source first. */
+type Ranking = ReturnType<typeof rankAmong>;
 
 /** Maximum number of partitions listed per category. */
 const NAMED_MAX = 20;
@@ -54,8 +57,11 @@ export async function recoverMember(argument: string, flags: RecoverFlags, outpu
       output.json({ ...own, clusterInstanceId: own.birth });
       return 0;
     }
+    const ranked = rankAmong([own, ...(await Promise.all((flags.compare ?? []).map(readSurvivor)))]);
     printPlan(plan, meta, neighbors, output);
-    const objection = await compare(own, plan, neighbors, flags, output);
+    const kept = keptDirectories(plan, ranked).filter((nodeId) => !neighbors.has(nodeId));
+    printDirectories(plan, neighbors, kept, output);
+    const objection = compare(ranked, plan, neighbors, flags, output);
     if (objection !== null && !(flags.yes && flags.acceptLoss)) throw new RecoveryRejectedError(objection);
     if (!flags.yes) {
       output.line("Dry run: nothing was changed. Add --yes to recover.");
@@ -64,7 +70,8 @@ export async function recoverMember(argument: string, flags: RecoverFlags, outpu
     await execute(directory, meta.nodeId);
     output.line(
       `Node ${meta.nodeId} is now the only voter. Start ${neighbors.size === 0 ? "it" : "the nodes of this machine"}, ` +
-        "then start the other nodes with empty data directories: they join and become voters automatically.",
+        `then ${kept.length === 0 ? "" : `${nodeList(kept, "node")} with the existing data, and `}the other nodes with ` +
+        "empty data directories: they join and become voters automatically.",
     );
     return 0;
   } finally {
@@ -99,9 +106,7 @@ function printPlan(
 ): void {
   const { voters } = report.previousConfiguration;
   const { assumedCommitted } = report;
-  const excludedVoters = report.excludedVoters.filter((voter) => !neighbors.has(voter));
   const here = neighbors.size === 0 ? "this node" : "this machine";
-  const dead = `${excludedVoters.length === 1 ? "Node" : "Nodes"} ${excludedVoters.join(", ")}`;
   output.line(`Node ${nodeId} would become the only voter of cluster ${clusterId}, using the data in this directory.`);
   output.line(
     `Do this only if a majority of the voters (${voters.join(", ")}) is permanently lost. Otherwise, restart them.`,
@@ -113,7 +118,7 @@ function printPlan(
     output.line(`  Node ${id} runs on this machine too: ${fate}`);
   }
   output.line(
-    `  Metadata: ${plan.topicCount} topics; ${survivor.lastIndex} entries, of which ${survivor.commit} ` +
+    `  Metadata: ${counted(plan.topicCount, "topic")}; ${survivor.lastIndex} entries, of which ${survivor.commit} ` +
       "are known to be committed.",
   );
   if (assumedCommitted !== undefined) {
@@ -133,10 +138,37 @@ function printPlan(
     output.line("    chronik partitions elect <topic> <partition> --unclean --bootstrap-server <host:port>");
     output.line("  chronik status then reports their losses until you run chronik partitions acknowledge-loss.");
   }
-  if (excludedVoters.length > 0) {
-    output.line(`  ${dead} must never be started with the old data directory again, only with an empty one.`);
+}
+
+/**
+ * Returns the other survivors that keep their data directories, which may hold the only copies of partitions. They
+ * cannot if the operator recovers from a worse survivor, because its log may lack entries that they have applied.
+ */
+function keptDirectories(plan: RecoveryPlan, ranked: Ranking): number[] {
+  const ids = ranked.map(({ survivor }) => survivor.id);
+  if (ids[0] !== plan.survivor.id && survivingMajority(plan, ranked) === null) return [];
+  return ids.filter((id) => id !== plan.survivor.id).sort((a, b) => a - b);
+}
+
+function printDirectories(plan: RecoveryPlan, neighbors: Neighbors, kept: readonly number[], output: Output): void {
+  const lost = plan.report.excludedVoters.filter((voter) => !neighbors.has(voter) && !kept.includes(voter));
+  if (kept.length > 0) output.line(`  Keep the data of the surviving ${nodeList(kept, "node")}.`);
+  if (lost.length > 0) {
+    const nodes = nodeList(lost, "Node");
+    output.line(`  ${nodes} must never be started with the old data directory again, only with an empty one.`);
   }
   output.line("");
+}
+
+function nodeList(ids: readonly number[], noun: "node" | "Node"): string {
+  return `${noun}${ids.length === 1 ? "" : "s"} ${ids.join(", ")}`;
+}
+
+/** Returns the voters among the survivors, or null if they are no majority. */
+function survivingMajority({ report }: RecoveryPlan, ranked: Ranking): number[] | null {
+  const { voters } = report.previousConfiguration;
+  const left = voters.filter((voter) => ranked.some(({ survivor }) => survivor.id === voter));
+  return 2 * left.length > voters.length ? left : null;
 }
 
 function printPartitions(which: string, partitions: readonly string[], output: Output): void {
@@ -146,14 +178,14 @@ function printPartitions(which: string, partitions: readonly string[], output: O
 }
 
 /** Returns the reason not to recover from this node, or null if there is none. */
-async function compare(
-  own: SurvivorRecord,
-  { report }: RecoveryPlan,
+function compare(
+  ranked: Ranking,
+  plan: RecoveryPlan,
   neighbors: Neighbors,
   flags: RecoverFlags,
   output: Output,
-): Promise<string | null> {
-  const { voters } = report.previousConfiguration;
+): string | null {
+  const { voters } = plan.report.previousConfiguration;
   if (flags.compare === undefined) {
     if (voters.length > 2) {
       output.line(
@@ -163,8 +195,6 @@ async function compare(
     }
     if (neighbors.size === 0) return null;
   }
-  const records = [own, ...(await Promise.all((flags.compare ?? []).map(readSurvivor)))];
-  const ranked = rankAmong(records);
   output.line("Survivors, best recovery source first:");
   for (const { survivor, complete } of ranked) {
     const warning = complete ? "" : "; LACKS entries that another survivor knows to be committed";
@@ -172,15 +202,15 @@ async function compare(
       `  node ${survivor.id}: ${survivor.lastIndex} entries, last term ${survivor.terms.at(-1)!.term}${warning}`,
     );
   }
-  const left = voters.filter((voter) => ranked.some(({ survivor }) => survivor.id === voter));
-  if (2 * left.length > voters.length) {
+  const left = survivingMajority(plan, ranked);
+  if (left !== null) {
     return (
       `nodes ${left.join(", ")} are a majority of the voters ${voters.join(", ")}: start them with their ` +
       "existing data directories, and nothing is lost"
     );
   }
   const best = ranked[0]!.survivor.id;
-  if (best === own.survivor.id) return null;
+  if (best === plan.survivor.id) return null;
   const there = neighbors.get(best) ?? "there";
   return `node ${best} has more data than this node: recover from ${there}, or discard that data with --yes --accept-loss`;
 }
