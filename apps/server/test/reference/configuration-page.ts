@@ -19,7 +19,12 @@ function list(definitions: Definitions): string {
   const sorted = Object.entries(definitions).sort(([a], [b]) => (a < b ? -1 : 1));
   const items = sorted
     .filter(([, { kept }]) => !kept)
-    .map(([name, { default: value, doc }]) => wrap(`- \`${name}\`${value === null ? "" : ` (\`${value}\`)`}: ${doc}`));
+    .map(([name, { default: value, doc }]) => wrap(`- \`${name}\`${defaultText(value)}: ${doc}`));
   const ignored = sorted.filter(([, { kept }]) => kept).map(([name]) => `\`${name}\``);
   return [...items, "", wrap(`These are validated and stored, but have no effect: ${ignored.join(", ")}.`)].join("\n");
+}
+
+function defaultText(value: unknown): string {
+  if (value === null) return "";
+  return value === "" ? " (empty)" : ` (\`${value}\`)`;
 }

@@ -53,7 +53,7 @@ export function storedPartitions(
   const recorded = recordedRaftEnd({ disk, dataDir, directoryId });
   if (recorded !== null && hasForgotten(log, recorded)) {
     throw new RaftLogError(
-      `it was written up to entry ${recorded.lastIndex} in term ${recorded.term}, but ends at entry ` +
+      `the metadata log was written up to entry ${recorded.lastIndex} in term ${recorded.term}, but ends at entry ` +
         `${log.lastIndex()} in term ${log.hardState().term}`,
     );
   }

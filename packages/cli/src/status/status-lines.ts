@@ -126,7 +126,7 @@ function disksText(nodes: readonly NodeStatus[]): string {
   const full = nodes.filter(({ disk }) => disk?.isFull).map(({ nodeId }) => nodeId);
   const known = nodes.flatMap(({ nodeId, disk }) => (disk === null ? [] : [{ nodeId, ...disk }]));
   const [least] = known.sort((a, b) => a.freeBytes - b.freeBytes);
-  if (full.length > 0) return `FULL on node ${full.join(", ")}`;
+  if (full.length > 0) return `FULL on node ${full.join(", ")}; free some space there, and writes resume`;
   if (least === undefined) return "usage not reported";
   const percent = Math.floor((100 * least.freeBytes) / Math.max(1, least.totalBytes));
   const low = known.filter(({ isLow }) => isLow).map(({ nodeId }) => nodeId);

@@ -76,7 +76,7 @@ export function describeTopicsCommand(names: readonly string[], flags: CommandFl
 function linesOf({ topic, configs, partitions }: TopicDescription): string[] {
   const own = configs.map(({ name, value }) => `${name}=${value}`);
   return [
-    `topic ${topic}: ${partitions.length} partitions`,
+    `topic ${topic}: ${counted(partitions.length, "partition")}`,
     `configuration overrides: ${own.join(", ") || "none"}`,
     ...table(partitions, {
       PARTITION: ({ partition }) => partition,

@@ -1,4 +1,5 @@
 import type { Output } from "@chronik/cli";
+import { counted } from "@chronik/common";
 import type { LogFinding, LogReport } from "@chronik/wal/inspect";
 import { withDeprecatedFields } from "../../deprecated.ts";
 import { findLogs, type LogLocation, type LogLocations } from "./directories.ts";
@@ -63,8 +64,11 @@ function verify(log: LogLocation): Verified {
 function printText({ log, report, findings }: Verified, output: Output): void {
   const { name, stored } = log;
   const { segments, batches, sizeBytes, damages, notes, firstDamage } = report;
-  const state = damages > 0 ? `CORRUPT in ${damages} places` : stored?.fault ? "intact, but QUARANTINED" : "intact";
-  output.line(`${name}: ${segments} segments, ${batches} batches, ${sizeBytes} bytes: ${state}`);
+  const state =
+    damages > 0 ? `CORRUPT in ${counted(damages, "place")}` : stored?.fault ? "intact, but QUARANTINED" : "intact";
+  output.line(
+    `${name}: ${counted(segments, "segment")}, ${batches} ${batches === 1 ? "batch" : "batches"}, ${sizeBytes} bytes: ${state}`,
+  );
   if (stored?.fault) {
     const { place, reason } = stored.fault;
     output.line(`  quarantined because of corruption at byte ${place.position} of ${place.file}: ${reason}`);

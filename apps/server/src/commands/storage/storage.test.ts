@@ -135,7 +135,7 @@ describe("log verify", () => {
     data.rot(data.segment(7), 150);
     expect(await verify()).toBe(1);
     expect(output.lines).toEqual([
-      "orders-0: 2 segments, 10 batches, 1000 bytes: CORRUPT in 1 places",
+      "orders-0: 2 segments, 10 batches, 1000 bytes: CORRUPT in 1 place",
       `  CORRUPT: byte 100 of ${data.segment(7)}: the checksum of the batch with offset 8 does not match`,
       "  intact up to offset 8",
       "1 of 1 logs are corrupt or quarantined",
