@@ -20,6 +20,7 @@ const checks = {
   fuzz: "Send a node unusual and malformed requests for every API version",
   clients: "Test third-party Kafka clients and tools against a cluster",
   simulation: "Test the packed simulator under vitest, Jest and node:test, and check that its seeds repeat",
+  producers: "Compare how the producers of KafkaJS and @platformatic/kafka handle simulated faults",
   avro: "Compare Avro compatibility verdicts with Apache Avro's on generated schemas (needs Java and Maven)",
   registry: "Compare the schema registry with a running Confluent Schema Registry on generated requests",
   windows: "Run the server on Node.js for Windows, under Wine (needs Wine)",
@@ -147,6 +148,10 @@ const commands = {
   simulation() {
     turbo("build", "--filter=@chronik/simulator");
     foreground(join(root, "tools/compat/simulation/main.mjs"), rest);
+  },
+  producers() {
+    turbo("build", "--filter=@chronik/simulator");
+    foreground(join(root, "tools/compat/producers/main.mjs"), rest);
   },
   avro() {
     runSource("tools/compat/avro/main.ts", rest);

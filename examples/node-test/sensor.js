@@ -8,7 +8,9 @@ export class Sensor {
   }
 
   async report(celsius) {
-    await this.producer.send({ messages: [{ topic: "temperatures", key: this.name, value: String(celsius) }] });
+    const messages = [{ topic: "temperatures", key: this.name, value: String(celsius) }];
+    // This client defaults to acks=1, which can lose a reading when the leader fails.
+    await this.producer.send({ acks: -1, messages });
   }
 
   async stop() {

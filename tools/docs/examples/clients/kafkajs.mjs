@@ -5,7 +5,7 @@ const clientOf = ({ brokers }) => new kafkajs.Kafka({ brokers, logLevel: kafkajs
 export async function send(kafka, topic, values) {
   const producer = clientOf(kafka).producer({ idempotent: true });
   await producer.connect();
-  const messages = values.map((value) => ({ value }));
+  const messages = values.map((value) => ({ key: "one partition", value }));
   await producer.send({ topic, messages, compression: kafkajs.CompressionTypes.GZIP });
   await producer.disconnect();
 }

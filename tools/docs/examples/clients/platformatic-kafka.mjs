@@ -2,7 +2,8 @@ import { Consumer, Producer, stringDeserializers, stringSerializers } from "@pla
 
 export async function send({ brokers: bootstrapBrokers }, topic, values) {
   const producer = new Producer({ clientId: "writer", bootstrapBrokers, serializers: stringSerializers });
-  await producer.send({ messages: values.map((value) => ({ topic, value })), compression: "gzip" });
+  const messages = values.map((value) => ({ topic, key: "one partition", value }));
+  await producer.send({ acks: -1, messages, compression: "gzip" });
   await producer.close();
 }
 
