@@ -65,7 +65,8 @@ import {
   writeRepairReplica,
 } from "./replica-codec.ts";
 import { applyRecordSchemaId } from "./schema-ids.ts";
-import { applySealRecords, readSealRecords, writeSealRecords } from "./sealed-records.ts";
+import { applySealRecords } from "./sealed-records.ts";
+import { readSealRecords, writeSealRecords } from "./sealed-records-codec.ts";
 import { applyAdvanceTieredStart } from "./tiered-storage.ts";
 import { readCreatePartitions, readCreateTopic, writeCreatePartitions, writeCreateTopic } from "./topic-codec.ts";
 import {

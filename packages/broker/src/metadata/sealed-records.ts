@@ -8,10 +8,8 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { accept, type Outcome, reject } from "./apply/outcome.ts";
 import type { SealRecords } from "./command.ts";
-import type { chronik } from "./generated/metadata.js";
-import type { MetadataImage, PartitionImage, SealedRecords } from "./image.ts";
+import type { MetadataImage, PartitionImage } from "./image.ts";
 import { isTiered } from "./tiered-storage.ts";
-import { readInteger, readTopicId, sint32, uint32, uint64, writeTopicId } from "./wire.ts";
 
 /** Returns the end of the sealed records if consumers may depend on them, and otherwise 0. */
 export function tieredEndOffset({ sealed, tieredStartOffset }: PartitionImage): number {
@@ -42,47 +40,4 @@ export function applySealRecords(image: MetadataImage, command: SealRecords): Ou
   const start = tieredStartOffset !== undefined && isTiered(topic.configs) && { tieredStartOffset };
   const partitions = topic.partitions.with(command.partition, { ...partition, ...start, sealed });
   return accept({ ...image, topics: image.topics.with(topic.topicId, { ...topic, partitions }) });
-}
-
-export function writeSealed(sealed: SealedRecords): chronik.metadata.v1.SealedRecords.$Properties {
-  return {
-    version: uint64(sealed.version, "version"),
-    endOffset: uint64(sealed.endOffset, "end offset"),
-    lastEpoch: sint32(sealed.lastEpoch, "leader epoch"),
-    index: sealed.index,
-  };
-}
-
-export function readSealed(message: chronik.metadata.v1.SealedRecords.$Properties): SealedRecords {
-  const { version, endOffset, lastEpoch, index } = message;
-  return {
-    version: readInteger(version),
-    endOffset: readInteger(endOffset),
-    lastEpoch: lastEpoch ?? 0,
-    index: index ?? "",
-  };
-}
-
-export function writeSealRecords(command: SealRecords): chronik.metadata.v1.SealRecords.$Properties {
-  const { tieredStartOffset } = command;
-  return {
-    topicId: writeTopicId(command.topicId),
-    partition: uint32(command.partition, "partition"),
-    leaderEpoch: uint32(command.leaderEpoch, "leader epoch"),
-    previousVersion: uint64(command.previousVersion, "version"),
-    sealed: writeSealed(command.sealed),
-    ...(tieredStartOffset !== undefined && { tieredStartOffset: uint64(tieredStartOffset, "start offset") }),
-  };
-}
-
-export function readSealRecords(message: chronik.metadata.v1.SealRecords.$Properties): SealRecords {
-  return {
-    kind: "sealRecords",
-    topicId: readTopicId(message.topicId),
-    partition: message.partition ?? 0,
-    leaderEpoch: message.leaderEpoch ?? 0,
-    previousVersion: readInteger(message.previousVersion),
-    sealed: readSealed(message.sealed ?? {}),
-    ...(typeof message.tieredStartOffset === "number" && { tieredStartOffset: readInteger(message.tieredStartOffset) }),
-  };
 }

@@ -18,7 +18,7 @@ import {
 import { readDesiredRole, readRegistration, writeDesiredRole, writeRegistration } from "./node-codec.ts";
 import { PersistentMap } from "./persistent-map.ts";
 import type { AppliedRequest } from "./request-window.ts";
-import { readSealed, writeSealed } from "./sealed-records.ts";
+import { readSealed, writeSealed } from "./sealed-records-codec.ts";
 import {
   corrupt,
   decodeStrictly,
