@@ -190,7 +190,7 @@ function compare(
     if (voters.length > 2) {
       output.line(
         "If another node still has its data directory, compare first: run this command there with --json > " +
-          "<file>, then here with --compare <file>.",
+          "<file>, then here with --compare <file>, also together with --yes. That node then keeps its records.",
       );
     }
     if (neighbors.size === 0) return null;
