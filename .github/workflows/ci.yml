@@ -42,8 +42,10 @@ jobs:
       # The script installs missing system packages, so it runs as root.
       - run: sudo env "PATH=$PATH" CI=true .ci/run ${{ matrix.lane }}
 
-  # This job has never run. Once it passes, update the Windows section of docs/reference/limits.md.
+  # This job has never run. Once it passes, update the Windows section of docs/reference/limits.md, and remove the
+  # condition, which keeps it from blocking a release.
   windows:
+    if: github.ref_type != 'tag'
     runs-on: windows-latest
     timeout-minutes: 20
     steps:

@@ -1,8 +1,8 @@
-// A local npm registry on 127.0.0.1, by default on a free port. Sends its address to its parent and exits with it.
+// A local npm registry on a free port of 127.0.0.1. Sends its address to its parent and exits with it.
 import { createRequire } from "node:module";
 import { join } from "node:path";
 
-const [verdaccio, directory, port = "0"] = process.argv.slice(2);
+const [verdaccio, directory] = process.argv.slice(2);
 const { runServer } = createRequire(import.meta.url)(verdaccio);
 const server = await runServer({
   configPath: join(directory, "config.yaml"),
@@ -14,4 +14,4 @@ const server = await runServer({
   log: { type: "stdout", level: "warn" },
 });
 process.on("disconnect", () => process.exit());
-server.listen(Number(port), "127.0.0.1", () => process.send(`http://127.0.0.1:${server.address().port}`));
+server.listen(0, "127.0.0.1", () => process.send(`http://127.0.0.1:${server.address().port}`));
