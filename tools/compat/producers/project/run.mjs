@@ -23,7 +23,7 @@ function messagesOf({ isKeyless, spansPartitions }, index) {
 
 /** Sends numbered records, and stores the numbers of each send that resolves. A failed send is not repeated. */
 async function sendAll(usage, { brokers, store }) {
-  const send = await usage.connect(brokers);
+  const { send } = await usage.connect(brokers);
   const pending = [];
   for (let index = 0; index < SENDS; index++) {
     const messages = messagesOf(usage, index);
@@ -87,7 +87,9 @@ for (const [name, usage] of Object.entries(USAGES)) {
   const audits = await simulateUsage(usage, seeds);
   const total = (field) => audits.reduce((sum, each) => sum + Number(each[field]), 0);
   console.log(`| ${name} | ${ANOMALIES.map(total).join(" | ")} | ${total("records")} |`);
-  const problems = (usage.prevents ?? []).filter((anomaly) => total(anomaly) > 0).map((each) => `records were ${each}`);
+  const problems = (usage.prevents ?? [])
+    .filter((anomaly) => total(anomaly) > 0)
+    .map((each) => `a run counts as "${each}"`);
   if (total("records") === 0) problems.push("no record was acknowledged");
   for (const problem of problems) console.error(`FAILED  ${name}: ${problem}`);
   if (problems.length > 0) process.exitCode = 1;

@@ -7,7 +7,7 @@ export const TOPIC = "orders";
 
 /**
  * @typedef {(messages: { key?: string, value: string }[]) => Promise<unknown>} Send
- * @typedef {(brokers: string[]) => Promise<Send>} Connect
+ * @typedef {(brokers: string[]) => Promise<{ send: Send, disconnect?: () => Promise<void> }>} Connect
  * @typedef {object} Usage
  * @property {Connect} connect
  * @property {boolean} [overlaps] Whether a send starts before the previous one has ended.
@@ -22,7 +22,7 @@ function kafkaJS(options) {
     const kafka = new kafkajs.Kafka({ brokers, logLevel: kafkajs.logLevel.NOTHING });
     const producer = kafka.producer({ createPartitioner: kafkajs.Partitioners.DefaultPartitioner, ...options });
     await producer.connect();
-    return (messages) => producer.send({ topic: TOPIC, messages });
+    return { send: (messages) => producer.send({ topic: TOPIC, messages }), disconnect: () => producer.disconnect() };
   };
 }
 
@@ -30,7 +30,8 @@ function kafkaJS(options) {
 function platformatic({ Producer, stringSerializers: serializers }, options, sendOptions) {
   return async (bootstrapBrokers) => {
     const producer = new Producer({ clientId: "shop", bootstrapBrokers, serializers, ...options });
-    return (messages) => producer.send({ ...sendOptions, messages: messages.map((one) => ({ topic: TOPIC, ...one })) });
+    const withTopic = (message) => ({ topic: TOPIC, ...message });
+    return { send: (messages) => producer.send({ ...sendOptions, messages: messages.map(withTopic) }) };
   };
 }
 
@@ -42,27 +43,30 @@ function platformatic({ Producer, stringSerializers: serializers }, options, sen
  */
 function replacing(connect) {
   return async (brokers) => {
-    let send = await connect(brokers);
-    return async (messages) => {
+    let producer = await connect(brokers);
+    const send = async (messages) => {
       try {
-        send ??= await connect(brokers);
-        await send(messages);
+        producer ??= await connect(brokers);
+        await producer.send(messages);
       } catch (error) {
-        send = undefined;
+        const failed = producer;
+        producer = undefined;
+        await failed?.disconnect();
         throw error;
       }
     };
+    return { send };
   };
 }
 
 const IDEMPOTENT = { idempotent: true };
 /** Makes sends fail during the simulated faults, as they do in a longer outage. */
 const FEW_RETRIES = { idempotent: true, retry: { retries: 2 } };
-const ALL = ["lost", "duplicated", "reordered"];
+const ALL = ["lost", "duplicated", "reordered", "stalled"];
 
 /** @type {Record<string, Usage>} */
 export const USAGES = {
-  KafkaJS: { connect: kafkaJS({}), prevents: ["lost", "reordered"] },
+  KafkaJS: { connect: kafkaJS({}), prevents: ["lost", "reordered", "stalled"] },
   "KafkaJS, overlapping": { connect: kafkaJS({}), overlaps: true, prevents: ["lost"] },
   "KafkaJS, no key": { connect: kafkaJS({}), isKeyless: true, prevents: ["lost"] },
   "KafkaJS, several partitions": { connect: kafkaJS({}), spansPartitions: true },
