@@ -38,6 +38,16 @@ export interface MemberChange {
  */
 export type Transition = "auto" | "jointAuto" | "jointExplicit";
 
+const CHANGE_KINDS: readonly unknown[] = ["addVoter", "addWitness", "addLearner", "remove"];
+
+/** Checks what the types cannot guarantee. A change of an unknown kind would otherwise remove its node. */
+export function areWellFormed(changes: readonly MemberChange[]): boolean {
+  return (
+    Array.isArray(changes) &&
+    changes.every((change) => CHANGE_KINDS.includes(change?.kind) && typeof change.node === "number")
+  );
+}
+
 /** Applies `changes` to a non-joint configuration. Returns undefined if they are invalid. */
 export function changeConfiguration(
   configuration: Configuration,

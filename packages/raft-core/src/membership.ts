@@ -1,5 +1,6 @@
 import { type Configuration, encodeConfiguration, isJoint, isVoter, isWitness } from "./configuration.ts";
 import {
+  areWellFormed,
   changeConfiguration,
   changesIdentity,
   changesWitnessRole,
@@ -34,7 +35,7 @@ export type MembershipRefusal =
   | "joint"
   /** There is no joint configuration to leave. */
   | "notJoint"
-  /** The change is empty, leaves no voter, or leaves more witnesses than full voters. */
+  /** The change is empty or malformed, leaves no voter, or leaves more witnesses than full voters. */
   | "invalid"
   /** A member would switch between witness and full member. Its removal must be committed first. */
   | "witness"
@@ -50,6 +51,7 @@ export function changeMembership(
   changes: readonly MemberChange[],
   transition: Transition,
 ): MembershipResult {
+  if (!areWellFormed(changes)) return { ok: false, reason: "invalid" };
   const reason = rejectionReason(core);
   if (reason !== undefined) return { ok: false, reason };
   if (isJoint(core.configuration)) return { ok: false, reason: "joint" };

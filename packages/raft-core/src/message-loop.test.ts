@@ -265,11 +265,11 @@ describe("MessageLoop", () => {
     expect(() =>
       loop.batch(() => {
         loop.campaign();
-        loop.propose([]);
+        loop.setInitialVoters([0]);
       }),
     ).not.toThrow();
     expect(loop.running).toBe(false);
-    expect([log.waitingCount, sent, events]).toMatchObject([0, [], [{ code: "RAFT_INVARIANT_BROKEN" }]]);
+    expect([log.waitingCount, sent, events]).toMatchObject([0, [], [{ code: "RAFT_OPTIONS_INVALID" }]]);
   });
 
   test("can be started only once", () => {
@@ -396,5 +396,28 @@ describe("snapshots", () => {
       expect(loop.running).toBe(restorable);
       if (!restorable) expect(events.at(-1)).toMatchObject({ code: "RAFT_STATE_MACHINE_FAILED" });
     }
+  });
+});
+
+describe("a wrong argument", () => {
+  test.each([[[]], [bytesOf("a")], [["a"]], [undefined]])("%j to propose throws, and the loop continues", (data) => {
+    const { loop, log, machine } = leader();
+    expect(() => loop.propose(data as never)).toThrow(/non-empty array of Uint8Array/);
+    loop.propose([bytesOf("b")]);
+    settle(log);
+    expect(machine.values).toEqual(["b"]);
+  });
+
+  test.each([
+    [[{ kind: "addlearner", node: 2 }]],
+    [[{ kind: "remove", node: "2" }]],
+    [[null]],
+    [{ kind: "remove", node: 2 }],
+  ])("%j to changeMembership is rejected, and changes nothing", (changes) => {
+    const { loop, log } = leader();
+    loop.changeMembership([{ kind: "addLearner", node: 2 }]);
+    settle(log);
+    expect(loop.changeMembership(changes as never)).toEqual({ ok: false, reason: "invalid" });
+    expect([loop.running, loop.status().configuration.learners]).toEqual([true, [2]]);
   });
 });

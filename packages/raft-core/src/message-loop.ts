@@ -8,6 +8,7 @@ import type { MembershipResult } from "./membership.ts";
 import type { Message } from "./message.ts";
 import type { RaftOptions } from "./options.ts";
 import type { RaftLog, RaftNetwork, StateMachine } from "./ports.ts";
+import { requireCommands } from "./propose.ts";
 import { RawNode, type Ready } from "./raw-node.ts";
 import type { ReadIndexRefusal } from "./read-index.ts";
 import type { BasicStatus, Leadership, ProposeResult, ReadResult, Status } from "./status.ts";
@@ -114,8 +115,11 @@ export class MessageLoop {
   /**
    * Proposes one or more commands, which are retained without copying. They are accepted all together or not at all. A
    * command is known to be committed only when it is applied, which may never happen if leadership is lost.
+   *
+   * @throws TypeError unless `data` is a non-empty array of byte arrays. The loop keeps running.
    */
   propose(data: readonly Uint8Array[]): ProposeResult {
+    requireCommands(data);
     return this.#call(() => this.#node.propose(data));
   }
 

@@ -5,6 +5,13 @@ import type { ProposeRefusal, ProposeResult } from "./status.ts";
 
 /* Appends the commands on a leader, forwards them on a follower that knows its leader, and otherwise rejects them. */
 
+/** @throws TypeError unless `data` is a non-empty array of byte arrays. */
+export function requireCommands(data: readonly Uint8Array[]): void {
+  // `instanceof` would reject the arrays of another realm, such as Jest's sandbox.
+  if (Array.isArray(data) && data.length > 0 && data.every((command) => ArrayBuffer.isView(command))) return;
+  throw new TypeError("propose takes a non-empty array of Uint8Array, such as [command]");
+}
+
 export function propose(core: RaftCore, data: readonly Uint8Array[]): ProposeResult {
   const reason = rejectionReason(core, data);
   if (reason !== undefined) return { ok: false, reason };

@@ -19,7 +19,7 @@ import type { Message } from "./message.ts";
 import type { Mutable } from "./mutable.ts";
 import { type RaftOptions, resolveOptions } from "./options.ts";
 import type { LogWrite } from "./ports.ts";
-import { propose } from "./propose.ts";
+import { propose, requireCommands } from "./propose.ts";
 import { quietTicks } from "./quiet-ticks.ts";
 import { confirmReads, type ReadIndexResult, readIndex, tickForwardedReads } from "./read-index.ts";
 import { advanceCommit, replicate, tickLeader } from "./replication.ts";
@@ -107,9 +107,11 @@ export class RawNode {
 
   /**
    * Proposes one or more commands, which are retained without copying. They are accepted all together or not at all.
+   *
+   * @throws TypeError unless `data` is a non-empty array of byte arrays.
    */
   propose(data: readonly Uint8Array[]): ProposeResult {
-    invariant(data.length > 0, "a proposal has a command");
+    requireCommands(data);
     const core = this.#enter();
     const result = propose(core, data);
     this.#settle();
