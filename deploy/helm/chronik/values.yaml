@@ -54,6 +54,10 @@ sasl:
 
 # Confirms that an upgrade turns TLS or SASL on or off: PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL.
 changeProtocolTo: ""
+# Confirms that an upgrade turns ACLs off, through sasl.acls or sasl.enabled. Pass it with --set, for that upgrade only.
+confirmAclsOff: false
+# Confirms that an upgrade turns the backup off. Pass it with --set, for that upgrade only.
+confirmBackupOff: false
 
 backup:
   # The value of remote.storage.url, such as s3://backups/chronik. If empty, the backup is off.

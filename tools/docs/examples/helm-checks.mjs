@@ -74,3 +74,35 @@ export async function checkLifecycle(namespace) {
   assert.equal(policy(), "all");
   assert.notDeepEqual(identity()[0], first[0]);
 }
+
+/** @param {Namespace} namespace */
+export async function checkConfirmations(namespace) {
+  const variables = () => namespace.get("StatefulSet").spec.template.spec.containers[0].env.map(({ name }) => name);
+  const backup = { url: "s3://backups/chronik" };
+  const backupOff = /turn off the backup to s3:\/\/backups\/chronik,.*confirmBackupOff=true/;
+  const aclsOff = /turn ACLs off.*confirmAclsOff=true/;
+
+  await namespace.apply({ backup });
+  await assert.rejects(namespace.apply({}), backupOff);
+  await assert.rejects(namespace.apply({ confirmAclsOff: true }), backupOff);
+  namespace.uninstall();
+  await assert.rejects(namespace.apply({}), backupOff);
+  await namespace.apply({ confirmBackupOff: true });
+  assert.ok(!variables().includes("KAFKA_REMOTE_STORAGE_URL"));
+  // A confirmation is needed only once.
+  await namespace.apply({});
+
+  const withoutAcls = { sasl: { enabled: true, acls: false } };
+  await namespace.apply({ sasl: { enabled: true }, changeProtocolTo: "SASL_PLAINTEXT" });
+  assert.ok(variables().includes("KAFKA_AUTHORIZER_CLASS_NAME"));
+  await assert.rejects(namespace.apply(withoutAcls), aclsOff);
+  await assert.rejects(namespace.apply({ changeProtocolTo: "PLAINTEXT" }), aclsOff);
+  namespace.uninstall();
+  await assert.rejects(namespace.apply({ ...withoutAcls, confirmBackupOff: true }), aclsOff);
+  await namespace.apply({ ...withoutAcls, confirmAclsOff: true });
+  assert.ok(!variables().includes("KAFKA_AUTHORIZER_CLASS_NAME"));
+  await namespace.apply(withoutAcls);
+
+  // Turning either on needs no confirmation.
+  await namespace.apply({ sasl: { enabled: true }, backup });
+}

@@ -5,7 +5,7 @@ import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { hasMinio, NO_MINIO, startMinio } from "../../minio.mjs";
 import { installCommand } from "./command.mjs";
-import { checkInvalidValues, checkLifecycle } from "./helm-checks.mjs";
+import { checkConfirmations, checkInvalidValues, checkLifecycle } from "./helm-checks.mjs";
 import { NAMESPACE, Namespace, RELEASE } from "./helm-namespace.mjs";
 import { Pods } from "./helm-pods.mjs";
 import { runCommand } from "./steps.mjs";
@@ -34,6 +34,7 @@ export async function tryHelmChart({ steps, directory, tarball, root }) {
   if (!(await steps.try("helm: lint", () => inNamespace("lint", lint)))) return;
   await steps.try("helm: invalid values are rejected", () => inNamespace("invalid", checkInvalidValues));
   await steps.try("helm: upgrades and reinstallations keep the cluster", () => inNamespace("kept", checkLifecycle));
+  await steps.try("helm: the backup and ACLs stay on unless confirmed", () => inNamespace("off", checkConfirmations));
   await steps.try("helm: nodes run with the defaults", () => withPods("defaults", runDefaults));
   await steps.try("helm: nodes run with TLS, SASL, backup and metrics", () => withPods("secure", runSecure));
 }

@@ -92,4 +92,22 @@
     "If that is a mistake, pass the values file of the last installation."
     (printf "Otherwise add --set changeProtocolTo=%s, and reconfigure every client." $protocol)) -}}
 {{- end -}}
+
+{{- /* Clients continue to work after the next two changes, so the operator would not notice a mistake. */ -}}
+{{- $losesAcls := and (eq (get $installed.state "acls") "on") (eq (include "chronik.acls" .) "off") -}}
+{{- if and $exists $losesAcls (not .Values.confirmAclsOff) -}}
+  {{- include "chronik.fail" (list
+    "these values turn ACLs off, so every client that can connect could read and delete all data."
+    "If that is a mistake, pass the values file of the last installation, or set sasl.enabled and sasl.acls to true."
+    "Otherwise add --set confirmAclsOff=true.") -}}
+{{- end -}}
+
+{{- $previousBackup := get $installed.state "backup-url" -}}
+{{- if and $exists $previousBackup (not .Values.backup.url) (not .Values.confirmBackupOff) -}}
+  {{- include "chronik.fail" (list
+    (printf "these values turn off the backup to %s," $previousBackup)
+    "which also holds the only copy of the older records of tiered topics."
+    "If that is a mistake, pass the values file of the last installation."
+    "If you need neither the backup nor those records, add --set confirmBackupOff=true.") -}}
+{{- end -}}
 {{- end -}}

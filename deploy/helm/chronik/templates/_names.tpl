@@ -21,6 +21,11 @@
 {{- if .Values.sasl.enabled }}SASL_{{ end }}{{ .Values.tls.enabled | ternary "SSL" "PLAINTEXT" -}}
 {{- end -}}
 
+{{/* Whether the nodes enforce ACLs: "on" or "off". */}}
+{{- define "chronik.acls" -}}
+{{- and .Values.sasl.enabled .Values.sasl.acls | ternary "on" "off" -}}
+{{- end -}}
+
 {{- define "chronik.selector" -}}
 app.kubernetes.io/name: chronik
 app.kubernetes.io/instance: {{ .Release.Name | quote }}

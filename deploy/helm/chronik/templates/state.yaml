@@ -9,6 +9,8 @@ metadata:
   annotations:
     helm.sh/resource-policy: keep
 data:
+  acls: {{ include "chronik.acls" . | quote }}
+  backup-url: {{ .Values.backup.url | quote }}
   bootstrap-policy: {{ include "chronik.bootstrapPolicy" . }}
   protocol: {{ include "chronik.protocol" . }}
   secret: {{ include "chronik.secretName" . | quote }}
