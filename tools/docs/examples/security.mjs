@@ -1,8 +1,8 @@
 // Follows the security guides and their reference from top to bottom on three real nodes. Only host names, ports, paths
-// and keys differ from the pages. A code block that this script cannot follow is an error. Blocks that are indented in
-// a list are not run: they need separate hosts or an identity provider.
+// and keys differ from the pages. A code block that this script cannot follow is an error, unless NOT_RUN lists it.
+import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
-import { mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { installCommand } from "./command.mjs";
 import { ConfiguredCluster } from "./configured-cluster.mjs";
@@ -12,29 +12,57 @@ import { Terminal } from "./terminal.mjs";
 
 /** Each page continues with the cluster of the one before it. */
 const PAGES = ["docs/operations/security.md", "docs/operations/authentication.md", "docs/reference/security.md"];
-/** The start of each block that only illustrates a setting for an identity provider, or lines of a log. */
-const ILLUSTRATIONS = ["listener.name.sasl_ssl.oauthbearer.sasl.jaas.config=", "INFO  permission denied "];
+/** The blocks that cannot run here: how each one starts, and why. */
+const NOT_RUN = {
+  "sudo install -D": "needs root and an account named chronik",
+  "sasl.enabled.mechanisms=SCRAM-SHA-256,OAUTHBEARER": "needs an identity provider",
+  'const sasl = { mechanism: "oauthbearer"': "is a fragment, and needs an identity provider",
+  "sasl.mechanism=OAUTHBEARER": "needs a token from an identity provider",
+  "listener.name.sasl_ssl.oauthbearer.sasl.jaas.config=": "needs an identity provider with a private CA",
+  "INFO  permission denied ": "shows the log of another cluster",
+};
+const DATA = "/var/lib/chronik";
+
+/**
+ * @typedef {ReturnType<typeof codeBlocks>[number]} Block
+ * @typedef {{ cluster: ConfiguredCluster, project: string, environment: Record<string, string> }} Context
+ */
 
 /** What to do with a block of node settings, by the instruction in its first line. */
 const INSTRUCTIONS = {
-  "# server.properties: create on every node, then start the nodes": (cluster, lines) => {
+  "# server.properties: create on every node, then start the nodes": ({ cluster, project }, lines) => {
     cluster.set(lines);
-    return cluster.start();
+    // The page's own commands check this file, and then start the nodes.
+    const text = [...lines, `chronik.admin.port=${portOf(cluster, "9292")}`].join("\n");
+    writeFileSync(join(project, "server.properties"), cluster.localize(text).replace(DATA, join(project, "data1")));
   },
-  "# server.properties: set on every node, then do a rolling restart": (cluster, lines) => {
+  "# server.properties: set on every node, then do a rolling restart": ({ cluster }, lines) => {
     cluster.set(lines);
     return cluster.rollingRestart();
   },
-  "# server.properties: remove on every node": (cluster, lines) => cluster.remove(lines),
+  "# server.properties: remove on every node": ({ cluster }, lines) => cluster.remove(lines),
 };
 
 export async function followSecurity({ steps, directory, tarball, root }) {
   const project = join(directory, "security");
   mkdirSync(project);
+  let sections;
+  const isRead = await steps.try("security: find the code blocks", () => {
+    const pages = PAGES.map((page) => ({ page, blocks: allBlocks(join(root, page), project) }));
+    const notRun = findNotRun(pages.flatMap(({ blocks }) => blocks));
+    for (const [{ code }, reason] of notRun) steps.notTried(`security: ${code.split("\n")[0]}`, reason);
+    sections = pages.flatMap(({ page, blocks }) =>
+      sectionsOf(
+        page,
+        blocks.filter((block) => !notRun.has(block)),
+      ),
+    );
+  });
+  if (!isRead) return;
   const environment = await installCommand({ directory, tarball });
   const cluster = await ConfiguredCluster.prepare(project, environment);
   try {
-    for (const { name, section } of PAGES.flatMap((page) => sectionsOf(root, page))) {
+    for (const { name, section } of sections) {
       const hasPassed = await steps.try(`security: ${name}`, () =>
         followSection(section, { cluster, project, environment }).catch((error) => {
           throw new Error(`${error.message}\n${cluster.logs()}`);
@@ -49,14 +77,41 @@ export async function followSecurity({ steps, directory, tarball, root }) {
 }
 
 /**
- * @param {string} root
- * @param {string} page
- * @returns {{ name: string, section: ReturnType<typeof codeBlocks> }[]} The blocks to follow, by heading.
+ * Returns a page's code blocks, including those that are indented in a list, which `codeBlocks` alone does not see.
+ *
+ * @param {string} file
+ * @param {string} directory Receives a copy of the page without that indentation.
+ * @returns {Block[]}
  */
-function sectionsOf(root, page) {
-  const blocks = codeBlocks(join(root, page)).filter(
-    ({ code }) => !ILLUSTRATIONS.some((start) => code.startsWith(start)),
-  );
+function allBlocks(file, directory) {
+  const page = readFileSync(file, "utf8");
+  const copy = join(directory, "page.md");
+  const unindent = (block, indent) => block.replaceAll(`\n${indent}`, "\n").trimStart();
+  writeFileSync(copy, page.replace(/^( *)```.*?^\1```$/gms, unindent));
+  const blocks = codeBlocks(copy);
+  assert.equal(page.match(/```|~~~/g).length, 2 * blocks.length, `${file} has a code fence that cannot be read`);
+  return blocks;
+}
+
+/**
+ * @param {Block[]} blocks
+ * @returns {Map<Block, string>} The blocks that NOT_RUN lists, with their reasons.
+ */
+function findNotRun(blocks) {
+  const entries = Object.entries(NOT_RUN).map(([start, reason]) => {
+    const found = blocks.filter(({ code }) => code.startsWith(start));
+    assert.equal(found.length, 1, `NOT_RUN must name one block, but ${found.length} start with: ${start}`);
+    return [found[0], reason];
+  });
+  return new Map(entries);
+}
+
+/**
+ * @param {string} page
+ * @param {Block[]} blocks
+ * @returns {{ name: string, section: Block[] }[]} The blocks by heading.
+ */
+function sectionsOf(page, blocks) {
   return [...new Set(blocks.map(({ heading }) => heading))].map((heading) => ({
     name: `${page}, ${heading}`,
     section: blocks.filter((block) => block.heading === heading),
@@ -66,12 +121,45 @@ function sectionsOf(root, page) {
 async function followSection(blocks, context) {
   for (const [index, { language, code, above }] of blocks.entries()) {
     const next = blocks[index + 1];
+    const output = next?.language === "text" ? next.code.trim() : undefined;
     const file = /\bSave this as `([\w.-]+)`/.exec(above)?.[1];
     if (file !== undefined) writeFileSync(join(context.project, file), context.cluster.localize(code));
-    else if (language === "sh") await runBlock(code, next?.language === "text" ? next.code.trim() : undefined, context);
+    else if (code.startsWith("chronik start ")) await startNodes(code, output, context);
+    else if (code.startsWith("chronik config check ")) await checkConfiguration(code, output, context);
+    else if (language === "sh") await runBlock(code, output, context);
     else if (language === "properties") await applyProperties(code, context);
     else if (language !== "text" || blocks[index - 1]?.language !== "sh") throw new Error(`cannot follow:\n${code}`);
   }
+}
+
+/** @param {string} code @param {string} expectedOutput @param {Context} context */
+function checkConfiguration(code, expectedOutput, context) {
+  const expected = context.cluster.localize(expectedOutput).replace(DATA, join(context.project, "data1"));
+  // Warnings about this machine may come first. The cluster rejects any other warning when it starts a node.
+  return runBlock(code, `…${expected}`, context);
+}
+
+/**
+ * Runs the page's command on each node, and compares the log of host1 with the page.
+ *
+ * @param {string} code
+ * @param {string} expectedLine
+ * @param {Context} context
+ */
+async function startNodes(code, expectedLine, { cluster }) {
+  const expected = cluster.localize(expectedLine).replace(/(?<=peers=|admin=)\d+/g, (port) => portOf(cluster, port));
+  // `logs` returns only the latest output, so read it as soon as host1 is ready.
+  const first = cluster.addNode(1, code).then(() => cluster.logs());
+  const starts = [first, cluster.addNode(2, code), cluster.addNode(3, code)];
+  // Wait for all even if one fails, or a node could start after the cluster has been stopped.
+  await Promise.allSettled(starts);
+  const [logs] = await Promise.all(starts);
+  assert.ok(logs.includes(expected), `host1 did not log:\n${expected}`);
+}
+
+/** Returns the local port for one of host1's. @param {ConfiguredCluster} cluster @param {string} portOfPage */
+function portOf(cluster, portOfPage) {
+  return cluster.localize(`host1:${portOfPage}`).split(":")[1];
 }
 
 async function runBlock(code, expectedOutput, { cluster, project, environment }) {
@@ -91,5 +179,5 @@ async function applyProperties(code, { cluster, project }) {
   if (clientFile !== undefined) return writeFileSync(join(project, clientFile), cluster.localize(code));
   if (!Object.hasOwn(INSTRUCTIONS, instruction)) throw new Error(`cannot follow the first line of:\n${code}`);
   const lines = rest.filter((line) => line !== "" && !line.startsWith("#"));
-  await INSTRUCTIONS[instruction](cluster, lines);
+  await INSTRUCTIONS[instruction]({ cluster, project }, lines);
 }
