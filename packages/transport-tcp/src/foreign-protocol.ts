@@ -1,3 +1,5 @@
+import { TLS_SETTINGS } from "./refusal.ts";
+
 /** The first four bytes of HTTP requests and responses. */
 const HTTP = /^(GET |POST|PUT |HEAD|DELE|PATC|OPTI|CONN|TRAC|PRI |HTTP)/;
 
@@ -8,7 +10,7 @@ const HTTP = /^(GET |POST|PUT |HEAD|DELE|PATC|OPTI|CONN|TRAC|PRI |HTTP)/;
  */
 export function foreignProtocol(preamble: Uint8Array): string | null {
   if (preamble[0] === 0x16 && preamble[1] === 0x03)
-    return "it uses TLS, and this node does not: if it is a node, set chronik.cluster.secret here, too";
+    return `it uses TLS, and this node does not: if it is a node, enable TLS here, too (${TLS_SETTINGS})`;
   if (HTTP.test(String.fromCharCode(...preamble.subarray(0, 4))))
     return "it speaks HTTP, but this port is for other nodes";
   // No frame has type 0, but every Kafka request has a 0 there: the high byte of its API key.

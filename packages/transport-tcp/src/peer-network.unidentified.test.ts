@@ -71,7 +71,8 @@ describe("unidentified clients", () => {
     [
       "TLS",
       Buffer.from("16030102000100", "hex"),
-      "it uses TLS, and this node does not: if it is a node, set chronik.cluster.secret here, too",
+      "it uses TLS, and this node does not: if it is a node, enable TLS here, too " +
+        "(library: secureSockets; Chronik server: chronik.cluster.secret or certificates)",
     ],
     ["HTTP", Buffer.from("GET /metrics HTTP/1.1"), "it speaks HTTP, but this port is for other nodes"],
     ["Kafka", Buffer.from(API_VERSIONS, "hex"), "it is a Kafka client, but this port is for other nodes"],

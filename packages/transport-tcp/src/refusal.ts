@@ -18,6 +18,9 @@ export type RefusalReason =
   | "unencrypted"
   | "untrusted";
 
+/** How to enable TLS. A node without it has no `credentialName`, so this covers both kinds of reader. */
+export const TLS_SETTINGS = "library: secureSockets; Chronik server: chronik.cluster.secret or certificates";
+
 /** Each reason as the rejected side reports it: "node 2 at … rejected the connection: …". */
 export const REFUSAL_TEXTS: Readonly<Record<RefusalReason, string>> = {
   unsupportedVersion: "it speaks another version of the peer protocol",
@@ -25,7 +28,6 @@ export const REFUSAL_TEXTS: Readonly<Record<RefusalReason, string>> = {
   wrongNode: "another node listens at that address",
   unknownNode: "it does not know this node as a member of the cluster",
   superseded: "another process with this node id is connected to it; stop this process, or give it an unused node id",
-  unencrypted:
-    "it accepts only encrypted connections; set chronik.cluster.secret, or certificates, as on the other nodes",
+  unencrypted: `it accepts only encrypted connections; enable TLS as on the other nodes (${TLS_SETTINGS})`,
   untrusted: "it does not trust this node's certificate",
 };

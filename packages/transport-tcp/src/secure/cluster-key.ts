@@ -21,12 +21,26 @@ const COST = { N: 32_768, r: 8, p: 1, maxmem: 64 * 1024 * 1024 } as const;
 /**
  * Derives the key, which takes about 0.1 s, so call it at startup. The cluster id salts the derivation.
  *
- * @throws {@link TransportError} `invalidOptions` if the secret is too short.
+ * @throws {@link TransportError} `invalidOptions` if an argument is not a string, or the secret is too short.
  */
 export function clusterKey(secret: string, clusterId: string): ClusterKey {
+  for (const [name, value] of Object.entries({ secret, "cluster id": clusterId })) {
+    if (typeof value === "string") continue;
+    throw new TransportError("invalidOptions", `the ${name} must be a string, but its type is ${typeof value}`);
+  }
   if (secret.length < SECRET_LENGTH_MIN) {
     throw new TransportError("invalidOptions", `the secret must have at least ${SECRET_LENGTH_MIN} characters`);
   }
   const derived = scryptSync(secret, `chronik peers ${clusterId}`, KEY_BYTES + ID_BYTES, COST);
   return { id: derived.subarray(KEY_BYTES).toString("hex"), bytes: derived.subarray(0, KEY_BYTES) };
+}
+
+/** @throws {@link TransportError} `invalidOptions`. The message omits the value, which may be the secret itself. */
+export function checkClusterKeys(keys: readonly ClusterKey[]): void {
+  if (Array.isArray(keys) && keys.every((key) => typeof key?.id === "string" && key.bytes instanceof Uint8Array))
+    return;
+  throw new TransportError(
+    "invalidOptions",
+    "credentials.keys must be an array of keys; derive each one with clusterKey(secret, clusterId)",
+  );
 }

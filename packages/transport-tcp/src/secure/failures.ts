@@ -12,7 +12,9 @@ const NO_TLS: ReadonlySet<unknown> = new Set(["ERR_SSL_WRONG_VERSION_NUMBER", "E
 export function explainDialling(error: NodeJS.ErrnoException, credential: string): Error {
   const { code = "" } = error;
   if (ENDED.has(code) || NO_TLS.has(code)) {
-    const message = `it closed the connection during the TLS handshake; check that ${credential} is set there`;
+    const message = ENDED.has(code)
+      ? `it closed the connection during the TLS handshake; it has either stopped or runs without ${credential}`
+      : `it responded without TLS; check the address, and that ${credential} is set there`;
     return new TransportError("connectionLost", message, { cause: error });
   }
   // Also match the message, because the code of a failed in-flight write is not specific.
@@ -30,7 +32,7 @@ export function usesNoTls(error: Error): boolean {
 /** Translates an error on the accepting side. Returns null if the client merely disconnected. */
 export function explainAccepting(error: NodeJS.ErrnoException, credential: string): TransportError | null {
   if (!error.code?.startsWith("ERR_SSL_")) return null;
-  return untrusted(`${credential} there is not that of this node, or it belongs to another cluster`, error);
+  return untrusted(`TLS authentication failed; check ${credential} and the cluster id on both nodes`, error);
 }
 
 export function untrusted(message: string, cause?: Error): TransportError {

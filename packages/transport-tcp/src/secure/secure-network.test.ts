@@ -62,14 +62,14 @@ describe("both sides log the problem once", () => {
       keyed([first]),
       keyed([second]),
       /^cannot reach node 2 at .* \(it does not accept the.secret of this node\)$/,
-      /^refused a connection from .* \(the.secret there is not that of this node, or it belongs to another cluster\)$/,
+      /^refused a connection from .* \(TLS authentication failed; check the.secret and the cluster id on both nodes\)$/,
     ],
     [
       "if one has no key",
       keyed([first]),
       undefined,
-      /^cannot reach node 2 at .* \(it closed the connection during the TLS handshake; check that the.secret is set there\)$/,
-      /^refused a connection from .* \(it uses TLS, and this node does not: if it is a node, set chronik.cluster.secret here, too\)$/,
+      /^cannot reach node 2 at .* \(it closed the connection during the TLS handshake; it has either stopped or runs without the.secret\)$/,
+      /^refused a connection from .* \(it uses TLS, and this node does not: if it is a node, enable TLS here, too \(library: secureSockets; Chronik server: chronik.cluster.secret or certificates\)\)$/,
     ],
   ];
   test.each(cases)("%s", async (_, one, other, dialling, accepting) => {
@@ -85,6 +85,11 @@ describe("both sides log the problem once", () => {
     const [a] = await pairOf(undefined, keyed([first]));
     await eventually(() => a.refusals.length > 0);
     expect(a.refusals[0]).toMatchObject({ direction: "outgoing", node: 2, reason: "unencrypted" });
+    await eventually(
+      () =>
+        a.logged(/enable TLS as on the other nodes \(library: secureSockets; Chronik server: chronik.cluster.secret/)
+          .length > 0,
+    );
   });
 });
 

@@ -4,7 +4,7 @@ import { TransportError } from "../errors.ts";
 import { lookUpOnce, NodeListener, NodeStream, nodeSockets } from "../node-sockets.ts";
 import type { PeerAddress } from "../peer-address.ts";
 import type { ByteStream, Sockets } from "../ports.ts";
-import type { ClusterKey } from "./cluster-key.ts";
+import { type ClusterKey, checkClusterKeys } from "./cluster-key.ts";
 import { type Credentials, certifiedCredentials, keyedCredentials, type PeerCertificates } from "./credentials.ts";
 import { explainDialling, usesNoTls } from "./failures.ts";
 import { FallbackStream, type NextAttempt } from "./fallback-stream.ts";
@@ -29,8 +29,10 @@ export interface SecureSocketsOptions {
   readonly plaintext?: boolean;
 }
 
+/** @throws {@link TransportError} `invalidOptions` if there are no credentials, or a key is not a {@link ClusterKey}. */
 export function secureSockets(options: SecureSocketsOptions): Sockets {
   const { credentials: given, credentialName: credential, plaintext = false } = options;
+  checkCredentials(given);
   const credentials = [
     ...("certificates" in given ? [certifiedCredentials(given.certificates)] : []),
     ...("keys" in given ? [keyedCredentials(given.keys)] : []),
@@ -49,6 +51,14 @@ export function secureSockets(options: SecureSocketsOptions): Sockets {
       };
     },
   };
+}
+
+function checkCredentials(given: SecureSocketsOptions["credentials"]): void {
+  if (typeof given === "object" && given !== null) {
+    if ("keys" in given) checkClusterKeys(given.keys);
+    if ("certificates" in given || ("keys" in given && given.keys.length > 0)) return;
+  }
+  throw new TransportError("invalidOptions", "credentials must be an object with certificates or at least one key");
 }
 
 function dial(

@@ -1,0 +1,31 @@
+import { expect, test } from "vitest";
+import { clusterKey } from "./cluster-key.ts";
+import { secureSockets } from "./secure-sockets.ts";
+
+const SECRET = "the secret of this test";
+const NOT_KEYS = "credentials.keys must be an array of keys; derive each one with clusterKey(secret, clusterId)";
+const NONE = "credentials must be an object with certificates or at least one key";
+
+const invalid = (message: string): unknown => expect.objectContaining({ code: "invalidOptions", message });
+
+test.each([
+  [undefined, "test", "the secret must be a string, but its type is undefined"],
+  ["short", "test", "the secret must have at least 16 characters"],
+  [SECRET, undefined, "the cluster id must be a string, but its type is undefined"],
+])("clusterKey(%s, %s) throws", (secret, clusterId, message) => {
+  expect(() => clusterKey(secret as string, clusterId as string)).toThrow(invalid(message));
+});
+
+test.each([
+  [{ keys: [SECRET] }, NOT_KEYS],
+  [{ keys: SECRET }, NOT_KEYS],
+  [{ keys: [undefined] }, NOT_KEYS],
+  [{ keys: [{ id: "a", bytes: SECRET }] }, NOT_KEYS],
+  [{ keys: [] }, NONE],
+  [{}, NONE],
+  [SECRET, NONE],
+  [undefined, NONE],
+])("secureSockets rejects the credentials %j", (credentials, message) => {
+  const options = { credentials: credentials as never, credentialName: "the.secret" };
+  expect(() => secureSockets(options)).toThrow(invalid(message));
+});
