@@ -11,6 +11,7 @@ import { bundle } from "@chronik/testkit/readme-example";
 import { expect, onTestFinished, test } from "vitest";
 
 const NODES = [1, 2, 3];
+const WITH_FOURTH = [...NODES, 4];
 const POLL = { timeout: 30_000, interval: 100 };
 
 test("the counter survives kill -9 of its leader and of all nodes, and counts a retry once", async () => {
@@ -42,7 +43,37 @@ test("the counter survives kill -9 of its leader and of all nodes, and counts a 
   for (const node of NODES) await group.expectValue(node, 25);
 });
 
-/** The three processes of the example, in a temporary directory. */
+test("a fourth node becomes a member only through the leader, and then counts toward the majority", async () => {
+  const group = await Group.create();
+  onTestFinished(() => group.dispose());
+  for (const node of NODES) group.start(node);
+  await group.expectIncrement(1, 1);
+  expect(await group.request(1, "POST", "/members?kind=addLearner&node=4")).toMatch(/^400 node 4 has no address/);
+
+  // There is no snapshot yet, so the `voters` option still applies at this restart.
+  for (const node of NODES) await group.kill(node);
+  for (const node of WITH_FOURTH) group.start(node, WITH_FOURTH);
+  for (const node of NODES) await group.expectMembers(node, "voters [1,2,3], learners []");
+  await group.expectMembers(4, "voters [], learners []");
+  await group.expectValue(1, 1);
+
+  const follower = NODES.find((node) => node !== group.leader())!;
+  expect(await group.request(follower, "POST", "/members?kind=addLearner&node=4")).toBe("503 rejected: notLeader");
+  await group.changeMembers("addLearner", 4);
+  await group.expectValue(4, 1);
+  await group.expectMembers(4, "voters [1,2,3], learners [4]");
+  await group.changeMembers("addVoter", 4);
+  await group.expectMembers(4, "voters [1,2,3,4], learners []");
+
+  await group.kill(4);
+  group.start(4, WITH_FOURTH);
+  await group.kill(1);
+  await group.expectIncrement(4, 2);
+  await group.kill(2);
+  expect(await group.request(4, "GET", "/value")).toMatch(/^503 rejected/);
+});
+
+/** The processes of the example, in a temporary directory. */
 class Group {
   readonly #directory = mkdtempSync(join(tmpdir(), "chronik-counter-"));
   readonly #nodes = new Map<number, { child: ChildProcess; closed: Promise<unknown>; output: string }>();
@@ -56,10 +87,10 @@ class Group {
     return group;
   }
 
-  start(id: number): void {
+  start(id: number, nodes: readonly number[] = NODES): void {
     const child = spawn(process.execPath, ["server.mjs", `${id}`], {
       cwd: this.#directory,
-      env: { ...process.env, BASE_PORT: `${this.#basePort}` },
+      env: { ...process.env, BASE_PORT: `${this.#basePort}`, NODES: `${nodes}` },
       stdio: ["ignore", "pipe", "inherit"],
     });
     const node = { child, closed: once(child, "close"), output: "" };
@@ -98,6 +129,15 @@ class Group {
     expect(await this.#retry(id, "GET", "/value")).toBe(`200 ${value}`);
   }
 
+  async expectMembers(id: number, members: string): Promise<void> {
+    await expect.poll(() => this.request(id, "GET", "/members"), POLL).toBe(`200 ${members}, committed`);
+  }
+
+  async changeMembers(kind: string, node: number): Promise<void> {
+    const change = () => this.request(this.leader(), "POST", `/members?kind=${kind}&node=${node}`);
+    await expect.poll(change, POLL).toBe("202 accepted");
+  }
+
   async dispose(): Promise<void> {
     await Promise.all([...this.#nodes.keys()].map((id) => this.kill(id)));
     rmSync(this.#directory, { recursive: true });
@@ -114,7 +154,7 @@ class Group {
 /** Searches below the ephemeral range, in which an outgoing connection could take the port of a killed node. */
 async function findBasePort(): Promise<number> {
   for (let base = 31_800; base < 31_900; base += 20) {
-    const ports = NODES.flatMap((node) => [base + node, base + 10 + node]);
+    const ports = WITH_FOURTH.flatMap((node) => [base + node, base + 10 + node]);
     if ((await Promise.all(ports.map(isFree))).every(Boolean)) return base;
   }
   throw new Error("no free ports between 31800 and 31899");

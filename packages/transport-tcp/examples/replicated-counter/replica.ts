@@ -5,7 +5,10 @@ import { type PeerAddress, TcpPeerNetwork } from "@chronik/transport-tcp";
 import { createDurableDirectory, nodePorts, SocketLock } from "@chronik/wal/node";
 import { DurableRaftLog } from "@chronik/wal/raft";
 
-/** Starts one member of a Raft group. `peers` has the address of every member, including this one. */
+/** The voters with which the group was created. Never change this list: use `changeMembership` instead. */
+const INITIAL_VOTERS = [1, 2, 3];
+
+/** Starts a node of a Raft group. `peers` has the address of every node. An address does not make it a member. */
 export async function startReplica(
   id: number,
   peers: ReadonlyMap<number, PeerAddress>,
@@ -38,8 +41,9 @@ export async function startReplica(
   });
 
   // The consensus algorithm, which connects both to the state machine.
+  const voters = INITIAL_VOTERS.includes(id) ? INITIAL_VOTERS : []; // Any other node waits until the leader adds it.
   const loop: MessageLoop = new MessageLoop({
-    node: { id, voters: [...peers.keys()], random: { below: (bound) => randomInt(bound) } },
+    node: { id, voters, random: { below: (bound) => randomInt(bound) } },
     log,
     network: network.raft,
     stateMachine,

@@ -9,8 +9,9 @@ type Reply = [status: number, text: string];
 const id = Number(process.argv[2]);
 const host = "127.0.0.1";
 const basePort = Number(process.env.BASE_PORT ?? 8000);
-const peers = new Map([1, 2, 3].map((node) => [node, { host, port: basePort + 10 + node }]));
-if (!peers.has(id)) throw new Error("pass the node id as an argument: 1, 2 or 3");
+const nodes = (process.env.NODES ?? "1,2,3").split(",").map(Number);
+const peers = new Map(nodes.map((node) => [node, { host, port: basePort + 10 + node }]));
+if (!peers.has(id)) throw new Error(`pass the node id as an argument: one of ${nodes}`);
 
 const counter = new Counter().setMaxListeners(0); // Each waiting request is a listener.
 const loop = await startReplica(id, peers, counter);
@@ -36,6 +37,19 @@ async function read(): Promise<Reply> {
   return outcome.ok ? [200, `${counter.value}`] : [503, `rejected: ${outcome.reason}`];
 }
 
+function changeMembers(kind: string | null, node: number): Reply {
+  if (kind !== "addLearner" && kind !== "addVoter" && kind !== "remove") return [400, "unknown kind"];
+  if (!peers.has(node)) return [400, `node ${node} has no address: add it to NODES`];
+  const change = loop.changeMembership([{ kind, node }]);
+  return change.ok ? [202, "accepted"] : [503, `rejected: ${change.reason}`];
+}
+
+function members(): Reply {
+  const { configuration, configurationIndex, commit } = loop.status();
+  const state = configurationIndex <= commit ? "committed" : "pending";
+  return [200, `voters [${configuration.voters}], learners [${configuration.learners}], ${state}`];
+}
+
 function route(method: string | undefined, url: string): Reply | Promise<Reply> {
   const [path, search] = url.split("?");
   const query = new URLSearchParams(search);
@@ -43,6 +57,8 @@ function route(method: string | undefined, url: string): Reply | Promise<Reply> 
     return increment({ client: query.get("client") ?? "", sequence: Number(query.get("sequence")) });
   }
   if (method === "GET" && path === "/value") return read();
+  if (method === "POST" && path === "/members") return changeMembers(query.get("kind"), Number(query.get("node")));
+  if (method === "GET" && path === "/members") return members();
   return [404, "not found"];
 }
 
