@@ -37,8 +37,8 @@ export function clusterKey(secret: string, clusterId: string): ClusterKey {
 
 /** @throws {@link TransportError} `invalidOptions`. The message omits the value, which may be the secret itself. */
 export function checkClusterKeys(keys: readonly ClusterKey[]): void {
-  if (Array.isArray(keys) && keys.every((key) => typeof key?.id === "string" && key.bytes instanceof Uint8Array))
-    return;
+  // In Jest's sandbox, a Buffer is from another realm and fails `instanceof Uint8Array`.
+  if (Array.isArray(keys) && keys.every((key) => typeof key?.id === "string" && ArrayBuffer.isView(key.bytes))) return;
   throw new TransportError(
     "invalidOptions",
     "credentials.keys must be an array of keys; derive each one with clusterKey(secret, clusterId)",

@@ -1,3 +1,4 @@
+import { runInNewContext } from "node:vm";
 import { expect, test } from "vitest";
 import { clusterKey } from "./cluster-key.ts";
 import { secureSockets } from "./secure-sockets.ts";
@@ -28,4 +29,9 @@ test.each([
 ])("secureSockets rejects the credentials %j", (credentials, message) => {
   const options = { credentials: credentials as never, credentialName: "the.secret" };
   expect(() => secureSockets(options)).toThrow(invalid(message));
+});
+
+test("secureSockets accepts a key from another realm", () => {
+  const keys = [{ id: "a", bytes: runInNewContext("new Uint8Array(32)") }];
+  expect(() => secureSockets({ credentials: { keys }, credentialName: "the.secret" })).not.toThrow();
 });
