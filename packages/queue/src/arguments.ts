@@ -59,6 +59,12 @@ export function checkText(what: string, value: unknown): string {
   throw invalid(what, "a non-empty, well-formed string", value);
 }
 
+/** The broker rejects other characters too, but its error does not always say which ones are allowed. */
+export function checkTopicCharacters(topic: string): string {
+  if (/^[a-zA-Z0-9._-]+$/.test(topic)) return topic;
+  throw invalid("the name of a queue", 'made of ASCII letters, digits, ".", "_" and "-"', topic);
+}
+
 /** Checks the id of a job or a schedule. */
 export function checkId(what: string, value: unknown): string {
   const id = checkText(what, value);

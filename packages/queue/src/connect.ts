@@ -101,6 +101,15 @@ export function publicError(error: unknown): Error {
   return new Error(plainMessageOf(error) ?? "a value that is not an Error was thrown", { cause: error });
 }
 
+/**
+ * Names the addresses in a timeout that has no cause. A server of another protocol, such as Redis, accepts the
+ * connection and stays silent, so a short `callTimeout` expires before the first attempt has failed.
+ */
+export function withBrokersAdvice(error: unknown, brokers: string): unknown {
+  if (!(error instanceof ClientError) || error.code !== "TIMED_OUT" || error.cause !== undefined) return error;
+  return new ClientError(error.code, `${error.message}; if ${brokers} is not a Kafka broker, ${ADVICE.noBroker}`);
+}
+
 /** Returns a string, or the `message` of an object; null if there is none, or its getter throws. */
 export function plainMessageOf(value: unknown): string | null {
   try {

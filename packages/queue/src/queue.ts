@@ -4,12 +4,13 @@ import {
   checkForce,
   checkInteger,
   checkNoMoreArguments,
+  checkTopicCharacters,
   fitsIdHeader,
   INT32_MAX,
   invalid,
   isRecord,
 } from "./arguments.ts";
-import { checkName, connect, publicError } from "./connect.ts";
+import { checkName, connect, publicError, withBrokersAdvice } from "./connect.ts";
 import { QueueError } from "./errors.ts";
 import { FirstWrite } from "./first-write.ts";
 import type {
@@ -81,13 +82,16 @@ export class Queue<Data = unknown> {
   readonly #timeoutMs: number;
   readonly #disconnected = new AbortController();
   readonly #pending = new Set<Promise<unknown>>();
+  readonly #brokers: string;
+  #hasCompletedCall = false;
   #isClosing = false;
 
   /** @throws TypeError if an option is invalid. */
   constructor(topic: string, options: QueueOptions<Data>, ...extra: never[]) {
     checkNoMoreArguments("new Queue(topic, { brokers })", extra);
-    this.topic = checkName("topic", topic);
+    this.topic = checkTopicCharacters(checkName("topic", topic));
     this.#cluster = connect(options, this.#disconnected.signal);
+    this.#brokers = String(options.brokers);
     if (Reflect.get(options, "timeout") !== undefined) {
       throw new TypeError('a queue has no option "timeout"; use callTimeout, or pass timeout to the worker');
     }
@@ -320,9 +324,11 @@ export class Queue<Data = unknown> {
   async #finish<Result>(call: Promise<Result>): Promise<Result> {
     this.#pending.add(call);
     try {
-      return await call;
+      const result = await call;
+      this.#hasCompletedCall = true;
+      return result;
     } catch (error) {
-      const failure = publicError(error);
+      const failure = publicError(this.#hasCompletedCall ? error : withBrokersAdvice(error, this.#brokers));
       if (!this.#disconnected.signal.aborted || !(failure instanceof QueueError) || failure.code !== null)
         throw failure;
       const message = `${failure.message}; close(true) interrupted the call, which may have taken effect`;

@@ -14,7 +14,7 @@ import {
 } from "@chronik/client";
 import { nodeClock } from "@chronik/common";
 import { errorCodes } from "@chronik/kafka-protocol";
-import { checkForce, warnOfArguments } from "./arguments.ts";
+import { checkForce, checkTopicCharacters, warnOfArguments } from "./arguments.ts";
 import { Attempt } from "./attempt.ts";
 import { checkName, connect, publicError } from "./connect.ts";
 import { QueueError, UnrecoverableError } from "./errors.ts";
@@ -80,7 +80,7 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
   constructor(topic: string, handler: Handler<Data, Result>, options: WorkerOptions<Data>);
   constructor(topic: string, handler: Handler<Data, Result>, options: WorkerOptions<Data>, ...extra: unknown[]) {
     super({ captureRejections: true });
-    this.topic = checkName("topic", topic);
+    this.topic = checkTopicCharacters(checkName("topic", topic));
     checkWorkerArguments(handler, options, extra);
     const cluster = connect(options, this.#disconnected.signal);
     const { group = topic, concurrency = 1, parse = parseJson, fromBeginning = true, signal } = options;

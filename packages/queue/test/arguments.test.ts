@@ -1,5 +1,5 @@
 import { createSecureContext } from "node:tls";
-import { Queue } from "@chronik/queue";
+import { Queue, Worker } from "@chronik/queue";
 import { expect, it } from "vitest";
 
 /** Every call fails before it connects. */
@@ -113,4 +113,14 @@ it.for<object>([
   { sasl: { mechanism: "plain", username: "a", password: "b", oauthBearerProvider: undefined } },
 ])("accepts the constructor's options %j", (options) => {
   expect(new Queue("jobs", { brokers, ...options }).topic).toBe("jobs");
+});
+
+it.for(["{emails}", "send emails", "mail/out"])("lists the allowed characters for the name %s", (name) => {
+  const message = `the name of a queue must be made of ASCII letters, digits, ".", "_" and "-", but is '${name}'`;
+  expect(() => new Queue(name, { brokers })).toThrow(new TypeError(message));
+  expect(() => new Worker(name, () => {}, { brokers })).toThrow(new TypeError(message));
+});
+
+it("accepts every kind of character that a topic's name can have", () => {
+  expect(new Queue("Mail.out_2-eu", { brokers }).topic).toBe("Mail.out_2-eu");
 });
