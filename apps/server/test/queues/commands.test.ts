@@ -119,3 +119,12 @@ test("sends back the dead letter of a job by the job's id", async () => {
   expect((await run(redriveCommand, { id: "b", yes: true, json: true })).objects).toMatchObject([{ sent: 1 }]);
   expect((await run(showJobs, { id: "b" })).lines).toContain("state: waiting");
 });
+
+test("names the right command for a job that is in another state", async () => {
+  const { client, run, delay } = await openCommands();
+  await addLetters(client, [{ value: "a", headers: { "chronik-job-id": "a" } }]);
+  await delay({ value: "b", headers: retryHeaders("b") });
+  await expect(run(promoteJobCommand, { id: "a" })).rejects.toThrow("to run it again, use chronik queues redrive");
+  await expect(run(redriveCommand, { id: "b", yes: true })).rejects.toThrow("run it now, use chronik queues promote");
+  await expect(run(redriveCommand, { id: "c", yes: true })).rejects.toThrow("the queue has no dead letter c");
+});

@@ -61,12 +61,33 @@ export function addQueueCommands(program: Command): void {
     .option("--json", "Print a JSON object")
     .addHelpText("after", example("resume emails --group senders"))
     .action(lazyAction("resumeQueue"));
+  addHint(queues, "retry", "to run failed jobs again, use chronik queues redrive");
+  addHint(queues, "failed", "to list failed jobs, use chronik queues dead-letters");
+}
+
+/** Rejects a command that users of other job queues expect, and names its equivalent. */
+function addHint(queues: Command, name: string, hint: string): void {
+  queues
+    .command(name, { hidden: true })
+    .helpOption(false)
+    .allowUnknownOption()
+    .allowExcessArguments()
+    .action(() => queues.error(`error: unknown command '${name}'; ${hint}`));
+}
+
+function stateOption(): Option {
+  const option = new Option("--state <state>", "List the jobs in this state (default: waiting)").choices(JOB_STATES);
+  const parseChoice = option.parseArg!;
+  return option.argParser((text, previous) => {
+    if (text === "failed") throw new InvalidArgumentError("For jobs that have failed for good, use --state dead.");
+    return parseChoice(text, previous);
+  });
 }
 
 function addJobCommands(queues: Command): void {
   queueCommand(queues, "jobs")
     .description("List a queue's jobs with their data, or show one job")
-    .addOption(new Option("--state <state>", "List the jobs in this state (default: waiting)").choices(JOB_STATES))
+    .addOption(stateOption())
     .addOption(idOption("Show only this job, with its state and headers").conflicts(["state", "cursor"]))
     .option("--limit <count>", "List at most this many (default: 100)", parseCount)
     .option("--cursor <cursor>", "Continue a list, with the cursor that it printed", parseName)

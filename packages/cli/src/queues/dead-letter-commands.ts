@@ -1,10 +1,12 @@
 import {
   ClientError,
+  type Cluster,
   countDeadLetters,
   type DeadLetter,
   findDeadLetter,
   groupWarning,
   listDeadLetters,
+  type QueueName,
   redrive,
 } from "@chronik/client";
 import { counted } from "@chronik/common";
@@ -16,6 +18,7 @@ import { type Columns, formatTime, table } from "../table.ts";
 import { withCluster } from "../with-cluster.ts";
 import { chooseQueue, nameOf, type QueueFlags } from "./choose-queue.ts";
 import { contentLines, jsonOf, shorten, textOf } from "./job-format.ts";
+import { wrongStateError } from "./wrong-state.ts";
 
 export interface DeadLetterFlags extends QueueFlags {
   readonly id?: string;
@@ -63,7 +66,7 @@ export function redriveCommand(topic: string, flags: DeadLetterFlags & ConfirmFl
     const { id, limit = Number.POSITIVE_INFINITY } = flags;
     const queue = await chooseQueue(cluster, topic, flags);
     const { group } = queue;
-    const only = id === undefined ? null : await findDeadLetter(cluster, topic, group, id);
+    const only = id === undefined ? null : await findForRedrive(cluster, queue, id);
     const count = only === null ? Math.min(limit, await countDeadLetters(cluster, topic, group)) : 1;
     const warning = count === 0 ? await groupWarning(cluster, queue) : null;
     if (warning !== null) throw new ClientError("REFUSED", warning);
@@ -83,6 +86,16 @@ export function redriveCommand(topic: string, flags: DeadLetterFlags & ConfirmFl
     printOutcome(output, flags, lines, { ...queue, count, sent, skipped, result: "redriven" });
     return 0;
   });
+}
+
+async function findForRedrive(cluster: Cluster, queue: QueueName, id: string): Promise<DeadLetter> {
+  try {
+    return await findDeadLetter(cluster, queue.topic, queue.group, id);
+  } catch (error) {
+    // An error from a broker, such as a denial, does not show that the dead letter is missing.
+    const isMissing = error instanceof ClientError && error.code === "REFUSED" && error.kafkaCode === null;
+    throw (isMissing ? await wrongStateError(cluster, queue, id, "delayed") : null) ?? error;
+  }
 }
 
 function detailsOf(letter: DeadLetter): string[] {

@@ -25,6 +25,7 @@ import { formatTime, table } from "../table.ts";
 import { withCluster } from "../with-cluster.ts";
 import { chooseQueue, nameOf, type QueueFlags } from "./choose-queue.ts";
 import { jobColumns, jobLines, jsonOf } from "./job-format.ts";
+import { wrongStateError } from "./wrong-state.ts";
 
 export interface JobListFlags extends QueueFlags {
   readonly state?: JobState;
@@ -119,7 +120,9 @@ function changeDueTime(
     const queue = await chooseQueue(cluster, topic, flags);
     if (flags.group !== undefined) await checkGroupExists(cluster, queue);
     const { what, fields } = await subjectOf(cluster, queue, id);
-    if (!(await rescheduleJob(cluster, queue, id, due))) throw notDelayed(queue, id);
+    if (!(await rescheduleJob(cluster, queue, id, due))) {
+      throw (await wrongStateError(cluster, queue, id, "dead")) ?? notDelayed(queue, id);
+    }
     const dueAtMs = due.atMs ?? nodeClock.nowMs() + due.delayMs;
     const when = result === "promoted" ? "now" : `at ${formatTime(dueAtMs)}`;
     printOutcome(output, flags, `${what} is due ${when}`, { ...fields, dueAtMs, result });
