@@ -17,7 +17,8 @@ export async function startReplica(
   // The disk. The lock keeps a second process out of the directory until this one exits.
   const directory = resolve(`data/node-${id}`);
   createDurableDirectory(directory);
-  await SocketLock.acquire(directory, () => new Error(`node ${id} is already running`));
+  const lock = await SocketLock.acquire(directory, () => new Error(`node ${id} is already running`));
+  if (lock === null) throw new Error(`cannot lock ${directory}; use a local file system and a shorter path`);
   const log = DurableRaftLog.open({
     ...nodePorts,
     directory: resolve(directory, "raft"),
