@@ -226,6 +226,34 @@ test("the plan names a previous topic of the same name", async ({ kafka }) => {
   }
 });
 
+test("the advice for a re-created topic saves its new records", async ({ kafka }) => {
+  const time = await backUp(kafka);
+  await kafka.deleteTopic("orders");
+  await kafka.createTopic("orders");
+  await kafka.produce("orders", ["new"]);
+  const { code, output } = await chronik(kafka, "restore --topic orders");
+  expect([code, output]).toEqual([1, expect.stringContaining("do not delete it before you have saved")]);
+  for (const command of /run chronik (.+), and then chronik (.+)/.exec(output)!.slice(1)) await succeed(kafka, command);
+  expect(await values(kafka, "orders-new")).toEqual(["new"]);
+  const taken = await chronik(kafka, `restore --topic orders --at ${time} --as orders-new`);
+  expect(taken).toEqual({ code: 1, output: expect.stringContaining("orders-new exists; choose another name") });
+});
+
+test("only a restore under the original name warns of running consumers", async ({ kafka }) => {
+  await backUp(kafka);
+  await kafka.deleteTopic("orders");
+  const warning = "stop the topic's consumers first";
+  for (const [flags, warns] of [
+    [" --as copy", false],
+    [" --dry-run", true],
+    [" --dry-run --json", true],
+    ["", true],
+  ] as const) {
+    const { code, output } = await chronik(kafka, `restore --topic orders${flags}`);
+    expect([flags, code, output.includes(warning)]).toEqual([flags, 0, warns]);
+  }
+});
+
 test("the plan of a topic names a newer partial point", async ({ kafka, bucket }) => {
   await backUp(kafka);
   const marker = bucket.files("points").at(-1)!;

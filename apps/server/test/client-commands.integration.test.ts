@@ -182,7 +182,9 @@ describe("the client commands", () => {
       await follower.prints(value);
     }
     const reset = { ...flags, to: { kind: "start" }, topic: [], yes: true } as const;
-    await expect(resetGroup("followers", reset, new RecordedOutput())).rejects.toThrow(/has active members/);
+    await expect(resetGroup("followers", reset, new RecordedOutput())).rejects.toThrow(
+      /has active members.*killed remains until its session times out, so wait/,
+    );
     follower.signal("SIGINT");
     // It exits by the signal and not with a code, so that a calling shell script stops too.
     expect([await follower.exited(), follower.stdout, follower.stderr]).toEqual([null, "first\nsecond\n", ""]);

@@ -54,6 +54,16 @@ export function sourcesInUse({ topics }: MetadataImage, directory: string): Set<
   return objects;
 }
 
+/** A running producer re-creates a deleted topic at once, so the topic in the way may have acknowledged records. */
+function nameInUse({ topic, name }: RestoreTopicRequest): string {
+  if (name !== topic) return `topic ${name} exists; choose another name for --as`;
+  return (
+    `topic ${name} exists; restore it under another name with --as. If a client has re-created it, do not delete it ` +
+    "before you have saved its new records: stop the clients, run chronik backup now, and then " +
+    `chronik restore --topic ${name} --as ${name}-new`
+  );
+}
+
 /**
  * Returns the plan, and starts the restore unless this is a dry run. Repeating the request is harmless.
  *
@@ -70,9 +80,7 @@ export function* beginTopicRestore(
   yield* node.syncMetadata();
   const existing = topicNamed(host.image(), name);
   const running = existing === undefined ? null : sourceOf(existing);
-  if (existing !== undefined && running === null) {
-    throw rejected(`topic ${name} exists; restore it under another name with --as, or delete it first`);
-  }
+  if (existing !== undefined && running === null) throw rejected(nameInUse(request));
   const found = yield* searches.result(JSON.stringify(request), findTopic(node, request));
   const { name: pointName, point, image, topic, namesake, partial, committed } = found;
   if (running !== null) {

@@ -17,13 +17,17 @@ export interface RestoreTopicFlags extends CommandFlags, ConfirmFlags, PointFlag
   readonly config: readonly { readonly name: string; readonly value: string }[];
 }
 
+const STOP_CONSUMERS =
+  "stop the topic's consumers first; one that keeps running can be ahead of the restored log and skip new records";
+
 /** `chronik restore --topic`. The cluster does the work, and continues if the command is interrupted. */
 export function restoreTopic(flags: RestoreTopicFlags, output: Output): Promise<number> {
   return withCluster(flags, async (cluster) => {
     const { topic, as: name = topic, at: atMs, allowPartial, config: configs } = flags;
     const request = { id: randomUUID(), topic, name, allowPartial, configs };
     const plan = await requestBackup(cluster, restoreTopicApi, { ...request, atMs, dryRun: true });
-    const { timeMs, partitions, offsets, dataBytes, gaps, warnings } = plan;
+    const { timeMs, partitions, offsets, dataBytes, gaps } = plan;
+    const warnings = name === topic ? [...plan.warnings, STOP_CONSUMERS] : plan.warnings;
     const time = timeText(timeMs);
     const lines = [
       `Restore point: ${time}`,

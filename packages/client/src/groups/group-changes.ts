@@ -169,8 +169,8 @@ export async function findInactiveGroup(cluster: Cluster, group: string): Promis
   const found = await findGroup(cluster, group);
   if (found.members.length === 0) return found;
   const message =
-    `group ${group} has active members (${found.members.length}); stop them before resetting its offsets` +
-    (found.type === "share" ? " (a member that was killed remains until its session times out)" : "");
+    `group ${group} has active members (${found.members.length}); stop them before resetting its offsets ` +
+    "(a member that was killed remains until its session times out, so wait and try again)";
   throw new ClientError("REFUSED", message, { kafkaCode: errorCodes.NON_EMPTY_GROUP });
 }
 
