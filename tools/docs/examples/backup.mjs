@@ -1,6 +1,6 @@
 // Follows the backup guide: its exercise on one node with a directory as the store, and then two drills against MinIO.
-// A topic is deleted and restored, and a three-node cluster is destroyed under transactional load, restored and
-// expanded. The tiered topic of the other page is part of both drills.
+// A topic is deleted, re-created by a producer and restored, and a three-node cluster is destroyed under transactional
+// load, restored and expanded. The tiered topic of the other page is part of both drills.
 import assert from "node:assert/strict";
 import { mkdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
@@ -18,6 +18,9 @@ const CLICKS = 20_000;
 /** The page's `chronik start` commands take the address of node 1. */
 const LISTENERS = "--override listeners=PLAINTEXT://host1:9092,CONTROLLER://host1:9192";
 const TIME_OF_PAGE = "2026-01-31T12:00:00.000Z";
+/** The time that the page shows for points after the deletion of the topic. */
+const LATER_TIME_OF_PAGE = "2026-01-31T12:10:00.000Z";
+const TIMES = /\d{4}-\d\d-\d\dT[\d:.]+Z/g;
 
 export async function drillBackup({ steps, directory, tarball, root }) {
   const installed = await installCommand({ directory, tarball });
@@ -35,9 +38,17 @@ export async function drillBackup({ steps, directory, tarball, root }) {
   });
   const adapt = (code) => cluster.toOwn(withListeners(code.replace("s3://backups/chronik", `'${minio.url}'`)));
   const asOnPage = (output) => withTimeOfPage(output).replaceAll(cluster.toOwn("/var/lib/chronik"), "/var/lib/chronik");
-  const follow = (name, sections) => {
+  const follow = (name, sections, options = {}) => {
     const page = join(root, `docs/operations/${name}.md`);
-    return followPage({ page, sections, project, environment: cluster.environment, toOwn: adapt, asOnPage });
+    return followPage({
+      page,
+      sections,
+      project,
+      environment: cluster.environment,
+      toOwn: adapt,
+      asOnPage,
+      ...options,
+    });
   };
   const drill = { cluster, project, follow, adapt };
   try {
@@ -73,7 +84,7 @@ function withListeners(code) {
 
 /** @param {string} output */
 function withTimeOfPage(output) {
-  return output.replaceAll(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, TIME_OF_PAGE);
+  return output.replaceAll(TIMES, TIME_OF_PAGE);
 }
 
 async function tier({ cluster, follow }) {
@@ -89,16 +100,28 @@ function requireClicks(cluster) {
   return cluster.run(`seq ${CLICKS} > clicks.txt && chronik consume clicks | sort -n | cmp clicks.txt`);
 }
 
-async function restoreTopic({ cluster, follow }) {
+async function restoreTopic({ cluster, follow, adapt }) {
   const dump = (file) => cluster.run(`chronik consume orders --json | sort > ${file}`);
   await cluster.run("chronik topics create orders --partitions 12 && seq 1000 | chronik produce orders");
   await cluster.run("chronik consume orders --group billing > /dev/null");
   await dump("before.txt");
   await follow("backup-and-restore", ["Check the backup"]);
-  await cluster.run("chronik topics delete orders --yes && chronik backup now");
-  await follow("backup-and-restore", ["Restore a topic"]);
+  await cluster.run("chronik topics delete orders --yes");
+  await cluster.run("printf 'a:new-1\\nb:new-2\\nc:new-3\\n' | chronik produce orders --key-separator :");
+  // Like the reader, take the time for --at from the warning that the page shows.
+  let time;
+  const asOnPage = (output) => {
+    time = /specify --at (\S+Z)/.exec(output)?.[1] ?? time;
+    return output
+      .replaceAll(TIMES, (each) => (each === time ? TIME_OF_PAGE : LATER_TIME_OF_PAGE))
+      .replace(/\d( +)\d,\d,\d( +)\d,\d,\d/, (_, first, second) => `1${first}1,2,3${second}1,2,3`);
+  };
+  const toOwn = (code) => adapt(code.replace(TIME_OF_PAGE, time));
+  await follow("backup-and-restore", ["Restore a topic"], { toOwn, asOnPage });
   await dump("after.txt");
-  await cluster.run("test $(wc -l < after.txt) = 1000 && cmp before.txt after.txt");
+  await cluster.run("test $(wc -l < before.txt) = 1000 && grep -v new- after.txt | cmp before.txt");
+  const replayed = await cluster.run("chronik consume orders --key-separator : | grep new- | sort");
+  assert.equal(replayed.trim(), "a:new-1\nb:new-2\nc:new-3");
 }
 
 async function restoreCluster({ cluster, project, follow, adapt }) {
