@@ -66,6 +66,26 @@ describe("bootstrap users", () => {
     expect(names(fromFile)).toBeUndefined();
   });
 
+  const VOTERS = ["cluster.id=orders", "controller.quorum.voters=1@localhost:9192,2@localhost:9193,3@localhost:9194"];
+
+  it.each([
+    ["has the policy never", [...VOTERS, "cluster.bootstrap.policy=never"]],
+    ["joins a cluster", ["cluster.id=orders", "controller.quorum.bootstrap.servers=localhost:9193"]],
+  ])("need no file on an empty node that %s, but are read from one that exists", (_, settings) => {
+    const sources = { overrides: [...fromFile.overrides, ...settings] };
+    expect(names(sources)).toBeUndefined();
+    writeFileSync(join(directory, "users"), ADMIN);
+    expect(names(sources)).toEqual(["admin"]);
+  });
+
+  it.each(["majority", "all"])("need their file on an empty voter with the policy %s", (policy) => {
+    // A voter does not join, even if it has the addresses to do so.
+    const settings = [`cluster.bootstrap.policy=${policy}`, "controller.quorum.bootstrap.servers=localhost:9193"];
+    expect(() => names({ overrides: [...fromFile.overrides, ...VOTERS, ...settings] })).toThrow(
+      "it does not exist; restore the file, or remove this setting if the cluster already exists",
+    );
+  });
+
   it.each([
     ["secret", /user 1 of 1: must be SCRAM-SHA-256=\[/],
     ["SCRAM-SHA-1=[name=a,password=secret]", /the mechanism must be SCRAM-SHA-256 or SCRAM-SHA-512/],

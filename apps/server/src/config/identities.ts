@@ -11,17 +11,15 @@ const TIMER_MS_MAX = 2 ** 31 - 1;
 /** The broker options for users and delegation tokens. */
 export type Identities = Pick<BrokerOptions, "bootstrapUsers" | "delegationTokens">;
 
-interface Directories {
+interface Context {
   readonly workingDir: string;
   readonly dataDir: string;
+  /** Whether the node joins a running cluster instead of being an initial voter. */
+  readonly joins: boolean;
 }
 
-export function resolveIdentities(
-  values: NodeConfigValues,
-  parser: SettingsParser,
-  directories: Directories,
-): Identities {
-  const users = bootstrapUsersOf(values, parser, directories);
+export function resolveIdentities(values: NodeConfigValues, parser: SettingsParser, context: Context): Identities {
+  const users = bootstrapUsersOf(values, parser, context);
   const secretKey = values["delegation.token.secret.key"];
   return {
     ...(users.length > 0 && { bootstrapUsers: users }),
@@ -39,7 +37,7 @@ export function resolveIdentities(
 function bootstrapUsersOf(
   values: NodeConfigValues,
   parser: SettingsParser,
-  directories: Directories,
+  context: Context,
 ): readonly BootstrapUser[] {
   const { "chronik.bootstrap.users": given, "chronik.bootstrap.users.file": file } = values;
   const name = given ? "chronik.bootstrap.users" : "chronik.bootstrap.users.file";
@@ -50,9 +48,11 @@ function bootstrapUsersOf(
     );
     return [];
   }
-  // A missing file is allowed once the data directory is formatted, so that operators can delete the passwords.
-  const isOptional = existsSync(join(directories.dataDir, META_FILE));
-  const text = given || (file && parser.readFile(name, resolve(directories.workingDir, file), isOptional));
+  // Only a node that can start a new cluster needs the file, so that operators can delete the passwords afterward.
+  const isOptional =
+    context.joins || values["cluster.bootstrap.policy"] === "never" || existsSync(join(context.dataDir, META_FILE));
+  const remedy = "restore the file, or remove this setting if the cluster already exists";
+  const text = given || (file && parser.readFile(name, resolve(context.workingDir, file), { isOptional, remedy }));
   if (!text) return [];
   const parsed = parseBootstrapUsers(text);
   if (parsed.ok) return parsed.value;

@@ -130,7 +130,7 @@ export function resolveNodeConfig(
   const schemaRegistry = listeners ? resolveSchemaRegistry(values, { parser, listeners, settings: all }) : null;
   const backup = resolveBackup(values, parser);
   checkAcls(values, parser);
-  const identities = resolveIdentities(values, parser, { workingDir, dataDir });
+  const identities = resolveIdentities(values, parser, { workingDir, dataDir, joins });
   parser.checkPrefixed(prefixed);
   if (listeners) warnOfUnusedSecurity(values, parser, listeners, access);
   const named = listeners && namedListeners(listeners, access, registrySecurity(values, all));

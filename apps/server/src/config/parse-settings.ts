@@ -61,13 +61,20 @@ export class SettingsParser {
     return undefined;
   }
 
-  /** Reads a setting's file. Returns null on failure, and records it unless an optional file is missing. */
-  readFile(name: NodeConfigName, path: string, isOptional = false): string | null {
+  /**
+   * Reads a setting's file. Returns null on failure, and records it unless an optional file is missing. `remedy` is
+   * added to the error for a missing file.
+   */
+  readFile(
+    name: NodeConfigName,
+    path: string,
+    { isOptional = false, remedy }: { readonly isOptional?: boolean; readonly remedy?: string } = {},
+  ): string | null {
     try {
       return readFileSync(path, "utf8");
     } catch (error) {
       const isMissing = systemErrorCode(error) === "ENOENT";
-      const why = isMissing ? "it does not exist" : (error as Error).message;
+      const why = isMissing ? `it does not exist${remedy ? `; ${remedy}` : ""}` : (error as Error).message;
       if (!isMissing || !isOptional) this.problem(name, `cannot read ${path}: ${why}`);
       return null;
     }
