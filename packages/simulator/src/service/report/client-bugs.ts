@@ -68,7 +68,7 @@ function omittedFromRetry(
       `${partition} moved from broker ${last.node} to broker ${leader}, which had already acknowledged another send ` +
       `from ${timeText(first.atMs)}. This matches a known bug in the client, KafkaJS 2.2.4, which then omits the ` +
       "partition from its retry, and resolves send(). The simulator cannot see whether send() resolved or rejected. " +
-      'To avoid the bug, send to one partition at a time. See "KafkaJS 2.2.4 loses a batch" in troubleshooting-clients.md.',
+      'To avoid the bug, send to one partition at a time. See "KafkaJS 2.2.4 loses a batch" in Chronik\'s manual.',
   };
 }
 
@@ -81,8 +81,8 @@ function reusedSequence(send: Produce, sends: readonly Produce[], run: Run): Fin
     remark:
       `The sends at ${timeText(earlier.atMs)} and ${timeText(send.atMs)} had the same sequence number but different ` +
       "records, and the check did not find those of the second. This matches a known bug in the client, KafkaJS " +
-      "2.2.4, after a failed send. To avoid the bug, do not set idempotent. " +
-      'See "KafkaJS 2.2.4 reuses sequence numbers" in troubleshooting-clients.md.',
+      "2.2.4, after a failed or overlapping send. To avoid the bug, do not set idempotent. " +
+      'See "Avoid duplicates with KafkaJS" in Chronik\'s manual.',
   };
 }
 

@@ -279,7 +279,7 @@ test("names the bug of KafkaJS if it reused a sequence number", () => {
     { ...KAFKAJS, sequence: "1/0/0" },
   ];
   const contents = { topics: new Map([["out", [other]]]), groups: [] };
-  expect(told(lost, [FETCH, ...sends, COMMIT], { contents }).at(-1)).toMatch(/KafkaJS 2.2.4 reuses sequence numbers/);
+  expect(told(lost, [FETCH, ...sends, COMMIT], { contents }).at(-1)).toMatch(/Avoid duplicates with KafkaJS/);
 });
 
 test("names the endless loop of a KafkaJS consumer that stops", () => {
