@@ -40,7 +40,6 @@ export async function runSimulationExample({ steps, directory, root }) {
 export async function followGuide(page, project, tarball, [file, correct]) {
   const blocks = codeBlocks(page);
   mkdirSync(project);
-  writeFileSync(join(project, "package.json"), '{ "type": "module" }');
   const install = blocks.find(({ heading }) => heading === "Install").code;
   await runCommand(withTarballs(install, { simulator: tarball }), project);
   for (const { above, code } of blocks.filter(({ language }) => language === "js" || language === "ts")) {
