@@ -17,7 +17,7 @@ import {
   resetOffsets,
   unknownGroup,
 } from "@chronik/client";
-import { groupBy } from "@chronik/common";
+import { counted, groupBy } from "@chronik/common";
 import { type ConfirmFlags, confirm } from "../confirm.ts";
 import { previewAndApply } from "../destructive-change.ts";
 import { Failures } from "../failures.ts";
@@ -83,7 +83,7 @@ function shareLinesOf(description: GroupDescription): string[] {
     keyOf,
   );
   return [
-    `share group ${group}: ${state}, ${members.length} members, lag ${totalLag(description)}`,
+    `share group ${group}: ${state}, ${counted(members.length, "member")}, lag ${totalLag(description)}`,
     ...table(partitions, {
       TOPIC: ({ topic }) => topic,
       PARTITION: ({ partition }) => partition,
@@ -101,7 +101,7 @@ function linesOf(description: GroupDescription): string[] {
   const clients = new Map<string | null, string>(members.map((each) => [each.member, `${each.client} ${each.host}`]));
   const migrating = members.filter(({ protocol }) => protocol !== type).length;
   return [
-    `group ${group}: ${state}, ${members.length} members, lag ${totalLag(description)}`,
+    `group ${group}: ${state}, ${counted(members.length, "member")}, lag ${totalLag(description)}`,
     ...(migrating > 0 ? [`${migrating} of ${members.length} members use the classic protocol`] : []),
     ...table(partitions, {
       TOPIC: ({ topic }) => topic,
