@@ -95,8 +95,8 @@ export interface TcpPeerNetworkOptions {
   readonly logger?: Logger;
   /** Default: the system's timers. */
   readonly timers?: Timers;
-  /** Default: TCP by `node:net`. */
-  readonly sockets?: Sockets;
+  /** Pass the result of `secureSockets` for TLS. Default: unauthenticated TCP by `node:net`. */
+  readonly sockets?: Sockets | undefined;
   /** Source of the reconnection jitter. Default: `Math.random`. */
   readonly random?: Random;
 }
@@ -142,6 +142,8 @@ export function contextOf(options: TcpPeerNetworkOptions): Context {
   check(limits.frameBytesMax >= HANDSHAKE_BYTES_MAX, `frameBytesMax must be at least ${HANDSHAKE_BYTES_MAX}`);
   check(limits.frameBytesMax <= 0xffff_ffff - PREAMBLE_BYTES, "frameBytesMax must be below 2^32 − 8");
   check(limits.redialMsMin <= limits.redialMsMax, "redialMsMin must not be above redialMsMax");
+  const tcp = options.sockets ?? nodeSockets;
+  if (tcp === nodeSockets) checkNoTlsIntended(options);
   return {
     identity: { clusterId, nodeId, incarnation },
     featureLevel,
@@ -155,7 +157,7 @@ export function contextOf(options: TcpPeerNetworkOptions): Context {
     log: options.logger ?? (() => {}),
     timers: options.timers ?? systemTimers,
     random,
-    tcp: options.sockets ?? nodeSockets,
+    tcp,
     sockets: new SocketSet(),
   };
 }
@@ -177,6 +179,19 @@ export function checkStarts(starts: number): void {
 /** @throws {@link TransportError} `invalidOptions`. */
 export function checkClusterInstanceId(id: number): void {
   check(Number.isSafeInteger(id) && id >= 0, "the cluster instance id must be an integer in [0, 2^53)");
+}
+
+/** Properties that a caller may mistake for the option that enables TLS. */
+const MISTAKEN_TLS_OPTIONS = ["socket", "secureSockets", "credentials", "certificates", "keys", "tls", "ssl", "secret"];
+
+/** Ignoring one of these properties would leave the port unauthenticated. Other unknown properties are allowed. */
+function checkNoTlsIntended(options: TcpPeerNetworkOptions): void {
+  for (const name of MISTAKEN_TLS_OPTIONS) {
+    check(
+      Reflect.get(options, name) === undefined,
+      `${name} is not an option of TcpPeerNetwork; to enable TLS, pass sockets: secureSockets({ credentials })`,
+    );
+  }
 }
 
 function isNodeId(value: number): boolean {

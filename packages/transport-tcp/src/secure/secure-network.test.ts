@@ -65,6 +65,13 @@ describe("both sides log the problem once", () => {
       /^refused a connection from .* \(TLS authentication failed; check the.secret and the cluster id on both nodes\)$/,
     ],
     [
+      "if their keys differ and have no credentialName",
+      secureSockets({ credentials: { keys: [first] } }),
+      secureSockets({ credentials: { keys: [second] } }),
+      /\(it does not accept the TLS credential of this node\)$/,
+      /\(TLS authentication failed; check the TLS credential and the cluster id on both nodes\)$/,
+    ],
+    [
       "if one has no key",
       keyed([first]),
       undefined,

@@ -20,8 +20,11 @@ export interface SecureSocketsOptions {
     | { readonly keys: readonly ClusterKey[] }
     | { readonly certificates: PeerCertificates }
     | { readonly keys: readonly ClusterKey[]; readonly certificates: PeerCertificates };
-  /** The name of the setting that holds these credentials, for messages, such as "chronik.cluster.secret". */
-  readonly credentialName: string;
+  /**
+   * The name of the setting that holds these credentials, for messages, such as "chronik.cluster.secret". Default "the
+   * TLS credential".
+   */
+  readonly credentialName?: string | undefined;
   /**
    * Also accepts plaintext, and falls back to it when a peer does not support TLS. Use it while enabling encryption in
    * a running cluster. A plaintext connection is accepted once the other side sends data. Default false.
@@ -29,10 +32,17 @@ export interface SecureSocketsOptions {
   readonly plaintext?: boolean;
 }
 
-/** @throws {@link TransportError} `invalidOptions` if there are no credentials, or a key is not a {@link ClusterKey}. */
+/**
+ * @throws {@link TransportError} `invalidOptions` if there are no credentials, a key is not a {@link ClusterKey}, or
+ * `plaintext` is not a boolean.
+ */
 export function secureSockets(options: SecureSocketsOptions): Sockets {
-  const { credentials: given, credentialName: credential, plaintext = false } = options;
+  const { credentials: given, credentialName: credential = "the TLS credential", plaintext = false } = options;
   checkCredentials(given);
+  // The string "false", as from an environment variable, is truthy and would admit unauthenticated hosts.
+  if (typeof plaintext !== "boolean") {
+    throw new TransportError("invalidOptions", `plaintext must be true or false, but its type is ${typeof plaintext}`);
+  }
   const credentials = [
     ...("certificates" in given ? [certifiedCredentials(given.certificates)] : []),
     ...("keys" in given ? [keyedCredentials(given.keys)] : []),
