@@ -73,6 +73,33 @@ test("a fourth node becomes a member only through the leader, and then counts to
   expect(await group.request(4, "GET", "/value")).toMatch(/^503 rejected/);
 });
 
+test("a node whose disk is lost is removed, and then replaced by a node with a new id", async () => {
+  const group = await Group.create();
+  onTestFinished(() => group.dispose());
+  for (const node of NODES) group.start(node);
+  for (let sequence = 1; sequence <= 24; sequence++) await group.expectIncrement(1, sequence);
+  await group.kill(3);
+  await group.expectValue(1, 24);
+  await group.changeMembers("remove", 3);
+  await group.expectMembers(1, "voters [1,2], learners []");
+  // Removing a non-member is accepted too.
+  await group.changeMembers("remove", 3);
+
+  for (const node of [1, 2]) {
+    await group.kill(node);
+    group.start(node, WITH_FOURTH);
+    await group.expectValue(node, 24);
+  }
+  group.start(4, WITH_FOURTH);
+  await group.changeMembers("addLearner", 4);
+  await group.expectValue(4, 24);
+  await group.changeMembers("addVoter", 4);
+  await group.expectMembers(4, "voters [1,2,4], learners []");
+
+  await group.kill(1);
+  await group.expectIncrement(4, 25);
+});
+
 /** The processes of the example, in a temporary directory. */
 class Group {
   readonly #directory = mkdtempSync(join(tmpdir(), "chronik-counter-"));
