@@ -42,6 +42,16 @@ describe("bootstrap users", () => {
     expect(JSON.stringify([broker, ...broker.nodeConfigs])).not.toContain("secret");
   });
 
+  it.each([
+    ["SCRAM-SHA-512", true],
+    ["SCRAM-SHA-256,SCRAM-SHA-512", false],
+    ["PLAIN", false],
+  ])("cause a warning if none can authenticate with the enabled SCRAM mechanisms: %s", (mechanisms, isWarned) => {
+    const overrides = [`chronik.bootstrap.users=${ADMIN}`, `sasl.enabled.mechanisms=${mechanisms}`];
+    const { warnings } = loadConfig({ file: undefined, environment: {}, overrides, flags: [], workingDir: directory });
+    expect(JSON.stringify(warnings).includes("has no user for SCRAM-SHA-512")).toBe(isWarned);
+  });
+
   it("can come from variables or from the storage format arguments of Kafka's image", () => {
     expect(names({ environment: { KAFKA_CHRONIK_BOOTSTRAP_USERS: ADMIN } })).toEqual(["admin"]);
     const twice = `--add-scram '${ADMIN}' --ignore-formatted -S SCRAM-SHA-512=[name=bob,password=x]`;

@@ -55,7 +55,14 @@ function bootstrapUsersOf(
   const text = given || (file && parser.readFile(name, resolve(context.workingDir, file), { isOptional, remedy }));
   if (!text) return [];
   const parsed = parseBootstrapUsers(text);
-  if (parsed.ok) return parsed.value;
-  parser.problem(name, parsed.problem);
-  return [];
+  if (!parsed.ok) {
+    parser.problem(name, parsed.problem);
+    return [];
+  }
+  const enabled = values["sasl.enabled.mechanisms"].filter((mechanism) => mechanism.startsWith("SCRAM-"));
+  if (enabled.length > 0 && !parsed.value.some(({ mechanism }) => enabled.includes(mechanism))) {
+    const advice = "correct that before the first start, because these users are created only once";
+    parser.warning(name, `has no user for ${enabled.join(" or ")}, which sasl.enabled.mechanisms lists; ${advice}`);
+  }
+  return parsed.value;
 }
