@@ -286,8 +286,13 @@ function deliveriesText({ input, fetches }: Trail): string {
 
 function commitText({ commits }: Trail): string {
   const commit = commits.find(isAccepted);
-  if (commit === undefined)
-    return commits.length === 0 ? "no process tried to commit it" : "no commit of it was acknowledged";
+  if (commit === undefined) {
+    if (commits.length === 0) return "no process tried to commit it";
+    const isUnanswered = commits.some((each) => "response" in each && each.response === "none");
+    return isUnanswered
+      ? "a commit of it got no response, but may have taken effect"
+      : "no commit of it was acknowledged";
+  }
   const verb = commit.kind === "acknowledge" ? "acknowledged" : "committed";
   const scope = commit.kind === "commit" && commit.isTransactional ? " in a transaction" : "";
   return `${actorOf(commit)} ${verb} it${scope} at ${timeText(commit.atMs)}`;

@@ -124,6 +124,10 @@ test("does not miss a send that was acknowledged after the topics were read", ()
   expect(story({ ...SEND, respondedAtMs: 9000 }, 5000)).not.toMatch(/did not find it/);
 });
 
+test("says that a commit without a response may have taken effect", () => {
+  expect(told(lost, [FETCH, { ...COMMIT, response: "none" }]).at(-1)).toMatch(/no response, but may have taken effect/);
+});
+
 test("does not call a record committed if its commit failed", () => {
   expect(told(lost, [FETCH, { ...COMMIT, error: "ILLEGAL_GENERATION" }]).at(-1)).toMatch(/no commit of it was ack/);
 });
