@@ -177,7 +177,7 @@ it("warns of a compacted dead-letter topic", async () => {
 
 it("names the argument of setup() that is invalid", async () => {
   await expect(openQueue("own", { brokers }).setup({ deadLetterTopic: "own" })).rejects.toThrow("deadLetterTopic must");
-  await expect(openQueue("a:b", { brokers }).setup()).rejects.toThrow(/^(?!.*dlq).*a:b/);
+  expect(() => openQueue("a:b", { brokers })).toThrow(/^(?!.*dlq).*a:b/);
 });
 
 it("counts only its own attempts in the dead letter of a dead letter", async () => {

@@ -3,9 +3,6 @@ import { expect, it } from "vitest";
 import { addQueueCommands } from "./commands.ts";
 
 it.for<[line: string, message: string]>([
-  ["retry", "use chronik queues redrive"],
-  ["retry emails --id 7 --yes", "use chronik queues redrive"],
-  ["failed emails --help", "use chronik queues dead-letters"],
   ["jobs emails --state failed", "use --state dead"],
   ["jobs emails --state done", "Allowed choices are waiting, active, delayed, dead"],
 ])("rejects queues %s, and names the alternative", ([line, message]) => {

@@ -61,18 +61,6 @@ export function addQueueCommands(program: Command): void {
     .option("--json", "Print a JSON object")
     .addHelpText("after", example("resume emails --group senders"))
     .action(lazyAction("resumeQueue"));
-  addHint(queues, "retry", "to run failed jobs again, use chronik queues redrive");
-  addHint(queues, "failed", "to list failed jobs, use chronik queues dead-letters");
-}
-
-/** Rejects a command that users of other job queues expect, and names its equivalent. */
-function addHint(queues: Command, name: string, hint: string): void {
-  queues
-    .command(name, { hidden: true })
-    .helpOption(false)
-    .allowUnknownOption()
-    .allowExcessArguments()
-    .action(() => queues.error(`error: unknown command '${name}'; ${hint}`));
 }
 
 function stateOption(): Option {
