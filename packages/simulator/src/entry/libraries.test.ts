@@ -9,6 +9,13 @@ import { CodeCache, openEntry } from "./index.ts";
 test("dependencies that load at their first use add no globals to the process or the test", async () => {
   const cwd = mkdtempSync(join(tmpdir(), "chronik-libraries-"));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
+  // Another test file in this worker may have loaded tslib, whose globals the simulator did not add.
+  for (const key of ["__extends", "__assign"]) {
+    const earlier = Object.getOwnPropertyDescriptor(globalThis, key);
+    if (earlier === undefined) continue;
+    Reflect.deleteProperty(globalThis, key);
+    onTestFinished(() => void Object.defineProperty(globalThis, key, earlier));
+  }
   // The service's own copy of tslib would set `__assign`.
   const main = `import { writeFileSync } from "node:fs";
     import "./other.mjs";
