@@ -1,8 +1,8 @@
 // Finds what the site contains: the manual, the pages of the published packages, and everything that they link to.
-import { execFileSync } from "node:child_process";
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { join, posix, relative } from "node:path";
 import { root } from "../../scripts/bootstrap.mjs";
+import { git } from "../../tools/release/git.mjs";
 import { publicPackages } from "../../tools/release/public-packages.mjs";
 import { resolveLink } from "./addresses.mjs";
 import { linksIn, parse } from "./github-markdown.mjs";
@@ -83,7 +83,7 @@ function withChangelog(readme) {
  */
 function committedFiles(directory) {
   if (!existsSync(join(root, ".git"))) return filesBelow(directory).filter((path) => !path.includes("/node_modules/"));
-  const output = execFileSync("git", ["ls-files", "-z", "--", directory], { cwd: root, encoding: "utf8" });
+  const output = git(root, "ls-files", "-z", "--", directory);
   return output.split("\0").filter((path) => path !== "" && existsSync(join(root, path)));
 }
 

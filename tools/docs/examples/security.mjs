@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { installCommand } from "./command.mjs";
 import { ConfiguredCluster } from "./configured-cluster.mjs";
 import { exported } from "./follow.mjs";
-import { codeBlocks } from "./markdown.mjs";
+import { parseCodeBlocks } from "./markdown.mjs";
 import { Terminal } from "./terminal.mjs";
 
 /** Each page continues with the cluster of the one before it. */
@@ -24,7 +24,7 @@ const NOT_RUN = {
 const DATA = "/var/lib/chronik";
 
 /**
- * @typedef {ReturnType<typeof codeBlocks>[number]} Block
+ * @typedef {ReturnType<typeof parseCodeBlocks>[number]} Block
  * @typedef {{ cluster: ConfiguredCluster, project: string, environment: Record<string, string> }} Context
  */
 
@@ -48,7 +48,7 @@ export async function followSecurity({ steps, directory, tarball, root }) {
   mkdirSync(project);
   let sections;
   const isRead = await steps.try("security: find the code blocks", () => {
-    const pages = PAGES.map((page) => ({ page, blocks: allBlocks(join(root, page), project) }));
+    const pages = PAGES.map((page) => ({ page, blocks: allBlocks(join(root, page)) }));
     const notRun = findNotRun(pages.flatMap(({ blocks }) => blocks));
     for (const [{ code }, reason] of notRun) steps.notTried(`security: ${code.split("\n")[0]}`, reason);
     sections = pages.flatMap(({ page, blocks }) =>
@@ -80,15 +80,12 @@ export async function followSecurity({ steps, directory, tarball, root }) {
  * Returns a page's code blocks, including those that are indented in a list, which `codeBlocks` alone does not see.
  *
  * @param {string} file
- * @param {string} directory Receives a copy of the page without that indentation.
  * @returns {Block[]}
  */
-function allBlocks(file, directory) {
+function allBlocks(file) {
   const page = readFileSync(file, "utf8");
-  const copy = join(directory, "page.md");
   const unindent = (block, indent) => block.replaceAll(`\n${indent}`, "\n").trimStart();
-  writeFileSync(copy, page.replace(/^( *)```.*?^\1```$/gms, unindent));
-  const blocks = codeBlocks(copy);
+  const blocks = parseCodeBlocks(page.replace(/^( *)```.*?^\1```$/gms, unindent));
   assert.equal(page.match(/```|~~~/g).length, 2 * blocks.length, `${file} has a code fence that cannot be read`);
   return blocks;
 }
