@@ -6,6 +6,7 @@
 
 import * as fs from "node:fs";
 import { dirname, join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { crc32c } from "@chronik/crc32c";
 import { Kafka, logLevel } from "kafkajs";
@@ -223,6 +224,8 @@ test("a restored cluster has the schemas, users, ACLs, share groups and schedule
   await kafka.advanceTime(3_600_000);
   await kafka.untilRecords("jobs", 2);
   expect((await chronik(kafka, "consume jobs --group workers --share -n 1")).output).toMatch(/^due$/m);
+  // A restore skips one id for each second since the backup, so it covers one schema per second of an earlier restore.
+  await delay(1100);
   kafka = await start({ ...shared, from: { url } });
   expect(await register("Third")).toBeGreaterThan(second);
 });
