@@ -2,6 +2,7 @@ import { configurationOf, NO_MEMBERS } from "./configuration.ts";
 import type { RaftCore } from "./core.ts";
 import { NO_NODE, type NodeId } from "./entry.ts";
 import { RaftError } from "./error.ts";
+import { beginHistory } from "./initial-members.ts";
 
 /**
  * Sets the initial voters at runtime, for a node that first has to discover whether a group exists. An empty list means
@@ -15,7 +16,7 @@ export function setInitialVoters(core: RaftCore, voters: readonly NodeId[]): boo
   const joins = core.configuration === NO_MEMBERS;
   if (core.history.latestIndex > 0 || core.log.snapshot !== undefined) return false;
   if (!joins && core.log.lastIndex > 0) return false;
-  core.history.begin(initial);
+  beginHistory(core.history, initial, core.recordedMembers);
   // A candidate's tally is based on the previous voters.
   if (core.role !== "follower") core.becomeFollower(core.term, NO_NODE);
   // All initial voters may have been waiting for a long time. Keep them from campaigning at the same moment.

@@ -64,8 +64,8 @@ export class ConfigurationHistory {
 
   /** Sets the configuration that applies until the log contains one. */
   begin(initial: Configuration): void {
-    invariant(this.latestIndex === 0, "a configuration in the log takes precedence over the initial one");
-    this.#items = [{ index: 0, configuration: initial }];
+    invariant(this.#items[0]!.index === 0, "a snapshot's configuration takes precedence over the initial one");
+    this.#items[0] = { index: 0, configuration: initial };
   }
 
   /** Replaces the whole history with a snapshot's configuration. */

@@ -1,9 +1,10 @@
 import type { Caution } from "./caution.ts";
 import { type Configuration, decodeConfiguration, isVoter, isWitness, membersOf } from "./configuration.ts";
 import { ConfigurationHistory } from "./configuration-history.ts";
-import { type Entry, type EntryKind, NO_DATA, NO_NODE, type NodeId, type Snapshot } from "./entry.ts";
+import { type Entry, type EntryKind, NO_NODE, type NodeId, type Snapshot } from "./entry.ts";
 import { invariant, RaftError } from "./error.ts";
 import { ForwardedReads } from "./forwarded-reads.ts";
+import { beginHistory, noopData, recordedMembers } from "./initial-members.ts";
 import { Leading } from "./leading.ts";
 import { checkLogIsOfKind } from "./log-check.ts";
 import { LogView } from "./log-view.ts";
@@ -31,6 +32,8 @@ export class RaftCore {
   readonly log: LogView;
   readonly outbox: Outbox;
   readonly history: ConfigurationHistory;
+  /** The initial members according to the log with which this server started, if it records them. */
+  recordedMembers: Configuration | undefined;
 
   term: number;
   vote: NodeId;
@@ -160,7 +163,7 @@ export class RaftCore {
     this.leading = new Leading(next, this.options);
     this.leading.track(this.configuration, next, this.options);
     traceState(this, "BecomeLeader");
-    this.appendNew("noop", [NO_DATA]);
+    this.appendNew("noop", [noopData(this.history)]);
   }
 
   setVote(id: NodeId): void {
@@ -254,10 +257,14 @@ export class RaftCore {
         bytesMax: this.options.appendBytesMax,
       });
       if (entries.length === 0) throw new RaftError("RAFT_LOG_INVALID", `entry ${index} cannot be read`);
-      for (const entry of entries) if (entry.kind === "configuration") this.#decode(entry.data, entry.index);
+      for (const entry of entries) {
+        if (entry.kind === "configuration") this.#decode(entry.data, entry.index);
+        this.recordedMembers = recordedMembers(entry) ?? this.recordedMembers;
+      }
       history.append(entries);
       index += entries.length;
     }
+    if (snapshot === undefined) beginHistory(history, this.options.initial, this.recordedMembers);
     return history;
   }
 

@@ -8,7 +8,8 @@ export const NO_NODE = 0;
  * One entry of the replicated log (Raft paper, section 5.3).
  *
  * - `command`: opaque bytes for the state machine
- * - `noop`: appended by a new leader to commit entries of earlier terms (section 5.4.2); never applied
+ * - `noop`: appended by a new leader to commit entries of earlier terms (section 5.4.2); never applied. Its
+ *   `data` is the encoded initial `Configuration` while the log has no other, and empty afterward
  * - `configuration`: an encoded `Configuration` that takes effect at this index (thesis, section 4.1); never applied
  * - `omitted`: a witness's placeholder for a command, with index and term but empty `data`
  */

@@ -8,8 +8,8 @@ import type { LogReader, MonotonicClock, RaftTrace, Random } from "./ports.ts";
 export interface RaftOptions {
   readonly id: NodeId;
   /**
-   * The initial voters of a new group. A configuration in the log takes precedence. Empty for a node that joins an
-   * existing group.
+   * The initial voters of a new group. The first leader records them in the log, which then takes precedence. Empty for
+   * a node that joins an existing group.
    */
   readonly voters: readonly NodeId[];
   /** The learners of a new group. Default: none. */
