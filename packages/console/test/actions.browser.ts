@@ -488,15 +488,11 @@ test("produces a record with repeated headers", async () => {
 test("shows and cancels reassignments", async () => {
   await fill("archive");
   await fill("backup");
-  await addQueue("probes");
   // A reassignment to a stopped node stays in progress.
   const other = await SecuredNode.create();
   onTestFinished(() => other.close());
   // On another machine, it would be given replicas of the internal topics, and those would be listed as moving too.
   await other.start("--node-id", "2", "--machine", "1", "--join", node.raftAddress);
-  // A job is accepted only once the two nodes have compared their clocks, which later tests need.
-  const headers = headersOf({ "chronik-delay-ms": "86400000" });
-  await new RecordSender(root, "probes.scheduled", "none").send({ key: null, value: null, headers });
   await other.stop();
   const page = await visit("ada", "#/reassignments");
   await page.getByText("No partitions are moving").waitFor();

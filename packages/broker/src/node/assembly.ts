@@ -234,7 +234,11 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
   const others = () => membersOf(quorum.configuration).filter((node) => node !== options.nodeId);
   const addressOf = (node: NodeId) => quorum.addressOf(node);
   const { network } = ports;
-  const clocks = new ClockExchange({ clock, others, addressOf, network, timers: ports.timers });
+  const isVoterMajority = (nodes: readonly NodeId[]) => {
+    const { voters } = quorum.configuration;
+    return voters.filter((voter) => voter === options.nodeId || nodes.includes(voter)).length > voters.length / 2;
+  };
+  const clocks = new ClockExchange({ clock, others, isVoterMajority, addressOf, network, timers: ports.timers });
   const hasLeader = () => loop.basicStatus().leader !== NO_NODE;
   const replicationLinks = new ReplicationLinks({ clock: ports.clock, hasLeader });
   const replicas = makeReplicas(init, {

@@ -19,6 +19,8 @@ export interface ClockExchangeOptions {
   readonly clock: ClusterClock;
   /** The other nodes of the cluster. */
   readonly others: () => readonly NodeId[];
+  /** Whether these other nodes and this one include a majority of the voters. */
+  readonly isVoterMajority: (others: readonly NodeId[]) => boolean;
   /** Returns undefined if the address is unknown. */
   readonly addressOf: (node: NodeId) => Address | undefined;
   readonly network: Pick<PeerNetwork, "ask">;
@@ -53,27 +55,31 @@ export class ClockExchange {
 
   /** Calls `done` once a majority agrees or all requests have completed; immediately if there are no other nodes. */
   ask(done: (isSettled: boolean) => void): void {
-    const { clock, others, addressOf } = this.#options;
+    const { clock, others, isVoterMajority, addressOf } = this.#options;
     const nodes = others();
     if (nodes.length === 0) {
       clock.alone();
       return done(true);
     }
     const readings = { leadsMs: [] as number[], memberCount: nodes.length + 1 };
-    const addresses = nodes.flatMap((node) => addressOf(node) ?? []);
-    let open = addresses.length;
+    const responders: NodeId[] = [];
+    const reachable = nodes.filter((node) => addressOf(node) !== undefined);
+    let open = reachable.length;
     let isOver = false;
     const end = () => {
       const isSettled = clock.isSettledBy(readings);
       if (isOver || (open > 0 && !isSettled)) return;
       isOver = true;
-      clock.observe(readings);
+      clock.observe(readings, isVoterMajority(responders));
       done(isSettled);
     };
-    for (const address of addresses) {
-      this.#askOne(address, (leadMs) => {
+    for (const node of reachable) {
+      this.#askOne(addressOf(node)!, (leadMs) => {
         open--;
-        if (leadMs !== null) readings.leadsMs.push(leadMs);
+        if (leadMs !== null) {
+          readings.leadsMs.push(leadMs);
+          responders.push(node);
+        }
         end();
       });
     }

@@ -16,7 +16,7 @@ function cluster(ownSkewMs: number, ...others: (number | null)[]) {
   const turns = new ManualTurns();
   const logger = new RecordingLogger();
   const skews = [ownSkewMs, ...others];
-  const members = { others: others.map((_, index) => index + 2) as NodeId[] };
+  const members = { others: others.map((_, index) => index + 2) as NodeId[], voterCount: skews.length };
   const clock = new ClusterClock({
     clock: { monotonicMs: () => turns.nowMs, nowMs: () => TRUE_MS + turns.nowMs + skews[0]! },
     logger,
@@ -24,6 +24,7 @@ function cluster(ownSkewMs: number, ...others: (number | null)[]) {
   const exchange = new ClockExchange({
     clock,
     others: () => members.others,
+    isVoterMajority: (nodes) => 1 + nodes.filter((node) => node <= members.voterCount).length > members.voterCount / 2,
     addressOf: (node) => ({ host: "node", port: node }),
     network: {
       ask: ({ port }, request, done) => {
@@ -146,4 +147,26 @@ it("compares its clock within a second after a second node has joined", () => {
   members.others = [2];
   turns.advance(1000 + ROUND_TRIP_MS);
   expect(clock.isAgreed).toBe(true);
+});
+
+describe("while only a majority of the voters responds", () => {
+  it.each([
+    [1, [null]],
+    [3, [0, null, null, null]],
+  ])("records are scheduled, but nothing is deleted: %i voters", (voterCount, others) => {
+    const { turns, members, skews, clock } = cluster(0, ...others);
+    expect([clock.isCompared, clock.isAgreed]).toEqual([false, false]);
+    members.voterCount = voterCount;
+    turns.advance(5000);
+    expect([clock.isCompared, clock.isAgreed, clock.isTrusted]).toEqual([true, true, false]);
+    skews[0] = DAY_MS;
+    expect(clock.isAgreed).toBe(false);
+  });
+
+  it("a clock that differs from another is not confirmed", () => {
+    const { turns, members, clock } = cluster(DAY_MS, 0, null, null, null);
+    members.voterCount = 3;
+    turns.advance(60_000);
+    expect([clock.isCompared, clock.isAgreed]).toEqual([false, false]);
+  });
 });

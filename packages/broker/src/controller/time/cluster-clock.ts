@@ -39,6 +39,8 @@ export class ClusterClock implements VerifiedClock {
   /** Lead of the effective time over the monotonic clock; null if only the local clock is known. */
   #leadMs: number | null = null;
   #isAgreed = false;
+  /** Lead of the local clock when a majority of the voters last confirmed it; null if they have not. */
+  #confirmedLeadMs: number | null = null;
   #fault: "wrong" | "disputed" | null = null;
 
   constructor(options: {
@@ -76,12 +78,18 @@ export class ClusterClock implements VerifiedClock {
 
   /** Whether {@link nowMs} cannot be far behind a majority: without an agreement, it follows the latest clock. */
   get isCompared(): boolean {
-    return this.#leadMs !== null || this.isTrusted;
+    return this.#leadMs !== null || this.isTrusted || this.#isConfirmed;
   }
 
   /** Whether {@link nowMs} follows a time on which a majority has agreed, even if the local clock is wrong. */
   get isAgreed(): boolean {
-    return this.#isAgreed || this.isTrusted;
+    return this.#isAgreed || this.isTrusted || this.#isConfirmed;
+  }
+
+  /** Whether only the voters have confirmed the local clock, and it has not jumped since. */
+  get #isConfirmed(): boolean {
+    const confirmed = this.#confirmedLeadMs;
+    return this.#leadMs === null && confirmed !== null && Math.abs(this.#aheadMs(confirmed)) <= DIFFERENCE_MS_MAX;
   }
 
   /** Called when this is the only node, so that there is no clock to compare with. */
@@ -91,10 +99,21 @@ export class ClusterClock implements VerifiedClock {
     this.#updateFault();
   }
 
-  /** Applies new readings. They are ignored unless, with this node, they come from a majority. */
-  observe({ leadsMs, memberCount }: ClockReadings): void {
-    const all = [...leadsMs, this.#aheadMs(0)];
-    if (all.length <= memberCount / 2) return;
+  /**
+   * Applies new readings. They set the time only if, with this node, they come from a majority of all nodes.
+   *
+   * A cluster also works with fewer nodes, such as a single voter whose learner is down, and its scheduled records must
+   * not wait for the rest. Readings from a majority of the voters therefore confirm the local clock if none differs
+   * from it. That is not enough to delete anything.
+   */
+  observe({ leadsMs, memberCount }: ClockReadings, isFromVoterMajority: boolean): void {
+    const ownMs = this.#aheadMs(0);
+    const all = [...leadsMs, ownMs];
+    if (all.length <= memberCount / 2) {
+      if (leadsMs.some((leadMs) => Math.abs(leadMs - ownMs) > DIFFERENCE_MS_MAX)) this.#confirmedLeadMs = null;
+      else if (isFromVoterMajority) this.#confirmedLeadMs = ownMs;
+      return;
+    }
     const agreed = agreedLead({ leadsMs: all, memberCount }, DIFFERENCE_MS_MAX);
     if (agreed !== null) {
       this.#leadMs = agreed;
