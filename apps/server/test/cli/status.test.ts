@@ -255,7 +255,7 @@ describe("cluster problems", () => {
     const read = (usableBytes: number) => {
       const results = [{ errorCode: errorCodes.NONE, logDir: "/data", topics: [], totalBytes: 1e12, usableBytes }];
       const asked = Object.assign(new Cluster([]), { request: async () => ({ errorCode: errorCodes.NONE, results }) });
-      return readLogDirs(asked, 1, []);
+      return readLogDirs(asked, 1);
     };
     expect([(await read(2 ** 26))?.disk?.isFull, (await read(2 ** 26 - 1))?.disk?.isFull]).toEqual([false, true]);
   });
@@ -265,7 +265,7 @@ describe("cluster problems", () => {
       kafkaCode: errorCodes.UNSUPPORTED_VERSION,
     });
     const older = Object.assign(new Cluster([]), { request: () => Promise.reject(unsupported) });
-    expect(await readLogDirs(older, 1, [])).toEqual({ disk: null, isCordoned: false, sizes: new Map() });
+    expect(await readLogDirs(older, 1)).toEqual({ disk: null, isCordoned: false, sizes: new Map() });
   });
 
   it("a dedicated Apache Kafka controller is up if it recently fetched from the leader", async () => {

@@ -67,7 +67,7 @@ async function countHidden(cluster: Cluster, partitionKeys: readonly string[]): 
   return topics.filter((topic) => hidden.has(topic)).length;
 }
 
-function topicOf(partitionKey: string): string {
+export function topicOf(partitionKey: string): string {
   return partitionKey.slice(0, partitionKey.lastIndexOf("-"));
 }
 

@@ -67,7 +67,7 @@ export function readNodes(cluster: Cluster): Promise<NodeLayout[]> {
     const { brokers } = await cluster.describe([]);
     return Promise.all(
       brokers.map(async ({ nodeId, rack }): Promise<NodeLayout> => {
-        const logDirs = await readLogDirs(cluster, nodeId, []);
+        const logDirs = await readLogDirs(cluster, nodeId);
         if (logDirs === null) return downNode(nodeId);
         const state = logDirs.isCordoned || logDirs.disk?.isFull ? "cordoned" : "up";
         return { nodeId, rack, state, freeBytes: logDirs.disk?.freeBytes ?? null };

@@ -69,6 +69,8 @@ export interface PartitionsStatus {
   readonly underReplicated: readonly string[];
   /** Present if the lists come from metadata that may be outdated, so that they can omit partitions. */
   readonly mayBeOutdated?: true;
+  /** Present if the count and the lists omit topics that the user may not describe. */
+  readonly hasHiddenTopics?: true;
 }
 
 export interface GroupLag {

@@ -8,7 +8,6 @@ import {
   readNodeReport,
   within,
 } from "@chronik/client";
-import { groupBy } from "@chronik/common";
 import { type describeLogDirs, errorCodes, type ResponseOf } from "@chronik/kafka-protocol";
 import { describeHealth } from "@chronik/kafka-protocol/internal";
 import type { DiskStatus } from "./cluster-status.ts";
@@ -19,7 +18,7 @@ export interface LogDirs {
   readonly disk: DiskStatus | null;
   /** Whether the node accepts no new replicas. */
   readonly isCordoned: boolean;
-  /** Replica sizes by partition name, for under-replicated partitions only. */
+  /** Replica sizes by partition name, if requested. Includes topics that the user may not describe. */
   readonly sizes: ReadonlyMap<string, number>;
   /** Absent unless it was requested and the node supports it. */
   readonly health?: HealthReport;
@@ -30,19 +29,19 @@ export interface LogDirs {
 /** How long a live node may take to respond. */
 const TIMEOUT_MS = 5000;
 
+interface LogDirsOptions {
+  readonly includeHealth?: boolean;
+  readonly includeSizes?: boolean;
+}
+
 /** @returns Null if the node does not respond. */
 export async function readLogDirs(
   cluster: Cluster,
   nodeId: number,
-  partitions: readonly ReplicatedPartition[],
-  { includeHealth = false }: { readonly includeHealth?: boolean } = {},
+  { includeHealth = false, includeSizes = false }: LogDirsOptions = {},
 ): Promise<LogDirs | null> {
-  const requested = partitions.filter((each) => isUnderReplicated(each) && each.replicas.includes(nodeId));
-  const topics = [...groupBy(requested, ({ topic }) => topic)].map(([topic, own]) => {
-    return { topic, partitions: own.map(({ partition }) => partition) };
-  });
   try {
-    const request = readNodeReport(cluster, nodeId, { topics, includeHealth });
+    const request = readNodeReport(cluster, nodeId, { topics: includeSizes ? null : [], includeHealth });
     const { logDirs, hasFailed, health } = await within(TIMEOUT_MS, request);
     const isCordoned = logDirs.length > 0 && logDirs.every((logDir) => logDir.isCordoned);
     return {

@@ -1,4 +1,4 @@
-import { type Cluster, withRetries } from "@chronik/client";
+import { type Cluster, type HealthFinding, withRetries } from "@chronik/client";
 import { membersOf, readBrokers } from "../members/members.ts";
 import type { ClusterStatus, NodeStatus } from "./cluster-status.ts";
 import { type Members, markControllers } from "./controllers.ts";
@@ -6,6 +6,7 @@ import { readFeaturesStatus } from "./features.ts";
 import { findQuorum, readQuorumOn } from "./find-quorum.ts";
 import { assessSafety } from "./findings.ts";
 import { readGroupLags } from "./group-lags.ts";
+import { checkHiddenTopics } from "./hidden-topics.ts";
 import { catchingUp, type LogDirs, readLogDirs } from "./log-dirs.ts";
 import { markLowDisk } from "./low-disk.ts";
 import { problemsOf } from "./problems.ts";
@@ -36,7 +37,7 @@ async function readOnce(cluster: Cluster, connectionArgs: readonly string[]): Pr
   const [firstQuorum, ...responses] = await Promise.all([
     readQuorumOn(cluster, "any"),
     ...up.map(async (id) => {
-      const response = await readLogDirs(cluster, id, all, { includeHealth: true });
+      const response = await readLogDirs(cluster, id, { includeHealth: true, includeSizes: true });
       return [id, await markLowDisk(cluster, id, response)] as const;
     }),
   ]);
@@ -45,20 +46,31 @@ async function readOnce(cluster: Cluster, connectionArgs: readonly string[]): Pr
   const quorum = firstQuorum ?? (await findQuorum(cluster, responsive));
   const members = await markControllers(cluster, membersOf(quorum, brokers), quorum);
   const nodes = members.map((member) => nodeStatus(member, all, logDirs));
+  const safety = assessSafety(nodes, logDirs, connectionArgs);
+  const hidden = await checkHiddenTopics(cluster, all, [...logDirs.values()]);
   const status = {
     clusterId: described.clusterId,
     metadataLeader: quorum?.leaderId ?? null,
-    ...assessSafety(nodes, logDirs, connectionArgs),
+    ...safety,
+    findings: [...safety.findings, ...hidden],
     nodes,
-    // Only a metadata leader can record that a replica has fallen behind.
-    partitions:
-      quorum === null || described.mayBeOutdated ? { ...partitions, mayBeOutdated: true as const } : partitions,
+    partitions: {
+      ...partitions,
+      // Only a metadata leader can record that a replica has fallen behind.
+      ...((quorum === null || described.mayBeOutdated) && { mayBeOutdated: true as const }),
+      ...((hidden.length > 0 || safety.findings.some(isHiddenOutOfSync)) && { hasHiddenTopics: true as const }),
+    },
     groups: responsive.length < up.length ? null : await readGroupLags(cluster, up, all),
     features,
   };
   const problems = problemsOf(status);
   const healthy = problems.length === 0;
   return { healthy, problems, ...status };
+}
+
+/** The only sign of a hidden topic whose nodes are all down. Visible topics do not have this finding. */
+function isHiddenOutOfSync({ kind }: HealthFinding): boolean {
+  return kind === "outOfSync";
 }
 
 function nodeStatus(

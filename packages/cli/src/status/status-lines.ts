@@ -1,5 +1,5 @@
 import { counted } from "@chronik/common";
-import type { ClusterStatus, GroupLag, NodeStatus, QuorumStatus } from "./cluster-status.ts";
+import type { ClusterStatus, NodeStatus, QuorumStatus } from "./cluster-status.ts";
 import { named } from "./problems.ts";
 
 /** One line of the human-readable output of `chronik status`. */
@@ -28,7 +28,7 @@ export function statusLines(status: ClusterStatus): readonly StatusLine[] {
     line("partitions", partitionsText(status)),
     line("catching up", catchingUpText(nodes)),
     { ...line("disks", disksText(nodes)), changeKey: diskStates.join() },
-    { ...line("groups", groupsText(status.groups)), changeKey: "" },
+    { ...line("groups", groupsText(status)), changeKey: "" },
     line("features", featuresText(status)),
     line("quorum", quorumText(status.quorum)),
     ...(status.backup ? [{ ...line("backup", backupText(status.backup)), changeKey: "" }] : []),
@@ -98,7 +98,7 @@ function findingsLine({ findings, nodes }: ClusterStatus): StatusLine {
 }
 
 function partitionsText({ partitions, findings }: ClusterStatus): string {
-  const { total, offline, belowMinInSync, underReplicated, mayBeOutdated } = partitions;
+  const { total, offline, belowMinInSync, underReplicated, mayBeOutdated, hasHiddenTopics } = partitions;
   const kinds = [
     [offline, "offline"],
     [belowMinInSync, "below min.insync.replicas"],
@@ -106,11 +106,14 @@ function partitionsText({ partitions, findings }: ClusterStatus): string {
   ] as const;
   const lacking = kinds.filter(([names]) => names.length > 0);
   const known = lacking.map(([names, what]) => `${names.length} ${what} (${named(names)})`).join(", ");
-  if (mayBeOutdated) return `${total}, ${known || "state unknown"}; the metadata may be outdated`;
+  if (mayBeOutdated) {
+    return `${total}${hasHiddenTopics ? " visible" : ""}, ${known || "state unknown"}; the metadata may be outdated`;
+  }
   // Only a hidden topic has this finding, because the lists above cover the others.
   if (findings.some(({ kind }) => kind === "outOfSync")) {
     return `${total} visible${known && `, ${known}`}; a topic that this user may not describe is out of sync`;
   }
+  if (hasHiddenTopics) return `${total} visible${known && `, ${known}`}; this user may not describe some topics`;
   return `${total}, ${known || "all in sync"}`;
 }
 
@@ -134,12 +137,13 @@ function disksText(nodes: readonly NodeStatus[]): string {
   return `${state}; least free space on node ${least.nodeId}: ${formatBytes(least.freeBytes)} (${percent}%)`;
 }
 
-function groupsText(groups: readonly GroupLag[] | null): string {
+function groupsText({ groups, partitions }: ClusterStatus): string {
   if (groups === null) return "unavailable";
   const late = groups.filter(({ lag }) => lag > 0);
-  if (late.length === 0) return groups.length === 0 ? "none" : `${groups.length}, no lag`;
+  const count = `${groups.length || "none"}${partitions.hasHiddenTopics ? " visible" : ""}`;
+  if (late.length === 0) return groups.length === 0 ? count : `${count}, no lag`;
   const worst = late.slice(0, GROUPS_MAX).map(({ group, lag }) => `${group} (${lag})`);
-  return `${groups.length}, ${late.length} with lag: ${worst.join(", ")}${late.length > GROUPS_MAX ? ", …" : ""}`;
+  return `${count}, ${late.length} with lag: ${worst.join(", ")}${late.length > GROUPS_MAX ? ", …" : ""}`;
 }
 
 const UNITS = ["bytes", "KiB", "MiB", "GiB", "TiB", "PiB"];
