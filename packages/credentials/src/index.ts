@@ -12,6 +12,13 @@ export {
   type ScramMechanism,
   scramHmac,
 } from "./scram-crypto.ts";
-export { allowsUsage, certificatesIn, replacementProblem, validityProblem } from "./stores/certificates.ts";
+export {
+  allowsUsage,
+  certificatesIn,
+  expiryWarning,
+  hostWarning,
+  replacementProblem,
+  validityProblem,
+} from "./stores/certificates.ts";
 export { type KeyStore, readTrustStore, type StoreSettings, type StoreTools } from "./stores/stores.ts";
 export { readTlsOptions } from "./stores/tls-options.ts";

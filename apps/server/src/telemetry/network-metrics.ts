@@ -1,12 +1,15 @@
 import type { Metric, Sample } from "@chronik/broker";
+import type { ListenerGuard } from "@chronik/security";
 import type { TcpPeerNetwork } from "@chronik/transport-tcp";
 
 type Peer = ReturnType<TcpPeerNetwork["status"]>[number];
 
 export interface NetworkParts {
   readonly network: TcpPeerNetwork | undefined;
-  /** Counts the connections of each client listener, by name. */
-  readonly listeners: { connectionCounts(): ReadonlyMap<string, number> } | undefined;
+  /** The client listeners. Their connections are counted by listener name. */
+  readonly listeners:
+    | { readonly guards: readonly ListenerGuard[]; connectionCounts(): ReadonlyMap<string, number> }
+    | undefined;
 }
 
 /** Metrics for client and peer connections. */
@@ -30,6 +33,17 @@ export function networkMetrics(parts: () => NetworkParts): readonly Metric[] {
       *samples(): Iterable<Sample> {
         for (const [listener, value] of parts().listeners?.connectionCounts() ?? [])
           yield { labels: { listener }, value };
+      },
+    },
+    {
+      name: "chronik_certificate_expiry_timestamp_seconds",
+      type: "gauge",
+      help: "Unix time at which the TLS certificate of a client listener expires",
+      labels: ["listener"],
+      *samples(): Iterable<Sample> {
+        for (const { listener, tls } of parts().listeners?.guards ?? []) {
+          if (tls) yield { labels: { listener: listener.name }, value: Date.parse(tls.certificate.validTo) / 1000 };
+        }
       },
     },
     replicated("in", "Replication bytes received from other nodes", (peer) => peer.channels.replication.bytesReceived),

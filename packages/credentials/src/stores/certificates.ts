@@ -1,4 +1,5 @@
 import { X509Certificate } from "node:crypto";
+import { isIP } from "node:net";
 
 const CERTIFICATE = /-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----/g;
 const REVOCATIONS = /-----BEGIN X509 CRL-----[^-]*-----END X509 CRL-----/g;
@@ -47,6 +48,31 @@ export function validityProblem({ validFrom, validTo }: X509Certificate, nowMs =
   return undefined;
 }
 
+const EXPIRY_NOTICE_MS_MAX = 30 * 86_400_000;
+
+/**
+ * Returns a warning if a certificate has expired, or expires within 30 days or a third of its lifetime, whichever is
+ * shorter. The third keeps a short-lived certificate from being reported as soon as it is issued.
+ */
+export function expiryWarning(certificate: X509Certificate, nowMs = Date.now()): string | undefined {
+  const endMs = Date.parse(certificate.validTo);
+  const noticeMs = Math.min(EXPIRY_NOTICE_MS_MAX, (endMs - Date.parse(certificate.validFrom)) / 3);
+  if (endMs - nowMs >= noticeMs) return undefined;
+  const time = new Date(endMs).toISOString().replace(/\.\d+/, "");
+  return `its certificate (${onOneLine(certificate)}) ${endMs < nowMs ? "expired" : "expires"} at ${time}; renew it`;
+}
+
+/** Returns a warning if clients that verify host names would reject a certificate at its advertised host. */
+export function hostWarning(certificate: X509Certificate, host: string): string | undefined {
+  const name = host.replace(/\.$|%.*/, "");
+  if ((isIP(name) ? certificate.checkIP(name) : certificate.checkHost(name)) !== undefined) return undefined;
+  return (
+    `its certificate does not cover the advertised host ${host}, only ` +
+    `${certificate.subjectAltName ?? onOneLine(certificate)}, so clients that verify host names will reject it; add ` +
+    "the host to the certificate's subjectAltName, or change advertised.listeners"
+  );
+}
+
 const EXTENDED_KEY_USAGES = { serverAuth: "1.3.6.1.5.5.7.3.1", clientAuth: "1.3.6.1.5.5.7.3.2" } as const;
 
 /** Returns whether the extended key usage allows a purpose. A certificate without that extension allows all. */
@@ -85,5 +111,6 @@ function namesOf({ subjectAltName }: X509Certificate): readonly string[] {
 }
 
 function onOneLine({ subject }: X509Certificate): string {
-  return subject.replaceAll("\n", ", ");
+  // Node.js returns undefined for an empty subject, which is valid if the certificate has alternative names.
+  return subject?.replaceAll("\n", ", ") ?? "no subject";
 }

@@ -1,9 +1,10 @@
+import type { X509Certificate } from "node:crypto";
 import { stat } from "node:fs/promises";
 import { createSecureContext } from "node:tls";
 import { isDeepStrictEqual } from "node:util";
 import type { Logger } from "@chronik/broker";
 import type { KeyStore, StoreSettings, StoreTools } from "@chronik/credentials";
-import { invalidSetting, readTlsOptions, replacementProblem } from "@chronik/credentials";
+import { expiryWarning, invalidSetting, readTlsOptions, replacementProblem } from "@chronik/credentials";
 import type { ListenerSecurity } from "../listener-security.ts";
 import { ClientHandshakes, type HandshakeRules } from "./client-handshakes.ts";
 import { parsePrincipalRules } from "./principal-rules.ts";
@@ -21,6 +22,8 @@ export interface ListenerTlsOptions {
 
 /** Interval between checks for changed store files. */
 const POLL_INTERVAL_MS = 10_000;
+/** Interval between warnings about a certificate that expires soon. */
+const EXPIRY_INTERVAL_MS = 86_400_000;
 
 const PUBLIC_CAS =
   "a client certificate from any public CA is accepted, whatever name it carries: set ssl.truststore.location to " +
@@ -41,6 +44,7 @@ export class ListenerTls {
   readonly handshakes: ClientHandshakes;
   readonly #options: ListenerTlsOptions;
   readonly #pollTimer: NodeJS.Timeout;
+  readonly #expiryTimer: NodeJS.Timeout;
   #settings: StoreSettings;
   #loaded: Loaded;
   #isPolling = false;
@@ -54,6 +58,7 @@ export class ListenerTls {
     this.#loaded = loaded;
     this.handshakes = new ClientHandshakes(loaded.rules);
     this.#pollTimer = setInterval(() => void this.#reloadChanged(), options.pollIntervalMs ?? POLL_INTERVAL_MS).unref();
+    this.#expiryTimer = setInterval(() => this.#warnOfExpiry(), EXPIRY_INTERVAL_MS).unref();
   }
 
   /** @throws ServerError if the TLS settings or stores are invalid. */
@@ -62,6 +67,8 @@ export class ListenerTls {
       const loaded = await load(options, options.security.settings);
       const tls = new ListenerTls(options, loaded);
       for (const warning of loaded.keyStore.warnings) options.logger.warn(`listener ${options.listener}: ${warning}`);
+      // The keystore's own warning covers a certificate that has already expired.
+      if (loaded.keyStore.warnings.length === 0) tls.#warnOfExpiry();
       if (tls.#trustsPublicCas(loaded)) {
         const cause = `ssl.client.auth=${loaded.rules.clientAuth} without a truststore`;
         options.logger.warn(`listener ${options.listener}: ${cause} means that ${PUBLIC_CAS}`);
@@ -75,6 +82,11 @@ export class ListenerTls {
   /** The rules currently in effect. */
   get rules(): HandshakeRules {
     return this.#loaded.rules;
+  }
+
+  /** The certificate that the listener currently presents. */
+  get certificate(): X509Certificate {
+    return this.#loaded.keyStore.chain[0]!;
   }
 
   /** Sets a check that reloaded stores have to pass. It returns the reason to reject them, or undefined. */
@@ -124,7 +136,13 @@ export class ListenerTls {
 
   close(): void {
     clearInterval(this.#pollTimer);
+    clearInterval(this.#expiryTimer);
     this.handshakes.close();
+  }
+
+  #warnOfExpiry(): void {
+    const warning = expiryWarning(this.certificate);
+    if (warning !== undefined) this.#options.logger.warn(`listener ${this.#options.listener}: ${warning}`);
   }
 
   /** Without a truststore, Node.js verifies client certificates against its own CAs, as Kafka does with Java's. */
@@ -182,6 +200,7 @@ export class ListenerTls {
       const { fingerprint256, validTo } = loaded.keyStore.chain[0]!;
       if (fingerprint256 === old.fingerprint256) logger.debug("certificates reloaded", { listener });
       else logger.info("listener certificate changed", { listener, validTo });
+      this.#warnOfExpiry();
     } catch (error) {
       this.#loaded = { ...before, versions };
       logger.error(`listener ${listener} keeps its current certificates: ${(error as Error).message}`);

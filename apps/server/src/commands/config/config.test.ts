@@ -2,11 +2,12 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { NODE_CONFIGS } from "@chronik/broker/internal";
-import { STORES } from "@chronik/credentials/testing";
-import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { type Holder, issue, STORES } from "@chronik/credentials/testing";
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { RecordedOutput } from "../../../test/storage-directory.ts";
 import { openFilesLimit } from "../../adapters/file-limit.ts";
 import { unitOf } from "../../config/unit.ts";
+import { generateCertificate } from "../../embedded/certificate.ts";
 import type { StartFlags } from "../flags.ts";
 import { createProgram } from "../program.ts";
 import { checkConfig } from "./check.ts";
@@ -84,6 +85,41 @@ describe("chronik config check", () => {
     const mechanisms = "sasl.enabled.mechanisms=SCRAM-SHA-256";
     expect(await check({ config: file(`${listeners}\n${store}\n${mechanisms}\n`) })).toMatchObject({ code: 0 });
   });
+
+  function checkCertificate({ key, certificate }: Holder, host: string): Promise<Record<string, unknown>> {
+    const keyStore = join(directory, "keystore.pem");
+    writeFileSync(keyStore, key + certificate);
+    const listeners = ["listeners=SSL://localhost:9092", `advertised.listeners=SSL://${host}:9092`];
+    return check({ data: directory, override: [...listeners, `ssl.keystore.location=${keyStore}`] });
+  }
+
+  it("warns of a certificate that expires soon", async () => {
+    vi.useFakeTimers({ now: Date.UTC(2030, 0, 1), toFake: ["Date"] });
+    onTestFinished(() => void vi.useRealTimers());
+    expect(await checkCertificate(issue({ subject: ["CN=a"], fromDay: -360, toDay: 5 }), "localhost")).toMatchObject({
+      code: 0,
+      warnings: ["listener SSL: its certificate (CN=a) expires at 2030-01-06T00:00:00Z; renew it"],
+    });
+  });
+
+  it("does not warn of the certificate that a test node generates", async () => {
+    const generated = await generateCertificate();
+    for (const host of ["localhost", "LOCALHOST.", "127.0.0.1"]) {
+      expect(await checkCertificate(generated, host)).toMatchObject({ code: 0, warnings: [] });
+    }
+  });
+
+  it.each(["host1", "10.0.0.7", "[::1]"])(
+    "warns if the certificate does not cover advertised host %s",
+    async (host) => {
+      const named = `advertised host ${host.replace(/[[\]]/g, "")}, only DNS:localhost`;
+      // A subject does not count if the certificate has DNS names.
+      expect(await checkCertificate(issue({ subject: ["CN=host1"] }), host)).toMatchObject({
+        code: 0,
+        warnings: [expect.stringContaining(`listener SSL: its certificate does not cover the ${named}`)],
+      });
+    },
+  );
 
   it("does not accept an implicit controller listener that is more open than the client listeners", async () => {
     const override = ["listeners=SASL_PLAINTEXT://:9092", "sasl.enabled.mechanisms=SCRAM-SHA-256", "cluster.id=c"];

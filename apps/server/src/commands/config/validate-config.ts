@@ -1,5 +1,6 @@
 import type { Logger } from "@chronik/broker";
 import { nodeClock, ServerError } from "@chronik/common";
+import { hostWarning } from "@chronik/credentials";
 import { type ListenerGuard, ListenerTls, openListenerGuard, openPeerSecurity } from "@chronik/security";
 import { makeNodeDisk } from "@chronik/wal/node";
 import { openFilesLimit } from "../../adapters/file-limit.ts";
@@ -83,6 +84,8 @@ async function validateSecurity(config: NodeConfig): Promise<Findings> {
   for (const listener of config.clientListeners) {
     await attempt(async () => {
       const guard = await openListenerGuard(listener, tools);
+      const warning = guard.tls && hostWarning(guard.tls.certificate, listener.advertised.host);
+      if (warning !== undefined) warn(`listener ${listener.name}: ${warning}`);
       guards.push(guard);
       return guard.tls;
     });
