@@ -119,13 +119,17 @@ export const ADMIN_CHANGES: ReadonlyMap<number, Describe> = new Map<number, Desc
   entry(alterUserScramCredentials, ({ deletions }, { results }) => {
     // A request cannot both delete and set the credentials of one user.
     const deleted = new Set(deletions.map(({ name }) => name));
-    return done(results).map(({ user }) => (deleted.has(user!) ? `${user} (credentials deleted)` : user!));
+    return done(results).map(({ user }) => describeUserChange(user!, deleted.has(user!)));
   }),
   ...[...operations.values()].flatMap((api) => {
     const describe = OPERATION_CHANGES[api.name as AnyOperation["name"]];
     return describe === null ? [] : [entry(api, describe as Describe)];
   }),
 ]);
+
+export function describeUserChange(user: string, isDeletion: boolean): string {
+  return isDeletion ? `${user} (credentials deleted)` : user;
+}
 
 /** Only the backup service knows whether a request is a repetition, and whether a failed one may have taken effect. */
 function describeBackupChange(_request: unknown, { change }: BackupOutcomeInput): readonly string[] {

@@ -47,14 +47,25 @@ export class Audit {
     });
   }
 
-  /** Logs every change of a request, in numbered parts if there are many. */
-  changed(api: AnyApi, context: RequestContext, request: unknown, response: unknown): void {
+  /**
+   * Logs every change of a request, in numbered parts if there are many.
+   *
+   * @param actions The kind of each change, by its description, if the request alone does not show it.
+   */
+  changed(
+    api: AnyApi,
+    context: RequestContext,
+    request: unknown,
+    response: unknown,
+    actions?: ReadonlyMap<string, string>,
+  ): void {
     const changes = [...new Set(ADMIN_CHANGES.get(api.key)?.(request as never, response as never))];
     const parts = Math.ceil(changes.length / CHANGES_PER_LINE);
     for (let at = 0; at < parts; at++) {
       const own = changes.slice(at * CHANGES_PER_LINE, (at + 1) * CHANGES_PER_LINE);
       const fields = { ...requestFields(api, context), ...(parts > 1 && { part: `${at + 1}/${parts}` }) };
-      this.#logger.info("admin change", { ...fields, changed: own.map(short).join("; ") });
+      const action = actions && own.map((change) => actions.get(change)).join("; ");
+      this.#logger.info("admin change", { ...fields, changed: own.map(short).join("; "), ...(action && { action }) });
     }
   }
 }

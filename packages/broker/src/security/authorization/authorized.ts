@@ -1,3 +1,4 @@
+import { alterUserScramCredentials } from "@chronik/kafka-protocol";
 import { scheduleTarget, topicNamed } from "../../metadata/index.ts";
 import type { Authorizer } from "../../ports.ts";
 import type { Handler, Services } from "../../requests/index.ts";
@@ -6,6 +7,7 @@ import { ADMIN_CHANGES } from "./admin-changes.ts";
 import { Audit } from "./audit.ts";
 import { type AuthorizationScope, type KnownTopics, Rights } from "./rights.ts";
 import { RULES } from "./rules.ts";
+import { userActions } from "./user-actions.ts";
 
 /** An authorizer that allows everything. */
 export const ALLOWS_ALL: Authorizer = { allows: () => true, allowsAny: () => true };
@@ -18,7 +20,9 @@ export function authorized(
   const authorizer = authorizerOf(services);
   if (authorizer === ALLOWS_ALL) return handlers;
   const scope = { authorizer, topics: topicsOf(services), audit: new Audit(services.ports, authorizer) };
-  return new Map(Array.from(handlers, ([key, handler]) => [key, withRule(handler, { ...scope, api: handler.api })]));
+  return new Map(
+    Array.from(handlers, ([key, handler]) => [key, withRule(handler, { ...scope, api: handler.api }, services)]),
+  );
 }
 
 /** Whether any request can be denied. */
@@ -32,7 +36,7 @@ export function authorizerOf({ ports, options, image }: Pick<Services, "ports" |
   return options.acls === undefined ? ALLOWS_ALL : new AclAuthorizer(options.acls, () => image().access.acls);
 }
 
-function withRule({ api, handle }: Handler, scope: AuthorizationScope): Handler {
+function withRule({ api, handle }: Handler, scope: AuthorizationScope, { image }: Pick<Services, "image">): Handler {
   const rule = RULES.get(api.key)!;
   const changesCluster = ADMIN_CHANGES.has(api.key);
   return {
@@ -44,8 +48,10 @@ function withRule({ api, handle }: Handler, scope: AuthorizationScope): Handler 
       if (complete === undefined && !changesCluster) {
         return handle(verdict.request, context, respond);
       }
+      const changesUsers = api.key === alterUserScramCredentials.key;
+      const actions = changesUsers ? userActions(image(), verdict.request as never) : undefined;
       handle(verdict.request, context, (response) => {
-        if (changesCluster) scope.audit.changed(api, context, verdict.request, response);
+        if (changesCluster) scope.audit.changed(api, context, verdict.request, response, actions);
         respond(response === null || complete === undefined ? response : complete(response));
       });
     },

@@ -62,6 +62,25 @@ it("stores keys that verify a password but cannot replace it, across a restart",
   for (const secret of [saltedPassword, clientKey]) expect(stored).not.toContain(secret.toString("base64"));
 });
 
+it("logs whether a change creates a user, changes a password or deletes a user", () => {
+  const acls = { superUsers: new Set(["User:ANONYMOUS"]), allowsEveryoneWithoutAcl: false };
+  sim = new SimNode({ seed: 3, options: { acls } });
+  sim.start();
+  client = new SimClient(sim);
+  alter({ upsertions: [upsertion("alice")] });
+  alter({ upsertions: [upsertion("alice", { mechanism: SHA_512 })] });
+  alter({ upsertions: [upsertion("rejected", { iterations: 1 }), upsertion("alice"), upsertion("bob")] });
+  for (const mechanism of [SHA_256, SHA_512]) alter({ deletions: [{ name: "alice", mechanism }] });
+  const lines = sim.logger.lines.filter(({ message }) => message === "admin change");
+  expect(lines.map(({ fields }) => fields)).toMatchObject([
+    { changed: "alice", action: "user created" },
+    { changed: "alice", action: "mechanism added" },
+    { changed: "alice; bob", action: "password changed; user created" },
+    { changed: "alice (credentials deleted)", action: "mechanism deleted" },
+    { changed: "alice (credentials deleted)", action: "user deleted" },
+  ]);
+});
+
 it("describes all users or the named ones", () => {
   alter({ upsertions: [upsertion("bob"), upsertion("alice")] });
   alter({ upsertions: [upsertion("alice", { mechanism: SHA_512, iterations: 5000 })] });
