@@ -67,6 +67,7 @@ function topicsOf({ image, options }: Pick<Services, "image" | "options">): Know
       const topic = topicNamed(image(), name);
       return topic && scheduleTarget(topic.configs);
     },
+    groupConfigs: (groupId) => image().groupConfigs.get(groupId)?.configs,
     autoCreate: options.autoCreateTopics,
   };
 }

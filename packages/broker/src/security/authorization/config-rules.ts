@@ -5,10 +5,10 @@ import {
   incrementalAlterConfigs,
   type RequestOf,
 } from "@chronik/kafka-protocol";
-import { QUEUE_TOPICS } from "@chronik/kafka-protocol/internal";
-import { FEATURE_LEVEL_HOLD, splitList } from "../../config/index.ts";
+import { FEATURE_LEVEL_HOLD } from "../../config/index.ts";
 import { CONFIG_OPERATIONS } from "../../metadata/index.ts";
 import type { ResourceOperation } from "../../ports.ts";
+import { queueGroupError } from "./queue-group-rules.ts";
 import type { Rights } from "./rights.ts";
 import { failure, perItem } from "./rule.ts";
 
@@ -30,7 +30,10 @@ const denied = ({ resourceType, resourceName }: ConfigResource, errorCode: numbe
 /** Rules for configuration requests. */
 export const CONFIG_RULES = [
   perItem(describeConfigs, "resources", "results", { item: errorOf("describeConfigs"), denied }),
-  perItem(alterConfigs, "resources", "responses", { item: alterError, denied }),
+  perItem(alterConfigs, "resources", "responses", {
+    item: (rights, resource) => alterError(rights, resource, true),
+    denied,
+  }),
   perItem(incrementalAlterConfigs, "resources", "responses", { item: incrementalError, denied }),
 ] as const;
 
@@ -47,16 +50,17 @@ function incrementalError(
     const errorCode = rights.error("alter", "cluster");
     if (errorCode !== errorCodes.NONE || removals.length === configs.length) return errorCode;
   }
-  return alterError(rights, resource);
+  return alterError(rights, resource, false);
 }
 
-/** A group that lists a queue keeps its records, so the client must be one of its producers, workers or owners. */
-function alterError(rights: Rights, resource: RequestOf<typeof alterConfigs>["resources"][number]): number {
-  const lists = resource.resourceType === GROUP ? resource.configs.filter(({ name }) => name === QUEUE_TOPICS) : [];
-  return lists
-    .flatMap(({ value }) => splitList(value ?? ""))
-    .filter((topic) => !rights.may("write", "topic", topic) && !rights.may("alterConfigs", "topic", topic))
-    .reduce((error, topic) => error || rights.error("read", "topic", topic), errorOf("alterConfigs")(rights, resource));
+function alterError(
+  rights: Rights,
+  resource: RequestOf<typeof alterConfigs>["resources"][number],
+  replacesAll: boolean,
+): number {
+  const errorCode = errorOf("alterConfigs")(rights, resource);
+  if (errorCode !== errorCodes.NONE || resource.resourceType !== GROUP) return errorCode;
+  return queueGroupError(rights, resource.resourceName, resource.configs, replacesAll);
 }
 
 function errorOf(operation: ResourceOperation) {

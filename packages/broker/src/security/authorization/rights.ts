@@ -21,6 +21,8 @@ export interface KnownTopics {
   has(name: string): boolean;
   /** Returns the target of a schedule topic; undefined for any other name. */
   scheduleTargetOf(name: string): string | undefined;
+  /** Returns the settings of a group, which can link it to a queue. */
+  groupConfigs(groupId: string): ReadonlyMap<string, string> | undefined;
   /** Whether topics are created automatically. */
   readonly autoCreate: boolean;
 }
