@@ -431,6 +431,8 @@ export interface JobList {
   readonly jobs: readonly JobView[];
   /** The `cursor` of the next page, or null on the last one. A page can be short or empty without being the last. */
   readonly cursor: string | null;
+  /** The unavailable partitions that this page has skipped. Absent if there are none. */
+  readonly missingPartitions?: readonly (PartitionId & { readonly reason: string })[];
 }
 
 /**

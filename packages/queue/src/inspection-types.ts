@@ -33,6 +33,12 @@ export interface JobPage<Data = unknown> {
   readonly jobs: JobInfo<Data>[];
   /** Null on the last page. An earlier page can have fewer jobs than the limit. */
   readonly cursor: string | null;
+  /** The unavailable partitions that this page has skipped, so that their jobs are missing. Absent if there are none. */
+  readonly missingPartitions?: readonly {
+    readonly topic: string;
+    readonly partition: number;
+    readonly reason: string;
+  }[];
 }
 
 /** A job as it was when it was read. */

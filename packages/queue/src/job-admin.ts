@@ -106,7 +106,7 @@ export class JobAdmin<Data> {
     const limit = limitOf(options);
     return this.#runIfCreated<JobPage<Data>>({ jobs: [], cursor: null }, async () => {
       const page = await listJobs(this.#cluster, await this.#queue(named), { state, limit, cursor });
-      return { jobs: await Promise.all(page.jobs.map((job) => this.#toInfo(job))), cursor: page.cursor };
+      return { ...page, jobs: await Promise.all(page.jobs.map((job) => this.#toInfo(job))) };
     });
   }
 

@@ -1,3 +1,4 @@
+import type { JobPage } from "@chronik/queue";
 import { startCluster } from "@chronik/server";
 import { expect, it, onTestFinished } from "vitest";
 import { FAST, manualHandler, numberedJobs, openNode, openQueue, openWorker, until } from "./fixture.ts";
@@ -30,6 +31,28 @@ it("completes every job, and none twice, while each node of a cluster restarts",
   }
   expect([...handled].sort()).toEqual(added.map(({ id }) => id).sort());
   expect(repeated).toEqual([]);
+});
+
+it("lists the jobs of the other partitions while one is offline", { tags: "long" }, async () => {
+  const cluster = await startCluster({ nodes: 3, configs: FAST });
+  onTestFinished(() => cluster.close());
+  const queue = openQueue<number>("jobs", { brokers: cluster.brokers });
+  await queue.setup({ partitions: 3, replicationFactor: 1 });
+  const added = await queue.addBulk(Array.from({ length: 30 }, (_, data) => ({ data, key: String(data) })));
+  await cluster.nodes[2]!.stop();
+  const ids: string[] = [];
+  const missing: number[] = [];
+  let cursor: string | null = null;
+  do {
+    const page: JobPage<number> = await queue.getJobs({ state: "waiting", cursor });
+    ids.push(...page.jobs.map(({ id }) => id));
+    missing.push(...(page.missingPartitions ?? []).map(({ partition }) => partition));
+    cursor = page.cursor;
+  } while (cursor !== null);
+  expect(missing).toHaveLength(1);
+  const available = added.filter(({ partition }) => partition !== missing[0]).map(({ id }) => id);
+  expect(ids.sort()).toEqual(available.sort());
+  expect(await queue.getJob(ids.at(-1)!)).toMatchObject({ state: "waiting" });
 });
 
 it("aborts a job when its node stops, and resumes when the node is back", async () => {

@@ -12,6 +12,7 @@ import {
   isDelayedForAllGroups,
   type JobEntry,
   type JobState,
+  keyOf,
   listJobs,
   type QueueName,
   rescheduleJob,
@@ -75,6 +76,7 @@ async function printJobs(cluster: Cluster, queue: QueueName, flags: JobListFlags
   const { state = "waiting", limit = LISTED_DEFAULT } = flags;
   let cursor = flags.cursor ?? null;
   let count = 0;
+  let isComplete = true;
   do {
     const page = await listJobs(cluster, queue, { state, cursor, limit: Math.min(limit - count, PAGE_JOBS_MAX) });
     cursor = page.cursor;
@@ -82,9 +84,14 @@ async function printJobs(cluster: Cluster, queue: QueueName, flags: JobListFlags
     if (flags.json) for (const job of page.jobs) output.json(jsonOf(job));
     else for (const line of table(page.jobs, jobColumns(state)).slice(hasTitles ? 0 : 1)) output.line(line);
     output.flush?.();
+    for (const missing of page.missingPartitions ?? []) {
+      note(`the list omits jobs of partition ${keyOf(missing)}, which is unavailable: ${missing.reason}`);
+      isComplete = false;
+    }
     count += page.jobs.length;
   } while (cursor !== null && count < limit);
   if (cursor !== null) note(`more jobs may follow; continue with --state ${state} --cursor ${cursor}`);
+  if (!isComplete) return 1;
   // For a mistyped group, every job in the topic may be listed as waiting.
   const warning = count === 0 || state === "waiting" ? await groupWarning(cluster, queue) : null;
   if (warning !== null) note(warning);

@@ -1,12 +1,13 @@
 /** Lists and finds dead letters as jobs. */
 import type { Cluster } from "../cluster.ts";
-import { findPartitions } from "../topics/partitions.ts";
+import { findPartitions, type TopicPartition } from "../topics/partitions.ts";
 import { failureIn, jobHeadersIn, jobKeyOf } from "./dead-letter-headers.ts";
-import { idOf, openDeadLetterLogs, readPages } from "./dead-letter-log.ts";
+import { type DeadLetterLog, findDeadLetterPartitions, idOf, openLogs, readPages } from "./dead-letter-log.ts";
 import { type FoundLetter, searchLogs } from "./dead-letters.ts";
 import { type JobEntry, toJobEntry } from "./job-entry.ts";
 import type { PageBuilder, PagePosition } from "./job-page.ts";
 import type { QueueName } from "./names.ts";
+import { PartialRead } from "./partial-read.ts";
 
 /**
  * Fills a page, partition by partition. Returns the position of the next page, or null.
@@ -20,27 +21,46 @@ export async function fillWithDeadJobs(
   [firstPartition, firstOffset]: PagePosition = [0, 0],
 ): Promise<PagePosition | null> {
   await findPartitions(cluster, queue.topic);
-  for (const log of ((await openDeadLetterLogs(cluster, queue)) ?? []).slice(firstPartition)) {
+  const fillFrom = async (log: DeadLetterLog): Promise<PagePosition | null> => {
     const { partition } = log;
-    for await (const { letters, nextOffset } of readPages(
-      cluster,
-      log,
-      partition === firstPartition ? firstOffset : 0,
-    )) {
+    const from = partition === firstPartition ? firstOffset : 0;
+    for await (const { letters, nextOffset } of readPages(cluster, log, from)) {
       for (const record of letters) {
         if (page.isFull) return [partition, record.offset];
         page.add(toEntry({ log, record }));
       }
       if (page.isOverdue) return [partition, nextOffset];
     }
+    return null;
+  };
+  const { keys, logs } = await openOnlineLogs(cluster, queue, page.partitions);
+  for (const key of keys.slice(firstPartition)) {
+    const next = await page.partitions.read(key, () => fillFrom(logs.get(key.partition)!));
+    if (next !== null) return next;
   }
   return null;
 }
 
-/** @throws ClientError */
+/** @throws ClientError, also if the job was not found and a partition is unavailable. */
 export async function findDeadJob(cluster: Cluster, queue: QueueName, id: string): Promise<JobEntry | null> {
-  const found = await searchLogs(cluster, (await openDeadLetterLogs(cluster, queue)) ?? [], id);
-  return found && toEntry(found);
+  const partitions = new PartialRead();
+  const { keys, logs } = await openOnlineLogs(cluster, queue, partitions);
+  const found = await searchLogs(cluster, [...logs.values()], id);
+  if (found !== null) return toEntry(found);
+  for (const key of keys) partitions.skipIfOffline(key);
+  partitions.requireComplete(id);
+  return null;
+}
+
+/** Returns all partitions of the dead-letter topic, and by partition the logs of those that have a leader. */
+async function openOnlineLogs(
+  cluster: Cluster,
+  queue: QueueName,
+  partitions: PartialRead,
+): Promise<{ readonly keys: TopicPartition[]; readonly logs: ReadonlyMap<number, DeadLetterLog> }> {
+  const keys = (await findDeadLetterPartitions(cluster, queue)) ?? [];
+  const logs = await openLogs(cluster, queue, await partitions.findOnline(cluster, keys));
+  return { keys, logs: new Map(logs.map((log) => [log.partition, log])) };
 }
 
 function toEntry({ log, record }: FoundLetter): JobEntry {

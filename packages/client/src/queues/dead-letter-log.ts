@@ -11,7 +11,7 @@ import {
 import { ClientError } from "../client-error.ts";
 import type { Cluster } from "../cluster.ts";
 import { EARLIEST, LATEST } from "../topics/offsets.ts";
-import { findPartitions, keyOf, topicExists } from "../topics/partitions.ts";
+import { findPartitions, keyOf, type TopicPartition, topicExists } from "../topics/partitions.ts";
 import { isFailureOf } from "./dead-letter-headers.ts";
 import { INSPECTION_TIMEOUT_MS, readSoon } from "./inspection.ts";
 import { readHistories } from "./log-history.ts";
@@ -51,11 +51,39 @@ export async function openDeadLetterLogs(
   queue: QueueName,
   timeoutMs: number = INSPECTION_TIMEOUT_MS,
 ): Promise<DeadLetterLog[] | null> {
+  const partitions = await findDeadLetterPartitions(cluster, queue, timeoutMs);
+  return partitions && openLogs(cluster, queue, partitions, timeoutMs);
+}
+
+/**
+ * Returns the partitions that {@link openDeadLetterLogs} opens.
+ *
+ * @throws ClientError
+ */
+export async function findDeadLetterPartitions(
+  cluster: Cluster,
+  queue: QueueName,
+  timeoutMs: number = INSPECTION_TIMEOUT_MS,
+): Promise<TopicPartition[] | null> {
   const topic = await findDeadLetterTopic(cluster, queue, timeoutMs);
   if (topic === null) return null;
-  if (!(await topicExists(cluster, topic))) return [];
+  return (await topicExists(cluster, topic)) ? findPartitions(cluster, topic) : [];
+}
+
+/**
+ * Opens some partitions of the queue's dead-letter topic.
+ *
+ * @throws ClientError
+ */
+export async function openLogs(
+  cluster: Cluster,
+  queue: QueueName,
+  partitions: readonly TopicPartition[],
+  timeoutMs: number = INSPECTION_TIMEOUT_MS,
+): Promise<DeadLetterLog[]> {
+  if (partitions.length === 0) return [];
+  const { topic } = partitions[0]!;
   const groupId = redriveGroupId(queue.topic, queue.group);
-  const partitions = await findPartitions(cluster, topic);
   const open = async () => {
     // The history comes first, so that a loss during the other reads counts as a later one.
     const histories = await readHistories(cluster, partitions);

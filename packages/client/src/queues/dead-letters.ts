@@ -174,7 +174,7 @@ async function readById(cluster: Cluster, logs: readonly DeadLetterLog[], id: st
   const position = parseId(id);
   if (position === null) return null;
   const { partition, offset } = position;
-  const log = logs[partition];
+  const log = logs.find((each) => each.partition === partition);
   if (log !== undefined) {
     for await (const { letters } of readPages(cluster, { ...log, end: Math.min(log.end, offset + 1) }, offset)) {
       if (letters[0] !== undefined) return { log, record: letters[0] };

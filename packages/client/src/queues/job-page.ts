@@ -2,6 +2,7 @@
 import { nodeClock } from "@chronik/common";
 import { ClientError } from "../client-error.ts";
 import type { JobEntry, JobState } from "./job-entry.ts";
+import { type MissingPartition, PartialRead } from "./partial-read.ts";
 import { memoryOf } from "./record-pages.ts";
 
 /** A page can have fewer jobs than its limit, or none, without being the last. */
@@ -9,6 +10,8 @@ export interface JobPage {
   readonly jobs: JobEntry[];
   /** Continues the list. Null on the last page. */
   readonly cursor: string | null;
+  /** The unavailable partitions that this page has skipped. Absent if there are none. */
+  readonly missingPartitions?: readonly MissingPartition[];
 }
 
 /** The partition and offset at which a page starts, or the due time and version after which it starts. */
@@ -19,6 +22,7 @@ const SEARCH_MS_MAX = 2000;
 
 export class PageBuilder {
   readonly jobs: JobEntry[] = [];
+  readonly partitions: PartialRead = new PartialRead();
   readonly #limit: number;
   readonly #deadlineMs = nodeClock.monotonicMs() + SEARCH_MS_MAX;
   #bytesLeft: number;

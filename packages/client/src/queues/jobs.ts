@@ -1,6 +1,6 @@
 /** Lists and finds the jobs of a queue in any state. */
 import { ClientError } from "../client-error.ts";
-import type { Cluster } from "../cluster.ts";
+import { type Cluster, isRetriableError } from "../cluster.ts";
 import { fillWithDeadJobs, findDeadJob } from "./dead-jobs.ts";
 import { checkLimit, isDeadLetterId } from "./dead-letter-log.ts";
 import { fillWithDelayedJobs, findDelayedJob } from "./delayed-jobs.ts";
@@ -56,14 +56,19 @@ export async function listJobs(
   if (state === "delayed") next = await fillWithDelayedJobs(cluster, queue, page, from);
   else if (state === "dead") next = await fillWithDeadJobs(cluster, queue, page, from);
   else next = await fillWithUnfinishedJobs(cluster, queue, state, page, from);
-  return { jobs: page.jobs, cursor: next && formatCursor(state, next) };
+  const { missing } = page.partitions;
+  return {
+    jobs: page.jobs,
+    cursor: next && formatCursor(state, next),
+    ...(missing.length > 0 && { missingPartitions: missing }),
+  };
 }
 
 /**
  * Finds a job in any state. A dead job is also found by the id of its dead letter. Delayed jobs, dead letters' ids and
  * jobs that are still at the position in their id are looked up; for others, the search reads the queue.
  *
- * @throws ClientError, also if the job was not found and may be in a state that this client cannot read.
+ * @throws ClientError, also if the job was not found and may be in a state or partition that cannot be read.
  */
 export async function findJob(
   cluster: Cluster,
@@ -84,10 +89,12 @@ export async function findJob(
       const job = await search.find(cluster, queue, id, options);
       if (job !== null && states.includes(job.state) && job.time === (timeMs ?? job.time)) return job;
     } catch (error) {
-      if (!isDenied(error) && !isUnsupported(error)) throw error;
+      if (!isDenied(error) && !isUnsupported(error) && !isRetriableError(error)) throw error;
       obstacles.set(search, error);
     }
   }
-  if (obstacles.size > 0) throw [...obstacles.values()][0];
+  // An outage comes first, because a retry may find the job once it is over.
+  const errors = [...obstacles.values()];
+  if (errors.length > 0) throw errors.find(isRetriableError) ?? errors[0];
   return null;
 }

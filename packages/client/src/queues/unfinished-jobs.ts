@@ -10,6 +10,7 @@ import { INSPECTION_TIMEOUT_MS, readSoon, requireSupport, unlessDenied } from ".
 import { type JobEntry, toJobEntry } from "./job-entry.ts";
 import type { PageBuilder, PagePosition } from "./job-page.ts";
 import { QUEUE_HEADERS, type QueueName } from "./names.ts";
+import { PartialRead } from "./partial-read.ts";
 import { readGroupConfigs, valueIn } from "./queue-configs.ts";
 import { readRecordPages } from "./record-pages.ts";
 
@@ -42,9 +43,8 @@ export async function fillWithUnfinishedJobs(
   page: PageBuilder,
   [firstPartition, firstOffset]: PagePosition = [0, 0],
 ): Promise<PagePosition | null> {
-  for (const source of (await findSources(cluster, queue)).slice(firstPartition)) {
+  const fillFrom = async (source: Source): Promise<PagePosition | null> => {
     const { partition } = source;
-    if (partition > firstPartition && page.isOverdue) return [partition, 0];
     const ranges = (await readRanges(cluster, source)).filter((range) => stateOf(range) === state);
     const from = partition === firstPartition ? firstOffset : 0;
     for await (const { jobs, nextOffset } of readJobs(cluster, source, ranges, from)) {
@@ -54,6 +54,14 @@ export async function fillWithUnfinishedJobs(
       }
       if (page.isOverdue) return [partition, nextOffset];
     }
+    return null;
+  };
+  const sources = (await findSources(cluster, queue)).slice(firstPartition);
+  await page.partitions.findOnline(cluster, sources);
+  for (const source of sources) {
+    if (source.partition > firstPartition && page.isOverdue) return [source.partition, 0];
+    const next = await page.partitions.read(source, () => fillFrom(source));
+    if (next !== null) return next;
   }
   return null;
 }
@@ -62,7 +70,7 @@ export async function fillWithUnfinishedJobs(
  * Returns the waiting or active job with this id. Unless the job is at the position that its id names, this reads the
  * unfinished jobs, one page at a time.
  *
- * @throws ClientError
+ * @throws ClientError, also if the job was not found and a partition is unavailable.
  */
 export async function findUnfinishedJob(
   cluster: Cluster,
@@ -81,20 +89,25 @@ export async function findUnfinishedJob(
     return null;
   };
   const sources = await findSources(cluster, queue);
+  const partitions = new PartialRead();
+  await partitions.findOnline(cluster, sources);
   const position = POSITION.exec(id);
   const home = position && sources[Number(position[1])];
   if (home) {
     const offset = Number(position[2]);
-    const range = rangeFrom(await readRanges(cluster, home), offset);
-    const isUnfinished = range !== undefined && range.firstOffset <= offset;
-    const job = isUnfinished ? await scan(home, [{ ...range, firstOffset: offset, lastOffset: offset }]) : null;
+    const job = await partitions.read(home, async () => {
+      const range = rangeFrom(await readRanges(cluster, home), offset);
+      const isUnfinished = range !== undefined && range.firstOffset <= offset;
+      return isUnfinished ? scan(home, [{ ...range, firstOffset: offset, lastOffset: offset }]) : null;
+    });
     if (job !== null) return job;
   }
   // A retry or a redriven job keeps its id at another position, which may be in another partition.
   for (const source of sources) {
-    const job = await scan(source, await readRanges(cluster, source));
+    const job = await partitions.read(source, async () => scan(source, await readRanges(cluster, source)));
     if (job !== null) return job;
   }
+  partitions.requireComplete(id);
   return null;
 }
 

@@ -39,11 +39,23 @@ export function Jobs({ queue, state, total, query }: Props) {
   return (
     <section aria-label={noun} class="jobs">
       <Loaded of={list}>
-        {({ jobs, cursor: next }) => {
+        {({ jobs, cursor: next, missingPartitions = [] }) => {
           const chosen = jobs.find(isChosen);
           return (
             <div class={chosenId === undefined ? "browser" : "browser has-record"}>
               <div class="list">
+                {missingPartitions.length > 0 && (
+                  <div role="status" class="queue-notices">
+                    <p>
+                      Warning: this list omits the jobs of unavailable partitions:{" "}
+                      <Untrusted
+                        text={missingPartitions.map(({ topic, partition }) => `${topic}-${partition}`).join(", ")}
+                      />
+                      {" ("}
+                      <Untrusted text={missingPartitions[0]!.reason} />)
+                    </p>
+                  </div>
+                )}
                 {state === "dead" && total !== null && total > 1 && (
                   <AllDeadLetterActions queue={queue} path={path} total={total} />
                 )}
@@ -58,7 +70,8 @@ export function Jobs({ queue, state, total, query }: Props) {
                   />
                 ) : (
                   <p class="muted">
-                    This {cursor === undefined && next === null ? "queue" : "page"} has no {noun}.
+                    This {cursor === undefined && next === null && missingPartitions.length === 0 ? "queue" : "page"}{" "}
+                    has no {noun}.
                   </p>
                 )}
                 <CursorPager

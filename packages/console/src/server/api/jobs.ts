@@ -16,8 +16,8 @@ export function readJobs(request: ApiRequest, [topic, group]: readonly string[])
   if (limit === 0) throw new RequestError(400, "limit must be at least 1");
   const options = { state, limit, cursor: query.get("cursor") || undefined, bytesMax: LIST_BYTES_MAX };
   return limits.lists.during(async () => {
-    const { jobs, cursor } = await listJobs(cluster, { topic: topic!, group: group! }, options);
-    return { jobs: jobs.map(jobViewOf), cursor };
+    const page = await listJobs(cluster, { topic: topic!, group: group! }, options);
+    return { ...page, jobs: page.jobs.map(jobViewOf) };
   }, signal);
 }
 

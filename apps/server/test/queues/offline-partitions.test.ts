@@ -1,0 +1,92 @@
+import { showJobs } from "@chronik/cli/client-commands";
+import { addTopics, ClientError, Cluster, changeConfigs, findJob, listJobs } from "@chronik/client";
+import { encodeBatch, produce } from "@chronik/kafka-protocol";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { RecordedOutput } from "../storage-directory.ts";
+import { openQueueNode, recordOf } from "./queue-node.ts";
+
+const MAIL = { topic: "mail", group: "mail" };
+const FAILURE = { "__dlq.errors.topic": "mail", "__dlq.errors.group": "mail" };
+
+/** Creates a queue with a waiting and a dead job in each of three partitions. Partition 1 of a topic has no leader. */
+async function openWithOffline(offlineTopic: string) {
+  const { kafka, client } = await openQueueNode();
+  for (const name of ["mail", "dlq.mail"]) {
+    await addTopics(client, [{ name, partitions: 3, replicationFactor: 1, configs: [] }]);
+    const partitionData = [0, 1, 2].map((index) => {
+      const headers = name === "mail" ? {} : { ...FAILURE, "chronik-original-id": `failed-${index}` };
+      const record = { ...recordOf({ value: String(index), headers }), timestamp: Date.now() };
+      return { index, records: encodeBatch({ records: [record] }) };
+    });
+    const body = { acks: -1, timeoutMs: 30_000, topicData: [{ name, partitionData }] };
+    await client.request("any", produce, body, { versionMax: 12 });
+  }
+  await changeConfigs(client, { type: "topic", name: "mail" }, [{ name: "chronik.queue.enable", value: "true" }]);
+  const { describeLeaders } = Cluster.prototype;
+  const spy = vi.spyOn(Cluster.prototype, "describeLeaders").mockImplementation(async function (this: Cluster, names) {
+    const described = await describeLeaders.call(this, names);
+    const topics = described.topics.map((topic) => ({
+      ...topic,
+      partitions: topic.partitions.map((each) =>
+        topic.name === offlineTopic && each.partitionIndex === 1 ? { ...each, leaderId: -1 } : each,
+      ),
+    }));
+    return { ...described, topics };
+  });
+  onTestFinished(() => spy.mockRestore());
+  return { kafka, client };
+}
+
+test.each([
+  ["waiting", "mail"],
+  ["dead", "dlq.mail"],
+] as const)("lists the %s jobs of the other partitions, and names the offline one once", async (state, topic) => {
+  const { client } = await openWithOffline(topic);
+  const values: string[] = [];
+  const missing: unknown[] = [];
+  let cursor: string | null = null;
+  do {
+    const page: Awaited<ReturnType<typeof listJobs>> = await listJobs(client, MAIL, { state, limit: 1, cursor });
+    values.push(...page.jobs.map(({ value }) => String(value)));
+    missing.push(...(page.missingPartitions ?? []));
+    cursor = page.cursor;
+  } while (cursor !== null);
+  expect(values).toEqual(["0", "2"]);
+  expect(missing).toEqual([{ topic, partition: 1, reason: expect.stringContaining("has no leader") }]);
+});
+
+test.each([
+  ["mail", "1:0"],
+  ["dlq.mail", "failed-1"],
+  ["dlq.mail", "dead-1-0"],
+])("while %s-1 is offline, finds other jobs, and fails instead of not finding %s", async (topic, id) => {
+  const { client } = await openWithOffline(topic);
+  expect(await findJob(client, MAIL, "2:0")).toMatchObject({ state: "waiting" });
+  for (const dead of ["failed-2", "dead-2-0"]) {
+    expect(await findJob(client, MAIL, dead)).toMatchObject({ deadLetterId: "dead-2-0" });
+  }
+  await expect(findJob(client, MAIL, id)).rejects.toMatchObject({
+    code: "NOT_NOW",
+    message: expect.stringContaining(`${topic}-1 has no leader`),
+  });
+});
+
+test("a denial still fails the list", async () => {
+  const { client } = await openWithOffline("mail");
+  const request = client.request.bind(client);
+  vi.spyOn(client, "request").mockImplementation((...args) =>
+    args[1].name === "ListUnfinishedJobs" ? Promise.reject(new ClientError("REFUSED", "denied")) : request(...args),
+  );
+  await expect(listJobs(client, MAIL, { state: "waiting" })).rejects.toThrow("denied");
+});
+
+test("the command prints the other jobs, names the partition and exits with code 1", async () => {
+  const { kafka } = await openWithOffline("mail");
+  const stderr = vi.spyOn(process.stderr, "write").mockReturnValue(true);
+  onTestFinished(() => stderr.mockRestore());
+  const output = new RecordedOutput();
+  const flags = { bootstrapServer: [{ host: "127.0.0.1", port: kafka.port }], json: true } as const;
+  expect(await showJobs("mail", flags, output)).toBe(1);
+  expect(output.objects).toMatchObject([{ id: "0:0" }, { id: "2:0" }]);
+  expect(stderr.mock.calls.join()).toContain("the list omits jobs of partition mail-1");
+});
