@@ -87,6 +87,7 @@ export { isDelayedForAllGroups } from "./queues/delayed-jobs.ts";
 export { type DiscardSelection, discardDeadLetters } from "./queues/discard.ts";
 export { findQueues } from "./queues/find-queues.ts";
 export { JOB_STATES, type JobEntry, type JobState } from "./queues/job-entry.ts";
+export { jobLossOfGroupDeletion, jobLossOfReset, jobLossOfTopicDeletion, jobLossOfTrim } from "./queues/job-loss.ts";
 export type { JobPage } from "./queues/job-page.ts";
 export { findJob, type ListJobsOptions, listJobs } from "./queues/jobs.ts";
 export { NO_SCHEDULE_TOPIC, QUEUE_HEADERS, type QueueName, scheduleTopicOf } from "./queues/names.ts";

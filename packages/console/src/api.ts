@@ -556,9 +556,15 @@ export interface PartitionId {
   readonly partition: number;
 }
 
+/** `GET /api/topics/<name>/empty-preview`, and `delete-preview` of a topic or a group. */
+export interface JobLoss {
+  /** Sentences about the unfinished jobs that the action would lose. Empty if it affects no queue. */
+  readonly warnings: readonly string[];
+}
+
 /** `GET /api/groups/<id>/reset-preview?to=&topic=`: the offsets that a reset would commit. */
 export interface ResetPreview {
-  /** Sentences to show with the offsets: how the position was understood, and where it was clamped. */
+  /** Sentences to show with the offsets: how the position was understood, where it was clamped, and lost jobs. */
   readonly notes: readonly string[];
   readonly offsets: readonly (PartitionId & {
     readonly topicId: string;

@@ -318,6 +318,24 @@ test("deletes a topic after its name is typed", async () => {
   expect(await topicNames()).not.toContain("drafts");
 });
 
+test("warns of a queue's unfinished jobs before it is emptied or deleted, or its group is reset or deleted", async () => {
+  await fill("invoices-due");
+  await changeConfigs(root, { type: "topic", name: "invoices-due" }, [{ name: "chronik.queue.enable", value: "true" }]);
+  const offsets = (await findPartitions(root, "invoices-due")).map((each) => ({ ...each, offset: 4 }));
+  await resetOffsets(root, "invoices-due", offsets, "share");
+  const warning = "topic invoices-due is a queue: up to 12 unfinished jobs of group invoices-due would be lost";
+  for (const [view, action] of [
+    ["topics", "Empty"],
+    ["topics", "Delete"],
+    ["groups", "Delete"],
+    ["groups", "Reset offsets"],
+  ] as const) {
+    const dialog = await open(await visit("ada", `#/${view}/invoices-due`), action);
+    if (action === "Reset offsets") await dialog.getByLabel("Reset to").selectOption("end");
+    expect(await dialog.getByText(warning).getAttribute("role")).toBe("status");
+  }
+});
+
 test("previews a reset, and commits the offsets of the preview", async () => {
   await fill("invoices", "billing");
   const committed = async () => (await readCommitted(root, "billing")).map(({ offset }) => offset);

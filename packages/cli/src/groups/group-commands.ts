@@ -8,6 +8,8 @@ import {
   findGroups,
   type GroupDescription,
   hasOfflineGroups,
+  jobLossOfGroupDeletion,
+  jobLossOfReset,
   keyOf,
   OFFSETS_TOPIC,
   type OffsetSpec,
@@ -123,6 +125,7 @@ export function deleteGroupsCommand(
 ): Promise<number> {
   return withAdminCluster(flags, async (cluster) => {
     const what = names.length === 1 ? `group ${names[0]} and its` : `groups ${names.join(", ")} and their`;
+    for (const name of names) for (const warning of await jobLossOfGroupDeletion(cluster, name)) note(warning);
     if (!flags.dryRun) await confirm(`Delete ${what} committed offsets?`, flags, { proceedsInScripts: true });
     const [verb, result] = flags.dryRun ? ["would delete", "wouldDelete"] : ["deleted", "deleted"];
     const failures = new Failures();
@@ -162,6 +165,7 @@ export function deleteOffsetsCommand(
       OFFSET: ({ offset }) => offset ?? "-",
     };
     const what = `the offsets of group ${group} for ${topics.join(", ")}`;
+    for (const warning of await jobLossOfGroupDeletion(cluster, group, topics)) note(warning);
     const apply = () => deleteOffsets(cluster, group, topics);
     return previewAndApply({ verb: "Delete", what, items, columns, apply }, flags, output);
   });
@@ -178,7 +182,8 @@ export function resetGroup(group: string, flags: ResetFlags, output: Output): Pr
       const hint = flags.share ? "" : " (--share creates a share group)";
       note(`group ${group} does not exist; the reset creates it as a ${creates} group${hint}`);
     }
-    for (const sentence of notes) note(sentence);
+    for (const sentence of [...notes, ...(await jobLossOfReset(cluster, group, offsets, creates === "share"))])
+      note(sentence);
     if (flags.yes) await resetOffsets(cluster, group, offsets, creates);
     const changes = offsets.map(({ topic, partition, from, offset: to, clamped }) => {
       return { group, topic, partition, from, to, isChanged: flags.yes === true, creates, clamped };

@@ -5,6 +5,7 @@ import {
   type Cluster,
   changeConfigs,
   findPartitions,
+  jobLossOfTopicDeletion,
   RETRY_TIMEOUT_MS,
   removeTopics,
   requireUnprotected,
@@ -16,6 +17,7 @@ import type { MoveFlags } from "../balance/execute.ts";
 import { changeReplicationFactor } from "../balance/replication-factor.ts";
 import { type ConfirmFlags, confirm } from "../confirm.ts";
 import { Failures } from "../failures.ts";
+import { note } from "../note.ts";
 import { type Output, printOutcome } from "../output.ts";
 import { printTable, table } from "../table.ts";
 import { type CommandFlags, withAdminCluster, withCluster } from "../with-cluster.ts";
@@ -115,6 +117,7 @@ export function deleteTopicsCommand(
   output: Output,
 ): Promise<number> {
   return withAdminCluster(flags, async (cluster) => {
+    for (const name of names) for (const warning of await jobLossOfTopicDeletion(cluster, name)) note(warning);
     if (flags.dryRun) return previewDeletion(cluster, names, flags, output);
     const what = names.length === 1 ? `topic ${names[0]} and all its` : `topics ${names.join(", ")} and all their`;
     await confirm(`Delete ${what} records?`, flags, { proceedsInScripts: true });

@@ -4,6 +4,7 @@ import {
   EARLIEST,
   findOffsets,
   findTargets,
+  jobLossOfTrim,
   keyOf,
   type OffsetSpec,
   rejectPastEnd,
@@ -54,6 +55,7 @@ export function trimTopic(topic: string, flags: TrimFlags, output: Output): Prom
       return { topic, partition, from, to: Math.max(from, offset) };
     });
     const trims = items.filter(({ from, to }) => to > from).map((each) => ({ ...each, offset: each.to }));
+    if (trims.length > 0) for (const warning of await jobLossOfTrim(cluster, topic, trims)) note(warning);
     // Offsets also count transaction markers and records that compaction has removed.
     const offsets = items.reduce((sum, { from, to }) => sum + to - from, 0);
     const what = `${offsets === 0 ? "no records" : `up to ${counted(offsets, "record")}`} of topic ${topic}`;

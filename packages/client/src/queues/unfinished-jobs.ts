@@ -121,7 +121,12 @@ async function findSources(cluster: Cluster, { topic, group }: QueueName): Promi
   return partitions.map((key) => ({ ...key, group, isolation: isCommitted ? "read_committed" : "read_uncommitted" }));
 }
 
-function readRanges(cluster: Cluster, source: Source): Promise<readonly Range[]> {
+/**
+ * Returns the offsets that the group has not finished in a partition.
+ *
+ * @throws ClientError
+ */
+export function readRanges(cluster: Cluster, source: TopicPartition & QueueName): Promise<readonly Range[]> {
   const { topic, partition, group: groupId } = source;
   const reading = readSoon(`the jobs of ${keyOf(source)}`, async () => {
     const [leader] = (await findLeaders(cluster, [source])).keys();

@@ -6,6 +6,7 @@ import { Untrusted } from "../parts/text.tsx";
 import { asRequestError, requestJson } from "../request.ts";
 import { visible } from "../text.ts";
 import { Action, ActionDialog } from "./dialog.tsx";
+import { useJobLoss } from "./job-loss.tsx";
 import { Select } from "./select.tsx";
 
 type Offsets = ResetPreview["offsets"];
@@ -29,13 +30,7 @@ function termsOf({ type }: GroupDetails): typeof CONSUMER_TERMS {
 }
 
 export function GroupActions({ group }: { group: GroupDetails }) {
-  const { groupId, members } = group;
-  const path = `groups/${pathSegment(groupId)}`;
-  const terms = termsOf(group);
-  const remove = async () => {
-    await requestJson(path, { method: "DELETE" });
-    return { message: `Deleted group ${groupId}.`, path: ["groups"] };
-  };
+  const path = `groups/${pathSegment(group.groupId)}`;
   return (
     <div class="actions">
       {group.offsets.length > 0 && (
@@ -44,22 +39,37 @@ export function GroupActions({ group }: { group: GroupDetails }) {
         </Action>
       )}
       <Action label="Delete">
-        <ActionDialog
-          title="Delete group"
-          subject={groupId}
-          consequence={
-            members.length > 0
-              ? `The group has ${counted(members.length, "active member")}. Stop its consumers before you delete it.`
-              : `This permanently deletes the group's ${terms.offsets}. A consumer that joins it later starts ` +
-                `according to ${terms.reset}, so it may skip records or read them again.`
-          }
-          confirmLabel="Delete group"
-          isDestructive
-          isReady={members.length === 0}
-          run={remove}
-        />
+        <DeleteDialog group={group} path={path} />
       </Action>
     </div>
+  );
+}
+
+function DeleteDialog({ group, path }: { group: GroupDetails; path: string }) {
+  const { groupId, members } = group;
+  const terms = termsOf(group);
+  const loss = useJobLoss(`${path}/delete-preview`);
+  const remove = async () => {
+    await requestJson(path, { method: "DELETE" });
+    return { message: `Deleted group ${groupId}.`, path: ["groups"] };
+  };
+  return (
+    <ActionDialog
+      title="Delete group"
+      subject={groupId}
+      consequence={
+        members.length > 0
+          ? `The group has ${counted(members.length, "active member")}. Stop its consumers before you delete it.`
+          : `This permanently deletes the group's ${terms.offsets}. A consumer that joins it later starts ` +
+            `according to ${terms.reset}, so it may skip records or read them again.`
+      }
+      confirmLabel="Delete group"
+      isDestructive
+      isReady={members.length === 0 && loss.isKnown}
+      run={remove}
+    >
+      {loss.notice}
+    </ActionDialog>
   );
 }
 

@@ -5,6 +5,7 @@ import { Untrusted } from "../parts/text.tsx";
 import { requestJson } from "../request.ts";
 import { Action, ActionDialog } from "./dialog.tsx";
 import { numberIn, pairsIn, textIn } from "./form.ts";
+import { useJobLoss } from "./job-loss.tsx";
 import { Select } from "./select.tsx";
 
 /** Settings whose new value can make the broker delete existing records. */
@@ -74,6 +75,7 @@ export function TopicActions({ topic }: { topic: TopicDetails }) {
 function EmptyDialog({ topic: { name, topicId, partitionCount }, path }: { topic: TopicDetails; path: string }) {
   // The topic that was shown when the dialog opened, even if another one takes its name.
   const [query] = useState({ topicId });
+  const loss = useJobLoss(`${path}/empty-preview`);
   const run = async () => {
     await requestJson(`${path}/records`, { method: "DELETE", query });
     return { message: `Emptied topic ${name}.` };
@@ -89,13 +91,17 @@ function EmptyDialog({ topic: { name, topicId, partitionCount }, path }: { topic
       confirmLabel="Delete all records"
       isDestructive
       requiresSubject
+      isReady={loss.isKnown}
       run={run}
-    />
+    >
+      {loss.notice}
+    </ActionDialog>
   );
 }
 
 function DeleteDialog({ topic: { name, topicId, partitionCount }, path }: { topic: TopicDetails; path: string }) {
   const [query] = useState({ topicId });
+  const loss = useJobLoss(`${path}/delete-preview`);
   const run = async () => {
     await requestJson(path, { method: "DELETE", query });
     return { message: `Deleted topic ${name}.`, path: ["topics"] };
@@ -111,8 +117,11 @@ function DeleteDialog({ topic: { name, topicId, partitionCount }, path }: { topi
       confirmLabel="Delete topic"
       isDestructive
       requiresSubject
+      isReady={loss.isKnown}
       run={run}
-    />
+    >
+      {loss.notice}
+    </ActionDialog>
   );
 }
 

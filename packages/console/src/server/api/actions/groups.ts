@@ -4,6 +4,7 @@ import {
   EARLIEST,
   findInactiveGroup,
   findOffsets,
+  jobLossOfReset,
   keyOf,
   LATEST,
   offsetSpecProblem,
@@ -48,7 +49,7 @@ export async function previewReset({ cluster, query }: ApiRequest, [group]: read
   const { topics } = await cluster.describe([...new Set(offsets.map(({ topic }) => topic))]);
   const topicIds = new Map(topics.map(({ name, topicId }) => [name, uuidToBase64(topicId)]));
   return {
-    notes,
+    notes: [...notes, ...(await jobLossOfReset(cluster, group!, offsets))],
     effect: await effectOf(cluster, offsets),
     offsets: offsets.map(({ topic, partition, from, offset }) => {
       const committed = from === null ? null : String(from);

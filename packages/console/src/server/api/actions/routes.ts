@@ -3,6 +3,7 @@ import type { Handler } from "../api-request.ts";
 import { isDenial } from "../failure.ts";
 import { createAcls, deleteAcls, readAcls } from "./acls.ts";
 import { applyReset, deleteGroup, previewReset } from "./groups.ts";
+import { previewEmptying, previewGroupDeletion, previewTopicDeletion } from "./job-loss.ts";
 import { cancel, discard, pause, reschedule, resume, sendBack } from "./queues.ts";
 import { cancelMoves, readMoves } from "./reassignments.ts";
 import { configureTopic, createTopic, deleteTopic, emptyTopic } from "./topics.ts";
@@ -20,10 +21,13 @@ const PAUSE = "AlterConfigs on the group, and Describe on the topic";
 export const ACTION_ROUTES: Readonly<Record<string, Handler>> = {
   "POST topics": requiring("Create on the topic or on the cluster", createTopic),
   "PATCH topics/*/configs?topicId": requiring("AlterConfigs on the topic", configureTopic),
+  "GET topics/*/empty-preview": requiring("Describe on the topic", previewEmptying),
+  "GET topics/*/delete-preview": requiring("Describe on the topic", previewTopicDeletion),
   "DELETE topics/*/records?topicId": requiring("Delete on the topic", emptyTopic),
   "DELETE topics/*?topicId": requiring("Delete on the topic", deleteTopic),
   "GET groups/*/reset-preview?to&topic": requiring(RESET, previewReset),
   "PATCH groups/*/offsets": requiring(RESET, applyReset),
+  "GET groups/*/delete-preview": requiring("Describe on the group", previewGroupDeletion),
   "DELETE groups/*": requiring("Delete on the group", deleteGroup),
   "POST queues/*/*/redrive": requiring(REDRIVE, sendBack),
   "POST queues/*/*/discard": requiring(DISCARD, discard),
