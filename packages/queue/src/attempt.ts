@@ -7,7 +7,7 @@ import type { Job } from "./worker-types.ts";
 export class Attempt {
   readonly job: Job<unknown>;
   /** The loss of the job's lock; null while it is held. */
-  loss: Error | null = null;
+  #loss: Error | null = null;
   readonly status: HandlerStatus = { isRunning: false };
   #abortReason: Error | null = null;
   #controller: AbortController | null = null;
@@ -23,8 +23,18 @@ export class Attempt {
   }
 
   lose(why: Error): void {
-    this.loss = why;
+    this.#loss = why;
     this.#abort(why);
+  }
+
+  /** Returns whether the handler failed only because the loss of the lock aborted its signal. */
+  isStoppedByLoss(error: Error): boolean {
+    try {
+      return this.#loss !== null && (error === this.#loss || error.cause === this.#loss);
+    } catch {
+      // The getter of `cause` threw, so this is the handler's own error, which the worker reports.
+      return false;
+    }
   }
 
   /** Settles like the handler, unless the timeout passes first. What the handler does after that is ignored. */

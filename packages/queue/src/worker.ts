@@ -287,8 +287,7 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
       updateLimit();
       // Without a confirmation, only a dead letter that the worker has written shows that the job has ended.
       Object.assign(job, { isLastAttempt: isFinal && (isConfirmed || acknowledgement === "accept") });
-      // The handler may merely have stopped because its signal was aborted.
-      if (attempt.loss !== null && (error === attempt.loss || error.cause === attempt.loss)) return;
+      if (attempt.isStoppedByLoss(error)) return;
       return this.#notify(() => this.emit("failed", job, error) || warn(`job ${jobId} of ${job.topic} failed`, error));
     }
     // Before the acknowledgement, so that `close` waits for it, and a listener of `completed` can add the next job.

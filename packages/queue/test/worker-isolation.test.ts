@@ -277,6 +277,18 @@ it("does not retry an UnrecoverableError whose cause cannot be read", async () =
     .toMatchObject(errors.map(() => ({ error: "invalid", attempts: 1 })));
 });
 
+it("reports an error whose cause cannot be read after the lock was lost", async () => {
+  await openQueue("unreadable-lost", { brokers }).add(1);
+  const thrown = Object.defineProperty(new Error("late"), "cause", { get: () => expect.unreachable() });
+  const handler = async (): Promise<void> => {
+    await worker.close(true);
+    throw thrown;
+  };
+  const { worker, failed } = openWorker("unreadable-lost", handler, { brokers });
+  await until(() => failed.length === 1);
+  expect(failed[0]![1] === thrown).toBe(true);
+});
+
 it("accepts the null key and name of a received job as options", async () => {
   const queue = openQueue("forwarded", { brokers, defaultJobOptions: { key: "k", name: "n" } });
   await queue.add(1, { key: null, name: null });
