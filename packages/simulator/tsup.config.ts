@@ -42,6 +42,17 @@ const shareBundle: Plugin = {
   },
 };
 
+/** protobufjs loads `long` if it can, but Chronik's codecs read and write 64-bit fields as numbers. */
+const omitLong: Plugin = {
+  name: "omit-long",
+  setup(build) {
+    build.onResolve({ filter: /^long$/ }, ({ importer }) =>
+      /[\\/]protobufjs[\\/]/.test(importer) ? { path: "long", namespace: "omitted" } : undefined,
+    );
+    build.onLoad({ filter: /.*/, namespace: "omitted" }, () => ({ contents: "module.exports = null;" }));
+  },
+};
+
 export default defineConfig({
   ...baseOptions,
   entry: { index: "src/index.ts", cli: "src/compare/cli.ts" },
@@ -59,7 +70,7 @@ export default defineConfig({
     baseOptions.esbuildOptions?.(options, context);
     options.conditions = ["source"];
   },
-  esbuildPlugins: [shareBundle, checkContents, licenses],
+  esbuildPlugins: [shareBundle, omitLong, checkContents, licenses],
   async onSuccess() {
     await writeDeclarations();
     writeFileSync("dist/cjs/package.json", '{ "type": "commonjs" }\n');
