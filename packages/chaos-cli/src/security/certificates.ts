@@ -88,7 +88,7 @@ export class CertificateAuthority {
 }
 
 /** Backdates the validity period to allow for clock skew. */
-function terms({ days = 30 }: Subject) {
+function terms({ days = 90 }: Subject) {
   const nowMs = Date.now();
   return {
     serialNumber: `01${randomBytes(15).toString("hex")}`,
