@@ -1,7 +1,8 @@
 // Runs smoke.mjs on Node.js for Windows: directly on Windows, and elsewhere under Wine with node.exe from npm.
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { closeSync, existsSync, mkdtempSync, openSync, readFileSync, rmSync } from "node:fs";
+import { closeSync, existsSync, mkdtempSync, openSync, readFileSync } from "node:fs";
+import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -25,7 +26,8 @@ if (filters.includes("--help")) {
   try {
     process.exitCode = await underWine(scratch);
   } finally {
-    rmSync(scratch, { recursive: true, force: true, maxRetries: 5 });
+    // Wine can still write its registry. Unlike `rmSync`, `rm` lists a directory again when it retries.
+    await rm(scratch, { recursive: true, force: true, maxRetries: 10 });
   }
 }
 
