@@ -37,7 +37,14 @@ export { configurationInNodeIds, inNodeIds, RaftGroup } from "./raft/raft-group.
 export { openRaftLog } from "./raft/raft-log.ts";
 export { RaftTicker, TICK_MS } from "./raft/raft-ticker.ts";
 export { StopArbiter } from "./stop/stop-arbiter.ts";
-export { describeImpact, isInSync, majorityOf, othersPossible, stopImpact, stopsWith } from "./stop/stop-impact.ts";
+export {
+  describeImpact,
+  formsMajority,
+  isInSync,
+  othersPossible,
+  stopImpact,
+  stopsWith,
+} from "./stop/stop-impact.ts";
 export { StopLease, type StopVerdict } from "./stop/stop-lease.ts";
 export { recordsTime, skippingClock } from "./time/client-time.ts";
 export { ClockExchange } from "./time/clock-exchange.ts";

@@ -23,6 +23,7 @@ import {
   directoriesIn,
   ExpiredTokens,
   FeatureUpgrade,
+  formsMajority,
   LeaderBalance,
   LeaderWatch,
   ProposalGatherer,
@@ -234,10 +235,8 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
   const others = () => membersOf(quorum.configuration).filter((node) => node !== options.nodeId);
   const addressOf = (node: NodeId) => quorum.addressOf(node);
   const { network } = ports;
-  const isVoterMajority = (nodes: readonly NodeId[]) => {
-    const { voters } = quorum.configuration;
-    return voters.filter((voter) => voter === options.nodeId || nodes.includes(voter)).length > voters.length / 2;
-  };
+  const isVoterMajority = (nodes: readonly NodeId[]) =>
+    formsMajority(quorum.configuration.voters, options.nodeId, (node) => nodes.includes(node));
   const clocks = new ClockExchange({ clock, others, isVoterMajority, addressOf, network, timers: ports.timers });
   const hasLeader = () => loop.basicStatus().leader !== NO_NODE;
   const replicationLinks = new ReplicationLinks({ clock: ports.clock, hasLeader });

@@ -2,7 +2,7 @@ import { type Leadership, type Message, membersOf } from "@chronik/raft-core";
 import type { ReplicationMessage } from "@chronik/wal";
 import { type BackupHost, type BackupService, handleBackupPeer, type TierReader } from "../backup/index.ts";
 import type { BrokerOptions } from "../config/index.ts";
-import { PeerConnections, type StopVerdict } from "../controller/index.ts";
+import { formsMajority, PeerConnections, type StopVerdict } from "../controller/index.ts";
 import { dataDirOf, type WithDataDir } from "../deprecated-options.ts";
 import { BrokerError, type BrokerErrorCode, ForgottenError } from "../errors.ts";
 import type { Endpoint } from "../metadata/index.ts";
@@ -438,9 +438,7 @@ export class BrokerNode {
   /** Whether this node and its connected peers form a majority. */
   #hasMajority(): boolean {
     const { voters } = this.#open().quorum.configuration;
-    const { nodeId } = this.#options;
-    const connected = voters.filter((node) => node === nodeId || this.#connections.isConnected(node));
-    return connected.length > voters.length / 2;
+    return formsMajority(voters, this.#options.nodeId, (node) => this.#connections.isConnected(node));
   }
 
   #storeLastPoint({ backup }: NodeAssembly, done: () => void): void {

@@ -1,8 +1,8 @@
 import type { NodeId } from "@chronik/raft-core";
 import {
   describeImpact,
+  formsMajority,
   isInSync,
-  majorityOf,
   othersPossible,
   type StopVerdict,
   stopImpact,
@@ -43,7 +43,6 @@ export interface StandingOptions {
 }
 
 export function nodeStanding({ image, self, voters, isConnected, corruption }: StandingOptions): NodeStanding {
-  const connected = voters.filter((node) => node === self || isConnected(node));
   const isUp = image.nodes.get(self)?.fenced === false;
   const counts = { replicas: 0, behind: 0, alone: 0 };
   for (const { partitions } of image.topics.values()) {
@@ -54,7 +53,7 @@ export function nodeStanding({ image, self, voters, isConnected, corruption }: S
       if (othersPossible(partition, [self]) === 0) counts.alone++;
     }
   }
-  const reachesMajority = connected.length >= majorityOf(voters);
+  const reachesMajority = formsMajority(voters, self, isConnected);
   return {
     reachesMajority,
     hearsMajority: reachesMajority,

@@ -60,6 +60,11 @@ export function majorityOf(voters: readonly NodeId[]): number {
   return Math.floor(voters.length / 2) + 1;
 }
 
+/** Returns whether a node and the peers that it reaches include a majority of the voters. */
+export function formsMajority(voters: readonly NodeId[], self: NodeId, reaches: (node: NodeId) => boolean): boolean {
+  return voters.filter((node) => node === self || reaches(node)).length >= majorityOf(voters);
+}
+
 /** Returns the maximum number of in-sync replicas on other nodes, excluding those that are being added. */
 export function othersPossible({ replicas, reassignment }: PartitionImage, nodes: readonly NodeId[]): number {
   const others = replicas.filter((node) => !nodes.includes(node));

@@ -39,7 +39,10 @@ export class ClusterClock implements VerifiedClock {
   /** Lead of the effective time over the monotonic clock; null if only the local clock is known. */
   #leadMs: number | null = null;
   #isAgreed = false;
-  /** Lead of the local clock when a majority of the voters last confirmed it; null if they have not. */
+  /**
+   * Lead of the local wall clock over the monotonic clock when it last matched the clocks of a majority of the voters;
+   * null if it has not. A different lead now means that the wall clock has jumped.
+   */
   #confirmedLeadMs: number | null = null;
   #fault: "wrong" | "disputed" | null = null;
 
