@@ -564,7 +564,7 @@ export interface JobLoss {
 
 /** `GET /api/groups/<id>/reset-preview?to=&topic=`: the offsets that a reset would commit. */
 export interface ResetPreview {
-  /** Sentences to show with the offsets: how the position was understood, where it was clamped, and lost jobs. */
+  /** Sentences that explain the position, name the clamped offsets, and warn of jobs that the reset would skip. */
   readonly notes: readonly string[];
   readonly offsets: readonly (PartitionId & {
     readonly topicId: string;

@@ -32,3 +32,11 @@ export async function checkHiddenTopics(
     },
   ];
 }
+
+/**
+ * Returns whether a finding of the status is about a hidden topic that is out of sync. Visible topics do not have this
+ * finding, because the status lists their partitions. It is the only sign of a hidden topic whose nodes are all down.
+ */
+export function isHiddenOutOfSync({ kind }: HealthFinding): boolean {
+  return kind === "outOfSync";
+}

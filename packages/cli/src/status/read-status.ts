@@ -1,4 +1,4 @@
-import { type Cluster, type HealthFinding, withRetries } from "@chronik/client";
+import { type Cluster, withRetries } from "@chronik/client";
 import { membersOf, readBrokers } from "../members/members.ts";
 import type { ClusterStatus, NodeStatus } from "./cluster-status.ts";
 import { type Members, markControllers } from "./controllers.ts";
@@ -6,7 +6,7 @@ import { readFeaturesStatus } from "./features.ts";
 import { findQuorum, readQuorumOn } from "./find-quorum.ts";
 import { assessSafety } from "./findings.ts";
 import { readGroupLags } from "./group-lags.ts";
-import { checkHiddenTopics } from "./hidden-topics.ts";
+import { checkHiddenTopics, isHiddenOutOfSync } from "./hidden-topics.ts";
 import { catchingUp, type LogDirs, readLogDirs } from "./log-dirs.ts";
 import { markLowDisk } from "./low-disk.ts";
 import { problemsOf } from "./problems.ts";
@@ -66,11 +66,6 @@ async function readOnce(cluster: Cluster, connectionArgs: readonly string[]): Pr
   const problems = problemsOf(status);
   const healthy = problems.length === 0;
   return { healthy, problems, ...status };
-}
-
-/** The only sign of a hidden topic whose nodes are all down. Visible topics do not have this finding. */
-function isHiddenOutOfSync({ kind }: HealthFinding): boolean {
-  return kind === "outOfSync";
 }
 
 function nodeStatus(

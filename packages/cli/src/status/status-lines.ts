@@ -1,5 +1,6 @@
 import { counted } from "@chronik/common";
 import type { ClusterStatus, NodeStatus, QuorumStatus } from "./cluster-status.ts";
+import { isHiddenOutOfSync } from "./hidden-topics.ts";
 import { named } from "./problems.ts";
 
 /** One line of the human-readable output of `chronik status`. */
@@ -109,8 +110,7 @@ function partitionsText({ partitions, findings }: ClusterStatus): string {
   if (mayBeOutdated) {
     return `${total}${hasHiddenTopics ? " visible" : ""}, ${known || "state unknown"}; the metadata may be outdated`;
   }
-  // Only a hidden topic has this finding, because the lists above cover the others.
-  if (findings.some(({ kind }) => kind === "outOfSync")) {
+  if (findings.some(isHiddenOutOfSync)) {
     return `${total} visible${known && `, ${known}`}; a topic that this user may not describe is out of sync`;
   }
   if (hasHiddenTopics) return `${total} visible${known && `, ${known}`}; this user may not describe some topics`;
