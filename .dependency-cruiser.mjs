@@ -258,7 +258,7 @@ export default {
       from: { path: "^(packages/(?!verification/)|apps/)" },
       to: { path: "^packages/verification/" },
     },
-    boundary("packages/chaos-cli", ["testkit", "console", "kafka-protocol", "queue"]),
+    boundary("packages/chaos-cli", ["testkit", "console", "client", "common", "kafka-protocol", "queue"]),
     boundary("packages/common", ["kafka-protocol"]),
     boundary("packages/credentials", ["common", "kafka-protocol"]),
     boundary("packages/security", ["credentials", "common", "broker", "transport-tcp", "kafka-protocol"]),

@@ -341,28 +341,43 @@ importers:
 
   packages/chaos-cli:
     dependencies:
-      '@chronik/kafka-protocol':
-        specifier: workspace:^
-        version: link:../kafka-protocol
-      '@chronik/queue':
-        specifier: workspace:^
-        version: link:../queue
       '@peculiar/x509':
         specifier: 3.1.0
         version: 3.1.0(@peculiar/asn1-schema@3.1.1(asn1js@4.1.0))(asn1js@4.1.0)
       commander:
         specifier: 14.0.3
         version: 14.0.3
+      jks-js:
+        specifier: 1.1.7
+        version: 1.1.7
       kafkajs:
         specifier: 2.2.4
         version: 2.2.4
+      node-forge:
+        specifier: 1.4.5
+        version: 1.4.5
       reflect-metadata:
         specifier: 0.2.2
         version: 0.2.2
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
     devDependencies:
+      '@chronik/client':
+        specifier: workspace:^
+        version: link:../client
+      '@chronik/common':
+        specifier: workspace:^
+        version: link:../common
       '@chronik/console':
         specifier: workspace:^
         version: link:../console
+      '@chronik/kafka-protocol':
+        specifier: workspace:^
+        version: link:../kafka-protocol
+      '@chronik/queue':
+        specifier: workspace:^
+        version: link:../queue
       '@chronik/testkit':
         specifier: workspace:^
         version: link:../testkit

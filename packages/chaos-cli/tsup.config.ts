@@ -3,6 +3,20 @@ import { baseOptions } from "../../tsup.base.ts";
 
 export default defineConfig({
   ...baseOptions,
-  entry: ["src/index.ts", "src/cli.ts", "src/copier-process.ts", "src/crowd-process.ts", "src/worker-process.ts"],
+  entry: {
+    index: "src/index.ts",
+    cli: "src/cli.ts",
+    "copier-process": "src/copier-process.ts",
+    "crowd-process": "src/crowd-process.ts",
+    "worker-process": "src/worker-process.ts",
+    // Reads JKS and PKCS12 files.
+    "store-worker": "../credentials/src/stores/store-worker.ts",
+  },
   platform: "node",
+  // The workspace packages under devDependencies are bundled, so that this package can be installed on its own.
+  esbuildOptions(options, context) {
+    baseOptions.esbuildOptions?.(options, context);
+    options.conditions = ["source"];
+    options.sourcesContent = false;
+  },
 });

@@ -25,7 +25,10 @@ export function findChronik(
   for (const directory of locations.path.split(delimiter)) {
     if (directory !== "" && existsSync(join(directory, "chronik"))) return [join(directory, "chronik")];
   }
-  throw new Error("chronik command not found: build the server (npm run build), or specify it with --chronik");
+  throw new Error(
+    "chronik command not found: install @chronik/server, or specify it with --chronik; to test a running cluster " +
+      "instead, use --cluster",
+  );
 }
 
 function commandOf(path: string): Command {

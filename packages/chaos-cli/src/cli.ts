@@ -1,19 +1,20 @@
 #!/usr/bin/env node
 import { readFileSync } from "node:fs";
-import { Command, InvalidArgumentError } from "commander";
+import { Command, InvalidArgumentError, Option } from "commander";
 import { type Command as ChronikCommand, findChronik } from "./chronik-command.ts";
+import { confirmPlan } from "./confirm.ts";
 import type { CrowdSizes } from "./crowd/crowd.ts";
-import { type RunnerOptions, runScenario } from "./runner.ts";
+import { runScenario } from "./runner.ts";
+import type { RunnerOptions } from "./runner-options.ts";
 import { bulkCatchUp } from "./scenario/bulk-catch-up.ts";
 import { catchUp } from "./scenario/catch-up.ts";
 import { cold } from "./scenario/cold.ts";
 import { crowd } from "./scenario/crowd.ts";
 import { elections } from "./scenario/elections.ts";
 import { failover } from "./scenario/failover.ts";
-import { queue } from "./scenario/queue.ts";
 import { type RollingOptions, rolling } from "./scenario/rolling.ts";
 import { scale } from "./scenario/scale.ts";
-import type { Scenario } from "./scenario/scenario.ts";
+import { needsChronik, type Scenario } from "./scenario/scenario.ts";
 import { schemas } from "./scenario/schemas.ts";
 import { soak } from "./scenario/soak.ts";
 import { stoppedLeader } from "./scenario/stopped-leader.ts";
@@ -29,6 +30,9 @@ interface Flags {
   readonly verbose?: true;
   readonly secure?: true;
   readonly report?: string;
+  readonly cluster?: string;
+  readonly yes?: true;
+  readonly acks?: "all" | 1;
 }
 
 const DOWN_SECONDS = 30;
@@ -41,6 +45,13 @@ const SCALE_PARTITIONS = 1000;
 const PORTS_MAX = 27;
 const COUNT_MAX = 999_999;
 const SECURE = ["--secure", "Use mutual TLS between nodes, and TLS with SCRAM authentication for clients"] as const;
+const ACKS = [
+  "--acks <all|1>",
+  "Produce with this acks setting; 1 can lose records (default: all)",
+  parseAcks,
+] as const;
+/** The scenarios that can test a running cluster. The others reject `--cluster` with an explanation. */
+const PORTABLE = ["failover", "cold", "soak", "transactions", "rolling"];
 const CROWD = { idle: 5000, slow: 500, deaf: 1500, steady: 20 } as const;
 
 interface ChosenFaults {
@@ -62,7 +73,9 @@ function chooseFaults({ kills, seed = 1 + Math.floor(Math.random() * COUNT_MAX) 
 
 function createProgram(): Command {
   const program = new Command("chronik-chaos")
-    .description("Inject faults into a Chronik cluster and verify its guarantees through Kafka clients.")
+    .description(
+      "Inject faults into a new Chronik cluster, or into any running Kafka cluster, and check for lost records.",
+    )
     .version(readVersion(), "-V, --version", "Print the version")
     .helpOption("-h, --help", "Show help")
     .helpCommand("help [command]", "Show help for a command")
@@ -70,9 +83,11 @@ function createProgram(): Command {
   verb(program, "failover", "Kill a partition leader between two batches of records")
     .option("--stop", "Suspend the leader with SIGSTOP instead")
     .option(...SECURE)
+    .option(...ACKS)
     .action((flags: Flags & { stop?: true }) => main(flags.stop ? stoppedLeader : failover, flags));
-  verb(program, "cold", "Kill all three nodes at once under load, then restart them")
+  verb(program, "cold", "Kill all nodes at once under load, then restart them")
     .option(...SECURE)
+    .option(...ACKS)
     .action((flags: Flags) => main(cold, flags));
   verb(program, "catch-up", "Kill a follower under load and restart it later")
     .option("--seconds <seconds>", "Keep the follower down for this long", parseCount, DOWN_SECONDS)
@@ -91,6 +106,7 @@ function createProgram(): Command {
     .option(...KILLS)
     .option(...SEED)
     .option(...SECURE)
+    .option(...ACKS)
     .action((flags: Flags & ChosenFaults) => main(soak(chooseFaults(flags)), flags));
   verb(program, "transactions", "Kill nodes and producers during transactions, then verify all records")
     .option(...KILLS)
@@ -102,10 +118,19 @@ function createProgram(): Command {
   verb(program, "queue", "Kill nodes and workers of a job queue, then verify all jobs and dead letters")
     .option("--kills <count>", "Kill this many nodes and workers with SIGKILL", parseCount, QUEUE_KILLS)
     .option(...SEED)
-    .action((flags: Flags & ChosenFaults) => main(queue(chooseFaults(flags)), flags));
+    .action(async (flags: Flags & ChosenFaults, command: Command) => {
+      // This scenario alone needs the optional package @chronik/queue.
+      if (flags.cluster !== undefined) command.error(`chronik-chaos: ${needsChronik("queue")}`);
+      const { queue } = await import("./scenario/queue.ts").catch((error: NodeJS.ErrnoException) => {
+        if (error.code !== "ERR_MODULE_NOT_FOUND") throw error;
+        return command.error("chronik-chaos: queue needs @chronik/queue; install it beside @chronik/chaos-cli");
+      });
+      await main(queue(chooseFaults(flags)), flags);
+    });
   verb(program, "rolling", "Restart the nodes one at a time under load, as in an upgrade")
     .option("--rounds <count>", "Restart each node this many times", parseCount, 1)
     .option(...SECURE)
+    .option(...ACKS)
     .option(
       "--from <path>",
       "Upgrade from this earlier chronik command, which each node runs until its restart",
@@ -147,17 +172,20 @@ function createProgram(): Command {
 }
 
 function verb(program: Command, name: string, description: string, runs = 1): Command {
+  const forRunning = (flags: string, text: string) => new Option(flags, text).hideHelp(!PORTABLE.includes(name));
   return program
     .command(name)
     .description(description)
-    .option("--runs <count>", "Run this many times, each with a new cluster", parseCount, runs)
+    .addOption(forRunning("--cluster <file>", "Test the running cluster that this file describes, not a new one"))
+    .addOption(forRunning("-y, --yes", "With --cluster: do not ask for confirmation"))
+    .option("--runs <count>", "Run this many times", parseCount, runs)
     .option(
       "--base-port <port>",
       "Use consecutive ports from this one, three per node (default: free ports)",
       parsePort,
     )
     .option("--data <directory>", "Store node data in this directory (default: a temporary directory)")
-    .option("--keep", "Also keep the data of passing runs")
+    .option("--keep", "Also keep the data of passing runs (with --cluster: their topics and groups)")
     .option("--report <file>", "Write an HTML timeline of the run")
     .option("--json", "Print the report as JSON on standard output, and everything else on standard error")
     .option("--chronik <path>", "Use this chronik command (default: this checkout's build, then PATH)")
@@ -171,7 +199,12 @@ async function main(scenario: Scenario, flags: Flags): Promise<void> {
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
     process.on(signal, () => abort.abort(new Error(`interrupted by ${signal}`)));
   }
+  // Whatever goes wrong, including a closed terminal or pipe, the run must still bring the nodes back.
+  process.on("uncaughtException", (error) => abort.abort(error));
   const options: RunnerOptions = {
+    cluster: flags.cluster,
+    confirm: () => flags.yes ?? confirmPlan(abort.signal),
+    acks: flags.acks,
     runs: flags.runs,
     basePort: flags.basePort,
     data: flags.data,
@@ -201,6 +234,12 @@ function parseChronik(path: string): ChronikCommand {
   } catch (error) {
     throw new InvalidArgumentError((error as Error).message);
   }
+}
+
+function parseAcks(text: string): "all" | 1 {
+  if (text === "all" || text === "-1") return "all";
+  if (text === "1") return 1;
+  throw new InvalidArgumentError("It must be all or 1. With 0, nothing is acknowledged that could be verified.");
 }
 
 function parseCount(text: string): number {

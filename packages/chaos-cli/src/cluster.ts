@@ -1,18 +1,15 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
+import type { Address } from "./address.ts";
 import type { Command } from "./chronik-command.ts";
+import { ClusterUnderTest, type NodeAction } from "./cluster-under-test.ts";
 import { type WithFolder, withDirectory } from "./deprecated.ts";
 import { findFreePorts } from "./free-ports.ts";
-import { type ClusterMetadata, fetchClusterMetadata, fetchTopicMetadata, type PartitionMetadata } from "./metadata.ts";
 import { NodeProcess } from "./node-process.ts";
 import { type ProcessUsage, readProcessUsage } from "./process-usage.ts";
 import type { ClientSecurity } from "./security/client-security.ts";
 import type { ClusterSecurity } from "./security/cluster-security.ts";
-import { waitFor, within } from "./wait-for.ts";
-import type { Address } from "./wire.ts";
-
-/** A lifecycle action applied to a node. */
-export type NodeAction = "started" | "killed" | "stopped" | "paused" | "resumed";
+import { within } from "./wait-for.ts";
 
 export interface CurrentClusterOptions {
   readonly chronik: Command;
@@ -48,18 +45,10 @@ const PORTS_PER_NODE = 3;
 const HOST = "127.0.0.1";
 const READY_MS_MAX = 60_000;
 const STOP_MS_MAX = 15_000;
-const METADATA_MS_MAX = 500;
-const SYNC_MS_MAX = 60_000;
-
-/** A condition to poll for. */
-interface WaitCondition<Value> {
-  readonly what: string;
-  readonly timeoutMs: number;
-  is(value: Value): boolean;
-}
+const WAIT_MS_MAX = 60_000;
 
 /** A cluster of three or more node processes that can be killed, suspended and restarted individually. */
-export class Cluster {
+export class Cluster extends ClusterUnderTest {
   readonly #options: CurrentClusterOptions;
   readonly #ports: ReadonlyMap<number, Ports>;
   readonly #processes = new Map<number, NodeProcess>();
@@ -70,6 +59,8 @@ export class Cluster {
   #settings: CurrentClusterOptions["overrides"];
 
   private constructor(options: CurrentClusterOptions, ports: ReadonlyMap<number, Ports>, security?: ClusterSecurity) {
+    const bootstrapServers = [...ports.values()].map(({ kafka }) => `${HOST}:${kafka}`);
+    super({ access: { bootstrapServers, security: security?.client }, waitMsMax: WAIT_MS_MAX, signal: options.signal });
     this.#options = options;
     this.#onNodeAction = options.onNodeAction ?? options.onFate;
     this.#security = security;
@@ -109,10 +100,6 @@ export class Cluster {
     return [...this.#ports.values()].flatMap(({ kafka, raft, admin }) => [kafka, raft, admin]);
   }
 
-  get bootstrapServers(): string[] {
-    return [...this.#ports.values()].map(({ kafka }) => `${HOST}:${kafka}`);
-  }
-
   /** Returns a node's client address. */
   address(nodeId: number): Address {
     return { host: HOST, port: this.#ports.get(nodeId)!.kafka, security: this.#security?.client };
@@ -146,6 +133,7 @@ export class Cluster {
   /** Sends SIGKILL synchronously, and resolves when the processes have exited. */
   async kill(nodeIds: readonly number[] = this.nodeIds): Promise<void> {
     const nodes = this.#running(nodeIds, "killed");
+    this.faultMs = performance.now();
     await Promise.all(nodes.map((node) => node.kill()));
   }
 
@@ -158,6 +146,7 @@ export class Cluster {
 
   /** Suspends a node with SIGSTOP. Its connections stay open. */
   pause(nodeId: number): void {
+    this.faultMs = performance.now();
     this.#processes.get(nodeId)?.signal("SIGSTOP");
     this.#onNodeAction?.(nodeId, "paused");
   }
@@ -186,55 +175,7 @@ export class Cluster {
     await Promise.all([...this.#processes.values()].map((node) => node.kill()));
   }
 
-  /** Fetches each node's view of the cluster, ordered by node id. @throws Error if a node does not respond. */
-  async views(): Promise<ClusterMetadata[]> {
-    const timeoutMs = METADATA_MS_MAX;
-    return Promise.all(this.nodeIds.map((nodeId) => fetchClusterMetadata(this.address(nodeId), { timeoutMs })));
-  }
-
-  /** Fetches one node's view of a topic's partitions. */
-  async partitions(topic: string, nodeId: number): Promise<readonly PartitionMetadata[]> {
-    const options = { topic, timeoutMs: METADATA_MS_MAX };
-    const { errorCode, partitions } = await fetchTopicMetadata(this.address(nodeId), options);
-    if (errorCode !== 0) throw new Error(`error ${errorCode} for topic ${topic}`);
-    return partitions;
-  }
-
-  /** Fetches one node's view of a topic's first partition. */
-  async partition(topic: string, nodeId: number): Promise<PartitionMetadata> {
-    return (await this.partitions(topic, nodeId))[0]!;
-  }
-
-  /** Waits until some running node's view of the topic's first partition meets the condition. */
-  async waitForPartition(topic: string, condition: WaitCondition<PartitionMetadata>): Promise<PartitionMetadata> {
-    const is = ([first]: readonly PartitionMetadata[]) => first !== undefined && condition.is(first);
-    return (await this.waitForPartitions(topic, { ...condition, is }))[0]!;
-  }
-
-  /** Waits until some running node's view of the topic's partitions meets the condition. */
-  waitForPartitions(
-    topic: string,
-    condition: WaitCondition<readonly PartitionMetadata[]>,
-  ): Promise<readonly PartitionMetadata[]> {
-    return waitFor({ ...condition, signal: this.#options.signal }, async () => {
-      const views = this.#responsiveNodes().map((nodeId) => this.partitions(topic, nodeId));
-      for (const view of await Promise.allSettled(views)) {
-        if (view.status === "fulfilled" && condition.is(view.value)) return view.value;
-      }
-      return undefined;
-    });
-  }
-
-  /** Waits until every running node reports a leader and a full ISR for every partition. */
-  async waitForSync(topic: string): Promise<readonly PartitionMetadata[]> {
-    const limits = { timeoutMs: SYNC_MS_MAX, signal: this.#options.signal };
-    return waitFor({ what: `all replicas of ${topic} to be in sync`, ...limits }, async () => {
-      const views = await Promise.all(this.#responsiveNodes().map((nodeId) => this.partitions(topic, nodeId)));
-      return views.every((partitions) => partitions.every(isInSync)) ? views[0] : undefined;
-    });
-  }
-
-  #responsiveNodes(): number[] {
+  protected responsiveNodes(): number[] {
     return [...this.#processes.values()].filter((node) => node.isAwake).map(({ nodeId }) => nodeId);
   }
 
@@ -284,10 +225,6 @@ export class Cluster {
     const [program, ...args] = this.#chronik;
     return [program, ...args, "start", "--supervised", ...overrides.flatMap((each) => ["--override", each])];
   }
-}
-
-function isInSync({ leader, isr, replicas }: PartitionMetadata): boolean {
-  return leader > 0 && isr.length === replicas.length;
 }
 
 function assignPorts(base: number, count: number): Map<number, Ports> {

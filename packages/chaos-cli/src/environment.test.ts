@@ -34,9 +34,7 @@ describe("findChronik", () => {
   });
 
   it("explains what to do if there is no command", () => {
-    expect(() => findChronik(undefined, nowhere)).toThrow(
-      "build the server (npm run build), or specify it with --chronik",
-    );
+    expect(() => findChronik(undefined, nowhere)).toThrow("install @chronik/server, or specify it with --chronik");
     expect(() => findChronik("/nowhere/x")).toThrow("/nowhere/x does not exist: specify the path");
   });
 });

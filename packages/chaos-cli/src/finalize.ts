@@ -1,5 +1,6 @@
 import { apiVersions, updateFeatures } from "@chronik/kafka-protocol";
-import { type Address, decodeResponse, encodeRequest, sendRequest } from "./wire.ts";
+import type { Address } from "./address.ts";
+import { decodeResponse, encodeRequest, sendRequest } from "./wire.ts";
 
 const API_VERSIONS = { api: apiVersions, version: 3 };
 const UPDATE_FEATURES = { api: updateFeatures, version: 1 };

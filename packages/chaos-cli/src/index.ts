@@ -10,7 +10,8 @@ export {
   type TopicMetadata,
 } from "./metadata.ts";
 export type { Report, RunResult } from "./report.ts";
-export { type RunnerOptions, runScenario } from "./runner.ts";
+export { runScenario } from "./runner.ts";
+export type { RunnerOptions } from "./runner-options.ts";
 export { catchUp } from "./scenario/catch-up.ts";
 export { cold } from "./scenario/cold.ts";
 export { elections } from "./scenario/elections.ts";

@@ -1,18 +1,23 @@
 import {
-  type Admin,
   type Consumer,
   Kafka,
-  type KafkaConfig,
   type LogEntry,
   logLevel,
   type Producer,
   type ProducerConfig,
+  type ProducerRecord,
+  type RecordMetadata,
   type RetryOptions,
 } from "kafkajs";
+import type { ClusterAccess } from "./address.ts";
+import { Brokers } from "./brokers.ts";
+import { guardedProducer } from "./guarded-producer.ts";
+import { readLog } from "./log-reader.ts";
+import { OwnResources } from "./own-resources.ts";
 import { readRecord } from "./record.ts";
-import type { ClientSecurity } from "./security/client-security.ts";
+import { CLIENT_ID, kafkaJsSecurity } from "./security/client-settings.ts";
 import type { ConsumedRecord } from "./verdict.ts";
-import { waitFor } from "./wait-for.ts";
+import { within } from "./wait-for.ts";
 
 /**
  * Retries every 50 ms for longer than any scenario lasts, so that measured times reflect the cluster and not the
@@ -28,21 +33,20 @@ const RETRY: RetryOptions = {
 const REQUEST_MS_MAX = 10_000;
 /** Outlasts the failover from a suspended node. */
 const LONG_REQUEST_MS_MAX = 30_000;
-const CONNECT_MS_MAX = 1000;
+/** Covers the TCP and TLS handshakes with a distant cluster. */
+const CONNECT_MS_MAX = 3000;
 /** Request timeout for producers that must get past a suspended node whose connections stay open. */
 const SHORT_REQUEST_MS_MAX = 1000;
 /** KafkaJS refreshes metadata after a leadership error, but not after a request timeout. */
 const SHORT_METADATA_MS_MAX = 500;
-const CONSUME_MS_MAX = 60_000;
-/** Extends that timeout in proportion to the number of records. */
-const CONSUMED_PER_SECOND_MIN = 5000;
 
-export interface KafkaClientOptions {
-  readonly bootstrapServers: string[];
+export interface KafkaClientOptions extends ClusterAccess {
   /** Prints KafkaJS logs to standard error. */
   readonly verbose: boolean;
-  /** TLS settings and SCRAM credentials, for a secure cluster. */
-  readonly security?: ClientSecurity | undefined;
+  /** Default "all". */
+  readonly acks?: "all" | 1 | undefined;
+  /** The configuration of every new topic. */
+  readonly topicConfig?: Readonly<Record<string, string>> | undefined;
   /** Called for each acknowledged request with its record count and its latency including retries. */
   readonly onAcked?: ((records: number, tookMs: number) => void) | undefined;
   /** Called with the number of records that consumers received. */
@@ -58,32 +62,65 @@ export interface ProducerErrors {
   readonly inARowMax: number;
 }
 
-/** Wraps KafkaJS with the retry and timeout settings that chaos scenarios need, and counts producer errors. */
+/**
+ * The clients of one run. Producers and group members are those of KafkaJS, with the retry and timeout settings that
+ * chaos scenarios need. Whatever decides a verdict is read from the brokers directly.
+ */
 export class KafkaClient {
-  readonly #kafka: Kafka;
+  readonly #options: KafkaClientOptions;
+  readonly #brokers: Brokers;
+  readonly #own: OwnResources;
   readonly #errorCounts = new Map<string, number>();
   #errorsInARowMax = 0;
-  readonly #options: KafkaClientOptions;
+  readonly #sequenceErrors = new Set<string>();
+  /** The offset after the latest acknowledged record, by topic and partition. */
+  readonly #ackedEnds = new Map<string, Map<number, number>>();
   readonly #disconnects: (() => Promise<void>)[] = [];
 
   constructor(options: KafkaClientOptions) {
     this.#options = options;
-    this.#kafka = this.#connect(options.bootstrapServers, REQUEST_MS_MAX);
+    this.#brokers = new Brokers(options);
+    this.#own = new OwnResources(this.#brokers);
+  }
+
+  /** The `acks` setting of the producers. With 1 they are not idempotent, so a retry can duplicate a record. */
+  get acks(): "all" | 1 {
+    return this.#options.acks ?? "all";
   }
 
   get producerErrors(): ProducerErrors {
     return { counts: this.#errorCounts, inARowMax: this.#errorsInARowMax };
   }
 
+  /** One sentence for each topic whose leader has rejected the sequence number of an idempotent producer. */
+  get sequenceErrors(): string[] {
+    return [...this.#sequenceErrors];
+  }
+
+  /** The topics and groups that this client has created and not removed. */
+  get own(): { readonly topics: readonly string[]; readonly groups: readonly string[] } {
+    return { topics: [...this.#own.topics], groups: [...this.#own.groups] };
+  }
+
   /** Creates a topic (by default one partition with three replicas) and waits for its leaders. */
   createTopic(topic: string, numPartitions = 1, replicationFactor = 3): Promise<void> {
-    const topics = [{ topic, numPartitions, replicationFactor }];
-    return this.#administer(async (admin) => void (await admin.createTopics({ topics, waitForLeaders: true })));
+    const { topicConfig: config = {}, signal } = this.#options;
+    return this.#own.createTopic({ name: topic, numPartitions, replicationFactor, config }, signal);
+  }
+
+  /** Declares a group that another process of the run uses. */
+  adoptGroup(groupId: string): void {
+    this.#own.groups.add(groupId);
+  }
+
+  /** Deletes the run's topics and groups. Returns one sentence for each that remains. */
+  removeOwn(): Promise<string[]> {
+    return this.#own.remove();
   }
 
   /** Creates an idempotent producer with one request in flight, so that retries can neither duplicate nor reorder. */
   producer(): Promise<Producer> {
-    return this.#connectProducer(this.#kafka, {});
+    return this.#connectProducer(this.#options.bootstrapServers, REQUEST_MS_MAX, {});
   }
 
   /**
@@ -93,18 +130,18 @@ export class KafkaClient {
    * unresponsive ones, so to get past a suspended leader it must bootstrap from another node.
    */
   impatientProducer(bootstrapServers = this.#options.bootstrapServers): Promise<Producer> {
-    const kafka = this.#connect(bootstrapServers, SHORT_REQUEST_MS_MAX);
-    return this.#connectProducer(kafka, { metadataMaxAge: SHORT_METADATA_MS_MAX });
+    return this.#connectProducer(bootstrapServers, SHORT_REQUEST_MS_MAX, { metadataMaxAge: SHORT_METADATA_MS_MAX });
   }
 
   /** Like `producer`, but with a request timeout of 30 seconds. */
   patientProducer(): Promise<Producer> {
-    return this.#connectProducer(this.#connect(this.#options.bootstrapServers, LONG_REQUEST_MS_MAX), {});
+    return this.#connectProducer(this.#options.bootstrapServers, LONG_REQUEST_MS_MAX, {});
   }
 
   /** Commits one record in a transaction. Resolves to null on success, or to the KafkaJS error message. */
   async tryTransaction(topic: string): Promise<string | null> {
-    const producer = this.#kafka.producer({ transactionalId: `${topic}-producer`, maxInFlightRequests: 1 });
+    const kafka = await this.#connect();
+    const producer = kafka.producer({ transactionalId: `${topic}-producer`, maxInFlightRequests: 1 });
     try {
       await producer.connect();
       const transaction = await producer.transaction();
@@ -118,36 +155,49 @@ export class KafkaClient {
     }
   }
 
-  async #connectProducer(kafka: Kafka, options: ProducerConfig): Promise<Producer> {
-    const producer = kafka.producer({
-      idempotent: true,
-      maxInFlightRequests: 1,
-      allowAutoTopicCreation: false,
-      ...options,
+  async #connectProducer(servers: readonly string[], requestMs: number, options: ProducerConfig): Promise<Producer> {
+    const kafka = await this.#connect(servers, requestMs);
+    const idempotent = this.acks === "all";
+    return guardedProducer({
+      acks: idempotent ? undefined : 1,
+      connect: async () => {
+        const defaults = { idempotent, maxInFlightRequests: 1, allowAutoTopicCreation: false };
+        const producer = kafka.producer({ ...defaults, ...options });
+        await producer.connect();
+        this.#disconnects.push(() => producer.disconnect());
+        return producer;
+      },
+      onAcked: (record, results, tookMs) => this.#noteAck(record, results, tookMs),
+      onSequenceError: (topic, error) =>
+        this.#sequenceErrors.add(`a leader of ${topic} lost the state of a producer (${error})`),
+      signal: this.#options.signal,
     });
-    await producer.connect();
-    this.#disconnects.push(() => producer.disconnect());
-    const { onAcked } = this.#options;
-    return onAcked === undefined ? producer : timed(producer, onAcked);
+  }
+
+  #noteAck({ topic, messages }: ProducerRecord, results: readonly RecordMetadata[], tookMs: number): void {
+    this.#options.onAcked?.(messages.length, tookMs);
+    if (results.length !== 1) return;
+    const { partition, baseOffset } = results[0]!;
+    const ends = this.#ackedEnds.get(topic) ?? new Map<number, number>();
+    this.#ackedEnds.set(topic, ends.set(partition, Number(baseOffset ?? -1) + messages.length));
   }
 
   /** Creates a connected consumer that is not running yet. */
   async consumer(groupId: string): Promise<Consumer> {
-    const consumer = this.#kafka.consumer({ groupId, allowAutoTopicCreation: false, maxWaitTimeInMs: 100 });
+    this.adoptGroup(groupId);
+    const kafka = await this.#connect();
+    const consumer = kafka.consumer({ groupId, allowAutoTopicCreation: false, maxWaitTimeInMs: 100 });
     await consumer.connect();
     this.#disconnects.push(() => consumer.disconnect());
     return consumer;
   }
 
-  /** Returns a group's committed offset, or −1 if there is none. */
+  /** Returns a group's committed offset, or −1 if there is none. @throws Error if no coordinator is ready. */
   committedOffset(topic: string, groupId: string): Promise<number> {
-    return this.#administer(async (admin) => {
-      const [offsets] = await admin.fetchOffsets({ groupId, topics: [topic] });
-      return Number(offsets?.partitions[0]?.offset ?? -1);
-    });
+    return this.#brokers.committedOffset(topic, groupId);
   }
 
-  /** Reads the whole topic with a new group, including records that should not be there. */
+  /** Reads the whole topic, including records that should not be there. */
   async consumeAll(topic: string, run: string): Promise<ConsumedRecord[]> {
     const consumed: ConsumedRecord[] = [];
     await this.read({ topic, run, from: new Map() }, (record) => consumed.push(record));
@@ -155,64 +205,28 @@ export class KafkaClient {
   }
 
   /**
-   * Reads the topic with a new group, from the given offsets (default 0) to at least its current end. Reports each
-   * offset once, in order within its partition. Resolves to the next offsets.
+   * Reads the topic from the given offsets (default 0) to at least its current end. Reports each offset once, in order
+   * within its partition. Resolves to the next offsets.
    */
-  async read(
+  read(
     { topic, run, from }: { topic: string; run: string; from: ReadonlyMap<number, number> },
     onRecord: (record: ConsumedRecord) => void,
   ): Promise<Map<number, number>> {
-    const ends = await this.#endOffsets(topic);
-    const next = new Map([...ends.keys()].map((partition) => [partition, from.get(partition) ?? 0]));
-    const consumer = await this.consumer(`${topic}-reader-${performance.now()}`);
-    await consumer.subscribe({ topic, fromBeginning: true });
-    await consumer.run({
-      eachBatch: async ({ batch: { partition, messages } }) => {
-        this.#options.onRead?.(messages.length);
-        for (const message of messages) {
-          const offset = Number(message.offset);
-          // A redelivery is not a duplicate in the log.
-          if (offset < next.get(partition)!) continue;
-          next.set(partition, offset + 1);
-          const record = readRecord(message, run);
-          onRecord({ id: record?.id ?? -1, topic, partition, offset, intact: record?.intact ?? false });
-        }
-      },
-    });
-    for (const [partition, offset] of from) consumer.seek({ topic, partition, offset: String(offset) });
-    const left = [...ends].reduce((sum, [partition, end]) => sum + end - (from.get(partition) ?? 0), 0);
-    const timeoutMs = CONSUME_MS_MAX + (1000 * left) / CONSUMED_PER_SECOND_MIN;
-    const what = `a consumer to reach the end of ${topic}`;
-    await waitFor({ what, timeoutMs, signal: this.#options.signal }, async () =>
-      [...ends].every(([partition, end]) => next.get(partition)! >= end) ? true : undefined,
-    );
-    await consumer.disconnect();
-    return next;
-  }
-
-  /** Returns the high watermark of each partition. */
-  #endOffsets(topic: string): Promise<Map<number, number>> {
-    return this.#administer(async (admin) => {
-      const partitions = await admin.fetchTopicOffsets(topic);
-      return new Map(partitions.map(({ partition, high }) => [partition, Number(high)]));
+    const read = { topic, from, ackedEnds: new Map(this.#ackedEnds.get(topic)), signal: this.#options.signal };
+    return readLog(this.#brokers, read, (partition, messages) => {
+      this.#options.onRead?.(messages.length);
+      for (const message of messages) {
+        const record = readRecord(message, run);
+        onRecord({ id: record?.id ?? -1, topic, partition, offset: message.offset, intact: record?.intact ?? false });
+      }
     });
   }
 
-  async #administer<Result>(work: (admin: Admin) => Promise<Result>): Promise<Result> {
-    const admin = this.#kafka.admin();
-    await admin.connect();
-    try {
-      return await work(admin);
-    } finally {
-      await admin.disconnect();
-    }
-  }
-
-  #connect(brokers: string[], requestTimeout: number): Kafka {
+  async #connect(servers = this.#options.bootstrapServers, requestTimeout = REQUEST_MS_MAX): Promise<Kafka> {
     return new Kafka({
-      ...secured(this.#options.security),
-      clientId: "chronik-chaos",
-      brokers,
+      ...(await kafkaJsSecurity(this.#options)),
+      clientId: CLIENT_ID,
+      brokers: [...servers],
       retry: RETRY,
       requestTimeout,
       connectionTimeout: CONNECT_MS_MAX,
@@ -229,24 +243,15 @@ export class KafkaClient {
     this.#errorsInARowMax = Math.max(this.#errorsInARowMax, retryCount + 1);
   }
 
-  /** Disconnects all clients. */
-  async close(): Promise<void> {
-    await Promise.allSettled(this.#disconnects.map((disconnect) => disconnect()));
+  /** Disconnects the producers and consumers. It gives up after a while, as KafkaJS may wait for a node forever. */
+  async disconnect(): Promise<void> {
+    const limit = { what: "KafkaJS to disconnect", timeoutMs: REQUEST_MS_MAX };
+    await Promise.allSettled(this.#disconnects.splice(0).map((disconnect) => within(limit, disconnect())));
   }
-}
 
-function timed(producer: Producer, onAcked: (records: number, tookMs: number) => void): Producer {
-  const send: Producer["send"] = async (record) => {
-    const sentMs = performance.now();
-    const results = await producer.send(record);
-    onAcked(record.messages.length, performance.now() - sentMs);
-    return results;
-  };
-  return { ...producer, send };
-}
-
-function secured(security: ClientSecurity | undefined): Pick<KafkaConfig, "ssl" | "sasl"> {
-  if (security === undefined) return {};
-  const { ca, user, password } = security;
-  return { ssl: { ca }, sasl: { mechanism: "scram-sha-512", username: user, password } };
+  /** Closes all connections. */
+  close(): Promise<void> {
+    this.#brokers.close();
+    return this.disconnect();
+  }
 }

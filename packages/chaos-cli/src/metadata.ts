@@ -1,5 +1,7 @@
 import { metadata } from "@chronik/kafka-protocol";
-import { type Address, decodeResponse, encodeRequest, sendRequest } from "./wire.ts";
+import type { Address } from "./address.ts";
+import { toPartitionMetadata } from "./partition-metadata.ts";
+import { decodeResponse, encodeRequest, sendRequest } from "./wire.ts";
 
 /** A partition as reported in a Metadata response. */
 export interface PartitionMetadata {
@@ -78,18 +80,6 @@ export function decodeMetadataResponse(bytes: Buffer): MetadataResponse {
   return {
     brokerIds: brokers.map(({ nodeId }) => nodeId).sort((a, b) => a - b),
     controllerId,
-    topics: topics.map(({ errorCode, partitions }) => ({
-      errorCode,
-      partitions: partitions
-        .map((partition) => ({
-          errorCode: partition.errorCode,
-          partition: partition.partitionIndex,
-          leader: partition.leaderId,
-          leaderEpoch: partition.leaderEpoch,
-          replicas: partition.replicaNodes,
-          isr: partition.isrNodes,
-        }))
-        .sort((a, b) => a.partition - b.partition),
-    })),
+    topics: topics.map(({ errorCode, partitions }) => ({ errorCode, partitions: toPartitionMetadata(partitions) })),
   };
 }

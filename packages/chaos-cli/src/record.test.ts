@@ -1,18 +1,16 @@
-import type { KafkaMessage } from "kafkajs";
 import { describe, expect, it } from "vitest";
 import { makeRecord, readRecord } from "./record.ts";
+import type { CommittedRecord } from "./transactions/committed-fetch.ts";
 
-function delivered(id: number, change: Partial<KafkaMessage> = {}): KafkaMessage {
+function delivered(id: number, change: Partial<CommittedRecord> = {}): CommittedRecord {
   const { key, value, headers } = makeRecord(id, "r");
   return {
     key: typeof key === "string" ? Buffer.from(key) : null,
-    value: Buffer.from(value),
-    headers: Object.fromEntries(Object.entries(headers ?? {}).map(([name, text]) => [name, Buffer.from(String(text))])),
-    timestamp: "0",
-    attributes: 0,
-    offset: "0",
+    value,
+    headers: Object.entries(headers ?? {}).map(([name, text]) => ({ key: name, value: Buffer.from(String(text)) })),
+    offset: 0,
     ...change,
-  } as KafkaMessage;
+  };
 }
 
 describe("readRecord", () => {
@@ -27,13 +25,13 @@ describe("readRecord", () => {
 
   it("detects a changed key or header", () => {
     expect(readRecord(delivered(6, { key: null }), "r")).toEqual({ id: 6, intact: false });
-    expect(readRecord(delivered(6, { headers: {} }), "r")).toEqual({ id: 6, intact: false });
+    expect(readRecord(delivered(6, { headers: [] }), "r")).toEqual({ id: 6, intact: false });
     expect(readRecord(delivered(1, { key: Buffer.from("k") }), "r")).toEqual({ id: 1, intact: false });
   });
 
   it("ignores records of other runs", () => {
     expect(readRecord(delivered(1), "other")).toBeUndefined();
-    expect(readRecord(delivered(1, { value: null }), "r")).toBeUndefined();
-    expect(readRecord(delivered(1, { value: Buffer.from("record x") }), "r")).toBeUndefined();
+    expect(readRecord(delivered(1, { value: "" }), "r")).toBeUndefined();
+    expect(readRecord(delivered(1, { value: "record x" }), "r")).toBeUndefined();
   });
 });

@@ -1,12 +1,17 @@
 /** Prints what a scenario does, step by step. */
 export class Steps {
   readonly #print: (line: string) => void;
-  readonly #count: number;
+  #count: number;
   #done = 0;
 
   constructor(options: { count: number; print: (line: string) => void }) {
     this.#count = options.count;
     this.#print = options.print;
+  }
+
+  /** Adds steps that depend on the size of the cluster. */
+  extend(count: number): void {
+    this.#count += count;
   }
 
   /** Prints the next step as `[2/7] …`. */

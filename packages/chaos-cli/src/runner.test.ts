@@ -5,7 +5,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import type { RunResult } from "./report.ts";
-import { type RunnerOptions, runScenario } from "./runner.ts";
+import { runScenario } from "./runner.ts";
+import type { RunnerOptions } from "./runner-options.ts";
 import type { RunContext, Scenario } from "./scenario/scenario.ts";
 
 let directory: string;

@@ -18,7 +18,7 @@ export class Traffic {
   readonly #options: TrafficOptions;
   readonly #acks: Acks;
   readonly #senders: readonly PartitionProducer[];
-  readonly #audit = new Audit();
+  readonly #audit: Audit;
   #read: ReadonlyMap<number, number> = new Map();
 
   private constructor(
@@ -28,6 +28,7 @@ export class Traffic {
   ) {
     this.#client = client;
     this.#options = options;
+    this.#audit = new Audit(client);
     this.#acks = parts.acks;
     this.#senders = parts.senders;
   }
@@ -76,7 +77,7 @@ export class Traffic {
   async close(): Promise<Verdict> {
     this.abandon();
     await this.#done();
-    const audit = new Audit();
+    const audit = new Audit(this.#client);
     const { topic, run } = this.#options;
     await this.#client.read({ topic, run, from: new Map() }, (record) => audit.read(record));
     return audit.verdict(this.#acks);

@@ -89,3 +89,11 @@ it("formatIds collapses ranges and limits its length", () => {
   const scattered = Array.from({ length: 30 }, (_, index) => index * 2);
   expect(formatIds(scattered)).toBe("0, 2, 4, 6, 8, 10, 12, 14, 16, 18, … (30 in all)");
 });
+
+it("with acks=1, a retry's duplicates and reordering pass, but a loss does not", () => {
+  const acked = [0, 1, 2].map((id) => ({ id, partition: 0 }));
+  const read = (...ids: number[]) => ids.map((id, offset) => ({ id, partition: 0, offset, intact: true }));
+  expect(judge(acked, read(1, 0, 1, 2), { acks: 1 }).passed).toBe(true);
+  expect(judge(acked, read(1, 0, 1, 2)).passed).toBe(false);
+  expect(judge(acked, read(0, 0, 2), { acks: 1 })).toMatchObject({ passed: false, missing: [1], duplicated: [] });
+});

@@ -111,6 +111,11 @@ export class Acks {
 
 type ReadProblem = "duplicated" | "outOfOrder" | "damaged";
 
+export interface AuditOptions {
+  /** With 1, producers are not idempotent, so their retries may duplicate and reorder records. Default "all". */
+  readonly acks?: "all" | 1;
+}
+
 /**
  * Checks that each acknowledged record is read exactly once, in send order within its partition. An unacknowledged
  * record may be absent, but if present it must also be unique and in order.
@@ -123,6 +128,11 @@ export class Audit {
   readonly #locations = new Locations();
   /** Where each id was first read. */
   readonly #offsets = new OffsetsById();
+  readonly #isIdempotent: boolean;
+
+  constructor({ acks }: AuditOptions = {}) {
+    this.#isIdempotent = acks !== 1;
+  }
 
   /** Call once per offset, in order within each partition. A record that no producer sent has the id −1. */
   read(record: ConsumedRecord): void {
@@ -167,16 +177,21 @@ export class Audit {
   }
 
   #note(problem: ReadProblem, record: ConsumedRecord): void {
+    if (problem !== "damaged" && !this.#isIdempotent) return;
     this.#ids[problem].push(record.id);
     this.#locations.add(problem, record);
   }
 }
 
 /** Verifies a complete list of consumed records, in any delivery order, against the acknowledged ones. */
-export function judge(acked: readonly AckedRecord[], consumed: readonly ConsumedRecord[]): Verdict {
+export function judge(
+  acked: readonly AckedRecord[],
+  consumed: readonly ConsumedRecord[],
+  options?: AuditOptions,
+): Verdict {
   const acks = new Acks();
   for (const record of acked) acks.add(record);
-  const audit = new Audit();
+  const audit = new Audit(options);
   for (const record of [...consumed].sort((a, b) => a.offset - b.offset)) audit.read(record);
   return audit.verdict(acks);
 }

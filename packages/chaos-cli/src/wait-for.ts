@@ -6,10 +6,15 @@ export interface Wait {
   readonly what: string;
   readonly timeoutMs: number;
   readonly signal?: AbortSignal | undefined;
+  /** Pause between two polls. Default 10. */
+  readonly pollMs?: number | undefined;
 }
 
+/** An error that no retry can fix. */
+export class FatalError extends Error {}
+
 /**
- * Polls until the callback returns a value other than undefined.
+ * Polls until the callback returns a value other than undefined, or throws a {@link FatalError}.
  *
  * @throws Error on timeout, naming what was awaited and the last error.
  */
@@ -23,10 +28,11 @@ export async function waitFor<Result>(options: Wait, poll: () => Promise<Result 
       if (result !== undefined) return result;
       lastError = undefined;
     } catch (error) {
+      if (error instanceof FatalError) throw error;
       lastError = error;
     }
     if (performance.now() >= deadlineMs) break;
-    await sleep(POLL_MS);
+    await sleep(options.pollMs ?? POLL_MS);
   }
   const why = lastError instanceof Error ? ` (${lastError.message})` : "";
   throw new Error(`timed out after ${options.timeoutMs / 1000} s waiting for ${options.what}${why}`);

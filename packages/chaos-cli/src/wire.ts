@@ -1,15 +1,8 @@
 /** Sends the requests that KafkaJS cannot make, or would cache or retry. */
 import type { Socket } from "node:net";
 import * as protocol from "@chronik/kafka-protocol";
+import type { Address } from "./address.ts";
 import { type ClientSecurity, openSocket } from "./security/client-security.ts";
-
-/** A node's client address. */
-export interface Address {
-  readonly host: string;
-  readonly port: number;
-  /** Set if the listener uses TLS and SASL. */
-  readonly security?: ClientSecurity | undefined;
-}
 
 /** One version of an API. */
 export interface ApiVersion<Api extends protocol.AnyApi> {

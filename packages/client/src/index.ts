@@ -24,7 +24,7 @@ export {
 export { type RegistrySettings, registrySettings } from "./command-config/registry-settings.ts";
 export * from "./configs/configs.ts";
 export type { Advice } from "./connection/advice.ts";
-export type { RequestOptions } from "./connection/connection.ts";
+export { Connection, type RequestOptions } from "./connection/connection.ts";
 export { FrameReader } from "./connection/frame-reader.ts";
 // Consumer groups and share groups.
 export {

@@ -1,7 +1,7 @@
 import { connect, type Socket } from "node:net";
+import type { Address } from "../address.ts";
 import { encodeProduceRequest } from "../produce.ts";
 import { encodeCommittedFetch } from "../transactions/committed-fetch.ts";
-import type { Address } from "../wire.ts";
 
 /** The number of connections of each kind. */
 export interface CrowdSizes {

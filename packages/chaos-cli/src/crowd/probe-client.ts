@@ -1,9 +1,10 @@
 import { connect, type Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
+import type { Address } from "../address.ts";
 import { encodeProduceRequest, readBaseOffset } from "../produce.ts";
 import { decodeCommittedFetch, encodeCommittedFetch } from "../transactions/committed-fetch.ts";
 import { within } from "../wait-for.ts";
-import { type Address, exchange } from "../wire.ts";
+import { exchange } from "../wire.ts";
 
 const VALUE_BYTES = 1000;
 const PAUSE_MS = 20;

@@ -1,77 +1,82 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { AckedProducer } from "../acked-producer.ts";
-import { NODE_IDS } from "../cluster.ts";
+import { Cluster } from "../cluster.ts";
+import type { ClusterUnderTest } from "../cluster-under-test.ts";
 import { Load } from "../load.ts";
 import { ms, type RunResult } from "../report.ts";
 import { formatVerdict, judge } from "../verdict.ts";
 import { waitFor } from "../wait-for.ts";
 import { CommittingConsumer } from "./committing-consumer.ts";
-import type { RunContext, Scenario } from "./scenario.ts";
+import { type PortableContext, type PortableScenario, prepareCluster } from "./scenario.ts";
 
 /** Minimum numbers of acknowledged records and offset commits before the kill. */
 const ACKED_MIN = 200;
 const COMMITS_MIN = 10;
-const WARM_UP_MS_MAX = 60_000;
-const LEADER_MS_MAX = 30_000;
 /** The load continues briefly after the restart, with the producer's existing sequence numbers. */
 const POST_RESTART_MS = 500;
 
-/** Kills all three nodes at once under load, and verifies that everything acknowledged survives the restart. */
-export const cold: Scenario = { name: "cold", stepCount: 6, measure: "restart to first new ack", run };
+/** Kills all nodes at once under load, and verifies that everything acknowledged survives the restart. */
+export const cold: PortableScenario = {
+  name: "cold",
+  stepCount: 6,
+  measure: "restart to first new ack",
+  impact: "kills ALL nodes at once, and starts them again",
+  commands: ["kill", "start"],
+  run,
+};
 
-async function run({ cluster, client, steps, run: name, signal }: RunContext): Promise<RunResult> {
-  const topic = `cold-${name}`;
+async function run(context: PortableContext): Promise<RunResult> {
+  const { cluster, client, steps, run: name, prefix = "", signal } = context;
+  const topic = `${prefix}cold-${name}`;
   const groupId = `${topic}-group`;
-  steps.step(`start three nodes: ${cluster.bootstrapServers.join(", ")}`);
-  await cluster.start();
+  await prepareCluster(context);
   await client.createTopic(topic);
+  await cluster.waitForSync(topic);
 
   const producer = new AckedProducer(await client.producer(), { topic, run: name });
   const load = new Load(producer);
   const commits = await CommittingConsumer.start(await client.consumer(groupId), topic);
-  const warm = { what: "records to be acknowledged and offsets to be committed", timeoutMs: WARM_UP_MS_MAX, signal };
+  const warm = { what: "records to be acknowledged and offsets to be committed", timeoutMs: cluster.waitMsMax, signal };
   await waitFor(warm, async () => (load.countAcked() >= ACKED_MIN && commits.count >= COMMITS_MIN ? true : undefined));
   const termBefore = await largestTerm(cluster);
-  const before = await cluster.waitForPartition(topic, leads(topic));
+  const before = (await cluster.waitForSync(topic))[0]!;
   steps.step(`${load.countAcked()} records acknowledged, offset ${commits.acknowledged} committed; the load continues`);
 
   await cluster.kill();
   commits.freeze();
   const { acknowledged, attempted } = commits;
   const ackedBefore = load.countAcked();
-  steps.step(`kill -9 of all three at once, with ${ackedBefore} records acknowledged`);
+  steps.step(`kill -9 of all nodes at once, with ${ackedBefore} records acknowledged`);
 
   const restartedMs = performance.now();
   await cluster.start();
   const readyMs = performance.now() - restartedMs;
-  await waitFor({ what: "a new ack", timeoutMs: WARM_UP_MS_MAX, signal }, async () =>
+  await waitFor({ what: "a new ack", timeoutMs: cluster.waitMsMax, signal }, async () =>
     load.countAcked() > ackedBefore ? true : undefined,
   );
   const tookMs = performance.now() - restartedMs;
   steps.step(`restarted: all ready after ${ms(readyMs)}, first new ack after ${ms(tookMs)}`);
 
-  // KafkaJS does not retry this request while the restarted coordinator is still loading its offsets.
-  const loaded = { what: "the group coordinator to load its offsets", timeoutMs: WARM_UP_MS_MAX, signal };
+  const loaded = { what: "the group coordinator to load its offsets", timeoutMs: cluster.waitMsMax, signal };
   const committed = await waitFor(loaded, () => client.committedOffset(topic, groupId));
   const termAfter = await largestTerm(cluster);
-  const after = await cluster.waitForPartition(topic, leads(topic));
+  const after = (await cluster.waitForSync(topic))[0]!;
   const problems = [
     ...(committed < acknowledged || committed > attempted
       ? [`the group's offset for ${topic} partition 0 is ${committed}, but ${acknowledged} was committed`]
       : []),
-    ...(termAfter < termBefore ? [`the term went back from ${termBefore} to ${termAfter}`] : []),
+    ...((termAfter ?? 0) < (termBefore ?? 0) ? [`the term went back from ${termBefore} to ${termAfter}`] : []),
     ...(after.leaderEpoch <= before.leaderEpoch
       ? [`the leader epoch went from ${before.leaderEpoch} to ${after.leaderEpoch}`]
       : []),
   ];
-  const kept =
-    `committed offset ${committed}, term ${termBefore} → ${termAfter}, leader epoch ` +
-    `${before.leaderEpoch} → ${after.leaderEpoch}`;
+  const terms = termBefore === undefined ? "" : `term ${termBefore} → ${termAfter}, `;
+  const kept = `committed offset ${committed}, ${terms}leader epoch ${before.leaderEpoch} → ${after.leaderEpoch}`;
   steps.step(problems.length === 0 ? `preserved: ${kept}` : `NOT preserved: ${problems.join("; ")}`);
 
   await sleep(POST_RESTART_MS, undefined, { signal });
   await load.stop();
-  const verdict = judge(producer.acked, await client.consumeAll(topic, name));
+  const verdict = judge(producer.acked, await client.consumeAll(topic, name), client);
   steps.step(`consumed all: ${formatVerdict(verdict)}`);
   return {
     passed: verdict.passed && problems.length === 0,
@@ -92,14 +97,8 @@ async function run({ cluster, client, steps, run: name, signal }: RunContext): P
   };
 }
 
-function leads(topic: string) {
-  return {
-    what: `a leader of ${topic}`,
-    timeoutMs: LEADER_MS_MAX,
-    is: ({ leader }: { leader: number }) => leader > 0,
-  };
-}
-
-async function largestTerm(cluster: RunContext["cluster"]): Promise<number> {
-  return Math.max(...(await Promise.all(NODE_IDS.map((nodeId) => cluster.raftTerm(nodeId)))));
+/** Returns undefined for a cluster that was already running, because the term is read from Chronik's admin listener. */
+async function largestTerm(cluster: ClusterUnderTest): Promise<number | undefined> {
+  if (!(cluster instanceof Cluster)) return undefined;
+  return Math.max(...(await Promise.all(cluster.nodeIds.map((nodeId) => cluster.raftTerm(nodeId)))));
 }

@@ -17,6 +17,11 @@ export class CommittingConsumer {
   /** Resolves when the consumer is running. */
   static async start(consumer: Consumer, topic: string): Promise<CommittingConsumer> {
     const committing = new CommittingConsumer(consumer);
+    // `commitOffsets` also resolves if KafkaJS has dropped the commit, so only this event proves an acknowledgment.
+    consumer.on(consumer.events.COMMIT_OFFSETS, ({ payload }) => {
+      committing.acknowledged = Number(payload.topics[0]!.partitions[0]!.offset);
+      committing.count++;
+    });
     await consumer.subscribe({ topic, fromBeginning: true });
     await consumer.run({
       autoCommit: false,
@@ -34,7 +39,5 @@ export class CommittingConsumer {
     if (this.#frozen) return;
     this.attempted = offset;
     await this.#consumer.commitOffsets([{ topic, partition, offset: String(offset) }]);
-    this.acknowledged = offset;
-    this.count++;
   }
 }

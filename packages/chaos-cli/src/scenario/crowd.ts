@@ -1,10 +1,11 @@
+import type { Address } from "../address.ts";
 import type { CrowdOptions, CrowdSizes } from "../crowd/crowd.ts";
 import { ProbeClient } from "../crowd/probe-client.ts";
 import { RemoteCrowd, requireFiles } from "../crowd/remote-crowd.ts";
 import { megabytes } from "../process-usage.ts";
 import { encodeProduceRequest, readBaseOffset } from "../produce.ts";
 import type { RunResult } from "../report.ts";
-import { type Address, sendRequest } from "../wire.ts";
+import { sendRequest } from "../wire.ts";
 import type { RunContext, Scenario } from "./scenario.ts";
 
 const PROBE_CLIENTS = 20;

@@ -9,6 +9,12 @@ class FakeCluster {
   readonly done: string[] = [];
   readonly down = new Set<number>();
   unclean: string[] = [];
+  readonly external = {
+    network: {
+      disconnect: async (nodeId: number) => void this.down.add(nodeId),
+      reconnect: async (nodeId: number) => void this.down.delete(nodeId),
+    },
+  };
 
   async start(nodeIds: readonly number[]): Promise<void> {
     this.done.push(`start ${nodeIds}`);
@@ -27,10 +33,12 @@ class FakeCluster {
   }
 
   pause(nodeId: number): void {
+    this.done.push(`pause ${nodeId}`);
     this.down.add(nodeId);
   }
 
   resume(nodeId: number): void {
+    this.done.push(`resume ${nodeId}`);
     this.down.delete(nodeId);
   }
 }
@@ -38,7 +46,8 @@ class FakeCluster {
 function inject(name: string, cluster = new FakeCluster()) {
   const fault = FAULTS.find((each) => each.name === name)!;
   const random = new SeededRandom(5);
-  const context = { cluster: cluster as unknown as Cluster, random, leader: 2, sleep: async () => {} };
+  const target = { topic: "t", partition: 0, leader: 2, replicas: [1, 2, 3] };
+  const context = { cluster: cluster as unknown as Cluster, random, ...target, sessionMs: 0, sleep: async () => {} };
   return { cluster, killed: fault.inject(context) };
 }
 
@@ -61,6 +70,12 @@ describe("a fault", () => {
     expect([...cluster.down]).toEqual([]);
   });
 
+  it("lets suspended followers take over before their killed leader returns", async () => {
+    const { cluster, killed } = inject("kill -9 of a leader whose followers are suspended");
+    await killed;
+    expect(cluster.done).toEqual(["pause 1", "pause 3", "kill 2", "resume 1", "resume 3", "start 2"]);
+  });
+
   it("fails if a node does not stop cleanly", async () => {
     const cluster = new FakeCluster();
     cluster.unclean = ["node 1 (exit code 1)"];
@@ -80,4 +95,9 @@ it("every fault is chosen according to its weight, and deterministically for a s
   const count = (name: string) => chosen.filter((each) => each === name).length;
   expect(count("kill -9 of a leader")).toBeGreaterThan(count("restart loop"));
   expect(choose(1)).toEqual(chosen);
+});
+
+it.each([undefined, {}, { network: {} }])("seed 2 starts with the fault that the README promises (%j)", (external) => {
+  const faults = FAULTS.filter((fault) => fault.isPossible?.({ external } as Cluster) ?? true);
+  expect(chooseFault(new SeededRandom(2), faults).name).toBe("kill -9 of a leader whose followers are suspended");
 });

@@ -2,8 +2,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { SeededRandom } from "@chronik/testkit";
 import { median, ms } from "../report.ts";
 import { VerdictError } from "../verdict.ts";
-import { chooseFault, type Fault, type FaultContext } from "./faults.ts";
-import type { RunContext } from "./scenario.ts";
+import { chooseFault, type Fault, type FaultContext, SHORT_SESSION_MS } from "./faults.ts";
+import type { PortableContext, PortableScenario } from "./scenario.ts";
 
 /** New records are verified after this many kills. */
 const KILLS_PER_AUDIT = 50;
@@ -42,20 +42,35 @@ export interface Workload<Context, Verdict> {
   formatProgress(): string;
 }
 
+/** Describes random faults to the operator of a cluster. */
+export function randomFaultsOf({ kills }: FaultOptions): Pick<PortableScenario, "impact" | "commands"> {
+  return {
+    impact: `kills, suspends and restarts nodes at random, up to THREE AT ONCE, until it has made ${kills} kills`,
+    commands: ["kill", "stop", "start", "pause", "resume", "disconnect", "reconnect"],
+  };
+}
+
 /** Injects random faults until enough processes have been killed, and prints the results as one step. */
 export async function injectFaults<Context, Verdict extends { readonly passed: boolean }>(
-  { cluster, steps, signal }: RunContext,
+  { cluster, steps, signal }: PortableContext,
   { kills, seed }: FaultOptions,
   workload: Workload<Context, Verdict>,
 ): Promise<{ results: FaultResult[]; killed: number; longestGapMs: number }> {
   const random = new SeededRandom(seed);
-  const context = { cluster, random, sleep: (durationMs: number) => sleep(durationMs, undefined, { signal }) };
+  const context: FaultContext = {
+    cluster,
+    random,
+    sessionMs: cluster.external?.sessionTimeoutMs ?? SHORT_SESSION_MS,
+    sleep: (durationMs) => sleep(durationMs, undefined, { signal }),
+  };
+  const faults = workload.faults.filter((fault) => fault.isPossible?.(cluster) ?? true);
   const results: FaultResult[] = [];
   let killed = 0;
   let audited = 0;
   let printedMs = performance.now();
   while (killed < kills) {
-    const fault = chooseFault(random, workload.faults);
+    await cluster.waitForHealth();
+    const fault = chooseFault(random, faults);
     const result = await workload.inject(fault, context).catch((error: Error) => {
       throw new Error(`${killed} killed, then ${fault.name}: ${error.message}`, { cause: error });
     });
@@ -73,7 +88,7 @@ export async function injectFaults<Context, Verdict extends { readonly passed: b
     steps.progress(`${killed} of ${kills} killed, ${workload.formatProgress()}`);
   }
   steps.step(`killed ${killed} processes; ${workload.measure}, by fault:`);
-  for (const line of formatFaultResults(workload.faults, results)) steps.progress(line);
+  for (const line of formatFaultResults(faults, results)) steps.progress(line);
   return { results, killed, longestGapMs: Math.max(...results.map(({ gapMs }) => gapMs)) };
 }
 

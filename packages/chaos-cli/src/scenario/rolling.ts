@@ -5,7 +5,13 @@ import { median, ms, type RunResult } from "../report.ts";
 import { Traffic } from "../traffic.ts";
 import { formatVerdict } from "../verdict.ts";
 import { waitFor } from "../wait-for.ts";
-import type { RunContext, Scenario } from "./scenario.ts";
+import {
+  type PortableContext,
+  type PortableScenario,
+  prepareCluster,
+  type RunContext,
+  type Scenario,
+} from "./scenario.ts";
 
 const PARTITION_COUNT = 6;
 /** Roughly how long KafkaJS retries with its default settings (five retries). */
@@ -23,53 +29,77 @@ export interface RollingOptions {
 }
 
 /** Restarts each node in turn under load, optionally upgrading it. Producers may retry, but none may fail. */
-export function rolling(options: RollingOptions): Scenario {
-  return {
+export function rolling({ rounds, from, rollback }: RollingOptions): Scenario | PortableScenario {
+  const scenario = {
     name: "rolling",
-    stepCount: 3 + options.rounds * 3 + (options.from === undefined ? 0 : options.rollback ? 8 : 1),
-    minutesMax: 5 + (options.rounds + (options.rollback ? 2 : 0)) * 5,
+    minutesMax: 5 + (rounds + (rollback ? 2 : 0)) * 5,
     measure: "longest gap in a partition's acknowledgments",
-    run: (context) => run(context, options),
+  };
+  if (from !== undefined) {
+    const stepCount = 3 + rounds * 3 + (rollback ? 8 : 1);
+    return { ...scenario, stepCount, run: (context: RunContext) => upgrade(context, { rounds, from, rollback }) };
+  }
+  return {
+    ...scenario,
+    stepCount: 3 + rounds * 3,
+    impact: `stops and starts each node in turn${rounds > 1 ? `, ${rounds} times` : ""}`,
+    commands: ["stop", "start"],
+    async run(context: PortableContext) {
+      context.steps.extend(rounds * (context.cluster.nodeIds.length - 3));
+      await prepareCluster(context);
+      return underLoad(context, async (restartAll) => {
+        for (let round = 0; round < rounds; round++) await restartAll();
+      });
+    },
   };
 }
 
-async function run(context: RunContext, { rounds, from, rollback }: RollingOptions): Promise<RunResult> {
-  const { cluster, client, steps, run: name, signal } = context;
-  const topic = `rolling-${name}`;
-  steps.step(
-    `start three nodes${from === undefined ? "" : ` of ${from.at(-1)}`}: ${cluster.bootstrapServers.join(", ")}`,
-  );
+async function upgrade(context: RunContext, { rounds, from, rollback }: RollingOptions): Promise<RunResult> {
+  const { cluster, client, steps, run: name } = context;
   cluster.install(from);
-  await cluster.start();
+  await prepareCluster(context, ` of ${from!.at(-1)}`);
   cluster.install();
+  const transactionsTopic = `rolling-${name}-transactions`;
+  await client.createTopic(transactionsTopic);
+  const tryTransaction = () => showTransaction(context, transactionsTopic);
+  return underLoad(context, async (restartAll) => {
+    if (rollback) {
+      await restartAll(tryTransaction);
+      cluster.install(from);
+      await restartAll(tryTransaction);
+      cluster.install();
+      steps.step("rolled back: all nodes run the earlier version again");
+    }
+    for (let round = 0; round < rounds; round++) await restartAll(round === 0 ? tryTransaction : undefined);
+    steps.step(`upgraded: the nodes agree on feature level ${await finalize(context)}`);
+    const rejection = await tryTransaction();
+    if (rejection !== null) throw new Error(`a transactional producer was rejected after the upgrade: ${rejection}`);
+  });
+}
+
+/** Restarts each node once, and calls `before` ahead of each restart. */
+type RestartAll = (before?: () => Promise<unknown>) => Promise<void>;
+
+/** Produces while `work` restarts nodes, and then verifies the records and the gaps. */
+async function underLoad(
+  context: PortableContext,
+  work: (restartAll: RestartAll) => Promise<void>,
+): Promise<RunResult> {
+  const { cluster, client, steps, run: name, prefix = "", signal } = context;
+  const topic = `${prefix}rolling-${name}`;
   await client.createTopic(topic, PARTITION_COUNT);
-  const transactionsTopic = `${topic}-transactions`;
-  if (from !== undefined) await client.createTopic(transactionsTopic);
   await cluster.waitForSync(topic);
   const traffic = await Traffic.start(client, { topic, run: name, partitionCount: PARTITION_COUNT, signal });
   try {
     await traffic.flows();
     steps.step(`${PARTITION_COUNT} partitions are accepting records`);
     const restarts: Restart[] = [];
-    const restartAll = async (isMixed: boolean) => {
+    await work(async (before) => {
       for (const nodeId of cluster.nodeIds) {
-        if (isMixed) await showTransaction(context, transactionsTopic);
+        await before?.();
         restarts.push(await restart(context, { topic, traffic, nodeId }));
       }
-    };
-    if (from !== undefined && rollback) {
-      await restartAll(true);
-      cluster.install(from);
-      await restartAll(true);
-      cluster.install();
-      steps.step("rolled back: all nodes run the earlier version again");
-    }
-    for (let round = 0; round < rounds; round++) await restartAll(from !== undefined && round === 0);
-    if (from !== undefined) {
-      steps.step(`upgraded: the nodes agree on feature level ${await finalize(context)}`);
-      const rejection = await showTransaction(context, transactionsTopic);
-      if (rejection !== null) throw new Error(`a transactional producer was rejected after the upgrade: ${rejection}`);
-    }
+    });
     const verdict = await traffic.close();
     const gaps = restarts.map(({ gapMs }) => gapMs);
     const worstMs = Math.max(...gaps);
@@ -109,9 +139,10 @@ interface Restart {
 }
 
 async function restart(
-  { cluster, steps }: RunContext,
+  { cluster, steps }: PortableContext,
   { topic, traffic, nodeId }: { topic: string; traffic: Traffic; nodeId: number },
 ): Promise<Restart> {
+  await cluster.waitForHealth();
   const led = (await cluster.waitForSync(topic)).filter(({ leader }) => leader === nodeId).length;
   traffic.takeLongestGapMs();
   const stoppingMs = performance.now();

@@ -1,4 +1,5 @@
 import type { Cluster } from "../cluster.ts";
+import type { ClusterUnderTest } from "../cluster-under-test.ts";
 import type { KafkaClient } from "../kafka-client.ts";
 import type { RunResult, Steps } from "../report.ts";
 
@@ -28,4 +29,42 @@ export interface Scenario {
   readonly measure: string;
   /** Runs the scenario on a cluster that is not started yet. @throws Error if it cannot be completed. */
   run(context: RunContext): Promise<RunResult>;
+}
+
+/** The context of a run on any cluster. */
+export interface PortableContext extends Omit<RunContext, "cluster"> {
+  readonly cluster: ClusterUnderTest;
+  /** The names of the run's topics, groups and transactional ids start with this. */
+  readonly prefix?: string;
+}
+
+/** A scenario that needs only the Kafka protocol, and so can also test a cluster that is already running. */
+export interface PortableScenario extends Scenario {
+  /** What the scenario does to the cluster, as a phrase that follows its name. The operator must agree to it. */
+  readonly impact: string;
+  /** The commands that the scenario may run. */
+  readonly commands: readonly NodeCommand[];
+  run(context: PortableContext): Promise<RunResult>;
+}
+
+/** A command of the cluster file. */
+export type NodeCommand = "kill" | "stop" | "start" | "pause" | "resume" | "disconnect" | "reconnect";
+
+export function isPortable(scenario: Scenario): scenario is PortableScenario {
+  return "impact" in scenario;
+}
+
+/** Explains why a scenario cannot test a running cluster. */
+export function needsChronik(name: string): string {
+  return (
+    `${name} needs Chronik nodes that it starts itself, so it cannot test a running cluster; remove --cluster, or ` +
+    "choose failover, cold, soak, transactions, or rolling without --from"
+  );
+}
+
+/** Starts the nodes unless they are already running, as the first step of a run. */
+export async function prepareCluster({ cluster, steps }: PortableContext, version = ""): Promise<void> {
+  if (cluster.external) return steps.step(`use the running nodes ${cluster.nodeIds.join(", ")}`);
+  steps.step(`start three nodes${version}: ${cluster.bootstrapServers.join(", ")}`);
+  await cluster.start();
 }

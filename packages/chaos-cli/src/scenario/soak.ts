@@ -2,8 +2,14 @@ import { ms, type RunResult } from "../report.ts";
 import { Traffic } from "../traffic.ts";
 import { formatVerdict, type Verdict } from "../verdict.ts";
 import { FAULTS, type PartitionFaultContext, SHORT_SESSION } from "./faults.ts";
-import { type FaultOptions, injectFaults, MINUTES_PER_KILL_MAX, type Workload } from "./random-faults.ts";
-import type { RunContext, Scenario } from "./scenario.ts";
+import {
+  type FaultOptions,
+  injectFaults,
+  MINUTES_PER_KILL_MAX,
+  randomFaultsOf,
+  type Workload,
+} from "./random-faults.ts";
+import { type PortableContext, type PortableScenario, prepareCluster } from "./scenario.ts";
 
 const PARTITION_COUNT = 4;
 const MEASURE = "longest gap in a partition's acknowledgments";
@@ -12,7 +18,7 @@ const MEASURE = "longest gap in a partition's acknowledgments";
  * Injects random faults under idempotent producers, and verifies that every acknowledged record is present once and in
  * order.
  */
-export function soak(options: FaultOptions): Scenario {
+export function soak(options: FaultOptions): PortableScenario {
   const minutesMax = 5 + options.kills * MINUTES_PER_KILL_MAX;
   return {
     name: "soak",
@@ -20,15 +26,15 @@ export function soak(options: FaultOptions): Scenario {
     minutesMax,
     overrides: [SHORT_SESSION],
     measure: MEASURE,
+    ...randomFaultsOf(options),
     run: (context) => run(context, options),
   };
 }
 
-async function run(context: RunContext, { kills, seed }: FaultOptions): Promise<RunResult> {
-  const { cluster, client, steps, run: name, signal } = context;
-  const topic = `soak-${name}`;
-  steps.step(`start three nodes: ${cluster.bootstrapServers.join(", ")}`);
-  await cluster.start();
+async function run(context: PortableContext, { kills, seed }: FaultOptions): Promise<RunResult> {
+  const { cluster, client, steps, run: name, prefix = "", signal } = context;
+  const topic = `${prefix}soak-${name}`;
+  await prepareCluster(context);
   await client.createTopic(topic, PARTITION_COUNT);
   await cluster.waitForSync(topic);
   const traffic = await Traffic.start(client, { topic, run: name, partitionCount: PARTITION_COUNT, signal });
@@ -36,9 +42,9 @@ async function run(context: RunContext, { kills, seed }: FaultOptions): Promise<
     faults: FAULTS,
     measure: MEASURE,
     async inject(fault, faultContext) {
-      const { leader } = faultContext.random.pick(await cluster.waitForSync(topic));
+      const { partition, leader, replicas } = faultContext.random.pick(await cluster.waitForSync(topic));
       traffic.takeLongestGapMs();
-      const killed = await fault.inject({ ...faultContext, leader });
+      const killed = await fault.inject({ ...faultContext, topic, partition, leader, replicas });
       const runningMs = performance.now();
       await cluster.waitForSync(topic);
       const syncMs = performance.now() - runningMs;

@@ -1,8 +1,9 @@
+import { formatAddress } from "@chronik/common";
 import { AckedProducer } from "../acked-producer.ts";
 import { ms, type RunResult } from "../report.ts";
 import { formatVerdict, judge } from "../verdict.ts";
 import { awaitSuccessor } from "./failover.ts";
-import type { RunContext, Scenario } from "./scenario.ts";
+import { type PortableContext, type PortableScenario, prepareCluster } from "./scenario.ts";
 
 const RECORDS_BEFORE = 50;
 const RECORDS_MEANWHILE = 50;
@@ -13,22 +14,24 @@ const FAILOVER_MS_MAX = 12_000;
  * Suspends a leader with SIGSTOP while its connections stay open, and resumes it after a failover with old requests
  * still in its sockets. It must not acknowledge them, because their records would be missing from the new leader's log.
  */
-export const stoppedLeader: Scenario = {
+export const stoppedLeader: PortableScenario = {
   name: "failover-stop",
   stepCount: 6,
   measure: "SIGSTOP to new leader",
+  impact: "suspends one node until its partition has a new leader",
+  commands: ["pause", "resume"],
   run,
 };
 
-async function run({ cluster, client, steps, run: name }: RunContext): Promise<RunResult> {
-  const topic = `stop-${name}`;
-  steps.step(`start three nodes: ${cluster.bootstrapServers.join(", ")}`);
-  await cluster.start();
+async function run(context: PortableContext): Promise<RunResult> {
+  const { cluster, client, steps, run: name, prefix = "" } = context;
+  const topic = `${prefix}stop-${name}`;
+  await prepareCluster(context);
   await client.createTopic(topic);
   const [before] = await cluster.waitForSync(topic);
   const old = before!.leader;
 
-  const others = cluster.bootstrapServers.filter((_, index) => cluster.nodeIds[index] !== old);
+  const others = cluster.nodeIds.filter((id) => id !== old).map((id) => formatAddress(cluster.address(id)));
   const producer = new AckedProducer(await client.impatientProducer(others), { topic, run: name });
   // This producer keeps waiting for the old leader. Its records are verified separately, since the two producers are
   // unordered.
@@ -37,16 +40,18 @@ async function run({ cluster, client, steps, run: name }: RunContext): Promise<R
   for (let sent = 0; sent < RECORDS_BEFORE; sent += 5) await producer.send(5);
   steps.step(`node ${old} leads ${topic}; produced ${RECORDS_BEFORE} records to it`);
 
-  const stoppedMs = performance.now();
-  cluster.pause(old);
+  await cluster.pause(old);
+  const stoppedMs = cluster.faultMs;
   let completed = false;
   const late = waiting.send(1).then(() => {
     completed = true;
   });
+  // Avoid an unhandled rejection until it is awaited below.
+  late.catch(() => {});
   const acked = producer.send(1).then(() => performance.now() - stoppedMs);
   steps.step(`node ${old} is suspended, with a request from each of two producers in its sockets`);
-  const [after, tookMs] = await awaitSuccessor(cluster, { topic, before: before!, sinceMs: stoppedMs });
-  const ackedMs = await acked;
+  const elected = awaitSuccessor(cluster, { topic, before: before!, sinceMs: stoppedMs });
+  const [[after, tookMs], ackedMs] = await Promise.all([elected, acked]);
   steps.step(
     `node ${after.leader} is the new leader after ${ms(tookMs)}; the retrying producer got ` +
       `an ack after ${ms(ackedMs)}`,
@@ -55,7 +60,7 @@ async function run({ cluster, client, steps, run: name }: RunContext): Promise<R
   for (let sent = 1; sent < RECORDS_MEANWHILE; sent += 7) await producer.send(7);
   // If the request has completed, the producer found the new leader and the run is inconclusive.
   const waited = !completed;
-  cluster.resume(old);
+  await cluster.resume(old);
   await late;
   await cluster.waitForSync(topic);
   steps.step(
@@ -63,14 +68,17 @@ async function run({ cluster, client, steps, run: name }: RunContext): Promise<R
       `${waited ? "still pending" : "NO LONGER pending"}, was acknowledged`,
   );
 
-  const verdict = judge(producer.acked, (await client.consumeAll(topic, name)).filter(isOwn));
-  const lateVerdict = judge(waiting.acked, (await client.consumeAll(topic, `${name}-faithful`)).filter(isOwn));
+  const verdict = judge(producer.acked, (await client.consumeAll(topic, name)).filter(isOwn), client);
+  const lateVerdict = judge(waiting.acked, (await client.consumeAll(topic, `${name}-faithful`)).filter(isOwn), client);
   const summary = `${formatVerdict(verdict)}; waiting producer: ${formatVerdict(lateVerdict)}`;
   steps.step(`consumed all: ${summary}`);
-  const passed = waited && tookMs <= FAILOVER_MS_MAX && verdict.passed && lateVerdict.passed;
+  // The limit is a promise of Chronik with its default settings, which another cluster has not made.
+  const isInTime = cluster.external !== undefined || tookMs <= FAILOVER_MS_MAX;
+  const passed = waited && isInTime && verdict.passed && lateVerdict.passed;
   const details = { before, after, ackedMs, waited, verdict, lateVerdict };
-  const timing = `new leader after ${ms(tookMs)} (limit ${ms(FAILOVER_MS_MAX)})`;
-  return { passed, summary: `${summary}; ${timing}`, tookMs, details };
+  const timing = `new leader after ${ms(tookMs)}${cluster.external ? "" : ` (limit ${ms(FAILOVER_MS_MAX)})`}`;
+  const inconclusive = waited ? "" : "; inconclusive: no request was still waiting when the old leader resumed";
+  return { passed, summary: `${summary}; ${timing}${inconclusive}`, tookMs, details };
 }
 
 /** The run name in each record identifies its producer. */

@@ -17,7 +17,7 @@ describe("scenario summaries", () => {
     ]);
     expect(lines[0]).toBe("kill -9 of a leader: 2 times, median 400 ms, worst 500 ms");
     expect(lines[1]).toBe("kill -9 of a follower: none");
-    expect(lines).toHaveLength(7);
+    expect(lines).toHaveLength(9);
   });
 
   it("transactions: one line per kind of fault", () => {

@@ -2,15 +2,16 @@ import { SeededRandom } from "@chronik/testkit";
 import { describe, expect, it } from "vitest";
 import type { Cluster } from "../cluster.ts";
 import type { CopyingProducer } from "../transactions/copying-producer.ts";
-import { partitionOfKey, TRANSACTION_FAULTS } from "./transaction-faults.ts";
+import { CUT_OFF } from "./faults.ts";
+import { TRANSACTION_FAULTS } from "./transaction-faults.ts";
 
 /** Records the actions on nodes and producers. Node 1 leads the topic, 2 coordinates transactions and 3 groups. */
 function setup() {
   const done: string[] = [];
-  const leaders: Record<string, number> = { t: 1, __transaction_state: 2, __consumer_offsets: 3 };
   const cluster = {
     nodeIds: [1, 2, 3],
-    waitForSync: async (topic: string) => [{ leader: leaders[topic] }],
+    waitForSync: async () => [{ leader: 1, replicas: [1, 2, 3] }],
+    coordinator: async (kind: string) => (kind === "transaction" ? 2 : 3),
     kill: async (nodeIds: readonly number[]) => void done.push(`kill ${nodeIds}`),
     start: async (nodeIds: readonly number[]) => void done.push(`start ${nodeIds}`),
     stop: async (nodeIds: readonly number[]) => {
@@ -38,6 +39,7 @@ function setup() {
     producer: producer as unknown as CopyingProducer,
     random: new SeededRandom(7),
     topic: "t",
+    sessionMs: 1000,
     sleep: async () => {},
   };
   return { done, context };
@@ -72,14 +74,8 @@ describe("transaction faults", () => {
     expect([stop![0], start]).toEqual(["stop", ["start", stop![1]]]);
   });
 
-  it("are all covered by a test", () => {
-    expect(TRANSACTION_FAULTS).toHaveLength(9);
+  it("are all covered by a test, the network partition by that of the other faults", () => {
+    expect(TRANSACTION_FAULTS).toHaveLength(10);
+    expect(TRANSACTION_FAULTS.at(-1)).toBe(CUT_OFF);
   });
-});
-
-it("a key maps to the same partition as in Kafka", () => {
-  // "polygenelubricants".hashCode() is Java's Integer.MIN_VALUE.
-  expect(partitionOfKey("polygenelubricants", 50)).toBe(0);
-  expect(partitionOfKey("a", 50)).toBe(97 % 50);
-  expect(partitionOfKey("ab", 50)).toBe((97 * 31 + 98) % 50);
 });

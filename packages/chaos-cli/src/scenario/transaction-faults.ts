@@ -1,13 +1,10 @@
 import type { CopyingProducer } from "../transactions/copying-producer.ts";
-import { type Fault, type FaultContext, kill, restart } from "./faults.ts";
+import { CUT_OFF, type Fault, type FaultContext, kill, pause, restart } from "./faults.ts";
 
-const TRANSACTIONS_TOPIC = "__transaction_state";
-const OFFSETS_TOPIC = "__consumer_offsets";
 /** Maximum downtime of a producer. */
 const PRODUCER_DEAD_MS_MAX = 200;
-/** Long enough for a failover. */
-const PAUSED_MS_MIN = 1000;
-const PAUSED_MS_MAX = 4000;
+/** Maximum time for which a producer is suspended while its successor starts. */
+const PRODUCER_PAUSED_MS_MAX = 1000;
 /** How long two producers with the same transactional id fence each other. */
 const ZOMBIE_OVERLAP_MS_MAX = 1000;
 /** Maximum time from one node's restart to the next kill. Its replicas may or may not be back in sync. */
@@ -24,15 +21,16 @@ export const TRANSACTION_FAULTS: readonly Fault<TransactionFaultContext>[] = [
   {
     name: "kill -9 of a transaction's coordinator",
     weight: 6,
-    inject: (context) => killCoordinator(context, TRANSACTIONS_TOPIC),
+    inject: (context) => killCoordinator(context, "transaction"),
   },
-  { name: "kill -9 of a group's coordinator", weight: 4, inject: (context) => killCoordinator(context, OFFSETS_TOPIC) },
+  { name: "kill -9 of a group's coordinator", weight: 4, inject: (context) => killCoordinator(context, "group") },
   { name: "kill -9 of one node after the other", weight: 2, inject: killInTurn },
-  { name: "kill -9 of all three", weight: 1, inject: (context) => kill(context, context.cluster.nodeIds) },
+  { name: "kill -9 of all three", weight: 1, inject: killReplicas },
   { name: "kill -9 of a producer", weight: 4, inject: killProducer },
   { name: "SIGSTOP of a transaction's coordinator", weight: 1, inject: pauseCoordinator },
   { name: "graceful restart", weight: 2, inject: restart },
   { name: "SIGSTOP of a producer, until another has its id", weight: 2, inject: replaceProducer },
+  CUT_OFF,
 ];
 
 async function killLeader(context: TransactionFaultContext): Promise<number> {
@@ -40,14 +38,14 @@ async function killLeader(context: TransactionFaultContext): Promise<number> {
   return kill(context, [leader]);
 }
 
-async function killCoordinator(context: TransactionFaultContext, topic: string): Promise<number> {
-  return kill(context, [await coordinatorOf(context, topic)]);
+async function killReplicas(context: TransactionFaultContext): Promise<number> {
+  const { replicas } = context.random.pick(await context.cluster.waitForSync(context.topic));
+  return kill(context, replicas);
 }
 
-/** Returns the coordinator of the producer's transactional id or of its group, which has the same name. */
-async function coordinatorOf({ cluster, producer }: TransactionFaultContext, topic: string): Promise<number> {
-  const partitions = await cluster.waitForSync(topic);
-  return partitions[partitionOfKey(producer.id, partitions.length)]!.leader;
+/** The producer's group has the same name as its transactional id. */
+async function killCoordinator(context: TransactionFaultContext, kind: "group" | "transaction"): Promise<number> {
+  return kill(context, [await context.cluster.coordinator(kind, context.producer.id)]);
 }
 
 /** Kills each node in turn, so that both the coordinator and its successor die. */
@@ -70,29 +68,21 @@ async function killProducer({ producer, random, sleep }: TransactionFaultContext
 
 /** The coordinator resumes with stale requests in its sockets and markers to send. */
 async function pauseCoordinator(context: TransactionFaultContext): Promise<number> {
-  const { cluster, random, sleep } = context;
-  const nodeId = await coordinatorOf(context, TRANSACTIONS_TOPIC);
-  cluster.pause(nodeId);
-  await sleep(random.between(PAUSED_MS_MIN, PAUSED_MS_MAX));
-  cluster.resume(nodeId);
-  return 0;
+  return pause(context, await context.cluster.coordinator("transaction", context.producer.id));
 }
 
 /** The old producer resumes in the middle of a transaction after being fenced, and keeps retrying for a while. */
 async function replaceProducer({ producer, random, sleep }: TransactionFaultContext): Promise<number> {
   const old = producer.process;
   old.signal("SIGSTOP");
-  producer.start();
-  await sleep(random.between(0, PAUSED_MS_MIN));
-  old.signal("SIGCONT");
-  await sleep(random.between(0, ZOMBIE_OVERLAP_MS_MAX));
-  await old.kill();
+  try {
+    producer.start();
+    await sleep(random.between(0, PRODUCER_PAUSED_MS_MAX));
+    old.signal("SIGCONT");
+    await sleep(random.between(0, ZOMBIE_OVERLAP_MS_MAX));
+  } finally {
+    // Also if the run is aborted: a suspended process would never notice that its parent has exited.
+    await old.kill();
+  }
   return 1;
-}
-
-/** Partitions by Java's `String.hashCode`, as Kafka does. */
-export function partitionOfKey(key: string, partitionCount: number): number {
-  let hash = 0;
-  for (let index = 0; index < key.length; index++) hash = (Math.imul(hash, 31) + key.charCodeAt(index)) | 0;
-  return (hash & 0x7fffffff) % partitionCount;
 }

@@ -3,8 +3,14 @@ import { PARTITION_COUNT } from "../transactions/copied-part.ts";
 import { formatTransactionVerdict, type TransactionVerdict } from "../transactions/transaction-audit.ts";
 import { TransactionalLoad } from "../transactions/transactional-load.ts";
 import { SHORT_SESSION } from "./faults.ts";
-import { type FaultOptions, injectFaults, MINUTES_PER_KILL_MAX, type Workload } from "./random-faults.ts";
-import type { RunContext, Scenario } from "./scenario.ts";
+import {
+  type FaultOptions,
+  injectFaults,
+  MINUTES_PER_KILL_MAX,
+  randomFaultsOf,
+  type Workload,
+} from "./random-faults.ts";
+import { type PortableContext, type PortableScenario, prepareCluster } from "./scenario.ts";
 import { TRANSACTION_FAULTS, type TransactionFaultContext } from "./transaction-faults.ts";
 
 const MEASURE = "longest gap in a producer's commits";
@@ -15,7 +21,7 @@ const COORDINATOR_PARTITIONS = 6;
  * Kills nodes and producers during transactions, and verifies that each transaction and its offset appear exactly once
  * or not at all.
  */
-export function transactions(options: FaultOptions): Scenario {
+export function transactions(options: FaultOptions): PortableScenario {
   return {
     name: "transactions",
     stepCount: 4,
@@ -26,20 +32,25 @@ export function transactions(options: FaultOptions): Scenario {
       `offsets.topic.num.partitions=${COORDINATOR_PARTITIONS}`,
     ],
     measure: MEASURE,
+    ...randomFaultsOf(options),
     run: (context) => run(context, options),
   };
 }
 
-async function run(context: RunContext, { kills, seed }: FaultOptions): Promise<RunResult> {
-  const { cluster, client, steps, run: name, signal } = context;
-  const topic = `transactions-${name}`;
+async function run(context: PortableContext, { kills, seed }: FaultOptions): Promise<RunResult> {
+  const { cluster, client, steps, run: name, prefix = "", signal } = context;
+  const topic = `${prefix}transactions-${name}`;
   const inputTopic = `${topic}-inputs`;
-  steps.step(`start three nodes: ${cluster.bootstrapServers.join(", ")}`);
-  await cluster.start();
+  await prepareCluster(context);
   await client.createTopic(topic, PARTITION_COUNT);
   await client.createTopic(inputTopic);
   await cluster.waitForSync(topic);
-  const load = new TransactionalLoad({ cluster, topic, inputTopic, run: name, signal });
+  await cluster.waitForSync(inputTopic);
+  const hasKip890 = await cluster.hasKip890();
+  if (!hasKip890) steps.progress("all producers use KafkaJS, because the cluster has not enabled KIP-890");
+  const idPrefix = `${prefix}copier-${name}`;
+  const load = new TransactionalLoad({ cluster, topic, inputTopic, idPrefix, hasKip890, signal });
+  for (const { id } of load.producers) client.adoptGroup(id);
   const workload: Workload<TransactionFaultContext, TransactionVerdict> = {
     faults: TRANSACTION_FAULTS,
     measure: MEASURE,

@@ -3,13 +3,13 @@ import { join } from "node:path";
 import type { Timeline, TimelineEvent, TimelineSeries } from "@chronik/console/timeline";
 import { highestOf, ratesOf, type Sample, stepsOf } from "@chronik/console/timeline/measure";
 import { byTime, mergeReports, type ReportedEvent, withEnds } from "@chronik/console/timeline/reported-events";
-import type { NodeAction } from "../cluster.ts";
+import type { ExternalAction } from "../cluster-under-test.ts";
 import type { Report } from "../report.ts";
 import { eventsOfLog } from "./log-events.ts";
 
 type What = Pick<ReportedEvent, "kind" | "phase" | "text">;
 
-const ACTION_EVENTS: Readonly<Record<NodeAction, readonly What[]>> = {
+const ACTION_EVENTS: Readonly<Record<ExternalAction, readonly What[]>> = {
   started: [{ kind: "process", text: "process starts" }],
   killed: [
     { kind: "fault", text: "kill -9" },
@@ -18,6 +18,9 @@ const ACTION_EVENTS: Readonly<Record<NodeAction, readonly What[]>> = {
   stopped: [{ kind: "process", phase: "begins", text: "SIGTERM" }],
   paused: [{ kind: "fault", phase: "begins", text: "SIGSTOP: process suspended" }],
   resumed: [{ kind: "fault", phase: "ends", text: "SIGCONT" }],
+  ready: [{ kind: "process", phase: "ends", text: "serves clients" }],
+  disconnected: [{ kind: "fault", phase: "begins", text: "cut off from the network" }],
+  reconnected: [{ kind: "fault", phase: "ends", text: "reconnected" }],
 };
 
 /**
@@ -38,10 +41,20 @@ export class RunRecorder {
     this.#scenario = scenario;
   }
 
-  readonly onNodeAction = (node: number, action: NodeAction): void => {
+  readonly onNodeAction = (node: number, action: ExternalAction): void => {
     this.#nodes.add(node);
-    this.#actions.push(...ACTION_EVENTS[action].map((what) => ({ atMs: Date.now(), node, ...what })));
+    for (const what of ACTION_EVENTS[action]) this.add({ node, ...what });
   };
+
+  /** Shows these nodes even if nothing is done to them. */
+  addNodes(nodeIds: readonly number[]): void {
+    for (const node of nodeIds) this.#nodes.add(node);
+  }
+
+  /** Records an event that happens now. */
+  add(event: Omit<ReportedEvent, "atMs">): void {
+    this.#actions.push({ atMs: Date.now(), ...event });
+  }
 
   readonly onAcked = (records: number, tookMs: number): void => {
     this.#acked.push([Date.now(), records]);

@@ -74,7 +74,7 @@ describe("a read_committed fetch", () => {
       highWatermark: 30,
       lastStableOffset: 20,
       nextOffset: 12,
-      records: [{ offset: 10, value: "a" }],
+      records: [{ offset: 10, key: null, headers: [], value: "a" }],
     });
   });
 

@@ -1,9 +1,12 @@
 import {
+  type DecodedRecord,
   decodeEndTxnMarker,
   decodeRecords,
   fetch,
   isControlBatch,
   isTransactionalBatch,
+  type RequestInputOf,
+  type ResponseOf,
   readBatches,
 } from "@chronik/kafka-protocol";
 import { decodeResponse, encodeRequest } from "../wire.ts";
@@ -25,8 +28,7 @@ export interface CommittedFetch {
   readonly records: readonly CommittedRecord[];
 }
 
-export interface CommittedRecord {
-  readonly offset: number;
+export interface CommittedRecord extends Pick<DecodedRecord, "offset" | "key" | "headers"> {
   readonly value: string;
 }
 
@@ -35,19 +37,28 @@ interface AbortedTransaction {
   readonly firstOffset: number;
 }
 
-export function encodeCommittedFetch(
+/** Returns the body of a read_committed fetch of one partition. */
+export function committedFetchOf(
   topic: string,
   partition: number,
   offset: number,
   maxWaitMs = WAIT_MS_MAX,
-): Buffer {
-  return encodeRequest(FETCH, {
+): RequestInputOf<typeof fetch> {
+  return {
     maxWaitMs,
     minBytes: 1,
     maxBytes: PARTITION_BYTES_MAX,
     isolationLevel: READ_COMMITTED,
     topics: [{ topic, partitions: [{ partition, fetchOffset: offset, partitionMaxBytes: PARTITION_BYTES_MAX }] }],
-  });
+  };
+}
+
+export function encodeCommittedFetch(...request: Parameters<typeof committedFetchOf>): Buffer {
+  return encodeRequest(FETCH, committedFetchOf(...request));
+}
+
+export function decodeCommittedFetch(response: Buffer, offset: number): CommittedFetch {
+  return readCommittedFetch(decodeResponse(FETCH, response), offset);
 }
 
 /**
@@ -56,8 +67,8 @@ export function encodeCommittedFetch(
  *
  * @param offset The fetch offset.
  */
-export function decodeCommittedFetch(response: Buffer, offset: number): CommittedFetch {
-  const partition = decodeResponse(FETCH, response).responses[0]?.partitions[0];
+export function readCommittedFetch(response: ResponseOf<typeof fetch>, offset: number): CommittedFetch {
+  const partition = response.responses[0]?.partitions[0];
   if (partition === undefined) throw new Error("the response contains no partition");
   const { errorCode, highWatermark, lastStableOffset, abortedTransactions, records } = partition;
   const read = readCommitted(records ?? new Uint8Array(), abortedTransactions ?? [], offset);
@@ -86,8 +97,9 @@ function readCommitted(
     } else if (!(isTransactionalBatch(attributes) && aborting.has(producerId))) {
       for (const record of decodeRecords(bytes, position)) {
         // A batch may start before the fetch offset.
-        if (record.offset >= offset)
-          records.push({ offset: record.offset, value: Buffer.from(record.value ?? []).toString() });
+        if (record.offset < offset) continue;
+        const { key, headers, value } = record;
+        records.push({ offset: record.offset, key, headers, value: Buffer.from(value ?? []).toString() });
       }
     }
   }

@@ -1,5 +1,9 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { Kafka, logLevel, type RetryOptions } from "kafkajs";
+import type { ClusterAccess } from "../address.ts";
+import { Brokers } from "../brokers.ts";
+import { kafkaJsSecurity } from "../security/client-settings.ts";
+import { waitFor } from "../wait-for.ts";
 import { type CopiedPart, formatPart, PART_COUNT, partitionOf } from "./copied-part.ts";
 import { KafkaJsClient } from "./kafkajs-client.ts";
 import { Kip890Client } from "./kip890-client.ts";
@@ -16,6 +20,9 @@ const ABORT_EVERY = 7;
 export const ATTEMPTS_PER_PROCESS = 10_000_000;
 
 export interface CopierOptions extends TransactionalClientOptions {
+  readonly access: ClusterAccess;
+  /** Otherwise it uses KafkaJS. */
+  readonly usesKip890: boolean;
   /** From 0. */
   readonly producer: number;
   /** Number of earlier processes of this producer. */
@@ -40,6 +47,7 @@ export type CopierEvent =
 export class Copier {
   readonly #options: CopierOptions;
   readonly #report: (event: CopierEvent) => void;
+  readonly #brokers: Brokers;
   #attempt: number;
   #connections = 0;
   #stopping = false;
@@ -47,6 +55,7 @@ export class Copier {
   constructor(options: CopierOptions, report: (event: CopierEvent) => void) {
     this.#options = options;
     this.#report = report;
+    this.#brokers = new Brokers(options.access);
     this.#attempt = options.processCount * ATTEMPTS_PER_PROCESS;
   }
 
@@ -68,9 +77,8 @@ export class Copier {
   async #copyLoop(): Promise<number | undefined> {
     let client: TransactionalClient | undefined;
     try {
-      const kafka = this.#connect();
-      client = await this.#open(kafka);
-      let input = await this.#offset(kafka);
+      client = await this.#open();
+      let input = await this.#offset();
       while (!this.#stopping) if (await this.#copy(client, input)) input++;
       return input;
     } catch (error) {
@@ -82,11 +90,10 @@ export class Copier {
     }
   }
 
-  /** Uses both kinds of client on the same cluster. */
-  #open(kafka: Kafka): Promise<TransactionalClient> {
-    return this.#options.producer % 2 === 0
-      ? Kip890Client.open(this.#options)
-      : KafkaJsClient.open(kafka, this.#options);
+  async #open(): Promise<TransactionalClient> {
+    return this.#options.usesKip890
+      ? Kip890Client.open(this.#brokers, this.#options)
+      : KafkaJsClient.open(await this.#connect(), this.#options);
   }
 
   /** Returns true if the transaction was committed, false if it was aborted. */
@@ -105,23 +112,18 @@ export class Copier {
     return !doomed;
   }
 
-  async #offset(kafka: Kafka): Promise<number> {
+  async #offset(): Promise<number> {
     const { id, inputTopic } = this.#options;
-    const admin = kafka.admin();
-    await admin.connect();
-    try {
-      const [offsets] = await admin.fetchOffsets({ groupId: id, topics: [inputTopic] });
-      return Math.max(0, Number(offsets!.partitions[0]!.offset));
-    } finally {
-      await admin.disconnect();
-    }
+    const limits = { what: "the group's offset", timeoutMs: REQUEST_MS_MAX, pollMs: RETRY_MS };
+    return Math.max(0, await waitFor(limits, () => this.#brokers.committedOffset(inputTopic, id)));
   }
 
   /** Rotates the bootstrap node, because KafkaJS would keep using a suspended one. */
-  #connect(): Kafka {
-    const { bootstrapServers } = this.#options;
+  async #connect(): Promise<Kafka> {
+    const { bootstrapServers } = this.#options.access;
     const first = this.#connections++ % bootstrapServers.length;
     return new Kafka({
+      ...(await kafkaJsSecurity(this.#options.access)),
       clientId: this.#options.id,
       brokers: [...bootstrapServers.slice(first), ...bootstrapServers.slice(0, first)],
       retry: RETRY,

@@ -32,7 +32,9 @@ export class KafkaJsClient implements TransactionalClient {
     this.#transaction ??= await this.#producer.transaction();
     const { topic } = this.#options;
     const [result] = await this.#transaction.send({ topic, acks: -1, messages: [{ partition, value }] });
-    return Number(result?.baseOffset ?? -1);
+    // The transaction would be committed without this record, and the broker blamed for it.
+    if (result === undefined) throw new Error("KafkaJS reported success without sending the record");
+    return Number(result.baseOffset ?? -1);
   }
 
   async commitOffset(offset: number): Promise<void> {

@@ -9,6 +9,7 @@ import {
   readBatchHeader,
 } from "@chronik/kafka-protocol";
 import { afterEach, expect, it } from "vitest";
+import { Brokers } from "../brokers.ts";
 import { Kip890Client } from "./kip890-client.ts";
 
 type Reply = object | "hang up";
@@ -24,12 +25,18 @@ async function setup(respond: (api: string, count: number) => Reply | undefined)
     let received = Buffer.alloc(0);
     socket.on("data", (bytes: Buffer) => {
       received = Buffer.concat([received, bytes]);
-      if (received.length >= 4 && received.length === 4 + received.readInt32BE(0)) serve(socket, received);
+      if (received.length < 4 || received.length < 4 + received.readInt32BE(0)) return;
+      serve(socket, received);
+      received = Buffer.alloc(0);
     });
   });
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
-  close = () => server.close();
   const { port } = server.address() as { port: number };
+  const brokers = new Brokers({ bootstrapServers: [`127.0.0.1:${port}`] });
+  close = () => {
+    brokers.close();
+    server.close();
+  };
   const node = { nodeId: 1, host: "127.0.0.1", port };
 
   function serve(socket: Socket, bytes: Buffer): void {
@@ -44,15 +51,18 @@ async function setup(respond: (api: string, count: number) => Reply | undefined)
     const { apiVersion: version, correlationId } = header;
     socket.write(Buffer.concat(encodeResponse({ api, version, correlationId, body: reply as never })));
   }
-  const options = { bootstrapServers: [`127.0.0.1:${port}`], topic: "t", inputTopic: "inputs", id: "x" };
+  const options = { topic: "t", inputTopic: "inputs", id: "x" };
   const sent = (name: string) => requests.filter(({ api }) => api === name).map(({ body }) => body);
-  return { client: () => Kip890Client.open(options), sent };
+  return { client: () => Kip890Client.open(brokers, options), sent };
 }
 
 type Node = { readonly nodeId: number; readonly host: string; readonly port: number };
 
 const DEFAULTS: Readonly<Record<string, (node: Node) => object>> = {
-  FindCoordinator: (node) => ({ coordinators: [{ key: "x", ...node, errorCode: 0 }] }),
+  ApiVersions: () => ({
+    apiKeys: [...apis.values()].map((api) => ({ apiKey: api.key, minVersion: 0, maxVersion: api.versionMax })),
+  }),
+  FindCoordinator: (node) => ({ ...node, errorCode: 0 }),
   Metadata: (node) => ({
     brokers: [node],
     topics: [

@@ -3,16 +3,15 @@ import {
   type AnyApi,
   encodeBatch,
   endTxn,
-  errorInfo,
-  findCoordinator,
   initProducerId,
   produce,
   type RequestInputOf,
   type ResponseOf,
   txnOffsetCommit,
 } from "@chronik/kafka-protocol";
-import { fetchTopicMetadata } from "../metadata.ts";
-import { type Address, decodeResponse, encodeRequest, sendRequest } from "../wire.ts";
+import type { Address } from "../address.ts";
+import { type Brokers, checkResponse } from "../brokers.ts";
+import { FatalError } from "../wait-for.ts";
 import type { TransactionalClient, TransactionalClientOptions } from "./transactional-client.ts";
 
 /** The first versions with implicit partition enrollment and a new epoch per transaction. */
@@ -20,10 +19,7 @@ const PRODUCE_VERSION = 12;
 const TXN_OFFSET_COMMIT_VERSION = 5;
 const END_TXN_VERSION = 5;
 const INIT_PRODUCER_ID_VERSION = 5;
-const FIND_COORDINATOR_VERSION = 4;
 
-const GROUP = 0;
-const TRANSACTION = 1;
 const TRANSACTION_TIMEOUT_MS = 60_000;
 const REQUEST_MS_MAX = 2000;
 const RETRY_MS = 50;
@@ -32,21 +28,22 @@ const TRY_MS_MAX = 5000;
 
 /** A KIP-890 client, like Kafka's own since 4.0. It retries any request that got no response, including EndTxn. */
 export class Kip890Client implements TransactionalClient {
+  readonly #brokers: Brokers;
   readonly #options: TransactionalClientOptions;
   /** By partition, within the current epoch. */
   readonly #sequences = new Map<number, number>();
   #identity = { producerId: -1, producerEpoch: -1 };
-  #requestCount = 0;
 
-  private constructor(options: TransactionalClientOptions) {
+  private constructor(brokers: Brokers, options: TransactionalClientOptions) {
+    this.#brokers = brokers;
     this.#options = options;
   }
 
-  static async open(options: TransactionalClientOptions): Promise<Kip890Client> {
-    const client = new Kip890Client(options);
+  static async open(brokers: Brokers, options: TransactionalClientOptions): Promise<Kip890Client> {
+    const client = new Kip890Client(brokers, options);
     const body = { transactionalId: options.id, transactionTimeoutMs: TRANSACTION_TIMEOUT_MS };
     const response = await client.#retry("InitProducerId", async () =>
-      client.#request(initProducerId, INIT_PRODUCER_ID_VERSION, await client.#coordinator(TRANSACTION), body),
+      client.#request(initProducerId, INIT_PRODUCER_ID_VERSION, await client.#coordinator("transaction"), body),
     );
     client.#become(response);
     return client;
@@ -60,7 +57,12 @@ export class Kip890Client implements TransactionalClient {
     const topicData = [{ name: topic, partitionData: [{ index: partition, records }] }];
     const body = { transactionalId: id, acks: -1, timeoutMs: REQUEST_MS_MAX, topicData };
     const { baseOffset } = await this.#retry("Produce", async () => {
-      const response = await this.#request(produce, PRODUCE_VERSION, await this.#leader(partition), body);
+      const response = await this.#request(
+        produce,
+        PRODUCE_VERSION,
+        await this.#brokers.leader(topic, partition),
+        body,
+      );
       return response.responses[0]!.partitionResponses[0]!;
     });
     this.#sequences.set(partition, baseSequence + 1);
@@ -76,7 +78,7 @@ export class Kip890Client implements TransactionalClient {
       const response = await this.#request(
         txnOffsetCommit,
         TXN_OFFSET_COMMIT_VERSION,
-        await this.#coordinator(GROUP),
+        await this.#coordinator("group"),
         body,
       );
       return response.topics[0]!.partitions[0]!;
@@ -86,7 +88,7 @@ export class Kip890Client implements TransactionalClient {
   async end(result: "commit" | "abort"): Promise<void> {
     const body = { ...this.#identity, transactionalId: this.#options.id, committed: result === "commit" };
     const response = await this.#retry("EndTxn", async () =>
-      this.#request(endTxn, END_TXN_VERSION, await this.#coordinator(TRANSACTION), body),
+      this.#request(endTxn, END_TXN_VERSION, await this.#coordinator("transaction"), body),
     );
     this.#become(response);
   }
@@ -105,58 +107,33 @@ export class Kip890Client implements TransactionalClient {
   ): Promise<Response> {
     const deadlineMs = performance.now() + TRY_MS_MAX;
     for (;;) {
-      let problem: string;
       try {
-        const response = await attempt();
-        if (response.errorCode === 0) return response;
-        const info = errorInfo(response.errorCode);
-        problem = `${name}: ${info?.name ?? response.errorCode}`;
-        // CONCURRENT_TRANSACTIONS is not marked retriable, but every client retries it.
-        if (info?.retriable !== true && info?.name !== "CONCURRENT_TRANSACTIONS") throw new FatalError(problem);
+        const response = await attempt().catch((error: Error) => {
+          throw new Error(`${name}: ${error.message}`, { cause: error });
+        });
+        checkResponse(name, { errorCode: response.errorCode });
+        return response;
       } catch (error) {
-        if (error instanceof FatalError) throw error;
-        problem = `${name}: ${(error as Error).message}`;
+        if (error instanceof FatalError || performance.now() >= deadlineMs) throw error;
       }
-      if (performance.now() >= deadlineMs) throw new Error(problem);
       await sleep(RETRY_MS);
     }
   }
 
-  async #coordinator(keyType: number): Promise<Address> {
-    const body = { keyType, coordinatorKeys: [this.#options.id] };
-    const response = await this.#request(findCoordinator, FIND_COORDINATOR_VERSION, this.#anyNode(), body);
-    const { errorCode, host, port } = response.coordinators[0]!;
-    if (errorCode !== 0) throw new Error(errorInfo(errorCode)?.name ?? `error ${errorCode}`);
-    return { host, port };
+  #coordinator(kind: "group" | "transaction"): Promise<Address> {
+    return this.#brokers.coordinator(kind, this.#options.id);
   }
 
-  async #leader(partition: number): Promise<Address> {
-    const options = { topic: this.#options.topic, timeoutMs: REQUEST_MS_MAX };
-    const { partitions } = await fetchTopicMetadata(this.#anyNode(), options);
-    const leader = partitions[partition]?.leader ?? -1;
-    if (leader < 1) throw new Error("no leader");
-    return this.#node(leader - 1);
-  }
-
-  #anyNode(): Address {
-    return this.#node(this.#requestCount++ % this.#options.bootstrapServers.length);
-  }
-
-  #node(index: number): Address {
-    const { hostname, port } = new URL(`kafka://${this.#options.bootstrapServers[index]}`);
-    return { host: hostname, port: Number(port) };
-  }
-
-  async #request<Api extends AnyApi>(
+  #request<Api extends AnyApi>(
     api: Api,
     version: number,
     broker: Address,
     body: RequestInputOf<Api>,
   ): Promise<ResponseOf<Api>> {
-    const request = encodeRequest({ api, version }, body, this.#options.id);
-    return decodeResponse({ api, version }, await sendRequest(broker, request, REQUEST_MS_MAX));
+    return this.#brokers.request(broker, api, body, {
+      versionMin: version,
+      versionMax: version,
+      timeoutMs: REQUEST_MS_MAX,
+    });
   }
 }
-
-/** A non-retriable error. */
-class FatalError extends Error {}

@@ -13,8 +13,6 @@ export interface TransactionalClient {
 }
 
 export interface TransactionalClientOptions {
-  /** Ordered by node id, starting at 1. */
-  readonly bootstrapServers: readonly string[];
   readonly topic: string;
   /** Offsets are committed for partition 0 of this topic. */
   readonly inputTopic: string;

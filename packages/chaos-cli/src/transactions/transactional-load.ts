@@ -1,4 +1,4 @@
-import type { Cluster } from "../cluster.ts";
+import type { ClusterUnderTest } from "../cluster-under-test.ts";
 import { waitFor, within } from "../wait-for.ts";
 import { CommittedReader } from "./committed-reader.ts";
 import { parsePart } from "./copied-part.ts";
@@ -6,14 +6,14 @@ import { CopyingProducer } from "./copying-producer.ts";
 import { TransactionAudit, type TransactionVerdict } from "./transaction-audit.ts";
 
 const PRODUCER_COUNT = 3;
-const COMMIT_MS_MAX = 60_000;
-const STOP_MS_MAX = 60_000;
 
 export interface TransactionalLoadOptions {
-  readonly cluster: Cluster;
+  readonly cluster: ClusterUnderTest;
   readonly topic: string;
   readonly inputTopic: string;
-  readonly run: string;
+  /** The transactional ids start with this. */
+  readonly idPrefix: string;
+  readonly hasKip890: boolean;
   readonly signal: AbortSignal;
 }
 
@@ -26,12 +26,14 @@ export class TransactionalLoad {
 
   constructor(options: TransactionalLoadOptions) {
     this.#options = options;
-    const { cluster, topic, inputTopic, run } = options;
-    const { bootstrapServers } = cluster;
+    const { cluster, topic, inputTopic, idPrefix, hasKip890 } = options;
+    const { access } = cluster;
     this.#audit = new TransactionAudit(topic);
     this.#reader = new CommittedReader(options);
     this.producers = Array.from({ length: PRODUCER_COUNT }, (_, producer) => {
-      return new CopyingProducer({ bootstrapServers, topic, inputTopic, producer, id: `copier-${run}-${producer}` });
+      // Both kinds of client use the same cluster.
+      const usesKip890 = hasKip890 && producer % 2 === 0;
+      return new CopyingProducer({ access, topic, inputTopic, producer, usesKip890, id: `${idPrefix}-${producer}` });
     });
     for (const producer of this.producers) producer.start();
   }
@@ -59,7 +61,7 @@ export class TransactionalLoad {
   async flows(): Promise<void> {
     const before = this.producers.map(({ committed }) => committed.size);
     const what = "every producer to commit a transaction";
-    await waitFor({ what, timeoutMs: COMMIT_MS_MAX, signal: this.#options.signal }, async () =>
+    await waitFor({ what, timeoutMs: this.#options.cluster.waitMsMax, signal: this.#options.signal }, async () =>
       this.producers.every(({ committed }, index) => committed.size > before[index]!) ? true : undefined,
     ).catch((error: unknown) => {
       const errors = [...this.errors].map(([text, count]) => `${count} × ${text}`);
@@ -78,9 +80,9 @@ export class TransactionalLoad {
 
   /** Stops the load and verifies everything. */
   async close(): Promise<TransactionVerdict> {
-    const { signal } = this.#options;
+    const { cluster, signal } = this.#options;
     const stopped = Promise.all(this.producers.map((producer) => producer.stop()));
-    const producers = await within({ what: "producers to stop", timeoutMs: STOP_MS_MAX, signal }, stopped);
+    const producers = await within({ what: "producers to stop", timeoutMs: cluster.waitMsMax, signal }, stopped);
     await this.#readOn();
     return this.#audit.verdict(producers, { isOver: true });
   }

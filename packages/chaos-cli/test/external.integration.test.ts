@@ -1,0 +1,167 @@
+/** @module-tag long */
+
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { listGroups } from "@chronik/kafka-protocol";
+import { afterEach, expect, it, onTestFinished, vi } from "vitest";
+import { Brokers } from "../src/brokers.ts";
+import { findChronik } from "../src/chronik-command.ts";
+import { Cluster } from "../src/cluster.ts";
+import { KafkaClient } from "../src/kafka-client.ts";
+import type { Report } from "../src/report.ts";
+import { waitFor } from "../src/wait-for.ts";
+import { type Actions, actionsOf, serveControl } from "./control-server.ts";
+
+const CLI = fileURLToPath(new URL("../dist/cli.js", import.meta.url));
+const { signal } = new AbortController();
+vi.setConfig({ testTimeout: 300_000 });
+
+let directory: string;
+let cluster: Cluster;
+afterEach(async () => {
+  await cluster.killAll();
+  rmSync(directory, { recursive: true });
+});
+
+/** Starts a cluster that has another user's topic. Returns the real commands. */
+async function start(secure = false): Promise<Actions> {
+  directory = mkdtempSync(join(tmpdir(), "chaos-external-"));
+  const overrides = () => [
+    "broker.session.timeout.ms=2000",
+    "offsets.topic.num.partitions=3",
+    "transaction.state.log.num.partitions=3",
+  ];
+  const chronik = findChronik(undefined);
+  cluster = await Cluster.prepare({ directory, chronik, basePort: undefined, overrides, secure, signal });
+  await cluster.start();
+  const client = new KafkaClient({ ...cluster.access, verbose: false, signal });
+  await client.createTopic("orders");
+  await cluster.waitForSync("orders");
+  await client.close();
+  return actionsOf(cluster);
+}
+
+async function spawnChaos(args: string, actions: Actions, settings: object = {}) {
+  const control = await serveControl(actions);
+  onTestFinished(() => control.close());
+  const file = join(directory, "cluster.json");
+  const base = { bootstrapServers: cluster.bootstrapServers[0], nodes: [1, 2, 3], sessionTimeoutSeconds: 2 };
+  writeFileSync(file, JSON.stringify({ ...base, commands: control.commands, ...settings }));
+  const words = [...args.split(" "), "--cluster", file, "--json", "--data", mkdtempSync(join(directory, "runs-"))];
+  const child = spawn(process.execPath, [CLI, ...words], { stdio: ["ignore", "pipe", "pipe"] });
+  const output = { stdout: "", log: "" };
+  child.stdout.on("data", (bytes) => (output.stdout += bytes));
+  child.stderr.on("data", (bytes) => (output.log += bytes));
+  const ended = once(child, "close").then(([code]) => {
+    const run = output.stdout === "" ? undefined : (JSON.parse(output.stdout) as Report).runs[0];
+    return { code, log: output.log, run, commands: control.received };
+  });
+  return { child, ended };
+}
+
+const chaos = async (...args: Parameters<typeof spawnChaos>) => (await spawnChaos(...args)).ended;
+
+/** Waits until all nodes respond, and have only the other user's topic and no group. */
+async function expectAsFound(): Promise<void> {
+  const brokers = new Brokers(cluster.access);
+  await waitFor({ what: "the cluster to be as it was found", timeoutMs: 60_000 }, async () => {
+    for (const address of cluster.nodeIds.map((nodeId) => cluster.address(nodeId))) {
+      const { topics } = await brokers.metadata(null, address);
+      expect(topics.filter(({ isInternal }) => !isInternal).map(({ name }) => name)).toEqual(["orders"]);
+      expect(await brokers.request(address, listGroups, {})).toMatchObject({ errorCode: 0, groups: [] });
+    }
+    return true;
+  }).finally(() => brokers.close());
+}
+
+it("the five scenarios pass with TLS and SCRAM, and leave the cluster as they found it", async () => {
+  const actions = await start(true);
+  const { user, password } = cluster.clientSecurity!;
+  const properties = [
+    "security.protocol=SASL_SSL",
+    "sasl.mechanism=SCRAM-SHA-512",
+    `sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="${user}" password="${password}";`,
+    `ssl.truststore.location=${join(directory, "certificates/authority.pem")}`,
+  ];
+  writeFileSync(join(directory, "client.properties"), properties.join("\n"));
+  const page = join(directory, "run.html");
+  const scenarios = [`failover --report ${page}`, "cold", "rolling", "soak --kills 1 --seed 2"];
+  for (const args of [...scenarios, "transactions --kills 1 --seed 99"]) {
+    const { code, log } = await chaos(`${args} --yes`, actions, { commandConfig: "client.properties" });
+    expect(code, log).toBe(0);
+    expect(log).not.toContain(password);
+  }
+  await expectAsFound();
+  const { events } = JSON.parse(/id="timeline">(.*?)<\/script>/s.exec(readFileSync(page, "utf8"))![1]!).timeline;
+  expect(events).toContainEqual(expect.objectContaining({ kind: "fault", text: "kill -9" }));
+});
+
+it("changes nothing without confirmation, or if the scenario, the file or the cluster is unfit", async () => {
+  const actions = await start();
+  const { pause: _pause, resume: _resume, ...withoutPause } = actions;
+  const expectRejected = async (message: string, ...args: Parameters<typeof chaos>) => {
+    const { code, log, run, commands } = await chaos(...args);
+    expect({ code, run, commands }).toEqual({ code: 1, run: undefined, commands: [] });
+    expect(log).toContain(message);
+    return log;
+  };
+  const plan = await expectRejected("add --yes", "cold", actions);
+  expect(plan).toContain("cold kills ALL nodes at once");
+  expect(plan).toMatch(/kill +\S+ \S+control-client.mjs \d+ kill 3\n/);
+  for (const name of ["schemas", "queue"]) await expectRejected("needs Chronik", `${name} --yes`, actions);
+  await expectRejected("--secure applies only", "cold --yes --secure", actions);
+  await expectRejected(": pause, resume", "soak --yes", withoutPause);
+  await expectRejected("live brokers are 1, 2, 3, but", "cold --yes", actions, { nodes: [0, 1, 2] });
+  const commands = { kill: [process.execPath, "{id}"], start: ["./missing", "{id}"] };
+  await expectRejected("./missing, which is not an executable file", "cold --yes", actions, { commands });
+  await expectAsFound();
+});
+
+it("names the records that acks=1 loses, and keeps their topic", async () => {
+  const { code, run } = await chaos("soak --kills 1 --seed 2 --acks 1 --yes", await start());
+  expect(code).toBe(1);
+  expect(run?.summary).toMatch(/missing: \d+.* at chronik-chaos-soak-\S+ partition \d offsets? \d+/);
+  expect(run?.details).toMatchObject({ notRestored: [], kept: { topics: [expect.stringContaining("soak")] } });
+});
+
+it("fails if a command has no effect", async () => {
+  const { code, run } = await chaos("failover --yes", { ...(await start()), kill: () => {} });
+  expect(code).toBe(1);
+  expect(run?.summary).toMatch(/^node \d at \S+ still responds after its kill command/);
+});
+
+it("brings the nodes back after a failed command, and names the one that it cannot", async () => {
+  const actions = await start();
+  const failing = (name: string, failed: number) => ({
+    ...actions,
+    [name]: (nodeId: number) => (nodeId === failed ? Promise.reject(new Error("no route")) : actions[name]!(nodeId)),
+  });
+  const first = await chaos("cold --yes", failing("kill", 2));
+  expect(first.run?.summary).toMatch(/^the kill command of node 2 failed: .* exited with code 1: no route$/);
+  expect(await cluster.views()).toHaveLength(3);
+  await cluster.waitForSync("orders");
+
+  const second = await chaos("rolling --yes", failing("start", 1));
+  expect(second.log, second.log).toMatch(/NOT RESTORED: node 1: the start command of node 1 failed: .*no route/);
+  expect(second).toMatchObject({ code: 1, run: { details: { notRestored: [1] } } });
+});
+
+it.each(["a repeated Ctrl-C", "a closed output"])("restores suspended nodes after %s", async (cause) => {
+  const actions = await start();
+  const pause = (nodeId: number) => {
+    actions.pause!(nodeId);
+    if (cause === "a closed output") child.stderr.destroy();
+    else child.kill("SIGINT");
+  };
+  const resume = (nodeId: number) => {
+    child.kill("SIGINT");
+    actions.resume!(nodeId);
+  };
+  const { child, ended } = await spawnChaos("soak --kills 50 --seed 2 --yes", { ...actions, pause, resume });
+  expect((await ended).code).toBe(1);
+  await expectAsFound();
+});
