@@ -19,6 +19,7 @@ const checks = {
   "wal:disk": "Test kill -9, full disks and failing syncs on a real disk",
   fuzz: "Send a node unusual and malformed requests for every API version",
   clients: "Test third-party Kafka clients and tools against a cluster",
+  "chaos:kafka": "Check the verdicts of chronik-chaos on Apache Kafka, with safe and unsafe settings (needs Java)",
   simulation: "Test the packed simulator under vitest, Jest and node:test, and check that its seeds repeat",
   producers: "Compare how the producers of KafkaJS and @platformatic/kafka handle simulated faults",
   avro: "Compare Avro compatibility verdicts with Apache Avro's on generated schemas (needs Java and Maven)",
@@ -42,6 +43,12 @@ const benchmarks = {
     what: "Compare throughput and latency with Apache Kafka, on one node and on three",
     package: "@chronik/server",
     file: "tools/bench/cluster/kafka.ts",
+  },
+  failover: {
+    what: "Compare the time that a leader's failover takes with Apache Kafka",
+    // Its build follows those of the queue and the server.
+    package: "@chronik/chaos-cli",
+    file: "tools/bench/cluster/failover.ts",
   },
   growth: {
     what: "Measure the cost of 10,000 idle partitions and 10,000 idle connections",
@@ -224,6 +231,10 @@ const commands = {
     // Request timings must reflect the published build.
     turbo("build", "--filter=@chronik/server");
     foreground(tsx, ["tools/fuzz/requests/main.ts", ...rest]);
+  },
+  "chaos:kafka"() {
+    turbo("build", "--filter=@chronik/chaos-cli");
+    runSource("tools/compat/chaos/main.ts", rest);
   },
   chaos() {
     turbo("build", "--filter=@chronik/server", "--filter=@chronik/chaos-cli");

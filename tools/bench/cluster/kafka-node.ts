@@ -36,10 +36,12 @@ export interface KafkaNodeOptions {
 
 /** An Apache Kafka process with a freshly formatted data directory. */
 export class KafkaNode {
-  readonly #child: ChildProcess;
+  readonly #spawn: () => ChildProcess;
+  #child: ChildProcess;
 
-  private constructor(child: ChildProcess) {
-    this.#child = child;
+  private constructor(spawnChild: () => ChildProcess) {
+    this.#spawn = spawnChild;
+    this.#child = spawnChild();
   }
 
   /** Resolves when the process has been spawned, before it serves clients. */
@@ -51,25 +53,39 @@ export class KafkaNode {
     const classPath = ["-cp", join(libs, "*")];
     const formatting = ["kafka.tools.StorageTool", "format", "-t", CLUSTER_ID, "-c", config, ...format];
     await promisify(execFile)("java", [...classPath, ...formatting], { signal });
-    const log = openSync(join(directory, `${name}.log`), "a");
     const args = [...JAVA_FLAGS, ...javaFlags, ...classPath, "kafka.Kafka", config];
-    const child = spawn("java", args, { stdio: ["ignore", log, log] });
-    closeSync(log);
-    return new KafkaNode(child);
+    return new KafkaNode(() => {
+      const log = openSync(join(directory, `${name}.log`), "a");
+      const child = spawn("java", args, { stdio: ["ignore", log, log] });
+      closeSync(log);
+      return child;
+    });
   }
 
   get pid(): number | undefined {
     return this.#child.pid;
   }
 
+  get #isRunning(): boolean {
+    return this.#child.exitCode === null && this.#child.signalCode === null;
+  }
+
+  /** Starts a new process on the same data directory, unless one is running. */
+  restart(): void {
+    if (!this.#isRunning) this.#child = this.#spawn();
+  }
+
+  /** Sends a signal. For SIGKILL and SIGTERM, resolves when the process has exited. */
+  async signal(name: NodeJS.Signals): Promise<void> {
+    if (!this.#isRunning) return;
+    this.#child.kill(name);
+    if (name === "SIGKILL" || name === "SIGTERM") await once(this.#child, "exit");
+  }
+
   /** Resolves when the process has exited. Kills it after a grace period. */
   async stop(): Promise<void> {
-    const child = this.#child;
-    if (child.exitCode !== null || child.signalCode !== null) return;
-    const timer = setTimeout(() => child.kill("SIGKILL"), STOP_MS_MAX);
-    const ended = once(child, "exit");
-    child.kill();
-    await ended;
+    const timer = setTimeout(() => this.#child.kill("SIGKILL"), STOP_MS_MAX);
+    await this.signal("SIGTERM");
     clearTimeout(timer);
   }
 }
