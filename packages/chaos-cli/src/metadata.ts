@@ -1,19 +1,9 @@
 import { metadata } from "@chronik/kafka-protocol";
 import type { Address } from "./address.ts";
-import { toPartitionMetadata } from "./partition-metadata.ts";
+import { type PartitionMetadata, toPartitionMetadata } from "./partition-metadata.ts";
 import { decodeResponse, encodeRequest, sendRequest } from "./wire.ts";
 
-/** A partition as reported in a Metadata response. */
-export interface PartitionMetadata {
-  readonly partition: number;
-  /** Kafka error code: 0 on success, 5 while there is no leader. */
-  readonly errorCode: number;
-  /** Node id; −1 for none. */
-  readonly leader: number;
-  readonly leaderEpoch: number;
-  readonly replicas: readonly number[];
-  readonly isr: readonly number[];
-}
+export type { PartitionMetadata };
 
 export interface TopicMetadata {
   readonly errorCode: number;

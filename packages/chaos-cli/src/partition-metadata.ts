@@ -1,10 +1,27 @@
-import type { metadata, ResponseOf } from "@chronik/kafka-protocol";
-import type { PartitionMetadata } from "./metadata.ts";
+/** A partition as reported in a Metadata response. */
+export interface PartitionMetadata {
+  readonly partition: number;
+  /** Kafka error code: 0 on success, 5 while there is no leader. */
+  readonly errorCode: number;
+  /** Node id; −1 for none. */
+  readonly leader: number;
+  readonly leaderEpoch: number;
+  readonly replicas: readonly number[];
+  readonly isr: readonly number[];
+}
 
-type Partitions = ResponseOf<typeof metadata>["topics"][number]["partitions"];
+/** A partition of a Metadata response. Spelled out, because the published types cannot refer to bundled packages. */
+interface ResponsePartition {
+  readonly errorCode: number;
+  readonly partitionIndex: number;
+  readonly leaderId: number;
+  readonly leaderEpoch: number;
+  readonly replicaNodes: readonly number[];
+  readonly isrNodes: readonly number[];
+}
 
 /** Converts the partitions of a Metadata response, and orders them by index. */
-export function toPartitionMetadata(partitions: Partitions): PartitionMetadata[] {
+export function toPartitionMetadata(partitions: readonly ResponsePartition[]): PartitionMetadata[] {
   return partitions
     .map((partition) => ({
       errorCode: partition.errorCode,

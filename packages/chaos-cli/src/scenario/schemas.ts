@@ -92,7 +92,7 @@ async function run(context: RunContext, kills: number): Promise<RunResult> {
  */
 export function locateSubjects(
   affected: Readonly<Record<string, readonly string[]>>,
-  log: readonly CommittedRecord[],
+  log: readonly Pick<CommittedRecord, "offset" | "value">[],
 ): { readonly phrases: string[]; readonly locations?: readonly ProblemLocation[] } {
   const offsets = new Map(log.map(({ value, offset }) => [/"subject":"(\w+)"/.exec(value)?.[1], offset]));
   const locations = new Locations();
