@@ -80,8 +80,9 @@ function guardClassesOf(holder: object, keys: readonly PropertyKey[]): void {
 /** Restores only the methods of an instance, because its other properties are state that the test also changes. */
 function guardNested(object: unknown): void {
   if (Object(object) !== object) return;
-  const prototype = Object.getPrototypeOf(object);
-  const isInstance = typeof object !== "function" && prototype !== null && prototype !== mainGlobal.Object.prototype;
+  // Not by its prototype: a dictionary of Node.js, such as an agent's options, may inherit from an empty object.
+  const type: unknown = Object.getPrototypeOf(object)?.constructor;
+  const isInstance = typeof object !== "function" && type !== undefined && type !== mainGlobal.Object;
   guard(object as object, isInstance ? (key) => typeof Reflect.get(object as object, key) === "function" : undefined);
 }
 

@@ -132,6 +132,27 @@ test("a saved function that calls the replaced ones writes to memory", async () 
   expect(result).toBe("text");
 });
 
+test("a saved writeFile takes options and descriptors, and reports errors", async () => {
+  const { result } = await runProcess(async () => {
+    const writeFile = promisify(saved(fs, "writeFile"));
+    await writeFile(file, "61", "hex");
+    await writeFile(file, Buffer.from("b"), { flag: "a" });
+    await writeFile(fs.openSync(file, "a"), "c");
+    await promisify(saved(fs, "appendFile"))(file, "d");
+    const code = await writeFile(file, "e", { flag: "wx" }).catch((error) => error.code);
+    return [fs.readFileSync(file, "utf8"), code];
+  });
+  expect(result).toEqual(["abcd", "EEXIST"]);
+});
+
+test("a saved writeFile writes to the disk outside a process", async () => {
+  await runProcess(() => {});
+  await promisify(saved(fs, "writeFile"))(file, "text");
+  const text = fs.readFileSync(file, "utf8");
+  fs.rmSync(file);
+  expect(text).toBe("text");
+});
+
 describe("the async hook", () => {
   test("names an operation that no replaced function has rejected", async () => {
     const Worker = saved(workerThreads, "Worker");

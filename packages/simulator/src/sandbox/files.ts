@@ -11,6 +11,7 @@ import { writeOutput } from "./output.ts";
 import { FILE_OPERATIONS, filesOf } from "./process-files.ts";
 import { forbidDiagnosticFiles, isReadOnly } from "./real-disk.ts";
 import { mainGlobal } from "./realms.ts";
+import { interceptSavedWriteFile } from "./saved-write-file.ts";
 import { deliver } from "./thread-pool.ts";
 import { outside } from "./virtual-process.ts";
 
@@ -75,6 +76,7 @@ export function installFiles(): void {
   for (const [job, name] of Object.entries({ ReadFileJob: "readFile", WriteFileJob: "writeFile", CpDirJob: "cp" })) {
     forbid(binding[job]?.prototype ?? {}, "run", () => `called fs.${name}()`, USE_NO_FILES);
   }
+  interceptSavedWriteFile((process, args) => simulate("writeFile", "promise", { process, args }));
   forbidDiagnosticFiles();
 }
 
@@ -90,7 +92,11 @@ function isForLoader(isSync: boolean): boolean {
 }
 
 /** An asynchronous operation takes effect at once, and reports its result in a later event. */
-function simulate(operation: string, style: "sync" | "callback" | "promise", call: Call): unknown {
+function simulate(
+  operation: string,
+  style: "sync" | "callback" | "promise",
+  call: Pick<Call, "process" | "args">,
+): unknown {
   const { process } = call;
   const files = filesOf(process);
   let args: readonly unknown[] = call.args;

@@ -22,6 +22,11 @@ export interface Call {
 // biome-ignore lint/complexity/noBannedTypes: any function or constructor
 type Callable = Function;
 
+/** Returns the function behind a replacement, or the function itself if it is not one. */
+export function originalOf(present: object): object {
+  return originals.get(present) ?? present;
+}
+
 /**
  * Replaces a function with a proxy, which keeps its name and properties. Does nothing if this version of Node.js lacks
  * the function, or if a test has mocked it: processes then call the mock.
@@ -29,7 +34,7 @@ type Callable = Function;
 export function replace(owner: object, key: string, traps: ProxyHandler<Callable>): void {
   const present: unknown = Reflect.get(owner, key);
   if (typeof present !== "function" || "_isMockFunction" in present) return;
-  const original = (originals.get(present) ?? present) as Callable;
+  const original = originalOf(present) as Callable;
   const value = new Proxy(original, traps);
   originals.set(value, original);
   const { enumerable = false } = Object.getOwnPropertyDescriptor(owner, key) ?? {};

@@ -5,12 +5,19 @@ const { text } = require("node:stream/consumers");
 const { finished } = require("node:stream/promises");
 const { pathToFileURL } = require("node:url");
 
+/** Closed after each call, because Node.js 26 throws if it collects an open one. */
+const handles = [];
+async function open(...args) {
+  handles.push(await fs.promises.open(...args));
+  return handles.at(-1);
+}
+
 const STYLES = {
   sync: async (name, ...args) => fs[`${name}Sync`](...args),
   callback: (name, ...args) =>
     new Promise((resolve, reject) => fs[name](...args, (error, ...rest) => (error ? reject(error) : resolve(rest)))),
   promise: (name, ...args) => fs.promises[name](...args),
-  handle: (name, path, ...args) => fs.promises.open(path, "r+").then((handle) => handle[name](...args)),
+  handle: (name, path, ...args) => open(path, "r+").then((handle) => handle[name](...args)),
 };
 const { O_CREAT, O_WRONLY, COPYFILE_EXCL, W_OK, X_OK } = fs.constants;
 const fd = () => fs.openSync("f", "r+");
@@ -133,10 +140,10 @@ const OTHERS = {
   "read stream": () => text(fs.createReadStream("f", { start: 1, end: 3, encoding: "hex" })),
   "write stream": () => finished(fs.createWriteStream("f", { flags: "r+", start: 1 }).end("x")),
   "handle streams": async () => {
-    await finished((await fs.promises.open("f", "a")).createWriteStream().end("x"));
-    return text((await fs.promises.open("f")).createReadStream({ start: 2 }));
+    await finished((await open("f", "a")).createWriteStream().end("x"));
+    return text((await open("f")).createReadStream({ start: 2 }));
   },
-  "handle as path": async () => fs.promises.writeFile(await fs.promises.open("f", "w"), ["a", "b"]),
+  "handle as path": async () => fs.promises.writeFile(await open("f", "w"), ["a", "b"]),
   "real entries": () => fs.readdirSync("../real", { withFileTypes: true }),
   "opened file": () => {
     const describe = () => [fs.statSync("../real/file").mode, fs.statSync("../real/file").mtimeMs];
@@ -215,6 +222,7 @@ async function print(name, call) {
     code,
     code === "ENOENT" && !name.includes("opendir") && path,
   ]);
+  for (const handle of handles.splice(0)) await handle.close();
   const line = `${name}: ${JSON.stringify([result, describeFiles()])}`.replaceAll(__dirname, "");
   console.log(
     name.includes("mkdtemp")
