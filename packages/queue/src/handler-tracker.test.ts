@@ -1,4 +1,5 @@
-import { expect, it, onTestFinished, vi } from "vitest";
+import v8 from "node:v8";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { HandlerTracker } from "./handler-tracker.ts";
 
 const never = () => new Promise<void>(() => {});
@@ -21,3 +22,48 @@ it.each([
   await vi.advanceTimersByTimeAsync(60_000);
   expect(warn).toHaveBeenCalledTimes(count);
 });
+
+describe.each([
+  ["are missing", () => undefined],
+  ["are not implemented", () => failingHooks("ERR_NOT_IMPLEMENTED")],
+])("if promise hooks %s", (_, hooks) => {
+  it.each(["run", "track"] as const)("a function started by %s does not wait for its own job", async (method) => {
+    const tracker = trackerWith(hooks());
+    tracker.open();
+    const warn = vi.spyOn(process, "emitWarning");
+    const status = { isRunning: true };
+    const handler = async () => {
+      await new Promise(setImmediate);
+      await tracker.exceptWaiting(never(), (exemptCount) => (exemptCount() === 1 ? Promise.resolve() : never()));
+    };
+    await (method === "run" ? tracker.run(status, handler, null) : tracker.track(status, handler));
+    expect(warn).not.toHaveBeenCalled();
+  });
+
+  it("another caller waits for all jobs", async () => {
+    const tracker = trackerWith(hooks());
+    tracker.open();
+    void tracker.run({ isRunning: true }, never, null);
+    const closing = tracker.exceptWaiting(never(), () => Promise.resolve());
+    expect(await Promise.race([closing, new Promise((resolve) => setImmediate(resolve, "waiting"))])).toBe("waiting");
+  });
+});
+
+it("does not hide another failure of the promise hooks", () => {
+  expect(() => trackerWith(failingHooks("ERR_OTHER")).open()).toThrow("ERR_OTHER");
+});
+
+function failingHooks(code: string): object {
+  return {
+    createHook() {
+      throw Object.assign(new Error(code), { code });
+    },
+  };
+}
+
+function trackerWith(promiseHooks: object | undefined): HandlerTracker {
+  vi.spyOn(v8, "promiseHooks", "get").mockReturnValue(promiseHooks as v8.PromiseHooks);
+  const tracker = new HandlerTracker(() => {});
+  onTestFinished(() => tracker.close());
+  return tracker;
+}

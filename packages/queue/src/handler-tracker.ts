@@ -4,9 +4,13 @@
  * A handler consists of its function and the continuations of the promises that it creates. Its async context also
  * includes its timers, its callbacks and the process's `unhandledRejection` listener. A call from one of those waits
  * for every job at first, and counts as the handler's own after a deadline, because the handler may be waiting for it.
+ *
+ * Without promise hooks, as on Bun, continuations cannot be told from callbacks. The whole async context then counts as
+ * the handler.
  */
 import { AsyncLocalStorage } from "node:async_hooks";
-import { promiseHooks } from "node:v8";
+// Not a named import, which fails on a runtime that lacks the member.
+import v8 from "node:v8";
 import { nodeClock } from "@chronik/common";
 
 /** Does not refer to the job, because every promise that the handler creates keeps it in memory. */
@@ -43,7 +47,8 @@ const origins = new AsyncLocalStorage<Context>();
 let current: Context | null = null;
 let resumedAtMs = 0;
 let trackerCount = 0;
-let removeHooks = (): void => {};
+/** Null while no promise hooks are installed. */
+let removeHooks: (() => void) | null = null;
 
 export class HandlerTracker {
   readonly #waiting: HandlerStatus[] = [];
@@ -75,7 +80,7 @@ export class HandlerTracker {
     const outer = current;
     current = { status, waiting: this.#waiting, afterContinuation: this.#pulse };
     try {
-      return run();
+      return removeHooks === null ? origins.run(current, run) : run();
     } finally {
       current = outer;
     }
@@ -90,6 +95,7 @@ export class HandlerTracker {
       if (current?.status.isRunning) return this.#exceptHandler(current, all, drained);
       const origin = origins.getStore();
       if (!origin?.status.isRunning) return this.#warnIfLong(all, drained);
+      if (removeHooks === null) return this.#exceptHandler(origin, all, drained);
       return new Promise<void>((resolve) => {
         const timer = setTimeout(() => {
           if (!origin.status.isRunning) return;
@@ -141,7 +147,8 @@ export class HandlerTracker {
 
   close(): void {
     if (this.#isOpen && --trackerCount === 0) {
-      removeHooks();
+      removeHooks?.();
+      removeHooks = null;
       origins.disable();
       current = null;
     }
@@ -149,20 +156,29 @@ export class HandlerTracker {
   }
 }
 
-function addHooks(): () => void {
-  return promiseHooks.createHook({
-    init(promise: TrackedPromise) {
-      if (current?.status.isRunning) promise[CONTEXT] = current;
-    },
-    before(promise: TrackedPromise) {
-      current = promise[CONTEXT] ?? null;
-      if (current !== null) resumedAtMs = nodeClock.monotonicMs();
-    },
-    after() {
-      current?.afterContinuation(resumedAtMs);
-      current = null;
-    },
-  }) as () => void;
+const HOOKS: v8.HookCallbacks = {
+  init(promise: TrackedPromise) {
+    if (current?.status.isRunning) promise[CONTEXT] = current;
+  },
+  before(promise: TrackedPromise) {
+    current = promise[CONTEXT] ?? null;
+    if (current !== null) resumedAtMs = nodeClock.monotonicMs();
+  },
+  after() {
+    current?.afterContinuation(resumedAtMs);
+    current = null;
+  },
+};
+
+/** Returns the function that removes the hooks, or null if the runtime has none. */
+function addHooks(): (() => void) | null {
+  try {
+    // Older versions of Deno lack the member, and Bun's functions throw.
+    return (v8.promiseHooks?.createHook(HOOKS) as (() => void) | undefined) ?? null;
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === "ERR_NOT_IMPLEMENTED") return null;
+    throw error;
+  }
 }
 
 /** Selects a promise for each caller of `then`. Unlike for a plain promise, `await` calls that method. */
