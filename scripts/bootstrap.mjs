@@ -77,7 +77,9 @@ function withoutShim(command) {
 
 export function toolEnvironment() {
   const bin = join(root, "node_modules", ".bin");
-  return { TURBO_TELEMETRY_DISABLED: "1", ...process.env, PATH: `${bin}${delimiter}${process.env.PATH ?? ""}` };
+  const PATH = `${bin}${delimiter}${process.env.PATH ?? ""}`;
+  // turbo.json makes the version part of every task's hash, so that no result is reused on another version.
+  return { TURBO_TELEMETRY_DISABLED: "1", ...process.env, PATH, TOOLS_NODE_VERSION: process.version };
 }
 
 function manifest() {
