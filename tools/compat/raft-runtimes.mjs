@@ -5,14 +5,14 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { runInNewContext } from "node:vm";
-import { root, run, toolEnvironment } from "../../scripts/bootstrap.mjs";
+import { root, run } from "../../scripts/bootstrap.mjs";
+import { installNode, NODE_VERSIONS } from "../../scripts/runtimes.mjs";
+import { bunCommand, denoCommand, OFFLINE } from "./runtimes/bun-and-deno.mjs";
 
 const RUNTIMES = {
-  "Node 20": ["-p", "node@20", "node"],
-  "Node 22": ["-p", "node@22", "node"],
-  "Node 24": ["-p", "node@24", "node"],
-  Bun: ["bun@1.3.0"],
-  Deno: ["deno@2.5.4", "run"],
+  ...Object.fromEntries(Object.keys(NODE_VERSIONS).map((major) => [`Node ${major}`, [installNode(major)]])),
+  Bun: bunCommand(),
+  Deno: denoCommand(),
 };
 const EXPECTED = "the counter is 42";
 
@@ -23,8 +23,11 @@ try {
   const example = join(root, "packages/raft-core/examples/counter.ts");
   const options = ["--bundle", "--format=esm", "--platform=neutral", "--conditions=source", "--log-level=warning"];
   run("esbuild", [example, ...options, `--outfile=${file}`]);
-  for (const [name, command] of Object.entries(RUNTIMES)) {
-    const { stdout, stderr } = spawnSync("npx", ["-y", ...command, file], { env: toolEnvironment(), encoding: "utf8" });
+  for (const [name, [program, ...args]] of Object.entries(RUNTIMES)) {
+    const { stdout, stderr } = spawnSync(program, [...args, file], {
+      env: { ...process.env, ...OFFLINE },
+      encoding: "utf8",
+    });
     report(name, stdout?.trim() === EXPECTED, stderr);
   }
   report("bare realm", (await inBareRealm(readFileSync(file, "utf8"))) === EXPECTED, "");

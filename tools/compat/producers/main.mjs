@@ -3,10 +3,10 @@ import { spawnSync } from "node:child_process";
 import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { installNode, MAIN_NODE } from "../../../scripts/runtimes.mjs";
 import { parseFlags, positiveInteger } from "../../command.mjs";
 import { pack } from "../../docs/examples/pack.mjs";
 import { runCommand } from "../../docs/examples/steps.mjs";
-import { installTools } from "../../release/rehearsal/tools.mjs";
 
 const USAGE = `Usage: npm run verify producers -- [--seeds <n>]
 
@@ -15,7 +15,7 @@ const USAGE = `Usage: npm run verify producers -- [--seeds <n>]
 const { values } = parseFlags(USAGE, { options: { seeds: { type: "string", default: "30" } } });
 const seeds = positiveInteger("seeds", values.seeds);
 // @platformatic/kafka 2 does not run on Node.js 20.
-const node = join(installTools().nodes.get("24"), "node");
+const node = installNode(MAIN_NODE);
 const project = mkdtempSync(join(tmpdir(), "chronik-producers-"));
 try {
   cpSync(join(import.meta.dirname, "project"), project, { recursive: true });

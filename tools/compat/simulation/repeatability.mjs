@@ -1,21 +1,21 @@
 // Checks that a seed's trace depends neither on the operating system process nor on the seeds that ran before it.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { installNode } from "../../../scripts/runtimes.mjs";
 import { runCommand } from "../../docs/examples/steps.mjs";
-import { installTools } from "../../release/rehearsal/tools.mjs";
 import { CLIENTS, fileName, inParallel } from "./project.mjs";
 
 const VERSIONS = ["20", "24"];
 const ORDERS = ["ascending", "descending"];
 
 export async function checkRepeatability(steps, project, count) {
-  const { nodes } = installTools();
+  const nodes = new Map(VERSIONS.map((version) => [version, installNode(version)]));
   const seeds = Array.from({ length: count }, (_, index) => index + 1);
   const fileOf = (...words) => `${fileName(...words)}.json`;
   const job = (client, version, order) => () =>
     steps.try(`${client} on Node.js ${version}: ${count} seeds in ${order} order`, () => {
       const list = (order === "ascending" ? seeds : seeds.toReversed()).join(" ");
-      const node = join(nodes.get(version), "node");
+      const node = nodes.get(version);
       return runCommand(`"${node}" traces.mjs ${client} ${fileOf(client, version, order)} ${list}`, project);
     });
   await inParallel(

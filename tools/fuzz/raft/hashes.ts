@@ -1,5 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { bundle } from "@chronik/testkit/verification";
+import { installNode } from "../../../scripts/runtimes.mjs";
 import type { Arguments } from "./arguments.ts";
 import { seedOptionsOf, WORKER } from "./fuzz.ts";
 import type { HashesJob } from "./worker.ts";
@@ -22,9 +23,9 @@ export async function hashes(wanted: Arguments): Promise<number> {
 function compare(versions: readonly number[], file: string, job: HashesJob): number {
   const runs: { version: string; lines: readonly string[] }[] = [];
   for (const major of versions) {
-    const node = ["-y", "-p", `node@${major}`, "node"];
-    const [version] = output("npx", [...node, "--version"]);
-    runs.push({ version: version!, lines: output("npx", [...node, file, JSON.stringify(job)]) });
+    const node = installNode(String(major));
+    const [version] = output(node, ["--version"]);
+    runs.push({ version: version!, lines: output(node, [file, JSON.stringify(job)]) });
     console.log(`${version}: ${job.count} seeds from ${job.from}`);
   }
   const [first, ...others] = runs;

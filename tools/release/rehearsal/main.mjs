@@ -5,8 +5,9 @@ import { fork } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { root } from "../../../scripts/bootstrap.mjs";
+import { installNode, NODE_VERSIONS } from "../../../scripts/runtimes.mjs";
 import { command } from "../command.mjs";
 import { publicPackages, readManifest } from "../public-packages.mjs";
 import { releasedRepository } from "../repository.mjs";
@@ -30,8 +31,9 @@ if (directories.length < names.length || directories.length === 0) {
   );
   process.exit(1);
 }
+const { verdaccio, render } = installTools();
+const nodes = new Map(Object.keys(NODE_VERSIONS).map((major) => [major, dirname(installNode(major))]));
 const scratch = mkdtempSync(join(tmpdir(), "chronik-release-"));
-const { verdaccio, nodes, render } = installTools();
 const registry = fork(join(import.meta.dirname, "registry.mjs"), [verdaccio, scratch], {
   stdio: ["ignore", 2, 2, "ipc"],
 });
