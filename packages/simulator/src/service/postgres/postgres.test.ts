@@ -8,6 +8,9 @@ import postgres from "postgres";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { type ProcessContext, type RunResult, type SimulationOptions, simulate } from "../../index.ts";
 
+/** Far above the limit, which is between 200 and 4,000 rows, depending on the version of V8 and its compiler. */
+const OVERFLOWING_ROWS = 10_000;
+
 const TABLE = "CREATE TABLE t (n int)";
 const QUICK = { seeds: 1, faults: false, durationMs: 100, stableMs: 100, settleMs: 5000 } as const;
 
@@ -368,7 +371,7 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
   });
 
   test("ends the run if a statement overflows PGlite's stack, in a process or in a check", async () => {
-    const text = `SELECT FROM t WHERE (n, $1::int) IN (${Array.from({ length: 2000 }, (_, n) => `(${n}, 1)`)})`;
+    const text = `SELECT FROM t WHERE (n, $1::int) IN (${Array.from({ length: OVERFLOWING_ROWS }, (_, n) => `(${n}, 1)`)})`;
     const body = async (context: ProcessContext) => (await (await connect(context)).query(text, [1])).rowCount;
     const crash = /PGlite crashed with RangeError.* in SELECT FROM t/;
     await expect(resultOf(body)).rejects.toThrow(crash);
@@ -377,7 +380,7 @@ describe("PostgreSQL in a simulation", { timeout: 120_000 }, () => {
 
   test("reports the original failure if PGlite crashes while the faults are reduced", async () => {
     let runCount = 0;
-    const rows = Array.from({ length: 2000 }, (_, n) => `(${n}, 1)`);
+    const rows = Array.from({ length: OVERFLOWING_ROWS }, (_, n) => `(${n}, 1)`);
     const simulation = resultOf(() => 1, {
       faults: ["brokerCrashes"],
       beforeRun: () => runCount++,
