@@ -20,7 +20,11 @@ export async function installFromGit({ steps, directory, root }) {
   mkdirSync(project);
   writeFileSync(join(project, "package.json"), JSON.stringify({ name: "from-git", private: true, type: "module" }));
   const isInstalled = await steps.try(name, () =>
-    runCommand(`npm install --no-audit --no-fund "@chronik/server@git+${pathToFileURL(root)}"`, project),
+    // npm 12 rejects git URLs by default.
+    runCommand(
+      `npm install --allow-git=root --no-audit --no-fund "@chronik/server@git+${pathToFileURL(root)}"`,
+      project,
+    ),
   );
   if (!isInstalled) return;
   await steps.try("git: a node starts and stores a record", async () => {

@@ -34,7 +34,8 @@ const RUNNERS = {
   "node-test": {
     timeoutFlags: "",
     importTest: 'import { test } from "node:test";',
-    command: "node --test clients/",
+    // Only Node.js 20 accepts a directory.
+    command: "node --test clients/*.test.mjs",
   },
 };
 
