@@ -7,6 +7,7 @@ import { findChronik } from "../../../packages/chaos-cli/src/chronik-command.ts"
 import { Cluster } from "../../../packages/chaos-cli/src/cluster.ts";
 import { inTempDir, parseFlags } from "../../command.mjs";
 import { OUTPUT_FLAGS } from "../shared/flags.ts";
+import { ENVIRONMENT, ENVIRONMENT_TEXT } from "../shared/output.ts";
 import type { Endpoint } from "./exchange.ts";
 import { prebuiltRequest, requireAccepted, sendPrebuilt } from "./kafka/prebuilt.ts";
 import { untilServing } from "./until-serving.ts";
@@ -75,8 +76,9 @@ async function run(directory: string, signal: AbortSignal): Promise<void> {
     for (const socket of sockets) socket.destroy();
     await cluster.killAll();
   }
-  if (values.json) console.log(JSON.stringify(table));
-  else console.table(table);
+  if (values.json) return console.log(JSON.stringify({ environment: ENVIRONMENT, ...table }));
+  console.log(ENVIRONMENT_TEXT);
+  console.table(table);
 }
 
 async function writeToEach(endpoint: Endpoint, topic: string, partitionCount: number): Promise<void> {

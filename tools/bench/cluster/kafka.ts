@@ -14,6 +14,7 @@ import { megabytes } from "../../../packages/chaos-cli/src/process-usage.ts";
 import { exitWithUsageError, inTempDir, parseFlags, positiveInteger } from "../../command.mjs";
 import { hasMinio, NO_MINIO } from "../../minio.mjs";
 import { DIRECTORY_FLAGS, OUTPUT_FLAGS } from "../shared/flags.ts";
+import { ENVIRONMENT, ENVIRONMENT_TEXT } from "../shared/output.ts";
 import { BACKUP_CASE, measureBackup } from "./kafka/backup-case.ts";
 import { CASES, type Case, type Tools } from "./kafka/cases.ts";
 import { listCaveats } from "./kafka/caveats.ts";
@@ -181,14 +182,14 @@ function report(cases: readonly Case[], groups: readonly Measured[], context: Re
   const rows = summarize(cases, turns, warmUps);
   const caveats = listCaveats(turns, warmUps);
   if (values.json) {
-    const machine = { cpus: cpus().length, load: loadavg(), diskBytesPerS };
+    const machine = { environment: ENVIRONMENT, cpus: cpus().length, load: loadavg(), diskBytesPerS };
     console.log(JSON.stringify({ ...machine, clusters, rows, turns, warmUps, notes, caveats }));
   } else {
     const lines = values.headline
       ? [formatHeadline({ turns, warmUps, clusters }, baselines)]
       : [formatTable(rows), ...clusters.map(formatCluster)];
     const disk = `The disk's durable rate: ${(diskBytesPerS / 1e6).toFixed(0)} MB/s`;
-    const remarks = [disk, ...notes, ...caveats.map((caveat) => `Warning: ${caveat}`)];
+    const remarks = [ENVIRONMENT_TEXT, disk, ...notes, ...caveats.map((caveat) => `Warning: ${caveat}`)];
     console.log([...lines, ...remarks.map((remark) => `- ${remark}`)].join("\n"));
   }
   if (values.plot !== undefined) writeFileSync(values.plot, plot(rows));

@@ -14,6 +14,7 @@ import { join } from "node:path";
 import { CHRONIK } from "../../built-server.ts";
 import { parseFlags } from "../../command.mjs";
 import { OUTPUT_FLAGS } from "../shared/flags.ts";
+import { ENVIRONMENT_TEXT } from "../shared/output.ts";
 import { median } from "../shared/statistics.ts";
 import type { EmbeddedStart } from "./embedded-start.ts";
 
@@ -110,7 +111,10 @@ async function run(): Promise<void> {
   };
   if (values.json)
     console.log(JSON.stringify({ node: process.version, cpus: cpus().length, load: loadavg(), medians }));
-  else for (const [name, value] of Object.entries(medians)) console.log(name.padEnd(70), String(value).padStart(8));
+  else {
+    console.log(ENVIRONMENT_TEXT);
+    for (const [name, value] of Object.entries(medians)) console.log(name.padEnd(70), String(value).padStart(8));
+  }
 }
 
 await run();
