@@ -5,13 +5,14 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { ensureGenerated, ensureInstalled, root, run, toolEnvironment } from "./bootstrap.mjs";
 import { withLock } from "./checkout-lock.mjs";
+import { installNode, MAIN_NODE, nodeEnvironment, takeNodeFlag } from "./runtimes.mjs";
 
 /** The checks of `npm run verify <name>`. Each has a command of the same name below. */
 const checks = {
   "raft:fuzz": "Fuzz Raft groups with random faults, checking every invariant after each step",
   "raft:bugs": "Inject known bugs into Raft and verify that each is caught",
   "raft:tla": "Validate Raft traces against the TLA+ specification (needs Java)",
-  "raft:runtimes": "Run raft-core on Node.js 20, 22 and 24, Bun and Deno",
+  "raft:runtimes": "Run raft-core on every supported Node.js version, Bun and Deno",
   "sim:bugs": "Inject known bugs into simulated clusters and verify that each is caught",
   model: "Explore every execution of a small cluster, within bounds",
   "wal:crash": "Crash the storage before every write",
@@ -24,6 +25,7 @@ const checks = {
   producers: "Compare how the producers of KafkaJS and @platformatic/kafka handle simulated faults",
   avro: "Compare Avro compatibility verdicts with Apache Avro's on generated schemas (needs Java and Maven)",
   registry: "Compare the schema registry with a running Confluent Schema Registry on generated requests",
+  runtimes: "Run the tests on Node.js 24 and 26, the queue on Bun and Deno, and the release check with npm 12",
   windows: "Run the server on Node.js for Windows, under Wine (needs Wine)",
   console: "Test the console in Chromium, including keyboard use and small screens",
   examples: "Run the examples, the guides and the files in deploy/",
@@ -169,6 +171,9 @@ const commands = {
   console() {
     foreground(join(root, "tools/checks/console.mjs"), rest);
   },
+  runtimes() {
+    foreground(join(root, "tools/compat/runtimes/main.mjs"), rest);
+  },
   windows() {
     turbo("build", "--filter=@chronik/server");
     foreground(join(root, "tools/compat/windows/main.mjs"), rest);
@@ -203,7 +208,13 @@ const commands = {
     run("node", [join(root, "tools/compat/raft-runtimes.mjs"), ...rest]);
   },
   bench() {
-    bench(...rest);
+    try {
+      const { version, others } = takeNodeFlag(rest);
+      bench(version, ...others);
+    } catch (error) {
+      console.error(error.message);
+      process.exitCode = 1;
+    }
   },
   "raft:tla"() {
     run("tsx", ["tools/fuzz/tla/main.ts", ...rest]);
@@ -243,20 +254,24 @@ const commands = {
 };
 
 /** Runs a benchmark, or lists them all if the name is missing or unknown. */
-function bench(name, ...args) {
+function bench(version, name, ...args) {
   const benchmark = Object.hasOwn(benchmarks, name ?? "") ? benchmarks[name] : undefined;
-  if (benchmark?.source) {
-    runSource(benchmark.file, args);
-    return;
-  }
+  const nodeFlag = `--node <version> runs a benchmark and its nodes on this Node.js, such as 26 or 20.20.2 (default ${MAIN_NODE})`;
   if (benchmark !== undefined) {
+    const node = installNode(version);
     // Keep standard output for the benchmark, which may print JSON.
-    run("turbo", ["run", "build", `--filter=${benchmark.package}`, "--output-logs=errors-only"], { stdio: [0, 2, 2] });
-    run("tsx", [benchmark.file, ...args]);
+    if (!benchmark.source)
+      run("turbo", ["run", "build", `--filter=${benchmark.package}`, "--output-logs=errors-only"], {
+        stdio: [0, 2, 2],
+      });
+    if (args.includes("--help") || args.includes("-h")) console.log(`${nodeFlag}\n`);
+    if (benchmark.source) runSource(benchmark.file, args, node);
+    else foreground(tsx, [benchmark.file, ...args], [], node);
     return;
   }
   console.log("npm run bench -- <name> [options] (see <name> --help), where <name> is one of");
   for (const [known, { what }] of Object.entries(benchmarks)) console.log(`  ${known.padEnd(12)}${what}`);
+  console.log(nodeFlag);
   if (name !== undefined && name !== "--help") process.exitCode = 1;
 }
 
@@ -269,17 +284,17 @@ function storageChecks(...args) {
   runSource("packages/verification/src/storage/main.ts", args);
 }
 
-function runSource(file, args) {
+function runSource(file, args, node) {
   const loader = pathToFileURL(join(root, "node_modules/tsx/dist/loader.mjs")).href;
-  foreground(join(root, file), args, ["--conditions=source", "--import", loader]);
+  foreground(join(root, file), args, ["--conditions=source", "--import", loader], node);
 }
 
 /** Runs a Node.js program in the foreground, forwards signals to it, and exits with its exit code. */
-function foreground(file, args, nodeFlags = []) {
-  const child = spawn(process.execPath, [...nodeFlags, file, ...args], {
+function foreground(file, args, nodeFlags = [], node = undefined) {
+  const child = spawn(node ?? process.execPath, [...nodeFlags, file, ...args], {
     cwd: root,
     stdio: "inherit",
-    env: toolEnvironment(),
+    env: node === undefined ? toolEnvironment() : nodeEnvironment(node),
   });
   // On Windows the console notifies the child too, and forwarding a signal would kill it.
   const forward = process.platform === "win32" ? () => {} : (signal) => child.kill(signal);

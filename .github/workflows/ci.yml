@@ -18,11 +18,12 @@ jobs:
   lanes:
     name: ${{ matrix.lane }} lane
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    # The runtimes lane runs every test twice.
+    timeout-minutes: ${{ matrix.lane == 'runtimes' && 90 || 45 }}
     strategy:
       fail-fast: false
       matrix:
-        lane: [core, simulation, storage, chaos, clients, console, release, windows]
+        lane: [core, simulation, storage, chaos, clients, console, release, runtimes, windows]
     steps:
       - uses: actions/checkout@v6
         with:
@@ -31,7 +32,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v6
         with:
-          # The oldest supported major version. The release check also runs Node.js 22 and 24.
+          # The oldest supported major version. The runtimes lane and the release check install the others.
           node-version: 20
       - name: Allow the user namespaces in which the examples run the container image
         if: matrix.lane == 'release'
