@@ -1,4 +1,5 @@
 import { PassThrough } from "node:stream";
+import { text } from "node:stream/consumers";
 import { afterEach, expect, it, vi } from "vitest";
 import { readNewPassword } from "./new-password.ts";
 
@@ -11,7 +12,7 @@ function terminalWith(typed: string, isTTY: boolean) {
 it("prompts twice without showing the password", async () => {
   const terminal = terminalWith(" sécret\r sécret\r", true);
   expect(await readNewPassword("alice", {}, terminal)).toBe(" sécret");
-  expect(String(terminal.output.read())).toBe("New password for alice: \nRepeat the password: \n");
+  expect(await text(terminal.output.end())).toBe("New password for alice: \nRepeat the password: \n");
 });
 
 it.each([
