@@ -16,10 +16,12 @@ const TIMERS = ["setTimeout", "clearTimeout", "setInterval", "clearInterval", "s
 /**
  * Captures the real timers when the package is loaded, so that a test that fakes timers does not stall the queue. This
  * is a banner, because esbuild's `inject` would add code to the modules that tree shaking must remove.
- * The fake timers of Jest and Vitest, which may already be installed, have a `clock` property.
+ * The fake timers of Jest and Vitest, which may already be installed, have a `clock` property. The global timers of
+ * older versions of Deno return numbers, which have no `unref`.
  */
 const OWN_TIMERS = `import { ${TIMERS.map((name) => `${name} as node_${name}`)} } from "node:timers";
-const ownTimers = "clock" in globalThis.setTimeout ? { ${TIMERS.map((name) => `${name}: node_${name}`)} } : globalThis;
+const usesNodeTimers = "clock" in globalThis.setTimeout || "Deno" in globalThis;
+const ownTimers = usesNodeTimers ? { ${TIMERS.map((name) => `${name}: node_${name}`)} } : globalThis;
 const { ${TIMERS} } = ownTimers;
 const { queueMicrotask = setImmediate } = ownTimers;`;
 

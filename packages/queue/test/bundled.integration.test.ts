@@ -58,3 +58,28 @@ it.for(["before", "after"])("runs a job if the timers are replaced %s it is load
   const { stdout } = await promisify(execFile)(process.execPath, ["-e", script, brokers.join()], options);
   expect(stdout).toBe("done\n");
 });
+
+it("runs a job with the globals of an older Deno, which has numeric timers and no promise hooks", async () => {
+  const script = `
+    globalThis.Deno = {};
+    delete require("node:v8").promiseHooks;
+    for (const name of ["setTimeout", "setInterval"]) {
+      const start = globalThis[name];
+      globalThis[name] = (...args) => Number(start(...args));
+    }
+    const { Queue, Worker } = require("@chronik/queue");
+    const brokers = process.argv[1];
+    const queue = new Queue("jobs", { brokers });
+    queue.add("done").then(() => {
+      const worker = new Worker("jobs", async ({ data }) => {
+        await queue.close();
+        await worker.close();
+        console.log(data);
+      }, { brokers });
+    });`;
+  const { brokers } = await openNode();
+  const options = { cwd: PACKAGE_DIRECTORY, timeout: 60_000 };
+  const { stdout, stderr } = await promisify(execFile)(process.execPath, ["-e", script, brokers.join()], options);
+  expect(stdout).toBe("done\n");
+  expect(stderr).not.toContain("close() or pause()");
+});
