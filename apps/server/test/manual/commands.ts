@@ -23,6 +23,7 @@ const SOURCES: Readonly<Record<string, string>> = {
   "raft:fuzz": "tools/fuzz/raft/arguments.ts",
   "raft:tla": "tools/fuzz/tla/main.ts",
   registry: "tools/compat/registry/main.ts",
+  runtimes: "tools/compat/runtimes/main.mjs",
   sim: "packages/verification/src/command/flags.ts",
   "sim:bugs": "packages/verification/src/command/flags.ts",
   simulation: "tools/compat/simulation/main.mjs",
@@ -57,11 +58,12 @@ export class Commands {
     const args = words.filter((word) => word !== "-s" && word !== "--silent");
     const behind = args.slice(args.indexOf("--") + 1);
     if (args[0] === "start") return args.includes("--") ? chronikProblems(this.#chronik, behind) : [];
-    // Verification runs are also scripts.
-    if (args[0] === "run" && args[1] === "verify" && args[2] !== undefined) args.splice(1, 1);
+    const isCheck = args[0] === "run" && args[1] === "verify" && args[2] !== undefined;
+    if (isCheck) args.splice(1, 1);
     const script = args[0] === "run" ? args[1] : args[0] === "test" ? "test" : undefined;
     if (script === undefined) return [];
-    if (!Object.hasOwn(this.#scripts, script)) return [`there is no npm run ${script}`];
+    if (!Object.hasOwn(this.#scripts, script) && !(isCheck && this.#hasCheck(script)))
+      return [`there is no npm run ${script}`];
     if (!args.includes("--")) return [];
     if (script === "bench") return this.#benchProblems(behind);
     const ofVerb = SOURCES[`${script} -- ${behind[0]}`];
@@ -70,7 +72,14 @@ export class Commands {
     return source === undefined ? [`npm run ${script} takes no arguments`] : this.#toolProblems(script, source, behind);
   }
 
-  #benchProblems([name = "", ...words]: readonly string[]): string[] {
+  /** Not every check of `npm run verify` is also a script. */
+  #hasCheck(name: string): boolean {
+    return new RegExp(`^  "?${name}"?: "`, "m").test(this.#read("scripts/run.mjs"));
+  }
+
+  #benchProblems([name = "", ...all]: readonly string[]): string[] {
+    // The launcher takes this flag and its value, for every benchmark.
+    const words = all.filter((word, index) => word !== "--node" && all[index - 1] !== "--node");
     const file = new RegExp(`\\b${name}"?: \\{[^}]*?file: "(.+?)"`).exec(this.#read("scripts/run.mjs"))?.[1];
     return file === undefined ? [`there is no benchmark ${name}`] : this.#toolProblems(`bench ${name}`, file, words);
   }
