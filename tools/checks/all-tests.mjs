@@ -50,7 +50,9 @@ if (existsSync(failuresFile)) {
 
 /** @param {string} config */
 async function runVitest(config) {
-  const args = [join(root, "node_modules/vitest/vitest.mjs"), "run", "--config", config, ...paths];
+  // Whole paths, because Vitest matches a part of one only below the directory of an integration test's package.
+  const filters = paths.length > 0 ? files : [];
+  const args = [join(root, "node_modules/vitest/vitest.mjs"), "run", "--config", config, ...filters];
   for (const directory of flags.except) args.push("--exclude", `${directory}/**`);
   if (flags["only-long"]) args.push("--tags-filter=long");
   if (flags.testNamePattern !== undefined) args.push("-t", flags.testNamePattern);
