@@ -1,9 +1,11 @@
 #!/usr/bin/env node
 import { readFileSync } from "node:fs";
+import { inspect } from "node:util";
 import { Command, InvalidArgumentError, Option } from "commander";
 import { type Command as ChronikCommand, findChronik } from "./chronik-command.ts";
 import { confirmPlan } from "./confirm.ts";
 import type { CrowdSizes } from "./crowd/crowd.ts";
+import { hideKafkaJsWarning } from "./kafkajs-warning.ts";
 import { runScenario } from "./runner.ts";
 import type { RunnerOptions } from "./runner-options.ts";
 import { bulkCatchUp } from "./scenario/bulk-catch-up.ts";
@@ -136,7 +138,9 @@ function createProgram(): Command {
       "Upgrade from this earlier chronik command, which each node runs until its restart",
       parseChronik,
     )
-    .option("--rollback", "With --from: roll the upgrade back once, and then repeat it")
+    .addOption(
+      new Option("--rollback", "With --from: roll the upgrade back once, and then repeat it").conflicts("cluster"),
+    )
     .action((flags: Flags & RollingOptions) => main(rolling(flags), flags));
   verb(program, "scale", "Create many partitions, measure their idle cost, then kill a leader")
     .option("--nodes <count>", "Run this many nodes", parseNodes, SCALE_NODES)
@@ -196,11 +200,21 @@ function verb(program: Command, name: string, description: string, runs = 1): Co
 async function main(scenario: Scenario, flags: Flags): Promise<void> {
   const output = flags.json ? process.stderr : process.stdout;
   const abort = new AbortController();
-  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
-    process.on(signal, () => abort.abort(new Error(`interrupted by ${signal}`)));
+  hideKafkaJsWarning();
+  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP", process.platform === "win32" ? "SIGBREAK" : "SIGQUIT"]) {
+    process.on(signal, () => {
+      if (flags.cluster !== undefined) output.write("interrupted; exiting as soon as all nodes are restored\n");
+      abort.abort(new Error(`interrupted by ${signal}`));
+    });
   }
   // Whatever goes wrong, including a closed terminal or pipe, the run must still bring the nodes back.
-  process.on("uncaughtException", (error) => abort.abort(error));
+  for (const stream of [process.stdout, process.stderr]) stream.on("error", (error) => abort.abort(error));
+  let hasCrashed = false;
+  process.on("uncaughtException", (error) => {
+    hasCrashed = true;
+    process.stderr.write(`chronik-chaos: internal error: ${inspect(error)}\n`);
+    abort.abort(error);
+  });
   const options: RunnerOptions = {
     cluster: flags.cluster,
     confirm: () => flags.yes ?? confirmPlan(abort.signal),
@@ -219,7 +233,7 @@ async function main(scenario: Scenario, flags: Flags): Promise<void> {
   try {
     const report = await runScenario(scenario, options);
     if (flags.json) process.stdout.write(`${JSON.stringify(report, null, 2)}\n`);
-    process.exitCode = report.passed ? 0 : 1;
+    process.exitCode = report.passed && !hasCrashed ? 0 : 1;
   } catch (error) {
     process.stderr.write(`chronik-chaos: ${(error as Error).message}\n`);
     process.exitCode = 1;

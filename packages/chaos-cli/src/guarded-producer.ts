@@ -37,7 +37,7 @@ export async function guardedProducer(guard: ProducerGuard): Promise<Producer> {
       } catch (error) {
         const type = sequenceErrorOf(error);
         if (type === undefined) throw error;
-        // KafkaJS cannot recover from this. A new producer lets the run reach the verdict, which names the lost records.
+        // KafkaJS cannot recover from this. With a new producer, the run continues and names the lost records.
         guard.onSequenceError(record.topic, type);
         producer = await guard.connect();
       }

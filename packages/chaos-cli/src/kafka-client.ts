@@ -1,5 +1,6 @@
 import {
   type Consumer,
+  type EachMessageHandler,
   Kafka,
   type LogEntry,
   logLevel,
@@ -17,7 +18,7 @@ import { OwnResources } from "./own-resources.ts";
 import { readRecord } from "./record.ts";
 import { CLIENT_ID, kafkaJsSecurity } from "./security/client-settings.ts";
 import type { ConsumedRecord } from "./verdict.ts";
-import { within } from "./wait-for.ts";
+import { waitFor, within } from "./wait-for.ts";
 
 /**
  * Retries every 50 ms for longer than any scenario lasts, so that measured times reflect the cluster and not the
@@ -39,12 +40,15 @@ const CONNECT_MS_MAX = 3000;
 const SHORT_REQUEST_MS_MAX = 1000;
 /** KafkaJS refreshes metadata after a leadership error, but not after a request timeout. */
 const SHORT_METADATA_MS_MAX = 500;
+const COORDINATOR_MS_MAX = 60_000;
 
 export interface KafkaClientOptions extends ClusterAccess {
   /** Prints KafkaJS logs to standard error. */
   readonly verbose: boolean;
   /** Default "all". */
   readonly acks?: "all" | 1 | undefined;
+  /** Whether the cluster has other users, whose topics must never be written to. */
+  readonly isShared?: boolean;
   /** The configuration of every new topic. */
   readonly topicConfig?: Readonly<Record<string, string>> | undefined;
   /** Called for each acknowledged request with its record count and its latency including retries. */
@@ -72,6 +76,7 @@ export class KafkaClient {
   readonly #own: OwnResources;
   readonly #errorCounts = new Map<string, number>();
   #errorsInARowMax = 0;
+  #unresolvedError: string | undefined;
   readonly #sequenceErrors = new Set<string>();
   /** The offset after the latest acknowledged record, by topic and partition. */
   readonly #ackedEnds = new Map<string, Map<number, number>>();
@@ -97,6 +102,11 @@ export class KafkaClient {
     return [...this.#sequenceErrors];
   }
 
+  /** The latest error of a producer, unless a request has been acknowledged since. */
+  get unresolvedError(): string | undefined {
+    return this.#unresolvedError;
+  }
+
   /** The topics and groups that this client has created and not removed. */
   get own(): { readonly topics: readonly string[]; readonly groups: readonly string[] } {
     return { topics: [...this.#own.topics], groups: [...this.#own.groups] };
@@ -104,8 +114,8 @@ export class KafkaClient {
 
   /** Creates a topic (by default one partition with three replicas) and waits for its leaders. */
   createTopic(topic: string, numPartitions = 1, replicationFactor = 3): Promise<void> {
-    const { topicConfig: config = {}, signal } = this.#options;
-    return this.#own.createTopic({ name: topic, numPartitions, replicationFactor, config }, signal);
+    const { topicConfig: config = {}, isShared: mustBeNew = false, signal } = this.#options;
+    return this.#own.createTopic({ name: topic, numPartitions, replicationFactor, config, mustBeNew }, signal);
   }
 
   /** Declares a group that another process of the run uses. */
@@ -118,7 +128,7 @@ export class KafkaClient {
     return this.#own.remove();
   }
 
-  /** Creates an idempotent producer with one request in flight, so that retries can neither duplicate nor reorder. */
+  /** Creates a producer with one request in flight. Unless `acks` is 1, its retries neither duplicate nor reorder. */
   producer(): Promise<Producer> {
     return this.#connectProducer(this.#options.bootstrapServers, REQUEST_MS_MAX, {});
   }
@@ -175,6 +185,7 @@ export class KafkaClient {
   }
 
   #noteAck({ topic, messages }: ProducerRecord, results: readonly RecordMetadata[], tookMs: number): void {
+    this.#unresolvedError = undefined;
     this.#options.onAcked?.(messages.length, tookMs);
     if (results.length !== 1) return;
     const { partition, baseOffset } = results[0]!;
@@ -192,9 +203,27 @@ export class KafkaClient {
     return consumer;
   }
 
-  /** Returns a group's committed offset, or −1 if there is none. @throws Error if no coordinator is ready. */
-  committedOffset(topic: string, groupId: string): Promise<number> {
-    return this.#brokers.committedOffset(topic, groupId);
+  /** Returns a group's committed offset, or −1 if there is none. */
+  committedOffset(topic: string, groupId: string, timeoutMs: number = COORDINATOR_MS_MAX): Promise<number> {
+    const limits = { what: `the coordinator of ${groupId}`, timeoutMs, signal: this.#options.signal };
+    return waitFor(limits, () => this.#brokers.committedOffset(topic, groupId));
+  }
+
+  /** Resolves when the member of a new group has received the record at this offset of a topic's only partition. */
+  async consumeInGroup({ topic, offset }: { topic: string; offset: number }, timeoutMs: number): Promise<void> {
+    const consume = async () => {
+      const consumer = await this.consumer(`${topic}-reader-${this.#own.groups.size + 1}`);
+      await consumer.subscribe({ topic, fromBeginning: true });
+      await new Promise<void>((resolve, reject) => {
+        const eachMessage: EachMessageHandler = async ({ message }) => {
+          if (Number(message.offset) >= offset) resolve();
+        };
+        consumer.run({ eachMessage }).catch(reject);
+      });
+      await consumer.disconnect();
+    };
+    const what = `a consumer group to read the records of ${topic}, which are in the log`;
+    await within({ what, timeoutMs, signal: this.#options.signal }, consume());
   }
 
   /** Reads the whole topic, including records that should not be there. */
@@ -239,6 +268,7 @@ export class KafkaClient {
     if (this.#options.verbose) process.stderr.write(`kafkajs: ${log.message}\n`);
     const { retryCount } = log as { retryCount?: unknown };
     if (namespace !== "Producer" || typeof retryCount !== "number") return;
+    this.#unresolvedError = log.message;
     this.#errorCounts.set(log.message, (this.#errorCounts.get(log.message) ?? 0) + 1);
     this.#errorsInARowMax = Math.max(this.#errorsInARowMax, retryCount + 1);
   }

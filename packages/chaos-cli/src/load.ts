@@ -1,7 +1,7 @@
 import type { AckedProducer } from "./acked-producer.ts";
 
 /** Small requests, so that many are acknowledged and one is always in flight. */
-const RECORDS_PER_REQUEST = 5;
+export const RECORDS_PER_REQUEST = 5;
 
 /** Produces continuously until stopped. */
 export class Load {

@@ -2,18 +2,18 @@
 import { type Command, findChronik } from "./chronik-command.ts";
 import { Cluster } from "./cluster.ts";
 import { KafkaClient } from "./kafka-client.ts";
-import { attempt, type OneRun, type RunOnce } from "./one-run.ts";
-import { type RunResult, Steps } from "./report.ts";
+import { attempt, type OneRun, type RunEnd, type RunOnce } from "./one-run.ts";
+import { Steps } from "./report.ts";
 import type { RunnerOptions } from "./runner-options.ts";
 import type { Scenario } from "./scenario/scenario.ts";
 
 /** @throws Error if `chronik` is not found. */
 export function prepareLocalRuns(scenario: Scenario, options: RunnerOptions): RunOnce {
   const chronik = findChronik(options.chronik);
-  return async (run) => ({ result: await runOnce(scenario, chronik, run) });
+  return (run) => runOnce(scenario, chronik, run);
 }
 
-async function runOnce(scenario: Scenario, chronik: Command, options: OneRun): Promise<RunResult> {
+async function runOnce(scenario: Scenario, chronik: Command, options: OneRun): Promise<RunEnd> {
   const { directory, basePort, verbose, secure, acks, print, recorder } = options;
   const { nodeCount, overrides = [] } = scenario;
   const end = new AbortController();

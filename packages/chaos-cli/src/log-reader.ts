@@ -1,14 +1,18 @@
+import { EARLIEST, LATEST } from "@chronik/client";
 import { errorCodes, fetch, listOffsets } from "@chronik/kafka-protocol";
 import { type Brokers, checkResponse } from "./brokers.ts";
-import { type CommittedRecord, committedFetchOf, readCommittedFetch } from "./transactions/committed-fetch.ts";
-import { type Wait, waitFor } from "./wait-for.ts";
+import {
+  type CommittedFetch,
+  type CommittedRecord,
+  committedFetchOf,
+  readCommittedFetch,
+} from "./transactions/committed-fetch.ts";
+import { FatalError, type Wait, waitFor } from "./wait-for.ts";
 
 /** The last version of Fetch that names topics. */
 const FETCH_VERSION = 12;
 /** From this version on, a new leader reports no end offset until its high watermark is current (KIP-207). */
 const LIST_OFFSETS_VERSION = 5;
-const LATEST = -1;
-const EARLIEST = -2;
 const REQUEST_MS_MAX = 10_000;
 /** Longer than the transaction timeout. A transaction that is still open after this is hanging. */
 const PROGRESS_MS_MAX = 90_000;
@@ -74,7 +78,12 @@ async function readPartition(
     const request = committedFetchOf(topic, partition, offset);
     const options = { versionMax: FETCH_VERSION, timeoutMs: REQUEST_MS_MAX };
     const response = await brokers.request(await brokers.leader(topic, partition), fetch, request, options);
-    const fetched = readCommittedFetch(response, offset);
+    let fetched: CommittedFetch;
+    try {
+      fetched = readCommittedFetch(response, offset);
+    } catch (cause) {
+      throw new FatalError(`cannot decode ${name} from offset ${offset}: ${(cause as Error).message}`, { cause });
+    }
     if (fetched.errorCode === errorCodes.OFFSET_OUT_OF_RANGE) {
       // The log has lost its start or its end. The verdict names the records.
       const start = await offsetAt(EARLIEST);

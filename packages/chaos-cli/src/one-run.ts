@@ -17,8 +17,16 @@ export interface OneRun extends RunnerOptions {
   readonly recorder: RunRecorder | undefined;
 }
 
-/** Runs a scenario once, and cleans up however it ends. With `isLast`, the remaining runs are skipped. */
-export type RunOnce = (run: OneRun) => Promise<{ readonly result: RunResult; readonly isLast?: boolean }>;
+export interface RunEnd {
+  readonly result: RunResult;
+  /** Whether the run failed only because the caller aborted it. */
+  readonly isInterrupted: boolean;
+  /** Whether the remaining runs are skipped. */
+  readonly isLast?: boolean;
+}
+
+/** Runs a scenario once, and cleans up however it ends. */
+export type RunOnce = (run: OneRun) => Promise<RunEnd>;
 
 interface Attempt {
   readonly scenario: Scenario;
@@ -37,24 +45,27 @@ interface Attempt {
 export async function attempt(
   { scenario, client, end, signal, timeFactor = 1 }: Attempt,
   work: () => Promise<RunResult>,
-): Promise<RunResult> {
+): Promise<RunEnd> {
   const minutesMax = (scenario.minutesMax ?? MINUTES_MAX) * timeFactor;
   const late = new Error(`timed out after ${minutesMax} minutes; --verbose shows what KafkaJS is waiting for`);
   // Node.js runs a timer at once if its delay exceeds 32 bits.
   const timer = setTimeout(() => end.abort(late), Math.min(minutesMax * 60_000, 2 ** 31 - 1));
   const result = await abortable(work(), signal).catch(failureOf);
   clearTimeout(timer);
+  const { sequenceErrors, unresolvedError } = client;
+  const isInterrupted = !result.passed && signal.aborted && !end.signal.aborted && sequenceErrors.length === 0;
   end.abort(new Error("the run has ended"));
-  const { sequenceErrors } = client;
-  if (sequenceErrors.length === 0) return result;
-  return { ...result, passed: false, summary: [result.summary, ...sequenceErrors].join("; ") };
+  const isStuck = result.tookMs === null && !result.passed && !isInterrupted && unresolvedError !== undefined;
+  const notes = [...sequenceErrors, ...(isStuck ? [`a producer was retrying after: ${unresolvedError}`] : [])];
+  const summary = [result.summary, ...notes].join("; ");
+  return { result: { ...result, passed: result.passed && sequenceErrors.length === 0, summary }, isInterrupted };
 }
 
 function failureOf(error: unknown): RunResult {
   const message = error instanceof Error ? error.message : String(error);
   return {
     passed: false,
-    summary: isFromKafkaJs(error) ? `KafkaJS gave up before the records were verified: ${message}` : message,
+    summary: isFromKafkaJs(error) ? `no verdict, because KafkaJS stopped retrying: ${message}` : message,
     tookMs: null,
     details: error instanceof VerdictError ? { verdict: error.verdict } : {},
   };

@@ -14,6 +14,8 @@ export interface NewTopic {
   readonly numPartitions: number;
   readonly replicationFactor: number;
   readonly config: Readonly<Record<string, string>>;
+  /** Whether an existing topic of that name is an error. */
+  readonly mustBeNew: boolean;
 }
 
 /** The topics and groups of one run. Nothing else is ever deleted. */
@@ -27,7 +29,7 @@ export class OwnResources {
   }
 
   /** Creates a topic, and waits for its leaders. A topic that existed before does not become the run's own. */
-  async createTopic({ config, ...topic }: NewTopic, signal: AbortSignal): Promise<void> {
+  async createTopic({ config, mustBeNew, ...topic }: NewTopic, signal: AbortSignal): Promise<void> {
     const { name } = topic;
     const configs = Object.entries(config).map(([key, value]) => ({ name: key, value }));
     const body = { topics: [{ ...topic, configs }], timeoutMs: REQUEST_MS_MAX };
@@ -41,7 +43,9 @@ export class OwnResources {
       const result = response.topics[0]!;
       const isRejected = result.errorCode !== errorCodes.NONE && result.errorCode !== errorCodes.REQUEST_TIMED_OUT;
       if (isRejected && !isRetry) this.topics.delete(name);
-      if (result.errorCode !== errorCodes.TOPIC_ALREADY_EXISTS) checkResponse(`cannot create ${name}`, result);
+      const mayExist = isRetry || !mustBeNew;
+      if (!(mayExist && result.errorCode === errorCodes.TOPIC_ALREADY_EXISTS))
+        checkResponse(`cannot create ${name}`, result);
       return true;
     });
     await waitFor({ what: `the leaders of ${name}`, ...limits }, async () => {

@@ -18,7 +18,7 @@ export interface PartitionProducerOptions {
 }
 
 /**
- * Produces continuously to one partition with acks=all. A request never spans partitions, because if one changes its
+ * Produces continuously to one partition. A request never spans partitions, because if one changes its
  * leader, KafkaJS 2.2.4 may skip the other and still report success.
  */
 export class PartitionProducer {

@@ -138,6 +138,17 @@ describe("runScenario", () => {
     expect(readFileSync(join(directory, "data/fake-1/node-1.log"), "utf8")).toBe("fake node\nfake node\n");
   });
 
+  it("fails if runs were skipped, although none has failed", async () => {
+    const abort = new AbortController();
+    const print = (line: string) => line === "passed: fine" && abort.abort();
+    const { report } = start(async () => PASSED, { runs: 3, signal: abort.signal, print });
+    expect(await report).toMatchObject({ passed: false, runs: [{ passed: true }] });
+  });
+
+  it("rejects another spelling of acks instead of guessing", async () => {
+    await expect(start(async () => PASSED, { acks: -1 as 1 }).report).rejects.toThrow('acks must be "all" or 1');
+  });
+
   it("keeps the data with --keep", async () => {
     const { report } = start(async () => PASSED, { keep: true });
     await report;

@@ -11,13 +11,14 @@ import type { Scenario } from "./scenario/scenario.ts";
 import { RunRecorder } from "./timeline/run-recorder.ts";
 
 /**
- * Runs a scenario the requested number of times. When it resolves, no process of a new cluster is left, and the nodes of
- * a running cluster have been brought back.
+ * Runs a scenario the requested number of times. When it resolves, no process of a new cluster is left, and the nodes
+ * of a running cluster have been brought back.
  *
  * @throws {Error} Before anything runs, if `chronik` is not found, the report cannot be written, or a running cluster
  * cannot be tested.
  */
 export async function runScenario(scenario: Scenario, options: RunnerOptions): Promise<Report> {
+  if (![undefined, "all", 1].includes(options.acks)) throw new Error(`acks must be "all" or 1, not ${options.acks}`);
   const page = options.report === undefined ? undefined : new ReportFile(options.report);
   const isExternal = options.cluster !== undefined;
   const runOnce = isExternal ? await prepareExternalRuns(scenario, options) : prepareLocalRuns(scenario, options);
@@ -27,19 +28,21 @@ export async function runScenario(scenario: Scenario, options: RunnerOptions): P
     if (options.runs > 1) options.print(`run ${index} of ${options.runs}`);
     const directory = createRunDir(options.data, `${scenario.name}-${index}`);
     requireFreeSpace(directory, scenario);
-    const { result, isLast } = await runOnce({ ...options, index, directory, recorder });
-    recorder?.runEnded(directory, result.passed || options.signal.aborted ? null : result.summary);
+    const { result, isInterrupted, isLast } = await runOnce({ ...options, index, directory, recorder });
+    recorder?.runEnded(directory, result.passed || isInterrupted ? null : result.summary);
     options.print(`${result.passed ? "passed" : "FAILED"}: ${result.summary}`);
-    // The data of an aborted local run is not useful for diagnosis.
-    const worthKeeping = options.keep || !(result.passed || (options.signal.aborted && !isExternal));
+    // The data of an aborted run is not useful for diagnosis.
+    const worthKeeping = options.keep || !(result.passed || isInterrupted);
     if (worthKeeping)
       options.print(`${isExternal ? "the output of the commands is" : "data and logs are"} in ${directory}`);
     else rmSync(directory, { recursive: true });
     runs.push(result);
     if (isLast) break;
   }
-  const report = makeReport(scenario.name, scenario.measure, runs);
-  if (options.runs > 1) options.print(formatReport(report));
+  const made = makeReport(scenario.name, scenario.measure, runs);
+  const skipped = options.runs - runs.length;
+  const report = { ...made, passed: made.passed && skipped <= 0 };
+  if (options.runs > 1) options.print(`${formatReport(report)}${skipped > 0 ? `; ${skipped} skipped` : ""}`);
   if (page && recorder) {
     page.write(recorder.timeline(report));
     options.print(`report: ${page.path}`);

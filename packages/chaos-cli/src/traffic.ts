@@ -9,6 +9,8 @@ export interface TrafficOptions {
   readonly topic: string;
   readonly run: string;
   readonly partitionCount: number;
+  /** How long a partition may take to acknowledge again. Default one minute. */
+  readonly timeoutMs?: number;
   readonly signal: AbortSignal;
 }
 
@@ -57,7 +59,8 @@ export class Traffic {
   async flows(): Promise<void> {
     const before = this.#senders.map((sender) => sender.ackCount);
     const wait = new AbortController();
-    const limits = { timeoutMs: ACK_MS_MAX, signal: AbortSignal.any([this.#options.signal, wait.signal]) };
+    const { timeoutMs = ACK_MS_MAX, signal } = this.#options;
+    const limits = { timeoutMs, signal: AbortSignal.any([signal, wait.signal]) };
     const flowing = waitFor({ what: "every partition to acknowledge something new", ...limits }, async () =>
       this.#senders.every((sender, index) => sender.ackCount > before[index]!) ? true : undefined,
     );

@@ -1,4 +1,4 @@
-/** Sends the requests that KafkaJS cannot make, or would cache or retry. */
+/** Requests in a fixed version, for callers that control the bytes or need a new connection. */
 import type { Socket } from "node:net";
 import * as protocol from "@chronik/kafka-protocol";
 import type { Address } from "./address.ts";
@@ -20,8 +20,8 @@ const RESPONSE_BYTES_MAX = 16 * 1024 * 1024;
 export function encodeRequest<Api extends protocol.AnyApi>(
   { api, version }: ApiVersion<Api>,
   body: protocol.RequestInputOf<Api>,
-  clientId = "chronik-chaos",
 ): Buffer {
+  const clientId = "chronik-chaos";
   return Buffer.concat(protocol.encodeRequest({ api, version, correlationId: CORRELATION_ID, clientId, body }));
 }
 

@@ -6,7 +6,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { listGroups } from "@chronik/kafka-protocol";
+import { alterPartitionReassignments, listGroups } from "@chronik/kafka-protocol";
 import { afterEach, expect, it, onTestFinished, vi } from "vitest";
 import { Brokers } from "../src/brokers.ts";
 import { findChronik } from "../src/chronik-command.ts";
@@ -122,10 +122,36 @@ it("changes nothing without confirmation, or if the scenario, the file or the cl
 });
 
 it("names the records that acks=1 loses, and keeps their topic", async () => {
-  const { code, run } = await chaos("soak --kills 1 --seed 2 --acks 1 --yes", await start());
+  const actions = await start();
+  // If the old leader returned before the followers had dropped it, it could keep its records.
+  const startLate = async (nodeId: number) => {
+    const peer = cluster.nodeIds.find((other) => other !== nodeId)!;
+    await waitFor({ what: "the failover", timeoutMs: 120_000 }, async () => {
+      const [own] = await Promise.allSettled([cluster.view(nodeId)]);
+      return own.status === "fulfilled" || !(await cluster.view(peer)).brokerIds.includes(nodeId) || undefined;
+    });
+    await actions.start!(nodeId);
+  };
+  const { code, run } = await chaos("soak --kills 1 --seed 2 --acks 1 --yes", { ...actions, start: startLate });
   expect(code).toBe(1);
   expect(run?.summary).toMatch(/missing: \d+.* at chronik-chaos-soak-\S+ partition \d offsets? \d+/);
   expect(run?.details).toMatchObject({ notRestored: [], kept: { topics: [expect.stringContaining("soak")] } });
+});
+
+it("fails if a kill command is a clean shutdown", async () => {
+  const actions = await start();
+  // The node keeps running without its leadership, as it does for a moment during a shutdown.
+  const handOver = async (nodeId: number) => {
+    const brokers = new Brokers(cluster.access);
+    const { topics } = await brokers.metadata(null);
+    const name = topics.find((topic) => topic.name!.startsWith("chronik-chaos-failover"))!.name!;
+    const replicas = cluster.nodeIds.filter((other) => other !== nodeId);
+    const body = { timeoutMs: 60_000, topics: [{ name, partitions: [{ partitionIndex: 0, replicas }] }] };
+    await brokers.request(await brokers.controller(), alterPartitionReassignments, body, { timeoutMs: 60_000 });
+    brokers.close();
+  };
+  const { run } = await chaos("failover --yes", { ...actions, kill: handOver });
+  expect(run?.summary).toMatch(/^node \d handed over its leadership before it exited/);
 });
 
 it("fails if a command has no effect", async () => {
@@ -134,20 +160,60 @@ it("fails if a command has no effect", async () => {
   expect(run?.summary).toMatch(/^node \d at \S+ still responds after its kill command/);
 });
 
-it("brings the nodes back after a failed command, and names the one that it cannot", async () => {
+it.each(["leaves the connections open", "exits with an error"])("accepts a kill that %s", async (kind) => {
   const actions = await start();
-  const failing = (name: string, failed: number) => ({
-    ...actions,
-    [name]: (nodeId: number) => (nodeId === failed ? Promise.reject(new Error("no route")) : actions[name]!(nodeId)),
-  });
-  const first = await chaos("cold --yes", failing("kill", 2));
-  expect(first.run?.summary).toMatch(/^the kill command of node 2 failed: .* exited with code 1: no route$/);
-  expect(await cluster.views()).toHaveLength(3);
-  await cluster.waitForSync("orders");
+  const kill = async (nodeId: number) => {
+    await actions.kill!(nodeId);
+    throw new Error("the container has exited");
+  };
+  const powerCut = { kill: actions.pause!, start: actions.resume! };
+  const { code, log } = await chaos("failover --yes", kind === "exits with an error" ? { ...actions, kill } : powerCut);
+  expect(code, log).toBe(0);
+});
 
-  const second = await chaos("rolling --yes", failing("start", 1));
-  expect(second.log, second.log).toMatch(/NOT RESTORED: node 1: the start command of node 1 failed: .*no route/);
+it("brings a node back after a failed command, and keeps the evidence after a late Ctrl-C", async () => {
+  const actions = await start();
+  let isDown = false;
+  const { child, ended } = await spawnChaos("rolling --yes", {
+    async stop(nodeId) {
+      await actions.stop!(nodeId);
+      isDown = true;
+      throw new Error("no route");
+    },
+    start(nodeId) {
+      if (isDown) child.kill("SIGINT");
+      return actions.start!(nodeId);
+    },
+  });
+  const { run, log } = await ended;
+  expect(log).toContain("interrupted; exiting as soon as");
+  expect(run?.summary).toMatch(/^the stop command of node 1 failed: .* exited with code 1: no route/);
+  expect(run?.details).toMatchObject({ notRestored: [], kept: { topics: [expect.stringContaining("rolling")] } });
+  await cluster.waitForSync("orders");
+});
+
+it("finds a broken start command before any fault, and names a node that it cannot bring back", async () => {
+  const actions = await start();
+  const broken = () => Promise.reject(new Error("no such unit"));
+  const first = await chaos("cold --yes", { ...actions, start: broken });
+  expect(first.run?.summary).toMatch(/^no fault was injected, .*no such unit/);
+  expect(first.commands.filter((command) => !command.startsWith("start"))).toEqual([]);
+
+  const down = new Set<number>();
+  const stop = (nodeId: number) => down.add(nodeId) && actions.stop!(nodeId);
+  const startIfUp = (nodeId: number) => (down.has(nodeId) ? broken() : undefined);
+  const second = await chaos("rolling --yes", { stop, start: startIfUp }, { timeoutSeconds: 45 });
+  expect(second.log).toMatch(/NOT RESTORED: node 1: the start command of node 1 failed: .*no such unit/);
   expect(second).toMatchObject({ code: 1, run: { details: { notRestored: [1] } } });
+});
+
+it("reconnects a node that it has cut off", async () => {
+  const actions = await start();
+  // To the other nodes, a suspended node is the same as one that is cut off. With this seed, that is the first fault.
+  const network = { disconnect: actions.pause!, reconnect: actions.resume! };
+  const { code, log, commands } = await chaos("soak --kills 1 --seed 4 --yes", { ...actions, ...network });
+  expect(code, log).toBe(0);
+  expect(commands.filter((command) => command.includes("connect")).join()).toMatch(/^disconnect (\d),reconnect \1$/);
 });
 
 it.each(["a repeated Ctrl-C", "a closed output"])("restores suspended nodes after %s", async (cause) => {
@@ -158,7 +224,7 @@ it.each(["a repeated Ctrl-C", "a closed output"])("restores suspended nodes afte
     else child.kill("SIGINT");
   };
   const resume = (nodeId: number) => {
-    child.kill("SIGINT");
+    child.kill("SIGQUIT");
     actions.resume!(nodeId);
   };
   const { child, ended } = await spawnChaos("soak --kills 50 --seed 2 --yes", { ...actions, pause, resume });

@@ -28,7 +28,7 @@ const brokers = {
   Chronik: (directory: string) => startChronik(directory, signal),
   [`Apache Kafka ${kafkaVersion(libs)}`]: (directory: string) => startKafka(directory, { libs }, signal),
 };
-const lines: string[] = [];
+const lines = [`Node.js ${process.versions.node}`];
 for (const [name, start] of Object.entries(brokers)) {
   const directory = mkdtempSync(join(tmpdir(), "chronik-bench-failover-"));
   const cluster = await start(directory);

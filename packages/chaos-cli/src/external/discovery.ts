@@ -12,7 +12,7 @@ const PARTITIONS_SHOWN_MAX = 5;
 export interface DiscoveredCluster {
   readonly clusterId: string | null;
   /** The advertised addresses, by node id. */
-  readonly addresses: ReadonlyMap<number, Address>;
+  readonly addresses: Map<number, Address>;
   /** The number of topics that the client may describe, without Kafka's internal ones. */
   readonly topicCount: number;
 }

@@ -3,16 +3,16 @@ import { formatAddress } from "@chronik/common";
 import type { Address } from "../address.ts";
 import { Brokers } from "../brokers.ts";
 import { ClusterUnderTest, type ExternalAction, type Network } from "../cluster-under-test.ts";
-import { waitFor } from "../wait-for.ts";
+import { type Wait, waitFor } from "../wait-for.ts";
 import type { ClusterFile } from "./cluster-file.ts";
+import { formatCommand } from "./command-template.ts";
 import { healthProblem, METADATA_MS_MAX } from "./discovery.ts";
 import { type FaultCommand, NodeControl, type UndoCommand } from "./node-control.ts";
+import { restoreNode } from "./restore-node.ts";
 
 /** Other clients use the cluster too, so it is polled less often than a local one. */
 const POLL_MS = 50;
 const HEALTH_POLL_MS = 500;
-/** How long the other nodes get to return if a command has failed, since they may lack a quorum. */
-const AFTER_FAILURE_MS_MAX = 30_000;
 
 const ACTIONS: Readonly<Record<FaultCommand | UndoCommand, ExternalAction>> = {
   kill: "killed",
@@ -26,10 +26,12 @@ const ACTIONS: Readonly<Record<FaultCommand | UndoCommand, ExternalAction>> = {
 
 export interface ExternalClusterOptions {
   readonly file: ClusterFile;
-  readonly addresses: ReadonlyMap<number, Address>;
+  /** The advertised addresses, by node id. The cluster updates them if a node returns with another one. */
+  readonly addresses: Map<number, Address>;
   /** Receives the output of each node's commands. */
   readonly directory: string;
-  readonly onNodeAction?: ((nodeId: number, action: ExternalAction) => void) | undefined;
+  readonly onNodeAction?: ((nodeId: number, action: ExternalAction, agoMs?: number) => void) | undefined;
+  readonly print: (line: string) => void;
   /** Called if a command fails after its fault has taken effect, when the scenario has already continued. */
   readonly onFailure: (error: Error) => void;
   readonly signal: AbortSignal;
@@ -39,28 +41,29 @@ export interface ExternalClusterOptions {
 export class ExternalCluster extends ClusterUnderTest {
   override readonly external: NonNullable<ClusterUnderTest["external"]>;
   readonly #options: ExternalClusterOptions;
-  readonly #addresses: Map<number, Address>;
   readonly #nodes = new Map<number, NodeControl>();
   readonly #brokers: Brokers;
 
   constructor(options: ExternalClusterOptions) {
-    const { file, addresses, signal } = options;
+    const { file, addresses, print, signal } = options;
     // The file may name one server only, which a fault can take down.
     const advertised = [...file.nodes.keys()].map((nodeId) => formatAddress(addresses.get(nodeId)!));
     const bootstrapServers = [...new Set([...advertised, ...file.bootstrapServers])];
     const access = { bootstrapServers, commandConfig: file.commandConfig };
     super({ access, waitMsMax: file.timeoutMs, pollMs: POLL_MS, signal });
     this.#options = options;
-    this.#addresses = new Map(addresses);
     this.#brokers = new Brokers(access);
     for (const [nodeId, commands] of file.nodes) {
       const logFile = join(options.directory, `commands-${nodeId}.log`);
       const { directory, timeoutMs } = file;
-      this.#nodes.set(nodeId, new NodeControl({ nodeId, commands, access, directory, logFile, timeoutMs, signal }));
+      this.#nodes.set(
+        nodeId,
+        new NodeControl({ nodeId, commands, access, directory, logFile, timeoutMs, print, signal }),
+      );
     }
     const network: Network = {
       disconnect: (nodeId) => this.#disconnect(nodeId),
-      reconnect: (nodeId) => this.#undo("reconnect", nodeId).then(() => this.#awaitReady(nodeId)),
+      reconnect: (nodeId) => this.#undo("reconnect", nodeId).then(() => this.#awaitReturn(nodeId)),
     };
     const canDisconnect = [...file.nodes.values()].every((commands) => commands.disconnect !== undefined);
     this.external = { sessionTimeoutMs: file.sessionTimeoutMs, network: canDisconnect ? network : undefined };
@@ -71,11 +74,11 @@ export class ExternalCluster extends ClusterUnderTest {
   }
 
   address(nodeId: number): Address {
-    return this.#addresses.get(nodeId)!;
+    return this.#options.addresses.get(nodeId)!;
   }
 
   async start(nodeIds: readonly number[] = this.nodeIds): Promise<void> {
-    await Promise.all(nodeIds.map((nodeId) => this.#undo("start", nodeId).then(() => this.#awaitReady(nodeId))));
+    await Promise.all(nodeIds.map((nodeId) => this.#undo("start", nodeId).then(() => this.#awaitReturn(nodeId))));
   }
 
   async kill(nodeIds: readonly number[] = this.nodeIds): Promise<void> {
@@ -96,13 +99,25 @@ export class ExternalCluster extends ClusterUnderTest {
     return this.#undo("resume", nodeId);
   }
 
+  /** Asks every node, because one that has just returned may still report the state from before its fault. */
   override async waitForHealth(): Promise<void> {
     const { file, signal } = this.#options;
     const limits = { what: "the cluster to be healthy", timeoutMs: this.waitMsMax, pollMs: HEALTH_POLL_MS, signal };
     await waitFor(limits, async () => {
-      const problem = healthProblem(await this.#brokers.metadata(null, undefined, METADATA_MS_MAX), file);
-      if (problem !== undefined) throw new Error(problem);
+      for (const nodeId of this.nodeIds) {
+        const problem = healthProblem(await this.#brokers.metadata(null, this.address(nodeId), METADATA_MS_MAX), file);
+        if (problem !== undefined) throw new Error(problem);
+      }
       return true;
+    });
+  }
+
+  /** Runs the start commands on the running nodes, so that a wrong one is found before a node depends on it. */
+  async tryStartCommands(): Promise<void> {
+    await Promise.all([...this.#nodes.values()].map((node) => node.undo("start"))).catch((cause: Error) => {
+      throw new Error(`no fault was injected, because start must succeed for a running node: ${cause.message}`, {
+        cause,
+      });
     });
   }
 
@@ -116,16 +131,25 @@ export class ExternalCluster extends ClusterUnderTest {
    *
    * @returns The reason for each node that is not back.
    */
-  async restore(print: (line: string) => void): Promise<Map<number, string>> {
-    const nodes = [...this.#nodes].map(async ([nodeId, node]) => ({ nodeId, failures: await node.restore(print) }));
-    const results = await Promise.all(nodes);
-    const hasFailed = results.some(({ failures }) => failures.size > 0);
-    const timeoutMs = Math.min(this.waitMsMax, hasFailed ? AFTER_FAILURE_MS_MAX : this.waitMsMax);
-    const problems = results.map(async ({ nodeId, failures }): Promise<[number, string][]> => {
-      const [ready] = await Promise.allSettled([this.#awaitReady(nodeId, { timeoutMs })]);
-      // A node that serves clients needs no start and no resume, but it may still be cut off from some peers.
-      if (ready.status === "fulfilled") return failures.has("reconnect") ? [[nodeId, failures.get("reconnect")!]] : [];
-      return [[nodeId, [...failures.values()].join("; ") || (ready.reason as Error).message]];
+  async restore(): Promise<Map<number, string>> {
+    const { file, print, onNodeAction } = this.#options;
+    await this.idle();
+    const problems = [...this.#nodes].map(async ([nodeId, node]): Promise<[number, string][]> => {
+      const hadFault = node.pending.length > 0;
+      const problem = await restoreNode({
+        node,
+        timeoutMs: this.waitMsMax,
+        awaitReady: (timeoutMs) => this.#awaitReady(nodeId, { timeoutMs }),
+        onCommand(name) {
+          const command = file.nodes.get(nodeId)![name];
+          if (command === undefined) return;
+          print(`restoring node ${nodeId}: ${formatCommand(command)}`);
+          onNodeAction?.(nodeId, ACTIONS[name]);
+        },
+        onFailure: (error) => print(error.message),
+      });
+      if (problem === undefined && hadFault) onNodeAction?.(nodeId, "ready");
+      return problem === undefined ? [] : [[nodeId, problem]];
     });
     return new Map((await Promise.all(problems)).flat());
   }
@@ -136,7 +160,7 @@ export class ExternalCluster extends ClusterUnderTest {
   }
 
   responsiveNodes(): number[] {
-    return this.nodeIds.filter((nodeId) => !this.#nodes.get(nodeId)!.hasFault);
+    return this.nodeIds.filter((nodeId) => this.#nodes.get(nodeId)!.pending.length === 0);
   }
 
   #inject(fault: FaultCommand, nodeId: number): Promise<void> {
@@ -146,7 +170,7 @@ export class ExternalCluster extends ClusterUnderTest {
     return new Promise((resolve, reject) => {
       const onEffect = (atMs: number) => {
         this.faultMs = atMs;
-        if (fault !== "stop") onNodeAction?.(nodeId, ACTIONS[fault]);
+        if (fault !== "stop") onNodeAction?.(nodeId, ACTIONS[fault], performance.now() - atMs);
         resolve();
       };
       const node = this.#nodes.get(nodeId)!;
@@ -173,19 +197,34 @@ export class ExternalCluster extends ClusterUnderTest {
     });
   }
 
-  /** Waits until the node counts itself among the live brokers. It may have returned with a new address. */
-  async #awaitReady(nodeId: number, limits?: { readonly timeoutMs: number }): Promise<void> {
+  async #awaitReturn(nodeId: number): Promise<void> {
     const { signal, onNodeAction } = this.#options;
-    const wait = { what: `node ${nodeId} to serve clients`, pollMs: POLL_MS };
-    await waitFor({ ...wait, ...(limits ?? { timeoutMs: this.waitMsMax, signal }) }, async () => {
-      const [own] = await Promise.allSettled([this.view(nodeId)]);
-      if (own.status === "fulfilled") return own.value.brokerIds.includes(nodeId) ? true : undefined;
-      const [other] = await Promise.allSettled([this.#brokers.metadata([])]);
-      const broker =
-        other.status === "fulfilled" ? other.value.brokers.find((one) => one.nodeId === nodeId) : undefined;
-      if (broker !== undefined) this.#addresses.set(nodeId, { host: broker.host, port: broker.port });
-      throw own.reason;
+    await this.#awaitReady(nodeId, { timeoutMs: this.waitMsMax, signal });
+    onNodeAction?.(nodeId, "ready");
+  }
+
+  /**
+   * Waits until the node responds, and every node that responds counts it among the live brokers. Its own word is not
+   * enough, because an isolated node still lists itself.
+   */
+  async #awaitReady(nodeId: number, limits: Pick<Wait, "timeoutMs" | "signal">): Promise<void> {
+    await waitFor({ what: `node ${nodeId} to serve clients`, pollMs: POLL_MS, ...limits }, async () => {
+      const address = this.address(nodeId);
+      const own = this.#brokers.metadata([], address);
+      const peers = this.responsiveNodes().filter((other) => other !== nodeId);
+      const views = await Promise.allSettled([
+        own,
+        ...peers.map((peer) => this.#brokers.metadata([], this.address(peer))),
+      ]);
+      const responses = views.flatMap((view) => (view.status === "fulfilled" ? [view.value] : []));
+      // If all nodes have moved, only the file's bootstrap servers lead to them.
+      if (responses.length === 0) responses.push(await this.#brokers.metadata([]));
+      const listed = responses.map(({ brokers }) => brokers.find((one) => one.nodeId === nodeId));
+      const moved = listed.find((broker) => broker && formatAddress(broker) !== formatAddress(address));
+      if (moved) this.#options.addresses.set(nodeId, { host: moved.host, port: moved.port });
+      await own;
+      if (listed.includes(undefined)) throw new Error("not all nodes count it among the live brokers");
+      return moved ? undefined : true;
     });
-    if (limits === undefined) onNodeAction?.(nodeId, "ready");
   }
 }

@@ -1,16 +1,16 @@
 /** Runs a scenario against a cluster that is already running, and leaves the cluster as it was found. */
 import { randomBytes } from "node:crypto";
-import { readCommandConfig } from "@chronik/client";
 import { KafkaClient } from "../kafka-client.ts";
 import { attempt, type OneRun, type RunOnce } from "../one-run.ts";
 import { type RunResult, Steps } from "../report.ts";
 import type { RunnerOptions } from "../runner-options.ts";
 import { isPortable, needsChronik, type PortableScenario, type Scenario } from "../scenario/scenario.ts";
+import { loadCommandConfig } from "../security/client-settings.ts";
 import { watchPartitions } from "../timeline/partition-events.ts";
 import { type ClusterFile, readClusterFile } from "./cluster-file.ts";
 import { type DiscoveredCluster, discover } from "./discovery.ts";
 import { ExternalCluster } from "./external-cluster.ts";
-import { checkCommands, formatPlan } from "./plan.ts";
+import { formatPlan, selectCommands } from "./plan.ts";
 
 /** A scenario's time limit assumes nodes that recover within this time. It grows with the file's timeout. */
 const RECOVERY_MS = 30_000;
@@ -29,10 +29,9 @@ export async function prepareExternalRuns(scenario: Scenario, options: RunnerOpt
   }
   const { confirm, runs, print } = options;
   if (confirm === undefined) throw new Error("the option cluster requires the option confirm");
-  const file = readClusterFile(options.cluster!);
-  checkCommands(scenario, file);
+  const file = selectCommands(scenario, readClusterFile(options.cluster!));
   if (file.commandConfig !== undefined) {
-    for (const warning of (await readCommandConfig(file.commandConfig)).warnings) print(`warning: ${warning}`);
+    for (const warning of await loadCommandConfig(file.commandConfig)) print(`warning: ${warning}`);
   }
   const discovered = await discover(file);
   const plan = formatPlan(scenario, { file, cluster: discovered, runs });
@@ -46,39 +45,60 @@ async function runOnce(
   { file, discovered }: { file: ClusterFile; discovered: DiscoveredCluster },
   options: OneRun,
 ): ReturnType<RunOnce> {
-  const { directory, recorder, verbose, acks, print } = options;
+  const { directory, recorder, verbose, acks } = options;
   const end = new AbortController();
+  const printErrors: unknown[] = [];
+  // A caller's `print` that throws must not keep the nodes from being restored.
+  const print = (line: string) => {
+    try {
+      options.print(line);
+    } catch (error) {
+      printErrors.push(error);
+      end.abort(error);
+    }
+  };
   const signal = AbortSignal.any([options.signal, end.signal]);
   const { onNodeAction, onAcked, onRead } = recorder ?? {};
   const onFailure = (error: Error) => end.abort(error);
   const { addresses } = discovered;
-  const cluster = new ExternalCluster({ file, addresses, directory, onNodeAction, onFailure, signal });
+  const cluster = new ExternalCluster({ file, addresses, directory, onNodeAction, onFailure, print, signal });
   const { topicConfig, prefix } = file;
-  const client = new KafkaClient({ ...cluster.access, topicConfig, verbose, acks, onAcked, onRead, signal });
+  const client = new KafkaClient({
+    ...cluster.access,
+    isShared: true,
+    topicConfig,
+    verbose,
+    acks,
+    onAcked,
+    onRead,
+    signal,
+  });
   const watching = recorder && watchPartitions({ cluster, client, recorder, signal });
   const steps = new Steps({ count: scenario.stepCount, print });
   // Random, because other people may test the same cluster.
   const run = `${randomBytes(4).toString("hex")}-${options.index}`;
-  const limits = { scenario, client, end, signal, timeFactor: Math.max(1, file.timeoutMs / RECOVERY_MS) };
-  const result = await attempt(limits, async () => {
+  const limits = { scenario, client, end, signal, timeFactor: Math.ceil(file.timeoutMs / RECOVERY_MS) };
+  const { result, isInterrupted } = await attempt(limits, async () => {
     await cluster.waitForHealth();
+    if (options.index === 1) await cluster.tryStartCommands();
     const outcome = await scenario.run({ cluster, client, steps, run, prefix, signal });
     // The last kill command may still fail.
     await cluster.idle();
     return outcome;
   });
   const disconnected = client.disconnect();
-  const notRestored = await cluster.restore(print);
+  const notRestored = await cluster.restore();
   await Promise.all([disconnected, watching]);
   for (const [nodeId, reason] of notRestored) print(`NOT RESTORED: node ${nodeId}: ${reason}`);
   if (notRestored.size === 0) print(`all ${cluster.nodeIds.length} nodes serve clients`);
   // The topics of a failed run are the evidence.
-  const removes = !options.keep && notRestored.size === 0 && (result.passed || options.signal.aborted);
+  const removes = !options.keep && notRestored.size === 0 && (result.passed || isInterrupted);
   const notRemoved = removes ? await client.removeOwn() : [];
   const kept = client.own;
   for (const [kind, names] of Object.entries(kept)) if (names.length > 0) print(`kept the ${kind} ${names.join(", ")}`);
   cluster.close();
   await client.close();
+  if (printErrors.length > 0) throw printErrors[0];
   const nodeIds = [...notRestored.keys()];
   const problems = [...(nodeIds.length > 0 ? [`could not restore node ${nodeIds.join(", ")}`] : []), ...notRemoved];
   const total: RunResult = {
@@ -88,5 +108,5 @@ async function runOnce(
     details: { ...result.details, notRestored: nodeIds, kept },
   };
   // After a failed command or a lost record, the operator should look at a shared cluster before it gets more faults.
-  return { result: total, isLast: !total.passed };
+  return { result: total, isInterrupted: isInterrupted && problems.length === 0, isLast: !total.passed };
 }

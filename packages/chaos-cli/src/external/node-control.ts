@@ -15,17 +15,17 @@ export type UndoCommand = (typeof UNDO)[FaultCommand];
 
 /** A node that takes longer to respond to ApiVersions counts as suspended. */
 const SILENCE_MS = 1000;
-/** How long a node may still respond after the command that kills or suspends it has exited. */
+/** How long a node may still respond after its command has exited, unless that was a successful `stop`. */
 const EFFECT_MS_MAX = 15_000;
 const POLL_MS = 50;
-const RESTORE_ATTEMPTS = 3;
-const RESTORE_PAUSE_MS = 2000;
 
 export interface NodeControlOptions extends CommandOptions {
   readonly nodeId: number;
+  /** Only those that the operator has agreed to. */
   readonly commands: Commands;
   readonly access: ClusterAccess;
-  /** Once it is aborted, only {@link NodeControl.restore} runs commands. */
+  readonly print: (line: string) => void;
+  /** Once it is aborted, only {@link NodeControl.repair} runs commands. */
   readonly signal: AbortSignal;
 }
 
@@ -35,13 +35,16 @@ export class NodeControl {
   /** A fault is entered before its command runs, because a command that fails may still have had its effect. */
   readonly #pending = new Set<UndoCommand>();
   #queue: Promise<unknown> = Promise.resolve();
+  /** Set if a `stop` command has failed and the node still responded, so that its shutdown may be in progress. */
+  mayBeStopping = false;
 
   constructor(options: NodeControlOptions) {
     this.#options = options;
   }
 
-  get hasFault(): boolean {
-    return this.#pending.size > 0;
+  /** The commands that have yet to succeed to undo the node's faults. */
+  get pending(): UndoCommand[] {
+    return [...this.#pending];
   }
 
   /**
@@ -66,9 +69,15 @@ export class NodeControl {
         if (probe && fault === "kill") {
           probe.onClose = ({ code }) => code === "UNREACHABLE" && report(performance.now());
         }
-        await this.#run(fault);
+        const failure = await this.#run(fault);
         const exitedMs = performance.now();
-        if (probe) await this.#awaitSilence(fault, probe, address);
+        // After a failure too: a node that dies only later must not be started before that.
+        const isDown = probe === undefined || (await this.#awaitSilence(probe, fault === "stop" && !failure));
+        this.mayBeStopping ||= fault === "stop" && !isDown;
+        // `kubectl exec` and `systemctl kill` can fail because the kill has worked.
+        if (failure && isReported) this.#options.print(`warning: the node died, but ${failure.message}`);
+        else if (failure) throw failure;
+        if (!isDown) throw this.#noEffect(fault, address);
         report(exitedMs);
       } finally {
         isReported = true;
@@ -79,35 +88,21 @@ export class NodeControl {
 
   undo(command: UndoCommand): Promise<void> {
     return this.#inTurn(async () => {
-      await this.#run(command);
-      this.#pending.delete(command);
+      const failure = await this.repair(command);
+      if (failure) throw failure;
     });
+  }
+
+  /** Runs a command that brings the node back, if it has that command, even after the run has ended. */
+  async repair(command: UndoCommand): Promise<Error | undefined> {
+    const failure = this.#options.commands[command] && (await this.#run(command));
+    if (!failure) this.#pending.delete(command);
+    return failure;
   }
 
   /** Resolves when no command is running. */
   async idle(): Promise<void> {
     await this.#queue;
-  }
-
-  /** Undoes every fault. Returns the failure of each command that did not succeed in three attempts. */
-  async restore(print: (line: string) => void): Promise<Map<UndoCommand, string>> {
-    await this.idle();
-    const failures = new Map<UndoCommand, string>();
-    for (const command of this.#pending) {
-      print(`restoring node ${this.#options.nodeId}: ${formatCommand(this.#options.commands[command]!)}`);
-      for (let attempt = 1; attempt <= RESTORE_ATTEMPTS; attempt++) {
-        if (attempt > 1) await sleep(RESTORE_PAUSE_MS);
-        try {
-          await this.#run(command);
-          failures.delete(command);
-          break;
-        } catch (error) {
-          failures.set(command, (error as Error).message);
-        }
-      }
-    }
-    this.#pending.clear();
-    return failures;
   }
 
   #inTurn(work: () => Promise<void>): Promise<void> {
@@ -119,31 +114,39 @@ export class NodeControl {
     return done;
   }
 
-  async #run(name: NodeCommand): Promise<void> {
+  /** Returns the command's failure, if any. */
+  #run(name: NodeCommand): Promise<Error | undefined> {
     const { nodeId, commands } = this.#options;
-    await runCommand(commands[name]!, this.#options).catch((cause: Error) => {
-      throw new Error(`the ${name} command of node ${nodeId} failed: ${cause.message}`, { cause });
-    });
+    // A `start` that does not exit may be the broker itself, or its parent.
+    return runCommand(commands[name]!, { ...this.#options, survivesTimeout: name === "start" }).then(
+      () => undefined,
+      (cause: Error) => new Error(`the ${name} command of node ${nodeId} failed: ${cause.message}`, { cause }),
+    );
   }
 
   /** The connection ignores the run's signal: a node that is still shutting down must not be started yet. */
   #connect(address: Address): Promise<Connection> {
-    const { nodeId, access, signal } = this.#options;
-    const limits = { what: `a connection to node ${nodeId}`, timeoutMs: EFFECT_MS_MAX, pollMs: POLL_MS, signal };
+    const { nodeId, access, timeoutMs, signal } = this.#options;
+    const limits = { what: `a connection to node ${nodeId}`, timeoutMs, pollMs: POLL_MS, signal };
     return waitFor(limits, () => openConnection(access, address, new AbortController().signal));
   }
 
   /** Uses a connection from before the fault, which also reveals a node that its supervisor has already restarted. */
-  async #awaitSilence(fault: FaultCommand, probe: Connection, address: Address): Promise<void> {
-    const { nodeId, commands, timeoutMs } = this.#options;
-    const deadlineMs = performance.now() + (fault === "stop" ? timeoutMs : Math.min(timeoutMs, EFFECT_MS_MAX));
+  async #awaitSilence(probe: Connection, isShuttingDown: boolean): Promise<boolean> {
+    const { timeoutMs } = this.#options;
+    const deadlineMs = performance.now() + (isShuttingDown ? timeoutMs : Math.min(timeoutMs, EFFECT_MS_MAX));
     while (performance.now() < deadlineMs) {
       const request = probe.request(apiVersions, {}, { versionMax: 0, timeoutMs: SILENCE_MS });
       const [response] = await Promise.allSettled([request]);
-      if (response.status === "rejected") return;
+      if (response.status === "rejected") return true;
       await sleep(POLL_MS);
     }
-    throw new Error(
+    return false;
+  }
+
+  #noEffect(fault: FaultCommand, address: Address): Error {
+    const { nodeId, commands } = this.#options;
+    return new Error(
       `node ${nodeId} at ${formatAddress(address)} still responds after its ${fault} command; check that ` +
         `${formatCommand(commands[fault]!)} acts on the broker with this node id`,
     );

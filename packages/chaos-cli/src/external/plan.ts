@@ -1,14 +1,25 @@
 import { formatAddress } from "@chronik/common";
 import type { NodeCommand, PortableScenario } from "../scenario/scenario.ts";
-import type { ClusterFile } from "./cluster-file.ts";
+import type { ClusterFile, Commands } from "./cluster-file.ts";
 import { formatCommand } from "./command-template.ts";
 import type { DiscoveredCluster } from "./discovery.ts";
 import { canRun } from "./run-command.ts";
 
 const OPTIONAL: readonly NodeCommand[] = ["disconnect", "reconnect"];
 
-/** @throws Error if the file lacks a command that the scenario needs, or if its program is not installed. */
-export function checkCommands({ name, commands: needed }: PortableScenario, file: ClusterFile): void {
+/**
+ * Returns the file with only the commands that the scenario may run.
+ *
+ * @throws Error if the file lacks a command that the scenario needs, or if its program is not installed.
+ */
+export function selectCommands(scenario: PortableScenario, file: ClusterFile): ClusterFile {
+  checkCommands(scenario, file);
+  const select = (commands: Commands): Commands =>
+    Object.fromEntries(scenario.commands.flatMap((name) => (commands[name] ? [[name, commands[name]]] : [])));
+  return { ...file, nodes: new Map([...file.nodes].map(([nodeId, commands]) => [nodeId, select(commands)])) };
+}
+
+function checkCommands({ name, commands: needed }: PortableScenario, file: ClusterFile): void {
   for (const commands of file.nodes.values()) {
     const missing = needed.filter((command) => commands[command] === undefined && !OPTIONAL.includes(command));
     if (missing.length > 0) throw new Error(`${name} needs these commands in ${file.path}: ${missing.join(", ")}`);
@@ -30,9 +41,7 @@ export function formatPlan(
 ): string {
   const nodes = [...file.nodes].flatMap(([nodeId, commands]) => [
     `  node ${nodeId} at ${formatAddress(cluster.addresses.get(nodeId)!)}`,
-    ...scenario.commands.flatMap((name) =>
-      commands[name] === undefined ? [] : [`    ${name.padEnd(10)} ${formatCommand(commands[name])}`],
-    ),
+    ...Object.entries(commands).map(([name, command]) => `    ${name.padEnd(10)} ${formatCommand(command)}`),
   ]);
   const topics = `${cluster.topicCount} ${cluster.topicCount === 1 ? "topic" : "topics"}`;
   return [

@@ -15,35 +15,52 @@ export interface CommandOptions {
   readonly timeoutMs: number;
 }
 
-/** Runs a program without a shell. @throws Error with the end of its output, unless it exits with code 0 in time. */
-export async function runCommand(command: Command, { directory, logFile, timeoutMs }: CommandOptions): Promise<void> {
+/**
+ * Runs a program without a shell. After the timeout it is killed, unless `survivesTimeout` is set.
+ *
+ * @throws Error with the end of its output, unless it exits with code 0 in time.
+ */
+export async function runCommand(
+  command: Command,
+  { directory, logFile, timeoutMs, survivesTimeout }: CommandOptions & { readonly survivesTimeout?: boolean },
+): Promise<void> {
   const [program, ...args] = command;
   const text = formatCommand(command);
-  appendFileSync(logFile, `${new Date().toISOString()} ${text}\n`);
-  const outputStart = statSync(logFile).size;
-  // A file and not a pipe, because a broker that the command starts may inherit it and outlive this process.
-  const log = openSync(logFile, "a");
-  // In a process group of its own, the command does not receive the terminal's Ctrl-C, and so is never left half done.
-  const child = spawn(program, args, { cwd: directory, stdio: ["ignore", log, log], detached: !IS_WINDOWS });
-  closeSync(log);
-  let isLate = false;
-  const timer = setTimeout(() => {
-    isLate = true;
-    killGroup(child);
-  }, timeoutMs);
-  const [code, signal] = await once(child, "exit")
-    .catch((cause: Error) => {
-      throw new Error(`cannot run ${text}: ${cause.message}`, { cause });
-    })
-    .finally(() => clearTimeout(timer));
-  if (code === 0) return;
-  const end = isLate ? `did not exit within ${timeoutMs / 1000} s` : `exited with ${signal ?? `code ${code}`}`;
-  const output = readFileSync(logFile)
-    .subarray(outputStart)
-    .toString()
-    .replace(/[\s\p{Cc}\p{Cf}]+/gu, " ")
-    .trim();
-  throw new Error(`${text} ${end}${output === "" ? "" : `: ${output.slice(-OUTPUT_SHOWN_MAX)}`}`);
+  const log = openLog(logFile, text);
+  // In a process group of its own, the command does not receive the terminal's Ctrl-C.
+  const child = spawn(program, args, { cwd: directory, stdio: ["ignore", log.sink, log.sink], detached: !IS_WINDOWS });
+  try {
+    const exit = once(child, "exit", { signal: AbortSignal.timeout(timeoutMs) });
+    const end = await exit.then(
+      ([code, signal]) => (code === 0 ? undefined : `exited with ${signal ?? `code ${code}`}`),
+      (error: Error) => {
+        if (error.name !== "AbortError") return `could not be run (${error.message})`;
+        if (survivesTimeout) child.unref();
+        else killGroup(child);
+        return `did not exit within ${timeoutMs / 1000} s${survivesTimeout ? ", and is still running" : ""}`;
+      },
+    );
+    if (end === undefined) return;
+    const output = log
+      .readOutput()
+      .replace(/[\s\p{Cc}\p{Cf}]+/gu, " ")
+      .trim();
+    throw new Error(`${text} ${end}${output === "" ? "" : `: ${output.slice(-OUTPUT_SHOWN_MAX)}`}`);
+  } finally {
+    if (log.sink !== "ignore") closeSync(log.sink);
+  }
+}
+
+/** A file and not a pipe, because a broker that the command starts may inherit it and outlive this process. */
+function openLog(file: string, command: string): { readonly sink: number | "ignore"; readOutput(): string } {
+  try {
+    appendFileSync(file, `${new Date().toISOString()} ${command}\n`);
+    const start = statSync(file).size;
+    return { sink: openSync(file, "a"), readOutput: () => readFileSync(file).subarray(start).toString() };
+  } catch (error) {
+    // A full disk must not keep a node from being started.
+    return { sink: "ignore", readOutput: () => `its output could not be saved (${(error as Error).message})` };
+  }
 }
 
 function killGroup(child: ChildProcess): void {

@@ -48,7 +48,7 @@ async function run(context: RunContext, downSeconds: number): Promise<RunResult>
   steps.step(`it is in sync again after ${ms(tookMs)}, with ${load.countAcked()} records acknowledged`);
 
   await load.stop();
-  const verdict = judge(producer.acked, await client.consumeAll(topic, name));
+  const verdict = judge(producer.acked, await client.consumeAll(topic, name), client);
   steps.step(`consumed all: ${formatVerdict(verdict)}`);
   const summary = `${formatVerdict(verdict)}, in sync again ${ms(tookMs)} after the restart`;
   return { passed: verdict.passed, summary, tookMs, details: { follower, downSeconds, rejoined, verdict } };

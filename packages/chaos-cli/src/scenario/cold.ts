@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { AckedProducer } from "../acked-producer.ts";
 import { Cluster } from "../cluster.ts";
 import type { ClusterUnderTest } from "../cluster-under-test.ts";
-import { Load } from "../load.ts";
+import { Load, RECORDS_PER_REQUEST } from "../load.ts";
 import { ms, type RunResult } from "../report.ts";
 import { formatVerdict, judge } from "../verdict.ts";
 import { waitFor } from "../wait-for.ts";
@@ -49,16 +49,16 @@ async function run(context: PortableContext): Promise<RunResult> {
   steps.step(`kill -9 of all nodes at once, with ${ackedBefore} records acknowledged`);
 
   const restartedMs = performance.now();
-  await cluster.start();
-  const readyMs = performance.now() - restartedMs;
-  await waitFor({ what: "a new ack", timeoutMs: cluster.waitMsMax, signal }, async () =>
-    load.countAcked() > ackedBefore ? true : undefined,
-  );
-  const tookMs = performance.now() - restartedMs;
+  const sinceRestart = () => performance.now() - restartedMs;
+  // The acknowledgment of the request that was in flight may be from before the kill.
+  const newAck = async () => (load.countAcked() > ackedBefore + RECORDS_PER_REQUEST ? sinceRestart() : undefined);
+  const [readyMs, tookMs] = await Promise.all([
+    cluster.start().then(sinceRestart),
+    waitFor({ what: "a new ack", timeoutMs: 2 * cluster.waitMsMax, signal }, newAck),
+  ]);
   steps.step(`restarted: all ready after ${ms(readyMs)}, first new ack after ${ms(tookMs)}`);
 
-  const loaded = { what: "the group coordinator to load its offsets", timeoutMs: cluster.waitMsMax, signal };
-  const committed = await waitFor(loaded, () => client.committedOffset(topic, groupId));
+  const committed = await client.committedOffset(topic, groupId, cluster.waitMsMax);
   const termAfter = await largestTerm(cluster);
   const after = (await cluster.waitForSync(topic))[0]!;
   const problems = [

@@ -1,3 +1,5 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { formatAddress } from "@chronik/common";
 import { AckedProducer } from "../acked-producer.ts";
 import type { ClusterUnderTest } from "../cluster-under-test.ts";
 import type { PartitionMetadata } from "../metadata.ts";
@@ -7,6 +9,8 @@ import { type PortableContext, type PortableScenario, prepareCluster } from "./s
 
 const RECORDS_BEFORE = 50;
 const RECORDS_AFTER = 50;
+const LOCAL_LEADER_MS_MAX = 30_000;
+const POLL_MS = 20;
 
 /** Kills a partition leader, and verifies that no acknowledged record is lost, duplicated or reordered. */
 export const failover: PortableScenario = {
@@ -29,14 +33,22 @@ async function run(context: PortableContext): Promise<RunResult> {
     `node ${before.leader} leads ${topic}, leader epoch ${before.leaderEpoch}, in sync: ${before.isr.join(", ")}`,
   );
 
-  const producer = new AckedProducer(await client.producer(), { topic, run: name });
+  // If a kill cuts the power, the leader's connections stay open, and the producer must find its way past them.
+  const connected = await client.impatientProducer(otherServers(cluster, before.leader));
+  const producer = new AckedProducer(connected, { topic, run: name, timeoutMs: cluster.waitMsMax });
+  const verify = async () => {
+    const log = await client.consumeAll(topic, name);
+    const verdict = judge(producer.acked, log, client);
+    if (verdict.passed) await client.consumeInGroup({ topic, offset: log.at(-1)!.offset }, cluster.waitMsMax);
+    return verdict;
+  };
   for (let sent = 0; sent < RECORDS_BEFORE; sent += 5) await producer.send(5);
   steps.step(`produced ${RECORDS_BEFORE} records with acks=${client.acks}`);
 
-  const early = judge(producer.acked, await client.consumeAll(topic, name), client);
+  const early = await verify();
   steps.step(`consumed them: ${formatVerdict(early)}`);
 
-  await cluster.kill([before.leader]);
+  await killLeader(cluster, topic, before.leader);
   const killedMs = cluster.faultMs;
   steps.step(`kill -9 of node ${before.leader}`);
   const [tookMs, [after, electedMs]] = await Promise.all([
@@ -48,7 +60,7 @@ async function run(context: PortableContext): Promise<RunResult> {
   steps.step(`${election}; first new ack after ${ms(tookMs)}`);
 
   for (let sent = 1; sent < RECORDS_AFTER; sent += 7) await producer.send(7);
-  const late = judge(producer.acked, await client.consumeAll(topic, name), client);
+  const late = await verify();
   steps.step(`produced ${RECORDS_AFTER} more, consumed all: ${formatVerdict(late)}`);
 
   const complete = late.acked === RECORDS_BEFORE + RECORDS_AFTER;
@@ -61,6 +73,32 @@ async function run(context: PortableContext): Promise<RunResult> {
   };
 }
 
+/** @throws Error if the operator's command is a clean shutdown, whose failover would be much faster than a crash's. */
+async function killLeader(cluster: ClusterUnderTest, topic: string, leader: number): Promise<void> {
+  let isAlive = true;
+  const killed = cluster.kill([leader]).finally(() => {
+    isAlive = false;
+  });
+  const watch = async () => {
+    while (cluster.external && isAlive) {
+      const [own] = await Promise.allSettled([cluster.partition(topic, leader)]);
+      if (isAlive && own.status === "fulfilled" && own.value.leader !== leader) {
+        throw new Error(
+          `node ${leader} handed over its leadership before it exited; the kill command must use SIGKILL`,
+        );
+      }
+      await sleep(POLL_MS);
+    }
+  };
+  // A request to a node that has lost its power ends late, and must not delay the measurement.
+  await Promise.race([killed, watch().then(() => killed)]);
+}
+
+/** Returns the addresses of all nodes but one. */
+export function otherServers(cluster: ClusterUnderTest, nodeId: number): string[] {
+  return cluster.nodeIds.filter((other) => other !== nodeId).map((other) => formatAddress(cluster.address(other)));
+}
+
 /** Waits for a new leader. Returns the partition's new state and the elapsed time. */
 export async function awaitSuccessor(
   cluster: ClusterUnderTest,
@@ -68,7 +106,7 @@ export async function awaitSuccessor(
 ): Promise<[PartitionMetadata, electedMs: number]> {
   const after = await cluster.waitForPartition(topic, {
     what: `a leader of ${topic} other than node ${before.leader}, with a later epoch`,
-    timeoutMs: cluster.waitMsMax,
+    timeoutMs: cluster.external ? cluster.waitMsMax : LOCAL_LEADER_MS_MAX,
     is: ({ leader, leaderEpoch }) => leader >= 0 && leader !== before.leader && leaderEpoch > before.leaderEpoch,
   });
   return [after, performance.now() - sinceMs];

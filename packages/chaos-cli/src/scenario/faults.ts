@@ -134,10 +134,14 @@ async function allowFor(
   }
 }
 
-/** Suspends a node, for less or more than the session timeout. */
-export async function pause({ cluster, random, sessionMs, sleep }: FaultContext, nodeId: number): Promise<number> {
+/** Suspends a node, by default for less or more than the session timeout. */
+export async function pause(
+  { cluster, random, sessionMs, sleep }: FaultContext,
+  nodeId: number,
+  shortestMs: number = PAUSED_MS_MIN,
+): Promise<number> {
   await cluster.pause(nodeId);
-  await sleep(random.between(PAUSED_MS_MIN, sessionMs + PAUSED_EXTRA_MS_MAX));
+  await sleep(random.between(shortestMs, sessionMs + PAUSED_EXTRA_MS_MAX));
   await cluster.resume(nodeId);
   return 0;
 }

@@ -45,7 +45,7 @@ export interface Workload<Context, Verdict> {
 /** Describes random faults to the operator of a cluster. */
 export function randomFaultsOf({ kills }: FaultOptions): Pick<PortableScenario, "impact" | "commands"> {
   return {
-    impact: `kills, suspends and restarts nodes at random, up to THREE AT ONCE, until it has made ${kills} kills`,
+    impact: `kills, suspends and restarts nodes at random, up to THREE AT ONCE, for --kills ${kills}`,
     commands: ["kill", "stop", "start", "pause", "resume", "disconnect", "reconnect"],
   };
 }

@@ -89,7 +89,13 @@ async function underLoad(
   const topic = `${prefix}rolling-${name}`;
   await client.createTopic(topic, PARTITION_COUNT);
   await cluster.waitForSync(topic);
-  const traffic = await Traffic.start(client, { topic, run: name, partitionCount: PARTITION_COUNT, signal });
+  const traffic = await Traffic.start(client, {
+    topic,
+    run: name,
+    partitionCount: PARTITION_COUNT,
+    timeoutMs: cluster.waitMsMax,
+    signal,
+  });
   try {
     await traffic.flows();
     steps.step(`${PARTITION_COUNT} partitions are accepting records`);

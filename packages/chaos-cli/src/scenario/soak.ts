@@ -37,7 +37,13 @@ async function run(context: PortableContext, { kills, seed }: FaultOptions): Pro
   await prepareCluster(context);
   await client.createTopic(topic, PARTITION_COUNT);
   await cluster.waitForSync(topic);
-  const traffic = await Traffic.start(client, { topic, run: name, partitionCount: PARTITION_COUNT, signal });
+  const traffic = await Traffic.start(client, {
+    topic,
+    run: name,
+    partitionCount: PARTITION_COUNT,
+    timeoutMs: cluster.waitMsMax,
+    signal,
+  });
   const workload: Workload<PartitionFaultContext, Verdict> = {
     faults: FAULTS,
     measure: MEASURE,

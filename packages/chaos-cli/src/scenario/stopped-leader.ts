@@ -1,8 +1,7 @@
-import { formatAddress } from "@chronik/common";
 import { AckedProducer } from "../acked-producer.ts";
 import { ms, type RunResult } from "../report.ts";
 import { formatVerdict, judge } from "../verdict.ts";
-import { awaitSuccessor } from "./failover.ts";
+import { awaitSuccessor, otherServers } from "./failover.ts";
 import { type PortableContext, type PortableScenario, prepareCluster } from "./scenario.ts";
 
 const RECORDS_BEFORE = 50;
@@ -31,8 +30,9 @@ async function run(context: PortableContext): Promise<RunResult> {
   const [before] = await cluster.waitForSync(topic);
   const old = before!.leader;
 
-  const others = cluster.nodeIds.filter((id) => id !== old).map((id) => formatAddress(cluster.address(id)));
-  const producer = new AckedProducer(await client.impatientProducer(others), { topic, run: name });
+  const others = otherServers(cluster, old);
+  const timeoutMs = cluster.waitMsMax;
+  const producer = new AckedProducer(await client.impatientProducer(others), { topic, run: name, timeoutMs });
   // This producer keeps waiting for the old leader. Its records are verified separately, since the two producers are
   // unordered.
   const waiting = new AckedProducer(await client.patientProducer(), { topic, run: `${name}-faithful` });

@@ -11,6 +11,7 @@ function setup() {
   const cluster = {
     nodeIds: [1, 2, 3],
     waitForSync: async () => [{ leader: 1, replicas: [1, 2, 3] }],
+    waitForHealth: async () => {},
     coordinator: async (kind: string) => (kind === "transaction" ? 2 : 3),
     kill: async (nodeIds: readonly number[]) => void done.push(`kill ${nodeIds}`),
     start: async (nodeIds: readonly number[]) => void done.push(`start ${nodeIds}`),

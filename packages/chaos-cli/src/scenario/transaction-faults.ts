@@ -52,6 +52,7 @@ async function killCoordinator(context: TransactionFaultContext, kind: "group" |
 async function killInTurn(context: TransactionFaultContext): Promise<number> {
   const { cluster, random, sleep } = context;
   for (const nodeId of cluster.nodeIds) {
+    await cluster.waitForHealth();
     await cluster.kill([nodeId]);
     await cluster.start([nodeId]);
     await sleep(random.between(0, APART_MS_MAX));
@@ -68,7 +69,9 @@ async function killProducer({ producer, random, sleep }: TransactionFaultContext
 
 /** The coordinator resumes with stale requests in its sockets and markers to send. */
 async function pauseCoordinator(context: TransactionFaultContext): Promise<number> {
-  return pause(context, await context.cluster.coordinator("transaction", context.producer.id));
+  const { cluster, producer, sessionMs } = context;
+  // Long enough for a failover.
+  return pause(context, await cluster.coordinator("transaction", producer.id), sessionMs);
 }
 
 /** The old producer resumes in the middle of a transaction after being fenced, and keeps retrying for a while. */

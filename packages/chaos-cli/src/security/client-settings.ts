@@ -3,9 +3,9 @@ import {
   type Advice,
   type ClientSettings,
   PLAINTEXT,
-  plain,
   readCommandConfig,
   type SaslClient,
+  scram,
 } from "@chronik/client";
 import type { KafkaConfig, Mechanism } from "kafkajs";
 import type { ClusterAccess } from "../address.ts";
@@ -28,24 +28,30 @@ const ADVICE: Advice = {
   disableSasl: (isEncrypted) => `set security.protocol to ${isEncrypted ? "SSL" : "PLAINTEXT"} ${IN_FILE}`,
 };
 
-/** Decrypting a keystore is slow, so each file is read once. */
-const files = new Map<string, Promise<ClientSettings>>();
+/** Decrypting a keystore is slow, so each file is read once for all connections. */
+const files = new Map<string, ClientSettings>();
 
 /** Returns the TLS and SASL settings for direct requests. @throws Error if the properties file is invalid. */
 export async function clientSettings({ security, commandConfig }: ClusterAccess): Promise<ClientSettings> {
   if (commandConfig !== undefined) {
-    if (!files.has(commandConfig)) files.set(commandConfig, readSettings(commandConfig));
+    if (!files.has(commandConfig)) await loadCommandConfig(commandConfig);
     return files.get(commandConfig)!;
   }
   const base = { ...PLAINTEXT, clientId: CLIENT_ID, advice: ADVICE };
   if (security === undefined) return base;
   const tls = { context: createSecureContext({ ca: security.ca }), verifiesHost: true, presentsCertificate: false };
-  return { ...base, tls, sasl: plain({ username: security.user, password: security.password }) };
+  return {
+    ...base,
+    tls,
+    sasl: scram({ mechanism: "SCRAM-SHA-512", username: security.user, password: security.password, isToken: false }),
+  };
 }
 
-async function readSettings(file: string): Promise<ClientSettings> {
-  const { settings } = await readCommandConfig(file);
-  return { ...settings, clientId: CLIENT_ID, advice: ADVICE };
+/** Reads a properties file for all later connections, and returns its warnings. @throws Error if it is invalid. */
+export async function loadCommandConfig(file: string): Promise<readonly string[]> {
+  const { settings, warnings } = await readCommandConfig(file);
+  files.set(file, { ...settings, clientId: CLIENT_ID, advice: ADVICE });
+  return warnings;
 }
 
 /** Returns the TLS and SASL options for KafkaJS. */

@@ -5,7 +5,7 @@ import { CertificateAuthority } from "./certificates.ts";
 import type { ClientSecurity } from "./client-security.ts";
 
 const USER = "chaos";
-/** KafkaJS authenticates with SCRAM, and the single-request helpers with PLAIN. */
+/** Clients authenticate with SCRAM, and the single requests of `sendRequest` with PLAIN. */
 const SCRAM = "SCRAM-SHA-512";
 const PLAIN_MODULE = "org.apache.kafka.common.security.plain.PlainLoginModule";
 

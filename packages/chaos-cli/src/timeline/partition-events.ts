@@ -42,7 +42,7 @@ export async function watchPartitions({ cluster, client, recorder, signal }: Wat
 }
 
 /** Returns the events that lead from one state of a partition to the next. */
-export function changesOf(
+function changesOf(
   name: string,
   before: PartitionMetadata,
   { leader, leaderEpoch, isr }: PartitionMetadata,

@@ -41,9 +41,9 @@ export class RunRecorder {
     this.#scenario = scenario;
   }
 
-  readonly onNodeAction = (node: number, action: ExternalAction): void => {
+  readonly onNodeAction = (node: number, action: ExternalAction, agoMs = 0): void => {
     this.#nodes.add(node);
-    for (const what of ACTION_EVENTS[action]) this.add({ node, ...what });
+    for (const what of ACTION_EVENTS[action]) this.add({ node, ...what }, agoMs);
   };
 
   /** Shows these nodes even if nothing is done to them. */
@@ -51,9 +51,9 @@ export class RunRecorder {
     for (const node of nodeIds) this.#nodes.add(node);
   }
 
-  /** Records an event that happens now. */
-  add(event: Omit<ReportedEvent, "atMs">): void {
-    this.#actions.push({ atMs: Date.now(), ...event });
+  /** Records an event that has just happened. */
+  add(event: Omit<ReportedEvent, "atMs">, agoMs = 0): void {
+    this.#actions.push({ atMs: Date.now() - Math.round(agoMs), ...event });
   }
 
   readonly onAcked = (records: number, tookMs: number): void => {

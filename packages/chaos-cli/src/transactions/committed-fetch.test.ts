@@ -1,3 +1,4 @@
+import { gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import { decodeCommittedFetch, encodeCommittedFetch } from "./committed-fetch.ts";
 
@@ -111,4 +112,12 @@ describe("a read_committed fetch", () => {
   it("rejects a compressed batch", () => {
     expect(() => read(0, [], batch({ offset: 0, producer: 1, attributes: 1 }))).toThrow("cannot decompress gzip");
   });
+});
+
+it("reads a batch that KafkaJS has compressed", () => {
+  const GZIP = 1;
+  const plain = batch({ offset: 3, producer: 1, attributes: GZIP, value: "a" });
+  const compressed = Buffer.concat([plain.subarray(0, 61), gzipSync(plain.subarray(61))]);
+  compressed.writeInt32BE(compressed.length - 12, 8);
+  expect(read(3, [], compressed).records).toMatchObject([{ offset: 3, value: "a" }]);
 });

@@ -1,5 +1,7 @@
+import { gunzipSync } from "node:zlib";
 import {
   type DecodedRecord,
+  type Decompression,
   decodeEndTxnMarker,
   decodeRecords,
   fetch,
@@ -16,6 +18,14 @@ const FETCH = { api: fetch, version: 4 };
 const READ_COMMITTED = 1;
 const WAIT_MS_MAX = 100;
 const PARTITION_BYTES_MAX = 1024 * 1024;
+
+/** The only codec that KafkaJS has. */
+const compression: Decompression = {
+  decompress(codec, bytes, maxOutputLength) {
+    if (codec !== "gzip") throw new Error(`${codec} is not supported`);
+    return gunzipSync(bytes, { maxOutputLength });
+  },
+};
 
 /** The result of a read_committed fetch of one partition. */
 export interface CommittedFetch {
@@ -95,7 +105,7 @@ function readCommitted(
       const [marker] = decodeRecords(bytes, position);
       if (marker !== undefined && decodeEndTxnMarker(marker)?.result === "abort") aborting.delete(producerId);
     } else if (!(isTransactionalBatch(attributes) && aborting.has(producerId))) {
-      for (const record of decodeRecords(bytes, position)) {
+      for (const record of decodeRecords(bytes, position, { compression })) {
         // A batch may start before the fetch offset.
         if (record.offset < offset) continue;
         const { key, headers, value } = record;

@@ -12,7 +12,7 @@ import type { TransactionalClient, TransactionalClientOptions } from "./transact
 /** Retries a request for about a second. Then the transaction is abandoned and the producer reinitializes. */
 const RETRY: RetryOptions = { initialRetryTime: 50, maxRetryTime: 50, multiplier: 1, factor: 0, retries: 20 };
 const REQUEST_MS_MAX = 2000;
-const CONNECT_MS_MAX = 1000;
+const CONNECT_MS_MAX = 2000;
 const RETRY_MS = 50;
 /** One in this many transactions is aborted, and the next one copies its input again. */
 const ABORT_EVERY = 7;

@@ -1,0 +1,58 @@
+import { expect, it } from "vitest";
+import type { UndoCommand } from "./node-control.ts";
+import { restoreNode } from "./restore-node.ts";
+
+interface Case {
+  readonly pending?: UndoCommand[];
+  readonly failing?: UndoCommand[];
+  readonly mayBeStopping?: boolean;
+  /** Whether the node serves clients after these commands. */
+  isReady(commands: UndoCommand[]): boolean;
+}
+
+async function restore({ pending = [], failing = [], mayBeStopping = false, isReady }: Case) {
+  const commands: UndoCommand[] = [];
+  const node = {
+    pending,
+    mayBeStopping,
+    async repair(command: UndoCommand) {
+      commands.push(command);
+      if (failing.includes(command)) return new Error(`${command} failed`);
+      node.pending = node.pending.filter((one) => one !== command);
+      return undefined;
+    },
+  };
+  const awaitReady = () => (isReady(commands) ? Promise.resolve() : Promise.reject(new Error("not serving")));
+  const problem = await restoreNode({ node, timeoutMs: 1, awaitReady, onCommand() {}, onFailure() {} });
+  return { problem, commands: commands.join(" ") };
+}
+
+it("runs nothing for a node that had no fault", async () => {
+  expect(await restore({ isReady: () => true })).toEqual({ problem: undefined, commands: "" });
+});
+
+it("repeats a start that had no effect", async () => {
+  const isReady = (commands: string[]) => commands.lastIndexOf("start") > 0;
+  expect(await restore({ pending: ["start"], isReady })).toEqual({
+    problem: undefined,
+    commands: "start resume start",
+  });
+});
+
+it("resumes a node that the command of another has suspended", async () => {
+  const result = await restore({ isReady: (commands) => commands.includes("resume") });
+  expect(result).toEqual({ problem: undefined, commands: "resume start" });
+});
+
+it("gives the failed start as the reason, and not a resume that was only a precaution", async () => {
+  const { problem } = await restore({ pending: ["start"], failing: ["start", "resume"], isReady: () => false });
+  expect(problem).toBe("start failed");
+});
+
+it("reports a node that responds, if it may still be cut off or shutting down", async () => {
+  expect(await restore({ pending: ["reconnect"], failing: ["reconnect"], isReady: () => true })).toEqual({
+    problem: "reconnect failed",
+    commands: "reconnect reconnect reconnect",
+  });
+  expect((await restore({ mayBeStopping: true, isReady: () => true })).problem).toContain("may still take effect");
+});
