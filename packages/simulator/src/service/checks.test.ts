@@ -23,6 +23,10 @@ describe("atLeastOnce", () => {
     );
   });
 
+  it.each([/was never processed/, /lacks a result/])("reports a lost input in the released words %s", (words) => {
+    expect(() => atLeastOnce(inputs, out("a:1", "b:2"), byValue)).toThrow(words);
+  });
+
   it("points to outputId if no output matches", () => {
     expect(() => atLeastOnce(records("in", ["a:1"]), [{ key: "done/a", value: 1 }])).toThrow(
       "The outputs have other ids, such as done/a; check outputId",

@@ -258,10 +258,11 @@ function idOf<Item extends object>(item: Item, read: (item: Item) => unknown): s
 function requireOutputs({ pairs, unmatched: [unmatched] }: Matches): void {
   const lost = pairs.filter(({ outputs }) => outputs.length === 0);
   if (lost[0] === undefined) return;
+  // Tests that were written for version 0.1 match "never processed".
   const hint =
     unmatched !== undefined && lost.length === pairs.length
       ? `. The outputs have other ids, such as ${unmatched.id}; check outputId`
-      : "";
+      : ". It was never processed to completion, or its output was lost";
   const sample = pairs.flatMap(({ outputs }) => outputs)[0];
   const destination = sample && destinationOf(sample);
   const where = destination === undefined ? "" : ` in ${destination}`;
