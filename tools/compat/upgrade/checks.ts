@@ -1,0 +1,34 @@
+/** Lists the checks of a release. */
+import { openDataDirectory, restoreBackup } from "./data-directory.ts";
+import { runExample } from "./examples.ts";
+import { listExamples } from "./history.ts";
+import type { Trial } from "./release-cluster.ts";
+import { type Release, ROLLING_RELEASES, supports } from "./releases.ts";
+import { upgradeAndRollBack } from "./rolling.ts";
+
+export const PARTS = ["data", "backup", "rolling", "examples"] as const;
+
+export interface Check {
+  readonly part: (typeof PARTS)[number];
+  readonly name: string;
+  /** Checks with the same input have the same result, whatever their release is. */
+  readonly input?: string;
+  run(trial: Trial): Promise<void>;
+}
+
+export function checksOf(release: Release): Check[] {
+  const checks: Check[] = (["stopped", "killed"] as const).map((ending) => ({
+    part: "data",
+    name: `data directory of a ${ending} node`,
+    run: (trial) => openDataDirectory(trial, ending),
+  }));
+  if (supports(release, "backup")) checks.push({ part: "backup", name: "backup", run: restoreBackup });
+  if (ROLLING_RELEASES.includes(release)) {
+    checks.push({ part: "rolling", name: "rolling upgrade, rollback, upgrade, finalization", run: upgradeAndRollBack });
+  }
+  for (const { name, tree } of supports(release, "examples") ? listExamples(release.commit) : []) {
+    const run = ({ current, directory }: Trial) => runExample(name, tree, current, directory);
+    checks.push({ part: "examples", name: `examples/${name}`, input: tree, run });
+  }
+  return checks;
+}

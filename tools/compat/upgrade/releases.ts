@@ -1,0 +1,62 @@
+/** The releases that this checkout must stay compatible with. */
+
+/** What a release may lack. All have records, compacted topics, topic configurations and committed offsets. */
+export type Feature =
+  | "node configurations"
+  | "transactions"
+  | "access control"
+  | "consumer protocol"
+  | "schemas"
+  | "share groups"
+  | "schedules"
+  | "backup"
+  | "tiering"
+  | "paused queues"
+  | "examples"
+  /** Without it, upgrading the last node finalizes the upgrade. */
+  | "deferred finalization";
+
+export interface Release {
+  readonly commit: string;
+  readonly description: string;
+  /** The highest feature level that it supports. */
+  readonly featureLevel: number;
+  /** Everything that is not listed here is tested. */
+  readonly lacks: readonly Feature[];
+}
+
+const SCHEDULES_AND_LATER = ["schedules", "backup", "tiering", "paused queues"] as const;
+const SCHEMAS_AND_LATER = ["schemas", "share groups", "deferred finalization", ...SCHEDULES_AND_LATER] as const;
+
+/** Oldest first. */
+export const RELEASES: readonly Release[] = [
+  {
+    commit: "cc4c169",
+    description: "stored format 1",
+    featureLevel: 4,
+    lacks: [
+      "examples",
+      "node configurations",
+      "transactions",
+      "access control",
+      "consumer protocol",
+      ...SCHEMAS_AND_LATER,
+    ],
+  },
+  { commit: "0a31e125", description: "stored format 2", featureLevel: 12, lacks: SCHEMAS_AND_LATER },
+  { commit: "c5070c3e", description: "schemas and share groups", featureLevel: 17, lacks: SCHEDULES_AND_LATER },
+  {
+    commit: "82818b6b",
+    description: "schedules and the first bucket format",
+    featureLevel: 22,
+    lacks: ["paused queues"],
+  },
+  { commit: "54bcd136", description: "0.4.0, with queues and the sealed bucket format", featureLevel: 25, lacks: [] },
+];
+
+/** The releases from which a cluster is upgraded under traffic. */
+export const ROLLING_RELEASES = RELEASES.slice(-2);
+
+export function supports(release: Release, feature: Feature): boolean {
+  return !release.lacks.includes(feature);
+}

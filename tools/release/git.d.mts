@@ -1,0 +1,1 @@
+export function git(cwd: string, ...args: string[]): string;
