@@ -29,6 +29,7 @@ const checks = {
   windows: "Run the server on Node.js for Windows, under Wine (needs Wine)",
   console: "Test the console in Chromium, including keyboard use and small screens",
   examples: "Run the examples, the guides and the files in deploy/",
+  upgrade: "Open the data of earlier releases, upgrade and roll back their clusters, and run their examples",
   size: "Check the bundle size of raft-core against its limit",
   tests: "Run every test with all its seeds, including real clusters that lose disks, grow and upgrade",
 };
@@ -199,6 +200,10 @@ const commands = {
   },
   examples() {
     run("node", [join(root, "tools/docs/examples/main.mjs"), ...rest]);
+  },
+  upgrade() {
+    turbo("build", ...["server", "queue", "simulator"].map((name) => `--filter=@chronik/${name}`));
+    runSource("tools/compat/upgrade/main.ts", rest);
   },
   size() {
     turbo("build", "--filter=@chronik/raft-core");

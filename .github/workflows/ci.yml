@@ -23,12 +23,13 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        lane: [core, simulation, storage, chaos, clients, console, release, runtimes, windows]
+        lane: [core, simulation, storage, chaos, clients, console, release, upgrade, runtimes, windows]
     steps:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-          # The changeset check compares private packages with the commit of each release.
+          # The changeset check compares private packages with the commit of each release, and the upgrade lane builds
+          # those commits.
           fetch-depth: 0
       - uses: actions/setup-node@v6
         with:
@@ -40,6 +41,12 @@ jobs:
       # The script installs MinIO, Helm and actionlint with it.
       - uses: mamba-org/setup-micromamba@v2
         if: matrix.lane == 'release'
+      - name: Cache the builds of earlier releases
+        if: matrix.lane == 'upgrade'
+        uses: actions/cache@v5
+        with:
+          path: .turbo/releases
+          key: releases-${{ runner.os }}-${{ hashFiles('tools/compat/upgrade/releases.ts', 'tools/compat/upgrade/builds.ts') }}
       # The script installs missing system packages, so it runs as root.
       - run: sudo env "PATH=$PATH" CI=true .ci/run ${{ matrix.lane }}
 

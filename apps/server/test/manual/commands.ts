@@ -29,6 +29,7 @@ const SOURCES: Readonly<Record<string, string>> = {
   simulation: "tools/compat/simulation/main.mjs",
   site: "site/main.mjs",
   surface: "tools/release/surface.mjs",
+  upgrade: "tools/compat/upgrade/main.ts",
   "wal:bitflip": "packages/verification/src/storage/flags.ts",
   "wal:crash": "packages/verification/src/storage/flags.ts",
   "wal:disk": "tools/fuzz/real-disk/main.ts",
