@@ -1,8 +1,8 @@
 import { apiVersions } from "@chronik/kafka-protocol";
 import type { Address, ClusterAccess } from "./address.ts";
 import { Brokers } from "./brokers.ts";
-import type { ClusterMetadata, PartitionMetadata } from "./metadata.ts";
-import { isInSync, toPartitionMetadata } from "./partition-metadata.ts";
+import type { ClusterMetadata } from "./metadata.ts";
+import { isInSync, type PartitionMetadata, toPartitionMetadata } from "./partition-metadata.ts";
 import { waitFor } from "./wait-for.ts";
 
 /** A lifecycle action applied to a node. */

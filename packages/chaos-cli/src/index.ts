@@ -6,9 +6,9 @@ export {
   type ClusterMetadata,
   fetchClusterMetadata,
   fetchTopicMetadata,
-  type PartitionMetadata,
   type TopicMetadata,
 } from "./metadata.ts";
+export type { PartitionMetadata } from "./partition-metadata.ts";
 export type { Report, RunResult } from "./report.ts";
 export { runScenario } from "./runner.ts";
 export type { RunnerOptions } from "./runner-options.ts";

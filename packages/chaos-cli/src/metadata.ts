@@ -3,8 +3,6 @@ import type { Address } from "./address.ts";
 import { type PartitionMetadata, toPartitionMetadata } from "./partition-metadata.ts";
 import { decodeResponse, encodeRequest, sendRequest } from "./wire.ts";
 
-export type { PartitionMetadata };
-
 export interface TopicMetadata {
   readonly errorCode: number;
   readonly partitions: readonly PartitionMetadata[];

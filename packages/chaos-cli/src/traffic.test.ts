@@ -17,7 +17,12 @@ class FakeTopic {
     const log = this.log[partition]!;
     const baseOffset = String(log.length);
     for (const message of messages) {
-      const { id, intact } = readRecord(message as never, "run")!;
+      const key = message.key ? Buffer.from(message.key) : null;
+      const headers = Object.entries(message.headers ?? {}).map(([key, text]) => ({
+        key,
+        value: Buffer.from(`${text}`),
+      }));
+      const { id, intact } = readRecord({ offset: 0, key, headers, value: String(message.value) }, "run")!;
       const copies = this.lose.has(id) ? 0 : this.double.has(id) ? 2 : 1;
       for (let copy = 0; copy < copies; copy++) log.push({ id, partition, offset: log.length, intact });
     }

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { formatAddress } from "@chronik/common";
 import { AckedProducer } from "../acked-producer.ts";
 import type { ClusterUnderTest } from "../cluster-under-test.ts";
-import type { PartitionMetadata } from "../metadata.ts";
+import type { PartitionMetadata } from "../partition-metadata.ts";
 import { ms, type RunResult } from "../report.ts";
 import { formatVerdict, judge } from "../verdict.ts";
 import { type PortableContext, type PortableScenario, prepareCluster } from "./scenario.ts";

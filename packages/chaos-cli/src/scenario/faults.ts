@@ -1,6 +1,6 @@
 import type { SeededRandom } from "@chronik/testkit";
 import type { ClusterUnderTest } from "../cluster-under-test.ts";
-import type { PartitionMetadata } from "../metadata.ts";
+import type { PartitionMetadata } from "../partition-metadata.ts";
 
 /** Maximum downtime. The range covers restarts both before and after a failover. */
 const DEAD_MS_MAX = 500;

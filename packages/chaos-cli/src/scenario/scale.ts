@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { PartitionMetadata } from "../metadata.ts";
+import type { PartitionMetadata } from "../partition-metadata.ts";
 import { megabytes, type ProcessUsage } from "../process-usage.ts";
 import { ms, type RunResult } from "../report.ts";
 import type { RunContext, Scenario } from "./scenario.ts";

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { ReportedEvent } from "@chronik/console/timeline/reported-events";
 import type { ExternalCluster } from "../external/external-cluster.ts";
 import type { KafkaClient } from "../kafka-client.ts";
-import type { PartitionMetadata } from "../metadata.ts";
+import type { PartitionMetadata } from "../partition-metadata.ts";
 import type { RunRecorder } from "./run-recorder.ts";
 
 const POLL_MS = 100;
