@@ -1,7 +1,8 @@
 import { expect, it, vi } from "vitest";
 import type { Cluster } from "../cluster.ts";
 import type { KafkaClient } from "../kafka-client.ts";
-import type { ClusterMetadata, PartitionMetadata } from "../metadata.ts";
+import type { ClusterMetadata } from "../metadata.ts";
+import type { PartitionMetadata } from "../partition-metadata.ts";
 import { Steps } from "../report.ts";
 import { agreedController, ELECTION_MS_MAX, elections } from "./elections.ts";
 
