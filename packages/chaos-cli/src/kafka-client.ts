@@ -13,6 +13,7 @@ import {
 import type { ClusterAccess } from "./address.ts";
 import { Brokers } from "./brokers.ts";
 import { guardedProducer } from "./guarded-producer.ts";
+import { KafkaJsSockets } from "./kafkajs-sockets.ts";
 import { readLog } from "./log-reader.ts";
 import { OwnResources } from "./own-resources.ts";
 import { readRecord } from "./record.ts";
@@ -75,6 +76,7 @@ export class KafkaClient {
   readonly #brokers: Brokers;
   readonly #own: OwnResources;
   readonly #errorCounts = new Map<string, number>();
+  #sockets = new KafkaJsSockets();
   #errorsInARowMax = 0;
   #unresolvedError: string | undefined;
   readonly #sequenceErrors = new Set<string>();
@@ -118,8 +120,10 @@ export class KafkaClient {
     return this.#own.createTopic({ name: topic, numPartitions, replicationFactor, config, mustBeNew }, signal);
   }
 
-  /** Declares a group that another process of the run uses. */
-  adoptGroup(groupId: string): void {
+  /** Declares a group of the run. @throws Error if the client may not use it, which KafkaJS would retry silently. */
+  async adoptGroup(groupId: string): Promise<void> {
+    const limits = { what: `a coordinator of ${groupId}`, timeoutMs: COORDINATOR_MS_MAX, signal: this.#options.signal };
+    await waitFor(limits, () => this.#brokers.coordinator("group", groupId));
     this.#own.groups.add(groupId);
   }
 
@@ -195,7 +199,7 @@ export class KafkaClient {
 
   /** Creates a connected consumer that is not running yet. */
   async consumer(groupId: string): Promise<Consumer> {
-    this.adoptGroup(groupId);
+    await this.adoptGroup(groupId);
     const kafka = await this.#connect();
     const consumer = kafka.consumer({ groupId, allowAutoTopicCreation: false, maxWaitTimeInMs: 100 });
     await consumer.connect();
@@ -255,6 +259,7 @@ export class KafkaClient {
     return new Kafka({
       ...(await kafkaJsSecurity(this.#options)),
       clientId: CLIENT_ID,
+      socketFactory: this.#sockets.factory,
       brokers: [...servers],
       retry: RETRY,
       requestTimeout,
@@ -277,6 +282,8 @@ export class KafkaClient {
   async disconnect(): Promise<void> {
     const limit = { what: "KafkaJS to disconnect", timeoutMs: REQUEST_MS_MAX };
     await Promise.allSettled(this.#disconnects.splice(0).map((disconnect) => within(limit, disconnect())));
+    this.#sockets.close();
+    this.#sockets = new KafkaJsSockets();
   }
 
   /** Closes all connections. */

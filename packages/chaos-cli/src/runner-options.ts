@@ -21,3 +21,12 @@ export interface RunnerOptions {
   /** Aborts the current run and skips the remaining ones. */
   readonly signal: AbortSignal;
 }
+
+/** Fills in one run, printing to the console, and no signal. @throws Error if `runs` or `acks` is invalid. */
+export function withDefaults(given: Partial<RunnerOptions>): RunnerOptions {
+  const { runs = 1, keep = false, verbose = false, print = console.log, signal = new AbortController().signal } = given;
+  const { acks, basePort, data, chronik } = given;
+  if (!(runs >= 1)) throw new Error(`runs must be at least 1, not ${runs}`);
+  if (![undefined, "all", 1].includes(acks)) throw new Error(`acks must be "all" or 1, not ${JSON.stringify(acks)}`);
+  return { ...given, runs, keep, verbose, print, signal, basePort, data, chronik };
+}

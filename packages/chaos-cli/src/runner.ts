@@ -6,7 +6,7 @@ import { ReportFile } from "@chronik/console/timeline/report-file";
 import { prepareExternalRuns } from "./external/external-runs.ts";
 import { prepareLocalRuns } from "./local-runs.ts";
 import { formatReport, makeReport, type Report, type RunResult } from "./report.ts";
-import type { RunnerOptions } from "./runner-options.ts";
+import { type RunnerOptions, withDefaults } from "./runner-options.ts";
 import type { Scenario } from "./scenario/scenario.ts";
 import { RunRecorder } from "./timeline/run-recorder.ts";
 
@@ -17,8 +17,8 @@ import { RunRecorder } from "./timeline/run-recorder.ts";
  * @throws {Error} Before anything runs, if `chronik` is not found, the report cannot be written, or a running cluster
  * cannot be tested.
  */
-export async function runScenario(scenario: Scenario, options: RunnerOptions): Promise<Report> {
-  if (![undefined, "all", 1].includes(options.acks)) throw new Error(`acks must be "all" or 1, not ${options.acks}`);
+export async function runScenario(scenario: Scenario, given: Partial<RunnerOptions> = {}): Promise<Report> {
+  const options = withDefaults(given);
   const page = options.report === undefined ? undefined : new ReportFile(options.report);
   const isExternal = options.cluster !== undefined;
   const runOnce = isExternal ? await prepareExternalRuns(scenario, options) : prepareLocalRuns(scenario, options);

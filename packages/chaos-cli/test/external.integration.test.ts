@@ -154,6 +154,21 @@ it("fails if a kill command is a clean shutdown", async () => {
   expect(run?.summary).toMatch(/^node \d handed over its leadership before it exited/);
 });
 
+it("cold fails if the nodes were never down at the same time", async () => {
+  const actions = await start();
+  let previous = Promise.resolve();
+  // A supervisor restarts each node before the command reaches the next.
+  const kill = (nodeId: number) => {
+    previous = previous.then(async () => {
+      await actions.kill!(nodeId);
+      await actions.start!(nodeId);
+    });
+    return previous;
+  };
+  const { run } = await chaos("cold --yes", { ...actions, kill });
+  expect(run?.summary).toMatch(/^node \d was back before all nodes were down/);
+});
+
 it("fails if a command has no effect", async () => {
   const { code, run } = await chaos("failover --yes", { ...(await start()), kill: () => {} });
   expect(code).toBe(1);

@@ -1,11 +1,9 @@
 /** Checks the verdicts of `chronik-chaos` on Apache Kafka: none is wrong on safe settings, and losses are named. */
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { parseArgs } from "node:util";
 import type { Report } from "../../../packages/chaos-cli/src/report.ts";
 import type { Verdict } from "../../../packages/chaos-cli/src/verdict.ts";
 import { kafkaVersion } from "../../bench/cluster/kafka-cluster.ts";
+import { exitWithUsageError, inTempDir, parseFlags } from "../../command.mjs";
 import { runChaos, startKafka } from "./controlled-clusters.ts";
 
 interface Case {
@@ -42,42 +40,40 @@ const HELP = `npm run verify chaos:kafka -- --kafka-libs <dir> [--only <case>]â€
   --kafka-libs <dir>  Apache Kafka's jars, which need Java 17 (see docs/reference/clients.md)
   --only <case>       Run only this case: ${Object.keys(CASES).join(", ")}`;
 
-const { values } = parseArgs({
-  options: { "kafka-libs": { type: "string" }, only: { type: "string", multiple: true }, help: { type: "boolean" } },
+const { values } = parseFlags(HELP, {
+  options: { "kafka-libs": { type: "string" }, only: { type: "string", multiple: true } },
 });
-const { "kafka-libs": libs, only = Object.keys(CASES) } = values;
-if (values.help || libs === undefined || only.some((name) => !Object.hasOwn(CASES, name))) {
-  console.log(HELP);
-  process.exit(values.help ? 0 : 2);
-}
+const libs = values["kafka-libs"] ?? exitWithUsageError("--kafka-libs is required");
+const { only = Object.keys(CASES) } = values;
+for (const name of only) if (!Object.hasOwn(CASES, name)) exitWithUsageError(`unknown case ${name}`);
 
 function namesMissingRecords({ passed, runs }: Report): boolean {
   const verdict = runs[0]?.details.verdict as Verdict | undefined;
   return !passed && (verdict?.locations ?? []).some(({ problem, count }) => problem === "missing" && count > 0);
 }
 
-const abort = new AbortController();
-for (const name of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(name, () => abort.abort());
-const lines = [`Apache Kafka ${kafkaVersion(libs)}, three brokers`];
-for (const hasSeparateController of [false, true]) {
-  const names = only.filter((name) => (CASES[name]!.hasSeparateController ?? false) === hasSeparateController);
-  if (names.length === 0) continue;
-  const directory = mkdtempSync(join(tmpdir(), "chronik-chaos-kafka-"));
-  const cluster = await startKafka(directory, { libs, hasSeparateController }, abort.signal);
-  try {
-    for (const name of names) {
-      const { args, topicConfig, losesRecords } = CASES[name]!;
-      const words = [...args.split(" "), "--data", join(directory, name)];
-      const report = await runChaos(cluster, { args: words, topicConfig }, abort.signal);
-      const isRight = losesRecords ? namesMissingRecords(report) : report.passed;
-      if (!isRight) process.exitCode = 1;
-      const expected = losesRecords ? "must name lost records" : "must pass";
-      lines.push(`${isRight ? "ok    " : "FAILED"} ${name} (${expected}): ${report.runs[0]?.summary}`);
+await inTempDir({ name: "chaos-kafka" }, async (directory, signal) => {
+  const lines = [`Apache Kafka ${kafkaVersion(libs)}, three brokers`];
+  let passed = true;
+  for (const hasSeparateController of [false, true]) {
+    const names = only.filter((name) => (CASES[name]!.hasSeparateController ?? false) === hasSeparateController);
+    if (names.length === 0) continue;
+    const data = join(directory, hasSeparateController ? "separate" : "combined");
+    const cluster = await startKafka(data, { libs, hasSeparateController }, signal);
+    try {
+      for (const name of names) {
+        const { args, topicConfig, losesRecords } = CASES[name]!;
+        const words = [...args.split(" "), "--data", join(directory, name)];
+        const report = await runChaos(cluster, { args: words, topicConfig }, signal);
+        const isRight = losesRecords ? namesMissingRecords(report) : report.passed;
+        passed &&= isRight;
+        const expected = losesRecords ? "must name lost records" : "must pass";
+        lines.push(`${isRight ? "ok    " : "FAILED"} ${name} (${expected}): ${report.runs[0]?.summary}`);
+      }
+    } finally {
+      await cluster.killAll();
     }
-  } finally {
-    await cluster.killAll();
   }
-  if (process.exitCode) lines.push(`data and logs are in ${directory}`);
-  else rmSync(directory, { recursive: true });
-}
-console.log(lines.join("\n"));
+  console.log(lines.join("\n"));
+  return passed;
+});

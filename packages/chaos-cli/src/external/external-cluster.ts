@@ -99,9 +99,13 @@ export class ExternalCluster extends ClusterUnderTest {
     return this.#undo("resume", nodeId);
   }
 
+  override waitForHealth(): Promise<void> {
+    return this.#awaitHealth(this.#options.signal);
+  }
+
   /** Asks every node, because one that has just returned may still report the state from before its fault. */
-  override async waitForHealth(): Promise<void> {
-    const { file, signal } = this.#options;
+  async #awaitHealth(signal?: AbortSignal): Promise<void> {
+    const { file } = this.#options;
     const limits = { what: "the cluster to be healthy", timeoutMs: this.waitMsMax, pollMs: HEALTH_POLL_MS, signal };
     await waitFor(limits, async () => {
       for (const nodeId of this.nodeIds) {
@@ -151,7 +155,10 @@ export class ExternalCluster extends ClusterUnderTest {
       if (problem === undefined && hadFault) onNodeAction?.(nodeId, "ready");
       return problem === undefined ? [] : [[nodeId, problem]];
     });
-    return new Map((await Promise.all(problems)).flat());
+    const notRestored = new Map((await Promise.all(problems)).flat());
+    // So that a script can start the next scenario at once.
+    if (notRestored.size === 0) await this.#awaitHealth().catch((error: Error) => print(`warning: ${error.message}`));
+    return notRestored;
   }
 
   override close(): void {

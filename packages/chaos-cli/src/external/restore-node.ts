@@ -43,7 +43,7 @@ export async function restoreNode(restore: NodeRestore): Promise<string | undefi
       // A node that serves clients needs no start and no resume, but it may still be cut off from some peers.
       problem = failures.get("reconnect");
       commands = ["reconnect"];
-      await sleep(RETRY_PAUSE_MS);
+      await sleep(Math.min(RETRY_PAUSE_MS, share * timeoutMs));
     } else {
       return node.mayBeStopping ? "it serves clients, but its stop command may still take effect; check it" : undefined;
     }

@@ -46,6 +46,7 @@ async function run(context: PortableContext): Promise<RunResult> {
   commits.freeze();
   const { acknowledged, attempted } = commits;
   const ackedBefore = load.countAcked();
+  await checkAllDown(cluster);
   steps.step(`kill -9 of all nodes at once, with ${ackedBefore} records acknowledged`);
 
   const restartedMs = performance.now();
@@ -95,6 +96,14 @@ async function run(context: PortableContext): Promise<RunResult> {
       verdict,
     },
   };
+}
+
+/** @throws Error if a supervisor has restarted one node before a slow command killed the last. */
+async function checkAllDown(cluster: ClusterUnderTest): Promise<void> {
+  const views = await Promise.allSettled(cluster.nodeIds.map((nodeId) => cluster.view(nodeId)));
+  const nodeId = cluster.nodeIds.find((_, index) => views[index]!.status === "fulfilled");
+  if (nodeId === undefined) return;
+  throw new Error(`node ${nodeId} was back before all nodes were down; make its supervisor wait longer to restart it`);
 }
 
 /** Returns undefined for a cluster that was already running, because the term is read from Chronik's admin listener. */

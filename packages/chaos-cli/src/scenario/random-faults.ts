@@ -83,7 +83,7 @@ export async function injectFaults<Context, Verdict extends { readonly passed: b
       }
       audited = killed;
     }
-    if (performance.now() - printedMs < PROGRESS_MS) continue;
+    if (killed >= kills || performance.now() - printedMs < PROGRESS_MS) continue;
     printedMs = performance.now();
     steps.progress(`${killed} of ${kills} killed, ${workload.formatProgress()}`);
   }

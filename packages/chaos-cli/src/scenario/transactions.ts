@@ -13,6 +13,7 @@ import {
 import { type PortableContext, type PortableScenario, prepareCluster } from "./scenario.ts";
 import { TRANSACTION_FAULTS, type TransactionFaultContext } from "./transaction-faults.ts";
 
+const PRODUCER_COUNT = 3;
 const MEASURE = "longest gap in a producer's commits";
 /** Enough to give the producers different coordinators. With the default of 50, a restart costs twice the CPU time. */
 const COORDINATOR_PARTITIONS = 6;
@@ -48,9 +49,13 @@ async function run(context: PortableContext, { kills, seed }: FaultOptions): Pro
   await cluster.waitForSync(inputTopic);
   const hasKip890 = await cluster.hasKip890();
   if (!hasKip890) steps.progress("all producers use KafkaJS, because the cluster has not enabled KIP-890");
-  const idPrefix = `${prefix}copier-${name}`;
-  const load = new TransactionalLoad({ cluster, topic, inputTopic, idPrefix, hasKip890, signal });
-  for (const { id } of load.producers) client.adoptGroup(id);
+  const ids = Array.from({ length: PRODUCER_COUNT }, (_, producer) => `${prefix}copier-${name}-${producer}`);
+  for (const id of ids) {
+    // A missing permission fails here, instead of in the producers' retry loops.
+    await cluster.coordinator("transaction", id);
+    await client.adoptGroup(id);
+  }
+  const load = new TransactionalLoad({ cluster, topic, inputTopic, ids, hasKip890, signal });
   const workload: Workload<TransactionFaultContext, TransactionVerdict> = {
     faults: TRANSACTION_FAULTS,
     measure: MEASURE,

@@ -109,8 +109,8 @@ describe("a read_committed fetch", () => {
     expect(nextOffset).toBe(11);
   });
 
-  it("rejects a compressed batch", () => {
-    expect(() => read(0, [], batch({ offset: 0, producer: 1, attributes: 1 }))).toThrow("cannot decompress gzip");
+  it("rejects a batch that cannot be decompressed", () => {
+    expect(() => read(0, [], batch({ offset: 0, producer: 1, attributes: 1 }))).toThrow("gzip failed");
   });
 });
 

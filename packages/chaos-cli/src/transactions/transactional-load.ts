@@ -5,14 +5,12 @@ import { parsePart } from "./copied-part.ts";
 import { CopyingProducer } from "./copying-producer.ts";
 import { TransactionAudit, type TransactionVerdict } from "./transaction-audit.ts";
 
-const PRODUCER_COUNT = 3;
-
 export interface TransactionalLoadOptions {
   readonly cluster: ClusterUnderTest;
   readonly topic: string;
   readonly inputTopic: string;
-  /** The transactional ids start with this. */
-  readonly idPrefix: string;
+  /** The transactional id of each producer. */
+  readonly ids: readonly string[];
   readonly hasKip890: boolean;
   readonly signal: AbortSignal;
 }
@@ -26,14 +24,14 @@ export class TransactionalLoad {
 
   constructor(options: TransactionalLoadOptions) {
     this.#options = options;
-    const { cluster, topic, inputTopic, idPrefix, hasKip890 } = options;
+    const { cluster, topic, inputTopic, ids, hasKip890 } = options;
     const { access } = cluster;
     this.#audit = new TransactionAudit(topic);
     this.#reader = new CommittedReader(options);
-    this.producers = Array.from({ length: PRODUCER_COUNT }, (_, producer) => {
+    this.producers = ids.map((id, producer) => {
       // Both kinds of client use the same cluster.
       const usesKip890 = hasKip890 && producer % 2 === 0;
-      return new CopyingProducer({ access, topic, inputTopic, producer, usesKip890, id: `${idPrefix}-${producer}` });
+      return new CopyingProducer({ access, topic, inputTopic, producer, usesKip890, id });
     });
     for (const producer of this.producers) producer.start();
   }
