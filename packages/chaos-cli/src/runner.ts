@@ -18,6 +18,8 @@ import { RunRecorder } from "./timeline/run-recorder.ts";
  * cannot be tested.
  */
 export async function runScenario(scenario: Scenario, given: Partial<RunnerOptions> = {}): Promise<Report> {
+  if (typeof scenario?.run !== "function")
+    throw new TypeError("runScenario needs a scenario, such as the export failover");
   const options = withDefaults(given);
   const page = options.report === undefined ? undefined : new ReportFile(options.report);
   const isExternal = options.cluster !== undefined;

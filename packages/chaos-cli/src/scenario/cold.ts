@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { EARLIEST } from "@chronik/client";
 import { AckedProducer } from "../acked-producer.ts";
 import { Cluster } from "../cluster.ts";
 import type { ClusterUnderTest } from "../cluster-under-test.ts";
@@ -63,9 +64,7 @@ async function run(context: PortableContext): Promise<RunResult> {
   const termAfter = await largestTerm(cluster);
   const after = (await cluster.waitForSync(topic))[0]!;
   const problems = [
-    ...(committed < acknowledged || committed > attempted
-      ? [`the group's offset for ${topic} partition 0 is ${committed}, but ${acknowledged} was committed`]
-      : []),
+    ...offsetProblems(topic, { committed, acknowledged, attempted }),
     ...((termAfter ?? 0) < (termBefore ?? 0) ? [`the term went back from ${termBefore} to ${termAfter}`] : []),
     ...(after.leaderEpoch <= before.leaderEpoch
       ? [`the leader epoch went from ${before.leaderEpoch} to ${after.leaderEpoch}`]
@@ -96,6 +95,17 @@ async function run(context: PortableContext): Promise<RunResult> {
       verdict,
     },
   };
+}
+
+/** Compares the group's offset after the restart with the consumer's commits before it. */
+export function offsetProblems(
+  topic: string,
+  { committed, acknowledged, attempted }: Record<"committed" | "acknowledged" | "attempted", number>,
+): string[] {
+  // KafkaJS commits this value itself after OFFSET_OUT_OF_RANGE, so the coordinator is not at fault.
+  if (committed === EARLIEST) return [`the log of ${topic} lost records that the consumer had already read`];
+  if (committed >= acknowledged && committed <= attempted) return [];
+  return [`the group's offset for ${topic} partition 0 is ${committed}, but ${acknowledged} was committed`];
 }
 
 /** @throws Error if a supervisor has restarted one node before a slow command killed the last. */

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { requireFiles } from "../crowd/remote-crowd.ts";
+import { offsetProblems } from "./cold.ts";
 import { judge } from "./crowd.ts";
 import { FAULTS } from "./faults.ts";
 import { formatFaultResults } from "./random-faults.ts";
@@ -58,4 +59,11 @@ it("names the affected subjects and their offsets in the registry's log", () => 
   expect(locateSubjects({ lost: ["s1", "s2"], stale: [] }, log).phrases).toEqual([
     "lost: s1, s2 at _schemas partition 0 offset 7 (1 without a known offset)",
   ]);
+});
+
+it("cold blames the coordinator for a lost commit, but not for the reset that KafkaJS commits", () => {
+  const problems = (committed: number) => offsetProblems("t", { committed, acknowledged: 57, attempted: 58 });
+  expect([problems(57), problems(58)]).toEqual([[], []]);
+  expect(problems(56)).toEqual(["the group's offset for t partition 0 is 56, but 57 was committed"]);
+  expect(problems(-2)).toEqual(["the log of t lost records that the consumer had already read"]);
 });
