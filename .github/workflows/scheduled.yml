@@ -87,6 +87,9 @@ jobs:
       - name: Schema registry
         if: ${{ !cancelled() && steps.kafka.outcome == 'success' }}
         run: npm run verify clients -- schemas --only franz-go
+      - name: The verdicts of the chaos tool on Apache Kafka
+        if: ${{ !cancelled() && steps.kafka.outcome == 'success' }}
+        run: npm run verify chaos:kafka -- --kafka-libs "$RUNNER_TEMP/kafka"
 
   simulation:
     runs-on: ubuntu-24.04

@@ -82,8 +82,8 @@ export abstract class ClusterUnderTest {
   }
 
   /** Fetches one node's view of the cluster. */
-  async view(nodeId: number): Promise<ClusterMetadata> {
-    const { brokers, controllerId } = await this.#brokers.metadata([], this.address(nodeId), METADATA_MS_MAX);
+  async view(nodeId: number, timeoutMs: number = METADATA_MS_MAX): Promise<ClusterMetadata> {
+    const { brokers, controllerId } = await this.#brokers.metadata([], this.address(nodeId), timeoutMs);
     return { brokerIds: brokers.map((broker) => broker.nodeId).sort((a, b) => a - b), controllerId };
   }
 

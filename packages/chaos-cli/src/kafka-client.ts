@@ -1,6 +1,6 @@
 import {
   type Consumer,
-  type EachMessageHandler,
+  type EachBatchHandler,
   Kafka,
   type LogEntry,
   logLevel,
@@ -42,6 +42,8 @@ const SHORT_REQUEST_MS_MAX = 1000;
 /** KafkaJS refreshes metadata after a leadership error, but not after a request timeout. */
 const SHORT_METADATA_MS_MAX = 500;
 const COORDINATOR_MS_MAX = 60_000;
+/** Extends the time limit of a consumer in proportion to the number of records. */
+const CONSUMED_PER_SECOND_MIN = 5000;
 
 export interface KafkaClientOptions extends ClusterAccess {
   /** Prints KafkaJS logs to standard error. */
@@ -213,21 +215,28 @@ export class KafkaClient {
     return waitFor(limits, () => this.#brokers.committedOffset(topic, groupId));
   }
 
-  /** Resolves when the member of a new group has received the record at this offset of a topic's only partition. */
-  async consumeInGroup({ topic, offset }: { topic: string; offset: number }, timeoutMs: number): Promise<void> {
+  /**
+   * Resolves when the member of a new group has read the topic up to its acknowledged records. This checks the group
+   * coordinator, and has no part in finding lost records.
+   */
+  async consumeInGroup(topic: string, waitMsMax: number): Promise<void> {
+    const ends = new Map(this.#ackedEnds.get(topic));
+    const timeoutMs =
+      waitMsMax + (1000 * [...ends.values()].reduce((sum, end) => sum + end, 0)) / CONSUMED_PER_SECOND_MIN;
     const consume = async () => {
       const consumer = await this.consumer(`${topic}-reader-${this.#own.groups.size + 1}`);
       await consumer.subscribe({ topic, fromBeginning: true });
       await new Promise<void>((resolve, reject) => {
-        const eachMessage: EachMessageHandler = async ({ message }) => {
-          if (Number(message.offset) >= offset) resolve();
+        const eachBatch: EachBatchHandler = async ({ batch }) => {
+          if (Number(batch.lastOffset()) + 1 >= (ends.get(batch.partition) ?? 0)) ends.delete(batch.partition);
+          if (ends.size === 0) resolve();
         };
-        consumer.run({ eachMessage }).catch(reject);
+        consumer.run({ eachBatch }).catch(reject);
       });
       await consumer.disconnect();
     };
-    const what = `a consumer group to read the records of ${topic}, which are in the log`;
-    await within({ what, timeoutMs, signal: this.#options.signal }, consume());
+    const what = `a consumer group to read the records of ${topic}, which are all in the log`;
+    await within({ what, timeoutMs: Math.round(timeoutMs), signal: this.#options.signal }, consume());
   }
 
   /** Reads the whole topic, including records that should not be there. */
@@ -256,11 +265,13 @@ export class KafkaClient {
   }
 
   async #connect(servers = this.#options.bootstrapServers, requestTimeout = REQUEST_MS_MAX): Promise<Kafka> {
+    const sockets = this.#sockets;
     return new Kafka({
       ...(await kafkaJsSecurity(this.#options)),
       clientId: CLIENT_ID,
-      socketFactory: this.#sockets.factory,
-      brokers: [...servers],
+      socketFactory: sockets.factory,
+      // An empty list is the one error that ends the retries of KafkaJS, which would keep the process alive.
+      brokers: () => (sockets.isClosed ? [] : [...servers]),
       retry: RETRY,
       requestTimeout,
       connectionTimeout: CONNECT_MS_MAX,

@@ -16,7 +16,9 @@ it("closes the open sockets, and lets no retry open another", async () => {
   const sockets = new KafkaJsSockets();
   const socket = sockets.factory(args);
   await once(socket, "connect");
+  const failed = once(socket, "error");
   sockets.close();
+  await failed;
   expect(socket.destroyed).toBe(true);
   expect(() => sockets.factory(args)).toThrow("the client is closed");
 });

@@ -19,9 +19,14 @@ export class KafkaJsSockets {
     return socket.once("close", () => this.#sockets.delete(socket));
   };
 
+  get isClosed(): boolean {
+    return this.#isClosed;
+  }
+
   /** Closes all sockets, and rejects new ones. */
   close(): void {
     this.#isClosed = true;
-    for (const socket of this.#sockets) socket.destroy();
+    // Only an error makes KafkaJS stop the timers of a connection.
+    for (const socket of this.#sockets) socket.destroy(new Error("the client is closed"));
   }
 }

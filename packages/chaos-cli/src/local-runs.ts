@@ -35,5 +35,7 @@ async function runOnce(scenario: Scenario, chronik: Command, options: OneRun): P
     });
   } finally {
     await cluster.killAll();
+    cluster.close();
+    await client.close();
   }
 }

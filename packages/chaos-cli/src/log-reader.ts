@@ -5,12 +5,11 @@ import {
   type CommittedFetch,
   type CommittedRecord,
   committedFetchOf,
+  FETCH_VERSION_MAX,
   readCommittedFetch,
 } from "./transactions/committed-fetch.ts";
 import { FatalError, type Wait, waitFor } from "./wait-for.ts";
 
-/** The last version of Fetch that names topics. */
-const FETCH_VERSION = 12;
 /** From this version on, a new leader reports no end offset until its high watermark is current (KIP-207). */
 const LIST_OFFSETS_VERSION = 5;
 const REQUEST_MS_MAX = 10_000;
@@ -76,7 +75,7 @@ async function readPartition(
   });
   const fetchFrom = async (offset: number): Promise<number> => {
     const request = committedFetchOf(topic, partition, offset);
-    const options = { versionMax: FETCH_VERSION, timeoutMs: REQUEST_MS_MAX };
+    const options = { versionMax: FETCH_VERSION_MAX, timeoutMs: REQUEST_MS_MAX };
     const response = await brokers.request(await brokers.leader(topic, partition), fetch, request, options);
     let fetched: CommittedFetch;
     try {

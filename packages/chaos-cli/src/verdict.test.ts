@@ -97,3 +97,7 @@ it("with acks=1, a retry's duplicates and reordering pass, but a loss does not",
   expect(judge(acked, read(1, 0, 1, 2)).passed).toBe(false);
   expect(judge(acked, read(0, 0, 2), { acks: 1 })).toMatchObject({ passed: false, missing: [1], duplicated: [] });
 });
+
+it.each(["a", 1.5, -1, 1_700_000_000_000])("judge rejects the id %j, which is not a record's number", (id) => {
+  expect(() => judge([{ id: id as number, partition: 0 }], [])).toThrow("ids must number the records from 0");
+});

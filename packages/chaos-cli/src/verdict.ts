@@ -189,11 +189,18 @@ export function judge(
   consumed: readonly ConsumedRecord[],
   options?: AuditOptions,
 ): Verdict {
+  // A consumed record that no producer sent has the id −1.
+  const invalid = acked.find(({ id }) => !isId(id)) ?? consumed.find(({ id }) => id !== -1 && !isId(id));
+  if (invalid) throw new RangeError(`ids must number the records from 0, but one is ${JSON.stringify(invalid.id)}`);
   const acks = new Acks();
   for (const record of acked) acks.add(record);
   const audit = new Audit(options);
   for (const record of [...consumed].sort((a, b) => a.offset - b.offset)) audit.read(record);
   return audit.verdict(acks);
+}
+
+function isId(id: number): boolean {
+  return Number.isInteger(id) && id >= 0 && id < 2 ** 31;
 }
 
 /** Formats a verdict as `100 distinct of 100`, followed by the ids, partitions and offsets of any problem records. */

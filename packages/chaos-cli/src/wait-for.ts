@@ -35,7 +35,7 @@ export async function waitFor<Result>(options: Wait, poll: () => Promise<Result 
     await sleep(options.pollMs ?? POLL_MS);
   }
   const why = lastError instanceof Error ? ` (${lastError.message})` : "";
-  throw new Error(`timed out after ${options.timeoutMs / 1000} s waiting for ${options.what}${why}`);
+  throw new Error(`timed out after ${Math.round(options.timeoutMs) / 1000} s waiting for ${options.what}${why}`);
 }
 
 /** Rejects as soon as the signal aborts, for work that may wait forever. */

@@ -6,7 +6,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { alterPartitionReassignments, listGroups } from "@chronik/kafka-protocol";
+import { listGroups } from "@chronik/kafka-protocol";
 import { afterEach, expect, it, onTestFinished, vi } from "vitest";
 import { Brokers } from "../src/brokers.ts";
 import { findChronik } from "../src/chronik-command.ts";
@@ -140,17 +140,7 @@ it("names the records that acks=1 loses, and keeps their topic", async () => {
 
 it("fails if a kill command is a clean shutdown", async () => {
   const actions = await start();
-  // The node keeps running without its leadership, as it does for a moment during a shutdown.
-  const handOver = async (nodeId: number) => {
-    const brokers = new Brokers(cluster.access);
-    const { topics } = await brokers.metadata(null);
-    const name = topics.find((topic) => topic.name!.startsWith("chronik-chaos-failover"))!.name!;
-    const replicas = cluster.nodeIds.filter((other) => other !== nodeId);
-    const body = { timeoutMs: 60_000, topics: [{ name, partitions: [{ partitionIndex: 0, replicas }] }] };
-    await brokers.request(await brokers.controller(), alterPartitionReassignments, body, { timeoutMs: 60_000 });
-    brokers.close();
-  };
-  const { run } = await chaos("failover --yes", { ...actions, kill: handOver });
+  const { run } = await chaos("failover --yes", { ...actions, kill: actions.stop! });
   expect(run?.summary).toMatch(/^node \d handed over its leadership before it exited/);
 });
 
@@ -169,8 +159,13 @@ it("cold fails if the nodes were never down at the same time", async () => {
   expect(run?.summary).toMatch(/^node \d was back before all nodes were down/);
 });
 
-it("fails if a command has no effect", async () => {
-  const { code, run } = await chaos("failover --yes", { ...(await start()), kill: () => {} });
+it("fails if a command has no effect, also if the node stalls for a moment", async () => {
+  const actions = await start();
+  const kill = (nodeId: number) => {
+    actions.pause!(nodeId);
+    setTimeout(() => actions.resume!(nodeId), 1500);
+  };
+  const { code, run } = await chaos("soak --kills 1 --seed 1 --yes", { ...actions, kill }, { timeoutSeconds: 30 });
   expect(code).toBe(1);
   expect(run?.summary).toMatch(/^node \d at \S+ still responds after its kill command/);
 });
@@ -220,6 +215,56 @@ it("finds a broken start command before any fault, and names a node that it cann
   const second = await chaos("rolling --yes", { stop, start: startIfUp }, { timeoutSeconds: 45 });
   expect(second.log).toMatch(/NOT RESTORED: node 1: the start command of node 1 failed: .*no such unit/);
   expect(second).toMatchObject({ code: 1, run: { details: { notRestored: [1] } } });
+});
+
+it("starts a node that dies during the restore", async () => {
+  const actions = await start();
+  let killed: number | undefined;
+  const kill = (nodeId: number) => {
+    killed = nodeId;
+    return actions.kill!(nodeId);
+  };
+  const startAndCrash = async (nodeId: number) => {
+    if (nodeId === killed) await actions.kill!(cluster.nodeIds.find((other) => other !== killed)!);
+    if (nodeId === killed) killed = undefined;
+    await actions.start!(nodeId);
+  };
+  const { run } = await chaos("failover --yes", { kill, start: startAndCrash }, { timeoutSeconds: 30 });
+  expect(run?.details.notRestored).toEqual([]);
+  expect(await cluster.views()).toHaveLength(3);
+});
+
+it("lets a program exit after it has aborted a run", async () => {
+  const control = await serveControl(await start());
+  onTestFinished(() => control.close());
+  const file = join(directory, "cluster.json");
+  const { bootstrapServers } = cluster;
+  writeFileSync(file, JSON.stringify({ bootstrapServers, nodes: [1, 2, 3], commands: control.commands }));
+  const program = `
+    const { cold, runScenario } = await import(process.argv[1]);
+    const abort = new AbortController();
+    const print = (line) => line.includes("kill -9 of all") && abort.abort();
+    await runScenario(cold, { cluster: process.argv[2], confirm: () => true, print, signal: abort.signal });`;
+  const library = new URL("../dist/index.js", import.meta.url).href;
+  const child = spawn(process.execPath, ["--input-type=module", "-e", program, library, file], { stdio: "inherit" });
+  onTestFinished(() => void child.kill("SIGKILL"));
+  expect(await once(child, "exit")).toEqual([0, null]);
+  await expectAsFound();
+});
+
+it("repeats a start that had no effect", async () => {
+  const actions = await start();
+  let isExiting = false;
+  const stop = async (nodeId: number) => {
+    await actions.stop!(nodeId);
+    isExiting = nodeId === 1;
+  };
+  const startLate = async (nodeId: number) => {
+    if (!isExiting) await actions.start!(nodeId);
+    isExiting = false;
+  };
+  const { log } = await chaos("rolling --yes", { stop, start: startLate }, { timeoutSeconds: 60 });
+  expect(log).toMatch(/running its start command again\n.*read everything back/s);
 });
 
 it("reconnects a node that it has cut off", async () => {

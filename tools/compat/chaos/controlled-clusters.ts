@@ -105,7 +105,12 @@ export async function runChaos(
     const { commands } = control;
     writeFileSync(file, JSON.stringify({ bootstrapServers, nodes: BROKER_IDS, commands, topicConfig }));
     const words = [CLI, ...args, "--cluster", file, "--yes", "--json"];
-    const child = spawn(process.execPath, words, { stdio: ["ignore", "pipe", "inherit"], signal });
+    // After an abort the cluster is discarded, so the tool must not try to restore it.
+    const child = spawn(process.execPath, words, {
+      stdio: ["ignore", "pipe", "inherit"],
+      signal,
+      killSignal: "SIGKILL",
+    });
     const [output] = await Promise.all([text(child.stdout), once(child, "exit")]);
     if (output === "") throw new Error(`chronik-chaos ${args.join(" ")} did not start a run`);
     return JSON.parse(output) as Report;

@@ -49,7 +49,10 @@ for (const name of only) if (!Object.hasOwn(CASES, name)) exitWithUsageError(`un
 
 function namesMissingRecords({ passed, runs }: Report): boolean {
   const verdict = runs[0]?.details.verdict as Verdict | undefined;
-  return !passed && (verdict?.locations ?? []).some(({ problem, count }) => problem === "missing" && count > 0);
+  const isRestored = (runs[0]?.details.notRestored as number[] | undefined)?.length === 0;
+  return (
+    !passed && isRestored && (verdict?.locations ?? []).some(({ problem, count }) => problem === "missing" && count > 0)
+  );
 }
 
 await inTempDir({ name: "chaos-kafka" }, async (directory, signal) => {

@@ -8,7 +8,7 @@ import type { ClusterFile } from "./cluster-file.ts";
 import { formatCommand } from "./command-template.ts";
 import { healthProblem, METADATA_MS_MAX } from "./discovery.ts";
 import { type FaultCommand, NodeControl, type UndoCommand } from "./node-control.ts";
-import { restoreNode } from "./restore-node.ts";
+import { ATTEMPTS, restoreNode } from "./restore-node.ts";
 
 /** Other clients use the cluster too, so it is polled less often than a local one. */
 const POLL_MS = 50;
@@ -78,7 +78,7 @@ export class ExternalCluster extends ClusterUnderTest {
   }
 
   async start(nodeIds: readonly number[] = this.nodeIds): Promise<void> {
-    await Promise.all(nodeIds.map((nodeId) => this.#undo("start", nodeId).then(() => this.#awaitReturn(nodeId))));
+    await Promise.all(nodeIds.map((nodeId) => this.#startNode(nodeId)));
   }
 
   async kill(nodeIds: readonly number[] = this.nodeIds): Promise<void> {
@@ -95,8 +95,11 @@ export class ExternalCluster extends ClusterUnderTest {
     return this.#inject("pause", nodeId);
   }
 
-  resume(nodeId: number): Promise<void> {
-    return this.#undo("resume", nodeId);
+  async resume(nodeId: number): Promise<void> {
+    await this.#undo("resume", nodeId);
+    const what = `node ${nodeId} to respond after its resume command`;
+    const limits = { timeoutMs: this.waitMsMax, pollMs: POLL_MS, signal: this.#options.signal };
+    await waitFor({ what, ...limits }, () => this.view(nodeId));
   }
 
   override waitForHealth(): Promise<void> {
@@ -131,13 +134,22 @@ export class ExternalCluster extends ClusterUnderTest {
   }
 
   /**
-   * Undoes all faults, and waits until every node serves clients. Call it after the signal has been aborted.
+   * Undoes all faults, and waits until the cluster is healthy. Call it after the signal has been aborted.
    *
-   * @returns The reason for each node that is not back.
+   * @returns The reason for each node that is not back, or else why the cluster is not healthy.
    */
-  async restore(): Promise<Map<number, string>> {
-    const { file, print, onNodeAction } = this.#options;
+  async restore(): Promise<{ readonly notRestored: Map<number, string>; readonly unhealthy?: string }> {
     await this.idle();
+    const notRestored = await this.#restoreNodes();
+    if (notRestored.size > 0) return { notRestored };
+    const [health] = await Promise.allSettled([this.#awaitHealth()]);
+    if (health.status === "fulfilled") return { notRestored };
+    // A node may have failed after it was found ready.
+    return { notRestored: await this.#restoreNodes(), unhealthy: (health.reason as Error).message };
+  }
+
+  async #restoreNodes(): Promise<Map<number, string>> {
+    const { file, print, onNodeAction } = this.#options;
     const problems = [...this.#nodes].map(async ([nodeId, node]): Promise<[number, string][]> => {
       const hadFault = node.pending.length > 0;
       const problem = await restoreNode({
@@ -155,10 +167,7 @@ export class ExternalCluster extends ClusterUnderTest {
       if (problem === undefined && hadFault) onNodeAction?.(nodeId, "ready");
       return problem === undefined ? [] : [[nodeId, problem]];
     });
-    const notRestored = new Map((await Promise.all(problems)).flat());
-    // So that a script can start the next scenario at once.
-    if (notRestored.size === 0) await this.#awaitHealth().catch((error: Error) => print(`warning: ${error.message}`));
-    return notRestored;
+    return new Map((await Promise.all(problems)).flat());
   }
 
   override close(): void {
@@ -204,9 +213,21 @@ export class ExternalCluster extends ClusterUnderTest {
     });
   }
 
-  async #awaitReturn(nodeId: number): Promise<void> {
+  /** Repeats the command, because it does nothing while the old process is still exiting. */
+  async #startNode(nodeId: number): Promise<void> {
+    const { print, signal } = this.#options;
+    for (const [attempt, share] of ATTEMPTS.entries()) {
+      await this.#undo("start", nodeId);
+      const [ready] = await Promise.allSettled([this.#awaitReturn(nodeId, share * this.waitMsMax)]);
+      if (ready.status === "fulfilled") return;
+      if (signal.aborted || attempt === ATTEMPTS.length - 1) throw ready.reason;
+      print(`node ${nodeId} does not serve clients yet; running its start command again`);
+    }
+  }
+
+  async #awaitReturn(nodeId: number, timeoutMs: number = this.waitMsMax): Promise<void> {
     const { signal, onNodeAction } = this.#options;
-    await this.#awaitReady(nodeId, { timeoutMs: this.waitMsMax, signal });
+    await this.#awaitReady(nodeId, { timeoutMs, signal });
     onNodeAction?.(nodeId, "ready");
   }
 

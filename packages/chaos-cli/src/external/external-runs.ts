@@ -87,12 +87,13 @@ async function runOnce(
     return outcome;
   });
   const disconnected = client.disconnect();
-  const notRestored = await cluster.restore();
+  const { notRestored, unhealthy } = await cluster.restore();
   await Promise.all([disconnected, watching]);
   for (const [nodeId, reason] of notRestored) print(`NOT RESTORED: node ${nodeId}: ${reason}`);
   if (notRestored.size === 0) print(`all ${cluster.nodeIds.length} nodes serve clients`);
   // The topics of a failed run are the evidence.
-  const removes = !options.keep && notRestored.size === 0 && (result.passed || isInterrupted);
+  const removes = !options.keep && notRestored.size === 0 && !unhealthy && (result.passed || isInterrupted);
+  if (removes && client.own.topics.length > 0) print("removing the topics and groups of this run");
   const notRemoved = removes ? await client.removeOwn() : [];
   const kept = client.own;
   for (const [kind, names] of Object.entries(kept)) if (names.length > 0) print(`kept the ${kind} ${names.join(", ")}`);
@@ -100,7 +101,11 @@ async function runOnce(
   await client.close();
   if (printErrors.length > 0) throw printErrors[0];
   const nodeIds = [...notRestored.keys()];
-  const problems = [...(nodeIds.length > 0 ? [`could not restore node ${nodeIds.join(", ")}`] : []), ...notRemoved];
+  const problems = [
+    ...(nodeIds.length > 0 ? [`could not restore node ${nodeIds.join(", ")}`] : []),
+    ...(unhealthy ? [`at the end, ${unhealthy}`] : []),
+    ...notRemoved,
+  ];
   const total: RunResult = {
     ...result,
     passed: result.passed && problems.length === 0,

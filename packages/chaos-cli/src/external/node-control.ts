@@ -8,14 +8,16 @@ import type { NodeCommand } from "../scenario/scenario.ts";
 import { waitFor } from "../wait-for.ts";
 import { type Commands, UNDO } from "./cluster-file.ts";
 import { formatCommand } from "./command-template.ts";
-import { type CommandOptions, runCommand } from "./run-command.ts";
+import { type CommandOptions, CommandTimeoutError, runCommand } from "./run-command.ts";
 
 export type FaultCommand = keyof typeof UNDO;
 export type UndoCommand = (typeof UNDO)[FaultCommand];
 
 /** A node that takes longer to respond to ApiVersions counts as suspended. */
 const SILENCE_MS = 1000;
-/** How long a node may still respond after its command has exited, unless that was a successful `stop`. */
+/** A killed or stopped node whose connections stay open must be silent this long, to tell that from a stall. */
+const DEATH_MS = 10_000;
+/** How long a node is watched after its command has failed, and after how long any other wait is announced. */
 const EFFECT_MS_MAX = 15_000;
 const POLL_MS = 50;
 
@@ -35,8 +37,8 @@ export class NodeControl {
   /** A fault is entered before its command runs, because a command that fails may still have had its effect. */
   readonly #pending = new Set<UndoCommand>();
   #queue: Promise<unknown> = Promise.resolve();
-  /** Set if a `stop` command has failed and the node still responded, so that its shutdown may be in progress. */
-  mayBeStopping = false;
+  /** Set if a command has failed in a way that leaves its effect possible, and the node still responded. */
+  mayStillFail = false;
 
   constructor(options: NodeControlOptions) {
     this.#options = options;
@@ -66,16 +68,22 @@ export class NodeControl {
       try {
         this.#options.signal.throwIfAborted();
         this.#pending.add(UNDO[fault]);
+        let hasDied = false;
         if (probe && fault === "kill") {
-          probe.onClose = ({ code }) => code === "UNREACHABLE" && report(performance.now());
+          probe.onClose = ({ code }) => {
+            hasDied = code === "UNREACHABLE";
+            if (hasDied) report(performance.now());
+          };
         }
         const failure = await this.#run(fault);
         const exitedMs = performance.now();
         // After a failure too: a node that dies only later must not be started before that.
-        const isDown = probe === undefined || (await this.#awaitSilence(probe, fault === "stop" && !failure));
-        this.mayBeStopping ||= fault === "stop" && !isDown;
+        const onSilence = () => !failure && report(exitedMs);
+        const isDown = probe === undefined || (await this.#awaitSilence(probe, { fault, failure, onSilence }));
+        this.mayStillFail ||=
+          !isDown && (failure?.cause instanceof CommandTimeoutError || (!!failure && fault === "stop"));
         // `kubectl exec` and `systemctl kill` can fail because the kill has worked.
-        if (failure && isReported) this.#options.print(`warning: the node died, but ${failure.message}`);
+        if (failure && hasDied) this.#options.print(`warning: the node died, but ${failure.message}`);
         else if (failure) throw failure;
         if (!isDown) throw this.#noEffect(fault, address);
         report(exitedMs);
@@ -131,17 +139,31 @@ export class NodeControl {
     return waitFor(limits, () => openConnection(access, address, new AbortController().signal));
   }
 
-  /** Uses a connection from before the fault, which also reveals a node that its supervisor has already restarted. */
-  async #awaitSilence(probe: Connection, isShuttingDown: boolean): Promise<boolean> {
-    const { timeoutMs } = this.#options;
-    const deadlineMs = performance.now() + (isShuttingDown ? timeoutMs : Math.min(timeoutMs, EFFECT_MS_MAX));
-    while (performance.now() < deadlineMs) {
-      const request = probe.request(apiVersions, {}, { versionMax: 0, timeoutMs: SILENCE_MS });
-      const [response] = await Promise.allSettled([request]);
-      if (response.status === "rejected") return true;
-      await sleep(POLL_MS);
+  /**
+   * Resolves to whether the node went down. It uses a connection from before the fault, which also reveals a node that
+   * its supervisor has already restarted. `onSilence` is called early, so that the confirmation delays no measurement.
+   */
+  async #awaitSilence(
+    probe: Connection,
+    { fault, failure, onSilence }: { fault: FaultCommand; failure: Error | undefined; onSilence(): void },
+  ): Promise<boolean> {
+    const { nodeId, timeoutMs, print } = this.#options;
+    const deadlineMs = performance.now() + (failure ? EFFECT_MS_MAX : timeoutMs);
+    const notice = `node ${nodeId} still responds; waiting up to ${timeoutMs / 1000} s for its ${fault} command to act`;
+    const announcement = setTimeout(() => failure ?? print(notice), EFFECT_MS_MAX);
+    try {
+      while (performance.now() < deadlineMs) {
+        const silence = setTimeout(onSilence, SILENCE_MS);
+        const options = { versionMax: 0, timeoutMs: fault === "pause" ? SILENCE_MS : DEATH_MS };
+        const [response] = await Promise.allSettled([probe.request(apiVersions, {}, options)]);
+        clearTimeout(silence);
+        if (response.status === "rejected") return true;
+        await sleep(POLL_MS);
+      }
+      return false;
+    } finally {
+      clearTimeout(announcement);
     }
-    return false;
   }
 
   #noEffect(fault: FaultCommand, address: Address): Error {

@@ -5,16 +5,16 @@ import { restoreNode } from "./restore-node.ts";
 interface Case {
   readonly pending?: UndoCommand[];
   readonly failing?: UndoCommand[];
-  readonly mayBeStopping?: boolean;
+  readonly mayStillFail?: boolean;
   /** Whether the node serves clients after these commands. */
   isReady(commands: UndoCommand[]): boolean;
 }
 
-async function restore({ pending = [], failing = [], mayBeStopping = false, isReady }: Case) {
+async function restore({ pending = [], failing = [], mayStillFail = false, isReady }: Case) {
   const commands: UndoCommand[] = [];
   const node = {
     pending,
-    mayBeStopping,
+    mayStillFail,
     async repair(command: UndoCommand) {
       commands.push(command);
       if (failing.includes(command)) return new Error(`${command} failed`);
@@ -54,5 +54,5 @@ it("reports a node that responds, if it may still be cut off or shutting down", 
     problem: "reconnect failed",
     commands: "reconnect reconnect reconnect",
   });
-  expect((await restore({ mayBeStopping: true, isReady: () => true })).problem).toContain("may still take effect");
+  expect((await restore({ mayStillFail: true, isReady: () => true })).problem).toContain("may still take effect");
 });

@@ -2,11 +2,11 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { NodeControl, UndoCommand } from "./node-control.ts";
 
 /** The shares of the timeout for which the three attempts wait for the node. */
-const ATTEMPTS = [1 / 6, 2 / 6, 3 / 6];
+export const ATTEMPTS: readonly number[] = [1 / 6, 2 / 6, 3 / 6];
 const RETRY_PAUSE_MS = 2000;
 
 export interface NodeRestore {
-  readonly node: Pick<NodeControl, "pending" | "repair" | "mayBeStopping">;
+  readonly node: Pick<NodeControl, "pending" | "repair" | "mayStillFail">;
   readonly timeoutMs: number;
   /** Rejects unless the node serves clients within this time. */
   awaitReady(timeoutMs: number): Promise<void>;
@@ -45,7 +45,9 @@ export async function restoreNode(restore: NodeRestore): Promise<string | undefi
       commands = ["reconnect"];
       await sleep(Math.min(RETRY_PAUSE_MS, share * timeoutMs));
     } else {
-      return node.mayBeStopping ? "it serves clients, but its stop command may still take effect; check it" : undefined;
+      return node.mayStillFail
+        ? "it serves clients, but its failed command may still take effect; check it"
+        : undefined;
     }
   }
   return problem;

@@ -8,6 +8,9 @@ import { formatCommand } from "./command-template.ts";
 const OUTPUT_SHOWN_MAX = 300;
 const IS_WINDOWS = process.platform === "win32";
 
+/** A command that did not exit in time. What it has started elsewhere may still take effect. */
+export class CommandTimeoutError extends Error {}
+
 export interface CommandOptions {
   readonly directory: string;
   /** The command and its output are appended to this file. */
@@ -29,12 +32,14 @@ export async function runCommand(
   const log = openLog(logFile, text);
   // In a process group of its own, the command does not receive the terminal's Ctrl-C.
   const child = spawn(program, args, { cwd: directory, stdio: ["ignore", log.sink, log.sink], detached: !IS_WINDOWS });
+  let isLate = false;
   try {
     const exit = once(child, "exit", { signal: AbortSignal.timeout(timeoutMs) });
     const end = await exit.then(
       ([code, signal]) => (code === 0 ? undefined : `exited with ${signal ?? `code ${code}`}`),
       (error: Error) => {
         if (error.name !== "AbortError") return `could not be run (${error.message})`;
+        isLate = true;
         if (survivesTimeout) child.unref();
         else killGroup(child);
         return `did not exit within ${timeoutMs / 1000} s${survivesTimeout ? ", and is still running" : ""}`;
@@ -45,7 +50,9 @@ export async function runCommand(
       .readOutput()
       .replace(/[\s\p{Cc}\p{Cf}]+/gu, " ")
       .trim();
-    throw new Error(`${text} ${end}${output === "" ? "" : `: ${output.slice(-OUTPUT_SHOWN_MAX)}`}`);
+    throw new (isLate ? CommandTimeoutError : Error)(
+      `${text} ${end}${output === "" ? "" : `: ${output.slice(-OUTPUT_SHOWN_MAX)}`}`,
+    );
   } finally {
     if (log.sink !== "ignore") closeSync(log.sink);
   }

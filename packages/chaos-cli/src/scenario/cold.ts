@@ -8,16 +8,17 @@ import { ms, type RunResult } from "../report.ts";
 import { formatVerdict, judge } from "../verdict.ts";
 import { waitFor } from "../wait-for.ts";
 import { CommittingConsumer } from "./committing-consumer.ts";
-import { type PortableContext, type PortableScenario, prepareCluster } from "./scenario.ts";
+import { type PortableContext, type PortableScenario, prepareCluster, type Scenario } from "./scenario.ts";
 
 /** Minimum numbers of acknowledged records and offset commits before the kill. */
 const ACKED_MIN = 200;
 const COMMITS_MIN = 10;
 /** The load continues briefly after the restart, with the producer's existing sequence numbers. */
 const POST_RESTART_MS = 500;
+/** A node that neither refuses a connection nor responds within this time counts as down. */
+const SILENCE_MS = 5000;
 
-/** Kills all nodes at once under load, and verifies that everything acknowledged survives the restart. */
-export const cold: PortableScenario = {
+const portable: PortableScenario = {
   name: "cold",
   stepCount: 6,
   measure: "restart to first new ack",
@@ -25,6 +26,9 @@ export const cold: PortableScenario = {
   commands: ["kill", "start"],
   run,
 };
+
+/** Kills all nodes at once under load, and verifies that everything acknowledged survives the restart. */
+export const cold: Scenario = portable;
 
 async function run(context: PortableContext): Promise<RunResult> {
   const { cluster, client, steps, run: name, prefix = "", signal } = context;
@@ -77,6 +81,7 @@ async function run(context: PortableContext): Promise<RunResult> {
   await sleep(POST_RESTART_MS, undefined, { signal });
   await load.stop();
   const verdict = judge(producer.acked, await client.consumeAll(topic, name), client);
+  if (verdict.passed) await client.consumeInGroup(topic, cluster.waitMsMax);
   steps.step(`consumed all: ${formatVerdict(verdict)}`);
   return {
     passed: verdict.passed && problems.length === 0,
@@ -110,7 +115,7 @@ export function offsetProblems(
 
 /** @throws Error if a supervisor has restarted one node before a slow command killed the last. */
 async function checkAllDown(cluster: ClusterUnderTest): Promise<void> {
-  const views = await Promise.allSettled(cluster.nodeIds.map((nodeId) => cluster.view(nodeId)));
+  const views = await Promise.allSettled(cluster.nodeIds.map((nodeId) => cluster.view(nodeId, SILENCE_MS)));
   const nodeId = cluster.nodeIds.find((_, index) => views[index]!.status === "fulfilled");
   if (nodeId === undefined) return;
   throw new Error(`node ${nodeId} was back before all nodes were down; make its supervisor wait longer to restart it`);

@@ -1,19 +1,17 @@
-import { setTimeout as sleep } from "node:timers/promises";
 import { formatAddress } from "@chronik/common";
 import { AckedProducer } from "../acked-producer.ts";
 import type { ClusterUnderTest } from "../cluster-under-test.ts";
 import type { PartitionMetadata } from "../partition-metadata.ts";
 import { ms, type RunResult } from "../report.ts";
 import { formatVerdict, judge } from "../verdict.ts";
-import { type PortableContext, type PortableScenario, prepareCluster } from "./scenario.ts";
+import { watchForHandover } from "./handover.ts";
+import { type PortableContext, type PortableScenario, prepareCluster, type Scenario } from "./scenario.ts";
 
 const RECORDS_BEFORE = 50;
 const RECORDS_AFTER = 50;
 const LOCAL_LEADER_MS_MAX = 30_000;
-const POLL_MS = 20;
 
-/** Kills a partition leader, and verifies that no acknowledged record is lost, duplicated or reordered. */
-export const failover: PortableScenario = {
+const portable: PortableScenario = {
   name: "failover",
   stepCount: 7,
   measure: "kill to first new ack",
@@ -21,6 +19,9 @@ export const failover: PortableScenario = {
   commands: ["kill", "start"],
   run,
 };
+
+/** Kills a partition leader, and verifies that no acknowledged record is lost, duplicated or reordered. */
+export const failover: Scenario = portable;
 
 async function run(context: PortableContext): Promise<RunResult> {
   const { cluster, client, steps, run: name, prefix = "" } = context;
@@ -37,9 +38,8 @@ async function run(context: PortableContext): Promise<RunResult> {
   const connected = await client.impatientProducer(otherServers(cluster, before.leader));
   const producer = new AckedProducer(connected, { topic, run: name, timeoutMs: cluster.waitMsMax });
   const verify = async () => {
-    const log = await client.consumeAll(topic, name);
-    const verdict = judge(producer.acked, log, client);
-    if (verdict.passed) await client.consumeInGroup({ topic, offset: log.at(-1)!.offset }, cluster.waitMsMax);
+    const verdict = judge(producer.acked, await client.consumeAll(topic, name), client);
+    if (verdict.passed) await client.consumeInGroup(topic, cluster.waitMsMax);
     return verdict;
   };
   for (let sent = 0; sent < RECORDS_BEFORE; sent += 5) await producer.send(5);
@@ -48,13 +48,20 @@ async function run(context: PortableContext): Promise<RunResult> {
   const early = await verify();
   steps.step(`consumed them: ${formatVerdict(early)}`);
 
-  await killLeader(cluster, topic, before.leader);
+  const logEnd = { topic, leader: before.leader, offset: producer.acked.at(-1)!.offset! + 1 };
+  const hasHandedOver = cluster.external && (await watchForHandover(cluster, logEnd));
+  await cluster.kill([before.leader]);
   const killedMs = cluster.faultMs;
   steps.step(`kill -9 of node ${before.leader}`);
   const [tookMs, [after, electedMs]] = await Promise.all([
     producer.send(1).then(() => performance.now() - killedMs),
     awaitSuccessor(cluster, { topic, before, sinceMs: killedMs }),
   ]);
+  if (await hasHandedOver?.()) {
+    throw new Error(
+      `node ${before.leader} handed over its leadership before it exited; its kill command must use SIGKILL`,
+    );
+  }
   const election =
     `node ${after.leader} is the new leader, leader epoch ${after.leaderEpoch}, ` + `seen after ${ms(electedMs)}`;
   steps.step(`${election}; first new ack after ${ms(tookMs)}`);
@@ -71,27 +78,6 @@ async function run(context: PortableContext): Promise<RunResult> {
     tookMs,
     details: { electedMs, before, after, early, late },
   };
-}
-
-/** @throws Error if the operator's command is a clean shutdown, whose failover would be much faster than a crash's. */
-async function killLeader(cluster: ClusterUnderTest, topic: string, leader: number): Promise<void> {
-  let isAlive = true;
-  const killed = cluster.kill([leader]).finally(() => {
-    isAlive = false;
-  });
-  const watch = async () => {
-    while (cluster.external && isAlive) {
-      const [own] = await Promise.allSettled([cluster.partition(topic, leader)]);
-      if (isAlive && own.status === "fulfilled" && own.value.leader !== leader) {
-        throw new Error(
-          `node ${leader} handed over its leadership before it exited; the kill command must use SIGKILL`,
-        );
-      }
-      await sleep(POLL_MS);
-    }
-  };
-  // A request to a node that has lost its power ends late, and must not delay the measurement.
-  await Promise.race([killed, watch().then(() => killed)]);
 }
 
 /** Returns the addresses of all nodes but one. */

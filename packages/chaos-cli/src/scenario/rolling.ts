@@ -107,6 +107,7 @@ async function underLoad(
       }
     });
     const verdict = await traffic.close();
+    if (verdict.passed) await client.consumeInGroup(topic, cluster.waitMsMax);
     const gaps = restarts.map(({ gapMs }) => gapMs);
     const worstMs = Math.max(...gaps);
     steps.step(`read everything back: ${formatVerdict(verdict)}; ${formatErrors(client.producerErrors)}`);

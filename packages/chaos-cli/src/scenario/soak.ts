@@ -66,6 +66,7 @@ async function run(context: PortableContext, { kills, seed }: FaultOptions): Pro
     steps.step(`${PARTITION_COUNT} partitions are accepting records; ${kills} kills, chosen by --seed ${seed}`);
     const { results, killed, longestGapMs } = await injectFaults(context, { kills, seed }, workload);
     const verdict = await traffic.close();
+    if (verdict.passed) await client.consumeInGroup(topic, cluster.waitMsMax);
     const text = formatVerdict(verdict);
     steps.step(`read everything back: ${text}`);
     const summary = `${text} after ${killed} kills; at most ${ms(longestGapMs)} without an acknowledgment`;

@@ -64,8 +64,8 @@ async function run(context: PortableContext): Promise<RunResult> {
   await late;
   await cluster.waitForSync(topic);
   steps.step(
-    `node ${old} resumed; the waiting producer's request, ` +
-      `${waited ? "still pending" : "NO LONGER pending"}, was acknowledged`,
+    `node ${old} resumed; the waiting producer's request was ` +
+      `${waited ? "still pending, and has now been acknowledged" : "NO LONGER pending"}`,
   );
 
   const verdict = judge(producer.acked, (await client.consumeAll(topic, name)).filter(isOwn), client);

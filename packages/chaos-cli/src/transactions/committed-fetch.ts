@@ -15,6 +15,8 @@ import { decodeResponse, encodeRequest } from "../wire.ts";
 
 /** Version 4 is the first that supports transactions. */
 const FETCH = { api: fetch, version: 4 };
+/** The last version that names topics. */
+export const FETCH_VERSION_MAX = 12;
 const READ_COMMITTED = 1;
 const WAIT_MS_MAX = 100;
 const PARTITION_BYTES_MAX = 1024 * 1024;

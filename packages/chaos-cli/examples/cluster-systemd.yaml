@@ -1,6 +1,6 @@
 # Brokers that run as the systemd unit `kafka` on three hosts.
 #
-#   chronik-chaos soak --cluster systemd-ssh.yaml
+#   chronik-chaos soak --cluster cluster-systemd.yaml
 #
 # The commands have no terminal, so ssh needs a key and known hosts, and sudo must not ask for a password. The unit may
 # have `Restart=`; the tool also notices a kill after which systemd has restarted the broker.

@@ -1,9 +1,9 @@
 # A StatefulSet whose pod kafka-<n> runs the broker with the node id <n>.
 #
-#   chronik-chaos rolling --cluster kubernetes.yaml
+#   chronik-chaos rolling --cluster cluster-kubernetes.yaml
 #
-# Run the tool where the brokers' advertised addresses can be reached, such as in a pod. The commands need kubectl 1.31
-# or later. They name the context, so that they cannot reach another cluster if your current context changes.
+# Run the tool where the brokers' advertised addresses can be reached. The commands need kubectl 1.31 or later. They
+# name the context, so that they cannot reach another cluster if your current one changes. Inside a pod, omit it.
 bootstrapServers: [kafka.staging.svc:9092]
 # commandConfig: client.properties
 

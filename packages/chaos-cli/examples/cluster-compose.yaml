@@ -1,6 +1,6 @@
 # A cluster that runs under Docker Compose, with one service per broker.
 #
-#   chronik-chaos failover --cluster compose.yaml
+#   chronik-chaos failover --cluster cluster-compose.yaml
 #
 # The commands run in the directory of this file. Change the project name and the service names, which
 # `docker compose ls` and `docker compose ps` show. Docker does not restart a container that these commands stop.
