@@ -18,12 +18,15 @@ const TIMERS = ["setTimeout", "clearTimeout", "setInterval", "clearInterval", "s
  * is a banner, because esbuild's `inject` would add code to the modules that tree shaking must remove.
  * The fake timers of Jest and Vitest, which may already be installed, have a `clock` property. The global timers of
  * older versions of Deno return numbers, which have no `unref`.
+ * `node:timers` has no `queueMicrotask`. Only a fake one is replaced with `setImmediate`, which does not run between
+ * the continuations of handlers, so that the worker cannot renew locks there.
  */
 const OWN_TIMERS = `import { ${TIMERS.map((name) => `${name} as node_${name}`)} } from "node:timers";
-const usesNodeTimers = "clock" in globalThis.setTimeout || "Deno" in globalThis;
+const hasFakeTimers = "clock" in globalThis.setTimeout;
+const usesNodeTimers = hasFakeTimers || "Deno" in globalThis;
 const ownTimers = usesNodeTimers ? { ${TIMERS.map((name) => `${name}: node_${name}`)} } : globalThis;
 const { ${TIMERS} } = ownTimers;
-const { queueMicrotask = setImmediate } = ownTimers;`;
+const queueMicrotask = hasFakeTimers ? setImmediate : globalThis.queueMicrotask;`;
 
 const staticCodecs: Plugin = {
   name: "static-codecs",

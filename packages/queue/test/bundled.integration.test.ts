@@ -83,3 +83,31 @@ it("runs a job with the globals of an older Deno, which has numeric timers and n
   expect(stdout).toBe("done\n");
   expect(stderr).not.toContain("close() or pause()");
 });
+
+it("schedules lock renewal as a microtask on Deno, so that it runs between handlers that block", async () => {
+  const script = `
+    globalThis.Deno = {};
+    let microtaskCount = 0;
+    const enqueue = queueMicrotask;
+    globalThis.queueMicrotask = (task) => enqueue(() => (microtaskCount++, task()));
+    const { Queue, Worker } = require("@chronik/queue");
+    const brokers = process.argv[1];
+    const queue = new Queue("jobs", { brokers });
+    queue.add("job").then(() => {
+      const worker = new Worker("jobs", async () => {
+        await new Promise(setImmediate);
+        // Outlasts the minimum interval between two pulses of the handler tracker.
+        Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 150);
+        microtaskCount = 0;
+        // The pulse is queued after the first continuation. The event loop does not turn in between.
+        await null;
+        await null;
+        console.log(microtaskCount > 0 ? "pulse" : "no pulse");
+      }, { brokers });
+      worker.once("completed", () => Promise.all([worker.close(), queue.close()]));
+    });`;
+  const { brokers } = await openNode();
+  const options = { cwd: PACKAGE_DIRECTORY, timeout: 60_000 };
+  const { stdout } = await promisify(execFile)(process.execPath, ["-e", script, brokers.join()], options);
+  expect(stdout).toBe("pulse\n");
+});
