@@ -35,7 +35,7 @@ export function restoreBackup(trial: Trial): Promise<void> {
       const { startNode } = trial.current.require<typeof Server>("server");
       const configs = Object.assign({}, ...Object.values(FEATURE_SETTINGS));
       const node = await startNode({ from: { url: bucket }, schemaRegistry: true, configs });
-      const restored = { ...connect(node.brokers, [node.schemaRegistryUrl]), isRestored: true };
+      const restored = { ...connect(node.brokers, [node.schemaRegistryUrl], trial.signal), isRestored: true };
       try {
         await traffic.check(restored);
       } finally {

@@ -10,5 +10,13 @@ test.for([
 });
 
 test("a wait does not retry a condition that throws", async () => {
-  await expect(until("a record", () => Promise.reject(new Error("corrupt")))).rejects.toThrow("corrupt");
+  const { signal } = new AbortController();
+  await expect(until(signal, "a record", () => Promise.reject(new Error("corrupt")))).rejects.toThrow("corrupt");
+});
+
+test("an abort ends a wait", async () => {
+  const abort = new AbortController();
+  const waiting = until(abort.signal, "a record", () => false);
+  abort.abort(new Error("interrupted"));
+  await expect(waiting).rejects.toThrow("interrupted");
 });

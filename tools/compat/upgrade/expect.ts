@@ -1,8 +1,11 @@
 /** Comparisons and waits whose errors say what is wrong. */
-import { setTimeout as sleep } from "node:timers/promises";
 import { inspect, isDeepStrictEqual } from "node:util";
+import { FatalError, waitFor } from "../../../packages/chaos-cli/src/wait-for.ts";
 
-/** Only ends a run that hangs. No check measures time. */
+/**
+ * Ends a wait that hangs. Other limits are shorter, so an overloaded machine can fail a check: clients retry a request
+ * for 30 s, and a node has 15 s to shut down.
+ */
 export const WAIT_MS_MAX = 120_000;
 const POLL_MS = 100;
 
@@ -20,12 +23,27 @@ export function expectSame(what: string, actual: unknown, expected: unknown): vo
   throw new Error(`${what}: expected ${show(expected)}, found ${show(actual)}`);
 }
 
-/** Polls until the condition holds. An error that the condition throws ends the wait. */
-export async function until(what: string | (() => string), holds: () => boolean | Promise<boolean>): Promise<void> {
-  for (const startMs = performance.now(); !(await holds()); await sleep(POLL_MS)) {
-    if (performance.now() - startMs < WAIT_MS_MAX) continue;
-    throw new Error(`timed out after ${WAIT_MS_MAX / 1000} s waiting for ${typeof what === "string" ? what : what()}`);
-  }
+/** Polls until the condition holds. Unlike in `waitFor`, an error that the condition throws ends the wait. */
+export async function until(
+  signal: AbortSignal,
+  what: string | (() => string),
+  holds: () => boolean | Promise<boolean>,
+): Promise<void> {
+  const wait = {
+    get what() {
+      return typeof what === "string" ? what : what();
+    },
+    timeoutMs: WAIT_MS_MAX,
+    pollMs: POLL_MS,
+    signal,
+  };
+  await waitFor(wait, async () => {
+    try {
+      return (await holds()) || undefined;
+    } catch (cause) {
+      throw new FatalError((cause as Error).message, { cause });
+    }
+  });
 }
 
 /** Prefixes the message of an error with the activity that failed. */

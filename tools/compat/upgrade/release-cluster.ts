@@ -43,11 +43,11 @@ export const FEATURE_SETTINGS = {
   },
 } satisfies Partial<Record<Feature, object>>;
 
-export function connect(brokers: readonly string[], registries: readonly string[]): Target {
+export function connect(brokers: readonly string[], registries: readonly string[], signal: AbortSignal): Target {
   const servers = brokers
     .map((broker) => broker.split(":"))
     .map(([host, port]) => ({ host: host!, port: Number(port) }));
-  return { client: new Client(servers), brokers, registries };
+  return { client: new Client(servers), brokers, registries, signal };
 }
 
 /** Has the release write and return every kind of state that it supports, then does the work, and kills the nodes. */
@@ -84,6 +84,7 @@ export async function withReleaseCluster(
   const target = connect(
     cluster.bootstrapServers,
     registries.map((address) => `http://${address}`),
+    signal,
   );
   const log = ({ message }: Error) =>
     appendFileSync(join(directory, "clients.log"), `${new Date().toISOString()} ${message}\n`);

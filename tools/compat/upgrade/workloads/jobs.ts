@@ -12,7 +12,7 @@ function openQueue({ release }: Context, topic: string, { brokers }: Target): Li
 }
 
 /** A worker that rejects the jobs named `bad …`, and remembers what it has received. */
-function startWorker({ release, brokers, log }: Context, topic: string, group = topic) {
+function startWorker({ release, brokers, log, signal }: Context, topic: string, group = topic) {
   const { Worker, UnrecoverableError } = release.require<typeof Library>("queue");
   const received: string[] = [];
   const confirmed = new Set<number>();
@@ -35,6 +35,7 @@ function startWorker({ release, brokers, log }: Context, topic: string, group = 
     async expect(jobs: readonly string[]): Promise<void> {
       const missing = () => jobs.filter((job) => !received.includes(job));
       await until(
+        signal,
         () => `group ${group} to receive ${missing().join(", ")}`,
         () => missing().length === 0,
       );
@@ -44,9 +45,10 @@ function startWorker({ release, brokers, log }: Context, topic: string, group = 
 }
 
 /** Waits until a share group has stored that the records before the offset are done. */
-function untilDone({ client }: Target, group: string, offset: number): Promise<void> {
+function untilDone({ client, signal }: Target, group: string, offset: number): Promise<void> {
   const read = async () => readShareOffsets(linkTo(client, await client.coordinatorOf(group), group), group);
   return until(
+    signal,
     `share group ${group} to start at offset ${offset}`,
     async () => (await withRetries(read))[0]?.offset === offset,
   );
@@ -78,7 +80,7 @@ export const shareGroups: Workload = {
         await worker.expect(added);
         await untilDone(target, "backlog", 1);
         const bad = added.filter((job) => job.startsWith("bad")).sort();
-        const letters = (await readLog(target.client, `dlq.${topic}`)).map(({ value }) => JSON.parse(value!));
+        const letters = (await readLog(target, `dlq.${topic}`)).map(({ value }) => JSON.parse(value!));
         expectSame("the dead letters", [...new Set(letters)].sort(), bad);
       },
       async finish() {
@@ -121,8 +123,8 @@ export const delayedJobs: Workload = {
       async check(target) {
         await worker.expect(due);
         const count = worker.received.length;
-        await until("the repeating job to run again", () => worker.received.includes("tick", count));
-        const jobs = (await readLog(target.client, topic)).map(({ value }) => JSON.parse(value!));
+        await until(target.signal, "the repeating job to run again", () => worker.received.includes("tick", count));
+        const jobs = (await readLog(target, topic)).map(({ value }) => JSON.parse(value!));
         expectSame("the jobs that became due", jobs.filter((job) => job !== "tick").sort(), due.toSorted());
         const reader = openQueue(context, topic, target);
         expectSame("the cron schedule", await yearly(reader).finally(() => reader.close()), schedule);

@@ -22,10 +22,10 @@ export const records: Workload = {
     await trimPartitions(client, [{ topic, partition: 0, offset: LOG_START_OFFSET }]);
     return {
       write: () => log.append(contentAt),
-      async check({ client }) {
-        expectSame(`topic ${topic}`, await readLog(client, topic), log.written.slice(LOG_START_OFFSET));
+      async check(target) {
+        expectSame(`topic ${topic}`, await readLog(target, topic), log.written.slice(LOG_START_OFFSET));
         const { offset, timestamp } = log.written[log.written.length >> 1]!;
-        expectSame(`the offset at timestamp ${timestamp}`, await offsetAt(client, topic, timestamp), offset);
+        expectSame(`the offset at timestamp ${timestamp}`, await offsetAt(target.client, topic, timestamp), offset);
       },
     };
   },
@@ -46,9 +46,9 @@ export const compaction: Workload = {
           key: offset % 10 === 0 ? `unique ${offset}` : `key ${offset % 13}`,
           value: offset % 11 === 0 ? null : `value ${offset}`,
         })),
-      async check({ client, isRestored = false }) {
-        await until(`${topic} to be compacted`, async () => {
-          const found = await readLog(client, topic);
+      async check(target) {
+        await until(target.signal, `${topic} to be compacted`, async () => {
+          const found = await readLog(target, topic);
           expectSame(
             `topic ${topic}`,
             found,
@@ -56,7 +56,7 @@ export const compaction: Workload = {
           );
           expectSame(`the latest record of each key in ${topic}`, latest(found), latest(log.written));
           // A backup may have superseded records.
-          return isRestored || found.length < log.written.length;
+          return target.isRestored || found.length < log.written.length;
         });
       },
     };
@@ -72,14 +72,15 @@ export const tiering: Workload = {
     const log = await LogWriter.create(context.client, topic, configs);
     return {
       write: () => log.append(contentAt),
-      async check({ client }) {
+      async check(target) {
         // All segments but the last leave the disk, so the read below must use the bucket.
         const offset = log.written.length - SEGMENT_RECORDS_MAX;
         await until(
+          target.signal,
           `the records of ${topic} before offset ${offset} to leave the disk`,
           async () => (await offsetAt(context.client, topic, EARLIEST_LOCAL)) >= offset,
         );
-        expectSame(`topic ${topic}`, await readLog(client, topic), log.written);
+        expectSame(`topic ${topic}`, await readLog(target, topic), log.written);
       },
     };
   },

@@ -57,6 +57,7 @@ export const schemas: Workload = {
           const get = <Body>(path: string) => send<Body>([url], { method: "GET", path });
           let found: typeof registered = [];
           await until(
+            target.signal,
             () => `${url} to have ${registered.length} schemas, not ${found.length}`,
             async () => {
               found = await get("/schemas");

@@ -13,6 +13,7 @@ import {
   withRetries,
 } from "../../../../packages/client/src/index.ts";
 import { until } from "../expect.ts";
+import type { Target } from "./workload.ts";
 
 export interface TextRecord {
   readonly offset: number;
@@ -44,12 +45,16 @@ export async function offsetAt(client: Cluster, topic: string, timestamp: number
 }
 
 /** Reads all of a topic's first partition. */
-export async function readLog(client: Cluster, topic: string, isolation: IsolationLevel = "read_uncommitted") {
+export async function readLog(
+  { client, signal }: Target,
+  topic: string,
+  isolation: IsolationLevel = "read_uncommitted",
+) {
   const offset = await offsetAt(client, topic, EARLIEST);
   const position = { topic, partition: 0, offset, end: await offsetAt(client, topic, LATEST, isolation) };
   const reader = new PartitionReader(client, [position], { isolation, onNote: console.log });
   const records: TextRecord[] = [];
-  await until(`the records of ${topic}`, async () => {
+  await until(signal, `the records of ${topic}`, async () => {
     for (const { offset, timestamp, key, value, headers } of await reader.next()) {
       const named = Object.fromEntries(headers.map((header) => [header.key, toText(header.value)]));
       records.push({ offset, timestamp, key: toText(key), value: toText(value), headers: named });

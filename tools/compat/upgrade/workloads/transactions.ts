@@ -23,15 +23,15 @@ export const transactions: Workload = {
       if (commits) committed.push(sent.at(-1)!);
     }
 
-    async function check({ client }: Target): Promise<void> {
+    async function check(target: Target): Promise<void> {
       for (const topic of TOPICS) {
         const read = async (isolation: IsolationLevel) =>
-          (await readLog(client, topic, isolation)).map(({ value }) => value);
+          (await readLog(target, topic, isolation)).map(({ value }) => value);
         expectSame(`the records of ${topic}`, await read("read_uncommitted"), sent);
         expectSame(`the committed records of ${topic}`, await read("read_committed"), committed);
       }
       const offset = sent.indexOf(committed.at(-1)!);
-      expectSame(`the offsets of ${GROUP}`, await readCommitted(client, GROUP), [
+      expectSame(`the offsets of ${GROUP}`, await readCommitted(target.client, GROUP), [
         { topic: TOPICS[0], partition: 0, offset },
       ]);
     }

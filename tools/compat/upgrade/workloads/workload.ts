@@ -8,6 +8,8 @@ export interface Target {
   readonly brokers: readonly string[];
   /** The URL of each node's schema registry. */
   readonly registries: readonly string[];
+  /** Ends the waits for this cluster if the run is interrupted. */
+  readonly signal: AbortSignal;
   /** Whether the cluster was started from a backup. */
   readonly isRestored?: boolean;
 }
