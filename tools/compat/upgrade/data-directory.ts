@@ -13,7 +13,7 @@ export function openDataDirectory(trial: Trial, ending: "stopped" | "killed"): P
     cluster.install(trial.current.command);
     await during("after the upgrade", async () => {
       await cluster.start();
-      await traffic.check(target);
+      await traffic.check({ ...target, wasKilled: ending === "killed" });
     });
     await during("after finalizing, more writes and a restart", async () => {
       await finalize(trial, started);

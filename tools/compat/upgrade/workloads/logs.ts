@@ -37,6 +37,7 @@ export const compaction: Workload = {
     const topic = "compacted";
     const configs = { "cleanup.policy": "compact", "min.cleanable.dirty.ratio": "0" };
     const log = await LogWriter.create(client, topic, configs);
+    let checkedCount = 0;
     const latest = (all: readonly TextRecord[]) =>
       all.filter(({ key }, at) => all.findLastIndex((other) => other.key === key) === at);
     return {
@@ -47,6 +48,14 @@ export const compaction: Workload = {
           value: offset % 11 === 0 ? null : `value ${offset}`,
         })),
       async check(target) {
+        // The cleaner skips only the last segment. Records that the release has removed must not be enough to pass, so
+        // every record that is superseded before that segment must go, including those written since the last check.
+        // Replaying the journal ignores the topic's `segment.ms`, so after a kill the last segment has the new records.
+        const end = (target.wasKilled ? checkedCount : log.written.length) - SEGMENT_RECORDS_MAX;
+        const cleanable = log.written.slice(0, end);
+        checkedCount = log.written.length;
+        const kept = new Set(latest(cleanable).map(({ offset }) => offset));
+        const isSuperseded = ({ offset }: TextRecord) => offset < end && !kept.has(offset);
         await until(target.signal, `${topic} to be compacted`, async () => {
           const found = await readLog(target, topic);
           expectSame(
@@ -56,7 +65,7 @@ export const compaction: Workload = {
           );
           expectSame(`the latest record of each key in ${topic}`, latest(found), latest(log.written));
           // A backup may have superseded records.
-          return target.isRestored || found.length < log.written.length;
+          return target.isRestored || (found.length < log.written.length && !found.some(isSuperseded));
         });
       },
     };

@@ -12,6 +12,8 @@ export interface Target {
   readonly signal: AbortSignal;
   /** Whether the cluster was started from a backup. */
   readonly isRestored?: boolean;
+  /** Whether the cluster was killed after the last write. */
+  readonly wasKilled?: boolean;
 }
 
 export interface Context extends Target {
