@@ -1,6 +1,6 @@
 /** Share groups and schedules, used through the release's own `@chronik/queue`. */
 import { isQueuePaused, linkTo, readShareOffsets, withRetries } from "../../../../packages/client/src/index.ts";
-import type * as Library from "../../../../packages/queue/src/index.ts";
+import * as Library from "../../../../packages/queue/src/index.ts";
 import { expectSame, until } from "../expect.ts";
 import { readLog } from "./topics.ts";
 import type { Context, Target, Workload } from "./workload.ts";
@@ -52,6 +52,23 @@ function untilDone({ client, signal }: Target, group: string, offset: number): P
     `share group ${group} to start at offset ${offset}`,
     async () => (await withRetries(read))[0]?.offset === offset,
   );
+}
+
+/** Returns the data of the delayed jobs. It uses this checkout's library, because older ones cannot list jobs. */
+async function listDelayed({ brokers }: Target, topic: string): Promise<(string | undefined)[]> {
+  const queue = new Library.Queue<string>(topic, { brokers: [...brokers] });
+  const found: (string | undefined)[] = [];
+  try {
+    let cursor: string | null = null;
+    do {
+      const page: Library.JobPage<string> = await queue.getJobs({ state: "delayed", cursor });
+      found.push(...page.jobs.map(({ data }) => data));
+      cursor = page.cursor;
+    } while (cursor !== null);
+    return found;
+  } finally {
+    await queue.close();
+  }
 }
 
 export const shareGroups: Workload = {
@@ -124,8 +141,17 @@ export const delayedJobs: Workload = {
         await worker.expect(due);
         const count = worker.received.length;
         await until(target.signal, "the repeating job to run again", () => worker.received.includes("tick", count));
-        const jobs = (await readLog(target, topic)).map(({ value }) => JSON.parse(value!));
+        // The worker stays with the original cluster, so only the log shows that a restored one runs the schedule.
+        const read = async () => (await readLog(target, topic)).map(({ value }) => JSON.parse(value!));
+        const { length } = await read();
+        await until(target.signal, `a new tick in ${topic}`, async () => (await read()).includes("tick", length));
+        const jobs = await read();
         expectSame("the jobs that became due", jobs.filter((job) => job !== "tick").sort(), due.toSorted());
+        const delayed = await listDelayed(target, topic).catch((error: Library.QueueError) => {
+          // The nodes of older releases cannot list jobs. A restored cluster always runs the current build.
+          if (error.code !== "UNSUPPORTED_VERSION" || target.isRestored) throw error;
+        });
+        if (delayed !== undefined) expectSame("the pending jobs", delayed.sort(), pending.toSorted());
         const reader = openQueue(context, topic, target);
         expectSame("the cron schedule", await yearly(reader).finally(() => reader.close()), schedule);
       },
