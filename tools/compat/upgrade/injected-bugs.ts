@@ -3,7 +3,7 @@ import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { runProgram } from "../../docs/examples/steps.mjs";
 import type { Build } from "./builds.ts";
-import { RELEASES, type Release, ROLLING_RELEASES } from "./releases.ts";
+import { LOWER_LEVEL_RELEASE, RELEASES, type Release } from "./releases.ts";
 
 export interface Incompatibility {
   readonly description: string;
@@ -32,10 +32,10 @@ export const INCOMPATIBILITIES: Readonly<Record<string, Incompatibility>> = {
     file: "dist/chronik.js",
     find: 'featureLevel < LEVELS.safeRecovery) return "the cluster was upgraded',
     replace: 'featureLevel > 0) return "the cluster was upgraded',
-    release: ROLLING_RELEASES[0]!,
+    release: LOWER_LEVEL_RELEASE,
     check: "rolling upgrade",
     // The level may rise just after it was checked. The release then does not start.
-    failure: /^during the (upgrade: the feature level of node 3|rollback: node 1 exited)/,
+    failure: /^during the (upgrade: the feature level of node 3|rollback: node 1 exited .*needs feature level \d+)/s,
   },
   "renamed-member": {
     description: "the type of an embedded node has no member brokers",

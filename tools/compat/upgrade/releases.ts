@@ -1,4 +1,5 @@
 /** The releases that this checkout must stay compatible with. */
+import { FEATURE_LEVEL } from "../../../packages/broker/src/metadata/feature-level.ts";
 
 /** What a release may lack. All have records, compacted topics, topic configurations and committed offsets. */
 export type Feature =
@@ -54,8 +55,11 @@ export const RELEASES: readonly Release[] = [
   { commit: "54bcd136", description: "0.4.0, with queues and the sealed bucket format", featureLevel: 25, lacks: [] },
 ];
 
-/** The releases from which a cluster is upgraded under traffic. */
-export const ROLLING_RELEASES = RELEASES.slice(-2);
+/** The newest release whose upgrade has a feature level to finalize. */
+export const LOWER_LEVEL_RELEASE = RELEASES.findLast(({ featureLevel }) => featureLevel < FEATURE_LEVEL)!;
+
+/** The releases from which a cluster is upgraded under traffic. The last two may both be at the current level. */
+export const ROLLING_RELEASES = [...new Set([LOWER_LEVEL_RELEASE, ...RELEASES.slice(-2)])];
 
 export function supports(release: Release, feature: Feature): boolean {
   return !release.lacks.includes(feature);
