@@ -1,5 +1,6 @@
 /** Packs and installs releases and this checkout, so that the checks run what a user would get from npm. */
-import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { createHash } from "node:crypto";
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { runCommand, runProgram, userEnvironment } from "../../docs/examples/steps.mjs";
@@ -61,7 +62,13 @@ export function npmInstall(project: string): Promise<string> {
 
 /** Builds a release with its own scripts and lockfile in `scratch`, unless the cache has it. */
 export async function buildRelease(release: Release, scratch: string): Promise<Build> {
-  const cached = new Build(join(CACHE, release.commit));
+  const names: PackageName[] = supports(release, "share groups") ? ["server", "queue"] : ["server"];
+  // A build also depends on how this file makes it.
+  const recipe = createHash("sha256")
+    .update(readFileSync(new URL(import.meta.url)))
+    .digest("hex")
+    .slice(0, 8);
+  const cached = new Build(join(CACHE, [release.commit, ...names, recipe].join("-")));
   if (existsSync(cached.directory)) return cached;
   console.log(`building ${release.commit} into ${cached.directory}`);
   const checkout = join(scratch, "checkout");
@@ -69,7 +76,6 @@ export async function buildRelease(release: Release, scratch: string): Promise<B
   await runCommand("npm run build", checkout);
   // An interrupted build must not count as cached, so it gets its name last.
   const partial = new Build(`${cached.directory}.${process.pid}`);
-  const names: PackageName[] = supports(release, "share groups") ? ["server", "queue"] : ["server"];
   try {
     await partial.pack(checkout, names);
     await partial.install(names);
