@@ -19,12 +19,10 @@ export async function installFromGit({ steps, directory, root }) {
   const project = join(directory, "git");
   mkdirSync(project);
   writeFileSync(join(project, "package.json"), JSON.stringify({ name: "from-git", private: true, type: "module" }));
+  // npm 12 rejects git URLs by default. This is the setting that docs/getting-started/install.md gives.
+  writeFileSync(join(project, ".npmrc"), "allow-git=root\n");
   const isInstalled = await steps.try(name, () =>
-    // npm 12 rejects git URLs by default.
-    runCommand(
-      `npm install --allow-git=root --no-audit --no-fund "@chronik/server@git+${pathToFileURL(root)}"`,
-      project,
-    ),
+    runCommand(`npm install --no-audit --no-fund "@chronik/server@git+${pathToFileURL(root)}"`, project),
   );
   if (!isInstalled) return;
   await steps.try("git: a node starts and stores a record", async () => {
