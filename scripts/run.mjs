@@ -263,13 +263,14 @@ function bench(version, name, ...args) {
   const benchmark = Object.hasOwn(benchmarks, name ?? "") ? benchmarks[name] : undefined;
   const nodeFlag = `--node <version> runs a benchmark and its nodes on this Node.js, such as 26 or 20.20.2 (default ${MAIN_NODE})`;
   if (benchmark !== undefined) {
-    const node = installNode(version);
+    const isHelp = args.includes("--help") || args.includes("-h");
+    const node = isHelp ? undefined : installNode(version);
     // Keep standard output for the benchmark, which may print JSON.
     if (!benchmark.source)
       run("turbo", ["run", "build", `--filter=${benchmark.package}`, "--output-logs=errors-only"], {
         stdio: [0, 2, 2],
       });
-    if (args.includes("--help") || args.includes("-h")) console.log(`${nodeFlag}\n`);
+    if (isHelp) console.log(`${nodeFlag}\n`);
     if (benchmark.source) runSource(benchmark.file, args, node);
     else foreground(tsx, [benchmark.file, ...args], [], node);
     return;
