@@ -11,6 +11,8 @@ import { root, toolEnvironment } from "./bootstrap.mjs";
 export const NODE_VERSIONS = { 20: "20.19.0", 22: "22.23.3", 24: "24.24.0", 26: "26.15.1" };
 /** The major version of the container image and of the benchmarks. */
 export const MAIN_NODE = "24";
+/** The Node.js for Windows that runs under Wine. */
+export const WINE_NODE_VERSION = "20.20.2";
 export const BUN_VERSION = "1.5.0";
 export const DENO_VERSION = "2.9.6";
 export const NPM_VERSION = "12.2.3";
