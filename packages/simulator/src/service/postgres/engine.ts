@@ -25,9 +25,9 @@ const LIBRARIES = "/pglite/lib/postgresql";
 /** The shared libraries to load. Those for replication and encoding conversion fail in PGlite, and are deleted. */
 const LOADED_LIBRARIES = ["plpgsql", "dict_snowball", ...EXTENSIONS.map((name) => name.replace("uuid_", "uuid-"))];
 /**
- * Every run restores the memory, so it is kept small. PostgreSQL should run out of stack before JavaScript does. For a
- * recursive function, that happens at a depth of 380 to 550 kB, depending on the version of V8 and on how much of the
- * code it has optimized.
+ * Every run restores the memory, so it is kept small. PostgreSQL should run out of stack before JavaScript does. In a
+ * recursive function, the JavaScript stack overflows when PostgreSQL's stack reaches 380 to 550 kB, depending on the
+ * version of V8 and on how much of the code it has optimized.
  */
 const SETTINGS = ["shared_buffers=16MB", "max_stack_depth=300kB", "timezone=UTC", 'search_path="$user", public'];
 /** Minimum step between two readings of the clock. Rounding can cancel a step of 1 µs. */
