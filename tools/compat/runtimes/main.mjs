@@ -1,5 +1,5 @@
-// Checks the runtimes other than the one in use: the test suite on Node.js, a short program on Bun and Deno, and the
-// release on npm 12.
+// Checks the runtimes other than the one in use: the test suite on Node.js, a short program on Bun and Deno, the
+// release on npm 12, and the packed simulator on Node.js 26.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { delimiter, dirname, join } from "node:path";
@@ -24,11 +24,12 @@ const HELP = `npm run verify runtimes -- [--only <runtime>]… [<part of a path>
                       bun      startNode and the queue on Bun ${BUN_VERSION}
                       deno     the same on Deno ${DENO_VERSION}
                       npm      the release check, and installations from a file and from git, with npm ${NPM_VERSION}
+                      simulator   the packed simulator under vitest, Jest and node:test on Node.js ${NODE_VERSIONS[26]}
                       node24   every test, with all seeds, on Node.js ${NODE_VERSIONS[24]}
                       node26   the same on Node.js ${NODE_VERSIONS[26]}
                       node20, node22   the same on Node.js ${NODE_VERSIONS[20]} or ${NODE_VERSIONS[22]}; not run by default
   <part of a path>  Run only the matching test files on Node.js, such as those of packages/wal`;
-const DEFAULT_RUNTIMES = ["bun", "deno", "npm", "node24", "node26"];
+const DEFAULT_RUNTIMES = ["bun", "deno", "npm", "simulator", "node24", "node26"];
 
 const { values, positionals: paths } = parseFlags(HELP, {
   options: { only: { type: "string", multiple: true, default: DEFAULT_RUNTIMES } },
@@ -40,6 +41,7 @@ const CHECKS = {
   bun: () => steps.try(`startNode and the queue on Bun ${BUN_VERSION}`, () => runJobs(bunCommand())),
   deno: () => steps.try(`startNode and the queue on Deno ${DENO_VERSION}`, () => runJobs(denoCommand())),
   npm: checkNpm,
+  simulator: checkSimulator,
   ...Object.fromEntries(Object.keys(NODE_VERSIONS).map((major) => [`node${major}`, () => checkNode(major)])),
 };
 const unknown = values.only.find((name) => !Object.hasOwn(CHECKS, name));
@@ -58,6 +60,15 @@ function checkNode(major) {
     await expectVersion("node", `v${NODE_VERSIONS[major]}`, env);
     // This installs and builds with that version too, and uses no cached test result.
     await runVisibly("node", ["scripts/run.mjs", "verify", "tests", ...paths], env);
+  });
+}
+
+/** @type {() => Promise<boolean>} */
+function checkSimulator() {
+  return steps.try(`the packed simulator on Node.js ${NODE_VERSIONS[26]}`, async () => {
+    const env = nodeEnvironment(installNode("26"));
+    await expectVersion("node", `v${NODE_VERSIONS[26]}`, env);
+    await runVisibly("node", ["scripts/run.mjs", "verify", "simulation", "--only", "runners"], env);
   });
 }
 
