@@ -25,13 +25,22 @@ export const reporters: string[] = [
   ...(process.env.CHRONIK_TEST_FAILURES ? [pathOf("vitest.failures.ts")] : []),
 ];
 
+/**
+ * Keeps the compiled modules between runs. An installation deletes them. Every root configuration must name this path
+ * too. Otherwise Vitest keeps its hash of the lockfile elsewhere, finds it outdated at every start after an
+ * installation, and empties the cache while another run is writing to it.
+ */
+export const experimental: NonNullable<NonNullable<ViteUserConfig["test"]>["experimental"]> = {
+  fsModuleCache: true,
+  fsModuleCachePath: pathOf("node_modules/.cache/vitest"),
+};
+
 /** The options of unit and integration tests alike. */
 const common: NonNullable<ViteUserConfig["test"]> = {
   tags: TAGS,
   reporters,
   setupFiles: process.env.CHRONIK_TEST_TIMES ? [pathOf("vitest.times.ts")] : [],
-  // Keeps the compiled modules between runs. An installation deletes them.
-  experimental: { fsModuleCache: true, fsModuleCachePath: pathOf("node_modules/.cache/vitest") },
+  experimental,
   // Long enough for a loaded machine: this timeout is meant only to stop a test that hangs.
   testTimeout: 120_000,
 };
