@@ -138,9 +138,9 @@ it("names the records that acks=1 loses, and keeps their topic", async () => {
   expect(run?.details).toMatchObject({ notRestored: [], kept: { topics: [expect.stringContaining("soak")] } });
 });
 
-it("fails if a kill command is a clean shutdown", async () => {
+it.each(["failover", "cold"])("%s fails if the kill command is a clean shutdown", async (scenario) => {
   const actions = await start();
-  const { run } = await chaos("failover --yes", { ...actions, kill: actions.stop! });
+  const { run } = await chaos(`${scenario} --yes`, { ...actions, kill: actions.stop! });
   expect(run?.summary).toMatch(/^node \d handed over its leadership before it exited/);
 });
 

@@ -152,6 +152,7 @@ export class ExternalCluster extends ClusterUnderTest {
     const { file, print, onNodeAction } = this.#options;
     const problems = [...this.#nodes].map(async ([nodeId, node]): Promise<[number, string][]> => {
       const hadFault = node.pending.length > 0;
+      let hadCommand = false;
       const problem = await restoreNode({
         node,
         timeoutMs: this.waitMsMax,
@@ -159,12 +160,18 @@ export class ExternalCluster extends ClusterUnderTest {
         onCommand(name) {
           const command = file.nodes.get(nodeId)![name];
           if (command === undefined) return;
+          hadCommand = true;
           print(`restoring node ${nodeId}: ${formatCommand(command)}`);
           onNodeAction?.(nodeId, ACTIONS[name]);
         },
         onFailure: (error) => print(error.message),
       });
-      if (problem === undefined && hadFault) onNodeAction?.(nodeId, "ready");
+      if (hadCommand && !hadFault) {
+        print(
+          `warning: node ${nodeId} did not serve clients although it had no fault; did a command hit the wrong node?`,
+        );
+      }
+      if (problem === undefined && hadCommand) onNodeAction?.(nodeId, "ready");
       return problem === undefined ? [] : [[nodeId, problem]];
     });
     return new Map((await Promise.all(problems)).flat());

@@ -10,6 +10,7 @@ import { watchPartitions } from "../timeline/partition-events.ts";
 import { type ClusterFile, readClusterFile } from "./cluster-file.ts";
 import { type DiscoveredCluster, discover } from "./discovery.ts";
 import { ExternalCluster } from "./external-cluster.ts";
+import { checkKillCommand, needsKillCheck } from "./kill-check.ts";
 import { formatPlan, selectCommands } from "./plan.ts";
 
 /** A scenario's time limit assumes nodes that recover within this time. It grows with the file's timeout. */
@@ -80,8 +81,12 @@ async function runOnce(
   const limits = { scenario, client, end, signal, timeFactor: Math.ceil(file.timeoutMs / RECOVERY_MS) };
   const { result, isInterrupted } = await attempt(limits, async () => {
     await cluster.waitForHealth();
-    if (options.index === 1) await cluster.tryStartCommands();
-    const outcome = await scenario.run({ cluster, client, steps, run, prefix, signal });
+    const context = { cluster, client, steps, run, prefix, signal };
+    if (options.index === 1) {
+      await cluster.tryStartCommands();
+      if (needsKillCheck(scenario)) await checkKillCommand(context);
+    }
+    const outcome = await scenario.run(context);
     // The last kill command may still fail.
     await cluster.idle();
     return outcome;

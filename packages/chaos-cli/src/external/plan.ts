@@ -3,6 +3,7 @@ import type { NodeCommand, PortableScenario } from "../scenario/scenario.ts";
 import type { ClusterFile, Commands } from "./cluster-file.ts";
 import { formatCommand } from "./command-template.ts";
 import type { DiscoveredCluster } from "./discovery.ts";
+import { needsKillCheck } from "./kill-check.ts";
 import { canRun } from "./run-command.ts";
 
 const OPTIONAL: readonly NodeCommand[] = ["disconnect", "reconnect"];
@@ -47,6 +48,7 @@ export function formatPlan(
   return [
     `The cluster ${cluster.clusterId ?? "without an id"} has ${file.nodes.size} brokers and ${topics}.`,
     `${scenario.name} ${scenario.impact}${runs > 1 ? `, in each of ${runs} runs` : ""}.`,
+    ...(needsKillCheck(scenario) ? ["Before that, it kills and starts one node to try the commands."] : []),
     "Every other client of the cluster is affected too.",
     `It creates topics and groups named ${file.prefix}*, and may run these commands in ${file.directory}:`,
     ...nodes,

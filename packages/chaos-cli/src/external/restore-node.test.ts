@@ -35,13 +35,13 @@ it("repeats a start that had no effect", async () => {
   const isReady = (commands: string[]) => commands.lastIndexOf("start") > 0;
   expect(await restore({ pending: ["start"], isReady })).toEqual({
     problem: undefined,
-    commands: "start resume start",
+    commands: "start reconnect resume start",
   });
 });
 
 it("resumes a node that the command of another has suspended", async () => {
   const result = await restore({ isReady: (commands) => commands.includes("resume") });
-  expect(result).toEqual({ problem: undefined, commands: "resume start" });
+  expect(result).toEqual({ problem: undefined, commands: "reconnect resume start" });
 });
 
 it("gives the failed start as the reason, and not a resume that was only a precaution", async () => {

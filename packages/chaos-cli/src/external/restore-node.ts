@@ -15,8 +15,9 @@ export interface NodeRestore {
 }
 
 /**
- * Undoes a node's faults, and waits until it serves clients. If it does not, it is resumed and started whatever was
- * done to it: its last start may have met a process that was still exiting, or another node's command may have hit it.
+ * Undoes a node's faults, and waits until it serves clients. If it does not, it is reconnected, resumed and started,
+ * whatever was done to it: its last start may have met a process that was still exiting, or another node's command may
+ * have hit it.
  *
  * @returns Why the node is not back, or undefined if it is.
  */
@@ -30,7 +31,7 @@ export async function restoreNode(restore: NodeRestore): Promise<string | undefi
       restore.onCommand(command);
       const isOwed = node.pending.includes(command) || command === "start";
       const failure = await node.repair(command);
-      // Resuming a node that was not suspended may well fail.
+      // A command that is only a precaution may well fail.
       if (failure === undefined || !isOwed) continue;
       restore.onFailure(failure);
       failures.set(command, failure.message);
@@ -38,7 +39,7 @@ export async function restoreNode(restore: NodeRestore): Promise<string | undefi
     const [ready] = await Promise.allSettled([restore.awaitReady(share * timeoutMs)]);
     if (ready.status === "rejected") {
       problem = [...failures.values()].join("; ") || (ready.reason as Error).message;
-      commands = [...new Set<UndoCommand>([...node.pending.filter((one) => one !== "start"), "resume", "start"])];
+      commands = ["reconnect", "resume", "start"];
     } else if (failures.has("reconnect")) {
       // A node that serves clients needs no start and no resume, but it may still be cut off from some peers.
       problem = failures.get("reconnect");

@@ -49,7 +49,7 @@ async function run(context: PortableContext): Promise<RunResult> {
   steps.step(`consumed them: ${formatVerdict(early)}`);
 
   const logEnd = { topic, leader: before.leader, offset: producer.acked.at(-1)!.offset! + 1 };
-  const hasHandedOver = cluster.external && (await watchForHandover(cluster, logEnd));
+  const checkCrashed = cluster.external && (await watchForHandover(cluster, logEnd));
   await cluster.kill([before.leader]);
   const killedMs = cluster.faultMs;
   steps.step(`kill -9 of node ${before.leader}`);
@@ -57,11 +57,7 @@ async function run(context: PortableContext): Promise<RunResult> {
     producer.send(1).then(() => performance.now() - killedMs),
     awaitSuccessor(cluster, { topic, before, sinceMs: killedMs }),
   ]);
-  if (await hasHandedOver?.()) {
-    throw new Error(
-      `node ${before.leader} handed over its leadership before it exited; its kill command must use SIGKILL`,
-    );
-  }
+  await checkCrashed?.();
   const election =
     `node ${after.leader} is the new leader, leader epoch ${after.leaderEpoch}, ` + `seen after ${ms(electedMs)}`;
   steps.step(`${election}; first new ack after ${ms(tookMs)}`);

@@ -14,12 +14,12 @@ interface LogEnd {
  * Tells a crash from a clean shutdown, whose failover is much faster. A fetch waits at the end of the leader's log: a
  * broker that hands over its leadership responds with an error, and one that is killed never responds.
  *
- * @returns A function that ends the watch, and resolves to whether the leader has handed over.
+ * @returns A function that ends the watch, and rejects if the leader has handed over.
  */
 export async function watchForHandover(
   cluster: ClusterUnderTest,
   { topic, leader, offset }: LogEnd,
-): Promise<() => Promise<boolean>> {
+): Promise<() => Promise<void>> {
   const brokers = new Brokers(cluster.access);
   const fetchError = async (maxWaitMs: number) => {
     const options = { versionMax: FETCH_VERSION_MAX, timeoutMs: 2 * cluster.waitMsMax };
@@ -33,6 +33,7 @@ export async function watchForHandover(
   return async () => {
     brokers.close();
     const [result] = await waiting;
-    return result.status === "fulfilled" && result.value === errorCodes.NOT_LEADER_OR_FOLLOWER;
+    if (result.status === "rejected" || result.value !== errorCodes.NOT_LEADER_OR_FOLLOWER) return;
+    throw new Error(`node ${leader} handed over its leadership before it exited; its kill command must use SIGKILL`);
   };
 }

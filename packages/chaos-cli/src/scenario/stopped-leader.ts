@@ -65,7 +65,7 @@ async function run(context: PortableContext): Promise<RunResult> {
   await cluster.waitForSync(topic);
   steps.step(
     `node ${old} resumed; the waiting producer's request was ` +
-      `${waited ? "still pending, and has now been acknowledged" : "NO LONGER pending"}`,
+      `${waited ? "still pending, and has now succeeded" : "NO LONGER pending"}`,
   );
 
   const verdict = judge(producer.acked, (await client.consumeAll(topic, name)).filter(isOwn), client);
