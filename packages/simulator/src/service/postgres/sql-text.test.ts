@@ -1,3 +1,4 @@
+import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { kindOf, maySet, readsTypes, subscriptionsOf, writersAmong } from "./sql-text.ts";
 
@@ -52,6 +53,16 @@ test("finds no channel in a comment", () => {
 
 test("reads a string of 10 MB", () => {
   expect(kindOf(`SELECT '${"x".repeat(1e7)}'`, WRITERS)).toBe("read");
+});
+
+test("reads a string of 10 MB after V8 has stopped optimizing regular expressions", () => {
+  const program = `
+    const { kindOf, settingNamesIn } = await import(process.argv[1]);
+    const sql = "SELECT '" + "x".repeat(1e7) + "'";
+    console.log(kindOf(sql, new Set(["write"])), settingNamesIn(sql).length);`;
+  const flags = ["--no-regexp-optimization", "--import", "tsx", "--input-type=module"];
+  const args = [...flags, "-e", program, new URL("./sql-text.ts", import.meta.url).href];
+  expect(execFileSync(process.execPath, args, { encoding: "utf8" })).toBe("read 0\n");
 });
 
 test("finds channels with any letters", () => {

@@ -18,9 +18,13 @@ const WRITE = /\b(insert|delete|merge|truncate|call|execute|notify|pg_notify)\b|
 /** Changes of the schema, of privileges and of sequences. Apart from `create`, the words can also name columns. */
 const DEFINITION =
   /\b(create|(alter|drop)\s+(?!from\b)[a-z]+|refresh\s+materialized|setval)\b|(^|;)\s*(grant|revoke|comment|reassign)\b/i;
-/** The lookbehinds keep the time linear in the length of a word. */
-const CALL = /(?<![\w$\u0080-\uffff])([\w$\u0080-\uffff]+)"?\s*\(/g;
-const DOTTED_NAME = /(?<![\w$\u0080-\uffff])[a-z_\u0080-\uffff][\w$\u0080-\uffff]*(\.[\w$\u0080-\uffff]+)+/gi;
+/**
+ * The lookbehinds keep the time linear in the length of a word. The bounds keep a word of megabytes in a string from
+ * overflowing the stack, as it does once V8 has stopped optimizing regular expressions in a long-running process.
+ */
+const CALL = /(?<![\w$\u0080-\uffff])([\w$\u0080-\uffff]{1,1000})"?\s*\(/g;
+const DOTTED_NAME =
+  /(?<![\w$\u0080-\uffff])[a-z_\u0080-\uffff][\w$\u0080-\uffff]{0,1000}(\.[\w$\u0080-\uffff]{1,1000})+/gi;
 
 /** @param writers See {@link writersAmong}. */
 export function kindOf(sql: string, writers: ReadonlySet<string>): SqlKind {
