@@ -57,6 +57,14 @@ async function proxiedDriverOf(proxy: Server, options: Partial<S3Location> & { e
   return driver;
 }
 
+/** The fake clock starts at 0, but an open driver has read the real one, which counts from the start of the process. */
+function skipTenMinutes(...alsoFake: "setTimeout"[]): void {
+  const nowMs = Math.ceil(performance.now());
+  vi.useFakeTimers({ toFake: ["performance", ...alsoFake] });
+  onTestFinished(() => void vi.useRealTimers());
+  vi.advanceTimersByTime(nowMs + 600_000);
+}
+
 const errorOf = (request: Promise<unknown>) =>
   request.then(
     () => expect.unreachable(),
@@ -171,9 +179,7 @@ it("reads the credentials file again after the server has rejected its key", asy
 it("gives up on a credential process that does not respond, and runs it again", async () => {
   const driver = await driverOf((_request, response) => response.writeHead(204).end());
   writeFileSync(file, `[test]\ncredential_process="${process.execPath}" -e "setTimeout(() => {}, 3000)"\n`);
-  vi.useFakeTimers({ toFake: ["setTimeout", "performance"] });
-  onTestFinished(() => void vi.useRealTimers());
-  vi.advanceTimersByTime(600_000);
+  skipTenMinutes("setTimeout");
   const first = expect(driver.delete("key", null, signal)).rejects.toThrow("credential provider has not responded");
   await vi.advanceTimersByTimeAsync(15_000);
   await first;
@@ -316,9 +322,7 @@ it("does not report the rejection of a key that has been replaced as permanent",
     setKey("second");
     response.writeHead(403).end("<Error><Code>InvalidAccessKeyId</Code></Error>");
   });
-  vi.useFakeTimers({ toFake: ["performance"] });
-  onTestFinished(() => void vi.useRealTimers());
-  vi.advanceTimersByTime(600_000);
+  skipTenMinutes();
   expect((await errorOf(driver.get("key", null, signal))).isPermanent).toBeUndefined();
   expect((await errorOf(driver.get("key", null, signal))).isPermanent).toBe(true);
 });

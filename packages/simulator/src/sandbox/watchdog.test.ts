@@ -14,8 +14,11 @@ function spin(): never {
   for (;;);
 }
 
+/** Without a limit on CPU time, a slow machine cannot reach that limit before the counter reaches its own. */
+const NO_CPU_LIMIT = 0;
+
 /** Asserts that the run fails at a line of this file, and that later code is unaffected. */
-async function expectLimit(main: () => unknown, problem: string, cpuMsMax?: number): Promise<void> {
+async function expectLimit(main: () => unknown, problem: string, cpuMsMax = NO_CPU_LIMIT): Promise<void> {
   await expect(runProcess(main, 1, cpuMsMax)).rejects.toThrow(
     new RegExp(`^process test-1 ${problem} in one callback, at .*watchdog\\.test\\.ts:\\d+`),
   );
@@ -41,18 +44,22 @@ describe("the watchdog", () => {
     const loop = async () => {
       for (;;) await one().then(two);
     };
-    const { stack } = await runProcess(loop).catch((error) => error);
+    const { stack } = await runProcess(loop, 1, NO_CPU_LIMIT).catch((error) => error);
     expect(stack).toMatch(/at first/);
     expect(stack).toMatch(/at second/);
   });
 
   it("counts each callback separately", async () => {
-    const { exit } = await runProcess(async () => {
-      for (let count = 0; count < 1_100_000; count++) {
-        Date.now();
-        if (count % 400_000 === 0) await sleep(1);
-      }
-    });
+    const { exit } = await runProcess(
+      async () => {
+        for (let count = 0; count < 1_100_000; count++) {
+          Date.now();
+          if (count % 400_000 === 0) await sleep(1);
+        }
+      },
+      1,
+      NO_CPU_LIMIT,
+    );
     expect(exit).toEqual({ kind: "exited", code: 0 });
   });
 
