@@ -1,3 +1,4 @@
+import { formatAddress } from "@chronik/common";
 import {
   type Consumer,
   type EachBatchHandler,
@@ -202,7 +203,10 @@ export class KafkaClient {
   /** Creates a connected consumer that is not running yet. */
   async consumer(groupId: string): Promise<Consumer> {
     await this.adoptGroup(groupId);
-    const kafka = await this.#connect();
+    // KafkaJS fails with "Broker not connected" if it bootstraps from a silent node, so it gets only the live ones.
+    const limits = { what: "the live brokers", timeoutMs: COORDINATOR_MS_MAX, signal: this.#options.signal };
+    const { brokers } = await waitFor(limits, () => this.#brokers.metadata([]));
+    const kafka = await this.#connect(brokers.map(formatAddress));
     const consumer = kafka.consumer({ groupId, allowAutoTopicCreation: false, maxWaitTimeInMs: 100 });
     await consumer.connect();
     this.#disconnects.push(() => consumer.disconnect());
