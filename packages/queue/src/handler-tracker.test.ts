@@ -1,6 +1,10 @@
 import v8 from "node:v8";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { HandlerTracker } from "./handler-tracker.ts";
+import type * as Module from "./handler-tracker.ts";
+
+// A copy of the module, because only the first open tracker installs hooks, and an earlier file may have left one open.
+const copy = "./handler-tracker.ts?copy";
+const { HandlerTracker }: typeof Module = await import(copy);
 
 const never = () => new Promise<void>(() => {});
 
@@ -61,7 +65,7 @@ function failingHooks(code: string): object {
   };
 }
 
-function trackerWith(promiseHooks: object | undefined): HandlerTracker {
+function trackerWith(promiseHooks: object | undefined): Module.HandlerTracker {
   vi.spyOn(v8, "promiseHooks", "get").mockReturnValue(promiseHooks as v8.PromiseHooks);
   const tracker = new HandlerTracker(() => {});
   onTestFinished(() => tracker.close());
