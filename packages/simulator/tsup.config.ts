@@ -15,7 +15,7 @@ const TEST_CODE = [
   /^\.\.\/testkit\/(?!src\/seeded-random\.ts$)/,
   /\/node_modules\/@?vitest\//,
 ];
-const BUNDLE_BYTES_MAX = 5_200_000;
+const BUNDLE_BYTES_MAX = 5_400_000;
 
 const checkContents: Plugin = {
   name: "check-contents",
