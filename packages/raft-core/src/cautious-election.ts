@@ -11,8 +11,9 @@ export function setCaution(core: RaftCore, caution: Caution | null): void {
   if (core.vote === NO_NODE && caution.term === core.term) core.setVote(core.id);
 }
 
-/** Returns whether this server's {@link Caution} allows it to vote for a candidate with the given log. */
-export function mayElect({ caution }: RaftCore, { lastTerm, lastIndex }: LogEnd): boolean {
+/** Returns whether this server, which may have lost state, may vote for a candidate with the given log. */
+export function mayElect({ caution, lostIndex }: RaftCore, { lastTerm, lastIndex }: LogEnd): boolean {
+  if (lostIndex > 0) return false;
   if (caution === null) return true;
   const { least } = caution;
   if (least === null) return false;

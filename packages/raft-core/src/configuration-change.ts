@@ -1,11 +1,11 @@
 import {
+  addressOf,
   type Configuration,
   identityOf,
   isJoint,
   isValid,
   isVoter,
   isWitness,
-  type MemberIdentity,
   membersOf,
   sorted,
 } from "./configuration.ts";
@@ -17,7 +17,7 @@ import type { NodeId } from "./entry.ts";
  * - `addVoter`: adds a voter or promotes a learner
  * - `addWitness`: adds a witness; the node must be started with the `witness` option
  * - `addLearner`: adds a learner or demotes a voter
- * - `remove`: removes a member, which then receives no more messages
+ * - `remove`: removes a member, which is notified if it is reachable
  */
 export interface MemberChange {
   readonly kind: "addVoter" | "addWitness" | "addLearner" | "remove";
@@ -27,6 +27,8 @@ export interface MemberChange {
    * identity.
    */
   readonly identity?: string;
+  /** See `MemberAddress`. If omitted, a member keeps its address. */
+  readonly address?: string;
 }
 
 /**
@@ -93,18 +95,19 @@ function applyChanges(configuration: Configuration, changes: readonly MemberChan
   const voters = new Set(configuration.voters);
   const learners = new Set(configuration.learners);
   const witnesses = new Set(configuration.witnesses);
-  const identities = identityMap(configuration);
-  for (const { kind, node, identity } of changes) {
+  const details = detailsOf(configuration);
+  for (const { kind, node, identity, address } of changes) {
     for (const list of [voters, learners, witnesses]) list.delete(node);
-    if (kind === "remove") identities.delete(node);
-    else if (identity !== undefined) identities.set(node, identity);
+    const known = details.get(node);
+    if (kind === "remove") details.delete(node);
+    else details.set(node, { identity: identity ?? known?.identity, address: address ?? known?.address });
     if (kind === "addVoter" || kind === "addWitness") voters.add(node);
     if (kind === "addWitness") witnesses.add(node);
     if (kind === "addLearner") learners.add(node);
   }
   const { votersOutgoing, learnersNext, autoLeave } = configuration;
   const members = { voters: sorted(voters), learners: sorted(learners), witnesses: sorted(witnesses) };
-  return withIdentities({ ...members, votersOutgoing, learnersNext, autoLeave }, identities);
+  return withDetails({ ...members, votersOutgoing, learnersNext, autoLeave }, details);
 }
 
 /** Returns C_new, or undefined if the configuration is not joint. */
@@ -114,7 +117,7 @@ export function leaveJoint(configuration: Configuration): Configuration | undefi
   const learners = sorted(new Set([...configuration.learners, ...configuration.learnersNext]));
   const witnesses = configuration.witnesses.filter((id) => voters.includes(id));
   const alone = { voters, votersOutgoing: [], learners, learnersNext: [], witnesses, autoLeave: false };
-  return withIdentities(alone, identityMap(configuration));
+  return withDetails(alone, detailsOf(configuration));
 }
 
 /** A voter that is being demoted keeps voting in C_old, and becomes a learner when the joint configuration is left. */
@@ -123,22 +126,30 @@ function enterJoint(old: Configuration, target: Configuration, autoLeave: boolea
   const joint = { ...target, votersOutgoing: old.voters, witnesses, autoLeave };
   const learnersNext = target.learners.filter((id) => old.voters.includes(id));
   const learners = target.learners.filter((id) => !isVoter(joint, id));
-  const identities = new Map([...identityMap(old), ...identityMap(target)]);
-  return withIdentities({ ...joint, learners, learnersNext }, identities);
+  return withDetails({ ...joint, learners, learnersNext }, new Map([...detailsOf(old), ...detailsOf(target)]));
 }
 
-function identityMap({ identities }: Configuration): Map<NodeId, string> {
-  return new Map(identities?.map(({ node, identity }) => [node, identity]));
+interface MemberDetails {
+  readonly identity: string | undefined;
+  readonly address: string | undefined;
 }
 
-/** Attaches the identities that belong to members of the configuration. */
-function withIdentities(configuration: Configuration, identities: ReadonlyMap<NodeId, string>): Configuration {
-  const { identities: _, ...members } = configuration;
-  const own = membersOf(configuration).flatMap((node): MemberIdentity[] => {
-    const identity = identities.get(node);
-    return identity === undefined ? [] : [{ node, identity }];
-  });
-  return own.length === 0 ? members : { ...members, identities: own };
+function detailsOf(configuration: Configuration): Map<NodeId, MemberDetails> {
+  return new Map(
+    membersOf(configuration).map((node) => [
+      node,
+      { identity: identityOf(configuration, node), address: addressOf(configuration, node) },
+    ]),
+  );
+}
+
+/** Attaches the identities and addresses that belong to members of the configuration. */
+function withDetails(configuration: Configuration, details: ReadonlyMap<NodeId, MemberDetails>): Configuration {
+  const { identities: _identities, addresses: _addresses, ...members } = configuration;
+  const own = membersOf(configuration).map((node) => ({ node, ...details.get(node) }));
+  const identities = own.flatMap(({ node, identity }) => (identity === undefined ? [] : [{ node, identity }]));
+  const addresses = own.flatMap(({ node, address }) => (address === undefined ? [] : [{ node, address }]));
+  return { ...members, ...(identities.length > 0 && { identities }), ...(addresses.length > 0 && { addresses }) };
 }
 
 function differences(before: readonly NodeId[], after: readonly NodeId[]): number {

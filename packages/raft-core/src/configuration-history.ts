@@ -39,6 +39,11 @@ export class ConfigurationHistory {
     return this.#items[0]!.configuration;
   }
 
+  /** Returns the latest retained configuration that matches. */
+  findLast(matches: (configuration: Configuration) => boolean): Configuration | undefined {
+    return this.#items.filter(({ configuration }) => matches(configuration)).at(-1)?.configuration;
+  }
+
   /** {@link at}, as a snapshot at `index` carries it. */
   encodedAt(index: number): Uint8Array {
     return encodeConfiguration(this.at(index));

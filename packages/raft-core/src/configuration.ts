@@ -23,6 +23,15 @@ export interface Configuration {
   readonly autoLeave: boolean;
   /** The identities of the members that have one, by ascending node id. Absent if there are none. */
   readonly identities?: readonly MemberIdentity[];
+  /** The addresses of the members that have one, by ascending node id. Absent if there are none. */
+  readonly addresses?: readonly MemberAddress[];
+}
+
+/** How the application reaches a member. The group records it and does not interpret it. */
+export interface MemberAddress {
+  readonly node: NodeId;
+  /** 1 to 512 printable ASCII characters, without spaces. */
+  readonly address: string;
 }
 
 /**
@@ -63,6 +72,11 @@ export function isWitness(configuration: Configuration, id: NodeId): boolean {
 /** Returns a member's storage identity, or undefined if it has none or is not a member. */
 export function identityOf({ identities }: Configuration, id: NodeId): string | undefined {
   return identities?.find(({ node }) => node === id)?.identity;
+}
+
+/** Returns a member's address, or undefined if it has none or is not a member. */
+export function addressOf({ addresses }: Configuration, id: NodeId): string | undefined {
+  return addresses?.find(({ node }) => node === id)?.address;
 }
 
 export function isJoint(configuration: Configuration): boolean {
@@ -109,45 +123,45 @@ export function isValid(configuration: Configuration): boolean {
   for (const half of [voters, votersOutgoing]) {
     if (half.filter((id) => witnesses.includes(id)).length * 2 > half.length) return false;
   }
-  if (!hasValidIdentities(configuration)) return false;
+  const { identities, addresses } = configuration;
+  if (!areOfMembers(configuration, identities) || !areOfMembers(configuration, addresses)) return false;
+  if (identities?.some(({ identity }) => typeof identity !== "string" || !IDENTITY.test(identity))) return false;
+  if (addresses?.some(({ address }) => typeof address !== "string" || !ADDRESS.test(address))) return false;
   return isJoint(configuration) || (learnersNext.length === 0 && !autoLeave);
 }
 
-function hasValidIdentities(configuration: Configuration): boolean {
-  const { identities } = configuration;
-  if (identities === undefined) return true;
+/** Whether a list is absent, or not empty and names members in ascending order. */
+function areOfMembers(configuration: Configuration, list: readonly { readonly node: NodeId }[] | undefined): boolean {
+  if (list === undefined) return true;
   const members = membersOf(configuration);
-  return (
-    identities.length > 0 &&
-    identities.every(({ node }, at) => members.includes(node) && (at === 0 || node > identities[at - 1]!.node)) &&
-    identities.every(({ identity }) => IDENTITY.test(identity))
-  );
+  return list.length > 0 && list.every(({ node }, at) => members.includes(node) && node > (list[at - 1]?.node ?? 0));
 }
 
 /**
  * Encodes a configuration. The layout is a version byte, a flags byte (bit 0: auto-leave), and four lists (voters,
  * outgoing, learners, learners next), each a count followed by its ids. Numbers are base-128 varints, least significant
  * group first. Version 2 adds a fifth list, the witnesses. Version 3 also adds the identities: a count, then the node,
- * length and characters of each. The lowest sufficient version is always used, so that older nodes and logs agree on
- * the bytes.
+ * length and characters of each. Version 4 adds the addresses in the same form, after possibly zero identities. The
+ * lowest sufficient version is always used, so that older nodes and logs agree on the bytes.
  */
 export function encodeConfiguration(configuration: Configuration): Uint8Array {
-  const { witnesses, identities, autoLeave } = configuration;
+  const { witnesses, identities, addresses, autoLeave } = configuration;
   const lists = listsOf(configuration);
-  const version = identities !== undefined ? 3 : witnesses.length > 0 ? 2 : 1;
+  const version = addresses !== undefined ? 4 : identities !== undefined ? 3 : witnesses.length > 0 ? 2 : 1;
   const bytes: number[] = [version, autoLeave ? 1 : 0];
   for (const list of version === 1 ? lists : [...lists, witnesses]) {
     pushVarint(bytes, list.length);
     for (const id of list) pushVarint(bytes, id);
   }
-  if (identities !== undefined) pushIdentities(bytes, identities);
+  if (version >= 3) pushTexts(bytes, identities?.map(({ node, identity }) => [node, identity]) ?? []);
+  if (version === 4) pushTexts(bytes, addresses?.map(({ node, address }) => [node, address]) ?? []);
   return Uint8Array.from(bytes);
 }
 
 /** Decodes a configuration. Returns undefined if the bytes are invalid; never throws. */
 export function decodeConfiguration(bytes: Uint8Array): Configuration | undefined {
   const version = bytes[0];
-  if (version === undefined || version < 1 || version > 3) return undefined;
+  if (version === undefined || version < 1 || version > 4) return undefined;
   if (bytes[1] === undefined || bytes[1] > 1) return undefined;
   const cursor = { at: 2 };
   const lists: Ids[] = [];
@@ -159,10 +173,15 @@ export function decodeConfiguration(bytes: Uint8Array): Configuration | undefine
   const [voters = [], votersOutgoing = [], learners = [], learnersNext = [], witnesses = []] = lists;
   // Each configuration has exactly one encoding.
   if (version === 2 && witnesses.length === 0) return undefined;
-  const identities = version === 3 ? readIdentities(bytes, cursor) : undefined;
-  if (version === 3 && identities === undefined) return undefined;
-  const members = { voters, votersOutgoing, learners, learnersNext, witnesses, autoLeave: bytes[1] === 1 };
-  const configuration = identities === undefined ? members : { ...members, identities };
+  const identities = version >= 3 ? readTexts(bytes, cursor) : [];
+  const addresses = version === 4 ? readTexts(bytes, cursor) : [];
+  if (identities === undefined || addresses === undefined) return undefined;
+  if ((version === 3 && identities.length === 0) || (version === 4 && addresses.length === 0)) return undefined;
+  const configuration: Configuration = {
+    ...{ voters, votersOutgoing, learners, learnersNext, witnesses, autoLeave: bytes[1] === 1 },
+    ...(identities.length > 0 && { identities: identities.map(([node, identity]) => ({ node, identity })) }),
+    ...(addresses.length > 0 && { addresses: addresses.map(([node, address]) => ({ node, address })) }),
+  };
   return cursor.at === bytes.length && isValid(configuration) ? configuration : undefined;
 }
 
@@ -172,7 +191,12 @@ interface Cursor {
   at: number;
 }
 
+/** A member's identity or address. */
+type Text = readonly [node: NodeId, text: string];
+
 const IDENTITY = /^[!-~]{1,64}$/;
+const ADDRESS = /^[!-~]{1,512}$/;
+const TEXT_LENGTH_MAX = 512;
 
 /** The lists that every encoding version has. */
 function listsOf(configuration: Configuration): readonly Ids[] {
@@ -187,12 +211,12 @@ function pushVarint(bytes: number[], value: number): void {
   bytes.push(value);
 }
 
-function pushIdentities(bytes: number[], identities: readonly MemberIdentity[]): void {
-  pushVarint(bytes, identities.length);
-  for (const { node, identity } of identities) {
+function pushTexts(bytes: number[], texts: readonly Text[]): void {
+  pushVarint(bytes, texts.length);
+  for (const [node, text] of texts) {
     pushVarint(bytes, node);
-    pushVarint(bytes, identity.length);
-    for (let at = 0; at < identity.length; at++) bytes.push(identity.charCodeAt(at));
+    pushVarint(bytes, text.length);
+    for (let at = 0; at < text.length; at++) bytes.push(text.charCodeAt(at));
   }
 }
 
@@ -208,19 +232,19 @@ function readIds(bytes: Uint8Array, cursor: Cursor): Ids | undefined {
   return ids;
 }
 
-function readIdentities(bytes: Uint8Array, cursor: Cursor): MemberIdentity[] | undefined {
+function readTexts(bytes: Uint8Array, cursor: Cursor): Text[] | undefined {
   const count = readVarint(bytes, cursor);
   if (count === undefined || count > 3 * MEMBERS_MAX) return undefined;
-  const identities: MemberIdentity[] = [];
+  const texts: Text[] = [];
   for (let at = 0; at < count; at++) {
     const node = readVarint(bytes, cursor);
     const length = readVarint(bytes, cursor);
-    if (node === undefined || length === undefined || length > bytes.length - cursor.at) return undefined;
-    const characters = bytes.subarray(cursor.at, cursor.at + length);
-    identities.push({ node, identity: String.fromCharCode(...characters.subarray(0, 65)) });
+    if (node === undefined || length === undefined) return undefined;
+    if (length > Math.min(TEXT_LENGTH_MAX, bytes.length - cursor.at)) return undefined;
+    texts.push([node, String.fromCharCode(...bytes.subarray(cursor.at, cursor.at + length))]);
     cursor.at += length;
   }
-  return identities;
+  return texts;
 }
 
 function readVarint(bytes: Uint8Array, cursor: Cursor): number | undefined {

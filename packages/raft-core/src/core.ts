@@ -12,7 +12,9 @@ import type { Message } from "./message.ts";
 import type { ResolvedOptions } from "./options.ts";
 import { Outbox } from "./outbox.ts";
 import type { SnapshotReceiver } from "./snapshot-receiver.ts";
+import type { ChunkToSend, ChunkToStore } from "./snapshot-transfer.ts";
 import type { ReadResult, Refused, Role } from "./status.ts";
+import { decodeStoredSnapshot } from "./stored-snapshot.ts";
 import { traceAppended, traceConfiguration, traceMessage, traceState } from "./tracer.ts";
 
 /**
@@ -61,6 +63,12 @@ export class RaftCore {
   /** Additional voting restrictions, or null. See {@link Caution}. */
   caution: Caution | null = null;
 
+  /** An entry that this server acknowledged and then lost, or 0. See `lost-state.ts`. */
+  lostIndex = 0;
+
+  /** Chunks of stored snapshots for the next Ready. */
+  chunksToSend: ChunkToSend[] = [];
+  chunkToStore: ChunkToStore | undefined;
   /** The snapshot being received in chunks. */
   receiver: SnapshotReceiver | undefined;
   /** A snapshot waiting to be restored into the state machine. */
@@ -80,6 +88,7 @@ export class RaftCore {
     this.term = hardState.term;
     this.vote = hardState.vote;
     const snapshot = options.log.snapshot();
+    if (snapshot !== undefined && options.storedSnapshots) decodeStoredSnapshot(snapshot);
     // A node that is still in term 0 has made no promise.
     this.promisedTicks = options.lease !== undefined && hardState.term > 0 ? options.electionTimeoutTicks : 0;
     this.commit = Math.max(hardState.commit, snapshot?.index ?? 0);
@@ -198,7 +207,10 @@ export class RaftCore {
     invariant(entries.at(-1)!.term <= this.term, "no entry is of a future term");
     if (entries[0]!.index <= this.log.lastIndex) this.outbox.retract(entries[0]!.index);
     this.log.append(entries);
-    if (this.history.append(entries)) this.leading?.track(this.configuration, this.log.lastIndex + 1, this.options);
+    const before = this.configuration;
+    if (!this.history.append(entries)) return;
+    const change = { index: this.history.latestIndex, before };
+    this.leading?.track(this.configuration, this.log.lastIndex + 1, this.options, change);
   }
 
   resetElectionElapsed(): void {
@@ -222,6 +234,7 @@ export class RaftCore {
       this.readResults.push({ ok: false, readId, reason: "leadershipLost" });
     }
     this.leading = undefined;
+    this.chunksToSend = [];
     this.receiver = undefined;
     this.leader = NO_NODE;
     this.votes = new Map();

@@ -6,13 +6,17 @@
  * - `RAFT_INVARIANT_BROKEN`: a bug in this package or in a port; the node must stop
  * - `RAFT_STORAGE_FAILED`: a write to stable storage failed, which is fatal
  * - `RAFT_STATE_MACHINE_FAILED`: the state machine threw
+ * - `RAFT_SNAPSHOT_FAILED`: a snapshot could not be taken, sent, received or removed; the node continues
+ * - `RAFT_STATE_LOST`: this voter's storage lacks entries that it had acknowledged; the node must be replaced
  */
 export type RaftErrorCode =
   | "RAFT_OPTIONS_INVALID"
   | "RAFT_LOG_INVALID"
   | "RAFT_INVARIANT_BROKEN"
   | "RAFT_STORAGE_FAILED"
-  | "RAFT_STATE_MACHINE_FAILED";
+  | "RAFT_STATE_MACHINE_FAILED"
+  | "RAFT_SNAPSHOT_FAILED"
+  | "RAFT_STATE_LOST";
 
 /** The only error class of this package. Retrying never helps, so `retriable` is false. */
 export class RaftError extends Error {

@@ -1,5 +1,6 @@
 import type { RaftCore } from "./core.ts";
 import type { Entry } from "./entry.ts";
+import { noticeLostState, resolveLostState } from "./lost-state.ts";
 import type { AppendRequest, HeartbeatRequest } from "./message.ts";
 import { mayHold } from "./witness.ts";
 
@@ -35,12 +36,12 @@ export function handleAppendRequest(core: RaftCore, message: AppendRequest): voi
   const lastNew = message.prevLogIndex + message.entries.length;
   // Commit only the prefix that is known to match: the log may have a tail that the leader does not have.
   core.commitTo(Math.min(message.leaderCommit, lastNew));
+  if (core.lostIndex > 0) resolveLostState(core, message.leaderCommit);
   accept(core, message, lastNew);
 }
 
 export function handleHeartbeatRequest(core: RaftCore, message: HeartbeatRequest): void {
-  // The leader believes that this log is longer than it is. Storage has lost data, so the log cannot be trusted.
-  if (message.leaderCommit > core.log.lastIndex) core.refused.conflicting++;
+  if (message.leaderCommit > core.log.lastIndex) noticeLostState(core, message.leaderCommit);
   else core.commitTo(message.leaderCommit);
   core.send({
     kind: "heartbeatResponse",

@@ -1,10 +1,12 @@
 export type { Caution, LogEnd } from "./caution.ts";
 export {
+  addressOf,
   type Configuration,
   decodeConfiguration,
   encodeConfiguration,
   identityOf,
   isVoter,
+  type MemberAddress,
   type MemberIdentity,
   membersOf,
 } from "./configuration.ts";
@@ -13,10 +15,11 @@ export { type Entry, type EntryKind, type HardState, NO_NODE, type NodeId, type 
 export { RaftError, type RaftErrorCode } from "./error.ts";
 export type { TransferResult } from "./leadership-transfer.ts";
 export { LogMirror } from "./log-mirror.ts";
-export type { MembershipRefusal, MembershipResult } from "./membership.ts";
+export type { MembershipOptions, MembershipRefusal, MembershipResult } from "./membership.ts";
 export { MemoryLog } from "./memory-log.ts";
 export type * from "./message.ts";
-export { MessageLoop, type MessageLoopOptions } from "./message-loop.ts";
+export { MessageLoop } from "./message-loop.ts";
+export type { MessageLoopOptions } from "./message-loop-options.ts";
 export type { LeaseOptions, RaftOptions } from "./options.ts";
 export type * from "./ports.ts";
 export type { ProgressState } from "./progress.ts";
@@ -30,6 +33,8 @@ export {
   type RecoveryResult,
   unsafelyRecoverQuorum,
 } from "./recovery.ts";
+export type { ChunkToSend } from "./snapshot-transfer.ts";
+export type { SnapshotCallback } from "./snapshots.ts";
 export type {
   BasicStatus,
   Leadership,
@@ -41,6 +46,12 @@ export type {
   Role,
   Status,
 } from "./status.ts";
+export {
+  decodeStoredSnapshot,
+  encodeStoredSnapshot,
+  type SnapshotChunk,
+  type StoredSnapshot,
+} from "./stored-snapshot.ts";
 export { inspectSurvivor, type RankedSurvivor, rankSurvivors, type Survivor } from "./survivors.ts";
 export * from "./trace.ts";
 export type { ReadCallback, ReadOutcome } from "./waiting-reads.ts";

@@ -1,5 +1,5 @@
 import type { Configuration } from "./configuration.ts";
-import { membersOf } from "./configuration.ts";
+import { isWitness, membersOf } from "./configuration.ts";
 import { NO_NODE, type NodeId } from "./entry.ts";
 import type { ResolvedOptions } from "./options.ts";
 import { Progress } from "./progress.ts";
@@ -12,7 +12,7 @@ import { ReadQueue } from "./read-queue.ts";
 export class Leading {
   /** Index of the entry appended on election. Committing it also commits all earlier entries (section 5.4.2). */
   readonly noopIndex: number;
-  /** Every other member, by ascending id. */
+  /** Every other member, by ascending id, followed by the departing nodes. */
   progress = new Map<NodeId, Progress>();
   readonly reads: ReadQueue;
   /** Bytes of commands of this term that are not committed. */
@@ -29,16 +29,39 @@ export class Leading {
   }
 
   /**
-   * Tracks exactly the members of `configuration`. A new member counts as recently active, so it has time to respond.
+   * Tracks the members of `configuration`, and keeps those that it removes as departing. A new member counts as
+   * recently active, so it has time to respond.
+   *
+   * @param change The index of `configuration` and the configuration before it. Absent at the start of a term.
    */
-  track(configuration: Configuration, next: number, options: ResolvedOptions): void {
+  track(configuration: Configuration, next: number, options: ResolvedOptions, change?: Removal): void {
     const { inflightCountMax, inflightBytesMax } = options;
     const progress = new Map<NodeId, Progress>();
     for (const id of membersOf(configuration)) {
       if (id === options.id) continue;
-      progress.set(id, this.progress.get(id) ?? new Progress({ next, inflightCountMax, inflightBytesMax }));
+      // A node that is added again may have new storage.
+      const known = this.progress.get(id)?.departure === undefined ? this.progress.get(id) : undefined;
+      progress.set(id, known ?? new Progress({ next, inflightCountMax, inflightBytesMax }));
+    }
+    if (!progress.has(this.transferee)) this.transferee = NO_NODE;
+    for (const [id, removed] of this.progress) {
+      if (progress.has(id) || removed.state === "snapshot" || change === undefined) continue;
+      removed.departure ??= { index: change.index, witness: isWitness(change.before, id) };
+      progress.set(id, removed);
     }
     this.progress = progress;
-    if (!progress.has(this.transferee)) this.transferee = NO_NODE;
   }
+
+  /** Tracks a node that is no longer a member. See `departure.ts`. */
+  trackRemoved(id: NodeId, { index, before }: Removal, next: number, options: ResolvedOptions): void {
+    const { inflightCountMax, inflightBytesMax } = options;
+    const progress = new Progress({ next, inflightCountMax, inflightBytesMax });
+    progress.departure = { index, witness: isWitness(before, id) };
+    this.progress.set(id, progress);
+  }
+}
+
+interface Removal {
+  readonly index: number;
+  readonly before: Configuration;
 }

@@ -11,6 +11,7 @@ import {
 import type { RaftCore } from "./core.ts";
 import { NO_NODE, type NodeId } from "./entry.ts";
 import type { Leading } from "./leading.ts";
+import { quorumActive } from "./quorum.ts";
 import { replicate } from "./replication.ts";
 
 /*
@@ -41,15 +42,24 @@ export type MembershipRefusal =
   | "witness"
   /** A member's identity would change. Its removal must be committed first. */
   | "identity"
+  /** The voters that have recently responded would not be a majority, so the group would stop committing. */
+  | "noQuorum"
   /** A leadership transfer is in progress. */
   | "transferring"
   /** The message loop has stopped. */
   | "stopped";
 
+/** Options of a membership change. */
+export interface MembershipOptions {
+  /** Accepts a change that would be rejected with `noQuorum`. The group stops until enough new voters respond. */
+  readonly force?: boolean;
+}
+
 export function changeMembership(
   core: RaftCore,
   changes: readonly MemberChange[],
   transition: Transition,
+  options: MembershipOptions | undefined,
 ): MembershipResult {
   if (!areWellFormed(changes)) return { ok: false, reason: "invalid" };
   const reason = rejectionReason(core);
@@ -57,7 +67,11 @@ export function changeMembership(
   if (isJoint(core.configuration)) return { ok: false, reason: "joint" };
   if (changesWitnessRole(core.configuration, changes)) return { ok: false, reason: "witness" };
   if (changesIdentity(core.configuration, changes)) return { ok: false, reason: "identity" };
-  return append(core, changeConfiguration(core.configuration, changes, transition));
+  const next = changeConfiguration(core.configuration, changes, transition);
+  if (next !== undefined && options?.force !== true && !hasReachableQuorum(core, next)) {
+    return { ok: false, reason: "noQuorum" };
+  }
+  return append(core, next);
 }
 
 export function leaveJointMembership(core: RaftCore): MembershipResult {
@@ -91,6 +105,19 @@ function rejectionReason(core: RaftCore): MembershipRefusal | undefined {
   if (core.leading.transferee !== NO_NODE) return "transferring";
   if (!core.committedInTerm) return "notReady";
   return core.history.latestIndex > core.commit ? "pending" : undefined;
+}
+
+/**
+ * A configuration takes effect before it is committed. Without a majority for it, the leader could commit nothing more,
+ * not even a change that takes it back.
+ */
+function hasReachableQuorum(core: RaftCore, configuration: Configuration): boolean {
+  return quorumActive(configuration, (id) => {
+    if (id === core.id) return true;
+    const progress = core.leading?.progress.get(id);
+    if (progress === undefined || progress.departure !== undefined) return false;
+    return progress.hasResponded && progress.ticksSinceContact < core.options.electionTimeoutTicks;
+  });
 }
 
 function append(core: RaftCore, configuration: Configuration | undefined): MembershipResult {

@@ -87,18 +87,33 @@ const step = fc.oneof(
   { weight: 1, arbitrary: fc.constant("propose" as const) },
 );
 
-test.each([false, true])("no message makes a server throw or lowers its term or commit; witness: %s", (witness) => {
+test.each([
+  { witness: false, toleratesLostState: true },
+  { witness: true, toleratesLostState: true },
+  { witness: false, toleratesLostState: false },
+])("no message lowers a server's term or commit, or throws unless it shows lost state: %j", (options) => {
+  const { witness, toleratesLostState } = options;
   fc.assert(
     fc.property(fc.array(step, { maxLength: 80 }), (steps) => {
       const log = new MemoryLog();
-      const kind = { witness, witnesses: witness ? [1] : [] };
+      const kind = { ...options, witnesses: witness ? [1] : [] };
       const node = new RawNode({ id: 1, voters: [1, 2, 3], ...kind, random: { below: () => 0 }, log });
       let before = node.status();
       for (const what of steps) {
         if (what === "tick") for (let tick = 0; tick < 11; tick++) node.tick();
         else if (what === "campaign") node.campaign();
         else if (what === "propose") node.propose([new Uint8Array(1)]);
-        else node.step(what as Message);
+        else {
+          const message = what as Message;
+          try {
+            node.step(message);
+          } catch (error) {
+            const isBeyondLog = message.kind === "heartbeatRequest" && message.leaderCommit > before.lastIndex;
+            if (toleratesLostState || !isBeyondLog) throw error;
+            expect(error).toMatchObject({ code: "RAFT_STATE_LOST" });
+            return;
+          }
+        }
         while (node.hasReady()) {
           const ready = node.ready();
           if (ready.write !== undefined) log.append(ready.write, () => {});
@@ -120,7 +135,8 @@ test.each([false, true])("no message makes a server throw or lowers its term or 
 });
 
 test("rejected messages are counted by reason", () => {
-  const node = new RawNode({ id: 1, voters: [1, 2, 3], random: { below: () => 0 }, log: new MemoryLog() });
+  const options = { id: 1, voters: [1, 2, 3], toleratesLostState: true };
+  const node = new RawNode({ ...options, random: { below: () => 0 }, log: new MemoryLog() });
   node.step({ kind: "timeoutNowRequest", from: 2, to: 3, term: 1 });
   node.step({ kind: "timeoutNowRequest", from: 1, to: 1, term: 1 });
   node.step({ kind: "timeoutNowRequest", from: 2, to: 1, term: -1 });

@@ -1,40 +1,21 @@
+import { Applier } from "./applier.ts";
 import type { Caution } from "./caution.ts";
-import { type Configuration, isVoter } from "./configuration.ts";
+import { isVoter } from "./configuration.ts";
 import type { MemberChange, Transition } from "./configuration-change.ts";
-import { NO_DATA, type NodeId } from "./entry.ts";
+import type { NodeId } from "./entry.ts";
 import { invariant, RaftError } from "./error.ts";
 import type { TransferResult } from "./leadership-transfer.ts";
-import type { MembershipResult } from "./membership.ts";
+import type { MembershipOptions, MembershipResult } from "./membership.ts";
 import type { Message } from "./message.ts";
-import type { RaftOptions } from "./options.ts";
-import type { RaftLog, RaftNetwork, StateMachine } from "./ports.ts";
+import { checkSnapshotSupport, type MessageLoopOptions, stateMachineOf } from "./message-loop-options.ts";
+import { OwnedBytes, ownMessage } from "./owned-bytes.ts";
+import type { LogWrite } from "./ports.ts";
 import { requireCommands } from "./propose.ts";
 import { RawNode, type Ready } from "./raw-node.ts";
 import type { ReadIndexRefusal } from "./read-index.ts";
-import type { BasicStatus, Leadership, ProposeResult, ReadResult, Status } from "./status.ts";
+import { type SnapshotCallback, Snapshots } from "./snapshots.ts";
+import type { BasicStatus, ProposeResult, ReadResult, Status } from "./status.ts";
 import { type ReadCallback, WaitingReads } from "./waiting-reads.ts";
-
-/** The node options, ports and callbacks of a {@link MessageLoop}. */
-export interface MessageLoopOptions {
-  readonly node: Omit<RaftOptions, "log">;
-  readonly log: RaftLog;
-  readonly network: RaftNetwork;
-  /** Required, except on a witness, which must not have one. */
-  readonly stateMachine?: StateMachine;
-  /** Number of applied entries between snapshots, if the state machine supports them. Default 10,000. */
-  readonly snapshotIntervalEntries?: number;
-  /** Number of entries retained before a snapshot, for followers that lag slightly. Default 1,000. */
-  readonly snapshotKeepEntries?: number;
-  /** Called when role, term, leader or readiness changes, after the resulting messages are sent and entries applied. */
-  readonly onLeadership?: (leadership: Leadership) => void;
-  /** Called when a new configuration takes effect. It is final only once the entry at `index` is applied. */
-  readonly onConfiguration?: (configuration: Configuration, index: number) => void;
-  /**
-   * Called once if storage or the state machine fails or an invariant is broken. The loop has then stopped: it no
-   * longer sends, applies or acknowledges anything.
-   */
-  readonly onFailure?: (error: RaftError) => void;
-}
 
 /**
  * Drives a {@link RawNode} over its ports. It processes every input immediately and has no timers: the application
@@ -48,40 +29,27 @@ export interface MessageLoopOptions {
  */
 export class MessageLoop {
   readonly #options: MessageLoopOptions;
-  readonly #stateMachine: StateMachine;
   readonly #node: RawNode;
   readonly #reads = new WaitingReads();
-  readonly #snapshotIntervalEntries: number;
-  readonly #snapshotKeepEntries: number;
+  readonly #bytes = new OwnedBytes();
+  readonly #applier: Applier;
+  readonly #snapshots: Snapshots;
   #state: "created" | "running" | "stopped" = "created";
+  #failure: RaftError | undefined;
   /** True while a caller further up the stack is responsible for processing Readys. */
   #draining = false;
-  #applied = 0;
-  #snapshotIndex: number;
-  #snapshotState: "none" | "preparing" | "prepared" = "none";
 
   /** @throws {RaftError} `RAFT_OPTIONS_INVALID`, or `RAFT_LOG_INVALID` if the log is inconsistent */
   constructor(options: MessageLoopOptions) {
-    const { log } = options;
+    const { log, snapshotStore } = options;
     const stateMachine = stateMachineOf(options);
-    const snapshots = [stateMachine.snapshot, stateMachine.restore].filter((method) => method !== undefined).length;
-    if (snapshots === 1)
-      throw new RaftError(
-        "RAFT_OPTIONS_INVALID",
-        "the state machine must implement both snapshot and restore, or neither",
-      );
-    if (snapshots === 0 && log.snapshot() !== undefined) {
-      throw new RaftError(
-        "RAFT_OPTIONS_INVALID",
-        "the log begins with a snapshot that the state machine cannot restore",
-      );
-    }
+    checkSnapshotSupport(options, stateMachine);
     this.#options = options;
-    this.#stateMachine = stateMachine;
-    this.#node = new RawNode({ ...options.node, log });
-    this.#snapshotIntervalEntries = options.snapshotIntervalEntries ?? 10_000;
-    this.#snapshotKeepEntries = options.snapshotKeepEntries ?? 1_000;
-    this.#snapshotIndex = log.snapshot()?.index ?? 0;
+    this.#node = new RawNode({ ...options.node, log, storedSnapshots: snapshotStore !== undefined });
+    const host = { isRunning: () => this.running, resume: (action: () => void) => this.#resume(action) };
+    const onApplied = (index: number) => this.#onApplied(index);
+    this.#applier = new Applier({ ...host, stateMachine, snapshotStore, bytes: this.#bytes, onApplied });
+    this.#snapshots = new Snapshots({ ...host, options, stateMachine, node: this.#node, applier: this.#applier });
   }
 
   /**
@@ -99,7 +67,11 @@ export class MessageLoop {
 
   /** Advances the logical clock by one tick. Call it at regular intervals; a late tick only delays elections. */
   tick(): void {
-    if (this.#state === "running") this.#guard(() => this.#node.tick());
+    if (this.#state !== "running") return;
+    this.#guard(() => {
+      this.#node.tick();
+      this.#snapshots.removeUnused();
+    });
   }
 
   /** See {@link RawNode.quietTicks}. */
@@ -107,20 +79,20 @@ export class MessageLoop {
     return this.#node.quietTicks();
   }
 
-  /** Processes a message from a peer. The message may be malformed. */
+  /** Processes a message from a peer. The message may be malformed. Its bytes are copied. */
   step(message: Message): void {
-    if (this.#state === "running") this.#guard(() => this.#node.step(message));
+    if (this.#state === "running") this.#guard(() => this.#node.step(ownMessage(message)));
   }
 
   /**
-   * Proposes one or more commands, which are retained without copying. They are accepted all together or not at all. A
-   * command is known to be committed only when it is applied, which may never happen if leadership is lost.
+   * Proposes one or more commands, which are copied. They are accepted all together or not at all. A command is known to
+   * be committed only when it is applied, which may never happen if leadership is lost.
    *
    * @throws TypeError unless `data` is a non-empty array of byte arrays. The loop keeps running.
    */
   propose(data: readonly Uint8Array[]): ProposeResult {
     requireCommands(data);
-    return this.#call(() => this.#node.propose(data));
+    return this.#call(() => this.#node.propose(data.map((command) => this.#bytes.take(command))));
   }
 
   /**
@@ -139,8 +111,22 @@ export class MessageLoop {
   }
 
   /** As {@link RawNode.changeMembership}. */
-  changeMembership(changes: readonly MemberChange[], transition: Transition = "auto"): MembershipResult {
-    return this.#call(() => this.#node.changeMembership(changes, transition));
+  changeMembership(
+    changes: readonly MemberChange[],
+    transition: Transition = "auto",
+    options?: MembershipOptions,
+  ): MembershipResult {
+    return this.#call(() => this.#node.changeMembership(changes, transition, options));
+  }
+
+  /**
+   * Takes a snapshot that covers everything applied so far, unless there is one. The callback runs exactly once, when
+   * the log has been given the snapshot or the attempt has failed.
+   */
+  takeSnapshot(callback?: SnapshotCallback): void {
+    this.#snapshots.request(callback);
+    this.#resume(() => this.#snapshots.takeIfDue());
+    if (this.#state !== "running") this.#snapshots.stop();
   }
 
   /** As {@link RawNode.leaveJoint}. */
@@ -208,11 +194,22 @@ export class MessageLoop {
     if (this.#state === "stopped") return;
     this.#state = "stopped";
     this.#reads.rejectAll("stopped");
+    this.#snapshots.stop();
   }
 
   /** Between {@link start} and {@link stop} or a failure. */
   get running(): boolean {
     return this.#state === "running";
+  }
+
+  /** The error that stopped the loop, if any. */
+  get failure(): RaftError | undefined {
+    return this.#failure;
+  }
+
+  /** The last error of a snapshot, until a snapshot has been taken or received. */
+  get snapshotError(): RaftError | undefined {
+    return this.#snapshots.error;
   }
 
   /** See {@link RawNode.basicStatus}. Also works after the loop has stopped. */
@@ -247,6 +244,11 @@ export class MessageLoop {
     }
   }
 
+  /** Continues after asynchronous work. No further entry is applied until `action` returns. */
+  #resume(action: () => void): void {
+    if (this.#state === "running") this.batch(() => this.#guard(action));
+  }
+
   #drain(): void {
     if (this.#draining) return;
     this.#draining = true;
@@ -258,14 +260,15 @@ export class MessageLoop {
   }
 
   #process(ready: Ready): void {
-    if (ready.write !== undefined) {
-      this.#options.log.append(ready.write, (error) => this.#written(ready.seq, error));
-    }
+    const { write, seq } = ready;
+    if (write !== undefined) this.#options.log.append(write, (error) => this.#written(seq, write, error));
     for (const message of ready.messages) {
       if (this.#state !== "running") return;
       this.#options.network.send(message);
     }
-    this.#apply(ready);
+    if (this.#state !== "running") return;
+    this.#snapshots.transfer(ready);
+    this.#applier.apply(ready);
     this.#completeReads(ready.reads);
     if (ready.configuration !== undefined && this.#state === "running") {
       this.#options.onConfiguration?.(ready.configuration.configuration, ready.configuration.index);
@@ -273,80 +276,38 @@ export class MessageLoop {
     if (ready.leadership !== undefined && this.#state === "running") this.#options.onLeadership?.(ready.leadership);
   }
 
-  #written(seq: number, error: Error | null): void {
+  #written(seq: number, { compaction }: LogWrite, error: Error | null): void {
     if (this.#state !== "running") return;
-    if (error !== null) this.#fail(new RaftError("RAFT_STORAGE_FAILED", "a write to the log failed", error));
-    else this.#guard(() => this.#node.appended(seq));
+    if (error !== null) {
+      this.#fail(new RaftError("RAFT_STORAGE_FAILED", "a write to the log failed", error));
+      return;
+    }
+    this.#guard(() => {
+      this.#node.appended(seq);
+      if (compaction !== undefined) this.#snapshots.onDurable(compaction.snapshot);
+    });
   }
 
-  #apply({ restore, committed }: Ready): void {
-    const stateMachine = this.#stateMachine;
-    if (this.#state === "running") {
-      const applied = restore?.index ?? this.#applied;
-      invariant(applied >= this.#applied, "a snapshot never takes the state machine back");
-      invariant(committed.length === 0 || committed[0]!.index === applied + 1, "entries are applied in log order");
-    }
-    try {
-      if (restore !== undefined && this.#state === "running") {
-        if (stateMachine.restore === undefined) throw new Error("a snapshot arrived that cannot be restored");
-        stateMachine.restore(restore.data);
-        this.#applied = restore.index;
-        this.#snapshotIndex = restore.index;
-      }
-      for (const entry of committed) {
-        if (this.#state !== "running") return;
-        if (entry.kind === "command") stateMachine.apply(entry);
-        this.#applied = entry.index;
-      }
-    } catch (error) {
-      throw new RaftError("RAFT_STATE_MACHINE_FAILED", "the state machine failed", error);
-    }
-    if (restore === undefined && committed.length === 0) return;
-    this.#node.applied(this.#applied);
-    this.#reads.applied(this.#applied);
-    this.#takeSnapshot();
-  }
-
-  #takeSnapshot(): void {
-    const stateMachine = this.#stateMachine;
-    if (this.#state !== "running" || stateMachine.snapshot === undefined) return;
-    if (this.#applied - this.#snapshotIndex < this.#snapshotIntervalEntries) return;
-    if (this.#snapshotState === "none" && stateMachine.prepareSnapshot !== undefined) {
-      this.#snapshotState = "preparing";
-      stateMachine.prepareSnapshot(() => {
-        this.#snapshotState = "prepared";
-      });
-    }
-    if (this.#snapshotState === "preparing") return;
-    this.#snapshotState = "none";
-    const data = stateMachine.snapshot();
-    if (this.#node.compact(data, Math.max(1, this.#applied + 1 - this.#snapshotKeepEntries))) {
-      this.#snapshotIndex = this.#applied;
-    }
+  /** Called when the state machine is idle, and has everything up to `index`. */
+  #onApplied(index: number): void {
+    this.#node.applied(index);
+    this.#reads.applied(index);
+    this.#snapshots.takeIfDue();
   }
 
   #completeReads(results: readonly ReadResult[]): void {
+    // In the middle of an asynchronous command or restore, the state machine cannot be read.
+    const readable = this.#applier.isBusy ? -1 : this.#applier.applied;
     for (const result of results) {
-      if (result.ok) this.#reads.confirm(result.readId, result.readIndex, this.#applied);
+      if (result.ok) this.#reads.confirm(result.readId, result.readIndex, readable);
       else this.#reads.reject(result.readId, result.reason);
     }
   }
 
   #fail(error: RaftError): void {
     if (this.#state === "stopped") return;
+    this.#failure = error;
     this.stop();
     this.#options.onFailure?.(error);
   }
-}
-
-/** A witness applies nothing; it only compacts its log. */
-const WITNESS_STATE_MACHINE: StateMachine = { apply: () => {}, snapshot: () => NO_DATA, restore: () => {} };
-
-function stateMachineOf({ node, stateMachine }: MessageLoopOptions): StateMachine {
-  if (node.witness === true) {
-    if (stateMachine === undefined) return WITNESS_STATE_MACHINE;
-    throw new RaftError("RAFT_OPTIONS_INVALID", "a witness has no state machine");
-  }
-  if (stateMachine !== undefined) return stateMachine;
-  throw new RaftError("RAFT_OPTIONS_INVALID", "stateMachine is required unless the node is a witness");
 }

@@ -51,6 +51,21 @@ export interface RaftOptions {
   readonly snapshotChunkBytes?: number;
   /** The largest snapshot that is accepted from a leader. Default 1 GiB. */
   readonly snapshotBytesMax?: number;
+  /**
+   * Maximum memory of the entries that a leader keeps through a compaction, because a follower needs them after the
+   * snapshot that it is being sent. Default 128 MiB.
+   */
+  readonly catchUpBytesMax?: number;
+  /**
+   * Keeps the bytes of snapshots outside the log, which holds a `StoredSnapshot` instead. A `MessageLoop` sets it if it
+   * has a `snapshotStore`. Fixed for the lifetime of the storage. Default false.
+   */
+  readonly storedSnapshots?: boolean;
+  /**
+   * Keeps a voter running that has lost acknowledged entries, instead of failing with `RAFT_STATE_LOST`. The
+   * application must then keep it from voting, with storage identities and `setCaution`. Default false.
+   */
+  readonly toleratesLostState?: boolean;
   /** Maximum number of in-flight writes. Further entries accumulate for the next write. Default 64. */
   readonly outstandingWritesMax?: number;
   /** Maximum number of messages waiting for stable storage. Beyond it, the oldest are dropped. Default 4096. */
@@ -94,6 +109,7 @@ const DEFAULTS = {
   inflightBytesMax: 16 * MIB,
   snapshotChunkBytes: MIB,
   snapshotBytesMax: KIB * MIB,
+  catchUpBytesMax: 128 * MIB,
   outstandingWritesMax: 64,
   withheldMessagesMax: 4096,
   pendingReadsMax: 4096,
@@ -104,6 +120,7 @@ const NUMBERS = Object.keys(DEFAULTS) as readonly (keyof typeof DEFAULTS)[];
 /** @throws {RaftError} `RAFT_OPTIONS_INVALID` */
 export function resolveOptions(options: RaftOptions): ResolvedOptions {
   const { voters, learners, witnesses, lease, trace, id, log, random, witness = false } = options;
+  const { storedSnapshots = false, toleratesLostState = false } = options;
   if (!Number.isSafeInteger(id) || id <= 0) throw invalid(`id ${id} is not a positive integer`);
   const joins = voters.length === 0 && !learners?.length && !witnesses?.length;
   if (!joins && configurationOf({ voters, learners: learners ?? [] }) === undefined) {
@@ -114,7 +131,18 @@ export function resolveOptions(options: RaftOptions): ResolvedOptions {
     : configurationOf({ voters, learners: learners ?? [], witnesses: witnesses ?? [] });
   if (initial === undefined) throw invalid(`witnesses [${witnesses}] must be at most half of the voters [${voters}]`);
   // The spread comes last because V8 is slow to build a literal with properties after a spread.
-  const resolved = { id, log, random, witness, initial, lease, trace, ...DEFAULTS };
+  const resolved = {
+    id,
+    log,
+    random,
+    witness,
+    storedSnapshots,
+    toleratesLostState,
+    initial,
+    lease,
+    trace,
+    ...DEFAULTS,
+  };
   for (const name of NUMBERS) {
     const value = options[name];
     if (value === undefined) continue;
@@ -125,6 +153,7 @@ export function resolveOptions(options: RaftOptions): ResolvedOptions {
   }
   if (resolved.heartbeatTicks >= resolved.electionTimeoutTicks)
     throw invalid("heartbeatTicks must be less than electionTimeoutTicks");
+  if (witness && storedSnapshots) throw invalid("a witness stores no snapshots");
   if (lease !== undefined && !(lease.durationMs > 0)) throw invalid("lease.durationMs must be positive");
   return resolved;
 }

@@ -1,5 +1,6 @@
 import type { Entry, HardState, Snapshot } from "./entry.ts";
 import type { Message } from "./message.ts";
+import type { SnapshotChunk, StoredSnapshot } from "./stored-snapshot.ts";
 import type { TraceEvent } from "./trace.ts";
 
 /**
@@ -59,7 +60,10 @@ export interface RaftNetwork {
 
 /** The application's state machine. Commands are applied in log order, each once per process incarnation. */
 export interface StateMachine {
-  /** Applies a command. Throwing stops the message loop permanently, because replicas must not diverge. */
+  /**
+   * Applies a command. If it returns a promise, later commands, reads and snapshots wait for it. Throwing or rejecting
+   * stops the message loop permanently, because replicas must not diverge.
+   */
   apply(entry: Entry): void;
   /**
    * Does the slow part of {@link snapshot} in advance. Entries are still applied meanwhile. The snapshot is taken with
@@ -68,11 +72,34 @@ export interface StateMachine {
   prepareSnapshot?(done: () => void): void;
   /**
    * Serializes everything applied so far. Implement both this and {@link restore}, or neither, in which case the log is
-   * never compacted.
+   * never compacted. If it throws, the error goes to `onSnapshotError` and the log stays uncompacted until the next try.
    */
   snapshot?(): Uint8Array;
-  /** Replaces all state with the bytes that some replica's {@link snapshot} returned. */
+  /** Replaces all state with the bytes that some replica's {@link snapshot} returned. It may return a promise. */
   restore?(data: Uint8Array): void;
+}
+
+/**
+ * Keeps snapshots outside the log, so that none has to fit in memory. It takes the place of the state machine's
+ * `snapshot` and `restore`. Before the loop starts, remove every snapshot except the one that the log refers to.
+ */
+export interface SnapshotStore {
+  /**
+   * Captures the state now, and resolves once the snapshot is durable. Commands are applied meanwhile. Only one
+   * snapshot is taken at a time.
+   */
+  take(): PromiseLike<StoredSnapshot>;
+  /** Replaces all state with a snapshot. It may be called while a snapshot is being taken. A failure stops the loop. */
+  restore(snapshot: StoredSnapshot): PromiseLike<void>;
+  /** Returns exactly these bytes of a snapshot. */
+  read(snapshot: StoredSnapshot, offset: number, sizeBytes: number): PromiseLike<Uint8Array>;
+  /**
+   * Writes the next chunk of the leader's snapshot. A chunk at offset 0 replaces an unfinished snapshot. After the last
+   * chunk, it resolves to the snapshot once that is durable. Only one chunk is written at a time.
+   */
+  receive(chunk: SnapshotChunk): PromiseLike<StoredSnapshot | undefined>;
+  /** Deletes a snapshot that is no longer needed. */
+  remove(snapshot: StoredSnapshot): PromiseLike<void>;
 }
 
 /** Uniform numbers for election timeouts. Injected, so that a run can be replayed from its seed. */

@@ -1,6 +1,7 @@
 import type { Snapshot } from "./entry.ts";
 import { invariant } from "./error.ts";
 import { Inflights } from "./inflights.ts";
+import type { StoredSnapshot } from "./stored-snapshot.ts";
 
 /**
  * The leader's replication state for one follower.
@@ -14,10 +15,25 @@ export type ProgressState = "probe" | "replicate" | "snapshot";
 /** A snapshot transfer to one follower. */
 export interface Transfer {
   readonly snapshot: Snapshot;
+  /** Set if the bytes to send are in a snapshot store. */
+  readonly stored: StoredSnapshot | undefined;
   /** Number of bytes that the follower has acknowledged. */
   offset: number;
   /** A chunk is in flight. */
   waiting: boolean;
+  /** Ticks since that chunk was sent. */
+  waitedTicks: number;
+  /** The last heartbeat round before that chunk. */
+  sentInRound: number;
+  /** The store has failed to read a chunk. */
+  isUnreadable: boolean;
+}
+
+/** The removal of a node that has not learned of it yet. See `departure.ts`. */
+export interface Departure {
+  /** Index of a configuration without the node. */
+  readonly index: number;
+  readonly witness: boolean;
 }
 
 /**
@@ -36,7 +52,12 @@ export class Progress {
   ticksSinceContact = 0;
   /** The last heartbeat round that the follower acknowledged. */
   ackedRound = 0;
+  /** Whether the follower has sent any message in this term. */
+  hasResponded = false;
   transfer: Transfer | undefined;
+  /** The follower was sent a snapshot, and may still need entries that compaction would discard. */
+  isCatchingUp = false;
+  departure: Departure | undefined;
   readonly inflights: Inflights;
   /**
    * Set while a probe is in flight or the window is full. A heartbeat response clears it, so lost messages cannot stall
@@ -55,6 +76,17 @@ export class Progress {
 
   get paused(): boolean {
     return this.state === "snapshot" || this.#paused;
+  }
+
+  /** Records a message from the follower. */
+  heard(): void {
+    this.ticksSinceContact = 0;
+    this.hasResponded = true;
+  }
+
+  tick(): void {
+    this.ticksSinceContact++;
+    if (this.transfer?.waiting === true) this.transfer.waitedTicks++;
   }
 
   /** Returns whether sending `commit` could advance the follower's commit index. */
@@ -116,6 +148,12 @@ export class Progress {
     this.#paused = false;
   }
 
+  /** Sends one more append, even if it is empty or the window is full. */
+  allowAppend(): void {
+    this.#paused = false;
+    this.appendDue = true;
+  }
+
   becomeProbe(): void {
     this.state = "probe";
     this.next = this.match + 1;
@@ -130,10 +168,19 @@ export class Progress {
     this.appendDue = false;
   }
 
-  becomeSnapshot(snapshot: Snapshot): void {
+  becomeSnapshot(snapshot: Snapshot, stored?: StoredSnapshot): void {
     this.state = "snapshot";
     this.inflights.clear();
-    this.transfer = { snapshot, offset: 0, waiting: false };
+    this.transfer = {
+      snapshot,
+      stored,
+      offset: 0,
+      waiting: false,
+      waitedTicks: 0,
+      sentInRound: 0,
+      isUnreadable: false,
+    };
+    this.isCatchingUp = true;
     this.#paused = false;
     // A follower that installs the snapshot has committed up to its index.
     this.#sentCommit = snapshot.index;
@@ -152,8 +199,7 @@ export class Progress {
   }
 
   #regress(): void {
-    this.#paused = false;
-    this.appendDue = true;
+    this.allowAppend();
     this.#sentCommit = Math.min(this.#sentCommit, this.next - 1);
   }
 }

@@ -1,14 +1,15 @@
 import type { RaftCore } from "./core.ts";
 import { NO_NODE } from "./entry.ts";
 import type { ProposeRequest } from "./message.ts";
+import { isBytes } from "./owned-bytes.ts";
 import type { ProposeRefusal, ProposeResult } from "./status.ts";
 
 /* Appends the commands on a leader, forwards them on a follower that knows its leader, and otherwise rejects them. */
 
 /** @throws TypeError unless `data` is a non-empty array of byte arrays. */
 export function requireCommands(data: readonly Uint8Array[]): void {
-  // `instanceof` would reject the arrays of another realm, such as Jest's sandbox.
-  if (Array.isArray(data) && data.length > 0 && data.every((command) => ArrayBuffer.isView(command))) return;
+  // The spread turns the holes of a sparse array into values, which `every` would skip.
+  if (Array.isArray(data) && data.length > 0 && [...data].every(isBytes)) return;
   throw new TypeError("propose takes a non-empty array of Uint8Array, such as [command]");
 }
 

@@ -11,7 +11,8 @@ export function quietTicks(core: RaftCore): number {
   if (leading.transferee !== NO_NODE) return 0;
   let dueTicks = options.heartbeatTicks - leading.heartbeatElapsedTicks;
   // The leader may step down once a peer has been silent for an election timeout.
-  for (const { ticksSinceContact } of leading.progress.values()) {
+  for (const { ticksSinceContact, departure } of leading.progress.values()) {
+    if (departure !== undefined) return 0;
     dueTicks = Math.min(dueTicks, options.electionTimeoutTicks - ticksSinceContact);
   }
   return Math.max(0, dueTicks - 1);

@@ -1,8 +1,9 @@
 import { setInitialVoters } from "./bootstrap.ts";
 import type { Caution } from "./caution.ts";
 import { setCaution } from "./cautious-election.ts";
+import { compact, firstIndexWithin } from "./compaction.ts";
 import type { Configuration } from "./configuration.ts";
-import { isVoter, isWitness, NO_MEMBERS } from "./configuration.ts";
+import { isVoter, isWitness } from "./configuration.ts";
 import type { MemberChange, Transition } from "./configuration-change.ts";
 import { RaftCore } from "./core.ts";
 import { countOwnVote, hasRecentLeaderContact, preCampaign, tickElection } from "./election.ts";
@@ -13,6 +14,7 @@ import {
   changeMembership,
   followCommittedConfiguration,
   leaveJointMembership,
+  type MembershipOptions,
   type MembershipResult,
 } from "./membership.ts";
 import type { Message } from "./message.ts";
@@ -23,10 +25,11 @@ import { propose, requireCommands } from "./propose.ts";
 import { quietTicks } from "./quiet-ticks.ts";
 import { confirmReads, type ReadIndexResult, readIndex, tickForwardedReads } from "./read-index.ts";
 import { advanceCommit, replicate, tickLeader } from "./replication.ts";
+import { type ChunkToSend, handleChunkFailed, handleChunkStored, markUnreadable } from "./snapshot-transfer.ts";
 import type { BasicStatus, Leadership, PeerStatus, ProposeResult, ReadResult, Status } from "./status.ts";
 import { stepMessage } from "./step.ts";
+import { decodeStoredSnapshot, type SnapshotChunk, type StoredSnapshot } from "./stored-snapshot.ts";
 import { traceConfiguration, traceWrites } from "./tracer.ts";
-import { withoutData } from "./witness.ts";
 
 /**
  * Work for the application, in this order: hand `write` to the log; send `messages`; give `restore` and then
@@ -48,6 +51,10 @@ export interface Ready {
   /** The configuration in effect and the index of its entry. Present if it changed. */
   readonly configuration?: { readonly configuration: Configuration; readonly index: number };
   readonly reads: readonly ReadResult[];
+  /** With `storedSnapshots`: chunks to read and send. Report a failed read with {@link RawNode.chunkUnreadable}. */
+  readonly chunksToSend?: readonly ChunkToSend[];
+  /** With `storedSnapshots`: a chunk to write. Then call {@link RawNode.chunkStored} or {@link RawNode.chunkFailed}. */
+  readonly chunkToStore?: SnapshotChunk;
 }
 
 /** Shared empty list, to avoid allocations in every Ready. */
@@ -98,7 +105,11 @@ export class RawNode {
     return quietTicks(this.#core);
   }
 
-  /** Processes a message from a peer. Invalid messages never throw; they are counted in `status().refused`. */
+  /**
+   * Processes a message from a peer. Invalid messages never throw; they are counted in `status().refused`.
+   *
+   * @throws {RaftError} `RAFT_STATE_LOST`, after which the node must not be used.
+   */
   step(message: Message): void {
     const core = this.#enter();
     stepMessage(core, message);
@@ -148,8 +159,12 @@ export class RawNode {
    * Changes the membership. The change takes effect immediately and is final once the entry at the returned index is
    * committed. `transition` defaults to `auto`.
    */
-  changeMembership(changes: readonly MemberChange[], transition: Transition = "auto"): MembershipResult {
-    const result = changeMembership(this.#enter(), changes, transition);
+  changeMembership(
+    changes: readonly MemberChange[],
+    transition: Transition = "auto",
+    options?: MembershipOptions,
+  ): MembershipResult {
+    const result = changeMembership(this.#enter(), changes, transition, options);
     this.#settle();
     return result;
   }
@@ -204,22 +219,45 @@ export class RawNode {
   }
 
   /**
-   * Records a snapshot of the state machine at the applied index. The next write stores it and drops the entries below
-   * `keepFrom` (by default, all that it covers). A witness discards `data`. Returns false if a newer snapshot exists,
-   * the index has not been written yet, or a joining node does not know the configuration at that index.
+   * Records a snapshot of the state machine at `index`, by default the applied index. The next write stores it and
+   * drops the entries below `keepFrom` (by default, all that it covers), except those that a follower needs after a
+   * snapshot transfer. A witness discards `data`. Returns false if a newer snapshot exists, the index has not been
+   * written yet, or a joining node does not know the configuration at that index.
    */
-  compact(data: Uint8Array, keepFrom?: number): boolean {
+  compact(data: Uint8Array, keepFrom?: number, index: number = this.#core.applied): boolean {
     const core = this.#enter();
-    const index = core.applied;
-    if (index <= (core.log.snapshot?.index ?? 0) || index > core.log.writtenIndex) return false;
-    // A snapshot must include the configuration, which a joining node may not have received yet.
-    if (core.history.at(index) === NO_MEMBERS) return false;
-    const configuration = core.history.encodedAt(index);
-    const taken = { index, term: core.log.term(index)!, configuration, data };
-    const snapshot = core.options.witness ? withoutData(taken) : taken;
-    core.log.compact({ snapshot, keepFrom: Math.max(core.log.firstIndex, Math.min(keepFrom ?? index + 1, index + 1)) });
-    core.history.compact(index);
-    return true;
+    invariant(index <= core.applied, "a snapshot covers only applied entries");
+    return compact(core, data, keepFrom, index);
+  }
+
+  /** Returns the `keepFrom` that retains at most this many entries and bytes up to `index`. */
+  keepFrom(index: number, limits: { readonly entries: number; readonly bytes: number }): number {
+    const range = { from: index + 1 - limits.entries, to: index + 1, bytesMax: limits.bytes };
+    return firstIndexWithin(this.#enter(), range);
+  }
+
+  /** Reports that `Ready.chunkToStore` is written. After the last chunk, pass the snapshot, which must be durable. */
+  chunkStored(snapshot?: StoredSnapshot): void {
+    handleChunkStored(this.#enter(), snapshot);
+    this.#settle();
+  }
+
+  /** Reports that `Ready.chunkToStore` could not be written. The transfer starts again after a timeout. */
+  chunkFailed(): void {
+    handleChunkFailed(this.#enter());
+  }
+
+  /** Reports that a chunk for a follower could not be read. Its transfer starts again after the next {@link compact}. */
+  chunkUnreadable(to: NodeId): void {
+    markUnreadable(this.#enter(), to);
+    this.#settle();
+  }
+
+  /** With `storedSnapshots`: returns the current snapshot and those that are being sent. */
+  storedSnapshots(): StoredSnapshot[] {
+    const { log, leading } = this.#core;
+    const sent = [...(leading?.progress.values() ?? [])].flatMap(({ transfer }) => transfer?.stored ?? []);
+    return log.snapshot === undefined ? sent : [decodeStoredSnapshot(log.snapshot), ...sent];
   }
 
   /** Reports that every write up to `seq` is durable. */
@@ -251,6 +289,8 @@ export class RawNode {
       this.#mayWrite() ||
       this.#mayApply() ||
       core.readResults.length > 0 ||
+      core.chunksToSend.length > 0 ||
+      core.chunkToStore?.isHandedOut === false ||
       core.configuration !== this.#reportedConfiguration ||
       this.#leadershipChanged()
     );
@@ -266,6 +306,7 @@ export class RawNode {
     this.#takeCommitted(ready);
     this.#takeWrite(ready);
     if (core.outbox.hasMessages) ready.messages = core.outbox.take();
+    this.#takeChunks(ready);
     this.#takeReads(ready);
     this.#takeLeadership(ready);
     this.#takeConfiguration(ready);
@@ -363,6 +404,14 @@ export class RawNode {
     invariant(core.applying <= core.commit, "only committed entries are applied");
   }
 
+  #takeChunks(ready: Mutable<Ready>): void {
+    const { chunksToSend, chunkToStore } = this.#core;
+    if (chunksToSend.length > 0) ready.chunksToSend = chunksToSend.splice(0);
+    if (chunkToStore?.isHandedOut !== false) return;
+    chunkToStore.isHandedOut = true;
+    ready.chunkToStore = chunkToStore.chunk;
+  }
+
   #takeReads(ready: Mutable<Ready>): void {
     const core = this.#core;
     if (core.readResults.length === 0) return;
@@ -408,6 +457,7 @@ export class RawNode {
 function peersOf(core: RaftCore): ReadonlyMap<NodeId, PeerStatus> {
   const peers = new Map<NodeId, PeerStatus>();
   for (const [id, progress] of core.leading?.progress ?? []) {
+    if (progress.departure !== undefined) continue;
     peers.set(id, {
       state: progress.state,
       match: progress.match,

@@ -39,7 +39,10 @@ export function readIndex(core: RaftCore, readId: number): ReadIndexResult {
 
 /** Handles a forwarded read. If the queue is full, the read is dropped and times out on the follower. */
 export function handleReadIndexRequest(core: RaftCore, leading: Leading, message: ReadIndexRequest): void {
-  if (leading.progress.has(message.from)) admit(core, leading, { from: message.from, readId: message.readId });
+  const progress = leading.progress.get(message.from);
+  // A departing node may never receive the entries up to the read index.
+  if (progress === undefined || progress.departure !== undefined) return;
+  admit(core, leading, { from: message.from, readId: message.readId });
 }
 
 export function handleReadIndexResponse(core: RaftCore, message: ReadIndexResponse): void {

@@ -1,12 +1,13 @@
 import { isVoter, isWitness } from "./configuration.ts";
 import type { RaftCore } from "./core.ts";
+import { finishDeparture, tickDepartures } from "./departure.ts";
 import { NO_NODE, type NodeId } from "./entry.ts";
 import type { Leading } from "./leading.ts";
 import { payloadBytes } from "./log-view.ts";
 import type { AppendResponse, HeartbeatResponse } from "./message.ts";
 import type { Progress } from "./progress.ts";
 import { quorumActive, quorumIndex } from "./quorum.ts";
-import { sendSnapshotChunk, startSnapshot } from "./snapshot-transfer.ts";
+import { retransmitLostChunk, sendSnapshotChunk, startSnapshot } from "./snapshot-transfer.ts";
 import { withoutPayloads } from "./witness.ts";
 
 /*
@@ -18,7 +19,8 @@ import { withoutPayloads } from "./witness.ts";
 export function tickLeader(core: RaftCore, leading: Leading): void {
   const { electionTimeoutTicks, heartbeatTicks } = core.options;
   core.resetElectionElapsed();
-  for (const progress of leading.progress.values()) progress.ticksSinceContact++;
+  for (const progress of leading.progress.values()) progress.tick();
+  tickDepartures(core, leading);
   if (!hasActiveQuorum(core, leading)) {
     core.becomeFollower(core.term, NO_NODE);
     return;
@@ -35,6 +37,7 @@ export function broadcastHeartbeat(core: RaftCore, leading: Leading): void {
   const round = ++leading.heartbeatRound;
   leading.reads.roundBegins(round, core.committedInTerm ? core.commit : undefined);
   for (const [to, progress] of leading.progress) {
+    if (progress.departure !== undefined) continue;
     const leaderCommit = Math.min(core.commit, progress.match);
     core.send({ kind: "heartbeatRequest", from: core.id, to, term: core.term, leaderCommit, round });
     progress.sentCommit(leaderCommit);
@@ -47,7 +50,7 @@ export function replicate(core: RaftCore, leading: Leading): void {
     const due = progress.appendDue || progress.wouldLearnFrom(core.commit);
     let sent = sendAppend(core, to, progress, due);
     while (sent) sent = sendAppend(core, to, progress, false);
-    sendSnapshotChunk(core, to, progress);
+    sendSnapshotChunk(core, leading, to, progress);
   }
 }
 
@@ -64,7 +67,7 @@ export function advanceCommit(core: RaftCore, leading: Leading): void {
 export function handleAppendResponse(core: RaftCore, leading: Leading, message: AppendResponse): void {
   const progress = leading.progress.get(message.from);
   if (progress === undefined) return;
-  progress.ticksSinceContact = 0;
+  progress.heard();
   if (!message.accepted) {
     // Terms never decrease within a log, so entries with a term above the follower's hint cannot match (section 5.3).
     const guess =
@@ -79,6 +82,7 @@ export function handleAppendResponse(core: RaftCore, leading: Leading, message: 
     return;
   }
   const advanced = progress.accept(message.matchIndex);
+  finishDeparture(core, leading, message.from, progress);
   if (progress.state === "replicate") progress.inflights.acknowledge(message.matchIndex);
   else if (progress.state === "probe") {
     if (advanced || progress.match === message.matchIndex) progress.becomeReplicate();
@@ -94,11 +98,11 @@ export function handleAppendResponse(core: RaftCore, leading: Leading, message: 
 export function handleHeartbeatResponse(core: RaftCore, leading: Leading, message: HeartbeatResponse): void {
   const progress = leading.progress.get(message.from);
   if (progress === undefined) return;
-  progress.ticksSinceContact = 0;
+  progress.heard();
   // Earlier appends may have been lost. Allow one more, so that neither a lost probe nor a full window of lost appends
   // stalls the follower forever (etcd #14633).
   progress.resume();
-  if (progress.transfer !== undefined) progress.transfer.waiting = false;
+  retransmitLostChunk(core, progress, message.round);
   if (progress.state === "probe" || progress.match < core.log.lastIndex) progress.appendDue = true;
   progress.ackedRound = Math.max(progress.ackedRound, Math.min(message.round, leading.heartbeatRound));
 }
@@ -107,17 +111,18 @@ export function handleHeartbeatResponse(core: RaftCore, leading: Leading, messag
 function sendAppend(core: RaftCore, to: NodeId, progress: Progress, evenIfEmpty: boolean): boolean {
   if (progress.paused) return false;
   const { log } = core;
+  const { departure } = progress;
   // Fast path without a storage read: the follower has been sent everything.
   if (progress.next > log.lastIndex && !evenIfEmpty) return false;
   const prevLogIndex = progress.next - 1;
   const prevLogTerm = log.term(prevLogIndex);
   if (prevLogTerm === undefined || progress.next < log.firstIndex) {
-    startSnapshot(core, to, progress);
+    if (departure === undefined) startSnapshot(core, to, progress);
     return false;
   }
   const hasCapacity = progress.state === "probe" || !progress.inflights.full;
-  const witness = isWitness(core.configuration, to);
-  const end = (witness ? witnessLastIndex(core) : log.lastIndex) + 1;
+  const witness = departure?.witness ?? isWitness(core.configuration, to);
+  const end = (departure !== undefined ? core.commit : witness ? witnessLastIndex(core) : log.lastIndex) + 1;
   const stored = hasCapacity
     ? log.entries({ from: progress.next, to: end, bytesMax: core.options.appendBytesMax })
     : [];

@@ -1,5 +1,7 @@
 import type { Snapshot } from "./entry.ts";
+import { invariant } from "./error.ts";
 import type { InstallSnapshotRequest } from "./message.ts";
+import { encodeStoredSnapshot, type StoredSnapshot } from "./stored-snapshot.ts";
 import { withoutData } from "./witness.ts";
 
 /**
@@ -8,7 +10,7 @@ import { withoutData } from "./witness.ts";
  */
 export class SnapshotReceiver {
   readonly #first: InstallSnapshotRequest;
-  #data = new Uint8Array(0);
+  #data: Uint8Array = new Uint8Array(0);
   #offset = 0;
 
   constructor(first: InstallSnapshotRequest) {
@@ -46,6 +48,18 @@ export class SnapshotReceiver {
     if (end > this.#data.length) this.#grow(end);
     this.#data.set(message.data, this.#offset);
     this.#offset = end;
+  }
+
+  /**
+   * Counts the next chunk, which a snapshot store has written instead of this receiver. Returns the snapshot after the
+   * last one.
+   */
+  advance(message: InstallSnapshotRequest, stored: StoredSnapshot | undefined): Snapshot | undefined {
+    this.#offset += message.data.length;
+    if (this.#offset < message.totalBytes) return undefined;
+    invariant(stored?.sizeBytes === message.totalBytes, "the last chunk completes a stored snapshot of the same size");
+    this.#data = encodeStoredSnapshot(stored);
+    return this.complete;
   }
 
   /** The complete snapshot, once every byte has arrived. */

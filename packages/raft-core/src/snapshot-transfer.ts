@@ -1,35 +1,57 @@
 import { decodeConfiguration, isWitness } from "./configuration.ts";
 import type { RaftCore } from "./core.ts";
-import type { NodeId } from "./entry.ts";
+import { NO_DATA, type NodeId, type Snapshot } from "./entry.ts";
 import { invariant } from "./error.ts";
 import type { Leading } from "./leading.ts";
 import type { InstallSnapshotRequest, InstallSnapshotResponse } from "./message.ts";
-import type { Progress } from "./progress.ts";
+import type { Progress, Transfer } from "./progress.ts";
 import { SnapshotReceiver } from "./snapshot-receiver.ts";
+import { decodeStoredSnapshot, type SnapshotChunk, type StoredSnapshot } from "./stored-snapshot.ts";
 import { withoutData } from "./witness.ts";
 
 /*
  * Sends snapshots to followers whose next entry is compacted (section 7; thesis, section 5.3). Chunks are sent one at a
- * time: each response requests the next, and a heartbeat response triggers the retransmission of a lost one. The
- * follower stores the snapshot with its next write and acknowledges it once that is durable.
+ * time: a response that reports a new offset requests the next, and a chunk without a response is sent again after a
+ * timeout. The follower stores the snapshot with its next write and acknowledges it once that is durable.
+ *
+ * With `storedSnapshots`, the application reads and writes the chunks, and the protocol is the same.
  */
+
+/** A chunk that the leader has to read from its store and send as the `data` of `message`. */
+export interface ChunkToSend {
+  readonly message: InstallSnapshotRequest;
+  readonly snapshot: StoredSnapshot;
+  readonly sizeBytes: number;
+}
+
+/** A chunk that a follower has accepted and is writing to its store. */
+export interface ChunkToStore {
+  readonly receiver: SnapshotReceiver;
+  readonly message: InstallSnapshotRequest;
+  readonly chunk: SnapshotChunk;
+  isHandedOut: boolean;
+}
 
 /** Leader: starts a snapshot transfer, unless the follower has been silent and is probably down. */
 export function startSnapshot(core: RaftCore, to: NodeId, progress: Progress): void {
   if (progress.ticksSinceContact >= core.options.electionTimeoutTicks) return;
   const { snapshot } = core.log;
   invariant(snapshot !== undefined, "a compacted log has a snapshot");
-  progress.becomeSnapshot(isWitness(core.configuration, to) ? withoutData(snapshot) : snapshot);
+  if (isWitness(core.configuration, to)) progress.becomeSnapshot(withoutData(snapshot));
+  else progress.becomeSnapshot(snapshot, core.options.storedSnapshots ? decodeStoredSnapshot(snapshot) : undefined);
 }
 
 /** Leader: sends the next chunk, unless one is in flight. */
-export function sendSnapshotChunk(core: RaftCore, to: NodeId, progress: Progress): void {
+export function sendSnapshotChunk(core: RaftCore, leading: Leading, to: NodeId, progress: Progress): void {
   const { transfer } = progress;
   if (transfer === undefined || transfer.waiting) return;
-  const { snapshot, offset } = transfer;
-  const end = Math.min(offset + core.options.snapshotChunkBytes, snapshot.data.length);
+  const { snapshot, stored, offset } = transfer;
+  const totalBytes = sizeOf(transfer);
+  const end = Math.min(offset + core.options.snapshotChunkBytes, totalBytes);
   transfer.waiting = true;
-  core.send({
+  transfer.waitedTicks = 0;
+  transfer.sentInRound = leading.heartbeatRound;
+  const message: InstallSnapshotRequest = {
     kind: "installSnapshotRequest",
     from: core.id,
     to,
@@ -37,11 +59,36 @@ export function sendSnapshotChunk(core: RaftCore, to: NodeId, progress: Progress
     snapshotIndex: snapshot.index,
     snapshotTerm: snapshot.term,
     configuration: snapshot.configuration,
-    totalBytes: snapshot.data.length,
+    totalBytes,
     offset,
-    data: snapshot.data.subarray(offset, end),
+    data: stored === undefined ? snapshot.data.subarray(offset, end) : NO_DATA,
     ...(snapshot.dataOmitted === undefined ? {} : { dataOmitted: snapshot.dataOmitted }),
-  });
+  };
+  // A leader's term and vote are durable, so the message would not be withheld.
+  if (stored !== undefined) core.chunksToSend.push({ message, snapshot: stored, sizeBytes: end - offset });
+  else core.send(message);
+}
+
+/**
+ * Leader: called for a heartbeat response. The chunk in flight counts as lost if it has had no response for an election
+ * timeout, although the follower has responded to a later heartbeat. A slow link that keeps its messages in order
+ * delays that heartbeat too, so it never carries a chunk twice.
+ */
+export function retransmitLostChunk(core: RaftCore, progress: Progress, round: number): void {
+  const { transfer } = progress;
+  if (transfer === undefined || round <= transfer.sentInRound) return;
+  if (transfer.waitedTicks < core.options.electionTimeoutTicks) return;
+  if (transfer.isUnreadable && transfer.snapshot.index !== core.log.snapshot?.index) progress.becomeProbe();
+  else transfer.waiting = false;
+}
+
+/** Leader: notes that a transfer cannot continue until there is a newer snapshot. */
+export function markUnreadable(core: RaftCore, to: NodeId): void {
+  const transfer = core.leading?.progress.get(to)?.transfer;
+  if (transfer === undefined) return;
+  transfer.isUnreadable = true;
+  // A newer snapshot needs a newer entry, which an idle group would not get.
+  if (core.log.lastIndex === core.log.snapshot?.index) core.appendNew("noop", [NO_DATA]);
 }
 
 /** Leader: records how many bytes the follower has received. */
@@ -52,13 +99,16 @@ export function handleInstallSnapshotResponse(
 ): void {
   const progress = leading.progress.get(message.from);
   if (progress === undefined) return;
-  progress.ticksSinceContact = 0;
+  progress.heard();
   const { transfer } = progress;
   if (transfer === undefined || transfer.snapshot.index !== message.snapshotIndex) return;
-  if (message.offset > transfer.snapshot.data.length) {
+  if (message.offset > sizeOf(transfer)) {
     core.refused.malformed++;
     return;
   }
+  // This is the response to a copy of the previous chunk. If it also requested the next one, every later chunk would be
+  // sent twice, and each further copy would add another stream.
+  if (message.offset === transfer.offset) return;
   // The offset can decrease if the follower restarted. A delayed response costs one duplicate chunk.
   transfer.offset = message.offset;
   transfer.waiting = false;
@@ -70,23 +120,69 @@ export function handleInstallSnapshotRequest(core: RaftCore, message: InstallSna
     core.refused.conflicting++;
     return;
   }
-  if (message.snapshotIndex <= core.commit) {
-    acknowledge(core, message, core.commit);
-    return;
-  }
-  if (core.log.term(message.snapshotIndex) === message.snapshotTerm) {
-    // The log already contains the snapshot's entries, which are now known to be committed.
-    core.commitTo(message.snapshotIndex);
-    acknowledge(core, message, message.snapshotIndex);
-    return;
-  }
+  if (acknowledgeIfCovered(core, message)) return;
   if (message.totalBytes > core.options.snapshotBytesMax) {
     core.refused.malformed++;
     return;
   }
+  // The store takes one chunk at a time. The leader sends this one again.
+  if (core.chunkToStore !== undefined) return;
   if (core.receiver === undefined || !core.receiver.belongsTo(message)) core.receiver = new SnapshotReceiver(message);
-  core.receiver.take(message);
-  const { complete, offset } = core.receiver;
+  const { receiver } = core;
+  if (!core.options.storedSnapshots) {
+    receiver.take(message);
+    respond(core, message, receiver.offset, receiver.complete);
+  } else if (message.offset === receiver.offset) {
+    const { offset, data, totalBytes } = message;
+    core.chunkToStore = { receiver, message, chunk: { offset, data, totalBytes }, isHandedOut: false };
+  } else respond(core, message, receiver.offset, undefined);
+}
+
+/** Follower: continues after the store has written a chunk. `stored` is the snapshot that the last chunk completed. */
+export function handleChunkStored(core: RaftCore, stored: StoredSnapshot | undefined): void {
+  const { receiver, message } = takeChunkToStore(core);
+  // While the chunk was written, the leader may have changed, or delayed appends may have brought the log up to date.
+  if (core.receiver !== receiver || acknowledgeIfCovered(core, message)) return;
+  const complete = receiver.advance(message, stored);
+  respond(core, message, receiver.offset, complete);
+}
+
+/** Follower: discards the partial snapshot. The response to the leader's retransmission restarts the transfer. */
+export function handleChunkFailed(core: RaftCore): void {
+  if (core.receiver === takeChunkToStore(core).receiver) core.receiver = undefined;
+}
+
+function takeChunkToStore(core: RaftCore): ChunkToStore {
+  const { chunkToStore } = core;
+  invariant(chunkToStore?.isHandedOut === true, "only a chunk that was handed out is reported as stored");
+  core.chunkToStore = undefined;
+  return chunkToStore;
+}
+
+function sizeOf({ snapshot, stored }: Transfer): number {
+  return stored?.sizeBytes ?? snapshot.data.length;
+}
+
+/** Acknowledges the snapshot if this node does not need it. */
+function acknowledgeIfCovered(core: RaftCore, message: InstallSnapshotRequest): boolean {
+  if (message.snapshotIndex <= core.commit) {
+    acknowledge(core, message, core.commit);
+    return true;
+  }
+  if (core.log.term(message.snapshotIndex) !== message.snapshotTerm) return false;
+  // The log already contains the snapshot's entries, which are now known to be committed.
+  core.commitTo(message.snapshotIndex);
+  acknowledge(core, message, message.snapshotIndex);
+  return true;
+}
+
+/** Installs the snapshot if it is complete, and otherwise requests the chunk at `offset`. */
+function respond(
+  core: RaftCore,
+  message: InstallSnapshotRequest,
+  offset: number,
+  complete: Snapshot | undefined,
+): void {
   if (complete === undefined) {
     core.send({
       kind: "installSnapshotResponse",

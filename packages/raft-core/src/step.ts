@@ -1,4 +1,5 @@
 import type { RaftCore } from "./core.ts";
+import { notifyFormerMember } from "./departure.ts";
 import {
   handlePreVoteRequest,
   handlePreVoteResponse,
@@ -33,6 +34,7 @@ export function stepMessage(core: RaftCore, message: Message): void {
     core.refused.malformed++;
     return;
   }
+  if (message.kind === "preVoteRequest") notifyFormerMember(core, message);
   if (message.term <= core.term) traceMessage(core, "Receive", message);
   else if (!admitLaterTerm(core, message)) return;
   if (message.term < core.term) {

@@ -158,6 +158,14 @@ export class Lab {
     }
   }
 
+  /** Ticks one node, and delivers all messages after each tick. */
+  run(id: NodeId, ticks: number): void {
+    for (let done = 0; done < ticks; done++) {
+      this.tick(id);
+      this.settle();
+    }
+  }
+
   /** Elects this node and waits until the others know it. */
   elect(id: NodeId): void {
     this.node(id).campaign();

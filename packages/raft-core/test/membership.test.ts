@@ -1,12 +1,18 @@
 import { describe, expect, test } from "vitest";
 import { Lab } from "./lab.ts";
 
+/** Adds voters that the leader has not heard from. */
+const FORCE = { force: true };
+
 describe("membership changes (thesis, chapter 4)", () => {
   test("a new voter counts from the moment its entry is in the log", () => {
     const lab = new Lab({ nodes: [1, 2], voters: [1] });
     lab.elect(1);
     lab.propose(1, "a");
-    expect(lab.node(1).changeMembership([{ kind: "addVoter", node: 2 }])).toEqual({ ok: true, index: 3 });
+    expect(lab.node(1).changeMembership([{ kind: "addVoter", node: 2 }], "auto", FORCE)).toEqual({
+      ok: true,
+      index: 3,
+    });
     expect(lab.status(1).configuration.voters).toEqual([1, 2]);
     lab.process(1);
     expect(lab.status(1).commit).toBe(2);
@@ -85,7 +91,7 @@ describe("membership changes (thesis, chapter 4)", () => {
     const changes = [2, 3].map((node) => ({ kind: "remove", node }) as const);
     const result = lab
       .node(1)
-      .changeMembership([...changes, { kind: "addVoter", node: 4 }, { kind: "addVoter", node: 5 }]);
+      .changeMembership([...changes, { kind: "addVoter", node: 4 }, { kind: "addVoter", node: 5 }], "auto", FORCE);
     expect(result).toEqual({ ok: true, index: 2 });
     expect(lab.status(1).configuration).toMatchObject({
       voters: [1, 4, 5],
@@ -104,7 +110,7 @@ describe("membership changes (thesis, chapter 4)", () => {
     lab.elect(1);
     for (const old of [2, 3]) lab.cut(1, old);
     const changes = [4, 5].map((node) => ({ kind: "addVoter", node }) as const);
-    lab.node(1).changeMembership([...changes, { kind: "remove", node: 3 }], "jointExplicit");
+    lab.node(1).changeMembership([...changes, { kind: "remove", node: 3 }], "jointExplicit", FORCE);
     lab.settle();
     expect(lab.status(1).peers.get(5)?.match).toBe(2);
     expect(lab.status(1).commit).toBe(1);

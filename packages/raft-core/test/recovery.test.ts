@@ -24,14 +24,16 @@ function recover(before: Lab, options: Omit<RecoveryOptions, "log">, others: rea
   return { lab, report: result.report };
 }
 
-/** Adds a node and waits until the change is committed. */
+/** Adds a node as a learner, promotes it, and waits until that is committed. */
 function join(lab: Lab, leader: NodeId, node: NodeId): void {
-  expect(lab.node(leader).changeMembership([{ kind: "addVoter", node }])).toMatchObject({ ok: true });
-  for (let tick = 0; tick < 3; tick++) {
+  for (const kind of ["addLearner", "addVoter"] as const) {
+    expect(lab.node(leader).changeMembership([{ kind, node }])).toMatchObject({ ok: true });
+    for (let tick = 0; tick < 3; tick++) {
+      lab.settle();
+      lab.tick(leader);
+    }
     lab.settle();
-    lab.tick(leader);
   }
-  lab.settle();
   expect(lab.status(leader).commit).toBe(lab.status(leader).lastIndex);
 }
 

@@ -1,6 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { describeMessage, Lab } from "./lab.ts";
 
+const ELECTION_TIMEOUT_TICKS = 10;
+
 const two = (node = {}) => new Lab({ nodes: [1, 2], node });
 
 /** Node 1 is the leader and has compacted commands that node 3 never received. */
@@ -96,22 +98,21 @@ describe("snapshots for followers (thesis, section 5.3)", () => {
     expect(lab.applied(3)).toEqual(["a", "b", "c", "d"]);
     lab.restart(3);
     expect(lab.status(3)).toMatchObject({ lastIndex: 1, snapshotIndex: 0 });
-    lab.tick(1);
-    lab.settle();
+    lab.run(1, ELECTION_TIMEOUT_TICKS);
     expect(lab.status(1).peers.get(3)).toMatchObject({ state: "replicate", match: 5 });
     lab.restart(3);
     expect(lab.applied(3)).toEqual(["a", "b", "c", "d"]);
   });
 
-  test("a lost chunk is resent after a heartbeat, and a duplicate is ignored", () => {
+  test("a lost chunk is resent after an election timeout, and a duplicate is ignored", () => {
     const lab = withLaggard({ snapshotChunkBytes: 6 });
     lab.tick(1);
     while (lab.intercept("installSnapshotResponse").length === 0) lab.deliver(lab.inFlight.shift()!);
     // The response to the first chunk is lost.
     lab.settle();
+    lab.run(1, ELECTION_TIMEOUT_TICKS - 1);
     expect(lab.status(1).peers.get(3)?.state).toBe("snapshot");
-    lab.tick(1);
-    lab.settle();
+    lab.run(1, 1);
     expect(lab.applied(3)).toEqual(["a", "b", "c", "d"]);
     expect(lab.transcript.filter((line) => line.includes("at 0+6"))).toHaveLength(2);
   });
@@ -134,8 +135,11 @@ describe("snapshots for followers (thesis, section 5.3)", () => {
     expect(lab.status(1).peers.get(3)).toMatchObject({ state: "replicate", match: 5 });
   });
 
-  test("a newer snapshot follows if the log was compacted further meanwhile", () => {
-    const lab = withLaggard({ snapshotChunkBytes: 6 });
+  test.each([
+    { what: "the entries follow", catchUpBytesMax: 1000, snapshotIndex: 5 },
+    { what: "a newer snapshot follows beyond catchUpBytesMax", catchUpBytesMax: 1, snapshotIndex: 6 },
+  ])("if the log is compacted during a transfer, $what", ({ catchUpBytesMax, snapshotIndex }) => {
+    const lab = withLaggard({ snapshotChunkBytes: 6, catchUpBytesMax });
     lab.tick(1);
     while (lab.status(1).peers.get(3)?.state !== "snapshot") lab.deliver(lab.inFlight.shift()!);
     lab.cut(1, 3);
@@ -147,7 +151,7 @@ describe("snapshots for followers (thesis, section 5.3)", () => {
     lab.inFlight.push(...pieces);
     lab.settle();
     expect(lab.applied(3)).toEqual(["a", "b", "c", "d", "e"]);
-    expect(lab.status(3)).toMatchObject({ snapshotIndex: 6 });
+    expect(lab.status(3)).toMatchObject({ snapshotIndex });
   });
 
   test("replaces a conflicting log, but not a matching one", () => {

@@ -194,7 +194,7 @@ describe("a witness", () => {
     lab.propose(1, "a");
     lab.settle();
     // A mistake of the operator: node 2 is a witness, and is added as if it were not.
-    lab.node(1).changeMembership([{ kind: "addVoter", node: 2 }]);
+    lab.node(1).changeMembership([{ kind: "addVoter", node: 2 }], "auto", { force: true });
     pass(lab, [1, 2], 3);
     expect(lab.status(1)).toMatchObject({ commit: 2, lastIndex: 3 });
     expect(lab.status(2).lastIndex).toBeLessThan(2);

@@ -227,10 +227,14 @@ ChangeConf(i, d) ==
   /\ match' = [match EXCEPT ![i] = [j \in Server |-> IF j \in Members(d) THEN @[j] ELSE 0]]
   /\ UNCHANGED <<initial, messages, pending, term, vote, role, commit, granted, diskVars, history>>
 
+WasMember(i, j) == \E k \in 0..Len(log[i]) : j \in Members(ConfOf(Prefix(log[i], k)))
+
 \* Sends any part of the log, after any entry. The follower checks whether it matches.
+\* A removed server gets only committed entries, from which it learns of its removal.
 SendAppend(i, j, prev, n) ==
   /\ role[i] = Leader
-  /\ j \in Members(Conf(i)) \ {i}
+  /\ j # i
+  /\ IF j \in Members(Conf(i)) THEN TRUE ELSE WasMember(i, j) /\ (n = 0 \/ prev + n <= commit[i])
   /\ prev + n <= Len(log[i])
   /\ Produce(i, {Plain([type |-> "MsgApp", from |-> i, to |-> j, term |-> term[i], index |-> prev,
                         logTerm |-> TermAt(log[i], prev), entries |-> SubSeq(log[i], prev + 1, prev + n),

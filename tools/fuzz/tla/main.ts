@@ -20,6 +20,7 @@ const HELP = `npm run verify raft:tla -- [options]
 
   --seeds N    Record N traces of each kind (default 6; up to 40 with --bugs)
   --seed S     Start at seed S (default 1)
+  --traces     Skip model checking
   --bugs       Check only that traces of code with injected bugs are rejected
   --keep       Keep TLC's working directories, with the traces as TLA+ modules
   --jar PATH   Use this tla2tools.jar instead of the pinned one
@@ -29,6 +30,7 @@ const { values } = parseArgs({
   options: {
     seeds: { type: "string" },
     seed: { type: "string", default: "1" },
+    traces: { type: "boolean", default: false },
     bugs: { type: "boolean", default: false },
     planted: { type: "boolean", default: false }, // Deprecated alias of --bugs.
     keep: { type: "boolean", default: false },
@@ -49,7 +51,9 @@ async function main(): Promise<void> {
     const tools = { java: findJava(), jar: findJar(values.jar), keep: values.keep };
     const failures = injectsBugs
       ? await validateInjected(tools)
-      : (await checkModels(tools)) + (await validateTraces(tools)) + (await validateMutations(tools));
+      : (values.traces ? 0 : await checkModels(tools)) +
+        (await validateTraces(tools)) +
+        (await validateMutations(tools));
     console.log(failures === 0 ? "\nall checks passed" : `\n${failures} checks failed`);
     process.exitCode = failures === 0 ? 0 : 1;
   } catch (error) {

@@ -146,6 +146,6 @@ function change(group: TracedGroup, { transitions }: Scenario, random: SeededRan
     if (!changes.some((other) => other.node === node)) changes.push({ kind, node });
   }
   group.change(leader, (node) => {
-    if (!node.leaveJoint().ok) node.changeMembership(changes, transition);
+    if (!node.leaveJoint().ok) node.changeMembership(changes, transition, { force: true });
   });
 }

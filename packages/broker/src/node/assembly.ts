@@ -550,11 +550,15 @@ function makeLoop(
       electionTimeoutTicks: Math.floor((options.electionTimeoutMs ?? ELECTION_TIMEOUT_MS) / 2 / TICK_MS),
       heartbeatTicks: HEARTBEAT_TICKS,
       snapshotBytesMax: SNAPSHOT_BYTES_MAX,
+      // Directory ids and the stale-state check keep such a node from voting until it has rejoined or caught up.
+      toleratesLostState: true,
     },
     log,
     network: ports.network.raft,
     stateMachine,
     onLeadership,
+    // The metadata image is always serializable, so this is a bug.
+    onSnapshotError: (error) => onFailure("metadataFailed", error),
     onFailure: (error) => {
       // Raft depends on no other package, so it has assertions of its own.
       const isViolation = error.code === "RAFT_INVARIANT_BROKEN" && error.cause === undefined;

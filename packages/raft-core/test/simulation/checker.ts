@@ -40,8 +40,6 @@ interface Incarnation {
 /**
  * Checks Raft's invariants with a global view of everything that any server wrote, sent or committed. Every method
  * throws {@link Violation} as soon as one does not hold.
- *
- * The simulation shares entry objects, so most comparisons are by reference; otherwise all bytes are compared.
  */
 export class Checker {
   /** Highest index that any server ever knew to be committed. */

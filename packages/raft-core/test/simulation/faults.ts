@@ -306,7 +306,7 @@ export class Faults {
     const transition = random.pick<Transition>(["auto", "auto", "jointAuto", "jointExplicit", "jointExplicit"]);
     this.#world.act(at, (loop) => {
       if (loop.leaveJoint().ok) this.#mark("left joint explicitly");
-      else this.#markChange(changes, loop.changeMembership(changes, transition));
+      else this.#markChange(changes, loop.changeMembership(changes, transition, { force: true }));
     });
   }
 

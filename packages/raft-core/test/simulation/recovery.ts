@@ -138,7 +138,9 @@ function entriesOf(log: LogReader): readonly Entry[] {
 }
 
 function join(lab: Lab, leader: NodeId, node: NodeId, witness: boolean): void {
-  const result = lab.node(leader).changeMembership([{ kind: witness ? "addWitness" : "addVoter", node }]);
+  // Forced, because the leader has not heard from the node, and a witness cannot be a learner first.
+  const kind = witness ? "addWitness" : "addVoter";
+  const result = lab.node(leader).changeMembership([{ kind, node }], "auto", { force: true });
   if (!result.ok) throw new Violation(`node ${node} may not join: ${result.reason}`);
   pass(lab, leader);
   const { commit, lastIndex } = lab.status(leader);

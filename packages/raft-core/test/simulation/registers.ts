@@ -43,22 +43,23 @@ export interface Numbered {
   readonly command: Command;
 }
 
-const decoded = new WeakMap<Uint8Array, Numbered>();
-
 /** Encodes as text, so that failures are readable. */
 export function encodeCommand(numbered: Numbered): Uint8Array {
   const { id, command } = numbered;
   const expected = command.kind === "cas" ? ` ${command.expected}` : "";
-  const data = Buffer.from(`#${id} ${command.kind} ${command.key} ${command.value}${expected}`, "latin1");
-  decoded.set(data, numbered);
-  return data;
+  return Buffer.from(`#${id} ${command.kind} ${command.key} ${command.value}${expected}`, "latin1");
 }
 
-/** Looks up the command by identity: simulated servers share the immutable bytes from {@link encodeCommand}. */
+const COMMAND = /^#(\d+) (put|append|cas) (\d+) (\d+)(?: (\d+))?$/;
+
 export function decodeCommand(data: Uint8Array): Numbered {
-  const numbered = decoded.get(data);
-  if (numbered === undefined) throw new Error(`unknown command ${Buffer.from(data).toString("latin1")}`);
-  return numbered;
+  const text = Buffer.from(data).toString("latin1");
+  const match = COMMAND.exec(text);
+  if (match === null) throw new Error(`unknown command ${text}`);
+  const kind = match[2] as "put" | "append" | "cas";
+  const target = { key: Number(match[3]), value: Number(match[4]) };
+  const command: Command = kind === "cas" ? { kind, ...target, expected: Number(match[5]) } : { kind, ...target };
+  return { id: Number(match[1]), command };
 }
 
 /** The replicated state machine: the registers, which commands were done, and a digest of everything in order. */

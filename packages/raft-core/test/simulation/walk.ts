@@ -281,7 +281,8 @@ class Walk {
     const group = { configuration: leader.status.configuration, nodes: this.#nodes, witnesses: this.#witnesses };
     const changes = Array.from({ length: simple ? 1 : random.pick([1, 1, 2]) }, () => drawChange(random, group));
     if (!node.leaveJoint().ok) {
-      node.changeMembership(changes, simple ? "auto" : random.pick(["auto", "jointAuto", "jointExplicit"]));
+      const transition = simple ? "auto" : random.pick(["auto", "jointAuto", "jointExplicit"] as const);
+      node.changeMembership(changes, transition, { force: true });
     }
     this.#process(leader);
   }

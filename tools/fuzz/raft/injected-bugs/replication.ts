@@ -24,7 +24,7 @@ export const REPLICATION_BUGS: readonly RaftBug[] = [
   },
   {
     name: "stuck in the snapshot state: a lost chunk is not resent (raft #84)",
-    find: "if (progress.transfer !== undefined) progress.transfer.waiting = false;",
+    find: "retransmitLostChunk(core, progress, message.round);",
     replace: "",
   },
   {
@@ -62,7 +62,7 @@ export const REPLICATION_BUGS: readonly RaftBug[] = [
   },
   {
     name: "a response from a non-member causes a panic (etcd #17081)",
-    find: "if (progress === undefined) return;\n  progress.ticksSinceContact = 0;\n  if (!message.accepted) {",
+    find: "if (progress === undefined) return;\n  progress.heard();\n  if (!message.accepted) {",
     replace: "if (progress === undefined) throw new Error('no progress');\n  if (!message.accepted) {",
   },
   {

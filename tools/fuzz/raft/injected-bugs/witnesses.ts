@@ -34,7 +34,7 @@ export const WITNESS_BUGS: readonly RaftBug[] = [
   },
   {
     name: "a witness is sent entries that are not durable on the leader",
-    find: "(witness ? witnessLastIndex(core) : log.lastIndex)",
+    find: "witness ? witnessLastIndex(core) : log.lastIndex",
     replace: "log.lastIndex",
   },
   {
@@ -60,7 +60,7 @@ export const WITNESS_BUGS: readonly RaftBug[] = [
   },
   {
     name: "a witness is sent the snapshot's data",
-    find: "isWitness(core.configuration, to) ? withoutData(snapshot) : snapshot",
-    replace: "isWitness(core.configuration, core.id) ? withoutData(snapshot) : snapshot",
+    find: "if (isWitness(core.configuration, to)) progress.becomeSnapshot(",
+    replace: "if (isWitness(core.configuration, core.id)) progress.becomeSnapshot(",
   },
 ];
