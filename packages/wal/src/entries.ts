@@ -10,7 +10,9 @@
  *
  * Numbers are little-endian.
  */
+
 import { crc32c } from "@chronik/crc32c";
+import { requireBytes, requireIntegerIn, UINT32_MAX } from "./input/values.ts";
 import { getUint53, setUint53 } from "./journal/layout.ts";
 import type { LogBatch } from "./log/types.ts";
 import type { BatchFrame, BatchFraming } from "./ports.ts";
@@ -47,6 +49,10 @@ export const entryFraming: BatchFraming = {
 
 /** Encodes an entry as a batch for `PartitionLog.appendAsLeader`. */
 export function entryBatch({ offset, bytes, timestampMs = -1, leaderEpoch = 0 }: NewEntry): LogBatch {
+  requireIntegerIn("offset", offset, 0, Number.MAX_SAFE_INTEGER - 1);
+  requireBytes("bytes", bytes);
+  requireIntegerIn("timestampMs", timestampMs, -1, Number.MAX_SAFE_INTEGER - 1);
+  requireIntegerIn("leaderEpoch", leaderEpoch, 0, UINT32_MAX);
   const batch = new Uint8Array(HEADER_BYTES + bytes.length);
   batch.set(bytes, HEADER_BYTES);
   const view = viewOf(batch, 0);
@@ -60,10 +66,12 @@ export function entryBatch({ offset, bytes, timestampMs = -1, leaderEpoch = 0 }:
 
 /** Iterates over the entries in a result of `PartitionLog.read`. */
 export function* entriesIn(batches: Uint8Array): Generator<LogEntry, void, undefined> {
+  requireBytes("batches", batches);
   for (let position = 0; position < batches.length; ) {
     const frame = frameAt(batches, position);
     if (frame === null) throw new RangeError(`no entry at byte ${position} of the buffer`);
     const end = position + frame.sizeBytes;
+    if (end > batches.length) throw new RangeError(`the buffer ends within the entry at byte ${position}`);
     const bytes = batches.subarray(position + HEADER_BYTES, end);
     yield { offset: frame.baseOffset, timestampMs: frame.maxTimestamp, bytes };
     position = end;

@@ -4,6 +4,9 @@ import { parentOf } from "./paths.ts";
 test.each([
   ["/var/data", "/var"],
   ["/data", "/"],
+  ["/var/data/", "/var"],
+  ["/", "/"],
+  ["data", "."],
   ["/var/a\\b", "/var"],
   ["C:\\work\\data", "C:\\work"],
   ["C:\\work\\data/journal", "C:\\work\\data"],

@@ -1,4 +1,15 @@
-import type { JournalOptions } from "./journal/options.ts";
+import {
+  DELAY,
+  DURATION,
+  type NumberRule,
+  numericOptions,
+  POSITIVE_SIZE,
+  rejectMisplaced,
+  SIZE,
+} from "./input/options.ts";
+import { requireObject } from "./input/values.ts";
+import { JOURNAL_OPTION_NAMES, type JournalOptions, journalOptions } from "./journal/options.ts";
+import { checkedSettings, LOG_SETTING_NAMES } from "./log/settings.ts";
 import type { LogSettings } from "./log/types.ts";
 
 const MiB = 1024 * 1024;
@@ -63,8 +74,30 @@ export interface WalOptions {
   readonly log: Partial<LogSettings>;
 }
 
-/** Fills in the defaults. */
-export function walOptions(options: Partial<WalOptions> = {}): Required<WalOptions> {
+const RULES: Record<Exclude<keyof WalOptions, "journal" | "log">, NumberRule> = {
+  checkpointBytes: SIZE,
+  checkpointIntervalMs: DURATION,
+  closingCheckpointMsMax: DURATION,
+  stateSnapshotBytes: SIZE,
+  writebackBytes: SIZE,
+  writeBehindBytes: SIZE,
+  filesOpenMax: POSITIVE_SIZE,
+  recentBytes: SIZE,
+  tailBytes: SIZE,
+  sliceBytes: POSITIVE_SIZE,
+  inPlaceBytesMin: SIZE,
+  diskFullRetryMs: DELAY,
+};
+
+export const WAL_OPTION_NAMES: readonly string[] = [...Object.keys(RULES), "journal", "log"];
+
+/** Checks the options and fills in the defaults. */
+export function walOptions(given: Partial<WalOptions> = {}): Required<WalOptions> {
+  requireObject("the tuning options", given);
+  const options = numericOptions("the tuning options", given, RULES, ["journal", "log"]);
+  rejectMisplaced(given, "log", LOG_SETTING_NAMES);
+  const ofJournal = JOURNAL_OPTION_NAMES.filter((name) => !(name in RULES));
+  rejectMisplaced(given, "journal", ofJournal);
   return {
     checkpointBytes: options.checkpointBytes ?? 256 * MiB,
     checkpointIntervalMs: options.checkpointIntervalMs ?? 60_000,
@@ -78,7 +111,7 @@ export function walOptions(options: Partial<WalOptions> = {}): Required<WalOptio
     sliceBytes: options.sliceBytes ?? MiB,
     inPlaceBytesMin: options.inPlaceBytesMin ?? 192 * 1024,
     diskFullRetryMs: options.diskFullRetryMs ?? 1000,
-    journal: options.journal ?? {},
-    log: options.log ?? {},
+    journal: journalOptions(given.journal),
+    log: checkedSettings(given.log),
   };
 }

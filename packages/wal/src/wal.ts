@@ -4,7 +4,8 @@ import { Checkpointer, type LogRecord, makeNextCheckpointFile } from "./checkpoi
 import { CheckpointTrigger } from "./checkpoint/trigger.ts";
 import { type DirectoryOption, directoryOf } from "./directory-option.ts";
 import { rethrowViolation, startFailure, WalError } from "./errors.ts";
-import type { LogIdentity } from "./frames.ts";
+import { type LogIdentity, reasonPayload } from "./frames.ts";
+import { requireFunction, requireKey, requireString } from "./input/values.ts";
 import type { Journal } from "./journal/journal.ts";
 import { JOURNAL_END_FILE, JournalEnd } from "./journal/journal-end.ts";
 import { JOURNAL_DIRECTORY } from "./journal/layout.ts";
@@ -40,6 +41,7 @@ import { makeDurableDirectory, syncDirectory } from "./sync-directory.ts";
 import type { Task } from "./tasks/index.ts";
 import { asciiBytes, asciiText } from "./text.ts";
 import { Trash } from "./trash.ts";
+import { checkNewPartition, checkShutdownMarker, checkWalInit, isolatedHooks, type WalHooks } from "./wal-input.ts";
 import { type WalOptions, walOptions } from "./wal-options.ts";
 
 export interface OpenWalOptions extends DirectoryOption {
@@ -115,6 +117,7 @@ export interface WalStats {
  */
 export class Wal {
   readonly #init: OpenWalOptions;
+  readonly #hooks: WalHooks;
   readonly #directory: string;
   readonly #options: Required<WalOptions>;
   readonly #context: SegmentContext;
@@ -154,6 +157,7 @@ export class Wal {
    * same call succeeds once there is space.
    */
   static open(init: OpenWalOptions): Wal {
+    checkWalInit(init);
     try {
       return new Wal(init);
     } catch (error) {
@@ -164,7 +168,8 @@ export class Wal {
   private constructor(init: OpenWalOptions) {
     this.#init = init;
     this.#options = walOptions(init.options);
-    this.#log = init.log ?? (() => {});
+    this.#hooks = isolatedHooks(init);
+    this.#log = this.#hooks.log ?? (() => {});
     const { disk, framing, wallClock, defer, timers } = init;
     const directory = directoryOf(init);
     this.#directory = directory;
@@ -188,7 +193,7 @@ export class Wal {
       onChange: (diskFull) => defer(() => init.onDiskFull?.(diskFull)),
     });
     this.#awaitingFiles = new LogsAwaitingFiles({ timers, log: this.#log });
-    this.#inPlace = new InPlace(framing, this.#options.inPlaceBytesMin, init.beforeInPlace);
+    this.#inPlace = new InPlace(framing, this.#options.inPlaceBytesMin, this.#hooks.beforeInPlace);
     makeDurableDirectory(disk, directory);
     const syncs = disk.exists(`${directory}/${JOURNAL_END_FILE}`);
     if (syncs || init.recordsJournalEnd) {
@@ -292,6 +297,7 @@ export class Wal {
   }
 
   partition(key: PartitionKey): PartitionLog | undefined {
+    requireKey(key);
     return this.#records.get(keyOf(key))?.log;
   }
 
@@ -304,8 +310,9 @@ export class Wal {
    */
   createPartition(partition: NewPartition, done: Done = () => {}): PartitionLog {
     this.#requireOpen();
+    checkNewPartition(partition);
+    requireFunction("done", done);
     const { topicId, topic, partition: number, logStartOffset = 0 } = partition;
-    if (!/^[0-9a-f]{32}$/.test(topicId)) throw new RangeError(`illegal topic id: ${topicId}`);
     const isNameTaken = this.#names.has(partition);
     if (isNameTaken || this.#records.has(keyOf(partition))) {
       throw new WalError(
@@ -331,6 +338,8 @@ export class Wal {
    * @throws WalError `closed`.
    */
   deletePartition(key: PartitionKey, done: Done = () => {}): void {
+    requireKey(key);
+    requireFunction("done", done);
     this.#requireOpen();
     const record = this.#records.get(keyOf(key));
     if (!record) return this.#journal.flushed(done);
@@ -354,6 +363,10 @@ export class Wal {
    * @throws WalError `closed`.
    */
   setAside(key: PartitionKey, reason: string, done: Done = () => {}): void {
+    requireKey(key);
+    requireString("reason", reason);
+    requireFunction("done", done);
+    this.#journal.requireFit(reasonPayload(reason).length);
     this.#requireOpen();
     const record = this.#records.get(keyOf(key));
     if (!record) return this.#journal.flushed(done);
@@ -362,8 +375,17 @@ export class Wal {
     this.#retained.setAside(record.log);
   }
 
-  /** Starts a checkpoint and calls `done` when it is durable or has failed. A failed checkpoint loses no data. */
+  /**
+   * Starts a checkpoint and calls `done` when it is durable or has failed. A failed checkpoint loses no data. After
+   * {@link close}, it fails with `closed`, because the directory may have another owner.
+   */
   checkpoint(done: Done): void {
+    requireFunction("done", done);
+    if (this.#closing) this.#init.defer(() => done(closedError()));
+    else this.#checkpoint(done);
+  }
+
+  #checkpoint(done: Done): void {
     this.#trigger.reset();
     const deletions = this.#deletions;
     this.#checkpointer.run((error) => {
@@ -383,6 +405,9 @@ export class Wal {
    * @throws WalError `closed` if already called.
    */
   close(done: Done, shutdownMarker = ""): void {
+    requireFunction("done", done);
+    checkShutdownMarker(shutdownMarker);
+    this.#journal.requireFit(shutdownMarker.length);
     this.#requireOpen();
     this.#closing = true;
     this.#checkpointTimer?.cancel();
@@ -392,7 +417,7 @@ export class Wal {
     this.#checkpointer.stateSnapshotBytes = 0;
     const { closingCheckpointMsMax } = this.#options;
     const timeout = this.#init.timers.set(closingCheckpointMsMax, () => this.#checkpointer.abort());
-    this.checkpoint((error) => {
+    this.#checkpoint((error) => {
       timeout.cancel();
       if (error)
         this.#log("warn", "the last checkpoint failed; the next startup will replay the journal", {
@@ -509,7 +534,7 @@ export class Wal {
   }
 
   #requireOpen(): void {
-    if (this.#closing) throw new WalError("closed", "the write-ahead log is closed");
+    if (this.#closing) throw closedError();
   }
 
   #home(directory: string): LogHome {
@@ -517,11 +542,12 @@ export class Wal {
   }
 
   #ownerOf(journal: Journal): LogOwner {
+    const { disk, timers } = this.#init;
     return {
       journal,
       retained: this.#retained,
-      syncDirectory: (directory, done) => syncDirectory(this.#init, directory, done),
-      corruptRead: this.#init.onCorruptRead,
+      syncDirectory: (directory, done) => syncDirectory({ disk, timers, log: this.#log }, directory, done),
+      corruptRead: this.#hooks.onCorruptRead,
       faulted: (log, error) => this.#onFault(log, error),
       blocked: (log) => (log.awaitsFile ? this.#awaitingFiles : this.#blocked).add(log),
       admitBlocked: (log, sizeBytes) => this.#awaitingFiles.admit(log, sizeBytes),
@@ -540,7 +566,7 @@ export class Wal {
     this.#log("error", `partition ${log.state}: ${error.message}`, { partition, code: error.code });
     const record = this.#records.get(keyOf(log));
     if (record?.log === log) restoreDeletedDirectory(record.log, this.#log);
-    if (!this.#closing) this.#init.onPartitionFault?.(log, error);
+    if (!this.#closing) this.#hooks.onPartitionFault?.(log, error);
   }
 
   /** Starts a checkpoint, which frees journal files for reuse. */
@@ -600,4 +626,8 @@ export class Wal {
     if (disk.exists(`${directory}/${NEXT_CHECKPOINT_FILE}`)) return;
     makeNextCheckpointFile({ disk, directory, log: this.#log }, 0);
   }
+}
+
+function closedError(): WalError {
+  return new WalError("closed", "the write-ahead log is closed");
 }

@@ -1,5 +1,6 @@
 import { assert, isShortage } from "../errors.ts";
 import { writeFile } from "../file-io.ts";
+import { completeAll } from "../input/callbacks.ts";
 import type { Journal } from "../journal/journal.ts";
 import type { JournaledLog } from "../log/journaled-log.ts";
 import {
@@ -113,7 +114,7 @@ export class Checkpointer {
       this.#running = false;
       this.ended++;
       if (this.#waiting.length > 0) this.#begin();
-      for (const done of served) done(error);
+      completeAll(served, error, this.#init.defer);
     });
   }
 
@@ -298,6 +299,7 @@ export class Checkpointer {
       for (const { neededFrom } of this.#init.records()) {
         assert(neededFrom >= replayFrom, "the journal keeps the frames that a log still needs");
       }
+      assert(replayFrom <= this.#init.journal.durableSequence + 1, "only what is durable is released");
       this.#init.journal.release(replayFrom, done);
     };
     // Sync the parent first: an entry must not refer to a directory that a crash could lose.

@@ -1,6 +1,9 @@
 import { type DirectoryOption, directoryOf } from "../directory-option.ts";
 import { CorruptionError } from "../errors.ts";
 import { sizeOf } from "../file-io.ts";
+import { requireOptions, requireVisitor } from "../input/options.ts";
+import { requireDisk } from "../input/ports.ts";
+import { requireIntegerIn } from "../input/values.ts";
 import {
   alignedToSector,
   CONTROL_CLOSE,
@@ -115,7 +118,11 @@ export interface InspectJournalOptions extends DirectoryOption {
  * @throws The disk's error if a file cannot be read, including `ENOENT` after a concurrent rename.
  */
 export function inspectJournal(inspection: InspectJournalOptions, visitor: JournalVisitor = {}): JournalReport {
+  requireOptions("the options of inspectJournal", inspection, ["disk", "directory", "from"]);
   const { disk, from } = inspection;
+  requireDisk(disk);
+  if (from !== undefined) requireIntegerIn("from", from, 0);
+  requireVisitor(visitor, ["group", "frame"]);
   const directory = directoryOf(inspection);
   let groups = 0;
   let frames = 0;

@@ -1,5 +1,7 @@
 import { type DirectoryOption, directoryOf } from "../directory-option.ts";
 import { readFile, withFile } from "../file-io.ts";
+import { requireOptions, requireVisitor } from "../input/options.ts";
+import { requireDisk, requireFraming } from "../input/ports.ts";
 import { WindowReader } from "../journal/window-reader.ts";
 import { replacementSuffix, segmentFileName } from "../log/kafka-files.ts";
 import type { SegmentState } from "../log/segment-state.ts";
@@ -92,6 +94,10 @@ export interface InspectLogOptions extends DirectoryOption {
  * @throws The disk's error if a file cannot be read.
  */
 export function inspectLog(inspection: InspectLogOptions, visitor: LogVisitor = {}): LogReport {
+  requireOptions("the options of inspectLog", inspection, ["disk", "framing", "directory", "stored"]);
+  requireDisk(inspection.disk);
+  requireFraming(inspection.framing);
+  requireVisitor(visitor, ["segment", "batch", "finding"]);
   return new LogInspector(inspection, visitor).inspect();
 }
 

@@ -2,6 +2,8 @@ import { EMPTY_CHECKPOINT } from "../checkpoint/checkpoint.ts";
 import { readCheckpoint, type StoredCheckpoint } from "../checkpoint/checkpoint-files.ts";
 import { CorruptionError } from "../errors.ts";
 import type { LogIdentity, Replacement } from "../frames.ts";
+import { requireDisk, requireFraming } from "../input/ports.ts";
+import { requirePath } from "../input/values.ts";
 import { journalAgeCheck } from "../journal/journal-end.ts";
 import { JOURNAL_DIRECTORY } from "../journal/layout.ts";
 import { type JournalFrame, scanJournal } from "../journal/scan.ts";
@@ -67,6 +69,9 @@ export interface StoredWal {
  * @throws The disk's error if a file cannot be read, including `ENOENT` after a concurrent rename.
  */
 export function inspectWal(disk: Disk, directory: string, framing: BatchFraming): StoredWal {
+  requireDisk(disk);
+  requirePath("directory", directory);
+  requireFraming(framing);
   let stored: StoredCheckpoint = { checkpoint: EMPTY_CHECKPOINT, mainProblem: null };
   let corruption: CorruptionError | null = null;
   try {

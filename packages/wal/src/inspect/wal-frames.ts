@@ -17,6 +17,8 @@ import {
   readReplacePayload,
   readStoredPayload,
 } from "../frames.ts";
+import { requireFraming } from "../input/ports.ts";
+import { requireBytes } from "../input/values.ts";
 import { splitBatches } from "../log/batches.ts";
 import type { LogFault } from "../log/types.ts";
 import type { BatchFraming } from "../ports.ts";
@@ -45,11 +47,13 @@ export class WalFrameReader {
 
   /** @param names The logs already known, by stream number. */
   constructor(framing: BatchFraming, names: ReadonlyMap<number, LogIdentity> = new Map()) {
+    requireFraming(framing);
     this.#framing = framing;
     this.#names = new Map(names);
   }
 
   read(frame: { readonly stream: number; readonly kind: number; readonly payload: Uint8Array }): WalFrameReport {
+    requireBytes("the frame's payload", frame?.payload);
     const decoded = this.#decode(frame);
     return { log: this.#names.get(frame.stream) ?? null, frame: decoded };
   }

@@ -61,7 +61,9 @@ export class GroupEncoder {
 
   /** @param stagingBytes Space for one group's headers and small payloads. Limits the number of frames per group. */
   constructor(stagingBytes: number) {
-    this.#staging = new Uint8Array(stagingBytes + GROUP_HEADER_BYTES + SECTOR_BYTES);
+    // A group always has one frame, however small the limit is.
+    const framesBytes = Math.max(stagingBytes, FRAME_HEADER_BYTES + COPIED_BYTES_MAX);
+    this.#staging = new Uint8Array(framesBytes + GROUP_HEADER_BYTES + SECTOR_BYTES);
     this.#view = new DataView(this.#staging.buffer);
   }
 

@@ -1,8 +1,20 @@
 import type { DirectoryOption } from "../directory-option.ts";
 import type { WalError } from "../errors.ts";
+import { rejectMisplaced, requireOptionalFunctions, requireOptions } from "../input/options.ts";
+import { requireDisk, requirePort } from "../input/ports.ts";
+import {
+  requireArray,
+  requireBytes,
+  requireFunction,
+  requireInteger,
+  requireIntegerIn,
+  requireObject,
+  UINT16_MAX,
+  UINT32_MAX,
+} from "../input/values.ts";
 import type { Defer, Disk, Timers } from "../ports.ts";
 import type { PendingFrame } from "./group-encoder.ts";
-import type { JournalOptions } from "./options.ts";
+import { JOURNAL_OPTION_NAMES, type JournalOptions } from "./options.ts";
 import type { JournalScan } from "./scan.ts";
 
 /** Makes payloads durable in place, so that the journal need not hold a copy. */
@@ -61,4 +73,34 @@ export interface JournalAppend {
   readonly essential?: boolean;
   /** A handle that lets {@link InPlaceWriter} make the payload durable in place. */
   readonly placed?: object | null | undefined;
+}
+
+const CALLBACKS = ["onGroup", "onDiskFull", "onRefused"] as const;
+const NAMES = ["disk", "directory", "defer", "timers", "options", "from", "onFailure", ...CALLBACKS];
+
+/** Checks the options of `Journal.open`, except the tuning options. */
+export function checkJournalInit(init: OpenJournalOptions): void {
+  requireOptions("the options of Journal.open", init, NAMES);
+  rejectMisplaced(init, "options", JOURNAL_OPTION_NAMES);
+  requireDisk(init.disk);
+  requirePort("timers", init.timers, ["set"]);
+  requireFunction("defer", init.defer);
+  requireFunction("onFailure", init.onFailure);
+  requireOptionalFunctions(init, CALLBACKS);
+  if (init.from !== undefined) requireIntegerIn("from", init.from, 0);
+}
+
+/** Checks a frame, and returns the size of its payload. */
+export function checkedPayloadBytes(frame: JournalAppend): number {
+  requireObject("the frame", frame);
+  requireIntegerIn("stream", frame.stream, 0, UINT32_MAX);
+  requireIntegerIn("kind", frame.kind, 0, UINT16_MAX);
+  requireArray("buffers", frame.buffers);
+  if (frame.payloadChecksum !== undefined) requireInteger("payloadChecksum", frame.payloadChecksum);
+  let payloadBytes = 0;
+  for (const bytes of frame.buffers) {
+    requireBytes("each of the buffers", bytes);
+    payloadBytes += bytes.length;
+  }
+  return payloadBytes;
 }

@@ -1,5 +1,7 @@
 import { directoryOf } from "../directory-option.ts";
-import { assert, isOutOfSpace, WalError } from "../errors.ts";
+import { assert, isOutOfSpace, rethrowViolation, WalError } from "../errors.ts";
+import { completeAll } from "../input/callbacks.ts";
+import { requireBytes, requireFunction, requireIntegerIn } from "../input/values.ts";
 import { slice } from "../log/slice.ts";
 import type { DiskFile } from "../ports.ts";
 import { scanJournalFiles } from "../scrub/journal-scan.ts";
@@ -9,7 +11,7 @@ import type { Task } from "../tasks/index.ts";
 import { CommitDelay } from "./commit-delay.ts";
 import { JournalFiles } from "./files.ts";
 import { type EncodedGroup, GroupEncoder, type PendingFrame, payloadChecksum, sizeOf } from "./group-encoder.ts";
-import type { JournalAppend, OpenJournalOptions } from "./journal-init.ts";
+import { checkedPayloadBytes, checkJournalInit, type JournalAppend, type OpenJournalOptions } from "./journal-init.ts";
 import {
   CONTROL_CLOSE,
   CONTROL_RELEASE,
@@ -56,6 +58,8 @@ export class Journal {
   #failure: WalError | null = null;
   #queue: PendingFrame[] = [];
   #group: PendingFrame[] = [];
+  /** Durable frames whose callbacks have not run yet, because an earlier callback threw. */
+  #unreported: PendingFrame[] = [];
   #waiters: { readonly sequence: number; readonly done: (error: Error | null) => void }[] = [];
   #flushScheduled = false;
   #stalled = false;
@@ -63,6 +67,8 @@ export class Journal {
   #fileStart = 0;
   #lastSequence: number;
   #durableSequence: number;
+  /** The highest release point. Recording a lower one would make the next startup miss the files that were freed. */
+  #released: number;
   #pendingBytes = 0;
   #queuedBytes = 0;
   #appendedBytes = 0;
@@ -77,6 +83,8 @@ export class Journal {
    * @throws WalError `diskFull` if there is no space for the first file.
    */
   static open(init: OpenJournalOptions, onFrame: (frame: JournalFrame) => void): Journal {
+    checkJournalInit(init);
+    requireFunction("onFrame", onFrame);
     return new Journal(init, onFrame);
   }
 
@@ -107,6 +115,7 @@ export class Journal {
     this.shutdownMarker = scan.shutdownMarker;
     this.#lastSequence = scan.lastSequence;
     this.#durableSequence = scan.lastSequence;
+    this.#released = Math.max(1, scan.released);
     this.#incarnation = scan.incarnation + 1;
     try {
       this.#resume(scan.lastGroupPosition);
@@ -174,9 +183,9 @@ export class Journal {
    * never called.
    */
   append(frame: JournalAppend, done: (error: Error | null) => void): number {
-    let payloadBytes = 0;
-    for (const bytes of frame.buffers) payloadBytes += bytes.length;
-    if (frame.essential) this.#requireFit(payloadBytes);
+    const payloadBytes = checkedPayloadBytes(frame);
+    requireFunction("done", done);
+    if (frame.essential) this.requireFit(payloadBytes);
     else this.admit(payloadBytes);
     const { stream, kind, buffers, placed } = frame;
     const checksum = frame.payloadChecksum ?? payloadChecksum(buffers, payloadBytes);
@@ -186,7 +195,8 @@ export class Journal {
 
   /** Throws the error that an {@link append} of this size would throw now, if any. */
   admit(payloadBytes: number): void {
-    this.#requireFit(payloadBytes);
+    requireIntegerIn("payloadBytes", payloadBytes, 0);
+    this.requireFit(payloadBytes);
     if (this.#state === "closing" || this.#state === "closed") throw new WalError("closed", "the journal is closed");
     const frameBytes = FRAME_HEADER_BYTES + payloadBytes;
     const { pendingBytesMax, reserveBytes } = this.#options;
@@ -252,21 +262,25 @@ export class Journal {
 
   /** Calls `done` once all earlier appends are durable and their callbacks have run. */
   flushed(done: (error: Error | null) => void): void {
-    const pending = !this.#failure && this.#durableSequence < this.#lastSequence;
+    requireFunction("done", done);
+    const pending = !this.#failure && (this.#durableSequence < this.#lastSequence || this.#unreported.length > 0);
     if (pending) this.#waiters.push({ sequence: this.#lastSequence, done });
     else this.#init.defer(() => done(this.#failure));
   }
 
   /**
    * Declares that the owner no longer needs frames below `sequence` and has made their effects durable elsewhere. Their
-   * files are freed once the release is recorded.
+   * files are freed once the release is recorded. An earlier release of more frames stays in effect.
    *
+   * @throws RangeError if a frame below `sequence` is not durable yet.
    * @throws WalError `closed`.
    */
   release(sequence: number, done: (error: Error | null) => void): void {
-    assert(sequence <= this.#durableSequence + 1, "only what is durable is released");
+    requireIntegerIn("the sequence number to release", sequence, 0, this.#durableSequence + 1);
+    requireFunction("done", done);
+    this.#released = Math.max(this.#released, sequence);
     const payload = new Uint8Array(8);
-    setUint53(new DataView(payload.buffer), 0, sequence);
+    setUint53(new DataView(payload.buffer), 0, this.#released);
     this.#control(CONTROL_RELEASE, [payload], (error) => {
       if (!error && this.#state !== "closed") this.#files.release(sequence);
       done(error);
@@ -285,12 +299,15 @@ export class Journal {
    * @throws WalError `closed` if already called.
    */
   close(done: (error: Error | null) => void, shutdownMarker: Uint8Array = new Uint8Array(0)): void {
+    requireFunction("done", done);
+    requireBytes("shutdownMarker", shutdownMarker);
+    this.requireFit(shutdownMarker.length);
     if (this.#state === "closing" || this.#state === "closed") throw new WalError("closed", "the journal is closed");
     if (this.#state === "failed") {
       this.#init.defer(() => done(this.#failure));
       return;
     }
-    this.#control(CONTROL_CLOSE, [shutdownMarker], (error) => {
+    this.#control(CONTROL_CLOSE, [new Uint8Array(shutdownMarker)], (error) => {
       if (!error) {
         this.#state = "closed";
         this.#files.close();
@@ -312,7 +329,8 @@ export class Journal {
     this.#files.close();
   }
 
-  #requireFit(payloadBytes: number): void {
+  /** Throws `appendTooLarge` unless a payload of this size fits in a file. Not a stable API. */
+  requireFit(payloadBytes: number): void {
     const { fileBytes } = this.#options;
     if (FRAME_HEADER_BYTES + payloadBytes + GROUP_OVERHEAD_BYTES <= fileBytes) return;
     throw new WalError("appendTooLarge", `${payloadBytes} bytes do not fit a journal file of ${fileBytes} bytes`);
@@ -465,9 +483,25 @@ export class Journal {
     assert(isIdle === (this.#pendingBytes === 0), "bytes are pending exactly while a frame is not durable");
     // Start the next group first, so that the disk is busy while the callbacks run.
     this.#flush();
-    for (const frame of group) frame.done(null);
-    while (this.#waiters.length > 0 && this.#waiters[0]!.sequence <= this.#durableSequence) {
-      this.#waiters.shift()!.done(null);
+    this.#report(group);
+  }
+
+  /** Runs the callbacks of durable frames. If one throws, its exception propagates and the rest run on a later turn. */
+  #report(group: readonly PendingFrame[]): void {
+    const frames = this.#unreported.length === 0 ? group : this.#unreported.splice(0).concat(group);
+    let called = 0;
+    try {
+      while (called < frames.length) frames[called++]!.done(null);
+      while (this.#waiters.length > 0 && this.#waiters[0]!.sequence <= this.#durableSequence) {
+        this.#waiters.shift()!.done(null);
+      }
+    } catch (error) {
+      rethrowViolation(error);
+      this.#unreported = frames.slice(called);
+      this.#init.defer(() => {
+        if (this.#failure === null) this.#report([]);
+      });
+      throw error;
     }
     this.#init.onGroup?.();
   }
@@ -519,13 +553,15 @@ export class Journal {
     this.#failure = failure;
     this.#state = "failed";
     this.#delay.end();
-    this.#init.onFailure(failure);
-    const waiting = [...this.#group, ...this.#queue, ...this.#waiters];
-    this.#group = [];
-    this.#queue = [];
-    this.#waiters = [];
-    this.#init.defer(() => {
-      for (const { done } of waiting) done(failure);
-    });
+    try {
+      this.#init.onFailure(failure);
+    } finally {
+      const waiting = [...this.#unreported, ...this.#group, ...this.#queue, ...this.#waiters].map(({ done }) => done);
+      this.#unreported = [];
+      this.#group = [];
+      this.#queue = [];
+      this.#waiters = [];
+      this.#init.defer(() => completeAll(waiting, failure, this.#init.defer));
+    }
   }
 }

@@ -1,4 +1,6 @@
-import { SECTOR_BYTES } from "./layout.ts";
+import { DELAY, type NumberRule, numericOptions, POSITIVE_SIZE, SIZE } from "../input/options.ts";
+import { wrongNumber } from "../input/values.ts";
+import { alignedToSector, SECTOR_BYTES } from "./layout.ts";
 
 const MiB = 1024 * 1024;
 
@@ -37,14 +39,32 @@ export interface JournalOptions {
   readonly diskFullRetryMs: number;
 }
 
-/** Applies defaults. Throws a `RangeError` if the sizes are invalid. */
-export function journalOptions(options: Partial<JournalOptions> = {}): JournalOptions {
+const FILE_SIZE: NumberRule = { min: 4 * SECTOR_BYTES };
+
+const RULES: Record<keyof JournalOptions, NumberRule> = {
+  fileBytes: { ...FILE_SIZE, isFinite: true },
+  firstFileBytes: FILE_SIZE,
+  nextFileBytesMin: SIZE,
+  readyFilesMax: POSITIVE_SIZE,
+  groupBytesMax: SIZE,
+  writeBytesMax: POSITIVE_SIZE,
+  commitDelayMsMax: DELAY,
+  pendingBytesMax: SIZE,
+  reserveBytes: SIZE,
+  diskFullRetryMs: DELAY,
+};
+
+export const JOURNAL_OPTION_NAMES: readonly string[] = Object.keys(RULES);
+
+/** Checks the options and fills in the defaults. */
+export function journalOptions(given?: Partial<JournalOptions>): JournalOptions {
+  const options = numericOptions("the journal's options", given, RULES);
   const fileBytes = options.fileBytes ?? 64 * MiB;
   const firstFileBytes = Math.min(options.firstFileBytes ?? MiB, fileBytes);
   const all = {
     fileBytes,
     firstFileBytes,
-    nextFileBytesMin: Math.min(options.nextFileBytesMin ?? firstFileBytes, fileBytes),
+    nextFileBytesMin: Math.min(alignedToSector(options.nextFileBytesMin ?? firstFileBytes), fileBytes),
     readyFilesMax: options.readyFilesMax ?? 8,
     groupBytesMax: options.groupBytesMax ?? 8 * MiB,
     writeBytesMax: options.writeBytesMax ?? 2 * MiB,
@@ -53,11 +73,8 @@ export function journalOptions(options: Partial<JournalOptions> = {}): JournalOp
     reserveBytes: options.reserveBytes ?? Math.min(64 * 1024, fileBytes / 4),
     diskFullRetryMs: options.diskFullRetryMs ?? 1000,
   };
-  if (all.fileBytes % SECTOR_BYTES !== 0 || all.firstFileBytes % SECTOR_BYTES !== 0) {
-    throw new RangeError(`the size of a journal file must be a multiple of ${SECTOR_BYTES} bytes`);
+  for (const name of ["fileBytes", "firstFileBytes"] as const) {
+    if (all[name] % SECTOR_BYTES !== 0) throw wrongNumber(name, `a multiple of ${SECTOR_BYTES} bytes`, all[name]);
   }
-  if (all.firstFileBytes < 4 * SECTOR_BYTES)
-    throw new RangeError("a journal file must be at least four sectors in size");
-  if (all.readyFilesMax < 1) throw new RangeError("readyFilesMax must be at least 1");
   return all;
 }

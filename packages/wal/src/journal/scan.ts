@@ -140,7 +140,8 @@ class JournalScanner {
   constructor(source: JournalSource, onFrame: (frame: JournalFrame) => void) {
     this.#disk = source.disk;
     this.#directory = source.directory;
-    this.#from = source.from;
+    // Sequence numbers start at 1, so frame 0 must not count as missing.
+    this.#from = source.from === 0 ? 1 : source.from;
     this.#upTo = source.upTo ?? Number.POSITIVE_INFINITY;
     this.#onFrame = onFrame;
     this.#onGroup = source.onGroup;

@@ -1,4 +1,5 @@
 import { crc32c } from "@chronik/crc32c";
+import { requireBytes, requireFunction } from "../input/values.ts";
 import type { SegmentContext } from "./segment-context.ts";
 
 /**
@@ -73,6 +74,8 @@ export class LargeBatches implements AppendAhead {
   }
 
   verify(batch: Uint8Array, done: (isIntact: boolean) => void): void {
+    requireBytes("batch", batch);
+    requireFunction("done", done);
     const { defer, framing, sliceBytes } = this.#context;
     const end = (isIntact: boolean) => {
       if (isIntact) this.#intact = new WeakRef(batch);
@@ -92,6 +95,8 @@ export class LargeBatches implements AppendAhead {
   }
 
   write(batch: Uint8Array, done: () => void): void {
+    requireBytes("batch", batch);
+    requireFunction("done", done);
     const write = ++this.#writes;
     const some = () => {
       if (write === this.#writes && this.#target.writeSome(batch, this.#context.sliceBytes))

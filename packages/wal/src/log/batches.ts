@@ -1,4 +1,5 @@
 import { WalError } from "../errors.ts";
+import { requireArray, requireBytes } from "../input/values.ts";
 import type { BatchFrame, BatchFraming } from "../ports.ts";
 import type { LogBatch } from "./types.ts";
 
@@ -33,10 +34,12 @@ export interface LogEnd {
  * @throws WalError `badBatch`.
  */
 export function checkLeaderBatches(framing: BatchFraming, batches: readonly LogBatch[], end: LogEnd): CheckedBatches {
+  requireArray("batches", batches);
   if (batches.length === 0) throw new WalError("badBatch", "there is nothing to append");
   const frames: BatchFrame[] = [];
   const buffers: Uint8Array[] = [];
   for (const batch of batches) {
+    requireBytes("the bytes of each batch", batch?.bytes);
     const frame = framing.frame(batch.bytes, 0);
     if (frame?.sizeBytes !== batch.bytes.length) throw new WalError("badBatch", "not exactly one whole batch");
     const stamped =

@@ -60,7 +60,8 @@ export class WriteEffect {
 
   /** Returns ownership of the buffers to the caller. Copies them if they still wait for disk space or a directory. */
   releaseBuffers(): void {
-    if (!this.#written) this.#buffers = this.#buffers.map((bytes) => bytes.slice());
+    // The `slice` of a Node.js Buffer would not copy.
+    if (!this.#written) this.#buffers = this.#buffers.map((bytes) => new Uint8Array(bytes));
   }
 }
 

@@ -16,6 +16,8 @@ import {
   quarantinePayload,
   reasonPayload,
 } from "../frames.ts";
+import { requirePort } from "../input/ports.ts";
+import { requireBytes, requireFunction, requireInteger, requireIntegerIn } from "../input/values.ts";
 import { LargeBatches } from "./append-ahead.ts";
 import { type CheckedBatches, checkFollowerBatches, checkLeaderBatches, knownChecksum } from "./batches.ts";
 import { type DestructiveEffect, FRAME_OF_EFFECT, WriteEffect } from "./effects.ts";
@@ -31,6 +33,7 @@ import { LogReader } from "./log-reader.ts";
 import type { LogRetaining } from "./partition-log.ts";
 import { ReplaceableSegments } from "./replaceable-segments.ts";
 import type { SegmentStore } from "./segment-store.ts";
+import { checkedSettings } from "./settings.ts";
 import type {
   BatchInfo,
   DerivedState,
@@ -168,7 +171,11 @@ export class JournaledLog implements OwnedLog {
       release: (isInSync) => {
         if (this.state === "online") retained.release(this, isInSync);
       },
-      save: (offset, ended) => retained.save(this, offset, ended),
+      save: (offset, ended) => {
+        requireInteger("offset", offset);
+        requireFunction("ended", ended);
+        return retained.save(this, offset, ended);
+      },
       abandon: (copy, reason) => retained.abandon(copy, reason),
     };
   }
@@ -221,11 +228,14 @@ export class JournaledLog implements OwnedLog {
   }
 
   appendAsLeader(batches: readonly LogBatch[], done: Done): void {
+    requireFunction("done", done);
     this.#condition.requireOnline();
     this.#append(checkLeaderBatches(this.home.context.framing, batches, this), done);
   }
 
   appendAsFollower(payload: Uint8Array, done: Done): void {
+    requireBytes("payload", payload);
+    requireFunction("done", done);
     this.#reporting(done, () => {
       this.#condition.requireOnline();
       const { framing } = this.home.context;
@@ -242,6 +252,7 @@ export class JournaledLog implements OwnedLog {
   }
 
   isRecent(offset: number): boolean {
+    requireInteger("offset", offset);
     return this.#files.store?.isRecent(offset) ?? true;
   }
 
@@ -258,7 +269,8 @@ export class JournaledLog implements OwnedLog {
   }
 
   epochs(): readonly EpochStart[] {
-    return this.#epochs.entries;
+    // A copy, because reads check batches against these entries.
+    return this.#epochs.entries.map(({ epoch, startOffset }) => ({ epoch, startOffset }));
   }
 
   /** Returns the epoch in which an offset was written, or −1 if it precedes the first epoch. */
@@ -267,6 +279,7 @@ export class JournaledLog implements OwnedLog {
   }
 
   endOffsetForEpoch(epoch: number): { epoch: number; endOffset: number } | undefined {
+    requireInteger("epoch", epoch);
     return this.#epochs.endOffsetFor(epoch, this.#logEndOffset);
   }
 
@@ -275,6 +288,8 @@ export class JournaledLog implements OwnedLog {
   }
 
   truncateTo(offset: number, done: Done): void {
+    requireInteger("offset", offset);
+    requireFunction("done", done);
     this.#reporting(done, () => {
       this.#condition.requireOnline();
       if (offset >= this.#logEndOffset) return this.#owner.journal.flushed(done);
@@ -291,7 +306,10 @@ export class JournaledLog implements OwnedLog {
   }
 
   resetTo(offset: number, done: Done): void {
+    requireInteger("offset", offset);
+    requireFunction("done", done);
     this.#reporting(done, () => {
+      requireIntegerIn("offset", offset, 0);
       this.#condition.requireNotClosed();
       this.#condition.reset();
       this.#logStartOffset = offset;
@@ -303,6 +321,8 @@ export class JournaledLog implements OwnedLog {
   }
 
   deleteBefore(offset: number, done: Done): void {
+    requireInteger("offset", offset);
+    requireFunction("done", done);
     this.#reporting(done, () => {
       this.#condition.requireOnline();
       if (offset > this.#logEndOffset) throw new OffsetOutOfRangeError(offset, this);
@@ -321,7 +341,7 @@ export class JournaledLog implements OwnedLog {
   }
 
   configure(settings: Partial<LogSettings>): void {
-    Object.assign(this.home.settings, settings);
+    Object.assign(this.home.settings, checkedSettings(settings));
   }
 
   roll(): boolean {
@@ -337,13 +357,15 @@ export class JournaledLog implements OwnedLog {
   }
 
   keepState(state: DerivedState): void {
-    this.#kept.keep(state);
+    requirePort("state", state, ["capture"]);
+    this.#kept.keep(state, this.home.context.defer);
   }
 
   restoreState(accept: (snapshot: StateSnapshot) => boolean): number {
+    requireFunction("the callback of restoreState", accept);
     this.#catchUp();
     this.#condition.requireOnline();
-    return this.#onFiles(({ store }) => this.#kept.restore(store, this, accept));
+    return this.#kept.restore(this.#files.store, this, accept, (work) => this.#onFiles(work));
   }
 
   /**

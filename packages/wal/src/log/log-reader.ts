@@ -1,4 +1,5 @@
 import { CorruptionError, isDataLoss, OffsetOutOfRangeError } from "../errors.ts";
+import { requireBytes, requireFunction, requireInteger, requireNumber, wrongType } from "../input/values.ts";
 import { faultOf } from "./fault.ts";
 import type { LogFiles } from "./log-files.ts";
 import type { LogOwner, OwnedLog } from "./log-owner.ts";
@@ -30,12 +31,15 @@ export class LogReader {
   }
 
   read(range: ReadRange): Uint8Array {
+    checkRange(range);
     const whole = this.#readable(range);
     if (whole === null) return this.#access.files.waiting?.read(range) ?? NOTHING;
     return this.#onSegments(range, (segments) => segments.read(whole));
   }
 
   readInto(range: ReadRange, target: Uint8Array): number {
+    checkRange(range);
+    requireBytes("target", target);
     const whole = this.#readable(range);
     if (whole !== null) return this.#onSegments(range, (segments) => segments.readInto(whole, target));
     const bytesMax = Math.min(range.bytesMax, target.length);
@@ -46,6 +50,8 @@ export class LogReader {
   }
 
   readAhead(range: ReadRange, done: (part: LoadedPart | null) => void): void {
+    checkRange(range);
+    requireFunction("done", done);
     try {
       const whole = this.#readable(range);
       if (whole !== null) return this.#access.onFiles((files) => files.segments.readAhead(whole, done));
@@ -56,6 +62,8 @@ export class LogReader {
   }
 
   loadRecent(range: ReadRange, done: (part: LoadedPart | null) => void): boolean {
+    checkRange(range);
+    requireFunction("done", done);
     try {
       const whole = this.#readable(range);
       return whole !== null && this.#onSegments(range, (segments) => segments.loadRecent(whole, done));
@@ -66,6 +74,8 @@ export class LogReader {
   }
 
   sizeBetween(offset: number, endOffset: number): number {
+    requireInteger("offset", offset);
+    requireInteger("endOffset", endOffset);
     const whole = this.#readable({ offset, endOffset, bytesMax: 0 });
     if (whole === null) return this.#access.files.waiting === null ? 0 : Number.POSITIVE_INFINITY;
     return this.#onSegments({ offset }, (segments) => segments.sizeBetween(offset, whole.endOffset));
@@ -76,6 +86,9 @@ export class LogReader {
     fromOffset = 0,
     walkBytesMax = Number.POSITIVE_INFINITY,
   ): BatchInfo | undefined {
+    requireNumber("timestampMs", timestampMs);
+    requireInteger("fromOffset", fromOffset);
+    requireNumber("walkBytesMax", walkBytesMax);
     const log = this.#log;
     this.#access.catchUp();
     if (log.readableEndOffset <= log.logStartOffset) return undefined;
@@ -120,7 +133,8 @@ export class LogReader {
   #readable(range: ReadRange): StoreRange | null {
     const { files, epochAt, catchUp } = this.#access;
     catchUp();
-    const { offset, bytesMax, loaded, isShared = false } = range;
+    const { offset, loaded, isShared = false } = range;
+    const bytesMax = Math.max(0, Math.floor(range.bytesMax));
     if (offset < this.#log.logStartOffset || offset > this.#log.logEndOffset)
       throw new OffsetOutOfRangeError(offset, this.#log);
     const endOffset = Math.min(range.endOffset ?? Number.POSITIVE_INFINITY, files.readableEndOffset);
@@ -128,4 +142,12 @@ export class LogReader {
     if (loaded === undefined) return { offset, bytesMax, endOffset, epochAt, isShared };
     return { offset, bytesMax, endOffset, epochAt, isShared, loaded };
   }
+}
+
+/** An offset that no batch can have would be reported as corruption, so it must not reach the segments. */
+function checkRange(range: ReadRange): void {
+  if (typeof range !== "object" || range === null) throw wrongType("the range", "{ offset, bytesMax }", range);
+  requireInteger("offset", range.offset);
+  requireNumber("bytesMax", range.bytesMax);
+  if (range.endOffset !== undefined) requireInteger("endOffset", range.endOffset);
 }

@@ -1,5 +1,6 @@
 import { WalError } from "../errors.ts";
 import { FRAME_REPLACE, type Replacement, replacePayload } from "../frames.ts";
+import { requireInteger } from "../input/values.ts";
 import { CheckpointCoverage } from "./checkpoint-coverage.ts";
 import type { LogFiles } from "./log-files.ts";
 import { type SegmentRange, SegmentReplacement } from "./segment-replacement.ts";
@@ -59,7 +60,10 @@ export class ReplaceableSegments {
    *
    * @throws WalError `segmentsChanged` if the range is not whole segments below {@link endOffset}, or any read error.
    */
-  begin(range: SegmentRange): SegmentReplacement {
+  begin({ baseOffset, endOffset }: SegmentRange): SegmentReplacement {
+    requireInteger("baseOffset", baseOffset);
+    requireInteger("endOffset", endOffset);
+    const range = { baseOffset, endOffset };
     this.#log.requireOnline();
     this.#require(range);
     this.abort();

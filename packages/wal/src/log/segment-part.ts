@@ -37,6 +37,8 @@ export class SegmentPart implements LoadedPart {
   /** Whether these bytes are still what a read of `offset`, now in `segment`, would return. */
   isValidFor(offset: number, segment: Segment): boolean {
     if (segment !== this.segment || segment.truncations !== this.#truncations) return false;
+    // The caller has transferred the buffer to another thread.
+    if (this.bytes.length === 0) return false;
     return this.first.baseOffset <= offset && offset <= this.first.lastOffset;
   }
 }

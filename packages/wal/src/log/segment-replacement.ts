@@ -1,6 +1,7 @@
 import { runTasks, type Task } from "../checkpoint/tasks.ts";
 import { WalError } from "../errors.ts";
 import type { Replacement } from "../frames.ts";
+import { requireBytes, requireFunction } from "../input/values.ts";
 import type { BatchFrame } from "../ports.ts";
 import { requireSuccession, splitBatches } from "./batches.ts";
 import { replacementSuffix } from "./kafka-files.ts";
@@ -54,6 +55,7 @@ export class SegmentReplacement {
    * @throws WalError `badBatch`, or `closed` if the replacement has ended. After a disk error, call {@link abort}.
    */
   append(payload: Uint8Array): void {
+    requireBytes("payload", payload);
     if (this.#state !== "open") throw closed();
     const frames = splitBatches(this.#home.context.framing, payload);
     if (frames === null) throw new WalError("badBatch", "the payload does not consist of whole batches");
@@ -77,6 +79,7 @@ export class SegmentReplacement {
    * must wait: `resume` is then called once, asynchronously. After an error, call {@link abort}.
    */
   throttle(resume: Done): boolean {
+    requireFunction("resume", resume);
     const { defer } = this.#home.context;
     return this.#active?.file.throttle((error) => defer(() => resume(error))) ?? false;
   }
@@ -86,6 +89,7 @@ export class SegmentReplacement {
    * error, or `segmentsChanged` or `closed` if the log was truncated or closed in the meantime.
    */
   commit(done: Done): void {
+    requireFunction("done", done);
     const { context, directory } = this.#home;
     const fail = (error: unknown) => {
       this.abort();

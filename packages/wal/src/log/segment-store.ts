@@ -1,4 +1,4 @@
-import { assert, isShortage } from "../errors.ts";
+import { assert, CorruptionError, isShortage } from "../errors.ts";
 import type { Replacement } from "../frames.ts";
 import type { BatchFrame, VerifiedRead } from "../ports.ts";
 import { isLargeBatch } from "./append-ahead.ts";
@@ -202,7 +202,12 @@ export class SegmentStore {
     const cached = range.isShared ? this.#tail.read(range.offset, range.endOffset, bytesMax) : null;
     if (cached !== null) return cached;
     if (loaded instanceof SegmentPart && loaded.isValidFor(range.offset, this.segmentOf(range.offset))) {
-      return this.#readLoaded(range, loaded);
+      try {
+        return this.#readLoaded(range, loaded);
+      } catch (error) {
+        // The caller owns these bytes and may have changed them, so only the file can show that the log is corrupt.
+        if (!(error instanceof CorruptionError)) throw error;
+      }
     }
     const { segment, position } = this.#locate(range.offset);
     let target = this.#home.context.allocate(Math.min(bytesMax, segment.sizeBytes - position));

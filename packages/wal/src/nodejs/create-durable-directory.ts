@@ -1,5 +1,7 @@
 import { existsSync, mkdirSync } from "node:fs";
 import { dirname } from "node:path";
+import { requireOptionalBoolean, requireOptions } from "../input/options.ts";
+import { requirePath } from "../input/values.ts";
 import { nodeDisk } from "./node-disk.ts";
 
 /**
@@ -10,6 +12,9 @@ import { nodeDisk } from "./node-disk.ts";
  * follow the umask.
  */
 export function createDurableDirectory(path: string, options: { readonly isPrivate?: boolean } = {}): void {
+  requirePath("path", path);
+  requireOptions("the options of createDurableDirectory", options, ["isPrivate"]);
+  requireOptionalBoolean("isPrivate", options.isPrivate);
   if (existsSync(path)) return;
   const parent = dirname(path);
   // A root can be missing on Windows, if the drive does not exist.

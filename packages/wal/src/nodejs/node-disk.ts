@@ -1,5 +1,6 @@
 import { statfsSync } from "node:fs";
 import { systemErrorCode } from "../errors.ts";
+import { requireFunction } from "../input/values.ts";
 import type { Disk } from "../ports.ts";
 import { fsyncDirectory, fsyncDirectoryNow } from "./directory-sync.ts";
 import { files } from "./files.ts";
@@ -17,6 +18,8 @@ export const nodeDisk: Disk = makeNodeDisk(() => {});
  * @param onSynced Called with the duration of each asynchronous file sync.
  */
 export function makeNodeDisk(requireHeld: () => void, onSynced: (tookMs: number) => void = () => {}): Disk {
+  requireFunction("requireHeld", requireHeld);
+  requireFunction("onSynced", onSynced);
   return {
     open(path, mode) {
       if (mode === "create") requireHeld();

@@ -3,6 +3,7 @@ import { closeSync, openSync, readdirSync, realpathSync, rmSync, statSync } from
 import { connect, createServer, type Server } from "node:net";
 import { join } from "node:path";
 import { systemErrorCode } from "../errors.ts";
+import { requireFunction, requirePath } from "../input/values.ts";
 
 /**
  * Locks a directory for one process on this machine (Node has no flock). The lock is a listening Unix socket in the
@@ -20,6 +21,7 @@ import { systemErrorCode } from "../errors.ts";
 export class SocketLock {
   readonly #server: Server;
   readonly #directoryFd: number | undefined;
+  #released: Promise<void> | null = null;
 
   private constructor(server: Server, directoryFd: number | undefined) {
     this.#server = server;
@@ -30,8 +32,11 @@ export class SocketLock {
    * Acquires the lock. Resolves to null if the file system does not support sockets or the path is too long for one.
    *
    * @param inUse Creates the error to throw if the lock is already held. `owner` describes the holder, if known.
+   * @throws The system's error if the directory does not exist.
    */
   static async acquire(directory: string, inUse: (owner?: string) => Error): Promise<SocketLock | null> {
+    requirePath("directory", directory);
+    requireFunction("inUse", inUse);
     let directoryFd: number | undefined;
     try {
       if (process.platform === "win32") return new SocketLock(await acquirePipe(directory), undefined);
@@ -45,15 +50,19 @@ export class SocketLock {
     } catch (error) {
       if (directoryFd !== undefined) closeSync(directoryFd);
       if (error instanceof HeldError) throw inUse(error.owner);
+      if (isMissing(directory)) throw error;
       // File systems without sockets fail with many different codes. Other problems surface when a file is created.
       return null;
     }
   }
 
-  /** Releases the lock. */
-  async release(): Promise<void> {
-    await close(this.#server);
-    if (this.#directoryFd !== undefined) closeSync(this.#directoryFd);
+  /** Releases the lock. Further calls have no effect. */
+  release(): Promise<void> {
+    // A second close of the descriptor could hit another file that has its number by now.
+    this.#released ??= close(this.#server).then(() => {
+      if (this.#directoryFd !== undefined) closeSync(this.#directoryFd);
+    });
+    return this.#released;
   }
 }
 
@@ -159,6 +168,15 @@ function listen(path: string): Promise<Server | undefined> {
 
 function close(server: Server): Promise<void> {
   return new Promise((resolve) => server.close(() => resolve()));
+}
+
+/** Whether the path is known not to be a directory. Any other error surfaces when a file is created. */
+function isMissing(directory: string): boolean {
+  try {
+    return !statSync(directory).isDirectory();
+  } catch (error) {
+    return ["ENOENT", "ENOTDIR"].includes(systemErrorCode(error) ?? "");
+  }
 }
 
 function inodeOf(path: string): number | undefined {

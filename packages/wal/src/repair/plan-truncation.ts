@@ -1,4 +1,5 @@
 import { sizeOf } from "../file-io.ts";
+import { requireIntegerIn, wrongType } from "../input/values.ts";
 import { inspectLog, type LogFinding, type TruncationPoint } from "../inspect/log.ts";
 import type { StoredLog } from "../inspect/wal-directory.ts";
 import { segmentFileName } from "../log/kafka-files.ts";
@@ -42,6 +43,8 @@ export function planTruncation(
   log: StoredLog,
   endOffset: number = Number.POSITIVE_INFINITY,
 ): TruncationPlan {
+  if (log?.vouched === undefined) throw wrongType("log", "one of the logs that inspectWal returns", log);
+  if (endOffset !== Number.POSITIVE_INFINITY) requireIntegerIn("endOffset", endOffset, 0);
   const findings: LogFinding[] = [];
   const kept = new KeptSegments();
   let lostIntactBatches = 0;

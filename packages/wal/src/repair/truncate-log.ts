@@ -3,6 +3,8 @@ import { readCheckpoint, replaceCheckpoint } from "../checkpoint/checkpoint-file
 import { type DirectoryOption, directoryOf } from "../directory-option.ts";
 import { WalError } from "../errors.ts";
 import { withFile, writeFile } from "../file-io.ts";
+import { requireDisk } from "../input/ports.ts";
+import { wrongType } from "../input/values.ts";
 import { inspectWal, type StoredLog } from "../inspect/wal-directory.ts";
 import { LEADER_EPOCH_CHECKPOINT, leaderEpochCheckpoint, segmentFileName } from "../log/kafka-files.ts";
 import { LeaderEpochs } from "../log/leader-epochs.ts";
@@ -30,7 +32,9 @@ export interface TruncationInit extends DirectoryOption {
  * @returns The files that were written.
  * @throws The disk's error. No partial copy is left behind.
  */
-export function backUpTruncatedData(init: Omit<TruncationInit, "framing">, { log, lost }: TruncationPlan): string[] {
+export function backUpTruncatedData(init: Omit<TruncationInit, "framing">, plan: TruncationPlan): string[] {
+  checkArguments(init, plan);
+  const { log, lost } = plan;
   const { disk } = init;
   if (lost.length === 0) return [];
   const written: string[] = [];
@@ -60,6 +64,7 @@ export function backUpTruncatedData(init: Omit<TruncationInit, "framing">, { log
  * @throws CorruptionError if the checkpoint or the journal is corrupt. Nothing is changed.
  */
 export function truncateLog(init: TruncationInit, plan: TruncationPlan): void {
+  checkArguments(init, plan);
   const { disk } = init;
   const { log, place, segments } = plan;
   const { entry, replace } = checkpointAtRest(init, log);
@@ -86,6 +91,13 @@ export function truncateLog(init: TruncationInit, plan: TruncationPlan): void {
   disk.syncFolderNow(log.folder);
   replace(truncated);
   removeTruncatedData(disk, plan);
+}
+
+function checkArguments(init: Omit<TruncationInit, "framing">, plan: TruncationPlan): void {
+  directoryOf(init);
+  requireDisk(init.disk);
+  const isPlan = plan?.log?.vouched !== undefined && Array.isArray(plan.lost) && plan.segments?.length > 0;
+  if (!isPlan) throw wrongType("plan", "a result of planTruncation", plan);
 }
 
 /** Returns the log's checkpoint entry, and a function that durably replaces it. Throws as {@link truncateLog}. */

@@ -1,3 +1,5 @@
+import { DELAY, DURATION, type NumberRule, numericOptions, POSITIVE_SIZE, SIZE } from "../input/options.ts";
+
 /** Limits of the leader's side. */
 export interface SourceLimits {
   /** Maximum unacknowledged bytes per follower node, across all partitions. Default 8 MiB. */
@@ -56,3 +58,32 @@ export const defaultSinkDelays: SinkDelays = {
   answerTimeoutMsMin: 2_000,
   answerTimeoutMsMax: 16_000,
 };
+
+const SOURCE_RULES: Record<keyof SourceLimits, NumberRule> = {
+  windowBytesMax: POSITIVE_SIZE,
+  catchUpWindowBytesMax: POSITIVE_SIZE,
+  catchUpTurnBytes: POSITIVE_SIZE,
+  catchUpGain: { min: 0, keepsFraction: true },
+  catchUpIntervalMs: DELAY,
+  catchUpIntervalBytesMin: SIZE,
+  messageBytesMax: SIZE,
+  repliesMax: SIZE,
+  highWatermarkDelayMs: DELAY,
+};
+
+const SINK_RULES: Record<keyof SinkDelays, NumberRule> = {
+  retryDelayMsMin: DELAY,
+  retryDelayMsMax: DURATION,
+  answerTimeoutMsMin: DURATION,
+  answerTimeoutMsMax: DURATION,
+};
+
+/** Checks the limits and fills in the defaults. */
+export function sourceLimits(given: Partial<SourceLimits> | undefined): SourceLimits {
+  return { ...defaultSourceLimits, ...numericOptions("limits", given, SOURCE_RULES) };
+}
+
+/** Checks the delays and fills in the defaults. */
+export function sinkDelays(given: Partial<SinkDelays> | undefined): SinkDelays {
+  return { ...defaultSinkDelays, ...numericOptions("delays", given, SINK_RULES) };
+}

@@ -1,9 +1,12 @@
 import { assert } from "../errors.ts";
+import { requireOptions } from "../input/options.ts";
+import { requirePort } from "../input/ports.ts";
+import { requireBytes, requireInteger, requireIntegerIn, requireKey, requireObject } from "../input/values.ts";
 import type { Timers } from "../ports.ts";
 import { repairFor } from "./divergence.ts";
 import { Follow, NO_SESSION } from "./follow.ts";
 import { LeaderLink } from "./leader-link.ts";
-import { defaultSinkDelays, type SinkDelays } from "./limits.ts";
+import { type SinkDelays, sinkDelays } from "./limits.ts";
 import { asError, isBadBatch, isRetriable } from "./log-error.ts";
 import type { Batches, Diverged, PartitionKey, Refused, ToFollower } from "./message.ts";
 import { PartitionMap } from "./partition-map.ts";
@@ -56,16 +59,17 @@ export class ReplicationSink {
     readonly firstSession: number;
     readonly delays?: Partial<SinkDelays>;
   }) {
-    assert(
-      Number.isSafeInteger(options.firstSession) && options.firstSession >= 0,
-      "firstSession is a non-negative safe integer",
-    );
+    requireOptions("the options of ReplicationSink", options, ["network", "host", "timers", "firstSession", "delays"]);
+    requirePort("network", options.network, ["send"]);
+    requirePort("host", options.host, ["leaderProgress", "durableAdvanced", "followFailed", "batchesRefused"]);
+    requirePort("timers", options.timers, ["set", "defer"]);
+    requireIntegerIn("firstSession", options.firstSession, 0);
     this.#network = options.network;
     this.#host = options.host;
     this.#timers = options.timers;
     this.#session = options.firstSession;
     this.#flushes = new TurnWork({ turnEnd: options.timers, work: (link) => link.flush() });
-    this.#delays = { ...defaultSinkDelays, ...options.delays };
+    this.#delays = sinkDelays(options.delays);
   }
 
   /**
@@ -74,6 +78,10 @@ export class ReplicationSink {
    * one.
    */
   follow(key: PartitionKey, { leader, leaderEpoch, log }: LeaderOf): void {
+    requireKey(key);
+    requireInteger("leader", leader);
+    requireInteger("leaderEpoch", leaderEpoch);
+    requireObject("log", log);
     const before = this.#follows.get(key);
     if (before?.leader === leader && before.leaderEpoch === leaderEpoch && before.log === log) {
       if (before.phase === "waiting") this.#subscribe(before);
@@ -109,6 +117,9 @@ export class ReplicationSink {
 
   /** Handles a message from a leader node. */
   receive(node: number, message: ToFollower): void {
+    requireInteger("node", node);
+    requireKey(message);
+    if (message.kind === "batches") requireBytes("the message's payload", message.payload);
     const follow = this.#follows.get(message);
     if (follow === undefined || follow.leader !== node) {
       this.#decline(node, message);

@@ -1,10 +1,13 @@
 import { isCorruptBatch } from "../errors.ts";
+import { requireOptions } from "../input/options.ts";
+import { requireFraming, requirePort } from "../input/ports.ts";
+import { requireInteger, requireKey } from "../input/values.ts";
 import type { BatchFraming, TimerHandle, Timers } from "../ports.ts";
 import { BatchReader, type BatchRun } from "./batch-reader.ts";
 import { CatchUpPace } from "./catch-up-pace.ts";
 import { divergencePoint } from "./divergence.ts";
 import { FollowerStream } from "./follower-stream.ts";
-import { defaultSourceLimits, type SourceLimits } from "./limits.ts";
+import { type SourceLimits, sourceLimits } from "./limits.ts";
 import { asError } from "./log-error.ts";
 import type { Acknowledge, Diverged, PartitionKey, Refused, Subscribe, ToLeader, Unsubscribe } from "./message.ts";
 import { PartitionMap } from "./partition-map.ts";
@@ -58,9 +61,16 @@ export class ReplicationSource {
     readonly limits?: Partial<SourceLimits>;
     readonly throttle?: SourceThrottle;
   }) {
+    const names = ["network", "host", "timers", "framing", "limits", "throttle"];
+    requireOptions("the options of ReplicationSource", options, names);
+    requirePort("network", options.network, ["send"]);
+    requirePort("host", options.host, ["leading", "followerDurable", "followerStart", "readFailed"]);
+    requirePort("timers", options.timers, ["set", "defer"]);
+    requireFraming(options.framing);
+    if (options.throttle !== undefined) requirePort("throttle", options.throttle, ["allowance", "sent"]);
     this.#host = options.host;
     this.#timers = options.timers;
-    this.#limits = { ...defaultSourceLimits, ...options.limits };
+    this.#limits = sourceLimits(options.limits);
     this.#reader = new BatchReader(options.framing);
     this.#sender = new StreamSender({
       network: options.network,
@@ -94,6 +104,8 @@ export class ReplicationSource {
 
   /** Handles a message from a follower node. */
   receive(node: number, message: ToLeader): void {
+    requireInteger("node", node);
+    requireKey(message);
     switch (message.kind) {
       case "subscribe":
         this.#subscribe(node, message);

@@ -1,5 +1,6 @@
 import { isDataLoss } from "../errors.ts";
 import { readFile, withFile } from "../file-io.ts";
+import { requireInteger } from "../input/values.ts";
 import { isLogFileName, SEGMENT_FILE_KINDS, segmentFileName } from "../log/kafka-files.ts";
 import { OFFSET_ENTRY_BYTES } from "../log/offset-index.ts";
 import { findStartBatch } from "../log/start-batch.ts";
@@ -88,6 +89,7 @@ export class RetainedCopy {
 
   /** Deletes the first segment if it ends at or below `offset` and is not the last one. Returns whether it did. */
   deleteSegmentBelow(offset: number): boolean {
+    requireInteger("offset", offset);
     const [first, next] = this.#segments;
     if (first === undefined || next === undefined || next > offset) return false;
     for (const kind of SEGMENT_FILE_KINDS) this.#disk.remove(`${this.directory}/${segmentFileName(first, kind)}`);
@@ -112,6 +114,7 @@ export class RetainedCopy {
    * @throws The disk's error.
    */
   read(offset: number): Uint8Array {
+    requireInteger("offset", offset);
     const segment = this.#segments.findLast((baseOffset) => baseOffset <= offset);
     if (segment === undefined) return new Uint8Array(0);
     // The headers of deleted batches may be corrupt.

@@ -14,9 +14,12 @@
  * Invariant: while its partition exists on this node, a retained record is deleted only if the new log holds it
  * durably or has a higher log start offset.
  */
+
 import { type DirectoryOption, directoryOf } from "../directory-option.ts";
 import { isShortage, WalError } from "../errors.ts";
 import { withFile } from "../file-io.ts";
+import { requireDisk, requireFraming } from "../input/ports.ts";
+import { requireKey } from "../input/values.ts";
 import { isLogFileName, isRetainedDirectoryName, retainedDirectoryName } from "../log/kafka-files.ts";
 import { unusedStrayDirectory } from "../log/log-directories.ts";
 import type { OwnedLog, RetainedCopies } from "../log/log-owner.ts";
@@ -232,6 +235,9 @@ export function inspectRetained(
   key: PartitionKey,
 ): RetainedCopy[] {
   const walDirectory = directoryOf(ports);
+  requireDisk(ports.disk);
+  requireFraming(ports.framing);
+  requireKey(key);
   const names = ports.disk.list(walDirectory).filter(isRetainedDirectoryName);
   return names.flatMap((name) => {
     const directory = `${walDirectory}/${name}`;
