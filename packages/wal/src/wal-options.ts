@@ -8,11 +8,14 @@ import {
   SIZE,
 } from "./input/options.ts";
 import { requireObject } from "./input/values.ts";
+import { FRAME_HEADER_BYTES } from "./journal/layout.ts";
 import { JOURNAL_OPTION_NAMES, type JournalOptions, journalOptions } from "./journal/options.ts";
 import { checkedSettings, LOG_SETTING_NAMES } from "./log/settings.ts";
 import type { LogSettings } from "./log/types.ts";
 
 const MiB = 1024 * 1024;
+/** More than the frame that a checkpoint itself appends, which would otherwise trigger the next one. */
+const CHECKPOINT_BYTES_MIN = FRAME_HEADER_BYTES + 9;
 
 export interface WalOptions {
   /**
@@ -99,7 +102,7 @@ export function walOptions(given: Partial<WalOptions> = {}): Required<WalOptions
   const ofJournal = JOURNAL_OPTION_NAMES.filter((name) => !(name in RULES));
   rejectMisplaced(given, "journal", ofJournal);
   return {
-    checkpointBytes: options.checkpointBytes ?? 256 * MiB,
+    checkpointBytes: Math.max(CHECKPOINT_BYTES_MIN, options.checkpointBytes ?? 256 * MiB),
     checkpointIntervalMs: options.checkpointIntervalMs ?? 60_000,
     closingCheckpointMsMax: options.closingCheckpointMsMax ?? 3000,
     stateSnapshotBytes: options.stateSnapshotBytes ?? MiB,

@@ -2,7 +2,7 @@ import { CHECKPOINT_FILE, NEXT_CHECKPOINT_FILE } from "./checkpoint/checkpoint.t
 import { CHECKPOINT_COPY_FILE } from "./checkpoint/checkpoint-files.ts";
 import { Checkpointer, type LogRecord, makeNextCheckpointFile } from "./checkpoint/checkpointer.ts";
 import { CheckpointTrigger } from "./checkpoint/trigger.ts";
-import { type DirectoryOption, directoryOf } from "./directory-option.ts";
+import { directoryOf } from "./directory-option.ts";
 import { rethrowViolation, startFailure, WalError } from "./errors.ts";
 import { type LogIdentity, reasonPayload } from "./frames.ts";
 import { requireFunction, requireKey, requireString } from "./input/values.ts";
@@ -26,7 +26,7 @@ import type { PartitionLog } from "./log/partition-log.ts";
 import type { SegmentContext } from "./log/segment-context.ts";
 import { DEFAULT_LOG_SETTINGS, type Done } from "./log/types.ts";
 import { WriteBehind } from "./log/write-behind.ts";
-import type { BatchFraming, Defer, Disk, EventLog, TimerHandle, Timers, VerifyingReader, WallClock } from "./ports.ts";
+import type { EventLog, TimerHandle } from "./ports.ts";
 import { removeKept } from "./recovery/kept-batches.ts";
 import { recover } from "./recovery/recover.ts";
 import { keyOf, type PartitionKey } from "./replication/message.ts";
@@ -41,59 +41,18 @@ import { makeDurableDirectory, syncDirectory } from "./sync-directory.ts";
 import type { Task } from "./tasks/index.ts";
 import { asciiBytes, asciiText } from "./text.ts";
 import { Trash } from "./trash.ts";
-import { checkNewPartition, checkShutdownMarker, checkWalInit, isolatedHooks, type WalHooks } from "./wal-input.ts";
+import {
+  checkNewPartition,
+  checkShutdownMarker,
+  checkWalInit,
+  isolatedHooks,
+  type NewPartition,
+  type OpenWalOptions,
+  type WalHooks,
+} from "./wal-init.ts";
 import { type WalOptions, walOptions } from "./wal-options.ts";
 
-export interface OpenWalOptions extends DirectoryOption {
-  readonly disk: Disk;
-  /** Absolute path of the WAL directory. Created if missing. Its parent must exist and be durable. */
-  readonly directory?: string;
-  readonly framing: BatchFraming;
-  readonly timers: Timers;
-  readonly wallClock: WallClock;
-  readonly defer: Defer;
-  readonly options?: Partial<WalOptions>;
-  /** Allocates a read buffer, which may be uninitialized. Defaults to `new Uint8Array`. */
-  readonly allocate?: (sizeBytes: number) => Uint8Array;
-  /** Serves `PartitionLog.loadRecent`. Default: recent data is read on the event loop. */
-  readonly verifyingReader?: VerifyingReader | undefined;
-  /**
-   * Called once if the journal fails. Nothing more becomes durable, every `done` gets the error, and the node must
-   * stop.
-   */
-  readonly onFailure: (error: WalError) => void;
-  /**
-   * Called when a log goes offline or is quarantined. For faults found at startup, check each log's `state`. During
-   * close, faults are only logged.
-   */
-  readonly onPartitionFault?: (log: PartitionLog, error: WalError) => void;
-  /**
-   * If given, a read that meets a corrupt batch throws `corruptBatch` and calls this, and the log stays in service.
-   * Otherwise the log is quarantined. `place` has the offset that was read and a byte position in its segment.
-   */
-  readonly onCorruptRead?: (log: PartitionLog, place: { readonly offset: number; readonly position: number }) => void;
-  /** Called asynchronously when {@link Wal.diskFull} changes. */
-  readonly onDiskFull?: (diskFull: boolean) => void;
-  /**
-   * Called once before large appends start bypassing the journal (see `WalOptions.inPlaceBytesMin`). Call `done` once
-   * the directory is durably marked as requiring this version, because older versions would discard such appends. If
-   * this is omitted or fails, everything is journaled. Older versions can open the directory again once the WAL is
-   * closed and {@link Wal.hasInPlaceReferences} is false.
-   */
-  readonly beforeInPlace?: (done: Done) => void;
-  /**
-   * Whether to record the journal's durable end in a file beside it. If a crashed journal then lacks its last file or
-   * has a corrupt last write, `open` throws `journalDamaged` instead of taking that for a torn write. Default false.
-   */
-  readonly recordsJournalEnd?: boolean;
-  readonly log?: EventLog;
-}
-
-export interface NewPartition extends PartitionKey {
-  readonly topic: string;
-  /** Default 0. */
-  readonly logStartOffset?: number;
-}
+export type { NewPartition, OpenWalOptions } from "./wal-init.ts";
 
 export interface WalStats {
   /** Size on disk, including preallocated files. */

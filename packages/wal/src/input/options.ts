@@ -59,7 +59,7 @@ export function requireOptions(what: string, options: object, names: readonly st
 
 /** Rejects options that belong in the nested object `group`, and would be ignored where they are. */
 export function rejectMisplaced(options: object, group: string, names: readonly string[]): void {
-  const misplaced = group in options ? undefined : names.find((name) => name in options);
+  const misplaced = names.find((name) => Object.hasOwn(options, name) && isTuning(Reflect.get(options, name)));
   if (misplaced !== undefined) throw new TypeError(`the option "${misplaced}" belongs in "${group}": move it there`);
 }
 
@@ -76,6 +76,12 @@ export function requireVisitor<Visitor extends object>(visitor: Visitor, methods
 
 export function requireOptionalBoolean(name: string, value: unknown): void {
   if (typeof (value ?? false) !== "boolean") throw wrongType(name, "true or false", value);
+}
+
+/** Tuning options are numbers or groups of numbers. A logger, for example, is neither. */
+function isTuning(value: unknown): boolean {
+  if (typeof value !== "object" || value === null) return typeof value === "number";
+  return Object.values(value).length > 0 && Object.values(value).every((each) => typeof each === "number");
 }
 
 /** Whether two names have the same words, apart from words such as "max", or differ by a typo. */

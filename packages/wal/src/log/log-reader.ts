@@ -7,6 +7,8 @@ import type { SegmentStore, StoreRange } from "./segment-store.ts";
 import type { BatchInfo, LoadedPart, ReadRange } from "./types.ts";
 
 const NOTHING = new Uint8Array(0);
+/** The largest number that fits in a signed 64-bit integer. */
+const INT64_MAX = 2 ** 63 - 1024;
 
 type ReadStart = Pick<ReadRange, "offset" | "staysOnline">;
 
@@ -93,8 +95,10 @@ export class LogReader {
     this.#access.catchUp();
     if (log.readableEndOffset <= log.logStartOffset) return undefined;
     const from = Math.max(fromOffset, log.logStartOffset);
+    // The time index holds 64-bit integers.
+    const timestamp = Math.min(Math.max(Math.ceil(timestampMs), -INT64_MAX), INT64_MAX);
     const batch = this.#onSegments({ offset: from }, (segments) =>
-      segments.firstBatchAt(timestampMs, from, walkBytesMax),
+      segments.firstBatchAt(timestamp, from, walkBytesMax),
     );
     if (batch === undefined) return this.#access.files.waiting?.firstBatchAt(timestampMs, from);
     return batch.lastOffset < log.readableEndOffset ? batch : undefined;

@@ -68,6 +68,9 @@ export interface LogRetaining {
  * Appended batches are readable immediately, even before they are durable. Reads lag (`readableEndOffset`) only while
  * an earlier truncation, reset or creation is not yet durable or is waiting for disk space. `done` callbacks run in
  * call order, except that the callback of a no-op may run after later ones.
+ *
+ * Every method throws a `TypeError` or a `RangeError`, and changes nothing, if an argument has the wrong type or an
+ * offset is not an integer. That includes the methods that pass all other errors to `done`.
  */
 export interface PartitionLog extends ReplicaLog {
   /** 32 hexadecimal digits. */
@@ -186,8 +189,9 @@ export interface PartitionLog extends ReplicaLog {
   keepState(state: DerivedState): void;
 
   /**
-   * Offers the valid snapshots of the derived state, newest first, until `taken` returns true. `taken` must not throw.
-   * A snapshot that it rejects is considered corrupt and removed.
+   * Offers the valid snapshots of the derived state, newest first, until `taken` returns true. If it returns false, the
+   * snapshot is considered corrupt and removed. If it throws or returns anything else, this throws and keeps the
+   * snapshot.
    *
    * @returns The offset from which the caller must replay batches: the snapshot's end, or the log start offset.
    * @throws WalError as {@link read} does.

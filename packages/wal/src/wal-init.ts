@@ -1,0 +1,118 @@
+/* What a caller passes to `Wal`, and its checks. */
+import { type DirectoryOption, directoryOf } from "./directory-option.ts";
+import type { WalError } from "./errors.ts";
+import { isolated } from "./input/callbacks.ts";
+import { rejectMisplaced, requireOptionalBoolean, requireOptionalFunctions, requireOptions } from "./input/options.ts";
+import { requireDisk, requireFraming, requirePort } from "./input/ports.ts";
+import { describe, requireFunction, requireIntegerIn, requireKey, requireString, UINT32_MAX } from "./input/values.ts";
+import type { PartitionLog } from "./log/partition-log.ts";
+import type { Done } from "./log/types.ts";
+import type { BatchFraming, Defer, Disk, EventLog, Timers, VerifyingReader, WallClock } from "./ports.ts";
+import type { PartitionKey } from "./replication/message.ts";
+import { WAL_OPTION_NAMES, type WalOptions } from "./wal-options.ts";
+
+export interface OpenWalOptions extends DirectoryOption {
+  readonly disk: Disk;
+  /** Absolute path of the WAL directory. Created if missing. Its parent must exist and be durable. */
+  readonly directory?: string;
+  readonly framing: BatchFraming;
+  readonly timers: Timers;
+  readonly wallClock: WallClock;
+  readonly defer: Defer;
+  readonly options?: Partial<WalOptions>;
+  /** Allocates a read buffer, which may be uninitialized. Defaults to `new Uint8Array`. */
+  readonly allocate?: (sizeBytes: number) => Uint8Array;
+  /** Serves `PartitionLog.loadRecent`. Default: recent data is read on the event loop. */
+  readonly verifyingReader?: VerifyingReader | undefined;
+  /**
+   * Called once if the journal fails. Nothing more becomes durable, every `done` gets the error, and the node must
+   * stop.
+   */
+  readonly onFailure: (error: WalError) => void;
+  /**
+   * Called when a log goes offline or is quarantined. For faults found at startup, check each log's `state`. During
+   * close, faults are only logged.
+   */
+  readonly onPartitionFault?: (log: PartitionLog, error: WalError) => void;
+  /**
+   * If given, a read that meets a corrupt batch throws `corruptBatch` and calls this, and the log stays in service.
+   * Otherwise the log is quarantined. `place` has the offset that was read and a byte position in its segment.
+   */
+  readonly onCorruptRead?: (log: PartitionLog, place: { readonly offset: number; readonly position: number }) => void;
+  /** Called asynchronously when `Wal.diskFull` changes. */
+  readonly onDiskFull?: (diskFull: boolean) => void;
+  /**
+   * Called once before large appends start bypassing the journal (see `WalOptions.inPlaceBytesMin`). Call `done` once
+   * the directory is durably marked as requiring this version, because older versions would discard such appends. If
+   * this is omitted or fails, everything is journaled. Older versions can open the directory again once the WAL is
+   * closed and `Wal.hasInPlaceReferences` is false.
+   */
+  readonly beforeInPlace?: (done: Done) => void;
+  /**
+   * Whether to record the journal's durable end in a file beside it. If a crashed journal then lacks its last file or
+   * has a corrupt last write, `open` throws `journalDamaged` instead of taking that for a torn write. Default false.
+   */
+  readonly recordsJournalEnd?: boolean;
+  readonly log?: EventLog;
+}
+
+export interface NewPartition extends PartitionKey {
+  readonly topic: string;
+  /** Default 0. */
+  readonly logStartOffset?: number;
+}
+
+const REQUIRED = ["disk", "directory", "framing", "timers", "wallClock", "defer", "onFailure"] as const;
+const CALLBACKS = ["allocate", "onPartitionFault", "onCorruptRead", "onDiskFull", "beforeInPlace", "log"] as const;
+const NAMES = [...REQUIRED, ...CALLBACKS, "options", "verifyingReader", "recordsJournalEnd"];
+
+/** The callbacks that run in the middle of an operation. */
+export type WalHooks = Pick<OpenWalOptions, "onPartitionFault" | "onCorruptRead" | "beforeInPlace" | "log">;
+
+/** Checks the options of `Wal.open`, except the tuning options. */
+export function checkWalInit(init: OpenWalOptions): void {
+  requireOptions("the options of Wal.open", init, NAMES);
+  rejectMisplaced(init, "options", WAL_OPTION_NAMES);
+  directoryOf(init);
+  requireDisk(init.disk);
+  requireFraming(init.framing);
+  requirePort("timers", init.timers, ["set"]);
+  requirePort("wallClock", init.wallClock, ["nowMs"]);
+  if (init.verifyingReader !== undefined) requirePort("verifyingReader", init.verifyingReader, ["read"]);
+  requireFunction("defer", init.defer);
+  requireFunction("onFailure", init.onFailure);
+  requireOptionalFunctions(init, CALLBACKS);
+  requireOptionalBoolean("recordsJournalEnd", init.recordsJournalEnd);
+}
+
+/** Returns the hooks that are set, wrapped so that their exceptions do not interrupt an operation. */
+export function isolatedHooks(init: OpenWalOptions): WalHooks {
+  const { onCorruptRead, beforeInPlace, log, defer } = init;
+  return {
+    onPartitionFault: isolated((faulted, error) => init.onPartitionFault?.(faulted, error), defer),
+    ...(onCorruptRead && { onCorruptRead: isolated(onCorruptRead, defer) }),
+    ...(beforeInPlace && { beforeInPlace: isolated(beforeInPlace, defer) }),
+    ...(log && { log: isolated(log, defer) }),
+  };
+}
+
+/** The syntax of the topic name is checked where it becomes a directory name. */
+export function checkNewPartition(partition: NewPartition): void {
+  requireOptions("the new partition", partition, ["topicId", "topic", "partition", "logStartOffset"]);
+  requireKey(partition);
+  const { topicId, topic, logStartOffset = 0 } = partition;
+  if (!/^[0-9a-f]{32}$/.test(topicId)) {
+    throw new RangeError(`illegal topic id: ${topicId} (use 32 lowercase hexadecimal digits)`);
+  }
+  requireString("topic", topic);
+  requireIntegerIn("partition", partition.partition, 0, UINT32_MAX);
+  requireIntegerIn("logStartOffset", logStartOffset, 0);
+}
+
+/** A marker is stored with one byte per character. */
+export function checkShutdownMarker(marker: string): void {
+  requireString("shutdownMarker", marker);
+  if (/[\u0100-\uffff]/.test(marker)) {
+    throw new RangeError(`shutdownMarker must be ASCII text, but it is ${describe(marker)}`);
+  }
+}
