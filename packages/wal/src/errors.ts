@@ -22,6 +22,8 @@ export type WalErrorCode =
   | "corruptBatch"
   /** The offset is outside the log. */
   | "offsetOutOfRange"
+  /** The log was truncated before a reader's position, so entries that the reader has passed are gone. */
+  | "logTruncated"
   /** The batches are malformed, not contiguous with the log, or from an older leader epoch. Nothing was appended. */
   | "badBatch"
   /** A partition with this id or directory already exists. */
@@ -85,6 +87,22 @@ export class OffsetOutOfRangeError extends WalError {
     super("offsetOutOfRange", `offset ${offset} is outside of [${range.logStartOffset}, ${range.logEndOffset}]`);
     this.logStartOffset = range.logStartOffset;
     this.logEndOffset = range.logEndOffset;
+  }
+}
+
+/** A `logTruncated` error, with the offset from which the reader can start again. */
+export class LogTruncatedError extends WalError {
+  override readonly name: string = "LogTruncatedError";
+  /** The entries from this offset on were removed. Those before it are unchanged. */
+  readonly truncationOffset: number;
+
+  constructor(truncationOffset: number, readerOffset: number) {
+    super(
+      "logTruncated",
+      `the log was truncated at offset ${truncationOffset} while this reader was at offset ${readerOffset}: ` +
+        `discard the entries from offset ${truncationOffset} on, and read again from there`,
+    );
+    this.truncationOffset = truncationOffset;
   }
 }
 

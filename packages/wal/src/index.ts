@@ -5,6 +5,7 @@ export { entriesIn, entryBatch, entryFraming, type LogEntry, type NewEntry } fro
 export {
   CorruptionError,
   type CorruptionLocation,
+  LogTruncatedError,
   OffsetOutOfRangeError,
   WalError,
   type WalErrorCode,

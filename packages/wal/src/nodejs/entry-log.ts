@@ -1,22 +1,25 @@
-import { entriesIn, entryBatch, type LogEntry } from "../entries.ts";
+import { entryBatch, type LogEntry } from "../entries.ts";
+import { isBytes, wrongType } from "../input/values.ts";
 import type { PartitionLog } from "../log/partition-log.ts";
-import type { LoadedPart, ReadRange } from "../log/types.ts";
-import type { Wal } from "../wal.ts";
+import type { Done } from "../log/types.ts";
+import { EntryReader, type EntrySource, type FollowOptions } from "./entry-reader.ts";
 import type { SocketLock } from "./socket-lock.ts";
 
-/** Maximum size of one disk read. */
-const READ_BYTES = 256 * 1024;
+const ENCODER = new TextEncoder();
 
-/** A durable log of byte entries in its own directory. Created by `openLog`. Errors are `WalError`s. */
+/**
+ * A durable log of byte entries in its own directory. Created by `openLog`. An invalid argument is rejected with a
+ * `TypeError` or a `RangeError`, and changes nothing. All other errors are `WalError`s.
+ */
 export class EntryLog {
-  readonly #wal: Wal;
+  readonly #source: EntrySource;
   readonly #log: PartitionLog;
   readonly #lock: SocketLock | null;
   #closing: Promise<void> | null = null;
 
-  constructor(wal: Wal, log: PartitionLog, lock: SocketLock | null) {
-    this.#wal = wal;
-    this.#log = log;
+  constructor(source: EntrySource, lock: SocketLock | null) {
+    this.#source = source;
+    this.#log = source.log;
     this.#lock = lock;
   }
 
@@ -34,29 +37,58 @@ export class EntryLog {
    * Appends an entry and resolves to its offset once it is durable. Concurrent appends are committed together, in call
    * order, so there is no need to await each one.
    *
-   * @param entry A string is stored as UTF-8. Bytes are copied.
+   * An array is appended atomically: after a crash, the log has all of its entries or none. They get consecutive
+   * offsets, and the result is the first. An empty array appends nothing, and resolves to the offset that its first
+   * entry would have had.
+   *
+   * @param entries A string is stored as UTF-8. Bytes are copied.
    */
-  append(entry: Uint8Array | string): Promise<number> {
+  append(entries: Uint8Array | string | readonly (Uint8Array | string)[]): Promise<number>;
+  append(entries: unknown, extra?: unknown): Promise<number> {
     return new Promise((resolve, reject) => {
-      const bytes = typeof entry === "string" ? new TextEncoder().encode(entry) : entry;
-      const offset = this.#log.logEndOffset;
-      const batch = entryBatch({ offset, bytes, timestampMs: Date.now() });
-      this.#log.appendAsLeader([batch], (error) => (error === null ? resolve(offset) : reject(error)));
+      // `Array.prototype.map` passes an index, which is harmless.
+      if (typeof extra === "string" || typeof extra === "function" || isBytes(extra)) {
+        throw new TypeError("append takes one argument and returns a promise: pass several entries as an array");
+      }
+      const payloads = Array.isArray(entries)
+        ? Array.from(entries, (entry, at) => payloadOf(entry, at))
+        : [payloadOf(entries, null)];
+      const first = this.#log.logEndOffset;
+      const timestampMs = Date.now();
+      const batches = payloads.map((bytes, at) => entryBatch({ offset: first + at, bytes, timestampMs }));
+      const done: Done = (error) => {
+        this.#source.changes.notify();
+        if (error === null) resolve(first);
+        else reject(error);
+      };
+      // One call is one frame of the journal, which recovery replays entirely or not at all.
+      if (batches.length > 0) this.#log.appendAsLeader(batches, done);
+      // This changes nothing, but fails as an append would, and completes after the earlier appends.
+      else this.#log.truncateTo(first, done);
     });
   }
 
-  /** Iterates over the durable entries, starting at `fromOffset`. */
-  async *read(fromOffset: number = this.startOffset): AsyncGenerator<LogEntry, void, undefined> {
-    for (let offset = fromOffset, isOver = false; !isOver; ) {
-      const range = { offset, bytesMax: READ_BYTES, endOffset: this.endOffset };
-      const loaded = this.#log.isRecent(offset) ? null : await this.#readAhead(range);
-      isOver = true;
-      for (const entry of entriesIn(this.#log.read(loaded === null ? range : { ...range, loaded }))) {
-        yield entry;
-        offset = entry.offset + 1;
-        isOver = false;
-      }
-    }
+  /**
+   * Iterates over the durable entries, starting at `fromOffset`.
+   *
+   * @throws LogTruncatedError if {@link truncateFrom} removes entries before the iterator's position.
+   */
+  read(fromOffset: number = this.startOffset): AsyncGenerator<LogEntry, void, undefined> {
+    return new EntryReader(this.#source, fromOffset).read();
+  }
+
+  /**
+   * Like {@link read}, but waits for more entries at the end of the log. Ends without an error when the log is closed,
+   * possibly before its last entry.
+   *
+   * @throws LogTruncatedError if {@link truncateFrom} removes entries before the iterator's position.
+   * @throws OffsetOutOfRangeError if {@link deleteBefore} deletes the iterator's next entry.
+   */
+  follow(
+    fromOffset: number = this.startOffset,
+    options: FollowOptions = {},
+  ): AsyncGenerator<LogEntry, void, undefined> {
+    return new EntryReader(this.#source, fromOffset).follow(options);
   }
 
   /** Deletes the entries before `offset`. A segment file is removed once all its entries are deleted. */
@@ -64,17 +96,33 @@ export class EntryLog {
     return settled((done) => this.#log.deleteBefore(offset, done));
   }
 
-  /** Makes all appends durable and releases the directory lock. Later appends and reads are rejected. */
-  close(): Promise<void> {
-    this.#closing ??= settled((done) => this.#wal.close(done)).finally(() => this.#lock?.release());
-    return this.#closing;
+  /**
+   * Removes the entries from `offset` on, including pending appends, and resolves once that is durable. The next append
+   * gets `offset`, which may be in the middle of an atomic append. Does nothing if the log ends at or before `offset`.
+   */
+  truncateFrom(offset: number): Promise<void> {
+    return settled((done) => {
+      const { logEndOffset } = this.#log;
+      this.#log.truncateTo(offset, done);
+      if (this.#log.logEndOffset < logEndOffset) this.#source.changes.truncated(this.#log.logEndOffset);
+    });
   }
 
-  #readAhead(range: ReadRange): Promise<LoadedPart | null> {
-    return new Promise((resolve) => this.#log.readAhead(range, resolve));
+  /** Makes all appends durable and releases the directory lock. Later appends and reads are rejected. */
+  close(): Promise<void> {
+    this.#closing ??= settled((done) => this.#source.wal.close(done)).finally(() => this.#lock?.release());
+    this.#source.changes.notify();
+    return this.#closing;
   }
 }
 
-function settled(start: (done: (error: Error | null) => void) => void): Promise<void> {
+/** @param index The entry's position in the caller's array, if it is in one. */
+function payloadOf(entry: unknown, index: number | null): Uint8Array {
+  if (typeof entry === "string") return ENCODER.encode(entry);
+  if (isBytes(entry)) return entry;
+  throw wrongType(index === null ? "the entry" : `entry ${index} of the array`, "a string or a Uint8Array", entry);
+}
+
+function settled(start: (done: Done) => void): Promise<void> {
   return new Promise((resolve, reject) => start((error) => (error === null ? resolve() : reject(error))));
 }

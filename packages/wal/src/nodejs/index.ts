@@ -2,6 +2,7 @@ export { closeFile } from "./close-file.ts";
 export { createDurableDirectory } from "./create-durable-directory.ts";
 export { makeDurableFolder } from "./deprecated.ts";
 export type { EntryLog } from "./entry-log.ts";
+export type { FollowOptions } from "./entry-reader.ts";
 export { nodeAllocate } from "./node-allocate.ts";
 export { type MonotonicClock, nodeClock } from "./node-clock.ts";
 export { makeNodeDisk, nodeDisk } from "./node-disk.ts";

@@ -2,12 +2,17 @@ import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { entryFraming } from "../entries.ts";
 import { WalError } from "../errors.ts";
+import { rejectMisplaced, requireOptionalFunctions, requireOptions } from "../input/options.ts";
+import { requirePath } from "../input/values.ts";
+import { JOURNAL_OPTION_NAMES } from "../journal/options.ts";
 import type { PartitionLog } from "../log/partition-log.ts";
+import { LOG_SETTING_NAMES } from "../log/settings.ts";
 import type { EventLog } from "../ports.ts";
 import { Wal } from "../wal.ts";
-import type { WalOptions } from "../wal-options.ts";
+import { WAL_OPTION_NAMES, type WalOptions, walOptions } from "../wal-options.ts";
 import { createDurableDirectory } from "./create-durable-directory.ts";
 import { EntryLog } from "./entry-log.ts";
+import { LogChanges } from "./log-changes.ts";
 import { nodePorts } from "./node-ports.ts";
 import { SocketLock } from "./socket-lock.ts";
 
@@ -32,6 +37,8 @@ export interface OpenLogOptions {
  * the fault of an unreadable log.
  */
 export async function openLog(directory: string, options: OpenLogOptions = {}): Promise<EntryLog> {
+  requirePath("directory", directory);
+  const checked = checkedOptions(options);
   const path = resolve(directory);
   createDurableDirectory(path, { isPrivate: true });
   if (existsSync(join(path, "meta.properties"))) {
@@ -44,11 +51,22 @@ export async function openLog(directory: string, options: OpenLogOptions = {}): 
     );
   });
   try {
-    return await openLocked(path, lock, options);
+    return await openLocked(path, lock, checked);
   } catch (error) {
     await lock?.release();
     throw error;
   }
+}
+
+/** Returns a copy, and runs before the directory is created. */
+function checkedOptions(options: OpenLogOptions): OpenLogOptions {
+  requireOptions("the options of openLog", options, ["wal", "onEvent"]);
+  rejectMisplaced(options, "wal", WAL_OPTION_NAMES);
+  rejectMisplaced(options, "wal.log", LOG_SETTING_NAMES);
+  rejectMisplaced(options, "wal.journal", JOURNAL_OPTION_NAMES);
+  requireOptionalFunctions(options, ["onEvent"]);
+  const { wal, onEvent } = options;
+  return { wal: walOptions(wal), ...(onEvent && { onEvent }) };
 }
 
 async function openLocked(
@@ -56,19 +74,21 @@ async function openLocked(
   lock: SocketLock | null,
   { wal: options, onEvent }: OpenLogOptions,
 ): Promise<EntryLog> {
+  const changes = new LogChanges();
   const wal = Wal.open({
     ...nodePorts,
     directory,
     framing: entryFraming,
-    // Appends receive the error.
-    onFailure: () => {},
+    // Appends and readers receive the error.
+    onFailure: () => changes.notify(),
+    onPartitionFault: () => changes.notify(),
     ...(options !== undefined && { options }),
     ...(onEvent !== undefined && { log: onEvent }),
   });
   try {
     const log = wal.partition(KEY) ?? (await createLog(wal));
     if (log.fault !== null) throw log.fault;
-    return new EntryLog(wal, log, lock);
+    return new EntryLog({ wal, log, changes }, lock);
   } catch (error) {
     await new Promise((resolve) => wal.close(resolve));
     throw error;
