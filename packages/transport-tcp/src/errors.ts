@@ -3,7 +3,7 @@ import type { RefusalReason } from "./refusal.ts";
 /**
  * Error codes of the peer network. Codes are never renamed or reused.
  *
- * - `invalidOptions`: the options are invalid
+ * - `invalidOptions`: an option, an argument or a message to send is invalid; the call has changed nothing
  * - `listenFailed`: the address is in use, not local, or not permitted
  * - `connectFailed`: the TCP connection to the peer failed
  * - `handshakeTimeout`: the peer connected but did not complete the handshake in time

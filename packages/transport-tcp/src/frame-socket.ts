@@ -9,6 +9,7 @@
  *
  * Invariants:
  * - `onClosed` is called exactly once, and no frame is delivered after it.
+ * - No frame is delivered after one whose handler threw, so the delivered frames never have a gap.
  * - At most one write is in flight, so frames not yet handed to the socket can still be dropped.
  */
 import { reasonOf, TransportError } from "./errors.ts";
@@ -52,6 +53,8 @@ export class FrameSocket {
   #isConnected: boolean;
   #isClosed = false;
   #isWriting = false;
+  /** Set when `onFrame` has thrown. The next tick or read closes the connection. */
+  #handlerError: TransportError | null = null;
   #hasReceived = true;
   #hasSent = true;
   #silentTicks = 0;
@@ -136,6 +139,7 @@ export class FrameSocket {
   /** Must be called once per ping interval after the handshake. */
   tick(): void {
     if (this.#isClosed) return;
+    if (this.#handlerError !== null) return this.destroy(this.#handlerError);
     const wasOverdue = this.#isOverdue;
     if (this.#unheardTicks !== null) this.#unheardTicks += 1;
     this.#silentTicks = this.#hasReceived ? 0 : this.#silentTicks + 1;
@@ -207,8 +211,17 @@ export class FrameSocket {
   }
 
   #read(chunk: Uint8Array): void {
+    if (this.#handlerError !== null) return this.destroy(this.#handlerError);
     this.#hasReceived = true;
-    const violation = this.#reader.push(chunk);
+    let violation: TransportError | null;
+    try {
+      violation = this.#reader.push(chunk);
+    } catch (error) {
+      // The rest of the chunk is lost, so the next one may start in the middle of a frame. Closing the connection here
+      // would call more handlers while the error is on its way to ending the process.
+      this.#handlerError = new TransportError("connectionLost", "a handler of this node threw", { cause: error });
+      throw error;
+    }
     if (violation !== null) this.destroy(violation);
   }
 }

@@ -34,6 +34,12 @@ export function gather(frames: readonly Frame[]): Uint8Array[] {
   return buffers;
 }
 
+/** Returns a frame that shares no bytes with the message that it encodes. */
+export function copyOfFrame(frame: Frame): Frame {
+  // The first chunk, the header, always belongs to the frame.
+  return frame.chunks.length === 1 ? frame : { ...frame, chunks: [concatenate(frame.chunks, frame.byteCount)] };
+}
+
 function concatenate(chunks: readonly Uint8Array[], byteCount: number): Uint8Array {
   const whole = Buffer.allocUnsafe(byteCount);
   let offset = 0;

@@ -1,4 +1,5 @@
 import type { Attributes, BatchObservableResult, Meter, Observable } from "@opentelemetry/api";
+import { checkMethods } from "./arguments.ts";
 import type { ChannelStatus } from "./peer.ts";
 import type { TcpPeerNetwork } from "./peer-network.ts";
 
@@ -17,6 +18,8 @@ export function observePeerNetwork(
     "createObservableCounter" | "createObservableGauge" | "addBatchObservableCallback" | "removeBatchObservableCallback"
   >,
 ): () => void {
+  checkMethods(network, "network", ["status"]);
+  checkMethods(meter, "meter", ["createObservableCounter", "createObservableGauge", "addBatchObservableCallback"]);
   const gauges = GAUGES.map(([name, options, read]) => ({
     read,
     observable: meter.createObservableGauge(name, options),

@@ -1,11 +1,22 @@
 import type { Random } from "@chronik/raft-core";
+import {
+  checkBoolean,
+  checkFunction,
+  checkInteger,
+  checkMethods,
+  checkNodeId,
+  checkObject,
+  checkSpelling,
+  invalid,
+  mismatch,
+} from "./arguments.ts";
 import { INT32_MAX } from "./checks.ts";
-import { TransportError } from "./errors.ts";
 import { PREAMBLE_BYTES } from "./frame.ts";
 import { CLUSTER_ID_LENGTH_MAX, DIRECTORY_ID_LENGTH_MAX, HANDSHAKE_BYTES_MAX, type Identity } from "./handshake.ts";
 import { nodeSockets } from "./node-sockets.ts";
 import type { PeerAddress } from "./peer-address.ts";
 import type { Logger, PeerNetworkHandlers, Sockets, Timers } from "./ports.ts";
+import { checkNoTlsIntended } from "./secure/tls-intent.ts";
 import { SocketSet } from "./socket-set.ts";
 
 /** The limits and timeouts of the network. All are inclusive. */
@@ -99,6 +110,11 @@ export interface TcpPeerNetworkOptions {
   readonly sockets?: Sockets | undefined;
   /** Source of the reconnection jitter. Default: `Math.random`. */
   readonly random?: Random;
+  /**
+   * Queues the caller's buffers instead of copies of them. The caller must then never modify a buffer that it has
+   * passed to `send`, `ask` or `respond`. Default false.
+   */
+  readonly zeroCopy?: boolean;
 }
 
 /** State shared by all parts of the network. */
@@ -113,6 +129,7 @@ export interface Context {
   registeredIncarnations: ReadonlyMap<number, number>;
   readonly limits: PeerNetworkLimits;
   readonly silentTicksMax: number;
+  readonly zeroCopy: boolean;
   readonly handlers: Partial<PeerNetworkHandlers>;
   readonly log: Logger;
   readonly timers: Timers;
@@ -127,22 +144,22 @@ const DRAWN_INCARNATIONS = 2 ** 52;
 
 /** @throws {@link TransportError} `invalidOptions`. */
 export function contextOf(options: TcpPeerNetworkOptions): Context {
-  const { clusterId, nodeId, featureLevel = 0, directoryId = "", random = systemRandom } = options;
+  checkObject(options, "the options");
+  const { clusterId, nodeId, featureLevel = 0, directoryId = "", random = systemRandom, zeroCopy = false } = options;
+  checkText(clusterId, "clusterId", 1, CLUSTER_ID_LENGTH_MAX);
+  checkNodeId(nodeId, "nodeId");
+  checkInteger(featureLevel, "featureLevel", 0, INT32_MAX);
+  checkText(directoryId, "directoryId", 0, DIRECTORY_ID_LENGTH_MAX);
+  checkBoolean(zeroCopy, "zeroCopy");
+  checkHandlers(options.handlers);
+  checkMethods(random, "random", ["below"]);
   const { incarnation = random.below(DRAWN_INCARNATIONS) } = options;
-  const limits = { ...DEFAULT_LIMITS, ...options.limits };
-  check(clusterId.length > 0 && clusterId.length <= CLUSTER_ID_LENGTH_MAX, "clusterId must have 1 to 256 characters");
-  check(isNodeId(nodeId), "nodeId must be an integer in [0, 2^31)");
-  check(Number.isSafeInteger(incarnation) && incarnation >= 0, "incarnation must be an integer in [0, 2^53)");
-  const isLevel = Number.isInteger(featureLevel) && featureLevel >= 0 && featureLevel <= INT32_MAX;
-  check(isLevel, "featureLevel must be an integer in [0, 2^31)");
-  check(directoryId.length <= DIRECTORY_ID_LENGTH_MAX, "directoryId must have at most 64 characters");
-  for (const [name, value] of Object.entries(limits)) {
-    check(Number.isSafeInteger(value) && value > 0, `${name} must be a positive integer`);
-  }
-  check(limits.frameBytesMax >= HANDSHAKE_BYTES_MAX, `frameBytesMax must be at least ${HANDSHAKE_BYTES_MAX}`);
-  check(limits.frameBytesMax <= 0xffff_ffff - PREAMBLE_BYTES, "frameBytesMax must be below 2^32 − 8");
-  check(limits.redialMsMin <= limits.redialMsMax, "redialMsMin must not be above redialMsMax");
+  checkInteger(incarnation, "incarnation");
+  const limits = limitsOf(options.limits ?? {});
+  const timers = options.timers ?? systemTimers;
+  checkMethods(timers, "timers", ["set", "defer"]);
   const tcp = options.sockets ?? nodeSockets;
+  checkMethods(tcp, "sockets", ["connect", "listen"]);
   if (tcp === nodeSockets) checkNoTlsIntended(options);
   return {
     identity: { clusterId, nodeId, incarnation },
@@ -154,57 +171,75 @@ export function contextOf(options: TcpPeerNetworkOptions): Context {
     limits,
     silentTicksMax: Math.max(2, Math.ceil(limits.pingTimeoutMs / limits.pingIntervalMs)),
     handlers: options.handlers,
-    log: options.logger ?? (() => {}),
-    timers: options.timers ?? systemTimers,
+    zeroCopy,
+    log: logOf(options.logger ?? (() => {}), timers),
+    timers,
     random,
     tcp,
     sockets: new SocketSet(),
   };
 }
 
-/** @throws {@link TransportError} `invalidOptions`. */
-export function checkPeers(peers: ReadonlyMap<number, PeerAddress>): void {
-  for (const [node, { host, port }] of peers) {
-    check(isNodeId(node), `peer ${node} must be an integer in [0, 2^31)`);
-    check(host.length > 0, `peer ${node} has no host`);
-    check(Number.isInteger(port) && port > 0 && port < 65_536, `peer ${node} has no valid port: ${port}`);
+function checkText(value: string, name: string, lengthMin: number, lengthMax: number): void {
+  if (typeof value === "string" && value.length >= lengthMin && value.length <= lengthMax) return;
+  throw mismatch(name, `a string of ${lengthMin} to ${lengthMax} characters`, value);
+}
+
+const HANDLERS: readonly (keyof PeerNetworkHandlers)[] = [
+  "onRaftMessage",
+  "onReplicationMessage",
+  "onReplicationWritable",
+  "onConnection",
+  "onRefused",
+  "onPeerRequest",
+  "onQuestion",
+];
+
+function checkHandlers(handlers: Partial<PeerNetworkHandlers>): void {
+  checkObject(handlers, "handlers");
+  checkSpelling(handlers, "handlers", HANDLERS);
+  for (const name of HANDLERS) if (handlers[name] != null) checkFunction(handlers[name], `handlers.${name}`);
+  const other = Object.keys(handlers).find((name) => /^on[A-Z]/.test(name));
+  if (other !== undefined && !HANDLERS.some((name) => name in handlers)) {
+    throw invalid(`handlers has the unknown property ${other}; the handlers are ${HANDLERS.slice(0, -1).join(", ")}`);
   }
 }
 
-/** @throws {@link TransportError} `invalidOptions`. */
-export function checkStarts(starts: number): void {
-  check(Number.isSafeInteger(starts) && starts >= 0, "starts must be an integer in [0, 2^53)");
-}
-
-/** @throws {@link TransportError} `invalidOptions`. */
-export function checkClusterInstanceId(id: number): void {
-  check(Number.isSafeInteger(id) && id >= 0, "the cluster instance id must be an integer in [0, 2^53)");
-}
-
-/** Properties that a caller may mistake for the option that enables TLS. */
-const MISTAKEN_TLS_OPTIONS = ["socket", "secureSockets", "credentials", "certificates", "keys", "tls", "ssl", "secret"];
-
-/** Ignoring one of these properties would leave the port unauthenticated. Other unknown properties are allowed. */
-function checkNoTlsIntended(options: TcpPeerNetworkOptions): void {
-  for (const name of MISTAKEN_TLS_OPTIONS) {
-    check(
-      Reflect.get(options, name) === undefined,
-      `${name} is not an option of TcpPeerNetwork; to enable TLS, pass sockets: secureSockets({ credentials })`,
-    );
+function limitsOf(overrides: Partial<PeerNetworkLimits>): PeerNetworkLimits {
+  checkObject(overrides, "limits");
+  if (Symbol.iterator in overrides) throw mismatch("limits", "a plain object", overrides);
+  const limits: Record<keyof PeerNetworkLimits, number> = { ...DEFAULT_LIMITS };
+  for (const [name, value] of Object.entries(overrides)) {
+    if (value === undefined) continue;
+    if (!Object.hasOwn(limits, name)) {
+      throw invalid(`limits has the unknown property ${name}; the limits are ${Object.keys(limits).join(", ")}`);
+    }
+    checkInteger(value, `limits.${name}`, 1);
+    limits[name as keyof PeerNetworkLimits] = value;
   }
+  checkInteger(limits.frameBytesMax, "limits.frameBytesMax", HANDSHAKE_BYTES_MAX, 0xffff_ffff - PREAMBLE_BYTES);
+  checkInteger(limits.redialMsMin, "limits.redialMsMin, which is limited by redialMsMax,", 1, limits.redialMsMax);
+  return limits;
 }
 
-function isNodeId(value: number): boolean {
-  return Number.isInteger(value) && value >= 0 && value <= INT32_MAX;
-}
-
-function check(condition: boolean, message: string): void {
-  if (!condition) throw new TransportError("invalidOptions", message);
+/** The network logs in the middle of state changes, so an error of the logger is thrown only after them. */
+function logOf(logger: Logger, timers: Timers): Logger {
+  checkFunction(logger, "logger");
+  return (record) => {
+    try {
+      logger(record);
+    } catch (error) {
+      timers.defer(() => {
+        throw error;
+      });
+    }
+  };
 }
 
 const systemTimers: Timers = {
   set(callback, delayMs) {
-    const timer = setTimeout(callback, delayMs);
+    // Node.js fires a longer timer after 1 ms.
+    const timer = setTimeout(callback, Math.min(delayMs, INT32_MAX));
     return () => clearTimeout(timer);
   },
   defer: (callback) => setImmediate(callback),

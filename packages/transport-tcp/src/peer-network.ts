@@ -8,24 +8,22 @@
 import type { Message, RaftNetwork } from "@chronik/raft-core";
 import type { ReplicationMessage, ReplicationNetwork } from "@chronik/wal";
 import { Acceptor, type AcceptorHandlers } from "./acceptor.ts";
+import { checkBytes, checkFunction, checkInteger, checkMethods, checkNodeId, mismatch } from "./arguments.ts";
 import { isAuthenticationFailure, TransportError } from "./errors.ts";
-import {
-  type Context,
-  checkClusterInstanceId,
-  checkPeers,
-  checkStarts,
-  contextOf,
-  type TcpPeerNetworkOptions,
-} from "./options.ts";
+import { checkRaftMessage, checkReplicationMessage } from "./message-checks.ts";
+import { type Context, contextOf, type TcpPeerNetworkOptions } from "./options.ts";
 import { Peer, type PeerHandlers, type PeerStatus } from "./peer.ts";
-import type { PeerAddress } from "./peer-address.ts";
-import { type PeerRequestOptions, PeerRequests } from "./peer-requests.ts";
+import { copyAddress, copyPeers, entriesByNode, type PeerAddress } from "./peer-address.ts";
+import { checkRequestOptions, type PeerRequestOptions, PeerRequests } from "./peer-requests.ts";
 import type { ConnectionEvent, RefusalEvent } from "./ports.ts";
 
 export class TcpPeerNetwork {
-  /** Sends Raft messages. If a peer is down or slow, the newest are kept. Messages to unknown nodes are dropped. */
+  /**
+   * Sends Raft messages. If a peer is down or slow, the newest are kept. Messages to unknown nodes are dropped. `send`
+   * throws `invalidOptions` if the message is malformed.
+   */
   readonly raft: RaftNetwork;
-  /** Sends replication messages, with back-pressure. The payload must not change until it is written out. */
+  /** Sends replication messages, with back-pressure. `send` throws `invalidOptions` if the message is malformed. */
   readonly replication: ReplicationNetwork;
   readonly #context: Context;
   readonly #listen: PeerAddress;
@@ -38,6 +36,8 @@ export class TcpPeerNetwork {
   #authenticationError: string | null = null;
   #listening: Promise<{ port: number }> | null = null;
   #closing: Promise<void> | null = null;
+  /** Collects the errors of `onConnection` while `setPeers` closes connections. Null at other times. */
+  #handlerErrors: unknown[] | null = null;
 
   /**
    * Creates the network without opening any socket.
@@ -46,7 +46,7 @@ export class TcpPeerNetwork {
    */
   constructor(options: TcpPeerNetworkOptions) {
     this.#context = contextOf(options);
-    this.#listen = options.listen;
+    this.#listen = copyAddress(options.listen, "listen");
     this.#requests = new PeerRequests(this.#context);
     this.#acceptor = new Acceptor(this.#context, {
       isPeer: (node) => this.#peers.has(node),
@@ -90,18 +90,29 @@ export class TcpPeerNetwork {
    * others.
    *
    * @throws {@link TransportError} `invalidOptions`, in which case nothing changes.
+   * @throws what `onConnection` throws, after the change is complete.
    */
   setPeers(addresses: ReadonlyMap<number, PeerAddress>): void {
-    checkPeers(addresses);
+    const checked = copyPeers(addresses);
     if (this.#isClosed) return;
     const before = this.#peers;
     this.#peers = new Map();
-    for (const [node, { host, port }] of addresses) {
+    for (const [node, { host, port }] of checked) {
       if (node === this.#context.identity.nodeId) continue;
       const known = before.get(node);
       const stays = known?.address.host === host && known.address.port === port;
       this.#peers.set(node, stays ? known : this.#newPeer(node, { host, port }));
     }
+    const errors = this.#stopReplaced(before);
+    if (this.#isStarted) for (const peer of this.#peers.values()) peer.start();
+    if (errors.length > 0) throw errors.length === 1 ? errors[0] : new AggregateError(errors, "onConnection threw");
+  }
+
+  /** Returns the errors of `onConnection`. If one ended the loop, the remaining old peers would be redialed forever. */
+  #stopReplaced(before: ReadonlyMap<number, Peer>): unknown[] {
+    const outer = this.#handlerErrors;
+    const errors: unknown[] = [];
+    this.#handlerErrors = errors;
     for (const [node, peer] of before) {
       if (this.#peers.get(node) === peer) continue;
       const isMoved = this.#peers.has(node);
@@ -109,8 +120,8 @@ export class TcpPeerNetwork {
       peer.stop(error);
       if (!isMoved) this.#acceptor.remove(node, error);
     }
-    if (!this.#isStarted) return;
-    for (const peer of this.#peers.values()) peer.start();
+    this.#handlerErrors = outer;
+    return errors;
   }
 
   /**
@@ -121,7 +132,7 @@ export class TcpPeerNetwork {
    * @throws {@link TransportError} `invalidOptions`.
    */
   setClusterInstanceId(clusterInstanceId: number): void {
-    checkClusterInstanceId(clusterInstanceId);
+    checkInteger(clusterInstanceId, "the cluster instance id");
     this.#context.clusterInstanceId = clusterInstanceId;
   }
 
@@ -138,15 +149,21 @@ export class TcpPeerNetwork {
    * @throws {@link TransportError} `invalidOptions`.
    */
   setDirectoryStarts(starts: number): void {
-    checkStarts(starts);
+    checkInteger(starts, "starts");
     this.#context.directoryStarts = starts;
   }
 
   /**
    * Sets the incarnation that is registered for each node. If two processes use one node id, the one that connected
    * first normally keeps its connections. The registered process is always accepted, and replaces the other one.
+   *
+   * @throws {@link TransportError} `invalidOptions`.
    */
   setRegisteredIncarnations(incarnations: ReadonlyMap<number, number>): void {
+    for (const [, incarnation] of entriesByNode(incarnations, "incarnations")) {
+      if (typeof incarnation !== "number") throw mismatch("an incarnation", "a number", incarnation);
+    }
+    checkMethods(incarnations, "incarnations", ["get"]);
     this.#context.registeredIncarnations = incarnations;
   }
 
@@ -156,6 +173,7 @@ export class TcpPeerNetwork {
    * is set, and a response up to 1 MiB.
    *
    * @param done Called once, asynchronously, with the response or an error. Not called after {@link close}.
+   * @throws {@link TransportError} `invalidOptions`.
    */
   ask(
     address: PeerAddress,
@@ -163,13 +181,17 @@ export class TcpPeerNetwork {
     done: (result: Uint8Array | TransportError) => void,
     options?: PeerRequestOptions,
   ): void {
+    const to = copyAddress(address, "address");
+    checkBytes(request, "the request");
+    checkFunction(done, "done");
+    if (options !== undefined) checkRequestOptions(options);
     if (this.#isClosed) return;
     const complete = (result: Uint8Array | TransportError) => {
       if (!(result instanceof TransportError)) this.#authenticationError = null;
       else if (isAuthenticationFailure(result)) this.#authenticationError = result.message;
       if (!this.#isClosed) done(result);
     };
-    this.#requests.ask(address, request, complete, options);
+    this.#requests.ask(to, this.#toQueue(request), complete, options);
   }
 
   /** Returns the current status of every peer. */
@@ -207,6 +229,7 @@ export class TcpPeerNetwork {
 
   /** Returns whether the last attempt to connect to a peer failed with ECONNREFUSED, as after its process has ended. */
   isPortClosed(node: number): boolean {
+    checkNodeId(node, "node");
     return this.#peers.get(node)?.raft.connection.isPortClosed === true;
   }
 
@@ -226,12 +249,18 @@ export class TcpPeerNetwork {
   }
 
   #sendRaft(message: Message): void {
+    checkRaftMessage(message, this.#context.identity.nodeId);
     if (!this.#isClosed) this.#peers.get(message.to)?.raft.send(message);
   }
 
   #sendReplication(node: number, message: ReplicationMessage): boolean {
+    checkReplicationMessage(node, message);
     const peer = this.#peers.get(node);
     return !this.#isClosed && peer !== undefined && peer.replication.send(message);
+  }
+
+  #toQueue(bytes: Uint8Array): Uint8Array {
+    return this.#context.zeroCopy ? bytes : Buffer.from(bytes);
   }
 
   #newPeer(node: number, address: PeerAddress): Peer {
@@ -286,7 +315,10 @@ export class TcpPeerNetwork {
       },
       onPeerRequest: (request, respond) => {
         const { handlers } = this.#context;
-        (handlers.onPeerRequest ?? handlers.onQuestion)?.call(handlers, request, respond);
+        (handlers.onPeerRequest ?? handlers.onQuestion)?.call(handlers, request, (response) => {
+          checkBytes(response, "the response");
+          respond(this.#toQueue(response));
+        });
       },
       onRaftMessage: (message, clusterInstanceId) => this.#context.handlers.onRaftMessage?.(message, clusterInstanceId),
       onReplicationMessage: (node, message) => this.#context.handlers.onReplicationMessage?.(node, message),
@@ -294,7 +326,13 @@ export class TcpPeerNetwork {
   }
 
   #report(event: ConnectionEvent): void {
-    if (!this.#isClosed) this.#context.handlers.onConnection?.(event);
+    if (this.#isClosed) return;
+    try {
+      this.#context.handlers.onConnection?.(event);
+    } catch (error) {
+      if (this.#handlerErrors === null) throw error;
+      this.#handlerErrors.push(error);
+    }
   }
 
   #reportRefused(event: RefusalEvent): void {

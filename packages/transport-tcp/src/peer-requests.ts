@@ -2,11 +2,15 @@
  * Sends peer requests to any address; the nodes need not be peers. Each request uses its own connection unless
  * `moreFollow` is set, which reuses one because connecting costs more than most responses.
  */
+import { checkBoolean, checkObject, checkSpelling, mismatch } from "./arguments.ts";
 import { TransportError } from "./errors.ts";
+import { PREAMBLE_BYTES } from "./frame.ts";
 import { addressOf } from "./frame-socket.ts";
+import { encodeRequest, FIRST_REQUEST_BYTES_MAX, HANDSHAKE_BYTES_MAX } from "./handshake.ts";
 import type { Context } from "./options.ts";
 import type { PeerAddress } from "./peer-address.ts";
 import { RequestConnection } from "./request-connection.ts";
+import { REQUEST_BYTES_MAX } from "./request-connections.ts";
 
 export interface PeerRequestOptions {
   /**
@@ -19,6 +23,20 @@ export interface PeerRequestOptions {
    * connection of a single request open.
    */
   readonly timeoutMs?: number;
+}
+
+const OPTIONS: readonly (keyof PeerRequestOptions)[] = ["moreFollow", "timeoutMs"];
+
+/** @throws {@link TransportError} `invalidOptions`. */
+export function checkRequestOptions(options: PeerRequestOptions): void {
+  checkObject(options, "options");
+  for (const name in options)
+    if (name !== "moreFollow" && name !== "timeoutMs") checkSpelling(options, "options", OPTIONS);
+  const { moreFollow = false, timeoutMs = 0 } = options;
+  checkBoolean(moreFollow, "options.moreFollow");
+  if (typeof timeoutMs !== "number" || !(timeoutMs >= 0)) {
+    throw mismatch("options.timeoutMs", "a number of at least 0", timeoutMs);
+  }
 }
 
 /** Maximum number of idle connections per address. Extra connections from a burst are closed. */
@@ -42,6 +60,8 @@ export class PeerRequests {
     done: (result: Uint8Array | TransportError) => void,
     { moreFollow = false, timeoutMs = this.#context.limits.handshakeTimeoutMs }: PeerRequestOptions = {},
   ): void {
+    const tooLarge = this.#whyTooLarge(request, moreFollow);
+    if (tooLarge !== null) return this.#context.timers.defer(() => done(new TransportError("frameTooLarge", tooLarge)));
     const free = moreFollow ? this.#free.get(keyOf(address))?.pop() : undefined;
     const connection = free ?? this.#connect(address, moreFollow);
     connection.ask({ bytes: request, timeoutMs, done });
@@ -55,6 +75,17 @@ export class PeerRequests {
   /** Closes every connection synchronously. */
   endAll(error: TransportError): void {
     for (const connection of [...this.#open]) connection.destroy(error);
+  }
+
+  /** The receiver would close the connection without giving a reason. */
+  #whyTooLarge(request: Uint8Array, moreFollow: boolean): string | null {
+    const { byteLength } = request;
+    const bytesMax = REQUEST_BYTES_MAX - PREAMBLE_BYTES;
+    if (byteLength > bytesMax) return `the request has ${byteLength} bytes, and the limit is ${bytesMax}; split it`;
+    if (moreFollow || byteLength <= FIRST_REQUEST_BYTES_MAX) return null;
+    // A short cluster id leaves space for more than the guaranteed size.
+    if (encodeRequest(this.#context.identity.clusterId, request).byteCount <= HANDSHAKE_BYTES_MAX) return null;
+    return `the request has ${byteLength} bytes; set moreFollow to send more than ${FIRST_REQUEST_BYTES_MAX}`;
   }
 
   #connect(address: PeerAddress, keepAlive: boolean): RequestConnection {

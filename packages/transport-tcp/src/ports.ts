@@ -139,7 +139,8 @@ export interface RefusalEvent {
 
 /**
  * The application's event handlers. They are called from socket events, never from inside a `send`; `setPeers` may call
- * `onConnection` synchronously. Errors thrown by a handler are not caught.
+ * `onConnection` synchronously. Errors thrown by a handler are not caught. If the process survives one, the connection
+ * that was being read is closed, so that its messages have no gap.
  */
 export interface PeerNetworkHandlers {
   /**

@@ -1,4 +1,5 @@
 import type { Message } from "@chronik/raft-core";
+import { copyOfFrame } from "./gather.ts";
 import type { Context } from "./options.ts";
 import type { OutgoingConnection } from "./outgoing-connection.ts";
 import { encodeRaftMessage } from "./raft-codec.ts";
@@ -19,7 +20,7 @@ export class RaftOutbox {
 
   /** Never throws, never blocks, never sends from inside the call. */
   send(message: Message): void {
-    const { limits, clusterInstanceId } = this.#context;
+    const { limits, clusterInstanceId, zeroCopy } = this.#context;
     const { queue } = this.connection;
     const frame = encodeRaftMessage(message, clusterInstanceId);
     if (!frame.representable || frame.byteCount > limits.frameBytesMax) {
@@ -27,7 +28,7 @@ export class RaftOutbox {
       this.connection.reportTooLarge(`${message.kind} of ${frame.byteCount} bytes`);
       return;
     }
-    queue.push(frame);
+    queue.push(zeroCopy ? frame : copyOfFrame(frame));
     while (
       queue.frameCount > limits.raftQueueMessagesMax ||
       (queue.byteCount > limits.raftQueueBytesMax && queue.frameCount > 1)

@@ -6,6 +6,7 @@
  * that the option would have set. If they are missing, or the socket uses TLS, it falls back to `data` events.
  */
 import type { Socket } from "node:net";
+import { checkMethods, invalid } from "./arguments.ts";
 
 /** The consumer of a socket's bytes. */
 export interface Receiver {
@@ -39,8 +40,14 @@ interface ReadHooks {
  *
  * @param options `isEager` bypasses the stream after the first read instead of at the first large frame. That is faster.
  * Once it bypasses the stream, a socket does not notice a disconnect while it is paused.
+ * @throws {@link TransportError} `invalidOptions`.
  */
 export function receive(socket: Socket, receiver: Receiver, { isEager = false }: { isEager?: boolean } = {}): void {
+  checkMethods(socket, "socket", ["on"]);
+  checkMethods(receiver, "receiver", ["data", "receiveBuffer"]);
+  if (socket.readableEncoding) {
+    throw invalid(`the socket decodes its data as ${socket.readableEncoding}; do not call setEncoding on it`);
+  }
   let mayChange = !("encrypted" in socket);
   socket.on("data", (bytes: Buffer) => {
     receiver.data(bytes);
@@ -54,7 +61,7 @@ export function receive(socket: Socket, receiver: Receiver, { isEager = false }:
 }
 
 function targetOf(receiver: Receiver): Uint8Array | null {
-  const buffer = receiver.receiveBuffer();
+  const buffer = receiver.receiveBuffer() ?? null;
   return buffer === null || buffer.length < READ_BYTES_MIN ? null : buffer.subarray(0, READ_BYTES_MAX);
 }
 
@@ -64,7 +71,14 @@ function readInto({ socket, hooks, receiver }: { socket: Socket; hooks: ReadHook
   const first = targetOf(receiver) ?? shared;
   const callback = (byteCount: number, buffer: Uint8Array): boolean => {
     const bytes = buffer.subarray(0, byteCount);
-    receiver.data(buffer === shared ? copyOf(bytes) : bytes);
+    try {
+      receiver.data(buffer === shared ? copyOf(bytes) : bytes);
+    } catch (error) {
+      // After an error, Node.js does not ask for the next buffer, and would read over the bytes just delivered.
+      Object.assign(socket, { [hooks.buffer]: shared });
+      if (!socket.destroyed) hooks.handle.useUserBuffer(shared);
+      throw error;
+    }
     // A paused stream may restart a previously scheduled read. Returning false stops it.
     return !socket.isPaused();
   };

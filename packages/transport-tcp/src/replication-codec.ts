@@ -103,7 +103,7 @@ const BODIES: { readonly [K in Kind]: (body: HeaderBody<K>, payload: Uint8Array)
 
 type Reason = Extract<ReplicationMessage, { kind: "refused" }>["reason"];
 
-const REASONS = {
+export const REASONS = {
   notLeader: chronik.peer.v1.RefusedReason.REFUSED_REASON_NOT_LEADER,
   fencedEpoch: chronik.peer.v1.RefusedReason.REFUSED_REASON_FENCED_EPOCH,
   unknownEpoch: chronik.peer.v1.RefusedReason.REFUSED_REASON_UNKNOWN_EPOCH,

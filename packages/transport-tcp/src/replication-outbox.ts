@@ -1,4 +1,5 @@
 import type { ReplicationMessage } from "@chronik/wal";
+import { copyOfFrame } from "./gather.ts";
 import type { Context } from "./options.ts";
 import type { OutgoingConnection } from "./outgoing-connection.ts";
 import { encodeReplicationMessage } from "./replication-codec.ts";
@@ -35,7 +36,7 @@ export class ReplicationOutbox {
       connection.reportTooLarge(`${message.kind} of ${message.topicId}-${message.partition}, ${frame.byteCount} bytes`);
       return true;
     }
-    connection.queue.push(frame);
+    connection.queue.push(this.#context.zeroCopy ? frame : copyOfFrame(frame));
     connection.flushSoon();
     return true;
   }

@@ -85,7 +85,8 @@ export class RequestConnection {
   #firstFrames(request: Uint8Array) {
     const { clusterId } = this.#context.identity;
     const { keepAlive: moreFollow } = this.#options;
-    if (!moreFollow || request.byteLength <= FIRST_REQUEST_BYTES_MAX) {
+    // If more follow, the receiver does not treat an empty first frame as a request.
+    if (!moreFollow || (request.byteLength > 0 && request.byteLength <= FIRST_REQUEST_BYTES_MAX)) {
       return [encodeRequest(clusterId, request, { moreFollow })];
     }
     return [encodeRequest(clusterId, new Uint8Array(0), { moreFollow }), encodeNextRequest(request)];

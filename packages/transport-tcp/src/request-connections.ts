@@ -9,7 +9,7 @@ import type { FrameSocket } from "./frame-socket.ts";
 import { encodeResponse } from "./handshake.ts";
 
 /** Maximum frame size of a request after the first. */
-const REQUEST_BYTES_MAX = 1 << 20;
+export const REQUEST_BYTES_MAX = 1 << 20;
 /** Beyond this many connections, the oldest is closed. */
 const CONNECTIONS_MAX = 256;
 

@@ -66,6 +66,7 @@ export function createPeerNetwork(
     // Without a host, Node.js binds IPv4 and, if available, IPv6.
     listen: { host: isWildcard(host) ? "" : host, port: raftPort },
     peers,
+    zeroCopy: true,
     // A batch came in one request, so it is no larger than the largest request.
     limits: { frameBytesMax: Math.max(FRAME_BYTES_MIN, config.broker.requestBytesMax + FRAME_MARGIN_BYTES) },
     logger: ({ level, message, attributes }: LogRecord) => logger[level](message, attributes),

@@ -91,6 +91,7 @@ export class SimNode implements Program {
       },
       random,
       sockets,
+      zeroCopy: true,
       handlers: {
         onRaftMessage: (message, instanceId) => this.broker.onRaftMessage(message, instanceId),
         onReplicationMessage: (node, message) => this.broker.onReplicationMessage(node, message),

@@ -8,6 +8,8 @@ import {
   type TLSSocket,
   type TlsOptions,
 } from "node:tls";
+import { checkBoolean, checkFunction, checkObject, checkSpelling, invalid, isPromise } from "../arguments.ts";
+import { reasonOf } from "../errors.ts";
 import type { ClusterKey } from "./cluster-key.ts";
 
 export interface PeerCertificates {
@@ -49,7 +51,11 @@ const KEYED_CIPHER = "TLS_AES_128_GCM_SHA256";
 const GROUPS: SecureContextOptions =
   Number.parseFloat(process.versions.openssl ?? "0") >= 3.5 ? {} : { ecdhCurve: "X25519:prime256v1:secp384r1" };
 
-export function keyedCredentials(keys: readonly ClusterKey[]): Credentials {
+export function keyedCredentials(given: readonly ClusterKey[]): Credentials {
+  // Copy, because a caller that wipes its key from memory would leave this node with a key of zeros.
+  const keys = given.map(({ id, bytes }) => {
+    return { id, bytes: new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength).slice() as Uint8Array };
+  });
   // Trust no CA, or an attacker could present a certificate instead of the key.
   const context: SecureContextOptions = { ...GROUPS, minVersion: "TLSv1.3", ciphers: KEYED_CIPHER, ca: [] };
   const accepting: TlsOptions = {
@@ -70,8 +76,17 @@ export function keyedCredentials(keys: readonly ClusterKey[]): Credentials {
   return { matchesHello, dialling: () => dialling, accepting: () => accepting, judge: () => null };
 }
 
-export function certifiedCredentials({ context, checksHost = true, judge }: PeerCertificates): Credentials {
-  const judged = (certificate: PeerCertificate): string | null => judge?.(certificate) ?? null;
+/** @throws {@link TransportError} `invalidOptions`. */
+export function certifiedCredentials(certificates: PeerCertificates): Credentials {
+  const name = "credentials.certificates";
+  if (typeof certificates === "string") throw invalid(`${name} must be an object with context, but it is a string`);
+  checkObject(certificates, name);
+  checkSpelling(certificates, name, ["context", "checksHost", "judge"]);
+  const { context, checksHost = true, judge = () => null } = certificates;
+  checkFunction(context, `${name}.context`);
+  checkBoolean(checksHost, `${name}.checksHost`);
+  checkFunction(judge, `${name}.judge`);
+  const judged = (certificate: PeerCertificate): string | null => verdictOf(judge, certificate);
   const identify: ConnectionOptions["checkServerIdentity"] = (host, certificate) => {
     const wrongHost = checksHost ? checkServerIdentity(host, certificate) : undefined;
     if (wrongHost !== undefined) return wrongHost;
@@ -79,6 +94,7 @@ export function certifiedCredentials({ context, checksHost = true, judge }: Peer
     return why === null ? undefined : new Error(why);
   };
   const current = memoizeByIdentity(context, (latest) => {
+    checkContext(latest);
     const secureContext = createSecureContext({ ...GROUPS, ...latest });
     // Complete the handshake even with a bad certificate, so that the client can be told the reason.
     const accepting: TlsOptions = { ...GROUPS, ...latest, requestCert: true, rejectUnauthorized: false };
@@ -95,6 +111,27 @@ export function certifiedCredentials({ context, checksHost = true, judge }: Peer
       return judged(certificate);
     },
   };
+}
+
+/** Rejects the certificate if `judge` gives no usable verdict. The reason reaches the log. */
+function verdictOf(judge: NonNullable<PeerCertificates["judge"]>, certificate: PeerCertificate): string | null {
+  try {
+    const verdict: unknown = judge(certificate) ?? null;
+    if (verdict === null || typeof verdict === "string") return verdict;
+    return `judge must return a reason or null, but it returned a ${isPromise(verdict) ? "promise" : typeof verdict}`;
+  } catch (error) {
+    return `judge threw: ${reasonOf(error)}`;
+  }
+}
+
+/** Without `ca`, Node.js trusts the public CAs, so any host with a public certificate could pose as a node. */
+function checkContext(options: SecureContextOptions): void {
+  if (typeof options !== "object" || options === null || isPromise(options)) {
+    throw invalid("certificates.context must synchronously return an object with cert, key and ca");
+  }
+  if (options.ca !== undefined || options.pfx !== undefined) return;
+  const [name] = Object.entries(options).find(([key, value]) => value && /^(ca|root|trust)/i.test(key)) ?? [];
+  if (name !== undefined) throw invalid(`certificates.context returned the unknown property ${name}; did you mean ca?`);
 }
 
 /** Memoizes `make`, recomputing only when `source` returns a different object. */

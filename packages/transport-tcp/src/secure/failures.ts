@@ -1,5 +1,5 @@
 /** Translates TLS handshake errors from Node.js and OpenSSL into messages that name the setting to fix. */
-import { TransportError } from "../errors.ts";
+import { reasonOf, TransportError } from "../errors.ts";
 
 /** The other side disconnected instead of responding. Either it does not use TLS, or it is shutting down. */
 const ENDED: ReadonlySet<unknown> = new Set(["ECONNRESET", "EPIPE"]);
@@ -33,6 +33,11 @@ export function usesNoTls(error: Error): boolean {
 export function explainAccepting(error: NodeJS.ErrnoException, credential: string): TransportError | null {
   if (!error.code?.startsWith("ERR_SSL_")) return null;
   return untrusted(`TLS authentication failed; check ${credential} and the cluster id on both nodes`, error);
+}
+
+/** Translates an error of `PeerCertificates.context`, or of Node.js about what it returned. */
+export function unusableCredentials(cause: unknown, credential: string): TransportError {
+  return new TransportError("untrusted", `this node cannot load ${credential}: ${reasonOf(cause)}`, { cause });
 }
 
 export function untrusted(message: string, cause?: Error): TransportError {

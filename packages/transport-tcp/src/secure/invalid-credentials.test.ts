@@ -1,5 +1,9 @@
 import { runInNewContext } from "node:vm";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
+import { PAIR } from "../../test/certificates.ts";
+import { eventually } from "../../test/eventually.ts";
+import { closeAll, nodeOf } from "../../test/fixtures.ts";
+import { introduce, type TestNode } from "../../test/node-harness.ts";
 import { nodeSockets } from "../node-sockets.ts";
 import { TcpPeerNetwork } from "../peer-network.ts";
 import { clusterKey } from "./cluster-key.ts";
@@ -61,4 +65,78 @@ test("a network accepts other extra properties, and undefined sockets", () => {
 test("secureSockets accepts a key from another realm", () => {
   const keys = [{ id: "a", bytes: runInNewContext("new Uint8Array(32)") }];
   expect(() => secureSockets({ credentials: { keys }, credentialName: "the.secret" })).not.toThrow();
+});
+
+test.each([
+  ["a misspelled sockets", { sokets: secureSockets({ credentials }) }],
+  ["the options of secureSockets", { security: { credentials } }],
+  ["spread sockets", { ...secureSockets({ credentials }) }],
+  ["TLS", { TLS: true }],
+  ["secure", { secure: true }],
+  ["clusterSecret", { clusterSecret: SECRET }],
+])("a network without TLS rejects %s", (_, extra) => {
+  expect(() => new TcpPeerNetwork({ ...REQUIRED, ...extra } as never)).toThrow(
+    "to enable TLS, pass sockets: secureSockets",
+  );
+});
+
+const context = () => ({ ...PAIR, ca: PAIR.cert });
+const judge = () => "not a node";
+
+test.each([
+  [{ credentials: { certificates: { context, jugde: judge } } }, "did you mean judge?"],
+  [{ credentials: { certificates: { context }, judge } }, "judge is misplaced"],
+  [{ credentials: { certificates: { context } }, judge }, "judge is misplaced"],
+  [{ credentials: { certificates: { context, checksHost: "" } } }, "checksHost must be true or false"],
+  [{ credentials: { certificates: PAIR } }, "context must be a function"],
+])("secureSockets rejects the certificates of case %#", (options, message) => {
+  expect(() => secureSockets(options as never)).toThrow(message);
+});
+
+async function pairOf(first: object, second: object): Promise<[TestNode, TestNode]> {
+  onTestFinished(closeAll);
+  const a = await nodeOf({ nodeId: 1, sockets: secureSockets({ credentials: first as never }) });
+  return [a, await nodeOf({ nodeId: 2, sockets: secureSockets({ credentials: second as never }) })];
+}
+
+test.each([
+  [async () => context(), "must synchronously return"],
+  [() => ({ ...PAIR, CA: PAIR.cert }), "did you mean ca?"],
+])("listen rejects the context of case %#", async (wrong, message) => {
+  await expect(pairOf({ certificates: { context: wrong } }, credentials)).rejects.toThrow(message);
+});
+
+test("a key still works after the caller has wiped it", async () => {
+  const key = { id: "a", bytes: Buffer.alloc(32, 7) };
+  const [a, b] = await pairOf(
+    { keys: [key], certificates: undefined },
+    { keys: [{ ...key, bytes: Buffer.alloc(32, 7) }] },
+  );
+  key.bytes.fill(0);
+  introduce(a, b);
+  await eventually(() => a.canReach(2) && b.canReach(1));
+  expect(a.network.distrust).toBeNull();
+});
+
+test("a context that throws fails connections in both directions until it works again", async () => {
+  let isBroken = false;
+  const stable = context();
+  const fragile = () => {
+    if (isBroken) throw new Error("no such file");
+    return stable;
+  };
+  const [a, b] = await pairOf({ certificates: { context: fragile } }, { certificates: { context: () => stable } });
+  isBroken = true;
+  introduce(a, b);
+  await eventually(() => a.network.distrust !== null && a.logged(/refused a connection.*no such file/).length > 0);
+  expect(a.network.distrust).toContain("this node cannot load the TLS credential: no such file");
+  isBroken = false;
+  await eventually(() => a.canReach(2) && b.canReach(1));
+});
+
+test("an async judge rejects the certificate, and the error explains why", async () => {
+  const [a, b] = await pairOf({ certificates: { context, judge: async () => null } }, { certificates: { context } });
+  introduce(a, b);
+  await eventually(() => a.network.distrust !== null);
+  expect(a.network.distrust).toContain("judge must return a reason or null, but it returned a promise");
 });

@@ -1,14 +1,17 @@
 /** {@link Sockets} over TLS. Both sides authenticate as cluster members, with a pre-shared key or with certificates. */
 import { type ConnectionOptions, connect } from "node:tls";
+import { checkObject, invalid } from "../arguments.ts";
 import { TransportError } from "../errors.ts";
 import { lookUpOnce, NodeListener, NodeStream, nodeSockets } from "../node-sockets.ts";
 import type { PeerAddress } from "../peer-address.ts";
 import type { ByteStream, Sockets } from "../ports.ts";
 import { type ClusterKey, checkClusterKeys } from "./cluster-key.ts";
 import { type Credentials, certifiedCredentials, keyedCredentials, type PeerCertificates } from "./credentials.ts";
-import { explainDialling, usesNoTls } from "./failures.ts";
+import { explainDialling, unusableCredentials, usesNoTls } from "./failures.ts";
 import { FallbackStream, type NextAttempt } from "./fallback-stream.ts";
+import { RejectedStream } from "./rejected-stream.ts";
 import { TlsAcceptor } from "./tls-acceptor.ts";
+import { IS_SECURE } from "./tls-intent.ts";
 
 export interface SecureSocketsOptions {
   /**
@@ -33,21 +36,19 @@ export interface SecureSocketsOptions {
 }
 
 /**
- * @throws {@link TransportError} `invalidOptions` if there are no credentials, a key is not a {@link ClusterKey}, or
- * `plaintext` is not a boolean.
+ * @throws {@link TransportError} `invalidOptions` if there are no credentials, or an option has the wrong type, is
+ * misspelled or is misplaced.
  */
 export function secureSockets(options: SecureSocketsOptions): Sockets {
+  checkObject(options, "the options");
   const { credentials: given, credentialName: credential = "the TLS credential", plaintext = false } = options;
-  checkCredentials(given);
+  const credentials = credentialsOf(given);
+  for (const each of [options, given]) checkNoCertificateOptions(each);
   // The string "false", as from an environment variable, is truthy and would admit unauthenticated hosts.
   if (typeof plaintext !== "boolean") {
     throw new TransportError("invalidOptions", `plaintext must be true or false, but its type is ${typeof plaintext}`);
   }
-  const credentials = [
-    ...("certificates" in given ? [certifiedCredentials(given.certificates)] : []),
-    ...("keys" in given ? [keyedCredentials(given.keys)] : []),
-  ];
-  return {
+  const sockets: Sockets = {
     connect: (address) => dial(address, { credentials, credential, plaintext }),
     listen: (address, handlers) => {
       const accepted = (stream: ByteStream) => handlers.accepted(stream);
@@ -61,14 +62,25 @@ export function secureSockets(options: SecureSocketsOptions): Sockets {
       };
     },
   };
+  return Object.assign(sockets, { [IS_SECURE]: true });
 }
 
-function checkCredentials(given: SecureSocketsOptions["credentials"]): void {
-  if (typeof given === "object" && given !== null) {
-    if ("keys" in given) checkClusterKeys(given.keys);
-    if ("certificates" in given || ("keys" in given && given.keys.length > 0)) return;
+function credentialsOf(given: { keys?: readonly ClusterKey[]; certificates?: PeerCertificates }): Credentials[] {
+  const { keys, certificates } = typeof given === "object" && given !== null && !Array.isArray(given) ? given : {};
+  if (keys !== undefined) checkClusterKeys(keys);
+  if (certificates === undefined && !keys?.length) {
+    throw invalid("credentials must be an object with certificates or at least one key");
   }
-  throw new TransportError("invalidOptions", "credentials must be an object with certificates or at least one key");
+  return [
+    ...(certificates === undefined ? [] : [certifiedCredentials(certificates)]),
+    ...(keys === undefined ? [] : [keyedCredentials(keys)]),
+  ];
+}
+
+/** Ignoring a misplaced `judge` would accept every certificate that the CA has signed. */
+function checkNoCertificateOptions(options: object): void {
+  if (Reflect.get(options, "judge") !== undefined)
+    throw invalid("judge is misplaced; move it to credentials.certificates");
 }
 
 function dial(
@@ -79,9 +91,17 @@ function dial(
     plaintext,
   }: { credentials: readonly Credentials[]; credential: string; plaintext: boolean },
 ): ByteStream {
-  const attempts = credentials
-    .flatMap((each) => each.dialling())
-    .map((options) => () => dialTls(address, options, credential));
+  let choices: ConnectionOptions[];
+  try {
+    choices = credentials.flatMap((each) => each.dialling());
+  } catch (error) {
+    // For example, a certificate file is being replaced. The network reports the failure and dials again.
+    return new RejectedStream(
+      { remoteAddress: undefined, remotePort: undefined },
+      unusableCredentials(error, credential),
+    );
+  }
+  const attempts = choices.map((options) => () => dialTls(address, options, credential));
   const [first, ...others] = attempts;
   const next: NextAttempt = (error) => {
     if (error instanceof TransportError && error.code === "untrusted") return others.shift() ?? null;

@@ -16,7 +16,7 @@ import { NodeStream } from "../node-sockets.ts";
 import type { ByteStream } from "../ports.ts";
 import type { RefusalReason } from "../refusal.ts";
 import type { Credentials } from "./credentials.ts";
-import { explainAccepting, untrusted } from "./failures.ts";
+import { explainAccepting, untrusted, unusableCredentials } from "./failures.ts";
 import { PendingHandshakes } from "./pending-handshakes.ts";
 import { useSecureContext } from "./private-tls.ts";
 import { RejectedStream } from "./rejected-stream.ts";
@@ -96,11 +96,16 @@ export class TlsAcceptor {
     }
     // Use the last match, because certificates come first and match every client.
     const selected = this.#servers.findLast(({ credentials }) => credentials.matchesHello(bytes)) ?? this.#servers[0]!;
-    const accepting = selected.credentials.accepting();
-    if (accepting !== selected.accepting) {
-      // Disable session tickets, so that a client that is no longer trusted cannot resume a session.
-      useSecureContext(selected.server, { ...accepting, secureOptions: constants.SSL_OP_NO_TICKET });
-      selected.accepting = accepting;
+    try {
+      const accepting = selected.credentials.accepting();
+      if (accepting !== selected.accepting) {
+        // Disable session tickets, so that a client that is no longer trusted cannot resume a session.
+        useSecureContext(selected.server, { ...accepting, secureOptions: constants.SSL_OP_NO_TICKET });
+        selected.accepting = accepting;
+      }
+    } catch (error) {
+      this.#reportRejected(socket, unusableCredentials(error, this.#options.credential));
+      return void socket.destroy();
     }
     socket.unshift(bytes);
     selected.server.emit("connection", socket);
