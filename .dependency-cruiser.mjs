@@ -134,6 +134,7 @@ export const layerRules = [
     base: [
       "ports",
       "monitoring-ports",
+      "checks",
       "errors",
       "finding",
       "format-duration",

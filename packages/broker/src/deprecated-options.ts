@@ -1,5 +1,6 @@
 /** Former option names that still work. New code should use the replacements that the tags name. */
 import type { AppendAhead } from "@chronik/wal";
+import { checkName } from "./checks.ts";
 import type { BrokerPorts, ClientConnection, SaslProvider, Timers } from "./ports.ts";
 
 /** The former name of `startBroker`'s `dataDir`. */
@@ -37,6 +38,8 @@ export function dataDirOf(options: {
 }): string {
   const dataDir = options.dataDir ?? options.dataFolder ?? options.folder;
   if (dataDir === undefined) throw new TypeError("the option dataDir is missing: set it to the path of a directory");
+  // An empty path, as from an unset shell variable, would mean the working directory or the root.
+  checkName(dataDir, "dataDir");
   return dataDir;
 }
 

@@ -120,6 +120,11 @@ export interface ClientConnection {
   readonly principal?: string;
   /** Marks an in-process client, which is allowed everything. Never set it for a network connection. Default: false. */
   readonly isOwn?: boolean;
+  /**
+   * Lets the session keep the buffers passed to `ClientSession.data` instead of copies of them. They must then never be
+   * modified. Default: false.
+   */
+  readonly zeroCopy?: boolean;
   /** Requires clients of this listener to authenticate first. Default: no authentication. */
   readonly sasl?: SaslProvider;
   /** @deprecated Use `sasl`. */
@@ -234,8 +239,10 @@ export type HashName = "sha256" | "sha512";
 /** The broker's side of one client connection. */
 export interface ClientSession {
   /**
-   * Passes received bytes, in any fragmentation. The session may keep views of them, so the caller must not reuse the
-   * buffer.
+   * Passes received bytes, in any fragmentation. The caller may reuse the buffer, unless it has set
+   * `ClientConnection.zeroCopy`.
+   *
+   * @throws TypeError if `bytes` is not a `Uint8Array`.
    */
   data(bytes: Uint8Array): void;
   /**

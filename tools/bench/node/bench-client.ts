@@ -16,6 +16,7 @@ export class BenchClient {
     this.#session = broker.accept({
       listener: "PLAINTEXT",
       clientHost: "/127.0.0.1",
+      zeroCopy: true,
       write: (chunks) => {
         this.#onResponse(chunks);
         return true;

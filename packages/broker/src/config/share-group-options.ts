@@ -38,5 +38,6 @@ const DEFAULTS = toShareGroupOptions(
 
 /** Returns the node's share group options, with Kafka's defaults for those that are not given. */
 export function shareGroupOptions({ shareGroups }: Pick<BrokerOptions, "shareGroups">): ShareGroupOptions {
-  return { ...DEFAULTS, ...shareGroups };
+  const given = Object.entries(shareGroups ?? {}).filter(([, value]) => value !== undefined);
+  return { ...DEFAULTS, ...Object.fromEntries(given) };
 }

@@ -7,6 +7,19 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import { encodeConfiguration, type NodeId } from "@chronik/raft-core";
 import { type Defer, type Disk, type JournalOptions, type Timers, Wal } from "@chronik/wal";
 import { type AdoptedLog, adoptLogs } from "@chronik/wal/internal";
+import {
+  arrayOf,
+  checkFunction,
+  checkName,
+  checkNodeId,
+  checkObject,
+  checkString,
+  INT32_MAX,
+  integer,
+  mapOf,
+  members,
+  rule,
+} from "../checks.ts";
 import { dynamicNodeConfig, isDynamicListenerConfig, isUnknownConfig, validateGroupConfig } from "../config/index.ts";
 import { openRaftLog, validateAlteration } from "../controller/index.ts";
 import { dataDirOf, type WithDataDir } from "../deprecated-options.ts";
@@ -37,6 +50,8 @@ import { kafkaBatchFraming } from "../partitions/index.ts";
 import type { BrokerPorts, ScramCredential } from "../ports.ts";
 import { type Acl, aclProblem, writeAcl } from "../security/index.ts";
 import { advanceCounters, LEADER_EPOCH_GAP } from "./advance-counters.ts";
+import { checkAdoptionTarget, checkWritePorts } from "./check-arguments.ts";
+import { storedRaftLog } from "./stored-metadata.ts";
 
 /** A topic imported from another broker. */
 export interface AdoptedTopic {
@@ -72,11 +87,22 @@ export interface AdoptionTarget extends Pick<BrokerPorts, "disk" | "timers" | "c
 /** The Raft term of the imported snapshot. */
 const TERM = 1;
 
+const checkNode = members<AdoptingNode>({ nodeId: checkNodeId, directoryId: checkName, incarnation: checkName });
+/** Rejects wrong types only. Values that Kafka's rules forbid are reported as a refusal. */
+const checkTopic = members<AdoptedTopic>({
+  topicId: rule("32 lowercase hexadecimal digits", (id) => typeof id === "string" && /^[0-9a-f]{32}$/.test(id)),
+  name: checkString,
+  leaderEpochs: arrayOf(integer(-1, INT32_MAX)),
+  replicationFactor: integer(-1),
+  configs: mapOf(checkString, checkString),
+});
+
 export class AdoptedMetadata {
   readonly #node: AdoptingNode;
   #image: MetadataImage = EMPTY_IMAGE;
 
   constructor(node: AdoptingNode) {
+    checkNode(node, "node");
     this.#node = node;
     this.#require({ kind: "setFeatureLevel", level: FEATURE_LEVEL });
     const identity = { ...node, previousNodeEpoch: 0, stoppedIncarnation: null };
@@ -90,6 +116,7 @@ export class AdoptedMetadata {
 
   /** Adds a topic. Returns the unsupported configurations that were dropped, or the reason for rejecting the topic. */
   addTopic(topic: AdoptedTopic): { readonly dropped: readonly DroppedConfig[] } | { readonly refusal: string } {
+    checkTopic(topic, "topic");
     const { topicId, name, leaderEpochs, replicationFactor } = topic;
     const { configs, dropped } = supportedConfigs(topic.configs);
     const rejection = this.#apply({
@@ -208,6 +235,7 @@ export class AdoptedMetadata {
 
   /** Ensures that no producer id below `next` is allocated. */
   beginProducerIdsAt(next: number): void {
+    integer(-1)(next, "next");
     this.#image = { ...this.#image, nextProducerId: Math.max(next, this.#image.nextProducerId) };
   }
 
@@ -225,8 +253,16 @@ export class AdoptedMetadata {
     }>,
     done: (error: Error | null) => void,
   ): void {
+    checkWritePorts(at, "at");
+    checkFunction(done, "done");
     const { disk, defer, timers, name = "raft" } = at;
-    const log = openRaftLog({ disk, directory: `${dataDirOf(at)}/${name}`, defer, timers, onFailure: () => {} });
+    const dataDir = dataDirOf(at);
+    // What an interrupted call has written may be written again. A node that has run has voted, or has a later term.
+    const { term, vote } = storedRaftLog(disk, dataDir, name).hardState();
+    if (term > TERM || vote !== 0) {
+      throw new Error(`${dataDir}/${name} already holds the metadata log of a node; choose an empty data directory`);
+    }
+    const log = openRaftLog({ disk, directory: `${dataDir}/${name}`, defer, timers, onFailure: () => {} });
     const index = this.#image.appliedIndex;
     const data = encodeSnapshot({ image: this.#image, appliedRequests: [] });
     const others = { votersOutgoing: [], learners: [], learnersNext: [], witnesses: [], autoLeave: false };
@@ -247,6 +283,9 @@ export class AdoptedMetadata {
    * start needs no recovery. Calls `done` once.
    */
   complete(at: AdoptionTarget, logs: readonly AdoptedLog[], done: (error: Error | null) => void): void {
+    checkAdoptionTarget(at, "at");
+    arrayOf(checkObject)(logs, "logs");
+    checkFunction(done, "done");
     const { disk, dataDir: directory, timers, clock: wallClock, journal = {} } = at;
     const defer = (callback: () => void) => timers.defer(callback);
     let isDone = false;

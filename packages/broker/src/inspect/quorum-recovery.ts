@@ -19,6 +19,7 @@ import {
   unsafelyRecoverQuorum,
 } from "@chronik/raft-core";
 import type { Defer, Disk, Timers } from "@chronik/wal";
+import { arrayOf, checkFunction, checkNodeId } from "../checks.ts";
 import { configurationInNodeIds, directoryOf, inNodeIds, openRaftLog } from "../controller/index.ts";
 import { dataDirOf, type WithDataDir } from "../deprecated-options.ts";
 import type { MetadataImage, SetDesiredRole } from "../metadata/index.ts";
@@ -32,6 +33,7 @@ import {
   withPrecautionaryHold,
 } from "../metadata/index.ts";
 import { advanceCounters } from "./advance-counters.ts";
+import { checkRecoveryTarget } from "./check-arguments.ts";
 import { storedRaftLog } from "./stored-metadata.ts";
 
 /** The data directory of a stopped node. */
@@ -78,6 +80,8 @@ export function planRecovery(
   intactNodes: readonly NodeId[] = [],
 ): RecoveryPlan | { readonly refusal: RecoveryRefusal } {
   const { disk, nodeId } = target;
+  checkNodeId(nodeId, "target.nodeId");
+  arrayOf(checkNodeId)(intactNodes, "intactNodes");
   const log = storedRaftLog(disk, dataDirOf(target));
   // A recovery commits the whole log.
   const image = lastStoredImage(log);
@@ -114,6 +118,8 @@ export function recoverQuorum(
   },
   done: (error: Error | null) => void,
 ): void {
+  checkRecoveryTarget(target, "target");
+  checkFunction(done, "done");
   const { disk, nodeId, incarnation, defer, timers } = target;
   const dataDir = dataDirOf(target);
   const stored = storedRaftLog(disk, dataDir);

@@ -1,5 +1,6 @@
 import type { NodeId } from "@chronik/raft-core";
 import type { Disk, PartitionKey } from "@chronik/wal";
+import { checkString, integer } from "../checks.ts";
 import { type MetadataImage, storedImages } from "../metadata/index.ts";
 import { storedRaftLog } from "./stored-metadata.ts";
 
@@ -19,6 +20,8 @@ export interface StoredReplicas {
  * @throws RaftLogError, MetadataError if its contents are invalid.
  */
 export function storedReplicas(disk: Disk, dataDir: string, key: PartitionKey): StoredReplicas | null {
+  checkString(key.topicId, "key.topicId");
+  integer(0)(key.partition, "key.partition");
   let found: StoredReplicas | null = null;
   for (const image of storedImages(storedRaftLog(disk, dataDir))) {
     const partition = partitionIn(image, key);

@@ -1,6 +1,7 @@
 import { type Leadership, type Message, membersOf } from "@chronik/raft-core";
 import type { ReplicationMessage } from "@chronik/wal";
 import { type BackupHost, type BackupService, handleBackupPeer, type TierReader } from "../backup/index.ts";
+import { checkBoolean, checkBytes, checkFunction, checkObject, optional } from "../checks.ts";
 import type { BrokerOptions } from "../config/index.ts";
 import { formsMajority, PeerConnections, type StopVerdict } from "../controller/index.ts";
 import { dataDirOf, type WithDataDir } from "../deprecated-options.ts";
@@ -9,11 +10,13 @@ import type { Endpoint } from "../metadata/index.ts";
 import { credentialsOf, credentialVersion, mayFollowRecovery, NO_NODE } from "../metadata/index.ts";
 import { logPossibleLoss } from "../partitions/index.ts";
 import type { BrokerPorts, ClientConnection, ClientSession, PeerConnectionEvent } from "../ports.ts";
-import { authenticationServices, QuotaKeeper, Session, SessionMemory } from "../requests/index.ts";
+import { authenticationServices, checkConnection, QuotaKeeper, Session, SessionMemory } from "../requests/index.ts";
 import type { SchemaLog } from "../schema-log/index.ts";
 import { hasHostAcls, isRestrictedAt, SubjectAuthorizer } from "../security/index.ts";
 import { assembleNode, type NodeAssembly } from "./assembly.ts";
 import { BrokerStats } from "./broker-stats.ts";
+import { checkEndpoints, checkPlacement, checkValues } from "./check-init.ts";
+import { handOver, ShutdownCallers } from "./shutdown.ts";
 import { type NodeStanding, nodeStanding } from "./standing.ts";
 import { type NodeStatus, nodeStatus } from "./status.ts";
 import type { StorageTuning } from "./storage.ts";
@@ -46,6 +49,16 @@ export interface BrokerNodeInit {
   readonly onForgotten?: (error: ForgottenError) => void;
 }
 
+const INIT_NAMES: readonly (keyof BrokerNodeInit)[] = [
+  "ports",
+  "options",
+  "storage",
+  "createBackup",
+  "createTierReader",
+  "onFatal",
+  "onForgotten",
+];
+
 /** Returns a node's components; null before its storage is open. For `@chronik/broker/testing`. */
 export let assemblyOf: (node: BrokerNode) => NodeAssembly | null;
 
@@ -58,6 +71,8 @@ export let assemblyOf: (node: BrokerNode) => NodeAssembly | null;
  * - Nothing is sent before the storage is recovered, and no client is served before this incarnation's registration has
  *   been applied locally.
  * - After a fatal error nothing is acknowledged, and the owner has been notified once.
+ * - A call with an invalid argument throws a `TypeError`, and a startup step out of order an `Error`. Neither changes
+ *   anything.
  */
 export class BrokerNode {
   static {
@@ -78,7 +93,12 @@ export class BrokerNode {
   readonly #leaderWaiters = new Set<() => void>();
   #opened: NodeAssembly | null = null;
   #subjects: SubjectAuthorizer | undefined;
+  readonly #shutdownCallers: ShutdownCallers;
+  #isRaftStarted = false;
+  #registration: "none" | "pending" | "done" = "none";
   #isLeaving = false;
+  /** Whether the components have been stopped, which ends the handover of a shutdown. */
+  #isStopped = false;
   #leadership: Leadership = { role: "follower", term: 0, leader: NO_NODE, ready: false };
   #abandonLeaving: (() => void) | null = null;
   #abandonLastPoint: ((reason: string) => void) | null = null;
@@ -89,6 +109,11 @@ export class BrokerNode {
   #isOutdated = false;
 
   constructor(init: BrokerNodeInit) {
+    checkObject(init, "the argument of BrokerNode");
+    checkPlacement(init, INIT_NAMES);
+    checkValues(init);
+    checkFunction(init.onFatal, "onFatal");
+    optional(checkFunction)(init.onForgotten, "onForgotten");
     this.#ports = init.ports;
     this.#options = { ...init.options, dataFolder: dataDirOf(init.options) };
     this.#storage = init.storage ?? {};
@@ -97,6 +122,7 @@ export class BrokerNode {
     this.#onForgotten = init.onForgotten;
     const { queuedRequestBytesMax: requestBytesMax, queuedResponseBytesMax: responseBytesMax } = init.options;
     const { clock, timers } = init.ports;
+    this.#shutdownCallers = new ShutdownCallers(timers);
     this.metrics = new NodeMetrics({ ...init, options: this.#options, stats: this.stats, opened: () => this.#opened });
     this.#sessionMemory = new SessionMemory({ requestBytesMax, responseBytesMax, timers });
     const stored = () => this.#open().metadata.image.access.clientQuotas;
@@ -105,6 +131,8 @@ export class BrokerNode {
 
   /** First startup step: opens and recovers the journals and the partition logs. Throws on failure. */
   recover(): void {
+    if (this.#opened !== null)
+      throw new Error("recover() has already been called; to restart, create a new BrokerNode");
     this.#opened = assembleNode({
       ports: this.#ports,
       options: this.#options,
@@ -124,6 +152,7 @@ export class BrokerNode {
   startRaft(): void {
     const { loop, metadata, ticker, quorum, clocks } = this.#open();
     loop.start();
+    this.#isRaftStarted = true;
     // Publish the recovered state before serving any request.
     metadata.flush();
     ticker.start();
@@ -143,6 +172,8 @@ export class BrokerNode {
 
   /** Handles a peer request, possibly from a node that is not a member; see `PeerNetwork.ask`. */
   onPeerRequest(request: Uint8Array, send: (bytes: Uint8Array) => void): void {
+    checkBytes(request, "request");
+    checkFunction(send, "send");
     if (this.#opened === null || !this.#opened.loop.running) return;
     const respond = (bytes: Uint8Array) => {
       if (!this.#isHalted) send(bytes);
@@ -187,6 +218,7 @@ export class BrokerNode {
 
   /** Third startup step: calls back once, asynchronously, when a leader is known. Returns a cancel function. */
   whenLeaderKnown(callback: () => void): () => void {
+    checkFunction(callback, "callback");
     const waiter = () => {
       this.#leaderWaiters.delete(waiter);
       callback();
@@ -201,7 +233,14 @@ export class BrokerNode {
     const { registration, replicas, retention, producerExpiration, metadata, quorum, cleaner, bootstrapUsers } =
       this.#open();
     const { scrubber, diskSpaceWarning, journalSpaceWarning, backup, stopLease } = this.#open();
+    checkEndpoints(endpoints, "endpoints");
+    checkFunction(done, "done");
+    if (!this.#isRaftStarted) throw new Error("Raft has not been started: call startRaft() before register()");
+    if (this.#registration !== "none") throw new Error("register() has already been called; a node registers once");
+    this.#registration = "pending";
+    const advertised = endpoints.map((endpoint) => ({ ...endpoint }));
     const ready = (): void => {
+      this.#registration = "done";
       if (!this.#isLeaving) stopLease.start();
       done();
     };
@@ -210,7 +249,7 @@ export class BrokerNode {
       const { nodeId, directoryId } = this.#options;
       const before = metadata.image.nodes.get(nodeId);
       const isNewDirectory = before?.directoryId !== directoryId || mayFollowRecovery(metadata.image, before);
-      registration.register(endpoints, () => {
+      registration.register(advertised, () => {
         this.#open().truncated.registered();
         replicas.start(metadata.image, { isNewDirectory }, () => {
           logPossibleLoss(this.#ports.logger, metadata.image, this.#options.nodeId);
@@ -251,6 +290,9 @@ export class BrokerNode {
   accept(connection: ClientConnection): ClientSession {
     const { timers, logger, allocate } = this.#ports;
     const { handlers, metadata } = this.#open();
+    checkConnection(connection);
+    if (this.#registration !== "done")
+      throw new Error("the node is not registered yet: call accept() after register() has called back");
     const { requestBytesMax } = this.#options;
     const authentication = authenticationServices({ ports: this.#ports, options: this.#options }, metadata);
     const shared = {
@@ -309,22 +351,30 @@ export class BrokerNode {
   /**
    * Stores a last restore point if the node has a backup, hands over leadership, stops all components and closes the
    * storage. Calls `done` once, even if no node took over in time. It gets an error if the storage could not be closed
-   * cleanly; the next start then recovers it.
+   * cleanly; the next start then recovers it. A repeated call gets the result of the first.
    *
    * @param handedOver Called after the handover, while requests are still served. The owner closes the client
    * connections and then calls `stop`.
    */
   shutdown(done: (error: Error | null) => void, handedOver: (stop: () => void) => void = (stop) => stop()): void {
+    checkFunction(done, "done");
+    checkFunction(handedOver, "handedOver");
     const opened = this.#opened;
     opened?.stopLease.stop();
     if (this.#failed) (opened?.backup ?? opened?.tierReader)?.stop();
     if (opened === null || this.#failed) return done(null);
+    if (this.#isLeaving) return this.#shutdownCallers.add(done);
     this.#isLeaving = true;
-    const stop = () => this.#stop(opened, done);
+    const stop = () =>
+      this.#stop(opened, (error) => {
+        this.#shutdownCallers.finish(error);
+        done(error);
+      });
     // A single node has nothing to hand over. It closes its clients first, so that the point has every record that it
     // ever acknowledged. A node of a cluster can store its records only while it still leads their partitions.
-    if (membersOf(opened.quorum.configuration).length <= 1) handedOver(() => this.#storeLastPoint(opened, stop));
-    else this.#storeLastPoint(opened, () => this.#leave(opened, () => handedOver(stop)));
+    if (membersOf(opened.quorum.configuration).length <= 1)
+      handOver(handedOver, () => this.#storeLastPoint(opened, stop));
+    else this.#storeLastPoint(opened, () => this.#leave(opened, () => handOver(handedOver, stop)));
   }
 
   /**
@@ -332,7 +382,11 @@ export class BrokerNode {
    * data directory of a running node. `done` gets an error if the checkpoint is incomplete.
    */
   checkpoint(done: (error: Error | null) => void): void {
-    this.#open().wal.checkpoint(done);
+    checkFunction(done, "done");
+    const { wal } = this.#open();
+    if (this.#isStopped)
+      this.#ports.timers.defer(() => done(new Error("cannot checkpoint: the node has been shut down")));
+    else wal.checkpoint(done);
   }
 
   /** Starts a Raft election without waiting for the election timeout. For owners that know there is no leader. */
@@ -359,7 +413,11 @@ export class BrokerNode {
    *
    * @param options With `lease: false`, the node takes no lease. Use that to display the verdict.
    */
-  canStop({ lease = true }: { readonly lease?: boolean }, done: (verdict: StopVerdict) => void): void {
+  canStop(options: { readonly lease?: boolean }, done: (verdict: StopVerdict) => void): void {
+    checkObject(options, "options");
+    const { lease = true } = options;
+    checkBoolean(lease, "options.lease");
+    checkFunction(done, "done");
     if (this.#opened === null) done({ ok: true, reason: "" });
     else this.#opened.stopLease.check(lease, done);
   }
@@ -477,6 +535,7 @@ export class BrokerNode {
   }
 
   #stop(opened: NodeAssembly, done: (error: Error | null) => void): void {
+    this.#isStopped = true;
     const { registration, controller, leaderBalance, replicaGrowth, featureUpgrade, quorum } = opened;
     const { ticker, leaderWatch, groups, transactions, retention, producerExpiration, replicas } = opened;
     const { metadata, loop, wal } = opened;

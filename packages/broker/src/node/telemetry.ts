@@ -1,4 +1,5 @@
 import type { Attributes, BatchObservableResult, Meter, Observable } from "@opentelemetry/api";
+import { withMethods } from "../checks.ts";
 import type { BrokerNode } from "./broker-node.ts";
 import type { BrokerStats } from "./broker-stats.ts";
 import type { NodeStatus } from "./status.ts";
@@ -53,6 +54,8 @@ export function observeBroker(
     "createObservableCounter" | "createObservableGauge" | "addBatchObservableCallback" | "removeBatchObservableCallback"
   >,
 ): () => void {
+  withMethods("status")(node, "node");
+  withMethods("createObservableCounter", "createObservableGauge", "addBatchObservableCallback")(meter, "meter");
   const counters = COUNTERS.map(([name, unit, read]) => ({
     read,
     observable: meter.createObservableCounter(name, { unit }),

@@ -2,6 +2,7 @@ import { gunzipSync, gzipSync } from "node:zlib";
 import type { Decompression } from "@chronik/kafka-protocol";
 import { onViolation } from "@chronik/wal/internal";
 import { nodeAllocate, nodeClock, nodeDisk, nodeTimers } from "@chronik/wal/node";
+import { checkObject } from "../checks.ts";
 import type { BrokerPorts, ClientTime, Logger, PeerNetwork } from "../ports.ts";
 import { nodeHashing } from "./node-hashing.ts";
 import { nodeRandom } from "./node-random.ts";
@@ -41,20 +42,21 @@ export function nodePorts(
 /** Returns the Node.js implementations of all ports, for a single-node cluster. `ports` overrides individual ones. */
 export function nodePorts(ports?: Partial<BrokerPorts>): BrokerPorts;
 export function nodePorts(ports: Partial<BrokerPorts> = {}): BrokerPorts {
-  return {
+  checkObject(ports, "ports");
+  const required = {
     clock: nodeClock,
     timers: nodeTimers,
     random: nodeRandom,
     disk: nodeDisk,
-    allocate: nodeAllocate,
     network: noPeers,
     decompression: gzipOnly,
     gzip: gzipSync,
-    hashing: nodeHashing,
     logger: stderrLogger,
-    onViolation,
-    ...ports,
   };
+  // An explicit `undefined` turns an optional port off.
+  const all: BrokerPorts = { ...required, allocate: nodeAllocate, hashing: nodeHashing, onViolation, ...ports };
+  const unset = Object.entries(required).filter(([name]) => all[name as keyof typeof required] === undefined);
+  return { ...all, ...Object.fromEntries(unset) };
 }
 
 function lineOf(message: string, fields: Readonly<Record<string, unknown>> = {}): string {

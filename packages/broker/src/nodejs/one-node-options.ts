@@ -1,3 +1,4 @@
+import { checkObject } from "../checks.ts";
 import type { BrokerOptions, NodeConfigMap } from "../config/index.ts";
 import { NODE_CONFIGS, type NodeConfigName, type NodeConfigValues, STANDARD_TOPIC_CONFIG } from "../config/index.ts";
 import { type DeprecatedOneNodeOptions, dataDirOf } from "../deprecated-options.ts";
@@ -9,14 +10,16 @@ export type OneNodeOptions = Partial<BrokerOptions> &
 
 /**
  * Returns options for a single-node cluster. Uses Kafka's defaults, plus two overrides from its single-node
- * `server.properties`: every topic has one replica, and groups rebalance without an initial delay.
+ * `server.properties`: every topic has one replica, and groups rebalance without an initial delay. A group of
+ * options, such as `topicDefaults`, may be partial. `BrokerNode` checks the result.
  */
 export function oneNodeOptions(options: OneNodeOptions): BrokerOptions {
+  checkObject(options, "options");
   // The result has only `dataFolder`, so that a caller can override the directory under either name.
   const { dataDir: _, ...given } = options;
   const nodeId = given.nodeId ?? 1;
   const address = { host: "localhost", port: 0 };
-  return {
+  const standards = {
     nodeId,
     rack: null,
     voters: [nodeId],
@@ -69,9 +72,32 @@ export function oneNodeOptions(options: OneNodeOptions): BrokerOptions {
     brokerSessionTimeoutMs: standard("broker.session.timeout.ms"),
     leaderImbalanceCheckIntervalMs: null,
     nodeConfigs: defaults(),
-    ...given,
-    dataFolder: dataDirOf(options),
-  };
+  } satisfies Partial<BrokerOptions>;
+  const merged = withDefaults(standards, given) as BrokerOptions;
+  // An explicit `undefined` turns these optional features off.
+  const off = Object.entries(given).filter(([name, value]) => value === undefined && OPTIONAL.includes(name));
+  return { ...merged, ...Object.fromEntries(off), dataFolder: dataDirOf(options) };
+}
+
+const OPTIONAL: readonly string[] = ["scrubber", "diskFreeWarningPercent"];
+
+function withDefaults(standards: object, given: object): object {
+  const merged: Record<string, unknown> = { ...standards, ...given };
+  for (const [name, standard] of Object.entries(standards)) {
+    const value = merged[name];
+    if (value === undefined) merged[name] = standard;
+    else if (isRecord(standard) && isRecord(value)) merged[name] = withDefaults(standard, value);
+  }
+  return merged;
+}
+
+/** Whether a value is an object literal, from any realm. */
+function isRecord(value: unknown): value is object {
+  return (
+    typeof value === "object" &&
+    value !== null &&
+    Object.getPrototypeOf(Object.getPrototypeOf(value) ?? Object.prototype) === null
+  );
 }
 
 type WithDefault = {

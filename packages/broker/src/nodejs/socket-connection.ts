@@ -41,6 +41,7 @@ export class SocketConnection implements ClientConnection {
   readonly clientHost: string;
   readonly principal?: string;
   readonly sasl?: SaslProvider;
+  readonly zeroCopy = true;
   readonly #socket: Socket;
   /** Bytes are counted on the TCP socket, so that data buffered in the TLS layer does not count as sent. */
   readonly #wire: Socket;

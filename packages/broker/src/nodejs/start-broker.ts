@@ -1,10 +1,11 @@
 import { resolve } from "node:path";
 import { createDurableDirectory, SocketLock } from "@chronik/wal/node";
+import { checkFunction, checkObject, checkPort, checkString } from "../checks.ts";
 import type { BrokerOptions } from "../config/index.ts";
 import { type DeprecatedStartBrokerOptions, dataDirOf } from "../deprecated-options.ts";
 import { BrokerError } from "../errors.ts";
 import type { Endpoint } from "../metadata/index.ts";
-import { BrokerNode } from "../node/index.ts";
+import { BrokerNode, checkPlacement, checkValues } from "../node/index.ts";
 import type { BrokerPorts } from "../ports.ts";
 import { claimDirectory } from "./claim-directory.ts";
 import { ClientServer } from "./client-server.ts";
@@ -33,10 +34,13 @@ export interface StartBrokerOptions extends Partial<DeprecatedStartBrokerOptions
   readonly onFatal?: (error: BrokerError) => void;
 }
 
-interface NodeContext {
+/** The checked options, with their defaults. The ids in `options` are placeholders until the directory is claimed. */
+interface Settings extends Required<Pick<StartBrokerOptions, "host" | "port" | "onFatal">> {
+  readonly options: BrokerOptions;
   readonly ports: BrokerPorts;
-  readonly endpoint: Endpoint;
 }
+
+const NAMES = ["dataDir", "dataFolder", "folder", "host", "port", "options", "ports", "onFatal"];
 
 /** A single-node Kafka broker that runs in this process. */
 export interface RunningBroker {
@@ -50,25 +54,26 @@ export interface RunningBroker {
 /**
  * Starts a broker, and resolves once it serves clients.
  *
+ * @throws TypeError if an option is invalid, before the data directory is touched.
  * @throws BrokerError `folderNotUsable` if the data directory is in use or belongs to something else.
  * @throws the system error if the port is in use, or the storage error if the data cannot be read.
  */
 export async function startBroker(init: StartBrokerOptions): Promise<RunningBroker> {
-  const dataDir = resolve(dataDirOf(init));
+  const settings = settingsOf(init);
+  const { host, port, ports } = settings;
+  const dataDir = settings.options.dataFolder;
   createDurableDirectory(dataDir, { isPrivate: true });
   const lock = await SocketLock.acquire(dataDir, (owner = "another process") => {
     return new BrokerError("folderNotUsable", `${dataDir} is in use by ${owner}: stop it, or choose another directory`);
   });
-  const ports = nodePorts(init.ports);
   const server = new ClientServer({ listener: LISTENER, logger: ports.logger, clock: ports.clock });
   const close = async () => {
     await server.close();
     await lock?.release();
   };
   try {
-    const { host = "127.0.0.1", port = 0 } = init;
     const endpoint = { listener: LISTENER, host, port: await server.listen(host, port) };
-    const node = await bringUp(dataDir, init, { ports, endpoint });
+    const node = await bringUp(settings, endpoint);
     server.serve(node);
     const stop = () => shutDown(node).finally(close);
     let stopped: Promise<void> | undefined;
@@ -79,25 +84,37 @@ export async function startBroker(init: StartBrokerOptions): Promise<RunningBrok
   }
 }
 
+function settingsOf(init: StartBrokerOptions): Settings {
+  checkObject(init, "the argument of startBroker");
+  const { host = "127.0.0.1", port: givenPort = 0, onFatal = throwUncaught } = init;
+  // As in `node:net`, the port may be a string of digits.
+  const port = typeof givenPort === "string" && /^\d+$/.test(givenPort) ? Number(givenPort) : givenPort;
+  checkString(host, "host");
+  checkPort(port, "port");
+  checkFunction(onFatal, "onFatal");
+  checkPlacement(init, NAMES);
+  const dataDir = resolve(dataDirOf(init));
+  const own = { clusterId: "unclaimed", directoryId: "unclaimed", dataDir, incarnation: nodeRandom.uuid() };
+  const options = oneNodeOptions({ ...init.options, ...own });
+  const ports = nodePorts(init.ports ?? {});
+  checkValues({ options, ports });
+  return { host, port, onFatal, options, ports };
+}
+
 /** Resolves when clients can be served. */
-function bringUp(
-  dataDir: string,
-  { options, onFatal = throwUncaught }: StartBrokerOptions,
-  context: NodeContext,
-): Promise<BrokerNode> {
-  const { clusterId, directoryId } = claimDirectory(dataDir, options?.nodeId ?? 1, context.ports.logger);
-  const own = { clusterId, directoryId, dataDir, incarnation: nodeRandom.uuid() };
+function bringUp({ options, ports, onFatal }: Settings, endpoint: Endpoint): Promise<BrokerNode> {
+  const { clusterId, directoryId } = claimDirectory(options.dataFolder, options.nodeId, ports.logger);
   return new Promise((resolve, reject) => {
     let isUp = false;
     const node = new BrokerNode({
-      ports: context.ports,
-      options: oneNodeOptions({ ...options, ...own }),
+      ports,
+      options: { ...options, clusterId, directoryId },
       onFatal: (error) => (isUp ? onFatal(error) : reject(error)),
     });
     node.recover();
     node.startRaft();
     node.whenLeaderKnown(() => {
-      node.register([context.endpoint], () => {
+      node.register([endpoint], () => {
         isUp = true;
         resolve(node);
       });

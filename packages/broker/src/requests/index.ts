@@ -17,5 +17,6 @@ export { withLegacyEncodings } from "./legacy/legacy-encodings.ts";
 export { QuotaKeeper } from "./quotas/quota-keeper.ts";
 export { WindowedRate } from "./quotas/windowed-rate.ts";
 export { authenticationServices } from "./session/authentication-services.ts";
+export { checkConnection } from "./session/check-connection.ts";
 export { Session } from "./session/session.ts";
 export { SessionMemory } from "./session/session-memory.ts";

@@ -8,6 +8,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import type { TimerHandle } from "@chronik/wal";
+import { checkFunction, checkString } from "../checks.ts";
 import { decoded, KINDS, sendTransfer, TransferReceiver } from "../controller/index.ts";
 import {
   LEVELS,
@@ -22,6 +23,7 @@ import {
 } from "../metadata/index.ts";
 import type { PartitionServices } from "../partitions/index.ts";
 import type { Address } from "../ports.ts";
+import { checkOffset, checkPosition, checkSchemaId, copyRecords } from "./check-arguments.ts";
 import { type LeaderRequest, type LeaderResponse, requestCodec, responseCodec, STATUS, VERSION } from "./messages.ts";
 import { SchemaLogLeader } from "./schema-log-leader.ts";
 import { checkPartitionCount, UNKNOWN_IDS } from "./schemas-topic.ts";
@@ -77,6 +79,8 @@ export class SchemaLogService implements SchemaLog {
   }
 
   read(offset: number, done: (result: SchemaLogPage | SchemaLogError) => void): void {
+    checkOffset(offset, "offset");
+    checkFunction(done, "done");
     this.#call<SchemaLogPage>(done, (topic, call) => {
       const { featureLevel, highestSchemaId = 0 } = this.#options.image();
       const ids = featureLevel >= LEVELS.schemaIds && { highestId: highestSchemaId };
@@ -90,6 +94,9 @@ export class SchemaLogService implements SchemaLog {
   }
 
   recordHighestId(id: number, logId: string, done: (result: boolean | SchemaLogError) => void): void {
+    checkSchemaId(id, "id");
+    checkString(logId, "logId");
+    checkFunction(done, "done");
     this.#call<boolean>(done, (_topic, call) => {
       const command: MetadataCommand = {
         kind: "recordSchemaId",
@@ -105,12 +112,14 @@ export class SchemaLogService implements SchemaLog {
   }
 
   append(
-    records: readonly SchemaRecord[],
+    given: readonly SchemaRecord[],
     expected: SchemaLogPosition,
     done: (result: boolean | SchemaLogError) => void,
   ): void {
-    if (records.length === 0) throw new RangeError("an append needs at least one record");
-    const { offset } = expected;
+    const records = copyRecords(given);
+    checkPosition(expected, "expected");
+    checkFunction(done, "done");
+    const { logId, offset } = expected;
     /** The topic to which an earlier attempt may have written the records. */
     let sentTo: string | null = null;
     // The rejection of a retry says nothing about that attempt.
@@ -122,10 +131,10 @@ export class SchemaLogService implements SchemaLog {
       const history = topic === undefined ? NO_LOG : schemaHistoryOf(topic);
       if (sentTo !== null && sentTo !== history) return call.finish(unknownOutcome("deleted or truncated"));
       // A reader that found no topic has seen all of an empty one.
-      if (expected.logId === NO_LOG ? offset !== 0 : historyIn(expected.logId) !== history) return call.finish(false);
+      if (logId === NO_LOG ? offset !== 0 : historyIn(logId) !== history) return call.finish(false);
       if (topic === undefined) return this.#createTopic(call);
       if (rejectPartitions(topic, call)) return;
-      const hasLostRecords = expected.logId !== NO_LOG && expected.logId !== topic.topicId;
+      const hasLostRecords = logId !== NO_LOG && logId !== topic.topicId;
       if (hasLostRecords && this.#options.image().featureLevel < LEVELS.schemaIds) {
         return call.finish(new SchemaLogError("invalidTopic", UNKNOWN_IDS));
       }
@@ -133,7 +142,7 @@ export class SchemaLogService implements SchemaLog {
         if (isInDoubt) sentTo = history;
         call.retry(reason);
       };
-      this.#send(topic, { offset, records: [...records] }, { ...call, retry }, ({ status }) => {
+      this.#send(topic, { offset, records }, { ...call, retry }, ({ status }) => {
         if (status === STATUS.ok || sentTo === null) return call.finish(status === STATUS.ok);
         // The conflict may be with an earlier attempt of this call.
         this.#send(topic, { offset, records: [] }, call, (page) => call.finish(startsWith(page, offset, records)));

@@ -45,7 +45,8 @@ export class SchemaLogError extends Error {
 
 /**
  * The `_schemas` topic as a log with linearizable reads and conditional appends, available on every node. Each method
- * retries through elections for up to 15 seconds, and calls `done` once, asynchronously.
+ * retries through elections for up to 15 seconds, and calls `done` once, asynchronously. It throws a `TypeError` if an
+ * argument is invalid.
  */
 export interface SchemaLog {
   /** Reads a page of records from `offset` on. A missing topic reads as an empty log and is not created. */

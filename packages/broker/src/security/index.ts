@@ -9,6 +9,7 @@ export {
   OPERATIONS_NOT_ASKED,
   TOPIC_OPERATIONS,
 } from "./authorization/authorized-operations.ts";
+export { checkAuthorizer } from "./authorization/custom-authorizer.ts";
 export { hasHostAcls, isRestrictedAt } from "./authorization/host-acls.ts";
 export { bypassForOwnRequests } from "./authorization/own-requests.ts";
 export type { AddHandlers } from "./authorization/rules.ts";

@@ -11,6 +11,7 @@ const CLOSE_LINGER_MS_MAX = 1000;
  * from the session fails the run as a bug, whereas the server closes the connection and continues.
  */
 export class SimClientConnection implements ClientConnection {
+  readonly zeroCopy = true;
   readonly listener = LISTENER;
   readonly clientHost: string;
   readonly #stream: ByteStream;

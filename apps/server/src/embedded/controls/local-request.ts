@@ -34,6 +34,7 @@ export function sendLocalRequest<Api extends AnyApi>(
     if (signal.aborted) return reject(signal.reason);
     const received: Uint8Array[] = [];
     const connection: ClientConnection = {
+      zeroCopy: true,
       listener,
       clientHost: IN_PROCESS_HOST,
       isOwn: true,

@@ -258,3 +258,14 @@ describe("an authenticated client", () => {
     ]);
   });
 });
+
+it.each([
+  { kind: "rejected", reason: "no", principal: "User:a" },
+  { kind: "signedIn", answer: new Uint8Array(0) },
+  new Error("wrong password"),
+])("a provider's invalid step %# does not authenticate the client", (step) => {
+  const guest = new Guest(sim, { sasl: names({ begin: () => ({ next: (_, done) => done(step as never) }) }) });
+  guest.handshake();
+  expect(guest.say("a").errorCode).toBe(errorCodes.SASL_AUTHENTICATION_FAILED);
+  expect(guest.closeReason).toContain("the SASL provider's step must have the kind");
+});

@@ -36,6 +36,7 @@ const FAILURE_DELAY_MS = 100;
 const REAUTHENTICATION_INTERVAL_MS_MIN = 1000;
 /** Kafka's `sasl.server.max.receive.size`. */
 const REQUEST_BYTES_MAX = 512 * 1024;
+const INVALID_STEP = "the SASL provider's step must have the kind goesOn, refused, or signedIn with a principal";
 const NO_BYTES = new Uint8Array(0);
 
 /** The services that a session needs for authentication. */
@@ -212,6 +213,10 @@ export class SaslAuthenticator {
       return this.#fail(failed(step.log ?? step.reason), chunks, reply);
     }
     const { principal } = step;
+    // A provider in JavaScript may report a failure in its own way. That must not count as a success.
+    if (step.kind !== "signedIn" || typeof principal !== "string" || principal === "") {
+      return this.#fail(failed(INVALID_STEP), envelope.rejected("authentication failed"), reply);
+    }
     const before = this.#identity?.principal ?? principal;
     if (principal !== before) {
       const reason = "re-authentication must use the same user";

@@ -8,6 +8,7 @@ import {
   unsupportedApiVersions,
 } from "@chronik/kafka-protocol";
 import { rethrowViolation } from "@chronik/wal/internal";
+import { checkBytes } from "../../checks.ts";
 import { saslOf } from "../../deprecated-options.ts";
 import type { RequestMeter } from "../../metrics/index.ts";
 import { isFetchApi } from "../../metrics/index.ts";
@@ -136,8 +137,12 @@ export class Session implements ClientSession {
     this.#memory.requests.enter(this.#sender);
   }
 
-  data(bytes: Uint8Array): void {
+  data(received: Uint8Array): void {
+    checkBytes(received, "the data of a client");
     if (this.#closed) return;
+    // A reused buffer would change records between their validation and their write, which stores them as corrupt.
+    const isOwned = this.#options.connection.zeroCopy || received.buffer === this.#frames.receiveBuffer?.buffer;
+    const bytes = isOwned ? received : new Uint8Array(received);
     const { requests } = this.#memory;
     this.#receivedBytes += bytes.byteLength;
     this.#heldBytes += bytes.byteLength;

@@ -5,6 +5,7 @@ import type { Handler, Services } from "../../requests/index.ts";
 import { AclAuthorizer } from "./acl-authorizer.ts";
 import { ADMIN_CHANGES } from "./admin-changes.ts";
 import { Audit } from "./audit.ts";
+import { synchronous } from "./custom-authorizer.ts";
 import { type AuthorizationScope, type KnownTopics, Rights } from "./rights.ts";
 import { RULES } from "./rules.ts";
 import { userActions } from "./user-actions.ts";
@@ -32,7 +33,8 @@ export function hasAuthorizer(services: Pick<Services, "ports" | "image" | "opti
 
 /** Returns the configured authorizer, or {@link ALLOWS_ALL}. */
 export function authorizerOf({ ports, options, image }: Pick<Services, "ports" | "image" | "options">): Authorizer {
-  if (ports.authorizer !== undefined) return ports.authorizer;
+  if (ports.authorizer === ALLOWS_ALL) return ALLOWS_ALL;
+  if (ports.authorizer !== undefined) return synchronous(ports.authorizer, ports.logger);
   return options.acls === undefined ? ALLOWS_ALL : new AclAuthorizer(options.acls, () => image().access.acls);
 }
 
