@@ -213,6 +213,7 @@ export default {
     boundary("packages/raft-core", []),
     boundary("packages/wal", ["crc32c", "raft-core"]),
     boundary("packages/transport-tcp", ["raft-core", "wal"]),
+    boundary("packages/raft-node", ["crc32c", "raft-core", "transport-tcp", "wal"]),
     boundary("packages/broker", ["kafka-protocol", "raft-core", "wal"]),
     boundary("packages/simulator", [
       "client",

@@ -561,6 +561,28 @@ importers:
         specifier: workspace:^
         version: link:../testkit
 
+  packages/raft-node:
+    dependencies:
+      '@chronik/crc32c':
+        specifier: workspace:^
+        version: link:../crc32c
+      '@chronik/raft-core':
+        specifier: workspace:^
+        version: link:../raft-core
+      '@chronik/transport-tcp':
+        specifier: workspace:^
+        version: link:../transport-tcp
+      '@chronik/wal':
+        specifier: workspace:^
+        version: link:../wal
+      '@opentelemetry/api':
+        specifier: 1.9.1
+        version: 1.9.1
+    devDependencies:
+      '@chronik/testkit':
+        specifier: workspace:^
+        version: link:../testkit
+
   packages/schema-registry:
     dependencies:
       '@bufbuild/protobuf':

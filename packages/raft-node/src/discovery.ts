@@ -1,0 +1,218 @@
+/**
+ * How nodes find each other. Raft messages flow only between nodes that know each other's storage id. A node therefore
+ * exchanges introductions with every member to which it has no connection, and with all of them while it has no leader.
+ * That is how an empty node learns that a group has added it, a node that was down learns of a new leader or address,
+ * and a removed node learns of its removal.
+ */
+import { type MessageLoop, NO_NODE } from "@chronik/raft-core";
+import { messageOf, RaftNodeError } from "./errors.ts";
+import { type Member, membersIn, type NodeId, type Peer } from "./members.ts";
+import type { NodeSettings } from "./options.ts";
+import type { Ports } from "./ports.ts";
+import { ELECTION_TIMEOUT_TICKS } from "./timing.ts";
+
+export const INTRODUCTION_INTERVAL_TICKS = 2;
+/** How long a node stays a peer after its introduction, or after it has left the configuration. */
+const CONTACT_TICKS = 3 * ELECTION_TIMEOUT_TICKS;
+
+/** What a node tells others about itself. It is both the request and the response. */
+export interface Introduction extends Peer {
+  readonly kind: "introduction";
+  readonly group: number;
+  /** Whether the node has any of the group's log. Until then, it belongs to no group. */
+  readonly hasLog: boolean;
+  /** Its `bootstrap` option, or the empty string. */
+  readonly bootstrap: string;
+  readonly members: readonly Member[];
+  readonly membersIndex: number;
+  readonly areMembersCommitted: boolean;
+  readonly applied: number;
+  /** Increases while the node catches up. */
+  readonly progress: number;
+}
+
+export interface DiscoveryOptions {
+  readonly settings: NodeSettings;
+  readonly ports: Ports;
+  readonly loop: () => MessageLoop;
+  /** Bytes of snapshots received and restored. */
+  readonly snapshotBytes: () => number;
+  /** Whether this node is creating a group, and so cannot join one. */
+  readonly isBootstrapping: () => boolean;
+  readonly onRemoved: () => void;
+  readonly onWarning: (warning: RaftNodeError) => void;
+}
+
+export class Discovery {
+  /** The members according to this node's log. The last change may not be committed. */
+  members: readonly Member[] = [];
+  /** Set if a group exists that has, or had, a member with this node's id, and this node has none of its log. */
+  foundGroup: "invited" | "lostDisk" | null = null;
+  readonly #options: DiscoveryOptions;
+  /** Nodes of this group as they introduced themselves, and former members, by storage id. */
+  readonly #contacts = new Map<number, { readonly peer: Peer; readonly atTick: number }>();
+  readonly #inFlight = new Set<string>();
+  /** The highest index of a configuration that is known to include this node. */
+  #memberAtIndex = 0;
+  #ticks = 0;
+  #isStopped = false;
+
+  constructor(options: DiscoveryOptions) {
+    this.#options = options;
+  }
+
+  get isMember(): boolean {
+    return this.members.some(({ storage }) => storage === this.#options.ports.storage.storageId);
+  }
+
+  /** Returns a member or a recent contact, at the address that it last gave. */
+  peerOf(storage: number): Peer | undefined {
+    return this.#contacts.get(storage)?.peer ?? this.members.find((member) => member.storage === storage);
+  }
+
+  /** Called at the start, and when another configuration takes effect. */
+  onConfiguration(): void {
+    const { configuration, configurationIndex } = this.#options.loop().status();
+    const members = membersIn(configuration);
+    // A leader that removes itself still has to commit that change.
+    for (const before of this.members) {
+      if (members.some(({ storage }) => storage === before.storage)) continue;
+      this.#contacts.set(before.storage, { peer: this.peerOf(before.storage)!, atTick: this.#ticks });
+    }
+    this.members = members;
+    if (this.isMember) this.#memberAtIndex = Math.max(this.#memberAtIndex, configurationIndex);
+    this.#updatePeers();
+    this.#introduceWhereNeeded();
+  }
+
+  tick(): void {
+    if (++this.#ticks % INTRODUCTION_INTERVAL_TICKS !== 0) return;
+    const { leader } = this.#options.loop().basicStatus();
+    for (const [storage, { atTick }] of this.#contacts) {
+      const isNeeded = storage === leader || this.members.some((member) => member.storage === storage);
+      if (isNeeded || this.#ticks - atTick < CONTACT_TICKS) continue;
+      this.#contacts.delete(storage);
+      this.#updatePeers();
+    }
+    this.#introduceWhereNeeded();
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+  }
+
+  /** Exchanges introductions with the node at an address. */
+  async introduce(address: string): Promise<Introduction> {
+    try {
+      const other = (await this.#options.ports.network.ask(address, this.#introduction())) as Introduction;
+      this.#learn(other);
+      return other;
+    } catch (error) {
+      if (error instanceof RaftNodeError) this.#options.onWarning(error);
+      throw new Error(`cannot reach ${address}: ${messageOf(error)}`, { cause: error });
+    }
+  }
+
+  /** Handles another node's introduction, and returns the response. */
+  respond(other: Introduction): Introduction {
+    this.#learn(other);
+    return this.#introduction();
+  }
+
+  #introduction(): Introduction {
+    const { settings, ports, loop, snapshotBytes, isBootstrapping } = this.#options;
+    const { lastIndex, configurationIndex, commit, applied } = loop().status();
+    return {
+      kind: "introduction",
+      id: settings.id,
+      storage: ports.storage.storageId,
+      address: settings.address,
+      group: ports.storage.groupId,
+      hasLog: lastIndex > 0 || isBootstrapping(),
+      bootstrap: describeBootstrap(settings),
+      members: this.members,
+      membersIndex: configurationIndex,
+      areMembersCommitted: configurationIndex <= commit,
+      applied,
+      progress: applied + snapshotBytes(),
+    };
+  }
+
+  #introduceWhereNeeded(): void {
+    const { ports, settings, loop } = this.#options;
+    const { leader, lastIndex } = loop().basicStatus();
+    const peers = this.#peers();
+    const isLost = leader === NO_NODE || (lastIndex > 0 && !this.isMember);
+    const addresses = [...peers].filter(([storage]) => isLost || !ports.network.isConnected(storage));
+    // If all nodes have moved, only this option has their addresses.
+    const initial = leader === NO_NODE && lastIndex > 0 ? settings.bootstrap.map(({ address }) => address) : [];
+    for (const address of [...addresses.map(([, each]) => each), ...initial]) {
+      if (address === settings.address || this.#inFlight.has(address)) continue;
+      this.#inFlight.add(address);
+      // A node that is down shows as unreachable in the status, and is tried again.
+      const finish = (): void => void this.#inFlight.delete(address);
+      this.introduce(address).then(finish, finish);
+    }
+  }
+
+  #learn(other: Introduction): void {
+    const { ports, loop, isBootstrapping, onRemoved } = this.#options;
+    const { storage } = ports;
+    if (this.#isStopped || isBootstrapping() || other.storage === storage.storageId) return;
+    const listsThisNode = other.members.some((member) => member.storage === storage.storageId);
+    if (other.hasLog && loop().basicStatus().lastIndex === 0) this.#considerJoining(other, listsThisNode);
+    if (other.group !== storage.groupId) return this.#warnOfOtherGroup(other);
+    const { id, address } = other;
+    this.#contacts.set(other.storage, { peer: { id, storage: other.storage, address }, atTick: this.#ticks });
+    this.#updatePeers();
+    if (listsThisNode) this.#memberAtIndex = Math.max(this.#memberAtIndex, other.membersIndex);
+    else if (other.areMembersCommitted && this.#memberAtIndex > 0 && other.membersIndex > this.#memberAtIndex) {
+      onRemoved();
+    }
+  }
+
+  #considerJoining(other: Introduction, listsThisNode: boolean): void {
+    const { ports, settings, onWarning } = this.#options;
+    if (listsThisNode) {
+      this.foundGroup = "invited";
+      if (other.group === ports.storage.groupId) return;
+      ports.storage.setGroupId(other.group);
+      this.#contacts.clear();
+      this.#memberAtIndex = 0;
+    } else if (this.foundGroup === null && other.members.some(({ id }) => id === settings.id)) {
+      this.foundGroup = "lostDisk";
+      onWarning(new RaftNodeError("stateLost", describeLostDisk(settings.id, ports.storage.location)));
+    }
+  }
+
+  #warnOfOtherGroup(other: Introduction): void {
+    const { settings, loop, onWarning } = this.#options;
+    if (!other.hasLog || loop().basicStatus().lastIndex === 0) return;
+    if (!other.members.some(({ id, address }) => id === settings.id && address === settings.address)) return;
+    const message =
+      `node ${other.id} at ${other.address} belongs to another group that also has a node ${settings.id} at ` +
+      `${settings.address}. The two groups share no data. Stop the unwanted one, and delete its directories`;
+    onWarning(new RaftNodeError("peerProblem", message));
+  }
+
+  #peers(): Map<number, string> {
+    const storages = [...this.members.map(({ storage }) => storage), ...this.#contacts.keys()];
+    const others = storages.filter((storage) => storage !== this.#options.ports.storage.storageId);
+    return new Map(others.map((storage) => [storage, this.peerOf(storage)!.address]));
+  }
+
+  #updatePeers(): void {
+    this.#options.ports.network.setPeers(this.#peers());
+  }
+}
+
+export function describeBootstrap({ bootstrap }: NodeSettings): string {
+  return bootstrap.map(({ id, address }) => `${id}=${address}`).join(",");
+}
+
+export function describeLostDisk(id: NodeId, location: string): string {
+  return (
+    `the group already has a node ${id}, whose data is not in ${location}. If that data is lost, leave this node ` +
+    `running, and call replace(${JSON.stringify(id)}) on another node`
+  );
+}

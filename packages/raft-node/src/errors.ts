@@ -1,0 +1,78 @@
+/**
+ * Error codes of this package. A code never changes its meaning.
+ *
+ * - `timeout`: the call did not finish in time; the message says what the node was waiting for
+ * - `aborted`: the call's signal was aborted; `cause` is its reason
+ * - `overloaded`: too many calls are pending on this node
+ * - `closed`: the node was closed, was removed or has failed
+ * - `resultUnavailable`: the command was applied, but its result was not kept
+ * - `changeRejected`: the membership change is invalid or unsafe
+ * - `snapshotFailed`: a snapshot could not be taken, sent or stored; the node continues
+ * - `directoryInvalid`: the directory is in use, belongs to another node, or is incomplete
+ * - `listenFailed`: the address is in use or not local
+ * - `peerProblem`: another node is misconfigured or cannot be authenticated; only in warnings
+ * - `slowSnapshot`: commands waited for a snapshot; only in warnings
+ * - `stateLost`: the directory was emptied or restored from a copy, and the member must be replaced
+ * - `machineFailed`: `apply` or `restore` threw
+ * - `storageFailed`: the disk failed, or stored data is corrupt
+ * - `internal`: a bug in Chronik
+ */
+export type RaftNodeErrorCode =
+  | "timeout"
+  | "aborted"
+  | "overloaded"
+  | "closed"
+  | "resultUnavailable"
+  | "changeRejected"
+  | "snapshotFailed"
+  | "directoryInvalid"
+  | "listenFailed"
+  | "peerProblem"
+  | "slowSnapshot"
+  | "stateLost"
+  | "machineFailed"
+  | "storageFailed"
+  | "internal";
+
+/** Whether a failed call took effect. With `unknown`, it may have, or may still do so later. */
+export type Outcome = "notApplied" | "unknown" | "applied";
+
+/** An error of a node or of a call. Invalid arguments and options throw a `TypeError` or `RangeError` instead. */
+export class RaftNodeError extends Error {
+  override readonly name = "RaftNodeError";
+  readonly code: RaftNodeErrorCode;
+  readonly outcome: Outcome;
+
+  constructor(code: RaftNodeErrorCode, message: string, details: { outcome?: Outcome; cause?: unknown } = {}) {
+    super(message, details.cause === undefined ? undefined : { cause: details.cause });
+    this.code = code;
+    this.outcome = details.outcome ?? "notApplied";
+  }
+}
+
+const REJECTION = Symbol.for("@chronik/raft-node CommandRejection");
+
+/**
+ * Throw this from `apply` to reject a command, and `submit` rejects with it. Every node must throw it for the same
+ * commands. Any other error stops the node, because it may have occurred on this node only.
+ */
+export class CommandRejection extends Error {
+  override name = "CommandRejection";
+  /** The application's own code for the rejection. */
+  readonly code: string | undefined;
+
+  constructor(message: string, options: { readonly code?: string | undefined } = {}) {
+    super(message);
+    this.code = options.code;
+    Object.defineProperty(this, REJECTION, { value: true });
+  }
+}
+
+/** Also recognizes the class of another copy of this package. */
+export function isRejection(error: unknown): error is CommandRejection {
+  return typeof error === "object" && error !== null && REJECTION in error;
+}
+
+export function messageOf(error: unknown): string {
+  return (error as Error | undefined)?.message ?? String(error);
+}

@@ -1,0 +1,27 @@
+import type { RaftError } from "@chronik/raft-core";
+import { messageOf, RaftNodeError } from "./errors.ts";
+import type { NodeId } from "./members.ts";
+
+/** Converts the error that stopped the message loop into one that says what to do. */
+export function describeFailure(error: RaftError, id: NodeId, location: string): RaftNodeError {
+  const { cause } = error;
+  if (error.code === "RAFT_STATE_LOST") return rolledBack(id, location);
+  if (error.code === "RAFT_STORAGE_FAILED") return storageFailure(cause, id, location);
+  if (cause instanceof RaftNodeError)
+    return cause.code === "storageFailed" ? storageFailure(cause, id, location) : cause;
+  return new RaftNodeError("internal", `internal error: ${messageOf(cause ?? error)}`, { cause: error });
+}
+
+export function storageFailure(cause: unknown, id: NodeId, location: string): RaftNodeError {
+  const advice = `If its data is corrupt, ${replacementAdvice(id)}`;
+  return new RaftNodeError("storageFailed", `cannot use ${location}: ${messageOf(cause)}. ${advice}`, { cause });
+}
+
+export function rolledBack(id: NodeId, location: string): RaftNodeError {
+  const problem = `${location} is an older copy: it lacks what node ${id} had already acknowledged`;
+  return new RaftNodeError("stateLost", `${problem}. Do not start it again; ${replacementAdvice(id)}`);
+}
+
+export function replacementAdvice(id: NodeId): string {
+  return `start the node with an empty directory, and call replace(${JSON.stringify(id)}) on another node`;
+}

@@ -1,0 +1,63 @@
+import { isIPv4, isIPv6 } from "node:net";
+import { addressOf, type Configuration, isVoter, membersOf } from "@chronik/raft-core";
+import { show } from "./checks.ts";
+
+/** A node's name: an integer, or up to 64 letters, digits, dots, dashes and underscores. `1` and `"1"` are the same. */
+export type NodeId = number | string;
+
+/** One storage of a node. During a replacement, two members have the same id. */
+export interface Peer {
+  readonly id: NodeId;
+  readonly storage: number;
+  readonly address: string;
+}
+
+export interface Member extends Peer {
+  readonly isVoter: boolean;
+}
+
+/** The member's address in the Raft configuration, which also carries its id. */
+export function recordedAddress({ id, address }: Peer): string {
+  return `${id}@${address}`;
+}
+
+export function membersIn(configuration: Configuration): Member[] {
+  return membersOf(configuration).map((storage) => {
+    const [id, address] = addressOf(configuration, storage)!.split("@") as [string, string];
+    return { id: nodeIdOf(id), storage, address, isVoter: isVoter(configuration, storage) };
+  });
+}
+
+export function compareIds(one: NodeId, other: NodeId): number {
+  if (typeof one !== typeof other) return typeof one === "number" ? -1 : 1;
+  return one < other ? -1 : one > other ? 1 : 0;
+}
+
+/**
+ * Returns the canonical form of an id: a number if it is written like one.
+ *
+ * @throws TypeError
+ */
+export function nodeIdOf(id: NodeId): NodeId {
+  const isValid = typeof id === "string" ? /^[\w.-]{1,64}$/.test(id) : Number.isSafeInteger(id) && id >= 0;
+  if (!isValid) {
+    throw new TypeError(`a node id must be an integer from 0, or up to 64 letters, digits and "._-", not ${show(id)}`);
+  }
+  return /^(0|[1-9]\d{0,14})$/.test(String(id)) ? Number(id) : String(id);
+}
+
+/** @throws TypeError unless the address is `host:port`. An IPv6 host is in brackets. */
+export function parseAddress(address: string, name: string): { host: string; port: number } {
+  const match = typeof address === "string" ? /^(?:\[([\da-f:.]+)\]|([\w.-]{1,253})):(\d{1,5})$/i.exec(address) : null;
+  const port = Number(match?.[3]);
+  if (match === null || port < 1 || port > 65_535 || (match[1] !== undefined && !isIPv6(match[1]))) {
+    throw new TypeError(
+      `${name} must be "host:port" with a port from 1, such as "10.0.0.1:7000", not ${show(address)}`,
+    );
+  }
+  return { host: match[1] ?? match[2]!, port };
+}
+
+export function isLoopback(host: string): boolean {
+  return host === "localhost" || host === "::1" || (isIPv4(host) && host.startsWith("127."));
+}

@@ -1,0 +1,150 @@
+import type { MessageLoop } from "@chronik/raft-core";
+import type { Call, CallOptions, Calls } from "./calls.ts";
+import { flag } from "./checks.ts";
+import type { Discovery, Introduction } from "./discovery.ts";
+import { messageOf } from "./errors.ts";
+import { type NodeId, nodeIdOf } from "./members.ts";
+import { type Goal, isReached, type StepRequest, type StepResponse, takeStep } from "./membership-steps.ts";
+import type { NodeSettings } from "./options.ts";
+import type { Ports } from "./ports.ts";
+import type { Reader } from "./reader.ts";
+import { ELECTION_TIMEOUT_TICKS, sleep } from "./timing.ts";
+
+export interface RemoveOptions extends CallOptions {
+  /** Removes the node even if the remaining reachable voters are no majority. The group then stops until they are. */
+  readonly force?: boolean | undefined;
+}
+
+export interface MembershipOptions {
+  readonly settings: NodeSettings;
+  readonly ports: Ports;
+  readonly loop: () => MessageLoop;
+  readonly calls: Calls;
+  readonly reader: Reader;
+  readonly discovery: Discovery;
+}
+
+/** The caller's side of a membership change, on any node. See `membership-steps.ts`. */
+export class Membership {
+  readonly #options: MembershipOptions;
+  /** The calls that remove this node. They succeed when it learns of its removal. */
+  readonly #selfRemovals = new Set<Call<boolean>>();
+
+  constructor(options: MembershipOptions) {
+    this.#options = options;
+  }
+
+  async add(action: "add" | "replace", givenId: NodeId, address?: string, options?: CallOptions): Promise<void> {
+    const { settings, calls } = this.#options;
+    const id = nodeIdOf(givenId);
+    if (action === "add" || address !== undefined) settings.checkAddress(address!, "the address");
+    const call = calls.begin<boolean>(options);
+    // A transfer takes as long as it takes, so the default timeout applies to a lack of progress.
+    const isOpenEnded = options?.timeoutMs === undefined && options?.signal === undefined;
+    let progress = 0;
+    this.#pursue(call, async (leaderCommit) => {
+      const other = await this.#meet(call, id, address);
+      if (other === null) return null;
+      if (isOpenEnded && other.progress !== progress && other.applied < leaderCommit) {
+        call.deadlineMs = performance.now() + calls.timeoutMs;
+      }
+      progress = other.progress;
+      const peer = { id, storage: other.storage, address: other.address };
+      return { action, peer, isCaughtUp: other.applied >= leaderCommit };
+    });
+    await call.promise;
+  }
+
+  async remove(givenId: NodeId, options?: RemoveOptions): Promise<boolean> {
+    const goal: Goal = { action: "remove", id: nodeIdOf(givenId), force: flag(options?.force, "force") };
+    const call = this.#options.calls.begin<boolean>(options, "force");
+    if (goal.id === this.#options.settings.id) this.#selfRemovals.add(call);
+    this.#pursue(call, async () => goal);
+    return call.promise.finally(() => this.#selfRemovals.delete(call));
+  }
+
+  onRemoved(): void {
+    for (const call of this.#selfRemovals) call.resolve(true);
+  }
+
+  /** Handles another node's request as the leader. */
+  respond({ group, goal }: StepRequest): StepResponse {
+    if (group === this.#options.ports.storage.groupId) return takeStep(this.#options.loop(), goal);
+    return { result: "waiting", reason: "the leader's address belongs to another group", commit: 0 };
+  }
+
+  /** Returns the introduction of the node to add, or null if the call has failed or has to wait. */
+  async #meet(call: Call<boolean>, id: NodeId, givenAddress: string | undefined): Promise<Introduction | null> {
+    const { discovery, ports } = this.#options;
+    if (!discovery.isMember) return null;
+    const address = givenAddress ?? discovery.members.find((member) => member.id === id)?.address;
+    if (address === undefined) {
+      call.fail("changeRejected", `node ${id} is not a member; call add instead`);
+      return null;
+    }
+    const other = await discovery.introduce(address);
+    if (other.id !== id) call.fail("changeRejected", `the node at ${address} is node ${other.id}, not node ${id}`);
+    else if (other.hasLog && other.group !== ports.storage.groupId) {
+      const advice = "start it with an empty directory and without bootstrap";
+      call.fail("changeRejected", `node ${id} at ${address} belongs to another group; ${advice}`);
+    }
+    return call.isSettled ? null : other;
+  }
+
+  /** Repeats the request until the call settles. It resolves to whether anything had to be changed. */
+  async #pursue(call: Call<boolean>, goalOf: (leaderCommit: number) => Promise<Goal | null>): Promise<void> {
+    const { settings, discovery } = this.#options;
+    let leaderCommit = Number.POSITIVE_INFINITY;
+    let ticksWithoutQuorum = 0;
+    for (; !call.isSettled; await sleep(settings.electionTimeoutMs / ELECTION_TIMEOUT_TICKS / 2)) {
+      try {
+        const goal = await goalOf(leaderCommit);
+        if (goal === null || call.isSettled) continue;
+        if (isReached(discovery.members, goal)) await this.#confirm(call, goal);
+        if (call.isSettled) return;
+        const response = await this.#requestStep(call, goal);
+        if (response === null) continue;
+        leaderCommit = response.commit;
+        call.waitingFor = response.reason;
+        ticksWithoutQuorum = response.result === "noQuorum" ? ticksWithoutQuorum + 0.5 : 0;
+        if (response.result === "rejected" || ticksWithoutQuorum >= ELECTION_TIMEOUT_TICKS) {
+          call.fail("changeRejected", response.reason);
+        }
+      } catch (error) {
+        call.waitingFor = messageOf(error);
+      }
+    }
+  }
+
+  /** This node's configuration may be stale or uncommitted, so it is checked again in a linearizable read. */
+  async #confirm(call: Call<boolean>, goal: Goal): Promise<void> {
+    const { settings, calls, reader, discovery, loop } = this.#options;
+    call.waitingFor = null;
+    const read = calls.begin<boolean>({ timeoutMs: settings.electionTimeoutMs });
+    reader.read(() => {
+      const { configuration, configurationIndex, commit } = loop().status();
+      const isFinal = configurationIndex <= commit && configuration.votersOutgoing.length === 0;
+      return isFinal && isReached(discovery.members, goal);
+    }, read);
+    // If the read fails, the change is tried again until its own timeout.
+    if (await read.promise.catch(() => false)) call.resolve(call.outcome === "unknown");
+  }
+
+  async #requestStep(call: Call<boolean>, goal: Goal): Promise<StepResponse | null> {
+    const { ports, loop, discovery } = this.#options;
+    const { role, leader } = loop().basicStatus();
+    const address = discovery.peerOf(leader)?.address;
+    if (role !== "leader" && address === undefined) {
+      call.waitingFor = null;
+      return null;
+    }
+    const request: StepRequest = { kind: "membership", group: ports.storage.groupId, goal };
+    const before = call.outcome;
+    call.outcome = "unknown";
+    const response = (
+      role === "leader" ? this.respond(request) : await ports.network.ask(address!, request)
+    ) as StepResponse;
+    if (response.result !== "changed") call.outcome = before;
+    return response;
+  }
+}

@@ -1,0 +1,324 @@
+import type { EventEmitter } from "node:events";
+import { decodeStoredSnapshot, type Leadership, MessageLoop, NO_NODE, type RaftError } from "@chronik/raft-core";
+import type { BatchHeader } from "./batch.ts";
+import { Bootstrap, writeFirstSnapshot } from "./bootstrap.ts";
+import { Calls } from "./calls.ts";
+import { Discovery, type Introduction } from "./discovery.ts";
+import { messageOf, RaftNodeError } from "./errors.ts";
+import { describeFailure, rolledBack } from "./failures.ts";
+import { compareIds, type Peer } from "./members.ts";
+import { Membership } from "./membership.ts";
+import type { StepRequest } from "./membership-steps.ts";
+import { type Counters, observeNode } from "./metrics.ts";
+import { NodeEvents } from "./node-events.ts";
+import { memberInfos, problemOf, statusOf } from "./node-status.ts";
+import type { NodeSettings } from "./options.ts";
+import type { Ports } from "./ports.ts";
+import type { RaftNodeEvents } from "./raft-node.ts";
+import { Reader } from "./reader.ts";
+import { type BatchListener, Replica } from "./replica.ts";
+import { FileSnapshotStore } from "./snapshots/file-snapshot-store.ts";
+import type { NodeStatus, SnapshotInfo } from "./status.ts";
+import { Submitter } from "./submitter.ts";
+import { ELECTION_TIMEOUT_TICKS, sleep, waitAtMost } from "./timing.ts";
+
+/** The log that is kept before a snapshot, for followers that lag slightly. */
+const KEEP = { snapshotKeepEntries: 10_000, snapshotKeepBytes: 8 * 1024 * 1024 };
+/** A snapshot that holds back commands for longer is reported. */
+const SNAPSHOT_PAUSE_MS_MAX = 250;
+
+/** Connects the parts of a node to a message loop, and runs them from the start to the end. */
+export class NodeRuntime {
+  readonly settings: NodeSettings;
+  readonly ports: Ports;
+  readonly calls: Calls;
+  readonly submitter: Submitter;
+  readonly replica: Replica;
+  readonly store: FileSnapshotStore;
+  readonly reader: Reader;
+  readonly discovery: Discovery;
+  readonly bootstrap: Bootstrap;
+  readonly membership: Membership;
+  /** Replaced once, on the node that creates the group. */
+  loop: MessageLoop;
+  /** Why the node has stopped. */
+  end: { readonly state: "removed" | "failed" | "closed"; readonly message: string } | null = null;
+  readonly #events: NodeEvents;
+  readonly #counters: Counters = { leaderChanges: 0, snapshots: 0, snapshotFailures: 0 };
+  readonly #stopMetrics: () => void;
+  readonly #ticker: NodeJS.Timeout;
+  #leadership = { leader: NO_NODE, term: 0 };
+  #reportedMembersIndex = 0;
+  #isSnapshotScheduled = false;
+  #snapshotMs = 0;
+  #creating: Promise<void> | null = null;
+  #closing: Promise<void> | null = null;
+  #releasing: Promise<void> | null = null;
+
+  /** The node starts in the next event loop turn, when the caller has it and has added its listeners. */
+  constructor(settings: NodeSettings, ports: Ports, emitter: EventEmitter<RaftNodeEvents>) {
+    const { storage } = ports;
+    const loop = (): MessageLoop => this.loop;
+    const onWarning = (warning: RaftNodeError): void => this.#events.warn(warning);
+    this.settings = settings;
+    this.ports = ports;
+    this.#events = new NodeEvents(emitter);
+    this.calls = new Calls(settings.timeoutMs);
+    this.replica = new Replica({
+      ...settings,
+      onBatch: (header) => this.#onBatch(header),
+      onRestored: () => this.submitter.onRestored(this.replica.sessions.get(storage.storageId)),
+      onGrowth: (before, after) => this.#onGrowth(before, after),
+    });
+    this.reader = new Reader(loop, this.replica);
+    this.discovery = new Discovery({
+      ...{ settings, ports, loop, onWarning },
+      snapshotBytes: () => this.store.bytesReceived + this.store.bytesRestored,
+      isBootstrapping: () => this.#creating !== null,
+      onRemoved: () => this.#onRemoved(),
+    });
+    const { calls, replica, reader, discovery } = this;
+    const { files, session, storageId } = storage;
+    this.submitter = new Submitter({ ...settings, storage: storageId, session, calls, loop });
+    this.store = new FileSnapshotStore({ files, session, replica, onTaken: (times) => this.#onSnapshotWritten(times) });
+    this.bootstrap = new Bootstrap({ settings, storage, discovery, onWarning, onReady: (all) => this.#create(all) });
+    this.membership = new Membership({ settings, ports, loop, calls, reader, discovery });
+    this.loop = this.#newLoop();
+    this.#stopMetrics = observeNode(() => ({ ...this.status(), ...this.#counters }), settings.meter);
+    this.#ticker = setInterval(() => this.#tick(), this.#tickMs);
+    setImmediate(() => this.#start());
+  }
+
+  get isLeader(): boolean {
+    return this.end === null && this.loop.basicStatus().role === "leader";
+  }
+
+  status(): NodeStatus {
+    return statusOf(this);
+  }
+
+  snapshot(): Promise<SnapshotInfo> {
+    const call = this.calls.begin<SnapshotInfo>({ timeoutMs: Number.POSITIVE_INFINITY });
+    if (call.isSettled) return call.promise;
+    setImmediate(() =>
+      this.#takeSnapshot((result) => {
+        if (typeof result === "string") call.fail("snapshotFailed", result);
+        else call.resolve(result);
+      }),
+    );
+    return call.promise;
+  }
+
+  close(): Promise<void> {
+    this.#closing ??= this.#handOver().then(() => this.stop("closed", `node ${this.settings.id} is closed`));
+    return this.#closing;
+  }
+
+  /** Stops immediately. Resolves once everything is released. */
+  stop(state: "removed" | "failed" | "closed", message: string, cause?: unknown): Promise<void> {
+    if (this.#releasing !== null) return this.#releasing;
+    this.end = { state, message };
+    this.calls.close(message, cause);
+    this.calls.failAll();
+    clearInterval(this.#ticker);
+    this.discovery.stop();
+    this.loop.stop();
+    this.#stopMetrics();
+    if (this.#leadership.leader !== NO_NODE) {
+      this.#events.emit("leader", { leader: null, isLeader: false, term: this.#leadership.term });
+    }
+    this.#releasing = this.#release();
+    return this.#releasing;
+  }
+
+  get #tickMs(): number {
+    return this.settings.electionTimeoutMs / ELECTION_TIMEOUT_TICKS;
+  }
+
+  #newLoop(): MessageLoop {
+    const { storage, network, random } = this.ports;
+    return new MessageLoop({
+      node: {
+        id: storage.storageId,
+        voters: [],
+        random,
+        electionTimeoutTicks: ELECTION_TIMEOUT_TICKS,
+        snapshotBytesMax: Number.MAX_SAFE_INTEGER,
+      },
+      log: storage.log,
+      network,
+      stateMachine: { apply: ({ data }) => this.replica.apply(data) },
+      snapshotStore: this.store,
+      snapshotIntervalEntries: Number.POSITIVE_INFINITY,
+      ...KEEP,
+      onLeadership: (leadership) => this.#onLeadership(leadership),
+      onConfiguration: () => this.discovery.onConfiguration(),
+      onSnapshotError: (error) => this.#onSnapshotError(error),
+      onFailure: (error) => this.#fail(describeFailure(error, this.settings.id, storage.location)),
+    });
+  }
+
+  #start(): void {
+    if (this.end !== null) return;
+    this.ports.network.attach({
+      onMessage: (message) => this.loop.step(message),
+      onDisconnected: (storage) => this.loop.reportUnreachable(storage),
+      onRequest: (request) => this.#respond(request as Introduction | StepRequest),
+    });
+    this.discovery.onConfiguration();
+    this.loop.start();
+  }
+
+  #respond(request: Introduction | StepRequest): unknown {
+    return request.kind === "introduction" ? this.discovery.respond(request) : this.membership.respond(request);
+  }
+
+  #tick(): void {
+    this.calls.expire(() => problemOf(this) ?? "the leader did not commit or confirm the call in time");
+    if (!this.loop.running) return;
+    this.loop.tick();
+    this.submitter.tick();
+    this.reader.flushSoon();
+    this.discovery.tick();
+    void this.bootstrap.tick();
+    const { configurationIndex, commit, configuration } = this.loop.status();
+    const isFinal = configurationIndex <= commit && configuration.votersOutgoing.length === 0;
+    if (!isFinal || configurationIndex <= this.#reportedMembersIndex) return;
+    this.#reportedMembersIndex = configurationIndex;
+    this.#events.reportMembers(memberInfos(this.discovery.members));
+  }
+
+  #create(voters: readonly Peer[]): void {
+    if (this.end !== null) return;
+    this.loop.stop();
+    const create = async (): Promise<void> => {
+      const snapshot = await this.store.take();
+      if (this.end !== null) return;
+      await writeFirstSnapshot(this.ports.storage, voters, snapshot);
+      if (this.end !== null) return;
+      this.loop = this.#newLoop();
+      this.#creating = null;
+      this.discovery.onConfiguration();
+      this.loop.start();
+      if (voters.length > 1) this.loop.campaign();
+    };
+    this.#creating = create().catch((cause: unknown) => {
+      this.#fail(
+        new RaftNodeError("snapshotFailed", `cannot write the first snapshot: ${messageOf(cause)}`, { cause }),
+      );
+    });
+  }
+
+  #onBatch(header: BatchHeader): BatchListener | undefined {
+    const { storageId, session, location } = this.ports.storage;
+    const isOwn = header.storage === storageId && header.session === session;
+    if (isOwn && (this.replica.sessions.get(storageId)?.session ?? 0) > session) {
+      throw rolledBack(this.settings.id, location);
+    }
+    return this.submitter.listenerOf(header);
+  }
+
+  #onLeadership({ leader, term }: Leadership): void {
+    const before = this.#leadership;
+    if (leader === before.leader && (term === before.term || leader === NO_NODE)) return;
+    this.#leadership = { leader, term };
+    if (leader !== NO_NODE) this.#counters.leaderChanges++;
+    this.submitter.resend();
+    this.reader.flushSoon();
+    const isLeader = leader === this.ports.storage.storageId;
+    this.#events.emit("leader", { leader: this.discovery.peerOf(leader)?.id ?? null, isLeader, term });
+  }
+
+  /** Every member sees the same growth, and takes its snapshots at its own fraction of the interval. */
+  #onGrowth(before: number, after: number): void {
+    const { members } = this.discovery;
+    let rank = 0;
+    for (const { id } of members) if (compareIds(id, this.settings.id) < 0) rank++;
+    const phase = rank / Math.max(1, members.length);
+    if (this.#isSnapshotScheduled || Math.floor(after + phase) === Math.floor(before + phase)) return;
+    this.#isSnapshotScheduled = true;
+    // A failure has been reported as a warning, and the next interval tries again.
+    this.#takeSnapshot(() => {
+      this.#isSnapshotScheduled = false;
+    });
+  }
+
+  /** Calls back with the snapshot, or with the reason why there is none. */
+  #takeSnapshot(done: (result: SnapshotInfo | string) => void): void {
+    this.loop.takeSnapshot((error) => {
+      if (error !== null) return done(error.message);
+      // The log is given the snapshot after this callback.
+      setImmediate(() => {
+        const snapshot = this.ports.storage.log.snapshot();
+        if (snapshot === undefined) return done("this node has not received the group's state yet");
+        const { sizeBytes } = decodeStoredSnapshot(snapshot);
+        const info = { index: snapshot.index, bytes: sizeBytes, durationMs: this.#snapshotMs };
+        if (this.#snapshotMs > 0) this.#events.emit("snapshot", info);
+        this.#snapshotMs = 0;
+        done(info);
+      });
+    });
+  }
+
+  #onSnapshotWritten({ durationMs, pauseMs }: { durationMs: number; pauseMs: number }): void {
+    if (this.#creating !== null) return;
+    this.#snapshotMs = Math.max(1, Math.round(durationMs));
+    this.#counters.snapshots++;
+    if (pauseMs <= SNAPSHOT_PAUSE_MS_MAX) return;
+    const message =
+      `commands waited for more than ${SNAPSHOT_PAUSE_MS_MAX} ms during a snapshot. To write it in the background, ` +
+      "capture the state quickly in snapshot(), and return a function that returns the records";
+    this.#events.warn(new RaftNodeError("slowSnapshot", message));
+  }
+
+  #onSnapshotError({ message, cause }: RaftError): void {
+    this.#counters.snapshotFailures++;
+    this.#events.warn(new RaftNodeError("snapshotFailed", message, { cause }));
+  }
+
+  #onRemoved(): void {
+    this.membership.onRemoved();
+    this.#events.emit("removed");
+    this.#stopInBackground("removed", `node ${this.settings.id} was removed from the group`);
+  }
+
+  #fail(error: RaftNodeError): void {
+    if (this.end !== null) return;
+    this.#events.emit("error", error);
+    this.#stopInBackground("failed", `node ${this.settings.id} has failed: ${error.message}`, error);
+  }
+
+  #stopInBackground(state: "removed" | "failed", message: string, cause?: unknown): void {
+    this.stop(state, message, cause).catch((error: unknown) => {
+      this.#events.warn(new RaftNodeError("storageFailed", `cannot close: ${messageOf(error)}`, { cause: error }));
+    });
+  }
+
+  async #handOver(): Promise<void> {
+    this.calls.close(`node ${this.settings.id} is closed`);
+    await this.#waitUntil(() => this.calls.size === 0);
+    const { role, peers } = this.loop.status();
+    const successors = [...peers].filter(([, { voter, recentActive }]) => voter && recentActive);
+    const [best] = successors.sort(([, a], [, b]) => b.match - a.match || a.ticksSinceContact - b.ticksSinceContact);
+    if (role !== "leader" || best === undefined || !this.loop.transferLeadership(best[0]).ok) return;
+    // The successor may need this node's vote.
+    await this.#waitUntil(() => ![NO_NODE, this.ports.storage.storageId].includes(this.loop.basicStatus().leader));
+  }
+
+  /** Waits for at most an election timeout. */
+  async #waitUntil(condition: () => boolean): Promise<void> {
+    const endMs = performance.now() + this.settings.electionTimeoutMs;
+    while (this.end === null && !condition() && performance.now() < endMs) await sleep(this.#tickMs / 20);
+  }
+
+  async #release(): Promise<void> {
+    const { network, storage } = this.ports;
+    const idle = Promise.all([this.replica.stop(), this.store.stop(), this.#creating]);
+    try {
+      // The timeout covers a state machine that never returns, such as one that awaits `close`.
+      await Promise.all([network.close(), waitAtMost(idle, this.settings.timeoutMs)]);
+    } finally {
+      await storage.close().finally(() => this.#events.emit("close"));
+    }
+  }
+}

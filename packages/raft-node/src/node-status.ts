@@ -1,0 +1,100 @@
+import { type MessageLoop, NO_NODE } from "@chronik/raft-core";
+import type { Bootstrap } from "./bootstrap.ts";
+import type { Calls } from "./calls.ts";
+import { type Discovery, describeLostDisk } from "./discovery.ts";
+import { compareIds, type Member, membersIn } from "./members.ts";
+import type { NodeSettings } from "./options.ts";
+import type { Ports } from "./ports.ts";
+import type { Replica } from "./replica.ts";
+import type { MemberInfo, MemberStatus, NodeState, NodeStatus } from "./status.ts";
+
+/** The parts of a node that its status describes. */
+export interface NodeParts {
+  readonly settings: NodeSettings;
+  readonly ports: Ports;
+  readonly loop: MessageLoop;
+  readonly calls: Calls;
+  readonly replica: Replica;
+  readonly discovery: Discovery;
+  readonly bootstrap: Bootstrap;
+  readonly submitter: { readonly pendingBytes: number };
+  readonly store: { readonly bytesReceived: number };
+  readonly end: { readonly state: NodeState; readonly message: string } | null;
+}
+
+export function statusOf(parts: NodeParts): NodeStatus {
+  const { settings, ports, loop, discovery, end } = parts;
+  const { leader, term, commit, applied, snapshotIndex } = loop.status();
+  const state = stateOf(parts);
+  return {
+    id: settings.id,
+    address: settings.address,
+    state,
+    isLeader: state === "leader",
+    leader: end === null ? (discovery.peerOf(leader)?.id ?? null) : null,
+    term,
+    problem: problemOf(parts),
+    members: memberStatuses(parts),
+    commitIndex: commit,
+    appliedIndex: applied,
+    snapshotIndex,
+    appliedCommands: parts.replica.commands,
+    pendingCalls: parts.calls.size,
+    pendingBytes: parts.submitter.pendingBytes,
+    bytesSent: ports.network.bytesSent,
+    snapshotBytesReceived: parts.store.bytesReceived,
+  };
+}
+
+export function memberInfos(members: readonly Member[]): MemberInfo[] {
+  return byId(members).map(infoOf);
+}
+
+/** Returns why the node cannot serve calls now, or null. */
+export function problemOf(parts: NodeParts): string | null {
+  const { settings, ports, loop, discovery, bootstrap, replica, end } = parts;
+  const { leader, lastIndex } = loop.basicStatus();
+  if (end !== null) return end.message;
+  if (bootstrap.isPending) return `the group does not exist yet: ${bootstrap.waitingFor}`;
+  if (discovery.foundGroup === "lostDisk") return describeLostDisk(settings.id, ports.storage.location);
+  if (stateOf(parts) === "joining") {
+    if (leader !== NO_NODE || (lastIndex === 0 && discovery.foundGroup === "invited")) {
+      return "this node has not received the group's state yet";
+    }
+    return `this node is not a member; call add(${JSON.stringify(settings.id)}, "${settings.address}") on a member`;
+  }
+  const busyMs = performance.now() - (replica.activity?.sinceMs ?? Number.POSITIVE_INFINITY);
+  if (busyMs > settings.electionTimeoutMs) {
+    return `${replica.activity!.what} has been running for ${Math.round(busyMs)} ms, and commands wait for it`;
+  }
+  if (leader !== NO_NODE) return null;
+  const absent = memberStatuses(parts).filter(({ connected, role }) => !connected && role === "voter");
+  const names = absent.map(({ id, address }) => `node ${id} at ${address}`).join(", ");
+  return `the group has no leader${names === "" ? "" : `, and this node has no connection to ${names}`}`;
+}
+
+function stateOf({ ports, loop, bootstrap, end }: NodeParts): NodeState {
+  if (end !== null) return end.state;
+  if (bootstrap.isPending) return "bootstrapping";
+  const { role, configuration } = loop.status();
+  if (role !== "follower") return role === "leader" ? "leader" : "candidate";
+  const self = membersIn(configuration).find(({ storage }) => storage === ports.storage.storageId);
+  return self === undefined ? "joining" : self.isVoter ? "follower" : "learner";
+}
+
+function memberStatuses({ ports, loop }: NodeParts): MemberStatus[] {
+  const { role, commit, peers, configuration } = loop.status();
+  return byId(membersIn(configuration)).map((member) => ({
+    ...infoOf(member),
+    connected: member.storage === ports.storage.storageId || ports.network.isConnected(member.storage),
+    lag: role === "leader" ? Math.max(0, commit - (peers.get(member.storage)?.match ?? commit)) : null,
+  }));
+}
+
+function infoOf({ id, address, isVoter }: Member): MemberInfo {
+  return { id, address, role: isVoter ? "voter" : "learner" };
+}
+
+function byId(members: readonly Member[]): Member[] {
+  return members.toSorted((one, other) => compareIds(one.id, other.id) || Number(other.isVoter) - Number(one.isVoter));
+}

@@ -1,0 +1,128 @@
+/**
+ * A node's directory:
+ *
+ *     node.json    the format, the node's id, storage id, group id and last session
+ *     raft/        the Raft log
+ *     snapshots/   the snapshot files
+ *
+ * The log is created before `node.json`, so a directory with that file and without a log has lost data.
+ */
+import { randomInt } from "node:crypto";
+import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { decodeStoredSnapshot, LogMirror } from "@chronik/raft-core";
+import { createDurableDirectory, nodePorts, SocketLock } from "@chronik/wal/node";
+import { DurableRaftLog } from "@chronik/wal/raft";
+import { RaftNodeError } from "../errors.ts";
+import { replacementAdvice, storageFailure } from "../failures.ts";
+import type { NodeId } from "../members.ts";
+import type { Storage } from "../ports.ts";
+import { SnapshotDirectory } from "./snapshot-directory.ts";
+
+const FORMAT = 1;
+
+interface Identity {
+  readonly format: number;
+  readonly id: NodeId;
+  readonly storageId: number;
+  readonly groupId: number;
+  readonly session: number;
+}
+
+/**
+ * Locks and opens a directory, and creates it if necessary.
+ *
+ * @throws {RaftNodeError} `directoryInvalid` or `storageFailed`
+ */
+export async function openDirectory(path: string, id: NodeId): Promise<Storage> {
+  let lock: SocketLock | null = null;
+  let log: DurableRaftLog | undefined;
+  try {
+    createDurableDirectory(path, { isPrivate: true });
+    lock = await SocketLock.acquire(path, (owner = "another process") => {
+      return invalid(`${path} is in use by ${owner}; give each node its own directory`);
+    });
+    if (lock === null)
+      throw invalid(`cannot lock ${path}; use a writable directory on a local disk, with a short path`);
+    const stored = readIdentity(path, id);
+    // The message loop receives a failure through its write.
+    log = DurableRaftLog.open({ ...nodePorts, directory: join(path, "raft"), mirror: new LogMirror(), onFailure() {} });
+    if (stored === null && log.hardState().term > 0) throw incomplete(path, "node.json", id);
+    return storageOf({ path, lock, log, identity: nextIdentity(stored, id) });
+  } catch (error) {
+    log?.abandon();
+    await lock?.release();
+    throw error instanceof RaftNodeError ? error : storageFailure(error, id, path);
+  }
+}
+
+function storageOf(opened: { path: string; lock: SocketLock; log: DurableRaftLog; identity: Identity }): Storage {
+  const { path, lock, log } = opened;
+  let { identity } = opened;
+  const snapshots = join(path, "snapshots");
+  createDurableDirectory(snapshots);
+  const snapshot = log.snapshot();
+  const current = snapshot && decodeStoredSnapshot(snapshot).name;
+  if (current !== undefined && !existsSync(join(snapshots, current))) {
+    throw incomplete(path, `snapshots/${current}`, identity.id);
+  }
+  for (const name of readdirSync(snapshots)) {
+    if (name !== current && /^\d+-\d+\.snapshot$/.test(name)) rmSync(join(snapshots, name));
+  }
+  writeIdentity(path, identity);
+  return {
+    location: path,
+    storageId: identity.storageId,
+    session: identity.session,
+    get groupId(): number {
+      return identity.groupId;
+    },
+    setGroupId(groupId) {
+      writeIdentity(path, { ...identity, groupId });
+      identity = { ...identity, groupId };
+    },
+    log,
+    files: new SnapshotDirectory(snapshots),
+    close: () =>
+      new Promise<void>((resolve, reject) =>
+        log.close((error) => (error === null ? resolve() : reject(error))),
+      ).finally(() => lock.release()),
+  };
+}
+
+function nextIdentity(stored: Identity | null, id: NodeId): Identity {
+  // With the clock, a restored copy of the directory does not repeat a session that the original has used since.
+  const session = Math.max((stored?.session ?? 0) + 1, Date.now());
+  if (stored !== null) return { ...stored, session };
+  const storageId = randomInt(1, 2 ** 31);
+  return { format: FORMAT, id, storageId, groupId: storageId, session };
+}
+
+function readIdentity(path: string, id: NodeId): Identity | null {
+  if (existsSync(join(path, "meta.properties"))) throw invalid(`${path} is the data directory of a broker`);
+  if (!existsSync(join(path, "node.json"))) return null;
+  const identity = JSON.parse(readFileSync(join(path, "node.json"), "utf8")) as Identity;
+  const numbers = [identity.storageId, identity.groupId, identity.session];
+  if (identity.format !== FORMAT || !numbers.every(Number.isSafeInteger)) {
+    throw invalid(`${join(path, "node.json")} was written by a later version or by another program`);
+  }
+  if (identity.id !== id) {
+    throw invalid(`${path} belongs to node ${identity.id}, not node ${id}; start a new node with an empty directory`);
+  }
+  if (nodePorts.disk.list(join(path, "raft")).length === 0) throw incomplete(path, "raft", id);
+  return identity;
+}
+
+function writeIdentity(path: string, identity: Identity): void {
+  writeFileSync(join(path, "node.json.new"), `${JSON.stringify(identity, null, 2)}\n`, { flush: true });
+  renameSync(join(path, "node.json.new"), join(path, "node.json"));
+  nodePorts.disk.syncFolderNow(path);
+}
+
+function incomplete(path: string, missing: string, id: NodeId): RaftNodeError {
+  return invalid(`${path} is incomplete: ${missing} is missing. If it is lost, ${replacementAdvice(id)}`);
+}
+
+function invalid(message: string): RaftNodeError {
+  return new RaftNodeError("directoryInvalid", message);
+}

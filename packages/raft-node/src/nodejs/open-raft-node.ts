@@ -1,0 +1,102 @@
+import { randomInt } from "node:crypto";
+import { resolve } from "node:path";
+import { types } from "node:util";
+import type { Meter } from "@opentelemetry/api";
+import { checkKeys, show } from "../checks.ts";
+import type { StateMachine } from "../machine.ts";
+import { compareIds, type NodeId, nodeIdOf, parseAddress } from "../members.ts";
+import { NodeRuntime } from "../node-runtime.ts";
+import { checkMachine, type NodeSettings, TUNING_KEYS, type TuningOptions, tuningOf } from "../options.ts";
+import { RaftNode } from "../raft-node.ts";
+import { openDirectory } from "./node-directory.ts";
+import { type Security, type SecurityOptions, securityOf } from "./security.ts";
+import { TcpNetwork } from "./tcp-network.ts";
+
+// biome-ignore lint/suspicious/noExplicitAny: an untyped state machine takes any command
+export interface RaftNodeOptions<Command = any, Result = unknown> extends TuningOptions, SecurityOptions {
+  /** This node's name. It never changes. */
+  readonly id: NodeId;
+  /** Where the node keeps its log and snapshots. It is created if necessary, and locked. */
+  readonly directory: string;
+  readonly machine: StateMachine<Command, Result>;
+  /**
+   * The addresses of the initial voters, by id. They create the group once all of them are running with empty
+   * directories. A node that is not listed waits to be added. Later starts take the members from the log.
+   */
+  readonly bootstrap?: Readonly<Record<NodeId, string>> | ReadonlyMap<NodeId, string> | undefined;
+  /** The `host:port` at which the other nodes reach this one. Default: its entry in `bootstrap`. */
+  readonly address?: string | undefined;
+  /** The `host:port` to listen on, such as `0.0.0.0:7000` in a container. Default: `address`. */
+  readonly listen?: string | undefined;
+  /** Receives the metrics. Default: a meter of the global OpenTelemetry provider. */
+  readonly meter?: Meter | undefined;
+}
+
+const KEYS = ["id", "directory", "machine", "bootstrap", "address", "listen", "secret", "tls", "insecure", "meter"];
+
+/**
+ * Opens a node's directory and port, and starts the node. It does not wait for the other nodes: calls do. An open node
+ * keeps the process alive.
+ *
+ * @throws TypeError or RangeError for invalid options, or a `RaftNodeError` with the code `directoryInvalid`,
+ * `storageFailed` or `listenFailed`.
+ */
+export async function openRaftNode<Command, Result>(
+  options: RaftNodeOptions<Command, Result>,
+): Promise<RaftNode<Command, Result>> {
+  checkKeys(options, "the options of openRaftNode", [...KEYS, ...TUNING_KEYS]);
+  const security = securityOf(options);
+  const settings = settingsOf(options, security);
+  const { directory, listen = settings.address } = options;
+  security.checkAddress(listen, "listen");
+  if (typeof directory !== "string" || directory === "") {
+    throw new TypeError(`directory must be a path, not ${show(directory)}`);
+  }
+  const storage = await openDirectory(resolve(directory), settings.id);
+  const { storageId } = storage;
+  const network = new TcpNetwork({ ...settings, ...security, storageId, listen: parseAddress(listen, "listen") });
+  try {
+    await network.listen();
+    const random = { below: (bound: number) => randomInt(bound) };
+    return new RaftNode((events) => new NodeRuntime(settings, { storage, network, random }, events));
+  } catch (error) {
+    await network.close();
+    await storage.close();
+    throw error;
+  }
+}
+
+function settingsOf(options: RaftNodeOptions, security: Security): NodeSettings {
+  const id = nodeIdOf(options.id);
+  const checkAddress = (address: string, name: string): void => {
+    const { host } = parseAddress(address, name);
+    if (host === "0.0.0.0" || host === "::") {
+      throw new TypeError(`${name} must be one that other nodes can reach, not ${address}; put that in listen`);
+    }
+    security.checkAddress(address, name);
+  };
+  const bootstrap = votersOf(options.bootstrap);
+  for (const voter of bootstrap) checkAddress(voter.address, `the address of node ${voter.id} in bootstrap`);
+  const address = options.address ?? bootstrap.find((voter) => voter.id === id)?.address;
+  if (address === undefined) throw new TypeError(`set address, because bootstrap has no entry for node ${id}`);
+  checkAddress(address, "address");
+  const { machine, meter } = options;
+  if (meter !== undefined && typeof meter?.createObservableGauge !== "function") {
+    throw new TypeError("meter must be an OpenTelemetry Meter, as returned by getMeter");
+  }
+  return { ...tuningOf(options), id, address, machine: checkMachine(machine), bootstrap, checkAddress, meter };
+}
+
+function votersOf(bootstrap: RaftNodeOptions["bootstrap"]): NodeSettings["bootstrap"] {
+  if (bootstrap === undefined) return [];
+  if (typeof bootstrap !== "object" || bootstrap === null || Array.isArray(bootstrap)) {
+    throw new TypeError(`bootstrap must map ids to addresses, such as { 1: "10.0.0.1:7000" }, not ${show(bootstrap)}`);
+  }
+  const entries = types.isMap(bootstrap) ? [...bootstrap] : Object.entries(bootstrap);
+  const voters = (entries as [NodeId, string][]).map(([id, address]) => ({ id: nodeIdOf(id), address }));
+  for (const key of ["id", "address"] as const) {
+    const twice = voters.find((voter, at) => voters.findIndex((other) => other[key] === voter[key]) < at);
+    if (twice !== undefined) throw new TypeError(`bootstrap has the ${key} ${show(twice[key])} twice`);
+  }
+  return voters.sort((one, other) => compareIds(one.id, other.id));
+}

@@ -1,0 +1,64 @@
+import type { Meter } from "@opentelemetry/api";
+import { positive, show } from "./checks.ts";
+import type { StateMachine } from "./machine.ts";
+import type { NodeId } from "./members.ts";
+
+/** The options that a node and a test cluster have in common. */
+export interface TuningOptions {
+  /** A follower campaigns after one to two times this long without a leader. The same on all nodes. Default 1,000. */
+  readonly electionTimeoutMs?: number | undefined;
+  /** How long a call without a `signal` or its own `timeoutMs` waits. Default 10,000. */
+  readonly timeoutMs?: number | undefined;
+  /** Growth of the log between snapshots. The log since the last snapshot is also kept in memory. Default 64 MiB. */
+  readonly snapshotIntervalBytes?: number | undefined;
+  /** Also takes a snapshot after this many commands. Default 250,000. */
+  readonly snapshotIntervalCommands?: number | undefined;
+  /** Maximum size of this node's submitted commands that are not yet applied. Default 64 MiB. */
+  readonly pendingBytesMax?: number | undefined;
+}
+
+export type Tuning = { readonly [Name in keyof TuningOptions]-?: number };
+
+/** The checked options of a node. */
+export interface NodeSettings extends Tuning {
+  readonly id: NodeId;
+  readonly address: string;
+  readonly machine: StateMachine;
+  /** The initial voters by ascending id, or none if this node waits to be added. */
+  readonly bootstrap: readonly { readonly id: NodeId; readonly address: string }[];
+  /** Throws if this node must not connect to the address. */
+  readonly checkAddress: (address: string, name: string) => void;
+  readonly meter?: Meter | undefined;
+}
+
+const MIB = 1024 * 1024;
+
+const DEFAULTS: Tuning = {
+  electionTimeoutMs: 1000,
+  timeoutMs: 10_000,
+  snapshotIntervalBytes: 64 * MIB,
+  snapshotIntervalCommands: 250_000,
+  pendingBytesMax: 64 * MIB,
+};
+
+export const TUNING_KEYS = Object.keys(DEFAULTS) as readonly (keyof Tuning)[];
+
+/** @throws RangeError */
+export function tuningOf(options: TuningOptions, defaults: Partial<Tuning> = {}): Tuning {
+  const tuning = { ...DEFAULTS, ...defaults };
+  for (const name of TUNING_KEYS) tuning[name] = positive(options[name] ?? tuning[name], name);
+  if (tuning.electionTimeoutMs < 50 || tuning.electionTimeoutMs > 600_000) {
+    throw new RangeError(`electionTimeoutMs must be from 50 to 600,000, not ${tuning.electionTimeoutMs}`);
+  }
+  return tuning;
+}
+
+/** @throws TypeError */
+export function checkMachine(machine: StateMachine): StateMachine {
+  for (const method of ["apply", "snapshot", "restore"] as const) {
+    if (typeof machine === "object" && typeof machine?.[method] === "function") continue;
+    const found = typeof machine === "object" && machine !== null ? `it has no ${method}` : `it is ${show(machine)}`;
+    throw new TypeError(`machine must be an object with the methods apply, snapshot and restore, but ${found}`);
+  }
+  return machine;
+}

@@ -1,0 +1,66 @@
+import type { Message, RaftLog, Random } from "@chronik/raft-core";
+
+/** What a node runs on: a directory and TCP, or the memory of a test cluster. */
+export interface Ports {
+  readonly storage: Storage;
+  readonly network: Network;
+  readonly random: Random;
+}
+
+export interface Storage {
+  /** Describes the storage in messages. */
+  readonly location: string;
+  /**
+   * The node's id in the Raft group. It is drawn at random when the storage is created, so a node that returns with an
+   * empty disk is a stranger to the group, and cannot be mistaken for the voter that it was.
+   */
+  readonly storageId: number;
+  /** Identifies this start of the node, and is higher than at every earlier one. */
+  readonly session: number;
+  /** The storage id of the node that bootstrapped the group. Until a node has joined one, it is its own. */
+  readonly groupId: number;
+  /** Stores the group id durably. */
+  setGroupId(groupId: number): void;
+  readonly log: RaftLog;
+  readonly files: Files;
+  close(): Promise<void>;
+}
+
+/** The snapshot files. When the storage is opened, it holds only the one that the log refers to. */
+export interface Files {
+  create(name: string): Promise<FileWriter>;
+  /** Returns fewer bytes only at the end of the file. */
+  read(name: string, position: number, sizeBytes: number): Promise<Buffer>;
+  remove(name: string): Promise<void>;
+}
+
+export interface FileWriter {
+  /** Appends the bytes. They may be reused once the promise has settled. */
+  write(bytes: Uint8Array): Promise<void>;
+  /** Makes the file durable, and closes it. */
+  finish(): Promise<void>;
+  /** Closes and removes the file. */
+  discard(): Promise<void>;
+}
+
+export interface Network {
+  /** Bytes of Raft messages sent so far. */
+  readonly bytesSent: number;
+  /** Starts delivering to the handlers. */
+  attach(handlers: NetworkHandlers): void;
+  /** Sets the addresses, by storage id, of the nodes with which Raft messages are exchanged. */
+  setPeers(peers: ReadonlyMap<number, string>): void;
+  isConnected(storageId: number): boolean;
+  send(message: Message): void;
+  /** Sends a request to any address. Rejects if there is no response within about an election timeout. */
+  ask(address: string, request: unknown): Promise<unknown>;
+  close(): Promise<void>;
+}
+
+export interface NetworkHandlers {
+  onMessage(message: Message): void;
+  /** Messages to the peer may have been lost. */
+  onDisconnected(storageId: number): void;
+  /** Returns the response. Both are JSON values. */
+  onRequest(request: unknown): unknown;
+}

@@ -1,0 +1,114 @@
+import { EventEmitter } from "node:events";
+import type { CallOptions } from "./calls.ts";
+import { show } from "./checks.ts";
+import type { RaftNodeError } from "./errors.ts";
+import type { NodeId } from "./members.ts";
+import type { RemoveOptions } from "./membership.ts";
+import type { NodeRuntime } from "./node-runtime.ts";
+import type { MemberInfo, NodeStatus, SnapshotInfo } from "./status.ts";
+import type { SubmitOptions } from "./submitter.ts";
+
+/** The events of a node, with their arguments. */
+export interface RaftNodeEvents {
+  /** The leader has changed. `leader` is null during an election. */
+  leader: [change: { readonly leader: NodeId | null; readonly isLeader: boolean; readonly term: number }];
+  /** This node has learned of a committed membership. */
+  members: [members: readonly MemberInfo[]];
+  /** This node has taken a snapshot. */
+  snapshot: [snapshot: SnapshotInfo];
+  /** Something needs attention, but the node continues. Without a listener, it becomes a process warning. */
+  warning: [warning: RaftNodeError];
+  /** The node has stopped because of a failure. Without a listener, it is an uncaught exception. */
+  error: [error: RaftNodeError];
+  /** This node was removed from the group, and closes. */
+  removed: [];
+  /** The node has released its directory and its port. */
+  close: [];
+}
+
+/** One node of a Raft group. Every method works on any node. Created by `openRaftNode`. */
+// biome-ignore lint/suspicious/noExplicitAny: an untyped state machine takes any command
+export class RaftNode<Command = any, Result = unknown> extends EventEmitter<RaftNodeEvents> {
+  readonly #runtime: NodeRuntime;
+
+  /** Not for applications. */
+  constructor(runtimeOf: (events: EventEmitter<RaftNodeEvents>) => NodeRuntime) {
+    super();
+    this.#runtime = runtimeOf(this);
+  }
+
+  get id(): NodeId {
+    return this.#runtime.settings.id;
+  }
+
+  /** Whether this node believes that it leads. It may already have been replaced, so this is not a lock. */
+  get isLeader(): boolean {
+    return this.#runtime.isLeader;
+  }
+
+  /**
+   * Replicates a command, and resolves to the result of `apply` once it is committed and applied on this node. The
+   * node retries through changes of leader, and the command is applied at most once. The commands of one node are
+   * applied in the order of the calls.
+   */
+  submit(command: Command, options?: SubmitOptions): Promise<Result> {
+    try {
+      return this.#runtime.submitter.submit(command, options) as Promise<Result>;
+    } catch (error) {
+      return Promise.reject(error);
+    }
+  }
+
+  /**
+   * Calls `query` once the state includes every command that completed anywhere before this call, and resolves to its
+   * result. No command is applied on this node until an asynchronous query has finished.
+   */
+  async read<Value>(query: () => Value | PromiseLike<Value>, options?: CallOptions): Promise<Value> {
+    if (typeof query !== "function") {
+      throw new TypeError(`read takes a function, such as () => state.get(key), not ${show(query)}`);
+    }
+    const call = this.#runtime.calls.begin<Value>(options);
+    this.#runtime.reader.read(query, call);
+    return call.promise;
+  }
+
+  /**
+   * Adds a running node as a learner, waits until it has caught up, and promotes it. Resolves once that is committed.
+   * For a member, it records a new address. The default timeout starts again whenever the node makes progress.
+   */
+  add(id: NodeId, address: string, options?: CallOptions): Promise<void> {
+    return this.#runtime.membership.add("add", id, address, options);
+  }
+
+  /** Replaces a member with a running node that has the same id and a new directory, by default at the same address. */
+  replace(id: NodeId, options?: CallOptions): Promise<void>;
+  replace(id: NodeId, address: string | undefined, options?: CallOptions): Promise<void>;
+  replace(id: NodeId, address?: string | CallOptions, options?: CallOptions): Promise<void> {
+    const { membership } = this.#runtime;
+    if (typeof address === "object") return membership.add("replace", id, undefined, address);
+    return membership.add("replace", id, address, options);
+  }
+
+  /** Removes a member, which then closes. Resolves once that is committed, to false if there was nothing to remove. */
+  remove(id: NodeId, options?: RemoveOptions): Promise<boolean> {
+    return this.#runtime.membership.remove(id, options);
+  }
+
+  /** Takes a snapshot on this node now, and compacts its log. */
+  async snapshot(): Promise<SnapshotInfo> {
+    return this.#runtime.snapshot();
+  }
+
+  /** Returns this node's own view. It also works after the node has stopped. */
+  status(): NodeStatus {
+    return this.#runtime.status();
+  }
+
+  /**
+   * Rejects new calls, lets pending ones finish for up to an election timeout, and hands over the leadership. Resolves
+   * once the state machine is idle and the directory and the port are released.
+   */
+  close(): Promise<void> {
+    return this.#runtime.close();
+  }
+}

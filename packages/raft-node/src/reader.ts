@@ -1,0 +1,62 @@
+import type { MessageLoop } from "@chronik/raft-core";
+import type { Call } from "./calls.ts";
+import { isThenable } from "./machine.ts";
+import type { Replica } from "./replica.ts";
+
+interface Read {
+  readonly query: () => unknown;
+  readonly call: Call<never>;
+}
+
+/** Runs linearizable reads. The reads of one event loop turn share one confirmation, which is retried until it works. */
+export class Reader {
+  readonly #loop: () => MessageLoop;
+  readonly #replica: Replica;
+  #queue: Read[] = [];
+  #isFlushDue = false;
+
+  constructor(loop: () => MessageLoop, replica: Replica) {
+    this.#loop = loop;
+    this.#replica = replica;
+  }
+
+  read<Result>(query: () => Result | PromiseLike<Result>, call: Call<Result>): void {
+    if (call.isSettled) return;
+    this.#queue.push({ query, call: call as unknown as Call<never> });
+    this.flushSoon();
+  }
+
+  /** Called on every tick and change of leader, to retry. */
+  flushSoon(): void {
+    if (this.#isFlushDue || this.#queue.length === 0) return;
+    this.#isFlushDue = true;
+    setImmediate(() => this.#flush());
+  }
+
+  #flush(): void {
+    this.#isFlushDue = false;
+    const reads = this.#queue.filter(({ call }) => !call.isSettled);
+    this.#queue = [];
+    if (reads.length === 0) return;
+    this.#loop().readIndex(({ ok }) => {
+      if (ok) for (const read of reads) this.#run(read);
+      else this.#queue = reads.concat(this.#queue);
+    });
+  }
+
+  #run({ query, call }: Read): void {
+    if (call.isSettled) return;
+    try {
+      const result = query();
+      if (!isThenable(result)) return call.resolve(result as never);
+      // The hold also ends if the call gives up, so a query that waits for a command cannot block the node forever.
+      this.#replica.hold("an asynchronous read", call.promise);
+      result.then(
+        (value) => call.resolve(value as never),
+        (error: unknown) => call.reject(error),
+      );
+    } catch (error) {
+      call.reject(error);
+    }
+  }
+}

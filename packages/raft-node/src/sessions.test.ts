@@ -1,0 +1,22 @@
+import { expect, test } from "vitest";
+import { RequestResults, Sessions } from "./sessions.ts";
+
+test("a batch is admitted once, in order, and never after its caller gave up or its process ended", () => {
+  const sessions = new Sessions();
+  const admits = (session: number, sequence: number, floor: number) =>
+    sessions.admit({ storage: 1, session, sequence, floor }) !== null;
+  expect([admits(5, 2, 1), admits(5, 1, 1), admits(5, 1, 1), admits(5, 2, 1)]).toEqual([false, true, false, true]);
+  expect([admits(5, 4, 4), admits(5, 3, 3)]).toEqual([true, false]);
+  expect(sessions.get(1)?.batches.map(({ sequence }) => sequence)).toEqual([4]);
+  expect([admits(6, 1, 1), admits(5, 5, 5)]).toEqual([true, false]);
+});
+
+test("the oldest request ids are forgotten beyond 100,000 or 32 MiB", () => {
+  const requests = new RequestResults();
+  for (let id = 0; id < 250_000; id++) requests.add([String(id), "1"]);
+  expect([requests.get("149999"), requests.get("150000")]).toEqual([undefined, "1"]);
+  expect(requests.all().length).toBe(100_000);
+  const large = "a".repeat(64 * 1024);
+  for (let id = 0; id < 600; id++) requests.add([`large ${id}`, large]);
+  expect(requests.all().length).toBe(511);
+});

@@ -1,0 +1,96 @@
+/**
+ * The replicated state that applies a retried command once (Raft thesis, section 6.3). It is part of every snapshot,
+ * and its limits are constants because all nodes must forget the same things.
+ */
+import type { BatchHeader } from "./batch.ts";
+import type { Encoded } from "./values.ts";
+
+/** What `apply` gave for a command: its encoded result, a rejection, or null if the result could not be kept. */
+export type KeptResult = Encoded | { readonly message: string; readonly code?: string | undefined } | null;
+
+/** The progress of one node's current process. */
+export interface Session {
+  readonly storage: number;
+  readonly session: number;
+  /** The only sequence that can be applied next, so that retransmissions neither repeat nor reorder commands. */
+  next: number;
+  /** The results for which the node may still wait. It needs them if it receives its commands inside a snapshot. */
+  readonly batches: { readonly sequence: number; readonly results: KeptResult[] }[];
+}
+
+export class Sessions {
+  readonly #byStorage: Map<number, Session>;
+
+  constructor(sessions: readonly Session[] = []) {
+    this.#byStorage = new Map(sessions.map((session) => [session.storage, session]));
+  }
+
+  get(storage: number): Session | undefined {
+    return this.#byStorage.get(storage);
+  }
+
+  all(): Session[] {
+    return [...this.#byStorage.values()];
+  }
+
+  /** Returns the list for the batch's results if it is to be applied, and null if it is a duplicate or out of order. */
+  admit({ storage, session: id, sequence, floor }: BatchHeader): KeptResult[] | null {
+    let session = this.#byStorage.get(storage);
+    if (session === undefined || id > session.session) {
+      session = { storage, session: id, next: 1, batches: [] };
+      this.#byStorage.set(storage, session);
+    }
+    // The callers of an earlier process are gone, and its record no longer shows what was applied.
+    if (id < session.session) return null;
+    session.next = Math.max(session.next, floor);
+    while (session.batches.length > 0 && session.batches[0]!.sequence < floor) session.batches.shift();
+    if (sequence !== session.next) return null;
+    const results: KeptResult[] = [];
+    session.batches.push({ sequence: session.next++, results });
+    return results;
+  }
+}
+
+export type KeptRequest = readonly [requestId: string, result: KeptResult];
+
+const REQUESTS_MAX = 100_000;
+const REQUEST_BYTES_MAX = 32 * 1024 * 1024;
+
+/** The results of the most recent commands that had a request id. */
+export class RequestResults {
+  readonly #results = new Map<string, KeptResult>();
+  /** In order of arrival, from `#first`. Finding the oldest key of a Map takes longer with every deletion. */
+  #requests: KeptRequest[] = [];
+  #first = 0;
+  #bytes = 0;
+
+  get(requestId: string): KeptResult | undefined {
+    return this.#results.get(requestId);
+  }
+
+  add(request: KeptRequest): void {
+    this.#results.set(request[0], request[1]);
+    this.#requests.push(request);
+    this.#bytes += sizeOf(request);
+    while (this.#results.size > REQUESTS_MAX || this.#bytes > REQUEST_BYTES_MAX) {
+      const oldest = this.#requests[this.#first++]!;
+      this.#results.delete(oldest[0]);
+      this.#bytes -= sizeOf(oldest);
+    }
+    if (this.#first <= this.#results.size) return;
+    this.#requests = this.all();
+    this.#first = 0;
+  }
+
+  /** Returns the requests from the oldest on. Later changes do not affect the list. */
+  all(): KeptRequest[] {
+    return this.#requests.slice(this.#first);
+  }
+}
+
+function sizeOf([requestId, result]: KeptRequest): number {
+  return (
+    requestId.length +
+    (result === null ? 0 : (typeof result === "object" && "message" in result ? result.message : result).length)
+  );
+}

@@ -1,0 +1,163 @@
+import { types } from "node:util";
+import type { SnapshotChunk, SnapshotStore, StoredSnapshot } from "@chronik/raft-core";
+import { messageOf, RaftNodeError } from "../errors.ts";
+import type { Files } from "../ports.ts";
+import type { Capture, Replica } from "../replica.ts";
+import { encodeValue } from "../values.ts";
+import { readContent, readRecords, SnapshotWriter } from "./snapshot-file.ts";
+
+export interface FileSnapshotStoreOptions {
+  readonly files: Files;
+  readonly replica: Replica;
+  /** Makes the file names unique. */
+  readonly session: number;
+  /** Called when a snapshot is written. `pauseMs` is how long it held back commands. */
+  readonly onTaken: (times: { readonly durationMs: number; readonly pauseMs: number }) => void;
+}
+
+/** Streams the replica's snapshots to and from files. */
+export class FileSnapshotStore implements SnapshotStore {
+  bytesReceived = 0;
+  bytesRestored = 0;
+  readonly #options: FileSnapshotStoreOptions;
+  readonly #work = new Set<Promise<unknown>>();
+  #taking: Promise<unknown> | null = null;
+  #receiving: SnapshotWriter | null = null;
+  #fileCount = 0;
+  #isStopped = false;
+
+  constructor(options: FileSnapshotStoreOptions) {
+    this.#options = options;
+  }
+
+  take(): Promise<StoredSnapshot> {
+    const { replica, onTaken } = this.#options;
+    const startMs = performance.now();
+    const capture = replica.capture();
+    const state = Promise.resolve(capture.state);
+    const written = this.#track(state.then((records) => this.#write(capture, records)));
+    // Unless the state machine has returned a function, its records may be those of the live state.
+    const released = state.then((records) => (typeof records === "function" ? undefined : written));
+    const releasedMs = released.then(now, now);
+    if (typeof capture.state !== "function") replica.hold("a snapshot", released);
+    this.#taking = written;
+    return written.then(async (snapshot) => {
+      onTaken({ durationMs: now() - startMs, pauseMs: (await releasedMs) - startMs });
+      return snapshot;
+    });
+  }
+
+  async restore(snapshot: StoredSnapshot): Promise<void> {
+    // What the state machine has captured, such as a database transaction, may not survive a restore.
+    await Promise.allSettled([this.#taking]);
+    const read = async (offset: number, sizeBytes: number): Promise<Buffer> => {
+      const bytes = await this.read(snapshot, offset, sizeBytes);
+      this.bytesRestored += sizeBytes;
+      return bytes;
+    };
+    await this.#options.replica.restore(readRecords(snapshot.sizeBytes, read));
+  }
+
+  async read(snapshot: StoredSnapshot, offset: number, sizeBytes: number): Promise<Buffer> {
+    this.#checkRunning();
+    return this.#track(readContent(this.#options.files, snapshot, offset, sizeBytes)).catch((cause: unknown) => {
+      if (cause instanceof RaftNodeError) throw cause;
+      throw new RaftNodeError("storageFailed", `cannot read a snapshot: ${messageOf(cause)}`, { cause });
+    });
+  }
+
+  receive(chunk: SnapshotChunk): Promise<StoredSnapshot | undefined> {
+    return this.#track(this.#receive(chunk));
+  }
+
+  remove({ name }: StoredSnapshot): Promise<void> {
+    return this.#track(this.#options.files.remove(name));
+  }
+
+  /** Abandons unfinished snapshots. Resolves once no file is in use. */
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    await Promise.allSettled(this.#work);
+    await this.#discardReceived();
+  }
+
+  #track<Result>(work: Promise<Result>): Promise<Result> {
+    const forget = (): void => void this.#work.delete(work);
+    this.#work.add(work);
+    work.then(forget, forget);
+    return work;
+  }
+
+  #checkRunning(): void {
+    if (this.#isStopped) throw new RaftNodeError("closed", "the node is closing");
+  }
+
+  #create(): Promise<SnapshotWriter> {
+    this.#checkRunning();
+    return SnapshotWriter.create(this.#options.files, `${this.#options.session}-${++this.#fileCount}.snapshot`);
+  }
+
+  async #write({ header, requests }: Capture, state: unknown): Promise<StoredSnapshot> {
+    // Start the records first. A stream or a generator releases its resources only if its iteration has begun.
+    const records = iterableOf(typeof state === "function" ? await state() : state);
+    let writer: SnapshotWriter | undefined;
+    const begin = async (): Promise<SnapshotWriter> => {
+      writer = await this.#create();
+      await writer.addRecord(header);
+      for (const request of requests) await writer.addRecord(encodeValue(request, "a request"));
+      return writer;
+    };
+    const add = (record: unknown): Promise<void> | undefined => {
+      this.#checkRunning();
+      const encoded = encodeValue(record, "a record of the snapshot");
+      return writer === undefined ? begin().then((begun) => begun.addRecord(encoded)) : writer.addRecord(encoded);
+    };
+    try {
+      if (Symbol.asyncIterator in records) for await (const record of records) await add(record);
+      else {
+        for (const record of records) {
+          const flushing = add(record);
+          if (flushing !== undefined) await flushing;
+        }
+      }
+      return await (writer ?? (await begin())).finish();
+    } catch (error) {
+      await writer?.discard();
+      throw error;
+    }
+  }
+
+  async #receive({ offset, data, totalBytes }: SnapshotChunk): Promise<StoredSnapshot | undefined> {
+    try {
+      if (offset === 0) {
+        await this.#discardReceived();
+        this.#receiving = await this.#create();
+      }
+      await this.#receiving!.addBytes(data);
+      this.bytesReceived += data.length;
+      if (offset + data.length < totalBytes) return undefined;
+      const snapshot = await this.#receiving!.finish();
+      this.#receiving = null;
+      return snapshot;
+    } catch (error) {
+      await this.#discardReceived();
+      throw error;
+    }
+  }
+
+  async #discardReceived(): Promise<void> {
+    const writer = this.#receiving;
+    this.#receiving = null;
+    await writer?.discard();
+  }
+}
+
+function iterableOf(records: unknown): Iterable<unknown> | AsyncIterable<unknown> {
+  if (records === undefined) throw new TypeError("snapshot returned undefined; return the state's records, or []");
+  if (typeof records !== "object" || records === null || types.isUint8Array(records)) return [records];
+  return Symbol.iterator in records || Symbol.asyncIterator in records ? (records as Iterable<unknown>) : [records];
+}
+
+function now(): number {
+  return performance.now();
+}

@@ -1,0 +1,56 @@
+import { runs, SEED } from "@chronik/testkit/test-size";
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import type { Files } from "../ports.ts";
+import { MemoryDisk } from "../testing/memory-disk.ts";
+import { readContent, readRecords, SnapshotWriter } from "./snapshot-file.ts";
+
+const BLOCK = 256 * 1024;
+const sizes = fc.array(fc.oneof(fc.nat(9), fc.integer({ min: BLOCK - 12, max: BLOCK + 4 }), fc.nat(3 * BLOCK)), {
+  minLength: 1,
+  maxLength: 5,
+});
+
+async function write(files: Files, records: readonly Buffer[]) {
+  const writer = await SnapshotWriter.create(files, "a");
+  for (const record of records) await writer.addRecord(record);
+  return writer.finish();
+}
+
+test("records of any size survive a copy in chunks of any size", async () => {
+  const property = fc.asyncProperty(sizes, fc.integer({ min: 50_000, max: 4 * BLOCK }), async (lengths, chunkBytes) => {
+    const { files } = new MemoryDisk(1).open();
+    const records = lengths.map((length, at) => Buffer.alloc(length, at + 1));
+    const original = await write(files, records);
+    const writer = await SnapshotWriter.create(files, "b");
+    for (let offset = 0; offset < original.sizeBytes; offset += chunkBytes) {
+      const sizeBytes = Math.min(chunkBytes, original.sizeBytes - offset);
+      await writer.addBytes(await readContent(files, original, offset, sizeBytes));
+    }
+    const copy = await writer.finish();
+    const matches: boolean[] = [];
+    for await (const record of readRecords(copy.sizeBytes, (at, size) => readContent(files, copy, at, size))) {
+      matches.push(records[matches.length]!.equals(record as Buffer));
+    }
+    expect(matches).toEqual(records.map(() => true));
+  });
+  await fc.assert(property, { seed: SEED, numRuns: runs(90) });
+});
+
+test("a flipped bit or a truncated file is detected", async () => {
+  const property = fc.asyncProperty(sizes, fc.nat(), fc.boolean(), async (lengths, choice, isTruncated) => {
+    const { files } = new MemoryDisk(1).open();
+    const snapshot = await write(
+      files,
+      lengths.map((length) => Buffer.alloc(length)),
+    );
+    const bytes = await files.read("a", 0, Number.MAX_SAFE_INTEGER);
+    const at = choice % bytes.length;
+    bytes[at]! ^= 1;
+    const file = await files.create("a");
+    await file.write(isTruncated ? bytes.subarray(0, at) : bytes);
+    await file.finish();
+    await expect(readContent(files, snapshot, 0, snapshot.sizeBytes)).rejects.toThrow("is corrupt");
+  });
+  await fc.assert(property, { seed: SEED, numRuns: runs(60) });
+});

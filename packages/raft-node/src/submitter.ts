@@ -1,0 +1,227 @@
+import { type MessageLoop, NO_NODE } from "@chronik/raft-core";
+import { type BatchCommand, type BatchHeader, encodeBatch, setFloor } from "./batch.ts";
+import type { Call, CallOptions, Calls } from "./calls.ts";
+import { show } from "./checks.ts";
+import { CommandRejection } from "./errors.ts";
+import type { BatchListener } from "./replica.ts";
+import type { KeptResult, Session } from "./sessions.ts";
+import { ELECTION_TIMEOUT_TICKS } from "./timing.ts";
+import { decodeValue, encodeValue, framedBytes } from "./values.ts";
+
+const MIB = 1024 * 1024;
+/** Maximum size of an encoded command. */
+export const COMMAND_BYTES_MAX = 4 * MIB;
+const REQUEST_ID_LENGTH_MAX = 256;
+/** A batch is closed at this size. */
+const BATCH_BYTES = MIB / 4;
+/** Further commands wait in the queue while this many bytes or batches are proposed and not yet applied. */
+const PROPOSED_BYTES_MAX = 4 * MIB;
+const PROPOSED_BATCHES_MAX = 32;
+
+export interface SubmitOptions extends CallOptions {
+  /**
+   * Identifies the command across retries, on any node. If a recent command had the same id, this one is not applied,
+   * and the call gets the earlier result. At most 256 characters, such as a UUID.
+   */
+  readonly requestId?: string | undefined;
+}
+
+export interface SubmitterOptions {
+  readonly storage: number;
+  readonly session: number;
+  readonly pendingBytesMax: number;
+  readonly calls: Calls;
+  readonly loop: () => MessageLoop;
+}
+
+interface Submission extends BatchCommand {
+  readonly bytes: number;
+  readonly call: Call;
+}
+
+interface Batch {
+  readonly sequence: number;
+  readonly data: Buffer;
+  readonly calls: readonly Call[];
+}
+
+/**
+ * Gets this process's commands into the log, in the order of the calls. The commands of one event loop turn form a
+ * batch. A proposal can be lost without notice, so all unapplied batches are proposed again after a change of leader or
+ * a timeout. `Sessions` discards the duplicates.
+ */
+export class Submitter {
+  readonly #options: SubmitterOptions;
+  #queue: Submission[] = [];
+  #queuedBytes = 0;
+  /** The batches that have been proposed at least once and not applied, by consecutive sequence. */
+  readonly #batches: Batch[] = [];
+  #proposedBytes = 0;
+  #nextSequence = 1;
+  /** The next batch to propose. It is lower than `#nextSequence` during a retransmission. */
+  #unsentSequence = 1;
+  #isFlushDue = false;
+  #ticksWithoutProgress = 0;
+  /** The commit index when the timeout passed. The batches count as lost if applying it has not brought them. */
+  #overdueIndex = 0;
+
+  constructor(options: SubmitterOptions) {
+    this.#options = options;
+  }
+
+  get pendingBytes(): number {
+    return this.#queuedBytes + this.#proposedBytes;
+  }
+
+  submit(value: unknown, options: SubmitOptions | undefined): Promise<unknown> {
+    const requestId = encodeRequestId(options?.requestId);
+    const encoded = encodeValue(value, "the command");
+    const bytes = framedBytes(requestId) + framedBytes(encoded);
+    if (bytes > COMMAND_BYTES_MAX) {
+      throw new RangeError(`the command has ${bytes} bytes, and the limit is ${COMMAND_BYTES_MAX}; split it`);
+    }
+    const { calls, pendingBytesMax } = this.#options;
+    const call = calls.begin(options, "requestId");
+    if (this.pendingBytes > 0 && this.pendingBytes + bytes > pendingBytesMax) {
+      call.fail("overloaded", `pending commands exceed pendingBytesMax (${pendingBytesMax}); retry later`);
+    }
+    if (call.isSettled) return call.promise;
+    this.#queue.push({ requestId, command: typeof encoded === "string" ? encoded : Buffer.from(encoded), bytes, call });
+    this.#queuedBytes += bytes;
+    this.#flushSoon();
+    return call.promise;
+  }
+
+  /** Called when the term or the leader has changed. */
+  resend(): void {
+    this.#unsentSequence = this.#floor();
+    this.#ticksWithoutProgress = 0;
+    this.#flushSoon();
+  }
+
+  tick(): void {
+    this.#dropAbandoned();
+    const { role, commit, applied } = this.#options.loop().basicStatus();
+    // A leader loses no proposal without losing its leadership.
+    if (this.#batches.length > 0 && role !== "leader") {
+      if (++this.#ticksWithoutProgress === ELECTION_TIMEOUT_TICKS) this.#overdueIndex = commit;
+      if (this.#ticksWithoutProgress >= ELECTION_TIMEOUT_TICKS && applied >= this.#overdueIndex) this.resend();
+    }
+    this.#flush();
+  }
+
+  /** Returns the listener for the results of a batch that is being applied, if this process still waits for it. */
+  listenerOf({ storage, session, sequence }: BatchHeader): BatchListener | undefined {
+    if (storage !== this.#options.storage || session !== this.#options.session) return undefined;
+    if (this.#batches[0]?.sequence !== sequence) return undefined;
+    const { calls } = this.#shift();
+    return {
+      resolve: (position, result) => calls[position]!.resolve(result),
+      reject: (position, error) => calls[position]!.reject(error),
+      settleFrom: (position, result) => settleFrom(calls[position]!, result),
+    };
+  }
+
+  /** Settles the calls whose commands arrived inside a snapshot. */
+  onRestored(own: Session | undefined): void {
+    if (own?.session !== this.#options.session) return;
+    for (const { sequence, results } of own.batches) {
+      if (this.#batches[0]?.sequence !== sequence) continue;
+      for (const [position, call] of this.#shift().calls.entries()) settleFrom(call, results[position]!);
+    }
+  }
+
+  #floor(): number {
+    return this.#batches[0]?.sequence ?? this.#nextSequence;
+  }
+
+  #shift(): Batch {
+    const batch = this.#batches.shift()!;
+    this.#proposedBytes -= batch.data.length;
+    this.#unsentSequence = Math.max(this.#unsentSequence, this.#floor());
+    this.#ticksWithoutProgress = 0;
+    if (this.#queue.length > 0) this.#flushSoon();
+    return batch;
+  }
+
+  /** Forgets the commands whose callers have given up. */
+  #dropAbandoned(): void {
+    const count = this.#batches.length;
+    while (this.#batches[0]?.calls.every(({ isSettled }) => isSettled)) this.#shift();
+    // The remaining batches may be waiting for a lost one, and have to carry the new floor.
+    if (this.#batches.length < count) this.resend();
+    if (!this.#queue.some(({ call }) => call.isSettled)) return;
+    this.#queue = this.#queue.filter(({ call }) => !call.isSettled);
+    this.#queuedBytes = this.#queue.reduce((sum, { bytes }) => sum + bytes, 0);
+  }
+
+  #flushSoon(): void {
+    if (this.#isFlushDue) return;
+    this.#isFlushDue = true;
+    setImmediate(() => {
+      this.#isFlushDue = false;
+      this.#flush();
+    });
+  }
+
+  #flush(): void {
+    if (this.#queue.length === 0 && this.#unsentSequence === this.#nextSequence) return;
+    const loop = this.#options.loop();
+    if (loop.basicStatus().leader === NO_NODE) return;
+    loop.batch(() => {
+      for (; this.#unsentSequence < this.#nextSequence; this.#unsentSequence++) {
+        const { data } = this.#batches[this.#unsentSequence - this.#floor()]!;
+        setFloor(data, this.#floor());
+        if (!loop.propose([data]).ok) return;
+      }
+      while (this.#mayPropose() && this.#proposeQueued(loop));
+    });
+  }
+
+  #mayPropose(): boolean {
+    const hasCapacity = this.#proposedBytes < PROPOSED_BYTES_MAX && this.#batches.length < PROPOSED_BATCHES_MAX;
+    return this.#queue.length > 0 && hasCapacity;
+  }
+
+  /** Proposes the head of the queue as a new batch. If that is rejected, the commands stay in the queue. */
+  #proposeQueued(loop: MessageLoop): boolean {
+    const submissions: Submission[] = [];
+    let bytes = 0;
+    let taken = 0;
+    while (taken < this.#queue.length && bytes < BATCH_BYTES) {
+      const submission = this.#queue[taken++]!;
+      if (submission.call.isSettled) continue;
+      submissions.push(submission);
+      bytes += submission.bytes;
+    }
+    if (submissions.length > 0) {
+      const { storage, session } = this.#options;
+      const sequence = this.#nextSequence;
+      const data = encodeBatch({ storage, session, sequence, floor: this.#floor() }, submissions, bytes);
+      if (!loop.propose([data]).ok) return false;
+      for (const { call } of submissions) call.outcome = "unknown";
+      this.#batches.push({ sequence, data, calls: submissions.map(({ call }) => call) });
+      this.#proposedBytes += data.length;
+      this.#unsentSequence = ++this.#nextSequence;
+    }
+    for (const removed of this.#queue.splice(0, taken)) this.#queuedBytes -= removed.bytes;
+    return true;
+  }
+}
+
+function encodeRequestId(requestId: string | undefined): string {
+  if (requestId === undefined) return "";
+  if (typeof requestId === "string" && requestId !== "" && requestId.length <= REQUEST_ID_LENGTH_MAX) {
+    return JSON.stringify(requestId);
+  }
+  throw new TypeError(`requestId must be a string of 1 to ${REQUEST_ID_LENGTH_MAX} characters, not ${show(requestId)}`);
+}
+
+function settleFrom(call: Call, result: KeptResult): void {
+  if (result === null) {
+    call.outcome = "applied";
+    call.fail("resultUnavailable", "the command was applied, but its result was too large or could not be encoded");
+  } else if (typeof result === "object" && "message" in result) {
+    call.reject(new CommandRejection(result.message, { code: result.code }));
+  } else call.resolve(decodeValue(result));
+}

@@ -1,0 +1,68 @@
+import { decodeStoredSnapshot, MemoryLog, type Random } from "@chronik/raft-core";
+import type { Files, Storage } from "../ports.ts";
+
+/** The storage of a test node. It outlives the node, and a crash loses writes that were not yet acknowledged. */
+export class MemoryDisk {
+  readonly #storageId: number;
+  #files = new Map<string, Buffer>();
+  #log = new MemoryLog({ schedule: (task) => void setImmediate(task) });
+  #groupId: number;
+  #session = 0;
+
+  constructor(storageId: number) {
+    this.#storageId = storageId;
+    this.#groupId = storageId;
+  }
+
+  open(): Storage {
+    const snapshot = this.#log.snapshot();
+    const current = snapshot && decodeStoredSnapshot(snapshot).name;
+    // A new map, so that what a killed node still writes has no effect.
+    this.#files = new Map([...this.#files].filter(([name]) => name === current));
+    const log = this.#log;
+    const groupId = (): number => this.#groupId;
+    return {
+      location: "its directory",
+      storageId: this.#storageId,
+      session: ++this.#session,
+      get groupId(): number {
+        return groupId();
+      },
+      setGroupId: (id) => {
+        this.#groupId = id;
+      },
+      log,
+      files: filesIn(this.#files),
+      close: async () => log.complete(),
+    };
+  }
+
+  crash(random: Random): void {
+    this.#log = this.#log.crash(random.below(this.#log.waitingCount + 1));
+    this.#files = new Map(this.#files);
+  }
+}
+
+function filesIn(files: Map<string, Buffer>): Files {
+  const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+  return {
+    async create(name) {
+      const parts: Buffer[] = [];
+      return {
+        write: (bytes) => {
+          parts.push(Buffer.from(bytes));
+          return turn();
+        },
+        finish: async () => void files.set(name, Buffer.concat(parts)),
+        discard: async () => {},
+      };
+    },
+    async read(name, position, sizeBytes) {
+      await turn();
+      const file = files.get(name);
+      if (file === undefined) throw new Error(`there is no file ${name}`);
+      return Buffer.from(file.subarray(position, position + sizeBytes));
+    },
+    remove: async (name) => void files.delete(name),
+  };
+}

@@ -1,0 +1,216 @@
+import type { Random } from "@chronik/raft-core";
+import { checkKeys, show } from "../checks.ts";
+import type { StateMachine } from "../machine.ts";
+import { parseAddress } from "../members.ts";
+import { NodeRuntime } from "../node-runtime.ts";
+import { checkMachine, TUNING_KEYS, type Tuning, type TuningOptions, tuningOf } from "../options.ts";
+import { RaftNode } from "../raft-node.ts";
+import { sleep } from "../timing.ts";
+import { MemoryDisk } from "./memory-disk.ts";
+import { MemoryNetwork } from "./memory-network.ts";
+
+export interface TestClusterOptions<Machine extends StateMachine> extends TuningOptions {
+  /** Creates an empty state machine. It is called for every start of a node. */
+  readonly machine: (id: number) => Machine;
+  /** Number of nodes, with the ids 1, 2 and so on. Default 3. */
+  readonly size?: number | undefined;
+  /** Seeds the election timeouts and the losses. A run repeats exactly only with fake timers. Default 1. */
+  readonly seed?: number | undefined;
+}
+
+type NodeOf<Machine extends StateMachine> = RaftNode<
+  Parameters<Machine["apply"]>[0],
+  Awaited<ReturnType<Machine["apply"]>>
+>;
+
+interface Process<Machine extends StateMachine> {
+  readonly node: NodeOf<Machine>;
+  readonly runtime: NodeRuntime;
+  readonly machine: Machine;
+}
+
+/** Short times, and frequent snapshots so that `snapshot` and `restore` are tested too. */
+const DEFAULTS = { electionTimeoutMs: 100, timeoutMs: 3000, snapshotIntervalCommands: 100 };
+
+/** Starts a group in memory, and resolves once it has a leader. */
+export async function createTestCluster<Machine extends StateMachine>(
+  options: TestClusterOptions<Machine>,
+): Promise<TestCluster<Machine>> {
+  const cluster = new TestCluster(options);
+  try {
+    await cluster.settle();
+    return cluster;
+  } catch (error) {
+    await cluster.close().catch(() => {}); // It would throw the same error.
+    throw error;
+  }
+}
+
+/** Real nodes on an in-memory network and in-memory disks, with faults. */
+export class TestCluster<Machine extends StateMachine> {
+  readonly #createMachine: (id: number) => Machine;
+  readonly #size: number;
+  readonly #tuning: Tuning;
+  readonly #random: Random;
+  readonly #network: MemoryNetwork;
+  readonly #disks = new Map<number, MemoryDisk>();
+  readonly #processes = new Map<number, Process<Machine>>();
+  readonly #stopping: Promise<void>[] = [];
+  #lastStorageId = 0;
+  #failure: Error | undefined;
+
+  /** Not for applications. */
+  constructor(options: TestClusterOptions<Machine>) {
+    checkKeys(options, "the options of createTestCluster", ["machine", "size", "seed", ...TUNING_KEYS]);
+    const { machine, size = 3, seed = 1 } = options;
+    if (typeof machine !== "function") throw new TypeError("machine must be a function that creates a state machine");
+    if (!Number.isSafeInteger(seed)) throw new RangeError(`seed must be an integer, not ${show(seed)}`);
+    this.#createMachine = machine;
+    this.#size = checkId(size, "size");
+    this.#tuning = tuningOf(options, DEFAULTS);
+    this.#random = seededRandom(seed);
+    this.#network = new MemoryNetwork(this.#random);
+    try {
+      for (let id = 1; id <= size; id++) this.start(id);
+    } catch (error) {
+      for (const id of this.#running()) this.kill(id);
+      throw error;
+    }
+  }
+
+  /** The running nodes, by ascending id. */
+  get nodes(): NodeOf<Machine>[] {
+    return this.#running().map((id) => this.node(id));
+  }
+
+  /** Returns the node's current or last process. */
+  node(id: number): NodeOf<Machine> {
+    return this.#process(id).node;
+  }
+
+  /** Returns the state machine of the node's current or last process. */
+  machine(id: number): Machine {
+    return this.#process(id).machine;
+  }
+
+  /** Returns the address to pass to `add`. */
+  address(id: number): string {
+    return `node-${checkId(id, "a node id")}:7000`;
+  }
+
+  /** Starts a stopped node on its disk, or a new node that waits for `add`, with a new state machine. */
+  start(id: number): NodeOf<Machine> {
+    const address = this.address(id);
+    if (this.#running().includes(id)) throw new Error(`node ${id} is running; kill it first`);
+    const machine = this.#createMachine(id);
+    checkMachine(machine);
+    if (this.#running().some((other) => this.machine(other) === machine)) {
+      throw new TypeError("machine must create a new state machine for each node");
+    }
+    const disk = this.#disks.get(id) ?? new MemoryDisk(++this.#lastStorageId);
+    disk.crash(this.#random);
+    this.#disks.set(id, disk);
+    const bootstrap = Array.from({ length: this.#size }, (_, at) => ({ id: at + 1, address: this.address(at + 1) }));
+    const settings = { ...this.#tuning, id, address, machine, bootstrap, checkAddress: parseAddress };
+    const storage = disk.open();
+    const ports = { storage, network: this.#network.open(address, storage.storageId), random: this.#random };
+    let runtime!: NodeRuntime;
+    const node: NodeOf<Machine> = new RaftNode((events) => (runtime = new NodeRuntime(settings, ports, events)));
+    node.on("error", (error) => {
+      if (node.listenerCount("error") === 1) this.#failure ??= error;
+    });
+    node.on("warning", (warning) => {
+      if (node.listenerCount("warning") === 1 && warning.code === "snapshotFailed") this.#failure ??= warning;
+    });
+    this.#processes.set(id, { node, runtime, machine });
+    return node;
+  }
+
+  /** Stops a node at once, like a power failure. Its pending calls reject. With `loseDisk`, it restarts empty. */
+  kill(id: number, options: { readonly loseDisk?: boolean } = {}): void {
+    checkKeys(options, "the options of kill", ["loseDisk"]);
+    const { runtime } = this.#process(id);
+    this.#disks.get(id)?.crash(this.#random);
+    this.#stopping.push(runtime.stop("closed", `node ${id} was killed`));
+    if (options.loseDisk) this.#disks.delete(id);
+  }
+
+  /** Splits the network into these groups of ids, and one more for all other nodes. */
+  partition(...groups: readonly (readonly number[])[]): void {
+    if (!groups.every(Array.isArray))
+      throw new TypeError("partition takes arrays of ids, such as partition([1], [2, 3])");
+    const sides = new Map(groups.flatMap((group, side) => group.map((id) => [this.address(id), side] as const)));
+    this.#network.connects = (one, other) => sides.get(one) === sides.get(other);
+  }
+
+  /** Loses this share of all messages, from 0 to 1. */
+  loseMessages(rate: number): void {
+    if (!(rate >= 0 && rate <= 1)) throw new RangeError(`the rate must be from 0 to 1, not ${show(rate)}`);
+    this.#network.lossRate = rate;
+  }
+
+  /** Ends partitions and losses. */
+  heal(): void {
+    this.partition();
+    this.loseMessages(0);
+  }
+
+  /** Resolves to the id of a leader that a majority has just confirmed. */
+  async leader(): Promise<number> {
+    const endMs = performance.now() + this.#tuning.timeoutMs;
+    for (;;) {
+      if (this.#failure !== undefined) throw this.#failure;
+      const node = this.nodes.filter(({ isLeader }) => isLeader).sort((a, b) => b.status().term - a.status().term)[0];
+      // A read fails on a leader that has been cut off.
+      const read = node?.read(() => node.isLeader, { timeoutMs: this.#tuning.electionTimeoutMs });
+      if (await read?.catch(() => false)) return node!.id as number;
+      if (performance.now() > endMs) {
+        throw new Error(`no leader: ${this.nodes[0]?.status().problem ?? "no majority of the nodes is connected"}`);
+      }
+      await sleep(this.#tuning.electionTimeoutMs / 10);
+    }
+  }
+
+  /** Resolves once every running member has applied all commands that have completed, so their states can be compared. */
+  async settle(): Promise<void> {
+    const { members } = this.node(await this.leader()).status();
+    const nodes = this.nodes.filter((node) => members.some(({ id }) => id === node.id));
+    await Promise.all(nodes.map((node) => node.read(() => {}))).catch((error: unknown) => {
+      throw this.#failure ?? error;
+    });
+  }
+
+  /** Stops all nodes. Rejects if a node or a snapshot has failed, unless the test listened for that event. */
+  async close(): Promise<void> {
+    for (const id of this.#processes.keys()) this.kill(id);
+    await Promise.all(this.#stopping);
+    if (this.#failure !== undefined) throw this.#failure;
+  }
+
+  #running(): number[] {
+    return [...this.#processes.keys()].filter((id) => this.#process(id).runtime.end === null).sort((a, b) => a - b);
+  }
+
+  #process(id: number): Process<Machine> {
+    const process = this.#processes.get(id);
+    if (process !== undefined) return process;
+    throw new RangeError(`there is no node ${show(id)}; the ids are ${[...this.#processes.keys()].join(", ")}`);
+  }
+}
+
+function checkId(value: number, name: string): number {
+  if (Number.isInteger(value) && value >= 1 && value <= 1000) return value;
+  throw new RangeError(`${name} must be an integer from 1 to 1,000, not ${show(value)}`);
+}
+
+/** The Lehmer generator of Park and Miller. */
+function seededRandom(seed: number): Random {
+  const modulus = 2 ** 31 - 1;
+  let state = (Math.abs(seed) % (modulus - 1)) + 1;
+  return {
+    below(bound) {
+      state = (state * 48_271) % modulus;
+      return state % bound;
+    },
+  };
+}

@@ -1,0 +1,126 @@
+import { expect, test } from "vitest";
+import type { RaftNode } from "../src/index.ts";
+import { sleep, useSimulatedTime } from "./journal.ts";
+
+const { simulated, start } = useSimulatedTime();
+
+const rolesOf = (node: RaftNode) => node.status().members.map(({ id, role }) => `${id} ${role}`);
+
+test(
+  "add works on a follower, promotes the node once it has the state, and can be repeated",
+  simulated(async () => {
+    const { cluster, follower } = await start();
+    const node = cluster.node(follower);
+    await node.submit("a");
+    const joiner = cluster.start(4);
+    await sleep(500);
+    expect(joiner.status()).toMatchObject({ state: "joining", problem: expect.stringContaining("call add(4") });
+    const members: string[] = [];
+    node.on("members", (now) => members.push(now.map(({ role }) => role).join()));
+    await node.add(4, cluster.address(4));
+    expect(cluster.machine(4).entries).toEqual(["a"]);
+    const { commitIndex } = node.status();
+    await node.add("4", cluster.address(4));
+    await sleep(50);
+    expect(node.status().commitIndex).toBe(commitIndex);
+    expect(members.at(-1)).toBe("voter,voter,voter,voter");
+  }),
+);
+
+test(
+  "a group grows from one node, and a mistaken add changes nothing",
+  simulated(async () => {
+    const { cluster } = await start({ size: 1 });
+    const node = cluster.node(1);
+    const absent = { code: "timeout", outcome: "notApplied", message: expect.stringContaining("cannot reach node-2") };
+    await expect(node.add(2, cluster.address(2))).rejects.toMatchObject(absent);
+    cluster.start(2);
+    cluster.start(3);
+    await expect(node.add(3, cluster.address(2))).rejects.toThrow("is node 2, not node 3");
+    await expect(node.remove(1)).rejects.toThrow("the last voter cannot be removed");
+    expect(rolesOf(node)).toEqual(["1 voter"]);
+    await Promise.all([2, 3].map((id) => node.add(id, cluster.address(id))));
+    expect(rolesOf(node)).toEqual(["1 voter", "2 voter", "3 voter"]);
+  }),
+);
+
+test(
+  "a leader can remove itself, and a node that was down learns of its removal",
+  simulated(async () => {
+    const { cluster, leader, follower, other } = await start();
+    expect(await cluster.node(leader).remove(leader)).toBe(true);
+    await sleep(500);
+    expect(cluster.node(leader).status().state).toBe("removed");
+    expect(await cluster.node(other).remove(leader)).toBe(false);
+    cluster.start(4);
+    await cluster.node(other).add(4, cluster.address(4));
+    cluster.kill(follower);
+    await cluster.node(other).remove(follower);
+    const returned = cluster.start(follower);
+    await new Promise<void>((resolve) => returned.on("removed", resolve));
+    expect(await cluster.node(4).submit("a")).toBe(1);
+  }),
+);
+
+test(
+  "a removal that leaves no reachable majority is rejected",
+  simulated(async () => {
+    const { cluster, leader, follower, other } = await start();
+    cluster.kill(other);
+    await sleep(500);
+    const removal = cluster.node(leader).remove(follower);
+    await expect(removal).rejects.toMatchObject({ code: "changeRejected", outcome: "notApplied" });
+    expect(await cluster.node(leader).submit("a")).toBe(1);
+  }),
+);
+
+test(
+  "a node that has lost its disk does not vote, says how to replace it, and is replaced",
+  simulated(async () => {
+    const { cluster, leader, follower, other } = await start();
+    cluster.kill(other);
+    await cluster.node(leader).submit("committed");
+    cluster.kill(follower, { loseDisk: true });
+    cluster.kill(leader);
+    const emptied = cluster.start(follower);
+    const warning = new Promise((resolve) => emptied.on("warning", resolve));
+    cluster.start(other);
+    await expect(cluster.node(other).submit("overwrites")).rejects.toMatchObject({ outcome: "notApplied" });
+    expect(await warning).toMatchObject({
+      code: "stateLost",
+      message: expect.stringContaining(`replace(${follower})`),
+    });
+    const node = cluster.start(leader);
+    await expect(node.add(follower, cluster.address(follower))).rejects.toThrow(`call replace(${follower})`);
+    await node.replace(follower);
+    expect(rolesOf(node)).toEqual(["1 voter", "2 voter", "3 voter"]);
+    expect(cluster.machine(follower).entries).toEqual(["committed"]);
+  }),
+);
+
+test(
+  "two initial voters with empty disks do not create a second group while the third is down",
+  simulated(async () => {
+    const { cluster } = await start();
+    cluster.kill(3);
+    for (const id of [1, 2]) {
+      cluster.kill(id, { loseDisk: true });
+    }
+    for (const id of [1, 2]) cluster.start(id);
+    await expect(cluster.node(1).submit("a")).rejects.toThrow("node 3 must be running for the first start");
+  }),
+);
+
+test(
+  "the only initial voter does not bootstrap again after its group has grown",
+  simulated(async () => {
+    const { cluster } = await start({ size: 1 });
+    for (const id of [2, 3]) await cluster.node(1).add(cluster.start(id).id, cluster.address(id));
+    await cluster.node(1).submit("a");
+    cluster.kill(1, { loseDisk: true });
+    cluster.start(1).on("warning", () => {});
+    await expect(cluster.node(1).submit("b")).rejects.toThrow("call replace(1)");
+    await cluster.node(2).replace(1);
+    expect(await cluster.node(1).submit("b")).toBe(2);
+  }),
+);

@@ -1,0 +1,188 @@
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { OTHER_PAIR, PAIR } from "../../transport-tcp/test/certificates.ts";
+import { openRaftNode, type RaftNode, type RaftNodeError, type RaftNodeOptions } from "../src/index.ts";
+import { freePorts } from "./free-ports.ts";
+import { Journal } from "./journal.ts";
+
+vi.setConfig({ testTimeout: 120_000 });
+const WAIT = { timeout: 60_000 };
+
+let root: string;
+let addresses: string[];
+const opened: RaftNode[] = [];
+
+beforeEach(async () => {
+  root = mkdtempSync(join(tmpdir(), "chronik-raft-node-"));
+  addresses = (await freePorts(7)).map((port) => `127.0.0.1:${port}`);
+});
+
+afterEach(async () => {
+  await Promise.all(opened.splice(0).map((node) => node.close()));
+  rmSync(root, { recursive: true });
+});
+
+const voters = (...ids: number[]) => Object.fromEntries(ids.map((id) => [id, addresses[id]!]));
+
+async function open(id: number, options: Partial<RaftNodeOptions> = {}) {
+  const machine = new Journal();
+  const defaults = { directory: join(root, String(id)), bootstrap: voters(1, 2, 3), electionTimeoutMs: 300 };
+  const node = await openRaftNode({ id, machine, timeoutMs: 60_000, ...defaults, ...options });
+  opened.push(node);
+  const warnings: RaftNodeError[] = [];
+  node.on("warning", (warning) => warnings.push(warning));
+  return Object.assign(node, { warnings, entries: () => node.read(() => machine.entries) });
+}
+
+const snapshotFiles = (id: number) => readdirSync(join(root, `${id}/snapshots`));
+
+function corruptSnapshot(id: number): void {
+  const path = join(root, `${id}/snapshots`, snapshotFiles(id)[0]!);
+  const bytes = readFileSync(path);
+  bytes[10]! ^= 1;
+  writeFileSync(path, bytes);
+}
+
+test.each([
+  ["no credentials", {}],
+  ["a secret", { secret: "a secret of some length" }],
+  ["certificates", { tls: { ...PAIR, ca: PAIR.cert } }],
+])("three nodes replicate with %s, and keep their state through a restart", async (_, security) => {
+  const first = await Promise.all([1, 2, 3].map((id) => open(id, security)));
+  expect(await first[2]!.submit("a")).toBe(1);
+  await first[2]!.snapshot();
+  expect(await first[1]!.submit("b")).toBe(2);
+  await Promise.all(first.map((node) => node.close()));
+  const second = await Promise.all([2, 3].map((id) => open(id, security)));
+  for (const node of second) expect(await node.entries()).toEqual(["a", "b"]);
+  expect(snapshotFiles(3)).toHaveLength(1);
+});
+
+test.each([
+  [{ secret: "a secret of some length" }, { secret: "another secret of some length" }],
+  [{ secret: "a secret of some length" }, {}],
+  [{ tls: { ...PAIR, ca: PAIR.cert } }, { tls: { ...OTHER_PAIR, ca: PAIR.cert } }],
+])("a node with other credentials takes no part, and is reported (%#)", async (own, other) => {
+  const bootstrap = voters(1, 2);
+  const nodes = [await open(1, { ...own, bootstrap }), await open(2, { ...other, bootstrap })];
+  await vi.waitFor(
+    () => expect(String(nodes.flatMap(({ warnings }) => warnings))).toContain("same secret or CA"),
+    WAIT,
+  );
+  expect(nodes.map((node) => node.status().state)).toEqual(["bootstrapping", "bootstrapping"]);
+});
+
+test("a group continues after all of its nodes have moved, and add records an address", async () => {
+  const first = await Promise.all([1, 2, 3].map((id) => open(id)));
+  await first[0]!.submit("a");
+  for (const node of first) await node.entries();
+  await Promise.all(first.map((node) => node.close()));
+  const bootstrap = { 1: addresses[4]!, 2: addresses[5]!, 3: addresses[6]! };
+  const [node] = await Promise.all([1, 2, 3].map((id) => open(id, { bootstrap })));
+  expect(await node!.entries()).toEqual(["a"]);
+  await node!.add(2, addresses[5]!);
+  expect(node!.status().members[1]).toMatchObject({ id: 2, address: addresses[5], role: "voter" });
+});
+
+test("a node of another group is not added", async () => {
+  const [one, two] = await Promise.all([1, 2].map((id) => open(id, { bootstrap: voters(id) })));
+  await Promise.all([one!.submit("a"), two!.submit("b")]);
+  await expect(one!.add(2, addresses[2]!)).rejects.toThrow("belongs to another group");
+  expect(await two!.entries()).toEqual(["b"]);
+});
+
+test("different bootstrap options create no group", async () => {
+  const nodes = [await open(1, { bootstrap: voters(1, 2) }), await open(2)];
+  await vi.waitFor(() => expect(nodes[0]!.warnings[0]?.message).toContain("must be the same on all nodes"), WAIT);
+  expect(nodes[0]!.status().state).toBe("bootstrapping");
+});
+
+test("a voter that was restored from an older copy stops", async () => {
+  // The long timeout keeps the leader, which knows what the follower had.
+  const nodes = await Promise.all([1, 2, 3].map((id) => open(id, { electionTimeoutMs: 2000 })));
+  for (const node of nodes) await node.submit("a");
+  const id = nodes.find((node) => !node.isLeader)!.id as number;
+  await nodes[id - 1]!.close();
+  cpSync(join(root, String(id)), join(root, "copy"), { recursive: true });
+  const current = await open(id, { electionTimeoutMs: 2000 });
+  await current.submit("b");
+  const leader = nodes.find((node) => node.isLeader)!;
+  await vi.waitFor(() => expect(leader.status().members[id - 1]!.lag).toBe(0), WAIT);
+  await current.close();
+  const restored = await open(id, { directory: join(root, "copy") });
+  const error = await new Promise((resolve) => restored.on("error", resolve));
+  expect(error).toMatchObject({ code: "stateLost", message: expect.stringContaining(`replace(${id})`) });
+});
+
+test("a leader whose snapshot is corrupt takes a new one for a new node", async () => {
+  const leader = await open(1, { bootstrap: voters(1) });
+  await leader.submit("a");
+  await leader.snapshot();
+  await vi.waitFor(() => expect(snapshotFiles(1)).toHaveLength(1), WAIT);
+  corruptSnapshot(1);
+  const joiner = await open(2, { bootstrap: undefined, address: addresses[2]! });
+  await leader.add(2, addresses[2]!);
+  expect(await joiner.entries()).toEqual(["a"]);
+  expect(leader.warnings[0]).toMatchObject({ code: "snapshotFailed", message: expect.stringContaining("is corrupt") });
+});
+
+test("a directory is locked, belongs to one node, and is not used if it is incomplete or corrupt", async () => {
+  const options = { bootstrap: voters(1), directory: join(root, "1") };
+  const node = await open(1, options);
+  await node.submit("a");
+  await expect(open(1, options)).rejects.toMatchObject({ code: "directoryInvalid" });
+  await expect(open(1, { directory: join(root, "other") })).rejects.toMatchObject({ code: "listenFailed" });
+  await node.close();
+  await expect(open(2, { directory: options.directory })).rejects.toThrow("belongs to node 1, not node 2");
+  for (const name of ["raft", "node.json", "snapshots"]) {
+    const directory = join(root, `without ${name}`);
+    cpSync(options.directory, directory, { recursive: true });
+    rmSync(join(directory, name), { recursive: true });
+    await expect(open(1, { ...options, directory })).rejects.toThrow(`is incomplete: ${name}`);
+  }
+  corruptSnapshot(1);
+  const corrupt = await open(1, options);
+  expect(await new Promise((resolve) => corrupt.on("error", resolve))).toMatchObject({ code: "storageFailed" });
+});
+
+test.each<[object, string]>([
+  [{ listen: "0.0.0.0:7000" }, "set secret or tls"],
+  [{ bootstrap: { 1: "127.0.0.1:7000", 2: "db.example:7000" } }, "set secret or tls"],
+  [{ listen: "0.0.0.0:7000", insecure: "false" }, "true or false"],
+  [{ secret: "" }, "at least 16 characters"],
+  [{ secrets: "a secret of some length" }, "unknown option 'secrets'"],
+  [{ tls: PAIR }, "ca is missing"],
+  [{ tls: { ...PAIR, ca: "ca.pem" } }, "contents of a PEM file"],
+  [{ address: "0.0.0.0:7000", insecure: true }, "put that in listen"],
+  [{ address: 7000 }, 'must be "host:port"'],
+  [{ bootstrap: true }, "must map ids to addresses"],
+  [{ bootstrap: { 1: "localhost:1", 2: "localhost:1" } }, "twice"],
+  [{ id: 9 }, "set address"],
+  [{ id: Number.NaN }, "a node id must be"],
+  [{ directory: undefined }, "directory must be a path"],
+  [{ machine: { apply() {} } }, "it has no snapshot"],
+  [{ electionTimeoutMs: "1000" }, "must be a number"],
+])("invalid options are rejected before anything is created (%#)", async (options, message) => {
+  await expect(open(1, options)).rejects.toThrow(message);
+  expect(readdirSync(root)).toEqual([]);
+});
+
+test("metrics go to the meter until the node is closed", async () => {
+  const callbacks = new Set<(result: object) => void>();
+  const meter = {
+    createObservableGauge: (name: string) => name,
+    createObservableCounter: (name: string) => name,
+    addBatchObservableCallback: (callback: () => void) => callbacks.add(callback),
+    removeBatchObservableCallback: (callback: () => void) => callbacks.delete(callback),
+  };
+  const node = await open(1, { bootstrap: voters(1), meter: meter as never });
+  await node.submit("a");
+  const values: Record<string, number> = {};
+  for (const callback of callbacks)
+    callback({ observe: (name: string, value: number) => Reflect.set(values, name, value) });
+  expect(values).toMatchObject({ "chronik.raft.leader": 1, "chronik.raft.commands": 1, "chronik.raft.members": 1 });
+  await node.close();
+  expect(callbacks.size).toBe(0);
+});

@@ -1,0 +1,108 @@
+import { expect, test } from "vitest";
+import type { RaftNodeError } from "../src/index.ts";
+import { Journal, sleep, useSimulatedTime } from "./journal.ts";
+
+const { simulated, start } = useSimulatedTime();
+
+async function* slowly(records: Iterable<unknown>): AsyncGenerator<unknown> {
+  for (const record of records) yield await sleep(500).then(() => record);
+}
+
+test(
+  "commands are applied while a captured snapshot is written, and are not in it",
+  simulated(async () => {
+    class Captured extends Journal {
+      override snapshot() {
+        const captured = [...this.entries];
+        return () => slowly(captured);
+      }
+    }
+    const { cluster } = await start({ size: 1, machine: () => new Captured() });
+    const node = cluster.node(1);
+    await node.submit("before");
+    const order: string[] = [];
+    const snapshot = node.snapshot().finally(() => order.push("snapshot"));
+    await sleep(10);
+    await node.submit("during").finally(() => order.push("command"));
+    expect(await snapshot).toMatchObject({ index: node.status().snapshotIndex });
+    expect(order).toEqual(["command", "snapshot"]);
+    await sleep(10);
+    cluster.kill(1);
+    expect(await cluster.start(1).read(() => cluster.machine(1).entries)).toEqual(["before", "during"]);
+  }),
+);
+
+test(
+  "commands wait for a snapshot that reads the live state, with a warning",
+  simulated(async () => {
+    class Live extends Journal {
+      override snapshot() {
+        return slowly(this.entries);
+      }
+    }
+    const { cluster } = await start({ size: 1, machine: () => new Live() });
+    const node = cluster.node(1);
+    const warning = new Promise((resolve) => node.on("warning", resolve));
+    await node.submit("before");
+    await Promise.all([node.snapshot(), sleep(10).then(() => node.submit("during"))]);
+    expect(await warning).toMatchObject({ code: "slowSnapshot" });
+    await sleep(10);
+    cluster.kill(1);
+    expect(await cluster.start(1).read(() => cluster.machine(1).entries)).toEqual(["before", "during"]);
+  }),
+);
+
+test(
+  "the nodes take their snapshots in turn",
+  simulated(async () => {
+    const { cluster } = await start({ snapshotIntervalCommands: 30 });
+    const taken: [unknown, number][] = [];
+    for (const node of cluster.nodes) node.on("snapshot", ({ index }) => taken.push([node.id, index]));
+    for (let count = 0; count < 65; count++)
+      await cluster
+        .node(1)
+        .submit(count)
+        .then(() => sleep(10));
+    expect(taken.map(([id]) => id)).toEqual([3, 2, 1, 3, 2, 1]);
+    for (let at = 1; at < taken.length; at++) expect(taken[at]![1] - taken[at - 1]![1]).toBeGreaterThanOrEqual(9);
+  }),
+);
+
+test(
+  "a failed snapshot is reported, the node continues, and the next one works",
+  simulated(async () => {
+    const { cluster } = await start({ size: 1, snapshotIntervalCommands: 5 });
+    const node = cluster.node(1);
+    const warnings: RaftNodeError[] = [];
+    node.on("warning", (warning) => warnings.push(warning));
+    cluster.machine(1).snapshot = () => [new URL("https://example.com/")];
+    for (let count = 0; count < 7; count++) await node.submit(count);
+    await expect(node.snapshot()).rejects.toMatchObject({ code: "snapshotFailed" });
+    expect(warnings[0]).toMatchObject({ code: "snapshotFailed", message: expect.stringContaining("instance of URL") });
+    expect(node.status().snapshotIndex).toBe(1);
+    cluster.machine(1).snapshot = Journal.prototype.snapshot;
+    for (let count = 0; count < 7; count++) await node.submit(count);
+    await sleep(50);
+    expect(node.status().snapshotIndex).toBeGreaterThan(7);
+  }),
+);
+
+test(
+  "every node starts from the initial state of the first one, and a restart discards what the machine already has",
+  simulated(async () => {
+    const { cluster } = await start({ machine: (id) => Object.assign(new Journal(), { entries: [`seed of ${id}`] }) });
+    await cluster.node(2).submit("a");
+    cluster.kill(2);
+    cluster.start(2);
+    await cluster.settle();
+    for (const id of [1, 2, 3]) expect(cluster.machine(id).entries).toEqual(["seed of 1", "a"]);
+  }),
+);
+
+test(
+  "a restore that does not read its records stops the node",
+  simulated(async () => {
+    const machine = () => ({ apply() {}, snapshot: () => ({ count: 0 }), restore() {} });
+    await expect(start({ machine })).rejects.toThrow("it returned before it had read all records");
+  }),
+);

@@ -1,0 +1,8 @@
+import { defineConfig } from "tsup";
+import { libraryOptions } from "../../tsup.base.ts";
+
+export default defineConfig({
+  ...libraryOptions,
+  platform: "node",
+  entry: ["src/index.ts", "src/testing/index.ts"],
+});
