@@ -1,3 +1,4 @@
+import { isThenable } from "./arguments.ts";
 import type { Entry, Snapshot } from "./entry.ts";
 import { invariant, RaftError } from "./error.ts";
 import { copyOf, type OwnedBytes } from "./owned-bytes.ts";
@@ -112,10 +113,6 @@ export class Applier {
       throw failed(error);
     }
   }
-}
-
-export function isThenable(value: unknown): value is PromiseLike<unknown> {
-  return typeof (value as PromiseLike<unknown> | undefined)?.then === "function";
 }
 
 function failed(cause: unknown): RaftError {

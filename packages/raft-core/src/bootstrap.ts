@@ -1,8 +1,8 @@
-import { configurationOf, NO_MEMBERS } from "./configuration.ts";
+import { NO_MEMBERS } from "./configuration.ts";
 import type { RaftCore } from "./core.ts";
 import { NO_NODE, type NodeId } from "./entry.ts";
-import { RaftError } from "./error.ts";
 import { beginHistory } from "./initial-members.ts";
+import { initialConfiguration } from "./options.ts";
 
 /**
  * Sets the initial voters at runtime, for a node that first has to discover whether a group exists. An empty list means
@@ -10,9 +10,7 @@ import { beginHistory } from "./initial-members.ts";
  * node that already has entries cannot change its initial voters.
  */
 export function setInitialVoters(core: RaftCore, voters: readonly NodeId[]): boolean {
-  const initial = voters.length === 0 ? NO_MEMBERS : configurationOf({ voters });
-  if (initial === undefined)
-    throw new RaftError("RAFT_OPTIONS_INVALID", `voters [${voters}] must be distinct positive integers`);
+  const initial = initialConfiguration({ voters });
   const joins = core.configuration === NO_MEMBERS;
   if (core.history.latestIndex > 0 || core.log.snapshot !== undefined) return false;
   if (!joins && core.log.lastIndex > 0) return false;

@@ -1,10 +1,20 @@
+import { isCount } from "./arguments.ts";
 import type { Caution, LogEnd } from "./caution.ts";
 import type { RaftCore } from "./core.ts";
 import { NO_NODE } from "./entry.ts";
 
+/** @throws TypeError unless `caution` is null or a {@link Caution}. */
+export function requireCaution(caution: Caution | null): void {
+  if (caution === null) return;
+  const least = caution?.least;
+  if (isCount(caution?.term) && (least === null || (isCount(least?.lastTerm) && isCount(least.lastIndex)))) return;
+  throw new TypeError("setCaution takes null or { term, least }, where least is null or { lastTerm, lastIndex }");
+}
+
 /** Applies the voting restrictions of a {@link Caution}, or lifts them if it is null. */
 export function setCaution(core: RaftCore, caution: Caution | null): void {
-  core.caution = caution;
+  const least = caution?.least ? { lastTerm: caution.least.lastTerm, lastIndex: caution.least.lastIndex } : null;
+  core.caution = caution && { term: caution.term, least };
   if (caution === null || core.role === "leader") return;
   if (caution.term > core.term) core.becomeFollower(caution.term, NO_NODE);
   // Voting for itself uses up the vote that this server may already have cast in this term.

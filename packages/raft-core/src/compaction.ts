@@ -41,12 +41,12 @@ export function firstIndexWithin(core: RaftCore, range: { from: number; to: numb
   return from;
 }
 
-/** Lowers `wanted` to the first entry that a follower needs after its snapshot. */
+/** Lowers `wanted` to the first entry that a follower needs after its snapshot, or to learn of its removal. */
 function keepForCatchUp(core: RaftCore, wanted: number): number {
   const { electionTimeoutTicks, catchUpBytesMax: bytesMax } = core.options;
   let keepFrom = wanted;
   for (const progress of core.leading?.progress.values() ?? []) {
-    if (!progress.isCatchingUp) continue;
+    if (!progress.isCatchingUp && progress.departure === undefined) continue;
     const from = (progress.transfer?.snapshot.index ?? progress.match) + 1;
     if (from >= wanted) progress.isCatchingUp = progress.transfer !== undefined;
     else if (progress.ticksSinceContact >= SILENT_TIMEOUTS_MAX * electionTimeoutTicks) {

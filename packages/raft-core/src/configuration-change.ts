@@ -1,3 +1,4 @@
+import { isArrayOf } from "./arguments.ts";
 import {
   addressOf,
   type Configuration,
@@ -41,12 +42,13 @@ export interface MemberChange {
 export type Transition = "auto" | "jointAuto" | "jointExplicit";
 
 const CHANGE_KINDS: readonly unknown[] = ["addVoter", "addWitness", "addLearner", "remove"];
+const TRANSITIONS: readonly unknown[] = ["auto", "jointAuto", "jointExplicit"];
 
 /** Checks what the types cannot guarantee. A change of an unknown kind would otherwise remove its node. */
-export function areWellFormed(changes: readonly MemberChange[]): boolean {
+export function areWellFormed(changes: readonly MemberChange[], transition: Transition): boolean {
   return (
-    Array.isArray(changes) &&
-    changes.every((change) => CHANGE_KINDS.includes(change?.kind) && typeof change.node === "number")
+    TRANSITIONS.includes(transition) &&
+    isArrayOf(changes, (change) => CHANGE_KINDS.includes(change?.kind) && Number.isSafeInteger(change.node))
   );
 }
 

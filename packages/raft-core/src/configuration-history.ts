@@ -19,7 +19,7 @@ export class ConfigurationHistory {
   #items: Item[];
 
   constructor(initial: Configuration) {
-    this.#items = [{ index: 0, configuration: initial }];
+    this.#items = [{ index: 0, configuration: frozen(initial) }];
   }
 
   get latest(): Configuration {
@@ -61,7 +61,7 @@ export class ConfigurationHistory {
       if (entry.kind !== "configuration") continue;
       const configuration = decodeConfiguration(entry.data);
       invariant(configuration !== undefined, "a configuration in the log is valid");
-      this.#items.push({ index: entry.index, configuration });
+      this.#items.push({ index: entry.index, configuration: frozen(configuration) });
       changed = true;
     }
     return changed;
@@ -70,12 +70,12 @@ export class ConfigurationHistory {
   /** Sets the configuration that applies until the log contains one. */
   begin(initial: Configuration): void {
     invariant(this.#items[0]!.index === 0, "a snapshot's configuration takes precedence over the initial one");
-    this.#items[0] = { index: 0, configuration: initial };
+    this.#items[0] = { index: 0, configuration: frozen(initial) };
   }
 
   /** Replaces the whole history with a snapshot's configuration. */
   reset(index: number, configuration: Configuration): void {
-    this.#items = [{ index, configuration }];
+    this.#items = [{ index, configuration: frozen(configuration) }];
   }
 
   /** Drops the configurations that were superseded at or before `index`. */
@@ -91,4 +91,10 @@ export class ConfigurationHistory {
     }
     return changed;
   }
+}
+
+/** The application receives these objects. If it could modify one, the node would count other majorities. */
+function frozen<Value extends object>(value: Value): Value {
+  for (const member of Object.values(value)) if (typeof member === "object") frozen(member);
+  return Object.freeze(value);
 }

@@ -1,3 +1,4 @@
+import { isBytes } from "./arguments.ts";
 import type { NodeId } from "./entry.ts";
 
 /**
@@ -143,8 +144,13 @@ function areOfMembers(configuration: Configuration, list: readonly { readonly no
  * group first. Version 2 adds a fifth list, the witnesses. Version 3 also adds the identities: a count, then the node,
  * length and characters of each. Version 4 adds the addresses in the same form, after possibly zero identities. The
  * lowest sufficient version is always used, so that older nodes and logs agree on the bytes.
+ *
+ * @throws TypeError if the configuration has members and violates an invariant.
  */
 export function encodeConfiguration(configuration: Configuration): Uint8Array {
+  const isEmpty = [...listsOf(configuration), configuration.witnesses].every((list) => list.length === 0);
+  if (!isEmpty && !isValid(configuration))
+    throw new TypeError(`invalid configuration ${JSON.stringify(configuration)}`);
   const { witnesses, identities, addresses, autoLeave } = configuration;
   const lists = listsOf(configuration);
   const version = addresses !== undefined ? 4 : identities !== undefined ? 3 : witnesses.length > 0 ? 2 : 1;
@@ -160,7 +166,7 @@ export function encodeConfiguration(configuration: Configuration): Uint8Array {
 
 /** Decodes a configuration. Returns undefined if the bytes are invalid; never throws. */
 export function decodeConfiguration(bytes: Uint8Array): Configuration | undefined {
-  const version = bytes[0];
+  const version = isBytes(bytes) ? bytes[0] : undefined;
   if (version === undefined || version < 1 || version > 4) return undefined;
   if (bytes[1] === undefined || bytes[1] > 1) return undefined;
   const cursor = { at: 2 };

@@ -222,6 +222,8 @@ export class RaftCore {
     if (term === this.term) return;
     this.term = term;
     this.vote = NO_NODE;
+    // Not on a pre-vote: if chunks delay the heartbeats beyond the election timeout, the transfer would never finish.
+    this.receiver = undefined;
     this.log.pipeline.hardStateChanged();
   }
 
@@ -235,7 +237,6 @@ export class RaftCore {
     }
     this.leading = undefined;
     this.chunksToSend = [];
-    this.receiver = undefined;
     this.leader = NO_NODE;
     this.votes = new Map();
     this.electionIsTransfer = false;

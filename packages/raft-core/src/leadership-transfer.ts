@@ -18,7 +18,7 @@ export type TransferResult =
 export function transferLeadership(core: RaftCore, to: NodeId): TransferResult {
   const { leading } = core;
   if (leading === undefined) return { ok: false, reason: "notLeader" };
-  if (to === core.id || leading.transferee === to) return { ok: true };
+  if (to === core.id || (to !== NO_NODE && leading.transferee === to)) return { ok: true };
   const progress = leading.progress.get(to);
   if (progress === undefined || !isVoter(core.configuration, to)) return { ok: false, reason: "notVoter" };
   if (isWitness(core.configuration, to)) return { ok: false, reason: "witness" };

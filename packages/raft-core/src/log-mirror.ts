@@ -1,6 +1,7 @@
+import { requireArgument } from "./arguments.ts";
 import { type Entry, type HardState, NO_NODE, type Snapshot } from "./entry.ts";
-import { invariant } from "./error.ts";
 import type { Compaction, LogReader, LogWrite } from "./ports.ts";
+import { checkWrite } from "./write-check.ts";
 
 /**
  * The in-memory part of a log: everything since the last snapshot. A {@link RaftLog} adapter applies each write to its
@@ -10,7 +11,7 @@ import type { Compaction, LogReader, LogWrite } from "./ports.ts";
  * modified.
  */
 export class LogMirror implements LogReader {
-  #hardState: HardState = { term: 0, vote: NO_NODE, commit: 0 };
+  #hardState: HardState = Object.freeze({ term: 0, vote: NO_NODE, commit: 0 });
   #snapshot: Snapshot | undefined;
   #entries: Entry[] = [];
   /** The index and term before the first entry. */
@@ -40,6 +41,8 @@ export class LogMirror implements LogReader {
   }
 
   entries(range: { from: number; to: number; bytesMax: number }): readonly Entry[] {
+    requireArgument(Number.isInteger(range.from), "from must be an integer", range.from);
+    requireArgument(Math.floor(range.to) === range.to, "to must be an integer", range.to);
     const start = range.from - this.#baseIndex - 1;
     const end = Math.min(range.to - this.#baseIndex - 1, this.#entries.length);
     if (start < 0 || start >= end) return [];
@@ -53,20 +56,22 @@ export class LogMirror implements LogReader {
     return this.#entries.slice(start, stop);
   }
 
-  /** Applies a write immediately: compaction, then entries, then the hard state. */
+  /**
+   * Applies a write immediately: compaction, then entries, then the hard state.
+   *
+   * @throws {RaftError} `RAFT_INVARIANT_BROKEN` if the write is invalid. Nothing is changed.
+   */
   write(write: LogWrite): void {
-    if (write.compaction !== undefined) this.#compact(write.compaction);
-    const first = write.entries[0];
-    if (first !== undefined) {
-      invariant(first.index >= this.firstIndex() && first.index <= this.lastIndex() + 1, "entries leave no gap");
-      // Setting a length, even the same, costs as much as writing the entry.
-      if (first.index <= this.lastIndex()) this.#entries.length = first.index - this.#baseIndex - 1;
-      for (const entry of write.entries) {
-        invariant(entry.index === this.lastIndex() + 1, "entries are contiguous");
-        this.#entries.push(entry);
-      }
-    }
-    if (write.hardState !== undefined) this.#hardState = write.hardState;
+    checkWrite(this, write);
+    const { compaction, entries, hardState } = write;
+    if (compaction !== undefined) this.#compact(compaction);
+    const first = entries[0];
+    // Setting a length, even the same, costs as much as writing the entry.
+    if (first !== undefined && first.index <= this.lastIndex())
+      this.#entries.length = first.index - this.#baseIndex - 1;
+    for (const entry of entries) this.#entries.push(entry);
+    if (hardState === undefined) return;
+    this.#hardState = Object.freeze({ term: hardState.term, vote: hardState.vote, commit: hardState.commit });
   }
 
   /**
@@ -88,11 +93,6 @@ export class LogMirror implements LogReader {
       this.#baseTerm = snapshot.term;
       return;
     }
-    invariant(this.term(snapshot.index) === snapshot.term, "a local snapshot matches the log");
-    invariant(
-      keepFrom >= this.firstIndex() && keepFrom <= snapshot.index + 1,
-      "compaction keeps all entries after the snapshot",
-    );
     this.#baseTerm = this.term(keepFrom - 1)!;
     this.#entries.splice(0, keepFrom - 1 - this.#baseIndex);
     this.#baseIndex = keepFrom - 1;

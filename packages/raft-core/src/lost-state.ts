@@ -24,7 +24,7 @@ export function noticeLostState(core: RaftCore, acknowledged: number): void {
 }
 
 /**
- * Called after an append, on a node that has noticed a loss.
+ * Called after an append or a snapshot, on a node that has noticed a loss.
  *
  * @throws {RaftError} `RAFT_STATE_LOST`
  */

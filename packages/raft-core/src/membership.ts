@@ -61,7 +61,7 @@ export function changeMembership(
   transition: Transition,
   options: MembershipOptions | undefined,
 ): MembershipResult {
-  if (!areWellFormed(changes)) return { ok: false, reason: "invalid" };
+  if (!areWellFormed(changes, transition)) return { ok: false, reason: "invalid" };
   const reason = rejectionReason(core);
   if (reason !== undefined) return { ok: false, reason };
   if (isJoint(core.configuration)) return { ok: false, reason: "joint" };

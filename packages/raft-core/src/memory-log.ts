@@ -1,3 +1,4 @@
+import { isCount, requireArgument } from "./arguments.ts";
 import type { Entry, HardState, Snapshot } from "./entry.ts";
 import { invariant } from "./error.ts";
 import { LogMirror } from "./log-mirror.ts";
@@ -24,7 +25,9 @@ export class MemoryLog implements RaftLog {
    * synchronously.
    */
   constructor(options: { schedule?: (task: () => void) => void } = {}) {
-    this.#schedule = options.schedule;
+    const { schedule } = options;
+    requireArgument(schedule == null || typeof schedule === "function", "schedule must be a function", schedule);
+    this.#schedule = schedule;
   }
 
   /** As {@link LogReader.hardState}. */
@@ -53,8 +56,12 @@ export class MemoryLog implements RaftLog {
   }
 
   append(write: LogWrite, done: (error: Error | null) => void): void {
+    requireArgument(typeof done === "function", "append takes a callback", done);
     this.#visible.write(write);
-    this.#waiting.push({ write, done });
+    // The caller may reuse its objects before the write completes.
+    const hardState = this.#visible.hardState();
+    const compaction = write.compaction && { compaction: { ...write.compaction } };
+    this.#waiting.push({ write: { hardState, entries: [...write.entries], ...compaction }, done });
     this.#schedule?.(() => this.complete(1));
   }
 
@@ -73,7 +80,10 @@ export class MemoryLog implements RaftLog {
    * callbacks receive the error.
    */
   complete(count: number = this.#waiting.length): void {
-    for (const { write, done } of this.#waiting.splice(0, count)) {
+    requireArgument(isCount(count) || count === Number.POSITIVE_INFINITY, "complete takes a number of writes", count);
+    // One at a time, so that a callback that throws or completes further writes neither loses nor reorders any.
+    for (let left = Math.min(count, this.#waiting.length); left > 0 && this.#waiting.length > 0; left--) {
+      const { write, done } = this.#waiting.shift()!;
       if (this.#failure === undefined) this.#durable.write(write);
       done(this.#failure ?? null);
     }
@@ -81,7 +91,7 @@ export class MemoryLog implements RaftLog {
 
   /** From now on every write fails. */
   fail(error: Error): void {
-    this.#failure = error;
+    this.#failure = error ?? new Error("the log has failed");
   }
 
   /**
@@ -89,6 +99,7 @@ export class MemoryLog implements RaftLog {
    * the recovered log. This instance never completes those writes.
    */
   crash(survivors = 0): MemoryLog {
+    requireArgument(isCount(survivors), "crash takes a number of writes", survivors);
     invariant(survivors <= this.#waiting.length, "survivors do not exceed the pending writes");
     for (const { write } of this.#waiting.slice(0, survivors)) this.#durable.write(write);
     this.#waiting = [];

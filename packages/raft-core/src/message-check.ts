@@ -1,3 +1,4 @@
+import { isArrayOf, isBytes, isCount } from "./arguments.ts";
 import { decodeConfiguration } from "./configuration.ts";
 import { type Entry, NO_NODE, type NodeId } from "./entry.ts";
 import type { Message } from "./message.ts";
@@ -7,6 +8,9 @@ import type { Message } from "./message.ts";
  * throws because of a message's contents.
  */
 
+/** Leaves room for further elections. A term beyond the safe integers could not be stored. */
+const TERM_MAX = 2 ** 52;
+
 /** Returns whether the message is addressed to `id` and comes from another node. */
 export function isAddressedTo(message: Message, id: NodeId): boolean {
   return message.to === id && message.from !== id && message.from !== NO_NODE && isCount(message.from);
@@ -14,10 +18,11 @@ export function isAddressedTo(message: Message, id: NodeId): boolean {
 
 /** Returns whether the message is internally consistent. */
 export function isWellFormed(message: Message): boolean {
-  if (!isCount(message.term)) return false;
+  if (!isCount(message.term) || message.term > TERM_MAX) return false;
   switch (message.kind) {
     case "preVoteRequest":
     case "voteRequest":
+      if (message.kind === "voteRequest" && typeof message.transfer !== "boolean") return false;
       return isCount(message.lastLogIndex) && isCount(message.lastLogTerm) && message.lastLogTerm <= message.term;
     case "appendRequest":
       return (
@@ -25,10 +30,16 @@ export function isWellFormed(message: Message): boolean {
         isCount(message.prevLogTerm) &&
         isCount(message.leaderCommit) &&
         (message.prevLogIndex > 0 || message.prevLogTerm === 0) &&
+        Array.isArray(message.entries) &&
         areConsecutive(message.entries, message)
       );
     case "appendResponse":
-      return isCount(message.matchIndex) && isCount(message.hintIndex) && isCount(message.hintTerm);
+      return (
+        typeof message.accepted === "boolean" &&
+        isCount(message.matchIndex) &&
+        isCount(message.hintIndex) &&
+        isCount(message.hintTerm)
+      );
     case "heartbeatRequest":
       return isCount(message.leaderCommit) && isCount(message.round);
     case "heartbeatResponse":
@@ -41,6 +52,7 @@ export function isWellFormed(message: Message): boolean {
         message.snapshotTerm <= message.term &&
         isCount(message.totalBytes) &&
         isCount(message.offset) &&
+        isBytes(message.data) &&
         message.offset + message.data.length <= message.totalBytes &&
         (message.dataOmitted !== true || message.totalBytes === 0) &&
         decodeConfiguration(message.configuration) !== undefined
@@ -53,7 +65,9 @@ export function isWellFormed(message: Message): boolean {
       return isCount(message.readId) && isCount(message.readIndex);
     case "preVoteResponse":
     case "voteResponse":
+      return typeof message.granted === "boolean";
     case "proposeRequest":
+      return isArrayOf(message.data, isBytes);
     case "timeoutNowRequest":
       return true;
     default:
@@ -69,6 +83,7 @@ function areConsecutive(
   let index = after.prevLogIndex;
   let term = after.prevLogTerm;
   for (const entry of entries) {
+    if (!isBytes(entry?.data)) return false;
     if (entry.index !== index + 1 || !(entry.term >= term) || !isCount(entry.term) || entry.term === 0) return false;
     if (!isEntryOfItsKind(entry)) return false;
     index = entry.index;
@@ -80,8 +95,4 @@ function areConsecutive(
 function isEntryOfItsKind({ kind, data }: Entry): boolean {
   if (kind === "configuration") return decodeConfiguration(data) !== undefined;
   return kind === "command" || kind === "noop" || (kind === "omitted" && data.length === 0);
-}
-
-function isCount(value: number): boolean {
-  return Number.isSafeInteger(value) && value >= 0;
 }

@@ -1,7 +1,8 @@
+import { describe } from "./arguments.ts";
 import type { Configuration } from "./configuration.ts";
 import { NO_DATA } from "./entry.ts";
 import { RaftError } from "./error.ts";
-import type { RaftOptions } from "./options.ts";
+import { LOG_READER_METHODS, type RaftOptions, requirePort } from "./options.ts";
 import type { RaftLog, RaftNetwork, SnapshotStore, StateMachine } from "./ports.ts";
 import type { Leadership } from "./status.ts";
 
@@ -39,22 +40,83 @@ export interface MessageLoopOptions {
 /** A witness applies nothing; it only compacts its log. */
 const WITNESS_STATE_MACHINE: StateMachine = { apply: () => {}, snapshot: () => NO_DATA, restore: () => {} };
 
-export function stateMachineOf({ node, stateMachine }: MessageLoopOptions): StateMachine {
-  if (node.witness === true) {
-    if (stateMachine === undefined) return WITNESS_STATE_MACHINE;
-    throw new RaftError("RAFT_OPTIONS_INVALID", "a witness has no state machine");
-  }
-  if (stateMachine !== undefined) return stateMachine;
-  throw new RaftError("RAFT_OPTIONS_INVALID", "stateMachine is required unless the node is a witness");
+/** The numeric options of snapshots, with their defaults. */
+export interface SnapshotPolicy {
+  readonly intervalEntries: number;
+  readonly keep: { readonly entries: number; readonly bytes: number };
 }
 
-export function checkSnapshotSupport({ log, snapshotStore }: MessageLoopOptions, stateMachine: StateMachine): void {
-  const methods = [stateMachine.snapshot, stateMachine.restore].filter((method) => method !== undefined).length;
-  const invalid = (message: string) => new RaftError("RAFT_OPTIONS_INVALID", message);
+/**
+ * Checks the ports and callbacks, and returns the state machine.
+ *
+ * @throws {RaftError} `RAFT_OPTIONS_INVALID`
+ */
+export function checkPorts(options: MessageLoopOptions): StateMachine {
+  if (!options?.node) throw invalid("the node options are missing");
+  const { log, network, snapshotStore } = options;
+  requirePort("log", log, [...LOG_READER_METHODS, "append"]);
+  if (log.append.length === 1 && describe(log.append) === "[object AsyncFunction]") throw appendLacksCallback();
+  requirePort("network", network, ["send"]);
+  if (snapshotStore !== undefined) {
+    if (options.node.witness === true) throw invalid("a witness has no snapshotStore");
+    requirePort("snapshotStore", snapshotStore, ["take", "restore", "read", "receive", "remove"]);
+  }
+  requireOptionalFunctions(options, ["onSnapshotError", "onLeadership", "onConfiguration", "onFailure"]);
+  const stateMachine = stateMachineOf(options);
+  requirePort("stateMachine", stateMachine, ["apply"]);
+  requireOptionalFunctions(stateMachine, ["prepareSnapshot", "snapshot", "restore"]);
+  checkSnapshotSupport(options, stateMachine);
+  return stateMachine;
+}
+
+/** The error for a log that returns a promise instead of calling back, for which the node would wait forever. */
+export function appendLacksCallback(): RaftError {
+  return invalid("log.append(write, done) must call done when the write is durable; a promise does not replace it");
+}
+
+/** @throws {RaftError} `RAFT_OPTIONS_INVALID` */
+export function snapshotPolicyOf(options: MessageLoopOptions): SnapshotPolicy {
+  const limit = (name: `snapshot${"IntervalEntries" | "KeepEntries" | "KeepBytes"}`, standard: number): number => {
+    const value = options[name] ?? standard;
+    if (typeof value === "number" && value >= 0) return Math.ceil(value);
+    throw invalid(`${name} is ${describe(value)}: not a number of at least 0`);
+  };
+  return {
+    intervalEntries: limit("snapshotIntervalEntries", 10_000),
+    keep: { entries: limit("snapshotKeepEntries", 1000), bytes: limit("snapshotKeepBytes", Number.POSITIVE_INFINITY) },
+  };
+}
+
+function stateMachineOf({ node, stateMachine }: MessageLoopOptions): StateMachine {
+  if (node.witness === true) {
+    if (stateMachine === undefined) return WITNESS_STATE_MACHINE;
+    throw invalid("a witness has no state machine");
+  }
+  // Every function has a method named `apply`, so a function would pass as a state machine.
+  if (stateMachine?.apply === Function.prototype.apply) {
+    throw invalid("stateMachine is a function: pass an object, such as { apply }");
+  }
+  if (stateMachine !== undefined) return stateMachine;
+  throw invalid("stateMachine is required unless the node is a witness");
+}
+
+function checkSnapshotSupport({ log, snapshotStore }: MessageLoopOptions, stateMachine: StateMachine): void {
+  const methods = [stateMachine.snapshot, stateMachine.restore].filter(Boolean).length;
   if (snapshotStore !== undefined) {
     if (methods > 0) throw invalid("snapshotStore replaces the state machine's snapshot and restore; remove them");
   } else if (methods === 1) throw invalid("the state machine must implement both snapshot and restore, or neither");
   else if (methods === 0 && log.snapshot() !== undefined) {
     throw invalid("the log begins with a snapshot that the state machine cannot restore");
   }
+}
+
+function requireOptionalFunctions<Owner>(owner: Owner, names: readonly (keyof Owner & string)[]): void {
+  for (const name of names) {
+    const value = owner[name];
+    if (value != null && typeof value !== "function") throw invalid(`${name} is ${describe(value)}: not a function`);
+  }
+}
+
+function invalid(what: string): RaftError {
+  return new RaftError("RAFT_OPTIONS_INVALID", what);
 }

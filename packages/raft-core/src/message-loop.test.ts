@@ -266,11 +266,11 @@ describe("MessageLoop", () => {
     expect(() =>
       loop.batch(() => {
         loop.campaign();
-        loop.setInitialVoters([0]);
+        loop.step({ kind: "heartbeatRequest", from: 2, to: 1, term: 1, leaderCommit: 1, round: 1 });
       }),
     ).not.toThrow();
     expect(loop.running).toBe(false);
-    expect([log.waitingCount, sent, events]).toMatchObject([0, [], [{ code: "RAFT_OPTIONS_INVALID" }]]);
+    expect([log.waitingCount, sent, events]).toMatchObject([0, [], [{ code: "RAFT_STATE_LOST" }]]);
   });
 
   test("can be started only once", () => {

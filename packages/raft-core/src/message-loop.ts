@@ -1,5 +1,8 @@
 import { Applier } from "./applier.ts";
+import { isThenable, requireArgument } from "./arguments.ts";
+import { callEach } from "./callbacks.ts";
 import type { Caution } from "./caution.ts";
+import { requireCaution } from "./cautious-election.ts";
 import { isVoter } from "./configuration.ts";
 import type { MemberChange, Transition } from "./configuration-change.ts";
 import type { NodeId } from "./entry.ts";
@@ -7,15 +10,22 @@ import { invariant, RaftError } from "./error.ts";
 import type { TransferResult } from "./leadership-transfer.ts";
 import type { MembershipOptions, MembershipResult } from "./membership.ts";
 import type { Message } from "./message.ts";
-import { checkSnapshotSupport, type MessageLoopOptions, stateMachineOf } from "./message-loop-options.ts";
+import { appendLacksCallback, checkPorts, type MessageLoopOptions } from "./message-loop-options.ts";
+import { initialConfiguration } from "./options.ts";
 import { OwnedBytes, ownMessage } from "./owned-bytes.ts";
 import type { LogWrite } from "./ports.ts";
 import { requireCommands } from "./propose.ts";
-import { RawNode, type Ready } from "./raw-node.ts";
+import { RawNode, type Ready, requireNodeId } from "./raw-node.ts";
 import type { ReadIndexRefusal } from "./read-index.ts";
 import { type SnapshotCallback, Snapshots } from "./snapshots.ts";
 import type { BasicStatus, ProposeResult, ReadResult, Status } from "./status.ts";
 import { type ReadCallback, WaitingReads } from "./waiting-reads.ts";
+
+interface PendingWrite {
+  readonly seq: number;
+  readonly write: LogWrite;
+  isDone: boolean;
+}
 
 /**
  * Drives a {@link RawNode} over its ports. It processes every input immediately and has no timers: the application
@@ -34,6 +44,8 @@ export class MessageLoop {
   readonly #bytes = new OwnedBytes();
   readonly #applier: Applier;
   readonly #snapshots: Snapshots;
+  /** The writes that the node does not know to be durable, oldest first. */
+  readonly #writes: PendingWrite[] = [];
   #state: "created" | "running" | "stopped" = "created";
   #failure: RaftError | undefined;
   /** True while a caller further up the stack is responsible for processing Readys. */
@@ -41,9 +53,8 @@ export class MessageLoop {
 
   /** @throws {RaftError} `RAFT_OPTIONS_INVALID`, or `RAFT_LOG_INVALID` if the log is inconsistent */
   constructor(options: MessageLoopOptions) {
+    const stateMachine = checkPorts(options);
     const { log, snapshotStore } = options;
-    const stateMachine = stateMachineOf(options);
-    checkSnapshotSupport(options, stateMachine);
     this.#options = options;
     this.#node = new RawNode({ ...options.node, log, storedSnapshots: snapshotStore !== undefined });
     const host = { isRunning: () => this.running, resume: (action: () => void) => this.#resume(action) };
@@ -98,8 +109,11 @@ export class MessageLoop {
   /**
    * Calls back when the state machine can be read linearizably, or with the reason why it cannot. The callback runs
    * exactly once, possibly before this method returns.
+   *
+   * @throws TypeError unless `callback` is a function. The loop keeps running.
    */
   readIndex(callback: ReadCallback): void {
+    requireArgument(typeof callback === "function", "readIndex takes a callback", callback);
     const readId = this.#reads.add(callback);
     const result = this.#call<{ ok: boolean; reason?: ReadIndexRefusal }>(() => this.#node.readIndex(readId));
     if (!result.ok) this.#reads.reject(readId, result.reason ?? "stopped");
@@ -123,7 +137,8 @@ export class MessageLoop {
    * Takes a snapshot that covers everything applied so far, unless there is one. The callback runs exactly once, when
    * the log has been given the snapshot or the attempt has failed.
    */
-  takeSnapshot(callback?: SnapshotCallback): void {
+  takeSnapshot(callback: SnapshotCallback = () => {}): void {
+    requireArgument(typeof callback === "function", "takeSnapshot takes a callback", callback);
     this.#snapshots.request(callback);
     this.#resume(() => this.#snapshots.takeIfDue());
     if (this.#state !== "running") this.#snapshots.stop();
@@ -134,12 +149,13 @@ export class MessageLoop {
     return this.#call(() => this.#node.leaveJoint());
   }
 
-  /** As {@link RawNode.setInitialVoters}. */
+  /** As {@link RawNode.setInitialVoters}. An invalid list throws, and one that contradicts the log stops the loop. */
   setInitialVoters(voters: readonly NodeId[]): boolean {
+    const initial = initialConfiguration({ voters });
     let isSet = false;
     if (this.#state === "running") {
       this.#guard(() => {
-        isSet = this.#node.setInitialVoters(voters);
+        isSet = this.#node.setInitialVoters(initial.voters);
       });
     }
     return isSet;
@@ -157,6 +173,7 @@ export class MessageLoop {
 
   /** As {@link RawNode.setCaution}. */
   setCaution(caution: Caution | null): void {
+    requireCaution(caution);
     if (this.#state === "running") this.#guard(() => this.#node.setCaution(caution));
   }
 
@@ -167,6 +184,7 @@ export class MessageLoop {
 
   /** As {@link RawNode.reportUnreachable}. */
   reportUnreachable(id: NodeId): void {
+    requireNodeId(id);
     if (this.#state === "running") this.#guard(() => this.#node.reportUnreachable(id));
   }
 
@@ -193,8 +211,7 @@ export class MessageLoop {
   stop(): void {
     if (this.#state === "stopped") return;
     this.#state = "stopped";
-    this.#reads.rejectAll("stopped");
-    this.#snapshots.stop();
+    callEach([() => this.#reads.rejectAll("stopped"), () => this.#snapshots.stop()], (notify) => notify());
   }
 
   /** Between {@link start} and {@link stop} or a failure. */
@@ -261,7 +278,7 @@ export class MessageLoop {
 
   #process(ready: Ready): void {
     const { write, seq } = ready;
-    if (write !== undefined) this.#options.log.append(write, (error) => this.#written(seq, write, error));
+    if (write !== undefined) this.#append({ seq, write, isDone: false });
     for (const message of ready.messages) {
       if (this.#state !== "running") return;
       this.#options.network.send(message);
@@ -276,15 +293,31 @@ export class MessageLoop {
     if (ready.leadership !== undefined && this.#state === "running") this.#options.onLeadership?.(ready.leadership);
   }
 
-  #written(seq: number, { compaction }: LogWrite, error: Error | null): void {
+  #append(pending: PendingWrite): void {
+    const { log } = this.#options;
+    const { write } = pending;
+    this.#writes.push(pending);
+    if (write.compaction !== undefined) this.#snapshots.onWritten(write.compaction.snapshot);
+    const result: unknown = log.append(write, (error) => this.#written(pending, error));
+    if (!isThenable(result)) return;
+    result.then(undefined, (error) => this.#written(pending, error ?? new Error("log.append rejected")));
+    if (log.append.length === 1) throw appendLacksCallback();
+  }
+
+  #written(pending: PendingWrite, error: Error | null | undefined): void {
     if (this.#state !== "running") return;
-    if (error !== null) {
+    if (error !== null && error !== undefined) {
       this.#fail(new RaftError("RAFT_STORAGE_FAILED", "a write to the log failed", error));
       return;
     }
+    pending.isDone = true;
     this.#guard(() => {
-      this.#node.appended(seq);
-      if (compaction !== undefined) this.#snapshots.onDurable(compaction.snapshot);
+      // `appended` covers all earlier writes. If a log finishes a later write first, that one has to wait.
+      while (this.#writes[0]?.isDone === true) {
+        const { seq, write } = this.#writes.shift()!;
+        this.#node.appended(seq);
+        if (write.compaction !== undefined) this.#snapshots.onDurable();
+      }
     });
   }
 
@@ -307,7 +340,6 @@ export class MessageLoop {
   #fail(error: RaftError): void {
     if (this.#state === "stopped") return;
     this.#failure = error;
-    this.stop();
-    this.#options.onFailure?.(error);
+    callEach([() => this.stop(), () => this.#options.onFailure?.(error)], (notify) => notify());
   }
 }

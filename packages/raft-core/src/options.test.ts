@@ -12,7 +12,8 @@ describe("resolveOptions", () => {
     const resolved = resolveOptions({ ...given, ...undefinedTicks, learners: [4], inflightCountMax: 7, lease });
     expect(resolved).toMatchObject({ id: 2, heartbeatTicks: 1, electionDelayTicks: 0, inflightCountMax: 7, lease });
     expect(resolved.initial).toMatchObject({ voters: [1, 2, 3], learners: [4] });
-    expect([resolved.log, resolved.random]).toEqual([given.log, given.random]);
+    expect(resolved.log).toBe(given.log);
+    expect(resolveOptions({ ...given, random: { below: (bound) => bound - 2 } }).random.below(7)).toBe(5);
     expect(resolveOptions(given)).toMatchObject({ inflightCountMax: 256, witness: false, lease: undefined });
   });
 

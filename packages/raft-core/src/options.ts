@@ -1,3 +1,4 @@
+import { describe, isCount, missingMethod } from "./arguments.ts";
 import type { Configuration } from "./configuration.ts";
 import { configurationOf, NO_MEMBERS } from "./configuration.ts";
 import type { NodeId } from "./entry.ts";
@@ -115,21 +116,29 @@ const DEFAULTS = {
   pendingReadsMax: 4096,
 };
 
+export const LOG_READER_METHODS: readonly string[] = [
+  "hardState",
+  "snapshot",
+  "firstIndex",
+  "lastIndex",
+  "term",
+  "entries",
+];
+
 const NUMBERS = Object.keys(DEFAULTS) as readonly (keyof typeof DEFAULTS)[];
 
 /** @throws {RaftError} `RAFT_OPTIONS_INVALID` */
 export function resolveOptions(options: RaftOptions): ResolvedOptions {
-  const { voters, learners, witnesses, lease, trace, id, log, random, witness = false } = options;
-  const { storedSnapshots = false, toleratesLostState = false } = options;
-  if (!Number.isSafeInteger(id) || id <= 0) throw invalid(`id ${id} is not a positive integer`);
-  const joins = voters.length === 0 && !learners?.length && !witnesses?.length;
-  if (!joins && configurationOf({ voters, learners: learners ?? [] }) === undefined) {
-    throw invalid(`voters [${voters}] and learners [${learners ?? []}] must be disjoint sets of positive integers`);
-  }
-  const initial = joins
-    ? NO_MEMBERS
-    : configurationOf({ voters, learners: learners ?? [], witnesses: witnesses ?? [] });
-  if (initial === undefined) throw invalid(`witnesses [${witnesses}] must be at most half of the voters [${voters}]`);
+  if (!options) throw invalid("the options are missing");
+  const { lease, trace, id, log } = options;
+  if (!isCount(id) || id === 0) throw invalid(`id ${describe(id)} is not a positive integer`);
+  const initial = initialConfiguration(options);
+  const witness = flagOf(options, "witness");
+  const storedSnapshots = flagOf(options, "storedSnapshots");
+  const toleratesLostState = flagOf(options, "toleratesLostState");
+  requirePort("log", log, LOG_READER_METHODS);
+  if (trace !== undefined) requirePort("trace", trace, ["record"]);
+  const random = checkedRandom(options.random);
   // The spread comes last because V8 is slow to build a literal with properties after a spread.
   const resolved = {
     id,
@@ -139,7 +148,7 @@ export function resolveOptions(options: RaftOptions): ResolvedOptions {
     storedSnapshots,
     toleratesLostState,
     initial,
-    lease,
+    lease: lease === undefined ? undefined : checkedLease(lease),
     trace,
     ...DEFAULTS,
   };
@@ -148,14 +157,70 @@ export function resolveOptions(options: RaftOptions): ResolvedOptions {
     if (value === undefined) continue;
     const atLeast = name === "electionDelayTicks" ? 0 : 1;
     if (!Number.isSafeInteger(value) || value < atLeast)
-      throw invalid(`${name} is ${value}: not an integer of at least ${atLeast}`);
+      throw invalid(`${name} is ${describe(value)}: not an integer of at least ${atLeast}`);
     resolved[name] = value;
   }
   if (resolved.heartbeatTicks >= resolved.electionTimeoutTicks)
     throw invalid("heartbeatTicks must be less than electionTimeoutTicks");
   if (witness && storedSnapshots) throw invalid("a witness stores no snapshots");
-  if (lease !== undefined && !(lease.durationMs > 0)) throw invalid("lease.durationMs must be positive");
   return resolved;
+}
+
+/**
+ * Returns the members of a new group, or `NO_MEMBERS` for a node that joins one.
+ *
+ * @throws {RaftError} `RAFT_OPTIONS_INVALID`
+ */
+export function initialConfiguration(options: Pick<RaftOptions, "voters" | "learners" | "witnesses">): Configuration {
+  const voters = idsOf("voters", options.voters);
+  const learners = idsOf("learners", options.learners ?? []);
+  const witnesses = idsOf("witnesses", options.witnesses ?? []);
+  if (voters.length + learners.length + witnesses.length === 0) return NO_MEMBERS;
+  if (configurationOf({ voters, learners }) === undefined) {
+    if (learners.length === 0) throw invalid(`voters [${voters}] must be distinct positive integers`);
+    throw invalid(`voters [${voters}] and learners [${learners}] must be disjoint sets of positive integers`);
+  }
+  const initial = configurationOf({ voters, learners, witnesses });
+  if (initial === undefined) throw invalid(`witnesses [${witnesses}] must be at most half of the voters [${voters}]`);
+  return initial;
+}
+
+/** @throws {RaftError} `RAFT_OPTIONS_INVALID` if the port lacks one of the methods. */
+export function requirePort(name: string, port: unknown, methods: readonly string[]): void {
+  const missing = missingMethod(port, methods);
+  if (missing !== undefined) throw invalid(`${name} must be an object with the method ${missing}`);
+}
+
+function idsOf(name: string, list: Iterable<NodeId>): NodeId[] {
+  if (typeof list !== "object" || !list?.[Symbol.iterator]) throw invalid(`${name} is ${describe(list)}: not an array`);
+  const ids = [...list];
+  for (const id of ids) if (typeof id !== "number") throw invalid(`${name} contains ${describe(id)}: not a number`);
+  return ids;
+}
+
+function flagOf(options: RaftOptions, name: "witness" | "storedSnapshots" | "toleratesLostState"): boolean {
+  const value = options[name] ?? false;
+  if (typeof value !== "boolean") throw invalid(`${name} is ${describe(value)}: not a boolean`);
+  return value;
+}
+
+/** With NaN, a node would campaign on every tick. With a fraction, the leader would drop its forwarded reads. */
+function checkedRandom(random: Random): Random {
+  requirePort("random", random, ["below"]);
+  return {
+    below(bound: number): number {
+      const value = random.below(bound);
+      if (!isCount(value)) throw invalid(`random.below(${bound}) returned ${describe(value)}: not an integer`);
+      return Math.min(value, bound - 1);
+    },
+  };
+}
+
+function checkedLease(lease: LeaseOptions): LeaseOptions {
+  const durationMs = lease?.durationMs;
+  if (typeof durationMs !== "number" || !(durationMs > 0)) throw invalid("lease.durationMs must be positive");
+  requirePort("lease.clock", lease.clock, ["nowMs"]);
+  return { clock: lease.clock, durationMs };
 }
 
 function invalid(what: string): RaftError {

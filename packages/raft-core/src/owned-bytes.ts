@@ -1,3 +1,4 @@
+import { isBytes } from "./arguments.ts";
 import type { Entry } from "./entry.ts";
 import type { Message } from "./message.ts";
 
@@ -26,11 +27,6 @@ export function ownMessage(message: Message): Message {
     default:
       return message;
   }
-}
-
-/** Whether a value is a Uint8Array or a Buffer. `instanceof` would reject those of another realm, such as Jest's. */
-export function isBytes(value: unknown): value is Uint8Array {
-  return ArrayBuffer.isView(value) && (value as Uint8Array)[Symbol.toStringTag] === "Uint8Array";
 }
 
 /** Copies commands between the application and the log. */

@@ -21,8 +21,8 @@ export interface Transfer {
   offset: number;
   /** A chunk is in flight. */
   waiting: boolean;
-  /** Ticks since that chunk was sent. */
-  waitedTicks: number;
+  /** Ticks since the follower first responded to a heartbeat that was sent after that chunk. Undefined until then. */
+  overdueTicks: number | undefined;
   /** The last heartbeat round before that chunk. */
   sentInRound: number;
   /** The store has failed to read a chunk. */
@@ -86,7 +86,7 @@ export class Progress {
 
   tick(): void {
     this.ticksSinceContact++;
-    if (this.transfer?.waiting === true) this.transfer.waitedTicks++;
+    if (this.transfer?.overdueTicks !== undefined) this.transfer.overdueTicks++;
   }
 
   /** Returns whether sending `commit` could advance the follower's commit index. */
@@ -176,7 +176,7 @@ export class Progress {
       stored,
       offset: 0,
       waiting: false,
-      waitedTicks: 0,
+      overdueTicks: undefined,
       sentInRound: 0,
       isUnreadable: false,
     };

@@ -1,15 +1,14 @@
+import { isArrayOf, isBytes } from "./arguments.ts";
 import type { RaftCore } from "./core.ts";
 import { NO_NODE } from "./entry.ts";
 import type { ProposeRequest } from "./message.ts";
-import { isBytes } from "./owned-bytes.ts";
 import type { ProposeRefusal, ProposeResult } from "./status.ts";
 
 /* Appends the commands on a leader, forwards them on a follower that knows its leader, and otherwise rejects them. */
 
 /** @throws TypeError unless `data` is a non-empty array of byte arrays. */
 export function requireCommands(data: readonly Uint8Array[]): void {
-  // The spread turns the holes of a sparse array into values, which `every` would skip.
-  if (Array.isArray(data) && data.length > 0 && [...data].every(isBytes)) return;
+  if (isArrayOf(data, isBytes) && data.length > 0) return;
   throw new TypeError("propose takes a non-empty array of Uint8Array, such as [command]");
 }
 
@@ -17,7 +16,7 @@ export function propose(core: RaftCore, data: readonly Uint8Array[]): ProposeRes
   const reason = rejectionReason(core, data);
   if (reason !== undefined) return { ok: false, reason };
   if (core.leading === undefined) {
-    core.send({ kind: "proposeRequest", from: core.id, to: core.leader, term: core.term, data });
+    core.send({ kind: "proposeRequest", from: core.id, to: core.leader, term: core.term, data: [...data] });
     return { ok: true, where: "leader", leader: core.leader };
   }
   const firstIndex = core.appendNew("command", data);

@@ -1,6 +1,7 @@
+import { isBytes, isCount, requireArgument } from "./arguments.ts";
 import { setInitialVoters } from "./bootstrap.ts";
 import type { Caution } from "./caution.ts";
-import { setCaution } from "./cautious-election.ts";
+import { requireCaution, setCaution } from "./cautious-election.ts";
 import { compact, firstIndexWithin } from "./compaction.ts";
 import type { Configuration } from "./configuration.ts";
 import { isVoter, isWitness } from "./configuration.ts";
@@ -25,10 +26,16 @@ import { propose, requireCommands } from "./propose.ts";
 import { quietTicks } from "./quiet-ticks.ts";
 import { confirmReads, type ReadIndexResult, readIndex, tickForwardedReads } from "./read-index.ts";
 import { advanceCommit, replicate, tickLeader } from "./replication.ts";
-import { type ChunkToSend, handleChunkFailed, handleChunkStored, markUnreadable } from "./snapshot-transfer.ts";
+import {
+  type ChunkToSend,
+  handleChunkFailed,
+  handleChunkStored,
+  markSent,
+  markUnreadable,
+} from "./snapshot-transfer.ts";
 import type { BasicStatus, Leadership, PeerStatus, ProposeResult, ReadResult, Status } from "./status.ts";
 import { stepMessage } from "./step.ts";
-import { decodeStoredSnapshot, type SnapshotChunk, type StoredSnapshot } from "./stored-snapshot.ts";
+import { decodeStoredSnapshot, parseReference, type SnapshotChunk, type StoredSnapshot } from "./stored-snapshot.ts";
 import { traceConfiguration, traceWrites } from "./tracer.ts";
 
 /**
@@ -51,14 +58,14 @@ export interface Ready {
   /** The configuration in effect and the index of its entry. Present if it changed. */
   readonly configuration?: { readonly configuration: Configuration; readonly index: number };
   readonly reads: readonly ReadResult[];
-  /** With `storedSnapshots`: chunks to read and send. Report a failed read with {@link RawNode.chunkUnreadable}. */
+  /** With `storedSnapshots`: chunks to read and send. Then call {@link RawNode.chunkSent} or `chunkUnreadable`. */
   readonly chunksToSend?: readonly ChunkToSend[];
   /** With `storedSnapshots`: a chunk to write. Then call {@link RawNode.chunkStored} or {@link RawNode.chunkFailed}. */
   readonly chunkToStore?: SnapshotChunk;
 }
 
 /** Shared empty list, to avoid allocations in every Ready. */
-const NOTHING: readonly never[] = [];
+const NOTHING: readonly never[] = Object.freeze([]);
 
 /**
  * One server of a Raft group as a pure state machine. Input goes in through methods, and output comes out of
@@ -196,6 +203,7 @@ export class RawNode {
 
   /** Restricts this node's votes while it may have lost state; null lifts the restriction. A leader is not deposed. */
   setCaution(caution: Caution | null): void {
+    requireCaution(caution);
     setCaution(this.#enter(), caution);
     this.#settle();
   }
@@ -212,6 +220,7 @@ export class RawNode {
 
   /** Reports that the connection to a peer broke. In-flight messages are probably lost, so the leader probes again. */
   reportUnreachable(id: NodeId): void {
+    requireNodeId(id);
     const progress = this.#enter().leading?.progress.get(id);
     if (progress?.state === "replicate") progress.becomeProbe();
     if (progress?.transfer !== undefined) progress.transfer.waiting = false;
@@ -226,17 +235,37 @@ export class RawNode {
    */
   compact(data: Uint8Array, keepFrom?: number, index: number = this.#core.applied): boolean {
     const core = this.#enter();
+    const { witness, storedSnapshots } = core.options;
+    requireArgument(witness || isBytes(data), "compact takes a Uint8Array", data);
+    requireArgument(
+      !storedSnapshots || parseReference(data) !== undefined,
+      "compact takes an encoded StoredSnapshot",
+      data,
+    );
+    requireArgument(keepFrom === undefined || isWhole(keepFrom), "keepFrom must be an integer", keepFrom);
+    requireArgument(isCount(index), "the index of a snapshot must be an integer", index);
     invariant(index <= core.applied, "a snapshot covers only applied entries");
     return compact(core, data, keepFrom, index);
   }
 
   /** Returns the `keepFrom` that retains at most this many entries and bytes up to `index`. */
   keepFrom(index: number, limits: { readonly entries: number; readonly bytes: number }): number {
+    for (const value of [index, limits?.entries, limits?.bytes]) {
+      requireArgument(
+        isWhole(value) && value >= 0,
+        "keepFrom takes an index and { entries, bytes } as integers",
+        value,
+      );
+    }
     const range = { from: index + 1 - limits.entries, to: index + 1, bytesMax: limits.bytes };
     return firstIndexWithin(this.#enter(), range);
   }
 
-  /** Reports that `Ready.chunkToStore` is written. After the last chunk, pass the snapshot, which must be durable. */
+  /**
+   * Reports that `Ready.chunkToStore` is written. After the last chunk, pass the snapshot, which must be durable.
+   *
+   * @throws {RaftError} `RAFT_STATE_LOST`, after which the node must not be used.
+   */
   chunkStored(snapshot?: StoredSnapshot): void {
     handleChunkStored(this.#enter(), snapshot);
     this.#settle();
@@ -247,8 +276,15 @@ export class RawNode {
     handleChunkFailed(this.#enter());
   }
 
+  /** Reports that a chunk for a follower has been read and is sent now, which starts its timeout. */
+  chunkSent(to: NodeId): void {
+    requireNodeId(to);
+    markSent(this.#enter(), to);
+  }
+
   /** Reports that a chunk for a follower could not be read. Its transfer starts again after the next {@link compact}. */
   chunkUnreadable(to: NodeId): void {
+    requireNodeId(to);
     markUnreadable(this.#enter(), to);
     this.#settle();
   }
@@ -262,6 +298,7 @@ export class RawNode {
 
   /** Reports that every write up to `seq` is durable. */
   appended(seq: number): void {
+    requireArgument(isCount(seq), "appended takes the seq of a Ready", seq);
     const core = this.#enter();
     const before = core.log.pipeline.durableSeq;
     core.log.pipeline.durable(seq);
@@ -274,6 +311,7 @@ export class RawNode {
 
   /** Reports that the state machine has applied everything up to `index`. */
   applied(index: number): void {
+    requireArgument(isCount(index), "applied takes an index", index);
     const core = this.#enter();
     invariant(index <= core.applying, "applied index is within the entries handed out");
     core.applied = Math.max(core.applied, index);
@@ -379,7 +417,7 @@ export class RawNode {
       invariant(term > stored.term || stored.vote === NO_NODE || vote === stored.vote, "a vote lasts for its term");
       const changed = this.#written.term !== term || this.#written.vote !== vote || this.#written.commit !== commit;
       if (changed) this.#written = { term, vote, commit };
-      ready.write = log.take(changed ? this.#written : undefined);
+      ready.write = log.take(changed ? { term, vote, commit } : undefined);
       log.pipeline.issue(log.handedOverLastIndex);
     }
     ready.seq = log.pipeline.issuedSeq;
@@ -422,7 +460,7 @@ export class RawNode {
   #takeLeadership(ready: Mutable<Ready>): void {
     if (!this.#leadershipChanged()) return;
     this.#reportedLeadership = this.#leadership();
-    ready.leadership = this.#reportedLeadership;
+    ready.leadership = this.#leadership();
   }
 
   #takeConfiguration(ready: Mutable<Ready>): void {
@@ -452,6 +490,16 @@ export class RawNode {
       this.#leadsReady() !== reported.ready
     );
   }
+}
+
+/** @throws TypeError unless `id` is a number. */
+export function requireNodeId(id: NodeId): void {
+  requireArgument(Number.isInteger(id), "a node id must be an integer", id);
+}
+
+/** Whether a value is an integer or infinite. */
+function isWhole(value: number): boolean {
+  return typeof value === "number" && Math.floor(value) === value;
 }
 
 function peersOf(core: RaftCore): ReadonlyMap<NodeId, PeerStatus> {

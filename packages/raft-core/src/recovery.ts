@@ -1,4 +1,11 @@
-import { type Configuration, configurationOf, encodeConfiguration, membersOf, sorted } from "./configuration.ts";
+import {
+  addressOf,
+  type Configuration,
+  configurationOf,
+  encodeConfiguration,
+  membersOf,
+  sorted,
+} from "./configuration.ts";
 import { RaftCore } from "./core.ts";
 import { NO_NODE, type NodeId } from "./entry.ts";
 import { invariant } from "./error.ts";
@@ -96,6 +103,8 @@ export function unsafelyRecoverQuorum(options: RecoveryOptions): RecoveryResult 
     configurationIndex: index,
     ...(commit < lastIndex ? { assumedCommitted: { from: commit + 1, to: lastIndex } } : {}),
   };
-  const entries = [{ index, term, kind: "configuration" as const, data: encodeConfiguration(alone) }];
+  const address = addressOf(configuration, id);
+  const data = encodeConfiguration(address === undefined ? alone : { ...alone, addresses: [{ node: id, address }] });
+  const entries = [{ index, term, kind: "configuration" as const, data }];
   return { ok: true, write: { hardState: { term, vote: NO_NODE, commit: index }, entries }, report };
 }

@@ -50,7 +50,7 @@ export function replicate(core: RaftCore, leading: Leading): void {
     const due = progress.appendDue || progress.wouldLearnFrom(core.commit);
     let sent = sendAppend(core, to, progress, due);
     while (sent) sent = sendAppend(core, to, progress, false);
-    sendSnapshotChunk(core, leading, to, progress);
+    sendSnapshotChunk(core, to, progress);
   }
 }
 

@@ -1,5 +1,4 @@
 import type { Snapshot } from "./entry.ts";
-import { invariant } from "./error.ts";
 import type { InstallSnapshotRequest } from "./message.ts";
 import { encodeStoredSnapshot, type StoredSnapshot } from "./stored-snapshot.ts";
 import { withoutData } from "./witness.ts";
@@ -56,9 +55,7 @@ export class SnapshotReceiver {
    */
   advance(message: InstallSnapshotRequest, stored: StoredSnapshot | undefined): Snapshot | undefined {
     this.#offset += message.data.length;
-    if (this.#offset < message.totalBytes) return undefined;
-    invariant(stored?.sizeBytes === message.totalBytes, "the last chunk completes a stored snapshot of the same size");
-    this.#data = encodeStoredSnapshot(stored);
+    if (stored !== undefined) this.#data = encodeStoredSnapshot(stored);
     return this.complete;
   }
 

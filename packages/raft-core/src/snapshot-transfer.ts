@@ -3,10 +3,11 @@ import type { RaftCore } from "./core.ts";
 import { NO_DATA, type NodeId, type Snapshot } from "./entry.ts";
 import { invariant } from "./error.ts";
 import type { Leading } from "./leading.ts";
+import { resolveLostState } from "./lost-state.ts";
 import type { InstallSnapshotRequest, InstallSnapshotResponse } from "./message.ts";
 import type { Progress, Transfer } from "./progress.ts";
 import { SnapshotReceiver } from "./snapshot-receiver.ts";
-import { decodeStoredSnapshot, type SnapshotChunk, type StoredSnapshot } from "./stored-snapshot.ts";
+import { completedBy, decodeStoredSnapshot, type SnapshotChunk, type StoredSnapshot } from "./stored-snapshot.ts";
 import { withoutData } from "./witness.ts";
 
 /*
@@ -42,15 +43,14 @@ export function startSnapshot(core: RaftCore, to: NodeId, progress: Progress): v
 }
 
 /** Leader: sends the next chunk, unless one is in flight. */
-export function sendSnapshotChunk(core: RaftCore, leading: Leading, to: NodeId, progress: Progress): void {
+export function sendSnapshotChunk(core: RaftCore, to: NodeId, progress: Progress): void {
   const { transfer } = progress;
   if (transfer === undefined || transfer.waiting) return;
   const { snapshot, stored, offset } = transfer;
   const totalBytes = sizeOf(transfer);
   const end = Math.min(offset + core.options.snapshotChunkBytes, totalBytes);
   transfer.waiting = true;
-  transfer.waitedTicks = 0;
-  transfer.sentInRound = leading.heartbeatRound;
+  markSent(core, to);
   const message: InstallSnapshotRequest = {
     kind: "installSnapshotRequest",
     from: core.id,
@@ -70,16 +70,25 @@ export function sendSnapshotChunk(core: RaftCore, leading: Leading, to: NodeId, 
 }
 
 /**
- * Leader: called for a heartbeat response. The chunk in flight counts as lost if it has had no response for an election
- * timeout, although the follower has responded to a later heartbeat. A slow link that keeps its messages in order
- * delays that heartbeat too, so it never carries a chunk twice.
+ * Leader: called for a heartbeat response. The chunk in flight counts as lost if it still has no response an election
+ * timeout after the follower responded to a later heartbeat. A slow link that keeps its messages in order delays that
+ * heartbeat too, so the follower has the whole timeout to write the chunk, however long it took to arrive.
  */
 export function retransmitLostChunk(core: RaftCore, progress: Progress, round: number): void {
   const { transfer } = progress;
   if (transfer === undefined || round <= transfer.sentInRound) return;
-  if (transfer.waitedTicks < core.options.electionTimeoutTicks) return;
+  transfer.overdueTicks ??= 0;
+  if (transfer.overdueTicks < core.options.electionTimeoutTicks) return;
   if (transfer.isUnreadable && transfer.snapshot.index !== core.log.snapshot?.index) progress.becomeProbe();
   else transfer.waiting = false;
+}
+
+/** Leader: starts the timeout of a chunk. It starts again for a stored chunk, which heartbeats overtake during its read. */
+export function markSent({ leading }: RaftCore, to: NodeId): void {
+  const transfer = leading?.progress.get(to)?.transfer;
+  if (leading === undefined || transfer === undefined) return;
+  transfer.overdueTicks = undefined;
+  transfer.sentInRound = leading.heartbeatRound;
 }
 
 /** Leader: notes that a transfer cannot continue until there is a newer snapshot. */
@@ -138,9 +147,11 @@ export function handleInstallSnapshotRequest(core: RaftCore, message: InstallSna
   } else respond(core, message, receiver.offset, undefined);
 }
 
-/** Follower: continues after the store has written a chunk. `stored` is the snapshot that the last chunk completed. */
-export function handleChunkStored(core: RaftCore, stored: StoredSnapshot | undefined): void {
-  const { receiver, message } = takeChunkToStore(core);
+/** Follower: continues after the store has written a chunk. The last chunk has the snapshot as its `result`. */
+export function handleChunkStored(core: RaftCore, result: StoredSnapshot | undefined): void {
+  const { receiver, message, chunk } = handedOutChunk(core);
+  const stored = completedBy(chunk, result);
+  core.chunkToStore = undefined;
   // While the chunk was written, the leader may have changed, or delayed appends may have brought the log up to date.
   if (core.receiver !== receiver || acknowledgeIfCovered(core, message)) return;
   const complete = receiver.advance(message, stored);
@@ -149,13 +160,13 @@ export function handleChunkStored(core: RaftCore, stored: StoredSnapshot | undef
 
 /** Follower: discards the partial snapshot. The response to the leader's retransmission restarts the transfer. */
 export function handleChunkFailed(core: RaftCore): void {
-  if (core.receiver === takeChunkToStore(core).receiver) core.receiver = undefined;
+  if (core.receiver === handedOutChunk(core).receiver) core.receiver = undefined;
+  core.chunkToStore = undefined;
 }
 
-function takeChunkToStore(core: RaftCore): ChunkToStore {
+function handedOutChunk(core: RaftCore): ChunkToStore {
   const { chunkToStore } = core;
   invariant(chunkToStore?.isHandedOut === true, "only a chunk that was handed out is reported as stored");
-  core.chunkToStore = undefined;
   return chunkToStore;
 }
 
@@ -206,6 +217,7 @@ function respond(
 
 function acknowledge(core: RaftCore, message: InstallSnapshotRequest, matchIndex: number): void {
   core.receiver = undefined;
+  if (core.lostIndex > 0) resolveLostState(core, message.snapshotIndex);
   core.sendAfterDurable(matchIndex, {
     kind: "appendResponse",
     from: core.id,

@@ -1,14 +1,19 @@
-import { type Applier, isThenable, type LoopHost } from "./applier.ts";
+import type { Applier, LoopHost } from "./applier.ts";
+import { describe, isBytes, isThenable, requireArgument } from "./arguments.ts";
+import { callEach } from "./callbacks.ts";
 import type { Snapshot } from "./entry.ts";
 import { RaftError } from "./error.ts";
-import type { MessageLoopOptions } from "./message-loop-options.ts";
-import { copyOf, isBytes } from "./owned-bytes.ts";
+import { type MessageLoopOptions, type SnapshotPolicy, snapshotPolicyOf } from "./message-loop-options.ts";
+import { copyOf } from "./owned-bytes.ts";
 import type { SnapshotStore, StateMachine } from "./ports.ts";
 import type { RawNode, Ready } from "./raw-node.ts";
 import type { ChunkToSend } from "./snapshot-transfer.ts";
+import { StoreContents } from "./store-contents.ts";
 import {
+  completedBy,
   decodeStoredSnapshot,
   encodeStoredSnapshot,
+  parseReference,
   type SnapshotChunk,
   type StoredSnapshot,
 } from "./stored-snapshot.ts";
@@ -43,47 +48,46 @@ export class Snapshots {
   #requests: SnapshotCallback[] = [];
   /** The requests that the snapshot in progress serves. */
   #served: SnapshotCallback[] = [];
-  /** The snapshots in the store, by name. */
-  readonly #stored = new Map<string, StoredSnapshot>();
-  #durableName: string | undefined;
+  /** The chunks that are being read. A slow read outlasts the timeout after which the node asks for it again. */
+  readonly #reading = new Set<string>();
+  readonly #contents: StoreContents;
+  readonly #policy: SnapshotPolicy;
 
   constructor(host: SnapshotsOptions) {
     this.#host = host;
+    this.#policy = snapshotPolicyOf(host.options);
     this.#store = host.options.snapshotStore;
-    const snapshot = host.options.log.snapshot();
-    if (snapshot === undefined || this.#store === undefined) return;
-    const stored = decodeStoredSnapshot(snapshot);
-    this.#stored.set(stored.name, stored);
-    this.#durableName = stored.name;
+    const snapshot = this.#store && host.options.log.snapshot();
+    this.#contents = new StoreContents(snapshot && decodeStoredSnapshot(snapshot));
   }
 
-  request(callback: SnapshotCallback = () => {}): void {
-    if (this.#store !== undefined || this.#host.stateMachine.snapshot !== undefined) this.#requests.push(callback);
+  request(callback: SnapshotCallback): void {
+    if (this.#store !== undefined || this.#host.stateMachine.snapshot) this.#requests.push(callback);
     else callback(new RaftError("RAFT_SNAPSHOT_FAILED", "the state machine does not implement snapshot"));
   }
 
   /** Fails the pending requests. */
   stop(): void {
     const error = new RaftError("RAFT_SNAPSHOT_FAILED", "the message loop is not running");
-    for (const callback of [...this.#served.splice(0), ...this.#requests.splice(0)]) callback(error);
+    notify([...this.#served.splice(0), ...this.#requests.splice(0)], error);
   }
 
   takeIfDue(): void {
-    const { applier, stateMachine, options, isRunning } = this.#host;
+    const { applier, stateMachine, isRunning } = this.#host;
     if (!isRunning() || applier.isBusy || this.#state === "taking") return;
-    if (this.#store === undefined && stateMachine.snapshot === undefined) return;
+    if (this.#store === undefined && !stateMachine.snapshot) return;
     const restoredIndex = applier.restored?.index ?? 0;
     if (applier.applied <= Math.max(this.#takenIndex, restoredIndex)) {
-      for (const callback of this.#requests.splice(0)) callback(null);
+      notify(this.#requests.splice(0), null);
       return;
     }
     const sinceAttempt = applier.applied - Math.max(this.#attemptIndex, restoredIndex);
     const isRequested = this.#requests.length > 0 || this.#isReplacementDue;
-    const isDue = sinceAttempt >= (options.snapshotIntervalEntries ?? 10_000) && applier.applied > this.#rejectedIndex;
+    const isDue = sinceAttempt >= this.#policy.intervalEntries && applier.applied > this.#rejectedIndex;
     if (!isRequested && !isDue) return;
-    const prepares = stateMachine.prepareSnapshot !== undefined;
+    const prepares = Boolean(stateMachine.prepareSnapshot);
     if (prepares && this.#state === "none") this.#prepare();
-    if (!prepares || this.#state === "prepared") this.#take(applier.applied);
+    if (isRunning() && (!prepares || this.#state === "prepared")) this.#take(applier.applied);
   }
 
   /** Reads and writes the chunks of a Ready. */
@@ -92,25 +96,29 @@ export class Snapshots {
     if (chunkToStore !== undefined) this.#receive(chunkToStore);
   }
 
-  /** Called when a write with a compaction is durable. */
-  onDurable(snapshot: Snapshot): void {
-    if (this.#store !== undefined) this.#durableName = decodeStoredSnapshot(snapshot).name;
+  /** Called before the log is given a write with a compaction. */
+  onWritten(snapshot: Snapshot): void {
+    if (this.#store !== undefined) this.#contents.onWritten(decodeStoredSnapshot(snapshot));
   }
 
-  /** Removes the stored snapshots that are neither current, nor being sent or restored. */
+  /** Called when the oldest such write is durable. */
+  onDurable(): void {
+    if (this.#store !== undefined) this.#contents.onDurable();
+  }
+
+  /** Removes the stored snapshots that are neither in the log, nor being sent or restored. */
   removeUnused(): void {
     const { node, applier } = this.#host;
-    if (this.#stored.size < 2) return;
-    const used = node.storedSnapshots().map(({ name }) => name);
-    // Until the log's reference to the current snapshot is durable, a restart may find any earlier one.
-    if (used[0] !== this.#durableName) return;
+    if (!this.#contents.hasOthers) return;
+    const used = node.storedSnapshots();
     if (applier.restored !== undefined && applier.applied < applier.restored.index) {
-      used.push(decodeStoredSnapshot(applier.restored).name);
+      used.push(decodeStoredSnapshot(applier.restored));
     }
-    for (const [name, stored] of this.#stored) {
-      if (used.includes(name)) continue;
-      this.#stored.delete(name);
-      const onError = (error: unknown) => this.#report("cannot remove an old snapshot", error);
+    for (const stored of this.#contents.takeUnused(used)) {
+      const onError = (error: unknown): void => {
+        this.#contents.onRemovalFailed(stored);
+        this.#report("cannot remove an old snapshot", error);
+      };
       this.#attempt(() => this.#store!.remove(stored), { onResult: () => {}, onError });
     }
   }
@@ -119,16 +127,25 @@ export class Snapshots {
     const { stateMachine, applier, resume } = this.#host;
     this.#state = "preparing";
     let isCalling = true;
+    let isFinished = false;
     const done = (): void => {
-      if (this.#state !== "preparing") return;
+      if (isFinished) return;
+      isFinished = true;
       this.#state = "prepared";
       if (!isCalling && this.#requests.length > 0) resume(() => this.takeIfDue());
     };
     const onError = (error: unknown): void => {
+      if (isFinished) return this.#report("cannot prepare a snapshot", error);
+      isFinished = true;
       this.#served.push(...this.#requests.splice(0));
       this.#fail(applier.applied, error);
     };
-    this.#attempt(() => stateMachine.prepareSnapshot!(done), { onResult: () => {}, onError });
+    const start = (): unknown => {
+      const result: unknown = stateMachine.prepareSnapshot!(done);
+      // An async method that takes no callback has finished when its promise resolves.
+      return isThenable(result) && stateMachine.prepareSnapshot!.length === 0 ? result.then(done) : result;
+    };
+    this.#attempt(start, { onResult: () => {}, onError });
     isCalling = false;
   }
 
@@ -148,8 +165,9 @@ export class Snapshots {
       return result;
     };
     this.#attempt(start, {
-      onResult: (result) => {
-        this.#record(index, result);
+      check: (result) => this.#dataOf(result),
+      onResult: (data) => {
+        this.#record(index, data);
         finish();
       },
       onError: (error) => {
@@ -159,19 +177,10 @@ export class Snapshots {
     });
   }
 
-  #record(index: number, result: unknown): void {
-    const { node, options } = this.#host;
-    let data: Uint8Array;
-    try {
-      data = this.#dataOf(result);
-    } catch (error) {
-      return this.#fail(index, error);
-    }
-    const keep = {
-      entries: options.snapshotKeepEntries ?? 1000,
-      bytes: options.snapshotKeepBytes ?? Number.POSITIVE_INFINITY,
-    };
-    const isRecorded = node.compact(data, node.keepFrom(index, keep), index);
+  #record(index: number, data: Uint8Array): void {
+    const { node } = this.#host;
+    if (this.#store !== undefined) this.#contents.add(parseReference(data)!);
+    const isRecorded = node.compact(data, node.keepFrom(index, this.#policy.keep), index);
     const isCovered = isRecorded || node.status().snapshotIndex >= index;
     this.#state = "none";
     if (isCovered) {
@@ -179,35 +188,41 @@ export class Snapshots {
       this.error = undefined;
     } else this.#rejectedIndex = index;
     const error = isCovered ? null : new RaftError("RAFT_SNAPSHOT_FAILED", "the node is still catching up; try again");
-    for (const callback of this.#served.splice(0)) callback(error);
+    notify(this.#served.splice(0), error);
   }
 
   #dataOf(result: unknown): Uint8Array {
-    if (this.#store === undefined) {
-      if (isBytes(result)) return copyOf(result);
-      throw new TypeError(`snapshot must return a Uint8Array, not ${Object.prototype.toString.call(result)}`);
-    }
-    const stored = result as StoredSnapshot;
-    const data = encodeStoredSnapshot(stored);
-    this.#stored.set(stored.name, stored);
-    return data;
+    if (this.#store !== undefined) return encodeStoredSnapshot(result as StoredSnapshot);
+    requireArgument(isBytes(result), "snapshot must return a Uint8Array", result);
+    return copyOf(result as Uint8Array);
   }
 
   #fail(index: number, cause: unknown): void {
     this.#state = "none";
     this.#attemptIndex = index;
-    const error = this.#report(`cannot take a snapshot at entry ${index}`, cause);
-    for (const callback of this.#served.splice(0)) callback(error);
+    this.#report(`cannot take a snapshot at entry ${index}`, cause, this.#served.splice(0));
   }
 
   #send({ message, snapshot, sizeBytes }: ChunkToSend): void {
     const { node, options } = this.#host;
+    const key = [message.to, message.term, message.offset, snapshot.name].join();
+    if (this.#reading.has(key)) return;
+    this.#reading.add(key);
     const isCurrent = () => node.storedSnapshots()[0]?.name === snapshot.name;
     this.#attempt(() => this.#store!.read(snapshot, message.offset, sizeBytes), {
-      onResult: (data) => options.network.send({ ...message, data: data as Uint8Array }),
+      check: (data) => {
+        if (isBytes(data) && data.length === sizeBytes) return copyOf(data);
+        throw new TypeError(`read must return ${sizeBytes} bytes, not ${isBytes(data) ? data.length : describe(data)}`);
+      },
+      onResult: (data) => {
+        this.#reading.delete(key);
+        node.chunkSent(message.to);
+        options.network.send({ ...message, data });
+      },
       onError: (error) => {
+        this.#reading.delete(key);
         // The transfer has ended, and its snapshot was removed during the read.
-        if (!this.#stored.has(snapshot.name)) return;
+        if (!this.#contents.has(snapshot)) return;
         node.chunkUnreadable(message.to);
         this.#isReplacementDue ||= isCurrent() && this.#state !== "taking";
         this.#report(`cannot read the snapshot at entry ${message.snapshotIndex}; taking a new one`, error);
@@ -219,10 +234,10 @@ export class Snapshots {
   #receive(chunk: SnapshotChunk): void {
     const { node } = this.#host;
     this.#attempt(() => this.#store!.receive(chunk), {
-      onResult: (result) => {
-        const stored = result as StoredSnapshot | undefined;
+      check: (result) => completedBy(chunk, result),
+      onResult: (stored) => {
         if (stored !== undefined) {
-          this.#stored.set(stored.name, stored);
+          this.#contents.add(stored);
           this.error = undefined;
         }
         node.chunkStored(stored);
@@ -235,26 +250,46 @@ export class Snapshots {
   }
 
   /** Calls the application, and passes its result or error on, immediately or when its promise settles. */
-  #attempt(call: () => unknown, next: { onResult(result: unknown): void; onError(error: unknown): void }): void {
-    const { resume } = this.#host;
+  #attempt<Result>(call: () => unknown, { check, onResult, onError }: Continuation<Result>): void {
+    const { isRunning, resume } = this.#host;
+    const accept = (value: unknown): void => {
+      let checked: Result | undefined;
+      try {
+        checked = check?.(value);
+      } catch (error) {
+        return onError(error);
+      }
+      if (isRunning()) onResult(checked as Result);
+    };
+    if (!isRunning()) return;
     let result: unknown;
     try {
       result = call();
     } catch (error) {
-      return next.onError(error);
+      return onError(error);
     }
-    if (!isThenable(result)) return next.onResult(result);
+    if (!isThenable(result)) return accept(result);
     result.then(
-      (value) => resume(() => next.onResult(value)),
-      (error) => resume(() => next.onError(error)),
+      (value) => resume(() => accept(value)),
+      (error) => resume(() => onError(error)),
     );
   }
 
-  #report(what: string, cause: unknown): RaftError {
-    const reason = (cause as Error | undefined)?.message ?? String(cause);
+  #report(what: string, cause: unknown, requests: readonly SnapshotCallback[] = []): void {
+    const reason = (cause as Error | undefined)?.message ?? describe(cause);
     const error = new RaftError("RAFT_SNAPSHOT_FAILED", `${what}: ${reason}`, cause);
     this.error = error;
-    this.#host.options.onSnapshotError?.(error);
-    return error;
+    notify([() => this.#host.options.onSnapshotError?.(error), ...requests], error);
   }
+}
+
+interface Continuation<Result> {
+  /** Validates and copies the application's result. If it throws, the call has failed. */
+  readonly check?: (result: unknown) => Result;
+  readonly onResult: (result: Result) => void;
+  readonly onError: (error: unknown) => void;
+}
+
+function notify(callbacks: readonly SnapshotCallback[], error: RaftError | null): void {
+  callEach(callbacks, (callback) => callback(error));
 }

@@ -26,6 +26,10 @@ import { traceMessage } from "./tracer.ts";
 type FromLeader = AppendRequest | HeartbeatRequest | InstallSnapshotRequest;
 
 export function stepMessage(core: RaftCore, message: Message): void {
+  if (typeof message !== "object" || message === null) {
+    core.refused.malformed++;
+    return;
+  }
   if (!isAddressedTo(message, core.id)) {
     core.refused.misrouted++;
     return;

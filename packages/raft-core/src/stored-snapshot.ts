@@ -1,3 +1,4 @@
+import { isCount } from "./arguments.ts";
 import type { Snapshot } from "./entry.ts";
 import { RaftError } from "./error.ts";
 
@@ -27,7 +28,7 @@ const REFERENCE_BYTES_MAX = 279;
  */
 export function encodeStoredSnapshot(stored: StoredSnapshot): Uint8Array {
   const text = `stored ${stored?.sizeBytes} ${stored?.name}`;
-  if (typeof stored?.name !== "string" || !REFERENCE.test(text)) {
+  if (typeof stored?.name !== "string" || !isCount(stored.sizeBytes) || !REFERENCE.test(text)) {
     throw new TypeError("a stored snapshot needs a name of 1 to 255 printable ASCII characters and a sizeBytes");
   }
   return Uint8Array.from(text, (character) => character.charCodeAt(0));
@@ -39,7 +40,25 @@ export function encodeStoredSnapshot(stored: StoredSnapshot): Uint8Array {
  * @throws {RaftError} `RAFT_LOG_INVALID` if the snapshot holds its own bytes instead.
  */
 export function decodeStoredSnapshot({ index, data }: Snapshot): StoredSnapshot {
-  const match = data.length <= REFERENCE_BYTES_MAX ? REFERENCE.exec(String.fromCharCode(...data)) : null;
-  if (match !== null) return { name: match[2]!, sizeBytes: Number(match[1]) };
+  const stored = parseReference(data);
+  if (stored !== undefined) return stored;
   throw new RaftError("RAFT_LOG_INVALID", `the snapshot at ${index} is in the log itself, not in a snapshot store`);
+}
+
+/** Returns the reference that the bytes encode, if any. */
+export function parseReference(data: Uint8Array): StoredSnapshot | undefined {
+  const match = data.length <= REFERENCE_BYTES_MAX ? REFERENCE.exec(String.fromCharCode(...data)) : null;
+  return match === null ? undefined : { name: match[2]!, sizeBytes: Number(match[1]) };
+}
+
+/**
+ * Returns a copy of the reference that a store has returned for the last chunk, and undefined for any other chunk.
+ *
+ * @throws TypeError if the reference is invalid or has another size than the leader's snapshot.
+ */
+export function completedBy(chunk: SnapshotChunk, result: unknown): StoredSnapshot | undefined {
+  if (chunk.offset + chunk.data.length < chunk.totalBytes) return undefined;
+  const stored = parseReference(encodeStoredSnapshot(result as StoredSnapshot))!;
+  if (stored.sizeBytes === chunk.totalBytes) return stored;
+  throw new TypeError(`the stored snapshot has ${stored.sizeBytes} bytes, but the leader's has ${chunk.totalBytes}`);
 }

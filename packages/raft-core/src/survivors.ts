@@ -1,3 +1,4 @@
+import { isCount, requireArgument } from "./arguments.ts";
 import type { NodeId } from "./entry.ts";
 import { checkLog } from "./log-check.ts";
 import type { LogReader } from "./ports.ts";
@@ -32,6 +33,8 @@ export interface RankedSurvivor {
  */
 export function inspectSurvivor(options: { id: NodeId; witness?: boolean; log: LogReader }): Survivor {
   const { id, witness = false, log } = options;
+  requireArgument(isCount(id) && id > 0, "id must be a positive integer", id);
+  requireArgument(typeof witness === "boolean", "witness must be a boolean", witness);
   checkLog(log);
   const firstIndex = log.firstIndex();
   const lastIndex = log.lastIndex();

@@ -1,3 +1,4 @@
+import { callEach } from "./callbacks.ts";
 import type { ReadIndexRefusal } from "./read-index.ts";
 
 /** The outcome of a read. On success, the local state machine has applied at least `readIndex`. */
@@ -42,15 +43,17 @@ export class WaitingReads {
   /** The state machine has everything up to `index`. */
   applied(index: number): void {
     const confirmed = this.#confirmed;
+    if (confirmed.length === 0) return;
     this.#confirmed = confirmed.filter((read) => read.readIndex > index);
-    for (const { readIndex, callback } of confirmed) if (readIndex <= index) callback({ ok: true, readIndex });
+    const readable = confirmed.filter((read) => read.readIndex <= index);
+    callEach(readable, ({ readIndex, callback }) => callback({ ok: true, readIndex }));
   }
 
   rejectAll(reason: ReadIndexRefusal): void {
     const callbacks = [...this.#unconfirmed.values(), ...this.#confirmed.map((read) => read.callback)];
     this.#unconfirmed.clear();
     this.#confirmed = [];
-    for (const callback of callbacks) callback({ ok: false, reason });
+    callEach(callbacks, (callback) => callback({ ok: false, reason }));
   }
 
   #take(readId: number): ReadCallback | undefined {

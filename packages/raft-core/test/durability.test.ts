@@ -136,6 +136,11 @@ describe("nothing is promised before it is durable (Raft paper, figure 2)", () =
   });
 });
 
+/** An empty log that reports any term, even one that `MemoryLog` would not accept. */
+function logInTerm(term: number): MemoryLog {
+  return Object.assign(new MemoryLog(), { hardState: () => ({ term, vote: 0, commit: 0 }) });
+}
+
 describe("restart", () => {
   test("a node resumes from the state on its disk", () => {
     const lab = three();
@@ -153,8 +158,8 @@ describe("restart", () => {
     { name: "commit beyond the log", log: () => logWithTerms([1], { term: 1, commit: 2 }) },
     { name: "an entry of a later term than the node's", log: () => logWithTerms([1, 2], { term: 1 }) },
     { name: "decreasing terms", log: () => logWithTerms([2, 1], { term: 2 }) },
-    { name: "a negative term", log: () => logWithTerms([], { term: -1 }) },
-    { name: "a non-integer term", log: () => logWithTerms([], { term: 1.5 }) },
+    { name: "a negative term", log: () => logInTerm(-1) },
+    { name: "a non-integer term", log: () => logInTerm(1.5) },
     {
       name: "a configuration that cannot be decoded",
       log: () => {

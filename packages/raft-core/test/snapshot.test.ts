@@ -98,7 +98,7 @@ describe("snapshots for followers (thesis, section 5.3)", () => {
     expect(lab.applied(3)).toEqual(["a", "b", "c", "d"]);
     lab.restart(3);
     expect(lab.status(3)).toMatchObject({ lastIndex: 1, snapshotIndex: 0 });
-    lab.run(1, ELECTION_TIMEOUT_TICKS);
+    lab.run(1, 1 + ELECTION_TIMEOUT_TICKS);
     expect(lab.status(1).peers.get(3)).toMatchObject({ state: "replicate", match: 5 });
     lab.restart(3);
     expect(lab.applied(3)).toEqual(["a", "b", "c", "d"]);
@@ -110,7 +110,7 @@ describe("snapshots for followers (thesis, section 5.3)", () => {
     while (lab.intercept("installSnapshotResponse").length === 0) lab.deliver(lab.inFlight.shift()!);
     // The response to the first chunk is lost.
     lab.settle();
-    lab.run(1, ELECTION_TIMEOUT_TICKS - 1);
+    lab.run(1, ELECTION_TIMEOUT_TICKS);
     expect(lab.status(1).peers.get(3)?.state).toBe("snapshot");
     lab.run(1, 1);
     expect(lab.applied(3)).toEqual(["a", "b", "c", "d"]);

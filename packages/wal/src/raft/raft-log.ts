@@ -11,21 +11,25 @@
  */
 
 import type { Entry, HardState, LogMirror, LogReader, LogWrite, RaftLog, Snapshot } from "@chronik/raft-core";
+import { concatenate } from "../bytes.ts";
 import { type DirectoryOption, directoryOf } from "../directory-option.ts";
 import { assert, WalError } from "../errors.ts";
 import { Journal } from "../journal/journal.ts";
+import { FRAME_HEADER_BYTES, GROUP_HEADER_BYTES, SECTOR_BYTES } from "../journal/layout.ts";
 import type { JournalOptions } from "../journal/options.ts";
 import type { Defer, Disk, Timers } from "../ports.ts";
 import type { Corruption } from "../scrub/scan.ts";
 import type { Task } from "../tasks/index.ts";
 import { type Checkpoint, encodeCheckpoint, encodeWrite, FRAME } from "./log-codec.ts";
 import { LogRecovery } from "./log-recovery.ts";
+import { checkOpenOptions, claimMirror } from "./open-options.ts";
 import { RaftLogError } from "./raft-log-error.ts";
 
 const MIB = 1024 * 1024;
 
 /** Small files, since a checkpoint frees space every few thousand entries. */
-const JOURNAL_OPTIONS: Partial<JournalOptions> = { fileBytes: 16 * MIB, readyFilesMax: 1 };
+const FILE_BYTES = 16 * MIB;
+const JOURNAL_OPTIONS: Partial<JournalOptions> = { fileBytes: FILE_BYTES, readyFilesMax: 1 };
 
 /** Maximum payload of one frame. */
 const FRAME_BYTES_MAX = 4 * MIB;
@@ -52,7 +56,7 @@ export interface OpenRaftLogOptions extends DirectoryOption {
   /** Called with the new durable end after each write. */
   readonly onDurable?: (end: RaftLogEnd) => void;
   readonly journal?: Partial<JournalOptions>;
-  /** Maximum payload of one frame. Must fit a journal file. Default 4 MiB. */
+  /** Maximum payload of one frame. Default 4 MiB, or what fits a journal file. */
   readonly frameBytesMax?: number;
 }
 
@@ -69,8 +73,10 @@ export class DurableRaftLog implements RaftLog {
    *
    * @throws CorruptionError if durable data cannot be read. Nothing is changed.
    * @throws RaftLogError if the data is readable but invalid.
+   * @throws TypeError if an option is invalid. Nothing is changed.
    */
   static open(options: OpenRaftLogOptions): DurableRaftLog {
+    checkOpenOptions(options);
     return new DurableRaftLog(options);
   }
 
@@ -79,13 +85,21 @@ export class DurableRaftLog implements RaftLog {
     const directory = directoryOf(options);
     this.#onDurable = onDurable;
     const recovery = new LogRecovery(mirror);
-    this.#frameBytesMax = options.frameBytesMax ?? FRAME_BYTES_MAX;
+    // A frame that did not fit would fail its write, and the later writes would follow a gap.
+    const fittingBytes = (journal?.fileBytes ?? FILE_BYTES) - FRAME_HEADER_BYTES - GROUP_HEADER_BYTES - SECTOR_BYTES;
+    this.#frameBytesMax = Math.min(options.frameBytesMax ?? FRAME_BYTES_MAX, fittingBytes);
     this.#defer = defer;
     this.#journal = Journal.open(
       { disk, directory, defer, timers, onFailure, options: { ...JOURNAL_OPTIONS, ...journal } },
       (frame) => recovery.take(frame),
     );
-    this.#mirror = recovery.finish();
+    try {
+      this.#mirror = recovery.finish();
+    } catch (error) {
+      this.#journal.abandon();
+      throw error;
+    }
+    claimMirror(mirror);
   }
 
   hardState(): HardState {
@@ -112,7 +126,9 @@ export class DurableRaftLog implements RaftLog {
     return this.#mirror.entries(range);
   }
 
+  /** As {@link RaftLog.append}. An invalid write throws, and changes nothing. */
   append(write: LogWrite, done: (error: Error | null) => void): void {
+    if (typeof done !== "function") throw new TypeError("append takes a callback, and returns no promise");
     const stored = this.#mirror.hardState();
     const { term, vote } = write.hardState ?? stored;
     assert(term >= stored.term, "the stored Raft term never decreases");
@@ -120,8 +136,11 @@ export class DurableRaftLog implements RaftLog {
     this.#mirror.write(write);
     const end = this.#end();
     const written = (error: Error | null) => {
-      if (error === null) this.#onDurable?.(end);
-      done(error);
+      try {
+        if (error === null) this.#onDurable?.(end);
+      } finally {
+        done(error);
+      }
     };
     if (write.compaction === undefined) this.#write(FRAME.write, encodeWrite(write), written);
     else this.#checkpoint(written);
@@ -154,6 +173,7 @@ export class DurableRaftLog implements RaftLog {
 
   /** Makes all appends durable, then closes the files. */
   close(done: (error: Error | null) => void): void {
+    if (typeof done !== "function") throw new TypeError("close takes a callback, and returns no promise");
     this.#closing = true;
     this.#journal.close(done);
   }
@@ -191,8 +211,9 @@ export class DurableRaftLog implements RaftLog {
       for (const [number, piece] of pieces.entries()) {
         const last = number === pieces.length - 1;
         // Essential: Raft state must be persisted even under overload or on a full disk.
+        // Copied: if the caller changed its bytes after the checksum was computed, the frame would be corrupt.
         this.#journal.append(
-          { stream: number, kind: last ? kind : FRAME.piece, buffers: piece, essential: true },
+          { stream: number, kind: last ? kind : FRAME.piece, buffers: [concatenate(piece)], essential: true },
           last ? done : () => undefined,
         );
       }
