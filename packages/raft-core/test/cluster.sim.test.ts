@@ -7,9 +7,10 @@ import { runWalk } from "./simulation/walk.ts";
 
 /*
  * Runs whole groups through random faults: crashes that lose unsynced writes; lost, delayed, duplicated and reordered
- * messages; one-way and ring partitions; suspended processes; slow disks; membership changes; transfers; snapshots.
- * Every invariant is checked after every step of every server, and the group must work again after the faults end. The
- * test name contains the seed; replay it with `npm run verify raft:fuzz -- --seed <seed> --ms 1500`.
+ * messages; one-way and ring partitions; suspended processes; slow disks; membership changes; transfers; snapshots
+ * that are slow, streamed or fail; asynchronous state machines. Every invariant is checked after every step of every
+ * server, and the group must work again after the faults end. The test name contains the seed; replay it with
+ * `npm run verify raft:fuzz -- --seed <seed> --ms 1500`.
  */
 
 const SEEDS = seeds(24);

@@ -6,6 +6,7 @@ import { MEMBERSHIP_BUGS } from "./injected-bugs/membership.ts";
 import { READ_BUGS } from "./injected-bugs/reads.ts";
 import { RECOVERY_BUGS } from "./injected-bugs/recovery.ts";
 import { REPLICATION_BUGS } from "./injected-bugs/replication.ts";
+import { SNAPSHOT_BUGS } from "./injected-bugs/snapshots.ts";
 import { WITNESS_BUGS } from "./injected-bugs/witnesses.ts";
 
 /**
@@ -16,6 +17,7 @@ export const INJECTED_BUGS: readonly (InjectedBug & MayHang)[] = [
   ...ELECTION_BUGS,
   ...DURABILITY_BUGS,
   ...REPLICATION_BUGS,
+  ...SNAPSHOT_BUGS,
   ...MEMBERSHIP_BUGS,
   ...READ_BUGS,
   ...WITNESS_BUGS,

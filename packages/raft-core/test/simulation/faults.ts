@@ -1,7 +1,8 @@
-import type { Configuration, MemberChange, MembershipResult, NodeId, Transition } from "../../src/index.ts";
+import type { Configuration, MemberChange, MembershipResult, NodeId, Status, Transition } from "../../src/index.ts";
 import { drawConditions, linkOf } from "./conditions.ts";
 import type { Mark } from "./marks.ts";
 import type { RunConfig } from "./run-config.ts";
+import { Violation } from "./violation.ts";
 import { drawChange } from "./witnesses.ts";
 import { TICK_MS, type World } from "./world.ts";
 
@@ -16,7 +17,7 @@ const EMPTY_CONFIGURATION: Configuration = {
 };
 
 /** How many kinds of faults {@link Faults.kinds} has. */
-export const FAULT_COUNT = 20;
+export const FAULT_COUNT = 22;
 
 /** Fault injection, one method per kind of fault. All randomness comes from the world's generator. */
 export class Faults {
@@ -65,7 +66,9 @@ export class Faults {
   }
 
   changeConditions(): void {
-    this.#world.network.conditions = drawConditions(this.#world.random, this.#config);
+    const world = this.#world;
+    world.network.conditions = drawConditions(world.random, this.#config);
+    world.snapshotFailureProbability = world.random.pick([0, 0.1, 0.3]);
   }
 
   #allKinds(): readonly (() => void)[] {
@@ -94,6 +97,8 @@ export class Faults {
       () => this.#strand(leaderOrAnyone(), anyone()),
       () => this.#forgetByRestart(leaderOrAnyone()),
       () => this.#readAcrossRestart(anyone()),
+      () => this.#throttleLinks(),
+      () => this.#leaveBehind(anyone()),
     ];
   }
 
@@ -106,6 +111,7 @@ export class Faults {
     blocked.clear();
     narrow.clear();
     slow.clear();
+    network.throttled.clear();
     for (const host of hosts.values()) {
       host.diskMsMax = undefined;
       host.tickLateMs = 0;
@@ -304,14 +310,21 @@ export class Faults {
     if (random.chance(0.4)) this.#partition();
     const changes = random.chance(0.3) ? this.#membersInReach(at) : this.#anyChanges(at);
     const transition = random.pick<Transition>(["auto", "auto", "jointAuto", "jointExplicit", "jointExplicit"]);
+    const force = random.chance(0.7);
     this.#world.act(at, (loop) => {
-      if (loop.leaveJoint().ok) this.#mark("left joint explicitly");
-      else this.#markChange(changes, loop.changeMembership(changes, transition, { force: true }));
+      if (loop.leaveJoint().ok) return this.#mark("left joint explicitly");
+      const before = loop.status();
+      const result = loop.changeMembership(changes, transition, { force });
+      this.#markChange(changes, result);
+      if (!result.ok || hasActiveMajorities(before, loop.status().configuration)) return;
+      if (!force) throw new Violation(`node ${at} accepted a change without a majority that responds`);
+      this.#mark("forced change");
     });
   }
 
   #markChange(changes: readonly MemberChange[], result: MembershipResult): void {
     if (!result.ok) {
+      if (result.reason === "noQuorum") this.#mark("change without a quorum rejected");
       if (result.reason === "witness") this.#mark("witness switch rejected");
       return;
     }
@@ -367,6 +380,27 @@ export class Faults {
     this.#mark("large messages dropped");
   }
 
+  #throttleLinks(): void {
+    const { random, network } = this.#world;
+    for (const from of this.#nodes) {
+      for (const to of this.#nodes)
+        if (random.chance(0.6)) network.throttled.set(linkOf(from, to), random.pick([5, 30, 120]));
+    }
+    this.#mark("limited bandwidth");
+  }
+
+  /** Isolates a node while the others take snapshots, and lets them take more while it is sent one. */
+  #leaveBehind(id: NodeId): void {
+    const world = this.#world;
+    const awayMs = world.random.between(100, 300);
+    this.#isolate(id, awayMs);
+    for (let ms = awayMs - 10; ms < awayMs + 200; ms += world.random.between(10, 100)) {
+      const take = () => world.act(world.leader()?.id ?? id, (loop) => loop.takeSnapshot());
+      world.schedule(ms, () => this.active && take());
+    }
+    this.#mark("snapshot on request");
+  }
+
   #stallClock(id: NodeId): void {
     const { random } = this.#world;
     this.#world.host(id).tickLateMs = random.pick([TICK_MS / 2, TICK_MS * 3, TICK_MS * 20]);
@@ -385,4 +419,10 @@ export class Faults {
       }
     });
   }
+}
+
+/** Whether the leader and the peers that it had recently heard from are a majority of each half. */
+function hasActiveMajorities(leader: Status, { voters, votersOutgoing }: Configuration): boolean {
+  const isActive = (id: NodeId) => id === leader.id || leader.peers.get(id)?.recentActive === true;
+  return [voters, votersOutgoing].every((half) => half.length === 0 || half.filter(isActive).length * 2 > half.length);
 }

@@ -10,13 +10,17 @@ import {
   type Status,
 } from "../../src/index.ts";
 import { Registers } from "./registers.ts";
+import type { SimApplication } from "./sim-application.ts";
+import { SimStore } from "./sim-store.ts";
 import { Violation } from "./violation.ts";
 
 /** A server with its disk. The disk outlives the server's crashes. */
 export class Host {
   readonly id: NodeId;
   log = new MemoryLog();
+  readonly store: SimStore;
   loop: MessageLoop | undefined;
+  application: SimApplication | undefined;
   /** Incremented on every start. Events of an earlier incarnation are not delivered. */
   incarnation = 0;
   /** Suspended (SIGSTOP). Events are parked until the process resumes. */
@@ -37,6 +41,7 @@ export class Host {
 
   constructor(id: NodeId) {
     this.id = id;
+    this.store = new SimStore(id);
   }
 
   /** @throws {Violation} if the loop has failed */

@@ -1,12 +1,10 @@
 import type { NodeId } from "../../src/index.ts";
 import { linkOf } from "./conditions.ts";
 import type { Mark } from "./marks.ts";
+import { RejoinCheck } from "./rejoin-check.ts";
 import type { RunConfig } from "./run-config.ts";
-import { Violation } from "./violation.ts";
+import { LIVENESS_TIMEOUT_MS, stuck } from "./stuck.ts";
 import { TICK_MS, type World } from "./world.ts";
-
-/** Timeout for each liveness check after the faults have ended. */
-const LIVENESS_TIMEOUT_MS = 1_000 * TICK_MS;
 
 /**
  * The liveness phase at the end of a run. All faults stop, and the group must pass a series of checks, each within a
@@ -36,20 +34,32 @@ export class LivenessCheck {
       for (const id of this.#nodes) if (!first.includes(id)) world.crash(id);
       for (const id of first) world.start(id);
       this.#mark("bare majority");
-      if (!world.runUntil(() => this.#settled(), LIVENESS_TIMEOUT_MS)) throw this.#stuck("a majority has no leader");
+      if (!world.runUntil(() => this.#settled(), LIVENESS_TIMEOUT_MS)) throw stuck(world, "a majority has no leader");
     }
     for (const id of this.#nodes) world.start(id);
-    if (!world.runUntil(() => this.#settled(), LIVENESS_TIMEOUT_MS)) throw this.#stuck("no leader");
+    if (!world.runUntil(() => this.#settled(), LIVENESS_TIMEOUT_MS)) throw stuck(world, "no leader");
     if (world.random.chance(0.5)) this.#deafenLeader();
     if (this.#config.learners.length === 0 && world.random.chance(0.6)) this.#retireLeader();
     this.#reachEveryMember();
     this.#readEverywhere();
+    if (world.random.chance(0.5)) new RejoinCheck({ world, config: this.#config, mark: this.#mark }).run();
+    if (this.#config.style.hasStore) this.#removeUnusedSnapshots();
+  }
+
+  #removeUnusedSnapshots(): void {
+    const world = this.#world;
+    const hosts = [...world.hosts.values()].filter(({ id }) => !this.#config.witnesses.includes(id));
+    const leaked = () => hosts.flatMap(({ store, log }) => store.leaked(log));
+    if (!world.runUntil(() => leaked().length === 0, LIVENESS_TIMEOUT_MS)) {
+      throw stuck(world, `the snapshots ${leaked()} are never removed`);
+    }
   }
 
   #calm(): void {
     const world = this.#world;
     world.note(0, () => "all faults end");
     world.network.calm();
+    world.snapshotFailureProbability = 0;
     for (const host of world.hosts.values()) {
       host.diskMsMax = undefined;
       host.tickLateMs = 0;
@@ -128,7 +138,7 @@ export class LivenessCheck {
     for (const from of this.#nodes) world.network.blocked.add(linkOf(from, deaf.id));
     const replaced = () => world.leader() !== undefined && world.leader()?.id !== deaf.id;
     if (!world.runUntil(replaced, LIVENESS_TIMEOUT_MS))
-      throw this.#stuck("a leader that receives no messages was not replaced");
+      throw stuck(world, "a leader that receives no messages was not replaced");
     this.#mark("leader receives nothing");
     world.network.blocked.clear();
   }
@@ -171,7 +181,7 @@ export class LivenessCheck {
       const members = [leader.id, ...leader.peers.keys()];
       return members.every((id) => (world.status(id)?.applied ?? 0) >= wanted);
     };
-    if (!world.runUntil(reached, LIVENESS_TIMEOUT_MS)) throw this.#stuck("a command does not reach every member");
+    if (!world.runUntil(reached, LIVENESS_TIMEOUT_MS)) throw stuck(world, "a command does not reach every member");
   }
 
   /** Reads every register at every member, which exposes commands that took effect without a response. */
@@ -181,14 +191,6 @@ export class LivenessCheck {
     if (leader === undefined) return;
     for (const id of [leader.id, ...leader.peers.keys()]) for (let key = 0; key < 4; key++) world.read(id, key);
     world.runFor(this.#config.electionTimeoutTicks * TICK_MS);
-  }
-
-  #stuck(what: string): Violation {
-    const lines = [...this.#world.hosts.keys()].map((id) => {
-      const status = this.#world.status(id);
-      return JSON.stringify(status === undefined ? { id, down: true } : { ...status, peers: [...status.peers] });
-    });
-    return new Violation(`after healing: ${what}\n${lines.join("\n")}`);
   }
 }
 

@@ -3,6 +3,21 @@
  * generator never reaches.
  */
 export const MARKS = {
+  "asynchronous apply": "a command was applied after its call had returned",
+  "asynchronous restore": "a snapshot from the log was restored after its call had returned",
+  "asynchronous snapshot": "commands waited for the state machine's snapshot",
+  "change without a quorum rejected": "an unforced membership change was rejected with noQuorum",
+  "forced change": "a membership change was accepted without a majority that responds",
+  "limited bandwidth": "snapshot chunks delay the messages after them",
+  "removal noticed": "a removed node learned of its removal",
+  "removal noticed after a restart": "a node that was down during its removal learned of it",
+  "snapshot on request": "leaders were asked for snapshots while a follower needed one",
+  "snapshot read failed": "a store could not read a chunk",
+  "snapshot receive failed": "a store could not write a chunk",
+  "snapshot remove failed": "a store could not remove a snapshot",
+  "snapshot sent once": "a healthy link carried a snapshot once, although the leader compacted its log meanwhile",
+  "snapshot take failed": "a snapshot could not be taken",
+  "stored snapshot restored": "a snapshot was restored from a store",
   "bare majority": "a minimal majority elects a leader",
   "behind in term, ahead in log": "one voter of a minimal majority has the longer log, the other a much higher term",
   "clock stalls": "ticks come late",

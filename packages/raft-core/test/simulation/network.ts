@@ -24,6 +24,14 @@ export class Network {
   readonly slow = new Map<number, number>();
   /** Like {@link slow}, but not cleared by random repairs. */
   readonly late = new Map<number, number>();
+  /** Links with limited bandwidth: milliseconds per snapshot chunk. Later messages queue behind a chunk, in order. */
+  readonly throttled = new Map<number, number>();
+  /** Bytes of snapshots that were sent, per link. */
+  readonly snapshotBytes = new Map<number, number>();
+  /** When the last of the messages that were sent arrives. */
+  busyUntilMs = 0;
+  readonly #queuedUntilMs = new Map<number, number>();
+  readonly #nowMs: () => number;
   /** Extra delay of TimeoutNow messages. */
   timeoutNowLateMs = 0;
   /** Links blocked for a fixed time, with the number of overlapping blocks. */
@@ -36,7 +44,9 @@ export class Network {
     random: SeededRandom;
     nodes: readonly NodeId[];
     schedule: (delayMs: number, run: () => void) => void;
+    nowMs: () => number;
   }) {
+    this.#nowMs = options.nowMs;
     this.#random = options.random;
     this.#nodes = options.nodes;
     this.#schedule = options.schedule;
@@ -48,6 +58,9 @@ export class Network {
     const { from, to } = message;
     const { lossProbability, duplicateProbability, misrouteProbability, garbleProbability } = this.conditions;
     const link = linkOf(from, to);
+    if (message.kind === "installSnapshotRequest") {
+      this.snapshotBytes.set(link, (this.snapshotBytes.get(link) ?? 0) + message.data.length);
+    }
     if (this.blocked.has(link) || this.#cut.has(link) || random.chance(lossProbability)) return;
     if (this.narrow.has(link) && isLarge(message)) return;
     deliver({ message, to, delayMs: this.#delayMs(message, to) });
@@ -83,10 +96,25 @@ export class Network {
     this.narrow.clear();
     this.slow.clear();
     this.late.clear();
+    this.throttled.clear();
     this.timeoutNowLateMs = 0;
   }
 
   #delayMs(message: Message, to: NodeId): number {
+    const link = linkOf(message.from, to);
+    const nowMs = this.#nowMs();
+    let atMs = nowMs + this.#latencyMs(message, to);
+    const chunkMs = this.throttled.get(link);
+    if (chunkMs !== undefined) {
+      const ownMs = message.kind === "installSnapshotRequest" ? chunkMs : 0;
+      atMs = Math.max(atMs, this.#queuedUntilMs.get(link) ?? 0) + ownMs;
+      this.#queuedUntilMs.set(link, atMs);
+    }
+    this.busyUntilMs = Math.max(this.busyUntilMs, atMs);
+    return atMs - nowMs;
+  }
+
+  #latencyMs(message: Message, to: NodeId): number {
     const { delayMsMax, stragglerMsMax } = this.conditions;
     const straggles = stragglerMsMax > 0 && this.#random.chance(0.02);
     const link = linkOf(message.from, to);

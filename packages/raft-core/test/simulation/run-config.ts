@@ -1,5 +1,6 @@
 import { SeededRandom } from "@chronik/testkit";
 import type { NodeId } from "../../src/index.ts";
+import type { ApplicationStyle } from "./sim-application.ts";
 import { drawWitnesses } from "./witnesses.ts";
 
 /**
@@ -20,6 +21,7 @@ export interface RunConfig {
   readonly forcesDivergence: boolean;
   /** Messages reach the wrong server, or arrive broken. */
   readonly invalidMessages: boolean;
+  readonly style: ApplicationStyle;
   readonly faultGapMsMax: number;
   /** How often each kind of fault is drawn, in the order of the list of faults. */
   readonly faultWeights: readonly number[];
@@ -67,6 +69,9 @@ export function drawRunConfig(seed: number, nodes: readonly NodeId[], faultCount
   }
   // Some histories need many elections close together, and little else.
   if (electionFaults && random.chance(0.5)) weights.fill(0);
+  const style = { isAsync: random.chance(0.3), hasStore: random.chance(0.35) };
+  // A store does little without transfers, which the last kind of fault causes.
+  if (style.hasStore && random.chance(0.6)) weights[faultCount - 1] = 3;
   const tiny = random.chance(0.1);
   const limit = (...choices: readonly number[]) => (tiny ? 1 : random.pick(choices));
   const snapshotIntervalEntries = random.pick([8, 40, 100_000]);
@@ -84,6 +89,7 @@ export function drawRunConfig(seed: number, nodes: readonly NodeId[], faultCount
     invalidMessages: random.chance(0.3),
     faultGapMsMax: random.pick([40, 100, 300]),
     faultWeights: weights,
+    style,
     node: {
       electionTimeoutTicks,
       heartbeatTicks: random.pick([1, 1, 2, 3]),

@@ -68,6 +68,8 @@ class Scenario {
       // Ticks here are exact or late. Subtract one, because a follower may hear the leader at any point within a tick.
       ...(config.lease ? { leaseMs: (config.electionTimeoutTicks - 1) * TICK_MS } : {}),
       node: config.node,
+      style: config.style,
+      mark: (mark) => this.#marks.add(mark),
       of: (id) => config.of[id - 1]!,
       ...(options.trace === undefined ? {} : { trace: options.trace }),
       readsCheckedByIndex: options.readsCheckedByIndex ?? true,

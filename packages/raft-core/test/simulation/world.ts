@@ -1,5 +1,6 @@
 import { SeededRandom } from "@chronik/testkit";
 import {
+  decodeStoredSnapshot,
   type Entry,
   type LogWrite,
   MemoryLog,
@@ -8,7 +9,6 @@ import {
   type MessageLoopOptions,
   type NodeId,
   type ProposeResult,
-  type StateMachine,
   type Status,
 } from "../../src/index.ts";
 import { describeMessage } from "../lab.ts";
@@ -16,8 +16,10 @@ import { Checker } from "./checker.ts";
 import { EventQueue } from "./event-queue.ts";
 import { History } from "./history.ts";
 import { Host, WatchedLog } from "./host.ts";
+import type { Mark } from "./marks.ts";
 import { type Arrival, Network } from "./network.ts";
 import { type Command, decodeCommand, encodeCommand, Registers } from "./registers.ts";
+import { type ApplicationStyle, SimApplication } from "./sim-application.ts";
 import { Trace } from "./trace.ts";
 import { Violation } from "./violation.ts";
 
@@ -36,6 +38,8 @@ export interface WorldOptions {
     electionDelayTicks: number;
     loop: Pick<MessageLoopOptions, "snapshotIntervalEntries" | "snapshotKeepEntries">;
   };
+  readonly style: ApplicationStyle;
+  readonly mark: (mark: Mark) => void;
   /** Lease reads, over the simulated clock. */
   readonly leaseMs?: number;
   readonly trace?: Trace;
@@ -49,13 +53,17 @@ export interface WorldOptions {
  */
 export class World {
   readonly random: SeededRandom;
-  readonly checker = new Checker((snapshot) => Registers.decode(snapshot).fingerprint);
+  readonly checker = new Checker((snapshot) => Registers.decode(this.#bytesOf(snapshot)).fingerprint);
   readonly hosts = new Map<NodeId, Host>();
   readonly history = new History();
   readonly trace: Trace;
   readonly network: Network;
   nowMs = 0;
   readsDone = 0;
+  /** How often a snapshot, or an operation of a store, fails. */
+  snapshotFailureProbability = 0;
+  /** When the disk operations that have begun are finished. */
+  disksBusyUntilMs = 0;
   readonly #options: WorldOptions;
   readonly #events = new EventQueue();
 
@@ -64,7 +72,7 @@ export class World {
     this.random = new SeededRandom(options.seed);
     this.trace = options.trace ?? new Trace();
     const schedule = (delayMs: number, run: () => void) => this.schedule(delayMs, run);
-    this.network = new Network({ random: this.random, nodes: options.nodes, schedule });
+    this.network = new Network({ random: this.random, nodes: options.nodes, schedule, nowMs: () => this.nowMs });
     for (const id of options.nodes) this.hosts.set(id, new Host(id));
     for (const id of options.witnesses ?? []) this.checker.witnesses.ids.add(id);
   }
@@ -81,6 +89,7 @@ export class World {
     const { node, voters, learners, witnesses = [], of, leaseMs } = this.#options;
     const witness = witnesses.includes(id);
     const own = of?.(id);
+    host.application = this.#application(host);
     host.loop = new MessageLoop({
       node: {
         id,
@@ -95,7 +104,7 @@ export class World {
       },
       log: watched,
       network: { send: (message) => this.#send(host, message) },
-      ...(witness ? {} : { stateMachine: this.#stateMachine(host) }),
+      ...(witness ? {} : host.application.ports()),
       ...own?.loop,
       onFailure: (error) => {
         host.failure = error;
@@ -172,7 +181,8 @@ export class World {
       loop.readIndex((outcome) => {
         if (!outcome.ok) return;
         this.readsDone++;
-        const { registers } = this.host(id);
+        const { registers, application } = this.host(id);
+        application!.requireIdle("a read");
         this.history.result(number, registers.value(key), registers.appliedIndex);
         this.note(id, () => `read #${number} at ${outcome.readIndex}, asked when ${committedBefore} was committed`);
         if (this.#options.readsCheckedByIndex !== false) {
@@ -279,6 +289,12 @@ export class World {
     this.schedule(delayMs, attempt);
   }
 
+  #afterDisk(host: Host, run: () => void): void {
+    const delayMs = this.random.below((host.diskMsMax ?? this.network.conditions.diskMsMax) + 1);
+    this.disksBusyUntilMs = Math.max(this.disksBusyUntilMs, this.nowMs + delayMs);
+    this.#at(host, delayMs, run);
+  }
+
   #scheduleTick(host: Host): void {
     this.#at(host, TICK_MS + host.tickLateMs, () => {
       host.loop?.tick();
@@ -287,11 +303,14 @@ export class World {
   }
 
   #append(host: Host, log: MemoryLog, write: LogWrite): void {
+    const snapshot = write.compaction?.snapshot;
+    if (this.#options.style.hasStore && snapshot !== undefined && snapshot.dataOmitted !== true) {
+      host.store.logged(decodeStoredSnapshot(snapshot));
+    }
     this.checker.wrote(host.id, log, write);
     this.trace.wrote(host.id, write);
     this.note(host.id, () => describeWrite(write));
-    const delayMs = this.random.below((host.diskMsMax ?? this.network.conditions.diskMsMax) + 1);
-    this.#at(host, delayMs, () => {
+    this.#afterDisk(host, () => {
       this.note(host.id, () => "a write is durable");
       log.complete(1);
     });
@@ -325,14 +344,24 @@ export class World {
     this.schedule(delayMs, arrive);
   }
 
-  #stateMachine(host: Host): StateMachine {
-    return {
+  #application(host: Host): SimApplication {
+    const { style, mark } = this.#options;
+    return new SimApplication({
+      host,
+      style,
+      mark,
+      random: this.random,
       apply: (entry) => this.#apply(host, entry),
-      snapshot: () => host.registers.encode(),
-      restore: (data) => {
-        host.registers = Registers.decode(data);
-      },
-    };
+      afterDisk: (run) => this.#afterDisk(host, run),
+      failureProbability: () => this.snapshotFailureProbability,
+    });
+  }
+
+  /** Returns the state in a snapshot's data, which may be a reference to some server's store. */
+  #bytesOf(data: Uint8Array): Uint8Array {
+    if (!this.#options.style.hasStore) return data;
+    const { name } = decodeStoredSnapshot({ index: 0, term: 0, configuration: data, data });
+    return [...this.hosts.values()].flatMap(({ store }) => store.bytesOf(name) ?? [])[0]!;
   }
 
   #apply(host: Host, entry: Entry): void {

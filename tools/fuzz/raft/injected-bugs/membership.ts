@@ -52,4 +52,19 @@ export const MEMBERSHIP_BUGS: readonly RaftBug[] = [
     find: "core.history.encodedAt(index)",
     replace: "core.history.encodedAt(Number.MAX_SAFE_INTEGER)",
   },
+  {
+    name: "a change is accepted without a majority that responds",
+    find: "options?.force !== true && !hasReachableQuorum(core, next)",
+    replace: "options?.force === undefined && !hasReachableQuorum(core, next)",
+  },
+  {
+    name: "a removed node is not notified",
+    find: "progress.set(id, removed);",
+    replace: "",
+  },
+  {
+    name: "a node that was down during its removal is not notified",
+    find: 'if (message.kind === "preVoteRequest") notifyFormerMember(core, message);',
+    replace: "",
+  },
 ];
