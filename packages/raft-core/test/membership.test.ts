@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { addressOf, decodeConfiguration, encodeConfiguration, unsafelyRecoverQuorum } from "../src/index.ts";
 import { Lab } from "./lab.ts";
 
 /** Adds voters that the leader has not heard from. */
@@ -224,5 +225,73 @@ describe("membership changes (thesis, chapter 4)", () => {
     }
     expect(lab.status(1)).toMatchObject({ role: "leader", term: 1 });
     expect(lab.status(4)).toMatchObject({ term: 1 });
+  });
+});
+
+describe("a change without a majority that responds", () => {
+  const NO_QUORUM = { ok: false, reason: "noQuorum" };
+
+  test("is rejected until the new voter has responded as a learner", () => {
+    const lab = new Lab({ nodes: [1, 2], voters: [1], joining: [2] });
+    lab.elect(1);
+    const promote = () => lab.node(1).changeMembership([{ kind: "addVoter", node: 2 }]);
+    expect(promote()).toEqual(NO_QUORUM);
+    lab.cut(1, 2);
+    lab.node(1).changeMembership([{ kind: "addLearner", node: 2 }]);
+    lab.settle();
+    expect(promote()).toEqual(NO_QUORUM);
+    lab.heal();
+    lab.run(1, 1);
+    expect(promote()).toEqual({ ok: true, index: 3 });
+  });
+
+  test("is rejected if it removes a healthy voter while another is down", () => {
+    const lab = new Lab({ nodes: [1, 2, 3] });
+    lab.elect(1);
+    lab.cutOff(3);
+    lab.run(1, 10);
+    expect(lab.node(1).changeMembership([{ kind: "remove", node: 2 }])).toEqual(NO_QUORUM);
+    expect(lab.node(1).changeMembership([{ kind: "remove", node: 3 }])).toEqual({ ok: true, index: 2 });
+  });
+});
+
+describe("a member's address", () => {
+  function withAddresses(): Lab {
+    const lab = new Lab({ nodes: [1, 2, 3], voters: [1, 2], joining: [3] });
+    lab.elect(1);
+    lab.node(1).changeMembership([
+      { kind: "addVoter", node: 1, address: "a:1" },
+      { kind: "addLearner", node: 3, address: "c:3" },
+    ]);
+    lab.settle();
+    return lab;
+  }
+
+  test("is replicated, survives a promotion, and ends with the membership", () => {
+    const lab = withAddresses();
+    lab.node(1).changeMembership([{ kind: "addVoter", node: 3 }], "jointAuto");
+    lab.settle();
+    expect([1, 2, 3].map((id) => addressOf(lab.status(2).configuration, id))).toEqual(["a:1", undefined, "c:3"]);
+    lab.node(1).changeMembership([{ kind: "remove", node: 3 }]);
+    expect(lab.status(1).configuration.addresses).toEqual([{ node: 1, address: "a:1" }]);
+  });
+
+  test("needs version 4 of the encoding, which is not used without one", () => {
+    const { addresses, ...members } = withAddresses().status(1).configuration;
+    const bytes = encodeConfiguration({ ...members, addresses: addresses! });
+    expect([bytes[0], encodeConfiguration(members)[0]]).toEqual([4, 1]);
+    expect(decodeConfiguration(bytes)).toEqual({ ...members, addresses });
+    for (let end = 0; end < bytes.length; end++) expect(decodeConfiguration(bytes.subarray(0, end))).toBeUndefined();
+  });
+
+  test.each(["", "a b", "é", "a".repeat(513), 9092])("%j is invalid", (address) => {
+    const change = { kind: "addLearner", node: 4, address: address as string } as const;
+    expect(withAddresses().node(1).changeMembership([change])).toEqual({ ok: false, reason: "invalid" });
+  });
+
+  test("survives the recovery from quorum loss", () => {
+    const result = unsafelyRecoverQuorum({ id: 1, voters: [1, 2], log: withAddresses().log(1) });
+    const recovered = result.ok ? decodeConfiguration(result.write.entries[0]!.data) : undefined;
+    expect(recovered).toMatchObject({ voters: [1], addresses: [{ node: 1, address: "a:1" }] });
   });
 });

@@ -117,6 +117,46 @@ describe("snapshots for followers (thesis, section 5.3)", () => {
     expect(lab.transcript.filter((line) => line.includes("at 0+6"))).toHaveLength(2);
   });
 
+  test("neither heartbeats nor a duplicate response repeat a chunk", () => {
+    const lab = withLaggard({ snapshotChunkBytes: 6 });
+    lab.tick(1);
+    while (lab.inFlight[0]!.kind !== "installSnapshotResponse") lab.deliver(lab.inFlight.shift()!);
+    const [response] = lab.intercept("installSnapshotResponse");
+    for (let readId = 1; readId <= 3 * ELECTION_TIMEOUT_TICKS; readId++) {
+      lab.node(1).readIndex(readId);
+      lab.settle();
+    }
+    lab.inFlight.push(response!, response!);
+    lab.settle();
+    const chunks = lab.transcript.filter((line) => line.startsWith("1>3 snapshot"));
+    expect(chunks.map((line) => line.split(" at ")[1])).toEqual(["0+6/17", "6+6/17", "12+5/17"]);
+  });
+
+  test("a transfer continues after a slow chunk has made the follower campaign", () => {
+    const lab = withLaggard({ snapshotChunkBytes: 6 });
+    lab.tick(1);
+    while (!lab.transcript.at(-1)!.includes("more snapshot")) lab.deliver(lab.inFlight.shift()!);
+    lab.tick(3, 2 * ELECTION_TIMEOUT_TICKS);
+    expect(lab.status(3).role).toBe("preCandidate");
+    lab.settle();
+    expect(lab.applied(3)).toEqual(["a", "b", "c", "d"]);
+    expect(lab.transcript.filter((line) => line.includes("at 0+6"))).toHaveLength(1);
+  });
+
+  test("a leader keeps no entries for a follower that has been down for long", () => {
+    const lab = withLaggard();
+    lab.tick(1);
+    while (lab.intercept("installSnapshotRequest").length === 0) lab.deliver(lab.inFlight.shift()!);
+    lab.cutOff(3);
+    const firstIndexAfter = (ticks: number) => {
+      lab.propose(1, "e");
+      lab.run(1, ticks);
+      lab.snapshot(1);
+      return lab.status(1).firstIndex;
+    };
+    expect([firstIndexAfter(30 * ELECTION_TIMEOUT_TICKS - 1), firstIndexAfter(1)]).toEqual([6, 8]);
+  });
+
   test("a follower that caught up through appends leaves the snapshot state (raft #84)", () => {
     const lab = withLaggard();
     lab.tick(1);

@@ -18,8 +18,8 @@ export interface SimApplicationOptions {
   readonly style: ApplicationStyle;
   readonly random: SeededRandom;
   apply(entry: Entry): void;
-  /** Runs `run` after a disk delay, unless the server crashes first. */
-  afterDisk(run: () => void): void;
+  /** Runs `run` after a disk delay and `extraMs`, unless the server crashes first. */
+  afterDisk(run: () => void, extraMs: number): void;
   failureProbability(): number;
   mark(mark: Mark): void;
 }
@@ -95,14 +95,18 @@ export class SimApplication {
   #callLater<Result>(what: string, run: () => Result): PromiseLike<Result> {
     this.requireIdle(what);
     this.#busyWith = what;
-    return this.#later(() => {
+    // While there are faults, some restores outlast the transfer of the next snapshot.
+    const { random, failureProbability } = this.#options;
+    const isSlow = what === "restore" && failureProbability() > 0 && random.chance(0.3);
+    const finish = (): Result => {
       this.#busyWith = undefined;
       return run();
-    });
+    };
+    return this.#later(finish, isSlow ? random.below(1_000) : 0);
   }
 
   /** Returns a thenable that settles in simulated time. A real promise would settle only after the whole run. */
-  #later<Result>(finish: () => Result): PromiseLike<Result> {
+  #later<Result>(finish: () => Result, extraMs = 0): PromiseLike<Result> {
     const settle = (resolve: (result: Result) => void, reject: (error: unknown) => void): void => {
       let result: Result;
       try {
@@ -114,7 +118,7 @@ export class SimApplication {
       resolve(result);
     };
     let callbacks: Parameters<typeof settle> = [() => {}, () => {}];
-    this.#options.afterDisk(() => settle(...callbacks));
+    this.#options.afterDisk(() => settle(...callbacks), extraMs);
     const then = (...given: typeof callbacks): void => {
       callbacks = given;
     };

@@ -84,8 +84,10 @@ export class SimStore {
       receive: (chunk) => alone("receive", () => receive(chunk)),
       restore: ({ name }) => host.restore(() => this.#require(name, "restored")),
       read: ({ name }, offset, sizeBytes) => {
-        const bytes = this.#require(name, "sent");
+        const bytes = this.#files.get(name);
         return host.later((fails) => {
+          // Thrown here, because the loop ignores the failed read of a snapshot that it has removed.
+          if (bytes === undefined) throw new Violation(`node ${this.#id} sent the snapshot ${name} after its removal`);
           if (fails || !this.#files.has(name)) throw new InjectedFailure("read");
           return bytes.subarray(offset, offset + sizeBytes);
         });

@@ -289,8 +289,8 @@ export class World {
     this.schedule(delayMs, attempt);
   }
 
-  #afterDisk(host: Host, run: () => void): void {
-    const delayMs = this.random.below((host.diskMsMax ?? this.network.conditions.diskMsMax) + 1);
+  #afterDisk(host: Host, run: () => void, extraMs = 0): void {
+    const delayMs = extraMs + this.random.below((host.diskMsMax ?? this.network.conditions.diskMsMax) + 1);
     this.disksBusyUntilMs = Math.max(this.disksBusyUntilMs, this.nowMs + delayMs);
     this.#at(host, delayMs, run);
   }
@@ -352,7 +352,7 @@ export class World {
       mark,
       random: this.random,
       apply: (entry) => this.#apply(host, entry),
-      afterDisk: (run) => this.#afterDisk(host, run),
+      afterDisk: (run, extraMs) => this.#afterDisk(host, run, extraMs),
       failureProbability: () => this.snapshotFailureProbability,
     });
   }

@@ -2,6 +2,8 @@
 
 import { type Entry, type HardState, LogMirror, type LogWrite, MessageLoop } from "@chronik/raft-core";
 import { type RaftLogUnderTest, raftLogCompliance } from "@chronik/raft-core/testing";
+import { runs, SEED } from "@chronik/testkit/test-size";
+import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { finishScan } from "../../test/run-scan.ts";
 import { Journal } from "../index.ts";
@@ -283,5 +285,80 @@ describe("a failure", () => {
     scheduler.drain();
     expect(errors.filter((error) => error === null)).toHaveLength(2);
     expect(errors.filter((error) => error !== null)).toMatchObject([{ code: "closed" }]);
+  });
+});
+
+describe("a caller's mistake", () => {
+  it("in the options throws before anything is created", () => {
+    const { options, disk } = setup();
+    const used = new LogMirror();
+    used.write({ entries: entries(1, 1) });
+    const mistakes = [
+      ...[undefined, {}, LogMirror, used].map((mirror) => ({ mirror })),
+      ...[0, 0.5, Number.NaN, "1024"].map((frameBytesMax) => ({ frameBytesMax })),
+      ...[{ onFailure: undefined }, { defer: undefined }, { onDurable: true }],
+    ];
+    for (const mistake of mistakes) {
+      expect(() => DurableRaftLog.open({ ...options, mirror: new LogMirror(), ...(mistake as object) })).toThrow(
+        TypeError,
+      );
+    }
+    expect(disk.list("/data")).toEqual([]);
+  });
+
+  it("of sharing a mirror between two logs throws", () => {
+    const shared = { ...setup().options, mirror: new LogMirror() };
+    DurableRaftLog.open(shared);
+    expect(() => DurableRaftLog.open({ ...shared, directory: "/data/other" })).toThrow("has been used already");
+  });
+
+  it("in a write throws, and changes neither the memory nor the disk", () => {
+    const value = fc.constantFrom<unknown>(-1, 0.5, Number.NaN, 2 ** 53, "3", null, undefined, [1], Int16Array.of(1));
+    const within = <Valid extends object>(valid: Valid) =>
+      fc
+        .tuple(fc.constantFrom(...Object.keys(valid)), value)
+        .map(([key, wrong]): Valid => ({ ...valid, [key]: wrong }));
+    const valid = {
+      hardState: hardState(1),
+      entries: entries(2, 3),
+      compaction: { snapshot: snapshot(1), keepFrom: 2 },
+    };
+    const invalid = fc.oneof(
+      within(hardState(1)).map((wrong) => ({ ...valid, hardState: wrong })),
+      within(entry(3)).map((wrong) => ({ ...valid, entries: [entry(2), wrong] })),
+      within(snapshot(1)).map((wrong) => ({ ...valid, compaction: { snapshot: wrong } })),
+      fc.constantFrom(1, 4).map((index) => ({ ...valid, entries: [entry(index)] })),
+    );
+    fc.assert(
+      fc.property(invalid, (write: LogWrite) => {
+        const { open, append, reopen } = setup();
+        const log = open();
+        append(log, { entries: entries(1, 2) });
+        const before = contents(log);
+        expect(() => log.append(write, () => {})).toThrow();
+        expect(() => log.append(valid, undefined as never)).toThrow(TypeError);
+        expect(contents(log)).toEqual(before);
+        append(log, { entries: entries(3, 3) });
+        expect(contents(reopen())).toEqual(contents(log));
+      }),
+      { seed: SEED, numRuns: runs(150) },
+    );
+  });
+
+  it("of reusing a buffer does not corrupt the journal", () => {
+    const { open, append, reopen } = setup();
+    const log = open();
+    const reused = entry(1);
+    log.append({ entries: [reused] }, () => {});
+    reused.data.fill(0);
+    append(log, { entries: entries(2, 2) });
+    expect(reopen().entries({ from: 1, to: 3, bytesMax: 100 })).toEqual(entries(1, 2));
+  });
+
+  it("of frames that are larger than a file makes them smaller", () => {
+    const { options, append, reopen } = setup();
+    const log = DurableRaftLog.open({ ...options, frameBytesMax: 1 << 20, mirror: new LogMirror() });
+    append(log, { entries: entries(1, 1, 1, 20_000) });
+    expect(contents(reopen())).toEqual(contents(log));
   });
 });
