@@ -18,7 +18,7 @@ export interface Entry {
   readonly index: number;
   readonly term: number;
   readonly kind: EntryKind;
-  /** Owned by the log from the moment it is proposed: the caller must not write to it again. */
+  /** Must not be modified, except by a state machine in a `MessageLoop`, which is not given the log's own bytes. */
   readonly data: Uint8Array;
 }
 

@@ -37,8 +37,8 @@ export function resolveLostState(core: RaftCore, leaderCommit: number): void {
 function stateLost({ id, lostIndex }: RaftCore): RaftError {
   return new RaftError(
     "RAFT_STATE_LOST",
-    `node ${id} had acknowledged entry ${lostIndex}, but started without it: its storage was emptied or restored from ` +
-      `an older copy. Do not restart it. Remove node ${id} with changeMembership on the leader, then start it with a ` +
-      "new id, an empty log and no voters, and add it as a learner",
+    `node ${id} had acknowledged entry ${lostIndex}, but started without it: its storage was emptied or restored ` +
+      `from an older copy. Do not restart it. Remove node ${id} with changeMembership on the leader, then start it ` +
+      "with a new id, an empty log and no voters, and add it as a learner",
   );
 }

@@ -96,8 +96,8 @@ export class MessageLoop {
   }
 
   /**
-   * Proposes one or more commands, which are copied. They are accepted all together or not at all. A command is known to
-   * be committed only when it is applied, which may never happen if leadership is lost.
+   * Proposes one or more commands, which are copied. They are accepted all together or not at all. A command is known
+   * to be committed only when it is applied, which may never happen if leadership is lost.
    *
    * @throws TypeError unless `data` is a non-empty array of byte arrays. The loop keeps running.
    */

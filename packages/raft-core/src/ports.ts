@@ -72,7 +72,7 @@ export interface StateMachine {
   prepareSnapshot?(done: () => void): void;
   /**
    * Serializes everything applied so far. Implement both this and {@link restore}, or neither, in which case the log is
-   * never compacted. If it throws, the error goes to `onSnapshotError` and the log stays uncompacted until the next try.
+   * never compacted. If it throws, the error goes to `onSnapshotError` and the log is kept until the next attempt.
    */
   snapshot?(): Uint8Array;
   /** Replaces all state with the bytes that some replica's {@link snapshot} returned. It may return a promise. */

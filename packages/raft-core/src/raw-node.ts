@@ -282,7 +282,7 @@ export class RawNode {
     markSent(this.#enter(), to);
   }
 
-  /** Reports that a chunk for a follower could not be read. Its transfer starts again after the next {@link compact}. */
+  /** Reports that a chunk for a follower could not be read. Its transfer restarts after the next {@link compact}. */
   chunkUnreadable(to: NodeId): void {
     requireNodeId(to);
     markUnreadable(this.#enter(), to);

@@ -83,7 +83,7 @@ export function retransmitLostChunk(core: RaftCore, progress: Progress, round: n
   else transfer.waiting = false;
 }
 
-/** Leader: starts the timeout of a chunk. It starts again for a stored chunk, which heartbeats overtake during its read. */
+/** Leader: starts the timeout of a chunk. It restarts for a stored chunk, which heartbeats overtake during its read. */
 export function markSent({ leading }: RaftCore, to: NodeId): void {
   const transfer = leading?.progress.get(to)?.transfer;
   if (leading === undefined || transfer === undefined) return;
