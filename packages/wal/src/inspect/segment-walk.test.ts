@@ -87,9 +87,10 @@ test("corruption before an intact batch is always reported, and the intact batch
     const found = walk(concatenated([...written, tail]), isBare ? NO_CHECKPOINT : checkpoint);
     const positions = written.map((_, index) => concatenated(written.slice(0, index)).length);
     expect(found.corruptPositions[0]).toBe(positions[firstCorrupt]);
-    // Two adjacent corrupt base offsets can confirm each other, and then outweigh a single intact batch.
-    const hasWrongOffset = specs.map(({ fault }) => fault !== null && fault !== "zeroed" && fault.at < 8);
-    if (hasWrongOffset.some((isWrong, index) => isWrong && hasWrongOffset[index + 1])) return;
+    // A corrupt base offset can continue from the corrupt last offset of the batch before it. The two then confirm each
+    // other, and outweigh intact batches. A last offset is the base offset plus the delta in bytes 23 to 26.
+    const flips = specs.map(({ fault }) => (fault === null || fault === "zeroed" ? Number.NaN : fault.at));
+    if (flips.some((at, index) => (at < 8 || (at >= 23 && at <= 26)) && flips[index + 1]! < 8)) return;
     const intact = positions.filter((_, index) => specs[index]!.fault === null);
     expect(found.intactPositions.filter((position) => intact.includes(position))).toEqual(intact);
   });
