@@ -210,8 +210,8 @@ function checkedRandom(random: Random): Random {
   return {
     below(bound: number): number {
       const value = random.below(bound);
-      if (!isCount(value)) throw invalid(`random.below(${bound}) returned ${describe(value)}: not an integer`);
-      return Math.min(value, bound - 1);
+      if (typeof value === "number" && value >= 0) return Math.min(Math.floor(value), bound - 1);
+      throw invalid(`random.below(${bound}) returned ${describe(value)}: not a number from 0`);
     },
   };
 }

@@ -82,6 +82,7 @@ export function handleAppendResponse(core: RaftCore, leading: Leading, message: 
     return;
   }
   const advanced = progress.accept(message.matchIndex);
+  if (progress.match >= core.commit) progress.isCatchingUp = false;
   finishDeparture(core, leading, message.from, progress);
   if (progress.state === "replicate") progress.inflights.acknowledge(message.matchIndex);
   else if (progress.state === "probe") {

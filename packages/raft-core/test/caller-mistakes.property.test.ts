@@ -101,11 +101,17 @@ describe("options", () => {
     { snapshotStore: {}, stateMachine: { apply: () => {} } },
     { log: new LogMirror() },
     { log: Object.assign(new MemoryLog(), { append: async (_write: LogWrite) => {} }) },
-    { node: { id: 1, voters: [1], random: { below: (): number => 0.5 } } },
     { node: { id: 1, voters: [1], random: { below: (): number => Number.NaN } } },
     { node: { id: 1, voters: [1], random: { below: (): number => 0 }, lease: { durationMs: 1 } } },
   ])("%o are rejected", (options) => {
     expect(errorOf(() => leaderOf(options))).toMatchObject({ code: "RAFT_OPTIONS_INVALID" });
+  });
+
+  test("a random fraction is rounded down, so that the leader accepts a follower's read", () => {
+    const node = new RawNode({ id: 1, voters: [1, 2], log: new MemoryLog(), random: { below: () => 0.3 } });
+    node.step({ kind: "heartbeatRequest", from: 2, to: 1, term: 0, leaderCommit: 0, round: 1 });
+    node.readIndex(1);
+    expect(node.ready().messages).toContainEqual(expect.objectContaining({ kind: "readIndexRequest", readId: 1 }));
   });
 
   test("may be infinite for snapshots", () => {
