@@ -94,6 +94,11 @@ const benchmarks = {
     package: "@chronik/server",
     file: "tools/bench/registry/main.ts",
   },
+  raft: {
+    what: "Compare raft-node's writes, snapshots and membership changes with hashicorp/raft (needs Go)",
+    package: "@chronik/raft-node",
+    file: "tools/bench/raft/main.ts",
+  },
 };
 
 const commands = {

@@ -1,7 +1,12 @@
 import { formatNumber } from "./output.ts";
 import { median } from "./statistics.ts";
 
-/** Returns each system's median. The order reverses every round, so that a drift of the machine affects all of them. */
+/** Returns the order of a round. It reverses every round, so that a drift of the machine affects all systems. */
+export function inTurnOrder<System>(systems: readonly System[], round: number): readonly System[] {
+  return round % 2 === 0 ? systems : systems.toReversed();
+}
+
+/** Returns each system's median, after one round to warm up. */
 export async function takeTurns<System extends { readonly name: string }>(
   systems: readonly System[],
   { rounds, unit }: { readonly rounds: number; readonly unit: string },
@@ -9,7 +14,7 @@ export async function takeTurns<System extends { readonly name: string }>(
 ): Promise<number[]> {
   const results = new Map(systems.map((system) => [system, [] as number[]]));
   for (let round = 0; round <= rounds; round++) {
-    for (const system of round % 2 === 0 ? systems : systems.toReversed()) {
+    for (const system of inTurnOrder(systems, round)) {
       const result = await turn(system);
       console.error(`${round === 0 ? "warm-up" : `round ${round}`}, ${system.name}: ${formatNumber(result)} ${unit}`);
       if (round > 0) results.get(system)!.push(result);

@@ -1,0 +1,43 @@
+/** The key-value state machine of the benchmark. `hashicorp/machine.go` is the same in Go. */
+import { createPadding } from "../../raft-node/padding.ts";
+import { RECORD_BYTES } from "./protocol.ts";
+
+export const KEY_BYTES = 8;
+
+/** A write is a key followed by its value, and so is a record of a snapshot. */
+export type Command = Uint8Array | { readonly first: number; readonly count: number };
+
+export class Machine {
+  readonly records = new Map<string, Uint8Array>();
+  appliedIndex = 0;
+  restores = 0;
+
+  apply(command: Command, { index }: { readonly index: number }): void {
+    this.appliedIndex = index;
+    if (command instanceof Uint8Array) return this.#put(command);
+    const pad = createPadding(command.first);
+    for (let number = command.first; number < command.first + command.count; number++) {
+      const record = pad(RECORD_BYTES);
+      const key = `f${number.toString(16).padStart(KEY_BYTES - 1, "0")}`;
+      record.write(key, "latin1");
+      this.records.set(key, record);
+    }
+  }
+
+  /** Allocates nothing per record, like the Go machine, so that the growth of memory is the library's. */
+  snapshot(): () => Uint8Array[] {
+    const captured = [...this.records.values()];
+    return () => captured;
+  }
+
+  async restore(records: AsyncIterable<Uint8Array>): Promise<void> {
+    this.records.clear();
+    for await (const record of records) this.#put(record);
+    this.restores++;
+  }
+
+  #put(bytes: Uint8Array): void {
+    const copy = Buffer.from(bytes);
+    this.records.set(copy.toString("latin1", 0, KEY_BYTES), copy);
+  }
+}

@@ -1,0 +1,134 @@
+package main
+
+import (
+	"encoding/json"
+	"maps"
+	"math"
+	"net"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/hashicorp/raft"
+	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
+	"go.etcd.io/bbolt"
+)
+
+const timeout = 10 * time.Second
+
+type node struct {
+	raft      *raft.Raft
+	snapshots raft.SnapshotStore
+	machine   machine
+	load      *load
+}
+
+type openOptions struct {
+	ID                 int
+	Directory          string
+	ListenAddress      string
+	AdvertisedAddress  string
+	Bootstrap          map[raft.ServerID]raft.ServerAddress
+	AutomaticSnapshots bool
+}
+
+type member struct {
+	ID      int
+	Address raft.ServerAddress
+}
+
+// open starts the node. Settings that differ from the defaults favor throughput, and every write is still synced.
+func (n *node) open(options openOptions) error {
+	config := raft.DefaultConfig()
+	config.LocalID = raft.ServerID(strconv.Itoa(options.ID))
+	config.LogLevel = "INFO"
+	config.NoLegacyTelemetry = true
+	// Lets the writes of all clients share one sync.
+	config.BatchApplyCh = true
+	config.MaxAppendEntries = 512
+	if !options.AutomaticSnapshots {
+		config.SnapshotThreshold = math.MaxUint64
+	}
+
+	snapshots, err := raft.NewFileSnapshotStore(options.Directory, 1, os.Stderr)
+	if err != nil {
+		return err
+	}
+	store, err := raftboltdb.New(raftboltdb.Options{
+		Path: filepath.Join(options.Directory, "raft.db"),
+		// Otherwise every commit writes the list of free pages, which is long after a truncation.
+		BoltOptions: &bbolt.Options{NoFreelistSync: true, FreelistType: bbolt.FreelistMapType},
+	})
+	if err != nil {
+		return err
+	}
+	logs, err := raft.NewLogCache(4096, store)
+	if err != nil {
+		return err
+	}
+	advertised, err := net.ResolveTCPAddr("tcp", options.AdvertisedAddress)
+	if err != nil {
+		return err
+	}
+	transport, err := raft.NewTCPTransport(options.ListenAddress, advertised, 3, timeout, os.Stderr)
+	if err != nil {
+		return err
+	}
+
+	n.snapshots = snapshots
+	n.machine.values = map[string][]byte{}
+	n.raft, err = raft.NewRaft(config, &n.machine, logs, store, snapshots, transport)
+	if err != nil || options.Bootstrap == nil {
+		return err
+	}
+	// The first log entry must be identical on all nodes.
+	var servers []raft.Server
+	for _, id := range slices.Sorted(maps.Keys(options.Bootstrap)) {
+		servers = append(servers, raft.Server{ID: id, Address: options.Bootstrap[id]})
+	}
+	return n.raft.BootstrapCluster(raft.Configuration{Servers: servers}).Error()
+}
+
+func (n *node) status() map[string]any {
+	n.machine.lock.Lock()
+	defer n.machine.lock.Unlock()
+	return map[string]any{
+		"isLeader":     n.raft.State() == raft.Leader,
+		"term":         n.raft.CurrentTerm(),
+		"appliedIndex": n.machine.appliedIndex,
+		"records":      len(n.machine.values),
+		"restores":     n.machine.restores,
+	}
+}
+
+func (n *node) submit(command []byte) error {
+	return n.raft.Apply(command, timeout).Error()
+}
+
+func (n *node) fill(command json.RawMessage) error {
+	return n.submit(command)
+}
+
+func (n *node) startLoad(options loadOptions) error {
+	n.load = startLoad(options, n.submit)
+	return nil
+}
+
+// snapshot takes a snapshot and returns its size in bytes.
+func (n *node) snapshot() (int64, error) {
+	if err := n.raft.Snapshot().Error(); err != nil {
+		return 0, err
+	}
+	// Opening the snapshot would read the whole file to verify its checksum.
+	list, err := n.snapshots.List()
+	if err != nil {
+		return 0, err
+	}
+	return list[0].Size, nil
+}
+
+func (n *node) add(m member) error {
+	return n.raft.AddVoter(raft.ServerID(strconv.Itoa(m.ID)), m.Address, 0, timeout).Error()
+}

@@ -1,0 +1,121 @@
+/** The measurements of one turn. Each is the same for both systems. */
+import { setTimeout as sleep } from "node:timers/promises";
+import { until } from "../../raft-node/until.ts";
+import type { BenchProcess, Cluster } from "./cluster.ts";
+import { measurePeakGrowth } from "./memory.ts";
+import { type LoadResult, RECORD_BYTES } from "./protocol.ts";
+
+export const BACKGROUND_LOAD = { perSecond: 1000 };
+const RECORDS_PER_FILL = 2000;
+/** More than the 10,240 entries that hashicorp/raft keeps after a snapshot, so that a new node needs the snapshot. */
+const LOG_ENTRIES_MIN = 12_000;
+const SETTLE_MS = 1000;
+/** V8's young generation grows for a few seconds under the background load, whether or not a snapshot is taken. */
+const WARM_UP_MS = 4000;
+
+export async function measureWritesPerSecond(cluster: Cluster, clients: number, seconds: number): Promise<number> {
+  const leader = await cluster.leader();
+  await leader.call("startLoad", { clients });
+  await sleep(1000 * seconds, undefined, { signal: cluster.signal });
+  const result = await stopLoad(leader);
+  return result.writes / result.seconds;
+}
+
+/** Takes a snapshot on the leader during the background load. */
+export async function measureSnapshot(
+  cluster: Cluster,
+  stateBytes: number,
+): Promise<{ pauseMs: number; growthBytes: number }> {
+  const leader = await prepareState(cluster, stateBytes);
+  await leader.call("startLoad", BACKGROUND_LOAD);
+  await sleep(WARM_UP_MS);
+  await stopLoad(leader);
+  await leader.call("startLoad", BACKGROUND_LOAD);
+  const growthBytes = await measurePeakGrowth(leader.pid, async () => {
+    await takeSnapshot(leader, stateBytes);
+    // The log may be truncated after the snapshot is reported as complete.
+    await sleep(SETTLE_MS);
+  });
+  return { pauseMs: (await stopLoad(leader)).longestPauseMs, growthBytes };
+}
+
+/** Adds a node during the background load, and measures the time until it has caught up. */
+export async function measureAdd(
+  cluster: Cluster,
+  stateBytes: number,
+): Promise<{ seconds: number; elections: number }> {
+  const leader = await prepareState(cluster, stateBytes);
+  await takeSnapshot(leader, stateBytes);
+  const { node, ...member } = await cluster.startFourthNode();
+  const { term } = await leader.call("status");
+  await leader.call("startLoad", BACKGROUND_LOAD);
+  const startMs = performance.now();
+  await leader.call("add", member);
+  await untilRestored(cluster, node);
+  const { appliedIndex } = await leader.call("status");
+  await until("the new node to catch up", cluster.signal, async () => {
+    return (await node.call("status")).appliedIndex >= appliedIndex;
+  });
+  const seconds = (performance.now() - startMs) / 1000;
+  const elections = Math.max(...(await cluster.statuses()).map((status) => status.term)) - term;
+  // An election may fail writes, and is reported in the table.
+  if (elections === 0) await stopLoad(leader);
+  return { seconds, elections };
+}
+
+/** Adds a node to an idle, proxied cluster, and returns all bytes between the nodes per byte of the snapshot. */
+export async function measureTransfer(cluster: Cluster, stateBytes: number): Promise<number> {
+  const leader = await prepareState(cluster, stateBytes);
+  const snapshotBytes = await takeSnapshot(leader, stateBytes);
+  const { node, ...member } = await cluster.startFourthNode();
+  const bytesBefore = cluster.proxy.bytes;
+  await leader.call("add", member);
+  await untilRestored(cluster, node);
+  // Count any chunks that are sent again, too.
+  await sleep(SETTLE_MS);
+  const bytes = cluster.proxy.bytes - bytesBefore;
+  if (bytes < stateBytes) throw new Error(`only ${bytes} bytes of a state of ${stateBytes} bytes crossed the proxy`);
+  return bytes / snapshotBytes;
+}
+
+/** Creates the state and a log on every node, and returns the leader. */
+async function prepareState(cluster: Cluster, stateBytes: number): Promise<BenchProcess> {
+  const leader = await cluster.leader();
+  const records = Math.ceil(stateBytes / RECORD_BYTES);
+  for (let first = 0; first < records; first += RECORDS_PER_FILL) {
+    cluster.signal.throwIfAborted();
+    await leader.call("fill", { first, count: Math.min(RECORDS_PER_FILL, records - first) });
+  }
+  // Otherwise a snapshot could reuse the memory of the fill's garbage. The writes return the heap to its working size.
+  await leader.call("collectGarbage");
+  const filled = await leader.call("status");
+  await leader.call("startLoad", { clients: 256 });
+  await until("the log to grow", cluster.signal, async () => {
+    return (await leader.call("status")).appliedIndex >= filled.appliedIndex + LOG_ENTRIES_MIN;
+  });
+  await stopLoad(leader);
+  await until("the followers to catch up", cluster.signal, async () => {
+    return new Set((await cluster.statuses()).map((status) => status.appliedIndex)).size === 1;
+  });
+  return leader;
+}
+
+async function takeSnapshot(leader: BenchProcess, stateBytes: number): Promise<number> {
+  const bytes = await leader.call("snapshot");
+  if (bytes < stateBytes) throw new Error(`the snapshot of a state of ${stateBytes} bytes has only ${bytes} bytes`);
+  return bytes;
+}
+
+async function untilRestored(cluster: Cluster, node: BenchProcess): Promise<void> {
+  await until("the new node to restore a snapshot", cluster.signal, async () => {
+    return (await node.call("status")).restores > 0;
+  });
+  const counts = (await cluster.statuses()).map((status) => status.records);
+  if (new Set(counts).size > 1) throw new Error(`the nodes have different numbers of records: ${counts.join(", ")}`);
+}
+
+async function stopLoad(leader: BenchProcess): Promise<LoadResult> {
+  const result = await leader.call("stopLoad");
+  if (result.failures > 0) throw new Error(`${result.failures} writes failed; the leader's log has the first error`);
+  return result;
+}

@@ -1,0 +1,119 @@
+/** The rows of the table with their targets, grouped by the turns that measure them. */
+import { readFileSync } from "node:fs";
+import { formatInteger, formatMegabytes } from "../shared/output.ts";
+import { median } from "../shared/statistics.ts";
+import { inTurnOrder, takeTurns } from "../shared/turns.ts";
+import { Cluster, type ClusterOptions, type System } from "./cluster.ts";
+import {
+  BACKGROUND_LOAD,
+  measureAdd,
+  measureSnapshot,
+  measureTransfer,
+  measureWritesPerSecond,
+} from "./measurements.ts";
+import { WRITE_BYTES } from "./protocol.ts";
+
+const EXAMPLE = new URL("../../../packages/raft-node/examples/key-value.mjs", import.meta.url);
+
+export interface Bench extends ClusterOptions {
+  /** Chronik, then hashicorp/raft. */
+  readonly systems: readonly [System, System];
+  readonly stateBytes: number;
+  readonly seconds: number;
+  readonly rounds: number;
+}
+
+export interface Row {
+  readonly label: string;
+  /** In the order of the systems. */
+  readonly cells: readonly string[];
+  readonly target: string;
+  readonly isMet: boolean;
+}
+
+export const GROUPS: Readonly<Record<string, (bench: Bench) => Promise<Row[]>>> = {
+  async lines() {
+    const lines = readFileSync(EXAMPLE, "utf8").trimEnd().split("\n").length;
+    return [limitRow("lines of the key-value example", [lines], 50, String)];
+  },
+
+  async transfer(bench) {
+    const once = { ...bench, rounds: 1, isProxied: true };
+    const ratios = await onNewClusters(once, (cluster) => measureTransfer(cluster, bench.stateBytes));
+    return [limitRow("bytes sent per byte of a snapshot", ratios.flat(), 1.1, (ratio) => ratio.toFixed(3))];
+  },
+
+  async add(bench) {
+    const turns = await onNewClusters(bench, (cluster) => measureAdd(cluster, bench.stateBytes));
+    const elections = turns.map((results) => results.reduce((sum, result) => sum + result.elections, 0));
+    const times = turns.map((results) => median(results.map((result) => result.seconds)));
+    const rate = formatInteger(BACKGROUND_LOAD.perSecond);
+    return [
+      {
+        label: `adding a node to ${formatMegabytes(bench.stateBytes)} during ${rate} writes/s`,
+        cells: times.map((seconds) => `${seconds.toFixed(1)} s`),
+        target: "finishes",
+        // A turn that does not finish throws.
+        isMet: true,
+      },
+      limitRow("  elections meanwhile", elections, 0, String),
+    ];
+  },
+
+  async snapshot(bench) {
+    const turns = await onNewClusters(bench, (cluster) => measureSnapshot(cluster, bench.stateBytes));
+    const pauses = turns.map((results) => Math.max(...results.map((result) => result.pauseMs)));
+    const growths = turns.map((results) => Math.max(...results.map((result) => result.growthBytes)));
+    const label = `longest pause of writes in a snapshot of ${formatMegabytes(bench.stateBytes)}`;
+    return [
+      limitRow(label, pauses, 250, (ms) => `${formatInteger(ms)} ms`),
+      limitRow("  memory for it beyond the state", growths, 64e6, formatMegabytes),
+    ];
+  },
+
+  writes(bench) {
+    const options = { ...bench, automaticSnapshots: true };
+    return Cluster.run(bench.systems[0], options, (chronik) =>
+      Cluster.run(bench.systems[1], options, async (hashicorp) => [
+        await writesRow(bench, [chronik, hashicorp], { clients: 64, ratioMin: 2 }),
+        await writesRow(bench, [chronik, hashicorp], { clients: 1, ratioMin: 1 }),
+      ]),
+    );
+  },
+};
+
+async function writesRow(
+  { systems, rounds, seconds }: Bench,
+  clusters: readonly Cluster[],
+  { clients, ratioMin }: { readonly clients: number; readonly ratioMin: number },
+): Promise<Row> {
+  const load = clients === 1 ? "one client" : `${clients} clients`;
+  const rates = await takeTurns(systems, { rounds, unit: `writes/s with ${load}` }, (system) =>
+    measureWritesPerSecond(clusters[systems.indexOf(system)]!, clients, seconds),
+  );
+  const ratio = rates[0]! / rates[1]!;
+  return {
+    label: `writes/s of ${WRITE_BYTES} B with ${load}`,
+    cells: [`${formatInteger(rates[0]!)} (${ratio.toFixed(2)}×)`, formatInteger(rates[1]!)],
+    target: `at least ${ratioMin}×`,
+    isMet: ratio >= ratioMin,
+  };
+}
+
+function limitRow(label: string, values: readonly number[], limit: number, format: (value: number) => string): Row {
+  return { label, cells: values.map(format), target: `at most ${format(limit)}`, isMet: values[0]! <= limit };
+}
+
+/** Returns each system's results. Every turn has a new cluster, so that none inherits the heap of an earlier one. */
+async function onNewClusters<Result>(bench: Bench, turn: (cluster: Cluster) => Promise<Result>): Promise<Result[][]> {
+  const results = new Map(bench.systems.map((system) => [system, [] as Result[]]));
+  for (let round = 1; round <= bench.rounds; round++) {
+    for (const system of inTurnOrder(bench.systems, round)) {
+      const result = await Cluster.run(system, bench, turn);
+      const text = JSON.stringify(result, (_, value) => (typeof value === "number" ? +value.toFixed(3) : value));
+      console.error(`round ${round}, ${system.name}: ${text}`);
+      results.get(system)!.push(result);
+    }
+  }
+  return [...results.values()];
+}
