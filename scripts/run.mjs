@@ -12,6 +12,7 @@ const checks = {
   "raft:fuzz": "Fuzz Raft groups with random faults, checking every invariant after each step",
   "raft:bugs": "Inject known bugs into Raft and verify that each is caught",
   "raft:tla": "Validate Raft traces against the TLA+ specification (needs Java)",
+  "raft:linearizable": "Check with Porcupine that raft-node is linearizable on real processes under faults (needs Go)",
   "raft:runtimes": "Run raft-core on every supported Node.js version, Bun and Deno",
   "sim:bugs": "Inject known bugs into simulated clusters and verify that each is caught",
   model: "Explore every execution of a small cluster, within bounds",
@@ -144,7 +145,7 @@ const commands = {
   /** Reached if no known check is named. */
   verify() {
     console.log("npm run verify <name> -- [options], where <name> is one of");
-    for (const [name, what] of Object.entries(checks)) console.log(`  ${name.padEnd(15)}${what}`);
+    for (const [name, what] of Object.entries(checks)) console.log(`  ${name.padEnd(19)}${what}`);
     if (rest.length === 0 || rest[0] === "--help") return;
     console.error(`unknown check ${rest[0]}`);
     process.exitCode = 1;
@@ -228,6 +229,10 @@ const commands = {
   },
   "raft:tla"() {
     run("tsx", ["tools/fuzz/tla/main.ts", ...rest]);
+  },
+  "raft:linearizable"() {
+    turbo("build", "--filter=@chronik/raft-node");
+    foreground(tsx, ["tools/fuzz/linearizable/main.ts", ...rest]);
   },
   sim() {
     simulator(...rest);

@@ -48,6 +48,23 @@ jobs:
       - run: npm run verify raft:tla
       - run: npm run verify raft:tla -- --bugs
 
+  linearizable:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+      - uses: actions/setup-go@v5
+        with:
+          go-version-file: tools/fuzz/linearizable/porcupine/go.mod
+          cache-dependency-path: tools/fuzz/linearizable/porcupine/go.sum
+      # Each run has a new fault schedule.
+      - run: npm run verify raft:linearizable -- --seed "$GITHUB_RUN_NUMBER"
+
   clients:
     runs-on: ubuntu-24.04
     timeout-minutes: 120

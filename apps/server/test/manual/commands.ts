@@ -21,6 +21,7 @@ const SOURCES: Readonly<Record<string, string>> = {
   producers: "tools/compat/producers/main.mjs",
   "raft:bugs": "tools/fuzz/raft/arguments.ts",
   "raft:fuzz": "tools/fuzz/raft/arguments.ts",
+  "raft:linearizable": "tools/fuzz/linearizable/main.ts",
   "raft:tla": "tools/fuzz/tla/main.ts",
   registry: "tools/compat/registry/main.ts",
   runtimes: "tools/compat/runtimes/main.mjs",

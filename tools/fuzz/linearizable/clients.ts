@@ -1,0 +1,108 @@
+/** The clients, which run in the driver's process and record the history. */
+import { setTimeout as sleep } from "node:timers/promises";
+import { SeededRandom } from "@chronik/testkit";
+import { CallError } from "../../raft-node/node-process.ts";
+import type { Cluster, Member } from "./cluster.ts";
+import type { Input, Operation } from "./history.ts";
+
+const CLIENTS = 16;
+const KEYS = ["a", "b", "c", "d", "e", "f", "g", "h"];
+const KINDS = ["get", "get", "put", "increment", "compareAndSet"] as const;
+/** Shorter than the longer pauses, so that a resumed node executes requests that were retried elsewhere. */
+const ATTEMPT_TIMEOUT_MS = 1000;
+const OPERATION_MS_MAX = 60_000;
+const THINK_MS_MAX = 40;
+/** The share of write responses that a client discards, so that every run retries writes that were applied. */
+const LOST_RESPONSE_RATE = 0.02;
+/** The distance between written values, so that increments do not make two of them equal. */
+const VALUE_STEP = 1_000_000;
+
+export class Clients {
+  readonly history: Operation[] = [];
+  /** The retries of writes that may have been applied, by cause. */
+  readonly retries = { afterFault: 0, afterDiscardedResponse: 0 };
+  readonly #cluster: Cluster;
+  readonly #deduplicates: boolean;
+  /** The latest result for each key, which lets some compare-and-set operations succeed. */
+  readonly #seen = new Map<string, number>();
+  readonly #startNs = process.hrtime.bigint();
+  #nextId = 1;
+  #isStopped = false;
+
+  constructor(cluster: Cluster, deduplicates: boolean) {
+    this.#cluster = cluster;
+    this.#deduplicates = deduplicates;
+  }
+
+  /** Resolves after `stop()`, once every operation has a result. */
+  async run(seed: number): Promise<void> {
+    const seeds = new SeededRandom(seed);
+    await Promise.all(Array.from({ length: CLIENTS }, (_, id) => this.#runClient(id, new SeededRandom(seeds.seed()))));
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+  }
+
+  async #runClient(client: number, random: SeededRandom): Promise<void> {
+    // A client mostly stays with its node, so that a paused node does not stall all clients.
+    let member = random.pick(this.#cluster.members);
+    while (!this.#isStopped) {
+      if (random.chance(0.02)) member = random.pick(this.#cluster.members);
+      const input = this.#createInput(random);
+      const callNs = this.#nowNs();
+      const response = await this.#execute(input, member, random);
+      this.history.push({ ...input, client, result: response.result, callNs, returnNs: this.#nowNs() });
+      this.#seen.set(input.key, response.result);
+      member = response.member;
+      // Half of the operations follow immediately, which exposes a read that misses the preceding write.
+      if (random.chance(0.5)) await sleep(random.below(2 * THINK_MS_MAX));
+    }
+  }
+
+  #createInput(random: SeededRandom): Input {
+    const kind = random.pick(KINDS);
+    const key = random.pick(KEYS);
+    if (kind === "get" || kind === "increment") return { kind, key };
+    const value = VALUE_STEP * this.#nextId++;
+    return kind === "put" ? { kind, key, value } : { kind, key, value, expected: this.#seen.get(key) ?? 0 };
+  }
+
+  /** Retries on other nodes until one returns a result. */
+  async #execute(input: Input, member: Member, random: SeededRandom): Promise<{ result: number; member: Member }> {
+    const deadlineMs = performance.now() + OPERATION_MS_MAX;
+    let requestId = "";
+    let mayBeApplied = false;
+    for (;;) {
+      this.#cluster.signal.throwIfAborted();
+      // A write that was reported as not applied gets a new id, so that the history exposes a false report.
+      if (!mayBeApplied) requestId = `request-${this.#nextId++}`;
+      try {
+        const result = await this.#attempt(input, member, requestId);
+        if (input.kind === "get" || !random.chance(LOST_RESPONSE_RATE)) return { result, member };
+        mayBeApplied = true;
+        this.retries.afterDiscardedResponse++;
+      } catch (error) {
+        if (!(error instanceof CallError) || error.outcome === undefined) throw error;
+        if (performance.now() > deadlineMs) {
+          throw new Error(`an operation had no result after ${OPERATION_MS_MAX / 1000} s: ${error.message}`);
+        }
+        if (input.kind !== "get" && error.outcome !== "notApplied") {
+          mayBeApplied = true;
+          this.retries.afterFault++;
+        }
+        await sleep(10);
+      }
+      member = random.pick(this.#cluster.members.filter((other) => other !== member));
+    }
+  }
+
+  #attempt(input: Input, { process }: Member, requestId: string): Promise<number> {
+    if (input.kind === "get") return process.call("get", input.key, ATTEMPT_TIMEOUT_MS);
+    return process.call("submit", { command: input, ...(this.#deduplicates && { requestId }) }, ATTEMPT_TIMEOUT_MS);
+  }
+
+  #nowNs(): number {
+    return Number(process.hrtime.bigint() - this.#startNs);
+  }
+}
