@@ -135,7 +135,7 @@ export class MessageLoop {
 
   /**
    * Takes a snapshot that covers everything applied so far, unless there is one. The callback runs exactly once, when
-   * the log has been given the snapshot or the attempt has failed.
+   * the attempt has failed or just before the write that gives the snapshot to the log.
    */
   takeSnapshot(callback: SnapshotCallback = () => {}): void {
     requireArgument(typeof callback === "function", "takeSnapshot takes a callback", callback);

@@ -11,7 +11,7 @@ import { type Discovery, describeBootstrap, INTRODUCTION_INTERVAL_TICKS, type In
 import { messageOf, RaftNodeError } from "./errors.ts";
 import { type NodeId, type Peer, recordedAddress } from "./members.ts";
 import type { NodeSettings } from "./options.ts";
-import type { Storage } from "./ports.ts";
+import { appendDurably, type Storage } from "./ports.ts";
 
 /**
  * A group may have grown beyond its initial voters. This is long enough for its members to introduce themselves to an
@@ -23,6 +23,7 @@ export interface BootstrapOptions {
   readonly settings: NodeSettings;
   readonly storage: Storage;
   readonly discovery: Discovery;
+  readonly initialBytes: () => number | null;
   readonly onReady: (voters: readonly Peer[]) => void;
   readonly onWarning: (warning: RaftNodeError) => void;
 }
@@ -58,7 +59,7 @@ export class Bootstrap {
     const first = settings.bootstrap[0]!.id;
     this.waitingFor = problems.join("; ") || `node ${first} has not created it yet`;
     // A node that has accepted an invitation before a restart belongs to that group.
-    const mayCreate = first === self.id && storage.groupId === storage.storageId && this.#ticks >= LISTEN_TICKS;
+    const mayCreate = first === self.id && storage.group.id === storage.storageId && this.#ticks >= LISTEN_TICKS;
     if (mayCreate && problems.length === 0 && this.isPending) onReady(voters as Peer[]);
   }
 
@@ -74,9 +75,18 @@ export class Bootstrap {
     const own = describeBootstrap(settings);
     let mistake: string | undefined;
     if (other.id !== id) mistake = `bootstrap has node ${id} at ${address}, but that is node ${other.id}`;
-    else if (other.hasLog) return `node ${id} belongs to a group; call add on it to add this node`;
+    else if (other.hasLog) return `node ${id} is already in a group without this node; call add on it to add this node`;
     else if (other.bootstrap !== "" && other.bootstrap !== own) {
       mistake = `bootstrap must be the same on all nodes, but it is ${own} here and ${other.bootstrap} on node ${id}`;
+    }
+    const ownBytes = this.#options.initialBytes();
+    if (mistake === undefined && other.bootstrap !== "" && settings.bootstrap[0]!.id === settings.id) {
+      if (ownBytes === null || other.initialBytes === null) return "the initial states have not been compared yet";
+      if (other.initialBytes > ownBytes) {
+        mistake =
+          `node ${id} has data in its state machine that a group created from node ${settings.id} would discard. To ` +
+          `keep it, start node ${id} with only itself in bootstrap, and add the others`;
+      }
     }
     if (mistake === undefined) return { id, storage: other.storage, address: other.address };
     onWarning(new RaftNodeError("peerProblem", mistake));
@@ -94,5 +104,5 @@ export function writeFirstSnapshot({ log }: Storage, voters: readonly Peer[], st
   });
   const snapshot = { index: 1, term: 1, configuration, data: encodeStoredSnapshot(stored) };
   const write = { compaction: { snapshot }, entries: [], hardState: { term: 1, vote: NO_NODE, commit: 1 } };
-  return new Promise((resolve, reject) => log.append(write, (error) => (error === null ? resolve() : reject(error))));
+  return appendDurably(log, write);
 }

@@ -75,13 +75,14 @@ export class Calls {
   /**
    * Starts a call. It is already settled if the node is closed or overloaded, or the signal is aborted.
    *
-   * @param ownKeys The method's options besides those of {@link CallOptions}.
+   * @param method The method's option besides those of {@link CallOptions}, and the call's initial outcome.
    * @throws TypeError or RangeError if the options are invalid.
    */
-  begin<Result>(options: CallOptions | undefined, ...ownKeys: string[]): Call<Result> {
-    if (options !== undefined) checkCallOptions(options, ownKeys);
+  begin<Result>(options: CallOptions | undefined, method?: { ownKey: string; outcome?: Outcome }): Call<Result> {
+    if (options !== undefined) checkCallOptions(options, method === undefined ? [] : [method.ownKey]);
     const signal = options?.signal;
     const call = new Call<Result>(this.#onSettled);
+    call.outcome = method?.outcome ?? "notApplied";
     if (this.#closedBy !== null) call.fail("closed", this.#closedBy.message, this.#closedBy.cause);
     else if (signal?.aborted) abort(call, signal);
     else if (this.#pending.size >= CALLS_MAX) call.fail("overloaded", `${CALLS_MAX} calls are pending; retry later`);

@@ -18,14 +18,18 @@ const CONTACT_TICKS = 3 * ELECTION_TIMEOUT_TICKS;
 /** What a node tells others about itself. It is both the request and the response. */
 export interface Introduction extends Peer {
   readonly kind: "introduction";
+  readonly session: number;
   readonly group: number;
   /** Whether the node has any of the group's log. Until then, it belongs to no group. */
   readonly hasLog: boolean;
   /** Its `bootstrap` option, or the empty string. */
   readonly bootstrap: string;
+  /** On an initial voter: the size of the state with which it was opened, once that is known. */
+  readonly initialBytes: number | null;
   readonly members: readonly Member[];
   readonly membersIndex: number;
   readonly areMembersCommitted: boolean;
+  readonly lastIndex: number;
   readonly applied: number;
   /** Increases while the node catches up. */
   readonly progress: number;
@@ -35,11 +39,12 @@ export interface DiscoveryOptions {
   readonly settings: NodeSettings;
   readonly ports: Ports;
   readonly loop: () => MessageLoop;
-  /** Bytes of snapshots received and restored. */
-  readonly snapshotBytes: () => number;
+  readonly progress: () => number;
+  readonly initialBytes: () => number | null;
   /** Whether this node is creating a group, and so cannot join one. */
   readonly isBootstrapping: () => boolean;
   readonly onRemoved: () => void;
+  readonly onFailure: (error: RaftNodeError) => void;
   readonly onWarning: (warning: RaftNodeError) => void;
 }
 
@@ -53,12 +58,13 @@ export class Discovery {
   readonly #contacts = new Map<number, { readonly peer: Peer; readonly atTick: number }>();
   readonly #inFlight = new Set<string>();
   /** The highest index of a configuration that is known to include this node. */
-  #memberAtIndex = 0;
+  #memberAtIndex: number;
   #ticks = 0;
   #isStopped = false;
 
   constructor(options: DiscoveryOptions) {
     this.#options = options;
+    this.#memberAtIndex = options.ports.storage.group.joinedAtIndex;
   }
 
   get isMember(): boolean {
@@ -120,21 +126,24 @@ export class Discovery {
   }
 
   #introduction(): Introduction {
-    const { settings, ports, loop, snapshotBytes, isBootstrapping } = this.#options;
+    const { settings, ports, loop, progress, initialBytes, isBootstrapping } = this.#options;
     const { lastIndex, configurationIndex, commit, applied } = loop().status();
     return {
       kind: "introduction",
       id: settings.id,
       storage: ports.storage.storageId,
       address: settings.address,
-      group: ports.storage.groupId,
+      session: ports.storage.session,
+      group: ports.storage.group.id,
       hasLog: lastIndex > 0 || isBootstrapping(),
       bootstrap: describeBootstrap(settings),
       members: this.members,
       membersIndex: configurationIndex,
       areMembersCommitted: configurationIndex <= commit,
+      lastIndex,
       applied,
-      progress: applied + snapshotBytes(),
+      progress: applied + progress(),
+      initialBytes: initialBytes(),
     };
   }
 
@@ -146,7 +155,9 @@ export class Discovery {
     const addresses = [...peers].filter(([storage]) => isLost || !ports.network.isConnected(storage));
     // If all nodes have moved, only this option has their addresses.
     const initial = leader === NO_NODE && lastIndex > 0 ? settings.bootstrap.map(({ address }) => address) : [];
-    for (const address of [...addresses.map(([, each]) => each), ...initial]) {
+    // If this node has a new address, a process at the recorded one would be the original of its directory.
+    const own = isLost ? this.members.filter(({ storage }) => storage === ports.storage.storageId) : [];
+    for (const address of [...addresses.map(([, each]) => each), ...initial, ...own.map((self) => self.address)]) {
       if (address === settings.address || this.#inFlight.has(address)) continue;
       this.#inFlight.add(address);
       // A node that is down shows as unreachable in the status, and is tried again.
@@ -158,27 +169,40 @@ export class Discovery {
   #learn(other: Introduction): void {
     const { ports, loop, isBootstrapping, onRemoved } = this.#options;
     const { storage } = ports;
-    if (this.#isStopped || isBootstrapping() || other.storage === storage.storageId) return;
+    if (this.#isStopped || isBootstrapping()) return;
+    if (other.storage === storage.storageId) return this.#stopIfCopy(other);
     const listsThisNode = other.members.some((member) => member.storage === storage.storageId);
     if (other.hasLog && loop().basicStatus().lastIndex === 0) this.#considerJoining(other, listsThisNode);
-    if (other.group !== storage.groupId) return this.#warnOfOtherGroup(other);
-    const { id, address } = other;
+    if (other.group !== storage.group.id) return this.#warnOfOtherGroup(other);
+    const { id } = other;
+    // While the known address works, another one is that of a copy of the node's directory.
+    const address = ports.network.isConnected(other.storage) ? this.peerOf(other.storage)!.address : other.address;
     this.#contacts.set(other.storage, { peer: { id, storage: other.storage, address }, atTick: this.#ticks });
     this.#updatePeers();
     if (listsThisNode) this.#memberAtIndex = Math.max(this.#memberAtIndex, other.membersIndex);
-    else if (other.areMembersCommitted && this.#memberAtIndex > 0 && other.membersIndex > this.#memberAtIndex) {
-      onRemoved();
+    else if (other.areMembersCommitted && other.membersIndex > this.#memberAtIndex) {
+      // A node without a log can still be added again.
+      if (loop().basicStatus().lastIndex > 0) onRemoved();
     }
+  }
+
+  /** Of two running processes with the same storage id, the one that started later stops. */
+  #stopIfCopy({ id, address, session }: Introduction): void {
+    const { ports, onFailure } = this.#options;
+    if (session >= ports.storage.session) return;
+    const problem = `${ports.storage.location} is a copy of the directory of node ${id}, which is running at ${address}`;
+    onFailure(new RaftNodeError("directoryInvalid", `${problem}; start a new node with an empty directory`));
   }
 
   #considerJoining(other: Introduction, listsThisNode: boolean): void {
     const { ports, settings, onWarning } = this.#options;
     if (listsThisNode) {
       this.foundGroup = "invited";
-      if (other.group === ports.storage.groupId) return;
-      ports.storage.setGroupId(other.group);
-      this.#contacts.clear();
-      this.#memberAtIndex = 0;
+      const { id, joinedAtIndex } = ports.storage.group;
+      if (other.group === id && other.membersIndex <= joinedAtIndex) return;
+      ports.storage.join({ id: other.group, joinedAtIndex: other.membersIndex });
+      this.#memberAtIndex = other.membersIndex;
+      if (other.group !== id) this.#contacts.clear();
     } else if (this.foundGroup === null && other.members.some(({ id }) => id === settings.id)) {
       this.foundGroup = "lostDisk";
       onWarning(new RaftNodeError("stateLost", describeLostDisk(settings.id, ports.storage.location)));

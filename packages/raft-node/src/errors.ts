@@ -11,7 +11,7 @@
  * - `directoryInvalid`: the directory is in use, belongs to another node, or is incomplete
  * - `listenFailed`: the address is in use or not local
  * - `peerProblem`: another node is misconfigured or cannot be authenticated; only in warnings
- * - `slowSnapshot`: commands waited for a snapshot; only in warnings
+ * - `machineSlow`: commands waited for a snapshot, or the state machine has stalled; only in warnings
  * - `stateLost`: the directory was emptied or restored from a copy, and the member must be replaced
  * - `machineFailed`: `apply` or `restore` threw
  * - `storageFailed`: the disk failed, or stored data is corrupt
@@ -28,7 +28,7 @@ export type RaftNodeErrorCode =
   | "directoryInvalid"
   | "listenFailed"
   | "peerProblem"
-  | "slowSnapshot"
+  | "machineSlow"
   | "stateLost"
   | "machineFailed"
   | "storageFailed"
@@ -61,9 +61,9 @@ export class CommandRejection extends Error {
   /** The application's own code for the rejection. */
   readonly code: string | undefined;
 
-  constructor(message: string, options: { readonly code?: string | undefined } = {}) {
+  constructor(message: string, options: { readonly code?: string | undefined } | string = {}) {
     super(message);
-    this.code = options.code;
+    this.code = typeof options === "string" ? options : options.code;
     Object.defineProperty(this, REJECTION, { value: true });
   }
 }

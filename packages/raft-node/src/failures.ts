@@ -22,6 +22,15 @@ export function rolledBack(id: NodeId, location: string): RaftNodeError {
   return new RaftNodeError("stateLost", `${problem}. Do not start it again; ${replacementAdvice(id)}`);
 }
 
+export function directoryDeleted(id: NodeId, location: string): RaftNodeError {
+  const problem = `${location} was deleted or moved while node ${id} was running`;
+  return new RaftNodeError("storageFailed", `${problem}. If its data is lost, ${replacementAdvice(id)}`);
+}
+
+export function firstSnapshotFailure(cause: unknown): RaftNodeError {
+  return new RaftNodeError("snapshotFailed", `cannot write the first snapshot: ${messageOf(cause)}`, { cause });
+}
+
 export function replacementAdvice(id: NodeId): string {
   return `start the node with an empty directory, and call replace(${JSON.stringify(id)}) on another node`;
 }

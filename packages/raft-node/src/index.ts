@@ -3,7 +3,9 @@ export { CommandRejection, type Outcome, RaftNodeError, type RaftNodeErrorCode }
 export type { ApplyContext, SnapshotRecords, StateMachine } from "./machine.ts";
 export type { NodeId } from "./members.ts";
 export type { RemoveOptions } from "./membership.ts";
+export type { RaftNodeEvents } from "./node-events.ts";
 export { openRaftNode, type RaftNodeOptions } from "./nodejs/open-raft-node.ts";
-export type { RaftNode, RaftNodeEvents } from "./raft-node.ts";
+export { type RecoverOptions, type SurvivorLog, unsafelyRecoverRaftNode } from "./nodejs/recover.ts";
+export type { RaftNode } from "./raft-node.ts";
 export type { MemberInfo, MemberStatus, NodeState, NodeStatus, SnapshotInfo } from "./status.ts";
 export type { SubmitOptions } from "./submitter.ts";

@@ -6,6 +6,9 @@
 import type { MemberChange, MembershipRefusal, MessageLoop } from "@chronik/raft-core";
 import { type Member, membersIn, type NodeId, type Peer, recordedAddress } from "./members.ts";
 
+/** Before a removal, only the voters that have responded within this many ticks count as reachable. */
+export const CONTACT_TICKS_MAX = 2;
+
 export type Goal =
   | { readonly action: "add" | "replace"; readonly peer: Peer; readonly isCaughtUp: boolean }
   | { readonly action: "remove"; readonly id: NodeId; readonly force: boolean };
@@ -33,7 +36,7 @@ export function isReached(members: readonly Member[], goal: Goal): boolean {
 }
 
 export function takeStep(loop: MessageLoop, goal: Goal): StepResponse {
-  const { configuration, ready, commit } = loop.status();
+  const { configuration, ready, commit, peers, id } = loop.status();
   const respond = (result: StepResponse["result"], reason: string): StepResponse => ({ result, reason, commit });
   if (!ready) return respond("waiting", "the group has no leader");
   const members = membersIn(configuration);
@@ -41,6 +44,13 @@ export function takeStep(loop: MessageLoop, goal: Goal): StepResponse {
   const changes = nextChanges(members, goal);
   if (typeof changes === "string") return respond("rejected", changes);
   if (changes.length === 0) return respond("waiting", "the new node is a learner, and has not caught up");
+  if (goal.action === "remove" && !goal.force) {
+    const remaining = members.filter((member) => member.isVoter && member.id !== goal.id);
+    const isReachable = ({ storage }: Member): boolean =>
+      storage === id || peers.get(storage)!.ticksSinceContact <= CONTACT_TICKS_MAX;
+    const isMinority = remaining.filter(isReachable).length * 2 <= remaining.length;
+    if (remaining.length > 0 && isMinority) return respond(...describe("noQuorum"));
+  }
   const change = loop.changeMembership(changes, "auto", { force: goal.action === "remove" && goal.force });
   return change.ok ? respond("changed", "the change is not committed yet") : respond(...describe(change.reason));
 }

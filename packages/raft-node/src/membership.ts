@@ -1,10 +1,18 @@
 import type { MessageLoop } from "@chronik/raft-core";
 import type { Call, CallOptions, Calls } from "./calls.ts";
+import { CatchUp } from "./catch-up.ts";
 import { flag } from "./checks.ts";
 import type { Discovery, Introduction } from "./discovery.ts";
 import { messageOf } from "./errors.ts";
 import { type NodeId, nodeIdOf } from "./members.ts";
-import { type Goal, isReached, type StepRequest, type StepResponse, takeStep } from "./membership-steps.ts";
+import {
+  CONTACT_TICKS_MAX,
+  type Goal,
+  isReached,
+  type StepRequest,
+  type StepResponse,
+  takeStep,
+} from "./membership-steps.ts";
 import type { NodeSettings } from "./options.ts";
 import type { Ports } from "./ports.ts";
 import type { Reader } from "./reader.ts";
@@ -41,25 +49,24 @@ export class Membership {
     const call = calls.begin<boolean>(options);
     // A transfer takes as long as it takes, so the default timeout applies to a lack of progress.
     const isOpenEnded = options?.timeoutMs === undefined && options?.signal === undefined;
-    let progress = 0;
+    const catchUp = new CatchUp();
     this.#pursue(call, async (leaderCommit) => {
-      const other = await this.#meet(call, id, address);
+      const other = await this.#meet(call, action, id, address);
       if (other === null) return null;
-      if (isOpenEnded && other.progress !== progress && other.applied < leaderCommit) {
-        call.deadlineMs = performance.now() + calls.timeoutMs;
-      }
-      progress = other.progress;
-      const peer = { id, storage: other.storage, address: other.address };
-      return { action, peer, isCaughtUp: other.applied >= leaderCommit };
+      const { isCaughtUp, hasProgressed } = catchUp.observe(other, leaderCommit);
+      if (isOpenEnded && hasProgressed) call.deadlineMs = performance.now() + calls.timeoutMs;
+      return { action, peer: { id, storage: other.storage, address: other.address }, isCaughtUp };
     });
     await call.promise;
   }
 
   async remove(givenId: NodeId, options?: RemoveOptions): Promise<boolean> {
     const goal: Goal = { action: "remove", id: nodeIdOf(givenId), force: flag(options?.force, "force") };
-    const call = this.#options.calls.begin<boolean>(options, "force");
+    const call = this.#options.calls.begin<boolean>(options, { ownKey: "force" });
     if (goal.id === this.#options.settings.id) this.#selfRemovals.add(call);
-    this.#pursue(call, async () => goal);
+    // A voter that failed just before this call must no longer count as reachable.
+    const delay = sleep(((CONTACT_TICKS_MAX + 1) * this.#options.settings.electionTimeoutMs) / ELECTION_TIMEOUT_TICKS);
+    this.#pursue(call, () => delay.then(() => goal));
     return call.promise.finally(() => this.#selfRemovals.delete(call));
   }
 
@@ -69,22 +76,28 @@ export class Membership {
 
   /** Handles another node's request as the leader. */
   respond({ group, goal }: StepRequest): StepResponse {
-    if (group === this.#options.ports.storage.groupId) return takeStep(this.#options.loop(), goal);
+    if (group === this.#options.ports.storage.group.id) return takeStep(this.#options.loop(), goal);
     return { result: "waiting", reason: "the leader's address belongs to another group", commit: 0 };
   }
 
   /** Returns the introduction of the node to add, or null if the call has failed or has to wait. */
-  async #meet(call: Call<boolean>, id: NodeId, givenAddress: string | undefined): Promise<Introduction | null> {
+  async #meet(
+    call: Call<boolean>,
+    action: "add" | "replace",
+    id: NodeId,
+    givenAddress?: string,
+  ): Promise<Introduction | null> {
     const { discovery, ports } = this.#options;
     if (!discovery.isMember) return null;
-    const address = givenAddress ?? discovery.members.find((member) => member.id === id)?.address;
-    if (address === undefined) {
+    const member = discovery.members.find((each) => each.id === id);
+    const address = givenAddress ?? member?.address;
+    if (address === undefined || (action === "replace" && member === undefined)) {
       call.fail("changeRejected", `node ${id} is not a member; call add instead`);
       return null;
     }
     const other = await discovery.introduce(address);
     if (other.id !== id) call.fail("changeRejected", `the node at ${address} is node ${other.id}, not node ${id}`);
-    else if (other.hasLog && other.group !== ports.storage.groupId) {
+    else if (other.hasLog && other.group !== ports.storage.group.id) {
       const advice = "start it with an empty directory and without bootstrap";
       call.fail("changeRejected", `node ${id} at ${address} belongs to another group; ${advice}`);
     }
@@ -118,16 +131,17 @@ export class Membership {
 
   /** This node's configuration may be stale or uncommitted, so it is checked again in a linearizable read. */
   async #confirm(call: Call<boolean>, goal: Goal): Promise<void> {
-    const { settings, calls, reader, discovery, loop } = this.#options;
+    const { calls, reader, discovery, loop } = this.#options;
     call.waitingFor = null;
-    const read = calls.begin<boolean>({ timeoutMs: settings.electionTimeoutMs });
+    const read = calls.begin<boolean>({ timeoutMs: Number.POSITIVE_INFINITY });
+    const abandon = (): void => read.resolve(false);
+    call.promise.then(abandon, abandon);
     reader.read(() => {
       const { configuration, configurationIndex, commit } = loop().status();
       const isFinal = configurationIndex <= commit && configuration.votersOutgoing.length === 0;
       return isFinal && isReached(discovery.members, goal);
     }, read);
-    // If the read fails, the change is tried again until its own timeout.
-    if (await read.promise.catch(() => false)) call.resolve(call.outcome === "unknown");
+    if (await read.promise) call.resolve(call.outcome === "unknown");
   }
 
   async #requestStep(call: Call<boolean>, goal: Goal): Promise<StepResponse | null> {
@@ -138,7 +152,7 @@ export class Membership {
       call.waitingFor = null;
       return null;
     }
-    const request: StepRequest = { kind: "membership", group: ports.storage.groupId, goal };
+    const request: StepRequest = { kind: "membership", group: ports.storage.group.id, goal };
     const before = call.outcome;
     call.outcome = "unknown";
     const response = (

@@ -41,7 +41,7 @@ export function observeNode(
 ): () => void {
   const observables = INSTRUMENTS.map(([kind, name, description, , unit]) => {
     const create = kind === "gauge" ? "createObservableGauge" : "createObservableCounter";
-    return meter[create](`chronik.raft.${name}`, { description, ...(unit !== undefined && { unit }) });
+    return meter[create](`raft_node.${name}`, { description, ...(unit !== undefined && { unit }) });
   });
   const observe = (result: BatchObservableResult): void => {
     const values = read();

@@ -1,7 +1,25 @@
 import type { EventEmitter } from "node:events";
 import type { RaftNodeError } from "./errors.ts";
-import type { RaftNodeEvents } from "./raft-node.ts";
-import type { MemberInfo } from "./status.ts";
+import type { NodeId } from "./members.ts";
+import type { MemberInfo, SnapshotInfo } from "./status.ts";
+
+/** The events of a node, with their arguments. */
+export interface RaftNodeEvents {
+  /** The leader has changed. `leader` is null during an election. */
+  leader: [change: { readonly leader: NodeId | null; readonly isLeader: boolean; readonly term: number }];
+  /** This node has learned of a committed membership. */
+  members: [members: readonly MemberInfo[]];
+  /** This node has taken a snapshot. */
+  snapshot: [snapshot: SnapshotInfo];
+  /** Something needs attention, but the node continues. Without a listener, it becomes a process warning. */
+  warning: [warning: RaftNodeError];
+  /** The node has stopped because of a failure. Without a listener, it is an uncaught exception. */
+  error: [error: RaftNodeError];
+  /** This node was removed from the group, and closes. */
+  removed: [];
+  /** The node has released its directory and its port. */
+  close: [];
+}
 
 /** A warning with the same message is repeated at most this often. */
 const WARNING_INTERVAL_MS = 60_000;

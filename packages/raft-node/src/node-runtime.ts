@@ -2,28 +2,27 @@ import type { EventEmitter } from "node:events";
 import { decodeStoredSnapshot, type Leadership, MessageLoop, NO_NODE, type RaftError } from "@chronik/raft-core";
 import type { BatchHeader } from "./batch.ts";
 import { Bootstrap, writeFirstSnapshot } from "./bootstrap.ts";
-import { Calls } from "./calls.ts";
+import { type CallOptions, Calls } from "./calls.ts";
 import { Discovery, type Introduction } from "./discovery.ts";
-import { messageOf, RaftNodeError } from "./errors.ts";
-import { describeFailure, rolledBack } from "./failures.ts";
+import { RaftNodeError } from "./errors.ts";
+import { describeFailure, directoryDeleted, firstSnapshotFailure, rolledBack, storageFailure } from "./failures.ts";
 import { compareIds, type Peer } from "./members.ts";
 import { Membership } from "./membership.ts";
 import type { StepRequest } from "./membership-steps.ts";
 import { type Counters, observeNode } from "./metrics.ts";
-import { NodeEvents } from "./node-events.ts";
-import { memberInfos, problemOf, statusOf } from "./node-status.ts";
+import { NodeEvents, type RaftNodeEvents } from "./node-events.ts";
+import { explainTimeout, memberInfos, statusOf } from "./node-status.ts";
 import type { NodeSettings } from "./options.ts";
 import type { Ports } from "./ports.ts";
-import type { RaftNodeEvents } from "./raft-node.ts";
 import { Reader } from "./reader.ts";
-import { type BatchListener, Replica } from "./replica.ts";
+import { Replica } from "./replica.ts";
 import { FileSnapshotStore } from "./snapshots/file-snapshot-store.ts";
 import type { NodeStatus, SnapshotInfo } from "./status.ts";
 import { Submitter } from "./submitter.ts";
 import { ELECTION_TIMEOUT_TICKS, sleep, waitAtMost } from "./timing.ts";
 
-/** The log that is kept before a snapshot, for followers that lag slightly. */
-const KEEP = { snapshotKeepEntries: 10_000, snapshotKeepBytes: 8 * 1024 * 1024 };
+/** Maximum memory of the log that is kept before a snapshot. Every snapshot writes it again. */
+const KEEP_BYTES = 8 * 1024 * 1024;
 /** A snapshot that holds back commands for longer is reported. */
 const SNAPSHOT_PAUSE_MS_MAX = 250;
 
@@ -48,9 +47,11 @@ export class NodeRuntime {
   readonly #stopMetrics: () => void;
   readonly #ticker: NodeJS.Timeout;
   #leadership = { leader: NO_NODE, term: 0 };
+  #ticks = 0;
   #reportedMembersIndex = 0;
   #isSnapshotScheduled = false;
   #snapshotMs = 0;
+  #initialBytes: number | null = null;
   #creating: Promise<void> | null = null;
   #closing: Promise<void> | null = null;
   #releasing: Promise<void> | null = null;
@@ -66,22 +67,28 @@ export class NodeRuntime {
     this.calls = new Calls(settings.timeoutMs);
     this.replica = new Replica({
       ...settings,
-      onBatch: (header) => this.#onBatch(header),
+      onBatch: (header, isAdmitted) => (isAdmitted ? this.submitter.listenerOf(header) : this.#checkSession(header)),
       onRestored: () => this.submitter.onRestored(this.replica.sessions.get(storage.storageId)),
       onGrowth: (before, after) => this.#onGrowth(before, after),
     });
     this.reader = new Reader(loop, this.replica);
     this.discovery = new Discovery({
       ...{ settings, ports, loop, onWarning },
-      snapshotBytes: () => this.store.bytesReceived + this.store.bytesRestored,
+      progress: () => this.store.progress + this.replica.commands,
+      initialBytes: () => this.#initialBytes,
       isBootstrapping: () => this.#creating !== null,
       onRemoved: () => this.#onRemoved(),
+      onFailure: (error) => this.#fail(error),
     });
     const { calls, replica, reader, discovery } = this;
     const { files, session, storageId } = storage;
     this.submitter = new Submitter({ ...settings, storage: storageId, session, calls, loop });
     this.store = new FileSnapshotStore({ files, session, replica, onTaken: (times) => this.#onSnapshotWritten(times) });
-    this.bootstrap = new Bootstrap({ settings, storage, discovery, onWarning, onReady: (all) => this.#create(all) });
+    this.bootstrap = new Bootstrap({
+      ...{ settings, storage, discovery, onWarning },
+      initialBytes: () => this.#initialBytes,
+      onReady: (voters) => this.#create(voters),
+    });
     this.membership = new Membership({ settings, ports, loop, calls, reader, discovery });
     this.loop = this.#newLoop();
     this.#stopMetrics = observeNode(() => ({ ...this.status(), ...this.#counters }), settings.meter);
@@ -97,8 +104,10 @@ export class NodeRuntime {
     return statusOf(this);
   }
 
-  snapshot(): Promise<SnapshotInfo> {
-    const call = this.calls.begin<SnapshotInfo>({ timeoutMs: Number.POSITIVE_INFINITY });
+  snapshot(options: CallOptions | undefined): Promise<SnapshotInfo> {
+    const call = this.calls.begin<SnapshotInfo>(options);
+    if (options?.timeoutMs === undefined) call.deadlineMs = Number.POSITIVE_INFINITY;
+    call.waitingFor = "the snapshot is still being written";
     if (call.isSettled) return call.promise;
     setImmediate(() =>
       this.#takeSnapshot((result) => {
@@ -150,7 +159,8 @@ export class NodeRuntime {
       stateMachine: { apply: ({ data }) => this.replica.apply(data) },
       snapshotStore: this.store,
       snapshotIntervalEntries: Number.POSITIVE_INFINITY,
-      ...KEEP,
+      snapshotKeepEntries: this.settings.keepEntries,
+      snapshotKeepBytes: KEEP_BYTES,
       onLeadership: (leadership) => this.#onLeadership(leadership),
       onConfiguration: () => this.discovery.onConfiguration(),
       onSnapshotError: (error) => this.#onSnapshotError(error),
@@ -167,6 +177,15 @@ export class NodeRuntime {
     });
     this.discovery.onConfiguration();
     this.loop.start();
+    if (!this.bootstrap.isPending || this.settings.bootstrap.length === 1) return;
+    this.#measureInitialState().catch((cause: unknown) => this.#fail(firstSnapshotFailure(cause)));
+  }
+
+  /** See `Introduction.initialBytes`. */
+  async #measureInitialState(): Promise<void> {
+    const snapshot = await this.store.take();
+    await this.store.remove(snapshot);
+    this.#initialBytes = snapshot.sizeBytes;
   }
 
   #respond(request: Introduction | StepRequest): unknown {
@@ -174,8 +193,13 @@ export class NodeRuntime {
   }
 
   #tick(): void {
-    this.calls.expire(() => problemOf(this) ?? "the leader did not commit or confirm the call in time");
+    this.calls.expire(() => explainTimeout(this));
     if (!this.loop.running) return;
+    const { storage } = this.ports;
+    if (++this.#ticks % ELECTION_TIMEOUT_TICKS === 0 && !storage.exists()) {
+      return this.#fail(directoryDeleted(this.settings.id, storage.location));
+    }
+    this.#warnOfStall();
     this.loop.tick();
     this.submitter.tick();
     this.reader.flushSoon();
@@ -186,6 +210,16 @@ export class NodeRuntime {
     if (!isFinal || configurationIndex <= this.#reportedMembersIndex) return;
     this.#reportedMembersIndex = configurationIndex;
     this.#events.reportMembers(memberInfos(this.discovery.members));
+  }
+
+  #warnOfStall(): void {
+    const { timeoutMs } = this.settings;
+    const { activity } = this.replica;
+    const { lastProgressMs } = this.store;
+    const sinceMs = Math.max(activity?.sinceMs ?? 0, this.store.isBusy ? lastProgressMs : 0);
+    if ((activity === null && !this.store.isBusy) || performance.now() - sinceMs < timeoutMs) return;
+    const message = `${activity?.what ?? "a snapshot"} has made no progress for ${timeoutMs} ms in the state machine`;
+    this.#events.warn(new RaftNodeError("machineSlow", message));
   }
 
   #create(voters: readonly Peer[]): void {
@@ -202,20 +236,16 @@ export class NodeRuntime {
       this.loop.start();
       if (voters.length > 1) this.loop.campaign();
     };
-    this.#creating = create().catch((cause: unknown) => {
-      this.#fail(
-        new RaftNodeError("snapshotFailed", `cannot write the first snapshot: ${messageOf(cause)}`, { cause }),
-      );
-    });
+    this.#creating = create().catch((cause: unknown) => this.#fail(firstSnapshotFailure(cause)));
   }
 
-  #onBatch(header: BatchHeader): BatchListener | undefined {
+  /** A later session than this one can only be that of the original, of which this directory is an older copy. */
+  #checkSession(header: BatchHeader): undefined {
     const { storageId, session, location } = this.ports.storage;
     const isOwn = header.storage === storageId && header.session === session;
     if (isOwn && (this.replica.sessions.get(storageId)?.session ?? 0) > session) {
       throw rolledBack(this.settings.id, location);
     }
-    return this.submitter.listenerOf(header);
   }
 
   #onLeadership({ leader, term }: Leadership): void {
@@ -261,14 +291,14 @@ export class NodeRuntime {
   }
 
   #onSnapshotWritten({ durationMs, pauseMs }: { durationMs: number; pauseMs: number }): void {
-    if (this.#creating !== null) return;
+    if (this.loop.basicStatus().applied === 0) return; // The initial state.
     this.#snapshotMs = Math.max(1, Math.round(durationMs));
     this.#counters.snapshots++;
     if (pauseMs <= SNAPSHOT_PAUSE_MS_MAX) return;
     const message =
       `commands waited for more than ${SNAPSHOT_PAUSE_MS_MAX} ms during a snapshot. To write it in the background, ` +
       "capture the state quickly in snapshot(), and return a function that returns the records";
-    this.#events.warn(new RaftNodeError("slowSnapshot", message));
+    this.#events.warn(new RaftNodeError("machineSlow", message));
   }
 
   #onSnapshotError({ message, cause }: RaftError): void {
@@ -290,7 +320,8 @@ export class NodeRuntime {
 
   #stopInBackground(state: "removed" | "failed", message: string, cause?: unknown): void {
     this.stop(state, message, cause).catch((error: unknown) => {
-      this.#events.warn(new RaftNodeError("storageFailed", `cannot close: ${messageOf(error)}`, { cause: error }));
+      const { location } = this.ports.storage;
+      this.#events.warn(error instanceof RaftNodeError ? error : storageFailure(error, this.settings.id, location));
     });
   }
 
@@ -315,8 +346,10 @@ export class NodeRuntime {
     const { network, storage } = this.ports;
     const idle = Promise.all([this.replica.stop(), this.store.stop(), this.#creating]);
     try {
-      // The timeout covers a state machine that never returns, such as one that awaits `close`.
-      await Promise.all([network.close(), waitAtMost(idle, this.settings.timeoutMs)]);
+      const [isIdle] = await Promise.all([waitAtMost(idle, this.settings.timeoutMs), network.close()]);
+      if (isIdle) return;
+      const what = this.replica.activity?.what ?? "a snapshot";
+      throw new RaftNodeError("timeout", `the node is closed, but ${what} is still running in its state machine`);
     } finally {
       await storage.close().finally(() => this.#events.emit("close"));
     }

@@ -17,7 +17,7 @@ export interface NodeParts {
   readonly replica: Replica;
   readonly discovery: Discovery;
   readonly bootstrap: Bootstrap;
-  readonly submitter: { readonly pendingBytes: number };
+  readonly submitter: { readonly pendingBytes: number; readonly isOverloaded: boolean };
   readonly store: { readonly bytesReceived: number };
   readonly end: { readonly state: NodeState; readonly message: string } | null;
 }
@@ -53,9 +53,9 @@ export function memberInfos(members: readonly Member[]): MemberInfo[] {
 /** Returns why the node cannot serve calls now, or null. */
 export function problemOf(parts: NodeParts): string | null {
   const { settings, ports, loop, discovery, bootstrap, replica, end } = parts;
-  const { leader, lastIndex } = loop.basicStatus();
+  const { leader, lastIndex, applied, snapshotIndex } = loop.status();
   if (end !== null) return end.message;
-  if (bootstrap.isPending) return `the group does not exist yet: ${bootstrap.waitingFor}`;
+  if (bootstrap.isPending) return `this node is in no group yet: ${bootstrap.waitingFor}`;
   if (discovery.foundGroup === "lostDisk") return describeLostDisk(settings.id, ports.storage.location);
   if (stateOf(parts) === "joining") {
     if (leader !== NO_NODE || (lastIndex === 0 && discovery.foundGroup === "invited")) {
@@ -67,10 +67,18 @@ export function problemOf(parts: NodeParts): string | null {
   if (busyMs > settings.electionTimeoutMs) {
     return `${replica.activity!.what} has been running for ${Math.round(busyMs)} ms, and commands wait for it`;
   }
+  if (applied < snapshotIndex) return "this node is restoring its state";
+  if (parts.submitter.isOverloaded) return "the state machine cannot keep up with the commands";
   if (leader !== NO_NODE) return null;
   const absent = memberStatuses(parts).filter(({ connected, role }) => !connected && role === "voter");
   const names = absent.map(({ id, address }) => `node ${id} at ${address}`).join(", ");
   return `the group has no leader${names === "" ? "" : `, and this node has no connection to ${names}`}`;
+}
+
+export function explainTimeout(parts: NodeParts): string {
+  const { applied, commit } = parts.loop.basicStatus();
+  const backlog = `the state machine has applied only ${applied} of ${commit} committed log entries`;
+  return problemOf(parts) ?? (applied < commit ? backlog : "the leader did not commit or confirm the call in time");
 }
 
 function stateOf({ ports, loop, bootstrap, end }: NodeParts): NodeState {

@@ -28,6 +28,8 @@ export interface NodeSettings extends Tuning {
   readonly bootstrap: readonly { readonly id: NodeId; readonly address: string }[];
   /** Throws if this node must not connect to the address. */
   readonly checkAddress: (address: string, name: string) => void;
+  /** Number of entries that are kept before a snapshot, for followers that lag slightly. */
+  readonly keepEntries: number;
   readonly meter?: Meter | undefined;
 }
 

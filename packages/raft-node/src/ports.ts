@@ -1,4 +1,4 @@
-import type { Message, RaftLog, Random } from "@chronik/raft-core";
+import type { LogWrite, Message, RaftLog, Random } from "@chronik/raft-core";
 
 /** What a node runs on: a directory and TCP, or the memory of a test cluster. */
 export interface Ports {
@@ -17,13 +17,22 @@ export interface Storage {
   readonly storageId: number;
   /** Identifies this start of the node, and is higher than at every earlier one. */
   readonly session: number;
-  /** The storage id of the node that bootstrapped the group. Until a node has joined one, it is its own. */
-  readonly groupId: number;
-  /** Stores the group id durably. */
-  setGroupId(groupId: number): void;
+  /** Until a node has joined a group, it is the one that the node would create. */
+  readonly group: Group;
+  /** Stores the group durably. */
+  join(group: Group): void;
   readonly log: RaftLog;
   readonly files: Files;
+  /** False if it was deleted. Writes to its open files would still succeed, and be lost. */
+  exists(): boolean;
   close(): Promise<void>;
+}
+
+export interface Group {
+  /** The storage id of the node that created the group. */
+  readonly id: number;
+  /** The index of a configuration that included this node. A later committed one without it means its removal. */
+  readonly joinedAtIndex: number;
 }
 
 /** The snapshot files. When the storage is opened, it holds only the one that the log refers to. */
@@ -63,4 +72,9 @@ export interface NetworkHandlers {
   onDisconnected(storageId: number): void;
   /** Returns the response. Both are JSON values. */
   onRequest(request: unknown): unknown;
+}
+
+/** Writes to a log that no message loop is using. */
+export function appendDurably(log: RaftLog, write: LogWrite): Promise<void> {
+  return new Promise((resolve, reject) => log.append(write, (error) => (error === null ? resolve() : reject(error))));
 }

@@ -1,30 +1,12 @@
 import { EventEmitter } from "node:events";
 import type { CallOptions } from "./calls.ts";
 import { show } from "./checks.ts";
-import type { RaftNodeError } from "./errors.ts";
 import type { NodeId } from "./members.ts";
 import type { RemoveOptions } from "./membership.ts";
+import type { RaftNodeEvents } from "./node-events.ts";
 import type { NodeRuntime } from "./node-runtime.ts";
-import type { MemberInfo, NodeStatus, SnapshotInfo } from "./status.ts";
+import type { NodeStatus, SnapshotInfo } from "./status.ts";
 import type { SubmitOptions } from "./submitter.ts";
-
-/** The events of a node, with their arguments. */
-export interface RaftNodeEvents {
-  /** The leader has changed. `leader` is null during an election. */
-  leader: [change: { readonly leader: NodeId | null; readonly isLeader: boolean; readonly term: number }];
-  /** This node has learned of a committed membership. */
-  members: [members: readonly MemberInfo[]];
-  /** This node has taken a snapshot. */
-  snapshot: [snapshot: SnapshotInfo];
-  /** Something needs attention, but the node continues. Without a listener, it becomes a process warning. */
-  warning: [warning: RaftNodeError];
-  /** The node has stopped because of a failure. Without a listener, it is an uncaught exception. */
-  error: [error: RaftNodeError];
-  /** This node was removed from the group, and closes. */
-  removed: [];
-  /** The node has released its directory and its port. */
-  close: [];
-}
 
 /** One node of a Raft group. Every method works on any node. Created by `openRaftNode`. */
 // biome-ignore lint/suspicious/noExplicitAny: an untyped state machine takes any command
@@ -94,9 +76,9 @@ export class RaftNode<Command = any, Result = unknown> extends EventEmitter<Raft
     return this.#runtime.membership.remove(id, options);
   }
 
-  /** Takes a snapshot on this node now, and compacts its log. */
-  async snapshot(): Promise<SnapshotInfo> {
-    return this.#runtime.snapshot();
+  /** Takes a snapshot on this node now, and compacts its log. The default timeout does not apply. */
+  async snapshot(options?: CallOptions): Promise<SnapshotInfo> {
+    return this.#runtime.snapshot(options);
   }
 
   /** Returns this node's own view. It also works after the node has stopped. */
@@ -106,7 +88,8 @@ export class RaftNode<Command = any, Result = unknown> extends EventEmitter<Raft
 
   /**
    * Rejects new calls, lets pending ones finish for up to an election timeout, and hands over the leadership. Resolves
-   * once the state machine is idle and the directory and the port are released.
+   * once the state machine is idle and the directory and the port are released. Rejects, after releasing them, if the
+   * state machine is still busy after `timeoutMs`.
    */
   close(): Promise<void> {
     return this.#runtime.close();

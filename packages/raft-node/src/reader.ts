@@ -49,12 +49,12 @@ export class Reader {
     try {
       const result = query();
       if (!isThenable(result)) return call.resolve(result as never);
-      // The hold also ends if the call gives up, so a query that waits for a command cannot block the node forever.
-      this.#replica.hold("an asynchronous read", call.promise);
-      result.then(
+      const finished = Promise.resolve(result).then(
         (value) => call.resolve(value as never),
         (error: unknown) => call.reject(error),
       );
+      // Even if the call gives up. A command could otherwise join a transaction of the query, and be rolled back.
+      this.#replica.hold("an asynchronous read", finished);
     } catch (error) {
       call.reject(error);
     }

@@ -1,7 +1,15 @@
 import { type BatchCommand, type BatchHeader, decodeBatch } from "./batch.ts";
 import { isRejection, messageOf, RaftNodeError } from "./errors.ts";
 import { isThenable, type StateMachine } from "./machine.ts";
-import { type KeptRequest, type KeptResult, RequestResults, type Session, Sessions } from "./sessions.ts";
+import {
+  type KeptBatch,
+  type KeptRequest,
+  type KeptResult,
+  keepResult,
+  RequestResults,
+  type Session,
+  Sessions,
+} from "./sessions.ts";
 import { decodeValue, type Encoded, encodeSmallValue, encodeValue } from "./values.ts";
 
 /** After this much time in the state machine, the event loop gets a turn, so that heartbeats are not delayed. */
@@ -35,8 +43,8 @@ export interface ReplicaOptions {
   readonly machine: StateMachine;
   readonly snapshotIntervalBytes: number;
   readonly snapshotIntervalCommands: number;
-  /** Returns the listener if this process submitted the batch. */
-  readonly onBatch: (header: BatchHeader) => BatchListener | undefined;
+  /** Returns the listener if this process submitted the batch, and it is applied now. */
+  readonly onBatch: (header: BatchHeader, isAdmitted: boolean) => BatchListener | undefined;
   /** Called after a snapshot has replaced the sessions. */
   readonly onRestored: () => void;
   /** Called for each entry, with the log's total growth before and after it, in snapshot intervals. */
@@ -54,7 +62,9 @@ export interface Capture {
 
 interface Run {
   readonly commands: readonly BatchCommand[];
-  readonly results: KeptResult[];
+  readonly kept: KeptBatch;
+  /** Has one element for each command that is done. */
+  readonly results: readonly KeptResult[];
   readonly listener: BatchListener | undefined;
 }
 
@@ -102,10 +112,10 @@ export class Replica {
     const bytes = data.length + ENTRY_OVERHEAD_BYTES;
     this.#intervals += Math.max(bytes / snapshotIntervalBytes, commands.length / snapshotIntervalCommands);
     onGrowth(before, this.#intervals);
-    const listener = onBatch(header);
-    const results = this.sessions.admit(header);
-    if (results === null) return undefined;
-    const run = { commands, results, listener };
+    const kept = this.sessions.admit(header);
+    const listener = onBatch(header, kept !== null);
+    if (kept === null) return undefined;
+    const run = { commands, kept, results: kept.results, listener };
     const waiting = this.#advance(run);
     return waiting && this.#track(this.#finish(run, waiting));
   }
@@ -160,6 +170,7 @@ export class Replica {
   async #restoreMachine(records: AsyncIterator<unknown>): Promise<void> {
     // The state machine may catch a read error, or wrap it. Its state is incomplete either way.
     let readError: unknown;
+    let hasRead = false;
     const next = (): Promise<IteratorResult<unknown>> =>
       records.next().catch((error: unknown) => {
         readError = error;
@@ -167,14 +178,17 @@ export class Replica {
       });
     this.activity = { what: "restore", sinceMs: performance.now() };
     try {
-      await this.#options.machine.restore({ [Symbol.asyncIterator]: () => ({ next }) });
+      await this.#options.machine.restore({
+        [Symbol.asyncIterator]() {
+          hasRead = true;
+          return { next };
+        },
+      });
       if (readError !== undefined) throw readError;
       if (!(await next()).done) throw new Error("it returned before it had read all records");
     } catch (cause) {
-      const advice = "It receives an async iterable: async restore(records) { for await (const record of records) … }";
-      throw (
-        readError ?? new RaftNodeError("machineFailed", `restore failed: ${messageOf(cause)}. ${advice}`, { cause })
-      );
+      const advice = hasRead ? "" : ". It receives an async iterable: for await (const record of records) …";
+      throw readError ?? new RaftNodeError("machineFailed", `restore failed: ${messageOf(cause)}${advice}`, { cause });
     } finally {
       this.activity = null;
     }
@@ -209,7 +223,7 @@ export class Replica {
     const { requestId, command } = run.commands[position]!;
     const earlier = requestId === "" ? undefined : this.#requests.get(requestId);
     if (earlier !== undefined) {
-      run.results.push(earlier);
+      keepResult(run.kept, earlier);
       run.listener?.settleFrom(position, earlier);
       return undefined;
     }
@@ -261,9 +275,9 @@ export class Replica {
     run.listener?.reject(position, cause);
   }
 
-  #keep({ commands, results }: Run, result: KeptResult): void {
+  #keep({ commands, kept, results }: Run, result: KeptResult): void {
     const { requestId } = commands[results.length]!;
     if (requestId !== "") this.#requests.add([requestId, result]);
-    results.push(result);
+    keepResult(kept, result);
   }
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { RequestResults, Sessions } from "./sessions.ts";
+import { keepResult, RequestResults, Sessions } from "./sessions.ts";
 
 test("a batch is admitted once, in order, and never after its caller gave up or its process ended", () => {
   const sessions = new Sessions();
@@ -19,4 +19,14 @@ test("the oldest request ids are forgotten beyond 100,000 or 32 MiB", () => {
   const large = "a".repeat(64 * 1024);
   for (let id = 0; id < 600; id++) requests.add([`large ${id}`, large]);
   expect(requests.all().length).toBe(511);
+});
+
+test("a session keeps at most 1 MiB of results, and regains it as its batches are acknowledged", () => {
+  const sessions = new Sessions();
+  const kept = (sequence: number, floor: number) => {
+    const batch = sessions.admit({ storage: 1, session: 1, sequence, floor })!;
+    for (let count = 0; count < 600; count++) keepResult(batch, "a".repeat(1024));
+    return batch.results.filter((result) => result !== null).length;
+  };
+  expect([kept(1, 1), kept(2, 1), kept(3, 3)]).toEqual([600, 424, 600]);
 });

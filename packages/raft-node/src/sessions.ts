@@ -15,7 +15,25 @@ export interface Session {
   /** The only sequence that can be applied next, so that retransmissions neither repeat nor reorder commands. */
   next: number;
   /** The results for which the node may still wait. It needs them if it receives its commands inside a snapshot. */
-  readonly batches: { readonly sequence: number; readonly results: KeptResult[] }[];
+  readonly batches: KeptBatch[];
+}
+
+export interface KeptBatch {
+  readonly sequence: number;
+  readonly results: KeptResult[];
+  /** The size of the results. */
+  bytes: number;
+  /** What the session's earlier batches have left of its limit. */
+  readonly bytesMax: number;
+}
+
+/** Maximum size of a session's results. They are in every snapshot until its next batch, which may never come. */
+const SESSION_BYTES_MAX = 1024 * 1024;
+
+export function keepResult(batch: KeptBatch, result: KeptResult): void {
+  const bytes = batch.bytes + sizeOf(result);
+  if (bytes <= batch.bytesMax) batch.bytes = bytes;
+  batch.results.push(bytes <= batch.bytesMax ? result : null);
 }
 
 export class Sessions {
@@ -33,8 +51,8 @@ export class Sessions {
     return [...this.#byStorage.values()];
   }
 
-  /** Returns the list for the batch's results if it is to be applied, and null if it is a duplicate or out of order. */
-  admit({ storage, session: id, sequence, floor }: BatchHeader): KeptResult[] | null {
+  /** Returns the record of the batch if it is to be applied, and null if it is a duplicate or out of order. */
+  admit({ storage, session: id, sequence, floor }: BatchHeader): KeptBatch | null {
     let session = this.#byStorage.get(storage);
     if (session === undefined || id > session.session) {
       session = { storage, session: id, next: 1, batches: [] };
@@ -45,9 +63,10 @@ export class Sessions {
     session.next = Math.max(session.next, floor);
     while (session.batches.length > 0 && session.batches[0]!.sequence < floor) session.batches.shift();
     if (sequence !== session.next) return null;
-    const results: KeptResult[] = [];
-    session.batches.push({ sequence: session.next++, results });
-    return results;
+    const bytesMax = session.batches.reduce((left, { bytes }) => left - bytes, SESSION_BYTES_MAX);
+    const batch = { sequence: session.next++, results: [], bytes: 0, bytesMax };
+    session.batches.push(batch);
+    return batch;
   }
 }
 
@@ -71,11 +90,11 @@ export class RequestResults {
   add(request: KeptRequest): void {
     this.#results.set(request[0], request[1]);
     this.#requests.push(request);
-    this.#bytes += sizeOf(request);
+    this.#bytes += request[0].length + sizeOf(request[1]);
     while (this.#results.size > REQUESTS_MAX || this.#bytes > REQUEST_BYTES_MAX) {
       const oldest = this.#requests[this.#first++]!;
       this.#results.delete(oldest[0]);
-      this.#bytes -= sizeOf(oldest);
+      this.#bytes -= oldest[0].length + sizeOf(oldest[1]);
     }
     if (this.#first <= this.#results.size) return;
     this.#requests = this.all();
@@ -88,9 +107,7 @@ export class RequestResults {
   }
 }
 
-function sizeOf([requestId, result]: KeptRequest): number {
-  return (
-    requestId.length +
-    (result === null ? 0 : (typeof result === "object" && "message" in result ? result.message : result).length)
-  );
+function sizeOf(result: KeptResult): number {
+  if (result === null) return 0;
+  return typeof result === "object" && "message" in result ? result.message.length : result.length;
 }

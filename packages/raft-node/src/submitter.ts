@@ -43,6 +43,7 @@ interface Batch {
   readonly sequence: number;
   readonly data: Buffer;
   readonly calls: readonly Call[];
+  readonly proposedAtTick: number;
 }
 
 /**
@@ -51,6 +52,11 @@ interface Batch {
  * a timeout. `Sessions` discards the duplicates.
  */
 export class Submitter {
+  /**
+   * Set while calls give up because the state machine is slower than the load. Their commands still have to be applied,
+   * so further ones would only make the backlog grow until every call timed out.
+   */
+  isOverloaded = false;
   readonly #options: SubmitterOptions;
   #queue: Submission[] = [];
   #queuedBytes = 0;
@@ -61,6 +67,7 @@ export class Submitter {
   /** The next batch to propose. It is lower than `#nextSequence` during a retransmission. */
   #unsentSequence = 1;
   #isFlushDue = false;
+  #ticks = 0;
   #ticksWithoutProgress = 0;
   /** The commit index when the timeout passed. The batches count as lost if applying it has not brought them. */
   #overdueIndex = 0;
@@ -81,7 +88,9 @@ export class Submitter {
       throw new RangeError(`the command has ${bytes} bytes, and the limit is ${COMMAND_BYTES_MAX}; split it`);
     }
     const { calls, pendingBytesMax } = this.#options;
-    const call = calls.begin(options, "requestId");
+    // An earlier attempt with the same request id may have been applied, whatever becomes of this one.
+    const call = calls.begin(options, { ownKey: "requestId", outcome: requestId === "" ? "notApplied" : "unknown" });
+    if (this.isOverloaded) call.fail("overloaded", "the state machine cannot keep up with the commands; retry later");
     if (this.pendingBytes > 0 && this.pendingBytes + bytes > pendingBytesMax) {
       call.fail("overloaded", `pending commands exceed pendingBytesMax (${pendingBytesMax}); retry later`);
     }
@@ -92,8 +101,9 @@ export class Submitter {
     return call.promise;
   }
 
-  /** Called when the term or the leader has changed. */
+  /** Called when proposals may have been lost. Those whose callers have given up are not sent again. */
   resend(): void {
+    while (this.#batches[0]?.calls.every(({ isSettled }) => isSettled)) this.#shift();
     this.#unsentSequence = this.#floor();
     this.#ticksWithoutProgress = 0;
     this.#flushSoon();
@@ -102,6 +112,9 @@ export class Submitter {
   tick(): void {
     this.#dropAbandoned();
     const { role, commit, applied } = this.#options.loop().basicStatus();
+    const oldest = this.#batches[0];
+    const isOld = ++this.#ticks - (oldest?.proposedAtTick ?? this.#ticks) >= ELECTION_TIMEOUT_TICKS;
+    this.isOverloaded = isOld && applied < commit && oldest!.calls.some(({ isSettled }) => isSettled);
     // A leader loses no proposal without losing its leadership.
     if (this.#batches.length > 0 && role !== "leader") {
       if (++this.#ticksWithoutProgress === ELECTION_TIMEOUT_TICKS) this.#overdueIndex = commit;
@@ -144,12 +157,8 @@ export class Submitter {
     return batch;
   }
 
-  /** Forgets the commands whose callers have given up. */
+  /** Forgets the queued commands whose callers have given up. */
   #dropAbandoned(): void {
-    const count = this.#batches.length;
-    while (this.#batches[0]?.calls.every(({ isSettled }) => isSettled)) this.#shift();
-    // The remaining batches may be waiting for a lost one, and have to carry the new floor.
-    if (this.#batches.length < count) this.resend();
     if (!this.#queue.some(({ call }) => call.isSettled)) return;
     this.#queue = this.#queue.filter(({ call }) => !call.isSettled);
     this.#queuedBytes = this.#queue.reduce((sum, { bytes }) => sum + bytes, 0);
@@ -200,7 +209,7 @@ export class Submitter {
       const data = encodeBatch({ storage, session, sequence, floor: this.#floor() }, submissions, bytes);
       if (!loop.propose([data]).ok) return false;
       for (const { call } of submissions) call.outcome = "unknown";
-      this.#batches.push({ sequence, data, calls: submissions.map(({ call }) => call) });
+      this.#batches.push({ sequence, data, calls: submissions.map(({ call }) => call), proposedAtTick: this.#ticks });
       this.#proposedBytes += data.length;
       this.#unsentSequence = ++this.#nextSequence;
     }

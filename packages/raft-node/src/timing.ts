@@ -6,11 +6,11 @@ export function sleep(delayMs: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, Math.ceil(delayMs)));
 }
 
-/** Waits for a promise, for at most `timeoutMs`. */
-export async function waitAtMost(promise: Promise<unknown>, timeoutMs: number): Promise<void> {
+/** Waits for a promise, for at most `timeoutMs`. Returns whether it has resolved. */
+export async function waitAtMost(promise: Promise<unknown>, timeoutMs: number): Promise<boolean> {
   let timer: NodeJS.Timeout | undefined;
-  const timeout = new Promise((resolve) => {
-    timer = setTimeout(resolve, Math.min(timeoutMs, 2 ** 31 - 1));
+  const timeout = new Promise<boolean>((resolve) => {
+    timer = setTimeout(resolve, Math.min(timeoutMs, 2 ** 31 - 1), false);
   });
-  await Promise.race([promise, timeout]).finally(() => clearTimeout(timer));
+  return Promise.race([promise.then(() => true), timeout]).finally(() => clearTimeout(timer));
 }

@@ -138,7 +138,9 @@ test(
       return [before, entries.length];
     });
     expect(await read).toEqual([0, 0]);
+    node.on("warning", () => {});
     await expect(node.read(() => node.submit("inside"), { timeoutMs: 500 })).rejects.toThrow("asynchronous read has");
+    await sleep(3100);
     expect(await node.submit("after")).toBe(3);
     await expect(node.read(() => JSON.parse("{"))).rejects.toThrow(SyntaxError);
   }),
@@ -199,5 +201,68 @@ test(
     expect(await cluster.node(follower).submit("next")).toBe(2);
     expect(performance.now() - startMs).toBeLessThan(500);
     await expect(cluster.node(leader).submit("late")).rejects.toMatchObject({ code: "closed", outcome: "notApplied" });
+  }),
+);
+
+test(
+  "a call settles although the lost batch before it has given up",
+  simulated(async () => {
+    const { cluster, follower } = await start();
+    const node = cluster.node(follower);
+    cluster.loseMessages(1);
+    const lost = node.submit("lost", { timeoutMs: 20 }).catch(() => {});
+    await sleep(2);
+    cluster.heal();
+    const read = node.read(() => sleep(60)); // It delays the next batch's first copy until the lost one has given up.
+    await sleep(5);
+    const [result] = await Promise.all([node.submit("next"), lost, read]);
+    expect(result).toBe(1);
+  }),
+);
+
+test(
+  "a retry with a request id never claims that the command was not applied",
+  simulated(async () => {
+    const { cluster, follower } = await start();
+    await cluster.node(follower).submit("a", { requestId: "r" });
+    cluster.partition([follower]);
+    await sleep(1000);
+    await expect(cluster.node(follower).submit("a", { requestId: "r" })).rejects.toMatchObject({ outcome: "unknown" });
+  }),
+);
+
+test(
+  "under overload, calls are rejected early, others succeed, and the backlog stays short",
+  simulated(async () => {
+    const machine = () => Object.assign(new Journal(), { apply: (_: unknown) => sleep(10).then(() => "ok") });
+    const node = (await start({ size: 1, machine, timeoutMs: 1000 })).cluster.node(1);
+    const calls: Promise<unknown>[] = [];
+    for (let count = 0; count < 3000; count++) {
+      calls.push(node.submit(count).catch(({ code }) => code));
+      await sleep(5);
+    }
+    await node.read(() => {}, { timeoutMs: 3000 });
+    const late = (await Promise.all(calls)).slice(1500);
+    expect(late).toContain("overloaded");
+    expect(late.filter((result) => result === "ok").length).toBeGreaterThan(200);
+  }),
+);
+
+test(
+  "commands and close wait for a query that has outlived its call",
+  simulated(async () => {
+    const node = (await start({ size: 1 })).cluster.node(1);
+    let isFinished = false;
+    const query = async () => {
+      await sleep(1000);
+      isFinished = true;
+    };
+    await expect(node.read(query, { timeoutMs: 50 })).rejects.toMatchObject({ code: "timeout" });
+    await node.submit("a");
+    expect(isFinished).toBe(true);
+    isFinished = false;
+    await expect(node.read(query, { timeoutMs: 50 })).rejects.toMatchObject({ code: "timeout" });
+    await node.close();
+    expect(isFinished).toBe(true);
   }),
 );

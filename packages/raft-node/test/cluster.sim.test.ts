@@ -111,7 +111,9 @@ class Run {
     const before = this.seen;
     const calls: Promise<unknown>[] = [];
     for (let at = 0; at < 4; at++) {
-      calls.push(node.submit(`${name}/${at}`, { timeoutMs: this.random.pick([100, 3000]) }).catch(expected));
+      // A call without a timeout has to settle too, or the run never ends.
+      const timeoutMs = this.random.pick([10, 100, Number.POSITIVE_INFINITY]);
+      calls.push(node.submit(`${name}/${at}`, { timeoutMs }).catch(expected));
       if (this.random.chance(0.5)) await sleep(1);
     }
     for (const [at, result] of (await Promise.all(calls)).entries()) {
@@ -128,7 +130,7 @@ class Run {
 }
 
 function expected(error: unknown): RaftNodeError {
-  if (error instanceof RaftNodeError && ["timeout", "closed"].includes(error.code)) return error;
+  if (error instanceof RaftNodeError && ["timeout", "closed", "overloaded"].includes(error.code)) return error;
   throw error;
 }
 

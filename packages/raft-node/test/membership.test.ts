@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { RaftNode } from "../src/index.ts";
-import { sleep, useSimulatedTime } from "./journal.ts";
+import { Journal, sleep, useSimulatedTime } from "./journal.ts";
 
 const { simulated, start } = useSimulatedTime();
 
@@ -37,6 +37,7 @@ test(
     cluster.start(2);
     cluster.start(3);
     await expect(node.add(3, cluster.address(2))).rejects.toThrow("is node 2, not node 3");
+    await expect(node.replace(2, cluster.address(2))).rejects.toThrow("node 2 is not a member");
     await expect(node.remove(1)).rejects.toThrow("the last voter cannot be removed");
     expect(rolesOf(node)).toEqual(["1 voter"]);
     await Promise.all([2, 3].map((id) => node.add(id, cluster.address(id))));
@@ -59,15 +60,16 @@ test(
     const returned = cluster.start(follower);
     await new Promise<void>((resolve) => returned.on("removed", resolve));
     expect(await cluster.node(4).submit("a")).toBe(1);
+    // A supervisor may restart a node whose log already has its removal.
+    await new Promise<void>((resolve) => cluster.start(leader).on("removed", resolve));
   }),
 );
 
 test(
-  "a removal that leaves no reachable majority is rejected",
+  "a removal that leaves no reachable majority is rejected, even if a voter has only just failed",
   simulated(async () => {
     const { cluster, leader, follower, other } = await start();
     cluster.kill(other);
-    await sleep(500);
     const removal = cluster.node(leader).remove(follower);
     await expect(removal).rejects.toMatchObject({ code: "changeRejected", outcome: "notApplied" });
     expect(await cluster.node(leader).submit("a")).toBe(1);
@@ -122,5 +124,49 @@ test(
     await expect(cluster.node(1).submit("b")).rejects.toThrow("call replace(1)");
     await cluster.node(2).replace(1);
     expect(await cluster.node(1).submit("b")).toBe(2);
+  }),
+);
+
+test(
+  "a node is added while the state machines are saturated",
+  simulated(async () => {
+    const machine = () => Object.assign(new Journal(), { apply: (_: unknown) => sleep(5) });
+    const { cluster } = await start({ size: 1, machine });
+    const node = cluster.node(1);
+    let isAdded = false;
+    const client = async (_: unknown, at: number) => {
+      await sleep(at);
+      while (!isAdded) await node.submit(1);
+    };
+    const clients = Promise.all(Array.from({ length: 30 }, client));
+    await sleep(300);
+    await node.add(cluster.start(2).id, cluster.address(2), { timeoutMs: 5000 }).finally(() => {
+      isAdded = true;
+    });
+    await clients;
+    expect(rolesOf(node)).toEqual(["1 voter", "2 voter"]);
+  }),
+);
+
+test(
+  "add outlasts the default timeout while the new node restores records and applies commands",
+  simulated(async () => {
+    class Slow extends Journal {
+      override apply(command: unknown) {
+        return sleep(100).then(() => super.apply(command));
+      }
+      override async restore(records: AsyncIterable<unknown>) {
+        for await (const record of records) await this.apply(record);
+      }
+    }
+    const machine = (id: number) => (id === 1 ? new Journal() : new Slow());
+    const { cluster } = await start({ size: 1, machine, snapshotIntervalCommands: 1000 });
+    const node = cluster.node(1);
+    const submitMany = () => Promise.all(Array.from({ length: 50 }, () => node.submit(1)));
+    await submitMany();
+    await node.snapshot();
+    await submitMany();
+    await node.add(cluster.start(2).id, cluster.address(2));
+    expect(cluster.machine(2).entries).toHaveLength(100);
   }),
 );

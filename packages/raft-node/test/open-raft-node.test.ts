@@ -3,7 +3,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { OTHER_PAIR, PAIR } from "../../transport-tcp/test/certificates.ts";
-import { openRaftNode, type RaftNode, type RaftNodeError, type RaftNodeOptions } from "../src/index.ts";
+import {
+  openRaftNode,
+  type RaftNode,
+  type RaftNodeError,
+  type RaftNodeOptions,
+  unsafelyRecoverRaftNode,
+} from "../src/index.ts";
 import { freePorts } from "./free-ports.ts";
 import { Journal } from "./journal.ts";
 
@@ -116,6 +122,44 @@ test("a voter that was restored from an older copy stops", async () => {
   expect(error).toMatchObject({ code: "stateLost", message: expect.stringContaining(`replace(${id})`) });
 });
 
+test("a survivor is recovered with its whole log, and a node of the old group does not disturb it", async () => {
+  const nodes = await Promise.all([1, 2, 3].map((id) => open(id)));
+  await Promise.all(["a", "b"].map((command) => nodes[1]!.submit(command)));
+  const survivor = { id: 2, directory: join(root, "2") };
+  await expect(unsafelyRecoverRaftNode(survivor)).rejects.toThrow("is in use");
+  await Promise.all(nodes.map((node) => node.close()));
+  await expect(unsafelyRecoverRaftNode({ id: 2, directory: join(root, "typo") })).rejects.toThrow("not the directory");
+  const end = await unsafelyRecoverRaftNode({ ...survivor, dryRun: true });
+  expect(await unsafelyRecoverRaftNode(survivor)).toEqual(end);
+  const recovered = await open(2);
+  await open(3);
+  expect(await recovered.submit("c")).toBe(3);
+  expect(recovered.status().appliedCommands).toBe(3);
+  await expect(recovered.add(3, addresses[3]!)).rejects.toThrow("belongs to another group");
+  const emptied = await open(1, { directory: join(root, "new") });
+  await recovered.add(1, addresses[1]!);
+  expect(await emptied.entries()).toEqual(["a", "b", "c"]);
+});
+
+test("a copy of a running node's directory stops, and the original continues", async () => {
+  const nodes = await Promise.all([1, 2].map((id) => open(id, { bootstrap: voters(1, 2) })));
+  await nodes[1]!.submit("a");
+  await nodes[1]!.close();
+  cpSync(join(root, "2"), join(root, "copy"), { recursive: true });
+  const original = await open(2);
+  await original.entries();
+  const copy = await open(2, { directory: join(root, "copy"), address: addresses[4]! });
+  expect(String(await new Promise((resolve) => copy.on("error", resolve)))).toContain("is a copy of the directory");
+  expect(await original.submit("b")).toBe(2);
+});
+
+test("a node whose directory is deleted stops", async () => {
+  const node = await open(1, { bootstrap: voters(1) });
+  await node.submit("a");
+  rmSync(join(root, "1"), { recursive: true });
+  expect(await new Promise((resolve) => node.on("error", resolve))).toMatchObject({ code: "storageFailed" });
+});
+
 test("a leader whose snapshot is corrupt takes a new one for a new node", async () => {
   const leader = await open(1, { bootstrap: voters(1) });
   await leader.submit("a");
@@ -182,7 +226,7 @@ test("metrics go to the meter until the node is closed", async () => {
   const values: Record<string, number> = {};
   for (const callback of callbacks)
     callback({ observe: (name: string, value: number) => Reflect.set(values, name, value) });
-  expect(values).toMatchObject({ "chronik.raft.leader": 1, "chronik.raft.commands": 1, "chronik.raft.members": 1 });
+  expect(values).toMatchObject({ "raft_node.leader": 1, "raft_node.commands": 1, "raft_node.members": 1 });
   await node.close();
   expect(callbacks.size).toBe(0);
 });

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import type { RaftNodeError } from "../src/index.ts";
+import { createTestCluster } from "../src/testing/index.ts";
 import { Journal, sleep, useSimulatedTime } from "./journal.ts";
 
 const { simulated, start } = useSimulatedTime();
@@ -45,7 +46,7 @@ test(
     const warning = new Promise((resolve) => node.on("warning", resolve));
     await node.submit("before");
     await Promise.all([node.snapshot(), sleep(10).then(() => node.submit("during"))]);
-    expect(await warning).toMatchObject({ code: "slowSnapshot" });
+    expect(await warning).toMatchObject({ code: "machineSlow" });
     await sleep(10);
     cluster.kill(1);
     expect(await cluster.start(1).read(() => cluster.machine(1).entries)).toEqual(["before", "during"]);
@@ -104,5 +105,45 @@ test(
   simulated(async () => {
     const machine = () => ({ apply() {}, snapshot: () => ({ count: 0 }), restore() {} });
     await expect(start({ machine })).rejects.toThrow("it returned before it had read all records");
+  }),
+);
+
+test(
+  "the test cluster exposes a restore that does not discard the state",
+  simulated(async () => {
+    class Careless extends Journal {
+      override async restore(records: AsyncIterable<unknown>) {
+        for await (const record of records) this.entries.push(record);
+      }
+    }
+    const { cluster, leader, follower } = await start({ machine: () => new Careless() });
+    await cluster.node(follower).submit("a");
+    cluster.partition([follower]);
+    for (let count = 0; count < 150; count++) await cluster.node(leader).submit(count);
+    cluster.heal();
+    await cluster.settle();
+    expect([cluster.machine(leader).entries.length, cluster.machine(follower).entries.length]).toEqual([151, 152]);
+  }),
+);
+
+test(
+  "no group is created that would discard the larger initial state of another voter",
+  simulated(async () => {
+    const machine = (id: number) => Object.assign(new Journal(), { entries: id === 2 ? ["existing data"] : [] });
+    await expect(start({ machine })).rejects.toThrow("start node 2 with only itself in bootstrap");
+  }),
+);
+
+test(
+  "a stalled snapshot is reported, and close rejects while it is running",
+  simulated(async () => {
+    const cluster = await createTestCluster({ size: 1, machine: () => new Journal() });
+    const node = cluster.node(1);
+    await node.submit("a");
+    cluster.machine(1).snapshot = () => () => new Promise(() => {});
+    const warning = new Promise((resolve) => node.on("warning", resolve));
+    await expect(node.snapshot({ timeoutMs: 100 })).rejects.toThrow("the snapshot is still being written");
+    expect(await warning).toMatchObject({ code: "machineSlow", message: expect.stringContaining("no progress") });
+    await expect(node.close()).rejects.toThrow("a snapshot is still running");
   }),
 );

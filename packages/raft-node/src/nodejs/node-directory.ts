@@ -1,7 +1,7 @@
 /**
  * A node's directory:
  *
- *     node.json    the format, the node's id, storage id, group id and last session
+ *     node.json    the format, the node's id, storage id, group and last session
  *     raft/        the Raft log
  *     snapshots/   the snapshot files
  *
@@ -13,10 +13,10 @@ import { join } from "node:path";
 import { decodeStoredSnapshot, LogMirror } from "@chronik/raft-core";
 import { createDurableDirectory, nodePorts, SocketLock } from "@chronik/wal/node";
 import { DurableRaftLog } from "@chronik/wal/raft";
-import { RaftNodeError } from "../errors.ts";
+import { messageOf, RaftNodeError } from "../errors.ts";
 import { replacementAdvice, storageFailure } from "../failures.ts";
 import type { NodeId } from "../members.ts";
-import type { Storage } from "../ports.ts";
+import type { Group, Storage } from "../ports.ts";
 import { SnapshotDirectory } from "./snapshot-directory.ts";
 
 const FORMAT = 1;
@@ -25,7 +25,7 @@ interface Identity {
   readonly format: number;
   readonly id: NodeId;
   readonly storageId: number;
-  readonly groupId: number;
+  readonly group: Group;
   readonly session: number;
 }
 
@@ -35,15 +35,9 @@ interface Identity {
  * @throws {RaftNodeError} `directoryInvalid` or `storageFailed`
  */
 export async function openDirectory(path: string, id: NodeId): Promise<Storage> {
-  let lock: SocketLock | null = null;
+  const lock = await lockDirectory(path);
   let log: DurableRaftLog | undefined;
   try {
-    createDurableDirectory(path, { isPrivate: true });
-    lock = await SocketLock.acquire(path, (owner = "another process") => {
-      return invalid(`${path} is in use by ${owner}; give each node its own directory`);
-    });
-    if (lock === null)
-      throw invalid(`cannot lock ${path}; use a writable directory on a local disk, with a short path`);
     const stored = readIdentity(path, id);
     // The message loop receives a failure through its write.
     log = DurableRaftLog.open({ ...nodePorts, directory: join(path, "raft"), mirror: new LogMirror(), onFailure() {} });
@@ -51,8 +45,22 @@ export async function openDirectory(path: string, id: NodeId): Promise<Storage> 
     return storageOf({ path, lock, log, identity: nextIdentity(stored, id) });
   } catch (error) {
     log?.abandon();
-    await lock?.release();
+    await lock.release();
     throw error instanceof RaftNodeError ? error : storageFailure(error, id, path);
+  }
+}
+
+async function lockDirectory(path: string): Promise<SocketLock> {
+  try {
+    createDurableDirectory(path, { isPrivate: true });
+    const lock = await SocketLock.acquire(path, (owner = "another process") => {
+      return invalid(`${path} is in use by ${owner}; give each node its own directory`);
+    });
+    if (lock === null) throw new Error("it cannot be locked");
+    return lock;
+  } catch (error) {
+    if (error instanceof RaftNodeError) throw error;
+    throw invalid(`cannot use ${path}: ${messageOf(error)}; choose a writable directory on a local disk`);
   }
 }
 
@@ -74,15 +82,16 @@ function storageOf(opened: { path: string; lock: SocketLock; log: DurableRaftLog
     location: path,
     storageId: identity.storageId,
     session: identity.session,
-    get groupId(): number {
-      return identity.groupId;
+    get group(): Group {
+      return identity.group;
     },
-    setGroupId(groupId) {
-      writeIdentity(path, { ...identity, groupId });
-      identity = { ...identity, groupId };
+    join(group) {
+      writeIdentity(path, { ...identity, group });
+      identity = { ...identity, group };
     },
     log,
     files: new SnapshotDirectory(snapshots),
+    exists: () => isNodeDirectory(path) && existsSync(join(path, "raft")),
     close: () =>
       new Promise<void>((resolve, reject) =>
         log.close((error) => (error === null ? resolve() : reject(error))),
@@ -90,19 +99,24 @@ function storageOf(opened: { path: string; lock: SocketLock; log: DurableRaftLog
   };
 }
 
+/** Whether a node has ever been opened in the directory. */
+export function isNodeDirectory(path: string): boolean {
+  return existsSync(join(path, "node.json"));
+}
+
 function nextIdentity(stored: Identity | null, id: NodeId): Identity {
   // With the clock, a restored copy of the directory does not repeat a session that the original has used since.
   const session = Math.max((stored?.session ?? 0) + 1, Date.now());
   if (stored !== null) return { ...stored, session };
   const storageId = randomInt(1, 2 ** 31);
-  return { format: FORMAT, id, storageId, groupId: storageId, session };
+  return { format: FORMAT, id, storageId, group: { id: storageId, joinedAtIndex: 1 }, session };
 }
 
 function readIdentity(path: string, id: NodeId): Identity | null {
   if (existsSync(join(path, "meta.properties"))) throw invalid(`${path} is the data directory of a broker`);
-  if (!existsSync(join(path, "node.json"))) return null;
+  if (!isNodeDirectory(path)) return null;
   const identity = JSON.parse(readFileSync(join(path, "node.json"), "utf8")) as Identity;
-  const numbers = [identity.storageId, identity.groupId, identity.session];
+  const numbers = [identity.storageId, identity.group?.id, identity.group?.joinedAtIndex, identity.session];
   if (identity.format !== FORMAT || !numbers.every(Number.isSafeInteger)) {
     throw invalid(`${join(path, "node.json")} was written by a later version or by another program`);
   }

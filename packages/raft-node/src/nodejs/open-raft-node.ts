@@ -84,7 +84,8 @@ function settingsOf(options: RaftNodeOptions, security: Security): NodeSettings 
   if (meter !== undefined && typeof meter?.createObservableGauge !== "function") {
     throw new TypeError("meter must be an OpenTelemetry Meter, as returned by getMeter");
   }
-  return { ...tuningOf(options), id, address, machine: checkMachine(machine), bootstrap, checkAddress, meter };
+  const tuning = { ...tuningOf(options), keepEntries: 10_000 };
+  return { ...tuning, id, address, machine: checkMachine(machine), bootstrap, checkAddress, meter };
 }
 
 function votersOf(bootstrap: RaftNodeOptions["bootstrap"]): NodeSettings["bootstrap"] {

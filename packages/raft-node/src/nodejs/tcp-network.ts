@@ -139,7 +139,10 @@ export class TcpNetwork implements Network {
 function describe(error: TransportError, address: string): Error {
   if (error.code !== "untrusted" && error.code !== "refused" && error.code !== "protocolViolation") return error;
   const advice = "check that it is a node of this group, with the same secret or CA";
-  return new RaftNodeError("peerProblem", `cannot talk to ${address}: ${error.message}; ${advice}`, { cause: error });
+  // The transport's own text for this names the settings of other packages.
+  const reason =
+    error.refusal === "unencrypted" ? "it requires a secret or tls, and this node has neither" : error.message;
+  return new RaftNodeError("peerProblem", `cannot talk to ${address}: ${reason}; ${advice}`, { cause: error });
 }
 
 function encode(value: unknown): Uint8Array {

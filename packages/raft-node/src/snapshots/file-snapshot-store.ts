@@ -18,11 +18,16 @@ export interface FileSnapshotStoreOptions {
 /** Streams the replica's snapshots to and from files. */
 export class FileSnapshotStore implements SnapshotStore {
   bytesReceived = 0;
-  bytesRestored = 0;
+  /** Counts the records restored and the bytes received, except those that a failed transfer had already reached. */
+  progress = 0;
+  /** When a snapshot was last begun, or a record written or restored. */
+  lastProgressMs = 0;
+  #busyCount = 0;
   readonly #options: FileSnapshotStoreOptions;
   readonly #work = new Set<Promise<unknown>>();
   #taking: Promise<unknown> | null = null;
   #receiving: SnapshotWriter | null = null;
+  #furthestOffset = 0;
   #fileCount = 0;
   #isStopped = false;
 
@@ -30,12 +35,17 @@ export class FileSnapshotStore implements SnapshotStore {
     this.#options = options;
   }
 
+  /** Whether a snapshot is being taken or restored. */
+  get isBusy(): boolean {
+    return this.#busyCount > 0;
+  }
+
   take(): Promise<StoredSnapshot> {
     const { replica, onTaken } = this.#options;
     const startMs = performance.now();
     const capture = replica.capture();
     const state = Promise.resolve(capture.state);
-    const written = this.#track(state.then((records) => this.#write(capture, records)));
+    const written = this.#track(this.#whileBusy(state.then((records) => this.#write(capture, records))));
     // Unless the state machine has returned a function, its records may be those of the live state.
     const released = state.then((records) => (typeof records === "function" ? undefined : written));
     const releasedMs = released.then(now, now);
@@ -50,12 +60,13 @@ export class FileSnapshotStore implements SnapshotStore {
   async restore(snapshot: StoredSnapshot): Promise<void> {
     // What the state machine has captured, such as a database transaction, may not survive a restore.
     await Promise.allSettled([this.#taking]);
-    const read = async (offset: number, sizeBytes: number): Promise<Buffer> => {
-      const bytes = await this.read(snapshot, offset, sizeBytes);
-      this.bytesRestored += sizeBytes;
-      return bytes;
+    const records = readRecords(snapshot.sizeBytes, (offset, sizeBytes) => this.read(snapshot, offset, sizeBytes));
+    const next = (): Promise<IteratorResult<unknown>> => {
+      this.progress++;
+      this.lastProgressMs = now();
+      return records.next();
     };
-    await this.#options.replica.restore(readRecords(snapshot.sizeBytes, read));
+    await this.#whileBusy(this.#options.replica.restore({ next }));
   }
 
   async read(snapshot: StoredSnapshot, offset: number, sizeBytes: number): Promise<Buffer> {
@@ -88,6 +99,12 @@ export class FileSnapshotStore implements SnapshotStore {
     return work;
   }
 
+  #whileBusy<Result>(work: Promise<Result>): Promise<Result> {
+    this.#busyCount++;
+    this.lastProgressMs = now();
+    return work.finally(() => this.#busyCount--);
+  }
+
   #checkRunning(): void {
     if (this.#isStopped) throw new RaftNodeError("closed", "the node is closing");
   }
@@ -109,6 +126,7 @@ export class FileSnapshotStore implements SnapshotStore {
     };
     const add = (record: unknown): Promise<void> | undefined => {
       this.#checkRunning();
+      this.lastProgressMs = now();
       const encoded = encodeValue(record, "a record of the snapshot");
       return writer === undefined ? begin().then((begun) => begun.addRecord(encoded)) : writer.addRecord(encoded);
     };
@@ -135,9 +153,12 @@ export class FileSnapshotStore implements SnapshotStore {
       }
       await this.#receiving!.addBytes(data);
       this.bytesReceived += data.length;
+      if (offset >= this.#furthestOffset) this.progress += data.length;
+      this.#furthestOffset = Math.max(this.#furthestOffset, offset + data.length);
       if (offset + data.length < totalBytes) return undefined;
       const snapshot = await this.#receiving!.finish();
       this.#receiving = null;
+      this.#furthestOffset = 0;
       return snapshot;
     } catch (error) {
       await this.#discardReceived();

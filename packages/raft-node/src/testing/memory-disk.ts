@@ -1,17 +1,17 @@
 import { decodeStoredSnapshot, MemoryLog, type Random } from "@chronik/raft-core";
-import type { Files, Storage } from "../ports.ts";
+import type { Files, Group, Storage } from "../ports.ts";
 
 /** The storage of a test node. It outlives the node, and a crash loses writes that were not yet acknowledged. */
 export class MemoryDisk {
   readonly #storageId: number;
   #files = new Map<string, Buffer>();
   #log = new MemoryLog({ schedule: (task) => void setImmediate(task) });
-  #groupId: number;
+  #group: Group;
   #session = 0;
 
   constructor(storageId: number) {
     this.#storageId = storageId;
-    this.#groupId = storageId;
+    this.#group = { id: storageId, joinedAtIndex: 1 };
   }
 
   open(): Storage {
@@ -20,19 +20,20 @@ export class MemoryDisk {
     // A new map, so that what a killed node still writes has no effect.
     this.#files = new Map([...this.#files].filter(([name]) => name === current));
     const log = this.#log;
-    const groupId = (): number => this.#groupId;
+    const group = (): Group => this.#group;
     return {
       location: "its directory",
       storageId: this.#storageId,
       session: ++this.#session,
-      get groupId(): number {
-        return groupId();
+      get group(): Group {
+        return group();
       },
-      setGroupId: (id) => {
-        this.#groupId = id;
+      join: (joined) => {
+        this.#group = joined;
       },
       log,
       files: filesIn(this.#files),
+      exists: () => true,
       close: async () => log.complete(),
     };
   }

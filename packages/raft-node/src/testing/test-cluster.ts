@@ -111,7 +111,8 @@ export class TestCluster<Machine extends StateMachine> {
     disk.crash(this.#random);
     this.#disks.set(id, disk);
     const bootstrap = Array.from({ length: this.#size }, (_, at) => ({ id: at + 1, address: this.address(at + 1) }));
-    const settings = { ...this.#tuning, id, address, machine, bootstrap, checkAddress: parseAddress };
+    // Without kept entries, a node that falls behind is sent a snapshot, and restores it over its state.
+    const settings = { ...this.#tuning, keepEntries: 0, id, address, machine, bootstrap, checkAddress: parseAddress };
     const storage = disk.open();
     const ports = { storage, network: this.#network.open(address, storage.storageId), random: this.#random };
     let runtime!: NodeRuntime;
