@@ -21,6 +21,7 @@ export type * from "./message.ts";
 export { MessageLoop } from "./message-loop.ts";
 export type { MessageLoopOptions } from "./message-loop-options.ts";
 export type { LeaseOptions, RaftOptions } from "./options.ts";
+export type { ChunkToSend } from "./pending-chunks.ts";
 export type * from "./ports.ts";
 export type { ProgressState } from "./progress.ts";
 export { RawNode, type Ready } from "./raw-node.ts";
@@ -33,7 +34,6 @@ export {
   type RecoveryResult,
   unsafelyRecoverQuorum,
 } from "./recovery.ts";
-export type { ChunkToSend } from "./snapshot-transfer.ts";
 export type { SnapshotCallback } from "./snapshots.ts";
 export type {
   BasicStatus,

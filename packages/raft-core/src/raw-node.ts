@@ -21,18 +21,13 @@ import {
 import type { Message } from "./message.ts";
 import type { Mutable } from "./mutable.ts";
 import { type RaftOptions, resolveOptions } from "./options.ts";
+import type { ChunkToSend } from "./pending-chunks.ts";
 import type { LogWrite } from "./ports.ts";
 import { propose, requireCommands } from "./propose.ts";
 import { quietTicks } from "./quiet-ticks.ts";
 import { confirmReads, type ReadIndexResult, readIndex, tickForwardedReads } from "./read-index.ts";
 import { advanceCommit, replicate, tickLeader } from "./replication.ts";
-import {
-  type ChunkToSend,
-  handleChunkFailed,
-  handleChunkStored,
-  markSent,
-  markUnreadable,
-} from "./snapshot-transfer.ts";
+import { handleChunkFailed, handleChunkStored, markSent, markUnreadable } from "./snapshot-transfer.ts";
 import type { BasicStatus, Leadership, PeerStatus, ProposeResult, ReadResult, Status } from "./status.ts";
 import { stepMessage } from "./step.ts";
 import { decodeStoredSnapshot, parseReference, type SnapshotChunk, type StoredSnapshot } from "./stored-snapshot.ts";

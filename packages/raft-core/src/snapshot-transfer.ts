@@ -5,9 +5,10 @@ import { invariant } from "./error.ts";
 import type { Leading } from "./leading.ts";
 import { resolveLostState } from "./lost-state.ts";
 import type { InstallSnapshotRequest, InstallSnapshotResponse } from "./message.ts";
+import type { ChunkToStore } from "./pending-chunks.ts";
 import type { Progress, Transfer } from "./progress.ts";
 import { SnapshotReceiver } from "./snapshot-receiver.ts";
-import { completedBy, decodeStoredSnapshot, type SnapshotChunk, type StoredSnapshot } from "./stored-snapshot.ts";
+import { completedBy, decodeStoredSnapshot, type StoredSnapshot } from "./stored-snapshot.ts";
 import { withoutData } from "./witness.ts";
 
 /*
@@ -17,21 +18,6 @@ import { withoutData } from "./witness.ts";
  *
  * With `storedSnapshots`, the application reads and writes the chunks, and the protocol is the same.
  */
-
-/** A chunk that the leader has to read from its store and send as the `data` of `message`. */
-export interface ChunkToSend {
-  readonly message: InstallSnapshotRequest;
-  readonly snapshot: StoredSnapshot;
-  readonly sizeBytes: number;
-}
-
-/** A chunk that a follower has accepted and is writing to its store. */
-export interface ChunkToStore {
-  readonly receiver: SnapshotReceiver;
-  readonly message: InstallSnapshotRequest;
-  readonly chunk: SnapshotChunk;
-  isHandedOut: boolean;
-}
 
 /** Leader: starts a snapshot transfer, unless the follower has been silent and is probably down. */
 export function startSnapshot(core: RaftCore, to: NodeId, progress: Progress): void {

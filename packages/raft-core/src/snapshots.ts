@@ -5,9 +5,9 @@ import type { Snapshot } from "./entry.ts";
 import { RaftError } from "./error.ts";
 import { type MessageLoopOptions, type SnapshotPolicy, snapshotPolicyOf } from "./message-loop-options.ts";
 import { copyOf } from "./owned-bytes.ts";
+import type { ChunkToSend } from "./pending-chunks.ts";
 import type { SnapshotStore, StateMachine } from "./ports.ts";
 import type { RawNode, Ready } from "./raw-node.ts";
-import type { ChunkToSend } from "./snapshot-transfer.ts";
 import { StoreContents } from "./store-contents.ts";
 import {
   completedBy,

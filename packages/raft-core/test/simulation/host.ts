@@ -10,7 +10,6 @@ import {
   type Status,
 } from "../../src/index.ts";
 import { Registers } from "./registers.ts";
-import type { SimApplication } from "./sim-application.ts";
 import { SimStore } from "./sim-store.ts";
 import { Violation } from "./violation.ts";
 
@@ -20,7 +19,7 @@ export class Host {
   log = new MemoryLog();
   readonly store: SimStore;
   loop: MessageLoop | undefined;
-  application: SimApplication | undefined;
+  application: { requireIdle(use: string): void } | undefined;
   /** Incremented on every start. Events of an earlier incarnation are not delivered. */
   incarnation = 0;
   /** Suspended (SIGSTOP). Events are parked until the process resumes. */

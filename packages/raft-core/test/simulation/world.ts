@@ -89,7 +89,8 @@ export class World {
     const { node, voters, learners, witnesses = [], of, leaseMs } = this.#options;
     const witness = witnesses.includes(id);
     const own = of?.(id);
-    host.application = this.#application(host);
+    const application = this.#application(host);
+    host.application = application;
     host.loop = new MessageLoop({
       node: {
         id,
@@ -104,7 +105,7 @@ export class World {
       },
       log: watched,
       network: { send: (message) => this.#send(host, message) },
-      ...(witness ? {} : host.application.ports()),
+      ...(witness ? {} : application.ports()),
       ...own?.loop,
       onFailure: (error) => {
         host.failure = error;
