@@ -45,6 +45,9 @@ export interface RunConfig {
   }[];
 }
 
+/** The position of leadership transfers in the list of faults. */
+const TRANSFER_FAULT = 7;
+
 /** Choices of initial voters. Even sizes allow a split into equal halves. */
 const INITIAL_VOTERS: readonly (readonly NodeId[])[] = [
   [1],
@@ -77,13 +80,16 @@ export function drawRunConfig(seed: number, nodes: readonly NodeId[], faultCount
   const snapshotIntervalEntries = random.pick([8, 40, 100_000]);
   const someKeepAll = random.chance(0.3);
   const priorities = random.chance(0.25);
+  const lease = random.chance(0.4);
+  // A stale lease needs a transfer that is late by just the right time, and an otherwise healthy group.
+  if (lease && !electionFaults && new SeededRandom(seed + 2).chance(0.2)) weights.fill(0)[TRANSFER_FAULT] = 3;
   return {
     voters,
     learners: withLearners ? [4, 5] : [],
     // Uses a separate generator, so that witnesses do not affect the rest of the config.
     witnesses: drawWitnesses(new SeededRandom(seed + 1), withLearners ? voters : nodes, voters),
     electionTimeoutTicks,
-    lease: random.chance(0.4),
+    lease,
     electionFaults,
     forcesDivergence: voters.length === 3 && random.chance(0.35),
     invalidMessages: random.chance(0.3),
