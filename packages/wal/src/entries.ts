@@ -34,6 +34,7 @@ export interface NewEntry {
   readonly offset: number;
   /** The payload, which is copied. */
   readonly bytes: Uint8Array;
+  /** A fraction is rounded. */
   readonly timestampMs?: number;
   readonly leaderEpoch?: number;
 }
@@ -48,7 +49,8 @@ export const entryFraming: BatchFraming = {
 };
 
 /** Encodes an entry as a batch for `PartitionLog.appendAsLeader`. */
-export function entryBatch({ offset, bytes, timestampMs = -1, leaderEpoch = 0 }: NewEntry): LogBatch {
+export function entryBatch({ offset, bytes, timestampMs: time = -1, leaderEpoch = 0 }: NewEntry): LogBatch {
+  const timestampMs = typeof time === "number" ? Math.round(time) : time;
   requireIntegerIn("offset", offset, 0, Number.MAX_SAFE_INTEGER - 1);
   requireBytes("bytes", bytes);
   requireIntegerIn("timestampMs", timestampMs, -1, Number.MAX_SAFE_INTEGER - 1);

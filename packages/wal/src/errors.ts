@@ -90,17 +90,17 @@ export class OffsetOutOfRangeError extends WalError {
   }
 }
 
-/** A `logTruncated` error, with the offset from which the reader can start again. */
+/** A `logTruncated` error: a reader without `onTruncate` has passed entries that were then removed. */
 export class LogTruncatedError extends WalError {
   override readonly name: string = "LogTruncatedError";
-  /** The entries from this offset on were removed. Those before it are unchanged. */
+  /** The entries from this offset on were removed. The log may have been truncated further since. */
   readonly truncationOffset: number;
 
   constructor(truncationOffset: number, readerOffset: number) {
     super(
       "logTruncated",
       `the log was truncated at offset ${truncationOffset} while this reader was at offset ${readerOffset}: ` +
-        `discard the entries from offset ${truncationOffset} on, and read again from there`,
+        "to continue after a truncation, use follow with the option onTruncate",
     );
     this.truncationOffset = truncationOffset;
   }

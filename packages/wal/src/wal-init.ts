@@ -80,8 +80,7 @@ export function checkWalInit(init: OpenWalOptions): void {
   requirePort("wallClock", init.wallClock, ["nowMs"]);
   if (init.verifyingReader !== undefined) requirePort("verifyingReader", init.verifyingReader, ["read"]);
   requireFunction("defer", init.defer);
-  requireFunction("onFailure", init.onFailure);
-  requireOptionalFunctions(init, CALLBACKS);
+  requireOptionalFunctions(init, ["onFailure", ...CALLBACKS]);
   requireOptionalBoolean("recordsJournalEnd", init.recordsJournalEnd);
 }
 
@@ -113,6 +112,6 @@ export function checkNewPartition(partition: NewPartition): void {
 export function checkShutdownMarker(marker: string): void {
   requireString("shutdownMarker", marker);
   if (/[\u0100-\uffff]/.test(marker)) {
-    throw new RangeError(`shutdownMarker must be ASCII text, but it is ${describe(marker)}`);
+    throw new RangeError(`shutdownMarker must be Latin-1 text, but it is ${describe(marker)}`);
   }
 }

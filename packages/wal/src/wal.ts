@@ -5,6 +5,7 @@ import { CheckpointTrigger } from "./checkpoint/trigger.ts";
 import { directoryOf } from "./directory-option.ts";
 import { rethrowViolation, startFailure, WalError } from "./errors.ts";
 import { type LogIdentity, reasonPayload } from "./frames.ts";
+import { reportFailure } from "./input/callbacks.ts";
 import { requireFunction, requireKey, requireString } from "./input/values.ts";
 import type { Journal } from "./journal/journal.ts";
 import { JOURNAL_END_FILE, JournalEnd } from "./journal/journal-end.ts";
@@ -167,7 +168,7 @@ export class Wal {
         defer,
         timers,
         options: this.#options.journal,
-        onFailure: (error) => init.onFailure(error),
+        onFailure: (error) => reportFailure(init, error),
         onDiskFull: () => this.#onJournalFull(),
         onRefused: () => this.#blocked.onRejected(),
         onGroup: () => this.#onGroup(),
@@ -360,7 +361,7 @@ export class Wal {
    * Rejects further operations, makes accepted ones durable, writes a checkpoint, and closes all files. If the
    * checkpoint exceeds `closingCheckpointMsMax`, the next startup replays the journal instead.
    *
-   * @param shutdownMarker An ASCII message that is available as {@link shutdownMarker} after reopening.
+   * @param shutdownMarker Latin-1 text that is available as {@link shutdownMarker} after reopening.
    * @throws WalError `closed` if already called.
    */
   close(done: Done, shutdownMarker = ""): void {
@@ -383,6 +384,8 @@ export class Wal {
           error: error.message,
         });
       this.#journal.close((closeError) => {
+        // A journal that has failed leaves its files open.
+        if (closeError !== null) this.#journal.abandon();
         this.#journalEnd?.close();
         this.#journalEnd = null;
         this.#pacer.close();

@@ -58,8 +58,14 @@ const CALLS: Record<string, Call> = {
   checkpoint: (value, { wal }) => wal.checkpoint(value),
   close: (value, { wal }) => wal.close(value),
   "entryBatch: bytes": (bytes) => entryBatch({ offset: 0, bytes }),
-  "entryBatch: timestampMs": (timestampMs) => entryBatch({ offset: 0, bytes: Uint8Array.of(1), timestampMs }),
+  "entryBatch: leaderEpoch": (leaderEpoch) => entryBatch({ offset: 0, bytes: Uint8Array.of(1), leaderEpoch }),
 };
+
+test("entryBatch rounds a timestamp, and rejects one that is not a number", () => {
+  const batchAt = (timestampMs: unknown) => entryBatch({ offset: 0, bytes: Uint8Array.of(1), timestampMs } as never);
+  expect(batchAt(1000.6)).toEqual(batchAt(1001));
+  for (const value of [Number.NaN, "1", 1n, new Date(1), -2]) expect(() => batchAt(value)).toThrow("timestampMs must");
+});
 
 /** Appends, runs `use`, and requires that the log still has the same entries, also after a restart. */
 function requireIntact(options: Partial<WalOptions>, use: (target: Parameters<Call>[1]) => void): void {

@@ -37,3 +37,14 @@ export function isolated<Arguments extends unknown[], Result>(
     }
   };
 }
+
+/** Calls the owner's `onFailure`. If a JavaScript caller has omitted it, the error becomes an uncaught exception. */
+export function reportFailure<Failure>(
+  owner: { readonly onFailure?: (error: Failure) => void; readonly defer: Defer },
+  error: Failure,
+): void {
+  if (owner.onFailure) return owner.onFailure(error);
+  owner.defer(() => {
+    throw error;
+  });
+}

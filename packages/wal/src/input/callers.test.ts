@@ -46,6 +46,14 @@ describe("an exception of a callback is reported, and the WAL continues", () => 
     expect(fixture.outcomes.errorOf("0:1")).toMatchObject({ code: "journalFailed" });
   });
 
+  test("a failure is uncaught if there is no onFailure", () => {
+    const fixture = new WalFixture({ onFailure: undefined } as never);
+    fixture.append(fixture.create(), {});
+    fixture.wal.halt(new Error("stop"));
+    expect(uncaught(fixture)).toEqual(["the journal failed: stop"]);
+    expect(fixture.outcomes.errorOf("0:0")).toMatchObject({ code: "journalFailed" });
+  });
+
   test("done of a checkpoint", () => {
     const fixture = new WalFixture();
     for (const done of [ignore, fail]) fixture.wal.checkpoint(done);
@@ -126,7 +134,7 @@ describe("the log is unaffected if the caller modifies", () => {
 });
 
 test.each([
-  [{ onFailure: undefined }, "onFailure must be a function, but it is undefined"],
+  [{ onFailure: true }, "onFailure must be a function, but it is true"],
   [{ framing: {} }, "framing.frame must be a function"],
   [{ wallClock: undefined }, "wallClock must be an object"],
   [{ directory: "" }, "directory must be a path in a non-empty string"],
@@ -147,7 +155,7 @@ test("a marker or a reason that cannot be stored is rejected, and a closed WAL w
   const fixture = new WalFixture();
   const log = fixture.create();
   expect(() => fixture.wal.close(ignore, "x".repeat(1e4))).toThrow("do not fit");
-  expect(() => fixture.wal.close(ignore, "€")).toThrow("must be ASCII");
+  expect(() => fixture.wal.close(ignore, "€")).toThrow("must be Latin-1");
   expect(() => fixture.wal.setAside(log, "x".repeat(1e4))).toThrow("do not fit");
   expect(fixture.log().state).toBe("online");
   fixture.close();

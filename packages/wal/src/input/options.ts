@@ -84,9 +84,12 @@ function isTuning(value: unknown): boolean {
   return Object.values(value).length > 0 && Object.values(value).every((each) => typeof each === "number");
 }
 
-/** Whether two names have the same words, apart from words such as "max", or differ by a typo. */
-function isSimilar(given: string, name: string): boolean {
-  const typosMax = name.length < 5 ? 0 : name.length < 10 ? 1 : 2;
+/**
+ * Whether two names have the same words, apart from words such as "max", or differ by a typo.
+ *
+ * @param typosMax By default none for a short name, because one edit often turns it into an unrelated word.
+ */
+export function isSimilar(given: string, name: string, typosMax = Math.min(Math.floor(name.length / 5), 2)): boolean {
   return wordsOf(given) === wordsOf(name) || isWithinEdits(given.toLowerCase(), name.toLowerCase(), typosMax);
 }
 

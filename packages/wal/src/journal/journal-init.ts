@@ -85,8 +85,7 @@ export function checkJournalInit(init: OpenJournalOptions): void {
   requireDisk(init.disk);
   requirePort("timers", init.timers, ["set"]);
   requireFunction("defer", init.defer);
-  requireFunction("onFailure", init.onFailure);
-  requireOptionalFunctions(init, CALLBACKS);
+  requireOptionalFunctions(init, ["onFailure", ...CALLBACKS]);
   if (init.from !== undefined) requireIntegerIn("from", init.from, 0);
 }
 

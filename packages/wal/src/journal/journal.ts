@@ -1,6 +1,6 @@
 import { directoryOf } from "../directory-option.ts";
 import { assert, isOutOfSpace, rethrowViolation, WalError } from "../errors.ts";
-import { completeAll } from "../input/callbacks.ts";
+import { completeAll, reportFailure } from "../input/callbacks.ts";
 import { requireBytes, requireFunction, requireIntegerIn } from "../input/values.ts";
 import { slice } from "../log/slice.ts";
 import type { DiskFile } from "../ports.ts";
@@ -554,7 +554,7 @@ export class Journal {
     this.#state = "failed";
     this.#delay.end();
     try {
-      this.#init.onFailure(failure);
+      reportFailure(this.#init, failure);
     } finally {
       const waiting = [...this.#unreported, ...this.#group, ...this.#queue, ...this.#waiters].map(({ done }) => done);
       this.#unreported = [];

@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { makeMachine } from "../../test/rig.ts";
 import { simEntryLog, storedTexts, textOf } from "../../test/sim-entry-log.ts";
 import { SMALL } from "../../test/wal-rig.ts";
-import { LogTruncatedError, OffsetOutOfRangeError } from "../errors.ts";
+import { OffsetOutOfRangeError } from "../errors.ts";
 
 const step = fc.record({
   kind: fc.constantFrom("append", "append", "truncate", "delete", "disk", "disk", "take", "take", "mistake"),
@@ -27,18 +27,24 @@ test("concurrent calls take effect in call order, and a follower's copy converge
     const copy: string[] = [];
     let permits = 0;
     let resume = (): void => {};
+    const permit = async (): Promise<void> => {
+      if (permits-- <= 0) await new Promise<void>((resolve) => (resume = resolve));
+    };
+    const onTruncate = async (offset: number): Promise<void> => {
+      await permit();
+      copy.length = offset;
+    };
     const follow = async (): Promise<void> => {
       try {
-        for await (const entry of entryLog.follow(copy.length)) {
+        for await (const entry of entryLog.follow(copy.length, { onTruncate })) {
           expect([entry.offset, textOf(entry)]).toEqual([copy.length, model[entry.offset]]);
           expect(entry.offset).toBeLessThan(entryLog.endOffset);
           copy.push(textOf(entry));
           entry.bytes.fill(0);
-          if (permits-- <= 0) await new Promise<void>((resolve) => (resume = resolve));
+          await permit();
         }
       } catch (error) {
-        if (error instanceof LogTruncatedError) copy.length = error.truncationOffset;
-        else if (error instanceof OffsetOutOfRangeError && copy.length < startOffset) copy.length = startOffset;
+        if (error instanceof OffsetOutOfRangeError && copy.length < startOffset) copy.length = startOffset;
         else throw error;
         await follow();
       }

@@ -1,7 +1,8 @@
-import { getEventListeners } from "node:events";
+import { getEventListeners, once } from "node:events";
 import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { Readable } from "node:stream";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { runInNewContext } from "node:vm";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
@@ -80,6 +81,18 @@ describe("append", () => {
     await expect(append("a", "b")).rejects.toThrow("pass several entries as an array");
     await expect(append("a", () => {})).rejects.toThrow("returns a promise");
     expect(await Promise.all(["a", "b"].map(append))).toEqual([0, 1]);
+  });
+
+  it("ignores the key that forEach passes, and an encoding that changes nothing", async () => {
+    const append = log.append.bind(log) as (...parameters: unknown[]) => Promise<number>;
+    const appends = [append("a", "utf8"), append(Buffer.from("b"), "buffer")];
+    for (const values of [new Map([["key", "c"]]), new Set(["d", Buffer.from("e")])]) {
+      values.forEach((...parameters: unknown[]) => void appends.push(append(...parameters)));
+    }
+    await Promise.all(appends);
+    await expect(append("ff", "hex")).rejects.toThrow("other than UTF-8");
+    await expect(append("x", "y", Buffer.from("z"))).rejects.toThrow("as an array");
+    expect((await textsOf(log.read())).join("")).toBe("abcde");
   });
 });
 
@@ -177,6 +190,48 @@ describe("follow", () => {
     const waiting = entries.next();
     await nextTurn();
     expect(await Promise.all([waiting, entries.return()])).toMatchObject([{ done: true }, { done: true }]);
+  });
+
+  it("ends when its stream is destroyed with an error while it waits", async () => {
+    const stream = Readable.from(log.follow()).resume();
+    await nextTurn();
+    const error = new Error("enough");
+    expect(await once(stream.destroy(error), "error")).toEqual([error]);
+  });
+
+  it("reports a truncation that happens during onTruncate, before it yields another entry", async () => {
+    await log.append(["a", "b", "c", "d"]);
+    const offsets: number[] = [];
+    const onTruncate = async (offset: number) => {
+      if (offsets.push(offset) === 1) await Promise.all([log.truncateFrom(1), log.append(["X", "Y", "Z"])]);
+    };
+    const next = nextText(log.follow(4, { onTruncate }));
+    await log.truncateFrom(3);
+    expect([await next, offsets]).toEqual(["X", [3, 1]]);
+  });
+
+  it("reports a truncation before it ends on close, and throws the error of onTruncate", async () => {
+    await log.append(["a", "b"]);
+    const entries = log.follow(2, { onTruncate: (offset) => Promise.reject(new Error(`at ${offset}`)) });
+    await Promise.all([log.truncateFrom(1), log.close()]);
+    await expect(entries.next()).rejects.toThrow("at 1");
+  });
+
+  it("gives the event loop turns while it catches up", async () => {
+    await log.append(Array.from({ length: 20 }, () => "x"));
+    let hadTurn = false;
+    for await (const { offset } of log.follow()) {
+      if (offset === 0) setImmediate(() => (hadTurn = true));
+      for (const untilMs = performance.now() + 1; performance.now() < untilMs; );
+      if (offset === 19) break;
+    }
+    expect(hadTurn).toBe(true);
+  });
+
+  it("starts at endOffset after the deletion of pending appends", async () => {
+    const pending = [log.append(["a", "b", "c"]), log.deleteBefore(3)];
+    const next = nextText(log.follow(log.endOffset));
+    expect((await Promise.all([next, ...pending, log.append("d")]))[0]).toBe("d");
   });
 
   it("throws if its next entry is deleted, or if it waits beyond a truncation", async () => {

@@ -28,9 +28,10 @@ export class EntryLog {
     return this.#log.logStartOffset;
   }
 
-  /** The offset after the last durable entry. */
+  /** The offset after the last durable entry, but at least `startOffset`. */
   get endOffset(): number {
-    return this.#log.durableEndOffset;
+    // `deleteBefore` can delete entries that are not durable yet.
+    return Math.max(this.#log.durableEndOffset, this.startOffset);
   }
 
   /**
@@ -44,11 +45,13 @@ export class EntryLog {
    * @param entries A string is stored as UTF-8. Bytes are copied.
    */
   append(entries: Uint8Array | string | readonly (Uint8Array | string)[]): Promise<number>;
-  append(entries: unknown, extra?: unknown): Promise<number> {
+  append(entries: unknown, extra?: unknown, collection?: unknown): Promise<number> {
     return new Promise((resolve, reject) => {
-      // `Array.prototype.map` passes an index, which is harmless.
-      if (typeof extra === "string" || typeof extra === "function" || isBytes(extra)) {
-        throw new TypeError("append takes one argument and returns a promise: pass several entries as an array");
+      if (!isHarmless(entries, extra, collection)) {
+        throw new TypeError(
+          "append takes one argument and returns a promise: pass several entries as an array, and text in an " +
+            "encoding other than UTF-8 as a Buffer",
+        );
       }
       const payloads = Array.isArray(entries)
         ? Array.from(entries, (entry, at) => payloadOf(entry, at))
@@ -81,7 +84,8 @@ export class EntryLog {
    * Like {@link read}, but waits for more entries at the end of the log. Ends without an error when the log is closed,
    * possibly before its last entry.
    *
-   * @throws LogTruncatedError if {@link truncateFrom} removes entries before the iterator's position.
+   * @throws LogTruncatedError if {@link truncateFrom} removes entries before the iterator's position, unless
+   * `options.onTruncate` is set.
    * @throws OffsetOutOfRangeError if {@link deleteBefore} deletes the iterator's next entry.
    */
   follow(
@@ -114,6 +118,19 @@ export class EntryLog {
     this.#source.changes.notify();
     return this.#closing;
   }
+}
+
+/** Whether `append` can ignore its second argument, which it cannot if that is another entry or a callback. */
+function isHarmless(entry: unknown, extra: unknown, collection: unknown): boolean {
+  if (typeof extra !== "string" && typeof extra !== "function" && !isBytes(extra)) return true;
+  // `forEach` passes a value, its key and the collection.
+  if (typeof collection === "object" && collection !== null) {
+    const keyed = collection as Partial<ReadonlySet<unknown>>;
+    if (typeof keyed.has === "function" ? keyed.has(extra) : Object.hasOwn(keyed, String(extra))) return true;
+  }
+  if (typeof extra !== "string") return false;
+  // As in `node:fs`, an encoding does not apply to bytes. Streams pass "buffer" with them.
+  return isBytes(entry) ? extra === "buffer" || Buffer.isEncoding(extra) : /^utf-?8$/i.test(extra);
 }
 
 /** @param index The entry's position in the caller's array, if it is in one. */

@@ -1,6 +1,7 @@
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { entriesIn, type LogEntry } from "../entries.ts";
 import { LogTruncatedError, OffsetOutOfRangeError, WalError } from "../errors.ts";
-import { requireOptions } from "../input/options.ts";
+import { requireOptionalFunctions, requireOptions } from "../input/options.ts";
 import { requireInteger, wrongType } from "../input/values.ts";
 import type { PartitionLog } from "../log/partition-log.ts";
 import type { LoadedPart } from "../log/types.ts";
@@ -11,10 +12,18 @@ import type { LogChanges, TruncationHistory } from "./log-changes.ts";
 const READ_BYTES = 256 * 1024;
 /** Retry delay for durable entries that are not readable yet, because an earlier truncation waits for its file. */
 const UNREADABLE_DELAY_MS = 10;
+/** How long a follower and its caller may run before the event loop gets a turn. Recent entries need no I/O. */
+const SLICE_MS = 2;
 
 export interface FollowOptions {
   /** Aborts the iteration, which then rejects with the signal's reason. */
   readonly signal?: AbortSignal | undefined;
+  /**
+   * Called when the log was truncated before the iterator's next entry. Discard what you derived from the entries at or
+   * after `offset`. The iterator awaits the result, and then continues at `offset`. If the log is truncated further in
+   * the meantime, this is called again first. Default: the iterator throws a `LogTruncatedError`.
+   */
+  readonly onTruncate?: ((offset: number) => unknown) | undefined;
 }
 
 export type EntryIterator = AsyncGenerator<LogEntry, void, undefined>;
@@ -28,7 +37,8 @@ export interface EntrySource {
 
 /**
  * One iteration over the durable entries of a log. Its entries are consecutive and belong to one history: after a
- * truncation it either continues with the new entries, or throws because it has already passed the truncation point.
+ * truncation it continues with the new entries. If it has already passed the truncation point, it first calls
+ * `onTruncate`, or throws if there is none.
  */
 export class EntryReader {
   readonly #source: EntrySource;
@@ -37,7 +47,8 @@ export class EntryReader {
   #history: TruncationHistory;
   #signal: AbortSignal | undefined;
   #endsOnClose = false;
-  #isReturned = false;
+  /** Whether the caller has called `return` or `throw`. */
+  #isEnded = false;
 
   constructor(source: EntrySource, fromOffset: number) {
     this.#source = source;
@@ -55,26 +66,38 @@ export class EntryReader {
     // If the log is closed already, the first read throws.
     this.#endsOnClose = this.#source.log.state !== "closed";
     const entries = this.#entries({ options });
-    // A generator queues `return` after a pending `next`, which would wait for another entry.
-    const finish = entries.return.bind(entries);
-    entries.return = (value) => {
-      this.#isReturned = true;
-      this.#source.changes.notify();
-      return finish(value);
-    };
+    // A generator queues `return` and `throw` after a pending `next`, which would wait for another entry.
+    for (const name of ["return", "throw"] as const) {
+      const finish = entries[name].bind(entries);
+      entries[name] = (value: never) => {
+        this.#isEnded = true;
+        this.#source.changes.notify();
+        return finish(value);
+      };
+    }
     return entries;
   }
 
   async *#entries(following: { readonly options: FollowOptions } | null): EntryIterator {
     const { wal, log } = this.#source;
     requireInteger("fromOffset", this.#offset);
-    if (following !== null) this.#signal = signalOf(following.options);
+    if (following !== null) checkOptions(following.options);
+    const { signal, onTruncate } = following?.options ?? {};
+    this.#signal = signal;
+    let turnDueMs = performance.now() + SLICE_MS;
     for (;;) {
       const loaded = log.isRecent(this.#offset) ? null : await this.#readAhead();
       // No await from here to `#changed`, so that no notification is missed.
-      this.#signal?.throwIfAborted();
-      if (this.#isReturned || (this.#endsOnClose && log.state === "closed")) return;
-      this.#takeTruncations();
+      signal?.throwIfAborted();
+      if (this.#isEnded) return;
+      const truncatedAt = this.#takeTruncations();
+      if (truncatedAt < this.#offset) {
+        if (!onTruncate) throw new LogTruncatedError(truncatedAt, this.#offset);
+        this.#offset = truncatedAt;
+        await onTruncate(truncatedAt);
+        continue;
+      }
+      if (this.#endsOnClose && log.state === "closed") return;
       const range = { offset: this.#offset, bytesMax: READ_BYTES, endOffset: log.durableEndOffset };
       const batches = log.read(loaded === null ? range : { ...range, loaded });
       if (batches.length === 0) {
@@ -88,9 +111,14 @@ export class EntryReader {
         continue;
       }
       for (const entry of entriesIn(batches)) {
-        this.#signal?.throwIfAborted();
+        // `read` takes no turns: a loop that appends for each entry would then read its own appends, and never end.
+        if (following !== null && performance.now() >= turnDueMs) {
+          await nextTurn();
+          turnDueMs = performance.now() + SLICE_MS;
+        }
+        signal?.throwIfAborted();
         // The rest of the buffer may have been replaced while the caller handled the previous entry.
-        if (this.#takeTruncations()) break;
+        if (this.#history.next !== null) break;
         if (following !== null && entry.offset < log.logStartOffset) throw new OffsetOutOfRangeError(entry.offset, log);
         this.#offset = entry.offset + 1;
         yield entry;
@@ -98,15 +126,14 @@ export class EntryReader {
     }
   }
 
-  /** Returns whether the log was truncated since the last call. Throws if that was before the next entry. */
-  #takeTruncations(): boolean {
+  /** Returns the lowest offset at which the log was truncated since the last call, or infinity. */
+  #takeTruncations(): number {
     let lowest = Number.POSITIVE_INFINITY;
     for (let truncation = this.#history.next; truncation !== null; truncation = truncation.next) {
       lowest = Math.min(lowest, truncation.offset);
       this.#history = truncation;
     }
-    if (lowest < this.#offset) throw new LogTruncatedError(lowest, this.#offset);
-    return lowest !== Number.POSITIVE_INFINITY;
+    return lowest;
   }
 
   #readAhead(): Promise<LoadedPart | null> {
@@ -131,11 +158,11 @@ export class EntryReader {
   }
 }
 
-function signalOf(options: FollowOptions): AbortSignal | undefined {
-  requireOptions("the options of follow", options, ["signal"]);
+function checkOptions(options: FollowOptions): void {
+  requireOptions("the options of follow", options, ["signal", "onTruncate"]);
   if ("aborted" in options) throw wrongType("the options of follow", "{ signal }", options);
+  requireOptionalFunctions(options, ["onTruncate"]);
   const { signal } = options;
-  if (signal === undefined || signal === null) return undefined;
+  if (signal === undefined || signal === null) return;
   if (typeof signal.throwIfAborted !== "function") throw wrongType("signal", "an AbortSignal", signal);
-  return signal;
 }
