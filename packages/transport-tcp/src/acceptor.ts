@@ -187,8 +187,9 @@ export class Acceptor {
     // Copy, because the frame is a view of the receive buffer and the handler may retain the request.
     this.#handlers.onPeerRequest(new Uint8Array(request), (response) => {
       if (hasResponded || frames.isClosed) return;
+      const frame = encodeResponse(response);
       hasResponded = true;
-      frames.write([encodeResponse(response)]);
+      frames.write([frame]);
       frames.end();
     });
     return false;

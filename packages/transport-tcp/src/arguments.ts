@@ -62,10 +62,14 @@ export function isPromise(value: unknown): boolean {
   return typeof (value as PromiseLike<unknown> | null | undefined)?.then === "function";
 }
 
-/** Rejects a property that resembles a known one that is not set. Other unknown properties are allowed. */
-export function checkSpelling(value: object, name: string, known: readonly string[]): void {
-  for (const [key, given] of Object.entries(value)) {
-    if (given === undefined || known.includes(key)) continue;
+/**
+ * Rejects a property that resembles a known one that is not set. Other unknown properties are allowed.
+ *
+ * @param keys The properties to check.
+ */
+export function checkSpelling(value: object, name: string, known: readonly string[], keys = Object.keys(value)): void {
+  for (const key of keys) {
+    if (known.includes(key) || Reflect.get(value, key) === undefined) continue;
     const meant = known.find((candidate) => Reflect.get(value, candidate) === undefined && resembles(key, candidate));
     if (meant !== undefined) throw invalid(`${name} has the unknown property ${key}; did you mean ${meant}?`);
   }

@@ -81,9 +81,24 @@ export function decodeRequest(header: Uint8Array): { readonly clusterId: string;
   return { clusterId: fields.clusterId ?? "", moreFollow: fields.moreFollow ?? false };
 }
 
+/** Maximum frame size of a response. */
+export const RESPONSE_BYTES_MAX = 1 << 20;
+
+/**
+ * Encodes the response to a peer request.
+ *
+ * @throws {@link TransportError} `frameTooLarge`, because the receiver would close the connection.
+ */
 export function encodeResponse(response: Uint8Array, { moreWelcome = false } = {}): Frame {
   const header = moreWelcome ? chronik.peer.v1.PeerResponse.encode({ moreWelcome }, beginFrame()) : beginFrame();
-  return finishFrame(FRAME_TYPE.response, header, [response]);
+  const frame = finishFrame(FRAME_TYPE.response, header, [response]);
+  if (frame.byteCount <= RESPONSE_BYTES_MAX) return frame;
+  const { byteLength } = response;
+  const bytesMax = RESPONSE_BYTES_MAX - (frame.byteCount - byteLength);
+  throw new TransportError(
+    "frameTooLarge",
+    `the response has ${byteLength} bytes, and the limit is ${bytesMax}; split it`,
+  );
 }
 
 /**

@@ -197,9 +197,13 @@ const HANDLERS: readonly (keyof PeerNetworkHandlers)[] = [
 
 function checkHandlers(handlers: Partial<PeerNetworkHandlers>): void {
   checkObject(handlers, "handlers");
-  checkSpelling(handlers, "handlers", HANDLERS);
+  // The object may be the application itself, with fields such as `connection` or `refused`.
+  const named = Object.keys(handlers).filter(
+    (key) => /^on/i.test(key) && typeof Reflect.get(handlers, key) === "function",
+  );
+  checkSpelling(handlers, "handlers", HANDLERS, named);
   for (const name of HANDLERS) if (handlers[name] != null) checkFunction(handlers[name], `handlers.${name}`);
-  const other = Object.keys(handlers).find((name) => /^on[A-Z]/.test(name));
+  const other = named.find((name) => /^on[A-Z]/.test(name));
   if (other !== undefined && !HANDLERS.some((name) => name in handlers)) {
     throw invalid(`handlers has the unknown property ${other}; the handlers are ${HANDLERS.slice(0, -1).join(", ")}`);
   }
@@ -209,11 +213,9 @@ function limitsOf(overrides: Partial<PeerNetworkLimits>): PeerNetworkLimits {
   checkObject(overrides, "limits");
   if (Symbol.iterator in overrides) throw mismatch("limits", "a plain object", overrides);
   const limits: Record<keyof PeerNetworkLimits, number> = { ...DEFAULT_LIMITS };
+  checkSpelling(overrides, "limits", Object.keys(limits));
   for (const [name, value] of Object.entries(overrides)) {
-    if (value === undefined) continue;
-    if (!Object.hasOwn(limits, name)) {
-      throw invalid(`limits has the unknown property ${name}; the limits are ${Object.keys(limits).join(", ")}`);
-    }
+    if (value === undefined || !Object.hasOwn(limits, name)) continue;
     checkInteger(value, `limits.${name}`, 1);
     limits[name as keyof PeerNetworkLimits] = value;
   }

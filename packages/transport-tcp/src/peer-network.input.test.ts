@@ -53,6 +53,12 @@ describe("the constructor", () => {
     expect(() => new TcpPeerNetwork({ ...VALID, ...options } as never)).toThrow(invalid(message));
   });
 
+  test("accepts handlers and limits that have unrelated properties", () => {
+    const handlers = { connection: {}, refused: 0, question() {}, onConnections: 2, onRaftMessage() {} };
+    const limits = { myLimit: 5, pingTimeout: 5, pingTimeoutMs: 5000 };
+    expect(() => new TcpPeerNetwork({ ...VALID, handlers, limits })).not.toThrow();
+  });
+
   test("accepts undefined limits, ports as digits, and peers that can be iterated only once", () => {
     const peers = new Map([[2, { host, port: "7000" }]]).entries();
     const network = new TcpPeerNetwork({ ...VALID, peers, limits: { pingTimeoutMs: undefined } } as never);
@@ -137,6 +143,18 @@ describe("a peer request", () => {
     expect(await ask(a, b, new Uint8Array(900), { timeoutMs: 30_000 })).toHaveLength(900);
     expect(await ask(a, b, new Uint8Array(1024))).toMatchObject({ code: "frameTooLarge" });
     expect(await ask(a, b, new Uint8Array(1 << 20), more)).toMatchObject({ code: "frameTooLarge" });
+  });
+
+  test.each([
+    [false, (1 << 20) - 8],
+    [true, (1 << 20) - 10],
+  ])("with moreFollow %s, may have a response of %i bytes and no more", async (moreFollow, bytesMax) => {
+    const [a, b] = await pairOf();
+    b.onPeerRequest = (_request, respond) => {
+      expect(() => respond(new Uint8Array(bytesMax + 1))).toThrow(`the limit is ${bytesMax}`);
+      respond(new Uint8Array(bytesMax));
+    };
+    expect(await ask(a, b, Uint8Array.of(1), { moreFollow, timeoutMs: 30_000 })).toHaveLength(bytesMax);
   });
 
   test("still gets a response after an invalid one", async () => {

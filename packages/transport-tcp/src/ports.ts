@@ -160,7 +160,8 @@ export interface PeerNetworkHandlers {
   /**
    * Handles a peer request (see `TcpPeerNetwork.ask`). The sender knows the cluster id but need not be a peer. Call
    * `respond` at most once, within `handshakeTimeoutMs` or, if more requests follow, within the sender's timeout. The
-   * handler owns the bytes. Without this handler, requests get no response.
+   * handler owns the bytes. Without this handler, requests get no response. If a response exceeds 1 MiB with its
+   * framing, `respond` throws `frameTooLarge` and can be called again.
    */
   onPeerRequest?(request: Uint8Array, respond: (bytes: Uint8Array) => void): void;
   /** @deprecated Implement `onPeerRequest`. */

@@ -11,13 +11,12 @@ import {
   encodeNextRequest,
   encodeRequest,
   FIRST_REQUEST_BYTES_MAX,
+  RESPONSE_BYTES_MAX,
 } from "./handshake.ts";
 import type { Context } from "./options.ts";
 import type { PeerAddress } from "./peer-address.ts";
 import { REFUSAL_TEXTS } from "./refusal.ts";
 
-/** Maximum frame size of a response. */
-const RESPONSE_BYTES_MAX = 1 << 20;
 /** Idle timeout of a kept-alive connection, in ping intervals: 30 seconds by default. */
 const IDLE_TICKS_MAX = 60;
 

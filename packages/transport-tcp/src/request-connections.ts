@@ -43,11 +43,12 @@ export class RequestConnections {
     this.#busy.set(frames, true);
     let hasResponded = false;
     // Copy, because the frame is a view of the receive buffer and the handler may retain the request.
-    this.#onRequest(new Uint8Array(request), (respond) => {
+    this.#onRequest(new Uint8Array(request), (response) => {
       if (hasResponded || frames.isClosed) return;
+      const frame = encodeResponse(response, { moreWelcome: true });
       hasResponded = true;
       this.#busy.set(frames, false);
-      frames.queue([encodeResponse(respond, { moreWelcome: true })]);
+      frames.queue([frame]);
     });
   }
 

@@ -124,7 +124,10 @@ function verdictOf(judge: NonNullable<PeerCertificates["judge"]>, certificate: P
   }
 }
 
-/** Without `ca`, Node.js trusts the public CAs, so any host with a public certificate could pose as a node. */
+/**
+ * Rejects a misnamed `ca`, because Node.js would then trust its default CAs, which include the public ones. Options
+ * without any such property are valid: the caller may have added its CA to the defaults, or may rely on `judge`.
+ */
 function checkContext(options: SecureContextOptions): void {
   if (typeof options !== "object" || options === null || isPromise(options)) {
     throw invalid("certificates.context must synchronously return an object with cert, key and ca");
