@@ -1,5 +1,5 @@
 /** Checks for the values that a caller of the public API passes. Each throws a `TypeError` that names the value. */
-import { nearestName } from "@chronik/kafka-protocol/internal";
+import { describeValue, isBytes, isSimilar } from "@chronik/wal/internal";
 
 /** @throws TypeError if the value is invalid. */
 export type Check = (value: unknown, name: string) => void;
@@ -12,16 +12,7 @@ type Members = Readonly<Record<string, unknown>>;
 export const INT32_MAX = 0x7fff_ffff;
 
 export function mismatch(name: string, expected: string, value: unknown, advice?: string): TypeError {
-  return new TypeError(`${name} must be ${expected}, but it is ${describe(value)}${advice ? `; ${advice}` : ""}`);
-}
-
-/** Shows only the class of an object, because its contents may be large or secret. */
-function describe(value: unknown): string {
-  if (typeof value === "string") return JSON.stringify(value.slice(0, 64));
-  if (typeof value === "bigint") return `${value}n`;
-  if (typeof value === "function") return "a function";
-  if (typeof value !== "object" || value === null) return String(value);
-  return `an object of type ${Object.prototype.toString.call(value).slice("[object ".length, -1)}`;
+  return new TypeError(`${name} must be ${expected}, but it is ${describeValue(value)}${advice ? `; ${advice}` : ""}`);
 }
 
 export function rule(expected: string, holds: (value: never) => boolean): Check {
@@ -55,14 +46,6 @@ export function atLeast(min: number): Check {
   return numeric(Number.isFinite(min) ? `a number of at least ${min}` : "a number", (value) => value >= min);
 }
 
-export function isBytes(value: unknown): value is Uint8Array {
-  // In Jest's sandbox, a Buffer is from another realm and fails `instanceof`.
-  return (
-    value instanceof Uint8Array ||
-    (ArrayBuffer.isView(value) && Reflect.get(value, Symbol.toStringTag) === "Uint8Array")
-  );
-}
-
 export function isPromise(value: unknown): boolean {
   return typeof (value as PromiseLike<unknown> | null | undefined)?.then === "function";
 }
@@ -91,6 +74,35 @@ export function nullable(check: Check): Check {
   return (value, name) => (value === null ? undefined : check(value, name));
 }
 
+/** For an optional option or port, in which `null` means the same as `undefined`. See {@link withoutNulls}. */
+export function omissible(check: Check): Check {
+  return optional(nullable(check));
+}
+
+/**
+ * Replaces `null` with `undefined` in an object, and in its nested objects down to `depth`. Copies only what changes.
+ *
+ * @param kept The members in which `null` has a meaning of its own.
+ */
+export function withoutNulls<Type extends object>(object: Type, depth = 0, kept: readonly string[] = []): Type {
+  let result = object;
+  for (const [key, value] of Object.entries(object)) {
+    if (kept.includes(key)) continue;
+    const replaced = depth > 0 && isRecord(value) ? withoutNulls(value, depth - 1) : (value ?? undefined);
+    if (!Object.is(replaced, value)) result = { ...result, [key]: replaced };
+  }
+  return result;
+}
+
+/** Whether a value is an object literal, from any realm. */
+export function isRecord(value: unknown): value is object {
+  return (
+    typeof value === "object" &&
+    value !== null &&
+    Object.getPrototypeOf(Object.getPrototypeOf(value) ?? Object.prototype) === null
+  );
+}
+
 export function oneOf(...choices: readonly string[]): Check {
   return rule(`one of ${choices.join(", ")}`, (value) => choices.includes(value));
 }
@@ -117,7 +129,7 @@ export function mapOf(checkKey: Check, checkValue: Check): Check {
       throw mismatch(name, "a Map", value, "create it with new Map([[key, value], …])");
     for (const [key, element] of map) {
       checkKey(key, `a key of ${name}`);
-      checkValue(element, `${name}.get(${describe(key)})`);
+      checkValue(element, `${name}.get(${JSON.stringify(key)})`);
     }
   };
 }
@@ -154,14 +166,19 @@ export function settings<Type>(checks: Checks<Type>): Check {
   };
 }
 
-/** Rejects a Kafka configuration name, and a property that resembles a known one. Other properties are allowed. */
+/** Rejects a Kafka configuration name, and a property that resembles a known one that is not set. */
 export function checkSpelling(value: object, name: string, known: readonly string[]): void {
   for (const [key, given] of Object.entries(value)) {
     if (given === undefined || known.includes(key)) continue;
-    const meant = nearestName(key, known);
+    const meant = known.find((each) => Reflect.get(value, each) === undefined && isMisspelling(key, each));
     if (meant !== undefined) throw new TypeError(`${name} has the unknown property ${key}; did you mean ${meant}?`);
     if (key.includes(".")) {
       throw new TypeError(`${name} has the unknown property ${key}; Kafka's configuration names do not apply here`);
     }
   }
+}
+
+function isMisspelling(given: string, name: string): boolean {
+  // Short names tolerate no typo, but a missed one in `acls` would leave the broker open. "acks" is a Kafka term.
+  return name === "acls" && given !== "acks" ? isSimilar(given, name, 1) : isSimilar(given, name);
 }

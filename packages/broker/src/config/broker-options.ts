@@ -225,7 +225,10 @@ export interface BrokerOptions {
   readonly producerExpiration: ProducerExpirationOptions;
   readonly replicaLagTimeMsMax: number;
   readonly brokerSessionTimeoutMs: number;
-  /** A voter starts an election when the Raft leader has been silent for 50% to 100% of this time. Default: 1000. */
+  /**
+   * A voter starts an election when the Raft leader has been silent for 50% to 100% of this time. At least 400.
+   * Default: 1000.
+   */
   readonly electionTimeoutMs?: number;
   /** How long an upgraded cluster runs before it raises its feature level without a request. Default: seven days. */
   readonly finalizeDelayMs?: number;

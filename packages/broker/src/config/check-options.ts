@@ -19,12 +19,14 @@ import {
   mapOf,
   members,
   nullable,
+  omissible,
   oneOf,
-  optional,
+  rule,
   secret,
   setOf,
   settings,
   unchecked,
+  withoutNulls,
 } from "../checks.ts";
 import type { Address } from "../ports.ts";
 import type { BootstrapUser, BrokerOptions, QuotaWindows } from "./broker-options.ts";
@@ -36,6 +38,8 @@ type Group<Name extends keyof BrokerOptions> = NonNullable<BrokerOptions[Name]>;
 const amount = atLeast(0);
 /** A number of partitions, replicas or the like. */
 const count = integer(1, INT32_MAX);
+/** Half of the timeout must be at least one Raft tick (50 ms) longer than the heartbeat interval (150 ms). */
+const electionTimeout = rule("a finite number of at least 400", (ms) => Number.isFinite(ms) && ms >= 400);
 const address = members<Address>({ host: checkString, port: checkPort });
 const windows = settings<QuotaWindows>({ count, sizeMs: atLeast(1) });
 
@@ -47,11 +51,11 @@ const topicDefaults = settings<TopicConfig>({
   flushMessages: atLeast(1),
   retentionMs: atLeast(Number.NEGATIVE_INFINITY),
   retentionBytes: atLeast(Number.NEGATIVE_INFINITY),
-  localRetentionMs: optional(atLeast(-2)),
-  localRetentionBytes: optional(atLeast(-2)),
+  localRetentionMs: omissible(atLeast(-2)),
+  localRetentionBytes: omissible(atLeast(-2)),
   messageTimestampType: oneOf("CreateTime", "LogAppendTime"),
-  messageTimestampAfterMaxMs: optional(amount),
-  messageTimestampBeforeMaxMs: optional(amount),
+  messageTimestampAfterMaxMs: omissible(amount),
+  messageTimestampBeforeMaxMs: omissible(amount),
   cleanupPolicy: setOf(oneOf("delete", "compact")),
   compaction: settings<TopicConfig["compaction"]>({
     dirtyRatioMin: amount,
@@ -59,7 +63,7 @@ const topicDefaults = settings<TopicConfig>({
     lagMsMax: amount,
     deleteRetentionMs: amount,
   }),
-  compression: optional(
+  compression: omissible(
     settings<NonNullable<TopicConfig["compression"]>>({
       type: oneOf("producer", "uncompressed", "gzip", "snappy", "lz4", "zstd"),
       gzipLevel: integer(-1, 9),
@@ -90,10 +94,10 @@ const OPTIONS: Checks<BrokerOptions> = {
   clusterId: checkName,
   incarnation: checkName,
   directoryId: checkName,
-  earlierDirectoryIds: optional(arrayOf(checkString)),
+  earlierDirectoryIds: omissible(arrayOf(checkString)),
   rack: nullable(checkString),
-  machine: optional(checkNodeId),
-  schemaRegistryUrl: optional(checkFunction),
+  machine: omissible(checkNodeId),
+  schemaRegistryUrl: omissible(checkFunction),
   // `dataDirOf` checks whichever applies.
   dataDir: unchecked,
   dataFolder: unchecked,
@@ -104,51 +108,51 @@ const OPTIONS: Checks<BrokerOptions> = {
     bootstrapServers: arrayOf(address),
     autoJoin: checkBoolean,
   }),
-  bootstrapPolicy: optional(oneOf("majority", "all", "never")),
+  bootstrapPolicy: omissible(oneOf("majority", "all", "never")),
   topicDefaults,
   autoCreateTopics: checkBoolean,
-  declaredTopics: optional(arrayOf(declaredTopic)),
-  uncleanElections: optional(checkBoolean),
-  deletesTopics: optional(checkBoolean),
+  declaredTopics: omissible(arrayOf(declaredTopic)),
+  uncleanElections: omissible(checkBoolean),
+  deletesTopics: omissible(checkBoolean),
   partitionCountDefault: count,
   replicationFactorDefault: nullable(count),
-  acls: optional(
-    settings<Group<"acls">>({ superUsers: setOf(checkString), allowsEveryoneWithoutAcl: optional(checkBoolean) }),
+  acls: omissible(
+    settings<Group<"acls">>({ superUsers: setOf(checkString), allowsEveryoneWithoutAcl: omissible(checkBoolean) }),
   ),
   offsetsTopicPartitionCount: count,
   offsetsTopicReplicationFactor: count,
   offsetsTopicSegmentBytes: integer(1),
   offsetsRetentionMinutes: amount,
-  offsetsRetentionCheckIntervalMs: optional(amount),
+  offsetsRetentionCheckIntervalMs: omissible(amount),
   offsetMetadataBytesMax: amount,
   groupInitialRebalanceDelayMs: amount,
   groupSessionTimeoutMsMin: amount,
   groupSessionTimeoutMsMax: amount,
   groupSizeMax: amount,
   consumerGroups: settings<Group<"consumerGroups">>({
-    assignors: optional(arrayOf(oneOf("uniform", "range"))),
+    assignors: omissible(arrayOf(oneOf("uniform", "range"))),
     sessionTimeoutMs: amount,
     heartbeatIntervalMs: integer(0, INT32_MAX),
     sizeMax: amount,
-    migrationPolicy: optional(oneOf("bidirectional", "upgrade", "downgrade", "disabled")),
+    migrationPolicy: omissible(oneOf("bidirectional", "upgrade", "downgrade", "disabled")),
   }),
-  shareGroups: optional(
+  shareGroups: omissible(
     settings<Group<"shareGroups">>({
-      sessionTimeoutMs: optional(amount),
-      heartbeatIntervalMs: optional(integer(0, INT32_MAX)),
-      recordLockDurationMs: optional(integer(0, INT32_MAX)),
-      deliveryCountLimit: optional(amount),
-      recordLocksMax: optional(amount),
-      releaseBackoffMsMax: optional(amount),
-      sizeMax: optional(amount),
-      sessionsMax: optional(amount),
-      topicPartitionCount: optional(count),
-      topicReplicationFactor: optional(count),
-      topicMinInsyncReplicas: optional(count),
-      topicSegmentBytes: optional(integer(1)),
-      updatesPerSnapshot: optional(amount),
-      deadLetterTopicPrefix: optional(checkString),
-      autoCreateDeadLetterTopics: optional(checkBoolean),
+      sessionTimeoutMs: omissible(amount),
+      heartbeatIntervalMs: omissible(integer(0, INT32_MAX)),
+      recordLockDurationMs: omissible(integer(0, INT32_MAX)),
+      deliveryCountLimit: omissible(amount),
+      recordLocksMax: omissible(amount),
+      releaseBackoffMsMax: omissible(amount),
+      sizeMax: omissible(amount),
+      sessionsMax: omissible(amount),
+      topicPartitionCount: omissible(count),
+      topicReplicationFactor: omissible(count),
+      topicMinInsyncReplicas: omissible(count),
+      topicSegmentBytes: omissible(integer(1)),
+      updatesPerSnapshot: omissible(amount),
+      deadLetterTopicPrefix: omissible(checkString),
+      autoCreateDeadLetterTopics: omissible(checkBoolean),
     }),
   ),
   transactions: settings<Group<"transactions">>({
@@ -161,9 +165,9 @@ const OPTIONS: Checks<BrokerOptions> = {
     topicMinInsyncReplicas: count,
     topicSegmentBytes: integer(1),
   }),
-  bootstrapUsers: optional(users),
-  foundingUsers: optional(users),
-  delegationTokens: optional(
+  bootstrapUsers: omissible(users),
+  foundingUsers: omissible(users),
+  delegationTokens: omissible(
     settings<Group<"delegationTokens">>({
       secretKey: secret("a non-empty string", (key) => typeof key === "string" && key !== ""),
       lifetimeMsMax: amount,
@@ -172,24 +176,24 @@ const OPTIONS: Checks<BrokerOptions> = {
     }),
   ),
   logCleaner: nullable(settings<Group<"logCleaner">>({ keyBytesMax: amount, backoffMs: amount })),
-  scrubber: optional(
-    settings<Group<"scrubber">>({ bytesPerSecond: amount, intervalMs: amount, stepBytes: optional(integer(1)) }),
+  scrubber: omissible(
+    settings<Group<"scrubber">>({ bytesPerSecond: amount, intervalMs: amount, stepBytes: omissible(integer(1)) }),
   ),
-  diskFreeWarningPercent: optional(amount),
-  hasJournalDevice: optional(checkBoolean),
+  diskFreeWarningPercent: omissible(amount),
+  hasJournalDevice: omissible(checkBoolean),
   journalCommitDelayMsMax: amount,
   requestBytesMax: amount,
-  fetchSessionsMax: optional(amount),
-  replicaSelector: optional(oneOf("leader", "rackAware")),
-  queuedRequestBytesMax: optional(amount),
-  queuedResponseBytesMax: optional(amount),
-  quotaWindows: optional(settings<Group<"quotaWindows">>({ clients: windows, mutations: windows })),
+  fetchSessionsMax: omissible(amount),
+  replicaSelector: omissible(oneOf("leader", "rackAware")),
+  queuedRequestBytesMax: omissible(amount),
+  queuedResponseBytesMax: omissible(amount),
+  quotaWindows: omissible(settings<Group<"quotaWindows">>({ clients: windows, mutations: windows })),
   retentionCheckIntervalMs: amount,
   producerExpiration: settings<Group<"producerExpiration">>({ idleMsMax: amount, checkIntervalMs: amount }),
   replicaLagTimeMsMax: amount,
   brokerSessionTimeoutMs: amount,
-  electionTimeoutMs: optional(amount),
-  finalizeDelayMs: optional(amount),
+  electionTimeoutMs: omissible(electionTimeout),
+  finalizeDelayMs: omissible(amount),
   leaderImbalanceCheckIntervalMs: nullable(amount),
   nodeConfigs: mapOf(checkString, unchecked),
 };
@@ -197,3 +201,19 @@ const OPTIONS: Checks<BrokerOptions> = {
 export const OPTION_NAMES: readonly string[] = Object.keys(OPTIONS);
 
 export const checkOptions: Check = settings<BrokerOptions>(OPTIONS);
+
+type NullableName = {
+  [Name in keyof BrokerOptions]-?: null extends BrokerOptions[Name] ? Name : never;
+}[keyof BrokerOptions];
+
+const NULLABLE = Object.keys({
+  rack: true,
+  replicationFactorDefault: true,
+  logCleaner: true,
+  leaderImbalanceCheckIntervalMs: true,
+} satisfies Record<NullableName, true>);
+
+/** Returns checked options in which every optional one that was `null` is `undefined`. */
+export function normalizedOptions<Options extends object>(options: Options): Options {
+  return withoutNulls(options, 2, NULLABLE);
+}

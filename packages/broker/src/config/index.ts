@@ -12,7 +12,7 @@ export type {
   ScrubberOptions,
   TransactionOptions,
 } from "./broker-options.ts";
-export { checkOptions, OPTION_NAMES } from "./check-options.ts";
+export { checkOptions, normalizedOptions, OPTION_NAMES } from "./check-options.ts";
 export { AWAIT_REPLICAS, AWAIT_REPLICAS_CONFIG, EXPECTED_SIZE, EXPECTED_SIZE_CONFIG } from "./cluster-size-config.ts";
 export type { CompactionConfig } from "./compaction-config.ts";
 export { INT_MAX, isLargeLong, LONG_MAX, NO_LIMIT, splitList } from "./config-definition.ts";

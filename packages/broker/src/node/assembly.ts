@@ -94,7 +94,7 @@ import { rememberElsewhere } from "./remember-elsewhere.ts";
 import { makeServices } from "./services.ts";
 import { makeShareGroups, type ShareGroups } from "./share-groups.ts";
 import { localStopVerdict, type StandingOptions } from "./standing.ts";
-import { openStorage, type StorageTuning } from "./storage.ts";
+import { openStorage, type Storage, type StorageTuning } from "./storage.ts";
 import { nodeTicker } from "./ticker.ts";
 import { linkTransactions } from "./transaction-links.ts";
 import { makeTransactions } from "./transactions.ts";
@@ -119,6 +119,8 @@ export interface AssemblyInit {
   readonly quotas: QuotaKeeper;
   readonly createBackup?: ((host: BackupHost) => BackupService) | undefined;
   readonly createTierReader?: ((host: BackupHost) => TierReader) | undefined;
+  /** Called before the components are built, so that the storage can be closed if one of them throws. */
+  readonly onStorageOpened: (storage: Storage) => void;
   readonly onLeadership: (leadership: Leadership) => void;
   readonly onFailure: (code: BrokerErrorCode, error: Error) => void;
   /** Called when the cluster knows a newer state of the data directory. */
@@ -191,6 +193,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
   /** For expiration. */
   const retentionTime = new RetentionTime(clock);
   const storage = openStorage({ ...init, ports: { ...ports, clock } });
+  init.onStorageOpened(storage);
   const { memory, raftLog, wal, format } = storage;
   const truncated = new TruncatedReplicas({ disk: ports.disk, dataDir: options.dataFolder, wal, logger: ports.logger });
   const proposals = new ProposalGatherer(ports.timers);

@@ -1,8 +1,8 @@
 import { type Leadership, type Message, membersOf } from "@chronik/raft-core";
 import type { ReplicationMessage } from "@chronik/wal";
 import { type BackupHost, type BackupService, handleBackupPeer, type TierReader } from "../backup/index.ts";
-import { checkBoolean, checkBytes, checkFunction, checkObject, optional } from "../checks.ts";
-import type { BrokerOptions } from "../config/index.ts";
+import { checkBoolean, checkBytes, checkFunction, checkObject, omissible, withoutNulls } from "../checks.ts";
+import { type BrokerOptions, normalizedOptions } from "../config/index.ts";
 import { formsMajority, PeerConnections, type StopVerdict } from "../controller/index.ts";
 import { dataDirOf, type WithDataDir } from "../deprecated-options.ts";
 import { BrokerError, type BrokerErrorCode, ForgottenError } from "../errors.ts";
@@ -19,7 +19,7 @@ import { checkEndpoints, checkPlacement, checkValues } from "./check-init.ts";
 import { handOver, ShutdownCallers } from "./shutdown.ts";
 import { type NodeStanding, nodeStanding } from "./standing.ts";
 import { type NodeStatus, nodeStatus } from "./status.ts";
-import type { StorageTuning } from "./storage.ts";
+import type { Storage, StorageTuning } from "./storage.ts";
 import { NodeMetrics } from "./telemetry/node-metrics.ts";
 
 /** How long a stopping node tries to hand over its partition leaderships. */
@@ -63,6 +63,12 @@ const INIT_NAMES: readonly (keyof BrokerNodeInit)[] = [
 export let assemblyOf: (node: BrokerNode) => NodeAssembly | null;
 
 /**
+ * Releases the timers and files of a node that has failed or could not start, without a clean shutdown. Does nothing if
+ * the node has been shut down. For `startBroker`, whose process continues.
+ */
+export let abandonNode: (node: BrokerNode, done: () => void) => void;
+
+/**
  * One node of a cluster: storage, Raft, partitions and coordinators, wired together through the node's ports. The owner
  * calls the startup steps in order: {@link recover}, {@link startRaft}, {@link whenLeaderKnown}, {@link register}, and
  * then passes client connections to {@link accept}.
@@ -77,6 +83,7 @@ export let assemblyOf: (node: BrokerNode) => NodeAssembly | null;
 export class BrokerNode {
   static {
     assemblyOf = (node) => node.#opened;
+    abandonNode = (node, done) => node.#abandon(done);
   }
 
   readonly stats = new BrokerStats();
@@ -92,6 +99,7 @@ export class BrokerNode {
   readonly #quotas: QuotaKeeper;
   readonly #leaderWaiters = new Set<() => void>();
   #opened: NodeAssembly | null = null;
+  #openedStorage: Storage | null = null;
   #subjects: SubjectAuthorizer | undefined;
   readonly #shutdownCallers: ShutdownCallers;
   #isRaftStarted = false;
@@ -113,20 +121,26 @@ export class BrokerNode {
     checkPlacement(init, INIT_NAMES);
     checkValues(init);
     checkFunction(init.onFatal, "onFatal");
-    optional(checkFunction)(init.onForgotten, "onForgotten");
-    this.#ports = init.ports;
-    this.#options = { ...init.options, dataFolder: dataDirOf(init.options) };
+    omissible(checkFunction)(init.onForgotten, "onForgotten");
+    this.#ports = withoutNulls(init.ports);
+    this.#options = { ...normalizedOptions(init.options), dataFolder: dataDirOf(init.options) };
     this.#storage = init.storage ?? {};
     this.#remoteStorage = { createBackup: init.createBackup, createTierReader: init.createTierReader };
     this.#onFatal = init.onFatal;
-    this.#onForgotten = init.onForgotten;
-    const { queuedRequestBytesMax: requestBytesMax, queuedResponseBytesMax: responseBytesMax } = init.options;
+    this.#onForgotten = init.onForgotten ?? undefined;
+    const { queuedRequestBytesMax: requestBytesMax, queuedResponseBytesMax: responseBytesMax } = this.#options;
     const { clock, timers } = init.ports;
     this.#shutdownCallers = new ShutdownCallers(timers);
-    this.metrics = new NodeMetrics({ ...init, options: this.#options, stats: this.stats, opened: () => this.#opened });
+    this.metrics = new NodeMetrics({
+      ...init,
+      ports: this.#ports,
+      options: this.#options,
+      stats: this.stats,
+      opened: () => this.#opened,
+    });
     this.#sessionMemory = new SessionMemory({ requestBytesMax, responseBytesMax, timers });
     const stored = () => this.#open().metadata.image.access.clientQuotas;
-    this.#quotas = new QuotaKeeper({ clock, timers, stored, windows: init.options.quotaWindows });
+    this.#quotas = new QuotaKeeper({ clock, timers, stored, windows: this.#options.quotaWindows });
   }
 
   /** First startup step: opens and recovers the journals and the partition logs. Throws on failure. */
@@ -141,6 +155,9 @@ export class BrokerNode {
       stats: this.stats,
       quotas: this.#quotas,
       ...this.#remoteStorage,
+      onStorageOpened: (storage) => {
+        this.#openedStorage = storage;
+      },
       onLeadership: (leadership) => this.#onLeadership(leadership),
       onFailure: (code, error) => this.#fail(code, error),
       onOutdated: () => this.#reportOutdated(),
@@ -176,7 +193,13 @@ export class BrokerNode {
     checkFunction(send, "send");
     if (this.#opened === null || !this.#opened.loop.running) return;
     const respond = (bytes: Uint8Array) => {
-      if (!this.#isHalted) send(bytes);
+      try {
+        if (!this.#isHalted) send(bytes);
+      } catch (error) {
+        if ((error as { code?: unknown } | null)?.code !== "frameTooLarge") throw error;
+        // Only this request fails, by its timeout.
+        this.#ports.logger.error("cannot respond to a peer request", { error: (error as Error).message });
+      }
     };
     const { quorum, peerTransactions, shareGroups, appender, schemaLog, scrubber, uncleanElections } = this.#opened;
     const isHandled =
@@ -252,6 +275,7 @@ export class BrokerNode {
       registration.register(advertised, () => {
         this.#open().truncated.registered();
         replicas.start(metadata.image, { isNewDirectory }, () => {
+          if (this.#isHalted && this.#isStopped) return;
           logPossibleLoss(this.#ports.logger, metadata.image, this.#options.nodeId);
           retention.start();
           this.#open().backlogWatch.start();
@@ -535,14 +559,37 @@ export class BrokerNode {
   }
 
   #stop(opened: NodeAssembly, done: (error: Error | null) => void): void {
-    this.#isStopped = true;
-    const { registration, controller, leaderBalance, replicaGrowth, featureUpgrade, quorum } = opened;
-    const { ticker, leaderWatch, groups, transactions, retention, producerExpiration, replicas } = opened;
-    const { metadata, loop, wal } = opened;
+    const { metadata, wal } = opened;
     const { nodeId, incarnation } = this.#options;
     // A process that never registered changed nothing, so the previous clean-shutdown marker still applies.
     const isRegistered = metadata.image.nodes.get(nodeId)?.incarnation === incarnation;
     const shutdownMarker = isRegistered ? incarnation : (wal.shutdownMarker ?? "");
+    this.#stopComponents(opened);
+    const close = () => this.#closeStorage(opened, shutdownMarker, done);
+    opened.scrubber.startupFiles.beforeShutdown(close);
+  }
+
+  #abandon(done: () => void): void {
+    const storage = this.#openedStorage;
+    if (storage === null || this.#isLeaving) return done();
+    this.#isLeaving = true;
+    // The owner has the original error, so the failures that halting causes are not reported again.
+    this.#failed = true;
+    this.#leaderWaiters.clear();
+    this.#halt(new Error("the node has failed"));
+    if (this.#opened !== null) {
+      this.#opened.stopLease.stop();
+      this.#stopComponents(this.#opened);
+    }
+    storage.raftLog.abandon();
+    storage.memory.close();
+    storage.wal.close(() => done());
+  }
+
+  #stopComponents(opened: NodeAssembly): void {
+    this.#isStopped = true;
+    const { registration, controller, leaderBalance, replicaGrowth, featureUpgrade, quorum, metadata, loop } = opened;
+    const { ticker, leaderWatch, groups, transactions, retention, producerExpiration, replicas } = opened;
     (opened.backup ?? opened.tierReader)?.stop();
     registration.stop();
     opened.diskReport.stop();
@@ -576,8 +623,6 @@ export class BrokerNode {
     metadata.stop();
     opened.changeLog.stop();
     loop.stop();
-    const close = () => this.#closeStorage(opened, shutdownMarker, done);
-    opened.scrubber.startupFiles.beforeShutdown(close);
   }
 
   #closeStorage(
@@ -635,8 +680,8 @@ export class BrokerNode {
   #halt(error: Error): void {
     this.#isHalted = true;
     this.#unsubscribe?.();
-    this.#opened?.wal.halt(error);
-    this.#opened?.raftLog.halt(error);
+    this.#openedStorage?.wal.halt(error);
+    this.#openedStorage?.raftLog.halt(error);
     this.#opened?.loop.stop();
     (this.#opened?.backup ?? this.#opened?.tierReader)?.stop();
   }

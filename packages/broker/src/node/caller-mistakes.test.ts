@@ -6,7 +6,7 @@ import { nodePorts, oneNodeOptions } from "../nodejs/index.ts";
 import { RecordingConnection } from "../testing/recording-connection.ts";
 import { produceBody, SimClient } from "../testing/sim-client.ts";
 import { SimNode } from "../testing/sim-node.ts";
-import { BrokerNode } from "./broker-node.ts";
+import { assemblyOf, BrokerNode } from "./broker-node.ts";
 
 const ENDPOINT = { listener: "PLAINTEXT", host: "localhost", port: 9092 };
 const IDS = { clusterId: "c", directoryId: "d", incarnation: "1".repeat(32) };
@@ -63,6 +63,15 @@ it("an invalid call throws, and the node continues", () => {
   client.produceAcked("t", ["a"]);
   expect(client.consume("t")).toEqual(["a"]);
   expect(sim.fatal).toEqual([]);
+});
+
+it("a peer response that the network rejects as too large is logged", () => {
+  const { quorum } = assemblyOf(sim.node)!;
+  quorum.asked = (request, respond) => respond(request);
+  sim.node.onPeerRequest(new Uint8Array(0), () => {
+    throw Object.assign(new Error("too large"), { code: "frameTooLarge" });
+  });
+  expect(sim.logger.lines.at(-1)).toMatchObject({ message: "cannot respond to a peer request" });
 });
 
 it("a startup step out of order throws", () => {

@@ -10,7 +10,7 @@ import {
   checkSpelling,
   checkString,
   members,
-  optional,
+  omissible,
   withMethods,
 } from "../checks.ts";
 import { checkOptions, OPTION_NAMES } from "../config/index.ts";
@@ -24,8 +24,8 @@ const PORTS: Checks<BrokerPorts> = {
   timers: withMethods("set", "defer"),
   random: withMethods("below", "uuid"),
   disk: withMethods("list"),
-  allocate: optional(checkFunction),
-  verifyingReader: optional(checkObject),
+  allocate: omissible(checkFunction),
+  verifyingReader: omissible(checkObject),
   network: members({
     raft: withMethods("send"),
     replication: withMethods("send"),
@@ -33,20 +33,20 @@ const PORTS: Checks<BrokerPorts> = {
     ask: checkFunction,
   }),
   decompression: withMethods("decompress"),
-  recordsReader: optional(withMethods("read")),
-  recompressor: optional(withMethods("recompress")),
-  subjects: optional(withMethods("hasSchema")),
-  compactionThread: optional(withMethods("run")),
+  recordsReader: omissible(withMethods("read")),
+  recompressor: omissible(withMethods("recompress")),
+  subjects: omissible(withMethods("hasSchema")),
+  compactionThread: omissible(withMethods("run")),
   gzip: checkFunction,
   logger: withMethods("debug", "info", "warn", "error"),
-  onViolation: optional(checkFunction),
-  onEvent: optional(checkFunction),
-  hashing: optional(withMethods("hmac", "hash")),
-  intercept: optional(checkFunction),
-  authorizer: optional(checkAuthorizer),
-  produceTracer: optional(withMethods("wants", "traced")),
-  listenerSettings: optional(withMethods("check", "use")),
-  clientTime: optional(withMethods("recordsNowMs")),
+  onViolation: omissible(checkFunction),
+  onEvent: omissible(checkFunction),
+  hashing: omissible(withMethods("hmac", "hash")),
+  intercept: omissible(checkFunction),
+  authorizer: omissible(checkAuthorizer),
+  produceTracer: omissible(withMethods("wants", "traced")),
+  listenerSettings: omissible(withMethods("check", "use")),
+  clientTime: omissible(withMethods("recordsNowMs")),
 };
 
 const PORT_NAMES = Object.keys(PORTS);
@@ -54,6 +54,8 @@ const checkPorts = members<BrokerPorts>(PORTS);
 
 /** Names that suggest that clients are authenticated, which is up to the code that accepts the connections. */
 const CONNECTION_SECURITY = /^(sasl|ssl|tls|auth|authentication)$/i;
+/** Members of `options.acls`. Outside it they do not enable authorization. */
+const ACL_NAMES = ["superUsers", "allowsEveryoneWithoutAcl"];
 
 interface Init {
   readonly ports: object;
@@ -71,6 +73,7 @@ export function checkPlacement(init: Partial<Init>, names: readonly string[]): v
   const ports = init.ports ?? {};
   checkObject(options, "options");
   checkObject(ports, "ports");
+  const isAuthorizing = Boolean(Reflect.get(options, "acls") ?? Reflect.get(ports, "authorizer"));
   const places = [
     ["the top-level argument", init, names],
     ["options", options, OPTION_NAMES],
@@ -78,20 +81,37 @@ export function checkPlacement(init: Partial<Init>, names: readonly string[]): v
   ] as const;
   for (const [place, object, known] of places) {
     for (const [key, value] of Object.entries(object)) {
-      if (value === undefined || known.includes(key)) continue;
+      if (value === undefined || value === null || known.includes(key)) continue;
       const home = places.find(([, , itsNames]) => itsNames.includes(key));
       if (home !== undefined && Reflect.get(home[1], key) === undefined) {
         throw new TypeError(`${key} has no effect in ${place}; move it to ${home[0]}`);
       }
-      // These objects may be shared with other code, so a similar name is a mistake only if the known one is missing.
       const missing = known.filter((name) => Reflect.get(object, name) === undefined);
       if (home === undefined && !CONNECTION_SECURITY.test(key)) checkSpelling({ [key]: value }, place, missing);
-      if (value && CONNECTION_SECURITY.test(key)) {
-        const advice = "accept the connections yourself, and set sasl or principal on each ClientConnection";
-        throw new TypeError(`${key} has no effect in ${place}; to authenticate clients, ${advice}`);
+      checkNotSecurity(key, value, { place, isAuthorizing });
+      if (!/^security$/i.test(key) || typeof value !== "object") continue;
+      for (const [inner, innerValue] of Object.entries(value)) {
+        checkNotSecurity(inner, innerValue, { place: `${key} of ${place}`, isAuthorizing });
       }
     }
   }
+}
+
+/** Rejects an ignored property that was meant to restrict access, because the broker would be open to every client. */
+function checkNotSecurity(
+  key: string,
+  value: unknown,
+  { place, isAuthorizing }: { place: string; isAuthorizing: boolean },
+): void {
+  const problem = `${key} has no effect in ${place}`;
+  if (value && CONNECTION_SECURITY.test(key)) {
+    const advice = "accept the connections yourself, and set sasl or principal on each ClientConnection";
+    throw new TypeError(`${problem}; to authenticate clients, ${advice}`);
+  }
+  if (isAuthorizing || value === undefined || value === null) return;
+  if (ACL_NAMES.includes(key)) throw new TypeError(`${problem}; move it to options.acls`);
+  if (key === "acls") throw new TypeError(`${problem}; move it to options`);
+  if (key === "authorizer") throw new TypeError(`${problem}; move it to ports`);
 }
 
 /** @throws TypeError if an option or a port is missing or invalid. */

@@ -1,6 +1,12 @@
-import { checkObject } from "../checks.ts";
+import { checkObject, checkSpelling, isRecord } from "../checks.ts";
 import type { BrokerOptions, NodeConfigMap } from "../config/index.ts";
-import { NODE_CONFIGS, type NodeConfigName, type NodeConfigValues, STANDARD_TOPIC_CONFIG } from "../config/index.ts";
+import {
+  NODE_CONFIGS,
+  type NodeConfigName,
+  type NodeConfigValues,
+  OPTION_NAMES,
+  STANDARD_TOPIC_CONFIG,
+} from "../config/index.ts";
 import { type DeprecatedOneNodeOptions, dataDirOf } from "../deprecated-options.ts";
 
 /** The required options of a single node. All others have defaults. */
@@ -73,7 +79,8 @@ export function oneNodeOptions(options: OneNodeOptions): BrokerOptions {
     leaderImbalanceCheckIntervalMs: null,
     nodeConfigs: defaults(),
   } satisfies Partial<BrokerOptions>;
-  const merged = withDefaults(standards, given) as BrokerOptions;
+  checkSpelling(options, "options", OPTION_NAMES);
+  const merged = withDefaults(standards, given, "options") as BrokerOptions;
   // An explicit `undefined` turns these optional features off.
   const off = Object.entries(given).filter(([name, value]) => value === undefined && OPTIONAL.includes(name));
   return { ...merged, ...Object.fromEntries(off), dataFolder: dataDirOf(options) };
@@ -81,23 +88,18 @@ export function oneNodeOptions(options: OneNodeOptions): BrokerOptions {
 
 const OPTIONAL: readonly string[] = ["scrubber", "diskFreeWarningPercent"];
 
-function withDefaults(standards: object, given: object): object {
+function withDefaults(standards: object, given: object, path: string): object {
   const merged: Record<string, unknown> = { ...standards, ...given };
   for (const [name, standard] of Object.entries(standards)) {
     const value = merged[name];
     if (value === undefined) merged[name] = standard;
-    else if (isRecord(standard) && isRecord(value)) merged[name] = withDefaults(standard, value);
+    else if (isRecord(standard) && isRecord(value)) {
+      // Once the defaults are filled in, a misspelled name looks like an unrelated property.
+      checkSpelling(value, `${path}.${name}`, Object.keys(standard));
+      merged[name] = withDefaults(standard, value, `${path}.${name}`);
+    }
   }
   return merged;
-}
-
-/** Whether a value is an object literal, from any realm. */
-function isRecord(value: unknown): value is object {
-  return (
-    typeof value === "object" &&
-    value !== null &&
-    Object.getPrototypeOf(Object.getPrototypeOf(value) ?? Object.prototype) === null
-  );
 }
 
 type WithDefault = {

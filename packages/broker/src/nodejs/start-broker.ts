@@ -1,14 +1,16 @@
-import { resolve } from "node:path";
+import { existsSync } from "node:fs";
+import { join, resolve } from "node:path";
 import { createDurableDirectory, SocketLock } from "@chronik/wal/node";
 import { checkFunction, checkObject, checkPort, checkString } from "../checks.ts";
 import type { BrokerOptions } from "../config/index.ts";
 import { type DeprecatedStartBrokerOptions, dataDirOf } from "../deprecated-options.ts";
 import { BrokerError } from "../errors.ts";
 import type { Endpoint } from "../metadata/index.ts";
-import { BrokerNode, checkPlacement, checkValues } from "../node/index.ts";
+import { abandonNode, BrokerNode, checkPlacement, checkValues } from "../node/index.ts";
 import type { BrokerPorts } from "../ports.ts";
 import { claimDirectory } from "./claim-directory.ts";
 import { ClientServer } from "./client-server.ts";
+import { META_FILE } from "./directory-identity.ts";
 import { nodePorts } from "./node-ports.ts";
 import { nodeRandom } from "./node-random.ts";
 import { oneNodeOptions } from "./one-node-options.ts";
@@ -67,13 +69,15 @@ export async function startBroker(init: StartBrokerOptions): Promise<RunningBrok
     return new BrokerError("folderNotUsable", `${dataDir} is in use by ${owner}: stop it, or choose another directory`);
   });
   const server = new ClientServer({ listener: LISTENER, logger: ports.logger, clock: ports.clock });
+  let created: BrokerNode | undefined;
   const close = async () => {
     await server.close();
+    await new Promise<void>((done) => (created === undefined ? done() : abandonNode(created, done)));
     await lock?.release();
   };
   try {
     const endpoint = { listener: LISTENER, host, port: await server.listen(host, port) };
-    const node = await bringUp(settings, endpoint);
+    const node = await bringUp(settings, endpoint, (starting) => (created = starting));
     server.serve(node);
     const stop = () => shutDown(node).finally(close);
     let stopped: Promise<void> | undefined;
@@ -86,7 +90,9 @@ export async function startBroker(init: StartBrokerOptions): Promise<RunningBrok
 
 function settingsOf(init: StartBrokerOptions): Settings {
   checkObject(init, "the argument of startBroker");
-  const { host = "127.0.0.1", port: givenPort = 0, onFatal = throwUncaught } = init;
+  const { host = "127.0.0.1" } = init;
+  const givenPort = init.port ?? 0;
+  const onFatal = init.onFatal ?? throwUncaught;
   // As in `node:net`, the port may be a string of digits.
   const port = typeof givenPort === "string" && /^\d+$/.test(givenPort) ? Number(givenPort) : givenPort;
   checkString(host, "host");
@@ -98,11 +104,29 @@ function settingsOf(init: StartBrokerOptions): Settings {
   const options = oneNodeOptions({ ...init.options, ...own });
   const ports = nodePorts(init.ports ?? {});
   checkValues({ options, ports });
+  checkSingleVoter(options);
   return { host, port, onFatal, options, ports };
 }
 
+/** The broker receives no messages from other nodes, so it would wait forever for a cluster that needs them. */
+function checkSingleVoter({ nodeId, voters, peering, bootstrapPolicy, dataFolder }: BrokerOptions): void {
+  const rejected = (problem: string) =>
+    new TypeError(`${problem}, but startBroker runs node ${nodeId} alone; remove the option, or use BrokerNode`);
+  // The other options apply only until the cluster has been bootstrapped.
+  const isNew = !existsSync(join(dataFolder, META_FILE));
+  if (!voters.includes(nodeId) || (isNew && voters.length > 1)) throw rejected(`options.voters is [${voters}]`);
+  if (isNew && peering.voters.size > 1) throw rejected(`options.peering.voters has ${peering.voters.size} nodes`);
+  if (isNew && peering.voters.size === 1 && bootstrapPolicy === "never") {
+    throw rejected('options.bootstrapPolicy is "never"');
+  }
+}
+
 /** Resolves when clients can be served. */
-function bringUp({ options, ports, onFatal }: Settings, endpoint: Endpoint): Promise<BrokerNode> {
+function bringUp(
+  { options, ports, onFatal }: Settings,
+  endpoint: Endpoint,
+  onCreated: (node: BrokerNode) => void,
+): Promise<BrokerNode> {
   const { clusterId, directoryId } = claimDirectory(options.dataFolder, options.nodeId, ports.logger);
   return new Promise((resolve, reject) => {
     let isUp = false;
@@ -111,6 +135,7 @@ function bringUp({ options, ports, onFatal }: Settings, endpoint: Endpoint): Pro
       options: { ...options, clusterId, directoryId },
       onFatal: (error) => (isUp ? onFatal(error) : reject(error)),
     });
+    onCreated(node);
     node.recover();
     node.startRaft();
     node.whenLeaderKnown(() => {
