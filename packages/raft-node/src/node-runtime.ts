@@ -1,12 +1,13 @@
 import type { EventEmitter } from "node:events";
-import { decodeStoredSnapshot, type Leadership, MessageLoop, NO_NODE, type RaftError } from "@chronik/raft-core";
+import { type Leadership, MessageLoop, NO_NODE } from "@chronik/raft-core";
+import { addsEntries, hasBacklog } from "./backlog.ts";
 import type { BatchHeader } from "./batch.ts";
 import { Bootstrap, writeFirstSnapshot } from "./bootstrap.ts";
 import { type CallOptions, Calls } from "./calls.ts";
 import { Discovery, type Introduction } from "./discovery.ts";
 import { RaftNodeError } from "./errors.ts";
 import { describeFailure, directoryDeleted, firstSnapshotFailure, rolledBack, storageFailure } from "./failures.ts";
-import { compareIds, type Peer } from "./members.ts";
+import type { Peer } from "./members.ts";
 import { Membership } from "./membership.ts";
 import type { StepRequest } from "./membership-steps.ts";
 import { type Counters, observeNode } from "./metrics.ts";
@@ -17,14 +18,13 @@ import type { Ports } from "./ports.ts";
 import { Reader } from "./reader.ts";
 import { Replica } from "./replica.ts";
 import { FileSnapshotStore } from "./snapshots/file-snapshot-store.ts";
+import { SnapshotSchedule } from "./snapshots/snapshot-schedule.ts";
 import type { NodeStatus, SnapshotInfo } from "./status.ts";
 import { Submitter } from "./submitter.ts";
 import { ELECTION_TIMEOUT_TICKS, sleep, waitAtMost } from "./timing.ts";
 
 /** Maximum memory of the log that is kept before a snapshot. Every snapshot writes it again. */
 const KEEP_BYTES = 8 * 1024 * 1024;
-/** A snapshot that holds back commands for longer is reported. */
-const SNAPSHOT_PAUSE_MS_MAX = 250;
 
 /** Connects the parts of a node to a message loop, and runs them from the start to the end. */
 export class NodeRuntime {
@@ -42,15 +42,16 @@ export class NodeRuntime {
   loop: MessageLoop;
   /** Why the node has stopped. */
   end: { readonly state: "removed" | "failed" | "closed"; readonly message: string } | null = null;
+  /** See `backlog.ts`. It is updated on every tick. */
+  hasBacklog = false;
   readonly #events: NodeEvents;
+  readonly #schedule: SnapshotSchedule;
   readonly #counters: Counters = { leaderChanges: 0, snapshots: 0, snapshotFailures: 0 };
   readonly #stopMetrics: () => void;
   readonly #ticker: NodeJS.Timeout;
   #leadership = { leader: NO_NODE, term: 0 };
   #ticks = 0;
   #reportedMembersIndex = 0;
-  #isSnapshotScheduled = false;
-  #snapshotMs = 0;
   #initialBytes: number | null = null;
   #creating: Promise<void> | null = null;
   #closing: Promise<void> | null = null;
@@ -64,12 +65,16 @@ export class NodeRuntime {
     this.settings = settings;
     this.ports = ports;
     this.#events = new NodeEvents(emitter);
+    this.#schedule = new SnapshotSchedule({
+      ...{ id: settings.id, log: storage.log, loop, events: this.#events, counters: this.#counters },
+      members: () => this.discovery.members,
+    });
     this.calls = new Calls(settings.timeoutMs);
     this.replica = new Replica({
       ...settings,
       onBatch: (header, isAdmitted) => (isAdmitted ? this.submitter.listenerOf(header) : this.#checkSession(header)),
       onRestored: () => this.submitter.onRestored(this.replica.sessions.get(storage.storageId)),
-      onGrowth: (before, after) => this.#onGrowth(before, after),
+      onGrowth: (before, after) => this.#schedule.onGrowth(before, after),
     });
     this.reader = new Reader(loop, this.replica);
     this.discovery = new Discovery({
@@ -83,7 +88,12 @@ export class NodeRuntime {
     const { calls, replica, reader, discovery } = this;
     const { files, session, storageId } = storage;
     this.submitter = new Submitter({ ...settings, storage: storageId, session, calls, loop });
-    this.store = new FileSnapshotStore({ files, session, replica, onTaken: (times) => this.#onSnapshotWritten(times) });
+    this.store = new FileSnapshotStore({
+      files,
+      session,
+      replica,
+      onTaken: (times) => this.#schedule.onWritten(times),
+    });
     this.bootstrap = new Bootstrap({
       ...{ settings, storage, discovery, onWarning },
       initialBytes: () => this.#initialBytes,
@@ -108,13 +118,7 @@ export class NodeRuntime {
     const call = this.calls.begin<SnapshotInfo>(options);
     if (options?.timeoutMs === undefined) call.deadlineMs = Number.POSITIVE_INFINITY;
     call.waitingFor = "the snapshot is still being written";
-    if (call.isSettled) return call.promise;
-    setImmediate(() =>
-      this.#takeSnapshot((result) => {
-        if (typeof result === "string") call.fail("snapshotFailed", result);
-        else call.resolve(result);
-      }),
-    );
+    if (!call.isSettled) this.#schedule.request(call);
     return call.promise;
   }
 
@@ -163,7 +167,7 @@ export class NodeRuntime {
       snapshotKeepBytes: KEEP_BYTES,
       onLeadership: (leadership) => this.#onLeadership(leadership),
       onConfiguration: () => this.discovery.onConfiguration(),
-      onSnapshotError: (error) => this.#onSnapshotError(error),
+      onSnapshotError: (error) => this.#schedule.onError(error),
       onFailure: (error) => this.#fail(describeFailure(error, this.settings.id, storage.location)),
     });
   }
@@ -171,7 +175,9 @@ export class NodeRuntime {
   #start(): void {
     if (this.end !== null) return;
     this.ports.network.attach({
-      onMessage: (message) => this.loop.step(message),
+      onMessage: (message) => {
+        if (!this.hasBacklog || !addsEntries(message)) this.loop.step(message);
+      },
       onDisconnected: (storage) => this.loop.reportUnreachable(storage),
       onRequest: (request) => this.#respond(request as Introduction | StepRequest),
     });
@@ -201,7 +207,8 @@ export class NodeRuntime {
     }
     this.#warnOfStall();
     this.loop.tick();
-    this.submitter.tick();
+    this.hasBacklog = hasBacklog(this.loop.basicStatus(), storage.log);
+    this.submitter.tick(this.hasBacklog);
     this.reader.flushSoon();
     this.discovery.tick();
     void this.bootstrap.tick();
@@ -257,53 +264,6 @@ export class NodeRuntime {
     this.reader.flushSoon();
     const isLeader = leader === this.ports.storage.storageId;
     this.#events.emit("leader", { leader: this.discovery.peerOf(leader)?.id ?? null, isLeader, term });
-  }
-
-  /** Every member sees the same growth, and takes its snapshots at its own fraction of the interval. */
-  #onGrowth(before: number, after: number): void {
-    const { members } = this.discovery;
-    let rank = 0;
-    for (const { id } of members) if (compareIds(id, this.settings.id) < 0) rank++;
-    const phase = rank / Math.max(1, members.length);
-    if (this.#isSnapshotScheduled || Math.floor(after + phase) === Math.floor(before + phase)) return;
-    this.#isSnapshotScheduled = true;
-    // A failure has been reported as a warning, and the next interval tries again.
-    this.#takeSnapshot(() => {
-      this.#isSnapshotScheduled = false;
-    });
-  }
-
-  /** Calls back with the snapshot, or with the reason why there is none. */
-  #takeSnapshot(done: (result: SnapshotInfo | string) => void): void {
-    this.loop.takeSnapshot((error) => {
-      if (error !== null) return done(error.message);
-      // The log is given the snapshot after this callback.
-      setImmediate(() => {
-        const snapshot = this.ports.storage.log.snapshot();
-        if (snapshot === undefined) return done("this node has not received the group's state yet");
-        const { sizeBytes } = decodeStoredSnapshot(snapshot);
-        const info = { index: snapshot.index, bytes: sizeBytes, durationMs: this.#snapshotMs };
-        if (this.#snapshotMs > 0) this.#events.emit("snapshot", info);
-        this.#snapshotMs = 0;
-        done(info);
-      });
-    });
-  }
-
-  #onSnapshotWritten({ durationMs, pauseMs }: { durationMs: number; pauseMs: number }): void {
-    if (this.loop.basicStatus().applied === 0) return; // The initial state.
-    this.#snapshotMs = Math.max(1, Math.round(durationMs));
-    this.#counters.snapshots++;
-    if (pauseMs <= SNAPSHOT_PAUSE_MS_MAX) return;
-    const message =
-      `commands waited for more than ${SNAPSHOT_PAUSE_MS_MAX} ms during a snapshot. To write it in the background, ` +
-      "capture the state quickly in snapshot(), and return a function that returns the records";
-    this.#events.warn(new RaftNodeError("machineSlow", message));
-  }
-
-  #onSnapshotError({ message, cause }: RaftError): void {
-    this.#counters.snapshotFailures++;
-    this.#events.warn(new RaftNodeError("snapshotFailed", message, { cause }));
   }
 
   #onRemoved(): void {

@@ -67,6 +67,7 @@ export class Submitter {
   /** The next batch to propose. It is lower than `#nextSequence` during a retransmission. */
   #unsentSequence = 1;
   #isFlushDue = false;
+  #isPaused = false;
   #ticks = 0;
   #ticksWithoutProgress = 0;
   /** The commit index when the timeout passed. The batches count as lost if applying it has not brought them. */
@@ -109,7 +110,9 @@ export class Submitter {
     this.#flushSoon();
   }
 
-  tick(): void {
+  /** @param isPaused Keeps commands in the queue until a later tick. */
+  tick(isPaused: boolean): void {
+    this.#isPaused = isPaused;
     this.#dropAbandoned();
     const { role, commit, applied } = this.#options.loop().basicStatus();
     const oldest = this.#batches[0];
@@ -189,7 +192,7 @@ export class Submitter {
 
   #mayPropose(): boolean {
     const hasCapacity = this.#proposedBytes < PROPOSED_BYTES_MAX && this.#batches.length < PROPOSED_BATCHES_MAX;
-    return this.#queue.length > 0 && hasCapacity;
+    return this.#queue.length > 0 && hasCapacity && !this.#isPaused;
   }
 
   /** Proposes the head of the queue as a new batch. If that is rejected, the commands stay in the queue. */

@@ -38,9 +38,10 @@ test(
     await expect(cluster.node(leader).submit("rejected", { requestId: "2" })).rejects.toThrow(CommandRejection);
     await cluster.settle();
     await cluster.node(follower).snapshot();
-    await sleep(10);
+    const { snapshotIndex } = cluster.node(follower).status();
     cluster.kill(follower);
     const node = cluster.start(follower);
+    expect(node.status().snapshotIndex).toBe(snapshotIndex);
     expect(await node.submit("a", { requestId: "1" })).toBe(1);
     await expect(node.submit("b", { requestId: "2" })).rejects.toMatchObject({ message: "not allowed", code: "E_NO" });
     expect(cluster.machine(follower).entries).toEqual(["a"]);
@@ -265,4 +266,38 @@ test(
     await node.close();
     expect(isFinished).toBe(true);
   }),
+);
+
+test.each(["follower", "leader"] as const)(
+  "a %s whose state machine is stuck takes a bounded log, and recovers",
+  (role) =>
+    simulated(async () => {
+      const started = await start({ machine: () => Object.assign(new Journal(), { apply: (_: unknown) => {} }) });
+      const { cluster, other } = started;
+      const stuck = cluster.node(started[role]).on("warning", () => {});
+      let release = () => {};
+      const gate = new Promise<void>((resolve) => {
+        release = resolve;
+      });
+      const read = stuck.read(() => gate, { timeoutMs: 60_000 });
+      await sleep(20);
+      const command = Buffer.alloc(3 << 20);
+      const before = stuck.status().commitIndex;
+      for (let count = 0; count < 32; count++) {
+        await Promise.all([
+          cluster
+            .node(other)
+            .submit(command, { timeoutMs: 50 })
+            .catch(() => {}),
+          sleep(10),
+        ]);
+      }
+      expect(stuck.status().commitIndex - before).toBeLessThan(25);
+      expect(stuck.status().problem).not.toBeNull();
+      release();
+      await read;
+      await cluster.node(other).submit("after");
+      await cluster.settle();
+      expect(stuck.status().appliedCommands).toBe(cluster.node(other).status().appliedCommands);
+    })(),
 );

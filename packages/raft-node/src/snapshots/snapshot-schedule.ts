@@ -1,0 +1,95 @@
+import { decodeStoredSnapshot, type MessageLoop, type RaftError, type RaftLog } from "@chronik/raft-core";
+import type { Call } from "../calls.ts";
+import { messageOf, RaftNodeError } from "../errors.ts";
+import { compareIds, type Member, type NodeId } from "../members.ts";
+import type { Counters } from "../metrics.ts";
+import type { NodeEvents } from "../node-events.ts";
+import { appendDurably } from "../ports.ts";
+import type { SnapshotInfo } from "../status.ts";
+import { sleep } from "../timing.ts";
+
+/** A snapshot that holds back commands for longer is reported. */
+const PAUSE_MS_MAX = 250;
+
+export interface SnapshotScheduleOptions {
+  readonly id: NodeId;
+  readonly log: RaftLog;
+  readonly loop: () => MessageLoop;
+  readonly members: () => readonly Member[];
+  readonly events: NodeEvents;
+  readonly counters: Counters;
+}
+
+/** Decides when a node takes its snapshots, and reports them. */
+export class SnapshotSchedule {
+  readonly #options: SnapshotScheduleOptions;
+  #isTaking = false;
+  /** How long the last snapshot took to write, until it has been reported. */
+  #durationMs = 0;
+
+  constructor(options: SnapshotScheduleOptions) {
+    this.#options = options;
+  }
+
+  /** Every member sees the same growth, and takes its snapshots at its own fraction of the interval. */
+  onGrowth(before: number, after: number): void {
+    const members = this.#options.members();
+    let rank = 0;
+    for (const { id } of members) if (compareIds(id, this.#options.id) < 0) rank++;
+    const phase = rank / Math.max(1, members.length);
+    if (this.#isTaking || Math.floor(after + phase) === Math.floor(before + phase)) return;
+    this.#isTaking = true;
+    // The message loop reports a failure, and the next interval tries again.
+    const finish = (): void => {
+      this.#isTaking = false;
+    };
+    this.#take().then(finish, finish);
+  }
+
+  /** Takes a snapshot for the application, after the node has started. */
+  request(call: Call<SnapshotInfo>): void {
+    setImmediate(() =>
+      this.#take().then(
+        (info) => call.resolve(info),
+        (error: unknown) => call.fail("snapshotFailed", messageOf(error), error),
+      ),
+    );
+  }
+
+  onWritten({ durationMs, pauseMs }: { durationMs: number; pauseMs: number }): void {
+    const { loop, counters, events } = this.#options;
+    if (loop().basicStatus().applied === 0) return; // The initial state.
+    this.#durationMs = Math.max(1, Math.round(durationMs));
+    counters.snapshots++;
+    if (pauseMs <= PAUSE_MS_MAX) return;
+    const message =
+      `commands waited for more than ${PAUSE_MS_MAX} ms during a snapshot. To write it in the background, ` +
+      "capture the state quickly in snapshot(), and return a function that returns the records";
+    events.warn(new RaftNodeError("machineSlow", message));
+  }
+
+  onError({ message, cause }: RaftError): void {
+    this.#options.counters.snapshotFailures++;
+    this.#options.events.warn(new RaftNodeError("snapshotFailed", message, { cause }));
+  }
+
+  /** Resolves once the log's reference to the snapshot is durable too. */
+  async #take(): Promise<SnapshotInfo> {
+    const { log, events } = this.#options;
+    const loop = this.#options.loop();
+    await new Promise<void>((resolve, reject) => loop.takeSnapshot((error) => (error ? reject(error) : resolve())));
+    const { snapshotIndex } = loop.status();
+    if (snapshotIndex === 0) throw new Error("this node has not received the group's state yet");
+    // The loop holds back a write while too many are in flight.
+    while (loop.running && (log.snapshot()?.index ?? 0) < snapshotIndex) await sleep(5);
+    if (!loop.running) throw new Error("the node has stopped");
+    const snapshot = log.snapshot()!;
+    const durationMs = this.#durationMs;
+    this.#durationMs = 0;
+    // Writes become durable in order.
+    await appendDurably(log, { entries: [] });
+    const info = { index: snapshot.index, bytes: decodeStoredSnapshot(snapshot).sizeBytes, durationMs };
+    if (durationMs > 0) events.emit("snapshot", info);
+    return info;
+  }
+}
