@@ -63,6 +63,18 @@ export class Bootstrap {
     if (mayCreate && problems.length === 0 && this.isPending) onReady(voters as Peer[]);
   }
 
+  /** Initial voters that are a minority could lose all their disks while the group lives on, and then create another. */
+  warnIfOutgrown(): void {
+    const { settings, discovery, onWarning } = this.#options;
+    const isInitial = (id: NodeId): boolean => settings.bootstrap.some((voter) => voter.id === id);
+    const voters = discovery.members.filter(({ isVoter }) => isVoter);
+    if (!isInitial(settings.id) || voters.filter(({ id }) => isInitial(id)).length * 2 > voters.length) return;
+    const message =
+      `the group has outgrown the bootstrap option of node ${settings.id}. Replace it with address before the next ` +
+      "start: with an empty directory, the node could create a second group";
+    onWarning(new RaftNodeError("peerProblem", message));
+  }
+
   /** Returns the voter if it can be part of a new group, and otherwise the reason. */
   async #ask({ id, address }: { id: NodeId; address: string }): Promise<Peer | string> {
     const { settings, discovery, onWarning } = this.#options;

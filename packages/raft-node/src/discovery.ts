@@ -43,7 +43,7 @@ export interface DiscoveryOptions {
   readonly initialBytes: () => number | null;
   /** Whether this node is creating a group, and so cannot join one. */
   readonly isBootstrapping: () => boolean;
-  readonly onRemoved: () => void;
+  readonly onRemoved: (members: readonly Member[]) => void;
   readonly onFailure: (error: RaftNodeError) => void;
   readonly onWarning: (warning: RaftNodeError) => void;
 }
@@ -182,7 +182,7 @@ export class Discovery {
     if (listsThisNode) this.#memberAtIndex = Math.max(this.#memberAtIndex, other.membersIndex);
     else if (other.areMembersCommitted && other.membersIndex > this.#memberAtIndex) {
       // A node without a log can still be added again.
-      if (loop().basicStatus().lastIndex > 0) onRemoved();
+      if (loop().basicStatus().lastIndex > 0) onRemoved(other.members);
     }
   }
 
@@ -210,13 +210,16 @@ export class Discovery {
   }
 
   #warnOfOtherGroup(other: Introduction): void {
-    const { settings, loop, onWarning } = this.#options;
+    const { settings, ports, loop, onWarning, onFailure } = this.#options;
     if (!other.hasLog || loop().basicStatus().lastIndex === 0) return;
     if (!other.members.some(({ id, address }) => id === settings.id && address === settings.address)) return;
     const message =
       `node ${other.id} at ${other.address} belongs to another group that also has a node ${settings.id} at ` +
       `${settings.address}. The two groups share no data. Stop the unwanted one, and delete its directories`;
-    onWarning(new RaftNodeError("peerProblem", message));
+    // This node has created a group alone where another group expects it, so it has probably lost its disk.
+    const isStray = this.members.length === 1 && ports.storage.group.id === ports.storage.storageId;
+    if (isStray) onFailure(new RaftNodeError("stateLost", message));
+    else onWarning(new RaftNodeError("peerProblem", message));
   }
 
   #peers(): Map<number, string> {

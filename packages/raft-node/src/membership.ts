@@ -4,7 +4,7 @@ import { CatchUp } from "./catch-up.ts";
 import { flag } from "./checks.ts";
 import type { Discovery, Introduction } from "./discovery.ts";
 import { messageOf } from "./errors.ts";
-import { type NodeId, nodeIdOf } from "./members.ts";
+import { type Member, type NodeId, nodeIdOf } from "./members.ts";
 import {
   CONTACT_TICKS_MAX,
   type Goal,
@@ -35,8 +35,8 @@ export interface MembershipOptions {
 /** The caller's side of a membership change, on any node. See `membership-steps.ts`. */
 export class Membership {
   readonly #options: MembershipOptions;
-  /** The calls that remove this node. They succeed when it learns of its removal. */
-  readonly #selfRemovals = new Set<Call<boolean>>();
+  /** The latest goal of each pending call. One that removes this node is checked when the node learns of that. */
+  readonly #goals = new Map<Call<boolean>, Goal>();
 
   constructor(options: MembershipOptions) {
     this.#options = options;
@@ -63,15 +63,15 @@ export class Membership {
   async remove(givenId: NodeId, options?: RemoveOptions): Promise<boolean> {
     const goal: Goal = { action: "remove", id: nodeIdOf(givenId), force: flag(options?.force, "force") };
     const call = this.#options.calls.begin<boolean>(options, { ownKey: "force" });
-    if (goal.id === this.#options.settings.id) this.#selfRemovals.add(call);
     // A voter that failed just before this call must no longer count as reachable.
     const delay = sleep(((CONTACT_TICKS_MAX + 1) * this.#options.settings.electionTimeoutMs) / ELECTION_TIMEOUT_TICKS);
     this.#pursue(call, () => delay.then(() => goal));
-    return call.promise.finally(() => this.#selfRemovals.delete(call));
+    return call.promise;
   }
 
-  onRemoved(): void {
-    for (const call of this.#selfRemovals) call.resolve(true);
+  /** @param members The committed members without this node. */
+  onRemoved(members: readonly Member[]): void {
+    for (const [call, goal] of this.#goals) if (isReached(members, goal)) call.resolve(true);
   }
 
   /** Handles another node's request as the leader. */
@@ -113,8 +113,9 @@ export class Membership {
       try {
         const goal = await goalOf(leaderCommit);
         if (goal === null || call.isSettled) continue;
+        this.#goals.set(call, goal);
         if (isReached(discovery.members, goal)) await this.#confirm(call, goal);
-        if (call.isSettled) return;
+        if (call.isSettled) break;
         const response = await this.#requestStep(call, goal);
         if (response === null) continue;
         leaderCommit = response.commit;
@@ -127,6 +128,7 @@ export class Membership {
         call.waitingFor = messageOf(error);
       }
     }
+    this.#goals.delete(call);
   }
 
   /** This node's configuration may be stale or uncommitted, so it is checked again in a linearizable read. */

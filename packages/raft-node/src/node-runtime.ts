@@ -1,13 +1,14 @@
 import type { EventEmitter } from "node:events";
 import { type Leadership, MessageLoop, NO_NODE } from "@chronik/raft-core";
-import { addsEntries, hasBacklog } from "./backlog.ts";
+import { addsEntries, Backlog } from "./backlog.ts";
 import type { BatchHeader } from "./batch.ts";
 import { Bootstrap, writeFirstSnapshot } from "./bootstrap.ts";
 import { type CallOptions, Calls } from "./calls.ts";
 import { Discovery, type Introduction } from "./discovery.ts";
 import { RaftNodeError } from "./errors.ts";
 import { describeFailure, directoryDeleted, firstSnapshotFailure, rolledBack, storageFailure } from "./failures.ts";
-import type { Peer } from "./members.ts";
+import { startHandOver } from "./hand-over.ts";
+import type { Member, Peer } from "./members.ts";
 import { Membership } from "./membership.ts";
 import type { StepRequest } from "./membership-steps.ts";
 import { type Counters, observeNode } from "./metrics.ts";
@@ -42,8 +43,7 @@ export class NodeRuntime {
   loop: MessageLoop;
   /** Why the node has stopped. */
   end: { readonly state: "removed" | "failed" | "closed"; readonly message: string } | null = null;
-  /** See `backlog.ts`. It is updated on every tick. */
-  hasBacklog = false;
+  readonly backlog = new Backlog();
   readonly #events: NodeEvents;
   readonly #schedule: SnapshotSchedule;
   readonly #counters: Counters = { leaderChanges: 0, snapshots: 0, snapshotFailures: 0 };
@@ -82,7 +82,7 @@ export class NodeRuntime {
       progress: () => this.store.progress + this.replica.commands,
       initialBytes: () => this.#initialBytes,
       isBootstrapping: () => this.#creating !== null,
-      onRemoved: () => this.#onRemoved(),
+      onRemoved: (members) => this.#onRemoved(members),
       onFailure: (error) => this.#fail(error),
     });
     const { calls, replica, reader, discovery } = this;
@@ -116,9 +116,7 @@ export class NodeRuntime {
 
   snapshot(options: CallOptions | undefined): Promise<SnapshotInfo> {
     const call = this.calls.begin<SnapshotInfo>(options);
-    if (options?.timeoutMs === undefined) call.deadlineMs = Number.POSITIVE_INFINITY;
-    call.waitingFor = "the snapshot is still being written";
-    if (!call.isSettled) this.#schedule.request(call);
+    void this.#schedule.request(call, options?.timeoutMs === undefined);
     return call.promise;
   }
 
@@ -176,7 +174,7 @@ export class NodeRuntime {
     if (this.end !== null) return;
     this.ports.network.attach({
       onMessage: (message) => {
-        if (!this.hasBacklog || !addsEntries(message)) this.loop.step(message);
+        if (!this.backlog.isFull || !addsEntries(message)) this.loop.step(message);
       },
       onDisconnected: (storage) => this.loop.reportUnreachable(storage),
       onRequest: (request) => this.#respond(request as Introduction | StepRequest),
@@ -207,8 +205,8 @@ export class NodeRuntime {
     }
     this.#warnOfStall();
     this.loop.tick();
-    this.hasBacklog = hasBacklog(this.loop.basicStatus(), storage.log);
-    this.submitter.tick(this.hasBacklog);
+    this.backlog.tick(this.loop, storage.log, this.replica.commands);
+    this.submitter.tick(this.backlog.isFull);
     this.reader.flushSoon();
     this.discovery.tick();
     void this.bootstrap.tick();
@@ -217,6 +215,7 @@ export class NodeRuntime {
     if (!isFinal || configurationIndex <= this.#reportedMembersIndex) return;
     this.#reportedMembersIndex = configurationIndex;
     this.#events.reportMembers(memberInfos(this.discovery.members));
+    this.bootstrap.warnIfOutgrown();
   }
 
   #warnOfStall(): void {
@@ -266,8 +265,8 @@ export class NodeRuntime {
     this.#events.emit("leader", { leader: this.discovery.peerOf(leader)?.id ?? null, isLeader, term });
   }
 
-  #onRemoved(): void {
-    this.membership.onRemoved();
+  #onRemoved(members: readonly Member[]): void {
+    this.membership.onRemoved(members);
     this.#events.emit("removed");
     this.#stopInBackground("removed", `node ${this.settings.id} was removed from the group`);
   }
@@ -288,10 +287,7 @@ export class NodeRuntime {
   async #handOver(): Promise<void> {
     this.calls.close(`node ${this.settings.id} is closed`);
     await this.#waitUntil(() => this.calls.size === 0);
-    const { role, peers } = this.loop.status();
-    const successors = [...peers].filter(([, { voter, recentActive }]) => voter && recentActive);
-    const [best] = successors.sort(([, a], [, b]) => b.match - a.match || a.ticksSinceContact - b.ticksSinceContact);
-    if (role !== "leader" || best === undefined || !this.loop.transferLeadership(best[0]).ok) return;
+    if (!startHandOver(this.loop)) return;
     // The successor may need this node's vote.
     await this.#waitUntil(() => ![NO_NODE, this.ports.storage.storageId].includes(this.loop.basicStatus().leader));
   }

@@ -19,7 +19,7 @@ export interface NodeParts {
   readonly bootstrap: Bootstrap;
   readonly submitter: { readonly pendingBytes: number; readonly isOverloaded: boolean };
   readonly store: { readonly bytesReceived: number };
-  readonly hasBacklog: boolean;
+  readonly backlog: { readonly isFull: boolean };
   readonly end: { readonly state: NodeState; readonly message: string } | null;
 }
 
@@ -69,7 +69,7 @@ export function problemOf(parts: NodeParts): string | null {
     return `${replica.activity!.what} has been running for ${Math.round(busyMs)} ms, and commands wait for it`;
   }
   if (applied < snapshotIndex) return "this node is restoring its state";
-  if (parts.submitter.isOverloaded || parts.hasBacklog) return "the state machine or the disk cannot keep up";
+  if (parts.submitter.isOverloaded || parts.backlog.isFull) return "the state machine or the disk cannot keep up";
   if (leader !== NO_NODE) return null;
   const absent = memberStatuses(parts).filter(({ connected, role }) => !connected && role === "voter");
   const names = absent.map(({ id, address }) => `node ${id} at ${address}`).join(", ");

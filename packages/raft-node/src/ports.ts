@@ -74,7 +74,7 @@ export interface NetworkHandlers {
   onRequest(request: unknown): unknown;
 }
 
-/** Writes to a log that no message loop is using. */
+/** Resolves once a write is durable. While a message loop uses the log, the write must be empty. */
 export function appendDurably(log: RaftLog, write: LogWrite): Promise<void> {
   return new Promise((resolve, reject) => log.append(write, (error) => (error === null ? resolve() : reject(error))));
 }

@@ -3,6 +3,9 @@ import type { Call } from "./calls.ts";
 import { isThenable } from "./machine.ts";
 import type { Replica } from "./replica.ts";
 
+/** Further reads stay in the queue, where those that time out can be dropped. */
+const CONFIRMATIONS_MAX = 32;
+
 interface Read {
   readonly query: () => unknown;
   readonly call: Call<never>;
@@ -14,6 +17,7 @@ export class Reader {
   readonly #replica: Replica;
   #queue: Read[] = [];
   #isFlushDue = false;
+  #confirmations = 0;
 
   constructor(loop: () => MessageLoop, replica: Replica) {
     this.#loop = loop;
@@ -36,11 +40,15 @@ export class Reader {
   #flush(): void {
     this.#isFlushDue = false;
     const reads = this.#queue.filter(({ call }) => !call.isSettled);
-    this.#queue = [];
-    if (reads.length === 0) return;
+    const mustWait = this.#confirmations >= CONFIRMATIONS_MAX;
+    this.#queue = mustWait ? reads : [];
+    if (mustWait || reads.length === 0) return;
+    this.#confirmations++;
     this.#loop().readIndex(({ ok }) => {
+      const wasFull = this.#confirmations-- === CONFIRMATIONS_MAX;
       if (ok) for (const read of reads) this.#run(read);
       else this.#queue = reads.concat(this.#queue);
+      if (wasFull) this.flushSoon();
     });
   }
 

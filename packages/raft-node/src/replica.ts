@@ -60,6 +60,11 @@ export interface Capture {
   readonly state: unknown;
 }
 
+interface Activity {
+  readonly what: string;
+  readonly sinceMs: number;
+}
+
 interface Run {
   readonly commands: readonly BatchCommand[];
   readonly kept: KeptBatch;
@@ -78,10 +83,9 @@ export class Replica {
   sessions = new Sessions();
   /** Number of commands that the state includes. */
   commands = 0;
-  /** What the state machine is doing asynchronously, and since when. */
-  activity: { readonly what: string; readonly sinceMs: number } | null = null;
   readonly #options: ReplicaOptions;
-  readonly #holds = new Set<Promise<unknown>>();
+  readonly #holds = new Map<Promise<unknown>, Activity>();
+  #running: Activity | null = null;
   #requests = new RequestResults();
   #intervals = 0;
   #turnMs = 0;
@@ -92,20 +96,21 @@ export class Replica {
     this.#options = options;
   }
 
+  /** The oldest asynchronous call into the state machine that has not finished. */
+  get activity(): Activity | null {
+    return this.#running ?? this.#holds.values().next().value ?? null;
+  }
+
   /** Keeps the state unchanged until the promise settles. Its error is the caller's to handle. */
   hold(what: string, until: Promise<unknown>): void {
-    const release = (): void => {
-      this.#holds.delete(hold);
-      if (this.#holds.size === 0) this.activity = null;
-    };
+    const release = (): void => void this.#holds.delete(hold);
     const hold = until.then(release, release);
-    this.#holds.add(hold);
-    this.activity ??= { what, sinceMs: performance.now() };
+    this.#holds.set(hold, { what, sinceMs: performance.now() });
   }
 
   /** Applies a log entry. Returns a promise only if it has to wait. */
   apply(data: Uint8Array): Promise<void> | undefined {
-    if (this.#holds.size > 0) return this.#track(Promise.all(this.#holds).then(() => this.apply(data)));
+    if (this.#holds.size > 0) return this.#track(Promise.all(this.#holds.keys()).then(() => this.apply(data)));
     const { snapshotIntervalBytes, snapshotIntervalCommands, onBatch, onGrowth } = this.#options;
     const { header, commands } = decodeBatch(data);
     const before = this.#intervals;
@@ -142,7 +147,7 @@ export class Replica {
   async stop(): Promise<void> {
     this.#isStopped = true;
     // The message loop has received any error.
-    await Promise.allSettled([this.#current, ...this.#holds]);
+    await Promise.allSettled([this.#current, ...this.#holds.keys()]);
   }
 
   #track(work: Promise<void>): Promise<void> {
@@ -151,7 +156,7 @@ export class Replica {
   }
 
   async #restore(records: AsyncIterator<unknown>): Promise<void> {
-    await Promise.all(this.#holds);
+    await Promise.all(this.#holds.keys());
     const header = (await records.next()).value as SnapshotHeader;
     if (header.version !== SNAPSHOT_VERSION) {
       throw new RaftNodeError("storageFailed", `a snapshot has format ${header.version}; upgrade @chronik/raft-node`);
@@ -176,7 +181,7 @@ export class Replica {
         readError = error;
         throw error;
       });
-    this.activity = { what: "restore", sinceMs: performance.now() };
+    this.#running = { what: "restore", sinceMs: performance.now() };
     try {
       await this.#options.machine.restore({
         [Symbol.asyncIterator]() {
@@ -190,7 +195,7 @@ export class Replica {
       const advice = hasRead ? "" : ". It receives an async iterable: for await (const record of records) …";
       throw readError ?? new RaftNodeError("machineFailed", `restore failed: ${messageOf(cause)}${advice}`, { cause });
     } finally {
-      this.activity = null;
+      this.#running = null;
     }
   }
 
@@ -240,14 +245,14 @@ export class Replica {
   }
 
   async #await(run: Run, pending: PromiseLike<unknown>, sinceMs: number): Promise<void> {
-    this.activity = { what: "apply", sinceMs };
+    this.#running = { what: "apply", sinceMs };
     try {
       await pending.then(
         (result) => this.#onResult(run, result),
         (error: unknown) => this.#onError(run, error),
       );
     } finally {
-      this.activity = null;
+      this.#running = null;
       // An async function that does no I/O never returns to the event loop.
       this.#turnMs += performance.now() - sinceMs;
     }

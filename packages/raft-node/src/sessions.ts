@@ -75,12 +75,14 @@ export type KeptRequest = readonly [requestId: string, result: KeptResult];
 const REQUESTS_MAX = 100_000;
 const REQUEST_BYTES_MAX = 32 * 1024 * 1024;
 
-/** The results of the most recent commands that had a request id. */
+/** The most recent request ids, with their results. The oldest results go first if they need too much memory. */
 export class RequestResults {
   readonly #results = new Map<string, KeptResult>();
   /** In order of arrival, from `#first`. Finding the oldest key of a Map takes longer with every deletion. */
   #requests: KeptRequest[] = [];
   #first = 0;
+  /** The requests before this position have no results anymore. */
+  #firstResult = 0;
   #bytes = 0;
 
   get(requestId: string): KeptResult | undefined {
@@ -90,14 +92,18 @@ export class RequestResults {
   add(request: KeptRequest): void {
     this.#results.set(request[0], request[1]);
     this.#requests.push(request);
-    this.#bytes += request[0].length + sizeOf(request[1]);
-    while (this.#results.size > REQUESTS_MAX || this.#bytes > REQUEST_BYTES_MAX) {
-      const oldest = this.#requests[this.#first++]!;
-      this.#results.delete(oldest[0]);
-      this.#bytes -= oldest[0].length + sizeOf(oldest[1]);
+    this.#bytes += sizeOf(request[1]);
+    const isFull = this.#results.size > REQUESTS_MAX;
+    while (this.#bytes > REQUEST_BYTES_MAX || (isFull && this.#firstResult === this.#first)) {
+      const [requestId, result] = this.#requests[this.#firstResult]!;
+      this.#requests[this.#firstResult++] = [requestId, null];
+      this.#results.set(requestId, null);
+      this.#bytes -= sizeOf(result);
     }
-    if (this.#first <= this.#results.size) return;
+    if (isFull) this.#results.delete(this.#requests[this.#first++]![0]);
+    if (this.#first < REQUESTS_MAX) return;
     this.#requests = this.all();
+    this.#firstResult -= this.#first;
     this.#first = 0;
   }
 

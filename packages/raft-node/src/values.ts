@@ -32,7 +32,8 @@ export function encodeValue(value: unknown, what: string): Encoded {
 export function encodeSmallValue(value: unknown, bytesMax: number): Encoded | null {
   const survey = new Survey(bytesMax);
   if (!survey.visit(value, 0)) return null;
-  return types.isUint8Array(value) ? Buffer.from(value) : encodeSurveyed(value, survey);
+  // Not a Buffer, which would keep a whole slab of Node.js's pool alive.
+  return types.isUint8Array(value) ? new Uint8Array(value) : encodeSurveyed(value, survey);
 }
 
 /** Decodes a value. Bytes become a new Buffer. */

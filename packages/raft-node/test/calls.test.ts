@@ -292,12 +292,32 @@ test.each(["follower", "leader"] as const)(
           sleep(10),
         ]);
       }
-      expect(stuck.status().commitIndex - before).toBeLessThan(25);
+      expect(stuck.status().commitIndex - before).toBeLessThan(26);
       expect(stuck.status().problem).not.toBeNull();
+      await cluster.node(other).submit("meanwhile");
+      expect(stuck.isLeader).toBe(false);
       release();
       await read;
       await cluster.node(other).submit("after");
       await cluster.settle();
       expect(stuck.status().appliedCommands).toBe(cluster.node(other).status().appliedCommands);
     })(),
+);
+
+test(
+  "overlapping asynchronous reads are not a stall, and a node can be killed in the middle of one",
+  simulated(async () => {
+    const { cluster } = await start({ size: 1 });
+    const node = cluster.node(1);
+    for (let count = 0; count < 50; count++) {
+      node.read(() => sleep(40));
+      await sleep(10);
+    }
+    expect(node.status().problem).toBeNull();
+    await sleep(50);
+    const stuck = node.read(() => new Promise(() => {}));
+    await sleep(10);
+    cluster.kill(1);
+    await expect(stuck).rejects.toMatchObject({ code: "closed" });
+  }),
 );

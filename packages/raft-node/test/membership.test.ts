@@ -117,7 +117,9 @@ test(
   "the only initial voter does not bootstrap again after its group has grown",
   simulated(async () => {
     const { cluster } = await start({ size: 1 });
+    const warning = new Promise((resolve) => cluster.node(1).on("warning", resolve));
     for (const id of [2, 3]) await cluster.node(1).add(cluster.start(id).id, cluster.address(id));
+    expect(String(await warning)).toContain("has outgrown the bootstrap option");
     await cluster.node(1).submit("a");
     cluster.kill(1, { loseDisk: true });
     cluster.start(1).on("warning", () => {});
@@ -168,5 +170,20 @@ test(
     await submitMany();
     await node.add(cluster.start(2).id, cluster.address(2));
     expect(cluster.machine(2).entries).toHaveLength(100);
+  }),
+);
+
+test(
+  "a node that has created a second group while it was cut off stops when the first one finds it",
+  simulated(async () => {
+    const { cluster } = await start({ size: 1 });
+    cluster.node(1).on("warning", () => {});
+    for (const id of [2, 3]) await cluster.node(1).add(cluster.start(id).id, cluster.address(id));
+    cluster.kill(1, { loseDisk: true });
+    cluster.partition([1]);
+    const failure = new Promise((resolve) => cluster.start(1).on("error", resolve));
+    await cluster.node(1).read(() => {});
+    cluster.heal();
+    expect(await failure).toMatchObject({ code: "stateLost", message: expect.stringContaining("another group") });
   }),
 );

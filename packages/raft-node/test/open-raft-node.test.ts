@@ -92,6 +92,15 @@ test("a group continues after all of its nodes have moved, and add records an ad
   expect(node!.status().members[1]).toMatchObject({ id: 2, address: addresses[5], role: "voter" });
 });
 
+test("a new node can take a snapshot at once, and a member can move itself with replace", async () => {
+  const old = await open(1, { bootstrap: voters(1) });
+  expect(await old.snapshot()).toMatchObject({ bytes: expect.any(Number) });
+  await old.submit("a");
+  const moved = await open(1, { bootstrap: undefined, address: addresses[4]!, directory: join(root, "moved") });
+  await old.replace(1, addresses[4]!);
+  expect(await moved.entries()).toEqual(["a"]);
+});
+
 test("a node of another group is not added", async () => {
   const [one, two] = await Promise.all([1, 2].map((id) => open(id, { bootstrap: voters(id) })));
   await Promise.all([one!.submit("a"), two!.submit("b")]);

@@ -46,14 +46,17 @@ export class SnapshotSchedule {
     this.#take().then(finish, finish);
   }
 
-  /** Takes a snapshot for the application, after the node has started. */
-  request(call: Call<SnapshotInfo>): void {
-    setImmediate(() =>
-      this.#take().then(
-        (info) => call.resolve(info),
-        (error: unknown) => call.fail("snapshotFailed", messageOf(error), error),
-      ),
-    );
+  /** Takes a snapshot for the application. With `isOpenEnded`, the call's deadline ends once there is a state. */
+  async request(call: Call<SnapshotInfo>, isOpenEnded: boolean): Promise<void> {
+    while (!call.isSettled && this.#options.loop().basicStatus().applied === 0) await sleep(5);
+    if (call.isSettled) return;
+    if (isOpenEnded) call.deadlineMs = Number.POSITIVE_INFINITY;
+    call.waitingFor = "the snapshot is still being written";
+    try {
+      call.resolve(await this.#take());
+    } catch (error) {
+      call.fail("snapshotFailed", messageOf(error), error);
+    }
   }
 
   onWritten({ durationMs, pauseMs }: { durationMs: number; pauseMs: number }): void {
@@ -79,7 +82,6 @@ export class SnapshotSchedule {
     const loop = this.#options.loop();
     await new Promise<void>((resolve, reject) => loop.takeSnapshot((error) => (error ? reject(error) : resolve())));
     const { snapshotIndex } = loop.status();
-    if (snapshotIndex === 0) throw new Error("this node has not received the group's state yet");
     // The loop holds back a write while too many are in flight.
     while (loop.running && (log.snapshot()?.index ?? 0) < snapshotIndex) await sleep(5);
     if (!loop.running) throw new Error("the node has stopped");

@@ -1,5 +1,6 @@
 import type { Random } from "@chronik/raft-core";
 import { checkKeys, show } from "../checks.ts";
+import type { RaftNodeError } from "../errors.ts";
 import type { StateMachine } from "../machine.ts";
 import { parseAddress } from "../members.ts";
 import { NodeRuntime } from "../node-runtime.ts";
@@ -132,7 +133,11 @@ export class TestCluster<Machine extends StateMachine> {
     checkKeys(options, "the options of kill", ["loseDisk"]);
     const { runtime } = this.#process(id);
     this.#disks.get(id)?.crash(this.#random);
-    this.#stopping.push(runtime.stop("closed", `node ${id} was killed`));
+    const stopping = runtime.stop("closed", `node ${id} was killed`);
+    // The state machine of a killed node may never finish its call.
+    this.#stopping.push(
+      stopping.catch((error: RaftNodeError) => (error.code === "timeout" ? undefined : Promise.reject(error))),
+    );
     if (options.loseDisk) this.#disks.delete(id);
   }
 
