@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { SeededRandom } from "@chronik/testkit";
 import { CallError } from "../../raft-node/node-process.ts";
 import type { Cluster, Member } from "./cluster.ts";
-import type { Input, Operation } from "./history.ts";
+import { type Input, type Operation, VALUE_STEP } from "./history.ts";
 
 const CLIENTS = 16;
 const KEYS = ["a", "b", "c", "d", "e", "f", "g", "h"];
@@ -14,13 +14,20 @@ const OPERATION_MS_MAX = 60_000;
 const THINK_MS_MAX = 40;
 /** The share of write responses that a client discards, so that every run retries writes that were applied. */
 const LOST_RESPONSE_RATE = 0.02;
-/** The distance between written values, so that increments do not make two of them equal. */
-const VALUE_STEP = 1_000_000;
+/** The share of puts without a request id. They are retried only if the node reports that they were not applied. */
+const WITHOUT_ID_RATE = 0.5;
+/** Longer than the node's own timeout, so that the node reports the outcome. */
+const WITHOUT_ID_TIMEOUT_MS = 3000;
+
+interface Response {
+  readonly result: Operation["result"];
+  readonly member: Member;
+}
 
 export class Clients {
   readonly history: Operation[] = [];
-  /** The retries of writes that may have been applied, by cause. */
-  readonly retries = { afterFault: 0, afterDiscardedResponse: 0 };
+  /** The retries of writes, by cause. */
+  readonly retries = { afterFault: 0, afterDiscardedResponse: 0, notApplied: 0 };
   readonly #cluster: Cluster;
   readonly #deduplicates: boolean;
   /** The latest result for each key, which lets some compare-and-set operations succeed. */
@@ -53,7 +60,7 @@ export class Clients {
       const callNs = this.#nowNs();
       const response = await this.#execute(input, member, random);
       this.history.push({ ...input, client, result: response.result, callNs, returnNs: this.#nowNs() });
-      this.#seen.set(input.key, response.result);
+      if (response.result !== null) this.#seen.set(input.key, response.result);
       member = response.member;
       // Half of the operations follow immediately, which exposes a read that misses the preceding write.
       if (random.chance(0.5)) await sleep(random.below(2 * THINK_MS_MAX));
@@ -68,38 +75,31 @@ export class Clients {
     return kind === "put" ? { kind, key, value } : { kind, key, value, expected: this.#seen.get(key) ?? 0 };
   }
 
-  /** Retries on other nodes until one returns a result. */
-  async #execute(input: Input, member: Member, random: SeededRandom): Promise<{ result: number; member: Member }> {
+  /** Retries on other nodes until one returns a result, or until a put without an id has an unknown outcome. */
+  async #execute(input: Input, member: Member, random: SeededRandom): Promise<Response> {
     const deadlineMs = performance.now() + OPERATION_MS_MAX;
-    let requestId = "";
-    let mayBeApplied = false;
+    const isRepeatable = input.kind !== "put" || !random.chance(WITHOUT_ID_RATE);
+    const request = { command: input, ...(isRepeatable && this.#deduplicates && { requestId: `r${this.#nextId++}` }) };
+    const timeoutMs = isRepeatable ? ATTEMPT_TIMEOUT_MS : WITHOUT_ID_TIMEOUT_MS;
     for (;;) {
       this.#cluster.signal.throwIfAborted();
-      // A write that was reported as not applied gets a new id, so that the history exposes a false report.
-      if (!mayBeApplied) requestId = `request-${this.#nextId++}`;
       try {
-        const result = await this.#attempt(input, member, requestId);
-        if (input.kind === "get" || !random.chance(LOST_RESPONSE_RATE)) return { result, member };
-        mayBeApplied = true;
+        if (input.kind === "get") return { result: await member.process.call("get", input.key, timeoutMs), member };
+        const result = await member.process.call("submit", request, timeoutMs);
+        if (!isRepeatable || !random.chance(LOST_RESPONSE_RATE)) return { result, member };
         this.retries.afterDiscardedResponse++;
       } catch (error) {
         if (!(error instanceof CallError) || error.outcome === undefined) throw error;
         if (performance.now() > deadlineMs) {
           throw new Error(`an operation had no result after ${OPERATION_MS_MAX / 1000} s: ${error.message}`);
         }
-        if (input.kind !== "get" && error.outcome !== "notApplied") {
-          mayBeApplied = true;
-          this.retries.afterFault++;
-        }
+        if (!isRepeatable && error.outcome !== "notApplied") return { result: null, member };
+        // If the report is false, the retry of a put without an id applies it twice, and the history shows that.
+        if (input.kind !== "get") this.retries[error.outcome === "notApplied" ? "notApplied" : "afterFault"]++;
         await sleep(10);
       }
       member = random.pick(this.#cluster.members.filter((other) => other !== member));
     }
-  }
-
-  #attempt(input: Input, { process }: Member, requestId: string): Promise<number> {
-    if (input.kind === "get") return process.call("get", input.key, ATTEMPT_TIMEOUT_MS);
-    return process.call("submit", { command: input, ...(this.#deduplicates && { requestId }) }, ATTEMPT_TIMEOUT_MS);
   }
 
   #nowNs(): number {

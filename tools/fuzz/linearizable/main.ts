@@ -45,6 +45,10 @@ async function check(title: string, porcupine: string, options: RunOptions): Pro
   console.log(formatCounts("faults", options.faults));
   console.log(`  retries of writes with an unknown outcome: ${retries.afterFault}`);
   console.log(`  retries of writes whose response the client discarded: ${retries.afterDiscardedResponse}`);
+  console.log(`  retries of writes that were reported as not applied: ${retries.notApplied}`);
+  console.log(
+    `  puts without a request id whose outcome is unknown: ${history.filter((o) => o.result === null).length}`,
+  );
   console.log(`  final state of every node: ${digest}`);
   const isAccepted = await isLinearizable(history, { porcupine, ...options });
   console.log(`  Porcupine: ${isAccepted ? "linearizable" : "not linearizable"}`);

@@ -19,7 +19,7 @@ type operation struct {
 	Client           int
 	Kind, Key        string
 	Value, Expected  int64
-	Result           int64
+	Result           *int64
 	CallNs, ReturnNs int64
 }
 
@@ -42,11 +42,12 @@ var register = porcupine.Model{
 		default:
 			log.Fatalf("unknown operation %q", op.Kind)
 		}
-		return output.(int64) == before, after
+		return op.Result == nil || *op.Result == before, after
 	},
 	DescribeOperation: func(input, output any) string {
 		op := input.(operation)
-		return fmt.Sprintf("%s(%s, value %d, expected %d) -> %d", op.Kind, op.Key, op.Value, op.Expected, output)
+		result, _ := json.Marshal(op.Result)
+		return fmt.Sprintf("%s(%s, value %d, expected %d) -> %s", op.Kind, op.Key, op.Value, op.Expected, result)
 	},
 }
 
