@@ -200,6 +200,24 @@ test("a directory is locked, belongs to one node, and is not used if it is incom
   expect(await new Promise((resolve) => corrupt.on("error", resolve))).toMatchObject({ code: "storageFailed" });
 });
 
+test.each<[string, (path: string, bytes: Buffer) => void]>([
+  ["deleted", (path) => rmSync(path)],
+  ["empty", (path) => writeFileSync(path, "")],
+  ["corrupt in its last write", (path, bytes) => writeFileSync(path, bytes.fill(1, bytes.indexOf("MARK")))],
+])("a node does not start if its last journal file is %s", async (_, damage) => {
+  const options = { bootstrap: voters(1), directory: join(root, "copy") };
+  const node = await open(1, { bootstrap: voters(1) });
+  await node.submit("MARK");
+  // What a killed process leaves.
+  const filter = (path: string) => /(\/1|raft|snapshots|node\.json|raft\.end|\d\.journal|\.snapshot)$/.test(path);
+  cpSync(join(root, "1"), options.directory, { recursive: true, filter });
+  await node.close();
+  const path = join(options.directory, "raft/00000000000000000001.journal");
+  damage(path, readFileSync(path));
+  for (let attempt = 0; attempt < 5; attempt++) await expect(open(1, options)).rejects.toThrow(/missing/);
+  expect(readdirSync(join(options.directory, "snapshots"))).toHaveLength(1);
+});
+
 test.each<[object, string]>([
   [{ listen: "0.0.0.0:7000" }, "set secret or tls"],
   [{ bootstrap: { 1: "127.0.0.1:7000", 2: "db.example:7000" } }, "set secret or tls"],

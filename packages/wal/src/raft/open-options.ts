@@ -6,6 +6,7 @@ interface CheckedOptions {
   readonly defer: unknown;
   readonly onFailure: unknown;
   readonly onDurable?: unknown;
+  readonly endFile?: unknown;
   readonly frameBytesMax?: number;
 }
 
@@ -13,7 +14,8 @@ interface CheckedOptions {
 const claimed = new WeakSet<LogMirror>();
 
 /** @throws TypeError if an option is invalid. */
-export function checkOpenOptions({ mirror, defer, onFailure, onDurable, frameBytesMax }: CheckedOptions): void {
+export function checkOpenOptions(options: CheckedOptions): void {
+  const { mirror, defer, onFailure, onDurable, endFile, frameBytesMax } = options;
   if (typeof mirror?.write !== "function") throw new TypeError('the "mirror" option must be a new LogMirror()');
   // The contents of a used mirror would be mixed with the journal's, or be reported as corruption of the journal.
   if (claimed.has(mirror) || mirror.lastIndex() > 0 || mirror.hardState().term > 0) {
@@ -21,6 +23,9 @@ export function checkOpenOptions({ mirror, defer, onFailure, onDurable, frameByt
   }
   for (const [name, value] of Object.entries({ defer, onFailure, ...(onDurable != null && { onDurable }) })) {
     if (typeof value !== "function") throw new TypeError(`the "${name}" option must be a function`);
+  }
+  if (endFile != null && (typeof endFile !== "string" || endFile === "")) {
+    throw new TypeError(`the "endFile" option must be a path, not ${String(endFile)}`);
   }
   if (frameBytesMax != null && !(Number.isSafeInteger(frameBytesMax) && frameBytesMax > 0)) {
     throw new TypeError(`the "frameBytesMax" option must be a positive integer, not ${String(frameBytesMax)}`);
