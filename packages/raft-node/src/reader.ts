@@ -56,15 +56,23 @@ export class Reader {
     if (call.isSettled) return;
     try {
       const result = query();
-      if (!isThenable(result)) return call.resolve(result as never);
-      const finished = Promise.resolve(result).then(
-        (value) => call.resolve(value as never),
-        (error: unknown) => call.reject(error),
-      );
+      if (!isThenable(result)) return call.resolve(checkResult(result) as never);
+      const finished = Promise.resolve(result)
+        .then((value) => call.resolve(checkResult(value) as never))
+        .catch((error: unknown) => call.reject(error));
       // Even if the call gives up. A command could otherwise join a transaction of the query, and be rolled back.
       this.#replica.hold("an asynchronous read", finished);
     } catch (error) {
       call.reject(error);
     }
   }
+}
+
+/** An iterator would read the state after the query has ended, while commands change it. */
+function checkResult(result: unknown): unknown {
+  const isIterable = Symbol.iterator in Object(result) || Symbol.asyncIterator in Object(result);
+  if (isIterable && typeof (result as Partial<Iterator<unknown>>).next === "function") {
+    throw new TypeError("the query returned an iterator; consume it in the query, for example with [...iterator]");
+  }
+  return result;
 }

@@ -34,7 +34,8 @@ test("every supported value survives encoding and framing", () => {
 });
 
 test("the stored format is fixed", () => {
-  expect(encodeValue({ a: [1, "b"], c: undefined }, "it")).toBe('{"a":[1,"b"]}');
+  expect(encodeValue({ a: [1, "b"] }, "it")).toBe('{"a":[1,"b"]}');
+  expect(encodeValue({ __proto__: null, a: undefined }, "it")).toBe('~["dictionary",{"a":["undefined"]}]');
   expect(encodeValue([Buffer.from("a"), new Date(5), new Map([[1n, new Set([Number.NaN])]])], "it")).toBe(
     '~["array",[["bytes","YQ=="],["date","5"],["map",[[["bigint","1"],["set",[["number","NaN"]]]]]]]]',
   );
@@ -47,4 +48,17 @@ test("values of another realm are accepted, and cycles and large results are not
   cycle.push(cycle);
   expect(() => encodeValue(cycle, "it")).toThrow("it contains a circular");
   expect(encodeSmallValue({ text: "a".repeat(100) }, 100)).toBeNull();
+});
+
+test("a dictionary keeps its missing prototype, and an undefined property its key", () => {
+  const decoded = decodeValue(encodeValue([{ __proto__: null, a: 1 }, { b: undefined }], "it")) as [object, object];
+  expect(decoded.map((each) => [Object.keys(each), "constructor" in each])).toEqual([
+    [["a"], false],
+    [["b"], true],
+  ]);
+});
+
+test.each([Map, Set, Array, Date])("a subclass of a supported class is rejected (%#)", (Base) => {
+  class Counter extends (Base as new () => object) {}
+  expect(() => encodeValue({ counter: new Counter() }, "it")).toThrow("it contains an instance of Counter");
 });

@@ -96,19 +96,20 @@ class Survey {
   }
 
   #visitObject(value: object, depth: number): boolean {
-    if (Array.isArray(value)) return this.#visitAll(value, value.length, depth);
-    if (isPlainObject(value)) {
+    const ancestors = countAncestors(value);
+    if (ancestors === 2 && Array.isArray(value)) return this.#visitAll(value, value.length, depth);
+    if (ancestors !== 1) this.isJson = false;
+    if (ancestors <= 1) {
       for (const key in value) {
-        const member = value[key];
-        if (!this.#spend(key.length + ELEMENT_BYTES)) return false;
-        if (member !== undefined && !this.visit(member, depth)) return false;
+        if (!this.#spend(key.length + ELEMENT_BYTES) || !this.visit(value[key as never], depth)) return false;
       }
       return true;
     }
-    this.isJson = false;
     if (types.isUint8Array(value)) return this.#spend(value.length);
-    if (types.isMap(value) || types.isSet(value)) return this.#visitAll(value, value.size, depth);
-    return types.isDate(value) || this.#fail(`an instance of ${value.constructor?.name || "a class"}`);
+    // An instance of a subclass would come back without its methods.
+    if (ancestors === 2 && (types.isMap(value) || types.isSet(value))) return this.#visitAll(value, value.size, depth);
+    if (ancestors === 2 && types.isDate(value)) return true;
+    return this.#fail(`an instance of ${value.constructor?.name || "a class"}`);
   }
 
   #visitAll(elements: Iterable<unknown>, count: number, depth: number): boolean {
@@ -128,10 +129,11 @@ class Survey {
   }
 }
 
-/** Also accepts the objects of another realm, such as Jest's. */
-function isPlainObject(value: object): value is Record<string, unknown> {
-  const prototype: unknown = Object.getPrototypeOf(value);
-  return prototype === Object.prototype || prototype === null || Object.getPrototypeOf(prototype) === null;
+/** Returns 1 for a plain object and 2 for a built-in class, also in another realm, such as Jest's. Counts up to 3. */
+function countAncestors(value: object): number {
+  let count = 0;
+  for (let next = Object.getPrototypeOf(value); next !== null && count < 3; next = Object.getPrototypeOf(next)) count++;
+  return count;
 }
 
 function isSpecialNumber(value: unknown): boolean {
@@ -150,8 +152,8 @@ function wrap(value: unknown): unknown {
   if (types.isDate(value)) return ["date", String(value.getTime())];
   if (types.isMap(value)) return ["map", Array.from(value, (entry) => entry.map(wrap))];
   if (types.isSet(value)) return ["set", Array.from(value, wrap)];
-  const members = Object.entries(value).filter(([, member]) => member !== undefined);
-  return Object.fromEntries(members.map(([key, member]) => [key, wrap(member)]));
+  const members = Object.fromEntries(Object.entries(value).map(([key, member]) => [key, wrap(member)]));
+  return Object.getPrototypeOf(value) === null ? ["dictionary", members] : members;
 }
 
 function unwrap(value: unknown): unknown {
@@ -168,5 +170,6 @@ const UNWRAP = {
   bytes: (text: string): Buffer => Buffer.from(text, "base64"),
   date: (text: string): Date => new Date(Number(text)),
   map: (entries: unknown[][]): unknown => new Map(entries.map(([key, value]) => [unwrap(key), unwrap(value)])),
+  dictionary: (members: object): unknown => Object.setPrototypeOf(unwrap(members), null),
   set: (elements: unknown[]): unknown => new Set(elements.map(unwrap)),
 };

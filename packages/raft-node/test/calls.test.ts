@@ -321,3 +321,13 @@ test(
     await expect(stuck).rejects.toMatchObject({ code: "closed" });
   }),
 );
+
+test(
+  "a query that returns an iterator is rejected, because it would read a changing state",
+  simulated(async () => {
+    const node = (await start({ size: 1 })).cluster.node(1);
+    await expect(node.read(() => [1].values())).rejects.toThrow("returned an iterator");
+    await expect(node.read(async () => (async function* () {})())).rejects.toThrow("returned an iterator");
+    expect(await node.read(() => new Set([1]))).toEqual(new Set([1]));
+  }),
+);

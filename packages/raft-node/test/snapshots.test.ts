@@ -147,3 +147,35 @@ test(
     await expect(node.close()).rejects.toThrow("a snapshot is still running");
   }),
 );
+
+test(
+  "a small test shows a capture that later commands modify",
+  simulated(async () => {
+    class Live extends Journal {
+      override snapshot() {
+        return () => this.entries;
+      }
+    }
+    const { cluster } = await start({ size: 1, machine: () => new Live(), snapshotIntervalCommands: 10 });
+    for (let count = 0; count < 15; count++) await cluster.node(1).submit(count);
+    await sleep(1000);
+    cluster.kill(1);
+    cluster.start(1);
+    await cluster.settle();
+    expect(cluster.machine(1).entries.length).toBeGreaterThan(15);
+  }),
+);
+
+test(
+  "settle rejects if a node has failed in restore",
+  simulated(async () => {
+    let isBroken = false;
+    const machine = () => Object.assign(new Journal(), isBroken && { restore: () => Promise.reject(new Error("bug")) });
+    const cluster = await createTestCluster({ machine });
+    isBroken = true;
+    cluster.kill(2);
+    cluster.start(2);
+    await expect(cluster.settle()).rejects.toThrow("restore failed: bug");
+    await expect(cluster.close()).rejects.toThrow("restore failed: bug");
+  }),
+);

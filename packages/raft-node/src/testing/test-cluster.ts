@@ -1,7 +1,7 @@
 import type { Random } from "@chronik/raft-core";
 import { checkKeys, show } from "../checks.ts";
 import type { RaftNodeError } from "../errors.ts";
-import type { StateMachine } from "../machine.ts";
+import { isThenable, type StateMachine } from "../machine.ts";
 import { parseAddress } from "../members.ts";
 import { NodeRuntime } from "../node-runtime.ts";
 import { checkMachine, TUNING_KEYS, type Tuning, type TuningOptions, tuningOf } from "../options.ts";
@@ -32,6 +32,7 @@ interface Process<Machine extends StateMachine> {
 
 /** Short times, and frequent snapshots so that `snapshot` and `restore` are tested too. */
 const DEFAULTS = { electionTimeoutMs: 100, timeoutMs: 3000, snapshotIntervalCommands: 100 };
+const SNAPSHOT_DELAY_MS = 20;
 
 /** Starts a group in memory, and resolves once it has a leader. */
 export async function createTestCluster<Machine extends StateMachine>(
@@ -113,7 +114,8 @@ export class TestCluster<Machine extends StateMachine> {
     this.#disks.set(id, disk);
     const bootstrap = Array.from({ length: this.#size }, (_, at) => ({ id: at + 1, address: this.address(at + 1) }));
     // Without kept entries, a node that falls behind is sent a snapshot, and restores it over its state.
-    const settings = { ...this.#tuning, keepEntries: 0, id, address, machine, bootstrap, checkAddress: parseAddress };
+    const tuning = { ...this.#tuning, keepEntries: 0, checkAddress: parseAddress };
+    const settings = { ...tuning, id, address, machine: withSlowSnapshots(machine), bootstrap };
     const storage = disk.open();
     const ports = { storage, network: this.#network.open(address, storage.storageId), random: this.#random };
     let runtime!: NodeRuntime;
@@ -184,6 +186,10 @@ export class TestCluster<Machine extends StateMachine> {
     await Promise.all(nodes.map((node) => node.read(() => {}))).catch((error: unknown) => {
       throw this.#failure ?? error;
     });
+    // A node that has just failed reports its error once it has released its resources.
+    const failed = [...this.#processes.values()].filter(({ runtime }) => runtime.end?.state === "failed");
+    await Promise.allSettled(failed.map(({ node }) => node.close()));
+    if (this.#failure !== undefined) throw this.#failure;
   }
 
   /** Stops all nodes. Rejects if a node or a snapshot has failed, unless the test listened for that event. */
@@ -202,6 +208,23 @@ export class TestCluster<Machine extends StateMachine> {
     if (process !== undefined) return process;
     throw new RangeError(`there is no node ${show(id)}; the ids are ${[...this.#processes.keys()].join(", ")}`);
   }
+}
+
+/**
+ * Delays the writing of a captured state, as a large state does. Commands are applied meanwhile, so that even a small
+ * test shows a capture that they modify.
+ */
+function withSlowSnapshots(machine: StateMachine): StateMachine {
+  const delay = (state: unknown): unknown =>
+    typeof state === "function" ? () => sleep(SNAPSHOT_DELAY_MS).then(() => state()) : state;
+  return {
+    apply: (command, context) => machine.apply(command, context),
+    restore: (records) => machine.restore(records),
+    snapshot() {
+      const state = machine.snapshot();
+      return isThenable(state) ? state.then(delay) : delay(state);
+    },
+  };
 }
 
 function checkId(value: number, name: string): number {
