@@ -12,6 +12,7 @@
  * - `listenFailed`: the address is in use or not local
  * - `peerProblem`: another node is misconfigured or cannot be authenticated; only in warnings
  * - `machineSlow`: commands waited for a snapshot, or the state machine has stalled; only in warnings
+ * - `storageSlow`: the disk is full or too slow; only in warnings
  * - `stateLost`: the directory was emptied or restored from a copy, and the member must be replaced
  * - `machineFailed`: `apply` or `restore` threw
  * - `storageFailed`: the disk failed, or stored data is corrupt
@@ -29,6 +30,7 @@ export type RaftNodeErrorCode =
   | "listenFailed"
   | "peerProblem"
   | "machineSlow"
+  | "storageSlow"
   | "stateLost"
   | "machineFailed"
   | "storageFailed"

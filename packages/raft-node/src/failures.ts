@@ -13,8 +13,23 @@ export function describeFailure(error: RaftError, id: NodeId, location: string):
 }
 
 export function storageFailure(cause: unknown, id: NodeId, location: string): RaftNodeError {
-  const advice = `If its data is corrupt, ${replacementAdvice(id)}`;
+  const advice = lacksSpace(cause)
+    ? "Free disk space, and start the node again"
+    : `If its data is corrupt, ${replacementAdvice(id)}`;
   return new RaftNodeError("storageFailed", `cannot use ${location}: ${messageOf(cause)}. ${advice}`, { cause });
+}
+
+function lacksSpace(error: unknown): boolean {
+  if (!(error instanceof Error)) return false;
+  return (
+    ["ENOSPC", "EDQUOT", "EFBIG", "diskFull"].includes((error as NodeJS.ErrnoException).code ?? "") ||
+    lacksSpace(error.cause)
+  );
+}
+
+export function describeStalledLog(location: string): string {
+  const problem = `a write to the log in ${location} is taking longer than an election timeout`;
+  return `${problem}. If the disk is full, free space; if it is slow, raise electionTimeoutMs`;
 }
 
 export function rolledBack(id: NodeId, location: string): RaftNodeError {
@@ -23,7 +38,7 @@ export function rolledBack(id: NodeId, location: string): RaftNodeError {
 }
 
 export function directoryDeleted(id: NodeId, location: string): RaftNodeError {
-  const problem = `${location} was deleted or moved while node ${id} was running`;
+  const problem = `${location} or a part of it was deleted or moved while node ${id} was running`;
   return new RaftNodeError("storageFailed", `${problem}. If its data is lost, ${replacementAdvice(id)}`);
 }
 

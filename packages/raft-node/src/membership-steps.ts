@@ -11,7 +11,16 @@ export const CONTACT_TICKS_MAX = 2;
 
 export type Goal =
   | { readonly action: "add" | "replace"; readonly peer: Peer; readonly isCaughtUp: boolean }
-  | { readonly action: "remove"; readonly id: NodeId; readonly force: boolean };
+  | {
+      readonly action: "remove";
+      readonly id: NodeId;
+      readonly force: boolean;
+      /**
+       * A voter counts as reachable only if it has stored the log up to this index. One with a full or hung disk still
+       * responds to heartbeats, but a group that needs it could not even commit the removal.
+       */
+      readonly storedIndexMin: number;
+    };
 
 export interface StepRequest {
   readonly kind: "membership";
@@ -46,8 +55,11 @@ export function takeStep(loop: MessageLoop, goal: Goal): StepResponse {
   if (changes.length === 0) return respond("waiting", "the new node is a learner, and has not caught up");
   if (goal.action === "remove" && !goal.force) {
     const remaining = members.filter((member) => member.isVoter && member.id !== goal.id);
-    const isReachable = ({ storage }: Member): boolean =>
-      storage === id || peers.get(storage)!.ticksSinceContact <= CONTACT_TICKS_MAX;
+    const isReachable = ({ storage }: Member): boolean => {
+      if (storage === id) return true;
+      const { ticksSinceContact, match } = peers.get(storage)!;
+      return ticksSinceContact <= CONTACT_TICKS_MAX && match >= goal.storedIndexMin;
+    };
     const isMinority = remaining.filter(isReachable).length * 2 <= remaining.length;
     if (remaining.length > 0 && isMinority) return respond(...describe("noQuorum"));
   }
@@ -75,5 +87,8 @@ function nextChanges(members: readonly Member[], goal: Goal): MemberChange[] | s
 function describe(refusal: MembershipRefusal): [StepResponse["result"], string] {
   if (refusal === "invalid") return ["rejected", "the last voter cannot be removed"];
   if (refusal !== "noQuorum") return ["waiting", "another change or a change of leader is in progress"];
-  return ["noQuorum", "the reachable voters would not be a majority; first remove or restart the nodes that are down"];
+  return [
+    "noQuorum",
+    "the reachable voters would not be a majority; first remove or repair the nodes that are down or behind",
+  ];
 }

@@ -61,7 +61,13 @@ export class Membership {
   }
 
   async remove(givenId: NodeId, options?: RemoveOptions): Promise<boolean> {
-    const goal: Goal = { action: "remove", id: nodeIdOf(givenId), force: flag(options?.force, "force") };
+    const storedIndexMin = this.#options.loop().basicStatus().commit;
+    const goal: Goal = {
+      action: "remove",
+      id: nodeIdOf(givenId),
+      force: flag(options?.force, "force"),
+      storedIndexMin,
+    };
     const call = this.#options.calls.begin<boolean>(options, { ownKey: "force" });
     // A voter that failed just before this call must no longer count as reachable.
     const delay = sleep(((CONTACT_TICKS_MAX + 1) * this.#options.settings.electionTimeoutMs) / ELECTION_TIMEOUT_TICKS);

@@ -6,7 +6,14 @@ import { Bootstrap, writeFirstSnapshot } from "./bootstrap.ts";
 import { type CallOptions, Calls } from "./calls.ts";
 import { Discovery, type Introduction } from "./discovery.ts";
 import { RaftNodeError } from "./errors.ts";
-import { describeFailure, directoryDeleted, firstSnapshotFailure, rolledBack, storageFailure } from "./failures.ts";
+import {
+  describeFailure,
+  describeStalledLog,
+  directoryDeleted,
+  firstSnapshotFailure,
+  rolledBack,
+  storageFailure,
+} from "./failures.ts";
 import { startHandOver } from "./hand-over.ts";
 import type { Member, Peer } from "./members.ts";
 import { Membership } from "./membership.ts";
@@ -23,6 +30,7 @@ import { SnapshotSchedule } from "./snapshots/snapshot-schedule.ts";
 import type { NodeStatus, SnapshotInfo } from "./status.ts";
 import { Submitter } from "./submitter.ts";
 import { ELECTION_TIMEOUT_TICKS, sleep, waitAtMost } from "./timing.ts";
+import { WatchedLog } from "./watched-log.ts";
 
 /** Maximum memory of the log that is kept before a snapshot. Every snapshot writes it again. */
 const KEEP_BYTES = 8 * 1024 * 1024;
@@ -31,6 +39,7 @@ const KEEP_BYTES = 8 * 1024 * 1024;
 export class NodeRuntime {
   readonly settings: NodeSettings;
   readonly ports: Ports;
+  readonly log: WatchedLog;
   readonly calls: Calls;
   readonly submitter: Submitter;
   readonly replica: Replica;
@@ -64,10 +73,12 @@ export class NodeRuntime {
     const onWarning = (warning: RaftNodeError): void => this.#events.warn(warning);
     this.settings = settings;
     this.ports = ports;
+    this.log = new WatchedLog(storage.log);
     this.#events = new NodeEvents(emitter);
     this.#schedule = new SnapshotSchedule({
-      ...{ id: settings.id, log: storage.log, loop, events: this.#events, counters: this.#counters },
+      ...{ id: settings.id, log: this.log, loop, events: this.#events, counters: this.#counters },
       members: () => this.discovery.members,
+      deadlineMs: () => this.store.lastProgressMs + settings.timeoutMs,
     });
     this.calls = new Calls(settings.timeoutMs);
     this.replica = new Replica({
@@ -116,7 +127,7 @@ export class NodeRuntime {
 
   snapshot(options: CallOptions | undefined): Promise<SnapshotInfo> {
     const call = this.calls.begin<SnapshotInfo>(options);
-    void this.#schedule.request(call, options?.timeoutMs === undefined);
+    void this.#schedule.request(call, options?.timeoutMs === undefined && options?.signal === undefined);
     return call.promise;
   }
 
@@ -156,7 +167,7 @@ export class NodeRuntime {
         electionTimeoutTicks: ELECTION_TIMEOUT_TICKS,
         snapshotBytesMax: Number.MAX_SAFE_INTEGER,
       },
-      log: storage.log,
+      log: this.log,
       network,
       stateMachine: { apply: ({ data }) => this.replica.apply(data) },
       snapshotStore: this.store,
@@ -197,12 +208,15 @@ export class NodeRuntime {
   }
 
   #tick(): void {
+    this.#schedule.tick();
     this.calls.expire(() => explainTimeout(this));
     if (!this.loop.running) return;
     const { storage } = this.ports;
     if (++this.#ticks % ELECTION_TIMEOUT_TICKS === 0 && !storage.exists()) {
       return this.#fail(directoryDeleted(this.settings.id, storage.location));
     }
+    this.log.tick();
+    if (this.log.isStalled) this.#events.warn(new RaftNodeError("storageSlow", describeStalledLog(storage.location)));
     this.#warnOfStall();
     this.loop.tick();
     this.backlog.tick(this.loop, storage.log, this.replica.commands);
@@ -299,7 +313,7 @@ export class NodeRuntime {
   }
 
   async #release(): Promise<void> {
-    const { network, storage } = this.ports;
+    const { network } = this.ports;
     const idle = Promise.all([this.replica.stop(), this.store.stop(), this.#creating]);
     try {
       const [isIdle] = await Promise.all([waitAtMost(idle, this.settings.timeoutMs), network.close()]);
@@ -307,7 +321,15 @@ export class NodeRuntime {
       const what = this.replica.activity?.what ?? "a snapshot";
       throw new RaftNodeError("timeout", `the node is closed, but ${what} is still running in its state machine`);
     } finally {
-      await storage.close().finally(() => this.#events.emit("close"));
+      await this.#closeStorage();
     }
+  }
+
+  /** The directory stays locked while a write is pending, because that write could damage the log of a new owner. */
+  async #closeStorage(): Promise<void> {
+    const { storage } = this.ports;
+    const closed = storage.close().finally(() => this.#events.emit("close"));
+    if (await waitAtMost(closed, this.settings.timeoutMs)) return;
+    throw new RaftNodeError("timeout", `the node has stopped, but ${describeStalledLog(storage.location)}`);
   }
 }

@@ -2,6 +2,7 @@ import { type MessageLoop, NO_NODE } from "@chronik/raft-core";
 import type { Bootstrap } from "./bootstrap.ts";
 import type { Calls } from "./calls.ts";
 import { type Discovery, describeLostDisk } from "./discovery.ts";
+import { describeStalledLog } from "./failures.ts";
 import { compareIds, type Member, membersIn } from "./members.ts";
 import type { NodeSettings } from "./options.ts";
 import type { Ports } from "./ports.ts";
@@ -19,6 +20,7 @@ export interface NodeParts {
   readonly bootstrap: Bootstrap;
   readonly submitter: { readonly pendingBytes: number; readonly isOverloaded: boolean };
   readonly store: { readonly bytesReceived: number };
+  readonly log: { readonly isStalled: boolean };
   readonly backlog: { readonly isFull: boolean };
   readonly end: { readonly state: NodeState; readonly message: string } | null;
 }
@@ -56,6 +58,7 @@ export function problemOf(parts: NodeParts): string | null {
   const { settings, ports, loop, discovery, bootstrap, replica, end } = parts;
   const { leader, lastIndex, applied, snapshotIndex } = loop.status();
   if (end !== null) return end.message;
+  if (parts.log.isStalled) return describeStalledLog(ports.storage.location);
   if (bootstrap.isPending) return `this node is in no group yet: ${bootstrap.waitingFor}`;
   if (discovery.foundGroup === "lostDisk") return describeLostDisk(settings.id, ports.storage.location);
   if (stateOf(parts) === "joining") {

@@ -67,8 +67,8 @@ export class RaftNode<Command = any, Result = unknown> extends EventEmitter<Raft
   replace(id: NodeId, address: string | undefined, options?: CallOptions): Promise<void>;
   replace(id: NodeId, address?: string | CallOptions, options?: CallOptions): Promise<void> {
     const { membership } = this.#runtime;
-    if (typeof address === "object") return membership.add("replace", id, undefined, address);
-    return membership.add("replace", id, address, options);
+    if (typeof address === "object" && address !== null) return membership.add("replace", id, undefined, address);
+    return membership.add("replace", id, address ?? undefined, options);
   }
 
   /** Removes a member, which then closes. Resolves once that is committed, to false if there was nothing to remove. */
@@ -76,7 +76,7 @@ export class RaftNode<Command = any, Result = unknown> extends EventEmitter<Raft
     return this.#runtime.membership.remove(id, options);
   }
 
-  /** Takes a snapshot on this node now, and compacts its log. The default timeout does not apply. */
+  /** Takes a snapshot on this node now, and compacts its log. The default timeout starts again with each record. */
   async snapshot(options?: CallOptions): Promise<SnapshotInfo> {
     return this.#runtime.snapshot(options);
   }
@@ -89,7 +89,7 @@ export class RaftNode<Command = any, Result = unknown> extends EventEmitter<Raft
   /**
    * Rejects new calls, lets pending ones finish for up to an election timeout, and hands over the leadership. Resolves
    * once the state machine is idle and the directory and the port are released. Rejects, after releasing them, if the
-   * state machine is still busy after `timeoutMs`.
+   * state machine is still busy after `timeoutMs`. It also rejects if the disk takes that long.
    */
   close(): Promise<void> {
     return this.#runtime.close();

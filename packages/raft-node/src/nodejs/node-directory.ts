@@ -93,7 +93,7 @@ function storageOf(opened: { path: string; lock: SocketLock; log: DurableRaftLog
     },
     log,
     files: new SnapshotDirectory(snapshots),
-    exists: () => isNodeDirectory(path) && existsSync(join(path, "raft")),
+    exists: () => isNodeDirectory(path) && existsSync(join(path, "raft")) && existsSync(snapshots),
     close: () =>
       new Promise<void>((resolve, reject) =>
         log.close((error) => (error === null ? resolve() : reject(error))),

@@ -16,6 +16,8 @@ export interface SnapshotScheduleOptions {
   readonly log: RaftLog;
   readonly loop: () => MessageLoop;
   readonly members: () => readonly Member[];
+  /** When a snapshot times out unless it makes further progress. */
+  readonly deadlineMs: () => number;
   readonly events: NodeEvents;
   readonly counters: Counters;
 }
@@ -23,6 +25,8 @@ export interface SnapshotScheduleOptions {
 /** Decides when a node takes its snapshots, and reports them. */
 export class SnapshotSchedule {
   readonly #options: SnapshotScheduleOptions;
+  /** The calls whose timeout starts again with every progress. */
+  readonly #openEnded = new Set<Call<SnapshotInfo>>();
   #isTaking = false;
   /** How long the last snapshot took to write, until it has been reported. */
   #durationMs = 0;
@@ -46,16 +50,23 @@ export class SnapshotSchedule {
     this.#take().then(finish, finish);
   }
 
-  /** Takes a snapshot for the application. With `isOpenEnded`, the call's deadline ends once there is a state. */
+  /** Takes a snapshot for the application. With `isOpenEnded`, the call times out only for a lack of progress. */
   async request(call: Call<SnapshotInfo>, isOpenEnded: boolean): Promise<void> {
     while (!call.isSettled && this.#options.loop().basicStatus().applied === 0) await sleep(5);
     if (call.isSettled) return;
-    if (isOpenEnded) call.deadlineMs = Number.POSITIVE_INFINITY;
+    if (isOpenEnded) this.#openEnded.add(call);
     call.waitingFor = "the snapshot is still being written";
     try {
       call.resolve(await this.#take());
     } catch (error) {
       call.fail("snapshotFailed", messageOf(error), error);
+    }
+  }
+
+  tick(): void {
+    for (const call of this.#openEnded) {
+      if (call.isSettled) this.#openEnded.delete(call);
+      else call.deadlineMs = Math.max(call.deadlineMs, this.#options.deadlineMs());
     }
   }
 
