@@ -209,7 +209,7 @@ test.each<[string, (path: string, bytes: Buffer) => void]>([
   const node = await open(1, { bootstrap: voters(1) });
   await node.submit("MARK");
   // What a killed process leaves.
-  const filter = (path: string) => /(\/1|raft|snapshots|node\.json|raft\.end|\d\.journal|\.snapshot)$/.test(path);
+  const filter = (path: string) => /(\/1|raft|snapshots|node\.json|raft-end|\d\.journal|\.snapshot)$/.test(path);
   cpSync(join(root, "1"), options.directory, { recursive: true, filter });
   await node.close();
   const path = join(options.directory, "raft/00000000000000000001.journal");

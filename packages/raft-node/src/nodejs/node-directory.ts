@@ -3,7 +3,7 @@
  *
  *     node.json    the format, the node's id, storage id, group and last session
  *     raft/        the Raft log
- *     raft.end     how far that log was durable
+ *     raft-end     how far that log was durable
  *     snapshots/   the snapshot files
  *
  * The log is created before `node.json`, so a directory with that file and without a log has lost data.
@@ -40,7 +40,7 @@ export async function openDirectory(path: string, id: NodeId): Promise<Storage> 
   let log: DurableRaftLog | undefined;
   try {
     const stored = readIdentity(path, id);
-    const files = { directory: join(path, "raft"), endFile: join(path, "raft.end") };
+    const files = { directory: join(path, "raft"), endFile: join(path, "raft-end") };
     // The message loop receives a failure through its write.
     log = DurableRaftLog.open({ ...nodePorts, ...files, mirror: new LogMirror(), onFailure() {} });
     if (stored === null && log.hardState().term > 0) throw incomplete(path, "node.json", id);
