@@ -1,16 +1,6 @@
 import type { NodeId } from "@chronik/raft-core";
-import {
-  type PartitionKey,
-  type PartitionLog,
-  type ReplicationMessage,
-  ReplicationSink,
-  ReplicationSource,
-  type SinkHost,
-  type SourceHost,
-  type ToFollower,
-} from "@chronik/wal";
-import { isCorruptBatch, PartitionMap, TurnBudget } from "@chronik/wal/internal";
-import { NO_LIMIT } from "../../../config/index.ts";
+import type { PartitionKey, PartitionLog, ReplicationMessage } from "@chronik/wal";
+import { PartitionMap, TurnBudget } from "@chronik/wal/internal";
 import { connectionIncarnation } from "../../../controller/index.ts";
 import type { DeprecatedReplicaStartOptions } from "../../../deprecated-options.ts";
 import {
@@ -26,10 +16,8 @@ import {
   type TopicImage,
 } from "../../../metadata/index.ts";
 import type { PeerConnectionEvent } from "../../../ports.ts";
-import { LargeArrivals } from "../append/large-arrivals.ts";
 import { countIsrChange } from "../isr/isr-counts.ts";
 import { isIncoming } from "../isr/isr-membership.ts";
-import { kafkaBatchFraming } from "../log/batch-framing.ts";
 import { endsWithNode } from "../log/log-failure.ts";
 import { ReplicaState } from "../log/replica-state.ts";
 import { Partition } from "../partition.ts";
@@ -38,19 +26,17 @@ import { FailedReplicas } from "../recovery/failed-replicas.ts";
 import { holdsLostRecords } from "../recovery/lost-history.ts";
 import { ReplicaOffers } from "../recovery/replica-offers.ts";
 import { CatchUpSpace } from "../throttle/catch-up-space.ts";
-import { ReplicationThrottle } from "../throttle/replication-throttle.ts";
 import { PartitionTicker } from "./partition-ticker.ts";
 import type { LeadershipListener, ReplicaManagerOptions } from "./replica-manager-options.ts";
+import { ReplicationRouter } from "./replication-router.ts";
 import { TEARDOWNS, type Teardown, type TeardownReason } from "./teardown.ts";
 
 /** Number of replicas updated to a new image per event loop turn. Opening a log takes 0.05 ms. */
 const REPLICAS_PER_TURN = 100;
-/** Number of subscriptions that one registration can make before its session numbers overlap the next one's. */
-const SESSIONS_PER_REGISTRATION = 2 ** 22;
 
 /**
  * Manages all replicas on this node: turns the difference between two metadata images into logs created and deleted,
- * and partitions led and followed.
+ * and partitions led and followed. {@link ReplicationRouter} carries their replication traffic.
  *
  * Invariants:
  * - Nothing is led or followed before {@link start} or after {@link stop}. Images from before the node's own
@@ -70,21 +56,12 @@ export class ReplicaManager {
   readonly #listeners: LeadershipListener[] = [];
   /** The partitions that the listeners consider led. That includes a failed leader until its teardown. */
   readonly #announcedLeaders = new Set<Partition>();
-  /** The incarnation at the other end of each incoming replication connection. */
-  readonly #connected = new Map<NodeId, number>();
   readonly #host: PartitionHost;
-  readonly #source: ReplicationSource;
-  readonly #throttle: ReplicationThrottle;
-  /** Null until {@link start}, because its session numbers derive from the node epoch. */
-  #sink: ReplicationSink | null = null;
+  readonly #router: ReplicationRouter;
   readonly #failed: FailedReplicas;
   readonly #space: CatchUpSpace;
   readonly #offers: ReplicaOffers;
   readonly #work: TurnBudget;
-  readonly #arrivals = new LargeArrivals(
-    (key) => this.#partitions.get(key)?.replica.log,
-    (node, message) => this.#sink?.receive(node, message as ToFollower),
-  );
   #image: MetadataImage | null = null;
   /** The epoch of this process's registration. */
   #nodeEpoch = 0;
@@ -94,7 +71,7 @@ export class ReplicaManager {
 
   constructor(options: ReplicaManagerOptions) {
     this.#options = options;
-    const { timers, network, logger } = options.ports;
+    const { timers, logger } = options.ports;
     this.#work = new TurnBudget(timers, REPLICAS_PER_TURN);
     const partitions = () => this.#partitions.values();
     this.#ticker = new PartitionTicker({ ports: options.ports, lagMaxMs: options.replicaLagMaxMs, partitions });
@@ -107,7 +84,7 @@ export class ReplicaManager {
       report: (failed, done) => options.proposeFailed({ nodeEpoch: this.#nodeEpoch, failed }, done),
       isConnected: (node) => {
         const incarnation = this.#host.liveIncarnation(node);
-        return incarnation !== undefined && incarnation === this.#connected.get(node);
+        return incarnation !== undefined && incarnation === this.#router.connectedIncarnation(node);
       },
       awaitsPrefix: (partition) => {
         const topic = this.#image!.topics.get(partition.key.topicId);
@@ -122,23 +99,7 @@ export class ReplicaManager {
       featureLevel: () => this.#image!.featureLevel,
       propose: (replicas, done) => options.proposeOffers({ nodeEpoch: this.#nodeEpoch, replicas }, done),
     });
-    this.#throttle = new ReplicationThrottle({
-      self: options.self,
-      clock: options.ports.clock,
-      timers,
-      rebalanceBytesPerS: options.rebalanceBytesPerS ?? (() => NO_LIMIT),
-      meters: options.stats.throttled,
-      waitsFor: (node, key) => this.#partitions.get(key)?.waitsFor(node) === true,
-      resume: (key) => this.#source.resumeThrottled(key),
-    });
-    this.#source = new ReplicationSource({
-      throttle: this.#throttle,
-      host: this.#sourceHost(),
-      network: network.replication,
-      timers,
-      framing: kafkaBatchFraming,
-      limits: options.sourceLimits ?? {},
-    });
+    this.#router = new ReplicationRouter(options, this.#partitions);
   }
 
   /** Must be called before {@link start}. */
@@ -162,12 +123,7 @@ export class ReplicaManager {
     const { self, ports } = this.#options;
     const isNewDirectory = options.isNewDirectory ?? options.isNewFolder ?? false;
     this.#nodeEpoch = image.nodes.get(self)!.nodeEpoch;
-    this.#sink = new ReplicationSink({
-      host: this.#sinkHost(),
-      network: ports.network.replication,
-      timers: ports.timers,
-      firstSession: this.#nodeEpoch * SESSIONS_PER_REGISTRATION,
-    });
+    this.#router.start(this.#nodeEpoch);
     for (const log of this.#options.wal.partitions()) {
       const { topic, partition } = log;
       const known = image.topics.get(log.topicId);
@@ -185,7 +141,7 @@ export class ReplicaManager {
       }
     }
     this.#image = image;
-    this.#throttle.imageChanged(image);
+    this.#router.imageChanged(image);
     for (const topic of image.topics.values()) this.#applyTopic(topic);
     this.#work.add(1, () => {
       this.#phase = "running";
@@ -200,7 +156,7 @@ export class ReplicaManager {
     const before = this.#image;
     if (before === null || before === image || this.#phase === "stopped") return;
     this.#image = image;
-    this.#throttle.imageChanged(image);
+    this.#router.imageChanged(image);
     // The node may have been fenced and unfenced between the two images. That leaves a new registration object.
     const registration = image.nodes.get(this.#options.self);
     if (registration?.fenced === false && registration !== before.nodes.get(this.#options.self))
@@ -268,37 +224,17 @@ export class ReplicaManager {
   }
 
   onMessage(node: NodeId, message: ReplicationMessage): void {
-    switch (message.kind) {
-      case "subscribe":
-      case "unsubscribe":
-      case "acknowledge":
-        return this.#source.receive(node, message);
-      default:
-        if (message.kind === "batches") this.#throttle.received(message);
-        return this.#arrivals.receive(node, message);
-    }
+    this.#router.onMessage(node, message);
   }
 
   onWritable(node: NodeId): void {
-    this.#source.writable(node);
-    this.#sink?.writable(node);
+    this.#router.onWritable(node);
   }
 
   onConnection(event: PeerConnectionEvent): void {
-    const { node, state, direction, incarnation } = event;
-    this.#options.links?.note(event);
-    if (state === "up") {
-      if (direction === "incoming") this.#connected.set(node, incarnation);
-      this.#source.nodeUp(node);
-      this.#sink?.nodeUp(node);
-      this.#failed.nodesChanged();
-      return;
-    }
-    if (direction === "incoming") this.#connected.delete(node);
-    this.#source.nodeDown(node);
-    this.#sink?.nodeDown(node);
-    for (const partition of this.#partitions.values()) partition.followerDisconnected(node);
-    this.#ticker.wake();
+    this.#router.onConnection(event);
+    if (event.state === "up") this.#failed.nodesChanged();
+    else this.#ticker.wake();
   }
 
   /** Completes all waiters and stops replicating. */
@@ -308,8 +244,7 @@ export class ReplicaManager {
     this.#work.cancel();
     this.#failed.stop();
     this.#offers.stop();
-    this.#arrivals.stop();
-    this.#throttle.stop();
+    this.#router.stop();
     for (const { key } of this.#partitions.values()) this.#tearDown(key, "shutdown");
   }
 
@@ -415,29 +350,29 @@ export class ReplicaManager {
     const removed = partition.image.replicas.filter((node) => !image.replicas.includes(node));
     if (leads) {
       countIsrChange(this.#options.stats, partition.image, image);
-      this.#sink?.unfollow(key);
+      this.#router.sink?.unfollow(key);
     }
     if (before !== undefined && (!leads || before !== image.leaderEpoch)) this.#announceResignation(partition);
-    for (const node of removed) this.#source.removeFollower(node, key);
+    for (const node of removed) this.#router.source.removeFollower(node, key);
     partition.update(image);
     this.#ticker.wake();
-    if (partition.fault !== null) this.#sink?.unfollow(key);
+    if (partition.fault !== null) this.#router.sink?.unfollow(key);
     // May replace a failed replica with a new one.
     this.#failed.imageChanged(partition);
     if (partition.fault !== null) return;
     if (leads && before !== image.leaderEpoch) {
-      this.#source.becameLeader(key);
+      this.#router.source.becameLeader(key);
       this.#announcedLeaders.add(partition);
       for (const listener of this.#listeners) listener.becameLeader(topic, key.partition, image.leaderEpoch);
     }
-    if (leads) return this.#source.resumeThrottled(key);
+    if (leads) return this.#router.source.resumeThrottled(key);
     this.#follow(partition);
   }
 
   /** Ends the followers' subscriptions, and notifies the listeners once for each leadership that they know of. */
   #announceResignation(partition: Partition): void {
     const { key, topic } = partition;
-    this.#source.resigned(key);
+    this.#router.source.resigned(key);
     const wasAnnounced = this.#announcedLeaders.delete(partition);
     // A node closes the listeners before it stops its replicas.
     if (!wasAnnounced || this.#phase === "stopped") return;
@@ -448,11 +383,11 @@ export class ReplicaManager {
   #follow(partition: Partition): void {
     const { key, image } = partition;
     const isHeldBack = isIncoming(image, this.#options.self) && this.#options.awaitsRepair?.(partition) === true;
-    if (image.leader === NO_LEADER || isHeldBack) return this.#sink?.unfollow(key);
+    if (image.leader === NO_LEADER || isHeldBack) return this.#router.sink?.unfollow(key);
     partition.prepareToFollow();
     if (partition.fault !== null) return;
     partition.replica.follows(image.leader);
-    this.#sink?.follow(key, { leader: image.leader, leaderEpoch: image.leaderEpoch, log: partition.replica });
+    this.#router.sink?.follow(key, { leader: image.leader, leaderEpoch: image.leaderEpoch, log: partition.replica });
   }
 
   #removeTopic(topic: TopicImage): void {
@@ -486,7 +421,7 @@ export class ReplicaManager {
     const log = partition?.replica.log;
     if (teardown.log === "emptied") log?.retained?.retain();
     if (partition !== undefined) {
-      this.#sink?.unfollow(key);
+      this.#router.sink?.unfollow(key);
       this.#announceResignation(partition);
       this.#release(partition, teardown.partition);
     }
@@ -537,7 +472,7 @@ export class ReplicaManager {
         return incarnations.get(registration);
       },
       hasFreeSpace: (node) => this.#image?.nodes.get(node)?.diskFull !== true,
-      connectedIncarnation: (node) => this.#connected.get(node),
+      connectedIncarnation: (node) => this.#router.connectedIncarnation(node),
       isUnreachable: (node) => {
         const state = this.#options.links?.check(node);
         if (state === "reconnecting") this.#ticker.wake();
@@ -545,66 +480,19 @@ export class ReplicaManager {
       },
       proposeIsr: (change, done) => {
         // The high watermark waits for a follower as soon as it is proposed.
-        this.#source.resumeThrottled(change.key);
+        this.#router.source.resumeThrottled(change.key);
         proposeIsr(change, done);
       },
       appended: (key, run) => {
         this.#ticker.wake();
-        this.#source.appended(key, run);
+        this.#router.source.appended(key, run);
       },
       failed: (failure) => ports.timers.defer(() => this.#onFailed(failure)),
       deletionWaits: () => this.#ticker.wake(),
-      durableAdvanced: (key) => this.#sink?.durableAdvanced(key),
+      durableAdvanced: (key) => this.#router.sink?.durableAdvanced(key),
       highWatermarkAdvanced: (key) => {
         this.#ticker.wake();
-        this.#source.highWatermarkAdvanced(key);
-      },
-    };
-  }
-
-  #sourceHost(): SourceHost {
-    return {
-      leading: (key) => {
-        const partition = this.#partitions.get(key);
-        if (partition === undefined) return "unknown";
-        const leaderEpoch = partition.leadingEpoch;
-        if (leaderEpoch === undefined) return this.#isUnfitLeader(partition) ? "logError" : "notLeader";
-        const { replica: log, highWatermark, isr: inSync } = partition;
-        // Catch-up must not take the last copy offline over an unreadable sector that no client has asked for.
-        const staysOnline = inSync.length === 1;
-        return { log, leaderEpoch, highWatermark, inSync, staysOnline };
-      },
-      followerDurable: (node, key, durableEndOffset) =>
-        this.#partitions.get(key)?.followerDurable(node, durableEndOffset),
-      followerStart: (node, key, logStartOffset) =>
-        this.#partitions.get(key)?.logStart.followerStart(node, logStartOffset),
-      followerUnsubscribed: (node, key) => this.#partitions.get(key)?.followerUnsubscribed(node),
-      readFailed: (key, error) => {
-        const partition = this.#partitions.get(key);
-        // The repair reports it.
-        if (isCorruptBatch(error)) return;
-        partition?.fail(error);
-        if (partition?.fault !== null) return;
-        const fields = { topic: partition.topic, partition: key.partition, reason: error.message };
-        this.#options.ports.logger.warn("cannot read a log for its followers; they will retry", fields);
-      },
-    };
-  }
-
-  /** Whether the metadata still names this node as leader although its log has failed. */
-  #isUnfitLeader({ fault, image }: Partition): boolean {
-    return fault !== null && image.leader === this.#options.self;
-  }
-
-  #sinkHost(): SinkHost {
-    return {
-      leaderProgress: (key, progress) => this.#partitions.get(key)?.leaderProgress(progress),
-      durableAdvanced: (key) => this.#partitions.get(key)?.durableAdvanced(),
-      followFailed: (key, error) => this.#partitions.get(key)?.fail(error),
-      batchesRefused: (key, error) => {
-        const { topic, image } = this.#partitions.get(key)!;
-        const fields = { topic, partition: key.partition, leader: image.leader, reason: error.message };
-        this.#options.ports.logger.error("cannot append batches from the leader; fetching them again", fields);
+        this.#router.source.highWatermarkAdvanced(key);
       },
     };
   }
