@@ -1,10 +1,13 @@
 import type { TimerHandle } from "@chronik/wal";
-import type { LogVerdict, Task } from "@chronik/wal/internal";
+import { assert, type LogVerdict, type Task } from "@chronik/wal/internal";
 import type { Partition } from "../replica/partition.ts";
 import { SCAN_RETRY_MS, ScanRunner, type ScanRunnerOptions } from "./scan-runner.ts";
 import type { VerifyResponse } from "./verify-request.ts";
 
-/** A verification and its result are discarded if they are not polled for this long. */
+/**
+ * A verification and its result are discarded if they are not polled for this long. The caller stops polling at its
+ * deadline without notice. Otherwise the scan would continue for no one, and a later caller would get its old result.
+ */
 const ABANDON_MS = 1000;
 
 interface Verification {
@@ -14,8 +17,16 @@ interface Verification {
 }
 
 /**
- * Verifies the logs that a cancellation is about to leave as the only ones, even if they are known to be corrupt. A
- * client waits for each, so none queues behind another scan.
+ * Verifies the logs that the cancellation of a move is about to leave as the only ones.
+ *
+ * A move copies a log to a new replica, the original then becomes corrupt unnoticed, and an operator cancels the move.
+ * That deletes the new replica, which may have the only intact copy of those records. So the node that handles the
+ * request first polls this class (`verify-survivors.ts`). The scan records any corruption, and `deletion-rule.ts` then
+ * decides with that knowledge.
+ *
+ * Unlike `SourceVerifier`, it also scans a log that is known to be corrupt: the rule accepts corruption that starts
+ * after the end of the deleted logs, so an earlier corrupt batch must not stay unknown. The caller waits for at most a
+ * second and then decides without the result, so each log has its own runner and none queues behind another scan.
  */
 export class SurvivorVerifier {
   readonly #options: ScanRunnerOptions;
@@ -30,12 +41,15 @@ export class SurvivorVerifier {
 
   /** Returns the result of a verification that has just ended, or starts one. Each result is returned once. */
   poll(partition: Partition | undefined): VerifyResponse {
-    // The node may still be starting.
+    // The node may still be starting, and have the replica in a moment. Any other response would end the caller's wait,
+    // and the cancellation would be decided without a scan.
     if (partition === undefined) return "pending";
     if (partition.fault !== null) return "unusable";
     const verification = this.#verifications.get(partition) ?? this.#start(partition);
+    const isPending = verification.response === "pending";
+    assert(verification.runner.isRunning === isPending, "a log is being scanned exactly while its result is pending");
     verification.expiry?.cancel();
-    if (verification.response !== "pending") this.#end(partition);
+    if (!isPending) this.#end(partition);
     else verification.expiry = this.#options.timers.set(ABANDON_MS, () => this.#end(partition));
     return verification.response;
   }
@@ -48,6 +62,9 @@ export class SurvivorVerifier {
     const verification: Verification = { runner: new ScanRunner(this.#options), response: "pending" };
     const run = (delayMs: number): void =>
       verification.runner.run(this.#scan(partition), delayMs, (verdict) => {
+        assert(this.#verifications.get(partition) === verification, "a discarded verification gets no verdict");
+        // A part of the log changed before it was verified, or the scan failed, so corruption may have been missed. A
+        // result would end the caller's wait as if the whole log had been read, so the scan is repeated instead.
         if (verdict === "changed" || verdict instanceof Error) run(SCAN_RETRY_MS);
         else verification.response = verdict === "intact" ? verdict : "unusable";
       });

@@ -1,6 +1,6 @@
 import type { NodeId } from "@chronik/raft-core";
 import type { PartitionKey, PartitionLog, ReplicationMessage } from "@chronik/wal";
-import { PartitionMap, TurnBudget } from "@chronik/wal/internal";
+import { assert, PartitionMap, TurnBudget } from "@chronik/wal/internal";
 import { connectionIncarnation } from "../../../controller/index.ts";
 import type { DeprecatedReplicaStartOptions } from "../../../deprecated-options.ts";
 import {
@@ -266,7 +266,9 @@ export class ReplicaManager {
     const key = { topicId: topic.topicId, partition: image.partition };
     if (!image.replicas.includes(this.#options.self)) return this.#removeStray(topic.name, key, image);
     const known = this.#partitions.get(key);
-    // The log is kept, since it may be the last copy. It is replaced only if the leader turns out to lack a tombstone.
+    // This node may have skipped the images in which its replica was removed and added again. Meanwhile the leader may
+    // have removed a tombstone that this log never got, so continuing the log would keep a deleted key. The log may
+    // also be the last copy, so it is kept, and replaced only if the leader's batches show such a removal.
     if (known !== undefined && mayHideRemoval(known.image, image)) known.replica.forgetLeader();
     if (known !== undefined && this.#offers.isOvertaken(known, image)) this.#overtaken(known, image);
     const partition = this.#partitions.get(key) ?? this.#open(key, topic, image);
@@ -279,8 +281,9 @@ export class ReplicaManager {
   }
 
   /**
-   * Handles an unclean election. A follower is recreated with its existing log, because its high watermark may be too
-   * high.
+   * Handles an unclean election. The new leader may lack records that this replica knows as committed, and the replica
+   * then truncates them. A truncation does not lower the high watermark, so the new records at those offsets would
+   * count as committed too. A follower is therefore recreated with its existing log.
    */
   #overtaken(partition: Partition, image: PartitionImage): void {
     this.#offers.logUncleanElection(partition, image);
@@ -317,7 +320,9 @@ export class ReplicaManager {
 
   /** Loads the replica, or marks it as failed. */
   #load(partition: Partition, log: PartitionLog): void {
-    // The registration has listed the unrecoverable logs and cleared this node's other failed marks.
+    // The registration has listed the unrecoverable logs and cleared this node's other failed marks, so at startup a
+    // mark stands for this very failure. Later, it may be left from the log that this one replaces. Trusting it would
+    // skip the report, whose new leader epoch keeps earlier acknowledgments from getting the replica into the ISR.
     const reported = this.#phase === "starting" && partition.image.failed?.includes(this.#options.self) === true;
     if (log.fault !== null) return partition.fail(log.fault, { reported });
     try {
@@ -329,14 +334,16 @@ export class ReplicaManager {
 
   #onFailed({ key, replica, error, reported }: ReplicaFailure): void {
     const partition = this.#partitions.get(key);
-    // It was torn down for another reason since it failed.
+    // This call was deferred, and the replica may have been removed or replaced since it failed. A teardown by key
+    // would then stop the replication of its successor.
     if (partition?.replica !== replica) return;
     this.#tearDown(key, "logFailed");
     if (!endsWithNode(error)) this.#failed.add(partition, { error, reported });
   }
 
   /** Recreates the replica with an empty log. Throws if the old log cannot be retained. */
-  #refill({ key }: Partition): void {
+  #refill({ key, fault }: Partition): void {
+    assert(fault !== null, "only a replica whose log has failed is refilled");
     const topic = this.#image?.topics.get(key.topicId);
     if (topic === undefined) return;
     this.#tearDown(key, "refill");
@@ -361,11 +368,13 @@ export class ReplicaManager {
     this.#failed.imageChanged(partition);
     if (partition.fault !== null) return;
     if (leads && before !== image.leaderEpoch) {
+      assert(!this.#announcedLeaders.has(partition), "a leadership is announced only after the previous one has ended");
       this.#router.source.becameLeader(key);
       this.#announcedLeaders.add(partition);
       for (const listener of this.#listeners) listener.becameLeader(topic, key.partition, image.leaderEpoch);
     }
     if (leads) return this.#router.source.resumeThrottled(key);
+    assert(partition.leadingEpoch === undefined, "a replica stops leading before it follows");
     this.#follow(partition);
   }
 
@@ -379,7 +388,10 @@ export class ReplicaManager {
     for (const listener of this.#listeners) listener.resigned(topic, key.partition);
   }
 
-  /** A corrupt target of a move must not catch up, because the move would complete and delete the intact replica. */
+  /**
+   * Follows the partition's leader, unless this is the target of a move and awaits a repair. If such a target caught
+   * up, it would join the ISR, the move would complete, and the intact replica that it replaces would be deleted.
+   */
   #follow(partition: Partition): void {
     const { key, image } = partition;
     const isHeldBack = isIncoming(image, this.#options.self) && this.#options.awaitsRepair?.(partition) === true;

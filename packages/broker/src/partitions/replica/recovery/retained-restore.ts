@@ -1,4 +1,5 @@
 import { type Done, type PartitionLog, type RetainedCopy, type TimerHandle, WalError } from "@chronik/wal";
+import { assert } from "@chronik/wal/internal";
 import type { Logger, Timers } from "../../../ports.ts";
 import { ReplicaState } from "../log/replica-state.ts";
 
@@ -27,6 +28,7 @@ export function restoreRetained(
  *
  * Invariants:
  * - A copy is used only if it agrees with the end of the log, so the result is a prefix of some leader's log.
+ * - The end offset of the log never decreases.
  * - The copies are only read. A restore can be interrupted at any point and repeated.
  */
 export class RetainedRestore {
@@ -59,20 +61,29 @@ export class RetainedRestore {
   #step(): void {
     const { log } = this.#init.replica;
     const retained = log.state === "online" ? log.retained : undefined;
+    // A failed log has just been reset, and its segments appear as a copy only once that reset has been applied. If the
+    // restore finished before then, the replica would offer a log without their records.
     if (retained?.isPending) {
       this.#timer = this.#init.timers.set(POLL_MS, () => this.#step());
       return;
     }
+    // An older copy may end with records that a later leader has replaced. If those were appended first, the newer copy
+    // would disagree with the end of the log, and none of its records could be restored.
     const newestFirst = (retained?.copies ?? []).toSorted((one, other) => other.lastEpoch - one.lastEpoch);
     for (const copy of newestFirst) {
       if (this.#rejected.has(copy)) continue;
+      const { logEndOffset } = log;
       try {
-        if (this.#advance(copy, (error) => this.#stepEnded(copy, error))) return;
+        if (!this.#advance(copy, (error) => this.#stepEnded(copy, error))) continue;
       } catch (error) {
-        // Giving up would offer a shorter log than this replica has.
+        // The log cannot take more now, for example on a full disk. If the copy were rejected for that, the replica
+        // would offer a shorter log than it has, and the election could lose intact batches. So the step is retried.
         if (error instanceof WalError && error.retriable) return this.#stepEnded(copy, error);
         this.#reject(copy, error as Error);
+        continue;
       }
+      assert(log.state !== "online" || log.logEndOffset >= logEndOffset, "a restore never shortens a log");
+      return;
     }
     this.#state = "finished";
     this.#done();
@@ -85,23 +96,33 @@ export class RetainedRestore {
     const { logStartOffset, logEndOffset } = log;
     const isEmpty = logStartOffset === logEndOffset;
     const copyStart = copy.manifest.logStartOffset;
+    // The log already has a batch of a later leader than any in this copy. Whatever the copy has beyond the log's end
+    // was not in that leader's log at these offsets, and appending it would make the epochs decrease.
     if (!isEmpty && copy.lastEpoch < log.lastEpoch) return false;
     if (isEmpty && logEndOffset < copyStart) {
-      // Deleted batches may be corrupt. If the next batch is, they are copied, so that fewer offsets are reused.
+      // The copy's first segment may begin with deleted batches. If one of them is corrupt, reading from there would
+      // stop before the intact records after it, so the log starts at the batch that contains the copy's start offset.
+      // If that batch is itself corrupt, the deleted batches are copied after all: they move the log's end forward, so
+      // that this replica, if elected, reuses fewer offsets that clients have already seen.
       const startOffset = copy.findStart() ?? copy.firstOffset;
       if (logEndOffset < startOffset && startOffset <= copyStart) {
         replica.resetTo(startOffset, done);
         return true;
       }
     }
+    // The log's last record and the copy's record at that offset may come from different leaders. The two histories
+    // have then diverged, and continuing one with the other would produce a log that no leader ever had (KIP-101).
     if (!isEmpty && logEndOffset > copyStart && copy.epochAt(logEndOffset - 1) !== log.lastEpoch) return false;
-    // The first batch may begin with deleted records, which must not become visible again.
+    // Batches are copied whole, so an earlier step may have appended records below the copy's start offset. They had
+    // been deleted, and consumers would read them again if this replica were elected. So the log start follows them.
     if (logStartOffset < Math.min(copyStart, logEndOffset)) {
       log.deleteBefore(Math.min(copyStart, logEndOffset), done);
       return true;
     }
     const batches = copy.read(logEndOffset);
     if (batches.length === 0) return false;
+    // The log may hold a key from another source, while compaction has removed that key's tombstone from this copy.
+    // Joining the two would bring the key back. Once it knows of the new source, the replica rejects such batches.
     if (copy !== this.#source) replica.followsRetainedCopy();
     this.#source = copy;
     replica.appendAsFollower(batches, done);
