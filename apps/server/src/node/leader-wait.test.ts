@@ -1,6 +1,6 @@
 import type { Logger, Timers } from "@chronik/broker";
 import { expect, it } from "vitest";
-import { LEADER_WAIT_MS_MAX, waitForLeader } from "./leader-wait.ts";
+import { NO_LEADER_ERROR_AFTER_MS, waitForLeader } from "./leader-wait.ts";
 
 function begin(unreachable: readonly string[] = [], joins = false) {
   const errors: string[] = [];
@@ -30,7 +30,7 @@ function begin(unreachable: readonly string[] = [], joins = false) {
   const { signal } = abort;
   const done = waitForLeader({ broker, unreachablePeers: () => unreachable, joins, timers, logger, signal });
   const elapse = () => {
-    expect(timer?.delayMs).toBe(LEADER_WAIT_MS_MAX);
+    expect(timer?.delayMs).toBe(NO_LEADER_ERROR_AFTER_MS);
     timer?.callback();
   };
   return { errors, abort, done, elapse, elect: () => leaderKnown?.(), pending: () => [timer, leaderKnown] };

@@ -1,7 +1,7 @@
 import type { BrokerNode, Logger, Timers } from "@chronik/broker";
 
-/** How long a node waits for a leader before it logs a diagnosis. */
-export const LEADER_WAIT_MS_MAX = 30_000;
+/** How long a node waits for a leader before it logs an error with a diagnosis. It then keeps waiting. */
+export const NO_LEADER_ERROR_AFTER_MS = 30_000;
 
 export interface LeaderWaitOptions {
   readonly broker: Pick<BrokerNode, "whenLeaderKnown"> & Partial<Pick<BrokerNode, "bootstrapBlocker">>;
@@ -32,10 +32,10 @@ export function waitForLeader(options: LeaderWaitOptions): Promise<void> {
   const { broker, unreachablePeers, joins, timers, logger, signal } = options;
   return new Promise((resolve) => {
     if (signal.aborted) return resolve();
-    const warningTimer = timers.set(LEADER_WAIT_MS_MAX, () => {
+    const warningTimer = timers.set(NO_LEADER_ERROR_AFTER_MS, () => {
       const reasons = [...unreachablePeers(), ...(broker.bootstrapBlocker ? [broker.bootstrapBlocker] : [])];
       const why = reasons.length > 0 ? reasons.join("; ") : joins ? NO_CLUSTER_TO_JOIN : NO_LEADER_ELECTED;
-      logger.error(`no leader after ${LEADER_WAIT_MS_MAX / 1000} s: ${why}; still waiting`);
+      logger.error(`no leader after ${NO_LEADER_ERROR_AFTER_MS / 1000} s: ${why}; still waiting`);
     });
     const cancelWait = broker.whenLeaderKnown(end);
     signal.addEventListener("abort", end, { once: true });
