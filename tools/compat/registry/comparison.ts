@@ -2,43 +2,25 @@
 import { randomUUID } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import { SeededRandom } from "../../../packages/testkit/src/seeded-random.ts";
-import type { Endpoint, LocalRegistry, Request } from "./endpoint.ts";
-import type { Difference } from "./explanation.ts";
 import { IdMapping } from "./id-mapping.ts";
 import { compareMigrated, type SchemasTopic } from "./migration.ts";
-import type { Observation } from "./observation.ts";
 import { Run } from "./run.ts";
 import type { Family, Random } from "./schemas/family.ts";
-import { Sequence, type SequenceOptions } from "./sequence.ts";
+import { Sequence } from "./sequence.ts";
+import type { Outcome, Setup } from "./setup.ts";
 import { reinstate } from "./undo.ts";
 
-export interface Setup extends Omit<SequenceOptions, "prefix"> {
-  readonly local: LocalRegistry;
-  readonly chronik: Endpoint;
-  readonly confluent: Endpoint;
-  readonly differences: readonly Difference[];
+export interface ComparisonOptions extends Setup {
   /** If given, each sequence ends with a migration of what Confluent wrote. */
   readonly topic: SchemasTopic | undefined;
 }
 
-export interface Outcome {
-  /** The requests that were sent, each with Chronik's status. */
-  readonly history: { readonly request: Request; readonly status: number }[];
-  /** The name of each listed difference that occurred. */
-  readonly listed: string[];
-  unlisted?: Observation;
-  /** The listed difference after which the registries could not be given the same state again. */
-  endedAt?: string;
-  /** Whether Confluent used an id from before the sequence, which can be the cause of an unlisted difference. */
-  hasForeignId?: boolean;
-}
-
 export class Comparison {
-  readonly #setup: Setup;
+  readonly #setup: ComparisonOptions;
   readonly #run = randomUUID().slice(0, 6);
   #highestId = 0;
 
-  constructor(setup: Setup) {
+  constructor(setup: ComparisonOptions) {
     this.#setup = setup;
   }
 

@@ -1,11 +1,12 @@
 /* Sends generated sequences of requests to Chronik's schema registry and to Confluent's, and compares the responses. */
 import { exitWithUsageError, parseFlags } from "../../command.mjs";
-import { Comparison, type Outcome } from "./comparison.ts";
+import { Comparison } from "./comparison.ts";
 import { API_DIFFERENCES } from "./differences.ts";
 import { connect, LocalRegistry } from "./endpoint.ts";
 import type { Difference } from "./explanation.ts";
 import { SchemasTopic } from "./migration.ts";
 import type { Family, Random } from "./schemas/family.ts";
+import type { Outcome } from "./setup.ts";
 
 const HELP = `npm run verify registry -- --confluent <url> [options]
 

@@ -3,11 +3,11 @@ import { randomUUID } from "node:crypto";
 import { setTimeout } from "node:timers/promises";
 import { type Admin, type Consumer, Kafka, logLevel } from "kafkajs";
 import { MemorySchemaLog, type StoredRecord } from "../../../packages/schema-registry/src/index.ts";
-import type { Outcome, Setup } from "./comparison.ts";
 import type { Endpoint, Request } from "./endpoint.ts";
 import { judge } from "./explanation.ts";
 import { type Observation, observe } from "./observation.ts";
 import type { Response } from "./schemas/family.ts";
+import type { Outcome, Setup } from "./setup.ts";
 
 const READ_TIMEOUT_MS = 30_000;
 

@@ -1,12 +1,12 @@
 /** Sends the requests of one sequence to both registries, and keeps their states equal for as long as possible. */
 import { MemorySchemaLog } from "../../../packages/schema-registry/src/index.ts";
 import type { Version } from "../../../packages/schema-registry/src/state/model.ts";
-import type { Outcome, Setup } from "./comparison.ts";
 import type { Endpoint, Request } from "./endpoint.ts";
 import { judge } from "./explanation.ts";
 import type { IdMapping } from "./id-mapping.ts";
 import { bodyOf, isBothOk, isWrite, type Observation, observe, REGISTER } from "./observation.ts";
 import type { Response } from "./schemas/family.ts";
+import type { Outcome, Setup } from "./setup.ts";
 import { undo } from "./undo.ts";
 
 export class Run {
