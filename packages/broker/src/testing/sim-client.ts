@@ -1,20 +1,19 @@
 import {
   type AnyApi,
-  decodeRecords,
   decodeResponse,
-  encodeBatch,
   encodeRequest,
   fetch,
-  isControlBatch,
   listOffsets,
   metadata,
   produce,
   type RequestInputOf,
   type ResponseOf,
-  readBatches,
 } from "@chronik/kafka-protocol";
 import type { ClientConnection, ClientSession } from "../ports.ts";
 import type { SimNode } from "./sim-node.ts";
+import { consumeValues, produceBody } from "./text-records.ts";
+
+export { produceBody };
 
 /** A Kafka client of a simulated node, which waits in simulated time. */
 export class SimClient {
@@ -99,20 +98,7 @@ export class SimClient {
 
   /** All records below the high watermark. */
   consume(topic: string): string[] {
-    const values: string[] = [];
-    for (let offset = this.offset(topic, -2)!; ; ) {
-      const partitions = [{ partition: 0, fetchOffset: offset, partitionMaxBytes: 1_000_000 }];
-      const body = { maxWaitMs: 0, minBytes: 1, maxBytes: 10_000_000, topics: [{ topic, partitions }] };
-      const partition = this.ask(fetch, body, { version: 11 })?.responses[0]?.partitions[0];
-      if (partition?.errorCode !== 0) throw new Error(`fetch failed with error ${partition?.errorCode}`);
-      const records = partition.records ?? new Uint8Array(0);
-      if (records.length === 0) return values;
-      for (const { header, position } of readBatches(records)) {
-        offset = header.baseOffset + header.lastOffsetDelta + 1;
-        if (isControlBatch(header.attributes)) continue;
-        for (const { value } of decodeRecords(records, position)) values.push(new TextDecoder().decode(value!));
-      }
-    }
+    return consumeValues((body, version) => this.ask(fetch, body, { version }), topic, this.offset(topic, -2)!);
   }
 
   /** Sends ListOffsets; undefined on an error. */
@@ -121,15 +107,4 @@ export class SimClient {
     const partition = this.ask(listOffsets, { replicaId: -1, topics }, { version: 8 })?.topics[0]?.partitions[0];
     return partition?.errorCode === 0 ? partition.offset : undefined;
   }
-}
-
-export function produceBody(
-  topic: string,
-  values: readonly string[],
-  options: { acks?: number; producer?: { producerId: number; producerEpoch: number; baseSequence: number } } = {},
-): RequestInputOf<typeof produce> {
-  const text = new TextEncoder();
-  const records = values.map((value, index) => ({ timestamp: 1000 + index, key: null, value: text.encode(value) }));
-  const partitionData = [{ index: 0, records: encodeBatch({ records, ...options.producer }) }];
-  return { acks: options.acks ?? -1, timeoutMs: 5000, topicData: [{ name: topic, partitionData }] };
 }

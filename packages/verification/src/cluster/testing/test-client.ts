@@ -1,21 +1,20 @@
 import {
   type AnyApi,
-  decodeRecords,
   decodeResponse,
-  encodeBatch,
   encodeRequest,
   fetch,
-  isControlBatch,
   listOffsets,
   metadata,
   produce,
   type RequestInputOf,
   type ResponseOf,
-  readBatches,
 } from "@chronik/kafka-protocol";
 import { hostOf, KAFKA_PORT, UNGUARDED } from "@chronik/simulator/internal";
 import type { ByteStream, Sockets } from "@chronik/transport-tcp";
+import { consumeValues, type ProducerIdentity, produceBody } from "../../../../broker/src/testing/text-records.ts";
 import type { TestCluster } from "./test-cluster.ts";
+
+export { produceBody };
 
 /** A pending request. It is settled when the response arrives or the connection closes. */
 export interface PendingResponse<Api extends AnyApi> {
@@ -27,12 +26,6 @@ interface RequestOptions {
   readonly version?: number;
   /** Leaves the connection open after the response, because a share session ends with it. */
   readonly keepsConnection?: boolean;
-}
-
-interface ProducerIdentity {
-  readonly producerId: number;
-  readonly producerEpoch: number;
-  readonly baseSequence: number;
 }
 
 /** A synchronous Kafka client for step-by-step tests. Each request uses its own connection. */
@@ -128,20 +121,8 @@ export class TestClient {
 
   /** All records below the high watermark, from the leader. */
   consume(topic: string, node = this.leader(topic, 0)!): string[] {
-    const values: string[] = [];
-    for (let offset = this.offset(topic, -2, node)!; ; ) {
-      const partitions = [{ partition: 0, fetchOffset: offset, partitionMaxBytes: 1_000_000 }];
-      const body = { maxWaitMs: 0, minBytes: 1, maxBytes: 10_000_000, topics: [{ topic, partitions }] };
-      const partition = this.request(node, fetch, body, { version: 11 })?.responses[0]?.partitions[0];
-      if (partition?.errorCode !== 0) throw new Error(`fetch failed with error ${partition?.errorCode}`);
-      const records = partition.records ?? new Uint8Array(0);
-      if (records.length === 0) return values;
-      for (const { header, position } of readBatches(records)) {
-        offset = header.baseOffset + header.lastOffsetDelta + 1;
-        if (isControlBatch(header.attributes)) continue;
-        for (const { value } of decodeRecords(records, position)) values.push(new TextDecoder().decode(value!));
-      }
-    }
+    const startOffset = this.offset(topic, -2, node)!;
+    return consumeValues((body, version) => this.request(node, fetch, body, { version }), topic, startOffset);
   }
 
   /** Sends ListOffsets. Returns undefined on an error. */
@@ -151,17 +132,6 @@ export class TestClient {
       ?.partitions[0];
     return partition?.errorCode === 0 ? partition.offset : undefined;
   }
-}
-
-export function produceBody(
-  topic: string,
-  values: readonly string[],
-  options: { acks?: number; producer?: ProducerIdentity } = {},
-): RequestInputOf<typeof produce> {
-  const text = new TextEncoder();
-  const records = values.map((value, index) => ({ timestamp: 1000 + index, key: null, value: text.encode(value) }));
-  const partitionData = [{ index: 0, records: encodeBatch({ records, ...options.producer }) }];
-  return { acks: options.acks ?? -1, timeoutMs: 5000, topicData: [{ name: topic, partitionData }] };
 }
 
 function joined(one: Uint8Array, other: Uint8Array): Uint8Array<ArrayBuffer> {
