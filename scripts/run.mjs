@@ -30,6 +30,7 @@ const checks = {
   windows: "Run the server on Node.js for Windows, under Wine (needs Wine)",
   console: "Test the console in Chromium, including keyboard use and small screens",
   examples: "Run the examples, the guides and the files in deploy/",
+  reference: "Check that the generated reference pages match the code; --update regenerates them",
   upgrade: "Open the data of earlier releases, upgrade and roll back their clusters, and run their examples",
   size: "Check the bundle size of raft-core against its limit",
   tests: "Run every test with all its seeds, including real clusters that lose disks, grow and upgrade",
@@ -134,13 +135,15 @@ const commands = {
       ...rest,
     ]);
   },
+  /** Publishes the packages. `pack` only packs them, and `check` rehearses the release on a local registry. */
   release() {
+    const [action, ...args] = rest;
     turbo("build");
-    run("node", [join(root, "tools/release/publish.mjs"), ...rest]);
-  },
-  "release:check"() {
-    turbo("build", "packages", "api");
-    run("node", [join(root, "tools/release/rehearsal/main.mjs"), ...rest]);
+    if (action === "pack") return run("node", [join(root, "tools/release/pack.mjs")]);
+    if (action !== "check") return run("node", [join(root, "tools/release/publish.mjs"), ...rest]);
+    exclusively(() => run("node", [join(root, "tools/release/check-packages.mjs")]));
+    run("node", [join(root, "tools/docs/api.mjs"), "--check"]);
+    run("node", [join(root, "tools/release/rehearsal/main.mjs"), ...args]);
   },
   /** Reached if no known check is named. */
   verify() {
@@ -194,15 +197,8 @@ const commands = {
   "raft:bugs"() {
     foreground(tsx, ["tools/fuzz/raft/main.ts", "--bugs", ...rest]);
   },
-  "docs:api"() {
-    run("node", [join(root, "tools/docs/api.mjs"), ...rest]);
-  },
-  "docs:reference"() {
-    run("vitest", ["run", "test/reference.test.ts", "--update"], { cwd: join(root, "apps/server") });
-  },
-  pack() {
-    turbo("build");
-    run("node", [join(root, "tools/release/pack.mjs")]);
+  reference() {
+    run("vitest", ["run", "test/reference.test.ts", ...rest], { cwd: join(root, "apps/server") });
   },
   examples() {
     run("node", [join(root, "tools/docs/examples/main.mjs"), ...rest]);

@@ -1,4 +1,4 @@
-// Implements `npm run site`. The site has its own dependencies, so that nothing else in the repository installs them.
+// Serves, builds and checks the site. It has its own dependencies, which nothing else in the repository installs.
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -7,7 +7,7 @@ import { run } from "../scripts/bootstrap.mjs";
 import { DIST, SITE } from "./src/paths.mjs";
 import { SiteError } from "./src/site-error.mjs";
 
-const HELP = `npm run site -- <command> [options]
+const HELP = `node site/main.mjs <command> [options]
 
   dev       Serve the site, and reload a page when its source changes
   build     Write the site to site/dist; fail on a dead link or anchor, or a page that the navigation omits

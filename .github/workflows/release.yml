@@ -69,7 +69,7 @@ jobs:
           node-version: 24
       - uses: actions/configure-pages@v6
         id: pages
-      - run: npm run site -- build
+      - run: node site/main.mjs build
         env:
           SITE_URL: ${{ steps.pages.outputs.base_url }}/
           REPOSITORY_URL: ${{ github.server_url }}/${{ github.repository }}

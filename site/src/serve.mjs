@@ -44,7 +44,7 @@ export async function serveSources(port) {
  */
 export function serveBuild(outDir, port) {
   const home = join(outDir, "index.html");
-  if (!existsSync(home)) throw new SiteError(`${home} does not exist; run npm run site -- build first`);
+  if (!existsSync(home)) throw new SiteError(`${home} does not exist; run node site/main.mjs build first`);
   const [, base] = /href="([^"]*)logo\.svg"/.exec(readFileSync(home, "utf8"));
   const options = { host, port, strictPort: true };
   return preview({ configFile: false, root: SITE, base, appType: "mpa", build: { outDir }, preview: options });

@@ -1,6 +1,6 @@
 /** @module-tag repository */
 
-// The reference pages are snapshots of the code. `npm run docs:reference` updates them.
+// The reference pages are snapshots of the code. `npm run verify reference -- --update` updates them.
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { createProgram } from "../src/commands/program.ts";

@@ -6,7 +6,7 @@ import { nothingReached, WalWorld } from "../test/wal-world.ts";
 /*
  * Runs one history per seed, with appends, truncations, resets, log start moves, creations, deletions, checkpoints and
  * restarts of several logs, and crashes it at every disk boundary. See `WalWorld` and `CrashExplorer`. `npm run
- * wal:crash` runs a larger version.
+ * verify wal:crash` runs a larger version.
  *
  * CHRONIK_CRASH_STATES sets the number of crash states.
  */

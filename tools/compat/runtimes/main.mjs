@@ -82,7 +82,7 @@ async function checkNpm() {
       await expectVersion("npm", NPM_VERSION, env);
       await work(env);
     });
-  await withNpm("the release check", (env) => runVisibly("npm", ["run", "release:check"], env));
+  await withNpm("the release check", (env) => runVisibly("npm", ["run", "release", "--", "check"], env));
   for (const [example, source] of Object.entries({ "node-test": "a package file", git: "a git URL" })) {
     const args = ["run", "verify", "examples", "--", "--only", example];
     await withNpm(`an installation from ${source}`, (env) => runVisibly("npm", args, env));

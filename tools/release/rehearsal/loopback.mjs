@@ -20,7 +20,7 @@ export function confineToLoopback(env, directory) {
   const host = /^http:\/\/(127\.0\.0\.1:\d+)\/?$/.exec(env.npm_config_registry ?? "")?.[1];
   if (host === undefined)
     throw new Error(
-      "--rehearse publishes only to a registry on 127.0.0.1; use npm run release:check, which starts one",
+      "--rehearse publishes only to a registry on 127.0.0.1; use npm run release -- check, which starts one",
     );
   const registry = `http://${host}/`;
   const scopes = new Set(publicPackages().map((one) => readManifest(one).name.split("/")[0]));

@@ -25,7 +25,7 @@ const directories = publicPackages().filter(
 );
 if (directories.length < names.length || directories.length === 0) {
   console.error(
-    `usage: npm run release:check -- [package …], each one of ${publicPackages()
+    `usage: npm run release -- check [package …], each one of ${publicPackages()
       .map((one) => readManifest(one).name)
       .join(", ")}`,
   );

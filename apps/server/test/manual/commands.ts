@@ -23,7 +23,10 @@ const SOURCES: Readonly<Record<string, string>> = {
   "raft:fuzz": "tools/fuzz/raft/arguments.ts",
   "raft:linearizable": "tools/fuzz/linearizable/main.ts",
   "raft:tla": "tools/fuzz/tla/main.ts",
+  reference: "apps/server/test/reference.test.ts",
   registry: "tools/compat/registry/main.ts",
+  "release -- check": "tools/release/rehearsal/main.mjs",
+  "release -- pack": "tools/release/pack.mjs",
   runtimes: "tools/compat/runtimes/main.mjs",
   sim: "packages/verification/src/command/flags.ts",
   "sim:bugs": "packages/verification/src/command/flags.ts",
@@ -55,7 +58,9 @@ export class Commands {
 
   #problemsOf([program, ...words]: readonly string[]): string[] {
     if (program === "chronik") return chronikProblems(this.#chronik, words);
-    if (program === "chronik-chaos") return this.#toolProblems("chaos", SOURCES.chaos!, words);
+    if (program === "chronik-chaos") return this.#toolProblems("npm run chaos", SOURCES.chaos!, words);
+    if (program === "node" && words[0] === SOURCES.site)
+      return this.#toolProblems(`node ${SOURCES.site}`, SOURCES.site!, words.slice(1));
     if (program !== "npm") return [];
     const args = words.filter((word) => word !== "-s" && word !== "--silent");
     const behind = args.slice(args.indexOf("--") + 1);
@@ -64,17 +69,16 @@ export class Commands {
     if (isCheck) args.splice(1, 1);
     const script = args[0] === "run" ? args[1] : args[0] === "test" ? "test" : undefined;
     if (script === undefined) return [];
-    if (!Object.hasOwn(this.#scripts, script) && !(isCheck && this.#hasCheck(script)))
-      return [`there is no npm run ${script}`];
+    const command = `npm run ${isCheck ? "verify " : ""}${script}`;
+    if (!(isCheck ? this.#hasCheck(script) : Object.hasOwn(this.#scripts, script))) return [`there is no ${command}`];
     if (!args.includes("--")) return [];
     if (script === "bench") return this.#benchProblems(behind);
     const ofVerb = SOURCES[`${script} -- ${behind[0]}`];
-    if (ofVerb !== undefined) return this.#toolProblems(`${script} -- ${behind[0]}`, ofVerb, behind.slice(1));
+    if (ofVerb !== undefined) return this.#toolProblems(`${command} -- ${behind[0]}`, ofVerb, behind.slice(1));
     const source = SOURCES[script];
-    return source === undefined ? [`npm run ${script} takes no arguments`] : this.#toolProblems(script, source, behind);
+    return source === undefined ? [`${command} takes no arguments`] : this.#toolProblems(command, source, behind);
   }
 
-  /** Not every check of `npm run verify` is also a script. */
   #hasCheck(name: string): boolean {
     return new RegExp(`^  "?${name}"?: "`, "m").test(this.#read("scripts/run.mjs"));
   }
@@ -83,7 +87,9 @@ export class Commands {
     // The launcher takes this flag and its value, for every benchmark.
     const words = all.filter((word, index) => word !== "--node" && all[index - 1] !== "--node");
     const file = new RegExp(`\\b${name}"?: \\{[^}]*?file: "(.+?)"`).exec(this.#read("scripts/run.mjs"))?.[1];
-    return file === undefined ? [`there is no benchmark ${name}`] : this.#toolProblems(`bench ${name}`, file, words);
+    return file === undefined
+      ? [`there is no benchmark ${name}`]
+      : this.#toolProblems(`npm run bench ${name}`, file, words);
   }
 
   /** Each tool names its flags in its help, and its verbs in its source. */
@@ -92,7 +98,7 @@ export class Commands {
     const flags = words.filter((word) => word.startsWith("--") && !new RegExp(`${word}\\b`).test(source));
     const verb = words[0]?.startsWith("-") === false ? [words[0]] : [];
     const unknown = [...verb.filter((word) => !new RegExp(`"${word}"|^ +${word}[: ]`, "m").test(source)), ...flags];
-    return unknown.map((word) => `npm run ${tool} does not know ${word}`);
+    return unknown.map((word) => `${tool} does not know ${word}`);
   }
 
   /** Flags that stand alone have to be those of some command, but for lines about Kafka's tools. */

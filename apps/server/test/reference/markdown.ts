@@ -22,4 +22,4 @@ export function fenced(code: string, language: string): string {
   return `\`\`\`${language}\n${code}\n\`\`\``;
 }
 
-export const GENERATED = "<!-- Generated from the code by `npm run docs:reference`. Do not edit. -->";
+export const GENERATED = "<!-- Generated from the code by `npm run verify reference -- --update`. Do not edit. -->";
