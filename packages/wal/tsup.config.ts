@@ -8,6 +8,7 @@ export default defineConfig({
     "src/inspect/index.ts",
     "src/internal.ts",
     "src/nodejs/index.ts",
+    "src/nodejs/internal.ts",
     "src/raft/index.ts",
     "src/repair/index.ts",
     "src/testing/index.ts",

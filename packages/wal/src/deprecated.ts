@@ -7,6 +7,18 @@ import type { OpenJournalOptions } from "./journal/journal-init.ts";
 import type { OpenWalOptions } from "./wal.ts";
 
 export {
+  /** @deprecated Not part of the public API. */ type AdoptedLog,
+  /** @deprecated Not part of the public API. */ adoptedLogDirectory as adoptedFolder,
+  /** @deprecated Not part of the public API. */ adoptLogs,
+  /** @deprecated Not part of the public API. */ completeAdoptedLog,
+} from "./adopt/adopt-logs.ts";
+export {
+  /** @deprecated Not part of the public API. */ SegmentSurvey,
+} from "./adopt/segment-survey.ts";
+export {
+  /** @deprecated Not part of the public API. */ replaceFile,
+} from "./checkpoint/replace-file.ts";
+export {
   /** @deprecated Use `CorruptionError`. */ CorruptionError as DamageError,
   /** @deprecated Use `CorruptionLocation`. */ type CorruptionLocation as DamagePlace,
 } from "./errors.ts";
@@ -34,26 +46,24 @@ export {
   /** @deprecated Import from `@chronik/wal/inspect`. */ WalFrameReader,
   /** @deprecated Import from `@chronik/wal/inspect`. */ type WalFrameReport,
 } from "./inspect/index.ts";
+export type {
+  /** @deprecated Not part of the public API. */ SegmentState,
+} from "./log/segment-state.ts";
+export type { /** @deprecated Use `BatchInfo`. */ BatchInfo as BatchPlace } from "./log/types.ts";
+export { CUT_OFF_FOLDER, type CutInit, type CutPlan, cutLog, keepCutOff, planCut } from "./repair/deprecated.ts";
+export type { /** @deprecated Import from `@chronik/wal/repair`. */ LostPart } from "./repair/index.ts";
 export {
-  /** @deprecated Not part of the public API. */ type AdoptedLog,
-  /** @deprecated Not part of the public API. */ adoptedLogDirectory as adoptedFolder,
-  /** @deprecated Not part of the public API. */ adoptLogs,
-  /** @deprecated Not part of the public API. */ completeAdoptedLog,
   /** @deprecated Not part of the public API. */ type DivergencePoint,
   /** @deprecated Not part of the public API. */ divergencePoint,
   /** @deprecated Not part of the public API. */ type LogEnd,
   /** @deprecated Not part of the public API. */ logEndOf,
   /** @deprecated Not part of the public API. */ NO_EPOCH,
-  /** @deprecated Not part of the public API. */ PartitionMap,
   /** @deprecated Not part of the public API. */ type Repair,
   /** @deprecated Not part of the public API. */ repairFor,
-  /** @deprecated Not part of the public API. */ replaceFile,
-  /** @deprecated Not part of the public API. */ type SegmentState,
-  /** @deprecated Not part of the public API. */ SegmentSurvey,
-} from "./internal.ts";
-export type { /** @deprecated Use `BatchInfo`. */ BatchInfo as BatchPlace } from "./log/types.ts";
-export * from "./repair/deprecated.ts";
-export type { /** @deprecated Import from `@chronik/wal/repair`. */ LostPart } from "./repair/index.ts";
+} from "./replication/divergence.ts";
+export {
+  /** @deprecated Not part of the public API. */ PartitionMap,
+} from "./replication/partition-map.ts";
 
 /** @deprecated Use `OpenWalOptions`. */
 export interface WalInit extends OpenWalOptions {

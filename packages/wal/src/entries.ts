@@ -29,6 +29,7 @@ export interface LogEntry {
   readonly bytes: Uint8Array;
 }
 
+/** An entry that `entryBatch` encodes as a batch. */
 export interface NewEntry {
   /** Must be the log end offset. */
   readonly offset: number;

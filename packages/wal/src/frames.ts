@@ -30,6 +30,7 @@ export const FRAME_SET_ASIDE = 9;
 /** Appends whole batches that are already durable in their segment. The frame holds their location. */
 export const FRAME_STORED = 10;
 
+/** Identifies the topic partition that a log stores, and the log's directory. */
 export interface LogIdentity {
   readonly topicId: string;
   readonly topic: string;

@@ -1,27 +1,18 @@
-/** The public API, as documented in the README. */
-export * from "./deprecated.ts";
+/** Logs, their journal and replication. This entry point does not depend on Node.js. */
+
+// Opening a WAL
+
 export type { DirectoryOption } from "./directory-option.ts";
-export { entriesIn, entryBatch, entryFraming, type LogEntry, type NewEntry } from "./entries.ts";
-export {
-  CorruptionError,
-  type CorruptionLocation,
-  LogTruncatedError,
-  OffsetOutOfRangeError,
-  WalError,
-  type WalErrorCode,
-} from "./errors.ts";
+export { type NewPartition, type OpenWalOptions, Wal, type WalStats } from "./wal.ts";
+export type { WalOptions } from "./wal-options.ts";
+
+// Appending to a log and reading it
+
 export type { LogIdentity } from "./frames.ts";
-export { Journal } from "./journal/journal.ts";
-export type { JournalAppend, OpenJournalOptions } from "./journal/journal-init.ts";
-export type { JournalOptions } from "./journal/options.ts";
-export type { JournalFrame } from "./journal/scan.ts";
-export type { AppendAhead } from "./log/append-ahead.ts";
-export type { LogRetaining, PartitionLog, SegmentReplacing } from "./log/partition-log.ts";
-export type { SegmentRange, SegmentReplacement } from "./log/segment-replacement.ts";
+export type { PartitionLog } from "./log/partition-log.ts";
 export {
   type BatchInfo,
   DEFAULT_LOG_SETTINGS,
-  type DerivedState,
   type Done,
   type EpochStart,
   type LoadedPart,
@@ -30,11 +21,87 @@ export {
   type LogSettings,
   type LogState,
   type ReadRange,
-  type SegmentInfo,
-  type StateSnapshot,
 } from "./log/types.ts";
-export type * from "./ports.ts";
-export * from "./replication/index.ts";
+
+// A batch format with one entry per batch
+
+export { entriesIn, entryBatch, entryFraming, type LogEntry, type NewEntry } from "./entries.ts";
+
+// Errors
+
+export {
+  CorruptionError,
+  type CorruptionLocation,
+  LogTruncatedError,
+  OffsetOutOfRangeError,
+  WalError,
+  type WalErrorCode,
+} from "./errors.ts";
+
+// Advanced use of a log: large appends, derived state, compaction and retained copies
+
+export type { AppendAhead } from "./log/append-ahead.ts";
+export type { LogRetaining, SegmentReplacing } from "./log/partition-log.ts";
+export type { SegmentRange, SegmentReplacement } from "./log/segment-replacement.ts";
+export type { DerivedState, SegmentInfo, StateSnapshot } from "./log/types.ts";
 export type { RetainedCopy } from "./retained/retained-copy.ts";
-export { type NewPartition, type OpenWalOptions, Wal, type WalStats } from "./wal.ts";
-export type { WalOptions } from "./wal-options.ts";
+
+// The journal on its own
+
+export { Journal } from "./journal/journal.ts";
+export type { JournalAppend, OpenJournalOptions } from "./journal/journal-init.ts";
+export type { JournalOptions } from "./journal/options.ts";
+export type { JournalFrame } from "./journal/scan.ts";
+
+// Ports
+
+export type {
+  BatchFrame,
+  BatchFraming,
+  Defer,
+  DescriptorLoan,
+  Disk,
+  DiskFile,
+  DiskVolume,
+  EventLog,
+  TimerHandle,
+  Timers,
+  VerifiedRead,
+  VerifyingReader,
+  WallClock,
+} from "./ports.ts";
+
+// Replication
+
+export type { BatchRun } from "./replication/batch-reader.ts";
+export { defaultSinkDelays, defaultSourceLimits, type SinkDelays, type SourceLimits } from "./replication/limits.ts";
+export type {
+  Leading,
+  ReplicaLog,
+  ReplicationNetwork,
+  SinkHost,
+  SourceHost,
+  SourceThrottle,
+  TurnEnd,
+} from "./replication/ports.ts";
+export { type LeaderOf, ReplicationSink } from "./replication/sink.ts";
+export { ReplicationSource } from "./replication/source.ts";
+
+// Replication messages
+
+export type {
+  Acknowledge,
+  Batches,
+  Diverged,
+  PartitionKey,
+  Refused,
+  ReplicationMessage,
+  Subscribe,
+  ToFollower,
+  ToLeader,
+  Unsubscribe,
+} from "./replication/message.ts";
+
+// Deprecated names
+
+export * from "./deprecated.ts";

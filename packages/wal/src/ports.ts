@@ -99,6 +99,7 @@ export interface DescriptorLoan {
   end(): void;
 }
 
+/** The bytes that a {@link VerifyingReader} has read, and how many of them it has verified. */
 export interface VerifiedRead {
   readonly bytes: Uint8Array;
   /** Size of the whole batches with a valid checksum at the start of the bytes. */
@@ -164,6 +165,7 @@ export interface Timers {
   set(delayMs: number, callback: () => void): TimerHandle;
 }
 
+/** A pending timer, as {@link Timers.set} returns it. */
 export interface TimerHandle {
   cancel(): void;
 }

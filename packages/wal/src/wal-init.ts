@@ -11,6 +11,7 @@ import type { BatchFraming, Defer, Disk, EventLog, Timers, VerifyingReader, Wall
 import type { PartitionKey } from "./replication/message.ts";
 import { WAL_OPTION_NAMES, type WalOptions } from "./wal-options.ts";
 
+/** The directory, ports and callbacks that `Wal.open` takes. */
 export interface OpenWalOptions extends DirectoryOption {
   readonly disk: Disk;
   /** Absolute path of the WAL directory. Created if missing. Its parent must exist and be durable. */
@@ -56,6 +57,7 @@ export interface OpenWalOptions extends DirectoryOption {
   readonly log?: EventLog;
 }
 
+/** Describes the log that `Wal.createPartition` creates. */
 export interface NewPartition extends PartitionKey {
   readonly topic: string;
   /** Default 0. */

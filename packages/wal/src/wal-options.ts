@@ -17,6 +17,7 @@ const MiB = 1024 * 1024;
 /** More than the frame that a checkpoint itself appends, which would otherwise trigger the next one. */
 const CHECKPOINT_BYTES_MIN = FRAME_HEADER_BYTES + 9;
 
+/** Tuning options of a WAL: checkpoints, memory, open files, and the settings of its journal and logs. */
 export interface WalOptions {
   /**
    * Bytes appended to the journal that trigger a checkpoint. With few logs, one starts earlier: after about a sixteenth

@@ -55,6 +55,7 @@ import { type WalOptions, walOptions } from "./wal-options.ts";
 
 export type { NewPartition, OpenWalOptions } from "./wal-init.ts";
 
+/** The resource usage of a WAL, as `Wal.stats` returns it. */
 export interface WalStats {
   /** Size on disk, including preallocated files. */
   readonly journalBytes: number;

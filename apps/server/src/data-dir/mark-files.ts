@@ -1,7 +1,7 @@
 import { closeSync, fstatSync, openSync, readdirSync, readSync, writeSync } from "node:fs";
 import { join } from "node:path";
 import { systemErrorCode } from "@chronik/common";
-import { closeFile } from "@chronik/wal/node";
+import { closeFile } from "@chronik/wal/internal/node";
 import type { ProcessIdentity } from "./process-identity.ts";
 
 /** The contents of an owner file. */

@@ -1,6 +1,7 @@
 import { constants, copyFileSync, ftruncateSync, mkdirSync, openSync, readdirSync, readSync, writeSync } from "node:fs";
 import { join } from "node:path";
-import { closeFile, nodeDisk } from "@chronik/wal/node";
+import { closeFile } from "@chronik/wal/internal/node";
+import { nodeDisk } from "@chronik/wal/node";
 
 const CHUNK_BYTES = 1024 * 1024;
 const ZEROES = Buffer.alloc(CHUNK_BYTES);

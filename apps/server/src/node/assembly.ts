@@ -8,7 +8,7 @@ import { type Address, formatAddress } from "@chronik/common";
 import { nodeDecompression } from "@chronik/common/compression";
 import type { TcpPeerNetwork } from "@chronik/transport-tcp";
 import { onViolation } from "@chronik/wal/internal";
-import { nodeAllocate } from "@chronik/wal/node";
+import { nodeAllocate } from "@chronik/wal/internal/node";
 import { openFilesLimit } from "../adapters/file-limit.ts";
 import { type HeldPort, type HeldPorts, holdPort } from "../adapters/held-port.ts";
 import { readingThread } from "../adapters/threads/reading-thread.ts";

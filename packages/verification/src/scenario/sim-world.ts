@@ -2,7 +2,8 @@ import { type BrokerError, kafkaBatchFraming, STANDARD_TOPIC_CONFIG } from "@chr
 import type { MetadataImage } from "@chronik/broker/testing";
 import { membersOf } from "@chronik/raft-core";
 import { defaultOptions, EventQueue, RandomStreams, SimCluster, SimNetwork, Trace } from "@chronik/simulator/internal";
-import { type SeededRandom, simVerifyingReader } from "@chronik/wal/testing";
+import { simVerifyingReader } from "@chronik/wal/internal";
+import type { SeededRandom } from "@chronik/wal/testing";
 import { Invariants, SHARE_STATE_TOPIC, Violation } from "../invariants/index.ts";
 import { retentionTimeMax } from "../invariants/retention-time-max.ts";
 import { SimBackup } from "./backup/sim-backup.ts";

@@ -33,6 +33,7 @@ import type { Disk } from "../ports.ts";
  */
 export type JournalFileRole = "filled" | "active" | "ready" | "released" | "torn" | "unfinished" | "unknown";
 
+/** One file in a journal's directory. */
 export interface JournalFileReport {
   readonly file: string;
   readonly sizeBytes: number;
@@ -60,6 +61,7 @@ export type JournalControl =
   | { readonly kind: "resume" | "close" }
   | { readonly kind: "release"; readonly sequence: number };
 
+/** One frame of a journal, with its location and its undecoded payload. */
 export interface JournalFrameReport {
   readonly file: string;
   /** Position of the frame header. */
@@ -84,6 +86,7 @@ export type JournalEnd =
       readonly frameCount: number;
     };
 
+/** The result of {@link inspectJournal}: the files, how the journal ends, and any corruption. */
 export interface JournalReport {
   readonly files: readonly JournalFileReport[];
   readonly groups: number;
@@ -96,11 +99,13 @@ export interface JournalReport {
   readonly damage: CorruptionError | null;
 }
 
+/** Callbacks that receive the groups and frames that {@link inspectJournal} reads. */
 export interface JournalVisitor {
   group?(group: JournalGroupReport): void;
   frame?(frame: JournalFrameReport): void;
 }
 
+/** Selects the journal that {@link inspectJournal} reads. */
 export interface InspectJournalOptions extends DirectoryOption {
   readonly disk: Disk;
   /** The journal directory. */

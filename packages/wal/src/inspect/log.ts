@@ -12,6 +12,7 @@ import { corruptInPlace, type StoredLog } from "./wal-directory.ts";
 
 const WINDOW_BYTES = 1024 * 1024;
 
+/** One segment of a log, with the sizes of its indexes. */
 export interface SegmentReport {
   readonly file: string;
   readonly baseOffset: number;
@@ -21,6 +22,7 @@ export interface SegmentReport {
   readonly timeIndexEntries: number | null;
 }
 
+/** One batch of a segment, with its location and the result of its verification. */
 export interface BatchReport {
   readonly file: string;
   readonly position: number;
@@ -56,6 +58,7 @@ export interface TruncationPoint {
   readonly position: number;
 }
 
+/** The result of {@link inspectLog}: the log's totals and its first corruption. */
 export interface LogReport {
   readonly segments: number;
   /** Number of complete batches, including corrupt ones. */
@@ -69,6 +72,7 @@ export interface LogReport {
   readonly firstDamage: TruncationPoint | null;
 }
 
+/** Callbacks that receive the segments, batches and findings of {@link inspectLog}. */
 export interface LogVisitor {
   segment?(segment: SegmentReport): void;
   /** Called after any findings for the batch. */
@@ -76,6 +80,7 @@ export interface LogVisitor {
   finding?(finding: LogFinding): void;
 }
 
+/** Selects the log that {@link inspectLog} reads. */
 export interface InspectLogOptions extends DirectoryOption {
   readonly disk: Disk;
   readonly framing: BatchFraming;

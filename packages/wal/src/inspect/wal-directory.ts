@@ -50,6 +50,7 @@ export interface StoredLog extends LogIdentity {
   readonly fault: LogFault | null;
 }
 
+/** The result of {@link inspectWal}: the logs in a WAL directory, and where recovery would start. */
 export interface StoredWal {
   /** Sorted by directory name. Unreliable if `damage` is set. */
   readonly logs: readonly StoredLog[];

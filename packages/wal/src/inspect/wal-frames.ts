@@ -34,6 +34,7 @@ export type WalFrame =
   | { readonly kind: "setAside"; readonly reason: string }
   | { readonly kind: "delete" | "unreadable" };
 
+/** A frame that {@link WalFrameReader} has decoded, and the log that it belongs to. */
 export interface WalFrameReport {
   /** The log that the frame belongs to, or null if unknown. */
   readonly log: LogIdentity | null;

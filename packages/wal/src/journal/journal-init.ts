@@ -29,6 +29,7 @@ export interface InPlaceWriter {
   settle(frames: readonly PendingFrame[], done: (frames: readonly PendingFrame[]) => void): boolean;
 }
 
+/** The directory, ports and callbacks that `Journal.open` takes. */
 export interface OpenJournalOptions extends DirectoryOption {
   readonly disk: Disk;
   /**
@@ -57,6 +58,7 @@ export interface OpenJournalOptions extends DirectoryOption {
   readonly onRefused?: () => void;
 }
 
+/** A frame to append with `Journal.append`. */
 export interface JournalAppend {
   /** A 32-bit identifier that the owner uses to distinguish its frames. */
   readonly stream: number;

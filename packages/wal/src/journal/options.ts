@@ -4,6 +4,7 @@ import { alignedToSector, SECTOR_BYTES } from "./layout.ts";
 
 const MiB = 1024 * 1024;
 
+/** Tuning options of a journal: the sizes of its files and the limits of group commit. */
 export interface JournalOptions {
   /** Maximum size of a journal file. A single append must be slightly smaller. Default 64 MiB. */
   readonly fileBytes: number;

@@ -14,6 +14,7 @@ export interface LogBatch {
   readonly maxTimestamp: number;
 }
 
+/** Selects the batches that a read returns. */
 export interface ReadRange {
   readonly offset: number;
   /** Exceeded only if the first batch alone is larger. */
@@ -104,6 +105,7 @@ export interface LogSettings {
   readonly unsyncedRecordsMax: number;
 }
 
+/** The settings of a log that neither `WalOptions.log` nor `PartitionLog.configure` overrides. */
 export const DEFAULT_LOG_SETTINGS: LogSettings = {
   segmentBytesMax: 2 ** 30,
   segmentAgeMsMax: 7 * 24 * 60 * 60 * 1000,

@@ -15,6 +15,7 @@ const UNREADABLE_DELAY_MS = 10;
 /** How long a follower and its caller may run before the event loop gets a turn. Recent entries need no I/O. */
 const SLICE_MS = 2;
 
+/** Options of `EntryLog.follow`. */
 export interface FollowOptions {
   /** Aborts the iteration, which then rejects with the signal's reason. */
   readonly signal?: AbortSignal | undefined;

@@ -1,12 +1,22 @@
-export { closeFile } from "./close-file.ts";
-export { createDurableDirectory } from "./create-durable-directory.ts";
-export { makeDurableFolder } from "./deprecated.ts";
+/** The event log and the adapters for Node.js. */
+
+// The event log
+
 export type { EntryLog } from "./entry-log.ts";
 export type { FollowOptions } from "./entry-reader.ts";
-export { nodeAllocate } from "./node-allocate.ts";
-export { type MonotonicClock, nodeClock } from "./node-clock.ts";
-export { makeNodeDisk, nodeDisk } from "./node-disk.ts";
+export { type OpenLogOptions, openLog } from "./open-log.ts";
+
+// Ports
+
+export { nodeDisk } from "./node-disk.ts";
 export { nodePorts } from "./node-ports.ts";
 export { nodeTimers } from "./node-timers.ts";
-export { type OpenLogOptions, openLog } from "./open-log.ts";
+
+// Creating and locking a directory
+
+export { createDurableDirectory } from "./create-durable-directory.ts";
 export { SocketLock } from "./socket-lock.ts";
+
+// Deprecated names
+
+export * from "./deprecated.ts";

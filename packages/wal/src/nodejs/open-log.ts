@@ -20,6 +20,7 @@ import { SocketLock } from "./socket-lock.ts";
 const KEY = { topicId: "0".repeat(32), partition: 0 };
 const TOPIC = "log";
 
+/** Options of {@link openLog}. */
 export interface OpenLogOptions {
   readonly wal?: Partial<WalOptions>;
   /** Receives log messages for the operator. By default they are discarded. */

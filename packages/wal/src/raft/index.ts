@@ -1,5 +1,8 @@
-export type { DurableRaftLogOptions } from "./deprecated.ts";
-export { LogRecovery } from "./log-recovery.ts";
-export { type RaftEntries, type RaftFrame, RaftFrameReader } from "./raft-frames.ts";
+/** A durable log for `@chronik/raft-core`. */
+
 export { DurableRaftLog, type OpenRaftLogOptions, type RaftLogEnd } from "./raft-log.ts";
 export { RaftLogError } from "./raft-log-error.ts";
+
+// Deprecated names
+
+export * from "./deprecated.ts";

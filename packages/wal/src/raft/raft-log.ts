@@ -1,15 +1,3 @@
-/**
- * The Raft log, on its own journal. Everything since the last snapshot is kept in memory, and the journal is read only
- * when opened. A write that is too large for one frame is split and takes effect with its last frame.
- *
- * A write with a compaction is stored as a checkpoint of the whole log, which is short at that point. Once that is
- * durable, the journal before it is released.
- *
- * Invariants:
- * - A recovered log reflects a prefix of the writes that includes all durable ones. No write is applied partially.
- * - Reads reflect the latest `append`, durable or not.
- */
-
 import type { Entry, HardState, LogMirror, LogReader, LogWrite, RaftLog, Snapshot } from "@chronik/raft-core";
 import { concatenate } from "../bytes.ts";
 import { type DirectoryOption, directoryOf } from "../directory-option.ts";
@@ -45,6 +33,7 @@ export interface RaftLogEnd {
   readonly lastIndex: number;
 }
 
+/** The directory, ports and callbacks that {@link DurableRaftLog.open} takes. */
 export interface OpenRaftLogOptions extends DirectoryOption {
   /** A `new LogMirror()` from `@chronik/raft-core`. The log takes ownership and keeps the journal's contents in it. */
   readonly mirror: LogMirror;
@@ -67,6 +56,17 @@ export interface OpenRaftLogOptions extends DirectoryOption {
   readonly frameBytesMax?: number;
 }
 
+/**
+ * The Raft log, on its own journal. Everything since the last snapshot is kept in memory, and the journal is read only
+ * when opened. A write that is too large for one frame is split and takes effect with its last frame.
+ *
+ * A write with a compaction is stored as a checkpoint of the whole log, which is short at that point. Once that is
+ * durable, the journal before it is released.
+ *
+ * Invariants:
+ * - A recovered log reflects a prefix of the writes that includes all durable ones. No write is applied partially.
+ * - Reads reflect the latest `append`, durable or not.
+ */
 export class DurableRaftLog implements RaftLog {
   readonly #journal: Journal;
   readonly #frameBytesMax: number;

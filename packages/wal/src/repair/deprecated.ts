@@ -1,4 +1,4 @@
-/** Released names that remain available as aliases. */
+/** Released names that remain available from this entry point. */
 import type { TruncationInit } from "./truncate-log.ts";
 
 export {
@@ -6,7 +6,8 @@ export {
   /** @deprecated Use `TruncationPlan`. */ type TruncationPlan as CutPlan,
 } from "./plan-truncation.ts";
 export {
-  /** @deprecated Use `BACKUP_DIRECTORY`. */ BACKUP_DIRECTORY as CUT_OFF_FOLDER,
+  /** @deprecated Not part of the public API. */ BACKUP_DIRECTORY,
+  /** @deprecated Not part of the public API. */ BACKUP_DIRECTORY as CUT_OFF_FOLDER,
   /** @deprecated Use `backUpTruncatedData`. */ backUpTruncatedData as keepCutOff,
   /** @deprecated Use `truncateLog`. */ truncateLog as cutLog,
 } from "./truncate-log.ts";

@@ -1,3 +1,8 @@
-export * from "./deprecated.ts";
+/** Truncation of a corrupt log. The WAL must be closed. */
+
 export { type LostPart, planTruncation, type TruncationPlan } from "./plan-truncation.ts";
-export { BACKUP_DIRECTORY, backUpTruncatedData, type TruncationInit, truncateLog } from "./truncate-log.ts";
+export { backUpTruncatedData, type TruncationInit, truncateLog } from "./truncate-log.ts";
+
+// Deprecated names
+
+export * from "./deprecated.ts";

@@ -24,6 +24,7 @@ export interface TruncationPlan {
   readonly findings: readonly LogFinding[];
 }
 
+/** The part of a file that a truncation removes. */
 export interface LostPart {
   readonly file: string;
   readonly position: number;

@@ -18,6 +18,7 @@ import { markTruncated } from "./truncation-marks.ts";
 /** Subdirectory of the WAL for backups of truncated data. A log's own directory may be removed at any startup. */
 export const BACKUP_DIRECTORY = "damaged";
 
+/** The WAL directory to repair, and the ports that access it. */
 export interface TruncationInit extends DirectoryOption {
   readonly disk: Disk;
   /** The WAL directory, which must not be open. */

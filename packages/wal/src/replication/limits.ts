@@ -29,6 +29,7 @@ export interface SourceLimits {
   readonly highWatermarkDelayMs?: number;
 }
 
+/** The limits of a `ReplicationSource` whose `limits` option does not override them. */
 export const defaultSourceLimits: SourceLimits = {
   windowBytesMax: 8 * 1024 * 1024,
   catchUpWindowBytesMax: 16 * 1024 * 1024,
@@ -52,6 +53,7 @@ export interface SinkDelays {
   readonly answerTimeoutMsMax: number;
 }
 
+/** The retry delays and timeouts of a `ReplicationSink` whose `delays` option does not override them. */
 export const defaultSinkDelays: SinkDelays = {
   retryDelayMsMin: 50,
   retryDelayMsMax: 2_000,

@@ -6,6 +6,7 @@ export interface TestRunner {
   readonly test: (name: string, body: () => void | Promise<void>) => void;
 }
 
+/** A `Disk` adapter and a directory on it, for one test of {@link diskCompliance}. */
 export interface DiskUnderTest {
   readonly disk: Disk;
   /** Absolute path of an existing, empty directory used only by this test. */

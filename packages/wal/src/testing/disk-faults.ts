@@ -1,5 +1,6 @@
 import type { WriteFaultEffect } from "./sim-inode.ts";
 
+/** An operation of a `SimDisk` that an injected fault can affect. */
 export type DiskOperation =
   | "create"
   | "open"
@@ -49,6 +50,7 @@ export interface WrongReadFault extends FaultFilter {
   readonly stale?: true;
 }
 
+/** A fault to inject into a `SimDisk`. */
 export type DiskFault = FailingFault | MishapFault | WrongReadFault;
 
 /** The byte range of an operation. */

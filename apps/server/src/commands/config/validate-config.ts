@@ -2,7 +2,7 @@ import type { Logger } from "@chronik/broker";
 import { nodeClock, ServerError } from "@chronik/common";
 import { hostWarning } from "@chronik/credentials";
 import { type ListenerGuard, ListenerTls, openListenerGuard, openPeerSecurity } from "@chronik/security";
-import { makeNodeDisk } from "@chronik/wal/node";
+import { makeNodeDisk } from "@chronik/wal/internal/node";
 import { openFilesLimit } from "../../adapters/file-limit.ts";
 import { ADMIN_LISTENER } from "../../config/access.ts";
 import { readConfig } from "../../config/load.ts";

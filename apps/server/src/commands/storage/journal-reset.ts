@@ -11,7 +11,8 @@ import {
   recordedJournalEnd,
   setAside,
 } from "@chronik/wal/internal";
-import { nodeClock, nodeDisk } from "@chronik/wal/node";
+import { nodeClock } from "@chronik/wal/internal/node";
+import { nodeDisk } from "@chronik/wal/node";
 import { isMoveInterrupted, journalError, linkTarget } from "../../data-dir/journal-dir.ts";
 import {
   beginReset,
