@@ -214,7 +214,14 @@ export default {
     boundary("packages/wal", ["crc32c", "raft-core"]),
     boundary("packages/transport-tcp", ["raft-core", "wal"]),
     boundary("packages/raft-node", ["crc32c", "raft-core", "transport-tcp", "wal"]),
-    boundary("packages/broker", ["kafka-protocol", "raft-core", "wal"]),
+    boundary("packages/broker", ["common", "kafka-protocol", "raft-core", "wal"]),
+    {
+      name: "broker-bundles-only-codecs",
+      comment: "common needs Node.js, so only the broker's Node.js ports import it, and only for its codecs",
+      severity: "error",
+      from: { path: `^${broker}/`, pathNot: `${nonProduction}|/nodejs/node-ports\\.ts$` },
+      to: { path: "^packages/common/" },
+    },
     boundary("packages/simulator", [
       "client",
       "common",

@@ -319,13 +319,22 @@ importers:
       croner:
         specifier: 11.2.0
         version: 11.2.0
+      fzstd:
+        specifier: 0.1.1
+        version: 0.1.1
       protobufjs:
         specifier: 8.8.1
         version: 8.8.1
       re2js:
         specifier: 2.10.0
         version: 2.10.0
+      snappyjs:
+        specifier: 0.7.0
+        version: 0.7.0
     devDependencies:
+      '@chronik/common':
+        specifier: workspace:^
+        version: link:../common
       '@chronik/crc32c':
         specifier: workspace:^
         version: link:../crc32c

@@ -1,23 +1,12 @@
-import { gunzipSync, gzipSync } from "node:zlib";
-import type { Decompression } from "@chronik/kafka-protocol";
+import { gzipSync } from "node:zlib";
+import { nodeDecompression } from "@chronik/common/compression";
 import { onViolation } from "@chronik/wal/internal";
-import { nodeAllocate, nodeClock, nodeDisk, nodeTimers } from "@chronik/wal/node";
+import { nodeAllocate, nodeClock } from "@chronik/wal/internal/node";
+import { nodeDisk, nodeTimers } from "@chronik/wal/node";
 import { checkObject } from "../checks.ts";
 import type { BrokerPorts, ClientTime, Logger, PeerNetwork } from "../ports.ts";
 import { nodeHashing } from "./node-hashing.ts";
 import { nodeRandom } from "./node-random.ts";
-
-/**
- * Node.js has no snappy or LZ4, and only recent versions have zstd. Batches with those codecs are rejected as
- * unreadable.
- */
-const gzipOnly: Decompression = {
-  decompress(codec, bytes, bytesMax) {
-    if (codec === "none") return bytes;
-    if (codec === "gzip") return gunzipSync(bytes, { maxOutputLength: bytesMax });
-    throw new Error(`${codec} is not supported by default: pass a \`decompression\` port that supports it`);
-  },
-};
 
 /** The network of a single-node cluster. */
 const noPeers: PeerNetwork = {
@@ -49,7 +38,7 @@ export function nodePorts(ports: Partial<BrokerPorts> = {}): BrokerPorts {
     random: nodeRandom,
     disk: nodeDisk,
     network: noPeers,
-    decompression: gzipOnly,
+    decompression: nodeDecompression,
     gzip: gzipSync,
     logger: stderrLogger,
   };
