@@ -15,18 +15,6 @@ export interface DeprecatedOneNodeOptions {
   readonly dataFolder: string;
 }
 
-/** The former option of `ReplicaManager.start`. */
-export interface DeprecatedReplicaStartOptions {
-  /** @deprecated Use `isNewDirectory`. */
-  readonly isNewFolder?: boolean;
-}
-
-/** The former option of `Partition.fail`. */
-export interface DeprecatedFailOptions {
-  /** @deprecated Use `reported`. */
-  readonly told?: boolean;
-}
-
 /** Accepts `dataDir` instead of `dataFolder`, its former name. If both are set, `dataDir` takes precedence. */
 export type WithDataDir<Options> = Options | (Omit<Options, "dataFolder"> & { readonly dataDir: string });
 

@@ -7,12 +7,11 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { numericInstanceId } from "./controller/quorum/other-cluster.ts";
 import { planRecovery } from "./inspect/index.ts";
 import { hasHadUsers } from "./metadata/scram-credentials.ts";
-import { TestCluster, TOPIC_ID } from "./metadata/testing/cluster.ts";
 import { nodePorts, oneNodeOptions, startBroker } from "./nodejs/index.ts";
 import { fixture } from "./partitions/replica/testing/partition-fixture.ts";
 import { ReplicasRig } from "./partitions/replica/testing/replicas-rig.ts";
 import type { RequestContext } from "./ports.ts";
-import { inspectNode } from "./testing/index.ts";
+import { inspectNode, type Partition, ReplicaManager, TestCluster, TOPIC_ID } from "./testing/index.ts";
 import { SimClient } from "./testing/sim-client.ts";
 import { SimNode, type SimNodeOptions } from "./testing/sim-node.ts";
 
@@ -86,6 +85,30 @@ it("inspectNode's components keep whenThere and somebodyCame", () => {
   expect(onPeerConnected).toHaveBeenCalledOnce();
 });
 
+it("inspectNode's components keep isHeard and followerGone", () => {
+  const sim = startedNode();
+  new SimClient(sim).createTopic("t");
+  const { quorum, replicas } = inspectNode(sim.node)!;
+  expect(replicas).toBeInstanceOf(ReplicaManager);
+  vi.spyOn(quorum, "accepts").mockReturnValue(false);
+  expect(quorum.isHeard({ kind: "append", from: 2 } as never, 0)).toBe(false);
+  const partition = replicas.all()[0]!;
+  const followerDisconnected = vi.spyOn(partition, "followerDisconnected");
+  partition.followerGone(2);
+  expect(followerDisconnected).toHaveBeenCalledWith(2);
+});
+
+it("inspectNode's metadata accepts seatNode, and passes images with the former fields to listeners", () => {
+  const sim = startedNode();
+  const log = inspectNode(sim.node)!.metadata;
+  const roles: unknown[] = [];
+  log.onChange((_before, after) => roles.push(after.seats.get(1)?.role));
+  const { directoryId } = log.image.nodes.get(1)!;
+  log.propose({ kind: "seatNode", nodeId: 1, directoryId, role: "voter" }, { timeoutMs: 1000 }, () => {});
+  sim.advance(1000);
+  expect(roles.at(-1)).toBe("voter");
+});
+
 it.each([
   [{ isNewFolder: true }, 1],
   [{ isNewDirectory: true }, 1],
@@ -96,12 +119,14 @@ it.each([
   rig.metadata.cluster.do({ kind: "deleteTopic", topicId: TOPIC_ID });
   const setAside = vi.spyOn(Wal.prototype, "setAside");
   onTestFinished(() => setAside.mockRestore());
-  rig.restart(options);
+  rig.restart(options as { isNewDirectory?: boolean });
   expect(setAside).toHaveBeenCalledTimes(count);
 });
 
 it("ReplicaManager.isPaused is an alias of awaitsDiskSpace, and unrelated to pauseCommits", () => {
-  const { replicas, partition } = new ReplicasRig(1);
+  const rig = new ReplicasRig(1);
+  const { partition } = rig;
+  const replicas = rig.replicas as ReplicaManager;
   replicas.pauseCommits(true);
   expect(replicas.isPaused(partition)).toBe(false);
   vi.spyOn(replicas, "awaitsDiskSpace").mockReturnValue(true);
@@ -110,7 +135,7 @@ it("ReplicaManager.isPaused is an alias of awaitsDiskSpace, and unrelated to pau
 
 it("Partition.fail accepts told as an alias of reported", () => {
   const { partition, failures } = fixture();
-  partition.fail(new Error("EIO"), { told: true });
+  (partition as Partition).fail(new Error("EIO"), { told: true });
   expect(failures).toMatchObject([{ reported: true }]);
 });
 

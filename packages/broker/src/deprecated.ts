@@ -89,6 +89,7 @@ export {
 } from "./metrics/metric.ts";
 export { /** @deprecated Not part of the public API. */ runBatchJob } from "./partitions/compaction/batch-job.ts";
 export type {
+  ClientTime,
   /** @deprecated Use `ConnectionLifetime`. */ ConnectionLifetime as ConnectionLife,
   /** @deprecated Use `ResponseMemoryBudget`. */ ResponseMemoryBudget as AnswerRoom,
   /** @deprecated Use `SaslExchange`. */ SaslExchange as SignInExchange,

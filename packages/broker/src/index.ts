@@ -1,4 +1,14 @@
-/** The public API, as documented in the README. */
+/** The broker core and the types of its options and ports. This entry point does not depend on Node.js. */
+
+// Running a node
+
+export type { StopVerdict } from "./controller/stop/stop-lease.ts";
+export { BrokerError, type BrokerErrorCode, ForgottenError } from "./errors.ts";
+export type { Endpoint } from "./metadata/image.ts";
+export { BrokerNode, type BrokerNodeInit } from "./node/broker-node.ts";
+
+// Options
+
 export type {
   BootstrapUser,
   BrokerOptions,
@@ -9,18 +19,85 @@ export type {
 export type { NodeConfigMap, NodeConfigSetting } from "./config/describe-configs.ts";
 export { STANDARD_TOPIC_CONFIG } from "./config/effective-topic-config.ts";
 export type { TopicConfig } from "./config/topic-configs.ts";
-export type { StopVerdict } from "./controller/stop/stop-lease.ts";
-export * from "./deprecated.ts";
-export { BrokerError, type BrokerErrorCode, ForgottenError } from "./errors.ts";
-export type { Endpoint } from "./metadata/image.ts";
+
+// Ports: time, randomness and the network between nodes
+
+export type {
+  Address,
+  BrokerPorts,
+  Clock,
+  PeerConnectionEvent,
+  PeerNetwork,
+  Random,
+  SkippingTime,
+  Timers,
+} from "./ports.ts";
+
+// Ports: client connections and their requests
+
+export type {
+  ClientConnection,
+  ClientSession,
+  ConnectionLifetime,
+  InterceptedRequest,
+  InterceptRequest,
+  ListenerSettings,
+  RequestContext,
+  RequestOrigin,
+  RequestQuota,
+  ResponseMemoryBudget,
+} from "./ports.ts";
+
+// Ports: authentication and authorization
+
+export type {
+  Authorizer,
+  Credentials,
+  DelegationTokenSecret,
+  Hashing,
+  HashName,
+  ResourceOperation,
+  ResourceType,
+  SaslExchange,
+  SaslProvider,
+  SaslStep,
+  ScramCredential,
+} from "./ports.ts";
+
+// Ports: validation, recompression and compaction of batches
+
+export type {
+  BatchJob,
+  BatchJobResult,
+  BatchJobRunner,
+  BatchRecompressor,
+  CompressionTarget,
+  HashKey,
+  JobRules,
+  KeyTable,
+  RecordsReader,
+  SubjectDirectory,
+} from "./ports.ts";
+
+// Status, metrics, logging and tracing
+
 export type { Metric, MetricSource, Sample } from "./metrics/metric.ts";
-export { BrokerNode, type BrokerNodeInit } from "./node/broker-node.ts";
+export type {
+  ClusterEvent,
+  ClusterEventListener,
+  LogFields,
+  Logger,
+  ProduceTrace,
+  ProduceTracer,
+  TracedBatch,
+} from "./monitoring-ports.ts";
 export { BrokerStats } from "./node/broker-stats.ts";
 export type { NodeStanding } from "./node/standing.ts";
 export type { NodeStatus, PartitionStatus } from "./node/status.ts";
 export { observeBroker } from "./node/telemetry.ts";
-export { kafkaBatchFraming } from "./partitions/replica/log/batch-framing.ts";
-export type * from "./ports.ts";
+
+// The log of a schema registry
+
 export {
   type SchemaLog,
   SchemaLogError,
@@ -29,3 +106,11 @@ export {
   type SchemaLogPosition,
   type SchemaRecord,
 } from "./schema-log/types.ts";
+
+// Reading a data directory with `@chronik/wal`
+
+export { kafkaBatchFraming } from "./partitions/replica/log/batch-framing.ts";
+
+// Deprecated names
+
+export * from "./deprecated.ts";

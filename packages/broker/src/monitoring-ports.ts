@@ -18,6 +18,7 @@ export interface ProduceTrace {
   readonly batches: readonly TracedBatch[];
 }
 
+/** One batch of a traced Produce request, with the times at which it was appended, durable and replicated. */
 export interface TracedBatch {
   readonly topic: string;
   readonly partition: number;
@@ -38,6 +39,7 @@ export interface Logger {
   error(message: string, fields?: LogFields): void;
 }
 
+/** The structured fields of a log message, by name. */
 export type LogFields = Readonly<Record<string, unknown>>;
 
 /** An event in the cluster or on one of its nodes. Most events are also logged, with the same message. */

@@ -172,6 +172,7 @@ export interface SaslExchange {
   next(message: Uint8Array, done: (step: SaslStep) => void): void;
 }
 
+/** The outcome of one step of a {@link SaslExchange}: it continues, authenticates the client, or rejects it. */
 export type SaslStep =
   | {
       readonly kind: "goesOn";
@@ -219,6 +220,7 @@ export interface ScramCredential {
   readonly serverKey: Uint8Array;
 }
 
+/** What a SASL provider needs to authenticate a client that presents a delegation token. */
 export interface DelegationTokenSecret {
   /** The principal that the token represents, e.g. `User:alice`. */
   readonly owner: string;
@@ -234,6 +236,7 @@ export interface Hashing {
   hash(hash: HashName, bytes: Uint8Array): Uint8Array;
 }
 
+/** A hash function that the {@link Hashing} port supports. */
 export type HashName = "sha256" | "sha512";
 
 /** The broker's side of one client connection. */
@@ -297,6 +300,7 @@ export interface BatchRecompressor {
   recompress(batch: Uint8Array, to: CompressionTarget, done: (batch: Uint8Array | null) => void): void;
 }
 
+/** The codec and level with which a batch is recompressed. */
 export interface CompressionTarget {
   readonly codec: CompressionCodec;
   /** As Kafka's `compression.<codec>.level`. Ignored by codecs without levels. */
@@ -338,6 +342,7 @@ export interface JobRules {
   readonly needsHeader: boolean;
 }
 
+/** The result of a {@link BatchJob}. */
 export interface BatchJobResult {
   /** Number of keys in the table. */
   readonly keyCount: number;

@@ -19,6 +19,7 @@ const MODULES = [
   "@chronik/wal",
   "@chronik/wal/inspect",
   "@chronik/wal/internal",
+  "@chronik/wal/internal/node",
   "@chronik/wal/node",
   "@chronik/wal/raft",
   "@chronik/wal/repair",

@@ -57,6 +57,7 @@ export interface ProducerExpirationOptions {
   readonly checkIntervalMs: number;
 }
 
+/** Options of log compaction. */
 export interface LogCleanerOptions {
   /** Memory limit for the key map of one log. */
   readonly keyBytesMax: number;

@@ -46,6 +46,7 @@ export type ConfigSource = (typeof CONFIG_SOURCE)[keyof typeof CONFIG_SOURCE];
 /** A node's startup configuration; see `BrokerOptions.nodeConfigs`. */
 export type NodeConfigMap = ReadonlyMap<string, NodeConfigSetting>;
 
+/** The value of a node configuration at startup, and whether the operator set it. */
 export interface NodeConfigSetting {
   readonly value: string;
   /** `static`: from a file, the environment or the command line. */

@@ -1,8 +1,3 @@
-/**
- * Builds the metadata of a single-node cluster from another broker's topics, configurations and access rules. It
- * applies the same commands as client requests do, so an import cannot create state that a request could not.
- */
-
 import { errorCodes } from "@chronik/kafka-protocol";
 import { encodeConfiguration, type NodeId } from "@chronik/raft-core";
 import { type Defer, type Disk, type JournalOptions, type Timers, Wal } from "@chronik/wal";
@@ -51,6 +46,7 @@ import type { BrokerPorts, ScramCredential } from "../ports.ts";
 import { type Acl, aclProblem, writeAcl } from "../security/index.ts";
 import { advanceCounters, LEADER_EPOCH_GAP } from "./advance-counters.ts";
 import { checkAdoptionTarget, checkWritePorts } from "./check-arguments.ts";
+import { type MetadataImage as ExposedImage, withDeprecatedFields } from "./deprecated-image.ts";
 import { storedRaftLog } from "./stored-metadata.ts";
 
 /** A topic imported from another broker. */
@@ -71,6 +67,7 @@ export interface DroppedConfig {
   readonly reason: string;
 }
 
+/** The node that takes over an imported data directory. */
 export interface AdoptingNode {
   readonly nodeId: NodeId;
   readonly directoryId: string;
@@ -97,6 +94,10 @@ const checkTopic = members<AdoptedTopic>({
   configs: mapOf(checkString, checkString),
 });
 
+/**
+ * Builds the metadata of a single-node cluster from another broker's topics, configurations and access rules. It
+ * applies the same commands as client requests do, so an import cannot create state that a request could not.
+ */
 export class AdoptedMetadata {
   readonly #node: AdoptingNode;
   #image: MetadataImage = EMPTY_IMAGE;
@@ -110,8 +111,8 @@ export class AdoptedMetadata {
   }
 
   /** The metadata so far. For Chronik's own tools; it may change in any release. */
-  get image(): MetadataImage {
-    return this.#image;
+  get image(): ExposedImage {
+    return withDeprecatedFields(this.#image);
   }
 
   /** Adds a topic. Returns the unsupported configurations that were dropped, or the reason for rejecting the topic. */

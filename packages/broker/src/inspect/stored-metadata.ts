@@ -1,7 +1,7 @@
 import { LogMirror } from "@chronik/raft-core";
 import type { Disk } from "@chronik/wal";
 import { inspectJournal } from "@chronik/wal/inspect";
-import { LogRecovery } from "@chronik/wal/raft";
+import { LogRecovery } from "@chronik/wal/internal";
 
 import { checkName } from "../checks.ts";
 import { checkDisk } from "./check-arguments.ts";

@@ -18,7 +18,7 @@ export const NO_LEADER = -1;
  * The cluster metadata at one Raft log index. Immutable: applying a command creates a new image that shares the
  * unchanged parts, so images can be compared part by part with `===`.
  */
-export interface MetadataImage extends DeprecatedImageFields {
+export interface MetadataImage {
   /** Index of the last Raft entry that went into this image; 0 in the empty one. */
   readonly appliedIndex: number;
   readonly nodes: ReadonlyMap<NodeId, NodeRegistration>;
@@ -119,6 +119,7 @@ export interface Endpoint {
   readonly port: number;
 }
 
+/** The metadata of one topic: its partitions and configurations. */
 export interface TopicImage {
   readonly topicId: TopicId;
   readonly name: string;
@@ -135,6 +136,7 @@ export interface TopicImage {
   readonly restore?: string;
 }
 
+/** The metadata of one partition: its replicas, ISR, leader and epochs. */
 export interface PartitionImage {
   readonly partition: number;
   /** The first is the preferred leader. During a reassignment, the target replicas precede those being removed. */
@@ -261,23 +263,7 @@ export interface ReplicaOffer {
   readonly endOffset: number;
 }
 
-/** Present only on images that leave the package. */
-interface DeprecatedImageFields {
-  /** @deprecated Use `desiredRoles`. */
-  readonly seats: ReadonlyMap<NodeId, DesiredRole>;
-  /** @deprecated Use `clusterInstanceId`. */
-  readonly birth?: string;
-}
-
-/** Adds the former field names. They are not enumerable, so that images derived from this one do not copy them. */
-export function withDeprecatedFields(image: Omit<MetadataImage, keyof DeprecatedImageFields>): MetadataImage {
-  return Object.defineProperties(image as MetadataImage, {
-    seats: { value: image.desiredRoles },
-    birth: { value: image.clusterInstanceId },
-  });
-}
-
-export const EMPTY_IMAGE: MetadataImage = withDeprecatedFields({
+export const EMPTY_IMAGE: MetadataImage = {
   appliedIndex: 0,
   nodes: new Map(),
   topics: PersistentMap.of(),
@@ -289,7 +275,7 @@ export const EMPTY_IMAGE: MetadataImage = withDeprecatedFields({
   nodeConfigs: new Map(),
   groupConfigs: PersistentMap.of(),
   access: NO_ACCESS,
-});
+};
 
 export function topicNamed(image: MetadataImage, name: string): TopicImage | undefined {
   // A request can repeat a 32 KB name thousands of times, and hashing costs time per character.

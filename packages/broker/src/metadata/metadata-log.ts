@@ -19,8 +19,7 @@ import { applyCommand } from "./apply/apply-command.ts";
 import type { MetadataRules } from "./apply/rules.ts";
 import type { CommandResult, MetadataCommand } from "./command.ts";
 import { levelOf } from "./command-table.ts";
-import { type DeprecatedCommand, withCurrentKind } from "./deprecated.ts";
-import { EMPTY_IMAGE, type MetadataImage, withDeprecatedFields } from "./image.ts";
+import { EMPTY_IMAGE, type MetadataImage } from "./image.ts";
 import { MetadataError } from "./metadata-error.ts";
 import { PendingProposals, type ProposalLimits } from "./pending-proposals.ts";
 import type { ImageListener, Metadata, ProposalDone, ProposalOptions, ProposalSink } from "./ports.ts";
@@ -85,8 +84,7 @@ export class MetadataLog implements StateMachine, Metadata {
     return () => this.#listeners.delete(listener);
   }
 
-  propose(proposed: MetadataCommand | DeprecatedCommand, options: ProposalOptions, done: ProposalDone): void {
-    const command = withCurrentKind(proposed);
+  propose(command: MetadataCommand, options: ProposalOptions, done: ProposalDone): void {
     const rejection = checkFeatureLevel(command, this.#applied);
     if (rejection === null)
       this.#proposals.submit(command, { ...options, basisIndex: this.#applied.appliedIndex }, done);
@@ -160,7 +158,7 @@ export class MetadataLog implements StateMachine, Metadata {
     const before = this.#published;
     const after = this.#applied;
     const completions = this.#completions;
-    this.#published = withDeprecatedFields(after);
+    this.#published = after;
     this.#completions = [];
     for (const listener of this.#listeners) listener(before, after);
     for (const { done, result } of completions) done(result);

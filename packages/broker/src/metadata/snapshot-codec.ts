@@ -13,7 +13,6 @@ import {
   type PartitionImage,
   type TopicImage,
   type UncleanElections,
-  withDeprecatedFields,
 } from "./image.ts";
 import { readDesiredRole, readRegistration, writeDesiredRole, writeRegistration } from "./node-codec.ts";
 import { PersistentMap } from "./persistent-map.ts";
@@ -118,7 +117,7 @@ export function decodeSnapshot(bytes: Uint8Array): MetadataSnapshot {
     (message) => {
       const topics = message.topics.map(readTopic);
       return {
-        image: withDeprecatedFields({
+        image: {
           appliedIndex: readInteger(message.appliedIndex),
           nodes: new Map(message.nodes.map(readNode).map((node) => [node.nodeId, node])),
           topics: PersistentMap.of(topics.map((topic) => [topic.topicId, topic])),
@@ -143,7 +142,7 @@ export function decodeSnapshot(bytes: Uint8Array): MetadataSnapshot {
               hasStarted: message.pendingRebalance.hasStarted ?? false,
             },
           }),
-        }),
+        },
         appliedRequests: message.appliedProposals.map(readAppliedRequest),
       };
     },

@@ -1,6 +1,7 @@
 import { existsSync, fsyncSync, openSync, readdirSync, readFileSync, writeSync } from "node:fs";
 import { join } from "node:path";
-import { closeFile, nodeDisk } from "@chronik/wal/node";
+import { closeFile } from "@chronik/wal/internal/node";
+import { nodeDisk } from "@chronik/wal/node";
 import { FORMAT_VERSIONS } from "../node/index.ts";
 
 /** The identity of a data directory. This is Kafka's `meta.properties` with additional Chronik entries. */

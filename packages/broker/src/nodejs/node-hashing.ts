@@ -1,6 +1,7 @@
 import { createHash, createHmac } from "node:crypto";
 import type { Hashing } from "../ports.ts";
 
+/** The `Hashing` port, implemented with `node:crypto`. */
 export const nodeHashing: Hashing = {
   hmac: (hash, key, message) => createHmac(hash, key).update(message).digest(),
   hash: (hash, bytes) => createHash(hash).update(bytes).digest(),

@@ -1,23 +1,27 @@
-import { assemblyOf, type BrokerNode } from "../node/broker-node.ts";
-import { type NodeAssembly, withDeprecatedParts } from "./deprecated.ts";
+/** Access to a node's internals, and test doubles. */
+
+// Inspecting and tuning a node
 
 export { INITIAL_VOTERS_WAIT_MS } from "../controller/quorum/cluster-bootstrap.ts";
-export type { MetadataImage, PartitionImage, TopicImage } from "../metadata/image.ts";
 export type { StorageTuning } from "../node/storage.ts";
-export type { Partition } from "../partitions/replica/partition.ts";
-export type { MetadataCommand } from "./deprecated.ts";
-export { type MemoryBatch, type MemoryLogKey, MemoryPartitionLog } from "./memory-partition-log.ts";
+export type { NodeAssembly } from "./deprecated-members.ts";
+export { inspectNode } from "./inspect-node.ts";
 export { readMetrics } from "./read-metrics.ts";
-export * from "./replicas.ts";
-export { storeMetadata } from "./store-metadata.ts";
-export type { NodeAssembly };
 
-/**
- * Returns a node's internals for read-only inspection: its Raft loop and log, metadata image, partitions, groups and
- * write-ahead log. Null before `recover`. The objects stay the same for the lifetime of the node.
- */
-export function inspectNode(node: BrokerNode): NodeAssembly | null {
-  const assembly = assemblyOf(node);
-  return assembly && withDeprecatedParts(assembly);
-}
-export { FOUNDERS_WAIT_MS } from "./deprecated.ts";
+// Cluster metadata
+
+export type { MetadataImage } from "../inspect/deprecated-image.ts";
+export type { CommandResult } from "../metadata/command.ts";
+export { NO_LEADER, type PartitionImage, type TopicImage } from "../metadata/image.ts";
+export { registerNode, TOPIC_ID } from "../metadata/testing/cluster.ts";
+export { type MetadataCommand, TestCluster } from "./deprecated-members.ts";
+export { storeMetadata } from "./store-metadata.ts";
+
+// The replica logic without the surrounding node, for tests that explore every order of events
+
+export { type Partition, ReplicaManager } from "./deprecated-members.ts";
+export { type MemoryBatch, type MemoryLogKey, MemoryPartitionLog } from "./memory-partition-log.ts";
+
+// Deprecated names
+
+export * from "./deprecated.ts";

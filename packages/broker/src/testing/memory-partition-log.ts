@@ -1,7 +1,8 @@
 import { readBatches } from "@chronik/kafka-protocol";
 import type { BatchInfo, Done, EpochStart, LogBatch, PartitionLog, ReadRange, SegmentInfo } from "@chronik/wal";
-import { NO_SEGMENTS } from "@chronik/wal/testing";
+import { NO_SEGMENTS } from "@chronik/wal/internal";
 
+/** A batch that a {@link MemoryPartitionLog} stores. */
 export interface MemoryBatch {
   readonly bytes: Uint8Array;
   readonly baseOffset: number;
@@ -23,6 +24,7 @@ interface Write {
   readonly done: Done;
 }
 
+/** Identifies the partition of a {@link MemoryPartitionLog}. */
 export interface MemoryLogKey {
   readonly topicId: string;
   readonly topic: string;

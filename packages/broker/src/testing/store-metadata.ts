@@ -1,9 +1,8 @@
 import type { Defer, Disk, Timers } from "@chronik/wal";
 import { openRaftLog } from "../controller/raft/raft-log.ts";
 import { dataDirOf, type WithDataDir } from "../deprecated-options.ts";
-import type { MetadataCommand } from "../metadata/command.ts";
-import { type DeprecatedCommand, withCurrentKind } from "../metadata/deprecated.ts";
 import { encodeProposal } from "../metadata/proposal-codec.ts";
+import { type MetadataCommand, withCurrentKind } from "./deprecated-members.ts";
 
 /** Small files, because creating them dominates the cost. */
 const JOURNAL = { fileBytes: 256 * 1024, firstFileBytes: 16 * 1024, readyFilesMax: 1 };
@@ -12,10 +11,7 @@ const FRAME_BYTES_MAX = 64 * 1024;
 /** Creates a data directory whose metadata log holds these commands from index 1 on, as if node 1 had proposed them. */
 export function storeMetadata(
   at: WithDataDir<{ readonly disk: Disk; readonly dataFolder: string; readonly defer: Defer; readonly timers: Timers }>,
-  {
-    commands,
-    commit,
-  }: { readonly commands: readonly (MetadataCommand | DeprecatedCommand)[]; readonly commit: number },
+  { commands, commit }: { readonly commands: readonly MetadataCommand[]; readonly commit: number },
   done: (error: Error | null) => void,
 ): void {
   const { disk, defer, timers } = at;

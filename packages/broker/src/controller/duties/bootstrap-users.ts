@@ -70,11 +70,6 @@ export class BootstrapUsers {
     };
   }
 
-  /** @deprecated Use `whenCreated`. */
-  whenThere(done: () => void): void {
-    this.whenCreated(done);
-  }
-
   /** Called when the node shuts down. */
   close(): void {
     this.stop();

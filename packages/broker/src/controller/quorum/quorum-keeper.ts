@@ -60,11 +60,6 @@ export class QuorumKeeper {
     this.#wake();
   }
 
-  /** @deprecated Use `onPeerConnected`. */
-  somebodyCame(): void {
-    this.onPeerConnected();
-  }
-
   #schedule(delayMs: number): void {
     this.#timer = this.#options.timers.set(delayMs, () => {
       const isBusy = this.#check();

@@ -277,11 +277,6 @@ export class Quorum {
     return () => this.#configurationListeners.delete(listener);
   }
 
-  /** @deprecated Use `accepts`. */
-  isHeard(message: Pick<Message, "kind" | "from">, clusterInstanceId: number): boolean {
-    return this.accepts(message, clusterInstanceId);
-  }
-
   /** Whether to accept a Raft message from a node with this cluster instance id. */
   accepts({ kind, from: node }: Pick<Message, "kind" | "from">, clusterInstanceId: number): boolean {
     if (this.#otherCluster.isApart(clusterInstanceId)) {

@@ -3,15 +3,8 @@ import { applyCommand } from "../apply/apply-command.ts";
 import { awaitsVerification } from "../apply/reassignment.ts";
 import type { MetadataRules } from "../apply/rules.ts";
 import type { CommandResult, CreateTopic, MetadataCommand, RegisterNode, TopicPartitions } from "../command.ts";
-import { type DeprecatedCommand, withCurrentKind } from "../deprecated.ts";
 import { FEATURE_LEVEL } from "../feature-level.ts";
-import {
-  EMPTY_IMAGE,
-  type MetadataImage,
-  type PartitionImage,
-  type TopicImage,
-  withDeprecatedFields,
-} from "../image.ts";
+import { EMPTY_IMAGE, type MetadataImage, type PartitionImage, type TopicImage } from "../image.ts";
 import { assertImage, assertSuccession } from "./assert-image.ts";
 
 /** Accepts any configuration except "bad", and treats "list" as a list. */
@@ -20,6 +13,7 @@ export const TEST_RULES: MetadataRules = {
   topicConfigListDefault: (name) => (name === "list" ? "standard" : undefined),
 };
 
+/** The id of the topic that {@link TestCluster.topicOn} creates. */
 export const TOPIC_ID = "00000000000000000000000000000001";
 
 export const FIRST_PARTITION: readonly TopicPartitions[] = [{ topicId: TOPIC_ID, partitions: [0] }];
@@ -55,19 +49,19 @@ export function createTopic(overrides: Partial<CreateTopic> = {}): CreateTopic {
 
 /** Applies commands to an image and checks its invariants after each. Starts at the highest feature level. */
 export class TestCluster {
-  image: MetadataImage = withDeprecatedFields({ ...EMPTY_IMAGE, featureLevel: FEATURE_LEVEL });
+  image: MetadataImage = { ...EMPTY_IMAGE, featureLevel: FEATURE_LEVEL };
 
-  apply(command: MetadataCommand | DeprecatedCommand): CommandResult {
+  apply(command: MetadataCommand): CommandResult {
     const before = this.image;
-    const { image, result } = applyCommand(before, withCurrentKind(command), before.appliedIndex + 1, TEST_RULES);
+    const { image, result } = applyCommand(before, command, before.appliedIndex + 1, TEST_RULES);
     assertImage(image);
     assertSuccession(before, image);
-    this.image = withDeprecatedFields(image);
+    this.image = image;
     return result;
   }
 
   /** Applies a command that must succeed. */
-  do(command: MetadataCommand | DeprecatedCommand): void {
+  do(command: MetadataCommand): void {
     const { error, message } = this.apply(command);
     if (error !== 0) throw new Error(`${command.kind}: error ${error}: ${message}`);
   }

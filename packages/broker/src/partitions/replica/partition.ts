@@ -2,7 +2,6 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import { type PartitionKey, WalError } from "@chronik/wal";
 import { assert, rethrowViolation } from "@chronik/wal/internal";
-import type { DeprecatedFailOptions } from "../../deprecated-options.ts";
 import {
   hasSameLeadership,
   NO_LEADER,
@@ -435,11 +434,6 @@ export class Partition {
     if (!this.image.isr.includes(node)) this.followerDisconnected(node);
   }
 
-  /** @deprecated Use `followerDisconnected`. */
-  followerGone(node: NodeId): void {
-    this.followerDisconnected(node);
-  }
-
   /**
    * Call this before subscribing to a leader. An empty log is never truncated, so it is checked here whether it must
    * start over. That is safe only the first time, when no leader can be adding this replica to the ISR. It is also
@@ -491,13 +485,13 @@ export class Partition {
    *
    * @param options `reported`: whether the metadata already records the failure. Default false.
    */
-  fail(error: Error, options: { readonly reported?: boolean } & DeprecatedFailOptions = {}): void {
+  fail(error: Error, options: { readonly reported?: boolean } = {}): void {
     rethrowViolation(error);
     if (this.fault !== null || isTransient(error)) return;
     this.#enter({ kind: this.#state.kind === "closed" ? "closed" : "failed", fault: error });
     this.#failWaiters(errorCodes.KAFKA_STORAGE_ERROR);
     const { key, replica } = this;
-    const reported = options.reported ?? options.told ?? false;
+    const reported = options.reported ?? false;
     this.#host.failed({ key, replica, error, reported });
   }
 

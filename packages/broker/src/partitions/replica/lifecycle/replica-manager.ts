@@ -2,7 +2,6 @@ import type { NodeId } from "@chronik/raft-core";
 import type { PartitionKey, PartitionLog, ReplicationMessage } from "@chronik/wal";
 import { assert, PartitionMap, TurnBudget } from "@chronik/wal/internal";
 import { connectionIncarnation } from "../../../controller/index.ts";
-import type { DeprecatedReplicaStartOptions } from "../../../deprecated-options.ts";
 import {
   ALL_NODES,
   electionConfigs,
@@ -115,13 +114,9 @@ export class ReplicaManager {
    * contents. Logs that the image does not assign here are then set aside instead of deleted.
    * @param done Called when all are open; synchronously if there are few.
    */
-  start(
-    image: MetadataImage,
-    options: { readonly isNewDirectory?: boolean } & DeprecatedReplicaStartOptions = {},
-    done: () => void = () => {},
-  ): void {
+  start(image: MetadataImage, options: { readonly isNewDirectory?: boolean } = {}, done: () => void = () => {}): void {
     const { self, ports } = this.#options;
-    const isNewDirectory = options.isNewDirectory ?? options.isNewFolder ?? false;
+    const isNewDirectory = options.isNewDirectory ?? false;
     this.#nodeEpoch = image.nodes.get(self)!.nodeEpoch;
     this.#router.start(this.#nodeEpoch);
     for (const log of this.#options.wal.partitions()) {
@@ -204,11 +199,6 @@ export class ReplicaManager {
   /** Whether the replica has stopped copying for lack of disk space. */
   awaitsDiskSpace(partition: Partition): boolean {
     return this.#space.awaitsDiskSpace(partition);
-  }
-
-  /** @deprecated Use `awaitsDiskSpace`. */
-  isPaused(partition: Partition): boolean {
-    return this.awaitsDiskSpace(partition);
   }
 
   /** Whether the disk has the space to refill the replica's log. */
