@@ -1,4 +1,4 @@
-import { describe, expect, expectTypeOf, test } from "vitest";
+import { describe, expect, expectTypeOf, test, vi } from "vitest";
 import { framing, makeBatch } from "../test/kafka-batch.ts";
 import { makeMachine } from "../test/rig.ts";
 import type { DirectoryOption } from "./directory-option.ts";
@@ -70,4 +70,18 @@ test("the deprecated farewell property returns the shutdown marker", () => {
   scheduler.drain();
   expect(open({ directory: "/data/wal" }).farewell).toBe("stopped");
   expect(Journal.open({ ...ports, directory: "/data/journal" }, () => {}).farewell).toEqual(Uint8Array.of(7));
+});
+
+test.each([
+  "scrubLog",
+  "scrubSuspect",
+  "journaledCopy",
+  "scrubJournal",
+  "discardJournalFile",
+  "scrubCheckpoint",
+] as const)("the deprecated Wal.%s calls the scrubber", (name) => {
+  const wal = setUp().open({ directory: "/data/wal" });
+  const method = vi.spyOn(wal.scrubber, name).mockReturnValue(null);
+  expect(Reflect.apply(wal[name], wal, [KEY, 1])).toBeNull();
+  expect(method).toHaveBeenCalledWith(KEY, 1);
 });

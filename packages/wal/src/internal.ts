@@ -32,6 +32,7 @@ export { scanKnownFile } from "./scrub/known-file-scan.ts";
 export type { LogCorruption, LogVerdict } from "./scrub/log-scan.ts";
 export type { ScanPosition } from "./scrub/next-batch.ts";
 export type { Corruption } from "./scrub/scan.ts";
+export type { WalScrubber } from "./scrub/wal-scrubber.ts";
 export * from "./tasks/index.ts";
 export { NO_SEGMENTS } from "./testing/no-segments.ts";
 export { simVerifyingReader } from "./testing/sim-verifying-reader.ts";

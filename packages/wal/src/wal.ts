@@ -1,5 +1,4 @@
-import { CHECKPOINT_FILE, NEXT_CHECKPOINT_FILE } from "./checkpoint/checkpoint.ts";
-import { CHECKPOINT_COPY_FILE } from "./checkpoint/checkpoint-files.ts";
+import { NEXT_CHECKPOINT_FILE } from "./checkpoint/checkpoint.ts";
 import { Checkpointer, type LogRecord, makeNextCheckpointFile } from "./checkpoint/checkpointer.ts";
 import { CheckpointTrigger } from "./checkpoint/trigger.ts";
 import { directoryOf } from "./directory-option.ts";
@@ -9,11 +8,9 @@ import { reportFailure } from "./input/callbacks.ts";
 import { requireFunction, requireKey, requireString } from "./input/values.ts";
 import type { Journal } from "./journal/journal.ts";
 import { JOURNAL_END_FILE, JournalEnd } from "./journal/journal-end.ts";
-import { JOURNAL_DIRECTORY } from "./journal/layout.ts";
 import { BatchWalk } from "./log/batch-walk.ts";
 import { BlockedLogs } from "./log/blocked-logs.ts";
 import { TailMemory } from "./log/cached-tail.ts";
-import type { CorruptRange } from "./log/corrupt-ranges.ts";
 import { DirectoryNames } from "./log/directory-names.ts";
 import { FilePool } from "./log/file-pool.ts";
 import { InPlace } from "./log/in-place.ts";
@@ -32,14 +29,10 @@ import { removeKept } from "./recovery/kept-batches.ts";
 import { recover } from "./recovery/recover.ts";
 import { keyOf, type PartitionKey } from "./replication/message.ts";
 import { RetainedLogs } from "./retained/retained-logs.ts";
-import { scanCheckpoint } from "./scrub/checkpoint-scan.ts";
-import { journaledCopy } from "./scrub/journaled-copy.ts";
-import { type LogScanOptions, type LogVerdict, scanLog, scanSuspect } from "./scrub/log-scan.ts";
-import type { ScanPosition } from "./scrub/next-batch.ts";
+import { DeprecatedScrubMethods } from "./scrub/deprecated-methods.ts";
 import { restoreAllDeleted, restoreDeletedDirectory } from "./scrub/restore-deleted.ts";
-import type { Corruption } from "./scrub/scan.ts";
+import { WalScrubber } from "./scrub/wal-scrubber.ts";
 import { makeDurableDirectory, syncDirectory } from "./sync-directory.ts";
-import type { Task } from "./tasks/index.ts";
 import { asciiBytes, asciiText } from "./text.ts";
 import { Trash } from "./trash.ts";
 import {
@@ -76,7 +69,9 @@ export interface WalStats {
  * journal from the last checkpoint. Large appends can bypass the journal: they are synced "in place" in their segment,
  * and the journal records only their location.
  */
-export class Wal {
+export class Wal extends DeprecatedScrubMethods {
+  /** Verifies and repairs stored data. For Chronik's broker; not a stable API. */
+  readonly scrubber: WalScrubber;
   readonly #init: OpenWalOptions;
   readonly #hooks: WalHooks;
   readonly #directory: string;
@@ -127,6 +122,7 @@ export class Wal {
   }
 
   private constructor(init: OpenWalOptions) {
+    super();
     this.#init = init;
     this.#options = walOptions(init.options);
     this.#hooks = isolatedHooks(init);
@@ -198,6 +194,15 @@ export class Wal {
       nextStream: () => this.#nextStream,
       stateSnapshotBytes: this.#options.stateSnapshotBytes,
       log: this.#log,
+    });
+    this.scrubber = new WalScrubber({
+      disk,
+      directory,
+      framing,
+      journal: this.#journal,
+      checkpointer: this.#checkpointer,
+      record: (key) => this.#records.get(keyOf(key)),
+      checkpoint: (done) => this.checkpoint(done),
     });
     this.#finishStartup();
     this.#retained.load((key) => this.#records.has(keyOf(key)));
@@ -402,50 +407,6 @@ export class Wal {
   halt(cause: Error): void {
     this.#checkpointer.abort();
     this.#journal.halt(cause);
-  }
-
-  /** Verifies a partition's log without taking it out of service. For the scrubber; not a stable API. */
-  *scrubLog(key: PartitionKey, options: LogScanOptions): Task<LogVerdict> {
-    const record = this.#records.get(keyOf(key));
-    return record === undefined ? "changed" : yield* scanLog(record.log, options);
-  }
-
-  /** Like {@link scrubLog}, for the batches around one place. */
-  *scrubSuspect(key: PartitionKey, suspect: ScanPosition, options: LogScanOptions): Task<LogVerdict> {
-    const record = this.#records.get(keyOf(key));
-    return record === undefined ? "changed" : yield* scanSuspect(record.log, suspect, options);
-  }
-
-  /** Returns the journal's copy of batches that no checkpoint covers yet, or null. For repairs; not a stable API. */
-  journaledCopy(key: PartitionKey, range: CorruptRange): Uint8Array | null {
-    const record = this.#records.get(keyOf(key));
-    if (record === undefined || range.offset < (record.entry?.logEndOffset ?? 0)) return null;
-    const { disk, framing } = this.#init;
-    const frames = { from: record.neededFrom, upTo: this.#journal.durableSequence };
-    const source = { disk, directory: `${this.#directory}/${JOURNAL_DIRECTORY}`, ...frames };
-    return journaledCopy(source, { stream: record.log.stream, framing }, range);
-  }
-
-  /** Verifies the part of the journal that the next startup reads. For the scrubber; not a stable API. */
-  scrubJournal(stepBytes: number, part: "all" | "lastFile" = "all"): Task<Corruption | null> {
-    return this.#journal.scrub(stepBytes, part);
-  }
-
-  /**
-   * Writes a checkpoint past a corrupt journal file and removes the file. It remains if a log that is offline or waits
-   * for disk space still needs it. For the scrubber; not a stable API.
-   */
-  discardJournalFile(file: string, done: Done): void {
-    this.#journal.discard({ file }, (next) => this.checkpoint(next), done);
-  }
-
-  /** Verifies the checkpoint's files, which the next {@link checkpoint} replaces. For the scrubber; not a stable API. */
-  *scrubCheckpoint(stepBytes: number): Task<Corruption | null> {
-    const { ended } = this.#checkpointer;
-    const isCurrent = () => !this.#checkpointer.running && this.#checkpointer.ended === ended;
-    const scan = (name: string) =>
-      scanCheckpoint({ disk: this.#init.disk, path: `${this.#directory}/${name}`, stepBytes, isCurrent });
-    return (yield* scan(CHECKPOINT_FILE)) ?? (yield* scan(CHECKPOINT_COPY_FILE));
   }
 
   /** Calls `done` once everything appended so far is durable, so that background I/O can yield to the journal. */

@@ -57,7 +57,7 @@ describe("the corrupt target of a move", () => {
     interruptMove(cluster, 12);
     for (const record of [0, 10]) corrupt(2, record);
     const { wal, replicas } = world.cluster.inspect(2)!;
-    const scrub = vi.spyOn(wal!, "scrubLog").mockImplementation(() => {
+    const scrub = vi.spyOn(wal!.scrubber, "scrubLog").mockImplementation(() => {
       throw new Error("too many open files");
     });
     scrubberOf(2).readFailed(replicas!.all()[0]!, { offset: 0, position: 0 });

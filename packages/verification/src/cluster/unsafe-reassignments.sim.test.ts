@@ -104,7 +104,7 @@ it("a removal continues after a crash of the replica that is being verified", ()
 
 it("a verification keeps its progress while another remaining replica restarts", () => {
   const { world, machine, scrubberOf } = slowRemoval([2, 3]);
-  const scrubLog = vi.spyOn(world.cluster.inspect(2)!.wal!, "scrubLog");
+  const scrubLog = vi.spyOn(world.cluster.inspect(2)!.wal!.scrubber, "scrubLog");
   machine(3).kill();
   machine(3).start();
   world.queue.runFor(30_000);
@@ -120,8 +120,8 @@ it("logs that cannot be read do not keep others from being verified", () => {
   const topics = [{ name: "many", numPartitions: -1, replicationFactor: -1, assignments }];
   client.request(1, createTopics, { topics, timeoutMs: 5000 });
   const { wal, metadata } = world.cluster.inspect(2)!;
-  const scrubLog = wal!.scrubLog.bind(wal);
-  vi.spyOn(wal!, "scrubLog").mockImplementation((key, options) => {
+  const scrubLog = wal!.scrubber.scrubLog.bind(wal!.scrubber);
+  vi.spyOn(wal!.scrubber, "scrubLog").mockImplementation((key, options) => {
     if (key.partition < 8) throw new Error("permission denied");
     return scrubLog(key, options);
   });
@@ -159,7 +159,7 @@ it("a removal from a small log is complete when it is acknowledged", () => {
 it("a verification that fails is repeated before the other replica is removed", () => {
   const cluster = corruptibleCluster([1, 2], { minInsyncReplicas: 1, ...PAUSED });
   cluster.corrupt(2, 2);
-  vi.spyOn(cluster.world.cluster.inspect(2)!.wal!, "scrubLog").mockImplementationOnce(() => {
+  vi.spyOn(cluster.world.cluster.inspect(2)!.wal!.scrubber, "scrubLog").mockImplementationOnce(() => {
     throw new Error("too many open files");
   });
   change(cluster, [2]);

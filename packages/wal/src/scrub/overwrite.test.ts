@@ -24,7 +24,7 @@ function setup() {
   const file = fixture.file(segmentFile(0));
   const intact = fixture.disk.contents(file).slice();
   const scan = (suspect: ScanPosition): LogVerdict => {
-    const steps = fixture.wal.scrubSuspect(log, suspect, { stepBytes: 100 });
+    const steps = fixture.wal.scrubber.scrubSuspect(log, suspect, { stepBytes: 100 });
     return finishScan(steps, () => fixture.settle());
   };
   const isReadable = (offset: number): boolean => {
@@ -94,10 +94,10 @@ describe("a corrupt batch", () => {
     fixture.settle();
     const intact = log.read({ offset: 13, bytesMax: 2 * BATCH_BYTES });
     const range = { offset: 13, endOffset: 15, position: 13 * BATCH_BYTES, endPosition: 15 * BATCH_BYTES };
-    expect(fixture.wal.journaledCopy(log, range)).toEqual(intact);
+    expect(fixture.wal.scrubber.journaledCopy(log, range)).toEqual(intact);
     fixture.checkpoint();
     fixture.disk.rot(file, range.position + 70);
-    expect(fixture.wal.journaledCopy(log, scan(range) as LogCorruption)).toBeNull();
+    expect(fixture.wal.scrubber.journaledCopy(log, scan(range) as LogCorruption)).toBeNull();
   });
 
   test("extends over a zeroed block", () => {

@@ -33,7 +33,7 @@ function setup() {
   const run = <Result>(scan: Task<Result>, between?: (step: number) => void) => runScan(fixture, scan, between);
   const scan = (options: Partial<LogScanOptions> = {}, between?: (step: number) => void) => {
     const onIndexRebuilt = ({ file }: { file: string }) => void rebuilt.push(file);
-    return run(fixture.wal.scrubLog(log, { stepBytes: STEP_BYTES, onIndexRebuilt, ...options }), between);
+    return run(fixture.wal.scrubber.scrubLog(log, { stepBytes: STEP_BYTES, onIndexRebuilt, ...options }), between);
   };
   return { fixture, log, rebuilt, run, scan };
 }
@@ -69,7 +69,10 @@ describe("a scan of a log", () => {
     fixture.open();
     const file = fixture.file(segmentFile(4));
     fixture.disk.remove(file);
-    expect(run(fixture.wal.scrubLog(fixture.log(), { stepBytes: STEP_BYTES }))).toMatchObject({ file, offset: 4 });
+    expect(run(fixture.wal.scrubber.scrubLog(fixture.log(), { stepBytes: STEP_BYTES }))).toMatchObject({
+      file,
+      offset: 4,
+    });
   });
 
   test("restores a deleted segment that is still open, and appends to the new file", () => {
@@ -178,10 +181,10 @@ describe("a scan of a log", () => {
 describe("a scan of the node's files", () => {
   test("finds corruption in the journal", () => {
     const { fixture, run } = setup();
-    expect(run(fixture.wal.scrubJournal(STEP_BYTES))).toBeNull();
+    expect(run(fixture.wal.scrubber.scrubJournal(STEP_BYTES))).toBeNull();
     const file = `${WAL_DIRECTORY}/journal/${fixture.disk.list(`${WAL_DIRECTORY}/journal`)[0]}`;
     fixture.disk.rot(file, 50);
-    expect(run(fixture.wal.scrubJournal(STEP_BYTES))).toMatchObject({ file, position: 0 });
+    expect(run(fixture.wal.scrubber.scrubJournal(STEP_BYTES))).toMatchObject({ file, position: 0 });
   });
 
   test("discards a corrupt journal file durably, while appends continue", () => {
@@ -190,12 +193,15 @@ describe("a scan of the node's files", () => {
     fixture.settle();
     const file = `${WAL_DIRECTORY}/journal/${fixture.disk.list(`${WAL_DIRECTORY}/journal`).at(-2)}`;
     fixture.disk.rot(file, 50);
-    expect(run(fixture.wal.scrubJournal(STEP_BYTES, "lastFile"))).toMatchObject({ file });
+    expect(run(fixture.wal.scrubber.scrubJournal(STEP_BYTES, "lastFile"))).toMatchObject({ file });
     fixture.append(log, {});
-    fixture.wal.discardJournalFile(file, fixture.outcomes.done("discard"));
+    fixture.wal.scrubber.discardJournalFile(file, fixture.outcomes.done("discard"));
     fixture.append(log, {});
     fixture.settle();
-    expect([fixture.outcomes.errorOf("discard"), run(fixture.wal.scrubJournal(STEP_BYTES))]).toEqual([null, null]);
+    expect([fixture.outcomes.errorOf("discard"), run(fixture.wal.scrubber.scrubJournal(STEP_BYTES))]).toEqual([
+      null,
+      null,
+    ]);
     fixture.cutPower(1);
     expect([fixture.disk.exists(file), fixture.offsets(fixture.log())]).toEqual([false, [...Array(13).keys()]]);
   });
@@ -210,8 +216,8 @@ describe("a scan of the node's files", () => {
     fixture.disk.remove(`${WAL_DIRECTORY}/journal`);
     // The spare files were deleted too, so the first attempts go to files that no longer exist.
     for (let attempt = 0; attempt < 10; attempt++) {
-      const found = runScan(fixture, fixture.wal.scrubJournal(STEP_BYTES));
-      if (found !== null) fixture.wal.discardJournalFile(found.file, () => {});
+      const found = runScan(fixture, fixture.wal.scrubber.scrubJournal(STEP_BYTES));
+      if (found !== null) fixture.wal.scrubber.discardJournalFile(found.file, () => {});
       fixture.settle();
     }
     expect(fixture.failures).toEqual([]);
@@ -223,8 +229,8 @@ describe("a scan of the node's files", () => {
     const { fixture, run } = setup();
     const file = `${WAL_DIRECTORY}/checkpoint`;
     fixture.disk.rot(file, 20);
-    expect(run(fixture.wal.scrubCheckpoint(STEP_BYTES))).toMatchObject({ file });
-    expect(run(fixture.wal.scrubCheckpoint(STEP_BYTES), () => fixture.wal.checkpoint(() => {}))).toBeNull();
-    expect(run(fixture.wal.scrubCheckpoint(STEP_BYTES))).toBeNull();
+    expect(run(fixture.wal.scrubber.scrubCheckpoint(STEP_BYTES))).toMatchObject({ file });
+    expect(run(fixture.wal.scrubber.scrubCheckpoint(STEP_BYTES), () => fixture.wal.checkpoint(() => {}))).toBeNull();
+    expect(run(fixture.wal.scrubber.scrubCheckpoint(STEP_BYTES))).toBeNull();
   });
 });

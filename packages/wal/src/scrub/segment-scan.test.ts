@@ -13,7 +13,11 @@ it("confirms corruption without reading the segment again from its start", () =>
   fixture.disk.rot(fixture.file(segmentFile(0)), 190 * BATCH_BYTES + 70, 1);
   const visited: number[] = [];
   const from = { offset: 150, position: 150 * BATCH_BYTES };
-  const scan = fixture.wal.scrubLog(log, { stepBytes: 1000, from, onProgress: (offset) => visited.push(offset) });
+  const scan = fixture.wal.scrubber.scrubLog(log, {
+    stepBytes: 1000,
+    from,
+    onProgress: (offset) => visited.push(offset),
+  });
   expect(finishScan(scan, () => fixture.settle())).toMatchObject({ offset: 190, endOffset: 191 });
   expect(Math.min(...visited)).toBe(150);
 });

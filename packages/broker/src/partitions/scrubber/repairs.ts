@@ -1,7 +1,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
-import { CorruptionError, type TimerHandle, type Wal } from "@chronik/wal";
-import { type LogCorruption, rethrowViolation } from "@chronik/wal/internal";
+import { CorruptionError, type TimerHandle } from "@chronik/wal";
+import { type LogCorruption, rethrowViolation, type WalScrubber } from "@chronik/wal/internal";
 import type { Metadata } from "../../metadata/index.ts";
 import { LEVELS, NO_LEADER, neededInSync, type PartitionImage, partitionId } from "../../metadata/index.ts";
 import type { Address, Logger, PeerNetwork, Timers } from "../../ports.ts";
@@ -35,7 +35,7 @@ export interface RepairsOptions {
   readonly logger: Logger;
   readonly addressOf: (node: NodeId) => Address | undefined;
   readonly copies: Pick<BatchCopies, "fetch">;
-  readonly wal: Pick<Wal, "journaledCopy">;
+  readonly wal: Pick<WalScrubber, "journaledCopy">;
   readonly replicas: Pick<ReplicaManager, "partition" | "repairChanged">;
   /** Whether the disk has the space that a refill of the log needs. */
   readonly fitsRefill: (partition: Partition) => boolean;

@@ -110,7 +110,7 @@ export class Scrubber {
       poll: (request) => this.#poll(request),
     });
     this.#suspects = new Suspects({
-      wal,
+      wal: wal.scrubber,
       stepBytes,
       runner: new ScanRunner(urgent),
       onOutcome: ({ partition, isRead, isRetry }, outcome) => {
@@ -134,6 +134,7 @@ export class Scrubber {
     this.#repairs = new Repairs({
       ...init,
       ...ports,
+      wal: wal.scrubber,
       copies: this.#copies,
       fitsRefill: (partition) => init.replicas.fitsRefill(partition),
       verify: (partition, corruption, done) => this.#verifyOverwritten(partition, corruption, done),
@@ -343,7 +344,7 @@ export class Scrubber {
     let first: LogCorruption | undefined;
     try {
       for (let { from } = part; ; ) {
-        const verdict = yield* wal.scrubLog(partition.key, {
+        const verdict = yield* wal.scrubber.scrubLog(partition.key, {
           ...part,
           ...(from && { from }),
           stepBytes: this.#stepBytes,

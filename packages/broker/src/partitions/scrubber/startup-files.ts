@@ -75,13 +75,13 @@ export class StartupFiles {
       {
         name: "the journal",
         kind: "journal",
-        scrub: (step, isClosing) => wal.scrubJournal(step, isClosing ? "lastFile" : "all"),
-        rewrite: (file, done) => wal.discardJournalFile(file, done),
+        scrub: (step, isClosing) => wal.scrubber.scrubJournal(step, isClosing ? "lastFile" : "all"),
+        rewrite: (file, done) => wal.scrubber.discardJournalFile(file, done),
       },
       {
         name: "the checkpoint",
         kind: "journal",
-        scrub: (step) => wal.scrubCheckpoint(step),
+        scrub: (step) => wal.scrubber.scrubCheckpoint(step),
         rewrite: (_, done) => wal.checkpoint(done),
       },
     ];

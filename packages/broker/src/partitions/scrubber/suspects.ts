@@ -1,5 +1,4 @@
-import type { Wal } from "@chronik/wal";
-import type { LogVerdict, ScanPosition } from "@chronik/wal/internal";
+import type { LogVerdict, ScanPosition, WalScrubber } from "@chronik/wal/internal";
 import type { Partition } from "../replica/partition.ts";
 import { SCAN_RETRY_MS, type ScanRunner } from "./scan-runner.ts";
 
@@ -16,7 +15,7 @@ export interface Suspect extends ScanPosition {
 
 /** Verifies suspect places one at a time, and determines how far their corruption extends. Repeats failed checks. */
 export class Suspects {
-  readonly #wal: Pick<Wal, "scrubSuspect">;
+  readonly #wal: Pick<WalScrubber, "scrubSuspect">;
   readonly #runner: ScanRunner;
   readonly #stepBytes: number;
   readonly #onOutcome: (suspect: Suspect, outcome: LogVerdict | Error) => void;
@@ -24,7 +23,7 @@ export class Suspects {
   #queue: Suspect[] = [];
 
   constructor(init: {
-    readonly wal: Pick<Wal, "scrubSuspect">;
+    readonly wal: Pick<WalScrubber, "scrubSuspect">;
     readonly runner: ScanRunner;
     readonly stepBytes: number;
     /** Called with the result of each check, or the error that has prevented it. */
