@@ -45,6 +45,7 @@ const brokerLayers = [
   "controller",
   "security",
   "requests",
+  "peers",
   "metadata",
   "config",
   "metrics",

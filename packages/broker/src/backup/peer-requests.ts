@@ -1,5 +1,5 @@
 /** Carries the requests between the backup services of two nodes, as JSON text. */
-import { asPeerRequest, KINDS } from "../controller/index.ts";
+import { mapMessage, type PeerHandler, peerHandler, peerRequest, RAW_BYTES, sendPeerRequest } from "../peers/index.ts";
 import type { Address, PeerNetwork } from "../ports.ts";
 import type { BackupService } from "./ports.ts";
 
@@ -7,25 +7,26 @@ export const NOT_CONFIGURED = "remote.storage.url is not set; set it on every no
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
+const text = mapMessage(
+  RAW_BYTES,
+  (value: string) => encoder.encode(value),
+  (bytes) => decoder.decode(bytes),
+);
+const BACKUP = peerRequest("backup", text, text);
 
 export function askBackupPeer(
   network: PeerNetwork,
   { address, request, timeoutMs }: { readonly address: Address; readonly request: string; readonly timeoutMs: number },
   done: (response: string | Error) => void,
 ): void {
-  const onResult = (result: Uint8Array | Error) => done(result instanceof Uint8Array ? decoder.decode(result) : result);
-  network.ask(address, asPeerRequest(KINDS.backup, encoder.encode(request)), onResult, { moreFollow: true, timeoutMs });
+  sendPeerRequest({ ...BACKUP, timeoutMs }, { network }, address, request, done);
 }
 
-/** Returns false if the request is of another kind. */
-export function handleBackupPeer(
-  service: BackupService | null,
-  request: Uint8Array,
-  send: (bytes: Uint8Array) => void,
-): boolean {
-  if (request[0] !== KINDS.backup) return false;
-  const respond = (response: string) => send(encoder.encode(response));
-  if (service === null) respond(JSON.stringify({ error: NOT_CONFIGURED }));
-  else service.handlePeer(decoder.decode(request.subarray(1)), respond);
-  return true;
+/** Without a service, each request gets an error as its response. */
+export function backupPeerHandlers(service: BackupService | null): readonly PeerHandler[] {
+  const handle = (request: string, respond: (response: string) => void) => {
+    if (service === null) respond(JSON.stringify({ error: NOT_CONFIGURED }));
+    else service.handlePeer(request, respond);
+  };
+  return [peerHandler(BACKUP, { handle })];
 }

@@ -16,12 +16,9 @@ export { validateAlteration } from "./handlers/configs/quota-alterations.ts";
 export { finalizeOnUse } from "./handlers/finalize-on-use.ts";
 export type { ReplicaCondition, ReplicaConditionSource } from "./handlers/reassignments/ports.ts";
 export type { QuorumServices } from "./handlers/services.ts";
-export { decoded } from "./quorum/decoded.ts";
 export { directoriesIn, directoryOf } from "./quorum/directory-of.ts";
 export { connectionIncarnation } from "./quorum/incarnation.ts";
 export { PeerConnections } from "./quorum/peer-connections.ts";
-export { asPeerRequest, KINDS } from "./quorum/peer-requests.ts";
-export { concat, sendTransfer, TransferReceiver } from "./quorum/peer-transfers.ts";
 export { Quorum } from "./quorum/quorum.ts";
 export { LeaderWatch } from "./raft/leader-watch.ts";
 export {

@@ -9,6 +9,7 @@ export { CoordinatorRuntime } from "./coordinator-runtime.ts";
 export { partitionOfKey } from "./partition-of-key.ts";
 export {
   PeerBatcher,
+  type PeerBatcherOptions,
   type PeerBatchProtocol,
   type PeerRequestPorts,
   type RequestSequence,

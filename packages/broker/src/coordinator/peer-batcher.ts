@@ -1,23 +1,26 @@
+import { ProtocolError } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import type { TimerHandle } from "@chronik/wal";
+import type { MetadataImage } from "../metadata/index.ts";
+import { sendPeerRequest, type UnsplitPeerRequest } from "../peers/index.ts";
 import type { Address, Logger, PeerNetwork, Timers } from "../ports.ts";
 
 /** With this many requests in flight to a node, further items are held until a response arrives. */
 const IN_FLIGHT_MAX = 4;
 /** Maximum hold time, so that a request waiting for a slow replica does not block others. */
 const HELD_MS = 10;
-/**
- * A live peer responds within a second, with partial results if necessary. The network layer detects a dead peer before
- * this timeout.
- */
-const RESPONSE_TIMEOUT_MS = 5000;
 
 export interface PeerRequestPorts {
   readonly timers: Timers;
   readonly network: Pick<PeerNetwork, "ask">;
   readonly logger: Logger;
-  /** Returns undefined if the address is unknown or the node's version does not support these requests. */
+  /** Returns undefined if the address is unknown. */
   readonly addressOf: (node: NodeId) => Address | undefined;
+}
+
+export interface PeerBatcherOptions {
+  readonly peers: PeerRequestPorts;
+  readonly image: () => MetadataImage;
 }
 
 /**
@@ -29,16 +32,17 @@ export interface RequestSequence {
   readonly firstOpen: number;
 }
 
-/** The wire format of one kind of batched peer request. */
-export interface PeerBatchProtocol<Payload, Result> {
+/** Maps batches to one kind of peer request. */
+export interface PeerBatchProtocol<Payload, Result, Body = unknown, Response = unknown> {
+  readonly request: UnsplitPeerRequest<Body, Response>;
   /** Names the requests in log messages. */
   readonly name: string;
   /** Limits the sum of {@link sizeOf} in one request. */
   readonly sizeMax: number;
   sizeOf(payload: Payload): number;
-  encode(batch: readonly Payload[], sequence: RequestSequence): Uint8Array;
+  join(batch: readonly Payload[], sequence: RequestSequence): Body;
   /** Returns one result for each payload. Throws if the response is malformed. */
-  decode(response: Uint8Array, batch: readonly Payload[]): readonly Result[];
+  split(response: Response, batch: readonly Payload[]): readonly Result[];
 }
 
 interface Item<Payload, Result> {
@@ -56,14 +60,16 @@ interface Recipient<Payload, Result> {
 /** Batches concurrent items for the same node into one peer request. */
 export class PeerBatcher<Payload, Result> {
   readonly #peers: PeerRequestPorts;
+  readonly #image: () => MetadataImage;
   readonly #protocol: PeerBatchProtocol<Payload, Result>;
   readonly #recipients = new Map<NodeId, Recipient<Payload, Result>>();
   /** Sequence numbers of in-flight requests, ascending. */
   readonly #open = new Set<number>();
   #number = 0;
 
-  constructor(peers: PeerRequestPorts, protocol: PeerBatchProtocol<Payload, Result>) {
+  constructor({ peers, image }: PeerBatcherOptions, protocol: PeerBatchProtocol<Payload, Result>) {
     this.#peers = peers;
+    this.#image = image;
     this.#protocol = protocol;
   }
 
@@ -100,24 +106,28 @@ export class PeerBatcher<Payload, Result> {
       if (recipient.held !== null) this.#send(node, recipient);
       for (const [index, { done }] of items.entries()) done(results?.[index] ?? null);
     };
-    const address = addressOf(node);
+    const { request } = this.#protocol;
+    const { featureLevel } = this.#image();
+    const address = featureLevel < request.level ? undefined : addressOf(node);
     if (address === undefined) return timers.defer(() => onResponse(null));
     const firstOpen = this.#open.values().next().value!;
     const asked = items.map((item) => item.asked);
-    const bytes = this.#protocol.encode(asked, { number, firstOpen });
-    const options = { moreFollow: true, timeoutMs: RESPONSE_TIMEOUT_MS };
-    network.ask(address, bytes, (result) => onResponse(this.#read(node, asked, result)), options);
+    const body = this.#protocol.join(asked, { number, firstOpen });
+    sendPeerRequest(request, { network, featureLevel }, address, body, (result) =>
+      onResponse(this.#read(node, asked, result)),
+    );
   }
 
-  #read(node: NodeId, asked: readonly Payload[], response: Uint8Array | Error): readonly Result[] | null {
+  #read(node: NodeId, asked: readonly Payload[], response: unknown): readonly Result[] | null {
     const { logger } = this.#peers;
     const { name } = this.#protocol;
-    if (response instanceof Error) {
+    if (response instanceof Error && !(response instanceof ProtocolError)) {
       logger.debug(`no response to a peer ${name} request`, { node, reason: response.message });
       return null;
     }
     try {
-      return this.#protocol.decode(response, asked);
+      if (response instanceof ProtocolError) throw response;
+      return this.#protocol.split(response, asked);
     } catch (error) {
       logger.warn(`invalid response to a peer ${name} request`, { node, reason: (error as Error).message });
       return null;

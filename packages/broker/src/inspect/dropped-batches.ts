@@ -9,8 +9,8 @@ import {
 } from "@chronik/kafka-protocol";
 import type { EpochStart, StateSnapshot } from "@chronik/wal";
 import type { CorruptRange } from "@chronik/wal/internal";
-import { concat } from "../controller/index.ts";
 import { emptyBatch } from "../partitions/index.ts";
+import { concat } from "../peers/index.ts";
 import { mayHoldMarker, SnapshotOutcomes } from "./snapshot-outcomes.ts";
 
 /** The last intact batch of a transaction whose marker has not been seen yet. */

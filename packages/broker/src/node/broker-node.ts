@@ -1,6 +1,6 @@
 import { type Leadership, type Message, membersOf } from "@chronik/raft-core";
 import type { ReplicationMessage } from "@chronik/wal";
-import { type BackupHost, type BackupService, handleBackupPeer, type TierReader } from "../backup/index.ts";
+import { type BackupHost, type BackupService, backupPeerHandlers, type TierReader } from "../backup/index.ts";
 import { checkBoolean, checkBytes, checkFunction, checkObject, omissible, withoutNulls } from "../checks.ts";
 import { type BrokerOptions, normalizedOptions } from "../config/index.ts";
 import { formsMajority, PeerConnections, type StopVerdict } from "../controller/index.ts";
@@ -9,6 +9,7 @@ import { BrokerError, type BrokerErrorCode, ForgottenError } from "../errors.ts"
 import type { Endpoint } from "../metadata/index.ts";
 import { credentialsOf, credentialVersion, mayFollowRecovery, NO_NODE } from "../metadata/index.ts";
 import { logPossibleLoss } from "../partitions/index.ts";
+import { peerDispatcher } from "../peers/index.ts";
 import type { BrokerPorts, ClientConnection, ClientSession, PeerConnectionEvent } from "../ports.ts";
 import { authenticationServices, checkConnection, QuotaKeeper, Session, SessionMemory } from "../requests/index.ts";
 import type { SchemaLog } from "../schema-log/index.ts";
@@ -88,6 +89,7 @@ export class BrokerNode {
 
   readonly stats = new BrokerStats();
   readonly metrics: NodeMetrics;
+  #dispatchPeerRequest = peerDispatcher([]);
   readonly #ports: BrokerPorts;
   readonly #options: BrokerOptions;
   readonly #storage: StorageTuning;
@@ -162,6 +164,13 @@ export class BrokerNode {
       onFailure: (code, error) => this.#fail(code, error),
       onOutdated: () => this.#reportOutdated(),
     });
+    const { quorum, stopArbiter, placement, uncleanElections, scrubber, schemaLog, appender } = this.#opened;
+    const { peerTransactions, shareGroups, backup } = this.#opened;
+    this.#dispatchPeerRequest = peerDispatcher([
+      ...[quorum, stopArbiter, placement, uncleanElections, scrubber].flatMap((part) => part.peerHandlers),
+      ...[schemaLog, appender, peerTransactions, shareGroups, this.metrics].flatMap((part) => part.peerHandlers),
+      ...backupPeerHandlers(backup),
+    ]);
     this.#unsubscribe = this.#ports.onViolation?.((error) => this.#fail("invariantViolated", error));
   }
 
@@ -201,19 +210,7 @@ export class BrokerNode {
         this.#ports.logger.error("cannot respond to a peer request", { error: (error as Error).message });
       }
     };
-    const { quorum, peerTransactions, shareGroups, appender, schemaLog, scrubber, uncleanElections } = this.#opened;
-    const isHandled =
-      peerTransactions.asked(request, respond) ||
-      shareGroups.asked(request, respond) ||
-      appender.asked(request, respond) ||
-      this.metrics.asked(request, respond) ||
-      schemaLog.asked(request, respond) ||
-      scrubber.asked(request, respond) ||
-      uncleanElections.asked(request, respond) ||
-      this.#opened.stopArbiter.asked(request, respond) ||
-      this.#opened.placement.asked(request, respond) ||
-      handleBackupPeer(this.#opened.backup, request, respond);
-    if (!isHandled) quorum.asked(request, respond);
+    this.#dispatchPeerRequest(request, respond);
   }
 
   onReplicationMessage(node: number, message: ReplicationMessage): void {

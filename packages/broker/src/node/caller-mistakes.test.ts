@@ -3,10 +3,11 @@ import { encodeRequest, errorCodes, metadata, produce } from "@chronik/kafka-pro
 import { beforeEach, describe, expect, it } from "vitest";
 import { AdoptedMetadata, planRecovery, recoverQuorum } from "../inspect/index.ts";
 import { nodePorts, oneNodeOptions } from "../nodejs/index.ts";
+import { PEER_REQUESTS } from "../peers/index.ts";
 import { RecordingConnection } from "../testing/recording-connection.ts";
 import { produceBody, SimClient } from "../testing/sim-client.ts";
 import { SimNode } from "../testing/sim-node.ts";
-import { assemblyOf, BrokerNode } from "./broker-node.ts";
+import { BrokerNode } from "./broker-node.ts";
 
 const ENDPOINT = { listener: "PLAINTEXT", host: "localhost", port: 9092 };
 const IDS = { clusterId: "c", directoryId: "d", incarnation: "1".repeat(32) };
@@ -66,9 +67,7 @@ it("an invalid call throws, and the node continues", () => {
 });
 
 it("a peer response that the network rejects as too large is logged", () => {
-  const { quorum } = assemblyOf(sim.node)!;
-  quorum.asked = (request, respond) => respond(request);
-  sim.node.onPeerRequest(new Uint8Array(0), () => {
+  sim.node.onPeerRequest(Uint8Array.of(PEER_REQUESTS.clock.kind), () => {
     throw Object.assign(new Error("too large"), { code: "frameTooLarge" });
   });
   expect(sim.logger.lines.at(-1)).toMatchObject({ message: "cannot respond to a peer request" });

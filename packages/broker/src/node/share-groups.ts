@@ -5,6 +5,7 @@ import type { ShareOffsetSources } from "../groups/index.ts";
 import type { StalledSharePartition } from "../health/index.ts";
 import { SHARE_STATE_TOPIC, topicNamed } from "../metadata/index.ts";
 import type { RoutedAppender } from "../partitions/index.ts";
+import type { PeerHandler } from "../peers/index.ts";
 import type { Address } from "../ports.ts";
 import type { ShareDelivery, ShareStateStore } from "../share/index.ts";
 import { DeadLetterService, PeerStateHandler, RoutedStateStore, ShareCoordinator, StallWatch } from "../share/index.ts";
@@ -21,8 +22,7 @@ export interface ShareGroups {
   readonly deadLetters: DeadLetterService;
   readonly delivery: ShareDelivery;
   readonly stalls: StallWatch<StalledSharePartition>;
-  /** Handles a peer request. Returns false if it is not about share groups. */
-  asked(request: Uint8Array, respond: (bytes: Uint8Array) => void): boolean;
+  readonly peerHandlers: readonly PeerHandler[];
   close(): void;
 }
 
@@ -59,7 +59,7 @@ export function makeShareGroups(services: NodeServices, parts: ShareGroupsParts)
     deadLetters,
     delivery: makeShareDelivery(services, { store, deadLetters, syncMetadata, stalls }),
     stalls,
-    asked: (request, respond) => stateHandler.asked(request, respond),
+    peerHandlers: stateHandler.peerHandlers,
     close: () => {
       deadLetters.stop();
       store.close();

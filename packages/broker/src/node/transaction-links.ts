@@ -50,13 +50,7 @@ export function linkTransactions(
   const local = new KnownPartitions(image, {
     addPartitions: (request, done) => linked().transactions.addPartitions(request, done),
   });
-  const peers: PeerRequestPorts = {
-    timers,
-    logger,
-    network,
-    // Older versions do not support these requests.
-    addressOf: (node) => (image().featureLevel < LEVELS.transactions ? undefined : addressOf(node)),
-  };
+  const peers: PeerRequestPorts = { timers, logger, network, addressOf };
   const leadingEpoch: LedPartitions["leadingEpoch"] = (at) => partitions.leadingEpoch(at);
   const endPosition: LedPartitions["endPosition"] = (at) => partitions.endPosition(at);
   const outcomes: TransactionOutcomes = { outcomeOf: (at, query) => linked().transactions.outcomeOf(at, query) };

@@ -1,8 +1,7 @@
 /** The requests that the leader of `_schemas-0` handles, and its responses. */
-import { array, bytes, Codec, type Infer, int8, int32, int64, string, uuid } from "@chronik/kafka-protocol";
 
-export const VERSION = 0;
-const ONLY = { versions: "0", flexible: "0+" } as const;
+import { array, bytes, type Infer, int8, int32, int64, string, uuid } from "@chronik/kafka-protocol";
+import { peerMessage, peerRequest } from "../peers/index.ts";
 
 export const STATUS = {
   ok: 0,
@@ -41,8 +40,11 @@ const responseFields = {
 export type LeaderRequest = Infer<typeof requestFields>;
 export type LeaderResponse = Infer<typeof responseFields>;
 
-export const requestCodec = new Codec({ name: "SchemaLogRequest", ...ONLY, fields: requestFields });
-export const responseCodec = new Codec({ name: "SchemaLogResponse", ...ONLY, fields: responseFields });
+export const SCHEMA_LOG = peerRequest(
+  "schemaLog",
+  peerMessage("SchemaLogRequest", requestFields),
+  peerMessage("SchemaLogResponse", responseFields),
+);
 
 /** Returns a response without a page. */
 export function statusResponse(status: number, message = ""): LeaderResponse {

@@ -5,11 +5,11 @@
  * Every attempt begins with a Raft read index, so the topic and the leader epoch that it finds in the metadata were
  * current after the call began. That rules out a deposed leader, and a topic that only seems to be missing.
  */
-import { errorCodes } from "@chronik/kafka-protocol";
+
+import { errorCodes, ProtocolError } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import type { TimerHandle } from "@chronik/wal";
 import { checkFunction, checkString } from "../checks.ts";
-import { decoded, KINDS, sendTransfer, TransferReceiver } from "../controller/index.ts";
 import {
   LEVELS,
   type MetadataCommand,
@@ -22,9 +22,10 @@ import {
   topicNamed,
 } from "../metadata/index.ts";
 import type { PartitionServices } from "../partitions/index.ts";
+import { decodeMessage, type PeerHandler, peerHandler, sendPeerRequest } from "../peers/index.ts";
 import type { Address } from "../ports.ts";
 import { checkOffset, checkPosition, checkSchemaId, copyRecords } from "./check-arguments.ts";
-import { type LeaderRequest, type LeaderResponse, requestCodec, responseCodec, STATUS, VERSION } from "./messages.ts";
+import { type LeaderRequest, type LeaderResponse, SCHEMA_LOG, STATUS } from "./messages.ts";
 import { SchemaLogLeader } from "./schema-log-leader.ts";
 import { checkPartitionCount, UNKNOWN_IDS } from "./schemas-topic.ts";
 import {
@@ -64,9 +65,9 @@ interface Call<Result> {
 }
 
 export class SchemaLogService implements SchemaLog {
+  readonly peerHandlers: readonly PeerHandler[];
   readonly #options: SchemaLogServiceOptions;
   readonly #leader: SchemaLogLeader;
-  readonly #receiver: TransferReceiver;
   readonly #calls = new Set<Call<never>>();
   #isStopped = false;
 
@@ -75,7 +76,9 @@ export class SchemaLogService implements SchemaLog {
     const { clock, timers, decompression } = options.ports;
     const partition = (topicId: string) => options.replicas.partition(topicId, 0);
     this.#leader = new SchemaLogLeader({ clock, timers, decompression, partition });
-    this.#receiver = new TransferReceiver(KINDS.schemaLog, timers, (request, respond) => this.#serve(request, respond));
+    this.peerHandlers = [
+      peerHandler(SCHEMA_LOG, { timers, handle: (request, respond) => this.#leader.handle(request, respond) }),
+    ];
   }
 
   read(offset: number, done: (result: SchemaLogPage | SchemaLogError) => void): void {
@@ -150,15 +153,10 @@ export class SchemaLogService implements SchemaLog {
     });
   }
 
-  /** Handles a peer request, or returns false if it is of another kind. */
-  asked(request: Uint8Array, respond: (bytes: Uint8Array) => void): boolean {
-    return this.#receiver.asked(request, respond);
-  }
-
   /** Fails the calls in progress and all later ones. */
   stop(): void {
     this.#isStopped = true;
-    this.#receiver.stop();
+    for (const handler of this.peerHandlers) handler.stop();
     for (const call of [...this.#calls]) call.finish(unavailable("this node is shutting down"));
   }
 
@@ -220,31 +218,33 @@ export class SchemaLogService implements SchemaLog {
     if (this.#isStopped) return;
     const { leader, leaderEpoch } = partitions[0]!;
     if (leader === NO_LEADER) return call.retry("its partition has no leader");
-    const request = requestCodec.encode({ topicId, leaderEpoch, ...body }, VERSION);
-    const onResult = (result: Uint8Array | Error) => {
-      if (result instanceof Error) return call.retry(`the request to node ${leader} failed: ${result.message}`, true);
-      const response = decoded(() => responseCodec.decode(result, VERSION));
-      if (response === undefined) return call.retry(`node ${leader} sent a malformed response`, true);
+    const request = { topicId, leaderEpoch, ...body };
+    const onResult = (response: LeaderResponse | Error) => {
+      if (response instanceof ProtocolError) return call.retry(`node ${leader} sent a malformed response`, true);
+      if (response instanceof Error) {
+        return call.retry(`the request to node ${leader} failed: ${response.message}`, true);
+      }
       const { status, message } = response;
       if (status === STATUS.ok || status === STATUS.conflict) onResponse(response);
       else if (status === STATUS.invalidTopic) call.finish(new SchemaLogError("invalidTopic", message));
       else if (status === STATUS.tooLarge) call.finish(new SchemaLogError("tooLarge", message));
       else call.retry(message, status === STATUS.inDoubt);
     };
-    if (leader === options.nodeId) return this.#serve(request, onResult);
+    if (leader === options.nodeId) return this.#serveLocally(request, onResult);
     // A peer request stores nothing new, so it need not wait until the upgrade is finalized.
-    const supportedLevel = pendingUpgrade(image())?.level ?? image().featureLevel;
-    if (supportedLevel < LEVELS.schemaRegistry) return call.retry("not all nodes have been upgraded");
+    const featureLevel = pendingUpgrade(image())?.level ?? image().featureLevel;
+    if (featureLevel < SCHEMA_LOG.level) return call.retry("not all nodes have been upgraded");
     const address = addressOf(leader);
     if (address === undefined) call.retry(`the address of node ${leader} is not known`);
-    else sendTransfer(KINDS.schemaLog, ports, address, request, onResult);
+    else sendPeerRequest(SCHEMA_LOG, { ...ports, featureLevel }, address, request, onResult);
   }
 
   /** Local calls are encoded too, so that a page never shares memory with the log. */
-  #serve(bytes: Uint8Array, respond: (bytes: Uint8Array) => void): void {
-    const request = decoded(() => requestCodec.decode(bytes, VERSION));
-    if (request !== undefined)
-      this.#leader.handle(request, (response) => respond(responseCodec.encode(response, VERSION)));
+  #serveLocally(request: LeaderRequest, done: (response: LeaderResponse | Error) => void): void {
+    const { body, response } = SCHEMA_LOG;
+    const copy = decodeMessage(body, body.encode(request));
+    if (copy instanceof ProtocolError) return;
+    this.#leader.handle(copy, (result) => done(decodeMessage(response, response.encode(result))));
   }
 }
 

@@ -121,7 +121,8 @@ describe.each(seeds(3))("with the server's timeouts, seed %i", (seed) => {
 
   it("a voter of an older version does not become the controller, and the node that is cut off is fenced", () => {
     const { world, cluster, controller, leader, follower, raftOf, partitionOn, cut } = setup(seed);
-    vi.spyOn(cluster.inspect(follower)!.placement, "asked").mockReturnValue(false);
+    for (const handler of cluster.inspect(follower)!.placement.peerHandlers)
+      vi.spyOn(handler, "handle").mockReturnValue();
     cut(controller, leader);
     world.until(() => partitionOn(follower).leader === follower, SESSION_TIMEOUT_MS + 500);
     expect(raftOf(follower).leader).toBe(controller);

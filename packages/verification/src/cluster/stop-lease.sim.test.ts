@@ -227,7 +227,7 @@ it.each([true, false])("upgraded nodes exclude each other beside an older node (
     queue.runFor(3000);
   }
   // An older version does not respond to requests that it does not know.
-  vi.spyOn(cluster.inspect(3)!.stopArbiter, "asked").mockReturnValue(true);
+  for (const handler of cluster.inspect(3)!.stopArbiter.peerHandlers) vi.spyOn(handler, "handle").mockReturnValue();
   const [from, to] = [controller(), oldControls ? 3 : 1];
   cluster.simNode(from)!.post(() => cluster.inspect(from)!.loop.transferLeadership(to));
   world.until(() => cluster.ids.every((node) => controller(node) === to));

@@ -11,16 +11,28 @@
  * - The leader measures last, so that a node that resumes during a round does not look like a cut link.
  * - A voter that does not respond, such as one of an older version, is not chosen.
  */
-import { array, Codec, int32, ProtocolError } from "@chronik/kafka-protocol";
+
+import { array, int32, ProtocolError } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
+import type { LEVELS } from "../../metadata/index.ts";
+import {
+  logMalformed,
+  mapMessage,
+  type PeerHandler,
+  peerHandler,
+  peerMessage,
+  peerRequest,
+  RAW_BYTES,
+  sendPeerRequest,
+  type UnsplitPeerRequest,
+} from "../../peers/index.ts";
 import type { Address, Clock, Logger, PeerNetwork } from "../../ports.ts";
-import { asPeerRequest, encodePeerRequest, KINDS } from "../quorum/peer-requests.ts";
+import { CLOCK } from "../quorum/peer-requests.ts";
 import type { RaftGroup } from "../raft/raft-group.ts";
 import { TICK_MS } from "../raft/raft-ticker.ts";
 
 /** Three missed heartbeats. A whole round ends before the ping timeout, at which leaders shrink their ISRs. */
 const SILENT_MS = 500;
-const PROBE_TIMEOUT_MS = 500;
 /** Time in which a node that has just resumed reconnects, and responds to a heartbeat. */
 const RESUME_MS = 200;
 /** Outlasts one round of requests, so that a node stays confirmed while the cut lasts. */
@@ -31,13 +43,18 @@ const FENCED_CHECK_INTERVAL_MS = 2000;
 /** Raft rejects proposals during a transfer, so one that fails must not be repeated at once. */
 const TRANSFER_INTERVAL_MS = 5000;
 
+const nodeFields = peerMessage("NodeList", { nodes: array({ of: int32() }) });
+const nodeList = mapMessage(
+  RAW_BYTES,
+  (nodes: readonly NodeId[]) => nodeFields.encode({ nodes }),
+  (bytes) => nodeFields.decode(bytes).nodes,
+);
+
 /** The request lists the nodes to probe, and the response lists the reachable nodes. */
-const nodeList = new Codec({
-  name: "NodeList",
-  versions: "0",
-  flexible: "0+",
-  fields: { nodes: array({ of: int32() }) },
-});
+const REACHABLE_NODES = peerRequest("reachableNodes", nodeList, nodeList);
+
+/** Older versions respond to the clock request too. Any response counts, and must arrive before the caller gives up. */
+const PROBE = { ...CLOCK, response: RAW_BYTES, moreFollow: true, timeoutMs: REACHABLE_NODES.timeoutMs / 3 };
 
 export interface ControllerPlacementOptions {
   readonly self: NodeId;
@@ -54,6 +71,7 @@ export interface ControllerPlacementOptions {
 }
 
 export class ControllerPlacement {
+  readonly peerHandlers: readonly PeerHandler[];
   readonly #options: ControllerPlacementOptions;
   /** Voters whose response is awaited or is being verified. */
   readonly #pending = new Set<NodeId>();
@@ -66,6 +84,12 @@ export class ControllerPlacement {
 
   constructor(options: ControllerPlacementOptions) {
     this.#options = options;
+    this.peerHandlers = [
+      peerHandler(REACHABLE_NODES, {
+        handle: (probed, respond) => this.#findReachable(probed, respond),
+        onMalformed: logMalformed(options.logger),
+      }),
+    ];
   }
 
   /** Looks for a better leader if this node leads and members are silent. Driven by the Raft tick. */
@@ -94,14 +118,6 @@ export class ControllerPlacement {
     return [...this.#confirmed.values()].some(({ nodes, atMs }) => atMs > sinceMs && nodes.includes(node));
   }
 
-  /** Responds with the nodes that this node reaches. Returns false for a peer request of another kind. */
-  asked(request: Uint8Array, respond: (bytes: Uint8Array) => void): boolean {
-    if (request[0] !== KINDS.reachableNodes) return false;
-    const probed = this.#decode(request.subarray(1));
-    if (probed !== null) this.#findReachable(probed, (nodes) => respond(nodeList.encode({ nodes }, 0)));
-    return true;
-  }
-
   #silentNodes(): NodeId[] {
     const { loop, hasDisconnected } = this.#options;
     return [...loop.status().peers]
@@ -111,9 +127,8 @@ export class ControllerPlacement {
 
   #consider(voter: NodeId, silent: NodeId[]): void {
     this.#pending.add(voter);
-    const request = asPeerRequest(KINDS.reachableNodes, nodeList.encode({ nodes: silent }, 0));
-    this.#ask(voter, request, 3 * PROBE_TIMEOUT_MS, (response) => {
-      const theirs = (response && this.#decode(response)) ?? [];
+    this.#ask(voter, REACHABLE_NODES, silent, (response) => {
+      const theirs = response ?? [];
       const confirmed = silent.filter((node) => theirs.includes(node));
       this.#confirmed.set(voter, { nodes: confirmed, atMs: this.#options.clock.monotonicMs() });
       if (confirmed.length === 0) return void this.#pending.delete(voter);
@@ -149,8 +164,7 @@ export class ControllerPlacement {
     const waiting = new Set(connected.filter((node) => probed.includes(node)));
     if (waiting.size === 0) return done(reachable);
     for (const node of [...waiting]) {
-      // Older versions respond to this kind too.
-      this.#ask(node, encodePeerRequest({ kind: "clock" }), PROBE_TIMEOUT_MS, (response) => {
+      this.#ask(node, PROBE, null, (response) => {
         if (response !== null) reachable.push(node);
         waiting.delete(node);
         if (waiting.size === 0) done(reachable);
@@ -158,22 +172,19 @@ export class ControllerPlacement {
     }
   }
 
-  /** Calls `done` with null if the node does not respond in time. */
-  #ask(node: NodeId, request: Uint8Array, timeoutMs: number, done: (response: Uint8Array | null) => void): void {
-    const address = this.#options.addressOf(node);
+  /** Calls `done` with null if the node does not respond in time, or if its response is malformed. */
+  #ask<Body, Response>(
+    node: NodeId,
+    request: UnsplitPeerRequest<Body, Response> & { readonly level: typeof LEVELS.first },
+    body: Body,
+    done: (response: Response | null) => void,
+  ): void {
+    const { addressOf, network, logger } = this.#options;
+    const address = addressOf(node);
     if (address === undefined) return done(null);
-    const options = { moreFollow: true, timeoutMs };
-    this.#options.network.ask(address, request, (result) => done(result instanceof Error ? null : result), options);
-  }
-
-  /** Logs and returns null for malformed input, which comes from outside and must not be fatal. */
-  #decode(bytes: Uint8Array): readonly NodeId[] | null {
-    try {
-      return nodeList.decode(bytes, 0).nodes;
-    } catch (error) {
-      if (!(error instanceof ProtocolError)) throw error;
-      this.#options.logger.warn("invalid message from another node", { reason: error.message });
-      return null;
-    }
+    sendPeerRequest(request, { network }, address, body, (result) => {
+      if (result instanceof ProtocolError) logMalformed(logger)(result);
+      done(result instanceof Error ? null : result);
+    });
   }
 }

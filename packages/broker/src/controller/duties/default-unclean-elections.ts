@@ -8,6 +8,7 @@
  * - Before each request, every unfenced node confirms that it enables the setting. A node that does not respond, such
  *   as one of an older version, prevents the request.
  */
+
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import type { TimerHandle } from "@chronik/wal";
@@ -23,8 +24,16 @@ import {
   type TopicId,
   uncleanCandidates,
 } from "../../metadata/index.ts";
+import {
+  mapMessage,
+  NO_BODY,
+  type PeerHandler,
+  peerHandler,
+  peerRequest,
+  RAW_BYTES,
+  sendPeerRequest,
+} from "../../peers/index.ts";
 import type { Address, Clock, Logger, PeerNetwork, Timers } from "../../ports.ts";
-import { KINDS } from "../quorum/peer-requests.ts";
 
 const INTERVAL_MS = 500;
 /** A request ends without a leader if no candidate can read its log. Repeating it at once would flood the Raft log. */
@@ -33,6 +42,17 @@ const ELECTIONS_MAX = 1000;
 const PROPOSAL_TIMEOUT_MS = 5000;
 const ENABLED = 1;
 const DISABLED = 0;
+
+/** Gets whether a node's configuration enables the setting. */
+const UNCLEAN_DEFAULT = peerRequest(
+  "uncleanDefault",
+  NO_BODY,
+  mapMessage(
+    RAW_BYTES,
+    (isEnabled: boolean) => Uint8Array.of(isEnabled ? ENABLED : DISABLED),
+    (bytes) => bytes[0] === ENABLED,
+  ),
+);
 
 export interface DefaultUncleanElectionsOptions {
   readonly self: NodeId;
@@ -54,6 +74,9 @@ interface Election {
 }
 
 export class DefaultUncleanElections {
+  readonly peerHandlers: readonly PeerHandler[] = [
+    peerHandler(UNCLEAN_DEFAULT, { handle: (_, respond) => respond(this.#options.isEnabled) }),
+  ];
   readonly #options: DefaultUncleanElectionsOptions;
   /** When each recently requested election may be requested again, by key. */
   readonly #repeatAtMs = new Map<string, number>();
@@ -76,13 +99,6 @@ export class DefaultUncleanElections {
     this.#timer?.cancel();
     this.#timer = null;
     this.#settled = null;
-  }
-
-  /** Responds with this node's setting. Returns false for a peer request of another kind. */
-  asked(request: Uint8Array, respond: (bytes: Uint8Array) => void): boolean {
-    if (request[0] !== KINDS.uncleanDefault) return false;
-    respond(Uint8Array.of(this.#options.isEnabled ? ENABLED : DISABLED));
-    return true;
   }
 
   #schedule(): void {
@@ -135,13 +151,8 @@ export class DefaultUncleanElections {
     };
     for (const { nodeId } of others) {
       const address = addressOf(nodeId);
-      if (address === undefined) {
-        record(nodeId, false);
-        continue;
-      }
-      network.ask(address, Uint8Array.of(KINDS.uncleanDefault), (response) => {
-        record(nodeId, !(response instanceof Error) && response[0] === ENABLED);
-      });
+      if (address === undefined) record(nodeId, false);
+      else sendPeerRequest(UNCLEAN_DEFAULT, { network }, address, null, (result) => record(nodeId, result === true));
     }
   }
 

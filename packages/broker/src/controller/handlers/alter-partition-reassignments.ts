@@ -1,7 +1,8 @@
 import { alterPartitionReassignments, errorCodes, type RequestOf, type ResponseInputOf } from "@chronik/kafka-protocol";
 import { cancelReassignments, checkReassignments } from "@chronik/kafka-protocol/internal";
 import type { CommandResult, MetadataCommand, PartitionRejection, Reassignment } from "../../metadata/index.ts";
-import { applyCommand, LEVELS, type MetadataImage, SUCCESS, topicNamed } from "../../metadata/index.ts";
+import { applyCommand, type MetadataImage, SUCCESS, topicNamed } from "../../metadata/index.ts";
+import { PEER_REQUESTS } from "../../peers/index.ts";
 import { type ElementOf, type Handler, handler, operationTimeoutMs } from "../../requests/index.ts";
 import { awaitRemovals } from "./reassignments/await-removals.ts";
 import { checkDeletions, type ReassignmentServices } from "./reassignments/check-deletions.ts";
@@ -92,7 +93,7 @@ function reassign(
 
 /** Older nodes do not report the condition of their replicas. */
 function checksDeletions({ featureLevel }: MetadataImage): boolean {
-  return featureLevel >= LEVELS.scheduling;
+  return featureLevel >= PEER_REQUESTS.replicaConditions.level;
 }
 
 /** Proposes those changes of the command that cannot delete the only intact copy of a record. */

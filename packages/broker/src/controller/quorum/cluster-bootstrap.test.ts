@@ -4,7 +4,7 @@ import { SeededRandom, SimScheduler } from "@chronik/wal/testing";
 import { expect, it } from "vitest";
 import { RecordingLogger } from "../../testing/recording-connection.ts";
 import { ClusterBootstrap } from "./cluster-bootstrap.ts";
-import { decodePeerRequest, encodePeerRequest, type Introduction } from "./peer-requests.ts";
+import { INTRODUCTION, type Introduction } from "./peer-requests.ts";
 
 /** The request and response schemas of version 0.1.0. */
 const address = { nodeId: int32(), host: string(), port: uint16() } as const;
@@ -20,7 +20,6 @@ const at = (port: number) => ({ host: "host", port });
 const voters = new Map([1, 2, 3].map((node) => [node, at(node)]));
 
 const REQUEST: Introduction = {
-  kind: "introduction",
   nodeId: 1,
   directoryId: "directory",
   address: at(1),
@@ -67,11 +66,11 @@ it("interprets older nodes, which reject introductions until a cluster exists", 
 });
 
 it("round-trips its request and decodes the requests of older nodes", () => {
-  expect(decodePeerRequest(encodePeerRequest({ ...REQUEST, bootstraps: true }))).toEqual({
+  expect(INTRODUCTION.body.decode(INTRODUCTION.body.encode({ ...REQUEST, bootstraps: true }))).toEqual({
     ...REQUEST,
     bootstraps: true,
   });
   const old = oldRequest.encode({ nodeId: 1, directoryId: "directory", ...at(1) }, 0);
   const read = { ...REQUEST, incarnation: 0, directoryStarts: 0 };
-  expect(decodePeerRequest(Uint8Array.from([1, ...old]))).toEqual(read);
+  expect(INTRODUCTION.body.decode(old)).toEqual(read);
 });

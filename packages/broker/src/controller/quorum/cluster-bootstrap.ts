@@ -13,17 +13,12 @@
  *
  * Queries continue until the log has entries, because a previously unreachable node may know more.
  */
+import { ProtocolError } from "@chronik/kafka-protocol";
 import type { MessageLoop, NodeId } from "@chronik/raft-core";
 import type { TimerHandle } from "@chronik/wal";
 import type { BootstrapPolicy } from "../../config/index.ts";
 import type { Address, Clock, Logger, PeerNetwork, Timers } from "../../ports.ts";
-import {
-  decodeIntroductionResponse,
-  encodePeerRequest,
-  type Introduction,
-  type IntroductionResponse,
-  type Knowledge,
-} from "./peer-requests.ts";
+import { type Introduction, type IntroductionResponse, type Knowledge, sendIntroduction } from "./peer-requests.ts";
 
 /**
  * How long a majority waits for the other initial voters. Nodes started together come up within seconds of each other,
@@ -125,12 +120,13 @@ export class ClusterBootstrap {
   #ask(node: NodeId): void {
     const { network, voters, introduction, logger } = this.#options;
     this.#inFlight.add(node);
-    network.ask(voters.get(node)!, encodePeerRequest(introduction()), (result) => {
+    sendIntroduction(network, voters.get(node)!, introduction(), (result) => {
       this.#inFlight.delete(node);
       if (this.#timer === null) return;
       try {
+        if (result instanceof ProtocolError) throw result;
         if (result instanceof Error) this.#onNoResponse(node, result);
-        else this.#onResponse(node, knowledgeOf(decodeIntroductionResponse(result)));
+        else this.#onResponse(node, knowledgeOf(result));
       } catch (error) {
         logger.warn("invalid response from another node", { node, reason: (error as Error).message });
         this.#onNoResponse(node, error as Error);

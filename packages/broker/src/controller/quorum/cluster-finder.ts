@@ -3,16 +3,11 @@
  * is known, it sends an introduction to each known address in turn, so that the leader learns where to reach it. It
  * also keeps asking, at a lower rate, while registered addresses are unconfirmed (see `peer-book.ts`).
  */
+import { ProtocolError } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import type { TimerHandle } from "@chronik/wal";
 import type { Address, Logger, PeerNetwork, Timers } from "../../ports.ts";
-import {
-  decodeIntroductionResponse,
-  encodePeerRequest,
-  type Introduction,
-  type IntroductionResponse,
-  type Rejection,
-} from "./peer-requests.ts";
+import { type Introduction, type IntroductionResponse, type Rejection, sendIntroduction } from "./peer-requests.ts";
 
 const INTERVAL_MS = 500;
 /** Interval while searching for a leader. */
@@ -84,14 +79,16 @@ export class ClusterFinder {
   }
 
   #introduce(): void {
-    const { addresses, introduction, network } = this.#options;
+    const { addresses, introduction, network, logger } = this.#options;
     const known = addresses();
     const address = known[this.#requestCount++ % known.length];
     if (address === undefined) return;
-    network.ask(address, encodePeerRequest(introduction()), (result) => {
+    sendIntroduction(network, address, introduction(), (result) => {
       // Ignore responses that arrive after stop().
       if (this.#timer === null) return;
-      if (result instanceof Error) this.#onFailure(result);
+      if (result instanceof ProtocolError)
+        logger.warn("invalid response from another node", { reason: result.message });
+      else if (result instanceof Error) this.#onFailure(result);
       else this.#onResponse(result);
     });
   }
@@ -104,15 +101,8 @@ export class ClusterFinder {
     if (!isOrdinary) this.#loggedFailures.add(reason);
   }
 
-  #onResponse(bytes: Uint8Array): void {
+  #onResponse(response: IntroductionResponse): void {
     const { onAdmitted, onRemoved, onOtherCluster, onOutdated, logger } = this.#options;
-    let response: IntroductionResponse;
-    try {
-      response = decodeIntroductionResponse(bytes);
-    } catch (error) {
-      logger.warn("invalid response from another node", { reason: (error as Error).message });
-      return;
-    }
     const { rejection } = response;
     if (rejection === "removed") return onRemoved();
     if (rejection === "apart") return onOtherCluster(response.nodeId);

@@ -1,13 +1,14 @@
 import { expect, it } from "vitest";
 import {
-  decodePeerRequest,
-  encodePeerRequest,
-  encodeUnknownProducerResponse,
+  INTRODUCTION,
+  INTRODUCTION_OF_NODE_0,
   type Introduction,
+  PRODUCER,
+  sendIntroduction,
+  UNKNOWN_PRODUCER,
 } from "./peer-requests.ts";
 
 const introduction: Introduction = {
-  kind: "introduction",
   nodeId: 1,
   directoryId: "d",
   address: { host: "h", port: 9192 },
@@ -18,14 +19,17 @@ const introduction: Introduction = {
 };
 
 it("node 0 introduces itself with a request kind that older versions ignore, since it would crash them", () => {
-  const [one, zero] = [introduction, { ...introduction, nodeId: 0 }].map(encodePeerRequest);
+  const sent: Uint8Array[] = [];
+  const network = { ask: (_: unknown, request: Uint8Array) => void sent.push(request) };
+  for (const nodeId of [1, 0]) sendIntroduction(network, introduction.address, { ...introduction, nodeId }, () => {});
+  const [one, zero] = sent;
   expect([one![0], zero![0]]).toEqual([1, 5]);
-  expect(decodePeerRequest(one!)).toEqual(introduction);
-  expect(decodePeerRequest(zero!)).toEqual({ ...introduction, nodeId: 0 });
+  expect(INTRODUCTION.body.decode(one!, 1)).toEqual(introduction);
+  expect(INTRODUCTION_OF_NODE_0.body.decode(zero!, 1)).toEqual({ ...introduction, nodeId: 0 });
 });
 
 it("an older version that asks for a producer's sequence learns that this node is ready and has none", () => {
-  const request = { kind: "producer", topicId: "1".repeat(32), topic: "t", partition: 0, producerId: 7 } as const;
-  expect(decodePeerRequest(encodePeerRequest(request))).toEqual(request);
-  expect([...encodeUnknownProducerResponse()]).toEqual([1, 255, 255, 255, 255, 255, 255, 0]);
+  const request = { topicId: "1".repeat(32), topic: "t", partition: 0, producerId: 7 } as const;
+  expect(PRODUCER.body.decode(PRODUCER.body.encode(request))).toEqual(request);
+  expect([...PRODUCER.response.encode(UNKNOWN_PRODUCER)]).toEqual([1, 255, 255, 255, 255, 255, 255, 0]);
 });

@@ -5,6 +5,7 @@
  * Invariant: the configuration held here is the effective one, the last in the Raft log.
  */
 
+import { ProtocolError } from "@chronik/kafka-protocol";
 import {
   type Configuration,
   identityOf,
@@ -19,6 +20,7 @@ import {
 import type { BrokerOptions } from "../../config/index.ts";
 import type { Metadata } from "../../metadata/index.ts";
 import { isOnlyNode, isRemoved, LEVELS, NO_NODE } from "../../metadata/index.ts";
+import { logMalformed, type PeerHandler, peerHandler, sendPeerRequest } from "../../peers/index.ts";
 import type { Address, BrokerPorts } from "../../ports.ts";
 import { AutoJoin } from "./auto-join.ts";
 import { ClusterBootstrap } from "./cluster-bootstrap.ts";
@@ -30,16 +32,16 @@ import { numericInstanceId, OtherCluster } from "./other-cluster.ts";
 import { PeerBook } from "./peer-book.ts";
 import type { PeerConnections } from "./peer-connections.ts";
 import {
-  decodePeerRequest,
-  decodeQuorumResponse,
-  encodeClockResponse,
-  encodeIntroductionResponse,
-  encodePeerRequest,
-  encodeQuorumResponse,
-  encodeUnknownProducerResponse,
+  CLOCK,
+  INTRODUCTION,
+  INTRODUCTION_OF_NODE_0,
   type Introduction,
+  type IntroductionResponse,
   type Knowledge,
+  PRODUCER,
+  QUORUM,
   type Rejection,
+  UNKNOWN_PRODUCER,
 } from "./peer-requests.ts";
 import { QuorumKeeper } from "./quorum-keeper.ts";
 import { type QuorumState, quorumStateOf } from "./quorum-state.ts";
@@ -78,6 +80,8 @@ const LEADER_MESSAGES: readonly Message["kind"][] = [
 export class Quorum {
   readonly keeper: QuorumKeeper;
   readonly autoJoin: AutoJoin;
+  /** The sender may be a non-member. Call these only while Raft is running. */
+  readonly peerHandlers: readonly PeerHandler[];
   readonly #init: QuorumInit;
   readonly #book: PeerBook;
   readonly #finder: ClusterFinder;
@@ -110,7 +114,6 @@ export class Quorum {
     const incarnation = connectionIncarnation(options.incarnation);
     const introduction = (bootstraps: boolean): Introduction => {
       return {
-        kind: "introduction",
         ...self,
         incarnation,
         bootstraps,
@@ -171,6 +174,7 @@ export class Quorum {
     };
     this.keeper = new QuorumKeeper({ self: nodeId, loop, metadata, connected, clock, timers, logger });
     this.autoJoin = new AutoJoin({ nodeId, directoryId, metadata, isVoter: () => this.isVoter(nodeId), timers });
+    this.peerHandlers = this.#createPeerHandlers();
     metadata.onChange(() => this.#update());
   }
 
@@ -306,17 +310,22 @@ export class Quorum {
     return isTrusted(quorum, { node, identity: connections.identity(node), leads });
   }
 
-  /** Handles a peer request, possibly from a non-member. Requests before the start get no response. */
-  asked(bytes: Uint8Array, respond: (bytes: Uint8Array) => void): void {
-    if (!this.#init.loop.running) return;
-    const request = this.#read(() => decodePeerRequest(bytes));
-    if (request?.kind === "introduction") respond(this.#introduced(request));
-    if (request?.kind === "clock") respond(encodeClockResponse(this.#init.ports.clock.nowMs()));
-    if (request?.kind === "producer") respond(encodeUnknownProducerResponse());
-    if (request?.kind === "quorum") {
-      const state = this.#ownState();
-      if (state !== null) respond(encodeQuorumResponse(state));
-    }
+  #createPeerHandlers(): PeerHandler[] {
+    const { clock, logger } = this.#init.ports;
+    const onMalformed = logMalformed(logger);
+    return [
+      ...[INTRODUCTION, INTRODUCTION_OF_NODE_0].map((request) =>
+        peerHandler(request, { onMalformed, handle: (body, respond) => respond(this.#introduced(body)) }),
+      ),
+      peerHandler(CLOCK, { handle: (_, respond) => respond({ wallMs: clock.nowMs() }) }),
+      peerHandler(PRODUCER, { onMalformed, handle: (_, respond) => respond(UNKNOWN_PRODUCER) }),
+      peerHandler(QUORUM, {
+        handle: (_, respond) => {
+          const state = this.#ownState();
+          if (state !== null) respond(state);
+        },
+      }),
+    ];
   }
 
   /** Gets each member's progress from the leader; null on failure. Calls `done` once, possibly synchronously. */
@@ -325,19 +334,10 @@ export class Quorum {
     const own = this.#ownState();
     const leader = this.#book.peers.get(loop.status().leader);
     if (own !== null || leader === undefined) return done(own);
-    ports.network.ask(leader, encodePeerRequest({ kind: "quorum" }), (result) => {
-      done(result instanceof Error ? null : this.#read(() => decodeQuorumResponse(result)));
+    sendPeerRequest(QUORUM, ports, leader, null, (result) => {
+      if (result instanceof ProtocolError) logMalformed(ports.logger)(result);
+      done(result instanceof Error ? null : result);
     });
-  }
-
-  /** Logs and returns null for malformed input, which comes from outside and must not be fatal. */
-  #read<T>(decode: () => T): T | null {
-    try {
-      return decode();
-    } catch (error) {
-      this.#init.ports.logger.warn("invalid message from another node", { reason: (error as Error).message });
-      return null;
-    }
   }
 
   #ownState(): QuorumState | null {
@@ -345,7 +345,7 @@ export class Quorum {
     return status.role === "leader" ? quorumStateOf(status, this.#init.ports.clock.nowMs()) : null;
   }
 
-  #introduced(introduction: Introduction): Uint8Array {
+  #introduced(introduction: Introduction): IntroductionResponse {
     const { nodeId, peering } = this.#init.options;
     const rejection = this.#rejection(introduction);
     const knowledge = introduction.bootstraps ? this.#knowledge(introduction) : null;
@@ -358,7 +358,7 @@ export class Quorum {
     const nodes = new Map<NodeId, Address>([...this.#book.peers, [nodeId, peering.address]]);
     nodes.delete(introduction.nodeId);
     const raft = { term: this.#init.loop.basicStatus().term, ...this.#init.logEnd() };
-    return encodeIntroductionResponse({ rejection, nodeId, nodes, knowledge, raft });
+    return { rejection, nodeId, nodes, knowledge, raft };
   }
 
   /** What to report to an initial voter whose log is empty. */

@@ -2,7 +2,7 @@ import type { BasicStatus, Caution, Configuration } from "@chronik/raft-core";
 import { expect, test } from "vitest";
 import { NO_NODE } from "../../metadata/raft-id.ts";
 import { VirtualTime } from "../../metadata/testing/virtual-time.ts";
-import { encodeIntroductionResponse, type Introduction } from "./peer-requests.ts";
+import { INTRODUCTION, type Introduction } from "./peer-requests.ts";
 import { SILENCE_MS_MAX, StaleStateCheck, type StaleStateCheckInit } from "./stale-state-check.ts";
 
 const configuration: Configuration = {
@@ -16,7 +16,6 @@ const configuration: Configuration = {
 const address = (node: number) => ({ host: `node${node}`, port: 9192 });
 
 const introduction: Introduction = {
-  kind: "introduction",
   nodeId: 1,
   directoryId: "a",
   address: address(1),
@@ -79,7 +78,7 @@ test("after a crash, a member with a replaced data directory is awaited only for
     network: {
       ask: ({ host }, _request, done) => {
         const respond = { rejection: null, nodes: new Map(), knowledge: null, ...ends.get(host)! };
-        done(encodeIntroductionResponse(respond));
+        done(INTRODUCTION.response.encode(respond));
       },
     },
   });

@@ -12,7 +12,7 @@ import { type Configuration, type LogEnd, type MessageLoop, membersOf, type Node
 import type { TimerHandle } from "@chronik/wal";
 import { NO_NODE } from "../../metadata/index.ts";
 import type { Address, Clock, PeerNetwork, Timers } from "../../ports.ts";
-import { decodeIntroductionResponse, encodePeerRequest, type Introduction, type RaftEnd } from "./peer-requests.ts";
+import { type Introduction, type RaftEnd, sendIntroduction } from "./peer-requests.ts";
 
 /** Long enough for several elections, and for nodes started together to come up. */
 export const SILENCE_MS_MAX = 3000;
@@ -89,11 +89,9 @@ export class StaleStateCheck {
     const address = addressOf(node);
     if (address === undefined || node === introduction().nodeId || this.#inFlight.has(node)) return;
     this.#inFlight.add(node);
-    network.ask(address, encodePeerRequest(introduction()), (result) => {
+    sendIntroduction(network, address, introduction(), (response) => {
       this.#inFlight.delete(node);
-      if (this.#timer === null || result instanceof Error) return;
-      const response = readResponse(result);
-      if (response?.nodeId !== node) return;
+      if (this.#timer === null || response instanceof Error || response.nodeId !== node) return;
       // Another cluster's log says nothing about this one's.
       if (response.rejection === "apart") return;
       if (response.rejection === "outdated") return onOutdated();
@@ -125,13 +123,4 @@ export class StaleStateCheck {
 function further(one: LogEnd, other: LogEnd): LogEnd {
   const ahead = other.lastTerm - one.lastTerm || other.lastIndex - one.lastIndex;
   return ahead > 0 ? { lastTerm: other.lastTerm, lastIndex: other.lastIndex } : one;
-}
-
-/** Returns undefined for a malformed response; the next poll tries again. */
-function readResponse(bytes: Uint8Array): ReturnType<typeof decodeIntroductionResponse> | undefined {
-  try {
-    return decodeIntroductionResponse(bytes);
-  } catch {
-    return undefined;
-  }
 }

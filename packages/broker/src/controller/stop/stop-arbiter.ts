@@ -5,26 +5,14 @@
  * The order matters. If the metadata were read first, a holder could stop and restart before it is asked, and would
  * count as in sync and without a lease.
  */
+
 import type { NodeId } from "@chronik/raft-core";
-import { LEVELS, type MetadataImage, NO_NODE } from "../../metadata/index.ts";
+import { type MetadataImage, NO_NODE } from "../../metadata/index.ts";
+import { type PeerHandler, type PeerRequest, peerHandler, sendPeerRequest } from "../../peers/index.ts";
 import type { PeerNetwork } from "../../ports.ts";
-import { KINDS } from "../quorum/peer-requests.ts";
 import type { Quorum } from "../quorum/quorum.ts";
 import { decideStop } from "./decide-stop.ts";
-import {
-  decodeClaim,
-  decodeDecision,
-  decodeRequest,
-  encodeClaim,
-  encodeDecision,
-  encodeRequest,
-  type StopClaim,
-  type StopDecision,
-  type StopRequest,
-} from "./stop-messages.ts";
-
-const CLAIM_TIMEOUT_MS = 1000;
-const DECISION_TIMEOUT_MS = 3000;
+import { STOP_CLAIM, STOP_DECISION, type StopClaim, type StopDecision, type StopRequest } from "./stop-messages.ts";
 
 export const NO_CONTROLLER: StopDecision = { outcome: "denied", reason: "no controller is available to decide" };
 
@@ -41,6 +29,10 @@ export interface StopArbiterOptions {
 }
 
 export class StopArbiter {
+  readonly peerHandlers: readonly PeerHandler[] = [
+    peerHandler(STOP_CLAIM, { handle: (_, respond) => respond(this.#options.ownClaim()) }),
+    peerHandler(STOP_DECISION, { handle: (request, respond) => this.#decide(request, respond) }),
+  ];
   readonly #options: StopArbiterOptions;
 
   constructor(options: StopArbiterOptions) {
@@ -54,24 +46,13 @@ export class StopArbiter {
   request(request: StopRequest, done: (decision: StopDecision) => void): void {
     const { self, quorum, network, leader } = this.#options;
     const controller = leader();
-    if (controller === self || this.#isOlder(controller)) return this.#decide(request, done);
+    const featureLevel = this.#levelOf(controller, STOP_DECISION);
+    if (controller === self || featureLevel < STOP_DECISION.level) return this.#decide(request, done);
     const address = controller === NO_NODE ? undefined : quorum.addressOf(controller);
     if (address === undefined) return done(NO_CONTROLLER);
-    const onResponse = (response: Uint8Array | Error): void =>
-      done((response instanceof Error ? undefined : decodeDecision(response)) ?? NO_CONTROLLER);
-    network.ask(address, encodeRequest(request), onResponse, { timeoutMs: DECISION_TIMEOUT_MS });
-  }
-
-  /** Returns false for a peer request of another kind. */
-  asked(bytes: Uint8Array, respond: (bytes: Uint8Array) => void): boolean {
-    if (bytes[0] === KINDS.stopClaim) {
-      respond(encodeClaim(this.#options.ownClaim()));
-      return true;
-    }
-    if (bytes[0] !== KINDS.stopDecision) return false;
-    const request = decodeRequest(bytes);
-    if (request !== undefined) this.#decide(request, (decision) => respond(encodeDecision(decision)));
-    return true;
+    sendPeerRequest(STOP_DECISION, { network, featureLevel }, address, request, (decision) =>
+      done(decision instanceof Error ? NO_CONTROLLER : decision),
+    );
   }
 
   #decide(request: StopRequest, done: (decision: StopDecision) => void): void {
@@ -91,22 +72,24 @@ export class StopArbiter {
     const claims = new Map<NodeId, StopClaim>();
     let pending = others.length;
     for (const { nodeId, incarnation } of others) {
-      const record = (claim: StopClaim | undefined): void => {
-        if (claim !== undefined) claims.set(nodeId, claim);
+      const record = (claim: StopClaim | Error | undefined): void => {
+        if (claim !== undefined && !(claim instanceof Error)) claims.set(nodeId, claim);
         if (--pending === 0) done(claims);
       };
-      const onResponse = (response: Uint8Array | Error): void =>
-        record(response instanceof Error ? undefined : decodeClaim(response));
+      const featureLevel = this.#levelOf(nodeId, STOP_CLAIM);
       const address = quorum.addressOf(nodeId);
       if (nodeId === self) record(ownClaim());
-      else if (this.#isOlder(nodeId)) record({ incarnation, state: "none", remainingMs: 0, waitingMs: 0 });
+      else if (featureLevel < STOP_CLAIM.level) record({ incarnation, state: "none", remainingMs: 0, waitingMs: 0 });
       else if (address === undefined) record(undefined);
-      else network.ask(address, Uint8Array.of(KINDS.stopClaim), onResponse, { timeoutMs: CLAIM_TIMEOUT_MS });
+      else sendPeerRequest(STOP_CLAIM, { network, featureLevel }, address, null, record);
     }
   }
 
-  /** Whether the node is connected, and runs a version that neither takes a lease nor responds to these requests. */
-  #isOlder(node: NodeId): boolean {
-    return (this.#options.quorum.supportedLevels().get(node) ?? LEVELS.safeguards) < LEVELS.safeguards;
+  /**
+   * Returns the level that the node's version supports, or the request's level if that is unknown. An older version
+   * neither takes a lease nor responds to these requests.
+   */
+  #levelOf(node: NodeId, request: PeerRequest): number {
+    return this.#options.quorum.supportedLevels().get(node) ?? request.level;
   }
 }

@@ -1,13 +1,8 @@
-/**
- * The peer requests of the stop lease:
- *
- * - `stopDecision`: a node sends its {@link StopRequest} to the controller, and receives a {@link StopDecision}.
- * - `stopClaim`: the controller collects a node's {@link StopClaim}. The request has no body.
- */
-import { bool, Codec, int32, int64, string } from "@chronik/kafka-protocol";
+/** The peer requests of the stop lease. */
+
+import { bool, int32, int64, ProtocolError, string } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
-import { decoded } from "../quorum/decoded.ts";
-import { asPeerRequest, KINDS } from "../quorum/peer-requests.ts";
+import { mapMessage, NO_BODY, peerMessage, peerRequest } from "../../peers/index.ts";
 
 /**
  * - `none`: the node will not stop without asking.
@@ -50,46 +45,30 @@ export interface StopDecision {
   readonly reason: string;
 }
 
-const VERSION = 0;
-const ONLY = { versions: "0", flexible: "0+" } as const;
+/** A node sends its {@link StopRequest} to the controller, and receives a {@link StopDecision}. */
+export const STOP_DECISION = peerRequest(
+  "stopDecision",
+  peerMessage("StopRequest", { nodeId: int32(), waitingMs: int64(), yields: bool() }),
+  mapMessage(
+    peerMessage("StopDecision", { outcome: string(), reason: string() }),
+    (decision: StopDecision) => decision,
+    (fields) => ({ ...fields, outcome: oneOf(OUTCOMES, fields.outcome) }),
+  ),
+);
 
-const claim = new Codec({
-  name: "StopClaim",
-  ...ONLY,
-  fields: { incarnation: string(), state: string(), remainingMs: int64(), waitingMs: int64() },
-});
-const request = new Codec({
-  name: "StopRequest",
-  ...ONLY,
-  fields: { nodeId: int32(), waitingMs: int64(), yields: bool() },
-});
-const decision = new Codec({ name: "StopDecision", ...ONLY, fields: { outcome: string(), reason: string() } });
+/** The controller collects a node's {@link StopClaim}. */
+export const STOP_CLAIM = peerRequest(
+  "stopClaim",
+  NO_BODY,
+  mapMessage(
+    peerMessage("StopClaim", { incarnation: string(), state: string(), remainingMs: int64(), waitingMs: int64() }),
+    (claim: StopClaim) => claim,
+    (fields) => ({ ...fields, state: oneOf(STATES, fields.state) }),
+  ),
+);
 
-export function encodeClaim(value: StopClaim): Uint8Array {
-  return claim.encode(value, VERSION);
-}
-
-/** Returns undefined for malformed input, as do the other decoders. */
-export function decodeClaim(bytes: Uint8Array): StopClaim | undefined {
-  const value = decoded(() => claim.decode(bytes, VERSION));
-  const state = STATES.find((each) => each === value?.state);
-  return value && state && { ...value, state };
-}
-
-export function encodeRequest(value: StopRequest): Uint8Array {
-  return asPeerRequest(KINDS.stopDecision, request.encode(value, VERSION));
-}
-
-export function decodeRequest(bytes: Uint8Array): StopRequest | undefined {
-  return decoded(() => request.decode(bytes, VERSION, 1));
-}
-
-export function encodeDecision(value: StopDecision): Uint8Array {
-  return decision.encode(value, VERSION);
-}
-
-export function decodeDecision(bytes: Uint8Array): StopDecision | undefined {
-  const value = decoded(() => decision.decode(bytes, VERSION));
-  const outcome = OUTCOMES.find((each) => each === value?.outcome);
-  return value && outcome && { ...value, outcome };
+function oneOf<Name extends string>(names: readonly Name[], value: string): Name {
+  const name = names.find((each) => each === value);
+  if (name === undefined) throw new ProtocolError("OUT_OF_RANGE", `"${value}" is not one of ${names.join(", ")}`);
+  return name;
 }

@@ -2,10 +2,12 @@
  * Periodically asks the other nodes for their wall clock and passes the readings to {@link ClusterClock}. A reading is
  * attributed to the midpoint of its round trip, so a shorter round trip is more accurate.
  */
+
 import type { NodeId } from "@chronik/raft-core";
 import type { TimerHandle } from "@chronik/wal";
+import { sendPeerRequest } from "../../peers/index.ts";
 import type { Address, PeerNetwork, Timers } from "../../ports.ts";
-import { decodeClockResponse, encodePeerRequest } from "../quorum/peer-requests.ts";
+import { CLOCK } from "../quorum/peer-requests.ts";
 import type { ClusterClock } from "./cluster-clock.ts";
 
 /** Interval once a majority agrees on the time. */
@@ -89,11 +91,10 @@ export class ClockExchange {
   #askOne(address: Address, done: (leadMs: number | null) => void): void {
     const { clock, network } = this.#options;
     const sentMs = clock.monotonicMs();
-    network.ask(address, encodePeerRequest({ kind: "clock" }), (response) => {
+    sendPeerRequest(CLOCK, { network }, address, null, (response) => {
       const receivedMs = clock.monotonicMs();
-      const wallMs = response instanceof Error ? null : decodeClockResponse(response);
-      if (wallMs === null || receivedMs - sentMs > ROUND_TRIP_MS_MAX) return done(null);
-      done(wallMs - (sentMs + receivedMs) / 2);
+      if (response instanceof Error || receivedMs - sentMs > ROUND_TRIP_MS_MAX) return done(null);
+      done(response.wallMs - (sentMs + receivedMs) / 2);
     });
   }
 }

@@ -2,7 +2,7 @@ import type { NodeId } from "@chronik/raft-core";
 import { describe, expect, it } from "vitest";
 import { RecordingLogger } from "../../testing/recording-connection.ts";
 import { ManualTurns } from "../../testing/turns.ts";
-import { decodePeerRequest, encodeClockResponse } from "../quorum/peer-requests.ts";
+import { CLOCK } from "../quorum/peer-requests.ts";
 import { ClockExchange } from "./clock-exchange.ts";
 import { ClusterClock } from "./cluster-clock.ts";
 
@@ -28,11 +28,13 @@ function cluster(ownSkewMs: number, ...others: (number | null)[]) {
     addressOf: (node) => ({ host: "node", port: node }),
     network: {
       ask: ({ port }, request, done) => {
-        expect(decodePeerRequest(request)).toEqual({ kind: "clock" });
+        expect([...request]).toEqual([CLOCK.kind]);
         turns.set(ROUND_TRIP_MS / 2, () => {
           const skewMs = skews[port - 1]!;
           const response =
-            skewMs === null ? new Error("no response") : encodeClockResponse(TRUE_MS + turns.nowMs + skewMs);
+            skewMs === null
+              ? new Error("no response")
+              : CLOCK.response.encode({ wallMs: TRUE_MS + turns.nowMs + skewMs });
           turns.set(ROUND_TRIP_MS / 2, () => done(response));
         });
       },

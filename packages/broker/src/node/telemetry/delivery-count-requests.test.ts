@@ -2,7 +2,7 @@ import { expect, test, vi } from "vitest";
 import { LEVELS } from "../../metadata/feature-level.ts";
 import type { MetadataImage } from "../../metadata/image.ts";
 import { DeliveryCounters, type ShareDeliveryView } from "../../share/delivery/view.ts";
-import { handleDeliveryCountsRequest, requestDeliveryCounts } from "./delivery-count-requests.ts";
+import { deliveryCountsHandler, requestDeliveryCounts } from "./delivery-count-requests.ts";
 import type { OtherNodes } from "./remote-partitions.ts";
 
 /** The view of a node that leads this partition for two groups. */
@@ -21,7 +21,7 @@ test("collects one group's counts from all nodes, and reports those that do not 
     addressOf: (node) => ({ host: "127.0.0.1", port: node }),
     network: {
       ask({ port }, request, done) {
-        if (port === 2) handleDeliveryCountsRequest(request, done, viewOf(2));
+        if (port === 2) deliveryCountsHandler(() => viewOf(2)).handle(request, done);
         else done(new Error("timed out"));
       },
     },

@@ -1,8 +1,8 @@
 /** The peer request with which a node collects a share group's delivery counts from the partition leaders. */
-import { array, Codec, int32, int64, string } from "@chronik/kafka-protocol";
+
+import { array, int32, int64, string } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
-import { asPeerRequest, decoded, KINDS } from "../../controller/index.ts";
-import { LEVELS } from "../../metadata/index.ts";
+import { type PeerHandler, peerHandler, peerMessage, peerRequest } from "../../peers/index.ts";
 import type { ShareDeliveryView } from "../../share/index.ts";
 import { askPeers } from "./ask-peers.ts";
 import type { OtherNodes } from "./remote-partitions.ts";
@@ -23,20 +23,15 @@ export interface GroupDeliveryCounts {
   readonly missingNodes: readonly NodeId[];
 }
 
-const VERSION = 0;
-const ONLY = { versions: "0", flexible: "0+" } as const;
-
-const requestCodec = new Codec({ name: "DeliveryCountsRequest", ...ONLY, fields: { groupId: string() } });
-
-const responseCodec = new Codec({
-  name: "DeliveryCountsResponse",
-  ...ONLY,
-  fields: {
+const DELIVERY_COUNTS = peerRequest(
+  "deliveryCounts",
+  peerMessage("DeliveryCountsRequest", { groupId: string() }),
+  peerMessage("DeliveryCountsResponse", {
     partitions: array({
       of: { topic: string(), partition: int32(), inFlight: int64(), redelivered: int64(), deadLettered: int64() },
     }),
-  },
-});
+  }),
+);
 
 /** Adds the counts of the other nodes to this node's. Calls `done` unless the node has stopped. */
 export function requestDeliveryCounts(
@@ -44,26 +39,22 @@ export function requestDeliveryCounts(
   { self, view, others }: { readonly self: NodeId; readonly view: ShareDeliveryView; readonly others: OtherNodes },
   done: (counts: GroupDeliveryCounts) => void,
 ): void {
-  const bytes = asPeerRequest(KINDS.deliveryCounts, requestCodec.encode({ groupId }, VERSION));
-  const decode = (response: Uint8Array) => responseCodec.decode(response, VERSION).partitions;
-  askPeers(self, others, { bytes, level: LEVELS.shareGroups, decode }, (responses) =>
+  askPeers(self, others, DELIVERY_COUNTS, { groupId }, (responses) =>
     done({
-      partitions: [...countsIn(view, groupId), ...[...responses.values()].flatMap((each) => each ?? [])],
+      partitions: [...countsIn(view, groupId), ...[...responses.values()].flatMap((each) => each?.partitions ?? [])],
       missingNodes: [...responses.keys()].filter((node) => responses.get(node) === null).sort((a, b) => a - b),
     }),
   );
 }
 
-/** Handles the request, or returns false if it is of another kind. A malformed request gets no response. */
-export function handleDeliveryCountsRequest(
-  bytes: Uint8Array,
-  respond: (bytes: Uint8Array) => void,
-  view: ShareDeliveryView,
-): boolean {
-  if (bytes[0] !== KINDS.deliveryCounts) return false;
-  const groupId = decoded(() => requestCodec.decode(bytes, VERSION, 1).groupId);
-  if (groupId !== undefined) respond(responseCodec.encode({ partitions: countsIn(view, groupId) }, VERSION));
-  return true;
+/** @param viewOf Returns undefined before the storage is open. A request then gets no response. */
+export function deliveryCountsHandler(viewOf: () => ShareDeliveryView | undefined): PeerHandler {
+  return peerHandler(DELIVERY_COUNTS, {
+    handle: ({ groupId }, respond) => {
+      const view = viewOf();
+      if (view !== undefined) respond({ partitions: countsIn(view, groupId) });
+    },
+  });
 }
 
 function countsIn(view: ShareDeliveryView, groupId: string): DeliveryCounts[] {

@@ -3,6 +3,7 @@ import type { BrokerOptions } from "../../config/index.ts";
 import { EMPTY_IMAGE } from "../../metadata/index.ts";
 import type { Metric, MetricSource } from "../../metrics/index.ts";
 import { RequestMeter } from "../../metrics/index.ts";
+import { type PeerHandler, tryPeerHandlers } from "../../peers/index.ts";
 import type { BrokerPorts } from "../../ports.ts";
 import type { NodeAssembly } from "../assembly.ts";
 import type { BrokerStats } from "../broker-stats.ts";
@@ -11,14 +12,10 @@ import { backupMetrics } from "./backup-metrics.ts";
 import { ClusterTally } from "./cluster-tally.ts";
 import { controllerMetrics } from "./controller-metrics.ts";
 import { deadLetterMetric } from "./dead-letter-metric.ts";
-import {
-  type GroupDeliveryCounts,
-  handleDeliveryCountsRequest,
-  requestDeliveryCounts,
-} from "./delivery-count-requests.ts";
+import { deliveryCountsHandler, type GroupDeliveryCounts, requestDeliveryCounts } from "./delivery-count-requests.ts";
 import { type GroupSource, groupMetrics } from "./group-metrics.ts";
 import { HealthMetrics } from "./health-metrics.ts";
-import { handleHighWatermarksRequest, type LogOffsets } from "./high-watermark-requests.ts";
+import { highWatermarksHandler, type LogOffsets } from "./high-watermark-requests.ts";
 import { raftMetrics } from "./raft-metrics.ts";
 import { type OtherNodes, RemotePartitions } from "./remote-partitions.ts";
 import { replicaMetrics } from "./replica-metrics.ts";
@@ -30,7 +27,7 @@ import { ShareDeliveryTally } from "./share-delivery-tally.ts";
 import { shareMetrics } from "./share-metrics.ts";
 import { storageMetrics } from "./storage-metrics.ts";
 import { trafficMetrics } from "./traffic-metrics.ts";
-import { handleTrafficRequest, type PeerTraffic, requestTraffic } from "./traffic-requests.ts";
+import { type PeerTraffic, requestTraffic, trafficHandler } from "./traffic-requests.ts";
 
 export interface NodeMetricsOptions {
   readonly ports: BrokerPorts;
@@ -44,6 +41,8 @@ export interface NodeMetricsOptions {
 export class NodeMetrics implements MetricSource {
   readonly requests: RequestMeter;
   readonly metrics: readonly Metric[];
+  /** Serve the monitoring requests of other nodes. For Chronik's own use; they may change in any release. */
+  readonly peerHandlers: readonly PeerHandler[];
   readonly #options: NodeMetricsOptions;
   readonly #remotePartitions = new RemotePartitions();
   readonly #shareDeliveries = new ShareDeliveryTally();
@@ -95,6 +94,14 @@ export class NodeMetrics implements MetricSource {
       ...backupMetrics(() => opened()?.backup?.status()),
       ...this.#health.metrics,
     ];
+    this.peerHandlers = [
+      trafficHandler(stats),
+      deliveryCountsHandler(() => opened()?.shareGroups.delivery),
+      highWatermarksHandler((topicId, partition) => {
+        const replica = opened()?.replicas.partition(topicId, partition);
+        return replica?.leadingEpoch === undefined ? undefined : this.#offsets(topicId, partition);
+      }),
+    ];
   }
 
   ask(done: () => void): void {
@@ -118,15 +125,9 @@ export class NodeMetrics implements MetricSource {
     else requestDeliveryCounts(groupId, { self, view: this.#options.opened()!.shareGroups.delivery, others }, done);
   }
 
-  /** Handles a monitoring request from another node. Returns false for other kinds. */
+  /** @deprecated Pass peer requests to `BrokerNode.onPeerRequest`. */
   asked(request: Uint8Array, respond: (bytes: Uint8Array) => void): boolean {
-    if (handleTrafficRequest(request, respond, this.#options.stats)) return true;
-    const view = this.#options.opened()?.shareGroups.delivery;
-    if (view !== undefined && handleDeliveryCountsRequest(request, respond, view)) return true;
-    return handleHighWatermarksRequest(request, respond, (topicId, partition) => {
-      const replica = this.#options.opened()?.replicas.partition(topicId, partition);
-      return replica?.leadingEpoch === undefined ? undefined : this.#offsets(topicId, partition);
-    });
+    return tryPeerHandlers(this.peerHandlers, request, respond);
   }
 
   *prepare(): Iterable<void> {

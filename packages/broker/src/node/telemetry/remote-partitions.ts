@@ -3,10 +3,8 @@ import type { PartitionKey } from "@chronik/wal";
 import { PartitionMap } from "@chronik/wal/internal";
 import { type MetadataImage, NO_LEADER } from "../../metadata/index.ts";
 import type { Address, PeerNetwork } from "../../ports.ts";
-import { encodeHighWatermarksRequest, type LogOffsets, readHighWatermarks } from "./high-watermark-requests.ts";
+import { type LogOffsets, requestHighWatermarks } from "./high-watermark-requests.ts";
 
-/** Timeout of a request to another node. */
-const TIMEOUT_MS = 1000;
 /** Maximum number of partitions that fit in one response. */
 const PARTITIONS_PER_REQUEST = 50_000;
 /** A partition is dropped after this many polls without being read. */
@@ -50,20 +48,15 @@ export class RemotePartitions {
     let open = requests.length;
     if (open === 0) return done();
     for (const { address, wanted } of requests) {
-      const onResult = (result: Uint8Array | Error) => {
+      requestHighWatermarks(network, address, wanted, (found) => {
         for (const one of wanted) one.offsets = undefined;
-        if (!(result instanceof Error)) this.#update(result);
+        for (const [key, offsets] of found) {
+          const one = this.#wanted.get(key);
+          if (one !== undefined) one.offsets = offsets;
+        }
         if (--open === 0) done();
-      };
-      network.ask(address, encodeHighWatermarksRequest(wanted), onResult, { moreFollow: true, timeoutMs: TIMEOUT_MS });
+      });
     }
-  }
-
-  #update(response: Uint8Array): void {
-    readHighWatermarks(response, (key, offsets) => {
-      const wanted = this.#wanted.get(key);
-      if (wanted !== undefined) wanted.offsets = offsets;
-    });
   }
 
   #byLeader({ topics }: MetadataImage): ReadonlyMap<NodeId, readonly Wanted[]> {

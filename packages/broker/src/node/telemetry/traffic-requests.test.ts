@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { LEVELS } from "../../metadata/feature-level.ts";
 import type { MetadataImage } from "../../metadata/image.ts";
 import type { OtherNodes } from "./remote-partitions.ts";
-import { handleTrafficRequest, type PeerTraffic, requestTraffic } from "./traffic-requests.ts";
+import { type PeerTraffic, requestTraffic, trafficHandler } from "./traffic-requests.ts";
 
 const COUNTS = { recordsIn: 3, bytesIn: 2 ** 40, bytesOut: 7 };
 
@@ -14,7 +14,7 @@ function collect(featureLevel: number): PeerTraffic | undefined {
     addressOf: (node) => (node === 5 ? undefined : { host: "127.0.0.1", port: node }),
     network: {
       ask({ port }, request, done) {
-        if (port === 2) handleTrafficRequest(request, done, COUNTS);
+        if (port === 2) trafficHandler(COUNTS).handle(request, done);
         else done(port === 3 ? new Error("timed out") : Uint8Array.of(1));
       },
     },

@@ -2,10 +2,10 @@
  * Appends a batch that this node created to whichever node leads the partition, like a producer with acks=all. Used for
  * dead letters and for scheduled records.
  */
+
 import {
   BATCH_HEADER_BYTES,
   bytes,
-  Codec,
   errorCodes,
   type Infer,
   int16,
@@ -16,8 +16,8 @@ import {
 } from "@chronik/kafka-protocol";
 import { stampExactTimestamp } from "@chronik/kafka-protocol/internal";
 import type { NodeId } from "@chronik/raft-core";
-import { decoded, KINDS, sendTransfer, TransferReceiver } from "../../controller/index.ts";
 import { NO_LEADER } from "../../metadata/index.ts";
+import { type PeerHandler, peerHandler, peerMessage, peerRequest, sendPeerRequest } from "../../peers/index.ts";
 import type { Address, RequestContext } from "../../ports.ts";
 import type { Handler, Services } from "../../requests/index.ts";
 import type { SizeLimitsOf } from "../replica/append/produced-batch.ts";
@@ -26,12 +26,13 @@ import type { PartitionServices } from "../services.ts";
 import type { AddPartitions } from "./ports.ts";
 import { produceHandler } from "./produce.ts";
 
-const VERSION = 0;
-const ONLY = { versions: "0", flexible: "0+" } as const;
 const requestFields = { topicId: uuid(), partition: int32(), batch: bytes() } as const;
 const responseFields = { error: int16(), message: string({ nullable: true }) } as const;
-const requestCodec = new Codec({ name: "DeadLetterRequest", ...ONLY, fields: requestFields });
-const responseCodec = new Codec({ name: "DeadLetterResponse", ...ONLY, fields: responseFields });
+const DEAD_LETTERS = peerRequest(
+  "deadLetters",
+  peerMessage("DeadLetterRequest", requestFields),
+  peerMessage("DeadLetterResponse", responseFields),
+);
 
 export type AppendRequest = Infer<typeof requestFields>;
 export type AppendResult = Infer<typeof responseFields>;
@@ -83,15 +84,15 @@ export interface RoutedAppenderOptions extends Pick<Services, "options" | "ports
 }
 
 export class RoutedAppender {
+  readonly peerHandlers: readonly PeerHandler[];
   readonly #options: RoutedAppenderOptions;
-  readonly #receiver: TransferReceiver;
 
   constructor(options: RoutedAppenderOptions) {
     this.#options = options;
-    this.#receiver = new TransferReceiver(KINDS.deadLetters, options.ports.timers, (body, respond) => {
-      const request = decoded(() => requestCodec.decode(body, VERSION));
-      if (request !== undefined) this.#produce(request, (result) => respond(responseCodec.encode(result, VERSION)));
-    });
+    const { timers } = options.ports;
+    this.peerHandlers = [
+      peerHandler(DEAD_LETTERS, { timers, handle: (request, respond) => this.#produce(request, respond) }),
+    ];
   }
 
   /** Calls `done` once, possibly synchronously. After an error, the batch may or may not have been appended. */
@@ -103,19 +104,14 @@ export class RoutedAppender {
     if (leader === options.nodeId) return this.#produce(request, done);
     const address = leader === NO_LEADER ? undefined : addressOf(leader);
     if (address === undefined) return done({ error: errorCodes.LEADER_NOT_AVAILABLE, message: null });
-    sendTransfer(KINDS.deadLetters, ports, address, requestCodec.encode(request, VERSION), (response) => {
-      const result = response instanceof Error ? undefined : decoded(() => responseCodec.decode(response, VERSION));
-      done(result ?? { error: errorCodes.NETWORK_EXCEPTION, message: `the request to node ${leader} failed` });
+    sendPeerRequest(DEAD_LETTERS, ports, address, request, (result) => {
+      if (!(result instanceof Error)) done(result);
+      else done({ error: errorCodes.NETWORK_EXCEPTION, message: `the request to node ${leader} failed` });
     });
   }
 
-  /** Handles a peer request, or returns false if it is of another kind. */
-  asked(request: Uint8Array, respond: (bytes: Uint8Array) => void): boolean {
-    return this.#receiver.asked(request, respond);
-  }
-
   stop(): void {
-    this.#receiver.stop();
+    for (const handler of this.peerHandlers) handler.stop();
   }
 
   #produce({ topicId, partition, batch }: AppendRequest, done: (result: AppendResult) => void): void {

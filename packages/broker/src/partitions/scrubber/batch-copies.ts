@@ -1,10 +1,19 @@
 /** The peer request with which a replica fetches intact copies of its corrupt batches. Any replica may respond. */
 
-import { Codec, int32, int64, uuid } from "@chronik/kafka-protocol";
+import { int32, int64, uuid } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import { OffsetOutOfRangeError, type PartitionKey, type PartitionLog, WalError } from "@chronik/wal";
 import { type CorruptRange, isCorruptBatch, type LogCorruption, rethrowViolation } from "@chronik/wal/internal";
-import { concat, decoded, KINDS, sendTransfer, TransferReceiver } from "../../controller/index.ts";
+import type { Metadata } from "../../metadata/index.ts";
+import {
+  concat,
+  type PeerHandler,
+  peerHandler,
+  peerMessage,
+  peerRequest,
+  RAW_BYTES,
+  sendPeerRequest,
+} from "../../peers/index.ts";
 import type { Address, BrokerPorts } from "../../ports.ts";
 import type { ReplicaManager } from "../replica/lifecycle/replica-manager.ts";
 import { kafkaBatchFraming } from "../replica/log/batch-framing.ts";
@@ -13,20 +22,27 @@ import type { Partition } from "../replica/partition.ts";
 /** Larger ranges are not copied, because a copy is held in memory. */
 const COPY_BYTES_MAX = 128 * 1024 * 1024;
 const READ_BYTES_MAX = 1024 * 1024;
-const VERSION = 0;
 const NOTHING = new Uint8Array(0);
 
 /** The response is the batches from the offset on, or is empty if the replica cannot read that offset. */
-const requestCodec = new Codec({
-  name: "CopyBatchesRequest",
-  versions: "0",
-  flexible: "0+",
-  fields: { topicId: uuid(), partition: int32(), source: int32(), offset: int64(), bytesMax: int32() },
-});
+const BATCH_COPIES = peerRequest(
+  "batchCopies",
+  peerMessage("CopyBatchesRequest", {
+    topicId: uuid(),
+    partition: int32(),
+    source: int32(),
+    offset: int64(),
+    bytesMax: int32(),
+  }),
+  RAW_BYTES,
+);
+
+type CopyRequest = PartitionKey & { readonly source: NodeId; readonly offset: number; readonly bytesMax: number };
 
 export interface BatchCopiesInit {
   readonly self: NodeId;
   readonly ports: Pick<BrokerPorts, "timers" | "random" | "network" | "logger">;
+  readonly metadata: Pick<Metadata, "image">;
   readonly replicas: Pick<ReplicaManager, "partition">;
   readonly addressOf: (node: NodeId) => Address | undefined;
 }
@@ -46,23 +62,15 @@ export interface CopyOutcome {
 }
 
 export class BatchCopies {
+  readonly peerHandlers: readonly PeerHandler[];
   readonly #init: BatchCopiesInit;
-  readonly #receiver: TransferReceiver;
 
   constructor(init: BatchCopiesInit) {
     this.#init = init;
-    this.#receiver = new TransferReceiver(KINDS.batchCopies, init.ports.timers, (request, respond) => {
-      this.#serve(request, respond);
-    });
-  }
-
-  /** Handles the peer request, or returns false if it is of another kind. */
-  asked(bytes: Uint8Array, respond: (bytes: Uint8Array) => void): boolean {
-    return this.#receiver.asked(bytes, respond);
-  }
-
-  stop(): void {
-    this.#receiver.stop();
+    const { timers } = init.ports;
+    this.peerHandlers = [
+      peerHandler(BATCH_COPIES, { timers, handle: (request, respond) => this.#serve(request, respond) }),
+    ];
   }
 
   /**
@@ -154,24 +162,21 @@ export class BatchCopies {
   }
 
   /** `done` gets null if the node has not responded. */
-  #request(
-    request: PartitionKey & { readonly source: NodeId; readonly offset: number; readonly bytesMax: number },
-    done: (response: Uint8Array | null) => void,
-  ): void {
-    const { ports, addressOf } = this.#init;
+  #request(request: CopyRequest, done: (response: Uint8Array | null) => void): void {
+    const { ports, metadata, addressOf } = this.#init;
     const address = addressOf(request.source);
     if (address === undefined) return done(null);
-    sendTransfer(KINDS.batchCopies, ports, address, requestCodec.encode(request, VERSION), (response) => {
+    const sender = { ...ports, featureLevel: metadata.image.featureLevel };
+    sendPeerRequest(BATCH_COPIES, sender, address, request, (response) => {
       done(response instanceof Error ? null : response);
     });
   }
 
   /** Does not respond if the replica cannot be read now, so that the caller does not take the batches as lost. */
-  #serve(bytes: Uint8Array, respond: (bytes: Uint8Array) => void): void {
+  #serve(request: CopyRequest, respond: (bytes: Uint8Array) => void): void {
     const { self, replicas } = this.#init;
-    const request = decoded(() => requestCodec.decode(bytes, VERSION));
-    const partition = request?.source === self ? replicas.partition(request.topicId, request.partition) : undefined;
-    if (request === undefined || partition === undefined) return;
+    const partition = request.source === self ? replicas.partition(request.topicId, request.partition) : undefined;
+    if (partition === undefined) return;
     const { log } = partition.replica;
     // The log may start inside the batch.
     const offset = Math.max(request.offset, log.logStartOffset);

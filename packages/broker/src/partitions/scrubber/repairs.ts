@@ -4,6 +4,7 @@ import { CorruptionError, type TimerHandle } from "@chronik/wal";
 import { type LogCorruption, rethrowViolation, type WalScrubber } from "@chronik/wal/internal";
 import type { Metadata } from "../../metadata/index.ts";
 import { LEVELS, NO_LEADER, neededInSync, type PartitionImage, partitionId } from "../../metadata/index.ts";
+import { PEER_REQUESTS, sendPeerRequest } from "../../peers/index.ts";
 import type { Address, Logger, PeerNetwork, Timers } from "../../ports.ts";
 import { OrderedWork } from "../replica/append/ordered-work.ts";
 import { isIncoming, isUnproven } from "../replica/isr/isr-membership.ts";
@@ -11,7 +12,7 @@ import type { ReplicaManager } from "../replica/lifecycle/replica-manager.ts";
 import { fieldsOf, type Partition } from "../replica/partition.ts";
 import type { BatchCopies } from "./batch-copies.ts";
 import { type CorruptReplica, NO_INTACT_SOURCE } from "./findings.ts";
-import { decodeVerifyResponse, encodeVerifyRequest } from "./verify-request.ts";
+import { VERIFY_LOG } from "./verify-request.ts";
 
 /** Interval between requests to a replica that is verifying its log. */
 const POLL_MS = 250;
@@ -171,7 +172,7 @@ export class Repairs {
   #attempt(repair: Repair, image: PartitionImage): void {
     const { self, metadata, copies } = this.#options;
     const others = [...new Set([...image.isr, ...image.replicas])].filter((node) => node !== self);
-    if (metadata.image.featureLevel < LEVELS.safeOperations) {
+    if (metadata.image.featureLevel < PEER_REQUESTS.batchCopies.level) {
       repair.isLost = others.length === 0;
       return this.#handOverOrRefill(repair, image, others);
     }
@@ -265,7 +266,7 @@ export class Repairs {
     // A move's target follows only after its repair, so it cannot wait for a truncation or for a larger ISR.
     const isNeeded = !isIncoming(image, self);
     if (isLost && isNeeded) return "no other replica has these records";
-    if (metadata.image.featureLevel < LEVELS.balancing) return "the upgrade of the cluster is not finalized";
+    if (metadata.image.featureLevel < VERIFY_LOG.level) return "the upgrade of the cluster is not finalized";
     if (image.leader === NO_LEADER) return "the partition has no leader";
     const others = image.isr.filter((node) => node !== self);
     if (isNeeded && others.length < neededInSync(image, partition.config.minInsyncReplicas)) {
@@ -281,13 +282,14 @@ export class Repairs {
 
   /** Asks the first of the sources to verify its log, and quarantines this one if that is intact. */
   #refillFrom(repair: Repair, image: PartitionImage, sources: readonly NodeId[]): void {
-    const { self, network, addressOf } = this.#options;
+    const { self, network, metadata, addressOf } = this.#options;
     const obstacle = this.#obstacle(repair, image);
     if (obstacle !== null) return this.#postpone(repair, obstacle);
     const [source, ...others] = sources.filter((node) => addressOf(node) !== undefined);
     if (source === undefined) return this.#postpone(repair, NO_INTACT_SOURCE);
-    network.ask(addressOf(source)!, encodeVerifyRequest({ ...repair.partition.key, source }), (bytes) => {
-      const response = bytes instanceof Error ? "unusable" : decodeVerifyResponse(bytes);
+    const sender = { network, featureLevel: metadata.image.featureLevel };
+    sendPeerRequest(VERIFY_LOG, sender, addressOf(source)!, { ...repair.partition.key, source }, (result) => {
+      const response = result instanceof Error ? "unusable" : result;
       this.#after(repair, response === "pending" ? POLL_MS : 0, (now) => {
         if (response === "intact" && this.#obstacle(repair, now) === null) this.#refill(repair, now, source);
         // The source continues its verification meanwhile.

@@ -12,6 +12,7 @@ import type { DurableRaftLog } from "@chronik/wal/raft";
 import type { ScrubberOptions } from "../../config/index.ts";
 import type { Metadata } from "../../metadata/index.ts";
 import { partitionId } from "../../metadata/index.ts";
+import { type PeerHandler, peerHandler } from "../../peers/index.ts";
 import type { Address, BrokerPorts, LogFields } from "../../ports.ts";
 import { isIncoming } from "../replica/isr/isr-membership.ts";
 import type { ReplicaManager } from "../replica/lifecycle/replica-manager.ts";
@@ -28,12 +29,7 @@ import { SourceVerifier } from "./source-verifier.ts";
 import { type RewritableFile, StartupFiles } from "./startup-files.ts";
 import { SurvivorVerifier } from "./survivor-verifier.ts";
 import { Suspects } from "./suspects.ts";
-import {
-  decodeVerifyRequest,
-  encodeVerifyResponse,
-  type VerifyRequest,
-  type VerifyResponse,
-} from "./verify-request.ts";
+import { VERIFY_LOG, type VerifyRequest, type VerifyResponse } from "./verify-request.ts";
 
 /** The default pause between two passes. */
 export const SCRUB_INTERVAL_MS = 3_600_000;
@@ -74,6 +70,8 @@ export class Scrubber {
   readonly startupFiles: StartupFiles;
   readonly conditions: ReplicaConditions;
   readonly removals: RemovalVerifier;
+  /** Serve the repairs and reassignments of other nodes, even while the rate is 0. */
+  readonly peerHandlers: readonly PeerHandler[];
   readonly #init: ScrubberInit;
   readonly #stepBytes: number;
   readonly #runner: ScanRunner;
@@ -81,7 +79,6 @@ export class Scrubber {
   readonly #repairs: Repairs;
   readonly #verifier: SourceVerifier;
   readonly #survivors: SurvivorVerifier;
-  readonly #copies: BatchCopies;
   readonly #suspects: Suspects;
   readonly #repaired: RepairedSegments;
   #isStarted = false;
@@ -103,12 +100,17 @@ export class Scrubber {
     this.#runner = new ScanRunner({ ...shared, bytesPerSecond });
     const urgent = { ...shared, bytesPerSecond: () => Math.max(bytesPerSecond(), REPAIR_STEPS_PER_SECOND * stepBytes) };
     this.#repairRunner = new ScanRunner(urgent);
-    this.#copies = new BatchCopies(init);
+    const copies = new BatchCopies(init);
     this.conditions = new ReplicaConditions({
       ...init,
       corruptOffsets: () => this.#corruptOffsets(),
       poll: (request) => this.#poll(request),
     });
+    this.peerHandlers = [
+      peerHandler(VERIFY_LOG, { handle: (request, respond) => respond(this.#poll(request)) }),
+      ...copies.peerHandlers,
+      ...this.conditions.peerHandlers,
+    ];
     this.#suspects = new Suspects({
       wal: wal.scrubber,
       stepBytes,
@@ -135,7 +137,7 @@ export class Scrubber {
       ...init,
       ...ports,
       wal: wal.scrubber,
-      copies: this.#copies,
+      copies,
       fitsRefill: (partition) => init.replicas.fitsRefill(partition),
       verify: (partition, corruption, done) => this.#verifyOverwritten(partition, corruption, done),
       onRepair: () => this.totals.repairs++,
@@ -224,22 +226,13 @@ export class Scrubber {
     this.#suspects.stop();
     this.#repaired.stop();
     this.#repairs.stop();
-    this.#copies.stop();
-    this.conditions.stop();
+    for (const handler of this.peerHandlers) handler.stop();
   }
 
   /** Called when a read has met a corrupt batch. See `OpenWalOptions.onCorruptRead`. */
   readFailed(partition: Partition, location: ScanPosition): void {
     if (!this.#isStarted || this.#repairs.readFailed(partition, location.offset)) return;
     this.#suspects.add({ ...location, partition, isRead: true });
-  }
-
-  /** Handles the requests of another node's repairs, even while the rate is 0. Returns false for other requests. */
-  asked(bytes: Uint8Array, respond: (bytes: Uint8Array) => void): boolean {
-    const request = decodeVerifyRequest(bytes);
-    if (request === undefined) return this.#copies.asked(bytes, respond) || this.conditions.asked(bytes, respond);
-    respond(encodeVerifyResponse(this.#poll(request)));
-    return true;
   }
 
   /** A partial copy can split the range, so the check continues after each range that remains. */

@@ -1,9 +1,10 @@
 /** The peer request that carries operations to a share coordinator. The response has one result for each, in order. */
+
 import {
   array,
   bool,
-  Codec,
   errorCodes,
+  type Infer,
   int8,
   int16,
   int32,
@@ -12,8 +13,15 @@ import {
   string,
   uuid,
 } from "@chronik/kafka-protocol";
-import { asPeerRequest, KINDS } from "../../controller/index.ts";
 import type { PeerBatchProtocol } from "../../coordinator/index.ts";
+import {
+  logMalformed,
+  mapMessage,
+  type PeerHandler,
+  peerHandler,
+  peerMessage,
+  peerRequest,
+} from "../../peers/index.ts";
 import type { Logger, Timers } from "../../ports.ts";
 import {
   type Attempt,
@@ -29,9 +37,6 @@ import { checkedBatches } from "./state-records.ts";
 /** After this time the finished operations are reported, so that one slow partition does not delay the others. */
 const PARTIAL_RESPONSE_MS = 1000;
 
-const VERSION = 0;
-const ONLY = { versions: "0", flexible: "0+" } as const;
-
 const stateFields = {
   stateEpoch: int32(),
   leaderEpoch: int32(),
@@ -40,10 +45,14 @@ const stateFields = {
   batches: array({ of: { firstOffset: int64(), lastOffset: int64(), deliveryState: int8(), deliveryCount: int16() } }),
 };
 
-const requestCodec = new Codec({
-  name: "ShareStateRequest",
-  ...ONLY,
-  fields: {
+interface StateRequest {
+  /** Identifies the sending process. */
+  readonly sender: string;
+  readonly attempts: readonly Attempt[];
+}
+
+const stateRequest = mapMessage(
+  peerMessage("ShareStateRequest", {
     sender: string(),
     attempts: array({
       of: {
@@ -56,29 +65,38 @@ const requestCodec = new Codec({
         ...stateFields,
       },
     }),
-  },
-});
+  }),
+  ({ sender, attempts }: StateRequest) => ({
+    sender,
+    attempts: attempts.map(({ kind, key, state, coordinatorEpoch, sequence }) => {
+      return { kind: OPERATION_KINDS.indexOf(kind), coordinatorEpoch, sequence, ...key, ...state };
+    }),
+  }),
+  ({ sender, attempts }) => ({
+    sender,
+    attempts: attempts.map(({ kind: code, coordinatorEpoch, sequence, groupId, topicId, partition, ...fields }) => {
+      const kind = OPERATION_KINDS[code];
+      if (kind === undefined) throw new ProtocolError("OUT_OF_RANGE", `unknown share state operation ${code}`);
+      const state = { ...fields, batches: checkedBatches(fields.batches) };
+      return { kind, coordinatorEpoch, sequence, key: { groupId, topicId, partition }, state };
+    }),
+  }),
+);
 
-const responseCodec = new Codec({
-  name: "ShareStateResponse",
-  ...ONLY,
-  fields: { results: array({ of: { error: int16(), hasState: bool(), ...stateFields } }) },
-});
+const responseFields = { results: array({ of: { error: int16(), hasState: bool(), ...stateFields } }) };
+const SHARE_STATE = peerRequest("shareState", stateRequest, peerMessage("ShareStateResponse", responseFields));
 
 /** The sending side. `sender` identifies this process. */
-export function shareStateProtocol(sender: string): PeerBatchProtocol<Attempt, OperationResult> {
+export function shareStateProtocol(
+  sender: string,
+): PeerBatchProtocol<Attempt, OperationResult, StateRequest, Infer<typeof responseFields>> {
   return {
+    request: SHARE_STATE,
     name: "share state",
     sizeMax: BATCH_BYTES_MAX,
     sizeOf: ({ key, state }) => encodedBytes(key, state),
-    encode: (batch) => {
-      const attempts = batch.map(({ kind, key, state, coordinatorEpoch, sequence }) => {
-        return { kind: OPERATION_KINDS.indexOf(kind), coordinatorEpoch, sequence, ...key, ...state };
-      });
-      return asPeerRequest(KINDS.shareState, requestCodec.encode({ sender, attempts }, VERSION));
-    },
-    decode: (bytes, batch) => {
-      const { results } = responseCodec.decode(bytes, VERSION);
+    join: (attempts) => ({ sender, attempts }),
+    split: ({ results }, batch) => {
       if (results.length !== batch.length) {
         throw new ProtocolError("INVALID_LENGTH", `${results.length} results for ${batch.length} operations`);
       }
@@ -91,32 +109,22 @@ export function shareStateProtocol(sender: string): PeerBatchProtocol<Attempt, O
 
 /** Handles share state requests from other nodes. */
 export class PeerStateHandler {
+  readonly peerHandlers: readonly PeerHandler[];
   readonly #coordinator: Pick<ShareCoordinator, "execute">;
   readonly #timers: Timers;
-  readonly #logger: Logger;
 
   constructor(options: { coordinator: Pick<ShareCoordinator, "execute">; timers: Timers; logger: Logger }) {
     this.#coordinator = options.coordinator;
     this.#timers = options.timers;
-    this.#logger = options.logger;
+    this.peerHandlers = [
+      peerHandler(SHARE_STATE, {
+        handle: (request, respond) => this.#execute(request, (results) => respond({ results: results.map(fieldsOf) })),
+        onMalformed: logMalformed(options.logger),
+      }),
+    ];
   }
 
-  /** Returns false if the request is not about share state. A malformed request gets no response. */
-  asked(bytes: Uint8Array, respond: (bytes: Uint8Array) => void): boolean {
-    if (bytes[0] !== KINDS.shareState) return false;
-    let request: ReturnType<typeof decodeRequest>;
-    try {
-      request = decodeRequest(bytes);
-    } catch (error) {
-      if (!(error instanceof ProtocolError)) throw error;
-      this.#logger.warn("invalid message from another node", { reason: error.message });
-      return true;
-    }
-    this.#execute(request.sender, request.attempts, (results) => respond(encodeResponse(results)));
-    return true;
-  }
-
-  #execute(sender: string, attempts: readonly Attempt[], respond: (results: OperationResult[]) => void): void {
+  #execute({ sender, attempts }: StateRequest, respond: (results: OperationResult[]) => void): void {
     const results: OperationResult[] = attempts.map(() => errorCodes.REQUEST_TIMED_OUT);
     let missing = attempts.length;
     let stateBytes = 0;
@@ -138,22 +146,6 @@ export class PeerStateHandler {
   }
 }
 
-function decodeRequest(bytes: Uint8Array): { sender: string; attempts: Attempt[] } {
-  const { sender, attempts } = requestCodec.decode(bytes, VERSION, 1);
-  return {
-    sender,
-    attempts: attempts.map(({ kind: code, coordinatorEpoch, sequence, groupId, topicId, partition, ...fields }) => {
-      const kind = OPERATION_KINDS[code];
-      if (kind === undefined) throw new ProtocolError("OUT_OF_RANGE", `unknown share state operation ${code}`);
-      const state = { ...fields, batches: checkedBatches(fields.batches) };
-      return { kind, coordinatorEpoch, sequence, key: { groupId, topicId, partition }, state };
-    }),
-  };
-}
-
-function encodeResponse(results: readonly OperationResult[]): Uint8Array {
-  const encoded = results.map((result) =>
-    typeof result === "number" ? { error: result, ...NO_STATE } : { hasState: true, ...result },
-  );
-  return responseCodec.encode({ results: encoded }, VERSION);
+function fieldsOf(result: OperationResult) {
+  return typeof result === "number" ? { error: result, ...NO_STATE } : { hasState: true, ...result };
 }

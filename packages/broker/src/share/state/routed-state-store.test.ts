@@ -1,7 +1,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { SeededRandom } from "@chronik/wal/testing";
 import { expect, test, vi } from "vitest";
-import { KINDS } from "../../controller/quorum/peer-requests.ts";
+import { PEER_REQUESTS, peerDispatcher } from "../../peers/index.ts";
 import type { ShareState, StateBatch } from "../ports.ts";
 import { STATE_BATCHES_MAX } from "./operations.ts";
 import { type Fate, StateWorld } from "./testing/state-world.ts";
@@ -95,9 +95,9 @@ test("a client-created topic of the same name is not used, and is reported once"
 
 test("a malformed peer request gets no response", () => {
   const respond = vi.fn();
-  const handler = new StateWorld().handlers.get(2)!;
-  expect(handler.asked(Uint8Array.of(KINDS.shareState, 200), respond)).toBe(true);
-  expect(handler.asked(Uint8Array.of(KINDS.clock), respond)).toBe(false);
+  const world = new StateWorld();
+  peerDispatcher(world.handlers.get(2)!.peerHandlers)(Uint8Array.of(PEER_REQUESTS.shareState.kind, 200), respond);
+  expect(world.logger.lines.at(-1)).toMatchObject({ message: "invalid message from another node" });
   expect(respond).not.toHaveBeenCalled();
 });
 

@@ -81,7 +81,7 @@ export class RoutedStateStore implements ShareStateStore {
 
   constructor(options: RoutedStateStoreOptions) {
     this.#options = options;
-    this.#batcher = new PeerBatcher(options.peers, shareStateProtocol(options.incarnation));
+    this.#batcher = new PeerBatcher(options, shareStateProtocol(options.incarnation));
   }
 
   read(key: SharePartitionKey, leaderEpoch: number, done: (result: ShareState | number) => void): void {

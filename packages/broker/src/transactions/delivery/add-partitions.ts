@@ -10,6 +10,7 @@ import {
 } from "../../metadata/index.ts";
 import type { AddPartitions, AddPartitionsRequest } from "../../partitions/index.ts";
 import { PeerRequestBatcher, type PeerRequestPorts, takeBatch } from "./peer-request-batcher.ts";
+import { PARTITIONS } from "./peer-transaction-requests.ts";
 
 export interface TransactionPartitionsOptions {
   readonly self: NodeId;
@@ -38,7 +39,7 @@ export class TransactionPartitions implements AddPartitions {
 
   constructor(options: TransactionPartitionsOptions) {
     this.#options = options;
-    this.#batcher = new PeerRequestBatcher(options.peers, (requests) => ({ kind: "partitions", requests }));
+    this.#batcher = new PeerRequestBatcher(options, PARTITIONS, (requests) => requests);
   }
 
   /**

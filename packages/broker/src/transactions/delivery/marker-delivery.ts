@@ -4,7 +4,7 @@ import type { TimerHandle } from "@chronik/wal";
 import { type MetadataImage, NO_LEADER, topicNamed } from "../../metadata/index.ts";
 import type { TopicPartition, TransactionEnd } from "../../partitions/index.ts";
 import { PARTITIONS_MAX, PeerRequestBatcher, type PeerRequestPorts } from "./peer-request-batcher.ts";
-import type { LedPartition, Markers } from "./peer-transaction-requests.ts";
+import { type LedPartition, MARKERS, type Markers, type MarkersRequest } from "./peer-transaction-requests.ts";
 import type { EndTransaction, MarkerPosition, MarkerWritten } from "./ports.ts";
 
 const RETRY_MS_MIN = 20;
@@ -29,16 +29,18 @@ export interface MarkerDeliveryOptions {
  */
 export class MarkerDelivery {
   readonly #options: MarkerDeliveryOptions;
-  readonly #batcher: PeerRequestBatcher<Markers>;
+  readonly #batcher: PeerRequestBatcher<Markers, MarkersRequest>;
   /** Partitions for which a delayed marker has already been logged. */
   readonly #warned = new Set<string>();
 
   constructor(options: MarkerDeliveryOptions) {
     this.#options = options;
     const { incarnation } = options;
-    this.#batcher = new PeerRequestBatcher(options.peers, (markers, number) => {
-      return { kind: "markers", incarnation, ...number, markers };
-    });
+    this.#batcher = new PeerRequestBatcher(options, MARKERS, (markers, number) => ({
+      incarnation,
+      ...number,
+      markers,
+    }));
   }
 
   /**

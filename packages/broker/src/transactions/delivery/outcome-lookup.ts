@@ -2,7 +2,6 @@ import type { NodeId } from "@chronik/raft-core";
 import type { LedPartition } from "../../coordinator/index.ts";
 import {
   isInternalTopic,
-  LEVELS,
   type MetadataImage,
   NO_LEADER,
   TRANSACTIONS_TOPIC,
@@ -10,7 +9,7 @@ import {
 } from "../../metadata/index.ts";
 import type { TransactionOutcome } from "../../partitions/index.ts";
 import { PeerRequestBatcher, type PeerRequestPorts } from "./peer-request-batcher.ts";
-import { OUTCOME_CODES, type OutcomeRequest } from "./peer-transaction-requests.ts";
+import { OUTCOME_CODES, OUTCOMES, type OutcomeRequest } from "./peer-transaction-requests.ts";
 import type { OutcomeQuery, OutcomeResponse, TransactionOutcomes } from "./ports.ts";
 
 export interface OutcomeLookupOptions {
@@ -27,14 +26,14 @@ export class OutcomeLookup {
 
   constructor(options: OutcomeLookupOptions) {
     this.#options = options;
-    this.#requests = new PeerRequestBatcher(options.peers, (requests) => ({ kind: "outcomes", requests }));
+    this.#requests = new PeerRequestBatcher(options, OUTCOMES, (requests) => requests);
   }
 
   /** Calls `done` once, possibly before returning. Null means that the producer's coordinator may be unavailable. */
   find(query: OutcomeQuery, done: (outcome: TransactionOutcome | null) => void): void {
     const image = this.#options.image();
     const topic = topicNamed(image, TRANSACTIONS_TOPIC);
-    if (image.featureLevel < LEVELS.safeRecovery || topic === undefined || !isInternalTopic(topic)) {
+    if (image.featureLevel < OUTCOMES.level || topic === undefined || !isInternalTopic(topic)) {
       return done("unknown");
     }
     const byLeader = new Map<NodeId, LedPartition[]>();

@@ -1,12 +1,14 @@
 import { ProtocolError } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
-import { PeerBatcher, type PeerRequestPorts, type RequestSequence, takeUpTo } from "../../coordinator/index.ts";
 import {
-  decodeTransactionResponse,
-  encodeTransactionRequest,
-  type PeerTransactionRequest,
-  type TransactionResponse,
-} from "./peer-transaction-requests.ts";
+  PeerBatcher,
+  type PeerBatcherOptions,
+  type PeerRequestPorts,
+  type RequestSequence,
+  takeUpTo,
+} from "../../coordinator/index.ts";
+import type { UnsplitPeerRequest } from "../../peers/index.ts";
+import type { TransactionResponse } from "./peer-transaction-requests.ts";
 
 /** Keeps a request well below the maximum peer request size, even with the longest topic names. */
 export const PARTITIONS_MAX = 2000;
@@ -20,19 +22,21 @@ interface WithPartitions {
 type Done = (errors: readonly number[] | null, logEndOffsets: readonly number[]) => void;
 
 /** Batches concurrent transaction requests for the same node. */
-export class PeerRequestBatcher<Payload extends WithPartitions> {
+export class PeerRequestBatcher<Payload extends WithPartitions, Body = readonly Payload[]> {
   readonly #batcher: PeerBatcher<Payload, TransactionResponse>;
 
   constructor(
-    peers: PeerRequestPorts,
-    buildRequest: (asked: readonly Payload[], number: RequestSequence) => PeerTransactionRequest,
+    options: PeerBatcherOptions,
+    request: UnsplitPeerRequest<Body, TransactionResponse>,
+    join: (asked: readonly Payload[], number: RequestSequence) => Body,
   ) {
-    this.#batcher = new PeerBatcher<Payload, TransactionResponse>(peers, {
+    this.#batcher = new PeerBatcher<Payload, TransactionResponse>(options, {
+      request,
       name: "transaction",
       sizeMax: PARTITIONS_MAX,
       sizeOf: ({ partitions }) => partitions.length,
-      encode: (asked, sequence) => encodeTransactionRequest(buildRequest(asked, sequence)),
-      decode: splitResponse,
+      join,
+      split: splitResponse,
     });
   }
 
@@ -53,8 +57,10 @@ export function takeBatch<Waiting>(waiting: Waiting[], askedBy: (each: Waiting) 
 }
 
 /** Returns each item's slice of the response. */
-function splitResponse(bytes: Uint8Array, asked: readonly WithPartitions[]): TransactionResponse[] {
-  const { errors, logEndOffsets } = decodeTransactionResponse(bytes);
+function splitResponse(
+  { errors, logEndOffsets }: TransactionResponse,
+  asked: readonly WithPartitions[],
+): TransactionResponse[] {
   let at = 0;
   const slices = asked.map(({ partitions }) => {
     const from = at;

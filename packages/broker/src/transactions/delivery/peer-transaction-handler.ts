@@ -1,14 +1,10 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { AddPartitions, AddPartitionsRequest, TopicPartition } from "../../partitions/index.ts";
+import { logMalformed, type PeerHandler, peerHandler } from "../../peers/index.ts";
 import type { Logger, Timers } from "../../ports.ts";
 import { collectErrors } from "./collect-errors.ts";
 import type { MarkerReceiver } from "./marker-receiver.ts";
-import {
-  decodeTransactionRequest,
-  encodeErrors,
-  OUTCOME_CODES,
-  type PeerTransactionRequest,
-} from "./peer-transaction-requests.ts";
+import { MARKERS, OUTCOME_CODES, OUTCOMES, PARTITIONS } from "./peer-transaction-requests.ts";
 import type { TransactionOutcomes } from "./ports.ts";
 
 export interface PeerTransactionHandlerOptions {
@@ -24,40 +20,35 @@ export interface PeerTransactionHandlerOptions {
 
 /** Handles transaction requests from other nodes. */
 export class PeerTransactionHandler {
+  readonly peerHandlers: readonly PeerHandler[];
   readonly #options: PeerTransactionHandlerOptions;
 
   constructor(options: PeerTransactionHandlerOptions) {
     this.#options = options;
-  }
-
-  /** Returns false if the request is not about transactions. A malformed request gets no response. */
-  asked(bytes: Uint8Array, respond: (bytes: Uint8Array) => void): boolean {
-    const peerRequest = this.#read(bytes);
-    if (peerRequest === undefined) return false;
-    const respondWithErrors = (errors: readonly number[]) => respond(encodeErrors(errors));
-    const { markers, outcomes, logEndOffsets } = this.#options;
-    if (peerRequest?.kind === "markers") {
-      const offsets = logEndOffsets(peerRequest.markers.flatMap(({ partitions }) => partitions));
-      markers.receive(peerRequest, (errors) => respond(encodeErrors(errors, offsets)));
-    }
-    if (peerRequest?.kind === "outcomes") {
-      const responses = peerRequest.requests.flatMap(({ query, partitions }) => {
-        return partitions.map((at) => outcomes.outcomeOf(at, query));
-      });
-      respondWithErrors(responses.map((response) => OUTCOME_CODES.indexOf(response)));
-    }
-    if (peerRequest?.kind === "partitions") this.#addPartitions(peerRequest.requests, respondWithErrors);
-    return true;
-  }
-
-  /** Returns null for malformed bytes: they are external input, not a local bug. */
-  #read(bytes: Uint8Array): PeerTransactionRequest | null | undefined {
-    try {
-      return decodeTransactionRequest(bytes);
-    } catch (error) {
-      this.#options.logger.warn("invalid message from another node", { reason: (error as Error).message });
-      return null;
-    }
+    const { markers, outcomes, logEndOffsets, logger } = options;
+    const onMalformed = logMalformed(logger);
+    this.peerHandlers = [
+      peerHandler(MARKERS, {
+        onMalformed,
+        handle: (request, respond) => {
+          const offsets = logEndOffsets(request.markers.flatMap(({ partitions }) => partitions));
+          markers.receive(request, (errors) => respond({ errors, logEndOffsets: offsets }));
+        },
+      }),
+      peerHandler(OUTCOMES, {
+        onMalformed,
+        handle: (requests, respond) => {
+          const found = requests.flatMap(({ query, partitions }) =>
+            partitions.map((at) => outcomes.outcomeOf(at, query)),
+          );
+          respond({ errors: found.map((outcome) => OUTCOME_CODES.indexOf(outcome)) });
+        },
+      }),
+      peerHandler(PARTITIONS, {
+        onMalformed,
+        handle: (requests, respond) => this.#addPartitions(requests, (errors) => respond({ errors })),
+      }),
+    ];
   }
 
   #addPartitions(requests: readonly AddPartitionsRequest[], respond: (errors: readonly number[]) => void): void {

@@ -3,6 +3,7 @@ import type { StalledSharePartition } from "../../../health/index.ts";
 import type { MetadataImage } from "../../../metadata/image.ts";
 import { SHARE_STATE_TOPIC } from "../../../metadata/internal-topics.ts";
 import { createTopic, TestCluster } from "../../../metadata/testing/cluster.ts";
+import { peerDispatcher } from "../../../peers/index.ts";
 import type { PeerNetwork } from "../../../ports.ts";
 import { RecordingLogger } from "../../../testing/recording-connection.ts";
 import { ManualTurns } from "../../../testing/turns.ts";
@@ -106,7 +107,7 @@ export class StateWorld {
     this.messageBytes.push(request.length);
     if (fate !== "arrives") this.turns.set(2, () => done(new Error("the connection was reset")));
     this.turns.set(typeof fate === "object" ? fate.lateMs : 1, () =>
-      this.handlers.get(port)!.asked(request, (response) => {
+      peerDispatcher(this.handlers.get(port)!.peerHandlers)(request, (response) => {
         this.messageBytes.push(response.length);
         if (fate === "arrives") this.turns.set(1, () => done(response));
       }),

@@ -2,6 +2,7 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import { createTopic, TestCluster } from "../../../metadata/testing/cluster.ts";
 import type { AddPartitions, TopicPartition } from "../../../partitions/produce/ports.ts";
 import type { TransactionEnd } from "../../../partitions/replica/transactions/transaction-end.ts";
+import { peerDispatcher } from "../../../peers/index.ts";
 import type { PeerNetwork } from "../../../ports.ts";
 import { RecordingLogger } from "../../../testing/recording-connection.ts";
 import { ManualTurns } from "../../../testing/turns.ts";
@@ -10,7 +11,6 @@ import { MarkerDelivery } from "../marker-delivery.ts";
 import { MarkerReceiver } from "../marker-receiver.ts";
 import type { PeerRequestPorts } from "../peer-request-batcher.ts";
 import { PeerTransactionHandler } from "../peer-transaction-handler.ts";
-import { decodeTransactionRequest, type PeerTransactionRequest } from "../peer-transaction-requests.ts";
 import type { EndTransaction } from "../ports.ts";
 
 const LATENCY_MS = 1;
@@ -32,9 +32,9 @@ export class DeliveryWorld {
   /** All markers, in write order. */
   readonly written: Written[] = [];
   /** Requests sent over the network. */
-  readonly asked: { readonly to: number; readonly request: PeerTransactionRequest }[] = [];
+  readonly asked: { readonly to: number }[] = [];
   /** Decides the fate of each request. */
-  fate: (to: number, request: PeerTransactionRequest) => Fate = () => "arrives";
+  fate: (to: number) => Fate = () => "arrives";
   /** The error code that a node returns for a marker, or null for no response. */
   error: (node: number, at: TopicPartition, end: TransactionEnd) => number | null = () => errorCodes.NONE;
   /** The transactions that node 2 coordinates. */
@@ -108,14 +108,13 @@ export class DeliveryWorld {
   }
 
   readonly #ask: PeerNetwork["ask"] = ({ port: to }, bytes, done, options) => {
-    const request = decodeTransactionRequest(bytes)!;
-    this.asked.push({ to, request });
-    const fate = this.fate(to, request);
+    this.asked.push({ to });
+    const fate = this.fate(to);
     const arrivalMs = typeof fate === "object" ? fate.lateMs : LATENCY_MS;
     const timer = this.turns.set(options!.timeoutMs!, () => done(new Error("request timed out")));
     if (fate === "questionLost") return;
     this.turns.set(arrivalMs, () =>
-      this.#handlers.get(to)!.asked(bytes, (response) => {
+      peerDispatcher(this.#handlers.get(to)!.peerHandlers)(bytes, (response) => {
         if (fate !== "arrives") return;
         timer.cancel();
         this.turns.set(LATENCY_MS, () => done(response));

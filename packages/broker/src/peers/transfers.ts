@@ -6,66 +6,51 @@
  * The receiver keeps an unfinished transfer for a limited time and within a memory limit. If it has dropped one, the
  * transfer fails and the caller starts again.
  */
-import { bool, bytes, Codec, type Infer, int32, uuid } from "@chronik/kafka-protocol";
+import { bool, bytes, type Infer, int32, ProtocolError, uuid } from "@chronik/kafka-protocol";
 import type { TimerHandle } from "@chronik/wal";
-import type { Address, PeerNetwork, Random, Timers } from "../../ports.ts";
-import { decoded } from "./decoded.ts";
-import { asPeerRequest } from "./peer-requests.ts";
+import type { Timers } from "../ports.ts";
+import { decodeMessage, EMPTY, peerMessage } from "./messages.ts";
 
 const PART_BYTES = 1_000_000;
-const PART_TIMEOUT_MS = 5000;
 /** Maximum total size of the unfinished transfers that a node keeps. Beyond it, the least recently used are dropped. */
 const KEPT_BYTES_MAX = 128 * 1024 * 1024;
 
-const VERSION = 0;
-const ONLY = { versions: "0", flexible: "0+" } as const;
-const EMPTY = new Uint8Array(0);
-
-const requestCodec = new Codec({
-  name: "TransferRequest",
-  ...ONLY,
-  fields: {
-    transferId: uuid(),
-    /** Whether this asks for the part of the response at `position`, instead of carrying a part of the request. */
-    isDownload: bool(),
-    position: int32(),
-    isLast: bool(),
-    part: bytes(),
-  },
+const transferRequest = peerMessage("TransferRequest", {
+  transferId: uuid(),
+  /** Whether this asks for the part of the response at `position`, instead of carrying a part of the request. */
+  isDownload: bool(),
+  position: int32(),
+  isLast: bool(),
+  part: bytes(),
 });
 
 const responseFields = { isDropped: bool(), isLast: bool(), part: bytes() } as const;
-const responseCodec = new Codec({ name: "TransferResponse", ...ONLY, fields: responseFields });
+const transferResponse = peerMessage("TransferResponse", responseFields);
 
 const DROPPED = { isDropped: true, isLast: true, part: EMPTY };
 
-type Respond = (bytes: Uint8Array) => void;
+export type Respond = (bytes: Uint8Array) => void;
 
-/** Sends a request of any size. Calls `done` once, asynchronously, unless the network is closed. */
+/** Sends a request of any size, each part with `ask`. Calls `done` once, asynchronously, unless the network is closed. */
 export function sendTransfer(
-  kind: number,
-  { network, random }: { readonly network: Pick<PeerNetwork, "ask">; readonly random: Pick<Random, "uuid"> },
-  address: Address,
+  ask: (body: Uint8Array, done: (result: Uint8Array | Error) => void) => void,
+  transferId: string,
   request: Uint8Array,
   done: (response: Uint8Array | Error) => void,
 ): void {
-  const transferId = random.uuid();
   const received: Uint8Array[] = [];
   const exchange = (isDownload: boolean, position: number) => {
     const sent = isDownload ? { isLast: true, part: EMPTY } : partAt(request, position);
-    const body = requestCodec.encode({ transferId, isDownload, position, ...sent }, VERSION);
-    const onResult = (result: Uint8Array | Error) => {
+    ask(transferRequest.encode({ transferId, isDownload, position, ...sent }), (result) => {
       if (result instanceof Error) return done(result);
-      const response = decoded(() => responseCodec.decode(result, VERSION)) ?? DROPPED;
-      if (response.isDropped) return done(new Error("the transfer was interrupted"));
+      const response = decodeMessage(transferResponse, result);
+      if (response instanceof ProtocolError || response.isDropped) {
+        return done(new Error("the transfer was interrupted"));
+      }
       if (!sent.isLast) return exchange(false, position + PART_BYTES);
       received.push(response.part);
       if (response.isLast) done(concat(received));
       else exchange(true, received.length * PART_BYTES);
-    };
-    network.ask(address, asPeerRequest(kind, body), onResult, {
-      moreFollow: true,
-      timeoutMs: PART_TIMEOUT_MS,
     });
   };
   exchange(false, 0);
@@ -73,26 +58,25 @@ export function sendTransfer(
 
 /** The receiving side of {@link sendTransfer}. */
 export class TransferReceiver {
-  readonly #kind: number;
   readonly #timers: Timers;
+  readonly #timeoutMs: number;
   readonly #handle: (request: Uint8Array, respond: Respond) => void;
   /** By transfer id, least recently used first: the parts of a request so far, or a whole response. */
   readonly #kept = new Map<string, { readonly parts: readonly Uint8Array[]; readonly expiry: TimerHandle }>();
   #keptBytes = 0;
 
-  constructor(kind: number, timers: Timers, handle: (request: Uint8Array, respond: Respond) => void) {
-    this.#kind = kind;
+  constructor(timers: Timers, timeoutMs: number, handle: (request: Uint8Array, respond: Respond) => void) {
     this.#timers = timers;
+    this.#timeoutMs = timeoutMs;
     this.#handle = handle;
   }
 
-  /** Handles the peer request, or returns false if it is of another kind. A malformed request gets no response. */
-  asked(bytes: Uint8Array, respond: Respond): boolean {
-    if (bytes[0] !== this.#kind) return false;
-    const request = decoded(() => requestCodec.decode(bytes, VERSION, 1));
-    if (request === undefined) return true;
+  /** Handles one peer request of a transfer, including its kind byte. A malformed one gets no response. */
+  receive(bytes: Uint8Array, respond: Respond): void {
+    const request = decodeMessage(transferRequest, bytes, 1);
+    if (request instanceof ProtocolError) return;
     const { transferId, isDownload, position, isLast, part } = request;
-    const reply = (response: Infer<typeof responseFields>) => respond(responseCodec.encode(response, VERSION));
+    const reply = (response: Infer<typeof responseFields>) => respond(transferResponse.encode(response));
     const download = (response: Uint8Array, from: number) => {
       const next = partAt(response, from);
       if (!next.isLast) this.#keep(transferId, [response]);
@@ -106,7 +90,6 @@ export class TransferReceiver {
       this.#keep(transferId, [...parts, part]);
       reply({ isDropped: false, isLast: false, part: EMPTY });
     }
-    return true;
   }
 
   stop(): void {
@@ -115,7 +98,7 @@ export class TransferReceiver {
 
   #keep(transferId: string, parts: readonly Uint8Array[]): void {
     this.#take(transferId);
-    this.#kept.set(transferId, { parts, expiry: this.#timers.set(PART_TIMEOUT_MS, () => this.#take(transferId)) });
+    this.#kept.set(transferId, { parts, expiry: this.#timers.set(this.#timeoutMs, () => this.#take(transferId)) });
     this.#keptBytes += sizeOf(parts);
     for (const oldest of this.#kept.keys()) {
       if (this.#keptBytes <= KEPT_BYTES_MAX) return;

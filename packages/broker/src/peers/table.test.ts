@@ -1,0 +1,29 @@
+import { expect, test } from "vitest";
+import { PEER_REQUESTS } from "./table.ts";
+
+test("the kind bytes stay the same, because nodes of other versions depend on them", () => {
+  expect(Object.fromEntries(Object.entries(PEER_REQUESTS).map(([name, { kind }]) => [kind, name]))).toEqual({
+    1: "introduction",
+    2: "quorum",
+    3: "clock",
+    4: "producer",
+    5: "introductionOfNode0",
+    6: "markers",
+    7: "partitions",
+    8: "highWatermarks",
+    9: "transactionOutcomes",
+    10: "verifyLog",
+    11: "traffic",
+    12: "schemaLog",
+    13: "shareState",
+    14: "deadLetters",
+    15: "deliveryCounts",
+    20: "batchCopies",
+    21: "replicaConditions",
+    22: "backup",
+    24: "uncleanDefault",
+    27: "stopDecision",
+    28: "stopClaim",
+    30: "reachableNodes",
+  });
+});

@@ -1,0 +1,95 @@
+/**
+ * The table of peer requests, which nodes can send without being Raft peers. A request is one kind byte and a body. A
+ * node does not respond to a kind that it does not know.
+ *
+ * The messages of a request are declared with {@link peerRequest}, beside the code that sends and handles it.
+ */
+import { LEVELS } from "../metadata/index.ts";
+import type { PeerMessage } from "./messages.ts";
+
+type Row = {
+  /** The first byte of the request. Never change or reuse one: nodes of other versions depend on it. */
+  readonly kind: number;
+  /** The request is not sent below this feature level. With `LEVELS.first`, older nodes may let it time out. */
+  readonly level: (typeof LEVELS)[keyof typeof LEVELS];
+} & (
+  | {
+      readonly inParts: false;
+      /** `"handshake"` is the network's default, its handshake timeout. With `"caller"`, the sender must set one. */
+      readonly timeoutMs: number | "handshake" | "caller";
+      /** Keeps the connection for further requests, and raises the size limit from 512 bytes to 1 MB. */
+      readonly moreFollow: boolean;
+    }
+  // Messages of any size; see `transfers.ts`. The timeout applies to each part.
+  | { readonly inParts: true; readonly timeoutMs: number; readonly moreFollow: true }
+);
+
+/** Makes it a compile error for two rows to have the same kind. */
+type DistinctKinds<Rows extends Record<string, Row>> = {
+  [Name in keyof Rows]: Rows[Name]["kind"] extends Rows[Exclude<keyof Rows, Name>]["kind"] ? never : unknown;
+};
+
+function table<const Rows extends Record<string, Row>>(rows: Rows & DistinctKinds<Rows>): Rows {
+  return rows;
+}
+
+export const PEER_REQUESTS = table({
+  // controller/
+  introduction: { kind: 1, level: LEVELS.first, timeoutMs: "handshake", moreFollow: false, inParts: false },
+  introductionOfNode0: { kind: 5, level: LEVELS.first, timeoutMs: "handshake", moreFollow: false, inParts: false },
+  quorum: { kind: 2, level: LEVELS.first, timeoutMs: "handshake", moreFollow: false, inParts: false },
+  clock: { kind: 3, level: LEVELS.first, timeoutMs: "handshake", moreFollow: false, inParts: false },
+  producer: { kind: 4, level: LEVELS.first, timeoutMs: "handshake", moreFollow: false, inParts: false },
+  uncleanDefault: { kind: 24, level: LEVELS.first, timeoutMs: "handshake", moreFollow: false, inParts: false },
+  stopDecision: { kind: 27, level: LEVELS.safeguards, timeoutMs: 3000, moreFollow: false, inParts: false },
+  stopClaim: { kind: 28, level: LEVELS.safeguards, timeoutMs: 1000, moreFollow: false, inParts: false },
+  reachableNodes: { kind: 30, level: LEVELS.first, timeoutMs: 1500, moreFollow: true, inParts: false },
+
+  // transactions/ and share/. A live peer responds within a second, with partial results if necessary. The network
+  // layer detects a dead peer before the timeout.
+  markers: { kind: 6, level: LEVELS.transactions, timeoutMs: 5000, moreFollow: true, inParts: false },
+  partitions: { kind: 7, level: LEVELS.transactions, timeoutMs: 5000, moreFollow: true, inParts: false },
+  transactionOutcomes: { kind: 9, level: LEVELS.safeRecovery, timeoutMs: 5000, moreFollow: true, inParts: false },
+  shareState: { kind: 13, level: LEVELS.first, timeoutMs: 5000, moreFollow: true, inParts: false },
+
+  // partitions/
+  verifyLog: { kind: 10, level: LEVELS.balancing, timeoutMs: "handshake", moreFollow: false, inParts: false },
+  deadLetters: { kind: 14, level: LEVELS.first, timeoutMs: 5000, moreFollow: true, inParts: true },
+  batchCopies: { kind: 20, level: LEVELS.safeOperations, timeoutMs: 5000, moreFollow: true, inParts: true },
+  replicaConditions: { kind: 21, level: LEVELS.scheduling, timeoutMs: 5000, moreFollow: true, inParts: true },
+
+  // node/telemetry/
+  highWatermarks: { kind: 8, level: LEVELS.first, timeoutMs: 1000, moreFollow: true, inParts: false },
+  traffic: { kind: 11, level: LEVELS.balancing, timeoutMs: 2000, moreFollow: true, inParts: false },
+  deliveryCounts: { kind: 15, level: LEVELS.shareGroups, timeoutMs: 2000, moreFollow: true, inParts: false },
+
+  // schema-log/ and backup/
+  schemaLog: { kind: 12, level: LEVELS.schemaRegistry, timeoutMs: 5000, moreFollow: true, inParts: true },
+  backup: { kind: 22, level: LEVELS.first, timeoutMs: "caller", moreFollow: true, inParts: false },
+});
+
+/** A row of the table with its messages. The sender passes a `Body` and receives a `Response`. */
+export type PeerRequest<Body = unknown, Response = unknown> = Row & {
+  readonly name: string;
+  readonly body: PeerMessage<unknown, Body>;
+  readonly response: PeerMessage<Response, unknown>;
+};
+
+/** A request that takes one round trip and has a timeout. */
+export type UnsplitPeerRequest<Body, Response> = PeerRequest<Body, Response> & {
+  readonly inParts: false;
+  readonly timeoutMs: number | "handshake";
+};
+
+/** Declares the messages of a request in the table. */
+export function peerRequest<
+  Name extends keyof typeof PEER_REQUESTS,
+  Body extends PeerMessage,
+  Response extends PeerMessage,
+>(
+  name: Name,
+  body: Body,
+  response: Response,
+): (typeof PEER_REQUESTS)[Name] & { readonly name: Name; readonly body: Body; readonly response: Response } {
+  return { ...PEER_REQUESTS[name], name, body, response };
+}
