@@ -24,12 +24,12 @@ type Row = {
   | { readonly inParts: true; readonly timeoutMs: number; readonly moreFollow: true }
 );
 
-/** Makes it a compile error for two rows to have the same kind. */
-type DistinctKinds<Rows extends Record<string, Row>> = {
-  [Name in keyof Rows]: Rows[Name]["kind"] extends Rows[Exclude<keyof Rows, Name>]["kind"] ? never : unknown;
+/** Makes a row a compile error if it is incomplete, or if another row has the same kind. */
+type CheckedRows<Rows extends Record<string, { kind: number }>> = {
+  [Name in keyof Rows]: Rows[Name]["kind"] extends Rows[Exclude<keyof Rows, Name>]["kind"] ? never : Row;
 };
 
-function table<const Rows extends Record<string, Row>>(rows: Rows & DistinctKinds<Rows>): Rows {
+function table<const Rows extends Record<string, { kind: number }>>(rows: Rows & CheckedRows<Rows>): Rows {
   return rows;
 }
 

@@ -31,7 +31,7 @@ const DROPPED = { isDropped: true, isLast: true, part: EMPTY };
 
 export type Respond = (bytes: Uint8Array) => void;
 
-/** Sends a request of any size, each part with `ask`. Calls `done` once, asynchronously, unless the network is closed. */
+/** Sends a request of any size through `ask`. Calls `done` once, asynchronously, unless the network is closed. */
 export function sendTransfer(
   ask: (body: Uint8Array, done: (result: Uint8Array | Error) => void) => void,
   transferId: string,
