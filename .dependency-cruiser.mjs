@@ -43,6 +43,7 @@ const brokerLayers = [
   "backup",
   "partitions",
   "controller",
+  "subsystem",
   "security",
   "requests",
   "peers",
@@ -54,20 +55,22 @@ const brokerLayers = [
 const subsystemLayers = {
   share: {
     layers: ["dead-letters", "handlers", "delivery", "state"],
-    base: ["ports", "lag", "settings", "stall-watch"],
+    base: ["ports", "lag", "settings", "stall-watch", "findings"],
   },
   transactions: { layers: ["handlers", "coordinator", "delivery"], base: [] },
   partitions: {
     layers: ["handlers", "fetch", "produce", "compaction", "scrubber", "replica"],
-    base: ["leader-hint", "partition-lookup", "services"],
+    base: ["leader-hint", "partition-lookup", "services", "disk-space-warning"],
   },
-  controller: { layers: ["handlers", "stop", "duties", "time", "quorum", "raft", "balance"], base: [] },
+  controller: { layers: ["subsystems", "handlers", "stop", "duties", "time", "quorum", "raft", "balance"], base: [] },
   requests: { layers: ["legacy", "handlers", "session", "dispatch", "quotas"], base: [] },
 };
+/** The files at the top of a subsystem that assemble it, and may therefore import all of it. */
+const ENTRIES = ["index", "subsystem", "links", "maintenance"];
 /** The code that serves client requests. The rest of these subsystems is state, which knows nothing of requests. */
 const statefulSubsystems = ["schema-log", "groups", "share", "transactions", "coordinator", "partitions", "controller"];
 const requestCode = [
-  "[^/]+/(handlers/|index\\.ts$)",
+  `[^/]+/(handlers/|subsystems/|(${ENTRIES.join("|")})\\.ts$)`,
   "partitions/(fetch/|produce/|services\\.ts$)",
   "share/dead-letters/",
 ];
@@ -162,7 +165,10 @@ export const layerRules = [
   },
   ...Object.entries(subsystemLayers).flatMap(([name, order]) => [
     ...ordered(`broker-${name}`, `${broker}/${name}`, order),
-    unlisted(`broker-${name}`, `${broker}/${name}`, [...directories(order.layers), ...files(["index", ...order.base])]),
+    unlisted(`broker-${name}`, `${broker}/${name}`, [
+      ...directories(order.layers),
+      ...files([...ENTRIES, ...order.base]),
+    ]),
   ]),
   ...layered("server", "apps/server/src", {
     entries: ["index", "chronik"],

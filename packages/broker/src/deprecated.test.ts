@@ -10,6 +10,7 @@ import { hasHadUsers } from "./metadata/scram-credentials.ts";
 import { nodePorts, oneNodeOptions, startBroker } from "./nodejs/index.ts";
 import { fixture } from "./partitions/replica/testing/partition-fixture.ts";
 import { ReplicasRig } from "./partitions/replica/testing/replicas-rig.ts";
+import { PEER_REQUESTS } from "./peers/index.ts";
 import type { RequestContext } from "./ports.ts";
 import { inspectNode, type Partition, ReplicaManager, TestCluster, TOPIC_ID } from "./testing/index.ts";
 import { SimClient } from "./testing/sim-client.ts";
@@ -181,4 +182,12 @@ it("TestCluster keeps the former fields of the image, and accepts seatNode", () 
   cluster.do({ kind: "seatNode", nodeId: 1, directoryId: "disk-1", role: "voter" });
   expect(cluster.image.seats.get(1)?.role).toBe("voter");
   expect(cluster.image.birth).toBe("1-first");
+});
+
+it("inspectNode's components keep asked, which handles only their own peer requests", () => {
+  const { quorum, appender } = inspectNode(startedNode().node)!;
+  const respond = vi.fn();
+  const request = Uint8Array.of(PEER_REQUESTS.clock.kind);
+  expect([appender.asked(request, respond), quorum.asked(request, respond)]).toEqual([false, true]);
+  expect(respond).toHaveBeenCalledOnce();
 });

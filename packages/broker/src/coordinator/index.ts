@@ -1,11 +1,10 @@
 /** The runtime of all coordinators: one shard for each led partition of an internal topic. */
 
 export { compileRegex, type RegexError } from "./client-regex.ts";
-export { ImageCoordinatorDirectory } from "./coordinator-directory.ts";
 export { CoordinatorError, invariant } from "./coordinator-error.ts";
 export type { CoordinatorKind, CoordinatorShard, ShardSetup } from "./coordinator-kind.ts";
-export { PartitionCoordinatorLog } from "./coordinator-log.ts";
 export { CoordinatorRuntime } from "./coordinator-runtime.ts";
+export { followLeadership, internalTopicDirectory, internalTopicLog } from "./internal-topic.ts";
 export { partitionOfKey } from "./partition-of-key.ts";
 export {
   PeerBatcher,

@@ -1,11 +1,9 @@
 /** The group coordinator: the members of classic, consumer and share groups, and committed offsets. */
 
-export type { ConsumerGroupOptions } from "./consumer/consumer-group.ts";
 export { GroupCoordinator } from "./group-coordinator.ts";
 export type { CommittedOffset } from "./group-metadata.ts";
-export { addGroupHandlers } from "./handlers/add-handlers.ts";
 export type { ShareOffsetSources } from "./handlers/share/describe-share-group-offsets.ts";
 export { rewound } from "./lost-offsets.ts";
 export { memberCountOf } from "./shard-image.ts";
 export type { ShareGroupSummary } from "./share/share-messages.ts";
-export { ImageTopicNames } from "./topic-names.ts";
+export { type GroupSubsystem, groupSubsystem } from "./subsystem.ts";

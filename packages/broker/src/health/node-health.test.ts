@@ -6,7 +6,6 @@ import { createTopic, FIRST_PARTITION, registerNode, TestCluster, TOPIC_ID } fro
 import type { Partition } from "../partitions/replica/partition.ts";
 import type { StorageFinding } from "../partitions/scrubber/findings.ts";
 import { NodeHealth } from "./node-health.ts";
-import type { ScheduleHealth } from "./schedule-rules.ts";
 
 /** The health of node 1. */
 class Scene {
@@ -19,7 +18,6 @@ class Scene {
   lastWriteMs = Number.POSITIVE_INFINITY;
   corruption: StorageFinding[] = [];
   fault: Error | null = null;
-  schedules: ScheduleHealth[] = [];
   /** The progress of partition 0. The others copy nothing. */
   copiedOffset = 0;
   nowMs = 0;
@@ -36,9 +34,8 @@ class Scene {
     configured: { topicDefaults: STANDARD_TOPIC_CONFIG, transactions: { topicMinInsyncReplicas: 2 } },
     blocksRemoval: () => false,
     lostMarkers: () => [],
-    stalledDeadLetters: () => [],
-    stalledSharePartitions: () => [],
-    schedules: () => this.schedules,
+    subsystemFindings: () => [],
+    backup: null,
     awaitsDiskSpace: () => this.awaitsDiskSpace,
     transactionTimeoutMsMax: 900_000,
     clock: { monotonicMs: () => this.nowMs, nowMs: () => this.nowMs },
@@ -352,34 +349,4 @@ it("reports an idle transaction only once the node has run for longer than any t
   expect(scene.problems).toEqual([
     "hangingTransaction: transactions abort --topic orders --partition 0 --start-offset 3",
   ]);
-});
-
-it("reports a schedule topic that is more than 30 s late, or cannot deliver", () => {
-  const scene = new Scene(1);
-  const schedule = { topic: "t.scheduled", target: "t", lateMs: 30_000, problem: null };
-  scene.schedules = [schedule];
-  expect(scene.problems).toEqual([]);
-  for (const change of [{ lateMs: 30_001 }, { problem: "topic t does not exist" }]) {
-    scene.schedules = [{ ...schedule, ...change }];
-    expect(scene.problems).toEqual(["lateSchedule: topics create --config chronik.schedule.source=t.scheduled t"]);
-  }
-});
-
-it("reports an ordinary topic in the place of a schedule topic", () => {
-  const scene = new Scene(1);
-  scene.cluster.do(createTopic({ assignments: [[1]], configs: [{ name: "chronik.schedule.source", value: "later" }] }));
-  expect(scene.problems).toEqual([]);
-  scene.cluster.do(createTopic({ name: "later", topicId: "7".repeat(32), assignments: [[1]] }));
-  expect(scene.problems).toEqual(["lateSchedule: "]);
-});
-
-it("does not advise to delete the schedule topic of another target", () => {
-  const scene = new Scene(1);
-  scene.cluster.do(createTopic({ assignments: [[1]], configs: [{ name: "chronik.schedule.source", value: "later" }] }));
-  const configs = [
-    { name: "chronik.schedule.target", value: "other" },
-    { name: "cleanup.policy", value: "compact" },
-  ];
-  scene.cluster.do(createTopic({ name: "later", topicId: "7".repeat(32), assignments: [[1]], configs }));
-  expect(scene.problems).toEqual(["lateSchedule: configs delete --topic orders chronik.schedule.source"]);
 });

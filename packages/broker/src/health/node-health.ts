@@ -5,7 +5,7 @@
 
 import type { NodeId } from "@chronik/raft-core";
 import type { DropNote } from "@chronik/wal/internal";
-import type { BackupService, BackupStatus, TierReader } from "../backup/index.ts";
+import type { BackupService, BackupStatus } from "../backup/index.ts";
 import { type Finding, problem } from "../finding.ts";
 import type { ImageDelta, TopicImage } from "../metadata/index.ts";
 import type { Partition, StorageFinding } from "../partitions/index.ts";
@@ -14,19 +14,9 @@ import type { ConfiguredDurability } from "./durability-rules.ts";
 import { checkLinks } from "./link-rules.ts";
 import { describeLosses, FURTHER_LOSSES, hasUnacknowledgedLoss } from "./loss-rules.ts";
 import { checkMoves, MoveWatch, type MoveWatchOptions } from "./move-watch.ts";
-import { describeBacklog, type QueueBacklog } from "./queue-rules.ts";
 import { checkSize, checkVoters, noQuorum, toleratedFailures } from "./quorum-rules.ts";
-import { checkRegistry } from "./registry-rules.ts";
-import { checkSchedule, checkScheduleSources, type ScheduleHealth } from "./schedule-rules.ts";
-import {
-  checkSharePartitions,
-  describeDeadLetters,
-  type StalledDeadLetters,
-  type StalledSharePartition,
-} from "./share-rules.ts";
 import {
   checkDrops,
-  checkTierless,
   describeCorruption,
   describeFault,
   describeLowJournalDisk,
@@ -53,16 +43,10 @@ export interface NodeHealthOptions extends LocalNode, MoveWatchOptions {
   readonly transactionTimeoutMsMax: number;
   readonly configured: ConfiguredDurability;
   readonly clock: Clock;
-  readonly stalledDeadLetters: () => readonly StalledDeadLetters[];
-  readonly stalledSharePartitions: () => readonly StalledSharePartition[];
-  readonly schedules: () => readonly ScheduleHealth[];
-  /** Default: none. */
-  readonly backlogs?: () => readonly QueueBacklog[];
-  /** Returns why this node's schema registry rejects writes. Default: null. */
-  readonly registryProblem?: () => string | null;
-  /** Default: backup is off. */
-  readonly backup?: () => Pick<BackupService, "findings" | "status"> | null;
-  readonly tierReader?: () => TierReader | null;
+  /** Returns the findings that other subsystems declare. */
+  readonly subsystemFindings: () => Iterable<Finding>;
+  /** Null if backup is off. */
+  readonly backup: Pick<BackupService, "status"> | null;
   /** Whether the replica waits for disk space. */
   readonly awaitsDiskSpace: (partition: Partition) => boolean;
   /** Whether the journal has its own device, which is low on space. Default: false. */
@@ -132,17 +116,7 @@ export class NodeHealth {
       if (options.awaitsDiskSpace(partition)) yield describePause(partition, options);
       if (partition.fault !== null) yield describeFault(partition, partition.fault, options);
     }
-    yield* options.stalledDeadLetters().map(describeDeadLetters);
-    // A node without a quorum may be isolated, and then no longer leads the partitions that it cannot serve.
-    if (options.hasLeader()) yield* checkSharePartitions(options.stalledSharePartitions(), image);
-    for (const schedule of options.schedules()) yield* checkSchedule(schedule, image);
-    if (options.hasLeader()) yield* options.backlogs?.().map(describeBacklog) ?? [];
-    const reader = options.tierReader?.();
-    const unreadable = () => options.partitions().filter((partition) => reader?.canRead(partition) !== true);
-    yield* options.backup?.()?.findings() ?? checkTierless(options.self, unreadable());
-    yield* reader?.findings() ?? [];
-    yield* checkScheduleSources(image);
-    yield* checkRegistry(options.self, options.registryProblem?.() ?? null);
+    yield* options.subsystemFindings();
     yield* this.#moves.check();
     yield* checkSize(image);
     yield* checkUpgrade(image);
@@ -197,7 +171,7 @@ export class NodeHealth {
       voters: voters(),
       toleratedFailures: this.toleratedFailures,
       findings,
-      backup: this.#options.backup?.()?.status() ?? null,
+      backup: this.#options.backup?.status() ?? null,
     };
   }
 }

@@ -4,7 +4,7 @@
  */
 import type { Disk } from "@chronik/wal";
 import { type LogIdentity, salvageRaftLog } from "@chronik/wal/internal";
-import { type Elsewhere, recordedElsewhere, recordedRaftEnd } from "../controller/index.ts";
+import { type Elsewhere, elsewhereIn, recordedElsewhere, recordedRaftEnd } from "../controller/index.ts";
 import {
   encodeSnapshot,
   isProtectedByDefault,
@@ -13,7 +13,6 @@ import {
   readOnlyMetadata,
   type TopicImage,
 } from "../metadata/index.ts";
-import { elsewhereIn } from "../node/index.ts";
 import { AdoptedMetadata, type AdoptingNode } from "./adopted-metadata.ts";
 
 const RETENTION = ["retention.ms", "retention.bytes"];

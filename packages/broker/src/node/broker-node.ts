@@ -1,6 +1,6 @@
 import { type Leadership, type Message, membersOf } from "@chronik/raft-core";
 import type { ReplicationMessage } from "@chronik/wal";
-import { type BackupHost, type BackupService, backupPeerHandlers, type TierReader } from "../backup/index.ts";
+import type { BackupHost, BackupService, TierReader } from "../backup/index.ts";
 import { checkBoolean, checkBytes, checkFunction, checkObject, omissible, withoutNulls } from "../checks.ts";
 import { type BrokerOptions, normalizedOptions } from "../config/index.ts";
 import { formsMajority, PeerConnections, type StopVerdict } from "../controller/index.ts";
@@ -8,8 +8,6 @@ import { dataDirOf, type WithDataDir } from "../deprecated-options.ts";
 import { BrokerError, type BrokerErrorCode, ForgottenError } from "../errors.ts";
 import type { Endpoint } from "../metadata/index.ts";
 import { credentialsOf, credentialVersion, mayFollowRecovery, NO_NODE } from "../metadata/index.ts";
-import { logPossibleLoss } from "../partitions/index.ts";
-import { peerDispatcher } from "../peers/index.ts";
 import type { BrokerPorts, ClientConnection, ClientSession, PeerConnectionEvent } from "../ports.ts";
 import { authenticationServices, checkConnection, QuotaKeeper, Session, SessionMemory } from "../requests/index.ts";
 import type { SchemaLog } from "../schema-log/index.ts";
@@ -32,6 +30,7 @@ const TRANSFER_TIMEOUT_MS = 1000;
 const TRANSFER_POLL_MS = 10;
 const NO_QUORUM = "this node is not connected to a majority of the voters";
 
+/** The argument of the {@link BrokerNode} constructor. */
 export interface BrokerNodeInit {
   readonly ports: BrokerPorts;
   readonly options: WithDataDir<BrokerOptions>;
@@ -60,7 +59,7 @@ const INIT_NAMES: readonly (keyof BrokerNodeInit)[] = [
   "onForgotten",
 ];
 
-/** Returns a node's components; null before its storage is open. For `@chronik/broker/testing`. */
+/** Returns a node's subsystems; null before its storage is open. For `@chronik/broker/testing`. */
 export let assemblyOf: (node: BrokerNode) => NodeAssembly | null;
 
 /**
@@ -89,7 +88,6 @@ export class BrokerNode {
 
   readonly stats = new BrokerStats();
   readonly metrics: NodeMetrics;
-  #dispatchPeerRequest = peerDispatcher([]);
   readonly #ports: BrokerPorts;
   readonly #options: BrokerOptions;
   readonly #storage: StorageTuning;
@@ -107,7 +105,7 @@ export class BrokerNode {
   #isRaftStarted = false;
   #registration: "none" | "pending" | "done" = "none";
   #isLeaving = false;
-  /** Whether the components have been stopped, which ends the handover of a shutdown. */
+  /** Whether the subsystems have been stopped, which ends the handover of a shutdown. */
   #isStopped = false;
   #leadership: Leadership = { role: "follower", term: 0, leader: NO_NODE, ready: false };
   #abandonLeaving: (() => void) | null = null;
@@ -141,7 +139,7 @@ export class BrokerNode {
       opened: () => this.#opened,
     });
     this.#sessionMemory = new SessionMemory({ requestBytesMax, responseBytesMax, timers });
-    const stored = () => this.#open().metadata.image.access.clientQuotas;
+    const stored = () => this.#open().log.metadata.image.access.clientQuotas;
     this.#quotas = new QuotaKeeper({ clock, timers, stored, windows: this.#options.quotaWindows });
   }
 
@@ -157,6 +155,7 @@ export class BrokerNode {
       stats: this.stats,
       quotas: this.#quotas,
       ...this.#remoteStorage,
+      peerHandlers: this.metrics.peerHandlers,
       onStorageOpened: (storage) => {
         this.#openedStorage = storage;
       },
@@ -164,31 +163,24 @@ export class BrokerNode {
       onFailure: (code, error) => this.#fail(code, error),
       onOutdated: () => this.#reportOutdated(),
     });
-    const { quorum, stopArbiter, placement, uncleanElections, scrubber, schemaLog, appender } = this.#opened;
-    const { peerTransactions, shareGroups, backup } = this.#opened;
-    this.#dispatchPeerRequest = peerDispatcher([
-      ...[quorum, stopArbiter, placement, uncleanElections, scrubber].flatMap((part) => part.peerHandlers),
-      ...[schemaLog, appender, peerTransactions, shareGroups, this.metrics].flatMap((part) => part.peerHandlers),
-      ...backupPeerHandlers(backup),
-    ]);
     this.#unsubscribe = this.#ports.onViolation?.((error) => this.#fail("invariantViolated", error));
   }
 
   /** Second startup step: starts Raft. From now on the node accepts peer messages and ticks. */
   startRaft(): void {
-    const { loop, metadata, ticker, quorum, clocks } = this.#open();
-    loop.start();
+    const { log, elections, voting } = this.#open();
+    log.loop.start();
     this.#isRaftStarted = true;
     // Publish the recovered state before serving any request.
-    metadata.flush();
-    ticker.start();
-    quorum.start();
-    clocks.start();
+    log.metadata.flush();
+    elections.ticker.start();
+    voting.quorum.start();
+    voting.clocks.start();
   }
 
   /** Handles a Raft message. `clusterInstanceId` is the sender's; see `PeerNetwork.setClusterInstanceId`. */
   onRaftMessage(message: Message, clusterInstanceId = 0): void {
-    if (this.#opened?.quorum.accepts(message, clusterInstanceId)) this.#opened.loop.step(message);
+    if (this.#opened?.voting.quorum.accepts(message, clusterInstanceId)) this.#opened.log.loop.step(message);
   }
 
   /** @deprecated Use `onPeerRequest`. */
@@ -200,7 +192,7 @@ export class BrokerNode {
   onPeerRequest(request: Uint8Array, send: (bytes: Uint8Array) => void): void {
     checkBytes(request, "request");
     checkFunction(send, "send");
-    if (this.#opened === null || !this.#opened.loop.running) return;
+    if (this.#opened === null || !this.#opened.log.loop.running) return;
     const respond = (bytes: Uint8Array) => {
       try {
         if (!this.#isHalted) send(bytes);
@@ -210,27 +202,28 @@ export class BrokerNode {
         this.#ports.logger.error("cannot respond to a peer request", { error: (error as Error).message });
       }
     };
-    this.#dispatchPeerRequest(request, respond);
+    this.#opened.onPeerRequest(request, respond);
   }
 
   onReplicationMessage(node: number, message: ReplicationMessage): void {
-    if (!this.#isHalted) this.#opened?.replicas.onMessage(node, message);
+    if (!this.#isHalted) this.#opened?.services.replicas.onMessage(node, message);
   }
 
   onReplicationWritable(node: number): void {
-    this.#opened?.replicas.onWritable(node);
+    this.#opened?.services.replicas.onWritable(node);
   }
 
   onPeerConnection(event: PeerConnectionEvent): void {
     this.#connections.note(event, this.#ports.clock.monotonicMs());
     if (this.#opened === null) return;
-    if (event.channel === "replication") this.#opened.replicas.onConnection(event);
+    if (event.channel === "replication") this.#opened.services.replicas.onConnection(event);
     if (event.channel !== "raft") return;
     // A restarted process may have a shorter log than it acknowledged, so the leader must probe it.
-    if (event.state === "up" && event.direction === "incoming") this.#opened?.loop.reportUnreachable(event.node);
-    if (this.#connections.isConnected(event.node)) return this.#opened.quorum.onPeerConnected();
-    this.#opened.ticker.wake();
-    if (this.#connections.brokenAtMs(event.node) !== undefined) this.#opened.leaderWatch.connectionBroke(event.node);
+    if (event.state === "up" && event.direction === "incoming") this.#opened?.log.loop.reportUnreachable(event.node);
+    if (this.#connections.isConnected(event.node)) return this.#opened.voting.quorum.onPeerConnected();
+    this.#opened.elections.ticker.wake();
+    if (this.#connections.brokenAtMs(event.node) !== undefined)
+      this.#opened.elections.leaderWatch.connectionBroke(event.node);
     if (this.#hasMajority()) return;
     this.#abandonLastPoint?.(NO_QUORUM);
     this.#abandonLeaving?.();
@@ -250,9 +243,8 @@ export class BrokerNode {
 
   /** Last startup step: calls `done` once this incarnation is registered and its replicas have taken their roles. */
   register(endpoints: readonly Endpoint[], done: () => void): void {
-    const { registration, replicas, retention, producerExpiration, metadata, quorum, cleaner, bootstrapUsers } =
-      this.#open();
-    const { scrubber, diskSpaceWarning, journalSpaceWarning, backup, stopLease } = this.#open();
+    const { services, membership, partitions, control, running } = this.#open();
+    const { image, quorum, replicas } = services;
     checkEndpoints(endpoints, "endpoints");
     checkFunction(done, "done");
     if (!this.#isRaftStarted) throw new Error("Raft has not been started: call startRaft() before register()");
@@ -261,29 +253,20 @@ export class BrokerNode {
     const advertised = endpoints.map((endpoint) => ({ ...endpoint }));
     const ready = (): void => {
       this.#registration = "done";
-      if (!this.#isLeaving) stopLease.start();
+      if (!this.#isLeaving) running.begin("whileServing");
       done();
     };
     this.#whenReady(() => {
       if (quorum.isOutdated) return this.#reportOutdated();
       const { nodeId, directoryId } = this.#options;
-      const before = metadata.image.nodes.get(nodeId);
-      const isNewDirectory = before?.directoryId !== directoryId || mayFollowRecovery(metadata.image, before);
-      registration.register(advertised, () => {
-        this.#open().truncated.registered();
-        replicas.start(metadata.image, { isNewDirectory }, () => {
+      const before = image().nodes.get(nodeId);
+      const isNewDirectory = before?.directoryId !== directoryId || mayFollowRecovery(image(), before);
+      membership.registration.register(advertised, () => {
+        partitions.truncated.registered();
+        replicas.start(image(), { isNewDirectory }, () => {
           if (this.#isHalted && this.#isStopped) return;
-          logPossibleLoss(this.#ports.logger, metadata.image, this.#options.nodeId);
-          retention.start();
-          this.#open().backlogWatch.start();
-          producerExpiration.start();
-          cleaner?.start();
-          scrubber.start();
-          diskSpaceWarning.start();
-          journalSpaceWarning.start();
-          backup?.start();
-          if (this.#options.peering.autoJoin) quorum.autoJoin.start();
-          quorum.whenAddressesConfirmed(() => bootstrapUsers.whenCreated(ready));
+          running.begin("whileRegistered");
+          quorum.whenAddressesConfirmed(() => control.duties.bootstrapUsers.whenCreated(ready));
         });
       });
     });
@@ -292,7 +275,7 @@ export class BrokerNode {
   /** Waits for current metadata and a clock comparison, so that no record is timestamped with an unverified clock. */
   #whenReady(callback: () => void): void {
     this.#whenUpToDate(() => {
-      this.#open().clocks.ask(() => {
+      this.#open().voting.clocks.ask(() => {
         if (!this.#isLeaving) callback();
       });
     });
@@ -300,7 +283,7 @@ export class BrokerNode {
 
   /** A joining or restarted node must not act on stale metadata. Never calls back after shutdown. */
   #whenUpToDate(callback: () => void): void {
-    this.#open().loop.readIndex((outcome) => {
+    this.#open().log.loop.readIndex((outcome) => {
       if (this.#isLeaving || (!outcome.ok && outcome.reason === "stopped")) return;
       if (outcome.ok) callback();
       else this.#ports.timers.set(READ_RETRY_MS, () => this.#whenUpToDate(callback));
@@ -310,12 +293,12 @@ export class BrokerNode {
   /** Takes over a client connection. Call it only after {@link register} has completed. */
   accept(connection: ClientConnection): ClientSession {
     const { timers, logger, allocate } = this.#ports;
-    const { handlers, metadata } = this.#open();
+    const { handlers, log } = this.#open();
     checkConnection(connection);
     if (this.#registration !== "done")
       throw new Error("the node is not registered yet: call accept() after register() has called back");
     const { requestBytesMax } = this.#options;
-    const authentication = authenticationServices({ ports: this.#ports, options: this.#options }, metadata);
+    const authentication = authenticationServices({ ports: this.#ports, options: this.#options }, log.metadata);
     const shared = {
       memory: this.#sessionMemory,
       quotas: this.#quotas,
@@ -331,25 +314,25 @@ export class BrokerNode {
    * again. Undefined if the credential does not exist.
    */
   credentialVersion(mechanism: string, user: string): number | undefined {
-    return this.#opened === null ? undefined : credentialVersion(this.#opened.metadata.image, mechanism, user);
+    return this.#opened === null ? undefined : credentialVersion(this.#opened.log.metadata.image, mechanism, user);
   }
 
   /** Returns the current SCRAM credentials, for a service that authenticates its own clients. */
   credentials(): ReturnType<typeof credentialsOf> {
-    return credentialsOf(this.#open().metadata.image, this.#ports.clock.nowMs());
+    return credentialsOf(this.#open().log.metadata.image, this.#ports.clock.nowMs());
   }
 
   /** Whether the ACLs allow an operation on a subject of the schema registry. True if the node does not use ACLs. */
   allowsSubject(...query: Parameters<SubjectAuthorizer["allows"]>): boolean {
     const { acls } = this.#options;
     if (acls === undefined) return true;
-    this.#subjects ??= new SubjectAuthorizer(acls, () => this.#open().metadata.image.access.acls);
+    this.#subjects ??= new SubjectAuthorizer(acls, () => this.#open().log.metadata.image.access.acls);
     return this.#subjects.allows(...query);
   }
 
   /** Whether an ACL that applies to a principal names a host. True until the metadata is loaded. */
   hasHostAcls(principal: string): boolean {
-    return this.#opened === null || hasHostAcls(this.#opened.metadata.image.access.acls, principal);
+    return this.#opened === null || hasHostAcls(this.#opened.log.metadata.image.access.acls, principal);
   }
 
   /**
@@ -361,7 +344,7 @@ export class BrokerNode {
   isRestrictedAt(principal: string, address: string | null): boolean {
     const { acls } = this.#options;
     if (acls === undefined || acls.superUsers.has(principal)) return false;
-    return this.#opened === null || isRestrictedAt(this.#opened.metadata.image.access.acls, principal, address);
+    return this.#opened === null || isRestrictedAt(this.#opened.log.metadata.image.access.acls, principal, address);
   }
 
   /** The connection rate quota of an address, per second; undefined if there is none. */
@@ -370,7 +353,7 @@ export class BrokerNode {
   }
 
   /**
-   * Stores a last restore point if the node has a backup, hands over leadership, stops all components and closes the
+   * Stores a last restore point if the node has a backup, hands over leadership, stops all subsystems and closes the
    * storage. Calls `done` once, even if no node took over in time. It gets an error if the storage could not be closed
    * cleanly; the next start then recovers it. A repeated call gets the result of the first.
    *
@@ -381,8 +364,8 @@ export class BrokerNode {
     checkFunction(done, "done");
     checkFunction(handedOver, "handedOver");
     const opened = this.#opened;
-    opened?.stopLease.stop();
-    if (this.#failed) (opened?.backup ?? opened?.tierReader)?.stop();
+    opened?.running.end("whileServing");
+    if (this.#failed) opened?.running.stop(opened.backup);
     if (opened === null || this.#failed) return done(null);
     if (this.#isLeaving) return this.#shutdownCallers.add(done);
     this.#isLeaving = true;
@@ -393,7 +376,7 @@ export class BrokerNode {
       });
     // A single node has nothing to hand over. It closes its clients first, so that the point has every record that it
     // ever acknowledged. A node of a cluster can store its records only while it still leads their partitions.
-    if (membersOf(opened.quorum.configuration).length <= 1)
+    if (membersOf(opened.voting.quorum.configuration).length <= 1)
       handOver(handedOver, () => this.#storeLastPoint(opened, stop));
     else this.#storeLastPoint(opened, () => this.#leave(opened, () => handOver(handedOver, stop)));
   }
@@ -404,7 +387,7 @@ export class BrokerNode {
    */
   checkpoint(done: (error: Error | null) => void): void {
     checkFunction(done, "done");
-    const { wal } = this.#open();
+    const { wal } = this.#open().storage;
     if (this.#isStopped)
       this.#ports.timers.defer(() => done(new Error("cannot checkpoint: the node has been shut down")));
     else wal.checkpoint(done);
@@ -412,20 +395,21 @@ export class BrokerNode {
 
   /** Starts a Raft election without waiting for the election timeout. For owners that know there is no leader. */
   campaign(): void {
-    this.#opened?.loop.campaign();
+    this.#opened?.log.loop.campaign();
   }
 
   /** Returns the node's current state; null before its storage is open. */
   status(): NodeStatus | null {
     if (this.#opened === null) return null;
-    const { loop, metadata, replicas } = this.#opened;
+    const { loop, metadata } = this.#opened.log;
+    const { replicas } = this.#opened.services;
     const { nodeId: self } = this.#options;
     return nodeStatus({ raft: loop.status(), image: metadata.image, replicas, self, diskFull: this.diskFull });
   }
 
   /** Reports whether this node is in sync, and what depends on it. Null before its storage is open. */
   standing(): NodeStanding | null {
-    return this.#opened === null ? null : nodeStanding(this.#opened.standingOptions());
+    return this.#opened === null ? null : nodeStanding(this.#opened.standing());
   }
 
   /**
@@ -440,62 +424,41 @@ export class BrokerNode {
     checkBoolean(lease, "options.lease");
     checkFunction(done, "done");
     if (this.#opened === null) done({ ok: true, reason: "" });
-    else this.#opened.stopLease.check(lease, done);
+    else this.#opened.stopping.stopLease.check(lease, done);
   }
 
   /** The log in which a schema registry stores its state. Use it only after {@link register} has completed. */
   get schemaLog(): SchemaLog {
-    return this.#open().schemaLog;
+    return this.#open().schemas.schemaLog;
   }
 
   /** Why this node, whose data directory is empty, does not start a new cluster yet; otherwise null. */
   get bootstrapBlocker(): string | null {
-    return this.#opened?.quorum.bootstrapBlocker ?? null;
+    return this.#opened?.voting.quorum.bootstrapBlocker ?? null;
   }
 
   /** Whether this node currently rejects records because its disk is full. */
   get diskFull(): boolean {
-    return this.#opened?.wal.diskFull === true;
+    return this.#opened?.storage.wal.diskFull === true;
   }
 
   /** The nodes that have reported a full disk. */
   get fullNodes(): readonly number[] {
-    const nodes = this.#opened?.metadata.image.nodes.values() ?? [];
+    const nodes = this.#opened?.log.metadata.image.nodes.values() ?? [];
     return [...nodes].filter(({ diskFull }) => diskFull).map(({ nodeId }) => nodeId);
   }
 
   #onLeadership(leadership: Leadership): void {
     const before = this.#leadership;
     this.#leadership = leadership;
-    const { metadata, controller, leaderBalance, replicaGrowth, featureUpgrade, quorum } = this.#open();
-    const { autoRebalance, bootstrapUsers, expiredTokens, uncleanElections } = this.#open();
-    // First, so that its pending fencings are not resent to the new leader.
-    if (!leadership.ready) controller.stop();
+    const { log, running } = this.#open();
+    // First, so that the controller's pending fencings are not resent to the new leader.
+    if (!leadership.ready) running.end("whileController");
     if (leadership.leader !== before.leader) {
-      metadata.leaderChanged();
+      log.metadata.leaderChanged();
       this.#notifyLeaderWaiters();
     }
-    if (leadership.ready !== before.ready) this.#open().backup?.controllerChanged(leadership.ready);
-    if (leadership.ready && !before.ready) {
-      controller.start(leadership.term);
-      leaderBalance.start();
-      replicaGrowth.start();
-      uncleanElections.start();
-      autoRebalance.start();
-      featureUpgrade.start();
-      bootstrapUsers.start();
-      expiredTokens.start();
-      quorum.keeper.start();
-    } else if (!leadership.ready && before.ready) {
-      leaderBalance.stop();
-      replicaGrowth.stop();
-      uncleanElections.stop();
-      autoRebalance.stop();
-      featureUpgrade.stop();
-      bootstrapUsers.stop();
-      expiredTokens.stop();
-      quorum.keeper.stop();
-    }
+    if (leadership.ready && !before.ready) running.begin("whileController");
     if (leadership.role === before.role && leadership.leader === before.leader) return;
     const { role, term } = leadership;
     const leader = leadership.leader === NO_NODE ? null : leadership.leader;
@@ -516,13 +479,13 @@ export class BrokerNode {
 
   /** Whether this node and its connected peers form a majority. */
   #hasMajority(): boolean {
-    const { voters } = this.#open().quorum.configuration;
+    const { voters } = this.#open().voting.quorum.configuration;
     return formsMajority(voters, this.#options.nodeId, (node) => this.#connections.isConnected(node));
   }
 
   #storeLastPoint({ backup }: NodeAssembly, done: () => void): void {
     if (this.#failed) return done();
-    this.#abandonLastPoint = backup?.storeLastPoint(done) ?? null;
+    this.#abandonLastPoint = backup.service?.storeLastPoint(done) ?? null;
     if (this.#abandonLastPoint === null) done();
     else if (!this.#hasMajority()) this.#abandonLastPoint(NO_QUORUM);
   }
@@ -538,10 +501,10 @@ export class BrokerNode {
       this.#transferRaftLeadership(opened, done);
     };
     this.#abandonLeaving = once;
-    opened.registration.leave({ timeoutMs: LEAVE_TIMEOUT_MS }, once);
+    opened.membership.registration.leave({ timeoutMs: LEAVE_TIMEOUT_MS }, once);
   }
 
-  #transferRaftLeadership({ loop, quorum }: NodeAssembly, done: () => void): void {
+  #transferRaftLeadership({ log: { loop }, voting: { quorum } }: NodeAssembly, done: () => void): void {
     const successor = this.#connections.connectedNodes().find((node) => quorum.isVoter(node));
     if (this.#leadership.role !== "leader" || successor === undefined) return done();
     if (!loop.transferLeadership(successor).ok) return done();
@@ -556,14 +519,15 @@ export class BrokerNode {
   }
 
   #stop(opened: NodeAssembly, done: (error: Error | null) => void): void {
-    const { metadata, wal } = opened;
+    const { metadata } = opened.log;
+    const { wal } = opened.storage;
     const { nodeId, incarnation } = this.#options;
     // A process that never registered changed nothing, so the previous clean-shutdown marker still applies.
     const isRegistered = metadata.image.nodes.get(nodeId)?.incarnation === incarnation;
     const shutdownMarker = isRegistered ? incarnation : (wal.shutdownMarker ?? "");
-    this.#stopComponents(opened);
-    const close = () => this.#closeStorage(opened, shutdownMarker, done);
-    opened.scrubber.startupFiles.beforeShutdown(close);
+    this.#stopSubsystems(opened);
+    const close = () => this.#closeStorage(opened.storage, shutdownMarker, done);
+    opened.maintenance.scrubber.startupFiles.beforeShutdown(close);
   }
 
   #abandon(done: () => void): void {
@@ -574,59 +538,18 @@ export class BrokerNode {
     this.#failed = true;
     this.#leaderWaiters.clear();
     this.#halt(new Error("the node has failed"));
-    if (this.#opened !== null) {
-      this.#opened.stopLease.stop();
-      this.#stopComponents(this.#opened);
-    }
+    if (this.#opened !== null) this.#stopSubsystems(this.#opened);
     storage.raftLog.abandon();
     storage.memory.close();
     storage.wal.close(() => done());
   }
 
-  #stopComponents(opened: NodeAssembly): void {
+  #stopSubsystems({ running }: NodeAssembly): void {
     this.#isStopped = true;
-    const { registration, controller, leaderBalance, replicaGrowth, featureUpgrade, quorum, metadata, loop } = opened;
-    const { ticker, leaderWatch, groups, transactions, retention, producerExpiration, replicas } = opened;
-    (opened.backup ?? opened.tierReader)?.stop();
-    registration.stop();
-    opened.diskReport.stop();
-    opened.health.stop();
-    controller.stop();
-    leaderBalance.stop();
-    replicaGrowth.stop();
-    opened.uncleanElections.stop();
-    opened.autoRebalance.stop();
-    featureUpgrade.stop();
-    opened.bootstrapUsers.close();
-    opened.expiredTokens.stop();
-    quorum.stop();
-    opened.clocks.stop();
-    ticker.stop();
-    leaderWatch.stop();
-    groups.close();
-    transactions.close();
-    opened.shareGroups.close();
-    opened.scheduler.stop();
-    opened.appender.stop();
-    opened.schemaLog.stop();
-    opened.cleaner?.stop();
-    opened.scrubber.stop();
-    opened.diskSpaceWarning.stop();
-    opened.journalSpaceWarning.stop();
-    retention.stop();
-    opened.backlogWatch.stop();
-    producerExpiration.stop();
-    replicas.stop();
-    metadata.stop();
-    opened.changeLog.stop();
-    loop.stop();
+    running.stopAll();
   }
 
-  #closeStorage(
-    { wal, raftLog, memory }: NodeAssembly,
-    shutdownMarker: string,
-    done: (error: Error | null) => void,
-  ): void {
+  #closeStorage({ wal, raftLog, memory }: Storage, shutdownMarker: string, done: (error: Error | null) => void): void {
     wal.close((walError) => {
       const closeRaftLog = () =>
         raftLog.close((raftError) => {
@@ -641,7 +564,7 @@ export class BrokerNode {
 
   #allowDowngrade(next: () => void): void {
     const { logger } = this.#ports;
-    this.#open().format.lower((error) => {
+    this.#open().storage.format.lower((error) => {
       if (error !== null) {
         const { message } = error;
         logger.warn("cannot write meta.properties: start and stop this version again before you downgrade", {
@@ -679,8 +602,8 @@ export class BrokerNode {
     this.#unsubscribe?.();
     this.#openedStorage?.wal.halt(error);
     this.#openedStorage?.raftLog.halt(error);
-    this.#opened?.loop.stop();
-    (this.#opened?.backup ?? this.#opened?.tierReader)?.stop();
+    this.#opened?.log.loop.stop();
+    this.#opened?.running.stop(this.#opened.backup);
   }
 
   #open(): NodeAssembly {

@@ -1,14 +1,14 @@
-import type { NodeId } from "@chronik/raft-core";
 import type { ShareOffsetSources } from "../groups/index.ts";
-import type { Address } from "../ports.ts";
-import type { NodeServices } from "./services.ts";
+import type { ReplicaServices } from "../partitions/index.ts";
 import { RemotePartitions } from "./telemetry/remote-partitions.ts";
 
 /** Returns a function that gets the high watermarks of partitions from their leaders, on this node or on others. */
-export function endOffsetsReader(
-  { replicas, image, ports }: Pick<NodeServices, "replicas" | "image" | "ports">,
-  addressOf: (node: NodeId) => Address | undefined,
-): ShareOffsetSources["endOffsets"] {
+export function endOffsetsReader({
+  replicas,
+  image,
+  ports,
+  addressOf,
+}: ReplicaServices): ShareOffsetSources["endOffsets"] {
   return (keys, done) => {
     const remote = new RemotePartitions();
     const endOffsetOf = ({ topicId, partition }: (typeof keys)[number]) => {

@@ -1,48 +1,27 @@
-import { addBackupHandlers, type BackupService } from "../backup/index.ts";
-import { addControllerHandlers, finalizeOnUse, type ReplicaConditionSource } from "../controller/index.ts";
-import type { GroupCoordinator, ShareOffsetSources } from "../groups/index.ts";
-import { addGroupHandlers } from "../groups/index.ts";
-import { describeHealthHandler, describeLogDirsHandler } from "../health/index.ts";
+import { finalizeOnUse } from "../controller/index.ts";
+import type { GroupSubsystem } from "../groups/index.ts";
 import { brokerOn, LEVELS } from "../metadata/index.ts";
-import type { AddPartitions } from "../partitions/index.ts";
-import { addPartitionHandlers, DiskFetches } from "../partitions/index.ts";
-import { describeQueueHandler, listDelayedJobsHandler, listUnfinishedJobsHandler } from "../queues/index.ts";
-import type { Handler } from "../requests/index.ts";
+import { type ReplicaServices, withRejectionTracking } from "../partitions/index.ts";
 import {
   apiVersionsHandler,
+  type Handler,
   inParts,
+  intercepted,
   saslAuthenticateHandler,
   saslHandshakeHandler,
   withLegacyEncodings,
 } from "../requests/index.ts";
-import type { Scheduler } from "../schedule/index.ts";
-import type { AddHandlers } from "../security/index.ts";
-import { addSecurityHandlers, authorized, authorizerOf, bypassForOwnRequests } from "../security/index.ts";
-import type { ShareDelivery } from "../share/index.ts";
-import { addShareHandlers } from "../share/index.ts";
-import type { EndTransaction, TransactionCoordinator } from "../transactions/index.ts";
-import { addTransactionHandlers, TransactionsOffered } from "../transactions/index.ts";
-import type { CoordinatorDirectories } from "./find-coordinator.ts";
+import { type AddHandlers, addSecurityHandlers, authorized, bypassForOwnRequests } from "../security/index.ts";
+import type { ShareSubsystem } from "../share/index.ts";
+import type { Subsystem } from "../subsystem/index.ts";
+import type { TransactionSubsystem } from "../transactions/index.ts";
 import { findCoordinatorHandler } from "./find-coordinator.ts";
-import type { NodeServices } from "./services.ts";
 
-/** The coordinators of this node. */
-export interface Coordinators {
-  readonly groups: GroupCoordinator;
-  readonly transactions: TransactionCoordinator;
-  readonly links: TransactionPaths;
-  readonly scheduler: Scheduler;
-  /** Default: backup is off. */
-  readonly backup?: BackupService | null;
-  readonly shareGroups: ShareOffsetSources & { readonly delivery: ShareDelivery };
-}
-
-/** The connections between partitions and transaction coordinators. */
-export interface TransactionPaths {
-  /** The coordinators on all nodes. */
-  readonly coordinators: AddPartitions;
-  /** The partitions that this node leads. */
-  readonly partitions: EndTransaction;
+/** The subsystems that FindCoordinator chooses between. */
+interface Coordinators {
+  readonly groups: GroupSubsystem;
+  readonly transactions: TransactionSubsystem;
+  readonly share: ShareSubsystem;
 }
 
 /**
@@ -50,35 +29,36 @@ export interface TransactionPaths {
  * `security/authorization/`. Legacy encodings are translated before any rule runs.
  */
 export function handlerTable(
-  services: NodeServices & { readonly replicaConditions: ReplicaConditionSource },
-  { groups, transactions, links, shareGroups, scheduler, backup = null }: Coordinators,
-  directories: Omit<CoordinatorDirectories, "offered" | "self" | "hasShareGroups">,
+  services: ReplicaServices,
+  subsystems: readonly Subsystem[],
+  { groups, transactions, share }: Coordinators,
 ): ReadonlyMap<number, Handler> {
   const { image, options, ports } = services;
   const table = new Map<number, Handler>();
-  const finalizing = finalizeOnUse(services, { hasBackup: backup !== null, protocolOf: (id) => groups.protocolOf(id) });
+  const finalizing = finalizeOnUse(services, {
+    hasBackup: services.hasBackup === true,
+    protocolOf: (id) => groups.coordinator.protocolOf(id),
+  });
   const add: AddHandlers = (...handlers) => {
     // The table needs a common type. The session passes each handler only requests of its own API.
     for (const handler of handlers as readonly Handler[]) {
       table.set(handler.api.key, finalizing(inParts(handler, ports.timers)));
     }
   };
-  const offered = new TransactionsOffered({ image, clock: ports.clock, logger: ports.logger });
-  const disk = new DiskFetches(ports.timers);
   add(apiVersionsHandler(table, services), saslHandshakeHandler, saslAuthenticateHandler);
   addSecurityHandlers(add, services);
-  addControllerHandlers(add, services, authorizerOf(services));
-  addPartitionHandlers(add, services, { coordinators: links.coordinators, disk, schedules: scheduler });
-  add(describeQueueHandler(services, { scheduler, delivery: shareGroups.delivery }));
-  add(listDelayedJobsHandler(services, scheduler), listUnfinishedJobsHandler(services, shareGroups.delivery));
-  addBackupHandlers(add, backup?.operations ?? null);
-  add(describeLogDirsHandler(services), describeHealthHandler(services, authorizerOf(services)));
-  addTransactionHandlers(add, services, { transactions, offered, partitions: links.partitions });
-  addShareHandlers(add, services, { delivery: shareGroups.delivery, disk });
-  addGroupHandlers(add, services, { groups, shareOffsets: shareGroups });
-  const self = (listener: string) => brokerOn(image(), listener, options.nodeId);
-  const hasShareGroups = () => image().featureLevel >= LEVELS.shareGroups;
-  add(findCoordinatorHandler({ ...directories, offered, self, hasShareGroups }));
+  for (const subsystem of subsystems) subsystem.addHandlers?.(add);
+  add(
+    findCoordinatorHandler({
+      groups: groups.directory,
+      transactions: transactions.directory,
+      shareState: share.directory,
+      offered: transactions.offered,
+      self: (listener) => brokerOn(image(), listener, options.nodeId),
+      hasShareGroups: () => image().featureLevel >= LEVELS.shareGroups,
+    }),
+  );
   const handlers = new Map([...table].sort(([a], [b]) => a - b));
-  return withLegacyEncodings(bypassForOwnRequests(handlers, authorized(handlers, services)));
+  const guarded = withLegacyEncodings(bypassForOwnRequests(handlers, authorized(handlers, services)));
+  return intercepted(guarded, ports.intercept && withRejectionTracking(ports.intercept, services.rejections), image);
 }

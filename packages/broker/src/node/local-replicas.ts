@@ -64,15 +64,15 @@ export class LocalReplica {
 
 /** Returns the node's scheduler, once its storage is open. */
 export function schedulerOf(node: BrokerNode): Pick<Scheduler, "wake" | "earliestMs"> | undefined {
-  return assemblyOf(node)?.scheduler;
+  return assemblyOf(node)?.schedule.scheduler;
 }
 
 /** Returns the replicas of a topic that a node hosts. */
 export function localReplicas(node: BrokerNode, topic: string): LocalReplica[] {
   const assembly = assemblyOf(node);
   if (assembly === null) return [];
-  const partitions = [...assembly.replicas.all()].filter((partition) => partition.topic === topic);
-  const image = topicNamed(assembly.metadata.image, topic);
+  const partitions = [...assembly.services.replicas.all()].filter((partition) => partition.topic === topic);
+  const image = topicNamed(assembly.log.metadata.image, topic);
   const isGuarded = image !== undefined && isProtected(image);
-  return partitions.map((partition) => new LocalReplica(partition, assembly.cleaner, isGuarded));
+  return partitions.map((partition) => new LocalReplica(partition, assembly.maintenance.cleaner, isGuarded));
 }

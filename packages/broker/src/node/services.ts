@@ -1,60 +1,43 @@
-import type { Quorum, QuorumServices, RaftGroup, VerifiedClock } from "../controller/index.ts";
-import type { HealthServices } from "../health/index.ts";
-import type { LiveConfig, MetadataLog } from "../metadata/index.ts";
+import {
+  type ClusterClock,
+  type ClusterServices,
+  type MetadataLogSubsystem,
+  type Quorum,
+  RetentionTime,
+} from "../controller/index.ts";
 import { countMachines, LEVELS, METADATA_RULES, NO_NODE, ProducerIds, TopicCreator } from "../metadata/index.ts";
-import { type PartitionServices, RecentRejections, type ReplicaManager } from "../partitions/index.ts";
+import type { NodeContext } from "../subsystem/index.ts";
 
-/** The services of all subsystems. Each subsystem declares the part that it receives. */
-export interface NodeServices extends PartitionServices, QuorumServices, HealthServices {
-  readonly producerIds: ProducerIds;
+interface ClusterInputs {
+  readonly log: MetadataLogSubsystem;
+  readonly quorum: Quorum;
+  readonly clock: ClusterClock;
+  readonly hasBackup: boolean;
 }
 
-/** Creates the services that request handlers use. */
-export function makeServices(
-  { ports, options, stats }: Pick<NodeServices, "ports" | "options" | "stats"> & { ports: { clock: VerifiedClock } },
-  parts: {
-    config: LiveConfig;
-    metadata: MetadataLog;
-    loop: RaftGroup;
-    replicas: ReplicaManager;
-    quorum: Quorum;
-    health: NodeServices["health"];
-    hasBackup?: boolean;
-  },
-): NodeServices {
-  const { config, metadata, loop, replicas, quorum, health } = parts;
-  const propose: NodeServices["propose"] = (command, limits, done) => metadata.propose(command, limits, done);
+/** Creates the services that the subsystems and their request handlers share. */
+export function clusterServices(node: NodeContext, { log, quorum, clock, hasBackup }: ClusterInputs): ClusterServices {
+  const { options, config } = node;
+  const { metadata, loop } = log;
+  const ports = { ...node.ports, clock };
+  const image: ClusterServices["image"] = () => metadata.image;
+  const propose: ClusterServices["propose"] = (command, limits, done) => metadata.propose(command, limits, done);
+  const hasLeader = () => loop.basicStatus().leader !== NO_NODE;
   return {
     options,
     config,
     ports,
-    replicas,
-    rejections: new RecentRejections(ports.clock),
-    stats,
     quorum,
-    health,
-    hasBackup: parts.hasBackup === true,
+    hasBackup,
+    image,
+    propose,
+    hasLeader,
+    clusterClock: clock,
+    retentionTime: new RetentionTime(clock),
     metadataRules: METADATA_RULES,
-    producerIds: new ProducerIds({ propose, image: () => metadata.image, clock: ports.clock, random: ports.random }),
-    topics: new TopicCreator({
-      random: ports.random,
-      propose,
-      defaults: {
-        ...options,
-        get topicDefaults() {
-          return config.topicDefaults;
-        },
-      },
-      cluster: () => {
-        const { nodes, featureLevel } = metadata.image;
-        return {
-          racksCount: featureLevel >= LEVELS.operations && [...nodes.values()].some(({ rack }) => rack !== null),
-          machineCount: Math.max(countMachines(nodes.values()), quorum.configuration.voters.length),
-          topicsGrow: featureLevel >= LEVELS.accidents,
-        };
-      },
-    }),
-    image: () => metadata.image,
+    producerIds: new ProducerIds({ propose, image, clock, random: ports.random }),
+    topics: topicCreator(node, { image, propose, quorum }),
+    addressOf: (id) => quorum.addressOf(id),
     onImage: (listener) => metadata.onChange(listener),
     syncMetadata: (done) =>
       loop.readIndex(({ ok }) =>
@@ -64,12 +47,31 @@ export function makeServices(
           done(ok);
         }),
       ),
-    controllerId: () => {
-      const { leader } = loop.basicStatus();
-      return leader === NO_NODE ? options.nodeId : leader;
-    },
-    mayBeOutdated: () =>
-      loop.basicStatus().leader === NO_NODE || metadata.image.nodes.get(options.nodeId)?.fenced !== false,
-    propose,
+    controllerId: () => (hasLeader() ? loop.basicStatus().leader : options.nodeId),
+    mayBeOutdated: () => !hasLeader() || image().nodes.get(options.nodeId)?.fenced !== false,
   };
+}
+
+function topicCreator(
+  { ports, options, config }: NodeContext,
+  { image, propose, quorum }: Pick<ClusterServices, "image" | "propose" | "quorum">,
+): TopicCreator {
+  return new TopicCreator({
+    random: ports.random,
+    propose,
+    defaults: {
+      ...options,
+      get topicDefaults() {
+        return config.topicDefaults;
+      },
+    },
+    cluster: () => {
+      const { nodes, featureLevel } = image();
+      return {
+        racksCount: featureLevel >= LEVELS.operations && [...nodes.values()].some(({ rack }) => rack !== null),
+        machineCount: Math.max(countMachines(nodes.values()), quorum.configuration.voters.length),
+        topicsGrow: featureLevel >= LEVELS.accidents,
+      };
+    },
+  });
 }

@@ -3,9 +3,9 @@ import { expect, test } from "vitest";
 import { topicNamed } from "../metadata/image.ts";
 import { SHARE_STATE_TOPIC } from "../metadata/internal-topics.ts";
 import type { ShareState, ShareStateStore, StateBatch } from "../share/ports.ts";
+import { inspectNode } from "../testing/index.ts";
 import { SimClient } from "../testing/sim-client.ts";
 import { SimNode } from "../testing/sim-node.ts";
-import { assemblyOf } from "./broker-node.ts";
 
 const { NONE, FENCED_LEADER_EPOCH, FENCED_STATE_EPOCH, UNKNOWN_TOPIC_OR_PARTITION } = errorCodes;
 
@@ -21,7 +21,7 @@ function setUp() {
   const topics = [{ name: "jobs", numPartitions: 1, replicationFactor: 1 }];
   const { topicId } = client.ask(createTopics, { topics, timeoutMs: 1000 })!.topics[0]!;
   const key = { groupId: "workers", topicId, partition: 0 };
-  const parts = () => assemblyOf(sim.node)!;
+  const parts = () => inspectNode(sim.node)!;
   const run = (call: (store: ShareStateStore, done: (result: unknown) => void) => void): unknown => {
     const results: unknown[] = [];
     call(parts().shareGroups.store, (result) => results.push(result));

@@ -1,15 +1,17 @@
 import type { NodeId } from "@chronik/raft-core";
 import {
+  type ClusterServices,
   describeImpact,
   formsMajority,
   isInSync,
   othersPossible,
+  type PeerConnections,
   type StopVerdict,
   stopImpact,
   stopsWith,
 } from "../controller/index.ts";
 import { isOnlyNode, type MetadataImage, partitionsOn } from "../metadata/index.ts";
-import type { StorageFinding } from "../partitions/index.ts";
+import type { Scrubber, StorageFinding } from "../partitions/index.ts";
 
 /** Whether a node is in sync and can safely be stopped, according to its own view of the cluster. */
 export interface NodeStanding {
@@ -40,6 +42,21 @@ export interface StandingOptions {
   /** Whether another node is connected. */
   readonly isConnected: (node: NodeId) => boolean;
   readonly corruption: readonly StorageFinding[];
+}
+
+/** Returns a function that reads this node's current view of the cluster. */
+export function standingOf(
+  { image, options, quorum }: ClusterServices,
+  connections: PeerConnections,
+  scrubber: Scrubber,
+): () => StandingOptions {
+  return () => ({
+    image: image(),
+    self: options.nodeId,
+    voters: quorum.configuration.voters,
+    isConnected: (node) => connections.isConnected(node),
+    corruption: scrubber.findings,
+  });
 }
 
 export function nodeStanding({ image, self, voters, isConnected, corruption }: StandingOptions): NodeStanding {

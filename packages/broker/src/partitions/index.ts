@@ -2,11 +2,12 @@
 
 export { KeyHash } from "./compaction/key-hash.ts";
 export { LogCleaner } from "./compaction/log-cleaner.ts";
+export { volumeOf } from "./disk-space-warning.ts";
 export { DiskFetches } from "./fetch/disk-fetches.ts";
 export { FetchBudget } from "./fetch/fetch-budget.ts";
 export { FetchedPartition, type FetchRules, READ_COMMITTED } from "./fetch/fetched-partition.ts";
-export { addPartitionHandlers } from "./handlers/add-handlers.ts";
 export { LeaderHints } from "./leader-hint.ts";
+export { type MaintenanceSubsystem, maintenanceSubsystem, retentionSubsystem } from "./maintenance.ts";
 export { findLed, findReadable, findTopic, type PartitionLookup } from "./partition-lookup.ts";
 export { withRejectionTracking } from "./produce/intercepted-produce.ts";
 export type {
@@ -17,32 +18,21 @@ export type {
   ScheduleIntake,
   TopicPartition,
 } from "./produce/ports.ts";
-export { RecentRejections } from "./produce/recent-rejections.ts";
-export { type AppendResult, type RoutedAppender, routedAppender } from "./produce/routed-appender.ts";
+export type { AppendResult, RoutedAppender } from "./produce/routed-appender.ts";
+export { appenderSubsystem } from "./produce/subsystem.ts";
 export { OrderedWork } from "./replica/append/ordered-work.ts";
-export {
-  checkProducedBatch,
-  type FramedBatch,
-  type RejectedBatch,
-  rejected,
-  type SizeLimitsOf,
-} from "./replica/append/produced-batch.ts";
-export { IsrProposals } from "./replica/isr/isr-proposals.ts";
-export { ReplicationLinks } from "./replica/isr/replication-links.ts";
+export { checkProducedBatch, type FramedBatch, type RejectedBatch, rejected } from "./replica/append/produced-batch.ts";
 export { ReplicaManager } from "./replica/lifecycle/replica-manager.ts";
 export type { ReplicaStats } from "./replica/lifecycle/replica-manager-options.ts";
 export { emptyBatch, kafkaBatchFraming } from "./replica/log/batch-framing.ts";
 export type { Partition } from "./replica/partition.ts";
 export { partitionConfig } from "./replica/partition-config.ts";
 export type { PartitionConfig } from "./replica/partition-host.ts";
-export { ProducerExpiration } from "./replica/producers/producer-expiration.ts";
 export { ProducerStates } from "./replica/producers/producer-state.ts";
 export type { RemoteTier } from "./replica/read/remote-tier.ts";
 export { handleLookupError, TieredLookup } from "./replica/read/tiered-lookup.ts";
-export { logEarlyAcks, logPossibleLoss, unsyncedReplicas } from "./replica/recovery/early-acks.ts";
-export { TruncatedReplicas } from "./replica/recovery/truncated-replicas.ts";
 export type { RetentionLimit } from "./replica/retention/retention.ts";
-export { type RetentionLimits, RetentionSchedule } from "./replica/retention/retention-schedule.ts";
+export type { RetentionLimits } from "./replica/retention/retention-schedule.ts";
 export { configuredLimits, throttledFlows } from "./replica/throttle/throttled-flows.ts";
 export {
   type LogPosition,
@@ -60,5 +50,6 @@ export {
   NO_INTACT_SOURCE,
   type StorageFinding,
 } from "./scrubber/findings.ts";
-export { SCRUB_INTERVAL_MS, Scrubber } from "./scrubber/scrubber.ts";
-export type { PartitionServices, RequestCounts } from "./services.ts";
+export { Scrubber } from "./scrubber/scrubber.ts";
+export type { PartitionServices, ReplicaServices, RequestCounts } from "./services.ts";
+export { type PartitionSubsystem, partitionSubsystem } from "./subsystem.ts";

@@ -1,3 +1,4 @@
+import type { ClusterServices } from "../controller/index.ts";
 import type { Services } from "../requests/index.ts";
 import type { RecentRejections } from "./produce/recent-rejections.ts";
 import type { ReplicaManager } from "./replica/lifecycle/replica-manager.ts";
@@ -20,3 +21,6 @@ export interface PartitionServices extends Services {
   readonly rejections: RecentRejections;
   readonly stats: RequestCounts;
 }
+
+/** All that the subsystems above the partitions share. */
+export type ReplicaServices = ClusterServices & PartitionServices;

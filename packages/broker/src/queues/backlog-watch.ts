@@ -1,10 +1,10 @@
 import type { TimerHandle } from "@chronik/wal";
-import type { QueueBacklog } from "../health/index.ts";
 import { mapConcurrently } from "../map-concurrently.ts";
 import { type QueueGroup, queueGroups } from "../metadata/index.ts";
 import type { Partition, RetentionLimit, RetentionLimits } from "../partitions/index.ts";
 import type { Services } from "../requests/index.ts";
 import type { ShareDelivery } from "../share/index.ts";
+import type { QueueBacklog } from "./findings.ts";
 import type { GroupPosition, QueueProgress } from "./queue-progress.ts";
 
 /** A backlog is reported once two checks in a row have found it. */

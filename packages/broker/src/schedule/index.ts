@@ -5,3 +5,4 @@ export type { ScheduleSummary } from "./schedule-partition.ts";
 export type { RepeatingJob } from "./schedule-state.ts";
 export { Scheduler } from "./scheduler.ts";
 export type { TargetProgress } from "./services.ts";
+export { scheduleSubsystem } from "./subsystem.ts";

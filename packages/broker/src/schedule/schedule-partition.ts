@@ -2,7 +2,6 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import { SCHEDULE_SOURCE } from "@chronik/kafka-protocol/internal";
 import type { TimerHandle } from "@chronik/wal";
 import { ownTopicConfig, SCHEDULE_CONFIGS, SCHEDULE_JOBS_MAX } from "../config/index.ts";
-import type { HeldJobsHealth } from "../health/index.ts";
 import { scheduleSource, type TopicImage, topicNamed } from "../metadata/index.ts";
 import {
   type ConvertedBatch,
@@ -19,6 +18,7 @@ import { CRON_RECORDS_MAX, convertBatch } from "./convert-batch.ts";
 import { DedupSweep } from "./dedup-sweep.ts";
 import { DelayedLister, type Listing } from "./delayed-lister.ts";
 import { Dispatcher } from "./dispatcher.ts";
+import type { HeldJobsHealth } from "./findings.ts";
 import { reportsIn } from "./reports.ts";
 import { type Done, ScheduleLog } from "./schedule-log.ts";
 import { type RepeatingJob, ScheduleState } from "./schedule-state.ts";

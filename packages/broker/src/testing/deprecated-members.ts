@@ -13,9 +13,10 @@ import type { CommandResult, MetadataCommand as CurrentCommand, SetDesiredRole }
 import type { MetadataImage as CurrentImage } from "../metadata/image.ts";
 import { MetadataLog } from "../metadata/metadata-log.ts";
 import { TestCluster as CurrentTestCluster } from "../metadata/testing/cluster.ts";
-import type { NodeAssembly as CurrentAssembly } from "../node/assembly.ts";
 import { ReplicaManager as CurrentReplicaManager } from "../partitions/replica/lifecycle/replica-manager.ts";
 import { Partition as CurrentPartition } from "../partitions/replica/partition.ts";
+import { tryPeerHandlers } from "../peers/index.ts";
+import type { NodeComponents as CurrentAssembly } from "./components.ts";
 
 /** @deprecated Use the kind `setDesiredRole`. */
 type DeprecatedCommand = Omit<SetDesiredRole, "kind"> & { readonly kind: "seatNode" };
@@ -70,14 +71,33 @@ interface InspectedKeeper extends QuorumKeeper {
   somebodyCame(): void;
 }
 
-interface InspectedQuorum extends Quorum {
+interface InspectedQuorum extends Quorum, Responder {
   readonly keeper: InspectedKeeper;
   /** @deprecated Use `accepts`. */
   isHeard(...message: Parameters<Quorum["accepts"]>): boolean;
 }
 
+/** The components that handle peer requests, except the quorum. */
+const RESPONDERS = [
+  "stopArbiter",
+  "placement",
+  "uncleanElections",
+  "scrubber",
+  "schemaLog",
+  "appender",
+  "peerTransactions",
+  "shareGroups",
+] as const;
+
+interface Responder {
+  /** @deprecated Use `BrokerNode.onPeerRequest`. */
+  asked(request: Uint8Array, respond: (bytes: Uint8Array) => void): boolean;
+}
+
+type Responders = { readonly [Name in (typeof RESPONDERS)[number]]: CurrentAssembly[Name] & Responder };
+
 /** The components of a node, as `inspectNode` returns them. */
-export interface NodeAssembly extends CurrentAssembly {
+export interface NodeAssembly extends Omit<CurrentAssembly, keyof Responders>, Responders {
   readonly metadata: InspectedMetadata;
   readonly standingOptions: () => ReturnType<CurrentAssembly["standingOptions"]> & { readonly image: MetadataImage };
   readonly bootstrapUsers: InspectedUsers;
@@ -86,10 +106,14 @@ export interface NodeAssembly extends CurrentAssembly {
   /** @deprecated Use `bootstrapUsers`. */
   readonly foundingUsers: InspectedUsers;
   /** @deprecated Use `peerTransactions`. */
-  readonly transactionAnswers: CurrentAssembly["peerTransactions"];
+  readonly transactionAnswers: Responders["peerTransactions"];
 }
 
 export function withDeprecatedParts(assembly: CurrentAssembly): NodeAssembly {
+  for (const name of [...RESPONDERS, "quorum"] as const) {
+    const component = assembly[name] as (typeof assembly)[typeof name] & Partial<Responder>;
+    component.asked ??= (request, respond) => tryPeerHandlers(component.peerHandlers, request, respond);
+  }
   const parts = { foundingUsers: assembly.bootstrapUsers, transactionAnswers: assembly.peerTransactions };
   return Object.assign(assembly, parts) as NodeAssembly;
 }

@@ -1,5 +1,8 @@
 import { assemblyOf, type BrokerNode } from "../node/broker-node.ts";
+import { componentsOf } from "./components.ts";
 import { type NodeAssembly, withDeprecatedParts } from "./deprecated-members.ts";
+
+const inspected = new WeakMap<object, NodeAssembly>();
 
 /**
  * Returns a node's internals for read-only inspection: its Raft loop and log, metadata image, partitions, groups and
@@ -7,5 +10,7 @@ import { type NodeAssembly, withDeprecatedParts } from "./deprecated-members.ts"
  */
 export function inspectNode(node: BrokerNode): NodeAssembly | null {
   const assembly = assemblyOf(node);
-  return assembly && withDeprecatedParts(assembly);
+  if (assembly === null) return null;
+  if (!inspected.has(assembly)) inspected.set(assembly, withDeprecatedParts(componentsOf(assembly)));
+  return inspected.get(assembly)!;
 }

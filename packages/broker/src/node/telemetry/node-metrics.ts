@@ -3,11 +3,11 @@ import type { BrokerOptions } from "../../config/index.ts";
 import { EMPTY_IMAGE } from "../../metadata/index.ts";
 import type { Metric, MetricSource } from "../../metrics/index.ts";
 import { RequestMeter } from "../../metrics/index.ts";
+import { volumeOf } from "../../partitions/index.ts";
 import { type PeerHandler, tryPeerHandlers } from "../../peers/index.ts";
 import type { BrokerPorts } from "../../ports.ts";
 import type { NodeAssembly } from "../assembly.ts";
 import type { BrokerStats } from "../broker-stats.ts";
-import { volumeOf } from "../disk-space-warning.ts";
 import { backupMetrics } from "./backup-metrics.ts";
 import { ClusterTally } from "./cluster-tally.ts";
 import { controllerMetrics } from "./controller-metrics.ts";
@@ -46,7 +46,7 @@ export class NodeMetrics implements MetricSource {
   readonly #options: NodeMetricsOptions;
   readonly #remotePartitions = new RemotePartitions();
   readonly #shareDeliveries = new ShareDeliveryTally();
-  readonly #health = new HealthMetrics(() => this.#options.opened()?.health);
+  readonly #health = new HealthMetrics(() => this.#options.opened()?.health.checks);
   #replicas: ReplicaTally | undefined;
   /** Null if another node is the controller. */
   #cluster: ClusterTally | null | undefined;
@@ -57,8 +57,8 @@ export class NodeMetrics implements MetricSource {
     this.requests = new RequestMeter(ports.clock);
     const opened = () => options.opened() ?? undefined;
     const groups: GroupSource = {
-      groups: () => opened()?.groups,
-      image: () => opened()?.metadata.image ?? EMPTY_IMAGE,
+      groups: () => opened()?.groups.coordinator,
+      image: () => opened()?.log.metadata.image ?? EMPTY_IMAGE,
       offsets: (topicId, partition) => this.#offsets(topicId, partition),
     };
     this.metrics = [
@@ -66,39 +66,39 @@ export class NodeMetrics implements MetricSource {
       ...replicaMetrics({
         stats,
         tally: () => this.#replicas,
-        replicas: () => opened()?.replicas.all() ?? [],
+        replicas: () => opened()?.services.replicas.all() ?? [],
         monotonicMs: () => ports.clock.monotonicMs(),
       }),
       ...controllerMetrics(
         () => this.#cluster,
-        () => opened()?.changeLog.uncleanElections,
+        () => opened()?.log.changeLog.uncleanElections,
       ),
       ...requestMetrics(this.requests),
       ...[
         ...groupMetrics(groups),
         ...shareMetrics({
           ...groups,
-          shareGroups: () => opened()?.shareGroups,
+          shareGroups: () => opened()?.share,
           deliveries: () => this.#shareDeliveries.topics(),
         }),
         deadLetterMetric(groups),
-        ...scheduleMetrics(() => opened()?.scheduler.summaries() ?? []),
+        ...scheduleMetrics(() => opened()?.schedule.scheduler.summaries() ?? []),
       ].map((metric) => this.#omitWhileOutdated(metric)),
-      ...raftMetrics(() => opened()?.loop.status()),
+      ...raftMetrics(() => opened()?.log.loop.status()),
       ...storageMetrics({
-        wal: () => opened()?.wal,
+        wal: () => opened()?.storage.wal,
         volume: () => volumeOf(ports, options.options.dataFolder),
-        isLow: () => opened()?.diskSpaceWarning.isLow || opened()?.journalSpaceWarning.isLow,
+        isLow: () => opened()?.maintenance.dataSpace.isLow || opened()?.maintenance.journalSpace.isLow,
       }),
-      ...scrubberMetrics(() => opened()?.scrubber),
-      ...backupMetrics(() => opened()?.backup?.status()),
+      ...scrubberMetrics(() => opened()?.maintenance.scrubber),
+      ...backupMetrics(() => opened()?.backup.service?.status()),
       ...this.#health.metrics,
     ];
     this.peerHandlers = [
       trafficHandler(stats),
-      deliveryCountsHandler(() => opened()?.shareGroups.delivery),
+      deliveryCountsHandler(() => opened()?.share.delivery),
       highWatermarksHandler((topicId, partition) => {
-        const replica = opened()?.replicas.partition(topicId, partition);
+        const replica = opened()?.services.replicas.partition(topicId, partition);
         return replica?.leadingEpoch === undefined ? undefined : this.#offsets(topicId, partition);
       }),
     ];
@@ -122,7 +122,7 @@ export class NodeMetrics implements MetricSource {
     const self = this.#options.options.nodeId;
     const others = this.#otherNodes();
     if (others === null) done({ partitions: [], missingNodes: [self] });
-    else requestDeliveryCounts(groupId, { self, view: this.#options.opened()!.shareGroups.delivery, others }, done);
+    else requestDeliveryCounts(groupId, { self, view: this.#options.opened()!.share.delivery, others }, done);
   }
 
   /** @deprecated Pass peer requests to `BrokerNode.onPeerRequest`. */
@@ -134,17 +134,17 @@ export class NodeMetrics implements MetricSource {
     const opened = this.#options.opened();
     if (opened === null) return;
     const replicas = new ReplicaTally();
-    yield* replicas.read(opened.replicas.all());
+    yield* replicas.read(opened.services.replicas.all());
     this.#replicas = replicas;
-    yield* this.#shareDeliveries.read(opened.shareGroups.delivery.partitions());
-    const isController = opened.loop.basicStatus().role === "leader";
-    yield* this.#health.read(opened.health, isController);
+    yield* this.#shareDeliveries.read(opened.share.delivery.partitions());
+    const isController = opened.log.loop.basicStatus().role === "leader";
+    yield* this.#health.read(opened.health.checks, isController);
     if (!isController) {
       this.#cluster = null;
       return;
     }
     const cluster = new ClusterTally();
-    yield* cluster.read(opened.metadata.image);
+    yield* cluster.read(opened.log.metadata.image);
     this.#cluster = cluster;
   }
 
@@ -154,18 +154,18 @@ export class NodeMetrics implements MetricSource {
    */
   #omitWhileOutdated(metric: Metric): Metric {
     if (metric.type !== "gauge" || metric.labels === undefined) return metric;
-    return { ...metric, samples: () => (this.#options.opened()?.mayBeOutdated() ? [] : metric.samples()) };
+    return { ...metric, samples: () => (this.#options.opened()?.services.mayBeOutdated() ? [] : metric.samples()) };
   }
 
   #otherNodes(): OtherNodes | null {
     const opened = this.#options.opened();
     if (opened === null) return null;
-    const addressOf = (node: NodeId) => opened.quorum.addressOf(node);
-    return { image: opened.metadata.image, addressOf, network: this.#options.ports.network };
+    const addressOf = (node: NodeId) => opened.voting.quorum.addressOf(node);
+    return { image: opened.log.metadata.image, addressOf, network: this.#options.ports.network };
   }
 
   #offsets(topicId: string, partition: number): LogOffsets | undefined {
-    const replica = this.#options.opened()?.replicas.partition(topicId, partition);
+    const replica = this.#options.opened()?.services.replicas.partition(topicId, partition);
     if (replica === undefined) return this.#remotePartitions.offsets(topicId, partition);
     return { highWatermark: replica.highWatermark, logStartOffset: replica.startOffset };
   }

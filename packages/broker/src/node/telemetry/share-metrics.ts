@@ -1,14 +1,13 @@
 import type { ShareGroupSummary } from "../../groups/index.ts";
 import { counter, gauge, type Metric, type Sample } from "../../metrics/index.ts";
-import type { DeliveryCounters } from "../../share/index.ts";
+import type { DeliveryCounters, ShareSubsystem } from "../../share/index.ts";
 import { shareLag, withoutLostRecords } from "../../share/index.ts";
-import type { ShareGroups } from "../share-groups.ts";
 import type { GroupSource } from "./group-metrics.ts";
 import type { TopicDeliveries } from "./share-delivery-tally.ts";
 
 export interface ShareSource extends GroupSource {
   /** Undefined while the node has not started. */
-  shareGroups(): ShareGroups | undefined;
+  shareGroups(): ShareSubsystem | undefined;
   deliveries(): Iterable<TopicDeliveries>;
 }
 

@@ -4,9 +4,9 @@
  * Ranges queue per share partition. A round writes everything that one partition has queued, and partitions take turns.
  */
 import { errorCodes, errorInfo } from "@chronik/kafka-protocol";
-import type { StalledDeadLetters } from "../../health/index.ts";
 import type { PartitionServices } from "../../partitions/index.ts";
 import { type AppendResult, partitionConfig, type RoutedAppender } from "../../partitions/index.ts";
+import type { StalledDeadLetters } from "../findings.ts";
 import type { DeadLetters, DeadLetterWriter } from "../ports.ts";
 import { settingsFor } from "../settings.ts";
 import { StallWatch } from "../stall-watch.ts";

@@ -1,8 +1,8 @@
 import type { Decompression } from "@chronik/kafka-protocol";
 import type { ShareGroupSettings } from "../../config/index.ts";
-import type { StalledSharePartition } from "../../health/index.ts";
 import type { Partition } from "../../partitions/index.ts";
 import type { Clock, Logger, Timers } from "../../ports.ts";
+import type { StalledSharePartition } from "../findings.ts";
 import type { DeadLetterWriter, SharePartitionKey, ShareStateStore } from "../ports.ts";
 import type { SettingsKey } from "../settings.ts";
 import type { StallWatch } from "../stall-watch.ts";

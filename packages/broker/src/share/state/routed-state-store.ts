@@ -1,7 +1,6 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import { PeerBatcher, type PeerRequestPorts, partitionOfKey } from "../../coordinator/index.ts";
-import type { StalledSharePartition } from "../../health/index.ts";
 import {
   canBeCreated,
   isInternalTopic,
@@ -11,6 +10,7 @@ import {
   topicNamed,
 } from "../../metadata/index.ts";
 import type { Clock } from "../../ports.ts";
+import type { StalledSharePartition } from "../findings.ts";
 import type { SharePartitionKey, ShareState, ShareStateStore, ShareStateSummary } from "../ports.ts";
 import type { StallWatch } from "../stall-watch.ts";
 import { coordinatorKey } from "./coordinator-key.ts";

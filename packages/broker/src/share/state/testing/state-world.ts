@@ -1,5 +1,4 @@
 import { LogModel } from "../../../coordinator/testing/log-model.ts";
-import type { StalledSharePartition } from "../../../health/index.ts";
 import type { MetadataImage } from "../../../metadata/image.ts";
 import { SHARE_STATE_TOPIC } from "../../../metadata/internal-topics.ts";
 import { createTopic, TestCluster } from "../../../metadata/testing/cluster.ts";
@@ -7,6 +6,7 @@ import { peerDispatcher } from "../../../peers/index.ts";
 import type { PeerNetwork } from "../../../ports.ts";
 import { RecordingLogger } from "../../../testing/recording-connection.ts";
 import { ManualTurns } from "../../../testing/turns.ts";
+import type { StalledSharePartition } from "../../findings.ts";
 import type { SharePartitionKey } from "../../ports.ts";
 import { StallWatch } from "../../stall-watch.ts";
 import { PeerStateHandler } from "../peer-state-requests.ts";

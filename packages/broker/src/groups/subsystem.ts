@@ -1,34 +1,63 @@
-import { type Compression, errorCodes } from "@chronik/kafka-protocol";
-import type { Wal } from "@chronik/wal";
 import { effectiveGroupTimeouts, shareGroupOptions, shareGroupSettings } from "../config/index.ts";
-import type { RetentionTime } from "../controller/index.ts";
 import { skippingClock } from "../controller/index.ts";
-import type { ImageCoordinatorDirectory } from "../coordinator/index.ts";
+import {
+  type CoordinatorDirectory,
+  followLeadership,
+  internalTopicDirectory,
+  internalTopicLog,
+} from "../coordinator/index.ts";
 import { expirationTimersOf } from "../deprecated-options.ts";
-import type { ConsumerGroupOptions } from "../groups/index.ts";
-import { GroupCoordinator, ImageTopicNames } from "../groups/index.ts";
 import { LEVELS, OFFSETS_TOPIC } from "../metadata/index.ts";
-import type { AddPartitions } from "../partitions/index.ts";
-import { LogCleaner } from "../partitions/index.ts";
-import type { BrokerPorts, Timers } from "../ports.ts";
+import type { AddPartitions, ReplicaServices } from "../partitions/index.ts";
+import type { BrokerPorts } from "../ports.ts";
 import { hasAuthorizer } from "../security/index.ts";
 import type { ShareStateStore } from "../share/index.ts";
-import { internalTopicLog } from "./internal-topic-log.ts";
-import type { NodeServices } from "./services.ts";
+import type { Subsystem } from "../subsystem/index.ts";
+import type { ConsumerGroupOptions } from "./consumer/consumer-group.ts";
+import { GroupCoordinator } from "./group-coordinator.ts";
+import { addGroupHandlers } from "./handlers/add-handlers.ts";
+import type { ShareOffsetSources } from "./handlers/share/describe-share-group-offsets.ts";
+import { ImageTopicNames } from "./topic-names.ts";
 
 const MS_PER_MINUTE = 60_000;
 /** Kafka's default of `offsets.retention.check.interval.ms`. */
 const OFFSETS_RETENTION_CHECK_INTERVAL_MS = 600_000;
 
-/** Creates the group coordinator, which stores its state in the local partitions of `__consumer_offsets`. */
-export function makeGroups(
-  services: NodeServices,
-  directory: ImageCoordinatorDirectory,
-  retentionTime: RetentionTime,
-  states: ShareStateStore,
-  transactions: AddPartitions = noCoordinators(services.ports.timers),
+interface GroupInputs {
+  /** The stored state of share groups, and the end offsets from which their lag is computed. */
+  readonly shareOffsets: ShareOffsetSources & { readonly store: ShareStateStore };
+  /** The transaction coordinators on all nodes. */
+  readonly transactions: AddPartitions;
+}
+
+export interface GroupSubsystem extends Subsystem {
+  readonly coordinator: GroupCoordinator;
+  readonly directory: CoordinatorDirectory;
+}
+
+/** The group coordinator, which stores its state in the local partitions of `__consumer_offsets`. */
+export function groupSubsystem(services: ReplicaServices, inputs: GroupInputs): GroupSubsystem {
+  const directory = internalTopicDirectory(services, OFFSETS_TOPIC);
+  const groups = makeCoordinator(services, directory, inputs);
+  followLeadership(services, OFFSETS_TOPIC, groups);
+  return {
+    coordinator: groups,
+    directory,
+    addHandlers: (add) => addGroupHandlers(add, services, { groups, shareOffsets: inputs.shareOffsets }),
+    onMetadata({ delta }) {
+      if (delta.partitionsChanged.some((change) => change.before === null)) groups.partitionsAdded();
+      if (delta.topicsDeleted.length > 0) groups.topicsDeleted(new Set(delta.topicsDeleted.map(({ name }) => name)));
+    },
+    whileOpen: (lifetime) => lifetime.onEnd(() => groups.close()),
+  };
+}
+
+function makeCoordinator(
+  services: ReplicaServices,
+  directory: CoordinatorDirectory,
+  { shareOffsets, transactions }: GroupInputs,
 ): GroupCoordinator {
-  const { options, ports, image } = services;
+  const { options, ports, image, retentionTime } = services;
   const { clock, timers, random, logger, clientTime } = ports;
   const log = internalTopicLog(services, OFFSETS_TOPIC, () => {
     SIMULATION: globalThis.chronikSometimes?.("groups that are loaded wait for the disk");
@@ -46,7 +75,7 @@ export function makeGroups(
     directory,
     transactions,
     shares: {
-      states,
+      states: shareOffsets.store,
       sizeMax: shareGroupOptions(options).sizeMax,
       settingsOf: (groupId) => shareGroupSettings(image().groupConfigs.get(groupId)?.configs, options),
     },
@@ -70,7 +99,7 @@ export function makeGroups(
 }
 
 /** Returns options whose timeouts follow the group's current configurations. */
-function liveConsumerOptions({ options, image }: NodeServices, groupId: string): ConsumerGroupOptions {
+function liveConsumerOptions({ options, image }: ReplicaServices, groupId: string): ConsumerGroupOptions {
   const timeouts = () => effectiveGroupTimeouts(image().groupConfigs.get(groupId)?.configs, options);
   return {
     ...options.consumerGroups,
@@ -81,43 +110,4 @@ function liveConsumerOptions({ options, image }: NodeServices, groupId: string):
       return timeouts().heartbeatIntervalMs;
     },
   };
-}
-
-/** Stand-in for absent transaction coordinators, which responds with a retriable error. */
-function noCoordinators(timers: Timers): AddPartitions {
-  return {
-    addPartitions: ({ partitions }, done) => {
-      timers.defer(() => done(partitions.map(() => errorCodes.COORDINATOR_NOT_AVAILABLE)));
-    },
-  };
-}
-
-/** Creates the log cleaner; null if compaction is disabled. */
-export function makeCleaner(
-  { ports, config, replicas }: NodeServices,
-  { retentionTime, wal }: { readonly retentionTime: RetentionTime; readonly wal: Pick<Wal, "checkpoint"> },
-): LogCleaner | null {
-  if (config.logCleaner === null) return null;
-  const { clock, timers, random, logger, decompression, gzip, compactionThread } = ports;
-  const compression: Compression = {
-    decompress: (codec, bytes, bytesMax) => decompression.decompress(codec, bytes, bytesMax),
-    compress: (_gzip, bytes) => gzip(bytes),
-  };
-  return new LogCleaner({
-    partitions: () => replicas.all(),
-    checkpoint: (done) => wal.checkpoint(done),
-    clock,
-    retentionTime,
-    timers,
-    random,
-    compression,
-    logger,
-    thread: compactionThread,
-    get keyBytesMax() {
-      return config.logCleaner!.keyBytesMax;
-    },
-    get backoffMs() {
-      return config.logCleaner!.backoffMs;
-    },
-  });
 }

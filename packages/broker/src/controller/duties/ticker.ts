@@ -1,9 +1,11 @@
 import { type BasicStatus, membersOf, type NodeId } from "@chronik/raft-core";
-import type { Controller, ControllerPlacement, Quorum, RaftGroup } from "../controller/index.ts";
-import { RaftTicker, TICK_MS } from "../controller/index.ts";
-import type { Metadata } from "../metadata/index.ts";
-import { isOnlyNode } from "../metadata/index.ts";
-import type { Clock, Timers } from "../ports.ts";
+import { isOnlyNode, type Metadata } from "../../metadata/index.ts";
+import type { Clock, Timers } from "../../ports.ts";
+import type { Quorum } from "../quorum/quorum.ts";
+import type { RaftGroup } from "../raft/raft-group.ts";
+import { RaftTicker, TICK_MS } from "../raft/raft-ticker.ts";
+import type { Controller } from "./controller.ts";
+import type { ControllerPlacement } from "./controller-placement.ts";
 
 export interface NodeTickerOptions {
   readonly self: NodeId;

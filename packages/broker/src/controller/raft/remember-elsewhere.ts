@@ -1,5 +1,5 @@
-import type { Elsewhere, NodeMemory } from "../controller/index.ts";
-import { type ImageDelta, isTiered, type MetadataImage } from "../metadata/index.ts";
+import { type ImageDelta, isTiered, type MetadataImage } from "../../metadata/index.ts";
+import type { Elsewhere, NodeMemory } from "./node-memory.ts";
 
 export function elsewhereIn({ nodes, topics }: MetadataImage): Elsewhere {
   return { hasPeers: nodes.size > 1, hasTier: [...topics.values()].some(({ configs }) => isTiered(configs)) };

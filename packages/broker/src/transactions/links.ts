@@ -1,21 +1,15 @@
-import type { NodeId } from "@chronik/raft-core";
 import { LEVELS } from "../metadata/index.ts";
-import type { AddPartitions } from "../partitions/index.ts";
-import { readLostMarkers } from "../partitions/index.ts";
-import type { Address } from "../ports.ts";
-import type { PeerRequestPorts, TransactionOutcomes } from "../transactions/index.ts";
-import {
-  KnownPartitions,
-  LedPartitions,
-  type LedPartitionsOptions,
-  MarkerDelivery,
-  MarkerReceiver,
-  MarkerRecovery,
-  OutcomeLookup,
-  PeerTransactionHandler,
-  TransactionPartitions,
-} from "../transactions/index.ts";
-import type { NodeServices } from "./services.ts";
+import { type AddPartitions, type ReplicaServices, readLostMarkers } from "../partitions/index.ts";
+import { TransactionPartitions } from "./delivery/add-partitions.ts";
+import { KnownPartitions } from "./delivery/known-partitions.ts";
+import { LedPartitions, type LedPartitionsOptions } from "./delivery/led-partitions.ts";
+import { MarkerDelivery } from "./delivery/marker-delivery.ts";
+import { MarkerReceiver } from "./delivery/marker-receiver.ts";
+import { MarkerRecovery } from "./delivery/marker-recovery.ts";
+import { OutcomeLookup } from "./delivery/outcome-lookup.ts";
+import type { PeerRequestPorts } from "./delivery/peer-request-batcher.ts";
+import { PeerTransactionHandler } from "./delivery/peer-transaction-handler.ts";
+import type { TransactionOutcomes } from "./delivery/ports.ts";
 
 /** Connects transaction coordinators with the partitions that they write to, on this node and others. */
 export interface TransactionLinks {
@@ -35,8 +29,7 @@ export interface LinkedCoordinators {
 }
 
 export function linkTransactions(
-  { options, ports, image, replicas }: Pick<NodeServices, "options" | "ports" | "image" | "replicas">,
-  addressOf: (node: NodeId) => Address | undefined,
+  { options, ports, image, replicas, addressOf }: ReplicaServices,
   linked: () => LinkedCoordinators,
 ): TransactionLinks {
   const { timers, logger, network } = ports;

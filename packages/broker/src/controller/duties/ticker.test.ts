@@ -1,9 +1,9 @@
 import type { Configuration } from "@chronik/raft-core";
 import { expect, it } from "vitest";
-import { CONTROLLER_DEFAULTS, Controller } from "../controller/duties/controller.ts";
-import { FakeLogger, FakeMetadata } from "../controller/duties/testing/fake-metadata.ts";
-import { TICK_MS } from "../controller/raft/raft-ticker.ts";
-import { VirtualTime } from "../metadata/testing/virtual-time.ts";
+import { VirtualTime } from "../../metadata/testing/virtual-time.ts";
+import { TICK_MS } from "../raft/raft-ticker.ts";
+import { CONTROLLER_DEFAULTS, Controller } from "./controller.ts";
+import { FakeLogger, FakeMetadata } from "./testing/fake-metadata.ts";
 import { nodeTicker } from "./ticker.ts";
 
 const { sessionTimeoutMs } = CONTROLLER_DEFAULTS;

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { Partition } from "../partitions/index.ts";
-import { checkTierless } from "./storage-rules.ts";
+import { checkTierless } from "./findings.ts";
 
 it("reports tiered records on a node without remote storage", () => {
   const partition = (topic: string, startOffset: number) =>

@@ -1,15 +1,11 @@
-import type { NodeId } from "@chronik/raft-core";
-import { askBackupPeer, type BackupHost } from "../backup/index.ts";
 import { NODE_SYNONYMS, STANDARD_TOPIC_CONFIG } from "../config/index.ts";
 import { applyCommand, inheritedRetention, METADATA_RULES, tieringConflict } from "../metadata/index.ts";
-import type { Address } from "../ports.ts";
-import type { NodeServices } from "./services.ts";
+import type { ReplicaServices } from "../partitions/index.ts";
+import { askBackupPeer } from "./peer-requests.ts";
+import type { BackupHost } from "./ports.ts";
 
 /** Connects a backup service to the components of a node. */
-export function backupHost(
-  services: NodeServices,
-  parts: { readonly addressOf: (node: NodeId) => Address | undefined; readonly retentionNowMs: () => number },
-): BackupHost {
+export function backupHost(services: ReplicaServices): BackupHost {
   const { ports, options, replicas, image, controllerId, syncMetadata, propose } = services;
   return {
     ports,
@@ -17,7 +13,7 @@ export function backupHost(
     controllerId,
     syncMetadata: (done) => syncMetadata((ok) => replicas.afterChanges(() => done(ok))),
     propose: (command, limits, done) => propose(command, limits, (result) => replicas.afterChanges(() => done(result))),
-    retentionNowMs: parts.retentionNowMs,
+    retentionNowMs: () => services.retentionTime.nowMs(),
     nodeId: options.nodeId,
     clusterId: options.clusterId,
     topicDefaults: () => ownTopicDefaults(services),
@@ -28,7 +24,7 @@ export function backupHost(
       applyCommand(image(), command, image().appliedIndex + 1, METADATA_RULES).result.message ??
       tieringConflict(new Map(command.configs.map(({ name, value }) => [name, value])), services.config.topicDefaults),
     ask(node, request, timeoutMs, done) {
-      const address = parts.addressOf(node);
+      const address = services.addressOf(node);
       if (address === undefined) ports.timers.defer(() => done(new Error("its address is not known")));
       else askBackupPeer(ports.network, { address, request, timeoutMs }, done);
     },
@@ -36,7 +32,7 @@ export function backupHost(
 }
 
 /** Retention and the age of segments are taken from their effective values, because they may be set in hours. */
-function ownTopicDefaults({ options }: NodeServices): Record<string, string> {
+function ownTopicDefaults({ options }: ReplicaServices): Record<string, string> {
   const defaults: Record<string, string> = {};
   for (const name of Object.values(NODE_SYNONYMS)) {
     const setting = options.nodeConfigs.get(name);

@@ -1,10 +1,10 @@
 import { errorCodes, ProtocolError } from "@chronik/kafka-protocol";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { TieredLookup } from "../partitions/index.ts";
-import { ShareRig } from "../share/handlers/testing/share-rig.ts";
-import { ShareCoordinator } from "../share/index.ts";
 import { inspectNode } from "../testing/index.ts";
 import { readMetrics } from "../testing/read-metrics.ts";
+import { ShareRig } from "./handlers/testing/share-rig.ts";
+import { ShareCoordinator } from "./state/share-coordinator.ts";
 
 /** Returns a function that fetches for some seconds, and then returns the node's problems. */
 function consumer(rig: ShareRig): (seconds: number) => string[] {

@@ -1,0 +1,48 @@
+import type { Partition, RemoteTier, ReplicaServices } from "../partitions/index.ts";
+import type { Subsystem } from "../subsystem/index.ts";
+import { addBackupHandlers } from "./add-handlers.ts";
+import { backupHost } from "./backup-host.ts";
+import { checkTierless } from "./findings.ts";
+import { backupPeerHandlers } from "./peer-requests.ts";
+import type { BackupHost, BackupService, TierReader } from "./ports.ts";
+
+export interface RemoteStorageFactories {
+  readonly createBackup?: ((host: BackupHost) => BackupService) | undefined;
+  readonly createTierReader?: ((host: BackupHost) => TierReader) | undefined;
+}
+
+export interface BackupSubsystem extends Subsystem {
+  /** Null if backup is off. */
+  readonly service: BackupService | null;
+  /** Null if backup is on. */
+  readonly tierReader: TierReader | null;
+  readonly tier: RemoteTier<Partition> | undefined;
+}
+
+/** Runs the node's backup service or, without one, its reader of tiered records. */
+export function backupSubsystem(services: ReplicaServices, factories: RemoteStorageFactories): BackupSubsystem {
+  const host = backupHost(services);
+  const service = factories.createBackup?.(host) ?? null;
+  const tierReader = service === null ? (factories.createTierReader?.(host) ?? null) : null;
+  const unreadable = () => services.replicas.all().filter((partition) => tierReader?.canRead(partition) !== true);
+  return {
+    service,
+    tierReader,
+    tier: (service ?? tierReader)?.tier,
+    addHandlers: (add) => addBackupHandlers(add, service?.operations ?? null),
+    peerHandlers: backupPeerHandlers(service),
+    onMetadata({ delta: { topicsCreated, topicsDeleted, configsChanged } }) {
+      service?.topicsChanged([...topicsCreated, ...topicsDeleted, ...configsChanged].map(({ topicId }) => topicId));
+    },
+    *findings() {
+      yield* service?.findings() ?? checkTierless(services.options.nodeId, unreadable());
+      yield* tierReader?.findings() ?? [];
+    },
+    whileOpen: (lifetime) => lifetime.onEnd(() => (service ?? tierReader)?.stop()),
+    whileRegistered: () => service?.start(),
+    whileController(lifetime) {
+      lifetime.onEnd(() => service?.controllerChanged(false));
+      service?.controllerChanged(true);
+    },
+  };
+}

@@ -1,0 +1,55 @@
+import { dropNotes } from "@chronik/wal/internal";
+import type { BackupService } from "../backup/index.ts";
+import { type MaintenanceSubsystem, type PartitionSubsystem, readLostMarkers } from "../partitions/index.ts";
+import { authorizerOf } from "../security/index.ts";
+import type { NodeContext, RunningSubsystems, Subsystem } from "../subsystem/index.ts";
+import { describeHealthHandler } from "./describe-health.ts";
+import { describeLogDirsHandler } from "./describe-log-dirs.ts";
+import { NodeHealth } from "./node-health.ts";
+
+interface HealthInputs {
+  readonly partitions: PartitionSubsystem;
+  readonly maintenance: MaintenanceSubsystem;
+  readonly backup: BackupService | null;
+  readonly running: Pick<RunningSubsystems, "findings">;
+}
+
+export interface HealthSubsystem extends Subsystem {
+  readonly checks: NodeHealth;
+}
+
+/** Checks the quorum, the topics and this node's replicas, and reports that with the findings of other subsystems. */
+export function healthSubsystem({ ports, options }: NodeContext, inputs: HealthInputs): HealthSubsystem {
+  const { backup, running } = inputs;
+  const { scrubber, journalSpace } = inputs.maintenance;
+  const { services, links } = inputs.partitions;
+  const { replicas, quorum, image, hasLeader } = services;
+  const health = new NodeHealth({
+    ...ports,
+    self: options.nodeId,
+    dataDir: options.dataFolder,
+    image,
+    partitions: () => replicas.all(),
+    voters: () => quorum.configuration.voters,
+    hasLeader,
+    linkDownMs: (node) => links.downMs(node),
+    transactionTimeoutMsMax: options.transactions.timeoutMsMax,
+    configured: options,
+    corruption: () => scrubber.findings,
+    blocksRemoval: (key) => scrubber.removals.isBlocked(key),
+    dropNotes: () => dropNotes(ports.disk, options.dataFolder),
+    lostMarkers: () => readLostMarkers(ports.disk, options.dataFolder),
+    awaitsDiskSpace: (partition) => replicas.awaitsDiskSpace(partition),
+    isJournalDiskLow: () => journalSpace.isLow,
+    backup,
+    subsystemFindings: () => running.findings(),
+  });
+  return {
+    checks: health,
+    addHandlers(add) {
+      add(describeLogDirsHandler(services), describeHealthHandler({ ...services, health }, authorizerOf(services)));
+    },
+    onMetadata: ({ delta }) => health.imageChanged(delta),
+    whileOpen: (lifetime) => lifetime.keep(health),
+  };
+}

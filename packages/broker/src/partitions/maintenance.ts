@@ -1,0 +1,127 @@
+/** The subsystems that work on this node's replicas in the background. */
+import type { Compression } from "@chronik/kafka-protocol";
+import type { Wal } from "@chronik/wal";
+import { recordsTime } from "../controller/index.ts";
+import { expirationTimersOf } from "../deprecated-options.ts";
+import { LEVELS } from "../metadata/index.ts";
+import type { NodeContext, Subsystem } from "../subsystem/index.ts";
+import { LogCleaner } from "./compaction/log-cleaner.ts";
+import { DiskSpaceWarning } from "./disk-space-warning.ts";
+import { type RetentionLimits, RetentionSchedule } from "./replica/retention/retention-schedule.ts";
+import { SCRUB_INTERVAL_MS, Scrubber, type ScrubberInit } from "./scrubber/scrubber.ts";
+import type { ReplicaServices } from "./services.ts";
+
+export interface RetentionSubsystem extends Subsystem {
+  readonly schedule: RetentionSchedule;
+}
+
+/** Deletes expired records, within the limits that job queues set. */
+export function retentionSubsystem(services: ReplicaServices, limits: RetentionLimits): RetentionSubsystem {
+  const { ports, options, image, replicas } = services;
+  const schedule = new RetentionSchedule({
+    limits,
+    // Followers of an older version would not advance their log start, and could not rejoin the ISR.
+    partitions: () => (image().featureLevel < LEVELS.operations ? [] : replicas.all()),
+    time: recordsTime(services.retentionTime, ports.clientTime),
+    timers: expirationTimersOf(ports.clientTime, ports.timers),
+    logger: ports.logger,
+    intervalMs: options.retentionCheckIntervalMs,
+  });
+  return { schedule, whileRegistered: (lifetime) => lifetime.keep(schedule) };
+}
+
+type MaintenanceInputs = Pick<ScrubberInit, "wal" | "raftLog" | "format" | "metadata">;
+
+export interface MaintenanceSubsystem extends Subsystem {
+  /** Null if log compaction is disabled. */
+  readonly cleaner: LogCleaner | null;
+  readonly scrubber: Scrubber;
+  readonly dataSpace: DiskSpaceWarning;
+  readonly journalSpace: DiskSpaceWarning;
+}
+
+/** Compacts, scrubs and repairs the logs, and watches the free disk space. */
+export function maintenanceSubsystem(
+  node: NodeContext,
+  services: ReplicaServices,
+  inputs: MaintenanceInputs,
+): MaintenanceSubsystem {
+  const { dataFolder, hasJournalDevice, diskFreeWarningPercent } = node.options;
+  const percent = diskFreeWarningPercent ?? 0;
+  const cleaner = makeCleaner(services, inputs.wal);
+  const scrubber = makeScrubber(node, services, inputs);
+  const dataSpace = new DiskSpaceWarning(node.ports, dataFolder, percent);
+  const journalSpace = new DiskSpaceWarning(
+    node.ports,
+    `${dataFolder}/journal`,
+    hasJournalDevice ? percent : 0,
+    "journal",
+  );
+  const jobs = [...(cleaner === null ? [] : [cleaner]), scrubber, dataSpace, journalSpace];
+  return {
+    cleaner,
+    scrubber,
+    dataSpace,
+    journalSpace,
+    peerHandlers: scrubber.peerHandlers,
+    onMetadata({ delta }) {
+      scrubber.reconfigured();
+      scrubber.removals.imageChanged(delta);
+    },
+    // They must stop even if the node never registers, because the scrubber serves other nodes before it starts.
+    whileOpen(lifetime) {
+      for (const job of jobs) lifetime.onEnd(() => job.stop());
+    },
+    whileRegistered() {
+      for (const job of jobs) job.start();
+    },
+  };
+}
+
+function makeScrubber(
+  { ports, options, config }: NodeContext,
+  { replicas, addressOf }: ReplicaServices,
+  { wal, raftLog, format, metadata }: MaintenanceInputs,
+): Scrubber {
+  return new Scrubber({
+    ports,
+    wal,
+    raftLog,
+    format,
+    metadata,
+    replicas,
+    addressOf,
+    self: options.nodeId,
+    incarnation: options.incarnation,
+    dataDir: options.dataFolder,
+    options: options.scrubber ?? { bytesPerSecond: 0, intervalMs: SCRUB_INTERVAL_MS },
+    bytesPerSecond: () => config.scrubberBytesPerSecond,
+  });
+}
+
+function makeCleaner(services: ReplicaServices, wal: Pick<Wal, "checkpoint">): LogCleaner | null {
+  const { ports, config, replicas, retentionTime } = services;
+  if (config.logCleaner === null) return null;
+  const { clock, timers, random, logger, decompression, gzip, compactionThread } = ports;
+  const compression: Compression = {
+    decompress: (codec, bytes, bytesMax) => decompression.decompress(codec, bytes, bytesMax),
+    compress: (_gzip, bytes) => gzip(bytes),
+  };
+  return new LogCleaner({
+    partitions: () => replicas.all(),
+    checkpoint: (done) => wal.checkpoint(done),
+    clock,
+    retentionTime,
+    timers,
+    random,
+    compression,
+    logger,
+    thread: compactionThread,
+    get keyBytesMax() {
+      return config.logCleaner!.keyBytesMax;
+    },
+    get backoffMs() {
+      return config.logCleaner!.backoffMs;
+    },
+  });
+}

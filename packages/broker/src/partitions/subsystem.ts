@@ -1,0 +1,142 @@
+import type { SourceLimits, Wal } from "@chronik/wal";
+import type { ClusterServices, LogReport } from "../controller/index.ts";
+import { byTopic } from "../metadata/index.ts";
+import type { NodeContext, Subsystem } from "../subsystem/index.ts";
+import { volumeOf } from "./disk-space-warning.ts";
+import { DiskFetches } from "./fetch/disk-fetches.ts";
+import { addPartitionHandlers } from "./handlers/add-handlers.ts";
+import type { AddPartitions, ScheduleIntake } from "./produce/ports.ts";
+import { RecentRejections } from "./produce/recent-rejections.ts";
+import { IsrProposals } from "./replica/isr/isr-proposals.ts";
+import { ReplicationLinks } from "./replica/isr/replication-links.ts";
+import { ReplicaManager } from "./replica/lifecycle/replica-manager.ts";
+import type { ReplicaStats } from "./replica/lifecycle/replica-manager-options.ts";
+import type { Partition } from "./replica/partition.ts";
+import { partitionConfig } from "./replica/partition-config.ts";
+import { ProducerExpiration } from "./replica/producers/producer-expiration.ts";
+import type { RemoteTier } from "./replica/read/remote-tier.ts";
+import { logEarlyAcks, logPossibleLoss, unsyncedReplicas } from "./replica/recovery/early-acks.ts";
+import { TruncatedReplicas } from "./replica/recovery/truncated-replicas.ts";
+import type { ReplicaServices, RequestCounts } from "./services.ts";
+
+/** Under load, a batch for the follower comes along within this time and carries the high watermark. */
+const HIGH_WATERMARK_DELAY_MS = 10;
+const TIERED_START_TIMEOUT_MS = 10_000;
+const NO_TIMEOUT = { timeoutMs: Number.POSITIVE_INFINITY };
+
+interface PartitionInputs {
+  readonly cluster: ClusterServices;
+  readonly wal: Wal;
+  readonly stats: ReplicaStats & RequestCounts;
+  readonly sourceLimits: Partial<SourceLimits> | undefined;
+}
+
+/** What the partitions need from the subsystems that are built on them. */
+interface UpperPorts {
+  readonly repairs: { awaitsRepair(partition: Partition): boolean };
+  readonly tier: RemoteTier<Partition> | undefined;
+  /** The transaction coordinators on all nodes. */
+  readonly coordinators: AddPartitions;
+  readonly schedules: ScheduleIntake;
+}
+
+export interface PartitionSubsystem extends Subsystem {
+  /** The services of the cluster, together with this node's replicas. */
+  readonly services: ReplicaServices;
+  readonly links: ReplicationLinks;
+  readonly truncated: TruncatedReplicas;
+  readonly producerExpiration: ProducerExpiration;
+  readonly diskFetches: DiskFetches;
+  readonly logReport: LogReport;
+  /** Must be called before the handlers are added. */
+  connect(ports: UpperPorts): void;
+}
+
+/** This node's replicas, and the APIs that read and write them. */
+export function partitionSubsystem(node: NodeContext, inputs: PartitionInputs): PartitionSubsystem {
+  const { ports, options, config } = node;
+  const { cluster, wal, stats } = inputs;
+  const { image } = cluster;
+  let upper: UpperPorts;
+  const truncated = new TruncatedReplicas({ disk: ports.disk, dataDir: options.dataFolder, wal, logger: ports.logger });
+  const links = new ReplicationLinks({ clock: ports.clock, hasLeader: cluster.hasLeader });
+  const replicas = makeReplicas(node, inputs, links, () => upper);
+  const services = { ...cluster, replicas, stats, rejections: new RecentRejections(cluster.ports.clock) };
+  const diskFetches = new DiskFetches(ports.timers);
+  const producerExpiration = new ProducerExpiration({
+    partitions: () => replicas.all(),
+    time: cluster.retentionTime,
+    timers: ports.timers,
+    idleMsMax: () => config.producerIdleMsMax,
+    intervalMs: options.producerExpiration.checkIntervalMs,
+  });
+  return {
+    services,
+    links,
+    truncated,
+    producerExpiration,
+    diskFetches,
+    logReport: {
+      stoppedIncarnation: wal.shutdownMarker,
+      unsyncedReplicas: () => unsyncedReplicas(image(), { self: options.nodeId, wal }),
+      truncatedReplicas: () => truncated.list(image(), options.nodeId),
+      failedReplicas: () => byTopic([...wal.partitions()].filter(({ state }) => state !== "online")),
+      ledCount: () => replicas.all().filter(({ leadingEpoch }) => leadingEpoch !== undefined).length,
+    },
+    connect(given) {
+      upper = given;
+    },
+    addHandlers: (add) => addPartitionHandlers(add, services, { ...upper, disk: diskFetches }),
+    onMetadata({ after, delta }) {
+      replicas.imageChanged(after, delta);
+      logEarlyAcks(ports.logger, [...delta.topicsCreated, ...delta.configsChanged]);
+    },
+    whileOpen: (lifetime) => lifetime.onEnd(() => replicas.stop()),
+    whileRegistered(lifetime) {
+      logPossibleLoss(ports.logger, image(), options.nodeId);
+      lifetime.keep(producerExpiration);
+    },
+  };
+}
+
+function makeReplicas(
+  { ports, options, config }: NodeContext,
+  { cluster: { image, propose }, wal, stats, sourceLimits }: PartitionInputs,
+  links: ReplicationLinks,
+  upper: () => UpperPorts,
+): ReplicaManager {
+  const { nodeId } = options;
+  const isrProposals = new IsrProposals({
+    self: nodeId,
+    timers: ports.timers,
+    image,
+    // A change counts until it is decided, and one from an earlier registration must not be retried.
+    propose: (command, done) => propose(command, NO_TIMEOUT, done),
+  });
+  return new ReplicaManager({
+    self: nodeId,
+    ports,
+    wal,
+    stats,
+    links,
+    replicaLagMaxMs: options.replicaLagTimeMsMax,
+    producerIdleMsMax: () => config.producerIdleMsMax,
+    sourceLimits: { highWatermarkDelayMs: HIGH_WATERMARK_DELAY_MS, ...sourceLimits },
+    rebalanceBytesPerS: () => config.autoRebalance.bytesPerS,
+    volume: () => volumeOf(ports, options.dataFolder),
+    awaitsRepair: (partition) => upper().repairs.awaitsRepair(partition),
+    tier: () => upper().tier,
+    proposeTieredStart: (start, done) =>
+      propose({ kind: "advanceTieredStart", ...start }, { timeoutMs: TIERED_START_TIMEOUT_MS }, ({ error }) =>
+        done(error),
+      ),
+    partitionConfig: (topic) => partitionConfig(config, topic),
+    proposeIsr: (change, done) => isrProposals.propose(change, done),
+    // A log may be deleted only after this is decided.
+    proposeFailed: ({ nodeEpoch, failed }, done) =>
+      propose({ kind: "failReplicas", nodeId, nodeEpoch, failed }, NO_TIMEOUT, done),
+    // A late offer is ignored.
+    proposeOffers: ({ nodeEpoch, replicas }, done) =>
+      propose({ kind: "offerReplicas", nodeId, nodeEpoch, replicas }, NO_TIMEOUT, done),
+  });
+}

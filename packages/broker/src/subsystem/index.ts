@@ -1,0 +1,5 @@
+/** What a subsystem gives to the node, and the lifetimes in which the node runs it. */
+
+export type { Lifetime } from "./lifetime.ts";
+export { RunningSubsystems } from "./running-subsystems.ts";
+export type { MetadataChange, NodeContext, Subsystem } from "./subsystem.ts";
