@@ -8,6 +8,7 @@ export { addClientCommands } from "./add-client-commands.ts";
 export { addPointOptions } from "./backup/commands.ts";
 // Output and prompts.
 export { byteProgress, retryNotes } from "./backup/progress.ts";
+export { type CommandTraits, subcommand } from "./command-traits.ts";
 export { askYesOrNo, type ConfirmFlags, confirm } from "./confirm.ts";
 export { applyConventions, findCommand } from "./conventions.ts";
 export { lazyAction } from "./load-client-commands.ts";

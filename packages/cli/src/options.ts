@@ -3,12 +3,13 @@
 import { type OffsetSpec, offsetSpecProblem, parseOffsetSpec } from "@chronik/client";
 import { assumeUtc } from "@chronik/common";
 import { type Command, InvalidArgumentError } from "commander";
+import { type CommandTraits, subcommand } from "./command-traits.ts";
 import { addClientOptions } from "./connection-options.ts";
 import { note } from "./note.ts";
 
 /** Adds a subcommand that connects to a cluster. */
-export function clientCommand(parent: Command, name: string): Command {
-  return addClientOptions(parent.command(name));
+export function clientCommand(parent: Command, name: string, traits: CommandTraits): Command {
+  return addClientOptions(subcommand(parent, name, traits));
 }
 
 /** Adds the options of a command that deletes or moves something. See `confirm`. */

@@ -1,22 +1,6 @@
 import type { Command, Option } from "commander";
+import { isDestructive } from "./command-traits.ts";
 import { note } from "./note.ts";
-
-/** The commands that delete or restore data, or move offsets. They must not guess which of two values the user meant. */
-const DESTRUCTIVE_COMMANDS: ReadonlySet<string> = new Set([
-  "backup repair",
-  "chronik restore",
-  "groups delete",
-  "groups delete-offsets",
-  "groups reset",
-  "log repair",
-  "partitions elect",
-  "partitions move",
-  "schemas delete",
-  "topics alter",
-  "topics delete",
-  "topics trim",
-  "transactions abort",
-]);
 
 /** Whether an option collects its values. Such an option has a list as its default, or is variadic. */
 export function isRepeatable(option: Option): boolean {
@@ -31,7 +15,7 @@ export function isRepeatable(option: Option): boolean {
  * replace their own defaults.
  */
 export function checkRepeatedOptions(command: Command, exempt: readonly Option[]): void {
-  const isDestructive = DESTRUCTIVE_COMMANDS.has(`${command.parent?.name()} ${command.name()}`);
+  const rejects = isDestructive(command);
   const given = new Map<string, { readonly option: Option; readonly text: unknown }>();
   for (const option of command.options.filter((each) => !isRepeatable(each) && !exempt.includes(each))) {
     command.on(`option:${option.name()}`, (text: unknown) => {
@@ -42,7 +26,7 @@ export function checkRepeatedOptions(command: Command, exempt: readonly Option[]
         earlier.option === option
           ? `${option.long} is given more than once, with different values`
           : `${option.long} contradicts ${earlier.option.long}`;
-      if (isDestructive) command.error(`error: ${problem}; remove one of them`);
+      if (rejects) command.error(`error: ${problem}; remove one of them`);
       else note(`${problem}; using the last one`);
     });
   }

@@ -1,4 +1,4 @@
-import { addClientCommands, applyConventions, collecting, note, usageOutput } from "@chronik/cli";
+import { addClientCommands, applyConventions, collecting, note, subcommand, usageOutput } from "@chronik/cli";
 import { Command } from "commander";
 import { cluster } from "./cluster.ts";
 import { addConfigCommands } from "./config/commands.ts";
@@ -21,7 +21,10 @@ export function createProgram(version: string): Command {
     .showSuggestionAfterError()
     .showHelpAfterError("(add --help for usage)")
     .addHelpText("after", EXAMPLES);
-  addCommonFlags(program.command("start"), "Store data in this directory (log.dirs; default: .chronik/node-<id>)")
+  addCommonFlags(
+    subcommand(program, "start", { isDestructive: false }),
+    "Store data in this directory (log.dirs; default: .chronik/node-<id>)",
+  )
     .description("Run a node in the foreground (by default, a single-node cluster on localhost:9092)")
     .argument("[file]", "Path of a server.properties file (same as --config)")
     .option("--node-id <id>", "Set the node id (node.id)")
@@ -71,7 +74,10 @@ export function createProgram(version: string): Command {
       if (file !== undefined && file !== config) note(`two configuration files are given; using ${config}`);
       return start({ ...flags, config });
     });
-  addCommonFlags(program.command("cluster"), "Store the data of all three nodes in this directory (default: .chronik)")
+  addCommonFlags(
+    subcommand(program, "cluster", { isDestructive: false }),
+    "Store the data of all three nodes in this directory (default: .chronik)",
+  )
     .description("Run a three-node cluster on 127.0.0.1 in the foreground, one process per node")
     .option(
       "--base-port <port>",

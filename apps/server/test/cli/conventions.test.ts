@@ -136,6 +136,13 @@ it.each([
   "topics alter a -r 3 -r 1",
   "schemas delete -b a:1 -b b:1",
   "transactions abort -b a:1 -b b:1",
+  "backup repair -b a:1 -b b:1",
+  "restore --topic a --topic b",
+  "queues discard emails --all --group a --group b",
+  "queues cancel emails --id a --id b",
+  "configs set --topic a --topic b retention.ms=1",
+  "configs delete --topic a --topic b retention.ms",
+  "member remove 1 -b a:1 -b b:1",
 ])("rejects the repeated option in %s", async (text) =>
   expect(await line(text)).toMatchObject({ code: 2, printed: expect.stringContaining("is given more than once") }),
 );

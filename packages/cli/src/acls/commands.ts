@@ -14,15 +14,15 @@ Examples:
 /** `chronik acls …`. */
 export function addAclCommands(program: Command): void {
   const acls = program.command("acls").description("List, create and delete access control entries");
-  addAclOptions(clientCommand(acls, "list"))
+  addAclOptions(clientCommand(acls, "list", { isDestructive: false }))
     .description("List the ACLs that apply to the given principals and resources, including wildcards and prefixes")
     .action(lazyAction("listAclsCommand"));
-  addAclOptions(clientCommand(acls, "create"))
+  addAclOptions(clientCommand(acls, "create", { isDestructive: false }))
     .description("Allow or deny operations on resources (by default: allow, from any host)")
     .option("--dry-run", "Show what would change, without changing it")
     .addHelpText("after", CREATE_EXAMPLES)
     .action(lazyAction("createAclsCommand"));
-  addConfirmOptions(addAclOptions(clientCommand(acls, "delete")))
+  addConfirmOptions(addAclOptions(clientCommand(acls, "delete", { isDestructive: false })))
     .description("Delete the ACLs that match all given options exactly")
     .action(lazyAction("deleteAclsCommand"));
 }

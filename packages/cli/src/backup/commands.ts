@@ -12,7 +12,7 @@ export function addBackupCommands(program: Command): void {
     .command("backup")
     .description("Create, list, verify and repair the restore points of a cluster's continuous backup")
     .addHelpText("after", HELP);
-  clientCommand(backup, "now")
+  clientCommand(backup, "now", { isDestructive: false })
     .description("Store a restore point now, and wait until it is complete")
     .option("--full", "Upload everything again, to replace a damaged or lost backup")
     .option(
@@ -21,19 +21,19 @@ export function addBackupCommands(program: Command): void {
     )
     .option("--json", "Print one JSON object")
     .action(lazyAction("backUpNow"));
-  clientCommand(backup, "list")
+  clientCommand(backup, "list", { isDestructive: false })
     .description("List the restore points, oldest first")
     .option("--from <url>", FROM)
     .option("--json", "Print one JSON object per restore point")
     .action(lazyAction("listBackup"));
-  const verify = addPointOptions(clientCommand(backup, "verify"))
+  const verify = addPointOptions(clientCommand(backup, "verify", { isDestructive: false }))
     .description("Read a whole restore point and check it (exit code 0 if it is intact, 1 if not)")
     .option("--from <url>", FROM)
     .option("--start-over", "Read everything again, instead of resuming an interrupted verification")
     .option("--json", "Print one JSON object")
     .action(lazyAction("verifyBackup"));
   verify.on("option:at", (text: string) => verify.setOptionValue("atText", text));
-  addConfirmOptions(clientCommand(backup, "repair"))
+  addConfirmOptions(clientCommand(backup, "repair", { isDestructive: true }))
     .description("Repair a damaged backup, and record lost offsets as gaps (exit code 0 if no damage is left, else 1)")
     .option("--topic <name>", "Check only this topic (repeatable)", collecting(String), [])
     .option("--start-over", "Read everything again, instead of resuming an interrupted repair")

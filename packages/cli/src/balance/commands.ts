@@ -19,7 +19,7 @@ Examples:
 
 /** `chronik rebalance`. */
 export function addRebalanceCommand(program: Command): void {
-  addMoveOptions(clientCommand(program, "rebalance"))
+  addMoveOptions(clientCommand(program, "rebalance", { isDestructive: false }))
     .description("Even out replicas, bytes and leaders over the nodes")
     .addOption(new Option("--status", "Show the balance and the moves in progress").conflicts(["cancel", "throttle"]))
     .addOption(new Option("--cancel", "Cancel all moves in progress").conflicts("throttle"))
@@ -30,7 +30,7 @@ export function addRebalanceCommand(program: Command): void {
 
 /** Adds the subcommands of `chronik partitions` that move replicas and leaders. */
 export function addMoveCommands(partitions: Command): void {
-  addMoveOptions(clientCommand(partitions, "move"))
+  addMoveOptions(clientCommand(partitions, "move", { isDestructive: true }))
     .description("Move the replicas of a partition to the given nodes")
     .argument("[topic]")
     .argument("[partition]", "Partition number", parseNumber)
@@ -40,15 +40,15 @@ export function addMoveCommands(partitions: Command): void {
     .option("--json", "Print one JSON object per line")
     .addHelpText("after", MOVE_HELP)
     .action(lazyAction("movePartitions"));
-  clientCommand(partitions, "moves")
+  clientCommand(partitions, "moves", { isDestructive: false })
     .description("List the moves in progress")
     .option("--json", "Print one JSON object per line")
     .action(lazyAction("listMoves"));
-  addSelection(addConfirmOptions(clientCommand(partitions, "cancel")))
+  addSelection(addConfirmOptions(clientCommand(partitions, "cancel", { isDestructive: false })))
     .description("Cancel moves in progress, and remove the throttles that --throttle set")
     .option("--json", "Print one JSON object per line")
     .action(lazyAction("cancelMoves"));
-  addSelection(addConfirmOptions(clientCommand(partitions, "elect")))
+  addSelection(addConfirmOptions(clientCommand(partitions, "elect", { isDestructive: true })))
     .description("Make the preferred replicas the leaders")
     .option("--unclean", "Elect any live replica for partitions without a leader; this can lose records")
     .option("--json", "Print one JSON object per line")

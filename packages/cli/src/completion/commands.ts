@@ -1,4 +1,5 @@
 import type { Command, Option } from "commander";
+import { subcommand } from "../command-traits.ts";
 import { loadClientCommands } from "../load-client-commands.ts";
 import { run } from "../run-command.ts";
 import type { ClusterFlags } from "../with-cluster.ts";
@@ -7,8 +8,7 @@ import { type FetchNames, suggest } from "./suggest.ts";
 
 /** Adds `chronik completion`, and the hidden `chronik complete` that the generated scripts call. */
 export function addCompletionCommand(program: Command): void {
-  program
-    .command("completion")
+  subcommand(program, "completion", { isDestructive: false })
     .description("Print a shell completion script for commands, options, topics and groups")
     .addArgument(program.createArgument("<shell>").choices(SHELL_NAMES))
     .addHelpText("after", HELP)
@@ -18,8 +18,7 @@ export function addCompletionCommand(program: Command): void {
         return 0;
       }),
     );
-  program
-    .command("complete", { hidden: true })
+  subcommand(program, "complete", { isDestructive: false, isHidden: true })
     .addArgument(program.createArgument("<shell>").choices(SHELL_NAMES))
     .argument("[word...]")
     .action((shell: ShellName, words: readonly string[]) =>

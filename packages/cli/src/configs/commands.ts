@@ -17,19 +17,19 @@ export function addConfigCommands(program: Command): void {
     .description(
       "Show and change the live configuration of brokers, topics and groups (for a node's file, see config)",
     );
-  addResourceOptions(clientCommand(configs, "describe"))
+  addResourceOptions(clientCommand(configs, "describe", { isDestructive: false }))
     .description("Show the settings that are not at their default, and where each is set")
     .argument("[name...]", "Show the settings whose names contain this text, including defaults")
     .option("--all", "Include settings that have their default value")
     .action(lazyAction("describeConfigsCommand"));
-  addResourceOptions(clientCommand(configs, "set"))
+  addResourceOptions(clientCommand(configs, "set", { isDestructive: true }))
     .description("Change settings without a restart")
     .argument("[name=value...]")
     .option("--file <file>", "Read settings from a properties file, which keeps secrets off the command line")
     .option("--dry-run", "Validate the change, without applying it")
     .addHelpText("after", SET_EXAMPLES)
     .action(lazyAction("setConfigsCommand"));
-  addConfirmOptions(addResourceOptions(clientCommand(configs, "delete")))
+  addConfirmOptions(addResourceOptions(clientCommand(configs, "delete", { isDestructive: true })))
     .description("Delete dynamic settings, so that the inherited values apply again")
     .argument("<name...>")
     .action(lazyAction("deleteConfigsCommand"));

@@ -8,15 +8,15 @@ export function addFeatureCommands(program: Command): void {
     .command("features")
     .description("Show, hold and finalize the feature level of a cluster")
     .addHelpText("after", HELP);
-  clientCommand(features, "describe")
+  clientCommand(features, "describe", { isDestructive: false })
     .description("Show the cluster's feature level, whether it is held, and the level that each node supports")
     .option("--json", "Print one JSON object")
     .action(lazyAction("describeFeatures"));
-  clientCommand(features, "hold")
+  clientCommand(features, "hold", { isDestructive: false })
     .description("Keep the current feature level, so that an upgrade can be rolled back until you finalize it")
     .option("--json", "Print one JSON object")
     .action(lazyAction("holdFeatures"));
-  addConfirmOptions(clientCommand(features, "finalize"))
+  addConfirmOptions(clientCommand(features, "finalize", { isDestructive: false }))
     .description("Raise the feature level now and end any hold; nodes cannot be downgraded afterward")
     .option("--json", "Print one JSON object")
     .action(lazyAction("finalizeFeatures"));

@@ -9,17 +9,17 @@ export function addGroupCommands(program: Command): void {
   const groups = program
     .command("groups")
     .description("List, describe, reset and delete consumer groups and share groups");
-  clientCommand(groups, "list")
+  clientCommand(groups, "list", { isDestructive: false })
     .description("List groups with their states and types")
     .option("--json", "Print one JSON object per line")
     .action(lazyAction("listGroupsCommand"));
-  clientCommand(groups, "describe")
+  clientCommand(groups, "describe", { isDestructive: false })
     .argument("<group...>")
     .description("Show offsets, lag and members")
     .option("--topic <name>", "Show only the partitions of this topic (repeatable)", collecting(String), [])
     .option("--json", "Print one JSON object per line")
     .action(lazyAction("describeGroupsCommand"));
-  clientCommand(groups, "reset")
+  clientCommand(groups, "reset", { isDestructive: true })
     .argument("<group>", "A group without active members", parseName)
     .description("Reset a group's offsets (dry run unless --yes is given)")
     .addOption(new Option("--to <position>", `Reset to ${OFFSET_SPECS}`).argParser(toOffsetSpec).makeOptionMandatory())
@@ -35,12 +35,12 @@ export function addGroupCommands(program: Command): void {
     .option("--yes", "Apply the reset")
     .option("--json", "Print one JSON object per line")
     .action(lazyAction("resetGroup"));
-  addConfirmOptions(clientCommand(groups, "delete"))
+  addConfirmOptions(clientCommand(groups, "delete", { isDestructive: true }))
     .argument("<group...>")
     .description("Delete empty groups and their offsets")
     .option("--json", "Print one JSON object per line")
     .action(lazyAction("deleteGroupsCommand"));
-  addConfirmOptions(clientCommand(groups, "delete-offsets"))
+  addConfirmOptions(clientCommand(groups, "delete-offsets", { isDestructive: true }))
     .argument("<group>")
     .argument("<topic...>")
     .description("Delete a group's offsets for topics that it no longer consumes")

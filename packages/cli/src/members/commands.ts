@@ -10,22 +10,22 @@ export function addMemberCommands(program: Command): Command {
     .command("member")
     .description("List and change the members of a cluster")
     .addHelpText("after", HELP);
-  clientCommand(member, "list")
+  clientCommand(member, "list", { isDestructive: false })
     .description("List nodes and their roles in the metadata quorum")
     .option("--json", "Print one JSON object per line")
     .action(lazyAction("listMembers"));
-  clientCommand(member, "promote")
+  clientCommand(member, "promote", { isDestructive: false })
     .argument("<node>", "Node id", parseNumber)
     .description("Make a learner a voter in the metadata quorum, once it has caught up")
     .addOption(timeout())
     .option("--json", "Print one JSON object")
     .action(lazyAction("promoteMember"));
-  clientCommand(member, "demote")
+  clientCommand(member, "demote", { isDestructive: false })
     .argument("<node>", "Node id", parseNumber)
     .description("Make a voter a learner; it keeps serving as a broker")
     .option("--json", "Print one JSON object")
     .action(lazyAction("demoteMember"));
-  addMoveOptions(clientCommand(member, "drain"))
+  addMoveOptions(clientCommand(member, "drain", { isDestructive: false }))
     .argument("<node...>", "Node ids", parseNumbers)
     .description("Move all replicas off nodes, whether they are running or not, and keep new replicas away")
     .addOption(
@@ -33,7 +33,7 @@ export function addMemberCommands(program: Command): Command {
     )
     .option("--json", "Print one JSON object per line")
     .action(lazyAction("drainMembers"));
-  addMoveOptions(clientCommand(member, "remove"))
+  addMoveOptions(clientCommand(member, "remove", { isDestructive: true }))
     .argument("<node>", "Node id", parseNumber)
     .description("Permanently remove a node, whether it is running or not")
     .option("--drain", "Move the node's replicas to other nodes first (a terminal offers this)")

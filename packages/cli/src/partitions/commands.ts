@@ -6,7 +6,7 @@ import { addConfirmOptions, clientCommand } from "../options.ts";
 /** `chronik partitions …`. */
 export function addPartitionCommands(program: Command): void {
   const partitions = program.command("partitions").description("List and move partitions, and elect their leaders");
-  clientCommand(partitions, "list")
+  clientCommand(partitions, "list", { isDestructive: false })
     .description("List partitions with their leaders, replicas and sizes")
     .argument("[topic...]", "Topics to list (default: all)")
     .option("--internal", "Include internal topics")
@@ -15,7 +15,7 @@ export function addPartitionCommands(program: Command): void {
     .option("--json", "Print one JSON object per line")
     .action(lazyAction("listPartitions"));
   addMoveCommands(partitions);
-  addConfirmOptions(clientCommand(partitions, "acknowledge-loss"))
+  addConfirmOptions(clientCommand(partitions, "acknowledge-loss", { isDestructive: false }))
     .description("Acknowledge a possible loss of records, so that status no longer reports it")
     .argument("[topic]", "Topic (required without --all)")
     .argument("[partition...]", "Partition numbers (default: all)", parseNumbers)

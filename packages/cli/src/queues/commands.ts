@@ -1,6 +1,7 @@
 import { JOB_STATES, parseDuration } from "@chronik/client";
 import { parseTime } from "@chronik/common";
 import { type Command, InvalidArgumentError, Option } from "commander";
+import type { CommandTraits } from "../command-traits.ts";
 import { lazyAction } from "../load-client-commands.ts";
 import { addConfirmOptions, clientCommand, parseCount, parseName } from "../options.ts";
 
@@ -23,40 +24,40 @@ Examples:
 /** `chronik queues …`. */
 export function addQueueCommands(program: Command): void {
   const queues = program.command("queues").description("Inspect and pause job queues, and manage their jobs");
-  clientCommand(queues, "list")
+  clientCommand(queues, "list", { isDestructive: false })
     .description("List queues with their waiting, active, delayed and dead jobs")
     .option("--json", "Print one JSON object per line")
     .action(lazyAction("listQueues"));
-  queueCommand(queues, "describe")
+  queueCommand(queues, "describe", { isDestructive: false })
     .description("Show a queue's job counts and schedules")
     .option("--json", "Print a JSON object")
     .action(lazyAction("describeQueue"));
   addJobCommands(queues);
-  queueCommand(queues, "dead-letters")
+  queueCommand(queues, "dead-letters", { isDestructive: false })
     .description("List a queue's dead letters with their errors, oldest first")
     .addOption(idOption("Show only this dead letter, with its headers and stack trace"))
     .option("--limit <count>", "List at most this many (default: 100)", parseCount)
     .option("--json", "Print one JSON object per line")
     .action(lazyAction("showDeadLetters"));
-  addConfirmOptions(queueCommand(queues, "redrive"))
+  addConfirmOptions(queueCommand(queues, "redrive", { isDestructive: false }))
     .description("Send dead letters back to their queue")
     .addOption(idOption("Send back only this dead letter, or the newest one of this job"))
     .option("--limit <count>", "Send back at most this many (default: all)", parseCount)
     .option("--json", "Print a JSON object")
     .action(lazyAction("redriveCommand"));
-  addConfirmOptions(queueCommand(queues, "discard"))
+  addConfirmOptions(queueCommand(queues, "discard", { isDestructive: true }))
     .description("Discard dead letters without running them")
     .option("--id <id>", "Discard this dead letter, or the newest one of this job", parseName)
     .addOption(new Option("--all", "Discard all dead letters").conflicts("id"))
     .option("--json", "Print a JSON object")
     .addHelpText("after", DISCARD_EXAMPLES)
     .action(lazyAction("discardCommand"));
-  queueCommand(queues, "pause")
+  queueCommand(queues, "pause", { isDestructive: false })
     .description("Stop a queue's workers from starting jobs; jobs can still be added")
     .option("--json", "Print a JSON object")
     .addHelpText("after", example("pause emails"))
     .action(lazyAction("pauseQueue"));
-  queueCommand(queues, "resume")
+  queueCommand(queues, "resume", { isDestructive: false })
     .description("Resume a paused queue")
     .option("--json", "Print a JSON object")
     .addHelpText("after", example("resume emails --group senders"))
@@ -73,7 +74,7 @@ function stateOption(): Option {
 }
 
 function addJobCommands(queues: Command): void {
-  queueCommand(queues, "jobs")
+  queueCommand(queues, "jobs", { isDestructive: false })
     .description("List a queue's jobs with their data, or show one job")
     .addOption(stateOption())
     .addOption(idOption("Show only this job, with its state and headers").conflicts(["state", "cursor"]))
@@ -82,31 +83,31 @@ function addJobCommands(queues: Command): void {
     .option("--json", "Print one JSON object per line")
     .addHelpText("after", JOBS_EXAMPLES)
     .action(lazyAction("showJobs"));
-  delayedJobCommand(queues, "promote")
+  delayedJobCommand(queues, "promote", { isDestructive: false })
     .description("Run a delayed job or a retry now")
     .option("--json", "Print a JSON object")
     .addHelpText("after", example("promote emails --id reminder-42"))
     .action(lazyAction("promoteJobCommand"));
-  delayedJobCommand(queues, "reschedule")
+  delayedJobCommand(queues, "reschedule", { isDestructive: false })
     .description("Change when a delayed job or a retry is due")
     .option("--delay <duration>", "Run it this long from now, such as 90s or 2h", parseDelay)
     .addOption(new Option("--at <time>", "Run it at this time, with a zone").argParser(parseDueTime).conflicts("delay"))
     .option("--json", "Print a JSON object")
     .addHelpText("after", RESCHEDULE_EXAMPLES)
     .action(lazyAction("rescheduleJobCommand"));
-  addConfirmOptions(delayedJobCommand(queues, "cancel"))
+  addConfirmOptions(delayedJobCommand(queues, "cancel", { isDestructive: true }))
     .description("Cancel a job that is delayed or waits for a retry")
     .option("--json", "Print a JSON object")
     .addHelpText("after", example("cancel emails --id reminder-42"))
     .action(lazyAction("cancelJobCommand"));
 }
 
-function delayedJobCommand(parent: Command, name: string): Command {
-  return queueCommand(parent, name).requiredOption("--id <id>", "The job's id", parseName);
+function delayedJobCommand(parent: Command, name: string, traits: CommandTraits): Command {
+  return queueCommand(parent, name, traits).requiredOption("--id <id>", "The job's id", parseName);
 }
 
-function queueCommand(parent: Command, name: string): Command {
-  return clientCommand(parent, name)
+function queueCommand(parent: Command, name: string, traits: CommandTraits): Command {
+  return clientCommand(parent, name, traits)
     .argument("<topic>", "The queue's topic", parseName)
     .option("--group <name>", "The workers' share group (default: the topic's only one, or its name)", parseName);
 }

@@ -16,16 +16,16 @@ Examples:
 /** `chronik quotas …`. */
 export function addQuotaCommands(program: Command): void {
   const quotas = program.command("quotas").description("List, set and delete client quotas");
-  addEntityOptions(clientCommand(quotas, "list"))
+  addEntityOptions(clientCommand(quotas, "list", { isDestructive: false }))
     .description("List all quotas, or those that are set for the given user, client id or address")
     .action(lazyAction("listQuotasCommand"));
-  addEntityOptions(clientCommand(quotas, "set"))
+  addEntityOptions(clientCommand(quotas, "set", { isDestructive: false }))
     .description("Set quotas for a user, a client id, both, or an IP address")
     .argument("<quota=value...>")
     .option("--dry-run", "Validate the change, without applying it")
     .addHelpText("after", SET_HELP)
     .action(lazyAction("setQuotasCommand"));
-  addConfirmOptions(addEntityOptions(clientCommand(quotas, "delete")))
+  addConfirmOptions(addEntityOptions(clientCommand(quotas, "delete", { isDestructive: false })))
     .description("Delete quotas of a user, a client id, both, or an IP address")
     .argument("[quota...]", "Quotas to delete (default: all)")
     .action(lazyAction("deleteQuotasCommand"));

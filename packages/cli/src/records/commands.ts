@@ -16,7 +16,7 @@ import { parseNumber } from "../run-command.ts";
 
 /** `chronik produce` and `chronik consume`. */
 export function addRecordCommands(program: Command): void {
-  const produce = addRegistryOption(clientCommand(program, "produce"))
+  const produce = addRegistryOption(clientCommand(program, "produce", { isDestructive: false }))
     .description("Write each line of a file or standard input to a topic as a record")
     .argument("[topic]", "Topic name; created if missing and the cluster allows automatic creation")
     .argument("[file]", "Input file (default or -: standard input)")
@@ -64,7 +64,7 @@ export function addRecordCommands(program: Command): void {
   produce
     .option("--logical-types", 'When encoding, read a string such as "12.34" for an Avro decimal as a number')
     .option("--no-logical-types", "When encoding, read a string for an Avro decimal as its bytes");
-  addRegistryOption(clientCommand(program, "consume"))
+  addRegistryOption(clientCommand(program, "consume", { isDestructive: false }))
     .description("Print the records of one or more topics and exit at the end of the log")
     .argument("[topic...]", "Topic names")
     .option("-t, --topic <name>", "Topic name, instead of an argument (repeatable)", collecting(String), [])

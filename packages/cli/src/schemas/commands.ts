@@ -1,4 +1,5 @@
 import { type Command, InvalidArgumentError, Option } from "commander";
+import type { CommandTraits } from "../command-traits.ts";
 import { addRegistryOption } from "../connection-options.ts";
 import { lazyAction } from "../load-client-commands.ts";
 import { addConfirmOptions, clientCommand, collecting, parseCount, parseName, parseVersion } from "../options.ts";
@@ -12,31 +13,47 @@ export function addSchemaCommands(program: Command): void {
     .command("schemas")
     .description("List, show, register, check, compare and delete the schemas in a schema registry")
     .addHelpText("after", HELP);
-  const command = (name: string, description: string) =>
-    addRegistryOption(clientCommand(schemas, name))
+  const command = (name: string, traits: CommandTraits, description: string) =>
+    addRegistryOption(clientCommand(schemas, name, traits))
       .description(description)
       .option("--json", "Print one JSON object per line");
-  command("list", "List all subjects with their latest version, or all versions of the given subjects")
+  command(
+    "list",
+    { isDestructive: false },
+    "List all subjects with their latest version, or all versions of the given subjects",
+  )
     .argument("[subject...]")
     .option("--deleted", "Include soft-deleted subjects and versions")
     .action(lazyAction("listSchemas"));
-  command("show", "Print a schema")
+  command("show", { isDestructive: false }, "Print a schema")
     .argument("[subject]")
     .argument("[version]", "Version number (default: latest)", parseVersion)
     .option("--id <id>", "Print the schema with this id, instead of a subject's", parseCount)
     .option("--deleted", "Also find a soft-deleted version")
     .action(lazyAction("showSchema"));
-  addSchemaInput(command("register", "Register a schema as the next version of a subject"))
+  addSchemaInput(command("register", { isDestructive: false }, "Register a schema as the next version of a subject"))
     .option("--dry-run", "Check the schema, without registering it")
     .action(lazyAction("registerSchema"));
-  addSchemaInput(command("check", "Check a schema against a subject (exit code 0 if compatible, 1 if not)"))
+  addSchemaInput(
+    command(
+      "check",
+      { isDestructive: false },
+      "Check a schema against a subject (exit code 0 if compatible, 1 if not)",
+    ),
+  )
     .option(
       "--against <version>",
       "Check only this version (default: as the compatibility level requires)",
       parseVersion,
     )
     .action(lazyAction("checkSchema"));
-  addFileOptions(command("diff", "Show the differences between two versions of a subject, or a version and a file"))
+  addFileOptions(
+    command(
+      "diff",
+      { isDestructive: false },
+      "Show the differences between two versions of a subject, or a version and a file",
+    ),
+  )
     .argument("<subject>")
     .argument(
       "[version]",
@@ -46,15 +63,25 @@ export function addSchemaCommands(program: Command): void {
     .argument("[newer]", "The newer version (default: latest)", parseVersion)
     .option("-f, --file <file>", "Compare with the schema in this file")
     .action(lazyAction("diffSchemaVersions"));
-  addConfirmOptions(command("delete", "Delete a subject or one of its versions"))
+  addConfirmOptions(command("delete", { isDestructive: true }, "Delete a subject or one of its versions"))
     .argument("<subject>")
     .argument("[version]", "Version number or latest (default: all versions)", parseVersion)
     .option("--permanent", "Also remove the schemas, so that records which use them can no longer be decoded")
     .action(lazyAction("deleteSchemas"));
-  addSetting(command("compatibility", "Show or change the compatibility level"), "level", LEVELS).action(
-    lazyAction("compatibilityCommand"),
-  );
-  addSetting(command("mode", "Show or change the mode, which determines whether schemas can be written"), "mode", MODES)
+  addSetting(
+    command("compatibility", { isDestructive: false }, "Show or change the compatibility level"),
+    "level",
+    LEVELS,
+  ).action(lazyAction("compatibilityCommand"));
+  addSetting(
+    command(
+      "mode",
+      { isDestructive: false },
+      "Show or change the mode, which determines whether schemas can be written",
+    ),
+    "mode",
+    MODES,
+  )
     .option("--force", "Allow IMPORT although schemas exist")
     .action(lazyAction("modeCommand"));
 }

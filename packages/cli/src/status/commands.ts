@@ -5,7 +5,7 @@ import { parseNumber } from "../run-command.ts";
 
 /** `chronik status`. */
 export function addStatusCommand(program: Command): void {
-  clientCommand(program, "status")
+  clientCommand(program, "status", { isDestructive: false })
     .description("Show cluster health (exit code 0 if healthy, 1 if not)")
     .addOption(
       program

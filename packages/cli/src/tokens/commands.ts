@@ -6,24 +6,24 @@ import { addConfirmOptions, clientCommand, collecting, parsePrincipal } from "..
 /** `chronik tokens …`. */
 export function addTokenCommands(program: Command): void {
   const tokens = program.command("tokens").description("List, create, renew and expire delegation tokens");
-  clientCommand(tokens, "list")
+  clientCommand(tokens, "list", { isDestructive: false })
     .description("List the tokens that you may see")
     .option("--show-hmac", "Include each token's HMAC, which is its password")
     .option("--json", "Print one JSON object per line")
     .action(lazyAction("listTokensCommand"));
-  clientCommand(tokens, "create")
+  clientCommand(tokens, "create", { isDestructive: false })
     .description("Create a token, and print its id and HMAC")
     .option("--owner <principal>", "Create the token for another user", parsePrincipal)
     .option("--renewer <principal>", "Let this user renew and expire it (repeatable)", collecting(parsePrincipal), [])
     .option("--max-lifetime <duration>", "Limit renewals to this time from now, such as 12h", parseLifetime)
     .option("--json", "Print one JSON object per line")
     .action(lazyAction("createTokenCommand"));
-  clientCommand(tokens, "renew")
+  clientCommand(tokens, "renew", { isDestructive: false })
     .description("Postpone a token's expiry, up to its maximum lifetime")
     .argument("<token-id>")
     .option("--json", "Print one JSON object per line")
     .action(lazyAction("renewTokenCommand"));
-  addConfirmOptions(clientCommand(tokens, "expire"))
+  addConfirmOptions(clientCommand(tokens, "expire", { isDestructive: false }))
     .description("Revoke a token immediately")
     .argument("<token-id>")
     .option("--json", "Print one JSON object per line")

@@ -11,19 +11,19 @@ Examples:
 /** `chronik transactions …`. */
 export function addTransactionCommands(program: Command): void {
   const transactions = program.command("transactions").description("List, describe and abort transactions");
-  clientCommand(transactions, "list")
+  clientCommand(transactions, "list", { isDestructive: false })
     .description("List transactional ids with their states, or the transactions that are open in partitions")
     .option("--open", "List the open transactions of each partition, with their start offsets")
     .option("--hanging", "Like --open, but only those that no coordinator will end")
     .option("-t, --topic <topic>", "Like --open, but only in this topic (repeatable)", collecting(String), [])
     .option("--json", "Print one JSON object per line")
     .action(lazyAction("listTransactionsCommand"));
-  clientCommand(transactions, "describe")
+  clientCommand(transactions, "describe", { isDestructive: false })
     .description("Show the state, producer, timeout and partitions of a transaction")
     .argument("<transactional-id...>")
     .option("--json", "Print one JSON object per line")
     .action(lazyAction("describeTransactionsCommand"));
-  addConfirmOptions(clientCommand(transactions, "abort"))
+  addConfirmOptions(clientCommand(transactions, "abort", { isDestructive: true }))
     .description("Abort a transaction and fence its producer, or abort a hanging transaction in one partition")
     .argument("[transactional-id]")
     .option("-t, --topic <topic>", "Topic of the hanging transaction")

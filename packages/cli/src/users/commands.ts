@@ -6,18 +6,18 @@ import { addConfirmOptions, clientCommand, parseName } from "../options.ts";
 /** `chronik users …`. */
 export function addUserCommands(program: Command): void {
   const users = program.command("users").description("List, create, update and delete SCRAM users");
-  clientCommand(users, "list")
+  clientCommand(users, "list", { isDestructive: false })
     .description("List users with their SCRAM mechanisms")
     .option("--json", "Print one JSON object per line")
     .action(lazyAction("listUsersCommand"));
-  addPasswordOptions(clientCommand(users, "create"), "both")
+  addPasswordOptions(clientCommand(users, "create", { isDestructive: false }), "both")
     .description("Create a user, and prompt for its password unless an option provides it")
     .option("--if-not-exists", "Succeed without changing the password if the user already exists")
     .action(lazyAction("createUserCommand"));
-  addPasswordOptions(clientCommand(users, "update"), "those that the user has")
+  addPasswordOptions(clientCommand(users, "update", { isDestructive: false }), "those that the user has")
     .description("Change a user's password, or add a mechanism")
     .action(lazyAction("updateUserCommand"));
-  addConfirmOptions(clientCommand(users, "delete"))
+  addConfirmOptions(clientCommand(users, "delete", { isDestructive: false }))
     .description("Delete users, which also closes their connections and revokes their delegation tokens")
     .argument("<user...>")
     .addOption(mechanismOption("all"))

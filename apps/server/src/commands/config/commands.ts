@@ -1,4 +1,4 @@
-import { run } from "@chronik/cli";
+import { type CommandTraits, run, subcommand } from "@chronik/cli";
 import type { Command, Option } from "commander";
 import type { StartFlags } from "../flags.ts";
 import { type CheckFlags, checkConfig } from "./check.ts";
@@ -10,14 +10,14 @@ export function addConfigCommands(program: Command): void {
     .command("config")
     .description("Check or list a node's configuration without starting it")
     .addHelpText("after", HELP);
-  command(program, config, "check")
+  command(program, config, "check", { isDestructive: false })
     .description("Validate a configuration (exit code 0 if chronik start would accept it, 1 if not)")
     .argument("[file]", "Path of a server.properties file (same as --config)")
     .option("--json", "Print one JSON object")
     .action((file: string | undefined, flags: CheckFlags) =>
       run((output) => checkConfig(file === undefined ? flags : { config: file, ...flags }, output)),
     );
-  command(program, config, "list")
+  command(program, config, "list", { isDestructive: false })
     .description("List every setting with its value, default and source")
     .argument("[file]", "Path of a server.properties file (same as --config)")
     .argument("[name...]", "Show only settings whose names contain this text")
@@ -34,8 +34,8 @@ export function addConfigCommands(program: Command): void {
  */
 const WITHOUT_MEANING: ReadonlySet<keyof StartFlags> = new Set(["logFormat", "logLevel", "print", "supervised"]);
 
-function command(program: Command, parent: Command, name: string): Command {
-  const made = parent.command(name);
+function command(program: Command, parent: Command, name: string, traits: CommandTraits): Command {
+  const made = subcommand(parent, name, traits);
   const start = program.commands.find((each) => each.name() === "start")!;
   for (const option of start.options) made.addOption(isIrrelevant(option) ? hidden(option) : option);
   return made;

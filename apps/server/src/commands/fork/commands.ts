@@ -1,4 +1,4 @@
-import { run } from "@chronik/cli";
+import { run, subcommand } from "@chronik/cli";
 import { parseClusterId } from "@chronik/common";
 import { type Command, InvalidArgumentError } from "commander";
 import { type ForkFlags, forkCluster } from "./fork.ts";
@@ -9,8 +9,7 @@ Run this on every copied data directory before its first start, with the same ne
 
 /** Adds `chronik fork`. */
 export function addForkCommand(program: Command): void {
-  program
-    .command("fork")
+  subcommand(program, "fork", { isDestructive: false })
     .description("Give copied data directories a new cluster id, so that the copy cannot join the original cluster")
     .argument("<directory...>", "Copies of data directories, not in use by any node")
     .requiredOption("--cluster-id <id>", "Cluster id of the copy; must differ from the original", parseId)

@@ -1,11 +1,10 @@
-import { collecting, parseNumber, run } from "@chronik/cli";
+import { collecting, parseNumber, run, subcommand } from "@chronik/cli";
 import type { Command } from "commander";
 import { type ImportFlags, importKafka } from "./import-kafka.ts";
 
 /** Adds `chronik import`. */
 export function addImportCommand(program: Command): void {
-  program
-    .command("import")
+  subcommand(program, "import", { isDestructive: false })
     .description(
       "Import the topics, records and consumer groups of a stopped Apache Kafka broker into a new data directory",
     )

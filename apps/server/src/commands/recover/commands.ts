@@ -1,11 +1,10 @@
-import { run } from "@chronik/cli";
+import { run, subcommand } from "@chronik/cli";
 import type { Command } from "commander";
 import { type RecoverFlags, recoverMember } from "./recover.ts";
 
 /** Adds `chronik member recover`, which works on the data directory of a stopped node. */
 export function addRecoverCommand(member: Command): void {
-  member
-    .command("recover")
+  subcommand(member, "recover", { isDestructive: true })
     .description(
       "Rebuild the quorum from one stopped node after losing a majority of voters (dry run unless --yes is given)",
     )

@@ -25,7 +25,7 @@ Examples:
 
 /** Adds `chronik restore`. */
 export function addRestoreCommand(program: Command): void {
-  const command = clientCommand(program, "restore")
+  const command = clientCommand(program, "restore", { isDestructive: true })
     .description("Build a new cluster from a backup, or restore one topic into a running cluster")
     .option("--from <url>", "Restore the whole cluster from the backup at this URL")
     .option("-d, --data <directory>", "With --from: data directory to create (default: .chronik/node-<id>)")

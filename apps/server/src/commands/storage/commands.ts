@@ -1,4 +1,4 @@
-import { parseNumber, run } from "@chronik/cli";
+import { parseNumber, run, subcommand } from "@chronik/cli";
 import { type Command, InvalidArgumentError } from "commander";
 import { dumpJournals, type JournalDumpFlags } from "./journal-dump.ts";
 import { type JournalResetFlags, resetJournal } from "./journal-reset.ts";
@@ -18,25 +18,23 @@ function addJournalCommands(program: Command): void {
   const journal = program
     .command("journal")
     .description("Inspect the journals of a data directory (the node may be running), or give up a lost one");
-  const command = (name: string) =>
-    journal
-      .command(name)
+  const reader = (name: string) =>
+    subcommand(journal, name, { isDestructive: false })
       .argument("<directory>", "A data directory or a journal directory")
       .option("--raft", "Read only the Raft journal")
       .option("--partitions", "Read only the partition journal");
-  command("dump")
+  reader("dump")
     .description("Print every group and frame")
     .option("--from <sequence>", "Start at this sequence number", parseNumber)
     .option("--json", "Print one JSON object per line")
     .action((directory: string, flags: JournalDumpFlags) => run((output) => dumpJournals(directory, flags, output)));
-  command("verify")
+  reader("verify")
     .description("Check journals for corruption (exit code 1 if any is found)")
     .option("--json", "Print one JSON object per line")
     .action((directory: string, flags: JournalVerifyFlags) =>
       run((output) => verifyJournals(directory, flags, output)),
     );
-  journal
-    .command("reset")
+  subcommand(journal, "reset", { isDestructive: true })
     .description("Rebuild a stopped node's logs without their lost or corrupt journal (dry run unless --yes is given)")
     .argument("<directory>", "The data directory")
     .option("--raft", "Rebuild the metadata log of a single node instead")
@@ -50,8 +48,7 @@ function addJournalCommands(program: Command): void {
 function addLogCommands(program: Command): void {
   const log = program.command("log").description("Inspect and repair the partition logs of a data directory");
   const directoryHelp = "A data directory or a partition directory";
-  log
-    .command("dump")
+  subcommand(log, "dump", { isDestructive: false })
     .description("Print segments and batches like kafka-dump-log (the node may be running)")
     .argument("<directory>", directoryHelp)
     .option("--partition <topic-n>", "Read only this partition")
@@ -59,15 +56,13 @@ function addLogCommands(program: Command): void {
     .option("--records", "Also print records")
     .option("--json", "Print one JSON object per line")
     .action((directory: string, flags: LogDumpFlags) => run((output) => dumpLogs(directory, flags, output)));
-  log
-    .command("verify")
+  subcommand(log, "verify", { isDestructive: false })
     .description("Check logs for corruption (exit code 1 if any is found)")
     .argument("<directory>", directoryHelp)
     .option("--partition <topic-n>", "Read only this partition")
     .option("--json", "Print one JSON object per line")
     .action((directory: string, flags: LogVerifyFlags) => run((output) => verifyLogs(directory, flags, output)));
-  log
-    .command("repair")
+  subcommand(log, "repair", { isDestructive: true })
     .description("Truncate a stopped node's corrupt log, or drop its corrupt batches (dry run unless --yes is given)")
     .argument("<directory>", "The data directory")
     .requiredOption("--partition <topic-n>", "Partition to repair")
