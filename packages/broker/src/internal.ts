@@ -13,7 +13,7 @@ export {
   describeNodeConfigs,
   describeTopicConfigs,
 } from "./config/describe-configs.ts";
-export { effectiveTopicConfig } from "./config/effective-topic-config.ts";
+export { effectiveTopicConfig, nodeTopicDefaults } from "./config/effective-topic-config.ts";
 export { type ForeignConfig, foreignNodeConfig } from "./config/foreign-node-configs.ts";
 export { GROUP_CONFIGS, isGroupConfigName } from "./config/group-configs.ts";
 export { whyValueIgnored } from "./config/ignored-values.ts";

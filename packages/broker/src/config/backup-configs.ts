@@ -1,4 +1,5 @@
 import { booleanConfig, intConfig, longConfig, stringConfig } from "./config-definition.ts";
+import type { TopicSettings } from "./setting.ts";
 
 /** Continuous backup to object storage. */
 export const BACKUP_CONFIGS = {
@@ -43,24 +44,54 @@ const localRetention = (name: string, doc: string) =>
 
 /** The topic configurations of tiered storage (KIP-405). */
 export const TIERING_CONFIGS = {
-  "local.retention.bytes": localRetention(
-    "retention.bytes",
-    "With remote.storage.enable, the size to which a partition is reduced on the nodes' disks.",
-  ),
-  "local.retention.ms": localRetention(
-    "retention.ms",
-    "With remote.storage.enable, how long in milliseconds records stay on the nodes' disks.",
-  ),
-  "remote.log.copy.disable": booleanConfig({
-    default: false,
-    doc: "Whether the nodes stop removing records of a tiered topic from their disks. The backup continues.",
-  }),
-  "remote.log.delete.on.disable": booleanConfig({
-    default: false,
-    doc: "Whether remote.storage.enable may be turned off, which deletes the records that are only in remote storage.",
-  }),
-  "remote.storage.enable": booleanConfig({
-    default: false,
-    doc: "Whether records beyond local.retention.ms or local.retention.bytes are kept only at remote.storage.url.",
-  }),
-} as const;
+  "local.retention.bytes": {
+    definition: localRetention(
+      "retention.bytes",
+      "With remote.storage.enable, the size to which a partition is reduced on the nodes' disks.",
+    ),
+    level: "kafkaConfigs",
+    nodeName: "log.local.retention.bytes",
+    member: "localRetentionBytes",
+    isInKafka: true,
+  },
+  "local.retention.ms": {
+    definition: localRetention(
+      "retention.ms",
+      "With remote.storage.enable, how long in milliseconds records stay on the nodes' disks.",
+    ),
+    level: "kafkaConfigs",
+    nodeName: "log.local.retention.ms",
+    member: "localRetentionMs",
+    isInKafka: true,
+  },
+  "remote.log.copy.disable": {
+    definition: booleanConfig({
+      default: false,
+      doc: "Whether the nodes stop removing records of a tiered topic from their disks. The backup continues.",
+    }),
+    level: "kafkaConfigs",
+    nodeName: null,
+    member: null,
+    isInKafka: true,
+  },
+  "remote.log.delete.on.disable": {
+    definition: booleanConfig({
+      default: false,
+      doc: "Whether remote.storage.enable may be turned off, which deletes the records that are only in remote storage.",
+    }),
+    level: "kafkaConfigs",
+    nodeName: null,
+    member: null,
+    isInKafka: true,
+  },
+  "remote.storage.enable": {
+    definition: booleanConfig({
+      default: false,
+      doc: "Whether records beyond local.retention.ms or local.retention.bytes are kept only at remote.storage.url.",
+    }),
+    level: (value) => (value.toLowerCase() === "true" ? "backup" : "kafkaConfigs"),
+    nodeName: null,
+    member: null,
+    isInKafka: true,
+  },
+} as const satisfies TopicSettings;

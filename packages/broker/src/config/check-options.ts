@@ -30,7 +30,7 @@ import {
 } from "../checks.ts";
 import type { Address } from "../ports.ts";
 import type { BootstrapUser, BrokerOptions, QuotaWindows } from "./broker-options.ts";
-import type { TopicConfig } from "./topic-configs.ts";
+import { TOPIC_CONFIGS, TOPIC_MEMBERS, type TopicConfig, type TopicConfigName } from "./topic-configs.ts";
 
 type Group<Name extends keyof BrokerOptions> = NonNullable<BrokerOptions[Name]>;
 
@@ -43,7 +43,27 @@ const electionTimeout = rule("a finite number of at least 400", (ms) => Number.i
 const address = members<Address>({ host: checkString, port: checkPort });
 const windows = settings<QuotaWindows>({ count, sizeMs: atLeast(1) });
 
-const topicDefaults = settings<TopicConfig>({
+/** Accepts the values that a topic configuration parses to. Of a list or another object, only the type is checked. */
+function topicValue(name: TopicConfigName): Check {
+  const { parse, default: standard } = TOPIC_CONFIGS[name];
+  const example = parse(standard);
+  const type = example.ok && typeof example.value;
+  return rule(
+    `a valid value of ${name}`,
+    (value) => typeof value === type && (type === "object" || parse(String(value)).ok),
+  );
+}
+
+/** Adds a check for each member of `TopicConfig` that has none, derived from the definition of its configuration. */
+function withDeclaredMembers(checks: Partial<Checks<TopicConfig>>): Check {
+  const all: Record<string, Check> = { ...checks };
+  for (const { name, group, key } of TOPIC_MEMBERS) {
+    if (group === null) all[key] ??= omissible(topicValue(name));
+  }
+  return settings(all);
+}
+
+const topicDefaults = withDeclaredMembers({
   minInsyncReplicas: count,
   segmentBytes: atLeast(1),
   segmentMs: atLeast(1),

@@ -1,12 +1,16 @@
 import { describe, expect, it } from "vitest";
-import { FEATURE_LEVEL } from "../metadata/feature-level.ts";
+import { levelOfConfigs, levelOfGroupConfig } from "../metadata/config-level.ts";
+import { FEATURE_LEVEL, LEVELS } from "../metadata/feature-level.ts";
 import { validateTopicConfigs } from "../metadata/validate-topic-configs.ts";
+import { AGREED_CONFIGS } from "./agreed-configs.ts";
 import type { ConfigDefinition } from "./config-definition.ts";
 import { describeTopicConfigs } from "./describe-configs.ts";
 import { foreignNodeConfig } from "./foreign-node-configs.ts";
+import { GROUP_CONFIGS } from "./group-configs.ts";
 import { isNodeConfigName, NODE_CONFIG_SYNONYMS, NODE_CONFIGS } from "./node-configs.ts";
 import { KAFKA_NODE_CONFIGS, KAFKA_TOPIC_CONFIGS } from "./testing/kafka-configs.ts";
 import { NODE_SYNONYMS, TOPIC_CONFIGS, type TopicConfigName } from "./topic-configs.ts";
+import { TOPIC_SETTINGS } from "./topic-settings.ts";
 
 const tables: [string, Record<string, ConfigDefinition<unknown>>][] = [
   ["TOPIC_CONFIGS", TOPIC_CONFIGS],
@@ -31,6 +35,29 @@ it("a topic configuration and its node synonym have the same default and accept 
     // The node's value is copied to new topics instead of being inherited.
     if (name !== "unclean.leader.election.enable") expect(NODE_CONFIGS[synonym].parse).toBe(topic.parse);
   }
+});
+
+it("no two topic configurations share a member or a node-wide name", () => {
+  for (const field of ["member", "nodeName"] as const) {
+    const names = Object.values(TOPIC_SETTINGS).flatMap((setting) => setting[field] ?? []);
+    expect(names).toEqual([...new Set(names)]);
+  }
+});
+
+it("a topic configuration with a node-wide default has a member, through which that default applies", () => {
+  const unread = Object.entries(TOPIC_SETTINGS).filter(
+    ([name, { definition, nodeName, member }]) =>
+      nodeName !== null && member === null && !definition.kept && !AGREED_CONFIGS.some((agreed) => agreed === name),
+  );
+  expect(unread.map(([name]) => name)).toEqual([]);
+});
+
+// Nodes that support these levels have been released, and reject any further name. A new setting needs a new level.
+it("the feature levels of release 0.4 gain no topic or group configuration", () => {
+  const topic = Object.entries(TOPIC_CONFIGS).map(([name, { default: value }]) => levelOfConfigs([{ name, value }]));
+  const group = Object.entries(GROUP_CONFIGS).map(([name, { default: value }]) => levelOfGroupConfig(name, value));
+  expect(topic.filter((level) => level <= LEVELS.queues)).toHaveLength(49);
+  expect(group.filter((level) => level <= LEVELS.queues)).toHaveLength(33);
 });
 
 it("no node configuration is also listed as foreign", () => {

@@ -1,4 +1,3 @@
-import { DELETION_PROTECTION } from "@chronik/kafka-protocol/internal";
 import { describe, expect, it } from "vitest";
 import {
   CONFIG_SOURCE,
@@ -7,12 +6,9 @@ import {
   describeTopicConfigs,
   type NodeConfigMap,
 } from "./describe-configs.ts";
-import { FORMER_TOPIC_CONFIGS } from "./kept-topic-configs.ts";
 import { NODE_CONFIGS } from "./node-configs.ts";
-import { QUEUE_TOPIC_CONFIGS } from "./queue-configs.ts";
-import { SCHEDULE_CONFIGS } from "./schedule-configs.ts";
-import { SCHEMA_VALIDATION_CONFIGS } from "./schema-validation-configs.ts";
 import { TOPIC_CONFIGS } from "./topic-configs.ts";
+import { TOPIC_SETTINGS } from "./topic-settings.ts";
 
 const nodeConfigs: NodeConfigMap = new Map([
   ["min.insync.replicas", { value: "2", source: "static" }],
@@ -21,15 +17,8 @@ const nodeConfigs: NodeConfigMap = new Map([
 ]);
 
 it("lists each topic configuration once, sorted by name, and those that Kafka lacks only if they are set", () => {
-  const own = new Map(
-    Object.keys({
-      ...FORMER_TOPIC_CONFIGS,
-      ...SCHEMA_VALIDATION_CONFIGS,
-      ...SCHEDULE_CONFIGS,
-      ...QUEUE_TOPIC_CONFIGS,
-      [DELETION_PROTECTION]: null,
-    }).map((name) => [name, "1"]),
-  );
+  const notInKafka = Object.entries(TOPIC_SETTINGS).filter(([, { isInKafka }]) => !isInKafka);
+  const own = new Map(notInKafka.map(([name]) => [name, "1"]));
   const names = describeTopicConfigs(own, nodeConfigs).map((config) => config.name);
   expect(names).toEqual(Object.keys(TOPIC_CONFIGS).sort());
   const current = describeTopicConfigs(new Map(), nodeConfigs).map((config) => config.name);

@@ -3,13 +3,11 @@ import { UNCLEAN_ELECTIONS } from "./agreed-configs.ts";
 import type { ConfigDefinition, ConfigType } from "./config-definition.ts";
 import { dynamicNodeConfig, isUnknownConfig, SHOWN_NODE_CONFIGS } from "./dynamic-node-configs.ts";
 import { COPY_HEADERS_CONFIG, GROUP_CONFIGS, INTERNAL_GROUP_CONFIGS, isReleaseBackoffConfig } from "./group-configs.ts";
-import { isFormerTopicConfig } from "./kept-topic-configs.ts";
 import { prefixedConfig } from "./listener-configs.ts";
 import { isNodeConfigName, NODE_CONFIGS } from "./node-configs.ts";
-import { isQueueConfig } from "./queue-configs.ts";
-import { isScheduleConfig } from "./schedule-configs.ts";
-import { isSchemaValidationConfig } from "./schema-validation-configs.ts";
-import { NODE_SYNONYMS, TOPIC_CONFIGS, type TopicConfigName } from "./topic-configs.ts";
+import { isQueueGroupConfig } from "./queue-configs.ts";
+import { TOPIC_CONFIGS, type TopicConfigName } from "./topic-configs.ts";
+import { TOPIC_SETTINGS } from "./topic-settings.ts";
 
 /** One configuration as DescribeConfigs shows it (KIP-133, KIP-226, KIP-569). */
 export interface DescribedConfig {
@@ -87,16 +85,11 @@ export function describeTopicConfigs(
   dynamic: DynamicConfigs = NOTHING_SET,
   inheritsUncleanDefault = false,
 ): DescribedConfig[] {
-  const isInKafka = (name: string) =>
-    !isFormerTopicConfig(name) &&
-    !isSchemaValidationConfig(name) &&
-    !isScheduleConfig(name) &&
-    !isQueueConfig(name) &&
-    name !== DELETION_PROTECTION;
-  const shown = Object.keys(TOPIC_CONFIGS).filter((name) => isInKafka(name) || overrides.has(name));
-  return (shown as TopicConfigName[]).sort().map((name) => {
+  const names = Object.keys(TOPIC_SETTINGS) as TopicConfigName[];
+  const shown = names.filter((name) => TOPIC_SETTINGS[name].isInKafka || overrides.has(name));
+  return shown.sort().map((name) => {
     const own = overrides.get(name);
-    const synonym = (NODE_SYNONYMS as Partial<Record<TopicConfigName, string>>)[name] ?? null;
+    const synonym = TOPIC_SETTINGS[name].nodeName;
     const inherited = synonym === UNCLEAN_ELECTIONS && !inheritsUncleanDefault ? NOT_INHERITED : nodeConfigs;
     const synonyms = synonym === null ? [] : nodeSynonyms(synonym, inherited, dynamic);
     if (own !== undefined) synonyms.unshift({ name, value: own, source: CONFIG_SOURCE.dynamicTopic });
@@ -121,7 +114,7 @@ export function describeGroupConfigs(
   const isInKafka = (name: string) =>
     !INTERNAL_GROUP_CONFIGS.has(name) &&
     !isReleaseBackoffConfig(name) &&
-    !isQueueConfig(name) &&
+    !isQueueGroupConfig(name) &&
     name !== COPY_HEADERS_CONFIG;
   const shown = Object.entries(GROUP_CONFIGS).filter(([name]) => isInKafka(name) || overrides.has(name));
   return shown.map(([name, definition]) => {

@@ -20,6 +20,7 @@ import { foreignNodeConfig } from "./foreign-node-configs.ts";
 import { FEATURE_LEVEL_HOLD, HOLD_CONFIG } from "./hold-config.ts";
 import { isDynamicListenerConfig, prefixedConfig } from "./listener-configs.ts";
 import { isNodeConfigName, NODE_CONFIGS, type NodeConfigName } from "./node-configs.ts";
+import { definitionsOf, type Settings } from "./setting.ts";
 import { THROTTLED_RATE_CONFIGS } from "./throttle-configs.ts";
 import { NODE_SYNONYMS, TOPIC_CONFIGS } from "./topic-configs.ts";
 
@@ -29,27 +30,39 @@ export interface DynamicNodeConfig {
   readonly isKept: boolean;
 }
 
-const ACTED_ON: ReadonlySet<string> = new Set<NodeConfigName>([
-  ...Object.values(NODE_SYNONYMS),
-  "auto.replica.rebalance.enable",
-  "auto.replica.rebalance.max.moves",
-  "auto.replica.rebalance.rate",
-  "log.cleaner.backoff.ms",
-  "log.cleaner.dedupe.buffer.size",
-  "log.scrubber.io.max.bytes.per.second",
-  "producer.id.expiration.ms",
-]);
+/**
+ * The node configurations whose dynamic updates take effect, apart from topic defaults and listener credentials. Those
+ * that are not in {@link NODE_CONFIGS} cannot be set at startup.
+ *
+ * Each node validates these values when it uses them, so no request is rejected for its level. Setting a value only
+ * finalizes a pending upgrade to that level, which `first` never does.
+ */
+export const DYNAMIC_NODE_SETTINGS = {
+  "auto.replica.rebalance.enable": {
+    definition: NODE_CONFIGS["auto.replica.rebalance.enable"],
+    level: (value) => (value.toLowerCase() === "true" ? "balancing" : "first"),
+  },
+  "auto.replica.rebalance.max.moves": { definition: NODE_CONFIGS["auto.replica.rebalance.max.moves"], level: "first" },
+  "auto.replica.rebalance.rate": { definition: NODE_CONFIGS["auto.replica.rebalance.rate"], level: "first" },
+  "log.cleaner.backoff.ms": { definition: NODE_CONFIGS["log.cleaner.backoff.ms"], level: "first" },
+  "log.cleaner.dedupe.buffer.size": { definition: NODE_CONFIGS["log.cleaner.dedupe.buffer.size"], level: "first" },
+  "log.scrubber.io.max.bytes.per.second": {
+    definition: NODE_CONFIGS["log.scrubber.io.max.bytes.per.second"],
+    level: "first",
+  },
+  "producer.id.expiration.ms": { definition: NODE_CONFIGS["producer.id.expiration.ms"], level: "first" },
+  ...THROTTLED_RATE_CONFIGS,
+  [CORDONED_LOG_DIRS]: { definition: CORDON_CONFIG, level: (value) => (value === "*" ? "balancing" : "first") },
+  [FEATURE_LEVEL_HOLD]: { definition: HOLD_CONFIG, level: "first" },
+  [AWAIT_REPLICAS]: { definition: AWAIT_REPLICAS_CONFIG, level: "first" },
+  [EXPECTED_SIZE]: { definition: EXPECTED_SIZE_CONFIG, level: "first" },
+} as const satisfies Settings;
 
-/** Configurations that take effect but cannot be set at startup. */
-const DYNAMIC_ONLY: ReadonlyMap<string, ConfigDefinition<unknown>> = new Map(
-  Object.entries({
-    ...THROTTLED_RATE_CONFIGS,
-    [CORDONED_LOG_DIRS]: CORDON_CONFIG,
-    [FEATURE_LEVEL_HOLD]: HOLD_CONFIG,
-    [AWAIT_REPLICAS]: AWAIT_REPLICAS_CONFIG,
-    [EXPECTED_SIZE]: EXPECTED_SIZE_CONFIG,
-  }),
-);
+/** The dynamic configurations that the node reads, including the topic defaults. */
+const ACTED_ON: ReadonlyMap<string, ConfigDefinition<unknown>> = new Map<string, ConfigDefinition<unknown>>([
+  ...Object.values(NODE_SYNONYMS).map((name) => [name, NODE_CONFIGS[name]] as const),
+  ...Object.entries(definitionsOf(DYNAMIC_NODE_SETTINGS)),
+]);
 
 const TIERS = "Accepted for compatibility but has no effect: tiered storage needs no such tuning.";
 const UNKNOWN = stringConfig({
@@ -116,11 +129,11 @@ export function dynamicNodeConfig(name: string): DynamicNodeConfig | undefined {
   // A cluster-wide value applies to all nodes, so they agree on it by construction.
   if (agreed !== undefined) return { definition: TOPIC_CONFIGS[agreed], isKept: false };
   if (isDynamicListenerConfig(name)) return { definition: prefixedConfig(name)!, isKept: false };
-  if (DYNAMIC_ONLY.has(name)) return { definition: DYNAMIC_ONLY.get(name)!, isKept: false };
+  const actedOn = ACTED_ON.get(name);
+  if (actedOn !== undefined) return { definition: actedOn, isKept: actedOn.kept === true };
   if (isUnknownConfig(name)) return { definition: UNKNOWN, isKept: true };
-  if (!ACTED_ON.has(name) && !KEPT.has(name)) return undefined;
-  const definition: ConfigDefinition<unknown> = isNodeConfigName(name) ? NODE_CONFIGS[name] : KEPT.get(name)!;
-  return { definition, isKept: definition.kept === true || !ACTED_ON.has(name) };
+  if (!KEPT.has(name)) return undefined;
+  return { definition: isNodeConfigName(name) ? NODE_CONFIGS[name] : KEPT.get(name)!, isKept: true };
 }
 
 /**
@@ -138,7 +151,7 @@ export function isUnknownConfig(name: string): boolean {
 
 /** Sorted names of the dynamic configurations and of {@link NODE_CONFIGS}. */
 export const SHOWN_NODE_CONFIGS: readonly string[] = [
-  ...new Set([...Object.keys(NODE_CONFIGS), ...DYNAMIC_ONLY.keys(), ...KEPT.keys()]),
+  ...new Set([...Object.keys(NODE_CONFIGS), ...ACTED_ON.keys(), ...KEPT.keys()]),
 ].sort();
 
 /** Returns whether the value must be hidden. */

@@ -30,6 +30,7 @@ describe("effectiveTopicConfig", () => {
       ["compression.gzip.level", "9"],
     ]);
     expect(effectiveTopicConfig(defaults, own)).toEqual({
+      ...defaults,
       cleanupPolicy: new Set(["compact"]),
       compaction: { ...defaults.compaction, dirtyRatioMin: 0.1, lagMsMax: Number.MAX_SAFE_INTEGER },
       minInsyncReplicas: 1,
@@ -46,6 +47,23 @@ describe("effectiveTopicConfig", () => {
       localRetentionBytes: -2,
       compression: { type: "gzip", gzipLevel: 9, zstdLevel: 3 },
     });
+  });
+
+  it("gives the members that a program for release 0.4 omits their defaults", () => {
+    const released: TopicConfig = {
+      minInsyncReplicas: 2,
+      segmentBytes: 1_073_741_824,
+      segmentMs: 604_800_000,
+      messageBytesMax: 1_048_588,
+      flushMessages: NO_LIMIT,
+      retentionMs: 604_800_000,
+      retentionBytes: -1,
+      messageTimestampType: "CreateTime",
+      cleanupPolicy: new Set(["delete"]),
+      compaction: { dirtyRatioMin: 0.5, lagMsMin: 0, lagMsMax: NO_LIMIT, deleteRetentionMs: 86_400_000 },
+    };
+    expect(effectiveTopicConfig(released, new Map())).toEqual(defaults);
+    expect(effectiveTopicConfig(released, new Map([["segment.ms", "5"]]))).toEqual({ ...defaults, segmentMs: 5 });
   });
 
   it("applies Kafka 3's timestamp difference to both current limits, unless they are set or it is unlimited", () => {

@@ -1,94 +1,73 @@
 import { type ConfigDefinition, NO_LIMIT } from "./config-definition.ts";
 import { ConfigError } from "./config-error.ts";
-import { TOPIC_CONFIGS, type TopicConfig } from "./topic-configs.ts";
-
-/** The built-in defaults, used if neither the topic nor the node sets a value. */
-export const STANDARD_TOPIC_CONFIG: Required<TopicConfig> = {
-  minInsyncReplicas: standard("min.insync.replicas"),
-  segmentBytes: standard("segment.bytes"),
-  segmentMs: standard("segment.ms"),
-  messageBytesMax: standard("max.message.bytes"),
-  flushMessages: standard("flush.messages"),
-  messageTimestampType: standard("message.timestamp.type"),
-  messageTimestampAfterMaxMs: standard("message.timestamp.after.max.ms"),
-  messageTimestampBeforeMaxMs: standard("message.timestamp.before.max.ms"),
-  retentionMs: standard("retention.ms"),
-  retentionBytes: standard("retention.bytes"),
-  localRetentionMs: standard("local.retention.ms"),
-  localRetentionBytes: standard("local.retention.bytes"),
-  cleanupPolicy: standard("cleanup.policy"),
-  compaction: {
-    dirtyRatioMin: standard("min.cleanable.dirty.ratio"),
-    lagMsMin: standard("min.compaction.lag.ms"),
-    lagMsMax: standard("max.compaction.lag.ms"),
-    deleteRetentionMs: standard("delete.retention.ms"),
-  },
-  compression: {
-    type: standard("compression.type"),
-    gzipLevel: standard("compression.gzip.level"),
-    zstdLevel: standard("compression.zstd.level"),
-  },
-};
-
-function standard<Name extends keyof Table>(name: Name): ValueOf<Name> {
-  return ownTopicConfig(name, new Map([[name, TOPIC_CONFIGS[name].default]]))!;
-}
+import type { NodeConfigValues } from "./node-configs.ts";
+import { TOPIC_CONFIGS, TOPIC_MEMBERS, type TopicConfig, type TopicMember } from "./topic-configs.ts";
+import { TOPIC_SETTINGS } from "./topic-settings.ts";
 
 type Table = typeof TOPIC_CONFIGS;
 type ValueOf<Name extends keyof Table> = Table[Name] extends ConfigDefinition<infer Value> ? Value : never;
+type Members = Record<string, unknown>;
+
+/** The built-in defaults, used if neither the topic nor the node sets a value. */
+export const STANDARD_TOPIC_CONFIG: Required<TopicConfig> = buildConfig(({ name }) =>
+  ownTopicConfig(name, new Map([[name, TOPIC_CONFIGS[name].default]])),
+);
+
+/** Returns the defaults for topics that follow from a node's configuration. */
+export function nodeTopicDefaults(values: NodeConfigValues): Required<TopicConfig> {
+  return buildConfig((member) => {
+    const { nodeName } = TOPIC_SETTINGS[member.name];
+    return nodeName === null ? readMember(STANDARD_TOPIC_CONFIG, member) : values[nodeName];
+  });
+}
 
 /**
- * Returns a topic's effective configuration: the node's defaults with the topic's overrides applied.
+ * Returns a topic's effective configuration: the node's defaults with the topic's overrides applied. A member that
+ * neither has gets its built-in default.
  *
  * `overrides` come from the metadata image, so they have passed `validateTopicConfigs`. Unknown names, which a newer
  * node may have accepted, are ignored.
  *
  * @throws ConfigError if a validated value does not parse, which means that the image is corrupt.
  */
-export function effectiveTopicConfig(nodeDefaults: TopicConfig, overrides: ReadonlyMap<string, string>): TopicConfig {
-  if (overrides.size === 0) return nodeDefaults;
-  const timestampDistance = formerTimestampDistance(overrides);
-  const compression = nodeDefaults.compression ?? STANDARD_TOPIC_CONFIG.compression;
-  return {
-    minInsyncReplicas: ownTopicConfig("min.insync.replicas", overrides) ?? nodeDefaults.minInsyncReplicas,
-    segmentBytes: ownTopicConfig("segment.bytes", overrides) ?? nodeDefaults.segmentBytes,
-    segmentMs: ownTopicConfig("segment.ms", overrides) ?? nodeDefaults.segmentMs,
-    messageBytesMax: ownTopicConfig("max.message.bytes", overrides) ?? nodeDefaults.messageBytesMax,
-    flushMessages: ownTopicConfig("flush.messages", overrides) ?? nodeDefaults.flushMessages,
-    retentionMs: ownTopicConfig("retention.ms", overrides) ?? nodeDefaults.retentionMs,
-    retentionBytes: ownTopicConfig("retention.bytes", overrides) ?? nodeDefaults.retentionBytes,
-    localRetentionMs: ownTopicConfig("local.retention.ms", overrides) ?? nodeDefaults.localRetentionMs ?? -2,
-    localRetentionBytes: ownTopicConfig("local.retention.bytes", overrides) ?? nodeDefaults.localRetentionBytes ?? -2,
-    messageTimestampType: ownTopicConfig("message.timestamp.type", overrides) ?? nodeDefaults.messageTimestampType,
-    messageTimestampAfterMaxMs:
-      ownTopicConfig("message.timestamp.after.max.ms", overrides) ??
-      timestampDistance ??
-      nodeDefaults.messageTimestampAfterMaxMs ??
-      STANDARD_TOPIC_CONFIG.messageTimestampAfterMaxMs,
-    messageTimestampBeforeMaxMs:
-      ownTopicConfig("message.timestamp.before.max.ms", overrides) ??
-      timestampDistance ??
-      nodeDefaults.messageTimestampBeforeMaxMs ??
-      STANDARD_TOPIC_CONFIG.messageTimestampBeforeMaxMs,
-    cleanupPolicy: ownTopicConfig("cleanup.policy", overrides) ?? nodeDefaults.cleanupPolicy,
-    compaction: {
-      dirtyRatioMin: ownTopicConfig("min.cleanable.dirty.ratio", overrides) ?? nodeDefaults.compaction.dirtyRatioMin,
-      lagMsMin: ownTopicConfig("min.compaction.lag.ms", overrides) ?? nodeDefaults.compaction.lagMsMin,
-      lagMsMax: ownTopicConfig("max.compaction.lag.ms", overrides) ?? nodeDefaults.compaction.lagMsMax,
-      deleteRetentionMs: ownTopicConfig("delete.retention.ms", overrides) ?? nodeDefaults.compaction.deleteRetentionMs,
-    },
-    compression: {
-      type: ownTopicConfig("compression.type", overrides) ?? compression.type,
-      gzipLevel: ownTopicConfig("compression.gzip.level", overrides) ?? compression.gzipLevel,
-      zstdLevel: ownTopicConfig("compression.zstd.level", overrides) ?? compression.zstdLevel,
-    },
-  };
+export function effectiveTopicConfig(
+  nodeDefaults: TopicConfig,
+  overrides: ReadonlyMap<string, string>,
+): Required<TopicConfig> {
+  if (overrides.size === 0 && isComplete(nodeDefaults)) return nodeDefaults;
+  const own = withFormerTimestampDistance(overrides);
+  return buildConfig(
+    (member) =>
+      ownTopicConfig(member.name, own) ?? readMember(nodeDefaults, member) ?? readMember(STANDARD_TOPIC_CONFIG, member),
+  );
 }
 
-/** Kafka 3's single limit for both directions. Its default, no limit, counts as unset. */
-function formerTimestampDistance(overrides: ReadonlyMap<string, string>): number | undefined {
+/** Applies Kafka 3's single limit to both directions, unless they are set. Its default, no limit, counts as unset. */
+function withFormerTimestampDistance(overrides: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
   const distance = ownTopicConfig("message.timestamp.difference.max.ms", overrides);
-  return distance === NO_LIMIT ? undefined : distance;
+  if (distance === undefined || distance === NO_LIMIT) return overrides;
+  const text = String(distance);
+  return new Map([["message.timestamp.after.max.ms", text], ["message.timestamp.before.max.ms", text], ...overrides]);
+}
+
+function isComplete(config: TopicConfig): config is Required<TopicConfig> {
+  return TOPIC_MEMBERS.every((member) => readMember(config, member) !== undefined);
+}
+
+function readMember(config: TopicConfig, { group, key }: TopicMember): unknown {
+  const parent: object | undefined = group === null ? config : Reflect.get(config, group);
+  return (parent as Members | undefined)?.[key];
+}
+
+function buildConfig(read: (member: TopicMember) => unknown): Required<TopicConfig> {
+  const config: Members = {};
+  for (const member of TOPIC_MEMBERS) {
+    const { group, key } = member;
+    if (group !== null) config[group] ??= {};
+    const parent = group === null ? config : (config[group] as Members);
+    parent[key] = read(member);
+  }
+  return config as unknown as Required<TopicConfig>;
 }
 
 /** Returns the topic's override, or undefined if it has none. Throws like {@link effectiveTopicConfig}. */

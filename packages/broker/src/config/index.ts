@@ -30,7 +30,13 @@ export {
   describeTopicConfigs,
   type NodeConfigMap,
 } from "./describe-configs.ts";
-export { dynamicNodeConfig, isSecretConfig, isUnknownConfig, SHOWN_NODE_CONFIGS } from "./dynamic-node-configs.ts";
+export {
+  DYNAMIC_NODE_SETTINGS,
+  dynamicNodeConfig,
+  isSecretConfig,
+  isUnknownConfig,
+  SHOWN_NODE_CONFIGS,
+} from "./dynamic-node-configs.ts";
 export {
   effectiveGroupTimeouts,
   ownGroupConfig,
@@ -39,16 +45,15 @@ export {
 } from "./effective-group-config.ts";
 export { effectiveTopicConfig, ownTopicConfig, STANDARD_TOPIC_CONFIG } from "./effective-topic-config.ts";
 export { foreignNodeConfig } from "./foreign-node-configs.ts";
-export { COPY_HEADERS_CONFIG, GROUP_CONFIGS, isGroupConfigName, isReleaseBackoffConfig } from "./group-configs.ts";
+export { GROUP_CONFIGS, GROUP_SETTINGS, isGroupConfigName } from "./group-configs.ts";
 export { FEATURE_LEVEL_HOLD, FINALIZE_DELAY_MS } from "./hold-config.ts";
 export { whyValueIgnored } from "./ignored-values.ts";
 export { canonicalAddress } from "./ip-address.ts";
 export { isDynamicListenerConfig, LISTENER_PREFIX, listenerSettings } from "./listener-configs.ts";
 export { NODE_CONFIGS, type NodeConfigName, type NodeConfigValues } from "./node-configs.ts";
-export { isQueueConfig } from "./queue-configs.ts";
+export { isQueueGroupConfig } from "./queue-configs.ts";
 export { CONFIG_RESOURCE } from "./resource-types.ts";
-export { isScheduleConfig, SCHEDULE_CONFIGS, SCHEDULE_JOBS_MAX } from "./schedule-configs.ts";
-export { isSchemaValidationConfig } from "./schema-validation-configs.ts";
+export { SCHEDULE_JOBS_MAX } from "./schedule-configs.ts";
 export { isSecurityConfig, securityNearMiss } from "./security-names.ts";
 export { shareGroupOptions } from "./share-group-options.ts";
 export { type ShareGroupSettings, shareGroupSettings } from "./share-group-settings.ts";
@@ -60,3 +65,4 @@ export {
   TOPIC_CONFIGS,
   type TopicConfig,
 } from "./topic-configs.ts";
+export { TOPIC_SETTINGS } from "./topic-settings.ts";

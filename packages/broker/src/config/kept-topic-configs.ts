@@ -1,4 +1,5 @@
 import { booleanConfig, intConfig, keptConfig, limitConfig, longConfig, stringConfig } from "./config-definition.ts";
+import type { TopicSettings } from "./setting.ts";
 
 const UPLOADS = "remote.backup.max.age.ms determines when records are uploaded.";
 
@@ -7,43 +8,110 @@ const UPLOADS = "remote.backup.max.age.ms determines when records are uploaded."
  * others.
  */
 export const KEPT_TOPIC_CONFIGS = {
-  "compression.lz4.level": keptConfig(
-    intConfig({ default: 9, min: 1, max: 17, doc: "the lz4 compressor has only one level." }),
-  ),
-  "file.delete.delay.ms": keptConfig(
-    longConfig({ default: 60_000, min: 0, doc: "files are deleted as soon as they have no readers." }),
-  ),
-  "flush.ms": keptConfig(limitConfig({ min: 0, doc: "every batch is submitted to disk immediately." })),
-  "index.interval.bytes": keptConfig(intConfig({ default: 4096, min: 0, doc: "indexes use their own interval." })),
-  "max.decompressed.message.bytes": keptConfig(
-    intConfig({ default: 2_147_483_639, min: 1, doc: "a compressed batch may decompress to at most 256 MiB." }),
-  ),
-  preallocate: keptConfig(booleanConfig({ default: false, doc: "the journal preallocates its own files." })),
-  "remote.copy.lag.bytes": keptConfig(longConfig({ default: -1, min: -1, doc: UPLOADS })),
-  "remote.copy.lag.ms": keptConfig(longConfig({ default: 0, min: -1, doc: UPLOADS })),
-  "segment.index.bytes": keptConfig(intConfig({ default: 10_485_760, min: 4, doc: "indexes grow as needed." })),
-  "segment.jitter.ms": keptConfig(
-    longConfig({ default: 0, min: 0, doc: "rolling many segments at the same time has no extra cost." }),
-  ),
-};
+  "compression.lz4.level": {
+    definition: keptConfig(intConfig({ default: 9, min: 1, max: 17, doc: "the lz4 compressor has only one level." })),
+    level: "kafkaConfigs",
+    nodeName: "compression.lz4.level",
+    member: null,
+    isInKafka: true,
+  },
+  "file.delete.delay.ms": {
+    definition: keptConfig(
+      longConfig({ default: 60_000, min: 0, doc: "files are deleted as soon as they have no readers." }),
+    ),
+    level: "kafkaConfigs",
+    nodeName: "log.segment.delete.delay.ms",
+    member: null,
+    isInKafka: true,
+  },
+  "flush.ms": {
+    definition: keptConfig(limitConfig({ min: 0, doc: "every batch is submitted to disk immediately." })),
+    level: "kafkaConfigs",
+    nodeName: "log.flush.interval.ms",
+    member: null,
+    isInKafka: true,
+  },
+  "index.interval.bytes": {
+    definition: keptConfig(intConfig({ default: 4096, min: 0, doc: "indexes use their own interval." })),
+    level: "kafkaConfigs",
+    nodeName: "log.index.interval.bytes",
+    member: null,
+    isInKafka: true,
+  },
+  "max.decompressed.message.bytes": {
+    definition: keptConfig(
+      intConfig({ default: 2_147_483_639, min: 1, doc: "a compressed batch may decompress to at most 256 MiB." }),
+    ),
+    level: "kafkaConfigs",
+    nodeName: null,
+    member: null,
+    isInKafka: true,
+  },
+  preallocate: {
+    definition: keptConfig(booleanConfig({ default: false, doc: "the journal preallocates its own files." })),
+    level: "kafkaConfigs",
+    nodeName: "log.preallocate",
+    member: null,
+    isInKafka: true,
+  },
+  "remote.copy.lag.bytes": {
+    definition: keptConfig(longConfig({ default: -1, min: -1, doc: UPLOADS })),
+    level: "kafkaConfigs",
+    nodeName: "log.remote.copy.lag.bytes",
+    member: null,
+    isInKafka: true,
+  },
+  "remote.copy.lag.ms": {
+    definition: keptConfig(longConfig({ default: 0, min: -1, doc: UPLOADS })),
+    level: "kafkaConfigs",
+    nodeName: "log.remote.copy.lag.ms",
+    member: null,
+    isInKafka: true,
+  },
+  "segment.index.bytes": {
+    definition: keptConfig(intConfig({ default: 10_485_760, min: 4, doc: "indexes grow as needed." })),
+    level: "kafkaConfigs",
+    nodeName: "log.index.size.max.bytes",
+    member: null,
+    isInKafka: true,
+  },
+  "segment.jitter.ms": {
+    definition: keptConfig(
+      longConfig({ default: 0, min: 0, doc: "rolling many segments at the same time has no extra cost." }),
+    ),
+    level: "kafkaConfigs",
+    nodeName: "log.roll.jitter.ms",
+    member: null,
+    isInKafka: true,
+  },
+} as const satisfies TopicSettings;
 
-/**
- * Topic configurations that Kafka 4 removed but older tools still set. They are described only if set, because newer
- * tools would copy them to a Kafka cluster that rejects them.
- */
+/** Topic configurations that Kafka 4 removed but older tools still set. */
 export const FORMER_TOPIC_CONFIGS = {
-  "message.downconversion.enable": keptConfig(
-    booleanConfig({ default: true, doc: "no supported client needs an older message format." }),
-  ),
-  "message.format.version": keptConfig(stringConfig({ default: "3.0-IV1", doc: "there is only one message format." })),
-  "message.timestamp.difference.max.ms": limitConfig({
-    min: 0,
-    doc:
-      "The value of message.timestamp.before.max.ms and message.timestamp.after.max.ms if the topic does not set " +
-      "them.",
-  }),
-};
-
-export function isFormerTopicConfig(name: string): boolean {
-  return Object.hasOwn(FORMER_TOPIC_CONFIGS, name);
-}
+  "message.downconversion.enable": {
+    definition: keptConfig(booleanConfig({ default: true, doc: "no supported client needs an older message format." })),
+    level: "kafkaConfigs",
+    nodeName: null,
+    member: null,
+    isInKafka: false,
+  },
+  "message.format.version": {
+    definition: keptConfig(stringConfig({ default: "3.0-IV1", doc: "there is only one message format." })),
+    level: "kafkaConfigs",
+    nodeName: null,
+    member: null,
+    isInKafka: false,
+  },
+  "message.timestamp.difference.max.ms": {
+    definition: limitConfig({
+      min: 0,
+      doc:
+        "The value of message.timestamp.before.max.ms and message.timestamp.after.max.ms if the topic does not set " +
+        "them.",
+    }),
+    level: "kafkaConfigs",
+    nodeName: null,
+    member: null,
+    isInKafka: false,
+  },
+} as const satisfies TopicSettings;

@@ -26,11 +26,25 @@ import { SASL_CONFIGS } from "./sasl-configs.ts";
 import { SCHEMA_REGISTRY_CONFIGS } from "./schema-registry-configs.ts";
 import { SHARE_CONFIGS } from "./share-configs.ts";
 import { TLS_CONFIGS } from "./tls-configs.ts";
-import { TOPIC_CONFIGS } from "./topic-configs.ts";
+import { NODE_SYNONYMS, TOPIC_CONFIGS } from "./topic-configs.ts";
 
-/** Derives the node-level default of a topic configuration. */
-function defaultOf<Value>(topicConfig: ConfigDefinition<Value, string>): ConfigDefinition<Value, string> {
-  return { ...topicConfig, doc: `${topicConfig.doc} This is the default for topics that do not override it.` };
+type Synonyms = typeof NODE_SYNONYMS;
+
+/** The node configuration of each topic configuration that declares a `nodeName`. */
+const TOPIC_DEFAULTS = Object.fromEntries(
+  Object.entries(NODE_SYNONYMS).map(([name, nodeName]) => {
+    const definition = TOPIC_CONFIGS[name as keyof Synonyms];
+    const doc = `${definition.doc} This is the default for topics that do not override it.`;
+    return [nodeName, { ...definition, doc }];
+  }),
+) as { [Name in keyof Synonyms as Synonyms[Name]]: (typeof TOPIC_CONFIGS)[Name] };
+
+/**
+ * Keeps released {@link TOPIC_DEFAULTS} at their position in the table, which is the order in which problems are
+ * reported. A new one needs no position.
+ */
+function positionOf(...names: (keyof typeof TOPIC_DEFAULTS)[]): object {
+  return Object.fromEntries(names.map((name) => [name, TOPIC_DEFAULTS[name]]));
 }
 
 /** Accepts the same values as Kafka but always applies the strictest one, 1. */
@@ -161,23 +175,22 @@ const TOPICS = {
       "The default replication factor for new topics. If the cluster has fewer nodes, a topic gets one replica " +
       "per node and the remaining replicas as nodes join. Defaults to 3.",
   }),
-  "min.insync.replicas": defaultOf(TOPIC_CONFIGS["min.insync.replicas"]),
-  "message.max.bytes": defaultOf(TOPIC_CONFIGS["max.message.bytes"]),
-  "log.segment.bytes": defaultOf(TOPIC_CONFIGS["segment.bytes"]),
-  "log.roll.ms": defaultOf(TOPIC_CONFIGS["segment.ms"]),
+  ...positionOf("min.insync.replicas", "message.max.bytes", "log.segment.bytes", "log.roll.ms"),
   "log.roll.hours": intConfig({
     default: 168,
     min: 1,
     doc: "The maximum time before a new log segment is rolled, in hours. Used if log.roll.ms is not set.",
   }),
-  "log.message.timestamp.after.max.ms": defaultOf(TOPIC_CONFIGS["message.timestamp.after.max.ms"]),
-  "log.message.timestamp.before.max.ms": defaultOf(TOPIC_CONFIGS["message.timestamp.before.max.ms"]),
-  "log.message.timestamp.type": defaultOf(TOPIC_CONFIGS["message.timestamp.type"]),
-  "log.cleanup.policy": defaultOf(TOPIC_CONFIGS["cleanup.policy"]),
-  "log.cleaner.delete.retention.ms": defaultOf(TOPIC_CONFIGS["delete.retention.ms"]),
-  "log.cleaner.min.cleanable.ratio": defaultOf(TOPIC_CONFIGS["min.cleanable.dirty.ratio"]),
-  "log.cleaner.min.compaction.lag.ms": defaultOf(TOPIC_CONFIGS["min.compaction.lag.ms"]),
-  "log.cleaner.max.compaction.lag.ms": defaultOf(TOPIC_CONFIGS["max.compaction.lag.ms"]),
+  ...positionOf(
+    "log.message.timestamp.after.max.ms",
+    "log.message.timestamp.before.max.ms",
+    "log.message.timestamp.type",
+    "log.cleanup.policy",
+    "log.cleaner.delete.retention.ms",
+    "log.cleaner.min.cleanable.ratio",
+    "log.cleaner.min.compaction.lag.ms",
+    "log.cleaner.max.compaction.lag.ms",
+  ),
   "log.flush.interval.messages": strict(
     limitConfig({
       min: 1,
@@ -186,17 +199,19 @@ const TOPICS = {
         "before acknowledging them. To relax this at the risk of data loss, set flush.messages on the topic.",
     }),
   ),
-  "log.flush.interval.ms": defaultOf(TOPIC_CONFIGS["flush.ms"]),
-  "log.index.interval.bytes": defaultOf(TOPIC_CONFIGS["index.interval.bytes"]),
-  "log.index.size.max.bytes": defaultOf(TOPIC_CONFIGS["segment.index.bytes"]),
-  "log.local.retention.bytes": defaultOf(TOPIC_CONFIGS["local.retention.bytes"]),
-  "log.local.retention.ms": defaultOf(TOPIC_CONFIGS["local.retention.ms"]),
-  "log.preallocate": defaultOf(TOPIC_CONFIGS.preallocate),
-  "log.remote.copy.lag.bytes": defaultOf(TOPIC_CONFIGS["remote.copy.lag.bytes"]),
-  "log.remote.copy.lag.ms": defaultOf(TOPIC_CONFIGS["remote.copy.lag.ms"]),
-  "log.roll.jitter.ms": defaultOf(TOPIC_CONFIGS["segment.jitter.ms"]),
-  "log.segment.delete.delay.ms": defaultOf(TOPIC_CONFIGS["file.delete.delay.ms"]),
-  "log.retention.ms": defaultOf(TOPIC_CONFIGS["retention.ms"]),
+  ...positionOf(
+    "log.flush.interval.ms",
+    "log.index.interval.bytes",
+    "log.index.size.max.bytes",
+    "log.local.retention.bytes",
+    "log.local.retention.ms",
+    "log.preallocate",
+    "log.remote.copy.lag.bytes",
+    "log.remote.copy.lag.ms",
+    "log.roll.jitter.ms",
+    "log.segment.delete.delay.ms",
+    "log.retention.ms",
+  ),
   "log.retention.minutes": intConfig({
     default: null,
     min: -1,
@@ -207,20 +222,19 @@ const TOPICS = {
     min: -1,
     doc: "The log retention time in hours. Used if neither log.retention.ms nor log.retention.minutes is set.",
   }),
-  "log.retention.bytes": defaultOf(TOPIC_CONFIGS["retention.bytes"]),
+  ...positionOf("log.retention.bytes"),
   "log.retention.check.interval.ms": longConfig({
     default: 300_000,
     min: 1,
     doc: "The interval in milliseconds between checks for log segments that are eligible for deletion.",
   }),
-  "compression.gzip.level": defaultOf(TOPIC_CONFIGS["compression.gzip.level"]),
-  "compression.lz4.level": defaultOf(TOPIC_CONFIGS["compression.lz4.level"]),
-  "compression.type": defaultOf(TOPIC_CONFIGS["compression.type"]),
-  "compression.zstd.level": defaultOf(TOPIC_CONFIGS["compression.zstd.level"]),
+  ...positionOf("compression.gzip.level", "compression.lz4.level", "compression.type", "compression.zstd.level"),
   "delete.topic.enable": booleanConfig({
     default: true,
     doc: "Whether clients may delete topics. Applies only to requests sent to this node, so set it on all nodes.",
   }),
+  ...TOPIC_DEFAULTS,
+  // Replaces the derived definition, because not every topic inherits this default.
   "unclean.leader.election.enable": booleanConfig({
     default: false,
     doc:

@@ -1,21 +1,39 @@
 import { booleanConfig, type ConfigDefinition } from "./config-definition.ts";
+import type { TopicSettings } from "./setting.ts";
 
 const TOPIC_NAME_STRATEGY = "io.confluent.kafka.serializers.subject.TopicNameStrategy";
 
-/**
- * Topic configurations for schema id validation, under Confluent's names. They are described only if set, because
- * tools would copy them to an Apache Kafka cluster, which rejects them.
- */
+/** Topic configurations for schema id validation, under Confluent's names. */
 export const SCHEMA_VALIDATION_CONFIGS = {
-  "confluent.key.schema.validation": validationConfig("key"),
-  "confluent.key.subject.name.strategy": strategyConfig("key"),
-  "confluent.value.schema.validation": validationConfig("value"),
-  "confluent.value.subject.name.strategy": strategyConfig("value"),
-};
-
-export function isSchemaValidationConfig(name: string): boolean {
-  return Object.hasOwn(SCHEMA_VALIDATION_CONFIGS, name);
-}
+  "confluent.key.schema.validation": {
+    definition: validationConfig("key"),
+    level: "schemaRegistry",
+    nodeName: null,
+    member: null,
+    isInKafka: false,
+  },
+  "confluent.key.subject.name.strategy": {
+    definition: strategyConfig("key"),
+    level: "schemaRegistry",
+    nodeName: null,
+    member: null,
+    isInKafka: false,
+  },
+  "confluent.value.schema.validation": {
+    definition: validationConfig("value"),
+    level: "schemaRegistry",
+    nodeName: null,
+    member: null,
+    isInKafka: false,
+  },
+  "confluent.value.subject.name.strategy": {
+    definition: strategyConfig("value"),
+    level: "schemaRegistry",
+    nodeName: null,
+    member: null,
+    isInKafka: false,
+  },
+} as const satisfies TopicSettings;
 
 function validationConfig(part: string): ConfigDefinition<boolean, string> {
   return booleanConfig({

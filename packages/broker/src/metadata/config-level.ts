@@ -1,50 +1,19 @@
-import { DELETION_PROTECTION } from "@chronik/kafka-protocol/internal";
 import {
+  DYNAMIC_NODE_SETTINGS,
+  GROUP_SETTINGS,
   isLargeLong,
-  isQueueConfig,
-  isScheduleConfig,
-  isSchemaValidationConfig,
-  isTopicConfigName,
-  LONG_MAX,
-  splitList,
+  isQueueGroupConfig,
+  TOPIC_SETTINGS,
 } from "../config/index.ts";
 import { LEVELS } from "./feature-level.ts";
 
-/** The topic configurations allowed below feature level `operations`, with their only allowed value (null for any). */
-const KNOWN_AT_FIRST: ReadonlyMap<string, string | null> = new Map([
-  ["cleanup.policy", "delete"],
-  ["compression.type", "producer"],
-  ["max.message.bytes", null],
-  ["message.timestamp.type", null],
-  ["min.insync.replicas", null],
-  ["retention.bytes", "-1"],
-  ["retention.ms", "-1"],
-  ["segment.bytes", null],
-  ["segment.ms", null],
-  ["unclean.leader.election.enable", "false"],
-]);
+type LevelName = keyof typeof LEVELS;
+type Levels = Readonly<Record<string, { readonly level: LevelName | ((value: string) => LevelName) }>>;
 
-/** Added in feature level `operations`. */
-const KNOWN_TO_OPERATIONS: ReadonlySet<string> = new Set([
-  "delete.retention.ms",
-  "flush.messages",
-  "max.compaction.lag.ms",
-  "min.cleanable.dirty.ratio",
-  "min.compaction.lag.ms",
-]);
-
-/** Added in feature level `accidents`. */
-const KNOWN_TO_ACCIDENTS: ReadonlySet<string> = new Set([
-  "message.timestamp.after.max.ms",
-  "message.timestamp.before.max.ms",
-]);
-
-/** Configurations that accepted exactly the maximum long as "no limit" below feature level `kafkaConfigs`. */
-const LIMITS_AT_FIRST: ReadonlySet<string> = new Set([
-  "flush.messages",
-  "max.compaction.lag.ms",
-  ...KNOWN_TO_ACCIDENTS,
-]);
+// If one of these does not compile, a setting declares a `level` that is not in `LEVELS`.
+const TOPIC_LEVELS: Levels = TOPIC_SETTINGS;
+const GROUP_LEVELS: Levels = GROUP_SETTINGS;
+const NODE_LEVELS: Levels = DYNAMIC_NODE_SETTINGS;
 
 /**
  * The lowest feature level that accepts all these configurations. Older nodes would reject the topic and diverge, and a
@@ -57,32 +26,26 @@ export function levelOfConfigs(configs: Iterable<{ readonly name: string; readon
 }
 
 function levelOfConfig(name: string, value: string): number {
-  if (name === "remote.storage.enable" && value.toLowerCase() === "true") return LEVELS.backup;
-  if (isQueueConfig(name)) return LEVELS.queues;
-  if (isScheduleConfig(name)) return LEVELS.scheduling;
-  if (name === DELETION_PROTECTION) return LEVELS.safeOperations;
-  if (isSchemaValidationConfig(name)) return LEVELS.schemaRegistry;
-  if (isNewValue(name, value)) return LEVELS.kafkaConfigs;
-  if (KNOWN_TO_ACCIDENTS.has(name)) return LEVELS.accidents;
-  if (KNOWN_TO_OPERATIONS.has(name)) return LEVELS.operations;
-  const known = KNOWN_AT_FIRST.get(name);
-  // An unknown name is rejected by validation.
-  if (known === undefined) return isTopicConfigName(name) ? LEVELS.kafkaConfigs : LEVELS.operations;
-  return known === null || known === value ? LEVELS.first : LEVELS.operations;
+  // An unknown name is rejected by validation, but its command is still stored, with the level that releases gave it.
+  if (isQueueGroupConfig(name)) return LEVELS.queues;
+  const level = declaredLevel(TOPIC_LEVELS, name, value) ?? LEVELS.operations;
+  // Level `kafkaConfigs` added the longs from 2^53 upward. A level that depends on the value accounts for that itself.
+  const isNewValue = isLargeLong(value) && typeof TOPIC_LEVELS[name]?.level !== "function";
+  return isNewValue ? Math.max(level, LEVELS.kafkaConfigs) : level;
 }
 
-/** Whether the value is newer than its configuration. */
-function isNewValue(name: string, value: string): boolean {
-  switch (name) {
-    case "compression.type":
-      return value !== "producer";
-    case "cleanup.policy":
-      return splitList(value).length === 0;
-    case "min.cleanable.dirty.ratio":
-      return !/^\d*\.?\d+$/.test(value);
-    case "retention.bytes":
-      return Number(value) < -1 || isLargeLong(value);
-    default:
-      return isLargeLong(value) && !(LIMITS_AT_FIRST.has(name) && value === LONG_MAX);
-  }
+/** Returns the lowest feature level that accepts a group configuration. An unknown name is rejected by validation. */
+export function levelOfGroupConfig(name: string, value: string | null): number {
+  return declaredLevel(GROUP_LEVELS, name, value) ?? LEVELS.mixedGroups;
+}
+
+/** Returns the feature level that a dynamic node configuration uses. */
+export function levelOfNodeConfig(name: string, value: string | null): number {
+  return declaredLevel(NODE_LEVELS, name, value) ?? LEVELS.first;
+}
+
+function declaredLevel(settings: Levels, name: string, value: string | null): number | undefined {
+  if (!Object.hasOwn(settings, name)) return undefined;
+  const { level } = settings[name]!;
+  return LEVELS[typeof level === "string" ? level : level(value?.trim() ?? "")];
 }

@@ -62,7 +62,7 @@ export {
   type TopicPartitions,
   type UnsyncedReplica,
 } from "./command.ts";
-export { levelOfConfigs } from "./config-level.ts";
+export { levelOfConfigs, levelOfGroupConfig, levelOfNodeConfig } from "./config-level.ts";
 export { isCordoned } from "./cordoned-nodes.ts";
 export { credentialsOf } from "./credentials.ts";
 export {

@@ -1,7 +1,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { SCHEDULE_SOURCE } from "@chronik/kafka-protocol/internal";
 import type { TimerHandle } from "@chronik/wal";
-import { ownTopicConfig, SCHEDULE_CONFIGS, SCHEDULE_JOBS_MAX } from "../config/index.ts";
+import { ownTopicConfig, SCHEDULE_JOBS_MAX, TOPIC_CONFIGS } from "../config/index.ts";
 import { scheduleSource, type TopicImage, topicNamed } from "../metadata/index.ts";
 import {
   type ConvertedBatch,
@@ -189,7 +189,7 @@ export class SchedulePartition {
 
   #jobsMax(): number {
     const configs = this.#services.image().topics.get(this.partition.key.topicId)?.configs ?? new Map();
-    return ownTopicConfig(SCHEDULE_JOBS_MAX, configs) ?? Number(SCHEDULE_CONFIGS[SCHEDULE_JOBS_MAX].default);
+    return ownTopicConfig(SCHEDULE_JOBS_MAX, configs) ?? Number(TOPIC_CONFIGS[SCHEDULE_JOBS_MAX].default);
   }
 
   #whyNotLoaded(): string {

@@ -21,10 +21,16 @@ import {
   QUEUE_TOPICS,
   repairBackup,
 } from "@chronik/kafka-protocol/internal";
-import { CONFIG_RESOURCE, CORDONED_LOG_DIRS } from "../../config/index.ts";
-import { CONFIG_OPERATIONS, LEVELS, levelOfConfigs, type MetadataImage } from "../../metadata/index.ts";
+import { CONFIG_RESOURCE } from "../../config/index.ts";
+import {
+  CONFIG_OPERATIONS,
+  LEVELS,
+  levelOfConfigs,
+  levelOfGroupConfig,
+  levelOfNodeConfig,
+  type MetadataImage,
+} from "../../metadata/index.ts";
 import { requestedLosses } from "./acknowledge-losses.ts";
-import { levelOfGroupConfig } from "./configs/alter-group.ts";
 
 export interface FeatureUse {
   /** The name of the feature, for the log. */
@@ -97,9 +103,6 @@ function levelOfSetting(resourceType: number, { name, value }: Setting): number 
   // A queue client sets these at first use, without being asked, and continues if they are rejected.
   if (name === QUEUE_ENABLE || name === QUEUE_TOPICS) return LEVELS.first;
   if (resourceType === CONFIG_RESOURCE.topic) return levelOfConfigs([{ name, value }]);
-  if (resourceType === CONFIG_RESOURCE.group) return levelOfGroupConfig(name);
-  const balances =
-    (name === CORDONED_LOG_DIRS && value?.trim() === "*") ||
-    (name === "auto.replica.rebalance.enable" && value?.trim().toLowerCase() === "true");
-  return balances ? LEVELS.balancing : LEVELS.first;
+  if (resourceType === CONFIG_RESOURCE.group) return levelOfGroupConfig(name, value);
+  return levelOfNodeConfig(name, value);
 }

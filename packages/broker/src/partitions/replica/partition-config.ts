@@ -1,10 +1,4 @@
-import {
-  effectiveTopicConfig,
-  NO_LIMIT,
-  ownTopicConfig,
-  STANDARD_TOPIC_CONFIG as STANDARD,
-  type TopicConfig,
-} from "../../config/index.ts";
+import { effectiveTopicConfig, NO_LIMIT, ownTopicConfig, type TopicConfig } from "../../config/index.ts";
 import type { TopicImage } from "../../metadata/index.ts";
 import {
   type InternalTopicOptions,
@@ -34,6 +28,7 @@ export function partitionConfig(options: InternalTopicOptions, topic: TopicImage
   const value = ownTopicConfig("confluent.value.schema.validation", topic.configs) ?? false;
   const isRestoring = topic.restore !== undefined;
   return {
+    topic: config,
     isRestoring,
     localRetention: isTiered(topic.configs) && !isRestoring ? localRetention(config, topic) : undefined,
     minInsyncReplicas: config.minInsyncReplicas,
@@ -42,8 +37,8 @@ export function partitionConfig(options: InternalTopicOptions, topic: TopicImage
     segmentBytes: config.segmentBytes,
     segmentMs,
     logAppendTime: config.messageTimestampType === "LogAppendTime",
-    timestampAfterMaxMs: distance(config.messageTimestampAfterMaxMs ?? STANDARD.messageTimestampAfterMaxMs),
-    timestampBeforeMaxMs: distance(config.messageTimestampBeforeMaxMs ?? STANDARD.messageTimestampBeforeMaxMs),
+    timestampAfterMaxMs: distance(config.messageTimestampAfterMaxMs),
+    timestampBeforeMaxMs: distance(config.messageTimestampBeforeMaxMs),
     compaction:
       config.cleanupPolicy.has("compact") && !isPrunedTopic(topic) && !isTiered(topic.configs)
         ? { ...config.compaction, deleteRetentionMs }
@@ -53,7 +48,7 @@ export function partitionConfig(options: InternalTopicOptions, topic: TopicImage
       isRestoring || isInternalTopic(topic) || !config.cleanupPolicy.has("delete")
         ? null
         : { ageMs: limit(config.retentionMs), sizeBytes: limit(config.retentionBytes) },
-    compression: config.compression ?? STANDARD.compression,
+    compression: config.compression,
     schemaIds: key || value ? { key, value } : undefined,
     scheduleTarget: scheduleTarget(topic.configs),
     scheduleSource: scheduleSource(topic.configs),
@@ -61,10 +56,10 @@ export function partitionConfig(options: InternalTopicOptions, topic: TopicImage
   };
 }
 
-function localRetention(config: TopicConfig, { configs }: TopicImage): PartitionConfig["localRetention"] {
+function localRetention(config: Required<TopicConfig>, { configs }: TopicImage): PartitionConfig["localRetention"] {
   if (ownTopicConfig("remote.log.copy.disable", configs) === true) return null;
   // The total retention applies anyway.
-  return { ageMs: limit(config.localRetentionMs ?? -2), sizeBytes: limit(config.localRetentionBytes ?? -2) };
+  return { ageMs: limit(config.localRetentionMs), sizeBytes: limit(config.localRetentionBytes) };
 }
 
 function limit(value: number): number {

@@ -1,7 +1,7 @@
 import type { SchemaIdRules } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import type { BatchRun, PartitionKey } from "@chronik/wal";
-import type { CompactionConfig, StoredCompression } from "../../config/index.ts";
+import type { CompactionConfig, StoredCompression, TopicConfig } from "../../config/index.ts";
 import type { AdvanceTieredStart, CommandResult } from "../../metadata/index.ts";
 import type { Logger } from "../../ports.ts";
 import type { ReplicaState } from "./log/replica-state.ts";
@@ -10,6 +10,8 @@ import type { Retention } from "./retention/retention.ts";
 
 /** A partition's effective configuration. */
 export interface PartitionConfig {
+  /** The effective value of every topic configuration. Prefer a member below if there is one: it may be adjusted. */
+  readonly topic: Required<TopicConfig>;
   readonly minInsyncReplicas: number;
   readonly maxMessageBytes: number;
   /** Maximum number of records that may be acknowledged before they are on disk. */

@@ -1,15 +1,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
-import {
-  COPY_HEADERS_CONFIG,
-  GROUP_CONFIGS,
-  isGroupConfigName,
-  isQueueConfig,
-  isReleaseBackoffConfig,
-  validateGroupConfig,
-  validateGroupConfigs,
-} from "../../../config/index.ts";
+import { GROUP_CONFIGS, isGroupConfigName, validateGroupConfig, validateGroupConfigs } from "../../../config/index.ts";
 import type { AlterGroupConfigs, CommandResult } from "../../../metadata/index.ts";
-import { LEVELS, SUCCESS } from "../../../metadata/index.ts";
+import { LEVELS, levelOfGroupConfig, SUCCESS } from "../../../metadata/index.ts";
 import type { ProposeInTime, Services } from "../../../requests/index.ts";
 import { dryRun } from "../../../requests/index.ts";
 import type { ResourceChanges } from "./resource-changes.ts";
@@ -53,19 +45,12 @@ function validate(services: Services, command: AlterGroupConfigs): CommandResult
     const value = configs.get(name);
     const problem = value === undefined ? null : validateGroupConfig(name, value, services.options);
     if (problem !== null) return invalid(problem);
-    if (value !== undefined && image.featureLevel < levelOfGroupConfig(name)) {
+    if (value !== undefined && image.featureLevel < levelOfGroupConfig(name, value)) {
       return invalid(`${name} can be set once every node runs this version and the upgrade is finalized`);
     }
   }
   const problem = validateGroupConfigs(configs, changed, services.options);
   return problem === null ? result : invalid(problem);
-}
-
-/** Returns the lowest feature level that accepts a group configuration. */
-export function levelOfGroupConfig(name: string): number {
-  if (isQueueConfig(name)) return LEVELS.queues;
-  if (name === COPY_HEADERS_CONFIG) return LEVELS.scheduling;
-  return isReleaseBackoffConfig(name) ? LEVELS.shareGroups : LEVELS.mixedGroups;
 }
 
 function invalid(message: string): CommandResult {

@@ -1,0 +1,304 @@
+import { DELETION_PROTECTION } from "@chronik/kafka-protocol/internal";
+import { TIERING_CONFIGS } from "./backup-configs.ts";
+import { cleanupPolicyConfig } from "./cleanup-policy.ts";
+import {
+  booleanConfig,
+  type ConfigDefinition,
+  choiceConfig,
+  doubleConfig,
+  intConfig,
+  isLargeLong,
+  LONG_MAX,
+  limitConfig,
+  longConfig,
+  splitList,
+} from "./config-definition.ts";
+import { FORMER_TOPIC_CONFIGS, KEPT_TOPIC_CONFIGS } from "./kept-topic-configs.ts";
+import { QUEUE_TOPIC_CONFIGS } from "./queue-configs.ts";
+import { SCHEDULE_CONFIGS } from "./schedule-configs.ts";
+import { SCHEMA_VALIDATION_CONFIGS } from "./schema-validation-configs.ts";
+import type { TopicSettings } from "./setting.ts";
+import { THROTTLED_REPLICAS_CONFIGS } from "./throttle-configs.ts";
+
+/** 1 to 9, and −1 for the library's default. */
+const gzipLevelConfig: ConfigDefinition<number, string> = {
+  type: "int",
+  default: "-1",
+  doc: "The compression level to use if compression.type is gzip: 1 to 9, or -1 for the gzip default.",
+  parse(text) {
+    if (/^(-1|\+?[1-9])$/.test(text.trim())) return { ok: true, value: Number(text) };
+    return { ok: false, problem: "must be an integer from 1 to 9, or -1" };
+  },
+};
+
+/** All topic configurations, under their Kafka names. Every other table of topic configurations is derived from it. */
+export const TOPIC_SETTINGS = {
+  "errors.deadletterqueue.group.enable": {
+    definition: booleanConfig({
+      default: false,
+      doc: "Whether share groups may use the topic as their dead-letter topic.",
+    }),
+    level: "kafkaConfigs",
+    nodeName: null,
+    member: null,
+    isInKafka: true,
+  },
+  ...QUEUE_TOPIC_CONFIGS,
+  ...SCHEDULE_CONFIGS,
+  ...SCHEMA_VALIDATION_CONFIGS,
+  ...THROTTLED_REPLICAS_CONFIGS,
+  "cleanup.policy": {
+    definition: cleanupPolicyConfig,
+    level: (value) => {
+      if (splitList(value).length === 0) return "kafkaConfigs";
+      return value === "delete" ? "first" : "operations";
+    },
+    nodeName: "log.cleanup.policy",
+    member: "cleanupPolicy",
+    isInKafka: true,
+  },
+  "compression.gzip.level": {
+    definition: gzipLevelConfig,
+    level: "kafkaConfigs",
+    nodeName: "compression.gzip.level",
+    member: "compression.gzipLevel",
+    isInKafka: true,
+  },
+  "compression.type": {
+    definition: choiceConfig({
+      choices: ["producer", "uncompressed", "gzip", "snappy", "lz4", "zstd"],
+      default: "producer",
+      doc:
+        "The compression codec for stored batches. The leader recompresses batches that use a different codec. The " +
+        "value producer retains the producer's codec.",
+    }),
+    level: (value) => (value === "producer" ? "first" : "kafkaConfigs"),
+    nodeName: "compression.type",
+    member: "compression.type",
+    isInKafka: true,
+  },
+  "compression.zstd.level": {
+    definition: intConfig({
+      default: 3,
+      min: -131_072,
+      max: 22,
+      doc: "The compression level to use if compression.type is zstd.",
+    }),
+    level: "kafkaConfigs",
+    nodeName: "compression.zstd.level",
+    member: "compression.zstdLevel",
+    isInKafka: true,
+  },
+  "delete.retention.ms": {
+    definition: longConfig({
+      default: 86_400_000,
+      min: 0,
+      doc:
+        "The time in milliseconds that a compacted log retains a tombstone after removing the records that it " +
+        "deletes. A consumer that reads from the beginning must reach the end within this time.",
+    }),
+    level: "operations",
+    nodeName: "log.cleaner.delete.retention.ms",
+    member: "compaction.deleteRetentionMs",
+    isInKafka: true,
+  },
+  [DELETION_PROTECTION]: {
+    definition: booleanConfig({
+      default: false,
+      doc:
+        "Whether requests are rejected that delete the topic or its records, add partitions, or shorten its retention. " +
+        "The default is true for internal topics and _schemas.",
+    }),
+    level: "safeOperations",
+    nodeName: null,
+    member: null,
+    isInKafka: false,
+  },
+  "flush.messages": {
+    definition: limitConfig({
+      min: 1,
+      doc:
+        "Limits unflushed data: fewer than this many records may be acknowledged before they are on disk, and a " +
+        "node that crashes loses them. With 1, or with Kafka's default (the maximum value), records are always on " +
+        "disk before they are acknowledged.",
+    }),
+    level: limitSince("operations"),
+    // Each topic must opt in to early acknowledgments.
+    nodeName: null,
+    member: "flushMessages",
+    isInKafka: true,
+  },
+  "max.compaction.lag.ms": {
+    definition: limitConfig({
+      min: 1,
+      doc: "The maximum time in milliseconds that a record remains uncompacted, regardless of the dirty ratio.",
+    }),
+    level: limitSince("operations"),
+    nodeName: "log.cleaner.max.compaction.lag.ms",
+    member: "compaction.lagMsMax",
+    isInKafka: true,
+  },
+  "max.message.bytes": {
+    definition: intConfig({
+      default: 1_048_588,
+      min: 0,
+      doc:
+        "The largest record batch that the topic accepts, in bytes, after compression and including headers. A " +
+        "batch is also limited by socket.request.max.bytes and to 256 MiB.",
+    }),
+    level: "first",
+    nodeName: "message.max.bytes",
+    member: "messageBytesMax",
+    isInKafka: true,
+  },
+  "message.timestamp.after.max.ms": {
+    definition: limitConfig({
+      default: 3_600_000,
+      min: 0,
+      doc:
+        "The maximum time in milliseconds that a record's timestamp may be ahead of the leader's clock. Records " +
+        "with later timestamps are rejected, because retention would not expire them.",
+    }),
+    level: limitSince("accidents"),
+    nodeName: "log.message.timestamp.after.max.ms",
+    member: "messageTimestampAfterMaxMs",
+    isInKafka: true,
+  },
+  "message.timestamp.before.max.ms": {
+    definition: limitConfig({
+      min: 0,
+      doc:
+        "The maximum time in milliseconds that a record's timestamp may be behind the leader's clock. " +
+        "Older records are rejected.",
+    }),
+    level: limitSince("accidents"),
+    nodeName: "log.message.timestamp.before.max.ms",
+    member: "messageTimestampBeforeMaxMs",
+    isInKafka: true,
+  },
+  "message.timestamp.type": {
+    definition: choiceConfig({
+      choices: ["CreateTime", "LogAppendTime"],
+      default: "CreateTime",
+      doc:
+        "Whether a record's timestamp is set by the producer (CreateTime) or by the leader when it appends " +
+        "the record (LogAppendTime).",
+    }),
+    level: "first",
+    nodeName: "log.message.timestamp.type",
+    member: "messageTimestampType",
+    isInKafka: true,
+  },
+  "min.cleanable.dirty.ratio": {
+    definition: doubleConfig({
+      default: 0.5,
+      min: 0,
+      max: 1,
+      doc: "The minimum fraction of a log that must be uncompacted before the log is compacted again.",
+    }),
+    level: (value) => (/^\d*\.?\d+$/.test(value) ? "operations" : "kafkaConfigs"),
+    nodeName: "log.cleaner.min.cleanable.ratio",
+    member: "compaction.dirtyRatioMin",
+    isInKafka: true,
+  },
+  "min.compaction.lag.ms": {
+    definition: longConfig({
+      default: 0,
+      min: 0,
+      doc: "The minimum time in milliseconds that a record remains uncompacted.",
+    }),
+    level: "operations",
+    nodeName: "log.cleaner.min.compaction.lag.ms",
+    member: "compaction.lagMsMin",
+    isInKafka: true,
+  },
+  "min.insync.replicas": {
+    definition: intConfig({
+      default: 1,
+      min: 1,
+      doc:
+        "The minimum number of in-sync replicas, including the leader, that must have a batch for a produce " +
+        "request with acks=all to succeed.",
+    }),
+    level: "first",
+    nodeName: "min.insync.replicas",
+    member: "minInsyncReplicas",
+    isInKafka: true,
+  },
+  ...TIERING_CONFIGS,
+  "retention.bytes": {
+    definition: longConfig({
+      default: -1,
+      min: -Number.MAX_SAFE_INTEGER,
+      doc:
+        "The size in bytes to retain per partition. The oldest segments are deleted as long as at least this much " +
+        "remains. Set to -1 for no size limit.",
+    }),
+    level: (value) => (Number(value) < -1 ? "kafkaConfigs" : firstIf("-1", value)),
+    nodeName: "log.retention.bytes",
+    member: "retentionBytes",
+    isInKafka: true,
+  },
+  "retention.ms": {
+    definition: longConfig({
+      default: 604_800_000,
+      min: -1,
+      doc:
+        "The minimum time in milliseconds to retain records, measured from their timestamps. Only whole segments " +
+        "are deleted. Set to -1 for no time limit.",
+    }),
+    level: (value) => firstIf("-1", value),
+    nodeName: "log.retention.ms",
+    member: "retentionMs",
+    isInKafka: true,
+  },
+  "segment.bytes": {
+    definition: intConfig({
+      default: 1_073_741_824,
+      min: 1_048_576,
+      doc: "The size in bytes at which a new log segment is rolled.",
+    }),
+    level: "first",
+    nodeName: "log.segment.bytes",
+    member: "segmentBytes",
+    isInKafka: true,
+  },
+  "segment.ms": {
+    definition: longConfig({
+      default: 604_800_000,
+      min: 1,
+      doc:
+        "The time in milliseconds after which a new log segment is rolled, measured from the timestamp of the " +
+        "segment's first batch to that of the new batch.",
+    }),
+    level: "first",
+    nodeName: "log.roll.ms",
+    member: "segmentMs",
+    isInKafka: true,
+  },
+  "unclean.leader.election.enable": {
+    definition: booleanConfig({
+      default: false,
+      doc:
+        "Whether a replica that may lack acknowledged records can be elected leader as a last resort. Any " +
+        "records that it lacks are lost.",
+    }),
+    level: (value) => firstIf("false", value),
+    nodeName: "unclean.leader.election.enable",
+    member: null,
+    isInKafka: true,
+  },
+  ...KEPT_TOPIC_CONFIGS,
+  ...FORMER_TOPIC_CONFIGS,
+} as const satisfies TopicSettings;
+
+/** Returns the level of a value, for a configuration that accepted just the value `only` below level `operations`. */
+function firstIf(only: string, value: string) {
+  if (isLargeLong(value)) return "kafkaConfigs";
+  return value === only ? "first" : "operations";
+}
+
+/** Returns the `level` of a limit that accepted exactly the maximum long as "no limit" below level `kafkaConfigs`. */
+function limitSince<const Level extends string>(level: Level) {
+  return (value: string) => (isLargeLong(value) && value !== LONG_MAX ? "kafkaConfigs" : level);
+}
