@@ -26,6 +26,7 @@ export function isDestructive(command: Command): boolean {
   if (traits !== undefined) return traits.isDestructive;
   if (command.commands.length > 0) return false;
   throw new Error(
-    `the command ${command.name()} does not declare whether it is destructive; add it with subcommand() or clientCommand()`,
+    `the command ${command.name()} does not declare whether it is destructive; ` +
+      "add it with subcommand() or clientCommand()",
   );
 }

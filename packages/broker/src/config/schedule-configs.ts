@@ -12,8 +12,8 @@ export const SCHEDULE_CONFIGS = {
       min: 1,
       max: 50_000_000,
       doc:
-        "The maximum number of waiting jobs and remembered job ids in a schedule topic. Each takes up to 100 bytes of " +
-        "the leader's memory.",
+        "The maximum number of waiting jobs and remembered job ids in a schedule topic. Each takes up to 100 bytes " +
+        "of the leader's memory.",
     }),
     level: "scheduling",
     nodeName: null,

@@ -8,8 +8,8 @@ export const THROTTLED_RATE_CONFIGS = {
     definition: limitConfig({
       min: 0,
       doc:
-        "The maximum bytes per second that the node receives, from all leaders together, for its out-of-sync replicas " +
-        "that are listed in follower.replication.throttled.replicas.",
+        "The maximum bytes per second that the node receives, from all leaders together, for its out-of-sync " +
+        "replicas that are listed in follower.replication.throttled.replicas.",
     }),
     level: "first",
   },

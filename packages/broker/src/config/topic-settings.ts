@@ -106,8 +106,8 @@ export const TOPIC_SETTINGS = {
     definition: booleanConfig({
       default: false,
       doc:
-        "Whether requests are rejected that delete the topic or its records, add partitions, or shorten its retention. " +
-        "The default is true for internal topics and _schemas.",
+        "Whether requests are rejected that delete the topic or its records, add partitions, or shorten its " +
+        "retention. The default is true for internal topics and _schemas.",
     }),
     level: "safeOperations",
     nodeName: null,
