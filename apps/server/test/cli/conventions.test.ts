@@ -140,7 +140,6 @@ it.each([
   "restore --topic a --topic b",
   "queues discard emails --all --group a --group b",
   "queues cancel emails --id a --id b",
-  "configs set --topic a --topic b retention.ms=1",
   "configs delete --topic a --topic b retention.ms",
   "member remove 1 -b a:1 -b b:1",
 ])("rejects the repeated option in %s", async (text) =>

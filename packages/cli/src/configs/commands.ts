@@ -22,7 +22,7 @@ export function addConfigCommands(program: Command): void {
     .argument("[name...]", "Show the settings whose names contain this text, including defaults")
     .option("--all", "Include settings that have their default value")
     .action(lazyAction("describeConfigsCommand"));
-  addResourceOptions(clientCommand(configs, "set", { isDestructive: true }))
+  addResourceOptions(clientCommand(configs, "set", { isDestructive: false }))
     .description("Change settings without a restart")
     .argument("[name=value...]")
     .option("--file <file>", "Read settings from a properties file, which keeps secrets off the command line")
