@@ -138,6 +138,12 @@ const commands = {
   /** Publishes the packages. `pack` only packs them, and `check` rehearses the release on a local registry. */
   release() {
     const [action, ...args] = rest;
+    // npm keeps a flag that precedes `--` for itself, so `npm run release --check` would publish.
+    const swallowed = ["pack", "check"].find((name) => process.env[`npm_config_${name}`] !== undefined);
+    if (swallowed !== undefined) {
+      console.error(`--${swallowed} is not an option; run npm run release -- ${swallowed}`);
+      process.exit(2);
+    }
     turbo("build");
     if (action === "pack") return run("node", [join(root, "tools/release/pack.mjs")]);
     if (action !== "check") return run("node", [join(root, "tools/release/publish.mjs"), ...rest]);

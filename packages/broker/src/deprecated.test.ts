@@ -185,9 +185,10 @@ it("TestCluster keeps the former fields of the image, and accepts seatNode", () 
 });
 
 it("inspectNode's components keep asked, which handles only their own peer requests", () => {
-  const { quorum, appender } = inspectNode(startedNode().node)!;
+  const { quorum, appender, scrubber } = inspectNode(startedNode().node)!;
   const respond = vi.fn();
   const request = Uint8Array.of(PEER_REQUESTS.clock.kind);
+  expect(scrubber.conditions.asked(request, respond)).toBe(false);
   expect([appender.asked(request, respond), quorum.asked(request, respond)]).toEqual([false, true]);
   expect(respond).toHaveBeenCalledOnce();
 });

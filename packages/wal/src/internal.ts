@@ -24,7 +24,6 @@ export { type RebuiltWal, rebuildWal } from "./rebuild/rebuild-wal.ts";
 export { dropBatches } from "./repair/drop-batches.ts";
 export { type DropNote, dropNotes, noteDropped } from "./repair/drop-notes.ts";
 export { type DropPlan, planDrop, storedSnapshots } from "./repair/plan-drop.ts";
-export { BACKUP_DIRECTORY } from "./repair/truncate-log.ts";
 export { ALL_LOGS, markTruncated, truncatedLogs, unmarkTruncated } from "./repair/truncation-marks.ts";
 export * from "./replication/divergence.ts";
 export { PartitionMap } from "./replication/partition-map.ts";

@@ -54,8 +54,12 @@ function topicValue(name: TopicConfigName): Check {
   );
 }
 
+type RequiredMember = {
+  [Key in keyof TopicConfig]-?: undefined extends TopicConfig[Key] ? never : Key;
+}[keyof TopicConfig];
+
 /** Adds a check for each member of `TopicConfig` that has none, derived from the definition of its configuration. */
-function withDeclaredMembers(checks: Partial<Checks<TopicConfig>>): Check {
+function withDeclaredMembers(checks: Partial<Checks<TopicConfig>> & Record<RequiredMember, Check>): Check {
   const all: Record<string, Check> = { ...checks };
   for (const { name, group, key } of TOPIC_MEMBERS) {
     if (group === null) all[key] ??= omissible(topicValue(name));

@@ -11,8 +11,8 @@ const LIFETIMES = ["whileServing", "whileController", "whileRegistered", "whileO
 type LifetimeName = (typeof LIFETIMES)[number];
 
 /**
- * Runs the lifetimes of a node's subsystems, and passes metadata changes to them. Subsystems start and react in the order
- * of their list, and stop in the reverse order.
+ * Runs the lifetimes of a node's subsystems, and passes metadata changes to them. Subsystems start and react in the
+ * order of their list, and stop in the reverse order.
  *
  * Invariant: a subsystem that has been stopped begins no further lifetime.
  */

@@ -103,6 +103,7 @@ export interface NodeAssembly extends Omit<CurrentAssembly, keyof Responders>, R
   readonly bootstrapUsers: InspectedUsers;
   readonly quorum: InspectedQuorum;
   readonly replicas: ReplicaManager;
+  readonly scrubber: Responders["scrubber"] & { readonly conditions: Responder & { stop(): void } };
   /** @deprecated Use `bootstrapUsers`. */
   readonly foundingUsers: InspectedUsers;
   /** @deprecated Use `peerTransactions`. */
@@ -110,10 +111,15 @@ export interface NodeAssembly extends Omit<CurrentAssembly, keyof Responders>, R
 }
 
 export function withDeprecatedParts(assembly: CurrentAssembly): NodeAssembly {
-  for (const name of [...RESPONDERS, "quorum"] as const) {
-    const component = assembly[name] as (typeof assembly)[typeof name] & Partial<Responder>;
-    component.asked ??= (request, respond) => tryPeerHandlers(component.peerHandlers, request, respond);
+  const { quorum, scrubber } = assembly;
+  for (const component of [...RESPONDERS.map((name) => assembly[name]), quorum, scrubber.conditions]) {
+    const asked: Responder["asked"] = (request, respond) => tryPeerHandlers(component.peerHandlers, request, respond);
+    Object.assign(component, { asked });
   }
+  const stop = (): void => {
+    for (const handler of scrubber.conditions.peerHandlers) handler.stop();
+  };
+  Object.assign(scrubber.conditions, { stop });
   const parts = { foundingUsers: assembly.bootstrapUsers, transactionAnswers: assembly.peerTransactions };
   return Object.assign(assembly, parts) as NodeAssembly;
 }

@@ -1,6 +1,6 @@
 /**
- * Writes and reads text records in partition 0, for `SimClient` and for `TestClient` of `packages/verification`. It uses
- * only the protocol's codecs, so that tests depend on neither the broker's code nor the production client.
+ * Writes and reads text records in partition 0, for `SimClient` and for `TestClient` of `packages/verification`. It
+ * uses only the protocol's codecs, so that tests depend on neither the broker's code nor the production client.
  */
 import {
   decodeRecords,

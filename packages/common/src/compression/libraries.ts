@@ -9,10 +9,19 @@ export interface SnappyJs {
 let loadedFzstd: typeof import("fzstd") | undefined;
 
 export function snappyJs(): SnappyJs {
-  return loadCodec("snappyjs") as SnappyJs;
+  return load("snappyjs") as SnappyJs;
 }
 
 export function fzstd(): typeof import("fzstd") {
-  loadedFzstd ??= loadCodec("fzstd") as typeof import("fzstd");
+  loadedFzstd ??= load("fzstd") as typeof import("fzstd");
   return loadedFzstd;
+}
+
+/** The message may be sent to a producer, so the loader's own, which names local paths, is only its cause. */
+function load(name: string): unknown {
+  try {
+    return loadCodec(name);
+  } catch (cause) {
+    throw new Error(`cannot load the package ${name}; if the program is bundled, keep Chronik external`, { cause });
+  }
 }

@@ -1,4 +1,4 @@
-import { BrokerStats, STANDARD_TOPIC_CONFIG } from "@chronik/broker";
+import { BrokerStats } from "@chronik/broker";
 import { connectionIncarnation } from "@chronik/broker/internal";
 import {
   MemoryPartitionLog,
@@ -134,7 +134,6 @@ export class ModelNode {
 
   #makeReplicas(environment: ModelEnvironment, minInsyncReplicas: number): ReplicaManager {
     const config = {
-      topic: STANDARD_TOPIC_CONFIG,
       minInsyncReplicas,
       maxMessageBytes: 1e6,
       unsyncedRecordsMax: 0,

@@ -19,7 +19,9 @@ export interface ElectionSubsystem extends Subsystem {
   readonly leaderWatch: LeaderWatch;
 }
 
-/** Detects failed nodes: it ticks Raft and the controller, and starts an election when the leader's connection breaks. */
+/**
+ * Detects failed nodes: it ticks Raft and the controller, and starts an election when the leader's connection breaks.
+ */
 export function electionSubsystem({ ports, options }: NodeContext, inputs: ElectionInputs): ElectionSubsystem {
   const { quorum, connections } = inputs;
   const { metadata, loop } = inputs.log;

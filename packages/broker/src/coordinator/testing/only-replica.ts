@@ -1,4 +1,3 @@
-import { STANDARD_TOPIC_CONFIG } from "../../config/index.ts";
 import { NO_LEADER, type PartitionImage } from "../../metadata/image.ts";
 import { ReplicaState } from "../../partitions/replica/log/replica-state.ts";
 import { Partition } from "../../partitions/replica/partition.ts";
@@ -21,7 +20,6 @@ export function onlyReplica(turns: ManualTurns) {
     topic: "__consumer_offsets",
     replica: new ReplicaState(log),
     config: {
-      topic: STANDARD_TOPIC_CONFIG,
       minInsyncReplicas: 1,
       maxMessageBytes: 1_000_000,
       unsyncedRecordsMax: 0,

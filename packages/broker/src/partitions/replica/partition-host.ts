@@ -10,8 +10,8 @@ import type { Retention } from "./retention/retention.ts";
 
 /** A partition's effective configuration. */
 export interface PartitionConfig {
-  /** The effective value of every topic configuration. Prefer a member below if there is one: it may be adjusted. */
-  readonly topic: Required<TopicConfig>;
+  /** The effective value of every topic configuration. Default: the built-in ones. Read `Partition.topicConfig`. */
+  readonly topic?: Required<TopicConfig>;
   readonly minInsyncReplicas: number;
   readonly maxMessageBytes: number;
   /** Maximum number of records that may be acknowledged before they are on disk. */

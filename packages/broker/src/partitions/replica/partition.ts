@@ -2,6 +2,7 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import { type PartitionKey, WalError } from "@chronik/wal";
 import { assert, rethrowViolation } from "@chronik/wal/internal";
+import { STANDARD_TOPIC_CONFIG, type TopicConfig } from "../../config/index.ts";
 import {
   hasSameLeadership,
   NO_LEADER,
@@ -142,6 +143,11 @@ export class Partition {
 
   get config(): PartitionConfig {
     return this.#config;
+  }
+
+  /** The effective topic configuration. Prefer a member of {@link config} if there is one: it may be adjusted. */
+  get topicConfig(): Required<TopicConfig> {
+    return this.#config.topic ?? STANDARD_TOPIC_CONFIG;
   }
 
   get image(): PartitionImage {

@@ -1,6 +1,5 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { expect, it } from "vitest";
-import { STANDARD_TOPIC_CONFIG } from "../../../config/index.ts";
 import { FakeLogger } from "../../../controller/duties/testing/fake-metadata.ts";
 import type { CommandResult } from "../../../metadata/command.ts";
 import type { PartitionImage } from "../../../metadata/image.ts";
@@ -29,7 +28,6 @@ function replicaOf(index: number, fields: Partial<PartitionImage> = {}): Partiti
     topic: "orders",
     replica: new ReplicaState(new MemoryPartitionLog()),
     config: {
-      topic: STANDARD_TOPIC_CONFIG,
       minInsyncReplicas: 1,
       maxMessageBytes: 1e6,
       unsyncedRecordsMax: 0,

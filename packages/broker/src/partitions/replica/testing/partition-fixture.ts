@@ -1,5 +1,4 @@
 import { encodeBatch } from "@chronik/kafka-protocol";
-import { STANDARD_TOPIC_CONFIG } from "../../../config/index.ts";
 import type { CommandResult } from "../../../metadata/command.ts";
 import { NO_LEADER, type PartitionImage } from "../../../metadata/image.ts";
 import { MemoryPartitionLog } from "../../../testing/memory-partition-log.ts";
@@ -11,7 +10,6 @@ import type { IsrChange, ReplicaFailure } from "../partition-host.ts";
 
 export const key = { topicId: "00000000000000000000000000000001", partition: 0 };
 export const config = {
-  topic: STANDARD_TOPIC_CONFIG,
   minInsyncReplicas: 2,
   maxMessageBytes: 1_000_000,
   unsyncedRecordsMax: 0,

@@ -1,7 +1,6 @@
 import { encodeBatch, stampBaseOffset, stampPartitionLeaderEpoch } from "@chronik/kafka-protocol";
 import { type PartitionLog, type ReplicationMessage, type TimerHandle, Wal } from "@chronik/wal";
 import { SeededRandom, SimDisk, SimScheduler } from "@chronik/wal/testing";
-import { STANDARD_TOPIC_CONFIG } from "../../../config/index.ts";
 import { FakeLogger, FakeMetadata } from "../../../controller/duties/testing/fake-metadata.ts";
 import { connectionIncarnation } from "../../../controller/quorum/incarnation.ts";
 import { byTopic } from "../../../metadata/command.ts";
@@ -161,7 +160,6 @@ export class ReplicasRig {
       stats: this.stats,
       replicaLagMaxMs: 30_000,
       partitionConfig: () => ({
-        topic: STANDARD_TOPIC_CONFIG,
         minInsyncReplicas: 1,
         maxMessageBytes: 1e6,
         unsyncedRecordsMax: 0,
