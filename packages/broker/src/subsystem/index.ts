@@ -2,4 +2,4 @@
 
 export type { Lifetime } from "./lifetime.ts";
 export { RunningSubsystems } from "./running-subsystems.ts";
-export type { MetadataChange, NodeContext, Subsystem } from "./subsystem.ts";
+export type { NodeContext, Subsystem } from "./subsystem.ts";

@@ -5,16 +5,29 @@ import { Scope, wait } from "@chronik/wal/internal";
  * canceled, and the components are stopped in the order in which they were added.
  */
 export class Lifetime extends Scope {
-  /** Starts each component that has a `start` method, and stops all of them when the lifetime ends. */
+  #hasEnded = false;
+
+  /**
+   * Starts each component that has a `start` method, and stops all of them when the lifetime ends. After the end, it
+   * starts nothing: a callback may arrive when the node is no longer the controller.
+   */
   keep(...components: readonly { start?(): void; stop(): void }[]): void {
     for (const component of components) {
+      if (this.#hasEnded) return;
       this.onEnd(() => component.stop());
       component.start?.();
     }
   }
 
+  /** Calls `stop` when the lifetime ends, or at once if it has ended. */
   onEnd(stop: () => void): void {
+    if (this.#hasEnded) return stop();
     // The step never completes, so the scope cancels it.
     this.run(wait(() => stop));
+  }
+
+  override close(): void {
+    this.#hasEnded = true;
+    super.close();
   }
 }

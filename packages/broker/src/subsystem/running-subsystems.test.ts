@@ -71,3 +71,17 @@ it("stops the other components of a lifetime although one throws, and passes the
   expect(() => running.stopAll()).toThrow("bug");
   expect(events).toEqual(["stopped"]);
 });
+
+it("starts nothing in a lifetime that has ended, and releases what it is given late", () => {
+  const events: string[] = [];
+  let ended!: Lifetime;
+  const { running } = open({
+    whileOpen(lifetime) {
+      ended = lifetime;
+    },
+  });
+  running.stopAll();
+  ended.keep({ start: () => events.push("started"), stop: () => events.push("stopped") });
+  ended.onEnd(() => events.push("released"));
+  expect(events).toEqual(["released"]);
+});

@@ -68,6 +68,6 @@ export class RunningSubsystems {
   }
 
   *findings(): Iterable<Finding> {
-    for (const subsystem of this.#subsystems.toReversed()) yield* subsystem.findings?.() ?? [];
+    for (const subsystem of this.#subsystems) yield* subsystem.findings?.() ?? [];
   }
 }

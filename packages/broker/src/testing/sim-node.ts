@@ -2,7 +2,7 @@ import type { TimerHandle } from "@chronik/wal";
 import { SeededRandom, SimDisk, SimScheduler } from "@chronik/wal/testing";
 import type { BrokerOptions } from "../config/broker-options.ts";
 import { STANDARD_TOPIC_CONFIG } from "../config/effective-topic-config.ts";
-import { BrokerNode } from "../node/broker-node.ts";
+import { BrokerNode, type BrokerNodeInit } from "../node/broker-node.ts";
 import type { StorageTuning } from "../node/storage.ts";
 import { nodeHashing } from "../nodejs/node-hashing.ts";
 import type { BrokerPorts, Random, Timers } from "../ports.ts";
@@ -26,6 +26,7 @@ export interface SimNodeOptions {
   readonly ports?: Partial<BrokerPorts>;
   /** Overrides of the WAL defaults. */
   readonly wal?: StorageTuning["wal"];
+  readonly createBackup?: BrokerNodeInit["createBackup"];
 }
 
 /** A single-node cluster on a simulated disk and clock. The simulator package covers larger clusters. */
@@ -64,6 +65,7 @@ export class SimNode {
       ports: { ...this.#ports(incarnation), ...this.#own.ports },
       options: { ...optionsOf(uuidFrom(this.#random), this.#directoryId), ...this.#own.options },
       storage: this.#storage,
+      createBackup: this.#own.createBackup,
       onFatal: (error) => this.fatal.push(error),
     });
     this.#incarnation = incarnation;

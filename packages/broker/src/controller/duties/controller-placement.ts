@@ -43,11 +43,10 @@ const FENCED_CHECK_INTERVAL_MS = 2000;
 /** Raft rejects proposals during a transfer, so one that fails must not be repeated at once. */
 const TRANSFER_INTERVAL_MS = 5000;
 
-const nodeFields = peerMessage("NodeList", { nodes: array({ of: int32() }) });
 const nodeList = mapMessage(
-  RAW_BYTES,
-  (nodes: readonly NodeId[]) => nodeFields.encode({ nodes }),
-  (bytes) => nodeFields.decode(bytes).nodes,
+  peerMessage("NodeList", { nodes: array({ of: int32() }) }),
+  (nodes: readonly NodeId[]) => ({ nodes }),
+  ({ nodes }) => nodes,
 );
 
 /** The request lists the nodes to probe, and the response lists the reachable nodes. */

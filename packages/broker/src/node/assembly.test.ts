@@ -1,10 +1,14 @@
 import { expect, it, vi } from "vitest";
+import type { BackupService } from "../backup/index.ts";
+import { PEER_REQUESTS } from "../peers/index.ts";
+import type { Subsystem } from "../subsystem/index.ts";
 import { inspectNode } from "../testing/index.ts";
 import { SimNode } from "../testing/sim-node.ts";
+import { assemblyOf } from "./broker-node.ts";
 
 /** What proposes metadata stops first, then what writes to replicas, then the replicas, and last the metadata log. */
 const ORDER = [
-  ...["stopLease", "registration", "diskReport", "health", "controller", "leaderBalance", "replicaGrowth"],
+  ...["stopLease", "backup", "registration", "diskReport", "health", "controller", "leaderBalance", "replicaGrowth"],
   ...["uncleanElections", "autoRebalance", "featureUpgrade", "bootstrapUsers", "expiredTokens", "quorum", "clocks"],
   ...["ticker", "leaderWatch", "groups", "transactions", "deadLetters", "store", "coordinator", "scheduler"],
   ...["appender", "schemaLog", "cleaner", "scrubber", "diskSpaceWarning", "journalSpaceWarning", "retention"],
@@ -12,7 +16,8 @@ const ORDER = [
 ];
 
 it("a node stops its components in a fixed order", () => {
-  const sim = new SimNode({ seed: 1 });
+  const backup = { start() {}, stop() {}, controllerChanged() {}, topicsChanged() {}, storeLastPoint: () => null };
+  const sim = new SimNode({ seed: 1, createBackup: () => backup as unknown as BackupService });
   sim.start();
   const parts = inspectNode(sim.node)!;
   const components: Record<string, object | null> = { ...parts, ...parts.shareGroups };
@@ -26,4 +31,12 @@ it("a node stops its components in a fixed order", () => {
   expect(spies.filter(({ spy }) => spy.mock.calls.length === 0)).toEqual([]);
   spies.sort((a, b) => a.spy.mock.invocationCallOrder[0]! - b.spy.mock.invocationCallOrder[0]!);
   expect(spies.map(({ name }) => name)).toEqual(ORDER);
+});
+
+it("a node has a handler for every peer request, whose kind fits a byte", () => {
+  const sim = new SimNode({ seed: 1 });
+  sim.start();
+  const owners = [...Object.values(assemblyOf(sim.node)!), sim.node.metrics] as Subsystem[];
+  const handled = owners.flatMap(({ peerHandlers = [] }) => peerHandlers.map(({ kind }) => kind));
+  expect(new Set(handled)).toEqual(new Set(Object.values(PEER_REQUESTS).map(({ kind }) => kind % 256)));
 });
