@@ -65,12 +65,14 @@ const subsystemLayers = {
   controller: { layers: ["subsystems", "handlers", "stop", "duties", "time", "quorum", "raft", "balance"], base: [] },
   requests: { layers: ["legacy", "handlers", "session", "dispatch", "quotas"], base: [] },
 };
-/** The files at the top of a subsystem that assemble it, and may therefore import all of it. */
-const ENTRIES = ["index", "subsystem", "links", "maintenance"];
+/** The files besides `index.ts` and `subsystem.ts` that assemble a subsystem, and may therefore import all of it. */
+const furtherEntries = { transactions: ["links"], partitions: ["maintenance"] };
 /** The code that serves client requests. The rest of these subsystems is state, which knows nothing of requests. */
 const statefulSubsystems = ["schema-log", "groups", "share", "transactions", "coordinator", "partitions", "controller"];
 const requestCode = [
-  `[^/]+/(handlers/|subsystems/|(${ENTRIES.join("|")})\\.ts$)`,
+  "[^/]+/(handlers/|(index|subsystem)\\.ts$)",
+  "controller/subsystems/",
+  ...Object.entries(furtherEntries).map(([name, entries]) => `${name}/(${entries.join("|")})\\.ts$`),
   "partitions/(fetch/|produce/|services\\.ts$)",
   "share/dead-letters/",
 ];
@@ -167,7 +169,7 @@ export const layerRules = [
     ...ordered(`broker-${name}`, `${broker}/${name}`, order),
     unlisted(`broker-${name}`, `${broker}/${name}`, [
       ...directories(order.layers),
-      ...files([...ENTRIES, ...order.base]),
+      ...files(["index", "subsystem", ...(furtherEntries[name] ?? []), ...order.base]),
     ]),
   ]),
   ...layered("server", "apps/server/src", {

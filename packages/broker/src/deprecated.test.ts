@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { metadata } from "@chronik/kafka-protocol";
 import { Wal } from "@chronik/wal";
-import { expect, it, onTestFinished, vi } from "vitest";
+import { expect, expectTypeOf, it, onTestFinished, vi } from "vitest";
 import { numericInstanceId } from "./controller/quorum/other-cluster.ts";
 import { planRecovery } from "./inspect/index.ts";
 import { hasHadUsers } from "./metadata/scram-credentials.ts";
@@ -191,4 +191,9 @@ it("inspectNode's components keep asked, which handles only their own peer reque
   expect(scrubber.conditions.asked(request, respond)).toBe(false);
   expect([appender.asked(request, respond), quorum.asked(request, respond)]).toEqual([false, true]);
   expect(respond).toHaveBeenCalledOnce();
+});
+
+it("the options of ReplicaManager take a callback for the exported Partition", () => {
+  const awaitsRepair = (partition: Partition) => partition.fault === null;
+  expectTypeOf(awaitsRepair).toExtend<ConstructorParameters<typeof ReplicaManager>[0]["awaitsRepair"]>();
 });

@@ -1,6 +1,11 @@
 import { dropNotes } from "@chronik/wal/internal";
 import type { BackupService } from "../backup/index.ts";
-import { type MaintenanceSubsystem, type PartitionSubsystem, readLostMarkers } from "../partitions/index.ts";
+import {
+  logEarlyAcks,
+  type MaintenanceSubsystem,
+  type PartitionSubsystem,
+  readLostMarkers,
+} from "../partitions/index.ts";
 import { authorizerOf } from "../security/index.ts";
 import type { NodeContext, RunningSubsystems, Subsystem } from "../subsystem/index.ts";
 import { describeHealthHandler } from "./describe-health.ts";
@@ -49,7 +54,10 @@ export function healthSubsystem({ ports, options }: NodeContext, inputs: HealthI
     addHandlers(add) {
       add(describeLogDirsHandler(services), describeHealthHandler({ ...services, health }, authorizerOf(services)));
     },
-    onMetadata: ({ delta }) => health.imageChanged(delta),
+    onMetadata({ delta }) {
+      health.imageChanged(delta);
+      logEarlyAcks(ports.logger, [...delta.topicsCreated, ...delta.configsChanged]);
+    },
     whileOpen: (lifetime) => lifetime.keep(health),
   };
 }

@@ -6,7 +6,6 @@ import { inspectNode } from "../testing/index.ts";
 import { SimNode } from "../testing/sim-node.ts";
 import { assemblyOf } from "./broker-node.ts";
 
-/** What proposes metadata stops first, then what writes to replicas, then the replicas, and last the metadata log. */
 const ORDER = [
   ...["stopLease", "backup", "registration", "diskReport", "health", "controller", "leaderBalance", "replicaGrowth"],
   ...["uncleanElections", "autoRebalance", "featureUpgrade", "bootstrapUsers", "expiredTokens", "quorum", "clocks"],
@@ -39,4 +38,16 @@ it("a node has a handler for every peer request, whose kind fits a byte", () => 
   const owners = [...Object.values(assemblyOf(sim.node)!), sim.node.metrics] as Subsystem[];
   const handled = owners.flatMap(({ peerHandlers = [] }) => peerHandlers.map(({ kind }) => kind));
   expect(new Set(handled)).toEqual(new Set(Object.values(PEER_REQUESTS).map(({ kind }) => kind % 256)));
+});
+
+it("a node that is shut down while it starts Raft starts nothing further", () => {
+  const onEvent = vi.fn().mockImplementationOnce(() => {
+    vi.spyOn(inspectNode(sim.node)!.clocks, "start");
+    sim.node.shutdown(() => {});
+  });
+  const sim: SimNode = new SimNode({ seed: 1, ports: { onEvent } });
+  // It never registers.
+  expect(() => sim.start()).toThrow();
+  expect(onEvent).toHaveBeenCalled();
+  expect(inspectNode(sim.node)!.clocks.start).not.toHaveBeenCalled();
 });

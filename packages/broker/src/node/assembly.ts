@@ -114,8 +114,8 @@ function createSubsystems(node: NodeContext, init: AssemblyInit & { readonly clo
   const health = healthSubsystem(node, { partitions, maintenance, backup: backup.service, running });
   partitions.connect({ repairs: scrubber, tier: backup.tier, coordinators, schedules: schedule.scheduler });
   transactions.connect(groups.coordinator);
-  // They stop from the last to the first: first what proposes metadata, then what writes to replicas, then the
-  // replicas, and last the metadata log.
+  // They stop from the last to the first: the work for the cluster, then what uses the replicas, then the replicas, and
+  // last the metadata log.
   const subsystems = {
     ...{ log, partitions, queues, retention, maintenance },
     ...{ schemas, appending, schedule, share, transactions, groups },

@@ -173,6 +173,8 @@ export class BrokerNode {
     this.#isRaftStarted = true;
     // Publish the recovered state before serving any request.
     log.metadata.flush();
+    // A single node has just become the leader, and the owner may have shut it down from its logger or listener.
+    if (this.#isStopped) return;
     elections.ticker.start();
     voting.quorum.start();
     voting.clocks.start();

@@ -31,6 +31,7 @@ export type { PartitionConfig } from "./replica/partition-host.ts";
 export { ProducerStates } from "./replica/producers/producer-state.ts";
 export type { RemoteTier } from "./replica/read/remote-tier.ts";
 export { handleLookupError, TieredLookup } from "./replica/read/tiered-lookup.ts";
+export { logEarlyAcks } from "./replica/recovery/early-acks.ts";
 export type { RetentionLimit } from "./replica/retention/retention.ts";
 export type { RetentionLimits } from "./replica/retention/retention-schedule.ts";
 export { configuredLimits, throttledFlows } from "./replica/throttle/throttled-flows.ts";

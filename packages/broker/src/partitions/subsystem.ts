@@ -15,7 +15,7 @@ import type { Partition } from "./replica/partition.ts";
 import { partitionConfig } from "./replica/partition-config.ts";
 import { ProducerExpiration } from "./replica/producers/producer-expiration.ts";
 import type { RemoteTier } from "./replica/read/remote-tier.ts";
-import { logEarlyAcks, logPossibleLoss, unsyncedReplicas } from "./replica/recovery/early-acks.ts";
+import { logPossibleLoss, unsyncedReplicas } from "./replica/recovery/early-acks.ts";
 import { TruncatedReplicas } from "./replica/recovery/truncated-replicas.ts";
 import type { ReplicaServices, RequestCounts } from "./services.ts";
 
@@ -87,10 +87,7 @@ export function partitionSubsystem(node: NodeContext, inputs: PartitionInputs): 
       upper = given;
     },
     addHandlers: (add) => addPartitionHandlers(add, services, { ...upper, disk: diskFetches }),
-    onMetadata({ after, delta }) {
-      replicas.imageChanged(after, delta);
-      logEarlyAcks(ports.logger, [...delta.topicsCreated, ...delta.configsChanged]);
-    },
+    onMetadata: ({ after, delta }) => replicas.imageChanged(after, delta),
     whileOpen: (lifetime) => lifetime.onEnd(() => replicas.stop()),
     whileRegistered(lifetime) {
       logPossibleLoss(ports.logger, image(), options.nodeId);

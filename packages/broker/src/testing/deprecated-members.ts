@@ -14,6 +14,7 @@ import type { MetadataImage as CurrentImage } from "../metadata/image.ts";
 import { MetadataLog } from "../metadata/metadata-log.ts";
 import { TestCluster as CurrentTestCluster } from "../metadata/testing/cluster.ts";
 import { ReplicaManager as CurrentReplicaManager } from "../partitions/replica/lifecycle/replica-manager.ts";
+import type { ReplicaManagerOptions } from "../partitions/replica/lifecycle/replica-manager-options.ts";
 import { Partition as CurrentPartition } from "../partitions/replica/partition.ts";
 import { tryPeerHandlers } from "../peers/index.ts";
 import type { NodeComponents as CurrentAssembly } from "./components.ts";
@@ -148,8 +149,12 @@ export class TestCluster extends CurrentTestCluster {
   }
 }
 
+interface ManagerOptions extends Omit<ReplicaManagerOptions, "awaitsRepair"> {
+  readonly awaitsRepair?: (partition: Partition) => boolean;
+}
+
 export const ReplicaManager = CurrentReplicaManager as {
-  new (...options: ConstructorParameters<typeof CurrentReplicaManager>): ReplicaManager;
+  new (options: ManagerOptions): ReplicaManager;
   readonly prototype: ReplicaManager;
 };
 

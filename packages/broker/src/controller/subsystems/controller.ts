@@ -1,5 +1,6 @@
 import { membersOf, type NodeId } from "@chronik/raft-core";
 import { FINALIZE_DELAY_MS } from "../../config/index.ts";
+import { logIgnoredConfigs } from "../../metadata/index.ts";
 import { authorizerOf } from "../../security/index.ts";
 import type { NodeContext, Subsystem } from "../../subsystem/index.ts";
 import { AutoRebalance } from "../duties/auto-rebalance.ts";
@@ -44,7 +45,7 @@ export interface ControllerSubsystem extends Subsystem {
   readonly duties: Duties;
 }
 
-/** What the leader of the metadata log does for the cluster, and the APIs that describe or change the cluster. */
+/** What the leader of the metadata log does for the cluster, the APIs that change it, and the log of changes. */
 export function controllerSubsystem(node: NodeContext, inputs: ControllerInputs): ControllerSubsystem {
   const { services, log, connections, links } = inputs;
   const { conditions: replicaConditions } = inputs.scrubber;
@@ -66,6 +67,10 @@ export function controllerSubsystem(node: NodeContext, inputs: ControllerInputs)
     duties,
     addHandlers: (add) => addControllerHandlers(add, { ...services, replicaConditions }, authorizerOf(services)),
     peerHandlers: [...placement.peerHandlers, ...duties.uncleanElections.peerHandlers],
+    onMetadata({ before, after, delta }) {
+      log.changeLog.imageChanged(before, after, delta);
+      logIgnoredConfigs(node.ports.logger, { before, after }, delta);
+    },
     whileOpen: (lifetime) => lifetime.onEnd(() => duties.bootstrapUsers.close()),
     whileController(lifetime) {
       lifetime.onEnd(() => controller.stop());

@@ -2,7 +2,7 @@ import type { Leadership, NodeId } from "@chronik/raft-core";
 import { InvariantError } from "@chronik/wal/internal";
 import type { DurableRaftLog } from "@chronik/wal/raft";
 import { listenerSettings } from "../../config/index.ts";
-import { ChangeLog, logIgnoredConfigs, METADATA_RULES, MetadataLog } from "../../metadata/index.ts";
+import { ChangeLog, METADATA_RULES, MetadataLog } from "../../metadata/index.ts";
 import type { NodeContext, Subsystem } from "../../subsystem/index.ts";
 import { ProposalGatherer } from "../raft/proposal-gatherer.ts";
 import { RaftGroup } from "../raft/raft-group.ts";
@@ -29,7 +29,7 @@ export interface MetadataLogSubsystem extends Subsystem {
   readonly bootstrapsLater: boolean;
 }
 
-/** The Raft group, the metadata image that it produces, and the settings and log lines that follow from the image. */
+/** The Raft group, the metadata image that it produces, and the settings that follow from the image. */
 export function metadataLogSubsystem(node: NodeContext, inputs: MetadataLogInputs): MetadataLogSubsystem {
   const { ports, options, config } = node;
   const { nodeId, incarnation } = options;
@@ -52,11 +52,9 @@ export function metadataLogSubsystem(node: NodeContext, inputs: MetadataLogInput
     loop,
     changeLog,
     bootstrapsLater,
-    onMetadata({ before, after, delta }) {
+    onMetadata({ after, delta }) {
       config.imageChanged(after);
       if (delta.nodeConfigsChanged.includes(nodeId)) ports.listenerSettings?.use(listenerSettings(config.dynamic.node));
-      changeLog.imageChanged(before, after, delta);
-      logIgnoredConfigs(ports.logger, { before, after }, delta);
     },
     whileOpen(lifetime) {
       lifetime.keep(metadata, changeLog);

@@ -17,7 +17,7 @@ interface Verification {
 }
 
 /**
- * Verifies the logs that the cancellation of a move is about to leave as the only ones.
+ * Verifies the logs that a change of replicas, such as the cancellation of a move, is about to leave as the only ones.
  *
  * A move copies a log to a new replica, the original then becomes corrupt unnoticed, and an operator cancels the move.
  * That deletes the new replica, which may have the only intact copy of those records. So the node that handles the
