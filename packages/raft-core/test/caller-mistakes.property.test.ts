@@ -229,7 +229,7 @@ describe("a message", () => {
     expectDropped(JSON.parse(JSON.stringify(message)) as Message);
   });
 
-  test("with a term that leaves no room for an election is dropped and counted", () => {
+  test("with a term that is too high for another election is dropped and counted", () => {
     expectDropped({ ...envelope, kind: "timeoutNowRequest", term: Number.MAX_SAFE_INTEGER });
   });
 });

@@ -5,7 +5,7 @@ import { show } from "./checks.ts";
 /** A node's name: an integer, or up to 64 letters, digits, dots, dashes and underscores. `1` and `"1"` are the same. */
 export type NodeId = number | string;
 
-/** One storage of a node. During a replacement, two members have the same id. */
+/** A node with one data directory. While a directory is being replaced, two members have the same id. */
 export interface Peer {
   readonly id: NodeId;
   readonly storage: number;

@@ -12,7 +12,7 @@ export interface Storage {
   readonly location: string;
   /**
    * The node's id in the Raft group. It is drawn at random when the storage is created, so a node that returns with an
-   * empty disk is a stranger to the group, and cannot be mistaken for the voter that it was.
+   * empty disk is not a member of the group, and cannot be mistaken for the voter that it was.
    */
   readonly storageId: number;
   /** Identifies this start of the node, and is higher than at every earlier one. */

@@ -12,7 +12,7 @@ const MIB = 1024 * 1024;
 /** Maximum size of an encoded command. */
 export const COMMAND_BYTES_MAX = 4 * MIB;
 const REQUEST_ID_LENGTH_MAX = 256;
-/** A batch is closed at this size. */
+/** Size at which further commands go into a new batch. */
 const BATCH_BYTES = MIB / 4;
 /** Further commands wait in the queue while this many bytes or batches are proposed and not yet applied. */
 const PROPOSED_BYTES_MAX = 4 * MIB;

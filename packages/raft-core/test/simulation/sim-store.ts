@@ -12,7 +12,7 @@ import { Violation } from "./violation.ts";
 export interface StoreHost {
   /** Serializes the state machine. */
   capture(): Uint8Array;
-  /** Replaces the state later, with the bytes that `load` returns then. */
+  /** Restores the state asynchronously. Calls `load` only when the restore runs. */
   restore(load: () => Uint8Array): PromiseLike<void>;
   /** Runs `finish` after a disk delay. It is told whether the operation fails. A crash cancels it. */
   later<Result>(finish: (fails: boolean) => Result): PromiseLike<Result>;

@@ -57,7 +57,7 @@ export function requireOptions(what: string, options: object, names: readonly st
   }
 }
 
-/** Rejects options that belong in the nested object `group`, and would be ignored where they are. */
+/** Rejects options that belong in the nested object `group`, and would be ignored at the top level. */
 export function rejectMisplaced(options: object, group: string, names: readonly string[]): void {
   const misplaced = names.find((name) => Object.hasOwn(options, name) && isTuning(Reflect.get(options, name)));
   if (misplaced !== undefined) throw new TypeError(`the option "${misplaced}" belongs in "${group}": move it there`);

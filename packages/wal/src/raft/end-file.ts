@@ -1,10 +1,11 @@
 /**
- * Records how far a Raft log's journal is durable, outside that journal. A journal cannot prove its own end: if its last
- * file is deleted or its last write is corrupt, it looks as if those writes had never happened. A voter would then help
- * to elect a leader that lacks the entries that it had acknowledged.
+ * Records how far a Raft log's journal is durable, outside that journal. A journal cannot prove its own end: if its
+ * last file is deleted or its last write is corrupt, it looks as if those writes had never happened. A voter would then
+ * help to elect a leader that lacks the entries that it had acknowledged.
  *
- * The file is never synced, so no acknowledgment waits for a second device write. After a power failure it may be behind
- * or corrupt, and then proves less or nothing. It is never ahead, because it is written after the journal's sync.
+ * The file is never synced, so no acknowledgment waits for a second device write. After a power failure it may be
+ * behind or corrupt, and then proves less or nothing. It is never ahead, because it is written after the journal's
+ * sync.
  */
 import { CorruptionError } from "../errors.ts";
 import { readFile } from "../file-io.ts";
