@@ -6,8 +6,10 @@
  * The receiver keeps an unfinished transfer for a limited time and within a memory limit. If it has dropped one, the
  * transfer fails and the caller starts again.
  */
+
 import { bool, bytes, type Infer, int32, ProtocolError, uuid } from "@chronik/kafka-protocol";
 import type { TimerHandle } from "@chronik/wal";
+import { concatenate } from "@chronik/wal/internal";
 import type { Timers } from "../ports.ts";
 import { decodeMessage, EMPTY, peerMessage } from "./messages.ts";
 
@@ -126,13 +128,7 @@ function sizeOf(parts: readonly Uint8Array[]): number {
   return parts.reduce((sum, part) => sum + part.length, 0);
 }
 
+/** Returns a single part without a copy. */
 export function concat(parts: readonly Uint8Array[]): Uint8Array {
-  if (parts.length === 1) return parts[0]!;
-  const whole = new Uint8Array(sizeOf(parts));
-  let position = 0;
-  for (const part of parts) {
-    whole.set(part, position);
-    position += part.length;
-  }
-  return whole;
+  return parts.length === 1 ? parts[0]! : concatenate(parts);
 }
