@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { entriesIn, entryBatch, entryFraming } from "./entries.ts";
 
 const entry = fc.record({
-  offset: fc.nat({ max: Number.MAX_SAFE_INTEGER }),
+  offset: fc.nat({ max: Number.MAX_SAFE_INTEGER - 1 }),
   bytes: fc.uint8Array({ maxLength: 50 }),
   timestampMs: fc.integer({ min: -1, max: 2 ** 50 }),
   leaderEpoch: fc.nat({ max: 2 ** 31 - 1 }),
@@ -25,6 +25,12 @@ test("entries round-trip, and a flipped bit is detected", () => {
       expect(entryFraming.verify(bytes)).toBe(false);
     }),
   );
+});
+
+test("an entry is rejected if the offset after it is not a safe integer", () => {
+  const last = { offset: Number.MAX_SAFE_INTEGER - 1, bytes: new Uint8Array(0), timestampMs: 0, leaderEpoch: 0 };
+  expect([...entriesIn(entryBatch(last).bytes)].map(({ offset }) => offset)).toEqual([last.offset]);
+  expect(() => entryBatch({ ...last, offset: last.offset + 1 })).toThrow("offset must be an integer from 0 to");
 });
 
 test("invalid bytes are not parsed as an entry", () => {
