@@ -7,7 +7,7 @@ import type {
   RecordsReport,
 } from "@chronik/kafka-protocol";
 import type { NodeId, RaftNetwork } from "@chronik/raft-core";
-import type { Disk, ReplicationNetwork, TimerHandle, VerifyingReader } from "@chronik/wal";
+import type { Buffers, Disk, ReplicationNetwork, TimerHandle, VerifyingReader } from "@chronik/wal";
 import type { ClusterEventListener, Logger, ProduceTracer } from "./monitoring-ports.ts";
 
 export type * from "./monitoring-ports.ts";
@@ -114,8 +114,10 @@ export interface ClientConnection {
   /**
    * Queues the chunks in order and references them until they are written. Returns false if the connection's limit is
    * exceeded; `ClientSession.drained` then follows.
+   *
+   * @param onWritten May be called once the chunks are no longer referenced. Their memory is then reused.
    */
-  write(chunks: readonly Uint8Array[]): boolean;
+  write(chunks: readonly Uint8Array[], onWritten?: () => void): boolean;
   /** The principal from the client's certificate, as in `RequestOrigin.principal`. Default: anonymous. */
   readonly principal?: string;
   /** Marks an in-process client, which is allowed everything. Never set it for a network connection. Default: false. */
@@ -248,6 +250,8 @@ export interface ClientSession {
    * @throws TypeError if `bytes` is not a `Uint8Array`.
    */
   data(bytes: Uint8Array): void;
+  /** Like {@link data}, but the caller may reuse the buffer even if it has set `ClientConnection.zeroCopy`. */
+  transientData?(bytes: Uint8Array): void;
   /**
    * Returns the unfilled part of a large request that is arriving, if any. Bytes that are read into its start and
    * passed to `data` as a view of it are not copied.
@@ -409,6 +413,13 @@ export interface RequestContext extends RequestOrigin {
   readonly responseMemory?: ResponseMemoryBudget;
   /** @deprecated Use `responseMemory`. */
   readonly room?: ResponseMemoryBudget;
+  /**
+   * Lets the request's memory be reused. Only a handler that keeps no view of it may call this. Absent if the memory is
+   * not from `BrokerPorts.buffers`.
+   */
+  releaseRequest?(): void;
+  /** Calls back when the response has been written, and never if the connection closes first. */
+  afterResponse?(callback: () => void): void;
   /** Called when a Fetch stops waiting for records, so that latency metrics can exclude the wait. */
   woken?(): void;
   /** Closes the connection: the only way to report the failure of a request that gets no response. */
@@ -511,6 +522,11 @@ export interface BrokerPorts {
   readonly disk: Disk;
   /** Allocates a possibly uninitialized buffer for disk reads and client requests. Default: a new `Uint8Array`. */
   readonly allocate?: (sizeBytes: number) => Uint8Array;
+  /**
+   * Reusable memory for requests, reads and replication. With it, the other ports must not keep a view of a batch after
+   * their work on it has ended. Default: every buffer is new.
+   */
+  readonly buffers?: Buffers | undefined;
   /** Reads large ranges of recent records for consumers. Default: they are read on the event loop. */
   readonly verifyingReader?: VerifyingReader;
   readonly network: PeerNetwork;

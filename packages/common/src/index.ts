@@ -33,4 +33,4 @@ export { readBody } from "./read-body.ts";
 export { ServerError, type ServerErrorCode, systemErrorCode } from "./server-error.ts";
 export { escapeLine, escapeLines, shellWord, visible } from "./terminal-text.ts";
 export { UsageError } from "./usage-error.ts";
-export { WorkerPool } from "./worker-pool.ts";
+export { type ThreadMessage, WorkerPool, withCopiedBatch } from "./worker-pool.ts";

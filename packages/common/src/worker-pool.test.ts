@@ -1,7 +1,7 @@
 import { EventEmitter } from "node:events";
 import type { Worker } from "node:worker_threads";
-import { expect, it } from "vitest";
-import { type BatchWork, WorkerPool, type WorkerPoolOptions } from "./worker-pool.ts";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { type BatchWork, WorkerPool, type WorkerPoolOptions, withCopiedBatch } from "./worker-pool.ts";
 
 class FakeThread extends EventEmitter {
   readonly jobs: number[] = [];
@@ -23,6 +23,7 @@ function rig(options: Partial<WorkerPoolOptions<BatchWork, string>>) {
     threadsMax: 2,
     jobsPerThreadMax: 1,
     replacesFailed: false,
+    encode: withCopiedBatch,
     onError: (_error, threadsLeft) => results.push(`${threadsLeft} left`),
     fallback: (_job, done) => done("fallback"),
     ...options,
@@ -39,6 +40,27 @@ it("gives a waiting job to the thread that is free first", () => {
   threads[1]!.emit("message", "done");
   expect(threads.map(({ jobs }) => jobs)).toEqual([[1], [2, 3]]);
   expect(results).toEqual(["2 done"]);
+});
+
+it("starts a thread only when the others are full, and ends those that stay idle", () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const { threads, results, run } = rig({ threadsMax: 3, jobsPerThreadMax: 2, idleMsMax: 1000 });
+  run(1, 2, 3, 4);
+  expect(threads.map(({ jobs }) => jobs)).toEqual([
+    [1, 2],
+    [3, 4],
+  ]);
+  for (const at of [0, 1, 1]) threads[at]!.emit("message", "done");
+  vi.advanceTimersByTime(2000);
+  expect(threads.map(({ isTerminated }) => isTerminated)).toEqual([false, true]);
+  threads[1]!.emit("exit", 1);
+  threads[0]!.emit("message", "done");
+  vi.advanceTimersByTime(2000);
+  expect(vi.getTimerCount()).toBe(0);
+  run(5);
+  expect(threads.map(({ isTerminated }) => isTerminated)).toEqual([true, true, false]);
+  expect(results).toEqual(["1 done", "3 done", "4 done", "2 done"]);
 });
 
 it("matches the results of pipelined jobs in order", () => {
@@ -80,6 +102,7 @@ it("completes the jobs of a thread that exits without an error, and reports a fa
     threadsMax: 2,
     jobsPerThreadMax: 1,
     replacesFailed: false,
+    encode: withCopiedBatch,
     onError: ({ message }) => errors.push(message),
     fallback: (_job, done) => done("fallback"),
   });

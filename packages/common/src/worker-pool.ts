@@ -5,12 +5,29 @@ export interface BatchWork {
   readonly batch: Uint8Array;
 }
 
+/** A job in the form in which it is posted. */
+export interface ThreadMessage {
+  readonly message: unknown;
+  /** Bytes in the message whose whole buffer moves to the thread. */
+  readonly transferred: Uint8Array;
+}
+
+/** Transfers a copy of the batch, because its buffer may hold other data. */
+export function withCopiedBatch(job: BatchWork): ThreadMessage {
+  const batch = new Uint8Array(job.batch);
+  return { message: { ...job, batch }, transferred: batch };
+}
+
 export interface WorkerPoolOptions<Job, Result> {
   /** Starts a thread that responds to each job with one message, in the order of the jobs. */
   readonly start: () => Worker;
   readonly threadsMax: number;
   /** Maximum number of jobs sent to one thread at a time. Further jobs wait for whichever thread is free first. */
   readonly jobsPerThreadMax: number;
+  /** A thread ends after one to two such periods without a job. Default: never. */
+  readonly idleMsMax?: number;
+  /** Called when a job is sent to its thread. */
+  readonly encode: (job: Job) => ThreadMessage;
   /** Whether a failed thread is replaced. If not, the pool shrinks, because a new thread might fail the same way. */
   readonly replacesFailed: boolean;
   /** Called when a thread cannot start or fails. */
@@ -25,11 +42,14 @@ interface Task<Job, Result> {
 }
 
 /** Runs jobs on worker threads, which are started on demand and do not keep the process alive. */
-export class WorkerPool<Job extends BatchWork, Result> {
+export class WorkerPool<Job, Result> {
   readonly #options: WorkerPoolOptions<Job, Result>;
   /** The tasks in flight on each thread, oldest first. */
   readonly #threads = new Map<Worker, Task<Job, Result>[]>();
   readonly #waiting: Task<Job, Result>[] = [];
+  /** The threads that have had no job since the last check. */
+  #unused = new Set<Worker>();
+  #idleCheck: NodeJS.Timeout | undefined;
   #threadsMax: number;
 
   constructor(options: WorkerPoolOptions<Job, Result>) {
@@ -46,6 +66,7 @@ export class WorkerPool<Job extends BatchWork, Result> {
   /** Terminates the threads. Jobs that are in flight or waiting never complete. */
   async close(): Promise<void> {
     const threads = [...this.#threads.keys()];
+    clearTimeout(this.#idleCheck);
     this.#threads.clear();
     this.#waiting.length = 0;
     await Promise.all(threads.map((thread) => thread.terminate()));
@@ -57,15 +78,22 @@ export class WorkerPool<Job extends BatchWork, Result> {
       if (thread === null) return;
       const task = this.#waiting.shift()!;
       this.#threads.get(thread)!.push(task);
-      // Transfer a copy, because the batch's buffer may hold other data.
-      const batch = new Uint8Array(task.job.batch);
-      thread.postMessage({ ...task.job, batch }, [batch.buffer]);
+      this.#unused.delete(thread);
+      const { message, transferred } = this.#options.encode(task.job);
+      thread.postMessage(message, [transferred.buffer as ArrayBuffer]);
     }
   }
 
+  /** Prefers the oldest of the least busy threads, so that the others can become idle. Starts one if all are full. */
   #freeThread(): Worker | null {
-    for (const [thread, tasks] of this.#threads) if (tasks.length < this.#options.jobsPerThreadMax) return thread;
-    if (this.#threads.size >= this.#threadsMax) return null;
+    let chosen: Worker | null = null;
+    let fewest = this.#options.jobsPerThreadMax;
+    for (const [thread, { length }] of this.#threads) {
+      if (length >= fewest) continue;
+      chosen = thread;
+      fewest = length;
+    }
+    if (chosen !== null || this.#threads.size >= this.#threadsMax) return chosen;
     const thread = this.#options.start();
     thread.unref();
     thread.on("message", (result: Result) => this.#onResult(thread, result));
@@ -75,7 +103,21 @@ export class WorkerPool<Job extends BatchWork, Result> {
       if (this.#threads.has(thread)) this.#onError(thread, new Error(`it exited with code ${code}`));
     });
     this.#threads.set(thread, []);
+    this.#planIdleCheck();
     return thread;
+  }
+
+  #planIdleCheck(): void {
+    const { idleMsMax } = this.#options;
+    if (idleMsMax === undefined || this.#threads.size === 0) return;
+    this.#idleCheck ??= setTimeout(() => this.#endIdleThreads(), idleMsMax).unref();
+  }
+
+  #endIdleThreads(): void {
+    this.#idleCheck = undefined;
+    for (const thread of this.#unused) if (this.#threads.delete(thread)) void thread.terminate();
+    this.#unused = new Set([...this.#threads].flatMap(([thread, tasks]) => (tasks.length === 0 ? [thread] : [])));
+    this.#planIdleCheck();
   }
 
   #onResult(thread: Worker, result: Result): void {

@@ -266,6 +266,7 @@ export class Acceptor {
     this.#pendingHandshakes.delete(frames);
     this.#rejectionLog.forget(`${node} `);
     frames.frameBytesMax = this.#context.limits.frameBytesMax;
+    if (channel === "replication") frames.buffers = this.#context.buffers;
     frames.write([encodeWelcome(this.#context.identity)]);
     const nodeId = this.#context.identity.nodeId;
     const connection = new IncomingConnection(nodeId, hello, frames, this.#handlers);

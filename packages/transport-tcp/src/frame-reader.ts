@@ -6,8 +6,10 @@
  * - A frame that spans chunks gets its own buffer, allocated after its length has been checked against the limit.
  * - Neither is written to again, so the receiver owns the views. A view retains its whole chunk (one socket read, at
  *   most 64 KiB), so a receiver should copy a small one that it keeps for long.
+ * - With {@link FrameReader.buffers}, a large frame instead lies in a reused buffer, which is released after `onFrame`.
  * - Nothing is delivered after a violation or {@link FrameReader.stop}.
  */
+import type { BufferOwner, Buffers } from "@chronik/wal";
 import { TransportError } from "./errors.ts";
 import { foreignProtocol } from "./foreign-protocol.ts";
 import { HEADER_BYTES_MAX, LENGTH_FIELD_BYTES, PREAMBLE_BYTES } from "./frame.ts";
@@ -23,6 +25,10 @@ function viewOf(bytes: Uint8Array, start: number, end: number): Uint8Array {
 export class FrameReader {
   /** The largest frame accepted, preamble included. May be changed from within `onFrame`. */
   frameBytesMax: number;
+  /** The memory for large frames. May be set from within `onFrame`. */
+  buffers: Buffers | undefined;
+  /** Holds `#body` if that is from the pool. */
+  #owner: BufferOwner | undefined;
   readonly #onFrame: OnFrame;
   readonly #preamble = new Uint8Array(PREAMBLE_BYTES);
   #preambleFilled = 0;
@@ -43,8 +49,11 @@ export class FrameReader {
     return this.#body?.subarray(this.#bodyFilled) ?? null;
   }
 
-  /** Takes ownership of `chunk`. Returns an error if the stream is invalid; the connection must then be closed. */
-  push(chunk: Uint8Array): TransportError | null {
+  /**
+   * Takes ownership of `chunk`, unless it is transient. Returns an error if the stream is invalid; the connection must
+   * then be closed.
+   */
+  push(chunk: Uint8Array, isTransient = false): TransportError | null {
     let offset = 0;
     while (offset < chunk.byteLength && !this.#stopped) {
       if (this.#body !== null) {
@@ -57,7 +66,7 @@ export class FrameReader {
         this.stop();
         return violation;
       }
-      if (this.#preambleFilled === PREAMBLE_BYTES) offset += this.#startBody(chunk, offset);
+      if (this.#preambleFilled === PREAMBLE_BYTES) offset += this.#startBody(chunk, offset, isTransient);
     }
     return null;
   }
@@ -95,15 +104,17 @@ export class FrameReader {
   }
 
   /**
-   * Called when the preamble is complete. Delivers the body if the chunk holds all of it, and otherwise allocates it.
+   * Called when the preamble is complete. Delivers the body if it can stay in the chunk, and otherwise allocates it.
    */
-  #startBody(chunk: Uint8Array, offset: number): number {
+  #startBody(chunk: Uint8Array, offset: number, isTransient: boolean): number {
     const byteCount = this.#bodyByteCount();
-    if (chunk.byteLength - offset >= byteCount) {
+    const pool = this.buffers !== undefined && byteCount >= this.buffers.bytesMin ? this.buffers : undefined;
+    if (byteCount === 0 || (chunk.byteLength - offset >= byteCount && !isTransient && pool === undefined)) {
       this.#deliver(chunk, offset);
       return byteCount;
     }
-    this.#body = Buffer.allocUnsafe(byteCount);
+    this.#owner ??= pool?.owner();
+    this.#body = pool === undefined ? Buffer.allocUnsafe(byteCount) : this.#owner!.allocate(byteCount);
     this.#bodyFilled = 0;
     return 0;
   }
@@ -117,6 +128,7 @@ export class FrameReader {
     if (this.#bodyFilled === body.byteLength) {
       this.#body = null;
       this.#deliver(body, 0);
+      this.#owner?.release();
     }
     return count;
   }

@@ -12,6 +12,7 @@
  * - No frame is delivered after one whose handler threw, so the delivered frames never have a gap.
  * - At most one write is in flight, so frames not yet handed to the socket can still be dropped.
  */
+import type { Buffers } from "@chronik/wal";
 import { reasonOf, TransportError } from "./errors.ts";
 import { FRAME_TYPE, type Frame, OVERDUE_PING, PING } from "./frame.ts";
 import { FrameReader, type OnFrame } from "./frame-reader.ts";
@@ -93,6 +94,11 @@ export class FrameSocket {
     this.#reader.frameBytesMax = value;
   }
 
+  /** See `FrameReader.buffers`. */
+  set buffers(value: Buffers | undefined) {
+    this.#reader.buffers = value;
+  }
+
   get isClosed(): boolean {
     return this.#isClosed;
   }
@@ -122,6 +128,7 @@ export class FrameSocket {
     this.#hasSent = true;
     this.#stream.write(gather(frames), () => {
       this.#isWriting = false;
+      for (const frame of frames) frame.onWritten?.();
       if (this.#isClosed) return;
       const waiting = this.#waiting;
       this.#waiting = [];
@@ -188,7 +195,8 @@ export class FrameSocket {
       connected: () => {
         this.#isConnected = true;
       },
-      data: (bytes) => this.#read(bytes),
+      data: (bytes) => this.#read(bytes, false),
+      transientData: (bytes) => this.#read(bytes, true),
       receiveBuffer: () => this.#reader.receiveBuffer,
       ended: () => this.destroy(this.#lost("closed by the other side")),
       failed: (error) => this.destroy(error instanceof TransportError ? error : this.#lost(reasonOf(error), error)),
@@ -210,12 +218,12 @@ export class FrameSocket {
     return new TransportError(wasSilent || wasUnheard ? "silent" : "connectionLost", reason, { cause });
   }
 
-  #read(chunk: Uint8Array): void {
+  #read(chunk: Uint8Array, isTransient: boolean): void {
     if (this.#handlerError !== null) return this.destroy(this.#handlerError);
     this.#hasReceived = true;
     let violation: TransportError | null;
     try {
-      violation = this.#reader.push(chunk);
+      violation = this.#reader.push(chunk, isTransient);
     } catch (error) {
       // The rest of the chunk is lost, so the next one may start in the middle of a frame. Closing the connection here
       // would call more handlers while the error is on its way to ending the process.

@@ -43,6 +43,8 @@ export interface Frame {
   readonly byteCount: number;
   /** False if the header or the length does not fit its field. Such a frame must not be sent. */
   readonly representable: boolean;
+  /** Called when the kernel has accepted the chunks, and never if the frame is dropped. */
+  readonly onWritten?: () => void;
 }
 
 /** Returns a writer with space reserved for the preamble. Encode the header into it, then call {@link finishFrame}. */

@@ -144,7 +144,13 @@ export class NodeStream implements ByteStream {
     const data = (bytes: Uint8Array): void => {
       if (!this.#isDestroyed) handlers.data(bytes);
     };
-    receive(socket, { data, receiveBuffer: () => handlers.receiveBuffer?.() ?? null }, { isEager: true });
+    const transientData = (bytes: Uint8Array): void => {
+      if (!this.#isDestroyed) handlers.transientData?.(bytes);
+    };
+    const receiver = { data, receiveBuffer: () => handlers.receiveBuffer?.() ?? null };
+    receive(socket, handlers.transientData === undefined ? receiver : { ...receiver, transientData }, {
+      isEager: true,
+    });
     socket.once("end", () => {
       // EOF before the connection has opened is a failure, which is reported next.
       if (!this.#isDestroyed && isOpen) handlers.ended();

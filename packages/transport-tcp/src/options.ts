@@ -1,4 +1,5 @@
 import type { Random } from "@chronik/raft-core";
+import type { Buffers } from "@chronik/wal";
 import {
   checkBoolean,
   checkFunction,
@@ -115,6 +116,8 @@ export interface TcpPeerNetworkOptions {
    * passed to `send`, `ask` or `respond`. Default false.
    */
   readonly zeroCopy?: boolean;
+  /** Reusable memory for received replication messages; see `onReplicationMessage`. Default: none is reused. */
+  readonly buffers?: Buffers | undefined;
 }
 
 /** State shared by all parts of the network. */
@@ -130,6 +133,7 @@ export interface Context {
   readonly limits: PeerNetworkLimits;
   readonly silentTicksMax: number;
   readonly zeroCopy: boolean;
+  readonly buffers: Buffers | undefined;
   readonly handlers: Partial<PeerNetworkHandlers>;
   readonly log: Logger;
   readonly timers: Timers;
@@ -151,6 +155,7 @@ export function contextOf(options: TcpPeerNetworkOptions): Context {
   checkInteger(featureLevel, "featureLevel", 0, INT32_MAX);
   checkText(directoryId, "directoryId", 0, DIRECTORY_ID_LENGTH_MAX);
   checkBoolean(zeroCopy, "zeroCopy");
+  if (options.buffers !== undefined) checkMethods(options.buffers, "buffers", ["owner"]);
   checkHandlers(options.handlers);
   checkMethods(random, "random", ["below"]);
   const { incarnation = random.below(DRAWN_INCARNATIONS) } = options;
@@ -172,6 +177,7 @@ export function contextOf(options: TcpPeerNetworkOptions): Context {
     silentTicksMax: Math.max(2, Math.ceil(limits.pingTimeoutMs / limits.pingIntervalMs)),
     handlers: options.handlers,
     zeroCopy,
+    buffers: options.buffers,
     log: logOf(options.logger ?? (() => {}), timers),
     timers,
     random,

@@ -53,7 +53,7 @@ export class TcpPeerNetwork {
       handlers: this.#acceptorHandlers(),
     });
     this.raft = { send: (message) => this.#sendRaft(message) };
-    this.replication = { send: (node, message) => this.#sendReplication(node, message) };
+    this.replication = { send: (node, message, onSent) => this.#sendReplication(node, message, onSent) };
     this.setPeers(options.peers ?? new Map());
   }
 
@@ -253,10 +253,10 @@ export class TcpPeerNetwork {
     if (!this.#isClosed) this.#peers.get(message.to)?.raft.send(message);
   }
 
-  #sendReplication(node: number, message: ReplicationMessage): boolean {
+  #sendReplication(node: number, message: ReplicationMessage, onSent?: () => void): boolean {
     checkReplicationMessage(node, message);
     const peer = this.#peers.get(node);
-    return !this.#isClosed && peer !== undefined && peer.replication.send(message);
+    return !this.#isClosed && peer !== undefined && peer.replication.send(message, onSent);
   }
 
   #toQueue(bytes: Uint8Array): Uint8Array {

@@ -82,6 +82,8 @@ export interface StreamHandlers {
   connected(): void;
   /** Delivers at least one byte, in any fragmentation. The receiver owns the bytes; they are never overwritten. */
   data(bytes: Uint8Array): void;
+  /** Like {@link data}, for bytes that are overwritten after the call. A stream may use it to avoid a copy. */
+  transientData?(bytes: Uint8Array): void;
   /**
    * Returns the destination of the next bytes, if known. A stream may read into its start and pass a view of it to
    * `data`.
@@ -150,7 +152,8 @@ export interface PeerNetworkHandlers {
   onRaftMessage(message: Message, clusterInstanceId: number): void;
   /**
    * The receiver owns the payload of `batches`; it is never overwritten. It is a view that may retain up to 64 KiB of
-   * adjacent bytes, so copy a small payload that is kept for long.
+   * adjacent bytes, so copy a small payload that is kept for long. With `TcpPeerNetworkOptions.buffers`, the payload is
+   * valid after the call only if the receiver borrows it.
    */
   onReplicationMessage(node: number, message: ReplicationMessage): void;
   /** `replication.send` to this node returned false earlier, and can be called again now. */

@@ -13,6 +13,11 @@ export interface Receiver {
   /** Delivers at least one byte. The bytes are never overwritten. */
   data(bytes: Uint8Array): void;
   /**
+   * Delivers a large read, whose bytes are overwritten after the call. Default: {@link data} gets a copy in a new
+   * buffer.
+   */
+  transientData?(bytes: Uint8Array): void;
+  /**
    * Returns the destination of the next bytes, if known; `data` may then get a view of its start. Called after each
    * `data`.
    */
@@ -23,6 +28,12 @@ export interface Receiver {
 const READ_BYTES_MIN = 16 * 1024;
 /** Limits the time spent on one socket: Node.js reads it up to 32 times before moving to the next. */
 const READ_BYTES_MAX = 256 * 1024;
+
+/** Node.js takes smaller copies from its own pool. */
+const TRANSIENT_BYTES_MIN = 4 * 1024;
+
+/** Fills the shared buffer in the tests, so that a receiver that keeps it cannot pass by luck. */
+const POISON = 0xdb;
 
 /** Shared by all sockets. Its contents are copied out before the next read. */
 let scratch: Buffer | undefined;
@@ -53,7 +64,8 @@ export function receive(socket: Socket, receiver: Receiver, { isEager = false }:
     receiver.data(bytes);
     // What the stream has buffered comes first.
     if (!mayChange || socket.readableLength > 0) return;
-    if (!isEager && targetOf(receiver) === null) return;
+    const isLarge = receiver.transientData !== undefined && bytes.length >= READ_BYTES_MIN / 2;
+    if (!isEager && !isLarge && targetOf(receiver) === null) return;
     mayChange = false;
     const hooks = readHooksOf(socket);
     if (hooks !== null) readInto({ socket, hooks, receiver });
@@ -72,7 +84,12 @@ function readInto({ socket, hooks, receiver }: { socket: Socket; hooks: ReadHook
   const callback = (byteCount: number, buffer: Uint8Array): boolean => {
     const bytes = buffer.subarray(0, byteCount);
     try {
-      receiver.data(buffer === shared ? copyOf(bytes) : bytes);
+      if (buffer !== shared) receiver.data(bytes);
+      else if (receiver.transientData === undefined || byteCount < TRANSIENT_BYTES_MIN) receiver.data(copyOf(bytes));
+      else {
+        receiver.transientData(bytes);
+        SIMULATION: bytes.fill(POISON);
+      }
     } catch (error) {
       // After an error, Node.js does not ask for the next buffer, and would read over the bytes just delivered.
       Object.assign(socket, { [hooks.buffer]: shared });

@@ -23,7 +23,7 @@ export class ReplicationOutbox {
     this.#onWritable = onWritable;
   }
 
-  send(message: ReplicationMessage): boolean {
+  send(message: ReplicationMessage, onSent?: () => void): boolean {
     const { connection } = this;
     if (connection.state !== "up" || this.#isAbove(1)) {
       this.#owesWritable = true;
@@ -36,7 +36,8 @@ export class ReplicationOutbox {
       connection.reportTooLarge(`${message.kind} of ${message.topicId}-${message.partition}, ${frame.byteCount} bytes`);
       return true;
     }
-    connection.queue.push(this.#context.zeroCopy ? frame : copyOfFrame(frame));
+    const queued = this.#context.zeroCopy ? frame : copyOfFrame(frame);
+    connection.queue.push(typeof onSent === "function" ? { ...queued, onWritten: onSent } : queued);
     connection.flushSoon();
     return true;
   }

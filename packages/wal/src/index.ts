@@ -58,6 +58,8 @@ export type { JournalFrame } from "./journal/scan.ts";
 export type {
   BatchFrame,
   BatchFraming,
+  BufferOwner,
+  Buffers,
   Defer,
   DescriptorLoan,
   Disk,

@@ -1,6 +1,7 @@
 /** Internals that other Chronik packages use. They have no stability guarantee and may change in any release. */
 export { type AdoptedLog, adoptedLogDirectory, adoptLogs, completeAdoptedLog } from "./adopt/adopt-logs.ts";
 export { SegmentSurvey } from "./adopt/segment-survey.ts";
+export { BufferPool } from "./buffer-pool.ts";
 export { concatenate, sameBytes } from "./bytes.ts";
 export { replaceFile } from "./checkpoint/replace-file.ts";
 export { assert, InvariantError, isCorruptBatch, onViolation, rethrowViolation } from "./errors.ts";

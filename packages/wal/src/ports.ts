@@ -99,6 +99,28 @@ export interface DescriptorLoan {
   end(): void;
 }
 
+/** Reusable memory. A buffer is overwritten once its owner and all of its borrowers have released it. */
+export interface Buffers {
+  /** Smaller buffers are never reused. */
+  readonly bytesMin: number;
+  /** Returns a new owner, which holds nothing yet. */
+  owner(): BufferOwner;
+  /** Whether the bytes lie in a buffer that will be reused. */
+  isReused(bytes: Uint8Array): boolean;
+}
+
+/** Holds the buffers of one task, such as a request. Buffers that it never releases are left to the collector. */
+export interface BufferOwner {
+  /** Returns exactly this many bytes, which may hold earlier data. */
+  allocate(sizeBytes: number): Uint8Array;
+  /** Holds the buffer of another owner too. Returns false, and does nothing, if the bytes are not from this pool. */
+  borrow(bytes: Uint8Array): boolean;
+  /** Holds a buffer from {@link allocate} again, after it was transferred to another thread and back. */
+  adopt(bytes: Uint8Array): void;
+  /** Releases all that it holds. No view of it may be used afterward. The owner itself can be used again. */
+  release(): void;
+}
+
 /** The bytes that a {@link VerifyingReader} has read, and how many of them it has verified. */
 export interface VerifiedRead {
   readonly bytes: Uint8Array;
@@ -113,8 +135,16 @@ export interface VerifyingReader {
   /**
    * Reads a range that starts with a batch. Returns false if it declines. Otherwise `done` is called once,
    * asynchronously, with null unless the whole range was read.
+   *
+   * @param owner Provides the memory of the result, if the reader can use it.
    */
-  read(file: DiskFile, position: number, sizeBytes: number, done: (result: VerifiedRead | null) => void): boolean;
+  read(
+    file: DiskFile,
+    position: number,
+    sizeBytes: number,
+    done: (result: VerifiedRead | null) => void,
+    owner?: BufferOwner,
+  ): boolean;
 }
 
 /** Defines the batch format of the logs. */

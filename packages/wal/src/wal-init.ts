@@ -7,7 +7,7 @@ import { requireDisk, requireFraming, requirePort } from "./input/ports.ts";
 import { describe, requireFunction, requireIntegerIn, requireKey, requireString, UINT32_MAX } from "./input/values.ts";
 import type { PartitionLog } from "./log/partition-log.ts";
 import type { Done } from "./log/types.ts";
-import type { BatchFraming, Defer, Disk, EventLog, Timers, VerifyingReader, WallClock } from "./ports.ts";
+import type { BatchFraming, Buffers, Defer, Disk, EventLog, Timers, VerifyingReader, WallClock } from "./ports.ts";
 import type { PartitionKey } from "./replication/message.ts";
 import { WAL_OPTION_NAMES, type WalOptions } from "./wal-options.ts";
 
@@ -23,6 +23,8 @@ export interface OpenWalOptions extends DirectoryOption {
   readonly options?: Partial<WalOptions>;
   /** Allocates a read buffer, which may be uninitialized. Defaults to `new Uint8Array`. */
   readonly allocate?: (sizeBytes: number) => Uint8Array;
+  /** Memory for the cached batches. An append borrows its bytes from it until they are durable. Default: none. */
+  readonly buffers?: Buffers | undefined;
   /** Serves `PartitionLog.loadRecent`. Default: recent data is read on the event loop. */
   readonly verifyingReader?: VerifyingReader | undefined;
   /**
@@ -66,7 +68,7 @@ export interface NewPartition extends PartitionKey {
 
 const REQUIRED = ["disk", "directory", "framing", "timers", "wallClock", "defer", "onFailure"] as const;
 const CALLBACKS = ["allocate", "onPartitionFault", "onCorruptRead", "onDiskFull", "beforeInPlace", "log"] as const;
-const NAMES = [...REQUIRED, ...CALLBACKS, "options", "verifyingReader", "recordsJournalEnd"];
+const NAMES = [...REQUIRED, ...CALLBACKS, "options", "buffers", "verifyingReader", "recordsJournalEnd"];
 
 /** The callbacks that run in the middle of an operation. */
 export type WalHooks = Pick<OpenWalOptions, "onPartitionFault" | "onCorruptRead" | "beforeInPlace" | "log">;
@@ -80,6 +82,7 @@ export function checkWalInit(init: OpenWalOptions): void {
   requireFraming(init.framing);
   requirePort("timers", init.timers, ["set"]);
   requirePort("wallClock", init.wallClock, ["nowMs"]);
+  if (init.buffers !== undefined) requirePort("buffers", init.buffers, ["owner", "isReused"]);
   if (init.verifyingReader !== undefined) requirePort("verifyingReader", init.verifyingReader, ["read"]);
   requireFunction("defer", init.defer);
   requireOptionalFunctions(init, ["onFailure", ...CALLBACKS]);

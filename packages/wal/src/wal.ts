@@ -135,8 +135,8 @@ export class Wal extends DeprecatedScrubMethods {
     const pageCache = { passedBytes: 0, keptBytes: this.#options.recentBytes };
     const { sliceBytes } = this.#options;
     const walk = new BatchWalk(framing);
-    const tailMemory = new TailMemory(this.#options.tailBytes, allocate);
-    const reading = { pageCache, tailMemory, verifyingReader: init.verifyingReader, allocate };
+    const tailMemory = new TailMemory(this.#options.tailBytes, allocate, init.buffers);
+    const reading = { pageCache, tailMemory, verifyingReader: init.verifyingReader, allocate, buffers: init.buffers };
     this.#context = { disk, framing, pool, walk, wallClock, sliceBytes, defer, ...reading };
     this.#pacer = new Pacer(defer);
     this.#sweeper = new Pacer(defer, 1);

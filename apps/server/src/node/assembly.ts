@@ -8,11 +8,12 @@ import { type Address, formatAddress } from "@chronik/common";
 import { nodeDecompression } from "@chronik/common/compression";
 import type { TcpPeerNetwork } from "@chronik/transport-tcp";
 import { onViolation } from "@chronik/wal/internal";
-import { nodeAllocate } from "@chronik/wal/internal/node";
+import { nodeAllocate, nodeBufferPool } from "@chronik/wal/internal/node";
 import { openFilesLimit } from "../adapters/file-limit.ts";
 import { type HeldPort, type HeldPorts, holdPort } from "../adapters/held-port.ts";
 import { readingThread } from "../adapters/threads/reading-thread.ts";
-import { compactionThread, recompressionThread, recordsThreads } from "../adapters/threads/threads.ts";
+import { recordsThreads } from "../adapters/threads/records-threads.ts";
+import { compactionThread, recompressionThread } from "../adapters/threads/threads.ts";
 import type { HttpServer } from "../admin/http-server.ts";
 import { pageCacheBytes } from "../config/memory-shares.ts";
 import type { NodeConfig } from "../config/node-config.ts";
@@ -225,8 +226,9 @@ export class Assembly {
     const own = { clusterId, directoryId, incarnation: random.uuid() };
     const membership = this.#membership;
     const close = (part: { close(): void | Promise<void> }) => part.close();
+    const buffers = nodeBufferPool();
     const threads = {
-      recordsReader: await membership.start(() => recordsThreads({ logger }), close),
+      recordsReader: await membership.start(() => recordsThreads({ logger, buffers }), close),
       verifyingReader: await membership.start(() => readingThread({ logger }), close),
       recompressor: await membership.start(() => recompressionThread({ logger }), close),
       compactionThread: await membership.start(() => compactionThread({ logger }), close),
@@ -236,7 +238,7 @@ export class Assembly {
     const toBroker = { config, raftPort, ...own, logger, privateNetwork, broker: () => broker };
     const isAlone = () => isOnlyNode(config, this.machine.diskOf(directory));
     const guards = [...listeners.guards, ...(this.#registry?.guards ?? [])];
-    const network = await startPeerNetwork(membership, { ...toBroker, guards, isAlone });
+    const network = await startPeerNetwork(membership, { ...toBroker, buffers, guards, isAlone });
     this.#network = network;
     const journal = this.#journal;
     const requireHeld = (): void => {
@@ -245,8 +247,9 @@ export class Assembly {
     };
     const disk = this.machine.diskOf(journal === null ? directory : { requireHeld }, this.#observers.onSynced);
     const settings = { listenerSettings: listeners.settings, subjects: this.#registry, ...this.#observers.ports };
+    const io = { disk, network, buffers, ...threads };
     const broker = createBroker({
-      ports: { clock, timers, random, ...LIBRARIES, disk, ...threads, network, logger, onViolation, ...settings },
+      ports: { clock, timers, random, ...LIBRARIES, ...io, logger, onViolation, ...settings },
       options: {
         ...config.broker,
         ...own,

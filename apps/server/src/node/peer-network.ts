@@ -3,6 +3,7 @@ import { connectionIncarnation, FEATURE_LEVEL } from "@chronik/broker/internal";
 import { isWildcard } from "@chronik/common";
 import { type ListenerGuard, openPeerSecurity, type PeerSecurity } from "@chronik/security";
 import { type LogRecord, TcpPeerNetwork, TransportError } from "@chronik/transport-tcp";
+import type { Buffers } from "@chronik/wal";
 import { listenError } from "../adapters/tcp-servers.ts";
 import type { NodeConfig } from "../config/node-config.ts";
 import type { Lifetime } from "./lifetime.ts";
@@ -23,6 +24,8 @@ export interface PeerNetworkOptions {
   readonly logger: Logger;
   /** Returns the receiver of messages. Called only once the network is listening. */
   readonly broker: () => BrokerNode;
+  /** The broker's pool. Default: no memory is reused. */
+  readonly buffers?: Buffers | undefined;
   readonly privateNetwork?: PrivateNetwork | undefined;
 }
 
@@ -67,6 +70,7 @@ export function createPeerNetwork(
     listen: { host: isWildcard(host) ? "" : host, port: raftPort },
     peers,
     zeroCopy: true,
+    buffers: options.buffers,
     // A batch came in one request, so it is no larger than the largest request.
     limits: { frameBytesMax: Math.max(FRAME_BYTES_MIN, config.broker.requestBytesMax + FRAME_MARGIN_BYTES) },
     logger: ({ level, message, attributes }: LogRecord) => logger[level](message, attributes),

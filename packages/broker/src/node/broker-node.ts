@@ -294,7 +294,7 @@ export class BrokerNode {
 
   /** Takes over a client connection. Call it only after {@link register} has completed. */
   accept(connection: ClientConnection): ClientSession {
-    const { timers, logger, allocate } = this.#ports;
+    const { timers, logger, allocate, buffers } = this.#ports;
     const { handlers, log } = this.#open();
     checkConnection(connection);
     if (this.#registration !== "done")
@@ -308,7 +308,7 @@ export class BrokerNode {
       requests: this.metrics.requests,
       isHalted: () => this.#isHalted,
     };
-    return new Session({ connection, handlers, requestBytesMax, timers, logger, allocate, ...shared });
+    return new Session({ connection, handlers, requestBytesMax, timers, logger, allocate, buffers, ...shared });
   }
 
   /**

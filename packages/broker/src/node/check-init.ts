@@ -25,6 +25,7 @@ const PORTS: Checks<BrokerPorts> = {
   random: withMethods("below", "uuid"),
   disk: withMethods("list"),
   allocate: omissible(checkFunction),
+  buffers: omissible(checkObject),
   verifyingReader: omissible(checkObject),
   network: members({
     raft: withMethods("send"),

@@ -35,7 +35,10 @@ export interface StorageTuning {
 
 /** The inputs of {@link openStorage}. */
 export interface StorageInit {
-  readonly ports: Pick<BrokerPorts, "disk" | "timers" | "clock" | "logger" | "allocate" | "verifyingReader">;
+  readonly ports: Pick<
+    BrokerPorts,
+    "disk" | "timers" | "clock" | "logger" | "allocate" | "buffers" | "verifyingReader"
+  >;
   readonly options: BrokerOptions;
   readonly storage: StorageTuning;
   /** Called when nothing can be written anymore; the node must stop. */
@@ -247,7 +250,7 @@ function recoverWal(
   { ports, options, storage, onFailure }: StorageInit,
   { format, ...listeners }: Pick<Storage, "format"> & StorageListeners,
 ): Wal {
-  const { disk, timers, clock, logger, allocate, verifyingReader } = ports;
+  const { disk, timers, clock, logger, allocate, buffers, verifyingReader } = ports;
   return Wal.open({
     disk,
     directory: options.dataFolder,
@@ -256,6 +259,7 @@ function recoverWal(
     wallClock: clock,
     defer: (callback) => timers.defer(callback),
     ...(allocate && { allocate }),
+    buffers,
     verifyingReader,
     options: {
       ...storage.wal,

@@ -27,14 +27,17 @@ export interface AttachOptions {
   /** Called once, after the session's `closed`. */
   readonly onClosed?: () => void;
   /** Reads the socket, if possible into the session's buffer. Default: `data` events, each with a new buffer. */
-  readonly receive?: (socket: Socket, receiver: Required<Pick<ClientSession, "data" | "receiveBuffer">>) => void;
+  readonly receive?: (
+    socket: Socket,
+    receiver: Required<Pick<ClientSession, "data" | "transientData" | "receiveBuffer">>,
+  ) => void;
 }
 
 /**
  * Adapts a client socket to the broker's `ClientConnection` port.
  *
- * Bytes passed to the session are never overwritten, so it may keep views of them. Any error here or in the session
- * closes only this connection.
+ * Bytes passed to the session's `data` are never overwritten, so it may keep views of them. Any error here or in the
+ * session closes only this connection.
  */
 export class SocketConnection implements ClientConnection {
   readonly listener: string;
@@ -73,8 +76,11 @@ export class SocketConnection implements ClientConnection {
     const { nowMs, onClosed, receive = (socket, { data }) => socket.on("data", data) } = options;
     this.#lastMovedMs = nowMs;
     const socket = this.#socket;
+    const deliver = (action: () => void) => this.#contained(() => this.#closing || this.#isReadingStopped || action());
     receive(socket, {
-      data: (bytes) => this.#contained(() => this.#closing || this.#isReadingStopped || session.data(bytes)),
+      data: (bytes) => deliver(() => session.data(bytes)),
+      transientData: (bytes) =>
+        deliver(() => (session.transientData ? session.transientData(bytes) : session.data(new Uint8Array(bytes)))),
       receiveBuffer: () => session.receiveBuffer?.() ?? null,
     });
     socket.on("drain", () => this.#contained(() => this.#closing || session.drained()));
@@ -87,12 +93,15 @@ export class SocketConnection implements ClientConnection {
     socket.resume();
   }
 
-  write(chunks: readonly Uint8Array[]): boolean {
+  write(chunks: readonly Uint8Array[], onWritten?: () => void): boolean {
     if (this.#closing || chunks.length === 0) return true;
+    const socket = this.#socket;
+    // Node.js also calls back without an error for a write that it gave up because the socket was destroyed.
+    const done = onWritten && ((error?: Error | null) => error || socket.destroyed || onWritten());
     // One system call for all of them.
-    this.#socket.cork();
-    for (const chunk of chunks) this.#socket.write(chunk);
-    this.#socket.uncork();
+    socket.cork();
+    for (let at = 0; at < chunks.length; at++) socket.write(chunks[at]!, at === chunks.length - 1 ? done : undefined);
+    socket.uncork();
     // Bytes that the kernel accepted immediately do not count. Above the high-water mark, a `drain` event follows.
     return this.#socket.writableLength < this.#socket.writableHighWaterMark;
   }

@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { nodeBufferPool } from "@chronik/wal/internal/node";
 import { createDurableDirectory, SocketLock } from "@chronik/wal/node";
 import { checkFunction, checkObject, checkPort, checkString } from "../checks.ts";
 import type { BrokerOptions } from "../config/index.ts";
@@ -102,7 +103,9 @@ function settingsOf(init: StartBrokerOptions): Settings {
   const dataDir = resolve(dataDirOf(init));
   const own = { clusterId: "unclaimed", directoryId: "unclaimed", dataDir, incarnation: nodeRandom.uuid() };
   const options = oneNodeOptions({ ...init.options, ...own });
-  const ports = nodePorts(init.ports ?? {});
+  const given = nodePorts(init.ports ?? {});
+  // An interceptor may keep the requests that it sees.
+  const ports = given.intercept === undefined ? { buffers: nodeBufferPool(), ...given } : given;
   checkValues({ options, ports });
   checkSingleVoter(options);
   return { host, port, onFatal, options, ports };

@@ -1,4 +1,5 @@
 import type { TimerHandle } from "@chronik/wal";
+import { BufferPool } from "@chronik/wal/internal";
 import { SeededRandom, SimDisk, SimScheduler } from "@chronik/wal/testing";
 import type { BrokerOptions } from "../config/broker-options.ts";
 import { STANDARD_TOPIC_CONFIG } from "../config/effective-topic-config.ts";
@@ -137,6 +138,8 @@ export class SimNode {
         throw new Error("nothing is compressed here");
       },
       hashing: nodeHashing,
+      // Simulated batches are small, so every buffer is reused, unless an interceptor may keep it.
+      buffers: this.#own.ports?.intercept === undefined ? new BufferPool({ bytesMin: 1 }) : undefined,
       network: { raft: { send: noPeers }, replication: { send: noPeers }, setPeers: noPeers, ask: noPeers },
     };
   }

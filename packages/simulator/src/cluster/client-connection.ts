@@ -48,12 +48,15 @@ export class SimClientConnection implements ClientConnection {
     });
   }
 
-  write(chunks: readonly Uint8Array[]): boolean {
+  write(chunks: readonly Uint8Array[], onWritten?: () => void): boolean {
     if (this.#closing || chunks.length === 0) return true;
     let sizeBytes = 0;
     for (const chunk of chunks) sizeBytes += chunk.length;
     this.#waitingBytes += sizeBytes;
-    this.#stream.write(chunks, () => this.#written(sizeBytes));
+    this.#stream.write(chunks, () => {
+      onWritten?.();
+      this.#written(sizeBytes);
+    });
     if (this.#waitingBytes >= this.#bufferBytesMax) this.#needsDrain = true;
     return !this.#needsDrain;
   }

@@ -7,6 +7,7 @@
 import { BrokerNode, type ClusterEvent, ForgottenError } from "@chronik/broker";
 import { connectionIncarnation, FEATURE_LEVEL } from "@chronik/broker/internal";
 import { DEFAULT_LIMITS, type LogRecord, type Sockets, TcpPeerNetwork } from "@chronik/transport-tcp";
+import { BufferPool } from "@chronik/wal/internal";
 import type { ProcessPorts, Program } from "../machine/sim-machine.ts";
 import type { Trace } from "../world/trace.ts";
 import { hostOf, KAFKA_PORT, LISTENER, peerAddressOf } from "./addresses.ts";
@@ -73,6 +74,8 @@ export class SimNode implements Program {
     const { directoryId, earlierDirectoryIds } = this.#directoryIds(options.dataFolder);
     const incarnation = random.uuid();
     const { timers } = process;
+    // Simulated batches are small, so every buffer is reused.
+    const buffers = new BufferPool({ bytesMin: 1 });
     this.network = new TcpPeerNetwork({
       clusterId: options.clusterId,
       nodeId: id,
@@ -92,6 +95,7 @@ export class SimNode implements Program {
       random,
       sockets,
       zeroCopy: true,
+      buffers,
       handlers: {
         onRaftMessage: (message, instanceId) => this.broker.onRaftMessage(message, instanceId),
         onReplicationMessage: (node, message) => this.broker.onReplicationMessage(node, message),
@@ -111,6 +115,7 @@ export class SimNode implements Program {
         logger,
         ...(hooks.onEvent && { onEvent: (event) => hooks.onEvent!(id, event) }),
         network: this.network,
+        buffers,
         ...(knobs.verifyingReader && { verifyingReader: knobs.verifyingReader }),
         ...(knobs.codecs ?? runLengthPorts(timers)),
       },

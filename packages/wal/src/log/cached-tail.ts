@@ -3,7 +3,7 @@
  * A follower's log verifies batches when they are appended, and a leader's relies on its caller for that.
  */
 import { concatenate } from "../bytes.ts";
-import type { BatchFrame } from "../ports.ts";
+import type { BatchFrame, BufferOwner, Buffers } from "../ports.ts";
 import { Fifo } from "./fifo.ts";
 import { type PageCacheUse, RecentWrites } from "./recent-writes.ts";
 
@@ -26,12 +26,14 @@ interface CachedBatch {
 export class TailMemory {
   readonly bytesMax: number;
   readonly allocate: (sizeBytes: number) => Uint8Array;
+  readonly buffers: Buffers | undefined;
   /** Counts the appends of all logs, cached or not. */
   readonly traffic: PageCacheUse;
   readonly #appends = new Fifo<{ readonly sizeBytes: number; readonly evict: () => void }>();
   #usedBytes = 0;
 
-  constructor(bytesMax: number, allocate: (sizeBytes: number) => Uint8Array) {
+  constructor(bytesMax: number, allocate: (sizeBytes: number) => Uint8Array, buffers?: Buffers) {
+    this.buffers = buffers;
     this.bytesMax = bytesMax;
     this.allocate = (sizeBytes) => allocate(sizeBytes).subarray(0, sizeBytes);
     this.traffic = { passedBytes: 0, keptBytes: bytesMax };
@@ -55,7 +57,8 @@ export class TailMemory {
  * Invariants:
  * - The batches are contiguous, and end where the log's segments end. Any other change of the segments must
  *   {@link clear} them.
- * - Their bytes never change, because a response may refer to them long after they are evicted.
+ * - A reader's bytes never change, although a response may refer to them long after they are evicted. It either
+ *   borrows a reused buffer or gets a copy.
  */
 export class CachedTail {
   readonly #memory: TailMemory;
@@ -87,7 +90,9 @@ export class CachedTail {
     this.#recent.append(frames[0]!.baseOffset, costBytes);
     if (this.#appendsLeft === 0 || costBytes > this.#memory.bytesMax * APPEND_SHARE_MAX) return this.clear();
     this.#appendsLeft--;
-    const copy = concatenate(buffers, this.#memory.allocate);
+    const pool = this.#memory.buffers;
+    const owner = pool !== undefined && costBytes >= pool.bytesMin ? pool.owner() : undefined;
+    const copy = concatenate(buffers, this.#allocator(owner));
     let at = 0;
     for (const { baseOffset, lastOffset, sizeBytes } of frames) {
       const bytes = copy.subarray(at, at + sizeBytes);
@@ -95,7 +100,7 @@ export class CachedTail {
       at += sizeBytes;
     }
     this.#endPosition += at;
-    this.#memory.add(costBytes, this.#eviction(frames.length));
+    this.#memory.add(costBytes, this.#eviction(frames.length, owner));
   }
 
   has(offset: number): boolean {
@@ -103,7 +108,7 @@ export class CachedTail {
   }
 
   /** Returns whole batches as a read of the segments would, or null if the batch with `offset` is not cached. */
-  read(offset: number, endOffset: number, bytesMax: number): Uint8Array | null {
+  read(offset: number, endOffset: number, bytesMax: number, owner?: BufferOwner): Uint8Array | null {
     const batches = this.#batches;
     const first = this.#indexOf(offset);
     if (first < 0) return null;
@@ -120,7 +125,11 @@ export class CachedTail {
     const { buffer, byteOffset } = batches.peek(first)!.bytes;
     // A small part must not keep a large buffer in memory, because a response accounts only for its own size.
     const isView = parts.at(-1)?.buffer === buffer && 2 * sizeBytes >= buffer.byteLength;
-    return isView ? new Uint8Array(buffer, byteOffset, sizeBytes) : concatenate(parts, this.#memory.allocate);
+    if (isView) {
+      const view = new Uint8Array(buffer, byteOffset, sizeBytes);
+      if (this.#memory.buffers?.isReused(view) !== true || owner?.borrow(view)) return view;
+    }
+    return concatenate(parts, this.#allocator(owner));
   }
 
   /** Returns the size from the batch with `offset` up to the one with `endOffset`, or null if it is not cached. */
@@ -137,10 +146,15 @@ export class CachedTail {
     this.#generation++;
   }
 
+  #allocator(owner: BufferOwner | undefined): (sizeBytes: number) => Uint8Array {
+    return owner === undefined ? this.#memory.allocate : (sizeBytes) => owner.allocate(sizeBytes);
+  }
+
   /** A separate method, so that the function does not keep the appended buffers alive through its scope. */
-  #eviction(count: number): () => void {
+  #eviction(count: number, owner: BufferOwner | undefined): () => void {
     const generation = this.#generation;
     return () => {
+      owner?.release();
       if (generation !== this.#generation) return;
       for (let left = count; left > 0; left--) this.#batches.shift();
     };

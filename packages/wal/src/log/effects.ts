@@ -1,6 +1,6 @@
 import { concatenate } from "../bytes.ts";
 import { FRAME_CREATE, FRAME_DELETE, FRAME_RESET, FRAME_SET_ASIDE, FRAME_START, FRAME_TRUNCATE } from "../frames.ts";
-import type { BatchFrame } from "../ports.ts";
+import type { BatchFrame, BufferOwner, Buffers } from "../ports.ts";
 import type { CheckedBatches } from "./batches.ts";
 import { Fifo } from "./fifo.ts";
 import { slice } from "./slice.ts";
@@ -40,12 +40,16 @@ export class WriteEffect {
   readonly frames: readonly BatchFrame[];
   /** Their location once written. Null before that, or if they span segments. */
   location: { readonly segment: number; readonly position: number } | null = null;
+  readonly #borrower: BufferOwner | null;
   #buffers: readonly Uint8Array[];
   #written = false;
 
-  constructor({ frames, buffers }: CheckedBatches) {
+  /** @param pool Its buffers are borrowed until {@link releaseBuffers}. */
+  constructor({ frames, buffers }: CheckedBatches, pool?: Buffers) {
     this.frames = frames;
     this.#buffers = buffers;
+    this.#borrower = buffers.some((bytes) => pool?.isReused(bytes)) ? pool!.owner() : null;
+    for (const bytes of buffers) this.#borrower?.borrow(bytes);
   }
 
   get buffers(): readonly Uint8Array[] {
@@ -58,10 +62,15 @@ export class WriteEffect {
     this.#buffers = [];
   }
 
-  /** Returns ownership of the buffers to the caller. Copies them if they still wait for disk space or a directory. */
-  releaseBuffers(): void {
+  /**
+   * Returns ownership of the buffers to the caller. Copies them if they still wait for disk space or a directory.
+   *
+   * @param isDurable If not, the journal has failed, and one of its writes may still read the buffers.
+   */
+  releaseBuffers(isDurable: boolean): void {
     // The `slice` of a Node.js Buffer would not copy.
     if (!this.#written) this.#buffers = this.#buffers.map((bytes) => new Uint8Array(bytes));
+    if (isDurable) this.#borrower?.release();
   }
 }
 

@@ -491,7 +491,7 @@ export class JournaledLog implements OwnedLog {
     assert(last.lastOffset >= this.#logEndOffset, "an append advances the log end offset");
     assert(last.leaderEpoch === this.#epochs.last, "the last batch is of the log's latest leader epoch");
     this.#logEndOffset = last.lastOffset + 1;
-    const write = new WriteEffect(batches);
+    const write = new WriteEffect(batches, this.home.context.buffers);
     const checksum = knownChecksum(this.home.context.framing, batches);
     this.#journal(FRAME_APPEND, buffers, { done, effect: null, write, checksum });
     this.#files.append(write);
@@ -557,7 +557,7 @@ export class JournaledLog implements OwnedLog {
       if (flight.effect !== null) this.#files.durable(flight.effect, () => this.#advance());
       if (flight.endOffset > this.#durableEndOffset) this.#durableEndOffset = flight.endOffset;
     }
-    flight.write?.releaseBuffers();
+    flight.write?.releaseBuffers(error === null);
     flight.done(error);
   }
 

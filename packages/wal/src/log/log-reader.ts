@@ -137,14 +137,14 @@ export class LogReader {
   #readable(range: ReadRange): StoreRange | null {
     const { files, epochAt, catchUp } = this.#access;
     catchUp();
-    const { offset, loaded, isShared = false } = range;
+    const { offset, loaded, isShared = false, owner } = range;
     const bytesMax = Math.max(0, Math.floor(range.bytesMax));
     if (offset < this.#log.logStartOffset || offset > this.#log.logEndOffset)
       throw new OffsetOutOfRangeError(offset, this.#log);
     const endOffset = Math.min(range.endOffset ?? Number.POSITIVE_INFINITY, files.readableEndOffset);
     if (offset >= endOffset) return null;
-    if (loaded === undefined) return { offset, bytesMax, endOffset, epochAt, isShared };
-    return { offset, bytesMax, endOffset, epochAt, isShared, loaded };
+    if (loaded === undefined) return { offset, bytesMax, endOffset, epochAt, isShared, owner };
+    return { offset, bytesMax, endOffset, epochAt, isShared, owner, loaded };
   }
 }
 

@@ -1,4 +1,4 @@
-import type { BatchFraming, Defer, Disk, VerifyingReader, WallClock } from "../ports.ts";
+import type { BatchFraming, Buffers, Defer, Disk, VerifyingReader, WallClock } from "../ports.ts";
 import type { BatchWalk } from "./batch-walk.ts";
 import type { TailMemory } from "./cached-tail.ts";
 import type { FilePool } from "./file-pool.ts";
@@ -20,4 +20,5 @@ export interface SegmentContext {
   readonly defer: Defer;
   /** Allocates an exclusive, possibly uninitialized buffer. */
   readonly allocate: (sizeBytes: number) => Uint8Array;
+  readonly buffers: Buffers | undefined;
 }

@@ -1,4 +1,4 @@
-import type { BatchFrame, DiskFile } from "../ports.ts";
+import type { BatchFrame, BufferOwner, DiskFile, VerifiedRead } from "../ports.ts";
 import type { Segment } from "./segment.ts";
 import type { SegmentContext } from "./segment-context.ts";
 import type { BatchAnchor, LoadedPart } from "./types.ts";
@@ -50,6 +50,8 @@ export interface WantedPart {
   /** The batch that contains the offset, or an earlier one. */
   readonly from: BatchAnchor;
   readonly sizeBytes: number;
+  /** See `ReadRange.owner`. */
+  readonly owner: BufferOwner | undefined;
 }
 
 /**
@@ -58,7 +60,7 @@ export interface WantedPart {
  */
 export function loadPart(
   context: Pick<SegmentContext, "allocate" | "framing" | "defer" | "pageCache">,
-  { segment, offset, from, sizeBytes }: WantedPart,
+  { segment, offset, from, sizeBytes, owner }: WantedPart,
   done: (part: SegmentPart | null) => void,
 ): void {
   const { truncations } = segment;
@@ -66,7 +68,7 @@ export function loadPart(
   const bytesMax = Math.min(Math.max(sizeBytes, LOAD_BYTES_MIN), segment.sizeBytes - position);
   const handle = openedFile(segment);
   if (handle?.readLater === undefined || bytesMax <= 0) return context.defer(() => done(null));
-  const target = context.allocate(bytesMax).subarray(0, bytesMax);
+  const target = (owner ?? context).allocate(bytesMax).subarray(0, bytesMax);
   handle.readLater(target, position, (error, readBytes) => {
     context.pageCache.passedBytes += readBytes;
     if (error !== null || readBytes < bytesMax || segment.truncations !== truncations) return done(null);
@@ -81,14 +83,14 @@ export function loadPart(
     // The batch starts here or later and was not read completely. If there is no more to read, the segment is corrupt.
     const neededBytes = Math.max(sizeBytes, first?.sizeBytes ?? 0);
     if (at === 0 && Math.min(neededBytes, segment.sizeBytes - position) <= readBytes) return done(null);
-    loadPart(context, { segment, offset, from: anchor, sizeBytes: neededBytes }, done);
+    loadPart(context, { segment, offset, from: anchor, sizeBytes: neededBytes, owner }, done);
   });
 }
 
 /** Like {@link loadPart}, with the verifying reader. Returns false if the part is too small or the reader declines. */
 export function loadVerifiedPart(
   context: Pick<SegmentContext, "framing" | "verifyingReader">,
-  { segment, offset, from, sizeBytes }: WantedPart,
+  { segment, offset, from, sizeBytes, owner }: WantedPart,
   done: (part: SegmentPart | null) => void,
 ): boolean {
   const reader = context.verifyingReader!;
@@ -96,7 +98,7 @@ export function loadVerifiedPart(
   const bytesMax = Math.min(sizeBytes, segment.sizeBytes - from.position);
   const handle = bytesMax < reader.bytesMin ? null : openedFile(segment);
   if (handle === null) return false;
-  return reader.read(handle, from.position, bytesMax, (read) => {
+  const onRead = (read: VerifiedRead | null): void => {
     const found = read && find(context, read.bytes, from, offset);
     if (!found?.first) return done(null);
     const { position } = found.anchor;
@@ -106,7 +108,8 @@ export function loadVerifiedPart(
     SIMULATION: globalThis.chronikSometimes?.("a read is verified on another thread");
     const bytes = read!.bytes.subarray(at);
     done(new SegmentPart(segment, { truncations, position, first: found.first, bytes, verifiedBytes }));
-  });
+  };
+  return reader.read(handle, from.position, bytesMax, onRead, owner);
 }
 
 /** Returns null if the file cannot be opened. */

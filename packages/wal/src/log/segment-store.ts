@@ -186,20 +186,20 @@ export class SegmentStore {
     return wanted !== null && loadVerifiedPart(context, wanted, done);
   }
 
-  #wantedPart({ offset, bytesMax }: StoreRange): WantedPart | null {
+  #wantedPart({ offset, bytesMax, owner }: StoreRange): WantedPart | null {
     const hint = this.#hintAt(offset);
     const segment = hint?.segment ?? this.segmentOf(offset);
     // A prefetch would trust the length in the header.
     if (segment.corrupt.containing(offset) !== undefined) return null;
     const from = hint ? { position: hint.position, baseOffset: offset } : segment.anchorBefore(offset);
-    return { segment, offset, from, sizeBytes: Math.min(bytesMax, READ_BYTES_MAX) };
+    return { segment, offset, from, sizeBytes: Math.min(bytesMax, READ_BYTES_MAX), owner };
   }
 
   /** Reads whole batches from one segment. See `ReplicaLog.read`. `range.offset` must be below the end of the store. */
   read(range: StoreRange): Uint8Array {
     const { loaded } = range;
     const bytesMax = Math.min(range.bytesMax, READ_BYTES_MAX);
-    const cached = range.isShared ? this.#tail.read(range.offset, range.endOffset, bytesMax) : null;
+    const cached = range.isShared ? this.#tail.read(range.offset, range.endOffset, bytesMax, range.owner) : null;
     if (cached !== null) return cached;
     if (loaded instanceof SegmentPart && loaded.isValidFor(range.offset, this.segmentOf(range.offset))) {
       try {
@@ -210,10 +210,11 @@ export class SegmentStore {
       }
     }
     const { segment, position } = this.#locate(range.offset);
-    let target = this.#home.context.allocate(Math.min(bytesMax, segment.sizeBytes - position));
+    const memory = range.owner ?? this.#home.context;
+    let target = memory.allocate(Math.min(bytesMax, segment.sizeBytes - position));
     let sizeBytes = this.readInto(range, target);
     if (sizeBytes < 0) {
-      target = this.#home.context.allocate(-sizeBytes);
+      target = memory.allocate(-sizeBytes);
       sizeBytes = this.readInto(range, target);
     }
     return target.subarray(0, sizeBytes);

@@ -1,4 +1,5 @@
 import type { CorruptionLocation } from "../errors.ts";
+import type { BufferOwner } from "../ports.ts";
 
 /** Completion callback. Called once, asynchronously, with null when the operation is durable or with its error. */
 export type Done = (error: Error | null) => void;
@@ -33,6 +34,11 @@ export interface ReadRange {
    * batches may come from memory, so such a read does not show that the file is intact. See `WalOptions.tailBytes`.
    */
   readonly isShared?: boolean;
+  /**
+   * Holds the memory of the result, which is then valid only until this owner releases it. It must not do so while a
+   * prefetch is in flight. Default: the memory is never reused.
+   */
+  readonly owner?: BufferOwner | undefined;
 }
 
 /** Prefetched bytes of a log. Only the log can determine whether they are still valid. */

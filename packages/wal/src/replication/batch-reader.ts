@@ -1,7 +1,7 @@
 import { concatenate } from "../bytes.ts";
 import { WalError } from "../errors.ts";
 import type { ReadRange } from "../log/types.ts";
-import type { BatchFraming } from "../ports.ts";
+import type { BatchFraming, BufferOwner, Buffers } from "../ports.ts";
 import type { PartitionKey } from "./message.ts";
 import { PartitionMap } from "./partition-map.ts";
 import type { ReplicaLog } from "./ports.ts";
@@ -25,19 +25,34 @@ export interface BatchRun {
 export class BatchReader {
   readonly #framing: BatchFraming;
   readonly #runs = new PartitionMap<BatchRun>();
+  readonly #buffers: Buffers | undefined;
+  /** Holds the payloads of this turn. */
+  readonly #owner: BufferOwner | undefined;
 
-  constructor(framing: BatchFraming) {
+  constructor(framing: BatchFraming, buffers?: Buffers) {
+    this.#buffers = buffers;
+    this.#owner = buffers?.owner();
     this.#framing = framing;
   }
 
   /** Caches a run that was just appended. Only the last of a turn is kept. Followers that need more trigger a read. */
   offer(key: PartitionKey, run: BatchRun): void {
+    this.#owner?.borrow(run.payload);
     this.#runs.set(key, run);
+  }
+
+  /** Keeps a payload beyond the turn. Returns the function that ends that, or undefined if it stays valid anyway. */
+  lend(payload: Uint8Array): (() => void) | undefined {
+    if (this.#buffers?.isReused(payload) !== true) return undefined;
+    const borrower = this.#buffers.owner();
+    borrower.borrow(payload);
+    return () => borrower.release();
   }
 
   /** Clears the cache at the end of the turn. */
   forget(): void {
     if (this.#runs.size > 0) this.#runs.clear();
+    this.#owner?.release();
   }
 
   /**
@@ -68,7 +83,7 @@ export class BatchReader {
         return shared;
     }
     const offset = Math.max(range.offset, log.logStartOffset);
-    const read = log.read({ endOffset: log.logEndOffset, ...range, offset, isShared: true });
+    const read = log.read({ endOffset: log.logEndOffset, ...range, offset, isShared: true, owner: this.#owner });
     if (read.byteLength === 0) return null;
     const payload = this.#from(range.offset, read);
     const run = { baseOffset: range.offset, endOffset: this.#endOf(payload, range.offset), payload };

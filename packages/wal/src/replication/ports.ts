@@ -18,8 +18,10 @@ export interface ReplicationNetwork {
   /**
    * Returns false, without sending, if the node is disconnected or its queue is full. `writable` signals when to
    * resume. Never delivers messages or reports events synchronously.
+   *
+   * @param onSent May be called once the network no longer reads the payload, whose memory is then reused.
    */
-  send(node: number, message: ReplicationMessage): boolean;
+  send(node: number, message: ReplicationMessage, onSent?: () => void): boolean;
 }
 
 /** The log interface that replication needs. `PartitionLog` implements it. */

@@ -2,7 +2,7 @@ import { isCorruptBatch } from "../errors.ts";
 import { requireOptions } from "../input/options.ts";
 import { requireFraming, requirePort } from "../input/ports.ts";
 import { requireInteger, requireKey } from "../input/values.ts";
-import type { BatchFraming, TimerHandle, Timers } from "../ports.ts";
+import type { BatchFraming, Buffers, TimerHandle, Timers } from "../ports.ts";
 import { BatchReader, type BatchRun } from "./batch-reader.ts";
 import { CatchUpPace } from "./catch-up-pace.ts";
 import { divergencePoint } from "./divergence.ts";
@@ -60,8 +60,10 @@ export class ReplicationSource {
     readonly framing: BatchFraming;
     readonly limits?: Partial<SourceLimits>;
     readonly throttle?: SourceThrottle;
+    /** The pool of the logs and of appended payloads. Default: no memory is reused. */
+    readonly buffers?: Buffers | undefined;
   }) {
-    const names = ["network", "host", "timers", "framing", "limits", "throttle"];
+    const names = ["network", "host", "timers", "framing", "limits", "throttle", "buffers"];
     requireOptions("the options of ReplicationSource", options, names);
     requirePort("network", options.network, ["send"]);
     requirePort("host", options.host, ["leading", "followerDurable", "followerStart", "readFailed"]);
@@ -71,7 +73,7 @@ export class ReplicationSource {
     this.#host = options.host;
     this.#timers = options.timers;
     this.#limits = sourceLimits(options.limits);
-    this.#reader = new BatchReader(options.framing);
+    this.#reader = new BatchReader(options.framing, options.buffers);
     this.#sender = new StreamSender({
       network: options.network,
       reader: this.#reader,
@@ -121,7 +123,7 @@ export class ReplicationSource {
 
   /**
    * Reports an append to a led partition. If given, `run` must be exactly the appended batches. Its buffer is sent to
-   * caught-up followers without copying, so it must not be modified afterwards.
+   * caught-up followers without copying, so it must not be modified afterwards. A buffer of the pool is borrowed.
    */
   appended(key: PartitionKey, run?: BatchRun): void {
     const followers = this.#followers.get(key);

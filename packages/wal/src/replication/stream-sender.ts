@@ -235,7 +235,11 @@ export class StreamSender {
       logStartOffset: leading.log.logStartOffset,
       payload,
     };
-    if (!this.#network.send(subscription.node, message)) return false;
+    const onSent = this.#reader.lend(payload);
+    if (!this.#network.send(subscription.node, message, onSent)) {
+      onSent?.();
+      return false;
+    }
     subscription.responseDue = false;
     subscription.highWatermarkSent = message.highWatermark;
     subscription.logStartOffsetSent = message.logStartOffset;

@@ -6,9 +6,9 @@ export function simVerifyingReader(framing: BatchFraming, bytesMin: number): Ver
   let count = 0;
   return {
     bytesMin,
-    read(file, position, sizeBytes, done) {
+    read(file, position, sizeBytes, done, owner) {
       if (++count % 4 === 0) return false;
-      const bytes = new Uint8Array(sizeBytes);
+      const bytes = owner?.allocate(sizeBytes) ?? new Uint8Array(sizeBytes);
       file.readLater!(bytes, position, (error, readBytes) => {
         done(error === null && readBytes === sizeBytes ? verifyRead(framing, bytes) : null);
       });

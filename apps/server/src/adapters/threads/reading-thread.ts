@@ -1,6 +1,7 @@
 import { availableParallelism } from "node:os";
 import { Worker } from "node:worker_threads";
-import type { DescriptorLoan, VerifiedRead, VerifyingReader } from "@chronik/wal";
+import type { BufferOwner, DescriptorLoan, VerifiedRead, VerifyingReader } from "@chronik/wal";
+import { nodeAllocate } from "@chronik/wal/internal/node";
 import type { ThreadsOptions } from "./threads.ts";
 
 /** Below this size, the two messages cost the main thread about as much as the read. */
@@ -11,10 +12,17 @@ const READS_MAX = 4;
 export interface ReadJob {
   readonly descriptor: number;
   readonly position: number;
-  readonly sizeBytes: number;
+  /** The memory to fill, which is transferred there and back. */
+  readonly bytes: Uint8Array;
 }
 
 export type ReadResult = VerifiedRead | null;
+
+interface PendingRead {
+  readonly loan: DescriptorLoan;
+  readonly owner: BufferOwner | undefined;
+  readonly done: (result: ReadResult) => void;
+}
 
 /**
  * Reads and verifies large ranges of the page cache. The first request starts the thread. Requests are declined until
@@ -22,13 +30,14 @@ export type ReadResult = VerifiedRead | null;
  */
 export function readingThread({ logger, start }: ThreadsOptions): VerifyingReader & { close(): Promise<void> } {
   /** In the order of the responses. */
-  const reads: { readonly loan: DescriptorLoan; readonly done: (result: ReadResult) => void }[] = [];
+  const reads: PendingRead[] = [];
   let thread: Worker | null = null;
   let state: "unused" | "starting" | "ready" | "ended" = availableParallelism() > 1 || start ? "unused" : "ended";
 
   function complete(result: ReadResult): void {
     const read = reads.shift();
     read?.loan.end();
+    if (result !== null) read?.owner?.adopt(result.bytes);
     read?.done(result);
   }
 
@@ -56,12 +65,14 @@ export function readingThread({ logger, start }: ThreadsOptions): VerifyingReade
 
   return {
     bytesMin: READ_BYTES_MIN,
-    read(file, position, sizeBytes, done) {
+    read(file, position, sizeBytes, done, owner) {
       if (state === "unused" && file.lend !== undefined) startThread();
       const loan = state === "ready" && reads.length < READS_MAX ? file.lend?.(position, sizeBytes) : null;
       if (!loan) return false;
-      reads.push({ loan, done });
-      thread!.postMessage({ descriptor: loan.descriptor, position, sizeBytes } satisfies ReadJob);
+      reads.push({ loan, owner, done });
+      const bytes = owner?.allocate(sizeBytes) ?? nodeAllocate(sizeBytes);
+      const job: ReadJob = { descriptor: loan.descriptor, position, bytes };
+      thread!.postMessage(job, [bytes.buffer as ArrayBuffer]);
       return true;
     },
     /** Reads in flight never complete. */

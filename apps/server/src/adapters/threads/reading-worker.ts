@@ -5,10 +5,9 @@ import { kafkaBatchFraming } from "@chronik/broker";
 import { verifyRead } from "@chronik/wal/internal";
 import type { ReadJob, ReadResult } from "./reading-thread.ts";
 
-function read({ descriptor, position, sizeBytes }: ReadJob): ReadResult {
-  const bytes = Buffer.allocUnsafeSlow(sizeBytes);
+function read({ descriptor, position, bytes }: ReadJob): ReadResult {
   try {
-    if (readSync(descriptor, bytes, 0, sizeBytes, position) < sizeBytes) return null;
+    if (readSync(descriptor, bytes, 0, bytes.length, position) < bytes.length) return null;
   } catch {
     // The main thread repeats the read, and reports its error.
     return null;

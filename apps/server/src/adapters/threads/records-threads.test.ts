@@ -3,8 +3,9 @@ import { gzipSync } from "node:zlib";
 import type { RecordsReader } from "@chronik/broker";
 import { nodeDecompression } from "@chronik/common/compression";
 import { encodeBatch, type RecordRules, type RecordsReport, readBatchHeader } from "@chronik/kafka-protocol";
+import { BufferPool } from "@chronik/wal/internal";
 import { afterEach, describe, expect, it } from "vitest";
-import { recordsThreads } from "./threads.ts";
+import { recordsThreads } from "./records-threads.ts";
 
 const ANY: RecordRules = { timestampMin: -Infinity, timestampMax: Infinity, keysNeeded: false };
 const threads: Worker[] = [];
@@ -37,7 +38,7 @@ function read(reader: RecordsReader, timestamp: number, break_ = false): Promise
 }
 
 describe("recordsThreads", () => {
-  it("reads batches on a thread", async () => {
+  it("reads the batches of one turn in one message to a thread", async () => {
     const start = () => {
       // Run the worker from source, without a build.
       const load = `import(${JSON.stringify(import.meta.resolve("tsx/esm/api"))}).then(({ register }) => {
@@ -48,10 +49,14 @@ describe("recordsThreads", () => {
       threads.push(thread);
       return thread;
     };
-    const reader = recordsThreads({ logger, start });
+    const buffers = new BufferPool({ bytesMin: 1 });
+    const reader = recordsThreads({ logger, start, buffers });
     const reports = await Promise.all([read(reader, 1), read(reader, 2), read(reader, 3, true)]);
     expect(reports).toMatchObject([{ ok: true, maxTimestamp: 1 }, { ok: true, maxTimestamp: 2 }, { kind: "broken" }]);
-    expect(threads.length).toBeGreaterThan(0);
+    // The three batches shared one message, whose buffer has returned.
+    expect(threads).toHaveLength(1);
+    expect(buffers.freeBytes).toBeGreaterThan(0);
+    expect(await read(reader, 4)).toEqual({ ok: true, maxTimestamp: 4 });
     expect(warnings).toEqual([]);
   }, 30_000);
 
@@ -61,7 +66,7 @@ describe("recordsThreads", () => {
       threads.push(thread);
       return thread;
     };
-    const reader = recordsThreads({ logger, start });
+    const reader = recordsThreads({ logger, start, buffers: new BufferPool({ bytesMin: 1 }) });
     expect(await Promise.all([read(reader, 1), read(reader, 2)])).toMatchObject([{ ok: true }, { ok: true }]);
     expect(await read(reader, 3)).toEqual({ ok: true, maxTimestamp: 3 });
     expect(warnings.length).toBeGreaterThan(0);

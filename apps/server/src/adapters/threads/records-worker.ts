@@ -1,5 +1,13 @@
-// The worker of `recordsThreads`. Validates batches one at a time.
+// The worker of `recordsThreads`.
 import { parentPort } from "node:worker_threads";
-import { checkRecords, type RecordsJob } from "./jobs.ts";
+import { checkRecords } from "./jobs.ts";
+import type { RecordsRequest, RecordsResponse } from "./records-threads.ts";
 
-parentPort?.on("message", (job: RecordsJob) => parentPort?.postMessage(checkRecords(job)));
+parentPort?.on("message", ({ bytes, jobs }: RecordsRequest) => {
+  let end = 0;
+  const reports = jobs.map(({ sizeBytes, header, rules }) => {
+    end += sizeBytes;
+    return checkRecords({ batch: bytes.subarray(end - sizeBytes, end), header, rules });
+  });
+  parentPort?.postMessage({ bytes, reports } satisfies RecordsResponse, [bytes.buffer as ArrayBuffer]);
+});

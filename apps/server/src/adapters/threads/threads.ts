@@ -1,20 +1,8 @@
-/** The broker's ports that move CPU-heavy work on record batches off the event loop. */
-import { availableParallelism } from "node:os";
+/** The broker's ports that move recompression and compaction off the event loop. */
 import { Worker } from "node:worker_threads";
-import type {
-  BatchJob,
-  BatchJobResult,
-  BatchJobRunner,
-  BatchRecompressor,
-  Logger,
-  RecordsReader,
-} from "@chronik/broker";
-import { WorkerPool } from "@chronik/common";
-import type { RecordsReport } from "@chronik/kafka-protocol";
-import { checkRecords, type RecompressionJob, type RecordsJob, recompress } from "./jobs.ts";
-
-/** More threads would take CPU from disk and network I/O. */
-const RECORDS_THREADS_MAX = 4;
+import type { BatchJob, BatchJobResult, BatchJobRunner, BatchRecompressor, Logger } from "@chronik/broker";
+import { WorkerPool, withCopiedBatch } from "@chronik/common";
+import { type RecompressionJob, recompress } from "./jobs.ts";
 
 export interface ThreadsOptions {
   readonly logger: Logger;
@@ -22,23 +10,7 @@ export interface ThreadsOptions {
   readonly start?: () => Worker;
 }
 
-type Closable<Port> = Port & { close(): Promise<void> };
-
-/** Validates the records of compressed batches. Falls back to the event loop if the threads fail. */
-export function recordsThreads({ logger, start }: ThreadsOptions): Closable<RecordsReader> {
-  const pool = new WorkerPool<RecordsJob, RecordsReport>({
-    start: start ?? (() => new Worker(new URL("./records-worker.js", import.meta.url))),
-    threadsMax: Math.min(RECORDS_THREADS_MAX, Math.max(1, availableParallelism() - 1)),
-    jobsPerThreadMax: 1,
-    replacesFailed: false,
-    onError: ({ message: error }, threadsLeft) => {
-      const message = "a decompression thread failed; the other threads or the main thread take over";
-      logger.warn(message, { error, threadsLeft });
-    },
-    fallback: (job, done) => done(checkRecords(job)),
-  });
-  return { read: (batch, header, rules, done) => pool.run({ batch, header, rules }, done), close: () => pool.close() };
-}
+export type Closable<Port> = Port & { close(): Promise<void> };
 
 /** Recompresses batches in arrival order. Falls back to the event loop if the thread fails. */
 export function recompressionThread({ logger, start }: ThreadsOptions): Closable<BatchRecompressor> {
@@ -47,6 +19,7 @@ export function recompressionThread({ logger, start }: ThreadsOptions): Closable
     threadsMax: 1,
     jobsPerThreadMax: Number.POSITIVE_INFINITY,
     replacesFailed: false,
+    encode: withCopiedBatch,
     onError: ({ message: error }) => {
       logger.warn("the recompression thread failed; the main thread recompresses batches instead", { error });
     },
@@ -67,6 +40,7 @@ export function compactionThread({ logger, start }: ThreadsOptions): Closable<Ba
     threadsMax: 1,
     jobsPerThreadMax: 1,
     replacesFailed: true,
+    encode: withCopiedBatch,
     onError: ({ message: error }) =>
       logger.warn("the compaction thread failed; the batch was not compacted", { error }),
     // The batch itself may have exhausted the thread's memory, so it is left uncompacted.

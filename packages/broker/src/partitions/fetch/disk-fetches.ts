@@ -1,4 +1,5 @@
 import type { Timers } from "../../ports.ts";
+import type { FetchMemory } from "./fetch-memory.ts";
 import type { FetchedPartition } from "./fetched-partition.ts";
 
 /**
@@ -12,6 +13,8 @@ const PARTITIONS_MAX = 64;
 
 /** A fetch that has enough data available and is ready to read. */
 export interface ReadingFetch {
+  /** Default: no memory is reused. */
+  readonly memory?: FetchMemory | undefined;
   /** Refreshes the state of the partitions. Drops data read from a partition whose leadership has changed since. */
   refresh(parts: Iterable<FetchedPartition>): void;
   /** Called when all reads are complete. */
@@ -47,11 +50,12 @@ class DiskFetch {
     while (this.#at < this.#parts.length && (this.#bytesLeft > 0 || this.#isFirst)) {
       const part = this.#parts[this.#at++]!;
       const loaded = (): void => this.#continueWith(part);
+      const allowance = { bytesLeft: this.#bytesLeft, owner: this.#fetch.memory?.reading };
       if (!mayReadDisk || part.isRecent) {
         if (this.#hasWaited) this.#fetch.refresh([part]);
-        if (!this.#isNearlyFull && part.loadRecent(this.#bytesLeft, loaded)) return;
+        if (!this.#isNearlyFull && part.loadRecent(allowance, loaded)) return;
         this.#read(part);
-      } else if (this.#diskReads++ < PARTITIONS_MAX) return part.load(this.#bytesLeft, loaded);
+      } else if (this.#diskReads++ < PARTITIONS_MAX) return part.load(allowance, loaded);
     }
     if (mayReadDisk || this.#hasWaited) this.#fetch.refresh(this.#parts);
     this.#fetch.respond();
@@ -66,7 +70,9 @@ class DiskFetch {
   }
 
   #read(part: FetchedPartition): void {
-    const sizeBytes = part.read({ bytesLeft: this.#bytesLeft, isFirst: this.#isFirst });
+    const { memory } = this.#fetch;
+    const sizeBytes = part.read({ bytesLeft: this.#bytesLeft, isFirst: this.#isFirst, owner: memory?.reading });
+    memory?.keep(part.records);
     if (sizeBytes === 0 && !this.#isFirst) this.#isNearlyFull = true;
     this.#bytesLeft -= sizeBytes;
     if (sizeBytes > 0) this.#isFirst = false;

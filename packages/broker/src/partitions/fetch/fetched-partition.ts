@@ -1,5 +1,5 @@
 import { errorCodes, type fetch, type RequestOf, type ResponseInputOf } from "@chronik/kafka-protocol";
-import type { LoadedPart } from "@chronik/wal";
+import type { BufferOwner, LoadedPart, ReadRange } from "@chronik/wal";
 import type { PartitionImage } from "../../metadata/index.ts";
 import type { ElementOf } from "../../requests/index.ts";
 import type { PartitionLookup } from "../partition-lookup.ts";
@@ -15,6 +15,13 @@ type PartitionResponse = ElementOf<ElementOf<ResponseInputOf<typeof fetch>["resp
 export const READ_COMMITTED = 1;
 const EMPTY = new Uint8Array(0);
 const NO_TRANSACTIONS: readonly AbortedTransaction[] = [];
+
+/** What one partition may read. */
+export interface ReadAllowance {
+  readonly bytesLeft: number;
+  /** Holds the memory of the read. Default: it is not reused. */
+  readonly owner?: BufferOwner | undefined;
+}
 
 /** Parameters that apply to all partitions of a fetch. */
 export interface FetchRules extends RemoteFetch {
@@ -132,31 +139,32 @@ export class FetchedPartition implements PartitionResponse {
   }
 
   /** Prefetches on another thread, so that {@link read} does not block. */
-  load(bytesLeft: number, done: () => void): void {
-    this.partition!.replica.log.readAhead(this.#rangeOf(bytesLeft), (loaded) => {
+  load(allowance: ReadAllowance, done: () => void): void {
+    this.partition!.replica.log.readAhead(this.#rangeOf(allowance), (loaded) => {
       this.#loaded = loaded;
       done();
     });
   }
 
   /** Like {@link load} for recent records. Returns false without calling `done` if they should be read at once. */
-  loadRecent(bytesLeft: number, done: () => void): boolean {
+  loadRecent(allowance: ReadAllowance, done: () => void): boolean {
     if (this.#remote !== null || this.availableBytes === 0) return false;
-    const isStarted = this.partition!.replica.log.loadRecent?.(this.#rangeOf(bytesLeft), (loaded) => {
+    const isStarted = this.partition!.replica.log.loadRecent?.(this.#rangeOf(allowance), (loaded) => {
       this.#loaded = loaded;
       done();
     });
     return isStarted === true;
   }
 
-  #rangeOf(bytesLeft: number): { offset: number; bytesMax: number; endOffset: number; isShared: true } {
+  #rangeOf({ bytesLeft, owner }: ReadAllowance): ReadRange & { readonly endOffset: number } {
     const { fetchOffset: offset, partitionMaxBytes } = this.wanted;
     const bytesMax = Math.max(1, Math.min(partitionMaxBytes, bytesLeft));
-    return { offset, bytesMax, endOffset: this.#endOffset, isShared: true };
+    return { offset, bytesMax, endOffset: this.#endOffset, isShared: true, owner };
   }
 
   /** Reads up to `bytesLeft` bytes and returns the size. With `isFirst`, reads at least one batch of any size. */
-  read({ bytesLeft, isFirst }: { readonly bytesLeft: number; readonly isFirst: boolean }): number {
+  read(allowance: ReadAllowance & { readonly isFirst: boolean }): number {
+    const { bytesLeft, isFirst } = allowance;
     const { partition, wanted } = this;
     const loaded = this.#loaded;
     const remote = this.#remote;
@@ -165,7 +173,7 @@ export class FetchedPartition implements PartitionResponse {
     const bytesMax = Math.min(wanted.partitionMaxBytes, bytesLeft);
     if (partition === null || this.availableBytes === 0 || (bytesMax <= 0 && !isFirst)) return 0;
     try {
-      const range = this.#rangeOf(bytesLeft);
+      const range = this.#rangeOf(allowance);
       const records =
         remote === null
           ? readForConsumer(partition.replica, loaded === null ? range : { ...range, loaded })

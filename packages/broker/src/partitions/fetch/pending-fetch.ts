@@ -6,6 +6,7 @@ import type { PartitionServices } from "../services.ts";
 import { ClosestReplica } from "./closest-replica.ts";
 import { type DiskFetches, readRecent } from "./disk-fetches.ts";
 import { FetchBudget } from "./fetch-budget.ts";
+import { FetchMemory } from "./fetch-memory.ts";
 import type { FetchResults } from "./fetch-session.ts";
 import type { FetchSessions } from "./fetch-sessions.ts";
 import { type FetchedPartition, type FetchRules, READ_COMMITTED } from "./fetched-partition.ts";
@@ -35,6 +36,8 @@ export abstract class PendingFetch implements FetchResults {
   protected readonly received: ReceivedFetch;
   /** In the order in which they may use the response's byte budget. */
   readonly parts: FetchedPartition[] = [];
+  /** Set once the fetch has records to read. */
+  memory: FetchMemory | undefined;
   readonly #rules: FetchRules;
   readonly #budget: FetchBudget;
   /** The replicas that may serve the client. A client without a rack reads only from leaders. */
@@ -91,6 +94,8 @@ export abstract class PendingFetch implements FetchResults {
     const parts = this.parts.filter(({ availableBytes }) => availableBytes > 0);
     const { memoryBytes, bytesMax } = this.#budget;
     if (memoryBytes === 0 && parts.length > 0) return this.#awaitMemory();
+    const { buffers } = this.node.services.ports;
+    if (buffers !== undefined && parts.length > 0) this.memory ??= new FetchMemory(buffers);
     const isRecent = parts.every((part) => part.isRecent);
     this.#allowedBytes = isRecent ? memoryBytes : 0;
     if (isRecent) readRecent(this, parts, bytesMax);
@@ -104,6 +109,7 @@ export abstract class PendingFetch implements FetchResults {
     const bytes = this.#recordsBytes();
     if (bytes <= this.#allowedBytes || this.#budget.allows(bytes)) return this.sendResponse();
     for (const part of this.parts) part.drop();
+    this.memory?.release();
     this.#awaitMemory();
   }
 
@@ -168,6 +174,8 @@ export abstract class PendingFetch implements FetchResults {
       partition.traffic.fetched++;
       if (errorCode !== errorCodes.NONE) partition.traffic.fetchFailures++;
     }
+    const { memory } = this;
+    if (memory !== undefined) context.afterResponse?.(() => memory.release());
     // Otherwise a client could conclude from empty responses that compaction has removed the records.
     const throttleTimeMs = this.parts.some(({ awaitsTier }) => awaitsTier) && this.#recordsBytes() === 0 ? 1 : 0;
     const response = { throttleTimeMs, errorCode: errorCodes.NONE, sessionId, responses };

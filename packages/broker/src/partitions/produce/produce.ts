@@ -121,6 +121,8 @@ class ProduceRequest {
   #taken: Listener["taken"];
   /** Header of the first transactional batch. */
   #producer: FramedBatch["header"] | null = null;
+  /** Set once another subsystem has seen the records, because it may keep views of them. */
+  #isShared = false;
 
   constructor(job: ProduceContext, listener: Listener) {
     this.#job = job;
@@ -186,6 +188,7 @@ class ProduceRequest {
   }
 
   #passToRegistry(write: Write, framed: FramedBatch): void {
+    this.#isShared = true;
     passToRegistry(this.#job.services, framed, this.#job.context, (rejection) => {
       if (rejection !== null) return this.#reject(write, rejection);
       write.response.baseOffset = -1;
@@ -230,6 +233,7 @@ class ProduceRequest {
   }
 
   #schedule(write: Write, partition: Partition, original: FramedBatch): void {
+    this.#isShared = true;
     const converted =
       this.#job.schedules?.convert(partition, original, this.#job.context) ??
       rejected(errorCodes.INVALID_TOPIC_EXCEPTION, "only clients can write to a schedule topic");
@@ -353,6 +357,8 @@ class ProduceRequest {
       const respond = this.#respond;
       this.#respond = undefined;
       respond?.({ responses: this.#responses, nodeEndpoints: this.#hints.endpoints() });
+      // The log and the replication have borrowed what they still need.
+      if (!this.#isShared) this.#job.context.releaseRequest?.();
     }
     const taken = this.#taken;
     this.#taken = undefined;

@@ -1,6 +1,7 @@
 /** @module-tag long */
 
 import { SEED } from "@chronik/testkit/test-size";
+import { BufferPool } from "@chronik/wal/internal";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { FrameError, FrameReader } from "./frame-reader.ts";
@@ -39,6 +40,37 @@ describe("FrameReader", () => {
       ),
       { seed: SEED },
     );
+  });
+
+  it.each([1, 24, 1000])("keeps no transient bytes, with a pool for frames of %i bytes", (bytesMin) => {
+    const payloads = fc.array(fc.uint8Array({ maxLength: 300, size: "max" }), { maxLength: 8 });
+    const reads = fc.array(fc.record({ size: fc.integer({ min: 1, max: 200 }), isTransient: fc.boolean() }), {
+      minLength: 1,
+    });
+    const property = fc.property(payloads, reads, (sent, pattern) => {
+      const stream = concatenate(sent.map(framed));
+      const reader = new FrameReader(1000, undefined, new BufferPool({ bytesMin }));
+      const seen: Uint8Array[] = [];
+      for (let at = 0, index = 0; at < stream.length; index++) {
+        const { size, isTransient } = pattern[index % pattern.length]!;
+        const bytes = stream.slice(at, at + size);
+        at += size;
+        reader.push(
+          bytes,
+          (frame, owner) => {
+            expect(owner !== null).toBe(frame.length + 4 >= bytesMin);
+            // Every second frame is kept, while the memory of the others is reused.
+            const isKept = seen.length % 2 === 0;
+            seen.push(isKept ? frame : frame.slice());
+            if (!isKept) owner?.release();
+          },
+          isTransient,
+        );
+        if (isTransient) bytes.fill(0xee);
+      }
+      expect(seen).toEqual(sent);
+    });
+    fc.assert(property, { seed: SEED });
   });
 
   it("receives the rest of a large frame in place, once enough has arrived to trust its length", () => {

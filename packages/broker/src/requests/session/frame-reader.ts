@@ -1,3 +1,4 @@
+import type { BufferOwner, Buffers } from "@chronik/wal";
 import { foreignProtocol } from "./foreign-protocol.ts";
 
 /** Size of the length prefix of a frame. */
@@ -7,7 +8,7 @@ export const LENGTH_BYTES = 4;
  * first frame is checked against it.
  */
 const FOREIGN_BYTES_MIN = 0x1603_0000;
-/** Frames of this size need more than one socket read and get their buffer before they are complete. */
+/** Without a pool, frames of this size get their buffer before they are complete, because they need several reads. */
 const LARGE_FRAME_BYTES = 64 * 1024;
 /** That buffer is at most this many times the size of the bytes received. */
 const AHEAD_MAX = 16;
@@ -19,19 +20,28 @@ export class FrameError extends Error {
   readonly retriable = false;
 }
 
+/** Receives a frame without its length, and the owner of its memory if that is from the pool. */
+export type OnFrame = (frame: Uint8Array, owner: BufferOwner | null) => void;
+
 /**
  * Splits a byte stream into Kafka frames: a four-byte length, then that many bytes.
  *
  * A frame that arrives in one read is a view of that read. Otherwise it is copied once: a small frame when it is
  * complete, a large one incrementally, because copying 100 MB at once takes 80 ms. Allocation is proportional to the
- * bytes received, not to the announced length.
+ * bytes received, not to the announced length. With a pool, every frame that is large enough for it is copied into a
+ * buffer of its own.
  */
 export class FrameReader {
   readonly #frameBytesMax: number;
   readonly #allocate: (sizeBytes: number) => Uint8Array;
+  readonly #buffers: Buffers | undefined;
+  readonly #largeBytesMin: number;
   #pieces: Uint8Array[] = [];
+  /** Holds the copies of transient pieces. Those that are large enough for the pool always end in `#large`. */
+  readonly #piecesOwner: BufferOwner | undefined;
   /** The buffer of a large frame, including its length. If set, it holds all buffered bytes. */
   #large: Uint8Array | null = null;
+  #largeOwner: BufferOwner | null = null;
   #buffered = 0;
   /** Whether a frame has been read, which shows that the client speaks the Kafka protocol. */
   #hasRead = false;
@@ -39,7 +49,14 @@ export class FrameReader {
   unauthenticatedBytesMax = Number.POSITIVE_INFINITY;
 
   /** @param allocate Returns a buffer of the given size, which may be uninitialized. */
-  constructor(frameBytesMax: number, allocate = (sizeBytes: number): Uint8Array => new Uint8Array(sizeBytes)) {
+  constructor(
+    frameBytesMax: number,
+    allocate = (sizeBytes: number): Uint8Array => new Uint8Array(sizeBytes),
+    buffers?: Buffers,
+  ) {
+    this.#buffers = buffers;
+    this.#piecesOwner = buffers?.owner();
+    this.#largeBytesMin = buffers?.bytesMin ?? LARGE_FRAME_BYTES;
     this.#frameBytesMax = frameBytesMax;
     this.#allocate = allocate;
   }
@@ -55,29 +72,29 @@ export class FrameReader {
   }
 
   /**
-   * Consumes received bytes and calls `onFrame` for each frame, without its length. Throws {@link FrameError} if a
-   * length is out of range.
+   * Consumes received bytes and calls `onFrame` for each frame. Throws {@link FrameError} if a length is out of range.
+   *
+   * @param isTransient Whether the bytes are overwritten after the call.
    */
-  push(bytes: Uint8Array, onFrame: (frame: Uint8Array) => void): void {
+  push(bytes: Uint8Array, onFrame: OnFrame, isTransient = false): void {
     let rest = bytes;
-    if (this.#buffered > 0) {
-      const wanted = this.#missingBytes();
-      if (rest.byteLength < wanted) return this.#keep(rest);
-      this.#keep(rest.subarray(0, wanted));
+    let mayKeep = !isTransient;
+    while (rest.byteLength > 0) {
+      const isBegun = this.#buffered > 0 || rest.byteLength < LENGTH_BYTES;
+      const wanted = isBegun ? this.#missingBytes() : LENGTH_BYTES + this.#lengthAt(rest);
+      if (isBegun || rest.byteLength < wanted || (this.#buffers !== undefined && wanted >= this.#largeBytesMin)) {
+        this.#keep(rest.subarray(0, wanted), mayKeep);
+        if (this.#buffered >= LENGTH_BYTES && this.#missingBytes() === 0) this.#deliver(onFrame);
+      } else {
+        // One copy serves all the small frames that follow.
+        if (!mayKeep) rest = new Uint8Array(rest);
+        mayKeep = true;
+        onFrame(rest.subarray(LENGTH_BYTES, wanted), null);
+        this.#hasRead = true;
+      }
+      if (wanted >= rest.byteLength) return;
       rest = rest.subarray(wanted);
-      if (this.#buffered > LENGTH_BYTES || this.#missingBytes() === 0) onFrame(this.#take());
-      // Only the length is complete; continue with the frame.
-      else return this.push(rest, onFrame);
     }
-    while (rest.byteLength >= LENGTH_BYTES) {
-      const end = LENGTH_BYTES + this.#lengthAt(rest);
-      if (rest.byteLength < end) break;
-      onFrame(rest.subarray(LENGTH_BYTES, end));
-      this.#hasRead = true;
-      if (end === rest.byteLength) return;
-      rest = rest.subarray(end);
-    }
-    if (rest.byteLength > 0) this.#keep(rest);
   }
 
   /** Bytes needed to complete the length or, after that, the frame. */
@@ -89,29 +106,41 @@ export class FrameReader {
   /** Returns the first piece, merged if necessary to contain the whole length. */
   #head(): Uint8Array {
     if (this.#large !== null) return this.#large;
-    if (this.#pieces[0]!.byteLength < LENGTH_BYTES) this.#pieces = [this.#join(this.#buffered)];
+    if (this.#pieces[0]!.byteLength < LENGTH_BYTES) this.#pieces = [this.#join(this.#allocate(this.#buffered))];
     return this.#pieces[0]!;
   }
 
-  #keep(piece: Uint8Array): void {
-    if (piece.byteLength === 0) return;
-    if (this.#large === null) this.#pieces.push(piece);
-    else if (!liesAt(piece, this.#large, this.#buffered)) this.#large.set(piece, this.#buffered);
+  #keep(piece: Uint8Array, mayKeep: boolean): void {
+    const position = this.#buffered;
     this.#buffered += piece.byteLength;
-    if (this.#large !== null || this.#buffered < LENGTH_BYTES) return;
-    const frameBytes = LENGTH_BYTES + this.#lengthAt(this.#head());
-    if (frameBytes < LARGE_FRAME_BYTES || frameBytes > this.#buffered * AHEAD_MAX) return;
-    this.#large = this.#join(frameBytes);
-    this.#pieces = [];
+    if (this.#large !== null) {
+      if (!liesAt(piece, this.#large, position)) this.#large.set(piece, position);
+      return;
+    }
+    this.#pieces.push(piece);
+    const frameBytes = this.#buffered < LENGTH_BYTES ? 0 : LENGTH_BYTES + this.#lengthAt(this.#head());
+    if (frameBytes >= this.#largeBytesMin && frameBytes <= this.#buffered * AHEAD_MAX) {
+      this.#largeOwner = this.#buffers?.owner() ?? null;
+      this.#large = this.#join(this.#largeOwner?.allocate(frameBytes) ?? this.#allocate(frameBytes));
+      this.#pieces = [];
+      this.#piecesOwner?.release();
+    } else if (!mayKeep && this.#pieces.at(-1) === piece) {
+      const copy = this.#piecesOwner?.allocate(piece.byteLength) ?? this.#allocate(piece.byteLength);
+      copy.set(piece);
+      this.#pieces[this.#pieces.length - 1] = copy;
+    }
   }
 
-  #take(): Uint8Array {
-    const whole = this.#large ?? (this.#pieces.length === 1 ? this.#pieces[0]! : this.#join(this.#buffered));
+  #deliver(onFrame: OnFrame): void {
+    const pieces = this.#pieces;
+    const whole = this.#large ?? (pieces.length === 1 ? pieces[0]! : this.#join(this.#allocate(this.#buffered)));
+    const owner = this.#largeOwner;
     this.#large = null;
+    this.#largeOwner = null;
     this.#pieces = [];
     this.#buffered = 0;
     this.#hasRead = true;
-    return whole.subarray(LENGTH_BYTES);
+    onFrame(whole.subarray(LENGTH_BYTES), owner);
   }
 
   #lengthAt(bytes: Uint8Array): number {
@@ -132,9 +161,8 @@ export class FrameReader {
     return length;
   }
 
-  /** Concatenates the pieces into a buffer of `totalBytes`. */
-  #join(totalBytes: number): Uint8Array {
-    const whole = this.#allocate(totalBytes);
+  /** Copies the pieces to the start of a buffer, and returns it. */
+  #join(whole: Uint8Array): Uint8Array {
     let position = 0;
     for (const piece of this.#pieces) {
       whole.set(piece, position);

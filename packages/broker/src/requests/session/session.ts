@@ -7,6 +7,7 @@ import {
   type RequestHeader,
   unsupportedApiVersions,
 } from "@chronik/kafka-protocol";
+import type { BufferOwner, Buffers } from "@chronik/wal";
 import { rethrowViolation } from "@chronik/wal/internal";
 import { checkBytes } from "../../checks.ts";
 import { saslOf } from "../../deprecated-options.ts";
@@ -55,6 +56,8 @@ export interface SessionOptions {
   readonly logger: Logger;
   /** See `BrokerPorts`. */
   readonly allocate?: ((sizeBytes: number) => Uint8Array) | undefined;
+  /** See `BrokerPorts`. */
+  readonly buffers?: Buffers | undefined;
   /** Shared by all sessions. Default: unlimited. */
   readonly memory?: SessionMemory;
   /** Shared by all sessions. Default: no quotas. */
@@ -66,6 +69,12 @@ export interface SessionOptions {
   readonly authentication?: AuthenticationServices;
 }
 
+/** A complete request that has not been dispatched yet. */
+interface WaitingFrame {
+  readonly frame: Uint8Array;
+  readonly owner: BufferOwner | null;
+}
+
 /** A request's position in the response order. */
 interface Slot {
   readonly requestBytes: number;
@@ -73,6 +82,8 @@ interface Slot {
   chunks: readonly Uint8Array[] | null;
   /** If set, the connection closes with this reason after the response. */
   closeReason?: string | undefined;
+  /** Called when the connection no longer references the chunks. */
+  afterResponse?: () => void;
 }
 
 /**
@@ -91,8 +102,7 @@ export class Session implements ClientSession {
   readonly #options: SessionOptions;
   readonly #frames: FrameReader;
   readonly #slots: Slot[] = [];
-  /** Complete frames that have not been dispatched yet. */
-  #waiting: Uint8Array[] = [];
+  #waiting: WaitingFrame[] = [];
   /** Number of those frames dispatched in the current pump. */
   #taken = 0;
   readonly #nodeMemory: SessionMemory;
@@ -117,7 +127,7 @@ export class Session implements ClientSession {
 
   constructor(options: SessionOptions) {
     this.#options = options;
-    this.#frames = new FrameReader(options.requestBytesMax, options.allocate);
+    this.#frames = new FrameReader(options.requestBytesMax, options.allocate, options.buffers);
     this.#nodeMemory = options.memory ?? new SessionMemory({ timers: options.timers });
     if (saslOf(options.connection) !== undefined) {
       this.#unauthenticated = { requestCount: 0, close: (reason) => this.#close(reason, true) };
@@ -137,19 +147,26 @@ export class Session implements ClientSession {
     this.#memory.requests.enter(this.#sender);
   }
 
-  data(received: Uint8Array): void {
-    checkBytes(received, "the data of a client");
-    if (this.#closed) return;
+  data(bytes: Uint8Array): void {
+    checkBytes(bytes, "the data of a client");
     // A reused buffer would change records between their validation and their write, which stores them as corrupt.
-    const isOwned = this.#options.connection.zeroCopy || received.buffer === this.#frames.receiveBuffer?.buffer;
-    const bytes = isOwned ? received : new Uint8Array(received);
+    this.#consume(bytes, !this.#options.connection.zeroCopy);
+  }
+
+  transientData(bytes: Uint8Array): void {
+    checkBytes(bytes, "the data of a client");
+    this.#consume(bytes, true);
+  }
+
+  #consume(bytes: Uint8Array, isTransient: boolean): void {
+    if (this.#closed) return;
     const { requests } = this.#memory;
     this.#receivedBytes += bytes.byteLength;
     this.#heldBytes += bytes.byteLength;
     requests.acquire(bytes.byteLength);
     if (this.#authenticator !== null) this.#frames.unauthenticatedBytesMax = this.#authenticator.requestBytesMax;
     const isIdle = this.#slots.length === 0 && this.#waiting.length === 0;
-    this.#guard(() => this.#frames.push(bytes, (frame) => this.#waiting.push(frame)));
+    this.#guard(() => this.#frames.push(bytes, (frame, owner) => this.#waiting.push({ frame, owner }), isTransient));
     if (this.#unauthenticated !== null && !this.#closed) {
       const reservedBytes = this.#frames.receiveBuffer?.byteLength ?? 0;
       this.#nodeMemory.unauthenticated.charge(this.#unauthenticated, bytes.byteLength, reservedBytes);
@@ -205,7 +222,7 @@ export class Session implements ClientSession {
     }
   }
 
-  #receive(frame: Uint8Array): void {
+  #receive({ frame, owner }: WaitingFrame): void {
     if (this.#closed) return;
     if (this.#unauthenticated !== null && ++this.#unauthenticated.requestCount > UNAUTHENTICATED_REQUESTS_MAX) {
       throw new FrameError(`the client sent more than ${UNAUTHENTICATED_REQUESTS_MAX} requests without authenticating`);
@@ -220,9 +237,13 @@ export class Session implements ClientSession {
     const { requests } = this.#options;
     let wokenMs: number | undefined;
     const context = this.#context(header);
-    if (isFetchApi(header.apiKey) && requests !== undefined) {
+    if (owner !== null) context.releaseRequest = () => owner.release();
+    if (isFetchApi(header.apiKey)) {
       context.woken = () => {
-        wokenMs = requests.nowMs();
+        wokenMs = requests?.nowMs();
+      };
+      context.afterResponse = (callback) => {
+        slot.afterResponse = callback;
       };
     }
     const usage = this.#throttle?.begin(handler.api, context, frame.byteLength) ?? null;
@@ -344,6 +365,7 @@ export class Session implements ClientSession {
     if (this.#options.isHalted?.()) return this.#close("the node has stopped after a fatal error", true);
     const { requests } = this.#memory;
     const out: Uint8Array[] = [];
+    const callbacks: (() => void)[] = [];
     let count = 0;
     let requestBytes = 0;
     let writtenBytes = 0;
@@ -357,6 +379,7 @@ export class Session implements ClientSession {
       }
       requestBytes += slot.requestBytes;
       closeReason ??= slot.closeReason;
+      if (slot.afterResponse !== undefined) callbacks.push(slot.afterResponse);
     }
     this.#slots.splice(0, count);
     this.#inFlightBytes -= requestBytes;
@@ -364,7 +387,8 @@ export class Session implements ClientSession {
     const doneBytes = requestBytes + count * LENGTH_BYTES;
     this.#heldBytes -= doneBytes;
     requests.release(doneBytes);
-    this.#reader.written(writtenBytes, out.length === 0 || this.#options.connection.write(out));
+    const onWritten = callbacks.length === 0 ? undefined : () => callAll(callbacks);
+    this.#reader.written(writtenBytes, out.length === 0 || this.#options.connection.write(out, onWritten));
     if (closeReason !== undefined) return this.#close(closeReason);
     this.#pump();
   }
@@ -446,6 +470,10 @@ export class Session implements ClientSession {
 }
 
 /** A frame starts with the two-byte API key. */
-function isFetch(frame: Uint8Array | undefined): boolean {
-  return frame !== undefined && frame[0] === 0 && isFetchApi(frame[1]!);
+function isFetch(waiting: WaitingFrame | undefined): boolean {
+  return waiting !== undefined && waiting.frame[0] === 0 && isFetchApi(waiting.frame[1]!);
+}
+
+function callAll(callbacks: readonly (() => void)[]): void {
+  for (const callback of callbacks) callback();
 }

@@ -1,5 +1,5 @@
 import type { NodeId } from "@chronik/raft-core";
-import type { PartitionKey, PartitionLog, ReplicationMessage } from "@chronik/wal";
+import type { Buffers, PartitionKey, PartitionLog, ReplicationMessage } from "@chronik/wal";
 import { isWorthPreparing } from "../../../deprecated-options.ts";
 import { OrderedWork } from "./ordered-work.ts";
 
@@ -11,11 +11,14 @@ export class LargeArrivals {
   readonly #work = new OrderedWork<NodeId>();
   readonly #logOf: (key: PartitionKey) => PartitionLog | undefined;
   readonly #receive: (node: NodeId, message: ReplicationMessage) => void;
+  readonly #buffers: Buffers | undefined;
 
   constructor(
     logOf: (key: PartitionKey) => PartitionLog | undefined,
     receive: (node: NodeId, message: ReplicationMessage) => void,
+    buffers?: Buffers,
   ) {
+    this.#buffers = buffers;
     this.#logOf = logOf;
     this.#receive = receive;
   }
@@ -23,9 +26,12 @@ export class LargeArrivals {
   receive(node: NodeId, message: ReplicationMessage): void {
     const isLarge = this.#isLarge(message);
     if (!isLarge && !this.#work.isBusy(node)) return this.#receive(node, message);
+    const borrower = this.#buffers?.owner();
+    if (message.kind === "batches") borrower?.borrow(message.payload);
     this.#work.add(node, (done) => {
       const end = () => {
         this.#receive(node, message);
+        borrower?.release();
         done();
       };
       if (isLarge) this.#prepare(message, end);

@@ -40,15 +40,17 @@ export class ReplicationRouter {
   readonly #connected = new Map<NodeId, number>();
   readonly #throttle: ReplicationThrottle;
   #sink: ReplicationSink | null = null;
-  readonly #arrivals = new LargeArrivals(
-    (key) => this.#partitions.get(key)?.replica.log,
-    (node, message) => this.#sink?.receive(node, message as ToFollower),
-  );
+  readonly #arrivals: LargeArrivals;
 
   constructor(options: RouterOptions, partitions: Partitions) {
     this.#options = options;
     this.#partitions = partitions;
-    const { timers, network } = options.ports;
+    const { timers, network, buffers } = options.ports;
+    this.#arrivals = new LargeArrivals(
+      (key) => this.#partitions.get(key)?.replica.log,
+      (node, message) => this.#sink?.receive(node, message as ToFollower),
+      buffers,
+    );
     this.#throttle = new ReplicationThrottle({
       self: options.self,
       clock: options.ports.clock,
@@ -65,6 +67,7 @@ export class ReplicationRouter {
       timers,
       framing: kafkaBatchFraming,
       limits: options.sourceLimits ?? {},
+      buffers,
     });
   }
 

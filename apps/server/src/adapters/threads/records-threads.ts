@@ -1,0 +1,87 @@
+/** Validates the records of compressed batches on worker threads. */
+import { availableParallelism } from "node:os";
+import { Worker } from "node:worker_threads";
+import type { RecordsReader } from "@chronik/broker";
+import { type ThreadMessage, WorkerPool } from "@chronik/common";
+import type { RecordsReport } from "@chronik/kafka-protocol";
+import type { Buffers } from "@chronik/wal";
+import { concatenate } from "@chronik/wal/internal";
+import { checkRecords, type RecordsJob } from "./jobs.ts";
+import type { Closable, ThreadsOptions } from "./threads.ts";
+
+/** A message costs about as much as decompressing a batch. A full one keeps a thread busy for about a millisecond. */
+const MESSAGE_BYTES = 192 * 1024;
+/** A thread has its next message before it finishes the current one. */
+const MESSAGES_PER_THREAD_MAX = 2;
+const IDLE_MS_MAX = 30_000;
+
+/** The batches of one message, back to back. The buffer is transferred there and back. */
+export interface RecordsRequest {
+  readonly bytes: Uint8Array;
+  readonly jobs: readonly (Omit<RecordsJob, "batch"> & { readonly sizeBytes: number })[];
+}
+
+export interface RecordsResponse {
+  readonly bytes: Uint8Array | null;
+  readonly reports: readonly RecordsReport[];
+}
+
+interface Task extends RecordsJob {
+  readonly done: (report: RecordsReport) => void;
+}
+
+/** Sends the batches of one event loop turn together. Falls back to the event loop if the threads fail. */
+export function recordsThreads(options: ThreadsOptions & { readonly buffers: Buffers }): Closable<RecordsReader> {
+  const { logger, start, buffers } = options;
+  const pool = new WorkerPool<readonly Task[], RecordsResponse>({
+    start: start ?? (() => new Worker(new URL("./records-worker.js", import.meta.url))),
+    threadsMax: availableParallelism(),
+    jobsPerThreadMax: MESSAGES_PER_THREAD_MAX,
+    idleMsMax: IDLE_MS_MAX,
+    replacesFailed: false,
+    encode: (tasks) => encode(tasks, buffers),
+    onError: ({ message: error }, threadsLeft) => {
+      const message = "a decompression thread failed; the other threads or the main thread take over";
+      logger.warn(message, { error, threadsLeft });
+    },
+    fallback: (tasks, done) => done({ bytes: null, reports: tasks.map(checkRecords) }),
+  });
+  let gathered: Task[] = [];
+  let gatheredBytes = 0;
+  let turnEnd: NodeJS.Immediate | undefined;
+
+  function send(): void {
+    const tasks = gathered;
+    gathered = [];
+    gatheredBytes = 0;
+    clearImmediate(turnEnd);
+    turnEnd = undefined;
+    pool.run(tasks, ({ bytes, reports }) => {
+      const owner = buffers.owner();
+      if (bytes !== null) owner.adopt(bytes);
+      owner.release();
+      for (const [index, { done }] of tasks.entries()) done(reports[index]!);
+    });
+  }
+
+  return {
+    read(batch, header, rules, done) {
+      gathered.push({ batch, header, rules, done });
+      gatheredBytes += batch.length;
+      if (gatheredBytes >= MESSAGE_BYTES) send();
+      else turnEnd ??= setImmediate(send);
+    },
+    close() {
+      clearImmediate(turnEnd);
+      return pool.close();
+    },
+  };
+}
+
+/** Copies the batches, because they share their buffers with batches that the main thread is still writing. */
+function encode(tasks: readonly Task[], buffers: Buffers): ThreadMessage {
+  const batches = tasks.map(({ batch }) => batch);
+  const bytes = concatenate(batches, (sizeBytes) => buffers.owner().allocate(sizeBytes));
+  const jobs = tasks.map(({ batch, header, rules }) => ({ sizeBytes: batch.length, header, rules }));
+  return { message: { bytes, jobs } satisfies RecordsRequest, transferred: bytes };
+}

@@ -1,0 +1,16 @@
+import { BufferPool } from "../buffer-pool.ts";
+import { nodeAllocate } from "./node-allocate.ts";
+
+/** Returns a pool that gives its memory back when it is idle. It does not keep the process alive. */
+export function nodeBufferPool(): BufferPool {
+  const timers = { set: (delayMs: number, callback: () => void) => setTimeout(callback, delayMs).unref() };
+  return new BufferPool({ allocate: nodeAllocate, free, timers });
+}
+
+/** An old buffer would wait for a full garbage collection, which an idle process may never run. */
+function free(buffer: ArrayBufferLike): void {
+  const { transfer } = buffer as { transfer?: (sizeBytes: number) => unknown };
+  if (transfer !== undefined) transfer.call(buffer, 0);
+  // Node.js 20 lacks that method. The clone is a young object, which the next minor collection frees.
+  else structuredClone(buffer, { transfer: [buffer as ArrayBuffer] });
+}
