@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { findChronik } from "../../../packages/chaos-cli/src/chronik-command.ts";
 import { Cluster } from "../../../packages/chaos-cli/src/cluster.ts";
+import { collectorMsOf, withCollectorTrace } from "./collector.ts";
 import { sumOf } from "./figures.ts";
 import { prepareTlsListener, type TlsListener } from "./tls-listener.ts";
 
@@ -13,6 +14,8 @@ export interface Target {
   readonly cpuMs: () => number;
   /** The part of that time that JIT compiler threads used. Only a JVM has this. */
   readonly compilerMs?: () => number;
+  /** The part of that time that went to garbage collection. Only Chronik has this. */
+  readonly collectorMs?: () => number;
   /** Sum of the peak memory of its processes, or NaN if unavailable. */
   readonly memoryBytes: () => number;
 }
@@ -34,14 +37,23 @@ export interface BenchClusterOptions {
   readonly signal: AbortSignal;
 }
 
-/** @param path Path of another build. Defaults to this checkout's. */
+export interface Build {
+  readonly name: string;
+  /** Path of another build. Defaults to this checkout's. */
+  readonly path?: string | undefined;
+  /** Path of the Node.js that runs it. Defaults to that of this process. */
+  readonly node?: string | undefined;
+}
+
 export async function prepareChronik(
   { directory, settings, hasTls, ...options }: BenchClusterOptions,
-  { name, path }: { readonly name: string; readonly path?: string | undefined } = { name: "Chronik" },
+  { name, path, node }: Build = { name: "Chronik" },
 ): Promise<BenchCluster> {
+  const [program, ...args] = withCollectorTrace(findChronik(path));
+  if (node !== undefined && args.length === 0) throw new Error(`${name} needs a chronik.js, but ${path} is a command`);
   const cluster = await Cluster.prepare({
     ...options,
-    chronik: findChronik(path),
+    chronik: [node ?? program, ...args],
     directory: join(directory, name.replace(/\W+/g, "-")),
     basePort: undefined,
     overrides: () => settings,
@@ -59,6 +71,7 @@ export async function prepareChronik(
     tls,
     bootstrapServers: cluster.bootstrapServers,
     cpuMs: () => sumOf(cluster.nodeIds, (nodeId) => cluster.usage(nodeId)?.cpuMs),
+    collectorMs: () => collectorMsOf(cluster),
     memoryBytes: () => sumOf(cluster.nodeIds, (nodeId) => cluster.usage(nodeId)?.residentBytesPeak),
     start: () => cluster.start(),
     stop: async () => {
