@@ -38,6 +38,20 @@ export function exitedChildrenCpuMs(): number {
   return 10 * sumOf(ticks, Number);
 }
 
+/**
+ * Returns a function that reports how many cores this process has used on average since this call, including its
+ * children that have exited.
+ */
+export function watchOwnCores(): () => number {
+  const usage = process.cpuUsage();
+  const childrenMs = exitedChildrenCpuMs();
+  const startMs = performance.now();
+  return () => {
+    const { user, system } = process.cpuUsage(usage);
+    return ((user + system) / 1000 + exitedChildrenCpuMs() - childrenMs) / (performance.now() - startMs);
+  };
+}
+
 /** Returns the sum of the processes' peak memory, or NaN if unavailable. */
 export function memoryBytesOf(pids: readonly (number | undefined)[]): number {
   return sumOf(pids, (pid) => usageOf(pid)?.residentBytesPeak);

@@ -16,12 +16,13 @@ import { hasMinio, NO_MINIO } from "../../minio.mjs";
 import { DIRECTORY_FLAGS, OUTPUT_FLAGS } from "../shared/flags.ts";
 import { ENVIRONMENT, ENVIRONMENT_TEXT } from "../shared/output.ts";
 import { BACKUP_CASE, measureBackup } from "./kafka/backup-case.ts";
-import { CASES, type Case, type Tools } from "./kafka/cases.ts";
+import { CASES, type Case, narrowCases, type Tools } from "./kafka/cases.ts";
 import { listCaveats } from "./kafka/caveats.ts";
 import { bareDisk } from "./kafka/ceilings.ts";
 import { CHECKSUM_CASES, measureChecksums } from "./kafka/checksums.ts";
 import { type Baseline, byCluster, type Measured, type MeasureOptions, measure } from "./kafka/clusters.ts";
-import { formatHeadline, HEADLINE } from "./kafka/headline.ts";
+import { formatHeadline } from "./kafka/headline.ts";
+import { HEADLINE } from "./kafka/headline-rows.ts";
 import { plotLatency } from "./kafka/latency-plot.ts";
 import { plot } from "./kafka/plot.ts";
 import { formatTable, type Started, summarize } from "./kafka/summary.ts";
@@ -39,8 +40,9 @@ Node.js must do on one node (the null broker) and on three (the floor).
   --rdkafka <program>        Path of rdkafka_performance, built by "make examples" in librdkafka
   --python <program>         Python with the confluent-kafka package, for the open-loop cases
   --baseline [name=]<path>   Also measure the Chronik build with this chronik.js (repeatable).
-                             The target for fetches refers to the first
-  --only <text>              Run only cases whose name contains this text (repeatable)
+                             Each row shows the ratio to it. One target for fetches refers to the first
+  --only <text>              Run only cases whose name contains this text (repeatable), such as JSON, LZ4,
+                             "Node.js 20", "idle partitions", fetched, backup or ProducerPerformance
   --seconds <n>              Duration of each turn (default 10, or 4 with --headline)
   --rounds <n>               Measured rounds (default 3)
   --latency-seconds <n>      Duration of the single open-loop turn (default 120, or 30 with --headline;
@@ -60,6 +62,17 @@ case has none.
 
 In the backup case, a proxy discards the uploads, and there is no verdict if the upload rate is below 95% of the produce
 rate. A fan-out case has no verdict if a side's median latency is above 100 ms, which shows a backlog.
+
+The JSON cases send batches that librdkafka compressed, and count their compressed bytes. Chronik also receives
+uncompressed batches of the same size. If those stay below the target rate while the node and the load generator each
+use less than 90% of one core, the disk limits the row, and its target is 95% of the uncompressed rate.
+
+The rows with idle partitions and on Node.js 20 start a second node of each build, which takes its turns in the same
+case. Node.js 20 is installed from npm on first use.
+
+The collector's share needs Linux. It adds the pauses and marking steps that --trace-gc logs for all isolates to the CPU
+time of V8's background threads, and divides by the CPU time of the nodes. It errs on the high side, because pauses are
+elapsed time and those threads also compile.
 
 Dirty pages are flushed between turns. A turn with more than 10% CPU steal is repeated, at most twice. Progress is
 printed to stderr. After an error, the results of the groups of cases that finished are printed, and the exit code
@@ -143,25 +156,22 @@ function chooseCases(tools: Tools): { cases: Case[]; groups: Group[]; skipped: s
     : CASES;
   const names = values.headline ? [...HEADLINE] : available.map(({ name }) => name);
   const skipped: string[] = [];
-  const isChosen = (name: string, findObstacle: () => string | null = () => null): boolean => {
-    if (!names.includes(name) || !values.only.some((text) => name.includes(text))) return false;
-    const obstacle = findObstacle();
+  const canRun = (name: string, obstacle: string | null): boolean => {
     if (obstacle !== null) skipped.push(`Skipped: ${name} (${obstacle})`);
     return obstacle === null;
   };
-  const cases = available.filter(({ name, needs, needsRoot }) =>
-    isChosen(name, () => {
-      if (needs !== undefined && tools[needs] === undefined) return `requires ${TOOL_FLAGS[needs]}`;
-      return needsRoot && process.getuid?.() !== 0 ? "requires root" : null;
-    }),
-  );
+  const isChosen = (name: string): boolean => names.includes(name) && values.only.some((text) => name.includes(text));
+  const cases = narrowCases(available, values.only).filter(({ name, needs, needsRoot }) => {
+    if (needs !== undefined && tools[needs] === undefined) return canRun(name, `requires ${TOOL_FLAGS[needs]}`);
+    return canRun(name, needsRoot && process.getuid?.() !== 0 ? "requires root" : null);
+  });
   const groups = byCluster(cases).map(
     (own): Group =>
       (directory, options) =>
         measure(own, directory, options),
   );
   if (Object.values(CHECKSUM_CASES).some((name) => isChosen(name))) groups.unshift(measureChecksums);
-  if (isChosen(BACKUP_CASE, () => (hasMinio() ? null : NO_MINIO))) groups.push(measureBackup);
+  if (isChosen(BACKUP_CASE) && canRun(BACKUP_CASE, hasMinio() ? null : NO_MINIO)) groups.push(measureBackup);
   for (const line of skipped) console.error(line);
   if (groups.length > 0) return { cases, groups, skipped };
   throw new Error(`no matching case can run; available cases: ${names.join("; ")}`);
@@ -186,7 +196,7 @@ function report(cases: readonly Case[], groups: readonly Measured[], context: Re
     console.log(JSON.stringify({ ...machine, clusters, rows, turns, warmUps, notes, caveats }));
   } else {
     const lines = values.headline
-      ? [formatHeadline({ turns, warmUps, clusters }, baselines)]
+      ? [formatHeadline({ turns, warmUps, clusters }, baselines), ""]
       : [formatTable(rows), ...clusters.map(formatCluster)];
     const disk = `The disk's durable rate: ${(diskBytesPerS / 1e6).toFixed(0)} MB/s`;
     const remarks = [ENVIRONMENT_TEXT, disk, ...notes, ...caveats.map((caveat) => `Warning: ${caveat}`)];

@@ -5,14 +5,15 @@ import { fetchClusterMetadata, fetchTopicMetadata } from "../../../../packages/c
 import type { Target } from "../bench-cluster.ts";
 import type { Endpoint } from "../exchange.ts";
 import { DISK, FLOOR } from "./ceilings.ts";
-import { EVENT_BYTES, encodeEventBatch } from "./compressed.ts";
+import { CODECS, type Codec, JSON_TOPIC, produceCompressed, produceUncompressed } from "./compressed.ts";
 import { runFanOut } from "./fan-out.ts";
 import { runLibrdkafka } from "./librdkafka.ts";
 import { type Latency, runOpenLoop } from "./open-loop.ts";
 import { PACED_RECORD_BYTES, sendPaced } from "./paced.ts";
 import { runConsumerTool, runPerfTool } from "./perf-tool.ts";
-import { CONNECTIONS, encodeBatchRequest, prebuiltRequest, RECORD_BYTES, sendPrebuilt } from "./prebuilt.ts";
+import { CONNECTIONS, prebuiltRequest, RECORD_BYTES, sendPrebuilt } from "./prebuilt.ts";
 import { prebuiltFetches, sendFetches, writeRecordsToFetch } from "./prebuilt-fetches.ts";
+import { IDLE_PARTITIONS, NODE_20, nameIn, type Variant } from "./variants.ts";
 
 /** Paths of third-party tools. */
 export interface Tools {
@@ -47,6 +48,9 @@ export interface Case {
   readonly limit?: typeof DISK | typeof FLOOR;
   /** Whether Chronik also runs with its journal on tmpfs. */
   readonly hasTmpfsJournal?: boolean;
+  readonly variants?: readonly Variant[];
+  /** The same load with uncompressed batches of the same size, which Chronik also receives. */
+  readonly runUncompressed?: Case["run"];
   /** Whether the servers need a TLS listener. */
   readonly hasTls?: boolean;
   /** The tool that this case requires. */
@@ -62,7 +66,10 @@ export interface Case {
 interface Result {
   readonly value: number;
   readonly bytes: number;
+  readonly records?: number;
   readonly latency?: Latency;
+  /** Duration of a load that sends a fixed amount, however long that takes. */
+  readonly loadS?: number;
 }
 
 /** The layout of each produce request. */
@@ -92,23 +99,24 @@ function prebuilt(name: string, shape: RequestShape): Case {
   };
 }
 
-const EVENTS_PER_BATCH = 500;
+export function jsonCaseName(codec: Codec): string {
+  return `1 node, requests of 4 x 500 JSON events in ${codec}`;
+}
 
-/** The figures count the bytes of the record values before compression. */
-const COMPRESSED: Case = {
-  name: "1 node, requests of 12 LZ4 batches of 500 x 100 B",
-  topic: { name: "compressed", partitions: 12 },
-  nodes: 1,
-  unit: "MB/s",
-  hasCeiling: false,
-  run: async ({ bootstrapServers }, { seconds }, topic) => {
-    const partitions = Array.from({ length: COMPRESSED.topic.partitions }, (_, index) => index);
-    const request = encodeBatchRequest(topic, partitions, await encodeEventBatch(EVENTS_PER_BATCH));
-    const requestsPerS = (await sendPrebuilt(endpointOf(bootstrapServers[0]!), request, seconds)) / request.length;
-    const bytesPerS = requestsPerS * partitions.length * EVENTS_PER_BATCH * EVENT_BYTES;
-    return { value: bytesPerS / 1e6, bytes: bytesPerS * seconds };
-  },
-};
+function json(codec: Codec): Case {
+  return {
+    name: jsonCaseName(codec),
+    topic: JSON_TOPIC,
+    nodes: 1,
+    unit: "MB/s",
+    hasCeiling: false,
+    variants: codec === "zstd" ? [NODE_20] : [],
+    run: ({ bootstrapServers }, { seconds }, topic) =>
+      produceCompressed(endpointOf(bootstrapServers[0]!), { codec, topic, seconds }),
+    runUncompressed: ({ bootstrapServers }, { seconds }, topic) =>
+      produceUncompressed(endpointOf(bootstrapServers[0]!), { codec, topic, seconds }),
+  };
+}
 
 function fanOut(name: string, { hasTls }: { readonly hasTls: boolean }): Case {
   return {
@@ -176,7 +184,8 @@ function withTool({ partitions, recordBytes, recordsPerS, ...rest }: ToolCase): 
       const records = Math.ceil(recordsPerS * seconds);
       const load = { topic: topicName, recordBytes, records, throughput: isLimited ? recordsPerS : -1 };
       const { bytesPerS, p99Ms, sentRecords } = await runPerfTool(libs!, bootstrapServers, load, signal);
-      return { value: isLimited ? p99Ms : bytesPerS / 1e6, bytes: sentRecords * recordBytes };
+      const bytes = sentRecords * recordBytes;
+      return { value: isLimited ? p99Ms : bytesPerS / 1e6, bytes, loadS: bytes / bytesPerS };
     },
   };
 }
@@ -312,6 +321,7 @@ const RECORDS_READ = 400_000;
 const KILOBYTE = { recordBytes: KIB, recordsPerS: 100_000 } as const;
 const SMALL = { recordBytes: 100, recordsPerS: 500_000 } as const;
 
+export const PRODUCER_PERFORMANCE = "3 nodes, ProducerPerformance, 1,000 B";
 const WRITTEN = prebuilt("1 node, requests of 12 x 64 KB", { partitions: 12, batchBytes: 64_000 });
 
 export const CASES: readonly Case[] = [
@@ -319,13 +329,16 @@ export const CASES: readonly Case[] = [
   fanOut("1 node, fan-out to 5 consumers, plaintext", { hasTls: false }),
   fanOut("1 node, fan-out to 5 consumers, TLS", { hasTls: true }),
   prebuilt("1 node, requests of one 1 MB batch", { partitions: 1, batchBytes: 1_000_000 }),
-  WRITTEN,
-  fetching("1 node, requests of 12 x 64 KB fetched, just written", WRITTEN, { isCold: false }),
+  { ...WRITTEN, variants: [IDLE_PARTITIONS] },
+  {
+    ...fetching("1 node, requests of 12 x 64 KB fetched, just written", WRITTEN, { isCold: false }),
+    variants: [IDLE_PARTITIONS],
+  },
   reading("1 node, Kafka's consumer tool, just written", WRITTEN, { isCold: false }),
   fetching("1 node, requests of 12 x 64 KB fetched, from the disk", WRITTEN, { isCold: true }),
   reading("1 node, Kafka's consumer tool, from the disk", WRITTEN, { isCold: true }),
   { ...prebuilt("1 node, requests of 12 x 16 KB", { partitions: 12, batchBytes: 16_000 }), hasTmpfsJournal: true },
-  COMPRESSED,
+  ...CODECS.map(json),
   shared("2 nodes, requests of 12 x 64 KB", { partitions: 12, batchBytes: 64_000 }),
   shared("2 nodes, requests of 12 x 16 KB", { partitions: 12, batchBytes: 16_000 }),
   withTool({ name: "1 node, Kafka's tool, 1 KiB", nodes: 1, unit: "MB/s", partitions: 12, ...KILOBYTE }),
@@ -357,11 +370,28 @@ export const CASES: readonly Case[] = [
   paced("3 nodes, one request at a time", null),
   paced("3 nodes, 2,000 requests/s", 2000),
   paced("3 nodes, 500 requests/s", 500),
+  withTool({
+    name: PRODUCER_PERFORMANCE,
+    nodes: 3,
+    unit: "MB/s",
+    partitions: 12,
+    recordBytes: 1000,
+    recordsPerS: 50_000,
+  }),
   openLoop("3 nodes, open loop, 10,000 records/s", 10_000, "ms p99"),
   openLoop("3 nodes, open loop, 2,000 records/s", 2000, "ms p99"),
   openLoop("3 nodes, open loop, 500 records/s, broker CPU", 500, "CPU s"),
   IDLE,
 ];
+
+/** Returns the cases and variants whose name contains one of the texts. A variant brings its case with it. */
+export function narrowCases(cases: readonly Case[], texts: readonly string[]): Case[] {
+  const matches = (name: string): boolean => texts.some((text) => name.includes(text));
+  return cases.flatMap((each) => {
+    const variants = (each.variants ?? []).filter((variant) => matches(nameIn(variant, each.name)));
+    return matches(each.name) || variants.length > 0 ? [{ ...each, variants }] : [];
+  });
+}
 
 function endpointOf(address: string): Endpoint {
   const [host, port] = address.split(":");

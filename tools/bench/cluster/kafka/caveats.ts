@@ -1,5 +1,5 @@
 import { median } from "../../shared/statistics.ts";
-import { REPEATS_MAX, STOLEN_MAX } from "./rules.ts";
+import { BUSY_CORES, REPEATS_MAX, STOLEN_MAX } from "./rules.ts";
 import type { Turn, WarmUp } from "./summary.ts";
 
 /** An idle server that uses more than this fraction of a core noticeably slows the measured one. */
@@ -19,7 +19,12 @@ export function listCaveats(turns: readonly Turn[], warmUps: readonly WarmUp[]):
     const cores = median(turns.flatMap((turn) => (turn.case === name ? (turn.idleCores?.[contender] ?? []) : [])));
     return cores > IDLE_CORES_MAX ? [`${name}: ${contender} used ${percent(cores)} of a core while idle`] : [];
   });
-  return [...unsettled, ...stolen, ...busy];
+  const limited = warmUps.flatMap(({ case: name, contender }) => {
+    const own = turns.filter((turn) => turn.case === name && turn.contender === contender);
+    const cores = median(own.flatMap(({ generatorCores }) => generatorCores ?? []));
+    return cores >= BUSY_CORES ? [`${name}: the load generator used ${percent(cores)} of a core for ${contender}`] : [];
+  });
+  return [...unsettled, ...stolen, ...busy, ...limited];
 }
 
 function percent(share: number): string {

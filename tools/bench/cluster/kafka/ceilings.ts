@@ -12,6 +12,8 @@ export const CHRONIK = "Chronik";
 export const KAFKA = "Apache Kafka";
 export const NODE_RS = "@node-rs/crc32";
 export const BACKUP_OFF = "backup off";
+/** Chronik with uncompressed batches of the size of the compressed ones. */
+export const UNCOMPRESSED = "uncompressed";
 export const NULL_BROKER = "null broker";
 export const FLOOR = "floor";
 export const DISK = "disk";

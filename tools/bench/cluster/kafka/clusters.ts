@@ -1,13 +1,25 @@
 /* Starts the contenders for a group of cases, measures the cases and stops the contenders. */
 import { existsSync, mkdtempSync, rmSync, statfsSync } from "node:fs";
 import type { ITopicConfig } from "kafkajs";
+import { installNode } from "../../../../scripts/runtimes.mjs";
 import { type BenchCluster, type BenchClusterOptions, prepareChronik } from "../bench-cluster.ts";
 import { prepareKafka } from "../kafka-cluster.ts";
 import { untilServing } from "../until-serving.ts";
 import type { Case } from "./cases.ts";
-import { bareDisk, DISK, FLOOR, NULL_BROKER, startFloor, startNullBroker, TMPFS_JOURNAL } from "./ceilings.ts";
+import {
+  bareDisk,
+  CHRONIK,
+  DISK,
+  FLOOR,
+  NULL_BROKER,
+  startFloor,
+  startNullBroker,
+  TMPFS_JOURNAL,
+  UNCOMPRESSED,
+} from "./ceilings.ts";
 import type { Started, Turn, WarmUp } from "./summary.ts";
 import { type Contender, measureCase, type Schedule } from "./turns.ts";
+import { nameIn, type Variant } from "./variants.ts";
 
 const READY_MS_MAX = 120_000;
 const TMPFS = "/dev/shm";
@@ -52,6 +64,7 @@ export function byCluster(cases: readonly Case[]): Case[][] {
 /** @param cases One group from {@link byCluster}. */
 export async function measure(cases: readonly Case[], directory: string, context: MeasureOptions): Promise<Measured> {
   const servers: Server[] = [];
+  const variants = new Map<Variant, Server[]>();
   const started: (Omit<Started, "memoryBytes"> & { readonly cluster: BenchCluster })[] = [];
   const journalDir = cases.some(({ hasTmpfsJournal }) => hasTmpfsJournal) ? makeTmpfsDirectory() : null;
   try {
@@ -83,22 +96,44 @@ export async function measure(cases: readonly Case[], directory: string, context
     if (cases.some(({ hasCeiling }) => hasCeiling)) servers.push(await startNullBroker(directory));
     if (cases.some(({ limit }) => limit === FLOOR)) servers.push(await startFloor(directory, nodes));
     servers.push(diskContender(directory));
+    const startVariant = async (variant: Variant): Promise<void> => {
+      const node = variant.nodeVersion && installNode(variant.nodeVersion);
+      const topics = [...topicsOf(cases, [""]), ...(variant.topics ?? [])];
+      const running: Server[] = [];
+      variants.set(variant, running);
+      for (const build of [{ name: CHRONIK }, ...baselines]) {
+        const cluster = await prepareChronik(chronikOptions, { ...build, name: nameIn(variant, build.name), node });
+        console.error(`starting ${cluster.name}`);
+        running.push(await startWithTopics(cluster, topics, options));
+      }
+    };
     const turns: Turn[] = [];
     const warmUps: WarmUp[] = [];
     for (const each of cases) {
+      // A variant runs only during its own cases, because thousands of partitions use CPU while idle.
+      for (const [variant, running] of variants) {
+        if (each.variants?.includes(variant)) continue;
+        await Promise.all(running.map((server) => server.stop()));
+        variants.delete(variant);
+      }
+      for (const variant of each.variants ?? []) if (!variants.has(variant)) await startVariant(variant);
       const able = servers.filter(({ name, suffix }) => {
         if (name === TMPFS_JOURNAL) return each.hasTmpfsJournal === true;
         if (name === DISK || name === FLOOR) return name === each.limit;
         return (each.hasCeiling || name !== NULL_BROKER) && (each.isFlushed || suffix === undefined);
       });
-      const measured = await measureCase(each, able, context);
+      const [chronik, ...others] = able;
+      const { runUncompressed: run } = each;
+      const uncompressed = run === undefined ? [] : [{ ...chronik!, name: UNCOMPRESSED, suffix: "", run }];
+      const contenders = [chronik!, ...uncompressed, ...[...variants.values()].flat(), ...others];
+      const measured = await measureCase(each, contenders, context);
       turns.push(...measured.turns);
       warmUps.push(...measured.warmUps);
     }
     const clusters = started.map(({ cluster, ...rest }) => ({ ...rest, memoryBytes: cluster.memoryBytes() }));
     return { turns, warmUps, clusters };
   } finally {
-    await Promise.all(servers.map((server) => server.stop()));
+    await Promise.all([servers, ...variants.values()].flat().map((server) => server.stop()));
     if (journalDir !== null) rmSync(journalDir, { recursive: true });
   }
 }

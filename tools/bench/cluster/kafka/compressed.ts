@@ -1,32 +1,71 @@
-import { compressorFor, nodeDecompression } from "@chronik/common/compression";
-import { encodeBatch } from "@chronik/kafka-protocol";
+/*
+ * Produces batches of 500 JSON events, of 115 KB before compression. librdkafka has compressed them (see
+ * `batches/record.py`), so they are the same for every broker and every version of Node.js.
+ */
+import { readFileSync } from "node:fs";
+import { stampCrc } from "@chronik/kafka-protocol";
+import type { Endpoint } from "../exchange.ts";
+import { fetchOffsets } from "./offsets.ts";
+import { encodeBatchRequest, prebuiltRequest, requireAccepted, sendInRotation } from "./prebuilt.ts";
 
-export const EVENT_BYTES = 100;
-const ACTIONS = ["view", "click", "search", "add-to-cart", "checkout"];
-const COUNTRIES = ["US", "DE", "BR", "IN", "JP", "FR", "GB"];
+export const CODECS = ["LZ4", "Snappy", "zstd", "gzip"] as const;
+export type Codec = (typeof CODECS)[number];
 
-/** Encodes an LZ4 batch of JSON events with random fields. @throws Error if the LZ4 library is not installed. */
-export async function encodeEventBatch(recordCount: number): Promise<Uint8Array> {
-  // A fixed seed, so that every server gets the same content.
-  let state = 1;
-  const random = (bound: number): number => {
-    state = (state * 48_271) % 0x7fff_ffff;
-    return state % bound;
-  };
-  const timestamp = Date.now();
-  const records = Array.from({ length: recordCount }, (_, index) => {
-    const event = {
-      time: 1_800_000_000_000 + 7 * index + random(7),
-      user: random(1e6),
-      action: ACTIONS[random(ACTIONS.length)],
-      item: random(2 ** 24).toString(16),
-      country: COUNTRIES[random(COUNTRIES.length)],
-    };
-    return { timestamp, key: null, value: Buffer.from(JSON.stringify(event).padEnd(EVENT_BYTES)) };
-  });
-  const compress = await compressorFor({ codec: "lz4", level: 0 });
-  const compression = { ...nodeDecompression, compress: (_: string, bytes: Uint8Array) => compress(bytes) };
-  const batch = encodeBatch({ records, compression: { codec: "lz4", with: compression } });
-  if (batch.length >= recordCount * EVENT_BYTES) throw new Error("the batch was not compressed: install lz4-napi");
+export const EVENTS_PER_BATCH = 500;
+export const JSON_TOPIC = { name: "json", partitions: 12 } as const;
+const BATCHES_PER_REQUEST = 4;
+const CONNECTIONS = 4;
+const BASE_TIMESTAMP_AT = 27;
+const MAX_TIMESTAMP_AT = 35;
+
+/** The partitions of each request. */
+const ROTATION: readonly number[][] = Array.from(
+  { length: JSON_TOPIC.partitions / BATCHES_PER_REQUEST },
+  (_, request) => Array.from({ length: BATCHES_PER_REQUEST }, (_, index) => request * BATCHES_PER_REQUEST + index),
+);
+
+export interface JsonLoad {
+  readonly codec: Codec;
+  readonly topic: string;
+  readonly seconds: number;
+}
+
+export interface Produced {
+  /** MB/s of requests as sent. */
+  readonly value: number;
+  readonly bytes: number;
+  readonly records?: number;
+}
+
+/** Returns the recorded batch with its timestamps moved to `nowMs`, so that it does not expire on arrival. */
+export function readEventBatch(codec: Codec, nowMs: number): Buffer {
+  const batch = readFileSync(new URL(`batches/${codec.toLowerCase()}.bin`, import.meta.url));
+  const spanMs = batch.readBigInt64BE(MAX_TIMESTAMP_AT) - batch.readBigInt64BE(BASE_TIMESTAMP_AT);
+  batch.writeBigInt64BE(BigInt(nowMs) - spanMs, BASE_TIMESTAMP_AT);
+  batch.writeBigInt64BE(BigInt(nowMs), MAX_TIMESTAMP_AT);
+  stampCrc(batch, 0, batch.length);
   return batch;
+}
+
+/** @throws Error if the server did not append every record, because rejecting a batch can be faster than storing it. */
+export async function produceCompressed(endpoint: Endpoint, { codec, topic, seconds }: JsonLoad): Promise<Produced> {
+  const batch = readEventBatch(codec, Date.now());
+  const requests = ROTATION.map((partitions) => encodeBatchRequest(topic, partitions, batch));
+  const countRecords = async (): Promise<number> =>
+    (await fetchOffsets(endpoint, topic)).reduce((sum, { high }) => sum + Number(high), 0);
+  const before = await countRecords();
+  const { bytes, bytesPerS } = await sendInRotation(endpoint, requests, seconds, CONNECTIONS);
+  const records = (bytes / requests[0]!.length) * BATCHES_PER_REQUEST * EVENTS_PER_BATCH;
+  const appended = (await countRecords()) - before;
+  if (appended !== records) throw new Error(`the server appended ${appended} of ${records} records in ${codec}`);
+  return { value: bytesPerS / 1e6, bytes, records };
+}
+
+/** Sends the same load with uncompressed batches that are as large as the compressed ones, to the nearest record. */
+export async function produceUncompressed(endpoint: Endpoint, { codec, topic, seconds }: JsonLoad): Promise<Produced> {
+  const batchBytes = readEventBatch(codec, Date.now()).length;
+  const requests = ROTATION.map((partitions) => prebuiltRequest(topic, { partitions, batchBytes }));
+  await requireAccepted(endpoint, requests[0]!);
+  const { bytes, bytesPerS } = await sendInRotation(endpoint, requests, seconds, CONNECTIONS);
+  return { value: bytesPerS / 1e6, bytes };
 }

@@ -1,9 +1,10 @@
 import { expect, test } from "vitest";
 import { BACKUP_CASE } from "./backup-case.ts";
-import { CASES } from "./cases.ts";
+import { CASES, jsonCaseName, narrowCases } from "./cases.ts";
 import { listCaveats } from "./caveats.ts";
 import { CHECKSUM_CASES } from "./checksums.ts";
-import { formatHeadline, HEADLINE } from "./headline.ts";
+import { formatHeadline } from "./headline.ts";
+import { HEADLINE, ROWS } from "./headline-rows.ts";
 import { plotLatency } from "./latency-plot.ts";
 import { plot } from "./plot.ts";
 import { summarize, type Turn, type WarmUp } from "./summary.ts";
@@ -24,7 +25,7 @@ function format(turns: readonly Turn[], baselines: readonly string[] = [], warmU
 }
 
 const TURNS = [
-  turn(THROUGHPUT, "Chronik", 140),
+  turn(THROUGHPUT, "Chronik", 140, { collectorShare: 0.06, generatorCores: 0.2 }),
   turn(THROUGHPUT, KAFKA, 100),
   turn(THROUGHPUT, "disk", 200),
   turn(LATENCY, "Chronik", 25, { latency: { p50: 10, p99: 25, p999: 40, p99BySecond: [1, 10] } }),
@@ -41,9 +42,11 @@ test("the table compares each ratio with its target", () => {
     `| Case | Figure | Chronik | ${KAFKA} | Reference | Target | Result |`,
     "| --- | --- | --- | --- | --- | --- | --- |",
     `| ${THROUGHPUT} | MB/s | 140 | 100 | disk: 200 | ≥ 0.95 × disk | 0.70, missed |`,
+    `| ${THROUGHPUT} | collector, % of CPU | 6.00 |  |  | ≤ 5 | 6.00, missed |`,
+    `| ${THROUGHPUT} | load generator, % of a core | 20 |  |  |  |  |`,
     `| ${LATENCY} | p99, ms | 25 | 100 |  | ≤ 0.5 × ${KAFKA} | 0.25, met |`,
-    "",
-    `- Peak memory, 3 nodes: Chronik 100 MB, ${KAFKA} 400 MB (ratio 0.25)`,
+    `| ${LATENCY} | collector, % of CPU |  |  |  | ≤ 5 | not measured |`,
+    `| 3 nodes, all cases | peak memory, MB | 100 | 400 |  | ≤ 0.333 × ${KAFKA} | 0.25, met |`,
   ]);
 });
 
@@ -91,6 +94,64 @@ test.each([
   const side = (name: string, p50: number) =>
     turn("1 node, fan-out to 5 consumers, plaintext", name, 1, { latency: { p50, p99: 0, p999: 0, p99BySecond: [] } });
   expect(format([side("Chronik", ours), side(KAFKA, theirs)])[2]).toContain(`| ${result} |`);
+});
+
+const ZSTD = jsonCaseName("zstd");
+
+test("the case of a variant's row runs that variant", () => {
+  for (const { case: name, variant } of ROWS.filter((row) => row.variant !== undefined)) {
+    expect(CASES.find((each) => each.name === name)?.variants).toContain(variant);
+  }
+});
+
+test.each([
+  ["Node.js 20", [[ZSTD, 1]]],
+  ["LZ4", [[jsonCaseName("LZ4"), 0]]],
+  ["just written, with 5,000", [["1 node, requests of 12 x 64 KB fetched, just written", 1]]],
+])("--only %s selects these cases and numbers of variants: %j", (text, expected) => {
+  expect(narrowCases(CASES, [text]).map(({ name, variants }) => [name, variants?.length])).toEqual(expected);
+});
+
+test("the row on Node.js 20 compares each build on that version with the same turns of Kafka", () => {
+  const rates = { Chronik: 200, old: 100, "Chronik, on Node.js 20": 80, "old, on Node.js 20": 20, [KAFKA]: 100 };
+  const turns = Object.entries(rates).map(([name, rate]) => turn(ZSTD, name, rate, { cpuUsPerRecord: 100 / rate }));
+  expect(format(turns, ["old"])).toEqual(
+    expect.arrayContaining([
+      `| ${ZSTD} | MB/s | 200 | 100 (ratio 2.00) | 100 |  | ≥ 1 × ${KAFKA} | 2.00, met |`,
+      `| ${ZSTD} | CPU µs per record | 0.50 | 1.00 (ratio 0.50) | 1.00 |  | ≤ 0.8 × ${KAFKA} | 0.50, met |`,
+      `| ${ZSTD}, on Node.js 20 | MB/s | 80 | 20 (ratio 4.00) | 100 |  | ≥ 0.7 × ${KAFKA} | 0.80, met |`,
+    ]),
+  );
+});
+
+test("the row with idle partitions compares with the same build without them", () => {
+  const name = "1 node, requests of 12 x 64 KB";
+  const idle = ", with 5,000 idle partitions";
+  const rates = { Chronik: 200, old: 100, [`Chronik${idle}`]: 170, [`old${idle}`]: 50, disk: 500 };
+  const turns = Object.entries(rates).map(([contender, rate]) => turn(name, contender, rate));
+  expect(format(turns, ["old"])).toContain(
+    `| ${name}${idle} | MB/s | 170 | 50 (ratio 3.40) | Chronik without them: 200; old without them: 100 | ` +
+      "≥ 0.9 × Chronik without them | 0.85, missed |",
+  );
+});
+
+test.each([
+  { rate: 199, cpuSPerGb: 2, generatorCores: 0.2, verdict: "≥ 0.95 × uncompressed (the disk limits) | 0.95, met" },
+  { rate: 200, cpuSPerGb: 2, generatorCores: 0.2, verdict: `≥ 1 × ${KAFKA} | 0.95, missed` },
+  { rate: 199, cpuSPerGb: 5, generatorCores: 0.2, verdict: `≥ 1 × ${KAFKA} | 0.95, missed` },
+  { rate: 199, cpuSPerGb: 2, generatorCores: 0.9, verdict: `≥ 1 × ${KAFKA} | 0.95, missed` },
+  { rate: 199, cpuSPerGb: Number.NaN, generatorCores: 0.2, verdict: `≥ 1 × ${KAFKA} | 0.95, missed` },
+])("uncompressed at $rate MB/s, $cpuSPerGb s/GB and $generatorCores cores: $verdict", ({ rate, verdict, ...rest }) => {
+  const turns = [turn(ZSTD, "Chronik", 190), turn(ZSTD, KAFKA, 200), turn(ZSTD, "uncompressed", rate, rest)];
+  const [, , throughput, cpu] = format(turns);
+  expect(throughput).toContain(`| ${verdict} |`);
+  expect(cpu).toContain(`| ≤ 0.8 × ${KAFKA} |`);
+});
+
+test("a busy load generator is reported", () => {
+  const turns = [turn("a", "ours", 1, { generatorCores: 0.89 }), turn("a", "theirs", 1, { generatorCores: 0.95 })];
+  const warmUps = turns.map(({ contender }) => ({ case: "a", contender, results: [], isSettled: true }));
+  expect(listCaveats(turns, warmUps)).toEqual(["a: the load generator used 95% of a core for theirs"]);
 });
 
 test("Kafka keeps its color if Chronik has no figure", () => {

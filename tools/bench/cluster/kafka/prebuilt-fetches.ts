@@ -1,6 +1,6 @@
-import { Kafka, logLevel } from "kafkajs";
 import { encodeCommittedFetch } from "../../../../packages/chaos-cli/src/transactions/committed-fetch.ts";
 import { type Endpoint, exchange } from "../exchange.ts";
+import { fetchOffsets } from "./offsets.ts";
 import { CONNECTIONS, prebuiltRequest, RECORD_BYTES, requireAccepted } from "./prebuilt.ts";
 
 /** A fetch returns at most 1 MiB: 16 batches of 64 records. */
@@ -19,10 +19,8 @@ export async function writeRecordsToFetch(endpoint: Endpoint, topic: string, par
 }
 
 /** Pre-encodes fetches of a topic's newest records. @throws Error if a partition has too few. */
-export async function prebuiltFetches({ host, port }: Endpoint, topic: string): Promise<Buffer[]> {
-  const admin = new Kafka({ brokers: [`${host}:${port}`], logLevel: logLevel.NOTHING }).admin();
-  await admin.connect();
-  const partitions = await admin.fetchTopicOffsets(topic).finally(() => admin.disconnect());
+export async function prebuiltFetches(endpoint: Endpoint, topic: string): Promise<Buffer[]> {
+  const partitions = await fetchOffsets(endpoint, topic);
   return partitions.flatMap(({ partition, low, high }) => {
     const length = Math.min(PARTITION_FETCHES_MAX, Math.floor((Number(high) - Number(low)) / FETCHED_RECORDS));
     if (length === 0) throw new Error(`partition ${partition} of ${topic} has too few records to fetch`);

@@ -39,13 +39,25 @@ export async function sendPrebuilt(
   connections = CONNECTIONS,
 ): Promise<number> {
   await requireAccepted(endpoint, request);
+  return (await sendInRotation(endpoint, [request], seconds, connections)).bytesPerS;
+}
+
+/** Sends the requests in rotation, as fast as the server responds. The responses are not checked. */
+export async function sendInRotation(
+  endpoint: Endpoint,
+  rotation: readonly Buffer[],
+  seconds: number,
+  connections: number,
+): Promise<{ readonly bytes: number; readonly bytesPerS: number }> {
   const startMs = performance.now();
   const shouldContinue = () => performance.now() - startMs < seconds * 1000;
-  const requests = { next: () => request };
-  const sent = await Promise.all(
+  let count = 0;
+  const requests = { next: () => rotation[count++ % rotation.length]! };
+  const moved = await Promise.all(
     Array.from({ length: connections }, () => exchange(endpoint, requests, shouldContinue)),
   );
-  return sent.reduce((sum, bytes) => sum + bytes.sent, 0) / ((performance.now() - startMs) / 1000);
+  const bytes = moved.reduce((sum, { sent }) => sum + sent, 0);
+  return { bytes, bytesPerS: bytes / ((performance.now() - startMs) / 1000) };
 }
 
 /** Sends the request once. @throws Error if its first partition is rejected. */

@@ -11,6 +11,11 @@ export interface Turn {
   readonly value: number;
   /** CPU seconds per gigabyte. */
   readonly cpuSPerGb: number;
+  readonly cpuUsPerRecord?: number;
+  /** The fraction of Chronik's CPU time that went to garbage collection. */
+  readonly collectorShare?: number;
+  /** Average number of cores that the load generator used. */
+  readonly generatorCores?: number;
   /** Fraction of CPU time stolen by the hypervisor. */
   readonly stolen: number;
   /** Average number of cores that each other contender used during the turn, by name. */

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { formatNumber } from "../../shared/output.ts";
 import type { Target } from "../bench-cluster.ts";
-import { watchSteal } from "../figures.ts";
+import { watchOwnCores, watchSteal } from "../figures.ts";
 import type { BenchContext, Case } from "./cases.ts";
 import { DISK } from "./ceilings.ts";
 import { isWarm, repeatIfStolen, type WarmUpTurn } from "./rules.ts";
@@ -122,14 +122,18 @@ async function takeTurn(
   const idle = contenders
     .filter(({ suffix, cpuMs }) => suffix === undefined && cpuMs !== contender.cpuMs)
     .map((other) => ({ name: other.name, cores: watchCores(other) }));
+  const collectorMs = contender.collectorMs?.();
   const cpuMs = contender.cpuMs();
   const compilerMs = contender.compilerMs?.();
   const stolen = watchSteal();
+  const ownCores = watchOwnCores();
   const startMs = performance.now();
-  const { value, bytes, latency } = await (contender.run ?? each.run)(contender, context, topicOf(each, contender));
+  const result = await (contender.run ?? each.run)(contender, context, topicOf(each, contender));
+  const { value, bytes, records, latency } = result;
+  const generatorCores = ownCores();
   const usedMs = contender.cpuMs() - cpuMs;
   // A turn can end early, and the time beyond its duration is mostly the startup of a client.
-  const loadS = Math.min(context.seconds, (performance.now() - startMs) / 1000);
+  const loadS = Math.min(result.loadS ?? context.seconds, (performance.now() - startMs) / 1000);
   loadSeconds.set(contender.cpuMs, loadSecondsOf(contender) + loadS);
   const turn: Turn = {
     case: each.name,
@@ -138,12 +142,17 @@ async function takeTurn(
     cpuSPerGb: usedMs / 1000 / (bytes / 1e9),
     stolen: stolen(),
     idleCores: Object.fromEntries(idle.map(({ name, cores }) => [name, cores()])),
+    ...(contender.name !== DISK && { generatorCores }),
+    ...(records !== undefined && { cpuUsPerRecord: (1000 * usedMs) / records }),
+    ...(collectorMs !== undefined && { collectorShare: (contender.collectorMs!() - collectorMs) / usedMs }),
     ...(latency !== undefined && { latency }),
     ...(compilerMs !== undefined && { compilerShare: (contender.compilerMs!() - compilerMs) / usedMs }),
   };
   const median = latency === undefined ? "" : `, ${formatNumber(latency.p50)} ms p50`;
   const compiler = turn.compilerShare === undefined ? "" : `, ${(turn.compilerShare * 100).toFixed(0)}% JIT`;
-  const figures = `${formatNumber(value)} ${each.unit}${median}${compiler}, ${(turn.stolen * 100).toFixed(0)}% steal`;
+  const collector = turn.collectorShare === undefined ? "" : `, ${(turn.collectorShare * 100).toFixed(0)}% GC`;
+  const steal = `, ${(turn.stolen * 100).toFixed(0)}% steal`;
+  const figures = `${formatNumber(value)} ${each.unit}${median}${compiler}${collector}${steal}`;
   console.error(`[${process.uptime().toFixed(0)} s] ${each.name}; ${contender.name}, ${label}: ${figures}`);
   await quiesce(contender);
   return turn;
