@@ -72,7 +72,8 @@ case. Node.js 20 is installed from npm on first use.
 
 The collector's share needs Linux. It adds the pauses and marking steps that --trace-gc logs for all isolates to the CPU
 time of V8's background threads, and divides by the CPU time of the nodes. It errs on the high side, because pauses are
-elapsed time and those threads also compile.
+elapsed time and those threads also compile. Compiling can add several percentage points, especially on Node.js 20, so
+confirm a narrow miss with a profiler.
 
 Dirty pages are flushed between turns. A turn with more than 10% CPU steal is repeated, at most twice. Progress is
 printed to stderr. After an error, the results of the groups of cases that finished are printed, and the exit code
