@@ -6,7 +6,7 @@ test("the trace of Node.js 20 and 24 counts the pauses and marking steps of all 
     "[7:0x3cc6cbc0]       90 ms: Scavenge 4.4 (4.7) -> 4.0 (5.7) MB, 1.50 / 0.01 ms  (average mu = 1.000) task; ",
     "INFO wrote 12 MB, 3 / 4 ms",
     "[7:0x7efcfc000f00]  140 ms: Mark-Compact 4.0 (6.2) -> 3.2 (6.2) MB, 8.00 / 0.01 ms  (+ 0.5 ms in 6 steps since",
-    "[7:0x32cab000]      330 ms: Mark-Compact 5.3 (6.6) -> 4.5 (7.6) MB, pooled: 0 MB, 10.00 / 0.00 ms  (+ 20.0 ms in 4",
+    "[7:0x32cab000]  330 ms: Mark-Compact 5.3 (6.6) -> 4.5 (7.6) MB, pooled: 0 MB, 10.00 / 0.00 ms  (+ 20.0 ms in",
   ];
   expect(parseTrace(log.join("\n"))).toEqual({ pid: 7, pausedMs: 40 });
 });

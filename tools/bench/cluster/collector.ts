@@ -54,7 +54,7 @@ export function backgroundMsOf(threads: readonly Thread[]): number {
   return pool.length === 0 ? Number.NaN : sumOf(pool, ({ cpuMs }) => cpuMs);
 }
 
-/** Returns the threads in order of creation, which `readdirSync` would lose by sorting. Empty if there is no `/proc`. */
+/** Returns the threads in order of creation, which `readdirSync` would lose by sorting. Empty without `/proc`. */
 function readThreads(pid: number): Thread[] {
   const tasks = `/proc/${pid}/task`;
   if (!existsSync(tasks)) return [];

@@ -70,7 +70,7 @@ export function formatHeadline({ turns, warmUps, clusters }: Measured, baselines
   return [head, head.map(() => "---"), ...body, ...memory].map((cells) => `| ${cells.join(" | ")} |`).join("\n");
 }
 
-/** Returns the turns or warm-ups that a row shows. In the row of a variant, its clusters take the names of the builds. */
+/** Returns the turns or warm-ups that a row shows. In a variant's row, its clusters take the names of the builds. */
 function selectFor<Item extends Pick<Turn, "case" | "contender">>(
   { case: name, variant }: HeadlineRow,
   items: readonly Item[],
@@ -134,7 +134,8 @@ function verdictOf(
   findObstacle: (side: string) => string[],
 ): [target: string, result: string] {
   const reference = alias && (aliases[alias] ?? alias);
-  const target = `${subject ? `${subject} ` : ""}${relation} ${Number(bound.toFixed(3))}${reference ? ` × ${reference}` : ""}`;
+  const limit = `${relation} ${Number(bound.toFixed(3))}`;
+  const target = `${subject ? `${subject} ` : ""}${limit}${reference ? ` × ${reference}` : ""}`;
   const value = ratioOf(figures, subject ?? CHRONIK, reference);
   if (typeof value === "string") return [target, value];
   const obstacles = [subject ?? CHRONIK, ...(reference ? [reference] : [])].flatMap(findObstacle);
