@@ -1,3 +1,4 @@
+import { BufferPool } from "@chronik/wal/internal";
 import { describe, expect, test } from "vitest";
 import { beginFrame, FRAME_TYPE, finishFrame, HEADER_BYTES_MAX, PING } from "./frame.ts";
 import { FrameReader } from "./frame-reader.ts";
@@ -48,6 +49,30 @@ describe("FrameReader", () => {
       reader.push(STREAM.subarray(cut));
       expect(got, `cut at ${cut}`).toEqual(SAMPLES);
     }
+  });
+
+  test("keeps no transient chunk", () => {
+    for (let cut = 0; cut <= STREAM.length; cut++) {
+      const { reader, payloads } = readerOf();
+      for (const chunk of [Buffer.from(STREAM.subarray(0, cut)), Buffer.from(STREAM.subarray(cut))]) {
+        reader.push(chunk, true);
+        chunk.fill(0);
+      }
+      expect(payloads.map(String)).toEqual(SAMPLES.map(({ payload }) => payload));
+    }
+  });
+
+  test("reuses the buffer of a large frame, unless the handler has borrowed it", () => {
+    const pool = new BufferPool({ bytesMin: 10 });
+    const payloads: Uint8Array[] = [];
+    const onFrame = (_type: number, _header: Uint8Array, payload: Uint8Array) => {
+      if (payloads.push(payload) === 2) pool.owner().borrow(payload);
+    };
+    const reader = new FrameReader({ frameBytesMax: 100, onFrame });
+    reader.buffers = pool;
+    for (const letter of "abc") reader.push(frameOf(FRAME_TYPE.replication, "h", letter.repeat(20)));
+    expect(payloads[1]!.buffer).toBe(payloads[0]!.buffer);
+    expect(Buffer.from(payloads[1]!).toString()).toBe("b".repeat(20));
   });
 
   test("reads frames that arrive byte by byte", () => {

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { emptyBatch, makeBatch } from "../../test/kafka-batch.ts";
 import { segmentFile, WalFixture } from "../../test/wal-fixture.ts";
+import { BufferPool } from "../buffer-pool.ts";
 import type { PartitionLog } from "./partition-log.ts";
 
 const BATCH_BYTES = 161;
@@ -61,6 +62,27 @@ describe("the cached tail", () => {
     fixture.disk.rot(fixture.file(segmentFile(0)), BATCH_BYTES + 70);
     expect(shared(log, 1)).toEqual(original);
     expect(() => log.read({ offset: 1, bytesMax: 1 })).toThrow("checksum");
+  });
+
+  test("with a pool, no appended or read bytes change when their buffers are released", () => {
+    const buffers = new BufferPool({ bytesMin: 1 });
+    const fixture = new WalFixture({ options: { writeBehindBytes: 0, tailBytes: 4000 }, buffers });
+    const log = fixture.create();
+    follow(fixture, log, 1);
+    const batch = makeBatch({ baseOffset: 1, fill: 7 });
+    const [producer, consumer] = [buffers.owner(), buffers.owner()];
+    const bytes = producer.allocate(batch.bytes.length);
+    bytes.set(batch.bytes);
+    log.appendAsLeader([{ ...batch, bytes }], () => {});
+    producer.release();
+    expect(bytes).toEqual(batch.bytes);
+    fixture.settle();
+    const [borrowed, copied] = [log.read({ offset: 1, bytesMax: 1, isShared: true, owner: consumer }), shared(log, 1)];
+    expect([buffers.isReused(borrowed), buffers.isReused(copied)]).toEqual([true, false]);
+    follow(fixture, log, 20);
+    expect([borrowed, copied, log.read({ offset: 1, bytesMax: 1 })]).toEqual([batch.bytes, batch.bytes, batch.bytes]);
+    consumer.release();
+    for (const released of [bytes, borrowed]) expect(released).not.toEqual(batch.bytes);
   });
 
   test("starts when a reader has caught up, and stops when it has gone", () => {
