@@ -152,6 +152,13 @@ describe("checkBatchRecords", () => {
     expect(checkBatchRecords(compressed, read.header, ANY, decompression)).toEqual({ ok: true, maxTimestamp: 7 });
   });
 
+  it("prefers transient decompression, and reports its errors alike", () => {
+    const codecs = { decompress: () => expect.unreachable(), decompressTransient: reversed };
+    const check = (bytesMax: number) => checkBatchRecords(compressed, read.header, ANY, { with: codecs, bytesMax });
+    expect(check(1000)).toEqual({ ok: true, maxTimestamp: 7 });
+    expect(check(10)).toMatchObject({ ok: false, kind: "tooLarge" });
+  });
+
   it("reports why decompression failed", () => {
     const decompression = { with: { decompress: reversed }, bytesMax: 10 };
     const report = checkBatchRecords(compressed, read.header, ANY, decompression);

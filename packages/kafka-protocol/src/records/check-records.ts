@@ -75,7 +75,9 @@ export function checkBatchRecords(
     return broken(-1, "the blocks of the LZ4 frame depend on each other, which Java clients cannot read");
   }
   try {
-    const { with: compression, bytesMax: decompressedBytesMax } = decompression;
+    // A report holds only numbers and strings, so it outlives the decompressed bytes.
+    const compression = preferTransient(decompression.with);
+    const decompressedBytesMax = decompression.bytesMax;
     return checkRecords(decompressPayload(header, payload, { compression, decompressedBytesMax }), header, rules);
   } catch (error) {
     const { message, cause } = error as Error;
@@ -89,6 +91,11 @@ export function checkBatchRecords(
     const reason = cause instanceof Error ? `: ${cause.message}` : "";
     return broken(-1, `the compressed records cannot be read: ${message}${reason}`);
   }
+}
+
+function preferTransient(codecs: Decompression): Decompression {
+  if (codecs.decompressTransient === undefined) return codecs;
+  return { decompress: (codec, bytes, bytesMax) => codecs.decompressTransient!(codec, bytes, bytesMax) };
 }
 
 /** Like {@link checkBatchRecords}, for an uncompressed or already decompressed payload. */

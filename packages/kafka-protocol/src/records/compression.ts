@@ -19,6 +19,12 @@ export interface Decompression {
    * exceed `bytesMax`. Snappy input is raw or in snappy-java framing; LZ4 input is in LZ4 frames.
    */
   decompress(codec: CompressionCodec, bytes: Uint8Array, bytesMax: number): Uint8Array;
+  /**
+   * Like `decompress`, but the result may be in reused memory, and is valid only until the next call of either method
+   * on this thread. If present, it is used to validate produced batches, so it may also reject input that `decompress`
+   * tolerates but some consumers cannot read.
+   */
+  decompressTransient?(codec: CompressionCodec, bytes: Uint8Array, bytesMax: number): Uint8Array;
 }
 
 /** The codec and level with which to compress a batch. */
