@@ -19,9 +19,9 @@ importers:
       commander:
         specifier: 14.0.3
         version: 14.0.3
-      fzstd:
-        specifier: 0.1.1
-        version: 0.1.1
+      hysnappy:
+        specifier: 1.1.1
+        version: 1.1.1
       jose:
         specifier: 6.3.1
         version: 6.3.1
@@ -37,6 +37,9 @@ importers:
       snappyjs:
         specifier: 0.7.0
         version: 0.7.0
+      zstddec:
+        specifier: 0.3.4
+        version: 0.3.4
     devDependencies:
       '@arethetypeswrong/cli':
         specifier: 0.18.5
@@ -170,9 +173,9 @@ importers:
       commander:
         specifier: 14.0.3
         version: 14.0.3
-      fzstd:
-        specifier: 0.1.1
-        version: 0.1.1
+      hysnappy:
+        specifier: 1.1.1
+        version: 1.1.1
       jose:
         specifier: 6.3.1
         version: 6.3.1
@@ -188,6 +191,9 @@ importers:
       snappyjs:
         specifier: 0.7.0
         version: 0.7.0
+      zstddec:
+        specifier: 0.3.4
+        version: 0.3.4
     devDependencies:
       '@chronik/backup':
         specifier: workspace:^
@@ -319,18 +325,12 @@ importers:
       croner:
         specifier: 11.2.0
         version: 11.2.0
-      fzstd:
-        specifier: 0.1.1
-        version: 0.1.1
       protobufjs:
         specifier: 8.8.1
         version: 8.8.1
       re2js:
         specifier: 2.10.0
         version: 2.10.0
-      snappyjs:
-        specifier: 0.7.0
-        version: 0.7.0
     devDependencies:
       '@chronik/common':
         specifier: workspace:^
@@ -435,9 +435,9 @@ importers:
       '@hpcc-js/wasm-zstd':
         specifier: 1.12.5
         version: 1.12.5
-      fzstd:
-        specifier: 0.1.1
-        version: 0.1.1
+      hysnappy:
+        specifier: 1.1.1
+        version: 1.1.1
       lz4-napi:
         specifier: 2.10.0
         version: 2.10.0
@@ -447,6 +447,9 @@ importers:
       snappyjs:
         specifier: 0.7.0
         version: 0.7.0
+      zstddec:
+        specifier: 0.3.4
+        version: 0.3.4
 
   packages/console:
     dependencies:
@@ -541,9 +544,6 @@ importers:
 
   packages/queue:
     dependencies:
-      fzstd:
-        specifier: 0.1.1
-        version: 0.1.1
       snappyjs:
         specifier: 0.7.0
         version: 0.7.0
@@ -640,9 +640,6 @@ importers:
       acorn:
         specifier: 8.19.2
         version: 8.19.2
-      fzstd:
-        specifier: 0.1.1
-        version: 0.1.1
       import-meta-resolve:
         specifier: 4.2.0
         version: 4.2.0
@@ -3113,9 +3110,6 @@ packages:
   function-bind@1.1.2:
     resolution: {integrity: sha512-7XHNxH7qX9xG5mIwxkhumTox/MIRNcOgDrxWsMt2pAr23WHp6MrRlN7FBSFpCpr+oVO0F744iUgR82nJMfG2SA==}
 
-  fzstd@0.1.1:
-    resolution: {integrity: sha512-dkuVSOKKwh3eas5VkJy1AW1vFpet8TA/fGmVA5krThl8YcOVE/8ZIoEA1+U1vEn5ckxxhLirSdY837azmbaNHA==}
-
   get-caller-file@2.0.5:
     resolution: {integrity: sha512-DyFP3BM/3YHTQOCUL/w0OZHR0lpKeGrxotcHWcqNEdnltqFwXVfhEBQ94eIo34AfQpo0rGki4cyIiftY06h2Fg==}
     engines: {node: 6.* || 8.* || >= 10.*}
@@ -3171,6 +3165,9 @@ packages:
   hyperdyperid@1.2.0:
     resolution: {integrity: sha512-Y93lCzHYgGWdrJ66yIktxiaGULYc6oGiABxhcO5AufBeOyoIdZF7bIfLaOrbM0iGIOXQQgxxRrFEnb+Y6w1n4A==}
     engines: {node: '>=10.18'}
+
+  hysnappy@1.1.1:
+    resolution: {integrity: sha512-/V9XcN2NtRyWjR4LYMfvnvasVVF8jbT/ej0eofBQjZel91E3D813FQ3mQC6gDSMMTCq/FJh28XHeyqr3I/oBRw==}
 
   iconv-lite@0.7.3:
     resolution: {integrity: sha512-IKXpvIzjnC9XTAUbVBcMfGS0EPaIXtW6v+zr+RRp+hqULEpo0owZax6wyRwPOJbWbzjYspQwusTsfVr0ifh4uQ==}
@@ -4280,6 +4277,9 @@ packages:
 
   zod@4.6.7:
     resolution: {integrity: sha512-g8W2D2kU6a8untc053fX1uVBKzM7yqAxW/3zwk83+6RyF2+SKOuV+c0wBDhUwzV1PaGapmZH+rmcUzPf+3CGwg==}
+
+  zstddec@0.3.4:
+    resolution: {integrity: sha512-3Y/NMP6MNdp9b0fWhjCUGiybog7RC3EbUSIJLWnfjylOvnbuGykeu4zYUuH4IRLy5xI7NytXTHN3CWQKIN3cSg==}
 
 snapshots:
 
@@ -6389,8 +6389,6 @@ snapshots:
 
   function-bind@1.1.2: {}
 
-  fzstd@0.1.1: {}
-
   get-caller-file@2.0.5: {}
 
   glob-parent@5.1.2:
@@ -6453,6 +6451,8 @@ snapshots:
   human-id@4.2.2: {}
 
   hyperdyperid@1.2.0: {}
+
+  hysnappy@1.1.1: {}
 
   iconv-lite@0.7.3:
     dependencies:
@@ -7491,3 +7491,5 @@ snapshots:
       yargs-parser: 21.1.1
 
   zod@4.6.7: {}
+
+  zstddec@0.3.4: {}

@@ -1,5 +1,7 @@
 import { defineConfig } from "tsup";
 import { libraryOptions } from "../../tsup.base.ts";
+import { inlineDecoders } from "../../tsup.codecs.ts";
+import { licenses } from "../../tsup.licenses.ts";
 
 export default defineConfig({
   ...libraryOptions,
@@ -7,4 +9,5 @@ export default defineConfig({
   // The private `@chronik/common` is bundled for its decompression. Its compressors are removed by tree shaking, but
   // esbuild would still emit a chunk for the library that one of them imports dynamically.
   external: ["@hpcc-js/wasm-zstd"],
+  esbuildPlugins: [inlineDecoders, licenses],
 });

@@ -1,10 +1,8 @@
 /**
- * Replaces `compression/libraries.ts` of `@chronik/common` in the build. That module loads its libraries by name at run
+ * Replaces `compression/libraries.ts` of `@chronik/common` in the build. That module loads its library by name at run
  * time, which an application's bundler cannot follow.
  */
-import * as fzstdLibrary from "fzstd";
 // @ts-expect-error The package has no type declarations.
 import snappyLibrary from "snappyjs";
 
 export const snappyJs = () => snappyLibrary;
-export const fzstd = () => fzstdLibrary;

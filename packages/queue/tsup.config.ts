@@ -2,13 +2,14 @@ import { join, resolve } from "node:path";
 import type { Plugin } from "esbuild";
 import { defineConfig } from "tsup";
 import { libraryOptions } from "../../tsup.base.ts";
+import { inlineDecoders } from "../../tsup.codecs.ts";
 import { licenses } from "../../tsup.licenses.ts";
 
 /** The only files that may be bundled. Tree shaking must remove the readers of TLS stores and their libraries. */
 const BUNDLED = [
   /^(src|\.\.\/(client|common|crc32c|kafka-protocol))\//,
   /\/(sasl-name|scram-crypto)\.ts$/,
-  /^static-codecs\.ts$|\/@hpcc-js\/wasm-zstd\//,
+  /^static-codecs\.ts$|\/@hpcc-js\/wasm-zstd\/|\/(hysnappy|zstddec)\//,
 ];
 
 const TIMERS = ["setTimeout", "clearTimeout", "setInterval", "clearInterval", "setImmediate", "clearImmediate"];
@@ -62,5 +63,5 @@ export default defineConfig({
     options.banner = { js: OWN_TIMERS };
     options.sourcesContent = false;
   },
-  esbuildPlugins: [staticCodecs, checkContents, licenses],
+  esbuildPlugins: [staticCodecs, inlineDecoders, checkContents, licenses],
 });

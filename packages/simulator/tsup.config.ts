@@ -7,6 +7,7 @@ import { join } from "node:path";
 import type { Plugin } from "esbuild";
 import { defineConfig } from "tsup";
 import { baseOptions, tsc } from "../../tsup.base.ts";
+import { inlineDecoders } from "../../tsup.codecs.ts";
 import { licenses } from "../../tsup.licenses.ts";
 
 /** Chronik's own test code. The simulated disk needs testkit's random number generator, as in `@chronik/wal`. */
@@ -70,7 +71,7 @@ export default defineConfig({
     baseOptions.esbuildOptions?.(options, context);
     options.conditions = ["source"];
   },
-  esbuildPlugins: [shareBundle, omitLong, checkContents, licenses],
+  esbuildPlugins: [shareBundle, omitLong, inlineDecoders, checkContents, licenses],
   async onSuccess() {
     await writeDeclarations();
     writeFileSync("dist/cjs/package.json", '{ "type": "commonjs" }\n');

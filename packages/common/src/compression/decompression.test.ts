@@ -1,9 +1,12 @@
+import { createCipheriv } from "node:crypto";
 import { gzipSync } from "node:zlib";
 import type { CompressionCodec } from "@chronik/kafka-protocol";
 import { compressFrameSync } from "lz4-napi";
 import { compressSync } from "snappy";
 import { describe, expect, it } from "vitest";
+import { compressorFor } from "./compress.ts";
 import { nodeDecompression } from "./decompression.ts";
+import { RETAINED_BYTES } from "./workspace.ts";
 
 const plain = Buffer.from("the same sentence over and over, ".repeat(100));
 
@@ -55,6 +58,63 @@ describe("nodeDecompression", () => {
       expect(error).toBeInstanceOf(Error);
       expect(error).not.toBeInstanceOf(RangeError);
     }
+  });
+});
+
+describe.each(["gzip", "snappy", "lz4", "zstd"] as const)("reused memory, %s", async (codec) => {
+  const { decompress, decompressTransient } = nodeDecompression;
+  const compress = await compressorFor({ codec, level: 1 });
+  const small = compress(plain);
+
+  it("holds transient results, and not those that the caller owns", () => {
+    const owned = decompress(codec, small, plain.length);
+    const { buffer } = decompressTransient(codec, small, plain.length);
+    expect(decompressTransient(codec, compress(Buffer.alloc(5000)), 5000).buffer === buffer).toBe(true);
+    expect(plain.equals(owned)).toBe(true);
+  });
+
+  it("repeats patterns of every short length", () => {
+    const parts = Array.from({ length: 40 }, (_, index) => plain.subarray(index, 2 * index + 1));
+    const bytes = Buffer.concat(
+      parts.flatMap((part) => [Buffer.alloc(50, part), Buffer.alloc(700, part.toReversed())]),
+    );
+    expect(bytes.equals(decompressTransient(codec, compress(bytes), bytes.length))).toBe(true);
+  });
+
+  it.each(["repetitive", "incompressible"])("is not kept for a large %s batch", (kind) => {
+    const large = Buffer.alloc(RETAINED_BYTES + 100_000, plain);
+    const cipher = createCipheriv("aes-128-ctr", Buffer.alloc(16), Buffer.alloc(16));
+    const bytes = kind === "repetitive" ? large : cipher.update(large);
+    const packed = compress(bytes);
+    const { buffer } = decompressTransient(codec, small, plain.length);
+    const result = decompressTransient(codec, packed, bytes.length);
+    expect(bytes.equals(result)).toBe(true);
+    expect(result.buffer === buffer).toBe(false);
+    expect(() => decompressTransient(codec, packed, bytes.length - 1)).toThrow(RangeError);
+    expect(decompressTransient(codec, small, plain.length).buffer === buffer).toBe(true);
+  });
+});
+
+it("uses the replaced decompress of a copy for transient results too", () => {
+  const replaced = { ...nodeDecompression, decompress: () => plain };
+  expect(replaced.decompressTransient("gzip", Uint8Array.of(1), 10)).toBe(plain);
+});
+
+describe("snappy", () => {
+  const read = (...bytes: number[]) => nodeDecompression.decompress("snappy", Uint8Array.from(bytes), 2 ** 28);
+
+  it("reads literal lengths and offsets of four bytes", () => {
+    expect([...read(5, 0xfc, 1, 0, 0, 0, 7, 8, 0x0b, 2, 0, 0, 0)]).toEqual([7, 8, 7, 8, 7]);
+  });
+
+  it.each([
+    ["a declared size above the real one", [3, 0, 7]],
+    ["a declared size that the input cannot reach", [0xff, 0xff, 0xff, 0x7f, 0, 7]],
+    ["a copy from before the start", [5, 0, 7, 1, 2]],
+    ["a copy with offset 0", [5, 0, 7, 1, 0]],
+    ["a literal of 2^32 bytes", [1, 0xfc, 0xff, 0xff, 0xff, 0xff, 0, 7]],
+  ])("rejects %s", (_, bytes) => {
+    expect(() => read(...bytes)).toThrow("corrupt");
   });
 });
 

@@ -1,20 +1,12 @@
-/** The JavaScript codecs. They are loaded on first use, because most processes never need them. */
+/** The JavaScript compressor for Snappy. It is loaded on first use, because most processes never need it. */
 import { loadCodec } from "./load-codec.ts";
 
 export interface SnappyJs {
   compress(bytes: Uint8Array): Uint8Array;
-  uncompress(bytes: Uint8Array): Uint8Array;
 }
-
-let loadedFzstd: typeof import("fzstd") | undefined;
 
 export function snappyJs(): SnappyJs {
   return load("snappyjs") as SnappyJs;
-}
-
-export function fzstd(): typeof import("fzstd") {
-  loadedFzstd ??= load("fzstd") as typeof import("fzstd");
-  return loadedFzstd;
 }
 
 /** The message may be sent to a producer, so the loader's own, which names local paths, is only its cause. */

@@ -1,11 +1,12 @@
 import fc from "fast-check";
 import { compressFrameSync } from "lz4-napi";
 import { describe, expect, it } from "vitest";
-import { decompressLz4 } from "./decompress-lz4.ts";
+import { decompressLz4 as decompress } from "./decompress-lz4.ts";
 import { Lz4Error } from "./lz4-error.ts";
 
 const TEXT = `${"chronik ".repeat(40)}a log that replicates itself, ${"ab".repeat(70)}end.`;
 const LIMIT = 1_000_000;
+const decompressLz4 = (bytes: Uint8Array, bytesMax: number) => decompress(bytes, bytesMax, false);
 const base64 = (text: string) => Uint8Array.from(Buffer.from(text, "base64"));
 const asText = (bytes: Uint8Array) => Buffer.from(bytes).toString();
 
@@ -22,7 +23,7 @@ describe("lz4", () => {
     ["a frame", LZ4],
     ["a frame with block checksums", LZ4_CHECKSUMS],
   ])("decompresses %s from the reference implementation", (_, bytes) => {
-    expect(asText(decompressLz4(bytes, LIMIT))).toBe(TEXT);
+    for (const isStrict of [false, true]) expect(asText(decompress(bytes, LIMIT, isStrict))).toBe(TEXT);
   });
 
   it("decodes an uncompressed block, and a block that references the previous one", () => {
@@ -47,6 +48,34 @@ describe("lz4", () => {
   });
 });
 
+describe("a frame that some client cannot read is rejected if it is new, and read if it is stored", () => {
+  /** Independent blocks of up to 64 KiB, without checksums. */
+  const HEADER = [0x04, 0x22, 0x4d, 0x18, 0x60, 0x40, 0x82];
+  const END = [0, 0, 0, 0];
+  const FIVE_LITERALS = [0x50, 1, 2, 3, 4, 5];
+  const block = (...bytes: number[]) => [bytes.length & 255, bytes.length >> 8, 0, 0, ...bytes];
+  const flipped = (bytes: Uint8Array, at: number) => [...bytes].map((byte, index) => (index === at ? byte ^ 1 : byte));
+  const long = block(0x1f, 97, 1, 0, ...new Array<number>(257).fill(255), 0, ...FIVE_LITERALS);
+
+  it.each([
+    ["header checksum", flipped(LZ4, 6), "wrong checksum"],
+    ["content checksum", flipped(LZ4, LZ4.length - 1), "wrong checksum"],
+    ["block checksum", flipped(LZ4_CHECKSUMS, LZ4_CHECKSUMS.length - 9), "wrong checksum"],
+    ["trailing bytes", [...LZ4, 0], "after the LZ4 frame"],
+    ["an empty block", [...HEADER, 0, 0, 0, 0x80, ...END], "empty"],
+    ["an oversized block", [...HEADER, ...long, ...END], "larger than its frame allows"],
+    ["a late match", [...HEADER, ...block(0x10, 97, 1, 0, 0x10, 98), ...END], "too close to its end"],
+    [
+      "a match in another block",
+      [...HEADER, ...block(0x10, 97), ...block(0, 1, 0, ...FIVE_LITERALS), ...END],
+      "before",
+    ],
+  ])("%s", (_, bytes, message) => {
+    expect(() => decompress(Uint8Array.from(bytes), LIMIT, true)).toThrow(message);
+    expect(() => decompress(Uint8Array.from(bytes), LIMIT, false)).not.toThrow();
+  });
+});
+
 it("stops at the limit", () => {
   expect(decompressLz4(LZ4, TEXT.length)).toHaveLength(TEXT.length);
   expect(() => decompressLz4(LZ4, TEXT.length - 1)).toThrow(/more than 493 bytes/);
@@ -64,13 +93,14 @@ it("throws only its own errors on arbitrary input, and never exceeds the limit",
         return error instanceof Lz4Error || (error instanceof RangeError && /more than 1000 bytes/.test(error.message));
       }
     }),
-    { numRuns: 1000 },
+    { numRuns: 1000, seed: 1 },
   );
 });
 
 it("decompresses any output of the reference implementation", () => {
   const text = fc.string({ unit: fc.constantFrom("a", "b", "chronik "), maxLength: 3000 });
   fc.assert(
-    fc.property(text, (plain) => asText(decompressLz4(compressFrameSync(Buffer.from(plain)), LIMIT)) === plain),
+    fc.property(text, (plain) => asText(decompress(compressFrameSync(Buffer.from(plain)), LIMIT, true)) === plain),
+    { seed: 1 },
   );
 });

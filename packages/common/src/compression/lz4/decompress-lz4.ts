@@ -1,83 +1,227 @@
-import { Input } from "./input.ts";
+import { tooLarge, Workspace } from "../workspace.ts";
 import { Lz4Error } from "./lz4-error.ts";
-import { Output } from "./output.ts";
+import { xxhash32 } from "./xxhash32.ts";
 
 const MAGIC = 0x184d2204;
-const FLAG = { version: 0b1100_0000, blockChecksum: 0b0001_0000, contentSize: 0b0000_1000, dictionary: 0b0000_0001 };
+const FLAG = {
+  version: 0b1100_0000,
+  independent: 0b0010_0000,
+  blockChecksum: 0b0001_0000,
+  contentSize: 0b0000_1000,
+  contentChecksum: 0b0000_0100,
+  reserved: 0b0000_0010,
+  dictionary: 0b0000_0001,
+} as const;
 const VERSION_1 = 0b0100_0000;
-const UNCOMPRESSED = 0x8000_0000;
-
-/** The maximum expansion of one byte of a block. */
-const RATIO_MAX = 255;
+const FLAGS_AT = 4;
+const BLOCK_SIZE_AT = 5;
+const CONTENT_SIZE_AT = 6;
+/** A block that has a match ends with at least this many literals. */
+const LAST_LITERALS = 5;
+/** liblz4 rejects a match that starts closer than this to the maximum size of a block. */
+const LAST_MATCH_BYTES = 12;
+/** Larger than any batch. Stops a length from overflowing 32 bits. */
+const LENGTH_MAX = 2 ** 30;
+/** From this length, a call into the runtime is faster than a loop. */
+const LONG_COPY_BYTES = 160;
+const OUT_OF_SPACE = -1;
 
 /**
- * Decompresses an LZ4 frame (lz4_Frame_format.md of lz4/lz4) with a size limit. The native library is three times as
- * fast but has no limit, so this is used if a frame may exceed `bytesMax` or the library is not installed. Frame
- * checksums are ignored, because the enclosing record batch has its own.
+ * Decompresses an LZ4 frame (lz4_Frame_format.md of lz4/lz4) into a {@link Workspace}.
  *
+ * @param isStrict Also rejects what the decoder of any Kafka client rejects: a wrong checksum or content size, reserved
+ * bits, an empty or oversized block, a match too close to the end of a block, and bytes after the frame.
  * @throws Lz4Error if the input is not an LZ4 frame, or RangeError if the result would exceed `bytesMax`.
  */
-export function decompressLz4(bytes: Uint8Array, bytesMax: number): Uint8Array {
-  const { input, flags } = openFrame(bytes);
-  // One output for all blocks, because a block may copy from those before it.
-  const output = new Output(bytesMax);
-  for (let size = input.uint32Le(); size !== 0; size = input.uint32Le()) {
-    const block = input.take(size & ~UNCOMPRESSED);
-    if (size >= UNCOMPRESSED) output.append(block);
-    else decompressBlock(new Input(block), output);
-    if ((flags & FLAG.blockChecksum) !== 0) input.take(4);
+export function decompressLz4(input: Uint8Array, bytesMax: number, isStrict: boolean): Uint8Array {
+  const space = new Workspace(input);
+  const { start } = space;
+  const endMax = start + bytesMax;
+  let at = readHeader(space, isStrict);
+  const flags = space.bytes[FLAGS_AT]!;
+  // 4 to 7 stand for 64 KiB to 4 MiB.
+  const blockBytesMax = isStrict ? 1 << (8 + 2 * (space.bytes[BLOCK_SIZE_AT]! >> 4)) : LENGTH_MAX;
+  const isIndependent = isStrict && (flags & FLAG.independent) !== 0;
+  let out = start;
+  for (let header = readInt32(space, at); header !== 0; header = readInt32(space, at)) {
+    at += 4;
+    const sizeBytes = header & 0x7fff_ffff;
+    const blockEnd = at + sizeBytes;
+    if (blockEnd > start) throw truncated();
+    let end: number;
+    for (;;) {
+      const limit = Math.min(space.end, endMax);
+      if (header < 0) end = copyBlock(space, at, blockEnd, out, limit);
+      else end = decompressBlock(space, at, blockEnd, out, limit, isIndependent ? out : start, isStrict, blockBytesMax);
+      if (end !== OUT_OF_SPACE) break;
+      if (limit - out >= blockBytesMax) throw invalidBlockSize();
+      if (limit === endMax) throw tooLarge(bytesMax);
+      space.grow(out, 0, endMax);
+    }
+    // Java takes an empty block for the end of the frame.
+    if (isStrict && (end === out || Math.max(sizeBytes, end - out) > blockBytesMax)) throw invalidBlockSize();
+    const hasChecksum = (flags & FLAG.blockChecksum) !== 0;
+    if (isStrict && hasChecksum) verifyChecksum(space, at, blockEnd, blockEnd);
+    at = hasChecksum ? blockEnd + 4 : blockEnd;
+    out = end;
   }
-  return output.bytes;
+  if (isStrict) verifyEnd(space, at + 4, out);
+  return space.bytes.subarray(start, out);
 }
 
-/** Returns an upper bound on the decompressed size, from the block sizes. Throws like {@link decompressLz4}. */
-export function lz4ContentBytesMax(bytes: Uint8Array): number {
-  const { input, flags, blockBytesMax } = openFrame(bytes);
-  let contentBytesMax = 0;
-  for (let size = input.uint32Le(); size !== 0; size = input.uint32Le()) {
-    const { length } = input.take(size & ~UNCOMPRESSED);
-    contentBytesMax += size >= UNCOMPRESSED ? length : Math.min(length * RATIO_MAX, blockBytesMax);
-    if ((flags & FLAG.blockChecksum) !== 0) input.take(4);
-  }
-  return contentBytesMax;
-}
-
-/** Parses the frame header. */
-function openFrame(bytes: Uint8Array): {
-  readonly input: Input;
-  readonly flags: number;
-  readonly blockBytesMax: number;
-} {
-  const input = new Input(bytes);
-  if (input.uint32Le() !== MAGIC) throw new Lz4Error("not an LZ4 frame");
-  const flags = input.byte();
+/** Returns the position of the first block. */
+function readHeader(space: Workspace, isStrict: boolean): number {
+  const { bytes, view, start } = space;
+  if (readInt32(space, 0) !== MAGIC) throw new Lz4Error("not an LZ4 frame");
+  if (start <= FLAGS_AT) throw truncated();
+  const flags = bytes[FLAGS_AT]!;
   if ((flags & FLAG.version) !== VERSION_1) throw new Lz4Error("unknown version of the LZ4 frame format");
   if ((flags & FLAG.dictionary) !== 0) throw new Lz4Error("this LZ4 frame needs a dictionary");
-  // 4 to 7 stand for 64 KiB to 4 MiB.
-  const blockBytesMax = 2 ** (8 + 2 * ((input.byte() >> 4) & 7));
-  if ((flags & FLAG.contentSize) !== 0) input.take(8);
-  input.byte();
-  return { input, flags, blockBytesMax };
+  const checksumAt = CONTENT_SIZE_AT + ((flags & FLAG.contentSize) === 0 ? 0 : 8);
+  if (start <= checksumAt) throw truncated();
+  if (!isStrict) return checksumAt + 1;
+  if ((flags & FLAG.reserved) !== 0 || (bytes[BLOCK_SIZE_AT]! & 0b1100_1111) !== 0b0100_0000) {
+    throw new Lz4Error("the LZ4 frame header has a reserved value");
+  }
+  if (((xxhash32(view, FLAGS_AT, checksumAt) >> 8) & 0xff) !== bytes[checksumAt]) throw wrongChecksum();
+  return checksumAt + 1;
 }
 
-/** A block is a series of literals and matches (lz4_Block_format.md). The last sequence has only literals. */
-function decompressBlock(input: Input, output: Output): void {
-  while (!input.isAtEnd) {
-    const token = input.byte();
-    output.append(input.take(readLength(input, token >> 4)));
-    if (input.isAtEnd) return;
-    const distance = input.uint16Le();
-    output.repeat(distance, readLength(input, token & 15) + 4);
+/** Checks the input from `at`, which follows the end mark, and the output, which ends at `out`. */
+function verifyEnd(space: Workspace, at: number, out: number): void {
+  const { bytes, view, start } = space;
+  const flags = bytes[FLAGS_AT]!;
+  if ((flags & FLAG.contentSize) !== 0 && view.getBigUint64(CONTENT_SIZE_AT, true) !== BigInt(out - start)) {
+    throw new Lz4Error("the LZ4 frame does not have the size that it declares");
+  }
+  const hasChecksum = (flags & FLAG.contentChecksum) !== 0;
+  if (hasChecksum) verifyChecksum(space, start, out, at);
+  if ((hasChecksum ? at + 4 : at) !== start) throw new Lz4Error("unexpected bytes after the LZ4 frame");
+}
+
+function copyBlock({ bytes }: Workspace, at: number, end: number, out: number, limit: number): number {
+  if (end - at > limit - out) return OUT_OF_SPACE;
+  bytes.copyWithin(out, at, end);
+  return out + end - at;
+}
+
+/**
+ * Decodes the sequences of literals and matches from `at` to `end` (lz4_Block_format.md). Returns the end of the output,
+ * or OUT_OF_SPACE if that would be after `limit`. A match may reach back to `floor`.
+ */
+function decompressBlock(
+  { view, bytes }: Workspace,
+  at: number,
+  end: number,
+  out: number,
+  limit: number,
+  floor: number,
+  isStrict: boolean,
+  blockBytesMax: number,
+): number {
+  // `| 0` lets V8 keep the positions in 32-bit registers, without checks for overflow.
+  at |= 0;
+  end |= 0;
+  out |= 0;
+  limit |= 0;
+  floor |= 0;
+  const first = out;
+  let matchAt = -1;
+  while (at < end) {
+    const token = bytes[at]!;
+    at = (at + 1) | 0;
+    let length = token >> 4;
+    // A nibble of 15 is followed by bytes to add, up to and including the first that is not 255.
+    if (length === 15) {
+      for (let more = 255; more === 255 && length < LENGTH_MAX; length += more) {
+        if (at === end) throw truncated();
+        more = bytes[at++]!;
+      }
+    }
+    if (length !== 0) {
+      if (length > ((end - at) | 0)) throw truncated();
+      if (length > ((limit - out) | 0)) return OUT_OF_SPACE;
+      if (length < LONG_COPY_BYTES) copyWords(view, at, out, (out + length) | 0);
+      else bytes.copyWithin(out, at, at + length);
+      at = (at + length) | 0;
+      out = (out + length) | 0;
+    }
+    if (((end - at) | 0) < 2) {
+      if (at !== end) throw truncated();
+      const isMatchLate =
+        matchAt >= 0 && (length < LAST_LITERALS || matchAt - first > blockBytesMax - LAST_MATCH_BYTES);
+      if (isStrict && (isMatchLate || (token & 15) !== 0)) throw invalidBlockEnd();
+      return out;
+    }
+    const distance = view.getUint16(at, true);
+    at = (at + 2) | 0;
+    length = (token & 15) + 4;
+    if (length === 19) {
+      for (let more = 255; more === 255 && length < LENGTH_MAX; length += more) {
+        if (at === end) throw truncated();
+        more = bytes[at++]!;
+      }
+    }
+    if (distance === 0 || distance > ((out - floor) | 0))
+      throw new Lz4Error("an LZ4 match points to before the first byte");
+    if (length > ((limit - out) | 0)) return OUT_OF_SPACE;
+    if (distance >= 4 && length < LONG_COPY_BYTES) copyWords(view, (out - distance) | 0, out, (out + length) | 0);
+    else copyRepeating(bytes, out - distance, out, out + length);
+    matchAt = out;
+    out = (out + length) | 0;
+  }
+  if (isStrict) throw invalidBlockEnd();
+  return out;
+}
+
+/**
+ * Copies from `from` to the range from `to` to `end`, and overwrites up to seven bytes after it. If the two ranges overlap,
+ * they must be at least four bytes apart. The words are integers, because a float could change the bits of a NaN.
+ */
+function copyWords(view: DataView, from: number, to: number, end: number): void {
+  do {
+    view.setInt32(to, view.getInt32(from, true), true);
+    view.setInt32((to + 4) | 0, view.getInt32((from + 4) | 0, true), true);
+    from = (from + 8) | 0;
+    to = (to + 8) | 0;
+  } while (to < end);
+}
+
+/** Fills the range from `to` to `end` by repeating the bytes between `from` and `to`. */
+function copyRepeating(bytes: Uint8Array, from: number, to: number, end: number): void {
+  if (end - to < LONG_COPY_BYTES) {
+    while (to < end) bytes[to++] = bytes[from++]!;
+    return;
+  }
+  // Each pass doubles the length of the pattern.
+  while (to < end) {
+    const length = Math.min(to - from, end - to);
+    bytes.copyWithin(to, from, from + length);
+    to += length;
   }
 }
 
-/** A nibble of 15 is followed by bytes to add, up to and including the first that is not 255. */
-function readLength(input: Input, half: number): number {
-  let length = half;
-  if (half < 15) return length;
-  for (;;) {
-    const more = input.byte();
-    length += more;
-    if (more < 255) return length;
-  }
+function verifyChecksum(space: Workspace, start: number, end: number, checksumAt: number): void {
+  if (readInt32(space, checksumAt) !== xxhash32(space.view, start, end)) throw wrongChecksum();
+}
+
+function readInt32({ view, start }: Workspace, at: number): number {
+  if (at + 4 > start) throw truncated();
+  return view.getInt32(at, true);
+}
+
+function truncated(): Lz4Error {
+  return new Lz4Error("the compressed records are truncated");
+}
+
+function wrongChecksum(): Lz4Error {
+  return new Lz4Error("the LZ4 frame has a wrong checksum");
+}
+
+function invalidBlockSize(): Lz4Error {
+  return new Lz4Error("an LZ4 block is empty, or larger than its frame allows");
+}
+
+function invalidBlockEnd(): Lz4Error {
+  return new Lz4Error("an LZ4 block has a match too close to its end");
 }

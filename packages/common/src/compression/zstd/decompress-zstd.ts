@@ -1,53 +1,117 @@
 // Bundlers turn a namespace import into named imports, and Node.js before 22.15 has no zstd exports.
 import zlib from "node:zlib";
-import { fzstd } from "../libraries.ts";
-import { windowDescriptor, ZSTD_BLOCK_BYTES_MAX, zstdFrames } from "./frames.ts";
+import { bounded } from "../gzip/inflate.ts";
+import { wasmUnavailable } from "../wasm.ts";
+import { RETAINED_BYTES, tooLarge } from "../workspace.ts";
+import { BLOCK_BYTES_MAX, type ZstdFrame, zstdFrames } from "./frames.ts";
+import { Libzstd, OUT_OF_SPACE } from "./libzstd.ts";
 
-/** libzstd, and therefore every Kafka client, rejects frames with a larger window. */
+/** The streaming decoder of libzstd, which Java clients use, rejects frames with a larger window. */
 const WINDOW_BYTES_MAX = 128 * 1024 * 1024;
 
-/** Built into Node.js since 22.15. */
-const { zstdDecompressSync } = zlib as {
-  readonly zstdDecompressSync?: (bytes: Uint8Array, options: { readonly maxOutputLength: number }) => Uint8Array;
-};
-
-/** Throws if the input is not Zstandard, needs a window above 128 MiB, or expands to more than `bytesMax`. */
-export function decompressZstd(bytes: Uint8Array, bytesMax: number): Uint8Array {
-  const frames = zstdFrames(bytes);
-  for (const { windowBytes } of frames) {
-    if (windowBytes > WINDOW_BYTES_MAX)
-      throw new Error(`the Zstandard window of ${windowBytes} bytes is larger than 128 MiB`);
-  }
-  if (zstdDecompressSync !== undefined && frames.length === 1) {
-    return zstdDecompressSync(bytes, { maxOutputLength: bytesMax });
-  }
-  return decompressSlowly(withSmallWindows(bytes, frames), bytesMax);
-}
-
-function decompressSlowly(bytes: Uint8Array, bytesMax: number): Uint8Array {
-  const { Decompress } = fzstd();
-  const chunks: Uint8Array[] = [];
-  let total = 0;
-  const stream = new Decompress((chunk) => {
-    total += chunk.length;
-    if (total > bytesMax) throw new RangeError(`the batch holds more than ${bytesMax} bytes`);
-    chunks.push(chunk);
-  });
-  stream.push(bytes, true);
-  return Buffer.concat(chunks);
-}
+/** The thread's instance, or the reason why it cannot have one. Undefined until first use, and after a trap. */
+let retained: Libzstd | Error | undefined;
 
 /**
- * Shrinks declared windows to fit the content. Streaming compressors declare megabytes, and zeroing that much memory
- * takes fzstd longer than decompressing a small batch.
+ * Decompresses Zstandard frames into reused memory.
+ *
+ * @param isStrict Also rejects a frame that the streaming decoder rejects, or reads differently.
+ * @throws RangeError if the result would exceed `bytesMax`, or Error if the input is not Zstandard or needs a window
+ * above 128 MiB.
  */
-function withSmallWindows(bytes: Uint8Array, frames: ReturnType<typeof zstdFrames>): Uint8Array {
-  let changed = bytes;
-  for (const { windowAt, windowBytes, contentBytesMax } of frames) {
-    const enough = Math.max(contentBytesMax, ZSTD_BLOCK_BYTES_MAX);
-    if (windowAt === null || windowBytes <= enough * 2) continue;
-    if (changed === bytes) changed = bytes.slice();
-    changed[windowAt] = windowDescriptor(enough);
+export function decompressZstd(input: Uint8Array, bytesMax: number, isStrict: boolean): Uint8Array {
+  const frames = zstdFrames(input);
+  if (isStrict && frames.length === 0) throw new Error("the batch has no Zstandard frame");
+  let declaredBytes = 0;
+  let contentBytesMax = 0;
+  // A streaming decoder overwrites its earlier output only after a window and a block.
+  let historyBytesMin = Infinity;
+  for (const frame of frames) {
+    const { windowBytes, contentBytes } = frame;
+    if (windowBytes > WINDOW_BYTES_MAX) {
+      throw new Error(`the Zstandard window of ${windowBytes} bytes is larger than 128 MiB`);
+    }
+    if (contentBytes !== null && contentBytes > frame.contentBytesMax) throw corrupt();
+    const frameBytesMax = contentBytes ?? frame.contentBytesMax;
+    declaredBytes += contentBytes ?? 0;
+    contentBytesMax += frameBytesMax;
+    const historyBytes = windowBytes + Math.min(windowBytes, BLOCK_BYTES_MAX);
+    if (frameBytesMax > historyBytes) historyBytesMin = Math.min(historyBytesMin, historyBytes);
   }
-  return changed;
+  if (declaredBytes > bytesMax) throw tooLarge(bytesMax);
+  retained ??= instantiate(RETAINED_BYTES);
+  if (retained instanceof Error) return decompressWithNode(input, frames, bytesMax, retained);
+
+  // The retained instance is tried first whatever the frames declare, so that a false size allocates nothing.
+  const outputBytesMax = Math.min(bytesMax, contentBytesMax);
+  const freeBytes = RETAINED_BYTES - input.length;
+  let library = retained;
+  const decode = (spaceBytes: number): number => {
+    // The streaming decoder would allocate a declared size before any output has confirmed it.
+    const isStreamed = isStrict && declaredBytes <= spaceBytes;
+    return run(() => (isStreamed ? library.stream(input, frames, spaceBytes) : library.decompress(input, spaceBytes)));
+  };
+  let result = freeBytes < 0 ? OUT_OF_SPACE : decode(Math.min(outputBytesMax, freeBytes));
+  if (result === OUT_OF_SPACE && outputBytesMax > freeBytes) {
+    const temporary = instantiate(input.length + outputBytesMax);
+    if (temporary instanceof Error) return decompressWithNode(input, frames, bytesMax, temporary);
+    library = temporary;
+    result = decode(outputBytesMax);
+  }
+  if (result === OUT_OF_SPACE && contentBytesMax > bytesMax) throw tooLarge(bytesMax);
+  if (result < 0) throw corrupt(result);
+  if (isStrict && result > historyBytesMin) {
+    // For a match into overwritten output, the streaming decoder may copy wrong bytes without an error.
+    const streamed = zlib.crc32(library.output(result));
+    if (run(() => library.decompress(input, result)) !== result || zlib.crc32(library.output(result)) !== streamed) {
+      throw new Error("the Zstandard frame needs a larger window than it declares");
+    }
+  }
+  return library.output(result);
+}
+
+function run<Result>(call: () => Result): Result {
+  try {
+    return call();
+  } catch (cause) {
+    // A trap leaves the stack and the heap of the instance in an unknown state.
+    retained = undefined;
+    throw new Error("the Zstandard decoder failed", { cause });
+  }
+}
+
+function instantiate(sizeBytes: number): Libzstd | Error {
+  try {
+    return new Libzstd(sizeBytes);
+  } catch (cause) {
+    return wasmUnavailable("zstd", cause);
+  }
+}
+
+/** Uses the slower decoder that Node.js has since 22.15, which reads one frame per call. */
+function decompressWithNode(
+  input: Uint8Array,
+  frames: readonly ZstdFrame[],
+  bytesMax: number,
+  unavailable: Error,
+): Uint8Array {
+  const { zstdDecompressSync } = zlib as {
+    readonly zstdDecompressSync?: (bytes: Uint8Array, options: { readonly maxOutputLength: number }) => Uint8Array;
+  };
+  if (zstdDecompressSync === undefined) throw unavailable;
+  const parts: Uint8Array[] = [];
+  let total = 0;
+  for (const { start, end } of frames) {
+    const frame = input.subarray(start, end);
+    const part = bounded(bytesMax - total, (maxOutputLength) => zstdDecompressSync(frame, { maxOutputLength }));
+    total += part.length;
+    if (total > bytesMax) throw tooLarge(bytesMax);
+    // A short result is a view of a much larger chunk, which a batch of many frames must not keep for each of them.
+    parts.push(frames.length === 1 ? part : new Uint8Array(part));
+  }
+  return parts.length === 1 ? parts[0]! : Buffer.concat(parts);
+}
+
+function corrupt(code?: number): Error {
+  return new Error(`the Zstandard frame is corrupt${code === undefined ? "" : ` (libzstd error ${-code})`}`);
 }

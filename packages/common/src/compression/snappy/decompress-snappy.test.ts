@@ -1,0 +1,40 @@
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+
+const BLOCK = Uint8Array.of(1, 0, 7);
+
+let decompressSnappy: typeof import("./decompress-snappy.ts").decompressSnappy;
+beforeEach(async () => {
+  vi.resetModules();
+  ({ decompressSnappy } = await import("./decompress-snappy.ts"));
+});
+afterEach(() => void vi.unstubAllGlobals());
+
+it("replaces its instance after a trap", () => {
+  const { Module, Instance, RuntimeError } = Reflect.get(globalThis, "WebAssembly");
+  class Trapping {
+    readonly exports: object;
+    constructor(module: object) {
+      const uncompress = (): never => {
+        throw new RuntimeError("unreachable");
+      };
+      this.exports = { ...new Instance(module).exports, uncompress };
+    }
+  }
+  vi.stubGlobal("WebAssembly", { Module, Instance: Trapping });
+  expect(() => decompressSnappy(BLOCK, 10, true)).toThrow("decoder failed");
+  vi.unstubAllGlobals();
+  expect([...decompressSnappy(BLOCK, 10, true)]).toEqual([7]);
+});
+
+it("uses the native library without WebAssembly", () => {
+  vi.stubGlobal("WebAssembly", undefined);
+  expect([...decompressSnappy(BLOCK, 1, true)]).toEqual([7]);
+  expect(() => decompressSnappy(BLOCK, 0, true)).toThrow(RangeError);
+});
+
+it("reads data that looks like the tag of a literal of 2^32 bytes, but rejects that tag after each kind of element", () => {
+  const tag = [0xfc, 0xff, 0xff, 0xff, 0xff];
+  const elements = [0xf0, 4, ...tag, 0x01, 1, 0x02, 1, 0, 0x03, 1, 0, 0, 0, 0, 9];
+  expect(decompressSnappy(Uint8Array.of(12, ...elements), 20, true)).toHaveLength(12);
+  expect(() => decompressSnappy(Uint8Array.of(12, ...elements, ...tag), 20, true)).toThrow("corrupt");
+});
