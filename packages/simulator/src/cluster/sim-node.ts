@@ -38,6 +38,8 @@ export interface NodeHooks {
   onStopped?(id: number, error: Error | null): void;
   /** Receives cluster events, like `BrokerPorts.onEvent`. */
   onEvent?(id: number, event: ClusterEvent): void;
+  /** Called before a node handles batches from a leader. */
+  onReplicated?(id: number, batches: Uint8Array): void;
 }
 
 export interface SimNodeInit {
@@ -98,7 +100,10 @@ export class SimNode implements Program {
       buffers,
       handlers: {
         onRaftMessage: (message, instanceId) => this.broker.onRaftMessage(message, instanceId),
-        onReplicationMessage: (node, message) => this.broker.onReplicationMessage(node, message),
+        onReplicationMessage: (node, message) => {
+          if (message.kind === "batches") hooks.onReplicated?.(id, message.payload);
+          this.broker.onReplicationMessage(node, message);
+        },
         onReplicationWritable: (node) => this.broker.onReplicationWritable(node),
         onConnection: (event) => this.broker.onPeerConnection(event),
         onPeerRequest: (request, respond) => this.broker.onPeerRequest(request, respond),

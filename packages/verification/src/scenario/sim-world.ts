@@ -5,6 +5,7 @@ import { defaultOptions, EventQueue, RandomStreams, SimCluster, SimNetwork, Trac
 import { simVerifyingReader } from "@chronik/wal/internal";
 import type { SeededRandom } from "@chronik/wal/testing";
 import { Invariants, SHARE_STATE_TOPIC, Violation } from "../invariants/index.ts";
+import { requireIntactBatches } from "../invariants/intact-batches.ts";
 import { retentionTimeMax } from "../invariants/retention-time-max.ts";
 import { SimBackup } from "./backup/sim-backup.ts";
 import { autoRebalanceConfigs } from "./balancing.ts";
@@ -129,6 +130,7 @@ export class SimWorld {
         },
         onForgotten: (node) => this.onForgotten(node),
         onFatal: (node, error) => this.#judgeFatal(node, error as BrokerError),
+        onReplicated: requireIntactBatches,
         onThrow: throwAsViolation,
       },
     });
