@@ -39,7 +39,7 @@ describe.each(CLIENT_BATCHES)("$codec from $client, $content", ({ codec, batch, 
   });
 });
 
-/** Another implementation, if one is installed. Raw Snappy starts with a length, snappy-java's framing with 0x82 "S". */
+/** Another implementation, if one is installed. The package `snappy` cannot read snappy-java's framing. */
 function otherDecoder({ codec, payload }: ClientBatch): ((bytes: Buffer) => Uint8Array) | null {
   if (codec === "gzip") return gunzipSync;
   if (codec === "lz4") return decompressFrameSync;

@@ -7,8 +7,9 @@ const SLACK_BYTES = 8;
 let retained: DataView | undefined;
 
 /**
- * The memory in which an LZ4 or gzip batch is decompressed: a copy of the input, followed by the output. It starts as the thread's
- * retained buffer, which holds bytes of earlier batches. A batch that outgrows it moves to a buffer that is not kept.
+ * The memory in which an LZ4 or gzip batch is decompressed: a copy of the input, followed by the output. It
+ * starts as the thread's retained buffer, which holds bytes of earlier batches. A batch that outgrows it moves to a
+ * buffer that is not kept.
  */
 export class Workspace {
   view: DataView;

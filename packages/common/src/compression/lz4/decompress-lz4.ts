@@ -106,8 +106,8 @@ function copyBlock({ bytes }: Workspace, at: number, end: number, out: number, l
 }
 
 /**
- * Decodes the sequences of literals and matches from `at` to `end` (lz4_Block_format.md). Returns the end of the output,
- * or OUT_OF_SPACE if that would be after `limit`. A match may reach back to `floor`.
+ * Decodes the sequences of literals and matches from `at` to `end` (lz4_Block_format.md). Returns the end of the
+ * output, or OUT_OF_SPACE if that would be after `limit`. A match may reach back to `floor`.
  */
 function decompressBlock(
   { view, bytes }: Workspace,
@@ -175,7 +175,7 @@ function decompressBlock(
 }
 
 /**
- * Copies from `from` to the range from `to` to `end`, and overwrites up to seven bytes after it. If the two ranges overlap,
+ * Copies from `from` to the range from `to` to `end`, and overwrites up to seven bytes after it. If the ranges overlap,
  * they must be at least four bytes apart. The words are integers, because a float could change the bits of a NaN.
  */
 function copyWords(view: DataView, from: number, to: number, end: number): void {

@@ -32,7 +32,7 @@ it("uses the native library without WebAssembly", () => {
   expect(() => decompressSnappy(BLOCK, 0, true)).toThrow(RangeError);
 });
 
-it("reads data that looks like the tag of a literal of 2^32 bytes, but rejects that tag after each kind of element", () => {
+it("rejects a literal of 2^32 bytes, but not data that looks like its tag", () => {
   const tag = [0xfc, 0xff, 0xff, 0xff, 0xff];
   const elements = [0xf0, 4, ...tag, 0x01, 1, 0x02, 1, 0, 0x03, 1, 0, 0, 0, 0, 9];
   expect(decompressSnappy(Uint8Array.of(12, ...elements), 20, true)).toHaveLength(12);
