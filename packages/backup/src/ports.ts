@@ -15,15 +15,17 @@ export interface ObjectStore {
   /** What follows a path in the store's URL: empty, or a query that begins with `?`. Default: empty. */
   readonly parameters?: string;
   /**
-   * Stores an object atomically and durably. Takes ownership of the chunks, so each can be stored only once. Unless it
-   * comes from {@link hold}, a chunk must not share its buffer.
+   * Stores an object atomically and durably. Takes ownership of the chunks, so each can be stored only once. A chunk
+   * must not share its buffer.
    */
   put(key: string, content: Content, done: (error: Error | null) => void): Abort;
   /**
-   * Copies bytes into chunks that are cheaper to keep until their {@link put}, or returns null. The caller must pass on
-   * the chunks themselves: a view of one may be overwritten.
+   * Returns reused memory with arbitrary contents. The caller owns its buffer until it passes a view of it to
+   * {@link put} or {@link release}, and may also abandon it.
    */
-  hold?(bytes: Uint8Array): readonly Uint8Array[] | null;
+  allocate?(sizeBytes: number): Uint8Array;
+  /** Takes back a result of {@link allocate} that is not stored. The bytes must not be used afterward. */
+  release?(bytes: Uint8Array): void;
   /** Reads an object, or a range of it. The result is null if the object does not exist. */
   get(key: string, range: ByteRange | null, done: (result: Uint8Array | null | Error) => void): Abort;
   /** Frees a result of {@link get} sooner than the garbage collector would. The bytes must not be used afterward. */

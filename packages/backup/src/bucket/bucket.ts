@@ -11,6 +11,7 @@ export const LIST_LIMIT = 1000;
 /** No key in a directory sorts after this character, so a listing that starts there skips the directory. */
 export const LAST_CHARACTER = "\u{10ffff}";
 const RETRY_MS = { first: 100, max: 5000 };
+const POISON = 0xdb;
 
 /** A checksummed range of a data object. */
 export interface Extent extends ByteRange {
@@ -97,10 +98,15 @@ export class Bucket {
     this.#stats.uploadedBytes += size;
   }
 
-  /** Returns chunks with these bytes for a later {@link put}. Takes ownership of the buffer. */
-  hold(bytes: Uint8Array): readonly Uint8Array[] {
-    // A small part must not keep a large buffer in memory.
-    return this.#store.hold?.(bytes) ?? [bytes.length < bytes.buffer.byteLength / 2 ? new Uint8Array(bytes) : bytes];
+  /** See {@link ObjectStore.allocate}. */
+  allocate(sizeBytes: number): Uint8Array {
+    return this.#store.allocate?.(sizeBytes) ?? new Uint8Array(sizeBytes);
+  }
+
+  /** See {@link ObjectStore.release}. */
+  release(bytes: Uint8Array): void {
+    SIMULATION: bytes.fill(POISON);
+    this.#store.release?.(bytes);
   }
 
   /** Reads an extent and verifies its checksum. */

@@ -40,7 +40,7 @@ export function directoryDriver(root: string): Driver {
         fs.rmSync(temporary, { force: true });
       }
       nodeDisk.syncFolderNow(dirname(path));
-      return null;
+      return true;
     },
     async get(key, range) {
       const opened = unlessMissing(() => fs.openSync(join(root, key), "r"));

@@ -2,7 +2,8 @@ import type { ByteRange, Content, ListPage } from "../ports.ts";
 
 /** The operations of an `ObjectStore`, as its thread performs them. */
 export interface Driver {
-  put(key: string, content: Content, signal: AbortSignal): Promise<null>;
+  /** Resolves with whether the chunks can be reused, which they cannot while a socket may still read them. */
+  put(key: string, content: Content, signal: AbortSignal): Promise<boolean>;
   get(key: string, range: ByteRange | null, signal: AbortSignal): Promise<Uint8Array | null>;
   list(directory: string, page: ListPage, signal: AbortSignal): Promise<readonly string[]>;
   delete(key: string, unused: null, signal: AbortSignal): Promise<null>;
@@ -12,7 +13,8 @@ export type ToThread =
   | { readonly id: number; readonly operation: keyof Driver; readonly key: string; readonly argument: unknown }
   | { readonly id: number; readonly operation: "abort" };
 
-export type FromThread = { readonly id: number } & (
+/** `buffers` returns the memory of an upload for reuse. */
+export type FromThread = { readonly id: number; readonly buffers?: readonly ArrayBuffer[] } & (
   | { readonly value: unknown }
   | { readonly error: string; readonly isPermanent: boolean }
 );

@@ -1,5 +1,6 @@
 /** @module-tag long */
 
+import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer, type RequestListener, type Server, type ServerResponse } from "node:http";
@@ -98,6 +99,30 @@ it.each([
   if (flippedBits === 0) await put;
   else await expect(put).rejects.toThrow("corrupted in memory");
   expect(stored).toEqual(expected);
+});
+
+it("reports that chunks can be reused only if no attempt is still sending them", async () => {
+  let count = 0;
+  const driver = await driverOf(async (request, response) => {
+    // The response is complete for the client. Ending it would make the server read the rest of the request.
+    if (++count === 1) return response.writeHead(500, { "content-length": 0 }).flushHeaders();
+    await buffer(request);
+    response.end();
+  });
+  const content = { chunks: [new Uint8Array(32 * 1024 * 1024)] };
+  expect([await driver.put("key", content, signal), await driver.put("key", content, signal)]).toEqual([false, true]);
+});
+
+it("protects all chunks with MD5 and the signature if the server rejects the checksum", async () => {
+  let received: unknown[] = [];
+  const driver = await driverOf(async (request, response) => {
+    const { headers } = request;
+    received = [`${await buffer(request)}`, headers["content-md5"], headers["x-amz-content-sha256"]];
+    response.writeHead("x-amz-checksum-crc32c" in headers ? 400 : 200).end();
+  });
+  await driver.put("key", { chunks: [Buffer.from("a"), Buffer.from("bc")] }, signal);
+  const hash = (algorithm: string) => createHash(algorithm).update("abc");
+  expect(received).toEqual(["abc", hash("md5").digest("base64"), hash("sha256").digest("hex")]);
 });
 
 it("sends checksums again some time after the server has rejected one", async () => {

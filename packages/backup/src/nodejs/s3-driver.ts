@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { Readable } from "node:stream";
+import { Readable, type Writable } from "node:stream";
 import {
   DeleteObjectCommand,
   ListObjectsV2Command,
@@ -26,11 +26,14 @@ export async function s3Driver(location: S3Location): Promise<Driver> {
   const driver: Driver = {
     async put(key, { chunks, crc }, abortSignal) {
       const input = { Bucket, Key: prefix + key, ServerSideEncryption, SSEKMSKeyId };
+      const body = new UploadBody(chunks);
       const sendsCrc = performance.now() - crcRejectedMs >= WITHOUT_CRC_MS;
       try {
         if (sendsCrc) {
-          await session.client.send(putWithCrc(input, chunks, crc ?? crcOf(chunks)), { abortSignal });
-          return null;
+          // A CRC protects the body instead of the signature, whose SHA-256 would cost more than the rest of the backup.
+          const ChecksumCRC32C = encodeCrc(crc ?? crcOf(chunks));
+          await session.client.send(body.put({ ...input, ChecksumCRC32C }, "UNSIGNED-PAYLOAD"), { abortSignal });
+          return body.isSent;
         }
       } catch (error) {
         const status = (error as SdkError).$metadata?.httpStatusCode ?? 0;
@@ -40,12 +43,12 @@ export async function s3Driver(location: S3Location): Promise<Driver> {
       if (crc !== undefined && crcOf(chunks) !== crc) {
         throw failure("the bytes have been corrupted in memory; check this host's RAM");
       }
-      const Body = Buffer.concat(chunks);
       // A bucket with object lock rejects an upload that has no checksum.
-      const ContentMD5 = createHash("md5").update(Body).digest("base64");
-      await session.client.send(new PutObjectCommand({ ...input, Body, ContentMD5 }), { abortSignal });
+      const ContentMD5 = hashOf("md5", chunks).toString("base64");
+      const sha256 = hashOf("sha256", chunks).toString("hex");
+      await session.client.send(body.put({ ...input, ContentMD5 }, sha256), { abortSignal });
       if (sendsCrc) crcRejectedMs = performance.now();
-      return null;
+      return body.isSent;
     },
     get: (key, range, abortSignal) => getObject(session.client, { Bucket, Key: prefix + key }, range, abortSignal),
     async list(directory, { after, limit }, abortSignal) {
@@ -82,28 +85,63 @@ export async function s3Driver(location: S3Location): Promise<Driver> {
   return mapOperations(driver, (operation) => session.run(operation));
 }
 
-/** Protects the body with a CRC instead of the signature, whose SHA-256 would cost more than the rest of the backup. */
-function putWithCrc(input: PutObjectCommandInput, chunks: readonly Uint8Array[], crc: number): PutObjectCommand {
-  const checksum = Buffer.alloc(4);
-  checksum.writeUInt32BE(crc);
-  const ContentLength = chunks.reduce((sum, { length }) => sum + length, 0);
-  const command = new PutObjectCommand({ ...input, ContentLength, ChecksumCRC32C: checksum.toString("base64") });
-  // The SDK does not retry a request whose body is a stream, so each attempt gets its own just before it is sent.
-  command.middlewareStack.add(
-    (next) => (args) => {
-      const request = Object.assign(Object.create(Object.getPrototypeOf(args.request)), args.request);
-      return next({ ...args, request: Object.assign(request, { body: Readable.from(chunks) }) });
-    },
-    { step: "deserialize" },
-  );
-  command.middlewareStack.add(
-    (next) => (args) => {
-      (args.request as { headers: Record<string, string> }).headers["x-amz-content-sha256"] = "UNSIGNED-PAYLOAD";
-      return next(args);
-    },
-    { step: "build" },
-  );
-  return command;
+/** The body of an upload, which is sent without joining its chunks. */
+class UploadBody {
+  readonly #chunks: readonly Uint8Array[];
+  /** The HTTP request of each attempt. */
+  readonly #requests: Writable[] = [];
+
+  constructor(chunks: readonly Uint8Array[]) {
+    this.#chunks = chunks;
+  }
+
+  /** A server may reject an attempt without reading it. Its socket then still refers to a chunk after the retry. */
+  get isSent(): boolean {
+    return this.#requests.every(({ writableFinished }) => writableFinished);
+  }
+
+  /** @param payloadHash What the signature covers in place of the body. */
+  put(input: PutObjectCommandInput, payloadHash: string): PutObjectCommand {
+    const ContentLength = this.#chunks.reduce((sum, { length }) => sum + length, 0);
+    const command = new PutObjectCommand({ ...input, ContentLength });
+    // The SDK does not retry a request whose body is a stream, so each attempt gets its own just before it is sent.
+    command.middlewareStack.add(
+      (next) => (args) => {
+        const request = Object.assign(Object.create(Object.getPrototypeOf(args.request)), args.request);
+        return next({ ...args, request: Object.assign(request, { body: this.#stream() }) });
+      },
+      { step: "deserialize" },
+    );
+    command.middlewareStack.add(
+      (next) => (args) => {
+        (args.request as { headers: Record<string, string> }).headers["x-amz-content-sha256"] = payloadHash;
+        return next(args);
+      },
+      { step: "build" },
+    );
+    return command;
+  }
+
+  #stream(): Readable {
+    const stream = Readable.from(this.#chunks);
+    const pipe = stream.pipe.bind(stream);
+    return Object.assign(stream, {
+      pipe: (request: Writable) => {
+        this.#requests.push(request);
+        return pipe(request);
+      },
+    });
+  }
+}
+
+function encodeCrc(crc: number): string {
+  const bytes = Buffer.alloc(4);
+  bytes.writeUInt32BE(crc);
+  return bytes.toString("base64");
+}
+
+function hashOf(algorithm: string, chunks: readonly Uint8Array[]): Buffer {
+  return chunks.reduce((hash, chunk) => hash.update(chunk), createHash(algorithm)).digest();
 }
 
 function crcOf(chunks: readonly Uint8Array[]): number {

@@ -1,9 +1,11 @@
 /** The thread of an object store. It keeps hashing, TLS and file access off the node's event loop. */
 import { parentPort, workerData } from "node:worker_threads";
+import type { Content } from "../ports.ts";
 import { directoryDriver } from "./directory-driver.ts";
 import type { Driver, FromThread, StoreError, ToThread } from "./driver.ts";
 import { s3Driver } from "./s3-driver.ts";
 import type { StoreLocation } from "./store-url.ts";
+import { isReusable } from "./upload-buffers.ts";
 
 const location = workerData as StoreLocation;
 const driver: Promise<Driver> =
@@ -17,6 +19,11 @@ parentPort!.on("message", async (request: ToThread) => {
   requests.set(id, abort);
   try {
     const value = await (await driver)[request.operation](request.key, request.argument as never, abort.signal);
+    if (request.operation === "put") {
+      const chunks = value ? (request.argument as Content).chunks : [];
+      const buffers = chunks.map(({ buffer }) => buffer as ArrayBuffer).filter((each) => isReusable(each.byteLength));
+      return parentPort!.postMessage({ id, value: null, buffers } satisfies FromThread, buffers);
+    }
     const response: FromThread = { id, value };
     parentPort!.postMessage(response, value instanceof Uint8Array ? [value.buffer as ArrayBuffer] : []);
   } catch (error) {

@@ -20,8 +20,12 @@ export class Stores implements ObjectStore {
     return this.#own?.put(key, content, done) ?? failUnset(done);
   }
 
-  hold(bytes: Uint8Array): readonly Uint8Array[] | null {
-    return this.#own?.hold(bytes) ?? null;
+  allocate(sizeBytes: number): Uint8Array {
+    return this.#own?.allocate(sizeBytes) ?? new Uint8Array(sizeBytes);
+  }
+
+  release(bytes: Uint8Array): void {
+    this.#own?.release(bytes);
   }
 
   get(key: string, range: ByteRange | null, done: (result: Uint8Array | null | Error) => void): Abort {

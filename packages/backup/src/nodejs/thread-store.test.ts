@@ -1,19 +1,24 @@
 import { EventEmitter } from "node:events";
 import { expect, it, vi } from "vitest";
 import { ThreadStore } from "./thread-store.ts";
-import { BLOCK_BYTES, BLOCKS_MAX } from "./upload-buffers.ts";
+import { BUFFER_BYTES } from "./upload-buffers.ts";
 
-it("keeps the blocks of an aborted upload until its thread has responded", () => {
-  const thread = Object.assign(new EventEmitter(), { postMessage: vi.fn(), unref: vi.fn() });
+it("gives up the buffer of an upload, and reuses it once its thread returns it", () => {
+  const received: ArrayBuffer[] = [];
+  const postMessage = (_message: unknown, transfer: ArrayBuffer[]) =>
+    received.push(...structuredClone(transfer, { transfer }));
+  const thread = Object.assign(new EventEmitter(), { postMessage, unref: vi.fn(), terminate: vi.fn() });
   const location = { kind: "directory", url: "file:///backup", path: "/backup" };
   const store = new ThreadStore(location as never, () => thread as never);
-  const block = new Uint8Array(BLOCK_BYTES);
-  const held = Array.from({ length: BLOCKS_MAX }, () => store.hold(block)!);
+  const bytes = store.allocate(BUFFER_BYTES.min);
   const done = vi.fn();
-  const abort = store.put("key", { chunks: held[0]! }, done);
-  abort();
-  expect(store.hold(block)).toBeNull();
-  thread.emit("message", { id: 0, error: "aborted", isPermanent: false });
-  expect(store.hold(block)![0]!.byteOffset).toBe(held[0]![0]!.byteOffset);
-  expect(done).not.toHaveBeenCalled();
+  store.put("key", { chunks: [bytes] }, done);
+  expect(bytes.length).toBe(0);
+  thread.emit("message", { id: 0, value: null, buffers: received });
+  expect(done).toHaveBeenCalledWith(null);
+  const reused = store.allocate(BUFFER_BYTES.min);
+  expect(reused.buffer).toBe(received[0]);
+  store.release(reused);
+  store.close();
+  expect(reused.length).toBe(0);
 });

@@ -16,8 +16,6 @@ interface Request {
   /** Null once it is aborted. */
   done: ((result: never) => void) | null;
   readonly bytes: number;
-  /** The thread may read them until it responds, even after an abort. */
-  readonly chunks: readonly Uint8Array[];
 }
 
 /**
@@ -46,8 +44,12 @@ export class ThreadStore implements ObjectStore {
     return this.#send({ operation: "put", key, argument: content }, done, content.chunks);
   }
 
-  hold(bytes: Uint8Array): readonly Uint8Array[] | null {
-    return this.#buffers.hold(bytes);
+  allocate(sizeBytes: number): Uint8Array {
+    return this.#buffers.allocate(sizeBytes);
+  }
+
+  release({ buffer }: Uint8Array): void {
+    this.#buffers.release(buffer as ArrayBuffer);
   }
 
   get(key: string, range: ByteRange | null, done: (result: Uint8Array | null | Error) => void): Abort {
@@ -75,6 +77,7 @@ export class ThreadStore implements ObjectStore {
     void this.#worker?.terminate();
     this.#worker = null;
     this.#requests.clear();
+    this.#buffers.clear();
   }
 
   #send(
@@ -88,11 +91,11 @@ export class ThreadStore implements ObjectStore {
     }
     const id = this.#nextId++;
     const bytes = chunks.reduce((sum, { length }) => sum + length, REQUEST_BYTES);
-    const request: Request = { done, bytes, chunks };
+    const request: Request = { done, bytes };
     this.#worker ??= this.#start();
     this.#requests.set(id, request);
     this.#unansweredBytes += request.bytes;
-    const buffers = chunks.flatMap(({ buffer }) => (buffer instanceof SharedArrayBuffer ? [] : [buffer]));
+    const buffers = chunks.map(({ buffer }) => buffer as ArrayBuffer);
     this.#worker.postMessage({ id, ...message } satisfies ToThread, buffers);
     return () => {
       request.done = null;
@@ -103,6 +106,7 @@ export class ThreadStore implements ObjectStore {
   #start(): Worker {
     const worker = this.#startWorker(this.#location);
     worker.on("message", (response: FromThread) => {
+      for (const buffer of response.buffers ?? []) this.#buffers.release(buffer);
       this.#complete(
         response.id,
         "error" in response ? storeError(response.error, response.isPermanent) : response.value,
@@ -123,7 +127,6 @@ export class ThreadStore implements ObjectStore {
     if (request === undefined) return;
     this.#requests.delete(id);
     this.#unansweredBytes -= request.bytes;
-    this.#buffers.release(request.chunks);
     request.done?.(result as never);
   }
 }

@@ -1,56 +1,52 @@
-import { randomBytes } from "node:crypto";
-import { setTimeout as sleep } from "node:timers/promises";
-import { setFlagsFromString } from "node:v8";
-import { runInNewContext } from "node:vm";
-import { expect, it } from "vitest";
-import { BLOCK_BYTES, BLOCKS_MAX, UploadBuffers } from "./upload-buffers.ts";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { BUFFER_BYTES, FREE_BYTES_MAX, TRIM_INTERVAL_MS, UploadBuffers } from "./upload-buffers.ts";
 
-const BLOCK = new Uint8Array(BLOCK_BYTES);
+const MIB = 1024 * 1024;
 
-/** Takes every free block. */
-function holdAll(buffers: UploadBuffers): Uint8Array[] {
-  const chunks: Uint8Array[] = [];
-  for (let held = buffers.hold(BLOCK); held !== null; held = buffers.hold(BLOCK)) chunks.push(...held);
-  return chunks;
+function setUp() {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const buffers = new UploadBuffers();
+  return { buffers, take: (sizeBytes: number) => buffers.allocate(sizeBytes).buffer as ArrayBuffer };
 }
 
-it("keeps the bytes of any large size intact while all other blocks are overwritten", () => {
-  const buffers = new UploadBuffers();
-  const inputs = [BLOCK_BYTES / 2, BLOCK_BYTES, BLOCK_BYTES + 1, 3 * BLOCK_BYTES].map((size) => randomBytes(size));
-  const held = inputs.map((bytes) => buffers.hold(bytes)!);
-  buffers.release(holdAll(buffers));
-  expect(holdAll(buffers)).toHaveLength(BLOCKS_MAX - 7);
-  expect(held.map((chunks, index) => Buffer.concat(chunks).equals(inputs[index]!))).toEqual([true, true, true, true]);
+it("poisons a released buffer, and gives it to one owner that needs more than half of it", () => {
+  const { buffers, take } = setUp();
+  const buffer = take(MIB);
+  buffers.release(buffer);
+  expect(new Uint8Array(buffer).every((byte) => byte === 0xdb)).toBe(true);
+  expect([MIB / 2, MIB + 1, MIB / 2 + 1, MIB].map((size) => take(size) === buffer)).toEqual([
+    false,
+    false,
+    true,
+    false,
+  ]);
 });
 
-it("declines bytes that would waste most of a block, or that do not fit", () => {
-  const buffers = new UploadBuffers();
-  expect(buffers.hold(BLOCK.subarray(0, BLOCK_BYTES / 2 - 1))).toBeNull();
-  const chunks = holdAll(buffers);
-  buffers.release(chunks.slice(0, 1));
-  expect(buffers.hold(new Uint8Array(BLOCK_BYTES + 1))).toBeNull();
-  expect(buffers.hold(BLOCK)).toHaveLength(1);
+it.each([0, 1, BUFFER_BYTES.min / 2, BUFFER_BYTES.max + 1])("neither rounds up nor keeps %i bytes", (sizeBytes) => {
+  const { buffers, take } = setUp();
+  const buffer = take(sizeBytes);
+  buffers.release(buffer);
+  expect([buffer.byteLength, take(sizeBytes) === buffer]).toEqual([sizeBytes, false]);
 });
 
-it("releases a block only once, and ignores other chunks", () => {
-  const buffers = new UploadBuffers();
-  const chunks = holdAll(buffers);
-  buffers.release([chunks[3]!, chunks[3]!, BLOCK]);
-  expect(holdAll(buffers).map(({ byteOffset }) => byteOffset)).toEqual([chunks[3]!.byteOffset]);
+it("frees a buffer that exceeds the limit", () => {
+  const { buffers, take } = setUp();
+  const all = Array.from({ length: FREE_BYTES_MAX / BUFFER_BYTES.max + 1 }, () => take(BUFFER_BYTES.max));
+  for (const buffer of all) buffers.release(buffer);
+  expect(all.reduce((sum, { byteLength }) => sum + byteLength, 0)).toBe(FREE_BYTES_MAX);
 });
 
-it("reclaims the blocks of abandoned chunks, but not those that are still in use", async () => {
-  setFlagsFromString("--expose-gc");
-  const collectGarbage = runInNewContext("gc");
-  const buffers = new UploadBuffers();
-  const [kept] = buffers.hold(new Uint8Array(BLOCK_BYTES).fill(7))!;
-  holdAll(buffers);
-  const reclaimed: Uint8Array[] = [];
-  while (reclaimed.length < BLOCKS_MAX - 1) {
-    await sleep(10);
-    collectGarbage();
-    reclaimed.push(...holdAll(buffers));
+it("frees the buffers that a smaller load does not need, and the rest when it is idle", () => {
+  const { buffers, take } = setUp();
+  const all = [take(MIB), take(MIB), take(MIB)];
+  const sizes = () => all.map(({ byteLength }) => byteLength);
+  for (const buffer of all.slice(1)) buffers.release(buffer);
+  for (const _ of [1, 2]) {
+    buffers.release(take(MIB));
+    vi.advanceTimersByTime(TRIM_INTERVAL_MS);
   }
-  expect(reclaimed).toHaveLength(BLOCKS_MAX - 1);
-  expect(kept!.every((byte) => byte === 7)).toBe(true);
+  expect(sizes()).toEqual([MIB, 0, MIB]);
+  vi.advanceTimersByTime(TRIM_INTERVAL_MS);
+  expect([sizes(), vi.getTimerCount()]).toEqual([[MIB, 0, 0], 0]);
 });

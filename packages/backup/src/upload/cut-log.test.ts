@@ -34,9 +34,14 @@ function logOf(batches: readonly Uint8Array[], logStartOffset = 0, image: Partia
     image: { leaderEpoch: 2, tieredStartOffset: 0, ...image },
     replica: {
       logStartOffset,
-      log: { sizeBytes: 0 },
+      log: {
+        sizeBytes: 0,
+        readInto({ offset }: { offset: number }, target: Uint8Array) {
+          target.set(batches[offset]!);
+          return batches[offset]!.length;
+        },
+      },
       isRecent: () => true,
-      read: ({ offset }: { offset: number }) => batches[offset]!.slice(),
       endOffsetForEpoch: () => ({ epoch: 0, endOffset: batches.length }),
     },
   };

@@ -4,6 +4,7 @@ import { readBatches } from "@chronik/kafka-protocol";
 import { OFFSET_ATTRIBUTES } from "@chronik/kafka-protocol/internal";
 import { type LoadedPart, OffsetOutOfRangeError, type ReadRange, WalError } from "@chronik/wal";
 import { nextTurn, type Task, wait } from "@chronik/wal/internal";
+import type { Bucket } from "../bucket/bucket.ts";
 import type { Chain } from "../bucket/chain.ts";
 import { endOffsetOf } from "../bucket/chain-reader.ts";
 import { TransactionScan } from "../bucket/transactions.ts";
@@ -58,7 +59,8 @@ export class LogReader {
       this.problem = gapText(offset, this.partition.replica.logStartOffset);
       return null;
     }
-    const chunks: Uint8Array[] = [];
+    const { bucket } = this.#node;
+    let target = bucket.allocate(bytesMax);
     const transactions = new TransactionScan(open);
     const run = { sizeBytes: 0, endOffset: offset, lastEpoch: -1, maxTimestamp: -1, lacksTombstones: false };
     const { clock } = this.#node.host.ports;
@@ -69,9 +71,18 @@ export class LogReader {
       const range = { offset: run.endOffset, bytesMax: Math.min(this.#readBytes, bytesMax - run.sizeBytes) };
       const loaded = yield* this.#prefetch(range);
       const wanted = READ_BATCHES.min + READ_BATCHES.perMsOfOtherWork * (clock.monotonicMs() - startMs);
-      const bytes = this.#readNow(loaded === null ? range : { ...range, loaded });
-      if (bytes === null) return null;
-      if (run.sizeBytes > 0 && run.sizeBytes + bytes.length > bytesMax) break;
+      let readBytes = this.#readInto(range, loaded, target.subarray(run.sizeBytes));
+      if (readBytes < 0 && run.sizeBytes > 0) break;
+      if (readBytes < 0) {
+        bucket.release(target);
+        target = bucket.allocate(-readBytes);
+        readBytes = this.#readInto(range, loaded, target);
+      }
+      if (readBytes <= 0) {
+        bucket.release(target);
+        return null;
+      }
+      const bytes = target.subarray(run.sizeBytes, run.sizeBytes + readBytes);
       let size = 0;
       let count = 0;
       for (const { header, position } of readBatches(bytes)) {
@@ -88,11 +99,10 @@ export class LogReader {
         run.maxTimestamp = Math.max(run.maxTimestamp, isUntimed ? nowMs : header.maxTimestamp);
         run.lacksTombstones ||= hasRemovedTombstones(header);
       }
-      chunks.push(...this.#node.bucket.hold(bytes.subarray(0, size)));
       run.sizeBytes += size;
       this.#readBytes = Math.min(READ_BYTES.max, Math.max(READ_BYTES.min, Math.ceil((wanted * size) / (count || 1))));
     }
-    return { ...run, crc, chunks, transactions };
+    return { ...run, crc, chunks: [shrink(bucket, target, run.sizeBytes)], transactions };
   }
 
   /** Always takes at least one turn. */
@@ -105,18 +115,41 @@ export class LogReader {
     return null;
   }
 
-  #readNow(range: ReadRange): Uint8Array | null {
-    const { replica } = this.partition;
+  /** Returns the number of bytes read, −n if the first batch has n bytes and does not fit, or 0 after a failure. */
+  #readInto(wanted: ReadRange, loaded: LoadedPart | null, target: Uint8Array): number {
+    if (!this.#isCurrent()) return this.#fail("its leader has changed");
+    const { log } = this.partition.replica;
+    const range = { ...wanted, endOffset: this.endOffset };
     try {
-      const bytes = this.#isCurrent() ? replica.read({ ...range, endOffset: this.endOffset }) : null;
-      if (bytes !== null && bytes.length > 0) return bytes;
-      this.problem = bytes === null ? "its leader has changed" : "its log is not readable yet";
+      const sizeBytes = loaded === null ? log.readInto(range, target) : copy(log.read({ ...range, loaded }), target);
+      return sizeBytes === 0 ? this.#fail("its log is not readable yet") : sizeBytes;
     } catch (error) {
       if (!(error instanceof WalError || error instanceof OffsetOutOfRangeError)) throw error;
-      this.problem = error.message;
+      return this.#fail(error.message);
     }
-    return null;
   }
+
+  #fail(problem: string): 0 {
+    this.problem = problem;
+    return 0;
+  }
+}
+
+/** Returns the size of the bytes, negated if they do not fit. */
+function copy(bytes: Uint8Array, target: Uint8Array): number {
+  if (bytes.length > target.length) return -bytes.length;
+  target.set(bytes);
+  return bytes.length;
+}
+
+/** Returns the start of an allocation. A small part moves, so that it does not keep a large buffer until its upload. */
+function shrink(bucket: Bucket, allocated: Uint8Array, sizeBytes: number): Uint8Array {
+  const used = allocated.subarray(0, sizeBytes);
+  if (sizeBytes > allocated.length / 2) return used;
+  const moved = bucket.allocate(sizeBytes);
+  moved.set(used);
+  bucket.release(allocated);
+  return moved;
 }
 
 export function gapText(fromOffset: number, endOffset: number): string {
