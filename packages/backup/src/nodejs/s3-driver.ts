@@ -30,7 +30,7 @@ export async function s3Driver(location: S3Location): Promise<Driver> {
       const sendsCrc = performance.now() - crcRejectedMs >= WITHOUT_CRC_MS;
       try {
         if (sendsCrc) {
-          // A CRC protects the body instead of the signature, whose SHA-256 would cost more than the rest of the backup.
+          // A CRC protects the body instead of the signature, whose SHA-256 would cost more than the whole backup.
           const ChecksumCRC32C = encodeCrc(crc ?? crcOf(chunks));
           await session.client.send(body.put({ ...input, ChecksumCRC32C }, "UNSIGNED-PAYLOAD"), { abortSignal });
           return body.isSent;

@@ -2,9 +2,10 @@
  * Memory for the bytes of an object, from their read until the end of its upload.
  *
  * A buffer has one owner at a time: this pool, the reader that fills it, or the store's thread, to which it is
- * transferred and which transfers it back. A buffer that is never released is simply garbage. New buffers would cause a
- * full collection for every 64 MiB. Shared memory would avoid the transfers, but V8 copies from it several times more
- * slowly, which the checksums need, and it cannot be freed on demand.
+ * transferred and which transfers it back. A buffer that is never released is simply garbage. Shared memory would avoid
+ * the transfers, but V8 copies from it several times more slowly, which the checksums do, and it cannot be freed on
+ * demand. By default, V8 counts a transferred buffer like a new one, and starts a full collection whenever those of a
+ * thread have grown by 64 MiB. That still happens when several uploads end together.
  */
 import { MessageChannel } from "node:worker_threads";
 

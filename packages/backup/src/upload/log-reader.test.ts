@@ -33,8 +33,12 @@ describe.each([true, false])("if isRecent is %s", (isRecent) => {
     const replica = {
       logStartOffset: 0,
       isRecent: () => isRecent,
-      readAhead: (_range: ReadRange, done: (part: object) => void) => store.time.set(1, () => done({})),
-      log: isRecent ? { readInto } : { read: batchOf },
+      readAhead(range: ReadRange, done: (part: object) => void) {
+        const part = range.owner!.allocate(batchOf(range).length);
+        part.set(batchOf(range));
+        store.time.set(1, () => done(part));
+      },
+      log: isRecent ? { readInto } : { read: ({ loaded }: ReadRange) => loaded },
     };
     const clock = { nowMs: () => 0, monotonicMs: () => 0 };
     const node = { bucket: new Bucket(store, ""), host: { ports: { clock } } } as unknown as BackupNode;

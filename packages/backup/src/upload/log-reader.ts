@@ -2,7 +2,7 @@ import { hasRemovedTombstones, type Partition } from "@chronik/broker/internal";
 import { crc32c, crc32cConcat } from "@chronik/crc32c";
 import { readBatches } from "@chronik/kafka-protocol";
 import { OFFSET_ATTRIBUTES } from "@chronik/kafka-protocol/internal";
-import { type LoadedPart, OffsetOutOfRangeError, type ReadRange, WalError } from "@chronik/wal";
+import { type BufferOwner, type LoadedPart, OffsetOutOfRangeError, type ReadRange, WalError } from "@chronik/wal";
 import { nextTurn, type Task, wait } from "@chronik/wal/internal";
 import type { Bucket } from "../bucket/bucket.ts";
 import type { Chain } from "../bucket/chain.ts";
@@ -60,6 +60,7 @@ export class LogReader {
       return null;
     }
     const { bucket } = this.#node;
+    const owner = prefetchOwner(bucket);
     let target = bucket.allocate(bytesMax);
     const transactions = new TransactionScan(open);
     const run = { sizeBytes: 0, endOffset: offset, lastEpoch: -1, maxTimestamp: -1, lacksTombstones: false };
@@ -68,16 +69,17 @@ export class LogReader {
     let crc = 0;
     while (run.endOffset < endOffset && run.sizeBytes < bytesMax) {
       const startMs = clock.monotonicMs();
-      const range = { offset: run.endOffset, bytesMax: Math.min(this.#readBytes, bytesMax - run.sizeBytes) };
+      const range = { offset: run.endOffset, bytesMax: Math.min(this.#readBytes, bytesMax - run.sizeBytes), owner };
       const loaded = yield* this.#prefetch(range);
       const wanted = READ_BATCHES.min + READ_BATCHES.perMsOfOtherWork * (clock.monotonicMs() - startMs);
       let readBytes = this.#readInto(range, loaded, target.subarray(run.sizeBytes));
-      if (readBytes < 0 && run.sizeBytes > 0) break;
-      if (readBytes < 0) {
+      if (readBytes < 0 && run.sizeBytes === 0) {
         bucket.release(target);
         target = bucket.allocate(-readBytes);
         readBytes = this.#readInto(range, loaded, target);
       }
+      owner.release();
+      if (readBytes < 0 && run.sizeBytes > 0) break;
       if (readBytes <= 0) {
         bucket.release(target);
         return null;
@@ -133,6 +135,22 @@ export class LogReader {
     this.problem = problem;
     return 0;
   }
+}
+
+/** Holds the memory of a prefetch until its batches are copied. */
+function prefetchOwner(bucket: Bucket): BufferOwner {
+  const held: Uint8Array[] = [];
+  return {
+    allocate(sizeBytes) {
+      held.push(bucket.allocate(sizeBytes));
+      return held.at(-1)!;
+    },
+    borrow: () => false,
+    adopt: (bytes) => void held.push(bytes),
+    release() {
+      for (const bytes of held.splice(0)) bucket.release(bytes);
+    },
+  };
 }
 
 /** Returns the size of the bytes, negated if they do not fit. */
