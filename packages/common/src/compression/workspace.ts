@@ -2,12 +2,12 @@
 export const RETAINED_BYTES: number = 4 * 1024 * 1024;
 
 /** Unused bytes after the output, because the LZ4 decoder copies whole words. */
-const SLACK_BYTES = 8;
+const SLACK_BYTES = 16;
 
 let retained: DataView | undefined;
 
 /**
- * The memory in which an LZ4 or gzip batch is decompressed: a copy of the input, followed by the output. It
+ * The memory in which a batch is decompressed: a copy of the input, followed by the output. It
  * starts as the thread's retained buffer, which holds bytes of earlier batches. A batch that outgrows it moves to a
  * buffer that is not kept.
  */
@@ -17,9 +17,9 @@ export class Workspace {
   /** The position at which the input ends and the output starts. */
   readonly start: number;
 
-  constructor(input: Uint8Array) {
-    retained ??= allocate(RETAINED_BYTES);
-    this.view = input.length + SLACK_BYTES <= RETAINED_BYTES ? retained : allocate(input.length * 2);
+  /** @param kept A retained buffer to use instead of the shared one. */
+  constructor(input: Uint8Array, kept: DataView = sharedView()) {
+    this.view = input.length + SLACK_BYTES <= RETAINED_BYTES ? kept : allocate(input.length * 2);
     this.bytes = new Uint8Array(this.view.buffer);
     this.bytes.set(input);
     this.start = input.length;
@@ -37,6 +37,11 @@ export class Workspace {
     this.bytes = new Uint8Array(this.view.buffer);
     this.bytes.set(kept);
   }
+}
+
+function sharedView(): DataView {
+  retained ??= allocate(RETAINED_BYTES);
+  return retained;
 }
 
 function allocate(sizeBytes: number): DataView {

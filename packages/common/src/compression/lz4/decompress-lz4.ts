@@ -1,4 +1,5 @@
 import { tooLarge, Workspace } from "../workspace.ts";
+import { fastSequences } from "./fast-sequences.ts";
 import { Lz4Error } from "./lz4-error.ts";
 import { xxhash32 } from "./xxhash32.ts";
 
@@ -34,7 +35,7 @@ const OUT_OF_SPACE = -1;
  * @throws Lz4Error if the input is not an LZ4 frame, or RangeError if the result would exceed `bytesMax`.
  */
 export function decompressLz4(input: Uint8Array, bytesMax: number, isStrict: boolean): Uint8Array {
-  const space = new Workspace(input);
+  const space = new Workspace(input, fastSequences()?.view);
   const { start } = space;
   const endMax = start + bytesMax;
   let at = readHeader(space, isStrict);
@@ -119,13 +120,15 @@ function decompressBlock(
   isStrict: boolean,
   blockBytesMax: number,
 ): number {
+  const first = out;
+  const fast = fastSequences();
+  if (view === fast?.view && at < end) [at, out] = fast.decode(at, end, out, limit, floor);
   // `| 0` lets V8 keep the positions in 32-bit registers, without checks for overflow.
   at |= 0;
   end |= 0;
   out |= 0;
   limit |= 0;
   floor |= 0;
-  const first = out;
   let matchAt = -1;
   while (at < end) {
     const token = bytes[at]!;

@@ -6,6 +6,9 @@ const MAGIC = [0x28, 0xb5, 0x2f, 0xfd];
 const FRAME = Uint8Array.of(...MAGIC, 0, 0, 0x09, 0, 0, 0x61);
 const text = (bytes: Uint8Array): string => Buffer.from(bytes).toString();
 
+// These tests are about the WebAssembly decoder, which the native one would bypass.
+vi.mock("./native-zstd.ts", () => ({ nativeZstd: () => null }));
+
 let decompressZstd: typeof import("./decompress-zstd.ts").decompressZstd;
 beforeEach(async () => {
   vi.resetModules();

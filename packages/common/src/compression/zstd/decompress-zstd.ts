@@ -5,9 +5,16 @@ import { wasmUnavailable } from "../wasm.ts";
 import { RETAINED_BYTES, tooLarge } from "../workspace.ts";
 import { BLOCK_BYTES_MAX, type ZstdFrame, zstdFrames } from "./frames.ts";
 import { Libzstd, OUT_OF_SPACE } from "./libzstd.ts";
+import { type NativeZstd, nativeZstd } from "./native-zstd.ts";
 
 /** The streaming decoder of libzstd, which Java clients use, rejects frames with a larger window. */
 const WINDOW_BYTES_MAX = 128 * 1024 * 1024;
+
+/** Covers the default levels of all clients. The native context keeps its window, so a larger one is not given to it. */
+const NATIVE_WINDOW_BYTES_MAX = 8 * 1024 * 1024;
+
+/** Undefined until first use. */
+let native: NativeZstd | null | undefined;
 
 /** The thread's instance, or the reason why it cannot have one. Undefined until first use, and after a trap. */
 let retained: Libzstd | Error | undefined;
@@ -39,6 +46,13 @@ export function decompressZstd(input: Uint8Array, bytesMax: number, isStrict: bo
     if (frameBytesMax > historyBytes) historyBytesMin = Math.min(historyBytesMin, historyBytes);
   }
   if (declaredBytes > bytesMax) throw tooLarge(bytesMax);
+  const [only] = frames;
+  if (only?.start === 0 && only.end === input.length && only.windowBytes <= NATIVE_WINDOW_BYTES_MAX) {
+    if (native === undefined) native = nativeZstd();
+    // Everything unusual is decoded again below, which also finds the reason for a failure.
+    const output = native?.(input, Math.min(bytesMax, historyBytesMin));
+    if (output) return output;
+  }
   retained ??= instantiate(RETAINED_BYTES);
   if (retained instanceof Error) return decompressWithNode(input, frames, bytesMax, retained);
 
