@@ -1,25 +1,30 @@
+/** The V8 flags of `chronik start`. An embedded node never sets them, because they apply to the whole process. */
 import { setFlagsFromString } from "node:v8";
 
-/** How much the heap may grow before the next full collection, as a percentage of the live size. */
-const HEAP_GROWING_PERCENT = 500;
+/**
+ * Without it, V8 starts a full collection whenever array buffers have grown by 64 MiB. That includes the buffers that
+ * TLS allocates, and reused ones that arrive from another thread.
+ */
+export const COUNT_BUFFERS_AS_HEAP = "--external-memory-accounted-in-global-limit";
 
 /**
- * Makes V8 collect garbage less often, at the cost of some tens of megabytes.
- *
- * A node's heap is small, and V8 counts request buffers against the heap's growth limit. With requests of several
- * megabytes it would run about fifteen full collections per second, which takes a fifth of a busy leader's CPU time.
+ * Lets the heap grow to six times its live size before the next full collection, at the cost of some tens of megabytes.
+ * With {@link COUNT_BUFFERS_AS_HEAP} it would cost hundreds, because the buffers would grow by the same factor.
  */
-export function reduceGcFrequency(): void {
-  setFlagsFromString(`--heap-growing-percent=${HEAP_GROWING_PERCENT}`);
+export const COLLECT_LESS_OFTEN = "--heap-growing-percent=500";
+
+/**
+ * A request passes through hundreds of short functions, which would otherwise stay unoptimized for tens of thousands of
+ * requests. The value is the bytecode that a function executes between two checks; V8's default is 67,584 bytes.
+ */
+export const OPTIMIZE_SOONER = "--interrupt-budget=8000";
+
+/** Returns the flags that this version of Node.js has, and that help on it. */
+export function v8Flags(nodeVersion: string = process.versions.node): readonly string[] {
+  if (nodeVersion.startsWith("24.")) return [COUNT_BUFFERS_AS_HEAP];
+  return nodeVersion.startsWith("20.") ? [COLLECT_LESS_OFTEN, OPTIMIZE_SOONER] : [COLLECT_LESS_OFTEN];
 }
 
-/** Bytes of bytecode that a function executes between two checks for optimization. V8's default is 67,584. */
-const INTERRUPT_BUDGET = 8000;
-
-/**
- * Makes Node.js 20 optimize functions sooner. A request passes through hundreds of short functions, which would
- * otherwise stay unoptimized for tens of thousands of requests. Later versions lack the flag.
- */
-export function optimizeSooner(): void {
-  if (process.versions.node.startsWith("20.")) setFlagsFromString(`--interrupt-budget=${INTERRUPT_BUDGET}`);
+export function tuneV8(): void {
+  for (const flag of v8Flags()) setFlagsFromString(flag);
 }

@@ -8,7 +8,7 @@
 import { once } from "node:events";
 import { constants, openSync, write, writeSync } from "node:fs";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
-import { optimizeSooner } from "../../../../apps/server/src/node/v8-tuning.ts";
+import { tuneV8 } from "../../../../apps/server/src/node/v8-tuning.ts";
 import { ACCEPTED } from "./accepted.ts";
 import { readFrames } from "./frames.ts";
 
@@ -60,7 +60,7 @@ class Journal {
 }
 
 // As a node does, so that the setting does not count as the broker's merit.
-optimizeSooner();
+tuneV8();
 const journal = new Journal(process.argv[2]!);
 const followers: Socket[] = [];
 const unsent: Buffer[] = [];

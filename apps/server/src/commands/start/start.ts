@@ -11,7 +11,7 @@ import { controlled } from "../../embedded/controls/http/controlled.ts";
 import { adminUrlOf } from "../../node/admin-url.ts";
 import { ChronikNode } from "../../node/chronik-node.ts";
 import type { ReadyMessage } from "../../node/ready-message.ts";
-import { optimizeSooner, reduceGcFrequency } from "../../node/v8-tuning.ts";
+import { tuneV8 } from "../../node/v8-tuning.ts";
 import { type EndOtlp, startOtlp } from "../../telemetry/otlp/start-otlp.ts";
 import { configSourcesOf, type StartFlags } from "../flags.ts";
 import { EXIT_FLUSH_MS_MAX, exitCodeOf, exitWithError, loggerFor } from "../process-output.ts";
@@ -33,8 +33,7 @@ type Exit = (code: number) => never;
 export async function start(flags: StartFlags): Promise<void> {
   const loaded = load(flags);
   if (loaded.config.nodeCount > 1 && !flags.supervised) return startNodes(flags, loaded);
-  reduceGcFrequency();
-  optimizeSooner();
+  tuneV8();
   const output = new DescriptorSink({ fd: nonBlocking(flags.print === undefined ? process.stdout : process.stderr) });
   const exit: Exit = (code) => {
     output.flush(EXIT_FLUSH_MS_MAX);

@@ -1,0 +1,40 @@
+import { execFile } from "node:child_process";
+import { promisify } from "node:util";
+import { expect, it } from "vitest";
+import { COLLECT_LESS_OFTEN, COUNT_BUFFERS_AS_HEAP, OPTIMIZE_SOONER, v8Flags } from "./v8-tuning.ts";
+
+/** Programs that trigger events which their flag makes rarer. */
+const WORKLOADS: Record<string, { readonly code: string; readonly event: RegExp }> = {
+  [COUNT_BUFFERS_AS_HEAP]: {
+    code: "const kept = []; for (let i = 0; i < 3000; i++) kept[i % 8] = Buffer.allocUnsafeSlow(1 << 20);",
+    event: /Mark-Compact/g,
+  },
+  [COLLECT_LESS_OFTEN]: {
+    code: "const kept = []; for (let i = 0; i < 25_000; i++) kept[i % 400] = new Array(10_000).fill(i);",
+    event: /Mark-Compact/g,
+  },
+  [OPTIMIZE_SOONER]: {
+    code: `const f = (x) => x * x + x;
+      function run() {
+        for (let i = 0; !%ActiveTierIsTurbofan(f); i++) f(i), i % 100 || console.log("unoptimized");
+      }
+      %NeverOptimizeFunction(run);
+      run();`,
+    event: /unoptimized/g,
+  },
+};
+/** Without background threads and timed heuristics, the counts do not depend on the speed of the machine. */
+const OPTIONS = ["--trace-gc", "--allow-natives-syntax", "--single-threaded", "--no-incremental-marking-task"];
+
+it.each(v8Flags())("%s exists and helps if it is set at run time", { timeout: 120_000 }, async (flag) => {
+  const { code, event } = WORKLOADS[flag]!;
+  const count = async (setup: string) => {
+    const program = `${setup}; new Function(${JSON.stringify(code)})()`;
+    const { stdout, stderr } = await promisify(execFile)(process.execPath, [...OPTIONS, "--eval", program]);
+    // V8 only prints a message for an unknown flag.
+    expect(stderr).toBe("");
+    return stdout.match(event)?.length ?? 0;
+  };
+  const [without, tuned] = [await count(""), await count(`require("node:v8").setFlagsFromString("${flag}")`)];
+  expect(tuned).toBeLessThan(without);
+});
