@@ -35,7 +35,8 @@ export function recordsThreads(options: ThreadsOptions & { readonly buffers: Buf
   const { logger, start, buffers } = options;
   const pool = new WorkerPool<readonly Task[], RecordsResponse>({
     start: start ?? (() => new Worker(new URL("./records-worker.js", import.meta.url))),
-    threadsMax: availableParallelism(),
+    // The event loop validates its share too.
+    threadsMax: Math.max(1, availableParallelism() - 1),
     jobsPerThreadMax: MESSAGES_PER_THREAD_MAX,
     idleMsMax: IDLE_MS_MAX,
     replacesFailed: false,

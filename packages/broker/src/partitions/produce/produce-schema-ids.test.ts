@@ -100,7 +100,7 @@ it("validates compressed batches inline and on a thread", () => {
   const compressed = { compression: { codec: "gzip", with: gzip } } as const;
   for (const [count, options] of [
     [1, compressed],
-    [10_000, compressed],
+    [70_000, compressed],
   ] as const) {
     const errors = [1, 4].map((id) => errorOf([...Array(count).fill(null), withId(id)], options));
     expect(errors).toEqual([NONE, INVALID_RECORD]);

@@ -62,7 +62,7 @@ describe("BatchIntake", () => {
 
   it("offloads large compressed batches and keeps their order", () => {
     const { gone: completed, take, calls } = rig();
-    take("large", 0, batch(20_000, { compressed: true }));
+    take("large", 0, batch(70_000, { compressed: true }));
     take("holds much", 0, batch(200_000, { compressed: true, repeats: true }));
     take("plain", 0, batch(10));
     take("of another partition", 1, batch(10));
@@ -73,6 +73,16 @@ describe("BatchIntake", () => {
     expect(completed.slice(1)).toEqual(["large false", "holds much true", "plain true"]);
     take("later", 0, batch(10));
     expect(completed.at(-1)).toBe("later true");
+  });
+
+  it("reads the first medium compressed batches of each turn synchronously, and offloads the others", () => {
+    const { gone: completed, take, calls, turns } = rig();
+    const medium = batch(20_000, { compressed: true });
+    for (let count = 0; count < 6; count++) take("medium", 0, medium);
+    expect([completed.length, calls.length]).toEqual([4, 2]);
+    turns.next();
+    take("next turn", 1, medium);
+    expect([completed.at(-1), calls.length]).toEqual(["next turn true", 2]);
   });
 
   it("reads very many records over several event loop turns, and keeps the order", () => {

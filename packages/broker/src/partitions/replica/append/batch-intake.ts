@@ -18,6 +18,14 @@ import { SchemaValidation } from "./schema-validation.ts";
 /** Compressed batches within both sizes are read inline; offloading them would take as long. */
 const SMALL_BATCH_BYTES = 8 * 1024;
 const SMALL_RECORDS_BYTES = 64 * 1024;
+/**
+ * So are the first batches of each turn within these sizes. A thread costs a quarter more CPU time for them, so it gets
+ * only what the event loop has no time for.
+ */
+const MEDIUM_BATCH_BYTES = 64 * 1024;
+const MEDIUM_RECORDS_BYTES = 512 * 1024;
+/** The part of a turn's budget that such a batch takes. The budget lasts about 1 ms with LZ4, and less with others. */
+const MEDIUM_BATCH_SHARE = { lz4: 1 / 32, snappy: 1 / 32, zstd: 1 / 4, gzip: 1 / 4 } as const;
 /** Budget of uncompressed records per event loop turn, across all batches: about 2 ms. */
 const RECORDS_PER_TURN = 100_000;
 
@@ -56,6 +64,8 @@ export class BatchIntake {
   readonly #slow: SlowReading[] = [];
   /** Records read since the budget was last reset. */
   #recordsRead = 0;
+  /** The part of the budget for medium batches that is spent. */
+  #mediumShare = 0;
   #planned = false;
 
   constructor(
@@ -132,13 +142,15 @@ export class BatchIntake {
   /** Returns null if reading inline would take too long. */
   #readInline({ bytes, header }: FramedBatch, rules: RecordRules): RecordsReport | null {
     const { decompression, recordsReader } = this.#ports;
-    const isPlain = batchCompression(header.attributes) === "none";
-    if (isPlain && !this.#hasTimeFor(header)) return null;
-    if (isPlain || recordsReader === undefined) {
+    const codec = batchCompression(header.attributes);
+    if (codec === "none" && !this.#hasTimeFor(header)) return null;
+    if (codec === "none" || codec === null || recordsReader === undefined) {
       return checkBatchRecords(bytes, header, rules, { with: decompression, bytesMax: DECOMPRESSED_BYTES_MAX });
     }
-    if (header.sizeBytes > SMALL_BATCH_BYTES) return null;
-    const report = checkBatchRecords(bytes, header, rules, { with: decompression, bytesMax: SMALL_RECORDS_BYTES });
+    const isSmall = header.sizeBytes <= SMALL_BATCH_BYTES;
+    if (!isSmall && !this.#hasTimeForMedium(header, MEDIUM_BATCH_SHARE[codec])) return null;
+    const bytesMax = isSmall ? SMALL_RECORDS_BYTES : MEDIUM_RECORDS_BYTES;
+    const report = checkBatchRecords(bytes, header, rules, { with: decompression, bytesMax });
     return !report.ok && report.kind === "tooLarge" ? null : report;
   }
 
@@ -156,16 +168,24 @@ export class BatchIntake {
     return fits;
   }
 
+  #hasTimeForMedium(header: BatchHeader, share: number): boolean {
+    if (header.sizeBytes > MEDIUM_BATCH_BYTES || this.#mediumShare >= 1 || !this.#hasTimeFor(header)) return false;
+    this.#mediumShare += share;
+    this.#plan();
+    return true;
+  }
+
   #plan(): void {
     if (this.#planned) return;
     this.#planned = true;
     this.#ports.timers.defer(() => this.#beginTurn());
   }
 
-  /** Resets the budget and continues the oldest incremental read, using half of it. */
+  /** Resets the budgets and continues the oldest incremental read, using half of that for records. */
   #beginTurn(): void {
     this.#planned = false;
     this.#recordsRead = 0;
+    this.#mediumShare = 0;
     const [slow] = this.#slow;
     if (slow === undefined) return;
     const report = slow.check.next(RECORDS_PER_TURN / 2);
