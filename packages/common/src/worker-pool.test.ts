@@ -34,21 +34,26 @@ function rig(options: Partial<WorkerPoolOptions<BatchWork, string>>) {
   return { pool, threads, results, run };
 }
 
-it("gives a waiting job to the thread that is free first", () => {
-  const { threads, results, run } = rig({});
-  run(1, 2, 3);
+it("starts one thread at a time, and gives a waiting job to the thread that is free first", () => {
+  const { threads, results, run } = rig({ threadsMax: 3 });
+  run(1, 2, 3, 4, 5);
+  expect(threads).toHaveLength(1);
+  threads[0]!.emit("message", "done");
+  expect(threads.map(({ jobs }) => jobs)).toEqual([[1, 2], [3]]);
   threads[1]!.emit("message", "done");
-  expect(threads.map(({ jobs }) => jobs)).toEqual([[1], [2, 3]]);
-  expect(results).toEqual(["2 done"]);
+  expect(threads.map(({ jobs }) => jobs)).toEqual([[1, 2], [3, 4], [5]]);
+  expect(results).toEqual(["1 done", "3 done"]);
 });
 
 it("starts a thread only when the others are full, and ends those that stay idle", () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const { threads, results, run } = rig({ threadsMax: 3, jobsPerThreadMax: 2, idleMsMax: 1000 });
+  run(0);
+  threads[0]!.emit("message", "done");
   run(1, 2, 3, 4);
   expect(threads.map(({ jobs }) => jobs)).toEqual([
-    [1, 2],
+    [0, 1, 2],
     [3, 4],
   ]);
   for (const at of [0, 1, 1]) threads[at]!.emit("message", "done");
@@ -60,7 +65,7 @@ it("starts a thread only when the others are full, and ends those that stay idle
   expect(vi.getTimerCount()).toBe(0);
   run(5);
   expect(threads.map(({ isTerminated }) => isTerminated)).toEqual([true, true, false]);
-  expect(results).toEqual(["1 done", "3 done", "4 done", "2 done"]);
+  expect(results).toEqual(["0 done", "1 done", "3 done", "4 done", "2 done"]);
 });
 
 it("matches the results of pipelined jobs in order", () => {

@@ -49,6 +49,8 @@ export class WorkerPool<Job, Result> {
   readonly #waiting: Task<Job, Result>[] = [];
   /** The threads that have had no job since the last check. */
   #unused = new Set<Worker>();
+  /** The newest thread until its first response. Its queue is full because it is starting, not because of the load. */
+  #starting: Worker | null = null;
   #idleCheck: NodeJS.Timeout | undefined;
   #threadsMax: number;
 
@@ -93,7 +95,7 @@ export class WorkerPool<Job, Result> {
       chosen = thread;
       fewest = length;
     }
-    if (chosen !== null || this.#threads.size >= this.#threadsMax) return chosen;
+    if (chosen !== null || this.#starting !== null || this.#threads.size >= this.#threadsMax) return chosen;
     const thread = this.#options.start();
     thread.unref();
     thread.on("message", (result: Result) => this.#onResult(thread, result));
@@ -103,6 +105,7 @@ export class WorkerPool<Job, Result> {
       if (this.#threads.has(thread)) this.#onError(thread, new Error(`it exited with code ${code}`));
     });
     this.#threads.set(thread, []);
+    this.#starting = thread;
     this.#planIdleCheck();
     return thread;
   }
@@ -121,6 +124,7 @@ export class WorkerPool<Job, Result> {
   }
 
   #onResult(thread: Worker, result: Result): void {
+    if (thread === this.#starting) this.#starting = null;
     const task = this.#threads.get(thread)?.shift();
     // Give the thread its next job first, so that it works while the callback runs.
     this.#dispatch();
@@ -129,6 +133,7 @@ export class WorkerPool<Job, Result> {
 
   #onError(thread: Worker, error: Error): void {
     const { replacesFailed, onError, fallback } = this.#options;
+    if (thread === this.#starting) this.#starting = null;
     const tasks = this.#threads.get(thread) ?? [];
     if (this.#threads.delete(thread) && !replacesFailed) this.#threadsMax--;
     onError(error, this.#threadsMax);

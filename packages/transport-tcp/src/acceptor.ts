@@ -127,7 +127,7 @@ export class Acceptor {
       const connection = this.#handleHello(frames, type, header);
       if (connection === null) return;
       admitted = connection;
-      onFrame = (messageType, messageHeader, payload) => connection.received(messageType, messageHeader, payload);
+      onFrame = (...frame) => connection.received(...frame);
       cancelTimer();
       this.#handlers.onUp(connection);
     };
@@ -136,7 +136,7 @@ export class Acceptor {
       sockets,
       frameBytesMax: HANDSHAKE_BYTES_MAX,
       silentTicksMax,
-      onFrame: (type, header, payload) => onFrame(type, header, payload),
+      onFrame: (type, header, payload, release) => onFrame(type, header, payload, release),
       onClosed: (error) => {
         cancelTimer();
         this.#pendingHandshakes.delete(frames);

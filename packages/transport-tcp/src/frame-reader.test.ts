@@ -62,11 +62,11 @@ describe("FrameReader", () => {
     }
   });
 
-  test("reuses the buffer of a large frame, unless the handler has borrowed it", () => {
+  test("reuses the buffer of a large frame, only if the handler releases it", () => {
     const pool = new BufferPool({ bytesMin: 10 });
     const payloads: Uint8Array[] = [];
-    const onFrame = (_type: number, _header: Uint8Array, payload: Uint8Array) => {
-      if (payloads.push(payload) === 2) pool.owner().borrow(payload);
+    const onFrame = (_type: number, _header: Uint8Array, payload: Uint8Array, release?: () => void) => {
+      if (payloads.push(payload) !== 2) release?.();
     };
     const reader = new FrameReader({ frameBytesMax: 100, onFrame });
     reader.buffers = pool;

@@ -6,7 +6,7 @@
  * - A frame that spans chunks gets its own buffer, allocated after its length has been checked against the limit.
  * - Neither is written to again, so the receiver owns the views. A view retains its whole chunk (one socket read, at
  *   most 64 KiB), so a receiver should copy a small one that it keeps for long.
- * - With {@link FrameReader.buffers}, a large frame instead lies in a reused buffer, which is released after `onFrame`.
+ * - With {@link FrameReader.buffers}, a large frame gets a buffer from the pool, which the receiver may release.
  * - Nothing is delivered after a violation or {@link FrameReader.stop}.
  */
 import type { BufferOwner, Buffers } from "@chronik/wal";
@@ -14,7 +14,8 @@ import { TransportError } from "./errors.ts";
 import { foreignProtocol } from "./foreign-protocol.ts";
 import { HEADER_BYTES_MAX, LENGTH_FIELD_BYTES, PREAMBLE_BYTES } from "./frame.ts";
 
-export type OnFrame = (type: number, header: Uint8Array, payload: Uint8Array) => void;
+/** @param release Lets the memory of the frame be reused. Absent unless it is from the pool. */
+export type OnFrame = (type: number, header: Uint8Array, payload: Uint8Array, release?: () => void) => void;
 
 const NO_BYTES = Buffer.alloc(0);
 
@@ -113,8 +114,8 @@ export class FrameReader {
       this.#deliver(chunk, offset);
       return byteCount;
     }
-    this.#owner ??= pool?.owner();
-    this.#body = pool === undefined ? Buffer.allocUnsafe(byteCount) : this.#owner!.allocate(byteCount);
+    this.#owner = pool?.owner();
+    this.#body = this.#owner?.allocate(byteCount) ?? Buffer.allocUnsafe(byteCount);
     this.#bodyFilled = 0;
     return 0;
   }
@@ -127,19 +128,20 @@ export class FrameReader {
     this.#bodyFilled += count;
     if (this.#bodyFilled === body.byteLength) {
       this.#body = null;
-      this.#deliver(body, 0);
-      this.#owner?.release();
+      const owner = this.#owner;
+      this.#owner = undefined;
+      this.#deliver(body, 0, owner && (() => owner.release()));
     }
     return count;
   }
 
   /** Must be the last step for a frame, because the callback may stop the reader or change its limit. */
-  #deliver(bytes: Uint8Array, start: number): void {
+  #deliver(bytes: Uint8Array, start: number, release?: () => void): void {
     const split = start + this.#headerByteCount();
     const end = start + this.#bodyByteCount();
     this.#preambleFilled = 0;
     this.#hasRead = true;
-    this.#onFrame(this.#preamble[4]!, viewOf(bytes, start, split), viewOf(bytes, split, end));
+    this.#onFrame(this.#preamble[4]!, viewOf(bytes, start, split), viewOf(bytes, split, end), release);
   }
 
   #headerByteCount(): number {

@@ -74,8 +74,8 @@ export class FrameSocket {
     this.#isConnected = options.isConnected;
     this.#reader = new FrameReader({
       frameBytesMax: options.frameBytesMax,
-      onFrame: (type, header, payload) => {
-        if (type !== FRAME_TYPE.ping) this.#onFrame(type, header, payload);
+      onFrame: (type, header, payload, release) => {
+        if (type !== FRAME_TYPE.ping) this.#onFrame(type, header, payload, release);
         else this.#unheardTicks = payload.byteLength === 0 ? null : (this.#unheardTicks ?? 0);
       },
     });

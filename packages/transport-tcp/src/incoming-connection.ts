@@ -16,7 +16,7 @@ export interface IncomingHandlers {
   /** Called for each frame, before it is validated. */
   onReceived(node: number, channel: Channel, byteCount: number): void;
   onRaftMessage(message: Message, clusterInstanceId: number): void;
-  onReplicationMessage(node: number, message: ReplicationMessage): void;
+  onReplicationMessage(node: number, message: ReplicationMessage, release?: () => void): void;
 }
 
 export class IncomingConnection {
@@ -46,14 +46,14 @@ export class IncomingConnection {
     this.#handlers = handlers;
   }
 
-  received(type: number, header: Uint8Array, payload: Uint8Array): void {
+  received(type: number, header: Uint8Array, payload: Uint8Array, release?: () => void): void {
     this.#handlers.onReceived(this.node, this.channel, PREAMBLE_BYTES + header.byteLength + payload.byteLength);
     if (type !== FRAME_TYPE[this.channel]) {
       this.socket.destroy(violation(`frame of type ${type} on the ${this.channel} channel`));
     } else if (this.channel === "raft") {
       this.#receivedRaft(header, payload);
     } else {
-      this.#receivedReplication(header, payload);
+      this.#receivedReplication(header, payload, release);
     }
   }
 
@@ -73,7 +73,7 @@ export class IncomingConnection {
     this.#handlers.onRaftMessage(frame.message, frame.clusterInstanceId);
   }
 
-  #receivedReplication(header: Uint8Array, payload: Uint8Array): void {
+  #receivedReplication(header: Uint8Array, payload: Uint8Array, release?: () => void): void {
     let message: ReplicationMessage;
     try {
       message = decodeReplicationMessage(header, payload);
@@ -81,6 +81,6 @@ export class IncomingConnection {
       this.socket.destroy(error as TransportError);
       return;
     }
-    this.#handlers.onReplicationMessage(this.node, message);
+    this.#handlers.onReplicationMessage(this.node, message, release);
   }
 }

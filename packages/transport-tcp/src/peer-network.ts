@@ -321,7 +321,12 @@ export class TcpPeerNetwork {
         });
       },
       onRaftMessage: (message, clusterInstanceId) => this.#context.handlers.onRaftMessage?.(message, clusterInstanceId),
-      onReplicationMessage: (node, message) => this.#context.handlers.onReplicationMessage?.(node, message),
+      onReplicationMessage: (node, message, release) => {
+        const { handlers } = this.#context;
+        // A handler that forwards all of its arguments gets no third one unless there is a pool.
+        if (release === undefined) handlers.onReplicationMessage?.(node, message);
+        else handlers.onReplicationMessage?.(node, message, release);
+      },
     };
   }
 

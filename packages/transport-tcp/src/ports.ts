@@ -152,10 +152,11 @@ export interface PeerNetworkHandlers {
   onRaftMessage(message: Message, clusterInstanceId: number): void;
   /**
    * The receiver owns the payload of `batches`; it is never overwritten. It is a view that may retain up to 64 KiB of
-   * adjacent bytes, so copy a small payload that is kept for long. With `TcpPeerNetworkOptions.buffers`, the payload is
-   * valid after the call only if the receiver borrows it.
+   * adjacent bytes, so copy a small payload that is kept for long.
+   *
+   * @param release Present if the payload is from `TcpPeerNetworkOptions.buffers`. Calling it lets the pool overwrite it.
    */
-  onReplicationMessage(node: number, message: ReplicationMessage): void;
+  onReplicationMessage(node: number, message: ReplicationMessage, release?: () => void): void;
   /** `replication.send` to this node returned false earlier, and can be called again now. */
   onReplicationWritable(node: number): void;
   onConnection(event: ConnectionEvent): void;

@@ -1,4 +1,4 @@
-import { metadata } from "@chronik/kafka-protocol";
+import { encodeBatch, metadata, produce } from "@chronik/kafka-protocol";
 import { expect, test } from "vitest";
 import { AdminClient } from "../../test/admin-client.ts";
 import { startCluster, startNode } from "./start.ts";
@@ -59,6 +59,30 @@ test("other nodes take over from a paused node, and advanceTime affects all of t
   await others[0]!.start();
   expect(await kafka.records("orders")).toMatchObject([{ value: "7" }]);
   await kafka.close();
+});
+
+test("a paused follower keeps the large batches that arrive meanwhile", async () => {
+  const errors: string[] = [];
+  const logger = { debug() {}, info() {}, warn() {}, error: (message: string) => errors.push(message) };
+  const kafka = await startCluster({ memory: true, logger, topics: [{ name: "orders", partitions: 3 }] });
+  const values = Array.from({ length: 6 }, (_, at) => String(at).repeat(20_000));
+  await kafka.produce("orders", values);
+  const client = clientOf(kafka.nodes[0]!.port);
+  const { topics } = await client.ask(metadata, { topics: [{ name: "orders" }] });
+  const index = topics[0]!.partitions.find(({ leaderId }) => leaderId === 1)!.partitionIndex;
+  const send = async (acks: number, value: string) => {
+    const records = encodeBatch({ records: [{ timestamp: Date.now(), key: null, value: Buffer.from(value) }] });
+    const topicData = [{ name: "orders", topicId: topics[0]!.topicId, partitionData: [{ index, records }] }];
+    const { responses } = await client.ask(produce, { acks, timeoutMs: 30_000, topicData });
+    expect(responses[0]!.partitionResponses[0]!.errorCode).toBe(0);
+  };
+  kafka.nodes[2]!.pause();
+  for (const value of values) await send(1, value);
+  kafka.nodes[2]!.resume();
+  await send(-1, "last");
+  expect(await kafka.records("orders")).toHaveLength(13);
+  await kafka.close();
+  expect(errors).toEqual([]);
 });
 
 test("a cluster can be closed while its nodes are waiting", async () => {

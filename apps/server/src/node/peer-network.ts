@@ -76,7 +76,7 @@ export function createPeerNetwork(
     logger: ({ level, message, attributes }: LogRecord) => logger[level](message, attributes),
     handlers: {
       onRaftMessage: (message, clusterInstanceId) => broker().onRaftMessage(message, clusterInstanceId),
-      onReplicationMessage: (node, message) => broker().onReplicationMessage(node, message),
+      onReplicationMessage: (node, message, release) => broker().onReplicationMessage(node, message, release),
       onReplicationWritable: (node) => broker().onReplicationWritable(node),
       onConnection: (event) => broker().onPeerConnection(event),
       onPeerRequest: (request, respond) => broker().onPeerRequest(request, respond),

@@ -207,8 +207,10 @@ export class BrokerNode {
     this.#opened.onPeerRequest(request, respond);
   }
 
-  onReplicationMessage(node: number, message: ReplicationMessage): void {
+  /** @param release Called if the payload is from `BrokerPorts.buffers`, once the node has borrowed what it needs. */
+  onReplicationMessage(node: number, message: ReplicationMessage, release?: () => void): void {
     if (!this.#isHalted) this.#opened?.services.replicas.onMessage(node, message);
+    if (message.kind === "batches" && this.#ports.buffers?.isReused(message.payload)) release?.();
   }
 
   onReplicationWritable(node: number): void {

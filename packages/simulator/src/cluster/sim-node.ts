@@ -100,9 +100,9 @@ export class SimNode implements Program {
       buffers,
       handlers: {
         onRaftMessage: (message, instanceId) => this.broker.onRaftMessage(message, instanceId),
-        onReplicationMessage: (node, message) => {
+        onReplicationMessage: (node, message, release) => {
           if (message.kind === "batches") hooks.onReplicated?.(id, message.payload);
-          this.broker.onReplicationMessage(node, message);
+          this.broker.onReplicationMessage(node, message, release);
         },
         onReplicationWritable: (node) => this.broker.onReplicationWritable(node),
         onConnection: (event) => this.broker.onPeerConnection(event),

@@ -13,6 +13,8 @@ import type { Closable, ThreadsOptions } from "./threads.ts";
 const MESSAGE_BYTES = 192 * 1024;
 /** A thread has its next message before it finishes the current one. */
 const MESSAGES_PER_THREAD_MAX = 2;
+/** The event loop cannot append batches as fast as more threads would validate them. */
+const THREADS_MAX = 16;
 const IDLE_MS_MAX = 30_000;
 
 /** The batches of one message, back to back. The buffer is transferred there and back. */
@@ -36,7 +38,7 @@ export function recordsThreads(options: ThreadsOptions & { readonly buffers: Buf
   const pool = new WorkerPool<readonly Task[], RecordsResponse>({
     start: start ?? (() => new Worker(new URL("./records-worker.js", import.meta.url))),
     // The event loop validates its share too.
-    threadsMax: Math.max(1, availableParallelism() - 1),
+    threadsMax: Math.min(THREADS_MAX, Math.max(1, availableParallelism() - 1)),
     jobsPerThreadMax: MESSAGES_PER_THREAD_MAX,
     idleMsMax: IDLE_MS_MAX,
     replacesFailed: false,

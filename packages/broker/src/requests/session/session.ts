@@ -3,6 +3,7 @@ import {
   apiVersions,
   decodeRequest,
   decodeRequestBody,
+  fetch,
   ProtocolError,
   type RequestHeader,
   unsupportedApiVersions,
@@ -248,6 +249,8 @@ export class Session implements ClientSession {
     }
     const usage = this.#throttle?.begin(handler.api, context, frame.byteLength) ?? null;
     const request = decodeRequestBody(handler.api, frame, header, ELEMENT_LIMITS.get(header.apiKey));
+    // A fetch of many partitions is large, but has no bytes to refer to.
+    if (header.apiKey === fetch.key) owner?.release();
     const beganMs = requests?.nowMs() ?? 0;
     let hasResponded = false;
     handler.handle(request, usage?.context ?? context, (response) => {
