@@ -66,6 +66,8 @@ export async function measure(cases: readonly Case[], directory: string, context
   const servers: Server[] = [];
   const variants = new Map<Variant, Server[]>();
   const started: (Omit<Started, "memoryBytes"> & { readonly cluster: BenchCluster })[] = [];
+  /** The variants' clusters, by name. The memory is read after each case, because a variant stops between cases. */
+  const variantClusters = new Map<string, Started>();
   const journalDir = cases.some(({ hasTmpfsJournal }) => hasTmpfsJournal) ? makeTmpfsDirectory() : null;
   try {
     const { libs, baselines, signal } = context;
@@ -104,7 +106,11 @@ export async function measure(cases: readonly Case[], directory: string, context
       for (const build of [{ name: CHRONIK }, ...baselines]) {
         const cluster = await prepareChronik(chronikOptions, { ...build, name: nameIn(variant, build.name), node });
         console.error(`starting ${cluster.name}`);
+        const startMs = performance.now();
         running.push(await startWithTopics(cluster, topics, options));
+        const { name } = cluster;
+        const readyMs = performance.now() - startMs;
+        if (!variantClusters.has(name)) variantClusters.set(name, { name, nodes, partitions, readyMs, memoryBytes: 0 });
       }
     };
     const turns: Turn[] = [];
@@ -129,9 +135,13 @@ export async function measure(cases: readonly Case[], directory: string, context
       const measured = await measureCase(each, contenders, context);
       turns.push(...measured.turns);
       warmUps.push(...measured.warmUps);
+      for (const server of [...variants.values()].flat()) {
+        const known = variantClusters.get(server.name)!;
+        variantClusters.set(server.name, { ...known, memoryBytes: Math.max(known.memoryBytes, server.memoryBytes()) });
+      }
     }
     const clusters = started.map(({ cluster, ...rest }) => ({ ...rest, memoryBytes: cluster.memoryBytes() }));
-    return { turns, warmUps, clusters };
+    return { turns, warmUps, clusters: [...clusters, ...variantClusters.values()] };
   } finally {
     await Promise.all([servers, ...variants.values()].flat().map((server) => server.stop()));
     if (journalDir !== null) rmSync(journalDir, { recursive: true });

@@ -50,6 +50,16 @@ test("the table compares each ratio with its target", () => {
   ]);
 });
 
+test("the memory row of one node names the cases that it omits, and idle partitions have their own row", () => {
+  const names = ["Chronik", "Chronik, with 5,000 idle partitions", "Chronik, on Node.js 20"];
+  const cluster = { nodes: 1, partitions: 12, readyMs: 1 };
+  const clusters = names.map((name, index) => ({ ...cluster, name, memoryBytes: (index + 1) * 1e8 }));
+  expect(formatHeadline({ turns: [], warmUps: [], clusters }, []).split("\n").slice(2)).toEqual([
+    expect.stringContaining("| 1 node, except idle partitions, Node.js 20 and backup | peak memory, MB | 100 |  |"),
+    "| 1 node, with 5,000 idle partitions | peak memory, MB | 200 |  |  |  |",
+  ]);
+});
+
 test("a baseline build does not stand in for a missing reference", () => {
   const lines = format([turn(THROUGHPUT, "Chronik", 140), turn(THROUGHPUT, "Chronik old", 70)], ["Chronik old"]);
   expect(lines[2]).toBe(`| ${THROUGHPUT} | MB/s | 140 | 70 (ratio 2.00) |  | ≥ 0.95 × disk | not measured |`);
@@ -136,7 +146,18 @@ test("the row with idle partitions compares with the same build without them", (
 });
 
 test.each([
-  { rate: 199, cpuSPerGb: 2, generatorCores: 0.2, verdict: "≥ 0.95 × uncompressed (the disk limits) | 0.95, met" },
+  {
+    rate: 150,
+    cpuSPerGb: 2,
+    generatorCores: 0.2,
+    verdict: `≥ 0.95 × uncompressed (the disk limits) | 1.27, met (ratio to ${KAFKA}: 0.95)`,
+  },
+  {
+    rate: 199,
+    cpuSPerGb: 2,
+    generatorCores: 0.2,
+    verdict: `≥ 0.95 × uncompressed (the disk limits) | 0.95, met (ratio to ${KAFKA}: 0.95)`,
+  },
   { rate: 200, cpuSPerGb: 2, generatorCores: 0.2, verdict: `≥ 1 × ${KAFKA} | 0.95, missed` },
   { rate: 199, cpuSPerGb: 5, generatorCores: 0.2, verdict: `≥ 1 × ${KAFKA} | 0.95, missed` },
   { rate: 199, cpuSPerGb: 2, generatorCores: 0.9, verdict: `≥ 1 × ${KAFKA} | 0.95, missed` },

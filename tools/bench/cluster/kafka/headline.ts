@@ -53,20 +53,28 @@ export function formatHeadline({ turns, warmUps, clusters }: Measured, baselines
       const isLimited = figure === "MB/s" && isRowDiskLimited(own, target[1] * Number(figures.get(kafka ?? KAFKA)));
       const findObstacle = (side: string) => obstacleOf(side, own, figure);
       const [bound, result] = verdictOf(isLimited ? DISK_LIMITED_TARGET : target, figures, aliases, findObstacle);
-      return [...cells, isLimited ? `${bound} (the disk limits)` : bound, result];
+      if (!isLimited) return [...cells, bound, result];
+      const ratio = format(ratioOf(figures, CHRONIK, kafka));
+      return [...cells, `${bound} (the disk limits)`, `${result} (ratio to ${kafka}: ${ratio})`];
     });
   });
+  const variantNames = VARIANTS.flatMap((variant) => builds.map((build) => nameIn(variant, build)));
   const memory = Array.from(new Set(clusters.map(({ nodes }) => nodes)), (nodes) => {
-    const own = clusters.filter((cluster) => cluster.nodes === nodes);
+    const own = clusters.filter((cluster) => cluster.nodes === nodes && !variantNames.includes(cluster.name));
     const figures = new Map(own.map(({ name, memoryBytes }) => [name, memoryBytes / 1e6]));
     const verdict = verdictOf(MEMORY_TARGET, figures, aliases, () => []);
-    return [
-      `${nodes === 1 ? "1 node" : `${nodes} nodes`}, all cases`,
-      "peak memory, MB",
-      ...cellsOf(figures),
-      ...verdict,
-    ];
+    // The variants and the backup case run on clusters of their own, each of one node.
+    const name = nodes === 1 ? "1 node, except idle partitions, Node.js 20 and backup" : `${nodes} nodes, all cases`;
+    return [name, "peak memory, MB", ...cellsOf(figures), ...verdict];
   });
+  const idle = new Map(
+    builds.flatMap((build) =>
+      clusters
+        .filter(({ name }) => name === nameIn(IDLE_PARTITIONS, build))
+        .map(({ memoryBytes }) => [build, memoryBytes / 1e6] as const),
+    ),
+  );
+  if (idle.size > 0) memory.push([nameIn(IDLE_PARTITIONS, "1 node"), "peak memory, MB", ...cellsOf(idle), "", ""]);
   return [head, head.map(() => "---"), ...body, ...memory].map((cells) => `| ${cells.join(" | ")} |`).join("\n");
 }
 
