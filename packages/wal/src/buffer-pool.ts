@@ -10,7 +10,6 @@ const BYTES_MIN = 8 * 1024;
 /** Larger buffers are rare, and one of them would take much of the pool. */
 const BYTES_MAX = 16 * 1024 * 1024;
 const FREE_BYTES_MAX = 64 * 1024 * 1024;
-/** A free buffer is dropped after one to two intervals without use. */
 const TRIM_INTERVAL_MS = 10_000;
 /** Fills released buffers in the tests and the simulator, so that a late reader cannot pass by luck. */
 const POISON = 0xdb;
@@ -24,6 +23,10 @@ export interface BufferPoolOptions {
   readonly timers?: { set(...args: Parameters<Timers["set"]>): unknown };
   /** Smaller buffers are not reused. Default 8 KiB. */
   readonly bytesMin?: number;
+  /** Maximum total size of the buffers that wait for reuse. Default 64 MiB. */
+  readonly freeBytesMax?: number;
+  /** A free buffer is dropped after one to two such intervals without use. Default 10 s. */
+  readonly trimIntervalMs?: number;
 }
 
 /** The free buffers of one size. */
@@ -119,7 +122,8 @@ export class BufferPool implements Buffers {
     // An empty buffer was transferred to another thread.
     if (holders > 0 || byteLength === 0) return;
     SIMULATION: new Uint8Array(buffer).fill(POISON);
-    if (this.#freeBytes + byteLength > FREE_BYTES_MAX) return this.#options.free?.(buffer);
+    const { freeBytesMax = FREE_BYTES_MAX } = this.#options;
+    if (this.#freeBytes + byteLength > freeBytesMax) return this.#options.free?.(buffer);
     const list = this.#free.get(byteLength);
     if (list === undefined) this.#free.set(byteLength, { buffers: [buffer], unusedCount: 0 });
     else list.buffers.push(buffer);
@@ -130,7 +134,7 @@ export class BufferPool implements Buffers {
   #planTrim(): void {
     if (this.#isTrimPlanned) return;
     this.#isTrimPlanned = true;
-    this.#options.timers?.set(TRIM_INTERVAL_MS, () => this.#trim());
+    this.#options.timers?.set(this.#options.trimIntervalMs ?? TRIM_INTERVAL_MS, () => this.#trim());
   }
 
   #trim(): void {

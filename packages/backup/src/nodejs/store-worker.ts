@@ -5,7 +5,6 @@ import { directoryDriver } from "./directory-driver.ts";
 import type { Driver, FromThread, StoreError, ToThread } from "./driver.ts";
 import { s3Driver } from "./s3-driver.ts";
 import type { StoreLocation } from "./store-url.ts";
-import { isReusable } from "./upload-buffers.ts";
 
 const location = workerData as StoreLocation;
 const driver: Promise<Driver> =
@@ -21,7 +20,7 @@ parentPort!.on("message", async (request: ToThread) => {
     const value = await (await driver)[request.operation](request.key, request.argument as never, abort.signal);
     if (request.operation === "put") {
       const chunks = value ? (request.argument as Content).chunks : [];
-      const buffers = chunks.map(({ buffer }) => buffer as ArrayBuffer).filter((each) => isReusable(each.byteLength));
+      const buffers = chunks.map(({ buffer }) => buffer as ArrayBuffer);
       return parentPort!.postMessage({ id, value: null, buffers } satisfies FromThread, buffers);
     }
     const response: FromThread = { id, value };

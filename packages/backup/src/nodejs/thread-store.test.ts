@@ -1,7 +1,8 @@
 import { EventEmitter } from "node:events";
 import { expect, it, vi } from "vitest";
 import { ThreadStore } from "./thread-store.ts";
-import { BUFFER_BYTES } from "./upload-buffers.ts";
+
+const SIZE_BYTES = 16 * 1024;
 
 it("gives up the buffer of an upload, and reuses it once its thread returns it", () => {
   const received: ArrayBuffer[] = [];
@@ -10,15 +11,15 @@ it("gives up the buffer of an upload, and reuses it once its thread returns it",
   const thread = Object.assign(new EventEmitter(), { postMessage, unref: vi.fn(), terminate: vi.fn() });
   const location = { kind: "directory", url: "file:///backup", path: "/backup" };
   const store = new ThreadStore(location as never, () => thread as never);
-  const bytes = store.allocate(BUFFER_BYTES.min);
+  const bytes = store.allocate(SIZE_BYTES);
   const done = vi.fn();
   store.put("key", { chunks: [bytes] }, done);
   expect(bytes.length).toBe(0);
   thread.emit("message", { id: 0, value: null, buffers: received });
   expect(done).toHaveBeenCalledWith(null);
-  const reused = store.allocate(BUFFER_BYTES.min);
+  const reused = store.allocate(SIZE_BYTES);
   expect(reused.buffer).toBe(received[0]);
   store.release(reused);
+  expect(store.allocate(SIZE_BYTES).buffer).toBe(received[0]);
   store.close();
-  expect(reused.length).toBe(0);
 });

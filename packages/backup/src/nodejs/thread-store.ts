@@ -48,8 +48,8 @@ export class ThreadStore implements ObjectStore {
     return this.#buffers.allocate(sizeBytes);
   }
 
-  release({ buffer }: Uint8Array): void {
-    this.#buffers.release(buffer as ArrayBuffer);
+  release(bytes: Uint8Array): void {
+    this.#buffers.release(bytes);
   }
 
   get(key: string, range: ByteRange | null, done: (result: Uint8Array | null | Error) => void): Abort {
@@ -77,7 +77,6 @@ export class ThreadStore implements ObjectStore {
     void this.#worker?.terminate();
     this.#worker = null;
     this.#requests.clear();
-    this.#buffers.clear();
   }
 
   #send(
@@ -106,7 +105,7 @@ export class ThreadStore implements ObjectStore {
   #start(): Worker {
     const worker = this.#startWorker(this.#location);
     worker.on("message", (response: FromThread) => {
-      for (const buffer of response.buffers ?? []) this.#buffers.release(buffer);
+      for (const buffer of response.buffers ?? []) this.#buffers.releaseTransferred(buffer);
       this.#complete(
         response.id,
         "error" in response ? storeError(response.error, response.isPermanent) : response.value,

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from "vitest";
-import { BUFFER_BYTES, FREE_BYTES_MAX, TRIM_INTERVAL_MS, UploadBuffers } from "./upload-buffers.ts";
+import { FREE_BYTES_MAX, TRIM_INTERVAL_MS, UploadBuffers } from "./upload-buffers.ts";
 
 const MIB = 1024 * 1024;
 
@@ -7,32 +7,30 @@ function setUp() {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const buffers = new UploadBuffers();
-  return { buffers, take: (sizeBytes: number) => buffers.allocate(sizeBytes).buffer as ArrayBuffer };
+  return { buffers, take: (sizeBytes: number) => buffers.allocate(sizeBytes) };
 }
 
-it("poisons a released buffer, and gives it to one owner that needs more than half of it", () => {
+it("poisons a released buffer and reuses it once, even if it is released twice", () => {
   const { buffers, take } = setUp();
-  const buffer = take(MIB);
-  buffers.release(buffer);
-  expect(new Uint8Array(buffer).every((byte) => byte === 0xdb)).toBe(true);
-  expect([MIB / 2, MIB + 1, MIB / 2 + 1, MIB].map((size) => take(size) === buffer)).toEqual([
-    false,
-    false,
-    true,
-    false,
-  ]);
+  const [bytes, other] = [take(MIB), take(MIB)];
+  other.fill(1);
+  buffers.release(bytes.subarray(0, 1));
+  buffers.release(bytes);
+  expect([bytes.every((byte) => byte === 0xdb), other[0]]).toEqual([true, 1]);
+  expect([take(MIB), take(MIB)].map(({ buffer }) => buffer === bytes.buffer)).toEqual([true, false]);
 });
 
-it.each([0, 1, BUFFER_BYTES.min / 2, BUFFER_BYTES.max + 1])("neither rounds up nor keeps %i bytes", (sizeBytes) => {
+it.each([0, 1, 16 * MIB + 1])("does not keep a transferred buffer of %i bytes", (sizeBytes) => {
   const { buffers, take } = setUp();
-  const buffer = take(sizeBytes);
-  buffers.release(buffer);
-  expect([buffer.byteLength, take(sizeBytes) === buffer]).toEqual([sizeBytes, false]);
+  const sent = take(sizeBytes).buffer as ArrayBuffer;
+  const returned = structuredClone(sent, { transfer: [sent] });
+  buffers.releaseTransferred(returned);
+  expect([returned.byteLength, take(sizeBytes).buffer === returned]).toEqual([sizeBytes, false]);
 });
 
 it("frees a buffer that exceeds the limit", () => {
   const { buffers, take } = setUp();
-  const all = Array.from({ length: FREE_BYTES_MAX / BUFFER_BYTES.max + 1 }, () => take(BUFFER_BYTES.max));
+  const all = Array.from({ length: FREE_BYTES_MAX / (16 * MIB) + 1 }, () => take(16 * MIB));
   for (const buffer of all) buffers.release(buffer);
   expect(all.reduce((sum, { byteLength }) => sum + byteLength, 0)).toBe(FREE_BYTES_MAX);
 });

@@ -7,69 +7,36 @@
  * demand. By default, V8 counts a transferred buffer like a new one, and starts a full collection whenever those of a
  * thread have grown by 64 MiB. That still happens when several uploads end together.
  */
-import { MessageChannel } from "node:worker_threads";
+import type { BufferOwner } from "@chronik/wal";
+import { nodeBufferPool } from "@chronik/wal/internal/node";
 
-/** The sizes of reused buffers are the powers of two in this range. */
-export const BUFFER_BYTES = { min: 16 * 1024, max: 16 * 1024 * 1024 };
 /** Enough for three segments. */
 export const FREE_BYTES_MAX = 112 * 1024 * 1024;
 /** A buffer is freed after one to two such intervals without use. It exceeds the default interval between rounds. */
 export const TRIM_INTERVAL_MS = 30_000;
-const POISON = 0xdb;
 
 export class UploadBuffers {
-  /** By size. The last one is used next, so that a small load leaves the others to be freed. */
-  readonly #free = new Map<number, { readonly buffer: ArrayBuffer; readonly trims: number }[]>();
-  #freeBytes = 0;
-  #trims = 0;
-  #timer: NodeJS.Timeout | null = null;
+  readonly #pool = nodeBufferPool({ freeBytesMax: FREE_BYTES_MAX, trimIntervalMs: TRIM_INTERVAL_MS });
+  /** Each buffer has an owner of its own, because buffers are released one at a time. */
+  readonly #owners = new WeakMap<ArrayBufferLike, BufferOwner>();
 
   /** See `ObjectStore.allocate`. */
   allocate(sizeBytes: number): Uint8Array {
-    const capacity = 2 ** Math.ceil(Math.log2(sizeBytes));
-    if (!isReusable(capacity)) return new Uint8Array(sizeBytes);
-    const buffer = this.#free.get(capacity)?.pop()?.buffer;
-    if (buffer !== undefined) this.#freeBytes -= capacity;
-    return new Uint8Array(buffer ?? new ArrayBuffer(capacity), 0, sizeBytes);
+    const owner = this.#pool.owner();
+    const bytes = owner.allocate(sizeBytes);
+    this.#owners.set(bytes.buffer, owner);
+    return bytes;
   }
 
-  /** Takes ownership of a buffer. */
-  release(buffer: ArrayBuffer): void {
-    const { byteLength } = buffer;
-    if (!isReusable(byteLength)) return;
-    const bytes = new Uint8Array(buffer);
-    SIMULATION: bytes.fill(POISON);
-    if (this.#freeBytes + byteLength > FREE_BYTES_MAX) return free([buffer]);
-    if (!this.#free.has(byteLength)) this.#free.set(byteLength, []);
-    this.#free.get(byteLength)!.push({ buffer, trims: this.#trims });
-    this.#freeBytes += byteLength;
-    this.#timer ??= setInterval(() => this.#freeReleasedBefore(this.#trims++), TRIM_INTERVAL_MS).unref();
+  /** Releases a result of {@link allocate} that has not left this thread. */
+  release({ buffer }: Uint8Array): void {
+    this.#owners.get(buffer)?.release();
   }
 
-  /** Frees all buffers that are not in use. */
-  clear(): void {
-    this.#freeReleasedBefore(Number.POSITIVE_INFINITY);
+  /** Releases a buffer that the store's thread has transferred back. It is a new object, so it has no owner yet. */
+  releaseTransferred(buffer: ArrayBuffer): void {
+    const owner = this.#pool.owner();
+    owner.adopt(new Uint8Array(buffer));
+    owner.release();
   }
-
-  #freeReleasedBefore(trims: number): void {
-    for (const [sizeBytes, entries] of this.#free) {
-      const unused = entries.splice(0, entries.findLastIndex((entry) => entry.trims < trims) + 1);
-      this.#freeBytes -= unused.length * sizeBytes;
-      if (unused.length > 0) free(unused.map(({ buffer }) => buffer));
-    }
-    if (this.#freeBytes > 0 || this.#timer === null) return;
-    clearInterval(this.#timer);
-    this.#timer = null;
-  }
-}
-
-export function isReusable(sizeBytes: number): boolean {
-  return sizeBytes >= BUFFER_BYTES.min && sizeBytes <= BUFFER_BYTES.max && (sizeBytes & (sizeBytes - 1)) === 0;
-}
-
-/** Frees buffers by discarding a message that owns them. An idle node may not collect garbage for a long time. */
-function free(buffers: ArrayBuffer[]): void {
-  const { port1, port2 } = new MessageChannel();
-  port1.postMessage(null, buffers);
-  port2.close();
 }
