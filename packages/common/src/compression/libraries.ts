@@ -1,8 +1,9 @@
-/** The JavaScript compressor for Snappy. It is loaded on first use, because most processes never need it. */
+/** The JavaScript library for Snappy. It is loaded on first use, because most processes never need it. */
 import { loadCodec } from "./load-codec.ts";
 
 export interface SnappyJs {
   compress(bytes: Uint8Array): Uint8Array;
+  uncompress(bytes: Uint8Array): Uint8Array;
 }
 
 export function snappyJs(): SnappyJs {

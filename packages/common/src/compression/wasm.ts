@@ -24,6 +24,6 @@ export function wasmUnavailable(codec: string, cause: unknown): Error {
   const advice =
     (cause as NodeJS.ErrnoException).code === "MODULE_NOT_FOUND"
       ? "its package is missing; if the program is bundled, keep Chronik external"
-      : "run without --jitless and without a limit on virtual memory";
+      : "run Node.js without --jitless, and with --disable-wasm-trap-handler if virtual memory is limited";
   return new Error(`cannot start the WebAssembly decoder for ${codec}: ${advice}`, { cause });
 }

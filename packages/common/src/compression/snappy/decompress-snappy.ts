@@ -1,3 +1,4 @@
+import { snappyJs } from "../libraries.ts";
 import { loadCodec } from "../load-codec.ts";
 import { instantiateWasm, type WasmMemory, wasmUnavailable } from "../wasm.ts";
 import { snappyWasm } from "../wasm-sources.ts";
@@ -19,6 +20,8 @@ interface Block {
   readonly end: number;
   readonly declaredBytes: number;
 }
+
+type BlockDecoder = (input: Buffer, block: Block) => Uint8Array;
 
 /** The magic number of snappy-java's framing. Kafka's Java clients write it; other clients may not. */
 const JAVA_MAGIC = Uint8Array.of(0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0);
@@ -49,15 +52,17 @@ export function decompressSnappy(bytes: Uint8Array, bytesMax: number, isStrict: 
   const sizeBytes = input.length + outputBytes;
   retained ??= instantiate(RETAINED_BYTES);
   const decoder = sizeBytes <= RETAINED_BYTES || retained instanceof Error ? retained : instantiate(sizeBytes);
-  if (decoder instanceof Error) return decompressNatively(input, outputBytes, decoder);
+  if (decoder instanceof Error) return decompressWithLibrary(input, outputBytes, decoder);
 
   const inputAt = decoder.__heap_base.value;
   const memory = new Uint8Array(decoder.memory.buffer);
   memory.set(input, inputAt);
+  // The 32-bit decoder takes a literal of 2^32 bytes for an empty one, but clients reject it. The same five bytes may
+  // also be part of other elements.
   const mayOverflow = input.includes(OVERFLOWING_LITERAL);
   let out = inputAt + input.length;
   forEachBlock(input, isStrict, (block) => {
-    if (mayOverflow && hasOverflowingLiteral(input, block)) throw corrupt();
+    if (mayOverflow && !isWellFormed(input, block)) throw corrupt();
     if (uncompress(decoder, inputAt + block.start, block.end - block.start, out) !== 0) throw corrupt();
     out += block.declaredBytes;
   });
@@ -92,22 +97,30 @@ function readBlock(input: Uint8Array, start: number, end: number): Block {
 }
 
 /**
- * The 32-bit decoder takes a literal of 2^32 bytes for an empty one, but clients reject it. The same five bytes may be
- * part of other elements, so this follows the tags (format_description.txt of google/snappy).
+ * Returns whether the elements fill the block, produce exactly its declared length, and copy only earlier output
+ * (format_description.txt of google/snappy).
  */
-function hasOverflowingLiteral(input: Buffer, { elementsAt, end }: Block): boolean {
-  for (let at = elementsAt; at + OVERFLOWING_LITERAL.length <= end; ) {
+function isWellFormed(input: Buffer, { elementsAt, end, declaredBytes }: Block): boolean {
+  let at = elementsAt;
+  let out = 0;
+  while (at < end) {
     const tag = input[at++]!;
-    if ((tag & 3) !== 0) {
-      at += 1 << ((tag & 3) - 1); // The offset of a copy has 1, 2 or 4 bytes.
+    const kind = tag & 3;
+    // The operand is the length of a long literal, or the offset of a copy, which has 1, 2 or 4 bytes.
+    const operandBytes = kind === 0 ? Math.max(0, (tag >> 2) - 59) : 1 << (kind - 1);
+    if (at + operandBytes > end) return false;
+    const operand = operandBytes === 0 ? tag >> 2 : input.readUIntLE(at, operandBytes);
+    at += operandBytes;
+    if (kind === 0) {
+      at += operand + 1;
+      out += operand + 1;
       continue;
     }
-    const lengthBytes = Math.max(0, (tag >> 2) - 59);
-    const length = (lengthBytes === 0 ? tag >> 2 : input.readUIntLE(at, lengthBytes)) + 1;
-    if (length === 2 ** 32) return true;
-    at += lengthBytes + length;
+    const offset = kind === 1 ? ((tag >> 5) << 8) + operand : operand;
+    if (offset === 0 || offset > out) return false;
+    out += kind === 1 ? ((tag >> 2) & 7) + 4 : (tag >> 2) + 1;
   }
-  return false;
+  return at === end && out === declaredBytes;
 }
 
 function uncompress(decoder: Decoder, input: number, inputBytes: number, output: number): number {
@@ -130,21 +143,41 @@ function instantiate(sizeBytes: number): Decoder | Error {
   }
 }
 
-/** Uses the native library that the server has for compression. It allocates each block. */
-function decompressNatively(input: Buffer, outputBytes: number, unavailable: Error): Uint8Array {
-  let library: typeof import("snappy");
-  try {
-    library = loadCodec("snappy") as typeof import("snappy");
-  } catch {
-    throw unavailable;
-  }
+/** Decompresses without WebAssembly. Both libraries allocate each block. */
+function decompressWithLibrary(input: Buffer, outputBytes: number, unavailable: Error): Uint8Array {
+  const uncompressBlock = loadNativeDecoder() ?? loadJavaScriptDecoder();
+  if (uncompressBlock === null) throw unavailable;
   const output = new Uint8Array(outputBytes);
   let out = 0;
-  forEachBlock(input, false, ({ start, end, declaredBytes }) => {
-    output.set(library.uncompressSync(input.subarray(start, end), { asBuffer: true }) as Buffer, out);
-    out += declaredBytes;
+  forEachBlock(input, false, (block) => {
+    output.set(uncompressBlock(input, block), out);
+    out += block.declaredBytes;
   });
   return output;
+}
+
+/** Loads the native library that the server has for compression. */
+function loadNativeDecoder(): BlockDecoder | null {
+  try {
+    const { uncompressSync } = loadCodec("snappy") as typeof import("snappy");
+    return (input, { start, end }) => uncompressSync(input.subarray(start, end), { asBuffer: true }) as Buffer;
+  } catch {
+    return null;
+  }
+}
+
+/** Loads the library that the queue and the simulator have for compression. */
+function loadJavaScriptDecoder(): BlockDecoder | null {
+  try {
+    const library = snappyJs();
+    return (input, block) => {
+      // `snappyjs` ignores a wrong declared length, and never returns from some literals of 2^31 bytes or more.
+      if (!isWellFormed(input, block)) throw corrupt();
+      return library.uncompress(input.subarray(block.start, block.end));
+    };
+  } catch {
+    return null;
+  }
 }
 
 function corrupt(): Error {
