@@ -30,10 +30,10 @@ export class Workspace {
     return this.bytes.length - SLACK_BYTES;
   }
 
-  /** Moves the first `used` bytes to a larger buffer, whose `end` is at least `needed` and at most `endMax`. */
-  grow(used: number, needed: number, endMax: number): void {
+  /** Moves the first `used` bytes to a larger buffer, whose `end` is at most `endMax`. */
+  grow(used: number, endMax: number): void {
     const kept = this.bytes.subarray(0, used);
-    this.view = allocate(Math.min(endMax, Math.max(needed, this.end * 4)) + SLACK_BYTES);
+    this.view = allocate(Math.min(endMax, this.end * 4) + SLACK_BYTES);
     this.bytes = new Uint8Array(this.view.buffer);
     this.bytes.set(kept);
   }

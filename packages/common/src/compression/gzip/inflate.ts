@@ -98,7 +98,7 @@ function inflateWith(stream: ZlibInternals): Inflate {
       at = input.length - state[1]!;
       if (out < limit) return { output: space.bytes.subarray(0, out), inputBytes: at };
       if (!(out < endMax)) throw tooLarge(bytesMax);
-      space.grow(out, 0, endMax);
+      space.grow(out, endMax);
     }
   };
 }

@@ -57,7 +57,7 @@ export function decompressLz4(input: Uint8Array, bytesMax: number, isStrict: boo
       if (end !== OUT_OF_SPACE) break;
       if (limit - out >= blockBytesMax) throw invalidBlockSize();
       if (limit === endMax) throw tooLarge(bytesMax);
-      space.grow(out, 0, endMax);
+      space.grow(out, endMax);
     }
     // Java takes an empty block for the end of the frame.
     if (isStrict && (end === out || Math.max(sizeBytes, end - out) > blockBytesMax)) throw invalidBlockSize();
