@@ -12,7 +12,8 @@ const BYTES_MAX = 2 ** 30;
  * its memory on first use, because most processes never need it.
  *
  * `decompressTransient` validates new batches, so it accepts only what Java, librdkafka and franz-go all read.
- * `decompress` also reads the batches that earlier releases accepted, which may still be stored.
+ * `decompress` also reads the batches that earlier releases accepted, which may still be stored, except for zstd
+ * frames that are corrupt or have a wrong checksum.
  */
 export const nodeDecompression: Required<Decompression> = { decompress, decompressTransient };
 

@@ -10,7 +10,7 @@ import { type NativeZstd, nativeZstd } from "./native-zstd.ts";
 /** The streaming decoder of libzstd, which Java clients use, rejects frames with a larger window. */
 const WINDOW_BYTES_MAX = 128 * 1024 * 1024;
 
-/** Covers the default levels of all clients. The native context keeps its window, so a larger one is not given to it. */
+/** Covers the default levels of all clients. The native context keeps its window, so it gets no larger one. */
 const NATIVE_WINDOW_BYTES_MAX = 8 * 1024 * 1024;
 
 /** Undefined until first use. */
