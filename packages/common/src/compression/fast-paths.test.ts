@@ -1,5 +1,5 @@
 import zlib from "node:zlib";
-import { expect, it, vi } from "vitest";
+import { afterAll, expect, it, vi } from "vitest";
 import { nodeDecompression } from "./decompression.ts";
 import { fastSequences } from "./lz4/fast-sequences.ts";
 import { CLIENT_BATCHES } from "./testing/client-batches.ts";
@@ -22,6 +22,13 @@ function outcomeOf(decode: () => Uint8Array): string {
     return String(error);
   }
 }
+
+// Test files share their modules, so later ones must not get the altered decoders.
+afterAll(() => {
+  vi.doUnmock("./lz4/fast-sequences.ts");
+  vi.doUnmock("./zstd/native-zstd.ts");
+  vi.resetModules();
+});
 
 it("the fast paths are available wherever the runtime allows", () => {
   expect(fastSequences()).not.toBeNull();

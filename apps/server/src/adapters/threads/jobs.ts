@@ -23,8 +23,8 @@ export interface RecordsJob {
   readonly rules: RecordRules;
 }
 
-export function checkRecords({ batch, header, rules }: RecordsJob): RecordsReport {
-  return checkBatchRecords(batch, header, rules, { with: nodeDecompression, bytesMax: DECOMPRESSED_BYTES_MAX });
+export function checkRecords({ batch, header, rules }: RecordsJob, bytesMax: number): RecordsReport {
+  return checkBatchRecords(batch, header, rules, { with: nodeDecompression, bytesMax });
 }
 
 export interface RecompressionJob {

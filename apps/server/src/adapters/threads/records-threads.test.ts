@@ -20,13 +20,13 @@ afterEach(async () => {
 });
 
 /** Reads a one-record batch that is part of a larger buffer, as in a request. */
-function read(reader: RecordsReader, timestamp: number, break_ = false): Promise<RecordsReport> {
+function read(reader: RecordsReader, timestamp: number, break_ = false, valueBytes = 1000): Promise<RecordsReport> {
   const gzip = {
     codec: "gzip",
     with: { ...nodeDecompression, compress: (_: string, plain: Uint8Array) => gzipSync(plain) },
   };
   const batch = encodeBatch({
-    records: [{ timestamp, key: null, value: new Uint8Array(1000) }],
+    records: [{ timestamp, key: null, value: new Uint8Array(valueBytes) }],
     compression: gzip as never,
   });
   if (break_) batch.fill(9, 70, 80);
@@ -56,7 +56,12 @@ describe("recordsThreads", () => {
     // The three batches shared one message, whose buffer has returned.
     expect(threads).toHaveLength(1);
     expect(buffers.freeBytes).toBeGreaterThan(0);
-    expect(await read(reader, 4)).toEqual({ ok: true, maxTimestamp: 4 });
+    // A huge batch moves to a thread of its own, so the one behind it does not wait.
+    const order: number[] = [];
+    const reads = [read(reader, 4, false, 20_000_000), read(reader, 5)];
+    for (const each of reads) void each.then((report) => order.push(report.ok ? report.maxTimestamp : -1));
+    await Promise.all(reads);
+    expect([order, threads.length]).toEqual([[5, 4], 2]);
     expect(warnings).toEqual([]);
   }, 30_000);
 

@@ -3,11 +3,11 @@ import { parentPort } from "node:worker_threads";
 import { checkRecords } from "./jobs.ts";
 import type { RecordsRequest, RecordsResponse } from "./records-threads.ts";
 
-parentPort?.on("message", ({ bytes, jobs }: RecordsRequest) => {
+parentPort?.on("message", ({ bytes, jobs, bytesMax }: RecordsRequest) => {
   let end = 0;
   const reports = jobs.map(({ sizeBytes, header, rules }) => {
     end += sizeBytes;
-    return checkRecords({ batch: bytes.subarray(end - sizeBytes, end), header, rules });
+    return checkRecords({ batch: bytes.subarray(end - sizeBytes, end), header, rules }, bytesMax);
   });
   parentPort?.postMessage({ bytes, reports } satisfies RecordsResponse, [bytes.buffer as ArrayBuffer]);
 });

@@ -13,13 +13,15 @@ import {
   recompressBatch,
   stampCrc,
 } from "@chronik/kafka-protocol";
-import { beforeEach, describe, expect, it } from "vitest";
+import { beforeEach, describe, expect, it, vi } from "vitest";
 import { STANDARD_TOPIC_CONFIG } from "../../config/effective-topic-config.ts";
 import type { TopicConfig } from "../../config/topic-configs.ts";
 import type { BatchRecompressor } from "../../ports.ts";
 import { inspectNode } from "../../testing/index.ts";
 import { SimClient } from "../../testing/sim-client.ts";
+import { SimConnection } from "../../testing/sim-connection.ts";
 import { SimNode } from "../../testing/sim-node.ts";
+import { Partition } from "../replica/partition.ts";
 
 const HOUR_MS = 3_600_000;
 
@@ -176,6 +178,18 @@ function appendUnread(bytes: Uint8Array, maxTimestamp: number): void {
   const batch = { ...read.header, bytes, recordCount: read.header.recordsCount, maxTimestamp };
   expect(partition!.append(batch, { acks: "leader", deadlineMs: Infinity }, () => {}).kind).toBe("appended");
 }
+
+it("a request with acks=0 has no deadline, whose expiry would close the connection", () => {
+  const connection = new SimConnection(sim);
+  const append = vi.spyOn(Partition.prototype, "append");
+  const topicData = [
+    { name: "t", partitionData: [{ index: 0, records: encodeBatch({ records: [recordAt(nowMs)] }) }] },
+  ];
+  connection.send(produce, { acks: 0, timeoutMs: 1, topicData }, 9);
+  expect(append.mock.calls[0]![1].deadlineMs).toBeGreaterThan(sim.scheduler.nowMs() + HOUR_MS);
+  sim.advance(1000);
+  expect(connection.closeReason).toBeNull();
+});
 
 describe("malformed records", () => {
   it("are rejected with the first bad record, even with acks=0", () => {

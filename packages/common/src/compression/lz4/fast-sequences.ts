@@ -1,7 +1,7 @@
 /*
  * A WebAssembly loop for the ordinary sequences of an LZ4 block, which is twice as fast as JavaScript because it needs
- * no bounds checks. It stops at the first sequence that is the last, invalid or out of space, and leaves those to
- * `decompress-lz4.ts`. The encoding is that of chapter 5, "Binary Format", of the WebAssembly Core Specification 2.0.
+ * no bounds checks. It stops at the first sequence that is the last, invalid, out of space or a long run, and leaves
+ * the rest to `decompress-lz4.ts`. The encoding is that of chapter 5 of the WebAssembly Core Specification 2.0.
  */
 import { instantiateWasm, type WasmMemory } from "../wasm.ts";
 import { RETAINED_BYTES } from "../workspace.ts";
@@ -86,6 +86,8 @@ function functionBody(): Code {
     set(LENGTH, plus(and(get(TOKEN), constant(15)), constant(4))),
     extendLength(19),
     ...reserve,
+    // The caller repeats a short pattern faster, by doubling it.
+    stopIf(and(below(distance, constant(8)), atLeast(get(LENGTH), constant(1024)))),
     when(below(distance, constant(8)), copy([copyByte], 1), copyWords),
   ];
   const sequence = [

@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { afterAll, afterEach, beforeEach, expect, it, vi } from "vitest";
 
 const BLOCK = Uint8Array.of(1, 0, 7);
 
@@ -8,6 +8,11 @@ beforeEach(async () => {
   ({ decompressSnappy } = await import("./decompress-snappy.ts"));
 });
 afterEach(() => void vi.unstubAllGlobals());
+
+// Test files share their modules, so later ones must not get the altered decoders.
+afterAll(() => {
+  vi.resetModules();
+});
 
 it("replaces its instance after a trap", () => {
   const { Module, Instance, RuntimeError } = Reflect.get(globalThis, "WebAssembly");

@@ -1,4 +1,4 @@
-import { expect, it, vi } from "vitest";
+import { afterAll, expect, it, vi } from "vitest";
 import { CLIENT_BATCHES } from "../testing/client-batches.ts";
 
 /** Loads the decoder as if WebAssembly and these packages were missing. */
@@ -18,6 +18,13 @@ async function loadWithout(...missing: string[]) {
 }
 
 const { decompressSnappy: decompressWithWasm } = await import("./decompress-snappy.ts");
+
+// Test files share their modules, so later ones must not get the altered decoders.
+afterAll(() => {
+  vi.doUnmock("../load-codec.ts");
+  vi.doUnmock("../wasm.ts");
+  vi.resetModules();
+});
 
 it("snappyjs reads the batches of all clients", async () => {
   const decompress = await loadWithout("snappy");

@@ -1,5 +1,5 @@
 import zlib from "node:zlib";
-import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { afterAll, afterEach, beforeEach, expect, it, vi } from "vitest";
 
 const MAGIC = [0x28, 0xb5, 0x2f, 0xfd];
 /** A frame with a window of 1 KiB and the content "a". */
@@ -36,12 +36,26 @@ function watchInstances(): { count: number; isTrapping: boolean } {
   return state;
 }
 
+// Test files share their modules, so later ones must not get the altered decoders.
+afterAll(() => {
+  vi.doUnmock("./native-zstd.ts");
+  vi.resetModules();
+});
+
 it("replaces its instance after a trap", () => {
   const state = watchInstances();
   state.isTrapping = true;
   expect(() => decompressZstd(FRAME, 10, true)).toThrow("decoder failed");
   state.isTrapping = false;
   expect(text(decompressZstd(FRAME, 10, true))).toBe("a");
+  expect(state.count).toBe(2);
+});
+
+it("reuses one instance for a series of large batches", () => {
+  const state = watchInstances();
+  const repeated = [0x02, 0x00, 0x10, 0x61];
+  const frame = Uint8Array.from([...MAGIC, 0, 0x58, ...Array(64).fill(repeated).flat(), 1, 0, 0]);
+  for (let left = 3; left > 0; left--) expect(decompressZstd(frame, 2 ** 28, true).length).toBe(8 * 1024 * 1024);
   expect(state.count).toBe(2);
 });
 

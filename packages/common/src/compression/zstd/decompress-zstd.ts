@@ -18,6 +18,7 @@ let native: NativeZstd | null | undefined;
 
 /** The thread's instance, or the reason why it cannot have one. Undefined until first use, and after a trap. */
 let retained: Libzstd | Error | undefined;
+let large: { readonly instance: WeakRef<Libzstd>; readonly sizeBytes: number } | null = null;
 
 /**
  * Decompresses Zstandard frames into reused memory.
@@ -67,7 +68,7 @@ export function decompressZstd(input: Uint8Array, bytesMax: number, isStrict: bo
   };
   let result = freeBytes < 0 ? OUT_OF_SPACE : decode(Math.min(outputBytesMax, freeBytes));
   if (result === OUT_OF_SPACE && outputBytesMax > freeBytes) {
-    const temporary = instantiate(input.length + outputBytesMax);
+    const temporary = largeInstance(input.length + outputBytesMax);
     if (temporary instanceof Error) return decompressWithNode(input, frames, bytesMax, temporary);
     library = temporary;
     result = decode(outputBytesMax);
@@ -90,8 +91,20 @@ function run<Result>(call: () => Result): Result {
   } catch (cause) {
     // A trap leaves the stack and the heap of the instance in an unknown state.
     retained = undefined;
+    large = null;
     throw new Error("the Zstandard decoder failed", { cause });
   }
+}
+
+/** The collector frees WebAssembly memory late, so a series of large batches shares one instance until it does. */
+function largeInstance(sizeBytes: number): Libzstd | Error {
+  const previous = large !== null && large.sizeBytes >= sizeBytes ? large.instance.deref() : undefined;
+  if (previous !== undefined) return previous;
+  // The margin lets the next batch have a slightly larger input.
+  const roundedBytes = Math.ceil(sizeBytes / RETAINED_BYTES) * RETAINED_BYTES;
+  const instance = instantiate(roundedBytes);
+  large = instance instanceof Error ? null : { instance: new WeakRef(instance), sizeBytes: roundedBytes };
+  return instance;
 }
 
 function instantiate(sizeBytes: number): Libzstd | Error {

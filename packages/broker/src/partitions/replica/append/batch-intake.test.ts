@@ -85,6 +85,13 @@ describe("BatchIntake", () => {
     expect([completed.at(-1), calls.length]).toEqual(["next turn true", 2]);
   });
 
+  it("offloads small compressed batches if a turn has very many", () => {
+    const { gone: completed, take, calls } = rig();
+    const small = batch(1000, { compressed: true, repeats: true });
+    for (let count = 0; count < 200; count++) take("small", 0, small);
+    expect([completed.length, calls.length]).toEqual([128, 72]);
+  });
+
   it("reads very many records over several event loop turns, and keeps the order", () => {
     const { gone: completed, take, turns } = rig();
     const records = Array.from({ length: 250_000 }, () => ({ timestamp: 1, key: null, value: null }));

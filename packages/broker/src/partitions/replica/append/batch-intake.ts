@@ -15,16 +15,14 @@ import { type FramedBatch, type IntakeReport, type SizeLimitsOf, topicSizeLimits
 import { Recompression } from "./recompression.ts";
 import { SchemaValidation } from "./schema-validation.ts";
 
-/** Compressed batches within both sizes are read inline; offloading them would take as long. */
-const SMALL_BATCH_BYTES = 8 * 1024;
-const SMALL_RECORDS_BYTES = 64 * 1024;
 /**
- * So are the first batches of each turn within these sizes. A thread costs a quarter more CPU time for them, so it gets
- * only what the event loop has no time for.
+ * The first compressed batches of each turn are read inline if they are within these sizes. A thread costs a quarter
+ * more CPU time for them, so it gets only what the event loop has no time for.
  */
-const MEDIUM_BATCH_BYTES = 64 * 1024;
-const MEDIUM_RECORDS_BYTES = 512 * 1024;
-/** The part of a turn's budget that such a batch takes. The budget lasts about 1 ms with LZ4, and less with others. */
+const SMALL = { batchBytes: 8 * 1024, recordsBytes: 64 * 1024 };
+const MEDIUM = { batchBytes: 64 * 1024, recordsBytes: 512 * 1024 };
+/** The part of a turn's budget that a batch takes. The budget lasts about 1 ms with medium LZ4 batches. */
+const SMALL_BATCH_SHARE = 1 / 128;
 const MEDIUM_BATCH_SHARE = { lz4: 1 / 32, snappy: 1 / 32, zstd: 1 / 4, gzip: 1 / 4 } as const;
 /** Budget of uncompressed records per event loop turn, across all batches: about 2 ms. */
 const RECORDS_PER_TURN = 100_000;
@@ -64,8 +62,8 @@ export class BatchIntake {
   readonly #slow: SlowReading[] = [];
   /** Records read since the budget was last reset. */
   #recordsRead = 0;
-  /** The part of the budget for medium batches that is spent. */
-  #mediumShare = 0;
+  /** The part of the budget for compressed batches that is spent. */
+  #spentShare = 0;
   #planned = false;
 
   constructor(
@@ -147,9 +145,9 @@ export class BatchIntake {
     if (codec === "none" || codec === null || recordsReader === undefined) {
       return checkBatchRecords(bytes, header, rules, { with: decompression, bytesMax: DECOMPRESSED_BYTES_MAX });
     }
-    const isSmall = header.sizeBytes <= SMALL_BATCH_BYTES;
-    if (!isSmall && !this.#hasTimeForMedium(header, MEDIUM_BATCH_SHARE[codec])) return null;
-    const bytesMax = isSmall ? SMALL_RECORDS_BYTES : MEDIUM_RECORDS_BYTES;
+    const isSmall = header.sizeBytes <= SMALL.batchBytes;
+    if (!this.#hasTimeToDecompress(header, isSmall ? SMALL_BATCH_SHARE : MEDIUM_BATCH_SHARE[codec])) return null;
+    const bytesMax = (isSmall ? SMALL : MEDIUM).recordsBytes;
     const report = checkBatchRecords(bytes, header, rules, { with: decompression, bytesMax });
     return !report.ok && report.kind === "tooLarge" ? null : report;
   }
@@ -168,10 +166,10 @@ export class BatchIntake {
     return fits;
   }
 
-  #hasTimeForMedium(header: BatchHeader, share: number): boolean {
-    if (header.sizeBytes > MEDIUM_BATCH_BYTES || this.#mediumShare >= 1 || !this.#hasTimeFor(header)) return false;
-    this.#mediumShare += share;
-    this.#plan();
+  #hasTimeToDecompress(header: BatchHeader, share: number): boolean {
+    if (header.sizeBytes > MEDIUM.batchBytes || this.#spentShare >= 1 || !this.#hasTimeFor(header)) return false;
+    this.#spentShare += share;
+    if (this.#spentShare >= 1 / 4) this.#plan();
     return true;
   }
 
@@ -185,7 +183,7 @@ export class BatchIntake {
   #beginTurn(): void {
     this.#planned = false;
     this.#recordsRead = 0;
-    this.#mediumShare = 0;
+    this.#spentShare = 0;
     const [slow] = this.#slow;
     if (slow === undefined) return;
     const report = slow.check.next(RECORDS_PER_TURN / 2);
