@@ -68,6 +68,15 @@ it("starts a thread only when the others are full, and ends those that stay idle
   expect(results).toEqual(["0 done", "1 done", "3 done", "4 done", "2 done"]);
 });
 
+it("falls back if a thread cannot be created", () => {
+  const start = () => {
+    throw new Error("not allowed");
+  };
+  const { results, run } = rig({ start });
+  run(1, 2);
+  expect(results).toEqual(["0 left", "1 fallback", "2 fallback"]);
+});
+
 it("matches the results of pipelined jobs in order", () => {
   const { threads, results, run } = rig({ threadsMax: 1, jobsPerThreadMax: Infinity });
   run(1, 2);

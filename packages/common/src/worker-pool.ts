@@ -96,7 +96,13 @@ export class WorkerPool<Job, Result> {
       fewest = length;
     }
     if (chosen !== null || this.#starting !== null || this.#threads.size >= this.#threadsMax) return chosen;
-    const thread = this.#options.start();
+    let thread: Worker;
+    try {
+      thread = this.#options.start();
+    } catch (error) {
+      this.#onStartFailure(error as Error);
+      return null;
+    }
     thread.unref();
     thread.on("message", (result: Result) => this.#onResult(thread, result));
     thread.on("error", (error) => this.#onError(thread, error));
@@ -108,6 +114,14 @@ export class WorkerPool<Job, Result> {
     this.#starting = thread;
     this.#planIdleCheck();
     return thread;
+  }
+
+  /** For example under Node.js's permission model. The pool keeps the threads that it has. */
+  #onStartFailure(error: Error): void {
+    const { replacesFailed, onError, fallback } = this.#options;
+    if (!replacesFailed) this.#threadsMax = this.#threads.size;
+    onError(error, this.#threadsMax);
+    if (this.#threads.size === 0) for (const { job, done } of this.#waiting.splice(0)) fallback(job, done);
   }
 
   #planIdleCheck(): void {

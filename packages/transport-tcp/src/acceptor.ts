@@ -135,6 +135,7 @@ export class Acceptor {
       isConnected: true,
       sockets,
       frameBytesMax: HANDSHAKE_BYTES_MAX,
+      takesTransientData: this.#context.buffers !== undefined,
       silentTicksMax,
       onFrame: (type, header, payload, release) => onFrame(type, header, payload, release),
       onClosed: (error) => {

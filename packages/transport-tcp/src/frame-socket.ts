@@ -29,6 +29,8 @@ export interface FrameSocketOptions {
   /** Tracks the stream until it is closed. */
   readonly sockets: SocketSet;
   readonly frameBytesMax: number;
+  /** Whether to offer `transientData`. A stream that wraps only `data` would miss those bytes. Default false. */
+  readonly takesTransientData?: boolean;
   /** Number of ticks without incoming bytes after which the connection is closed. */
   readonly silentTicksMax: number;
   /** Called for every frame except pings. */
@@ -187,7 +189,7 @@ export class FrameSocket {
     return this.#isOverdue ? OVERDUE_PING : PING;
   }
 
-  #handlers({ sockets, onDialling }: FrameSocketOptions): StreamHandlers {
+  #handlers({ sockets, onDialling, takesTransientData }: FrameSocketOptions): StreamHandlers {
     return {
       lookedUp: () => {
         if (!this.#isClosed) onDialling?.();
@@ -196,7 +198,7 @@ export class FrameSocket {
         this.#isConnected = true;
       },
       data: (bytes) => this.#read(bytes, false),
-      transientData: (bytes) => this.#read(bytes, true),
+      ...(takesTransientData && { transientData: (bytes: Uint8Array) => this.#read(bytes, true) }),
       receiveBuffer: () => this.#reader.receiveBuffer,
       ended: () => this.destroy(this.#lost("closed by the other side")),
       failed: (error) => this.destroy(error instanceof TransportError ? error : this.#lost(reasonOf(error), error)),

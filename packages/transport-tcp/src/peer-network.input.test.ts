@@ -170,6 +170,22 @@ describe("a peer request", () => {
 describe("a callback that throws", () => {
   const failure = new Error("from the application");
 
+  test("a stream that wraps only `data` sees every byte of a network without a pool", async () => {
+    const offered: unknown[] = [];
+    const watched = (stream: ByteStream): ByteStream => {
+      const attach = stream.attach.bind(stream);
+      stream.attach = (handlers) => {
+        offered.push(handlers.transientData);
+        attach(handlers);
+      };
+      return stream;
+    };
+    const listen: Sockets["listen"] = (address, handlers) =>
+      nodeSockets.listen(address, { ...handlers, accepted: (stream) => handlers.accepted(watched(stream)) });
+    await pairOf({ sockets: { ...nodeSockets, listen } });
+    expect(new Set(offered)).toEqual(new Set([undefined]));
+  });
+
   test("ends the connection that was being read, instead of leaving a gap in it", async () => {
     const uncaught: unknown[] = [];
     // Stands in for a process that survives uncaught exceptions.

@@ -80,9 +80,12 @@ export interface StreamHandlers {
   lookedUp?(): void;
   /** The connection is established. Called only for dialed streams. */
   connected(): void;
-  /** Delivers at least one byte, in any fragmentation. The receiver owns the bytes; they are never overwritten. */
+  /** Delivers at least one byte, in any pieces. The receiver owns the bytes; the stream never overwrites them. */
   data(bytes: Uint8Array): void;
-  /** Like {@link data}, for bytes that are overwritten after the call. A stream may use it to avoid a copy. */
+  /**
+   * Like {@link data}, for bytes that are overwritten after the call. A stream may use it to avoid a copy. Present only
+   * with `TcpPeerNetworkOptions.buffers`.
+   */
   transientData?(bytes: Uint8Array): void;
   /**
    * Returns the destination of the next bytes, if known. A stream may read into its start and pass a view of it to
@@ -154,7 +157,7 @@ export interface PeerNetworkHandlers {
    * The receiver owns the payload of `batches`; it is never overwritten. It is a view that may retain up to 64 KiB of
    * adjacent bytes, so copy a small payload that is kept for long.
    *
-   * @param release Present if the payload is from `TcpPeerNetworkOptions.buffers`. Calling it lets the pool overwrite it.
+   * @param release Present if the payload is from `TcpPeerNetworkOptions.buffers`. Lets the pool overwrite it.
    */
   onReplicationMessage(node: number, message: ReplicationMessage, release?: () => void): void;
   /** `replication.send` to this node returned false earlier, and can be called again now. */

@@ -10,7 +10,7 @@ import { checkMethods, invalid } from "./arguments.ts";
 
 /** The consumer of a socket's bytes. */
 export interface Receiver {
-  /** Delivers at least one byte. The bytes are never overwritten. */
+  /** Delivers at least one byte. No later read overwrites the bytes. */
   data(bytes: Uint8Array): void;
   /**
    * Delivers a large read, whose bytes are overwritten after the call. Default: {@link data} gets a copy in a new

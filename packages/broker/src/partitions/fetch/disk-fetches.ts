@@ -72,7 +72,7 @@ class DiskFetch {
   #read(part: FetchedPartition): void {
     const { memory } = this.#fetch;
     const sizeBytes = part.read({ bytesLeft: this.#bytesLeft, isFirst: this.#isFirst, owner: memory?.reading });
-    memory?.keep(part.records);
+    if (memory !== undefined) part.records = memory.keep(part.records);
     if (sizeBytes === 0 && !this.#isFirst) this.#isNearlyFull = true;
     this.#bytesLeft -= sizeBytes;
     if (sizeBytes > 0) this.#isFirst = false;

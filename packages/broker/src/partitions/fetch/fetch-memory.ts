@@ -8,16 +8,24 @@ export class FetchMemory {
   /** Holds what the current partition's reads allocate. */
   readonly reading: BufferOwner;
   readonly #response: BufferOwner;
+  readonly #buffers: Buffers;
 
   constructor(buffers: Buffers) {
+    this.#buffers = buffers;
     this.reading = buffers.owner();
     this.#response = buffers.owner();
   }
 
-  /** Ends the reads of a partition, none of which may be in flight. */
-  keep(records: Uint8Array): void {
-    this.#response.borrow(records);
+  /** Ends the reads of a partition, none of which may be in flight. Returns the records to send. */
+  keep(records: Uint8Array): Uint8Array {
+    let kept = records;
+    // A read allocates for its limit, but may stop long before it, for example at an open transaction.
+    if (this.#buffers.isReused(records) && 2 * records.length < records.buffer.byteLength) {
+      kept = this.#response.allocate(records.length);
+      kept.set(records);
+    } else this.#response.borrow(records);
     this.reading.release();
+    return kept;
   }
 
   /** Releases the records, once they have been written or dropped. */

@@ -266,7 +266,8 @@ class ProduceRequest {
     }
     const wait = {
       acks: request.acks === ACKS_ALL ? ("all" as const) : ("leader" as const),
-      // With acks=0, a timeout would close the connection and drop the requests behind this one.
+      // With acks=0, a timeout would close the connection and drop the requests behind this one. `Infinity` would
+      // also exempt the wait from `AppendWaiters.failBounded`.
       deadlineMs: request.acks === 0 ? Number.MAX_VALUE : clock.monotonicMs() + Math.max(0, request.timeoutMs),
     };
     const verified = verification === null ? checked.batch : { ...checked.batch, verification };
