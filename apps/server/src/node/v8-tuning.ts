@@ -9,7 +9,7 @@ export const COUNT_BUFFERS_AS_HEAP = "--external-memory-accounted-in-global-limi
 
 /**
  * Lets the heap grow to six times its live size before the next full collection, at the cost of some tens of megabytes.
- * With {@link COUNT_BUFFERS_AS_HEAP} it would cost hundreds, because the buffers would grow by the same factor.
+ * A node's heap is small, so the buffers that count against its limit would otherwise reach it often.
  */
 export const COLLECT_LESS_OFTEN = "--heap-growing-percent=500";
 
@@ -20,9 +20,10 @@ export const COLLECT_LESS_OFTEN = "--heap-growing-percent=500";
 export const OPTIMIZE_SOONER = "--interrupt-budget=8000";
 
 /** Returns the flags that this version of Node.js has, and that help on it. */
-export function v8Flags(nodeVersion: string = process.versions.node): readonly string[] {
-  if (nodeVersion.startsWith("24.")) return [COUNT_BUFFERS_AS_HEAP];
-  return nodeVersion.startsWith("20.") ? [COLLECT_LESS_OFTEN, OPTIMIZE_SOONER] : [COLLECT_LESS_OFTEN];
+export function v8Flags(): readonly string[] {
+  const { node } = process.versions;
+  if (node.startsWith("24.")) return [COLLECT_LESS_OFTEN, COUNT_BUFFERS_AS_HEAP];
+  return node.startsWith("20.") ? [COLLECT_LESS_OFTEN, OPTIMIZE_SOONER] : [COLLECT_LESS_OFTEN];
 }
 
 export function tuneV8(): void {
