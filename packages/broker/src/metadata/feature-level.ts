@@ -56,10 +56,12 @@ export const LEVELS = {
   sealedSegments: 24,
   /** The configurations that declare and pause a job queue. */
   queues: 25,
+  /** Stalled disks, deleted topics that wait for the backup, and restores of the groups' progress. */
+  recovery: 26,
 } as const;
 
 /** The highest feature level that this version supports. Sent in every peer connection handshake. */
-export const FEATURE_LEVEL: number = LEVELS.queues;
+export const FEATURE_LEVEL: number = LEVELS.recovery;
 
 /** Assumed for clusters that have never set a level and for nodes that send none. */
 export const IMPLICIT_LEVEL: number = LEVELS.failedReplicas;
