@@ -5,7 +5,7 @@
 import { assert } from "./errors.ts";
 import type { BufferOwner, Buffers, Timers } from "./ports.ts";
 
-/** The garbage collector handles smaller buffers well. */
+/** Minimum size of a reused buffer. Smaller ones add up too slowly to cause many full collections. */
 const BYTES_MIN = 8 * 1024;
 /** Larger buffers are rare, and one of them would take much of the pool. */
 const BYTES_MAX = 16 * 1024 * 1024;

@@ -9,7 +9,10 @@ import { concatenate } from "@chronik/wal/internal";
 import { checkRecords, type RecordsJob } from "./jobs.ts";
 import type { Closable, ThreadsOptions } from "./threads.ts";
 
-/** A message costs about as much as decompressing a batch. A full one keeps a thread busy for about a millisecond. */
+/**
+ * Compressed size at which the gathered batches are sent before the turn ends. Sending a message costs about as much as
+ * decompressing one batch, and this many bytes keep a thread busy for about a millisecond.
+ */
 const MESSAGE_BYTES = 192 * 1024;
 /** Bounds the time of a message whose batches expand a lot. */
 const MESSAGE_BATCHES_MAX = 32;

@@ -249,7 +249,7 @@ export class Session implements ClientSession {
     }
     const usage = this.#throttle?.begin(handler.api, context, frame.byteLength) ?? null;
     const request = decodeRequestBody(handler.api, frame, header, ELEMENT_LIMITS.get(header.apiKey));
-    // A fetch of many partitions is large, but has no bytes to refer to.
+    // A decoded fetch has no view of its frame, which is large for many partitions. A denied one reaches no handler.
     if (header.apiKey === fetch.key) owner?.release();
     const beganMs = requests?.nowMs() ?? 0;
     let hasResponded = false;

@@ -16,8 +16,9 @@ import { Recompression } from "./recompression.ts";
 import { SchemaValidation } from "./schema-validation.ts";
 
 /**
- * The first compressed batches of each turn are read inline if they are within these sizes. A thread costs a quarter
- * more CPU time for them, so it gets only what the event loop has no time for.
+ * Maximum compressed and decompressed sizes of the two classes of batches that are validated on the event loop, while
+ * the turn's budget lasts. A thread costs a quarter more CPU time for them, so it gets only the rest, and all larger
+ * batches. A small batch has a lower limit on its output, so that many of them fit into a turn.
  */
 const SMALL = { batchBytes: 8 * 1024, recordsBytes: 64 * 1024 };
 const MEDIUM = { batchBytes: 64 * 1024, recordsBytes: 512 * 1024 };
