@@ -70,7 +70,7 @@ test("the last of several nodes does not wait for a restore point without a quor
   await using cluster = await built.startCluster(options());
   await cluster.produce("orders", ["one"]);
   for (const node of cluster.nodes) await node.stop();
-  expect([outcomes[0], outcomes[2]]).toEqual([STORED, expect.stringContaining("majority")]);
+  expect([outcomes[0], outcomes[2]]).toEqual([STORED, "the last restore point already has the records of this node"]);
   expect(await restoredValues()).toEqual(["one"]);
 });
 

@@ -34,7 +34,16 @@ function fixture(respond: (request: NowRequest) => object, limitMs = 10_000) {
   const host = { nodeId: 1, ports, image, controllerId: () => 1, partitions: () => [partition] };
   const handle = vi.fn(respond);
   const onBug = (error: Error) => expect.fail(error.stack);
-  const lastPoint = new LastPoint(new BackupNode({ host, handle, onBug } as never), limitMs, () => state.coveredMs);
+  const departures = {
+    begin() {},
+    *refresh() {},
+    isCommitting: false,
+    unsaved: null,
+    unsavedToLog: null,
+    hasFinalCut: false,
+  };
+  const node = new BackupNode({ host, handle, onBug } as never);
+  const lastPoint = new LastPoint(node, limitMs, () => state.coveredMs, departures);
   /** Returns how long the shutdown was delayed, and the reason in the warning. */
   async function run(meanwhile?: (giveUp: (reason: string) => void) => void) {
     const endsMs: number[] = [];

@@ -1,9 +1,14 @@
 /**
  * Stores a last restore point when a node shuts down cleanly. The node requests it like `chronik backup now` does, but
  * never takes over a backup, uploads everything again or finalizes an upgrade.
+ *
+ * If no later point can have the records of a partition (`departures.ts`), the node repeats its request until a complete
+ * point has them all, and otherwise logs an error.
  */
+
 import { LEVELS, NO_LEADER, type Partition } from "@chronik/broker/internal";
 import { sleep, type Task } from "@chronik/wal/internal";
+import { type Departures, isStalled } from "./departures.ts";
 import { BackupError, hasCode, rejected } from "./error.ts";
 import type { BackupNode } from "./node.ts";
 import { attempt } from "./task-errors.ts";
@@ -19,10 +24,13 @@ const ADVICE =
   "the newest records may be only on the nodes' disks; before you delete a data directory, run chronik backup now " +
   "while the cluster is running";
 
+type Peers = Pick<Departures, "begin" | "refresh" | "isCommitting" | "unsaved" | "unsavedToLog" | "hasFinalCut">;
+
 export class LastPoint {
   readonly #node: BackupNode;
   readonly #limitMs: number;
   readonly #coveredMs: () => number | null;
+  readonly #departures: Peers;
   /** Only a cut after this time, by the monotonic clock, has the node's records. */
   #sinceMs = Number.POSITIVE_INFINITY;
   /** The ends of the logs at that time. */
@@ -33,7 +41,8 @@ export class LastPoint {
   #uncommitted: string | null = null;
 
   /** @param coveredMs Returns when this node took its last cut that is in a complete point, by the monotonic clock. */
-  constructor(node: BackupNode, limitMs: number, coveredMs: () => number | null) {
+  constructor(node: BackupNode, limitMs: number, coveredMs: () => number | null, departures: Peers) {
+    this.#departures = departures;
     this.#node = node;
     this.#limitMs = limitMs;
     this.#coveredMs = coveredMs;
@@ -44,6 +53,7 @@ export class LastPoint {
     if (this.#limitMs === 0) return null;
     const node = this.#node;
     const { timers } = node.host.ports;
+    this.#departures.begin();
     const scope = node.createScope();
     let isOver = false;
     const finish = (problem: string | null): void => {
@@ -53,7 +63,7 @@ export class LastPoint {
       // The caller may be inside the Raft message loop.
       timers.defer(done);
       scope.close();
-      this.#log(this.#isCovered ? null : problem);
+      this.#log(problem);
     };
     const deadline = timers.set(this.#limitMs, () => {
       finish(`remote.backup.shutdown.timeout.ms=${this.#limitMs} has passed: ${this.#waitsFor}`);
@@ -77,12 +87,26 @@ export class LastPoint {
     }
     // Lets the caller give up before anything is sent.
     yield* sleep(0);
-    yield* this.#awaitCommits();
-    this.#sinceMs = host.ports.clock.monotonicMs();
+    const departures = this.#departures;
+    const { clock } = host.ports;
+    const commitsUntilMs = clock.monotonicMs() + this.#limitMs * COMMIT_SHARE;
+    yield* departures.refresh();
+    yield* this.#awaitCommits(commitsUntilMs);
+    this.#sinceMs = clock.monotonicMs();
     this.#ends = new Map(host.partitions().map((partition) => [partition, partition.replica.logEndOffset]));
     for (let rounds = 1; ; rounds++) {
+      while (departures.isCommitting && clock.monotonicMs() < commitsUntilMs) yield* sleep(POLL_MS);
       const problem = yield* this.#requestRound();
-      if (problem === null) return;
+      if (problem === null) {
+        // Other nodes may have begun to stop during the round.
+        yield* sleep(POLL_MS);
+        yield* departures.refresh();
+        if (departures.unsaved === null) return;
+        this.#waitsFor = `the last records of ${departures.unsaved} are not committed`;
+        if (rounds === ROUNDS_MAX) throw rejected(this.#waitsFor);
+        this.#sinceMs = clock.monotonicMs();
+        continue;
+      }
       // No point is complete while a partition is offline. The one round has stored the others in a partial point.
       if (rounds === ROUNDS_MAX || this.#hasOfflinePartition()) throw rejected(problem);
       this.#waitsFor = problem;
@@ -91,10 +115,10 @@ export class LastPoint {
   }
 
   /** A cut ends at the high watermarks, but a record that was written with acks=1 is acknowledged before that. */
-  *#awaitCommits(): Task {
+  *#awaitCommits(untilMs: number): Task {
     const { host } = this.#node;
-    const untilMs = host.ports.clock.monotonicMs() + this.#limitMs * COMMIT_SHARE;
-    let pending = host.partitions().map((partition) => ({ partition, endOffset: partition.replica.logEndOffset }));
+    const partitions = host.partitions().filter(({ config }) => !config.isDeleted);
+    let pending = partitions.map((partition) => ({ partition, endOffset: partition.replica.logEndOffset }));
     for (;;) {
       pending = pending.filter(
         ({ partition, endOffset }) => partition.leadingEpoch !== undefined && partition.highWatermark < endOffset,
@@ -128,7 +152,12 @@ export class LastPoint {
 
   #log(problem: string | null): void {
     const { logger } = this.#node.host.ports;
-    if (problem !== null) {
+    const { unsavedToLog: unsaved, hasFinalCut } = this.#departures;
+    if (unsaved !== null) {
+      const message = `no complete restore point with every acknowledged record was stored before the shutdown: ${ADVICE}`;
+      logger.error(message, { partition: unsaved, reason: problem ?? this.#waitsFor });
+    } else if (problem !== null && !this.#isCovered) {
+      if (hasFinalCut) return logger.info("the last restore point already has the records of this node");
       logger.warn(`no complete restore point was stored before the shutdown: ${ADVICE}`, { reason: problem });
     } else if (this.#uncommitted !== null) {
       const reason = `the last records of ${this.#uncommitted} are not committed`;
@@ -137,9 +166,4 @@ export class LastPoint {
       logger.info(`stored a last restore point, but clients are still writing: ${ADVICE}`);
     } else logger.info("stored a last restore point");
   }
-}
-
-/** Whether the high watermark cannot advance, because the partition has too few in-sync replicas. */
-function isStalled({ isr, image, config }: Partition): boolean {
-  return isr.length < Math.min(config.minInsyncReplicas, image.replicas.length);
 }

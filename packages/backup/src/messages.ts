@@ -14,6 +14,8 @@ export interface NowRequest {
   readonly full?: boolean | undefined;
   /** Whether to continue although another copy of the cluster has written to the backup. */
   readonly takeOver?: boolean | undefined;
+  /** Waits for the final point of this deleted topic, instead of a complete one. */
+  readonly topicId?: string;
 }
 
 export interface RestoreTopicRequest {
@@ -51,17 +53,27 @@ interface PeerExchanges {
   pause: [{ attempt: string; limitMs: number }, object];
   /**
    * `digest` covers the leader epochs of the cut, and `omitted` names a partition that the node leads but could not
-   * cut. `floor` is the oldest round whose objects the node still needs.
+   * cut. `floor` is the oldest round whose objects the node still needs. While there are deleted topics, `ends` has the
+   * leader epoch and the end offset of their partitions and of the coordinators', by chain key.
    */
   resume: [
     { attempt: string },
-    { wasPaused: boolean; digest: number; omitted: string | undefined; hasWork: boolean; floor: number },
+    {
+      wasPaused: boolean;
+      digest: number;
+      omitted: string | undefined;
+      hasWork: boolean;
+      floor: number;
+      ends?: Record<string, [number, number]>;
+    },
   ];
   /** Starts the upload. Repeated until the response names the object that lists the changed chains. */
   upload: [{ attempt: string }, { part: string | null }];
   /** `problem` is null if the cut is in a complete point. */
   outcome: [{ attempt: string; problem: string | null }, object];
   now: [NowRequest, NowResponse];
+  /** Repeated by a node that shuts down, until it has stopped. See `departures.ts`. */
+  stopping: [{ node: number; isLast: boolean }, { isStopping: boolean; isCommitting: boolean; unsaved: string | null }];
   /** Asks a follower to read a point. Repeated until `hasRead`. */
   probe: [object, { hasRead: boolean }];
   restoreProgress: [{ topicId: string }, RestoreProgress];

@@ -8,6 +8,7 @@ import {
 } from "@chronik/broker/internal";
 import type { Scope } from "@chronik/wal/internal";
 import { Coordinator } from "./controller/coordinator.ts";
+import { Departures } from "./departures.ts";
 import { LastPoint } from "./last-point.ts";
 import { type PeerRequest, REPAIR_ADVICE } from "./messages.ts";
 import { withOneTopic } from "./named-topic.ts";
@@ -47,6 +48,7 @@ export class Backup implements BackupService {
   readonly #restorer: TopicRestorer;
   readonly #searches: Searches<FoundTopic>;
   readonly #probe: StoreProbe;
+  readonly #departures: Departures;
   readonly #lastPoint: LastPoint;
   #coordinator: Coordinator | null = null;
   #isController = false;
@@ -73,7 +75,8 @@ export class Backup implements BackupService {
     this.#restorer = new TopicRestorer(this.#node, this.#sealer);
     this.#searches = new Searches(host.ports.timers, onBug ?? log);
     this.#probe = new StoreProbe(this.#node, this.#scope);
-    this.#lastPoint = new LastPoint(this.#node, shutdownTimeoutMs, () => this.#uploader.coveredMs);
+    this.#departures = new Departures(this.#node, this.#scope, this.#uploader);
+    this.#lastPoint = new LastPoint(this.#node, shutdownTimeoutMs, () => this.#uploader.coveredMs, this.#departures);
     this.operations = new Operations({
       node: this.#node,
       scope: this.#scope,
@@ -114,6 +117,8 @@ export class Backup implements BackupService {
 
   topicsChanged(topicIds: readonly string[]): void {
     if (this.#startedMs !== null) for (const topicId of topicIds) this.#restorer.topicChanged(topicId);
+    const { deletedTopics } = this.#node.host.image();
+    if (topicIds.some((topicId) => deletedTopics?.has(topicId))) this.#coordinator?.deletionChanged();
   }
 
   handlePeer(request: string, respond: (response: string) => void): void {
@@ -174,6 +179,7 @@ export class Backup implements BackupService {
   #handle(request: PeerRequest): object {
     if (this.#startedMs === null) return { error: "it is starting or stopping", isTransient: true };
     if (request.kind === "restoreProgress") return this.#restorer.localProgress(request.topicId);
+    if (request.kind === "stopping") return this.#departures.handle(request);
     if (request.kind === "probe") return this.#probe.handle();
     if (request.kind === "repair") return this.#repairs.handle(request);
     if (request.kind !== "now") return this.#uploader.handle(request);

@@ -5,6 +5,7 @@ export const FINDING_KINDS = [
   "corruptBackup",
   "corruptJournal",
   "corruptReplica",
+  "deletedTopic",
   "failedReplica",
   "hangingTransaction",
   "lateBackup",

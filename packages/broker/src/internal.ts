@@ -54,6 +54,7 @@ export { storedPartitions } from "./inspect/stored-nodes.ts";
 export { type TruncatedTransaction, TruncatedTransactions } from "./inspect/truncated-transactions.ts";
 export { mapPartitions } from "./metadata/apply/election.ts";
 export { SAFE_VOTER_COUNT } from "./metadata/cluster-size.ts";
+export { deletedTopicsByName, storedTopic, storedTopics } from "./metadata/deleted-topics.ts";
 export { FEATURE_LEVEL, LEVELS } from "./metadata/feature-level.ts";
 export {
   ALL_NODES,

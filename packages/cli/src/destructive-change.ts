@@ -4,7 +4,7 @@ import { type Columns, table } from "./table.ts";
 
 export const DRY_RUN = "Dry run: nothing was changed.";
 
-const PAST_TENSE = { Abort: "aborted", Delete: "deleted", Expire: "expired" } as const;
+const PAST_TENSE = { Abort: "aborted", Delete: "deleted", Discard: "discarded", Expire: "expired" } as const;
 
 export interface DestructiveChange<Item> {
   readonly verb: keyof typeof PAST_TENSE;

@@ -18,6 +18,7 @@ const OPERATIONS: Readonly<Record<string, string>> = {
   CreateRestorePoint: "alter",
   CreateTopics: "create",
   DeleteAcls: "alter",
+  DiscardDeletedTopics: "alter",
   DeleteGroups: "delete",
   DeleteRecords: "delete records of",
   DeleteShareGroupOffsets: "delete the offsets of",

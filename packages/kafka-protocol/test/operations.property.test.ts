@@ -17,6 +17,7 @@ test("each operation keeps its key and its name", () => {
     "20008 RepairBackup",
     "20009 ListDelayedJobs",
     "20010 ListUnfinishedJobs",
+    "20011 DiscardDeletedTopics",
   ]);
 });
 

@@ -18,6 +18,19 @@ const fillOf = (log: PartitionLog | undefined) => String.fromCharCode(readAll(lo
 
 const directoriesOf = (fixture: WalFixture) => fixture.disk.list(WAL_DIRECTORY).filter((name) => /-\d/.test(name));
 
+test("logs that may share a name keep their records separate", () => {
+  const fixture = new WalFixture();
+  const keyOf = (id: string) => ({ topicId: ID(id), topic: "orders", partition: 0 });
+  create(fixture, "orders", ID("a"));
+  const log = fixture.wal.createPartition({ ...keyOf("b"), mayShareName: true });
+  log.appendAsLeader([makeBatch({ baseOffset: 0, fill: "b".charCodeAt(0) })], () => {});
+  fixture.settle();
+  fixture.cutPower(1);
+  expect(["a", "b"].map((id) => fillOf(fixture.wal.partition(keyOf(id))))).toEqual(["o", "b"]);
+  fixture.wal.deletePartition(keyOf("a"));
+  expect(() => fixture.wal.createPartition(keyOf("c"))).toThrow("already exists");
+});
+
 describe("topics whose names differ only in case", () => {
   test("keep their records separate on a case-insensitive disk, across every kind of restart", () => {
     const fixture = new WalFixture();

@@ -64,6 +64,11 @@ export interface NewPartition extends PartitionKey {
   readonly topic: string;
   /** Default 0. */
   readonly logStartOffset?: number;
+  /**
+   * Whether a log with another topic id may have the same topic name and partition. The new log's directory then gets a
+   * numeric suffix. Default: false.
+   */
+  readonly mayShareName?: boolean;
 }
 
 const REQUIRED = ["disk", "directory", "framing", "timers", "wallClock", "defer", "onFailure"] as const;
@@ -102,7 +107,7 @@ export function isolatedHooks(init: OpenWalOptions): WalHooks {
 
 /** The syntax of the topic name is checked where it becomes a directory name. */
 export function checkNewPartition(partition: NewPartition): void {
-  requireOptions("the new partition", partition, ["topicId", "topic", "partition", "logStartOffset"]);
+  requireOptions("the new partition", partition, ["topicId", "topic", "partition", "logStartOffset", "mayShareName"]);
   requireKey(partition);
   const { topicId, topic, logStartOffset = 0 } = partition;
   if (!/^[0-9a-f]{32}$/.test(topicId)) {

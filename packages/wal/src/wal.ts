@@ -271,7 +271,8 @@ export class Wal extends DeprecatedScrubMethods {
    * Creates a log, which can be used immediately. Its appends become durable after the creation.
    *
    * @param done Called when the creation is durable.
-   * @throws WalError `partitionExists` if a log has this id, or this topic name and partition. Also `closed`.
+   * @throws WalError `partitionExists` if a log has this id or, without `mayShareName`, this topic name and partition.
+   * Also `closed`.
    * @throws RangeError if the topic name or id is malformed.
    */
   createPartition(partition: NewPartition, done: Done = () => {}): PartitionLog {
@@ -279,7 +280,7 @@ export class Wal extends DeprecatedScrubMethods {
     checkNewPartition(partition);
     requireFunction("done", done);
     const { topicId, topic, partition: number, logStartOffset = 0 } = partition;
-    const isNameTaken = this.#names.has(partition);
+    const isNameTaken = partition.mayShareName !== true && this.#names.has(partition);
     if (isNameTaken || this.#records.has(keyOf(partition))) {
       throw new WalError(
         "partitionExists",

@@ -9,7 +9,7 @@ import type { ObjectStore } from "../ports.ts";
 import { Bucket, DATA, dataKey, LAST_CHARACTER, ROUND_DIGITS, SEGMENTS } from "./bucket.ts";
 
 const POINTS = "points/";
-const POINT_KEY = /^points\/(\d{10})-(-?\d{1,15})-([0-9a-f]{12})(-partial)?$/;
+const POINT_KEY = /^points\/(\d{10})-(-?\d{1,15})-([0-9a-f]{12})(-partial)?(-final)?$/;
 /** Number of directories and other entries that are searched for backups. */
 const ENTRIES_MAX = 1000;
 /** How long a command repeats its first request, and each later one. */
@@ -22,18 +22,21 @@ export interface PointName {
   /** The data object that holds the point. */
   readonly object: string;
   readonly isComplete: boolean;
+  /** Whether it is the final point of a deleted topic. See `PointHeader.deleted`. */
+  readonly isFinal?: true;
 }
 
-export function pointKey({ round, timeMs, object, isComplete }: PointName): string {
+export function pointKey({ round, timeMs, object, isComplete, isFinal }: PointName): string {
   const random = object.slice(object.indexOf("-") + 1);
-  return `${roundPrefix(round)}${timeMs}-${random}${isComplete ? "" : "-partial"}`;
+  return `${roundPrefix(round)}${timeMs}-${random}${isComplete ? "" : "-partial"}${isFinal ? "-final" : ""}`;
 }
 
 export function parsePointKey(key: string): PointName | null {
   const match = POINT_KEY.exec(key);
   if (match === null) return null;
   const round = Number(match[1]);
-  return { round, timeMs: Number(match[2]), object: `${round}-${match[3]}`, isComplete: match[4] === undefined };
+  const name = { round, timeMs: Number(match[2]), object: `${round}-${match[3]}`, isComplete: match[4] === undefined };
+  return match[5] === undefined ? name : { ...name, isFinal: true };
 }
 
 function roundPrefix(round: number): string {

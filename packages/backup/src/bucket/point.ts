@@ -31,6 +31,18 @@ export interface PointHeader {
   readonly pins?: Readonly<Record<string, number>>;
   /** The recent rounds whose point does not extend the one before it, as after a rollback of the cluster. */
   readonly restarts?: readonly number[];
+  /**
+   * The deleted topics whose final point this is. It has all their records, and the complete state of the coordinators,
+   * even if it is partial.
+   */
+  readonly deleted?: readonly DeletedTopic[];
+}
+
+export interface DeletedTopic {
+  readonly topicId: string;
+  readonly name: string;
+  /** The time of the deletion. */
+  readonly timeMs: number;
 }
 
 /** Encoded chains by {@link chainKey}. */

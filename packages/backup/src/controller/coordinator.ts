@@ -10,6 +10,7 @@ import { roundIntervalMs } from "../settings.ts";
 import { expiryTimeMs } from "../sweep/retained-points.ts";
 import { Sweeper } from "../sweep/sweeper.ts";
 import { attempt } from "../task-errors.ts";
+import type { Obstacle } from "./final-points.ts";
 import { type RoundResult, Rounds } from "./rounds.ts";
 
 /** The limit of the first pause, and of one after several attempts that failed. */
@@ -25,8 +26,9 @@ const SWEEPS_PER_RETENTION = 28;
 const SWEEP_FAILURES_REPORTED_FROM = 3;
 const SWEEP_INTERVAL_MS = { first: 600_000, max: 6 * 3_600_000 };
 
-/** A `chronik backup now`. */
+/** A `chronik backup now`, or a restore that waits for the final point of a deleted topic. */
 interface Request {
+  readonly topicId: string | undefined;
   /** Cleared once a round has applied them. */
   flags: Pick<NowRequest, "full" | "takeOver">;
   failures: number;
@@ -40,7 +42,10 @@ export class Coordinator {
   readonly #rounds: Rounds;
   readonly #requests = new Map<string, Request>();
   readonly #start: { readonly monotonicMs: number; readonly headMs: number | undefined };
-  #wake: (() => void) | null = null;
+  /** Starts the next round within this time. Null while one is running. */
+  #wake: ((delayMs: number) => void) | null = null;
+  /** The rounds that have begun since a deleted topic last changed. */
+  #deletionRounds = 0;
   /** Consecutive rounds without a complete point. */
   #failures = 0;
   readonly #sweeper: Sweeper;
@@ -85,14 +90,23 @@ export class Coordinator {
   }
 
   /** Starts a round for a new request, and returns the state of a known one. */
-  request({ id, full, takeOver }: NowRequest): Request["result"] {
+  request({ id, full, takeOver, topicId }: NowRequest): Request["result"] {
     const known = this.#requests.get(id);
+    // A restore that is tried again may have the same id.
+    if (topicId !== undefined && known !== undefined && "error" in known.result) this.#requests.delete(id);
     if (known !== undefined) return known.result;
     if (this.#requests.size >= REQUESTS_MAX) this.#requests.delete(this.#requests.keys().next().value!);
     const result = { timeMs: null, waitsFor: null };
-    this.#requests.set(id, { flags: { full, takeOver }, failures: 0, result });
-    this.#wake?.();
+    this.#requests.set(id, { topicId, flags: { full, takeOver }, failures: 0, result });
+    if (topicId !== undefined) this.#deletionRounds = 0;
+    this.#wake?.(0);
     return { ...result, isNew: true };
+  }
+
+  /** Call it when a topic is deleted, or a deleted one changes. The delay lets the leaders apply the change first. */
+  deletionChanged(): void {
+    this.#deletionRounds = 0;
+    this.#wake?.(RETRY_MS);
   }
 
   get #pending(): Request[] {
@@ -107,11 +121,15 @@ export class Coordinator {
     for (;;) {
       const startMs = clock.monotonicMs();
       const requests = this.#pending;
+      this.#deletionRounds++;
       const isBehind = yield* this.#round(requests);
       const pending = this.#pending;
-      const failures = Math.min(this.#failures, ...pending.map((request) => request.failures));
+      const forPoints = pending.filter(({ topicId }) => topicId === undefined);
+      const failures = Math.min(this.#failures, ...forPoints.map((request) => request.failures));
       const retryMs = Math.min(intervalMs, RETRY_MS * 2 ** Math.min(failures - 1, 10));
-      const delayMs = this.#failures > 0 ? retryMs : intervalMs - (clock.monotonicMs() - startMs);
+      const regularMs = this.#failures > 0 ? retryMs : intervalMs - (clock.monotonicMs() - startMs);
+      const deletionMs = RETRY_MS * 2 ** Math.min(Math.max(0, this.#deletionRounds - 1), 20);
+      const delayMs = this.#node.host.image().deletedTopics ? Math.min(regularMs, deletionMs) : regularMs;
       yield* this.#idle(isBehind || pending.some((request) => !requests.includes(request)) ? 0 : delayMs);
     }
   }
@@ -122,10 +140,14 @@ export class Coordinator {
         this.#wake = null;
         done();
       };
+      const { clock } = this.#node.host.ports;
       let timer = timers.set(Math.max(0, delayMs), resume);
-      this.#wake = () => {
+      let dueMs = clock.monotonicMs() + delayMs;
+      this.#wake = (withinMs) => {
+        if (clock.monotonicMs() + withinMs >= dueMs) return;
+        dueMs = clock.monotonicMs() + withinMs;
         timer.cancel();
-        timer = timers.set(0, resume);
+        timer = timers.set(withinMs, resume);
       };
       return () => timer.cancel();
     });
@@ -158,12 +180,20 @@ export class Coordinator {
     for (const each of nodes) yield* fork(attempt(node.ask(each, { kind: "outcome", attempt: id, problem })));
     this.#log(problem, result.isBehind);
     for (const request of requests) {
-      request.failures = result.isBehind ? 0 : request.failures + 1;
-      if (problem === null) request.result = { timeMs: result.timeMs, waitsFor: null };
-      else if (request.failures >= REQUEST_FAILURES_MAX) request.result = { error: problem };
-      else request.result = { timeMs: null, waitsFor: problem };
+      const obstacle = this.#obstacleOf(request, result, problem);
+      request.failures = result.isBehind || obstacle?.isExpected ? 0 : request.failures + 1;
+      if (obstacle === null) request.result = { timeMs: result.timeMs, waitsFor: null };
+      else if (request.failures >= REQUEST_FAILURES_MAX) request.result = { error: obstacle.reason };
+      else request.result = { timeMs: null, waitsFor: obstacle.reason };
     }
     return result.isBehind;
+  }
+
+  /** Returns null if the round has fulfilled the request. */
+  #obstacleOf({ topicId }: Request, { obstacles }: RoundResult, problem: string | null): Obstacle | null {
+    if (topicId === undefined) return problem === null ? null : { reason: problem, isExpected: false };
+    if (!this.#node.host.image().deletedTopics?.has(topicId)) return null;
+    return obstacles?.get(topicId) ?? { reason: problem ?? "the upload is in progress", isExpected: false };
   }
 
   #log(problem: string | null, isBehind: boolean): void {

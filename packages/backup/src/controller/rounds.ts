@@ -1,4 +1,10 @@
-import { encodeBackupImage, type MetadataImage, type PartitionImage } from "@chronik/broker/internal";
+import {
+  encodeBackupImage,
+  type MetadataImage,
+  type PartitionImage,
+  storedTopic,
+  storedTopics,
+} from "@chronik/broker/internal";
 import { crc32c } from "@chronik/crc32c";
 import { mapTasks, sameBytes, type Task } from "@chronik/wal/internal";
 import { type Bucket, dataKey, type Extent, objectName, SEGMENTS, sourceOfObject } from "../bucket/bucket.ts";
@@ -12,6 +18,7 @@ import { decodeSealed } from "../sealed/sealed-index.ts";
 import { attempt } from "../task-errors.ts";
 import type { PartHeader } from "../upload/node-upload.ts";
 import { type Cut, poll, takeCut } from "./cut.ts";
+import { checkDeletions, type Deletions } from "./final-points.ts";
 import { skipIssuedSchemaIds } from "./issued-schema-ids.ts";
 import { nodeConfigNamesOf, withUnanimousDefaults } from "./node-configs.ts";
 
@@ -33,6 +40,8 @@ export interface RoundResult {
   /** Empty if the cut is in a complete point. */
   readonly gaps: readonly string[];
   readonly isBehind: boolean;
+  /** By id, why the deleted topics of the cut still wait. */
+  readonly obstacles?: Deletions["obstacles"];
 }
 
 type Settings = Pick<PointHeader, "topicDefaults" | "hasSchemaRegistry" | "nodeConfigNames">;
@@ -40,12 +49,15 @@ type Settings = Pick<PointHeader, "topicDefaults" | "hasSchemaRegistry" | "nodeC
 interface Uploaded {
   readonly changes: Map<string, string>;
   readonly gaps: string[];
+  /** By node, why its upload has failed. */
+  readonly failures: Map<number, string>;
   isBehind: boolean;
 }
 
 /**
  * The rounds of one controller. A round takes a cut, lets the leaders upload up to it, writes a point, commits its name
- * to the metadata log, and publishes it. If nothing has changed, it writes nothing.
+ * to the metadata log, and publishes it. If nothing has changed, it writes nothing. Last, it purges the deleted topics
+ * whose final point it has published.
  *
  * Invariant: a point refers only to objects that its predecessor refers to, or that are at least as new as the
  * predecessor's floor. The commit fails if there is another predecessor, so the metadata log is the only fence.
@@ -95,20 +107,32 @@ export class Rounds {
     const isSame = base !== null && !full && !takeOver && (yield* this.#hasMetadataOf(base, cut.image, settings));
     const isCurrent = (gaps: readonly string[]) => isSame && (head!.isComplete || gaps.length > 0);
     const nowMs = host.ports.clock.monotonicMs();
-    const isCheckDue = isRequested || this.#published !== previous || nowMs - this.#checkedMs >= IDLE_CHECK_MS;
+    const isCheckDue =
+      isRequested ||
+      cut.image.deletedTopics !== undefined ||
+      this.#published !== previous ||
+      nowMs - this.#checkedMs >= IDLE_CHECK_MS;
     if (!takeOver && (busy.length > 0 || !isCurrent(cut.gaps) || isCheckDue)) {
       this.#published = null;
       yield* this.#checkCatalog(head, full);
       this.#published = previous;
       this.#checkedMs = nowMs;
     }
-    const { changes, gaps, isBehind } = yield* this.#upload(id, busy, cut, full);
-    const isUnchanged = changes.size === 0 && isCurrent(gaps);
-    if (isUnchanged && (!isRequested || (yield* this.#isReadable(object!)))) return { timeMs, gaps, isBehind };
+    const { changes, gaps, failures, isBehind } = yield* this.#upload(id, busy, cut, full);
+    const { transactionTimeoutMsMax } = host;
+    const linesOf = () => {
+      const isKept = (key: string) => storedTopic(cut.image, key.slice(0, key.indexOf("/"))) !== undefined;
+      return new Map([...[...(base?.lines ?? [])].filter(([key]) => isKept(key)), ...changes]);
+    };
+    const { finished = [], obstacles = new Map() } = cut.image.deletedTopics
+      ? checkDeletions({ cut, lines: linesOf(), failures, transactionTimeoutMsMax })
+      : {};
+    const result = { timeMs, gaps, isBehind, obstacles };
+    const isUnchanged = changes.size === 0 && finished.length === 0 && isCurrent(gaps);
+    if (isUnchanged && (!isRequested || (yield* this.#isReadable(object!)))) return result;
     const floor = Math.min(round, ...Array.from(cut.reports.values(), (report) => report.floor));
     const metadata = isSame ? base.header.metadata : yield* this.#writeMetadata(round, cut.image);
-    const kept = [...(base?.lines ?? [])].filter(([key]) => cut.image.topics.has(key.slice(0, key.indexOf("/"))));
-    const lines = new Map([...kept, ...changes]);
+    const lines = linesOf();
     const { hasSegments } = node;
     const format = hasSegments ? FORMATS.segments : FORMATS.packs;
     // Earlier versions did not record their restarts.
@@ -119,8 +143,15 @@ export class Rounds {
       full || takeOver || (base?.header.format ?? format) < format,
     );
     const header: PointHeader = { format, clusterId: host.clusterId, floor, gaps, metadata, ...settings, ...forSweeps };
-    const name = { round, timeMs, object: this.#newName(round), isComplete: gaps.length === 0 };
-    yield* writeListing(node.bucket, name.object, header, lines);
+    const isFinal = finished.length > 0;
+    const name = {
+      round,
+      timeMs,
+      object: this.#newName(round),
+      isComplete: gaps.length === 0,
+      ...(isFinal && { isFinal }),
+    };
+    yield* writeListing(node.bucket, name.object, { ...header, ...(isFinal && { deleted: finished }) }, lines);
     const committed = node.directory + pointKey(name);
     yield* node.propose({
       kind: "recordBackup",
@@ -130,7 +161,8 @@ export class Rounds {
     });
     yield* publishPoint(node.bucket, name);
     this.#published = committed;
-    return { timeMs, gaps, isBehind };
+    if (isFinal) yield* node.propose({ kind: "purgeTopics", topicIds: finished.map(({ topicId }) => topicId) });
+    return result;
   }
 
   /** Carries over what sweeps must know about the earlier points, so that they need not read them all. */
@@ -185,7 +217,7 @@ export class Rounds {
 
   *#upload(id: string, nodes: readonly number[], { image, gaps }: Cut, full: boolean): Task<Uploaded> {
     const node = this.#node;
-    const uploaded: Uploaded = { changes: new Map(), gaps: [...gaps], isBehind: false };
+    const uploaded: Uploaded = { changes: new Map(), gaps: [...gaps], failures: new Map(), isBehind: false };
     function* upload(leader: number): Task {
       const { part } = yield* poll(node, leader, { kind: "upload", attempt: id }, ({ part }) => part !== null);
       const listing = yield* attempt(readListing<PartHeader>(node.bucket, part!));
@@ -195,16 +227,19 @@ export class Rounds {
       if (listing instanceof BackupError) throw listing;
       for (const [key, line] of listing.lines) {
         const [topicId, partition] = key.split("/");
-        const led = image.topics.get(topicId!)?.partitions[Number(partition)];
+        const led = storedTopic(image, topicId!)?.partitions[Number(partition)];
         if (led?.leader === leader && led.leaderEpoch === listing.header.epochs[key]) uploaded.changes.set(key, line);
       }
       uploaded.gaps.push(...listing.header.gaps);
       uploaded.isBehind ||= listing.header.isBehind;
     }
-    for (const result of yield* mapTasks(nodes, nodes.length, (leader) => attempt(upload(leader)))) {
+    const results = yield* mapTasks(nodes, nodes.length, (leader) => attempt(upload(leader)));
+    for (const [at, result] of results.entries()) {
+      if (!(result instanceof BackupError)) continue;
       // The point would keep that node's old chains, and later rounds would only extend them.
-      if (result instanceof BackupError && full) throw result;
-      if (result instanceof BackupError) uploaded.gaps.push(result.message);
+      if (full) throw result;
+      uploaded.gaps.push(result.message);
+      uploaded.failures.set(nodes[at]!, result.message);
     }
     return uploaded;
   }
@@ -235,7 +270,15 @@ export class Rounds {
 
   /** Encoding many partitions takes a while, so it is skipped if only the head has changed. */
   #encode(image: MetadataImage): Uint8Array {
-    const fields = ["topics", "access", "groupConfigs", "nodeConfigs", "nextProducerId", "highestSchemaId"] as const;
+    const fields = [
+      "topics",
+      "deletedTopics",
+      "access",
+      "groupConfigs",
+      "nodeConfigs",
+      "nextProducerId",
+      "highestSchemaId",
+    ] as const;
     const last = this.#encoded;
     const isSame = last?.image.nodes === image.nodes && fields.every((field) => last.image[field] === image[field]);
     if (isSame) return last.bytes;
@@ -263,7 +306,7 @@ function* requireTieredObjects({ host, bucket, directory }: BackupNode): Task {
     decodeSealed(sealed, directory).spans.some(
       ({ object, endOffset }) => endOffset > tieredStartOffset && sourceOfObject(object) === null,
     );
-  const topic = [...host.image().topics.values()].find(({ partitions }) => partitions.some(hasOwnTier));
+  const topic = [...storedTopics(host.image())].find(({ partitions }) => partitions.some(hasOwnTier));
   if (topic === undefined || (yield* bucket.list(SEGMENTS, "", 1)).length > 0) return;
   throw rejected(
     `${bucket.url} lacks the tiered records of topic ${topic.name}; correct remote.storage.url or the mount, or copy ` +

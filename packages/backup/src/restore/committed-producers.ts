@@ -17,15 +17,25 @@ type State = ReturnType<typeof transactionLogValue.decode>["value"];
 /** Finds the transactions in the topics that their coordinator had decided to commit, but had not completed. */
 export function* committedProducers(
   source: Source,
-  topics: readonly TopicImage[],
+  chosen: readonly TopicImage[],
   compression: Decompression,
 ): Task<CommittedProducers> {
   const { name, point } = source;
+  const committed: Record<string, number[]> = {};
+  // The transactions that coordinators still know may belong to a later topic of the same name.
+  for (const topic of chosen.filter(({ deleted }) => deleted !== undefined)) {
+    for (const [partition, { open }] of chainsOf(point, topic).entries()) {
+      const producers = open
+        .map(([producerId]) => producerId)
+        .filter((id) => topic.deleted!.outcomes.get(id) === "commit");
+      if (producers.length > 0) committed[chainKey({ ...topic, partition })] = producers;
+    }
+  }
+  const topics = chosen.filter(({ deleted }) => deleted === undefined);
   const hasOpen = topics.some((topic) => chainsOf(point, topic).some(({ open }) => open.length > 0));
   // In a partial point, the state of a coordinator may describe an earlier or later transaction of the same producer.
-  if (!hasOpen || !name.isComplete) return {};
+  if (!hasOpen || !name.isComplete) return committed;
   const ids = new Map(topics.map((topic) => [topic.name, topic.topicId]));
-  const committed: Record<string, number[]> = {};
   for (const { producerId, transactionPartitions } of yield* committing(source, compression)) {
     // The producer may have an earlier transaction, whose marker is lost, in another partition.
     for (const { topic, partitionIds } of transactionPartitions ?? []) {

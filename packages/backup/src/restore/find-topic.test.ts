@@ -30,7 +30,8 @@ function search(ids: Record<number, string>, lost?: { round: number; isExpired?:
     return given({ header: { metadata: { object: topicId } }, image: () => given(image) });
   });
   const bucket = { list: () => given(points.map(pointKey)) };
-  const task = findTopic({ retryingBucket: bucket } as never, { topic: "orders", dryRun: true } as never);
+  const host = { image: () => ({ topics: new Map() }) };
+  const task = findTopic({ retryingBucket: bucket, host } as never, { topic: "orders", dryRun: true } as never);
   return new Promise((done) =>
     backupScope(nodeTimers).runCatching(task, (found) =>
       done(found instanceof Error ? found.message : [found.name.round, found.namesake?.round]),

@@ -1,5 +1,11 @@
-import { type MetadataImage, type TopicImage, topicNamed } from "@chronik/broker/internal";
-import { mapTasks, type Task } from "@chronik/wal/internal";
+import {
+  deletedTopicsByName,
+  type MetadataImage,
+  storedTopic,
+  type TopicImage,
+  topicNamed,
+} from "@chronik/broker/internal";
+import { mapTasks, sleep, type Task } from "@chronik/wal/internal";
 import type { Bucket } from "../bucket/bucket.ts";
 import { choosePoint, hasExpired, listPoints, type PointName, timeText } from "../bucket/catalog.ts";
 import { Point } from "../bucket/point.ts";
@@ -8,19 +14,24 @@ import type { RestoreTopicRequest } from "../messages.ts";
 import type { BackupNode } from "../node.ts";
 import { attempt } from "../task-errors.ts";
 import { type CommittedProducers, committedProducers } from "./committed-producers.ts";
+import { awaitFinalPoints, type FinalPoint, finalPointsOf, withDeletedTopic } from "./deleted-topics.ts";
 import { requireSources } from "./earlier-backups.ts";
 import { chainsOf } from "./plan.ts";
 
 const POINTS_AT_ONCE = 16;
 /** Number of points before the creation of a topic that are searched for another topic of its name. */
 const NAMESAKE_STEPS = 16;
+/** How long a listing may lack the latest point, which is published after it is committed. */
+const LISTING = { retries: 10, delayMs: 200 };
 
 interface Found {
+  /** For a deleted topic in its final point, the time is that of the deletion, which selects the topic again. */
   readonly name: PointName;
   readonly point: Point;
+  /** Has the topic under its name, even if it was deleted. */
   readonly image: MetadataImage;
   readonly topic: TopicImage;
-  /** The last point of a topic that had the same name shortly before. */
+  /** Selects the last state of an earlier topic of the same name. */
   readonly namesake?: PointName | undefined;
 }
 
@@ -29,68 +40,116 @@ export interface FoundTopic extends Found {
   readonly partial: PointName | undefined;
   /** Empty in a dry run. */
   readonly committed: CommittedProducers;
+  readonly warnings: readonly string[];
 }
 
+/** Returns the topic that a point has under the wanted name. */
+type TopicChoice = (image: MetadataImage) => TopicImage | undefined;
+
 /** Reads everything that the plan of a restore needs from the store. */
-export function* findTopic(
-  { retryingBucket: bucket, host }: BackupNode,
-  request: RestoreTopicRequest,
-): Task<FoundTopic> {
-  const all = yield* listPoints(bucket);
-  const found = yield* searchPoints(bucket, all, request);
+export function* findTopic(node: BackupNode, request: RestoreTopicRequest): Task<FoundTopic> {
+  const { retryingBucket: bucket, host } = node;
+  const warnings = yield* awaitFinalPoints(node, request);
+  const all = yield* listThroughHead(node);
+  const finals = yield* finalPointsOf(bucket, all, request.topic);
+  const found = yield* searchPoints(bucket, all, finals, request);
+  const { name, topic } = found;
+  const isWhole = topic.deleted !== undefined && finals.some(({ topicId }) => topicId === topic.topicId);
+  if (!isWhole && request.atMs === undefined && storedTopic(host.image(), topic.topicId) === undefined) {
+    warnings.push("the topic may have had later records, which were not backed up before it was deleted");
+  }
   let partial: PointName | undefined;
-  for (const later of request.allowPartial ? [] : all.slice(all.indexOf(found.name) + 1)) {
+  for (const later of request.allowPartial || isWhole ? [] : all.slice(all.indexOf(name) + 1)) {
     if (later.isComplete || later.timeMs > (request.atMs ?? later.timeMs)) break;
     partial = later;
   }
-  yield* requireSources(bucket, chainsOf(found.point, found.topic), request.allowPartial === true);
+  yield* requireSources(bucket, chainsOf(found.point, topic), request.allowPartial === true);
   const from = { ...found, bucket };
-  const committed = request.dryRun ? {} : yield* committedProducers(from, [found.topic], host.ports.decompression);
-  return { ...found, partial, committed };
+  const committed = request.dryRun ? {} : yield* committedProducers(from, [topic], host.ports.decompression);
+  return { ...found, partial, committed, warnings };
 }
 
-/** Without a time, finds the last point that has the topic, which is the last one before its deletion. */
-function* searchPoints(bucket: Bucket, all: readonly PointName[], request: RestoreTopicRequest): Task<Found> {
-  const latest = choosePoint(all, request);
-  const points = all.filter(({ isComplete, round }) => (isComplete || request.allowPartial) && round <= latest.round);
-  const idIn = topicIdReader(bucket, request.topic);
-  let found = yield* readTopic(bucket, latest, request.topic);
-  if (found === null && request.atMs !== undefined) {
-    throw rejected(`the restore point of ${timeText(latest.timeMs)} has no topic ${request.topic}`);
+/** A listing without the latest point could lack a final point too. If the store has lost it, the others still count. */
+function* listThroughHead({ retryingBucket: bucket, head }: BackupNode): Task<PointName[]> {
+  for (let retries = 0; ; retries++) {
+    const points = yield* listPoints(bucket);
+    if ((points.at(-1)?.round ?? 0) >= (head?.round ?? 0) || retries === LISTING.retries) return points;
+    yield* sleep(LISTING.delayMs);
+  }
+}
+
+/** Finds the last state that a topic of the name had, up to the requested time if there is one. */
+function* searchPoints(
+  bucket: Bucket,
+  all: readonly PointName[],
+  finals: readonly FinalPoint[],
+  request: RestoreTopicRequest,
+): Task<Found> {
+  const { atMs, allowPartial } = request;
+  const usable = all.filter(({ isComplete }) => isComplete || allowPartial);
+  const finalIds = new Set(finals.map(({ topicId }) => topicId));
+  const choose: TopicChoice = (image) => {
+    // With --allow-partial, a deleted topic counts before it has a final point.
+    const deleted = allowPartial ? deletedTopicsByName(image).get(request.topic)?.at(-1) : undefined;
+    const topic = topicNamed(image, request.topic) ?? (deleted && !finalIds.has(deleted.topicId) ? deleted : undefined);
+    return topic?.restore === undefined ? topic : undefined;
+  };
+  const idIn = topicIdReader(bucket, choose);
+  const exact = finals.findLast(({ timeMs }) => timeMs === atMs);
+  const final = exact ?? finals.findLast(({ timeMs }) => timeMs <= (atMs ?? timeMs));
+  let found: Found | null = null;
+  if (final === undefined) {
+    const latest = choosePoint(all, request);
+    found = yield* readTopic(bucket, latest, choose);
+    if (found === null && atMs !== undefined) {
+      throw rejected(`the restore point of ${timeText(latest.timeMs)} has no topic ${request.topic}`);
+    }
+  } else if (atMs !== undefined && exact === undefined) {
+    // A point from before the deletion is used only if it is named by its own time.
+    const isSince = ({ timeMs }: PointName) => final.timeMs <= timeMs && timeMs <= atMs;
+    const name = usable.findLast(({ timeMs }) => timeMs === atMs) ?? usable.findLast(isSince);
+    found = name === undefined ? null : yield* readTopic(bucket, name, choose);
+  }
+  if (found === null && atMs === undefined) {
+    const since = final === undefined ? usable.slice(0, -1) : usable.filter(({ round }) => round >= final.point.round);
+    const name = yield* lastWithTopic(bucket, since, idIn);
+    found = name === undefined ? null : yield* readTopic(bucket, name, choose);
+  }
+  if (found === null && final !== undefined) {
+    const { topicId, timeMs, point } = final;
+    // What a partial final point lacks belongs to other topics.
+    const name = { ...point, timeMs, isComplete: true };
+    found = yield* readTopic(bucket, name, (image) => image.deletedTopics?.get(topicId));
   }
   if (found === null) {
-    const name = yield* lastWithTopic(bucket, points.slice(0, -1), idIn);
-    found = name === undefined ? null : yield* readTopic(bucket, name, request.topic);
-  }
-  if (found === null) {
-    const advice = points.length < all.length ? "; add --allow-partial to search the partial ones too" : "";
+    const advice = usable.length < all.length ? "; add --allow-partial to search the partial ones too" : "";
     throw rejected(`no restore point with topic ${request.topic} was found${advice}`);
   }
-  return request.dryRun ? { ...found, namesake: yield* namesakeOf(found, points, idIn) } : found;
+  if (!request.dryRun) return found;
+  const { name, topic } = found;
+  const earlier = finals.findLast(({ topicId, timeMs }) => topicId !== topic.topicId && timeMs <= name.timeMs);
+  const namesake = earlier && { ...earlier.point, timeMs: earlier.timeMs };
+  return { ...found, namesake: namesake ?? (yield* namesakeOf(found, usable, idIn)) };
 }
 
-function* readTopic(bucket: Bucket, name: PointName, topicName: string): Task<Found | null> {
+function* readTopic(bucket: Bucket, name: PointName, choose: TopicChoice): Task<Found | null> {
   const point = yield* Point.read(bucket, name.object);
   const image = yield* point.image(bucket);
-  const topic = restorableTopic(image, topicName);
-  return topic === undefined ? null : { name, point, image, topic };
-}
-
-function restorableTopic(image: MetadataImage, name: string): TopicImage | undefined {
-  const topic = topicNamed(image, name);
-  return topic?.restore === undefined ? topic : undefined;
+  const topic = choose(image);
+  if (topic === undefined) return null;
+  return { name, point, image: topic.deleted === undefined ? image : withDeletedTopic(image, topic), topic };
 }
 
 /** Returns the id of the topic in a point. */
 type TopicIdReader = (name: PointName) => Task<string | undefined>;
 
 /** Most points share their metadata with others, so the reader caches the id for each version. */
-function topicIdReader(bucket: Bucket, topicName: string): TopicIdReader {
+function topicIdReader(bucket: Bucket, choose: TopicChoice): TopicIdReader {
   const ids = new Map<string, string | undefined>();
   return function* ({ object }) {
     const point = yield* Point.read(bucket, object);
     const key = JSON.stringify(point.header.metadata);
-    if (!ids.has(key)) ids.set(key, restorableTopic(yield* point.image(bucket), topicName)?.topicId);
+    if (!ids.has(key)) ids.set(key, choose(yield* point.image(bucket))?.topicId);
     return ids.get(key);
   };
 }
@@ -127,7 +186,7 @@ function* namesakeOf(
     if (hasCode(id, "STORE_FAILED")) throw id;
     return id instanceof BackupError ? undefined : id;
   }
-  let first = points.indexOf(name);
+  let first = points.findLastIndex(({ round }) => round <= name.round);
   for (let low = 0; low < first; ) {
     const middle = (low + first) >>> 1;
     if ((yield* idAt(middle)) === topic.topicId) first = middle;

@@ -1,5 +1,6 @@
 import {
   ALL_NODES,
+  deletedTopicsByName,
   encodeBackupImage,
   isProtectedByDefault,
   isTiered,
@@ -44,6 +45,8 @@ export interface RestorePlan {
   readonly topics: readonly TopicImage[];
   /** The topics that were themselves being restored. They are left out. */
   readonly unfinished: readonly string[];
+  /** The deleted topics whose records the point has. They are left out too. */
+  readonly deleted: readonly TopicImage[];
   /** The points that are newer, and within the requested time. */
   readonly skipped: readonly PointName[];
   /** The time of the latest point, whichever is restored. */
@@ -60,7 +63,12 @@ export function* planRestore(bucket: Bucket, choice: RestoreChoice): Task<Restor
   const { point, stored } = yield* readChosen(bucket, name);
   const { topics: chosen, excluded = [] } = choice;
   const unknown = [...(chosen ?? []), ...excluded].find((topic) => topicNamed(stored, topic) === undefined);
-  if (unknown !== undefined) throw rejected(`the restore point has no topic ${unknown}`);
+  if (unknown !== undefined) {
+    const deletedMs = deletedTopicsByName(stored).get(unknown)?.at(-1)?.deleted?.timeMs;
+    const advice =
+      deletedMs === undefined ? "" : `, which was deleted at ${timeText(deletedMs)}; specify an earlier time`;
+    throw rejected(`the restore point has no topic ${unknown}${advice}`);
+  }
   const all = [...stored.topics.values()].sort((one, other) => (one.name < other.name ? -1 : 1));
   const needed = all.find((topic) => isProtectedByDefault(topic) && excluded.includes(topic.name));
   if (needed !== undefined) throw rejected(`topic ${needed.name} cannot be excluded, because the cluster needs it`);
@@ -88,6 +96,7 @@ export function* planRestore(bucket: Bucket, choice: RestoreChoice): Task<Restor
     image,
     topics,
     unfinished,
+    deleted: [...(stored.deletedTopics?.values() ?? [])],
     skipped,
     latestMs: points.at(-1)!.timeMs,
     hasOutdatedAccess,
@@ -120,7 +129,7 @@ function* latestImage(bucket: Bucket, { object }: PointName): Task<MetadataImage
   return image instanceof BackupError ? null : image;
 }
 
-function withOnly(image: MetadataImage, topics: readonly TopicImage[]): MetadataImage {
+function withOnly({ deletedTopics: _, ...image }: MetadataImage, topics: readonly TopicImage[]): MetadataImage {
   const kept = new Set(topics);
   let { topics: byId, topicIdByName, topicNameByMetricName } = image;
   for (const topic of image.topics.values()) {

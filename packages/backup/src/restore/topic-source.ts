@@ -7,6 +7,7 @@ import {
   type MetadataImage,
   SCHEMAS_TOPIC,
   scheduleTarget,
+  storedTopics,
   type TopicImage,
   topicNamed,
 } from "@chronik/broker/internal";
@@ -40,9 +41,9 @@ export function sourceOf({ restore }: TopicImage): TopicSource | null {
 }
 
 /** Returns the points from which topics are being restored, or still borrow records. */
-export function sourcesInUse({ topics }: MetadataImage, directory: string): Set<string> {
+export function sourcesInUse(image: MetadataImage, directory: string): Set<string> {
   const objects = new Set<string>();
-  for (const topic of topics.values()) {
+  for (const topic of storedTopics(image)) {
     const pinning = topic.partitions.filter(({ sealed }) => sealed?.index.includes('"pin"'));
     for (const object of [
       sourceOf(topic)?.point,
@@ -120,6 +121,7 @@ export function* beginTopicRestore(
     const advice = `for the previous topic of this name, specify --at ${timeText(namesake.timeMs)}`;
     warnings.push(`this topic was re-created or restored; ${advice}`);
   }
+  warnings.push(...found.warnings);
   if (partial !== undefined) {
     const newer = `a partial restore point of ${timeText(partial.timeMs)} is newer, and may have a later state of the topic`;
     warnings.push(`${newer}; add --allow-partial to accept it`);

@@ -1,3 +1,4 @@
+import type { TopicImage } from "@chronik/broker/internal";
 import { verifyBatchCrc } from "@chronik/kafka-protocol";
 import { mapTasks, type Task } from "@chronik/wal/internal";
 import type { Bucket } from "../bucket/bucket.ts";
@@ -50,8 +51,10 @@ export function* verifyPoint(
   progress: VerifyProgress = new Map(),
 ): Task<Damage[]> {
   const { bucket, point } = plan;
-  const logs = plan.topics.flatMap((topic) =>
-    chainsOf(point, topic).map((chain, partition) => ({ topic: topic.name, partition, chain })),
+  // Several deleted topics and a current one can have the same name.
+  const nameOf = ({ name, deleted }: TopicImage) => (deleted ? `${name} (deleted ${timeText(deleted.timeMs)})` : name);
+  const logs = [...plan.topics, ...plan.deleted].flatMap((topic) =>
+    chainsOf(point, topic).map((chain, partition) => ({ topic: nameOf(topic), partition, chain })),
   );
   const results = yield* mapTasks(logs, PARTITIONS_AT_ONCE, function* ({ topic, partition, chain }): Task<Damage[]> {
     const key = `${topic}-${partition}`;

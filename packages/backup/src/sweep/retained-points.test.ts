@@ -39,3 +39,18 @@ it("does not let points expire faster than time passes, for one retention period
   const timeAt = (uptimeMs: number) => expiryTimeMs(5000 + uptimeMs, 1000, uptimeMs, 100);
   expect([0, 100, 101].map(timeAt)).toEqual([1000, 1100, 5101]);
 });
+
+it("keeps the final point of a deleted topic for the whole retention period, even if it is partial", () => {
+  const points = [10.1, 10.2, 10.3].map((hour, round): PointName => {
+    return {
+      round,
+      object: `${round}`,
+      timeMs: hour * HOUR_MS,
+      isComplete: round > 0,
+      ...(round === 0 && { isFinal: true }),
+    };
+  });
+  const roundsAt = (hour: number) =>
+    [...retainedPoints(points, { settings, nowMs: hour * HOUR_MS })].map(({ round }) => round);
+  expect([roundsAt(110), roundsAt(111)]).toEqual([[2, 0], [2]]);
+});

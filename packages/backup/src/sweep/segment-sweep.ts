@@ -6,6 +6,7 @@
  * before the start of a partition are found by their keys. An audit of some partitions in each sweep finds the others:
  * those that were replaced or never committed, and those that are missing.
  */
+import { storedTopics } from "@chronik/broker/internal";
 import { mapTasks, type Task } from "@chronik/wal/internal";
 import { type Bucket, LAST_CHARACTER, LIST_LIMIT, SEGMENTS } from "../bucket/bucket.ts";
 import type { Span } from "../bucket/chain.ts";
@@ -101,7 +102,7 @@ function* deleteTopics(pass: SweepPass, { points, oldestRound }: Anchors): Task 
   for (const point of points) {
     const image = yield* pass.tolerate(point.image(bucket), point === pass.head);
     if (typeof image === "string") return;
-    for (const topicId of image.topics.keys()) firstKeys.delete(topicId);
+    for (const { topicId } of storedTopics(image)) firstKeys.delete(topicId);
   }
   for (const [topicId, { round }] of firstKeys) {
     // The cut of the round that followed the segment may have been taken before the topic was created.

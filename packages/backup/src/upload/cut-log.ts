@@ -10,6 +10,8 @@ import { LogReader } from "./log-reader.ts";
 export class CutLog extends LogReader {
   readonly key: string;
   readonly leaderEpoch: number;
+  /** Whether the topic was deleted before the cut. */
+  readonly isDeleted: boolean;
   readonly startOffset: number;
   /** Greater than the start offset only in a tiered partition. */
   readonly localStartOffset: number;
@@ -27,6 +29,7 @@ export class CutLog extends LogReader {
     super(partition, node, partition.highWatermark, () => partition.logStart.pin === pin);
     this.key = chainKey(partition.key);
     this.leaderEpoch = partition.image.leaderEpoch;
+    this.isDeleted = partition.config.isDeleted === true;
     this.startOffset = partition.startOffset;
     this.localStartOffset = partition.replica.logStartOffset;
     this.#node = node;
@@ -43,7 +46,9 @@ export class CutLog extends LogReader {
    */
   static isReady(partition: Partition): boolean {
     const { highWatermark, epochStartOffset } = partition;
-    return epochStartOffset !== undefined && highWatermark >= epochStartOffset && !partition.lacksMarkers;
+    // No marker is written to a deleted topic. Its log has not grown in this epoch, so the cut is at its end.
+    const lacksMarkers = !partition.config.isDeleted && partition.lacksMarkers;
+    return epochStartOffset !== undefined && highWatermark >= epochStartOffset && !lacksMarkers;
   }
 
   /** Lets the records below the offset be deleted. */

@@ -70,7 +70,7 @@ export class NodeUpload {
 
   /** Describes tiered records that the point lacks, or is null. */
   get tieredGap(): string | null {
-    const item = this.#items.find(({ chain, log }) => chain.endOffset < log.localStartOffset);
+    const item = this.#items.find(({ chain, log }) => chain.endOffset < log.localStartOffset && !log.isDeleted);
     if (item === undefined) return null;
     const { partition, localStartOffset } = item.log;
     return `${partition.topic}-${partition.key.partition}: ${gapText(item.chain.endOffset, localStartOffset)}`;
@@ -155,7 +155,8 @@ export class NodeUpload {
     const gaps: string[] = [];
     for (const { log, chain, stored, oldestMs } of this.#items) {
       const { topic, key } = log.partition;
-      if (chain.endOffset < log.endOffset && gaps.length < GAPS_MAX) {
+      // A point is complete without the last records of a deleted topic.
+      if (chain.endOffset < log.endOffset && !log.isDeleted && gaps.length < GAPS_MAX) {
         gaps.push(`${topic}-${key.partition} is not fully uploaded${log.problem === null ? "" : `: ${log.problem}`}`);
       }
       if (chain === stored) continue;
@@ -164,7 +165,8 @@ export class NodeUpload {
       lines.set(log.key, encodeChain({ ...marked(chain, log), leaderEpoch, sinceMs, oldestMs }));
       epochs[log.key] = leaderEpoch;
     }
-    const header: PartHeader = { epochs, gaps, isBehind: mayBeBehind && gaps.length > 0 };
+    const isBehind = mayBeBehind && this.#items.some(({ chain, log }) => chain.endOffset < log.endOffset);
+    const header: PartHeader = { epochs, gaps, isBehind };
     yield* writeListing(this.#init.node.bucket, object, header, lines);
   }
 

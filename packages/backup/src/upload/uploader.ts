@@ -1,3 +1,4 @@
+import { isCoordinatorTopic, type Partition } from "@chronik/broker/internal";
 import type { TimerHandle } from "@chronik/wal";
 import { nextTurn, type Scope, type Task } from "@chronik/wal/internal";
 import { chainKey, type Point } from "../bucket/point.ts";
@@ -21,7 +22,13 @@ interface Attempt {
   readonly scope: Scope;
   /** Undefined while it is loading. */
   point?: Point | null;
-  cut?: { readonly monotonicMs: number; readonly logs: readonly CutLog[]; readonly omitted: string | undefined };
+  cut?: {
+    readonly monotonicMs: number;
+    readonly logs: readonly CutLog[];
+    readonly omitted: string | undefined;
+    /** Those of all replicas. A follower's is at most its leader's. */
+    readonly highWatermarks: WeakMap<Partition, number>;
+  };
   upload?: NodeUpload;
   /** Null while the upload is running. */
   part?: string | null;
@@ -36,6 +43,8 @@ interface Attempt {
 export class Uploader {
   /** When the last cut that is known to be in a complete point was taken, by the monotonic clock. */
   coveredMs: number | null = null;
+  /** By replica, an offset up to which that cut has its records. */
+  coveredOffsets = new WeakMap<Partition, number>();
   /** Why the last round stored no complete point. */
   problem: string | null = null;
   /** When the controller last sent a request. */
@@ -114,11 +123,15 @@ export class Uploader {
     const { clock } = host.ports;
     const logs: CutLog[] = [];
     let omitted: string | undefined;
+    const highWatermarks = new WeakMap<Partition, number>();
     for (const partition of host.partitions()) {
+      highWatermarks.set(partition, partition.highWatermark);
       if (CutLog.isReady(partition)) logs.push(new CutLog(partition, this.#node, attempt.request.full));
-      else if (partition.leadingEpoch !== undefined) omitted ??= `${partition.topic}-${partition.key.partition}`;
+      else if (partition.leadingEpoch !== undefined && !partition.config.isDeleted) {
+        omitted ??= `${partition.topic}-${partition.key.partition}`;
+      }
     }
-    attempt.cut = { monotonicMs: clock.monotonicMs(), logs, omitted };
+    attempt.cut = { monotonicMs: clock.monotonicMs(), logs, omitted, highWatermarks };
     return {};
   }
 
@@ -143,13 +156,17 @@ export class Uploader {
     // A new point would not refer to those records, even if their objects were put back.
     const gap = full ? attempt.upload.tieredGap : null;
     if (gap !== null) return { error: gap };
-    const digest = logs.reduce((sum, { partition, leaderEpoch }) => withEpoch(sum, partition.key, leaderEpoch), 0);
+    const digest = logs
+      .filter(({ isDeleted }) => !isDeleted)
+      .reduce((sum, { partition, leaderEpoch }) => withEpoch(sum, partition.key, leaderEpoch), 0);
+    const hasDeleted = this.#node.host.image().deletedTopics !== undefined;
     return {
       wasPaused,
       digest,
       omitted: attempt.cut?.omitted,
       hasWork: attempt.upload.hasWork,
       floor: bases.floor(round),
+      ...(hasDeleted && { ends: endsOf(logs) }),
     };
   }
 
@@ -169,7 +186,10 @@ export class Uploader {
     this.problem = problem;
     this.#bases.dropInvalid();
     if (attempt === null) return {};
-    if (problem === null && attempt.cut !== undefined) this.coveredMs = attempt.cut.monotonicMs;
+    if (problem === null && attempt.cut !== undefined) {
+      this.coveredMs = attempt.cut.monotonicMs;
+      this.coveredOffsets = attempt.cut.highWatermarks;
+    }
     this.#end();
     return {};
   }
@@ -192,6 +212,12 @@ export class Uploader {
     attempt?.scope.close();
     if (attempt !== null) release(attempt);
   }
+}
+
+/** Returns what the controller needs to recognize the final point of a deleted topic. */
+function endsOf(logs: readonly CutLog[]): Record<string, [number, number]> {
+  const needed = logs.filter(({ isDeleted, partition }) => isDeleted || isCoordinatorTopic(partition.topic));
+  return Object.fromEntries(needed.map(({ key, leaderEpoch, endOffset }) => [key, [leaderEpoch, endOffset]]));
 }
 
 function release({ cut }: Attempt): void {

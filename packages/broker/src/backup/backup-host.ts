@@ -5,7 +5,7 @@ import { askBackupPeer } from "./peer-requests.ts";
 import type { BackupHost } from "./ports.ts";
 
 /** Connects a backup service to the components of a node. */
-export function backupHost(services: ReplicaServices): BackupHost {
+export function backupHost(services: ReplicaServices, connections: Pick<BackupHost, "isConnected">): BackupHost {
   const { ports, options, replicas, image, controllerId, syncMetadata, propose } = services;
   return {
     ports,
@@ -18,7 +18,11 @@ export function backupHost(services: ReplicaServices): BackupHost {
     clusterId: options.clusterId,
     topicDefaults: () => ownTopicDefaults(services),
     hasSchemaRegistry: () => ports.subjects !== undefined,
-    partitions: () => replicas.all(),
+    transactionTimeoutMsMax: options.transactions.timeoutMsMax,
+    partitions: () => replicas.withDeleted.all(),
+    holdWrites: (isHeld) => replicas.holdWrites(isHeld),
+    voters: () => services.quorum.configuration.voters,
+    isConnected: (node) => connections.isConnected(node),
     pauseCommits: (isPaused) => replicas.pauseCommits(isPaused),
     validate: (command) =>
       applyCommand(image(), command, image().appliedIndex + 1, METADATA_RULES).result.message ??

@@ -1,5 +1,9 @@
-import { type Finding, problem } from "../finding.ts";
+import { command, type Finding, problem, topicArgument } from "../finding.ts";
+import { type MetadataImage, NO_LEADER } from "../metadata/index.ts";
 import type { Partition } from "../partitions/index.ts";
+
+/** By default, this leaves time for a transaction that was open at the deletion to time out. */
+const LATE_DELETION_FACTOR = 2;
 
 /** Finds the tiered records that a node without remote storage cannot serve. */
 export function* checkTierless(self: number, partitions: readonly Partition[]): Iterable<Finding> {
@@ -10,6 +14,39 @@ export function* checkTierless(self: number, partitions: readonly Partition[]): 
       topic,
       advice: "set remote.storage.url, and restart the node",
       message: `topic ${topic} has records in remote storage, which node ${self} cannot read`,
+    });
+  }
+}
+
+/**
+ * Reports the deleted topics that still occupy the disks.
+ *
+ * @param ageMsMax `remote.backup.max.age.ms`, or null if the backup is off.
+ */
+export function* checkDeletedTopics(image: MetadataImage, nowMs: number, ageMsMax: number | null): Iterable<Finding> {
+  for (const { name: topic, partitions, deleted } of image.deletedTopics?.values() ?? []) {
+    const ageMs = Math.max(0, nowMs - deleted!.timeMs);
+    const offline = partitions.find(({ leader }) => leader === NO_LEADER);
+    const full = partitions.flatMap(({ replicas }) => replicas).find((node) => image.nodes.get(node)?.diskFull);
+    const state = `topic ${topic} was deleted ${Math.round(ageMs / 1000)} s ago, and stays on the disks`;
+    const causes = [
+      ageMsMax === null && "the backup is off",
+      offline !== undefined && `its partition ${offline.partition} has no leader`,
+      full !== undefined && `the disk of node ${full} is full`,
+    ].filter(Boolean);
+    const isProblem = ageMsMax === null || full !== undefined || ageMs > LATE_DELETION_FACTOR * ageMsMax;
+    const remedy =
+      ageMsMax === null
+        ? "set remote.storage.url again"
+        : "remove the cause, which a restore of the topic with --dry-run reports";
+    yield problem("deletedTopic", {
+      isProblem,
+      topic,
+      message: [`${state} until the backup has its last records`, ...causes].join("; "),
+      advice: isProblem
+        ? `${remedy}; to free the space and lose the records that are not backed up, discard the topic`
+        : "the cluster then removes its files",
+      commands: isProblem ? [command("backup", "discard", ...topicArgument(topic))] : [],
     });
   }
 }

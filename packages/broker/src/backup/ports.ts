@@ -23,7 +23,15 @@ export interface BackupHost {
   /** The node's own settings that determine what topics retain or accept, under their dynamic names. */
   topicDefaults(): Readonly<Record<string, string>>;
   hasSchemaRegistry(): boolean;
+  /** `transaction.max.timeout.ms` */
+  readonly transactionTimeoutMsMax: number;
+  /** Includes the replicas of the deleted topics that wait for the backup. */
   partitions(): readonly Partition[];
+  /** Makes leaders reject the writes of some partitions with a retriable error. Null ends that. */
+  holdWrites(isHeld: ((partition: Partition) => boolean) | null): void;
+  voters(): readonly NodeId[];
+  /** Whether this node has a connection to another voter. */
+  isConnected(node: NodeId): boolean;
   /** While paused, no high watermark of a led partition advances. */
   pauseCommits(isPaused: boolean): void;
   /** The metadata leader, or this node if it knows none. */
@@ -86,7 +94,7 @@ export interface BackupService {
   stop(): void;
   /** Called when this node becomes the controller, or stops being it. */
   controllerChanged(isController: boolean): void;
-  /** Called with the topics that were created, deleted or configured. */
+  /** Called with the topics that were created, deleted or configured, and with the deleted ones that have changed. */
   topicsChanged(topicIds: readonly string[]): void;
   /** Handles a request from {@link BackupHost.ask}. */
   handlePeer(request: string, respond: (response: string) => void): void;

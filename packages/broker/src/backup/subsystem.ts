@@ -2,7 +2,8 @@ import type { Partition, RemoteTier, ReplicaServices } from "../partitions/index
 import type { Subsystem } from "../subsystem/index.ts";
 import { addBackupHandlers } from "./add-handlers.ts";
 import { backupHost } from "./backup-host.ts";
-import { checkTierless } from "./findings.ts";
+import { discardDeletedTopicsHandler } from "./discard-deleted-topics.ts";
+import { checkDeletedTopics, checkTierless } from "./findings.ts";
 import { backupPeerHandlers } from "./peer-requests.ts";
 import type { BackupHost, BackupService, TierReader } from "./ports.ts";
 
@@ -20,8 +21,12 @@ export interface BackupSubsystem extends Subsystem {
 }
 
 /** Runs the node's backup service or, without one, its reader of tiered records. */
-export function backupSubsystem(services: ReplicaServices, factories: RemoteStorageFactories): BackupSubsystem {
-  const host = backupHost(services);
+export function backupSubsystem(
+  services: ReplicaServices,
+  connections: Pick<BackupHost, "isConnected">,
+  factories: RemoteStorageFactories,
+): BackupSubsystem {
+  const host = backupHost(services, connections);
   const service = factories.createBackup?.(host) ?? null;
   const tierReader = service === null ? (factories.createTierReader?.(host) ?? null) : null;
   const unreadable = () => services.replicas.all().filter((partition) => tierReader?.canRead(partition) !== true);
@@ -29,14 +34,21 @@ export function backupSubsystem(services: ReplicaServices, factories: RemoteStor
     service,
     tierReader,
     tier: (service ?? tierReader)?.tier,
-    addHandlers: (add) => addBackupHandlers(add, service?.operations ?? null),
+    addHandlers(add) {
+      addBackupHandlers(add, service?.operations ?? null);
+      add(discardDeletedTopicsHandler(services));
+    },
     peerHandlers: backupPeerHandlers(service),
-    onMetadata({ delta: { topicsCreated, topicsDeleted, configsChanged } }) {
-      service?.topicsChanged([...topicsCreated, ...topicsDeleted, ...configsChanged].map(({ topicId }) => topicId));
+    onMetadata({ delta: { topicsCreated, topicsDeleted, deletedChanged, configsChanged } }) {
+      const kept = deletedChanged.flatMap(({ after }) => after ?? []);
+      service?.topicsChanged(
+        [...topicsCreated, ...topicsDeleted, ...kept, ...configsChanged].map(({ topicId }) => topicId),
+      );
     },
     *findings() {
       yield* service?.findings() ?? checkTierless(services.options.nodeId, unreadable());
       yield* tierReader?.findings() ?? [];
+      yield* checkDeletedTopics(services.image(), services.ports.clock.nowMs(), service?.status().ageMsMax ?? null);
     },
     whileOpen: (lifetime) => lifetime.onEnd(() => (service ?? tierReader)?.stop()),
     whileRegistered: () => service?.start(),

@@ -120,6 +120,12 @@ export class ShardWriter<Stored> {
     );
   }
 
+  /** Returns the appends that are not applied yet but may commit, in log order. */
+  unapplied(): Pick<Entry<Stored>, "records" | "producer">[] {
+    const open = this.#inFlight.filter(({ error }) => !error || mayBeCommitted(error));
+    return [...this.#inDoubt, ...open.map(({ entry }) => entry)];
+  }
+
   close(): void {
     if (this.#closed) return;
     this.#closed = true;

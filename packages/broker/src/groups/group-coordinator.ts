@@ -13,6 +13,7 @@ import {
 } from "./consumer/heartbeat-messages.ts";
 import { Subscriptions } from "./consumer/subscriptions.ts";
 import { TopicPatterns } from "./consumer/topic-patterns.ts";
+import type { DeletionChange } from "./deleted-offsets.ts";
 import { Group } from "./group.ts";
 import { groupKind } from "./group-kind.ts";
 import {
@@ -119,6 +120,11 @@ export class GroupCoordinator {
   /** Deletes the committed offsets of deleted topics. */
   topicsDeleted(topics: ReadonlySet<string>): void {
     for (const shard of this.#runtime.shards()) shard.topicsDeleted(topics);
+  }
+
+  /** Keeps the committed offsets of deleted topics for the backup, until the topics are purged. */
+  deletionsChanged(change: DeletionChange): void {
+    for (const shard of this.#runtime.shards()) shard.deletedOffsets.update(change);
   }
 
   /** Initializes added partitions in the share groups that use their topics. */

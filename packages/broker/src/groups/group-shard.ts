@@ -6,8 +6,10 @@ import type { AddPartitions, TransactionEnd } from "../partitions/index.ts";
 import { ConsumerGroup } from "./consumer/consumer-group.ts";
 import type { ConsumerGroupDescription } from "./consumer/heartbeat-messages.ts";
 import type { Subscriptions } from "./consumer/subscriptions.ts";
+import { DeletedOffsets } from "./deleted-offsets.ts";
 import { Group } from "./group.ts";
 import type { GroupDescription, ListedGroup } from "./group-messages.ts";
+import type { CommittedOffset } from "./group-metadata.ts";
 import type { GroupOptions } from "./group-options.ts";
 import { type AnyGroup, HostedGroups } from "./hosted-groups.ts";
 import { OffsetCommits } from "./offset-commits.ts";
@@ -37,6 +39,7 @@ import { groupTombstones, offsetTombstone, topicTombstones } from "./tombstones.
 export class GroupShard implements CoordinatorShard {
   readonly commits: OffsetCommits;
   readonly shareGroups: HostedShareGroups;
+  readonly deletedOffsets: DeletedOffsets;
   readonly #ports: CoordinatorPorts;
   readonly #options: GroupOptions;
   readonly #image: ShardImage;
@@ -66,7 +69,9 @@ export class GroupShard implements CoordinatorShard {
     const { topics } = subscriptions;
     const shareGroups = new HostedShareGroups({ ...setup, topics, others: groups });
     this.shareGroups = shareGroups;
+    this.deletedOffsets = new DeletedOffsets({ image, writer, groups, topics, timers: ports.timers });
     this.commits = new OffsetCommits({
+      deleted: this.deletedOffsets,
       at,
       log: ports.log,
       options,
@@ -125,7 +130,10 @@ export class GroupShard implements CoordinatorShard {
    * error code.
    */
   endTransaction(end: TransactionEnd, done: (error: number) => void): void {
-    this.#writer.appendEnd(end, done);
+    this.#writer.appendEnd(end, (error) => {
+      this.deletedOffsets.transactionEnded();
+      done(error);
+    });
   }
 
   fetch(request: FetchOffsetsRequest, respond: (finish: FetchOffsetsResult) => void): void {
@@ -204,6 +212,7 @@ export class GroupShard implements CoordinatorShard {
   /** Closes the shard on loss of leadership or shutdown. Pending requests fail with NOT_COORDINATOR. */
   close(): void {
     this.#expiryTimer?.cancel();
+    this.deletedOffsets.close();
     this.shareGroups.close();
     this.#groups.close(errorCodes.NOT_COORDINATOR);
   }
@@ -235,17 +244,24 @@ export class GroupShard implements CoordinatorShard {
     const pending = requireStable ? stored?.pending : undefined;
     const fetched = (topic: string, partitions: Iterable<number>): FetchedTopic => ({
       topic,
-      partitions: [...partitions].map((partition) => ({
-        partition,
-        committed: stored?.offsets.get(topic)?.get(partition),
-        isUnstable: pending?.get(topic)?.has(partition) ?? false,
-      })),
+      partitions: [...partitions].map((partition) => {
+        const isHidden = (offset?: CommittedOffset | null) => !!offset && this.deletedOffsets.hides(topic, offset);
+        const committed = stored?.offsets.get(topic)?.get(partition);
+        const holders = pending?.get(topic)?.get(partition)?.values() ?? [];
+        return {
+          partition,
+          committed: isHidden(committed) ? undefined : committed,
+          isUnstable: [...holders].some(({ value }) => !isHidden(value)),
+        };
+      }),
     });
     if (topics !== null) return topics.map(({ topic, partitions }) => fetched(topic, partitions));
     const all = new Set([...(stored?.offsets.keys() ?? []), ...(pending?.keys() ?? [])]);
-    return [...all].map((topic) => {
+    return [...all].flatMap((topic) => {
       const committed = stored?.offsets.get(topic)?.keys() ?? [];
-      return fetched(topic, new Set([...committed, ...(pending?.get(topic)?.keys() ?? [])]));
+      const found = fetched(topic, new Set([...committed, ...(pending?.get(topic)?.keys() ?? [])]));
+      const partitions = found.partitions.filter((each) => each.committed !== undefined || each.isUnstable);
+      return partitions.length === 0 ? [] : { topic, partitions };
     });
   }
 

@@ -4,6 +4,7 @@ import { storingError } from "../coordinator/index.ts";
 import { lastLossEpoch, OFFSETS_TOPIC } from "../metadata/index.ts";
 import type { AddPartitions } from "../partitions/index.ts";
 import type { CommitVerdict } from "./consumer/commit-verdict.ts";
+import type { DeletedOffsets } from "./deleted-offsets.ts";
 import type { CommittedOffset } from "./group-metadata.ts";
 import type { GroupOptions } from "./group-options.ts";
 import type { HostedGroups } from "./hosted-groups.ts";
@@ -38,6 +39,7 @@ export class OffsetCommits {
   readonly #stamps: StampClock;
   readonly #transactions: AddPartitions;
   readonly #topics: Pick<TopicNames, "lossesOf">;
+  readonly #deleted: Pick<DeletedOffsets, "beforeCommit">;
 
   constructor(setup: {
     at: LedPartition;
@@ -48,6 +50,7 @@ export class OffsetCommits {
     stamps: StampClock;
     transactions: AddPartitions;
     topics: Pick<TopicNames, "lossesOf">;
+    deleted: Pick<DeletedOffsets, "beforeCommit">;
   }) {
     this.#at = setup.at;
     this.#log = setup.log;
@@ -57,6 +60,7 @@ export class OffsetCommits {
     this.#stamps = setup.stamps;
     this.#transactions = setup.transactions;
     this.#topics = setup.topics;
+    this.#deleted = setup.deleted;
   }
 
   /** Responds with one error code per offset, in order. */
@@ -121,6 +125,7 @@ export class OffsetCommits {
       const failure = tooLarge ? errorCodes.INVALID_COMMIT_OFFSET_SIZE : storingError(error);
       respond(errors.map((own) => (own === errorCodes.NONE ? failure : own)));
     };
+    this.#deleted.beforeCommit();
     this.#groups.append(groupId, records, onWritten, producer);
   }
 

@@ -35,9 +35,10 @@ function sizeBytesMax(record: StoredRecord): number {
   return RECORD_OVERHEAD_BYTES + BYTES_PER_CODE_UNIT * (record.groupId.length + ownLength) + valueBytesMax(record);
 }
 
-/** Covers only records that are written in bulk: tombstones, and those of consumer protocol and share groups. */
+/** Covers only records that are written in bulk: tombstones, offsets, and those of consumer protocol and share groups. */
 function valueBytesMax({ kind, value }: StoredRecord): number {
   if (value === null) return 0;
+  if (kind === "offset") return BYTES_PER_CODE_UNIT * value.metadata.length;
   if (kind === "member") return textBytesMax(value) + protocolsBytes(value.classic?.protocols ?? []);
   if (kind === "target" || kind === "shareTarget") return partitionBytes(value);
   if (kind === "shareAssignment") return partitionBytes(value.assigned);

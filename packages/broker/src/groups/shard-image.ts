@@ -3,7 +3,7 @@ import { type ByPartition, removeFrom, setIn } from "./by-partition.ts";
 import { type ConsumerGroupRecord, StoredConsumerGroup } from "./consumer/stored-consumer-group.ts";
 import type { CommittedOffset, GroupMetadata } from "./group-metadata.ts";
 import { applyShareRecord, isShareRecord, type StoredShareGroup } from "./share/stored-share-group.ts";
-import type { StoredRecord } from "./stored-record.ts";
+import { DELETED_TOPIC_PREFIX, type OffsetRecord, type StoredRecord } from "./stored-record.ts";
 
 /** The stored state of one group. */
 export interface StoredGroup {
@@ -21,6 +21,11 @@ export function memberCountOf({ metadata, consumer }: StoredGroup): number {
   if (consumer === null) return metadata?.members.length ?? 0;
   // An entry without metadata is what remains of a removed member after a partial write.
   return [...consumer.members.values()].filter((member) => member.metadata !== null).length;
+}
+
+/** Identifies the key of an offset record. */
+export function offsetKey({ groupId, topic, partition }: Omit<OffsetRecord, "kind" | "value">): string {
+  return `${topic} ${partition} ${groupId}`;
 }
 
 /** An offset that takes effect when its transaction commits. */
@@ -43,6 +48,8 @@ export interface PendingOffset {
 export class ShardImage implements ShardState<StoredRecord> {
   /** Share groups have no offsets here, and are not among {@link groups}. */
   readonly shareGroups = new Map<string, StoredShareGroup>();
+  /** The offsets of deleted topics, by their keys. They belong to no group. See `deleted-offsets.ts`. */
+  readonly deletedOffsets = new Map<string, OffsetRecord>();
   readonly #groups = new Map<string, StoredGroup>();
   /** Pending offsets of all groups, by producer id. */
   readonly #pending = new Map<number, Set<PendingOffset>>();
@@ -66,6 +73,7 @@ export class ShardImage implements ShardState<StoredRecord> {
     if (record.kind === "group") this.#applyGroup(groupId, record.value);
     else if (isShareRecord(record)) applyShareRecord(this.shareGroups, record);
     else if (record.kind !== "offset") this.#applyConsumer(record);
+    else if (record.topic.startsWith(DELETED_TOPIC_PREFIX)) this.#applyDeleted(record);
     else if (record.value === null) this.#removeOffset(groupId, record.topic, record.partition);
     else {
       const offset = { ...record, value: record.value, position: this.#position };
@@ -110,6 +118,11 @@ export class ShardImage implements ShardState<StoredRecord> {
     if (earlier !== undefined) ofProducer.delete(earlier);
     holders.set(producerId, offset);
     ofProducer.add(offset);
+  }
+
+  #applyDeleted(record: OffsetRecord): void {
+    if (record.value === null) this.deletedOffsets.delete(offsetKey(record));
+    else this.deletedOffsets.set(offsetKey(record), record);
   }
 
   #applyGroup(groupId: string, metadata: GroupMetadata | null): void {

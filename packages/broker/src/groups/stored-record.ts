@@ -30,6 +30,11 @@ export type StoredRecord =
   | ConsumerGroupRecord
   | ShareGroupRecord;
 
+export type OffsetRecord = Extract<StoredRecord, { kind: "offset" }>;
+
+/** Precedes the topic id in the key of an offset of a deleted topic. No topic can have such a name. */
+export const DELETED_TOPIC_PREFIX = "deleted:";
+
 /** The version that added static membership. All readers support it. */
 const GROUP_VALUE_VERSION = 3;
 /** The only version with an expiry time. */

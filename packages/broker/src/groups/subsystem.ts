@@ -44,9 +44,14 @@ export function groupSubsystem(services: ReplicaServices, inputs: GroupInputs): 
     coordinator: groups,
     directory,
     addHandlers: (add) => addGroupHandlers(add, services, { groups, shareOffsets: inputs.shareOffsets }),
-    onMetadata({ delta }) {
+    onMetadata({ after, delta }) {
       if (delta.partitionsChanged.some((change) => change.before === null)) groups.partitionsAdded();
-      if (delta.topicsDeleted.length > 0) groups.topicsDeleted(new Set(delta.topicsDeleted.map(({ name }) => name)));
+      const deleted = delta.deletedChanged.flatMap((change) => (change.before === undefined ? change.after! : []));
+      const purged = delta.deletedChanged.flatMap((change) => (change.after === undefined ? change.before! : []));
+      if (deleted.length + purged.length > 0) groups.deletionsChanged({ deleted, purged });
+      if (delta.topicsDeleted.length === 0) return;
+      const gone = delta.topicsDeleted.filter(({ topicId }) => !after.deletedTopics?.has(topicId));
+      groups.topicsDeleted(new Set(gone.map(({ name }) => name)));
     },
     whileOpen: (lifetime) => lifetime.onEnd(() => groups.close()),
   };

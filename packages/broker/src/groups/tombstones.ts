@@ -1,8 +1,8 @@
 import { consumerGroupTombstones } from "./consumer/stored-consumer-group.ts";
 import type { StoredGroup } from "./shard-image.ts";
-import type { StoredRecord } from "./stored-record.ts";
+import type { OffsetRecord, StoredRecord } from "./stored-record.ts";
 
-export function offsetTombstone(groupId: string, topic: string, partition: number): StoredRecord {
+export function offsetTombstone(groupId: string, topic: string, partition: number): OffsetRecord {
   return { kind: "offset", groupId, topic, partition, value: null };
 }
 

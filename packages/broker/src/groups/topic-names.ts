@@ -1,4 +1,11 @@
-import { type MetadataImage, type PartitionImage, type TopicId, topicNamed } from "../metadata/index.ts";
+import {
+  deletedTopicsByName,
+  type MetadataImage,
+  type PartitionImage,
+  type TopicId,
+  type TopicImage,
+  topicNamed,
+} from "../metadata/index.ts";
 
 /** The group coordinator's view of the topics in the metadata image. */
 export interface TopicNames {
@@ -9,6 +16,8 @@ export interface TopicNames {
   all(): Iterable<[name: string, topicId: TopicId]>;
   /** Returns where a partition has lost committed records. Default: nowhere. */
   lossesOf?(topic: string, partition: number): Pick<PartitionImage, "losses"> | undefined;
+  /** Returns the deleted topics that wait for the backup by name, oldest first. Default: none. */
+  deleted?(): ReadonlyMap<string, readonly TopicImage[]>;
   /** Changes when topics are created or deleted. */
   readonly version: unknown;
 }
@@ -38,6 +47,10 @@ export class ImageTopicNames implements TopicNames {
 
   lossesOf(topic: string, partition: number): Pick<PartitionImage, "losses"> | undefined {
     return topicNamed(this.#image(), topic)?.partitions[partition];
+  }
+
+  deleted(): ReadonlyMap<string, readonly TopicImage[]> {
+    return deletedTopicsByName(this.#image());
   }
 
   get version(): unknown {

@@ -1,5 +1,5 @@
 /** The part of the metadata that a backup stores, and the single-node cluster that is restored from it. */
-import type { MetadataImage, PartitionImage, TopicImage } from "../metadata/index.ts";
+import type { MetadataImage, PartitionImage } from "../metadata/index.ts";
 import {
   ALL_NODES,
   clusterDefaults,
@@ -7,8 +7,9 @@ import {
   EMPTY_IMAGE,
   encodeSnapshot,
   NO_LEADER,
-  PersistentMap,
+  storedTopics,
   targetReplicas,
+  withStoredTopics,
 } from "../metadata/index.ts";
 
 /** A restore needs only an upper bound of each leader epoch. */
@@ -18,20 +19,20 @@ const EPOCH_STEP = 1000;
 export function encodeBackupImage(image: MetadataImage): Uint8Array {
   const { featureLevel, nextProducerId, highestSchemaId, groupConfigs, access } = image;
   const defaults = clusterDefaults(image);
-  const topics = Array.from(image.topics, ([id, topic]): [string, TopicImage] => {
-    return [id, { ...topic, partitions: topic.partitions.map(withoutNodes) }];
-  });
+  const topics = Array.from(storedTopics(image), (topic) => ({
+    ...topic,
+    partitions: topic.partitions.map(withoutNodes),
+  }));
   const stored = {
     ...EMPTY_IMAGE,
     featureLevel,
     nextProducerId,
     groupConfigs,
     access,
-    topics: PersistentMap.of(topics),
     nodeConfigs: new Map(defaults.size === 0 ? [] : [[ALL_NODES, defaults]]),
     ...(highestSchemaId !== undefined && { highestSchemaId }),
   };
-  return encodeSnapshot({ image: stored, appliedRequests: [] });
+  return encodeSnapshot({ image: withStoredTopics(stored, topics), appliedRequests: [] });
 }
 
 /** @throws MetadataError if the bytes are corrupt or from a newer version. */

@@ -11,7 +11,10 @@ import {
   type MetadataImage,
   type PartitionImage,
   readOnlyMetadata,
+  storedTopic,
+  storedTopics,
   type TopicImage,
+  withStoredTopics,
 } from "../metadata/index.ts";
 import { AdoptedMetadata, type AdoptingNode } from "./adopted-metadata.ts";
 
@@ -48,23 +51,23 @@ export function rebuildMetadata(
     if (!epochs.has(topicId)) epochs.set(topicId, { name, byPartition: [] });
     epochs.get(topicId)!.byPartition[partition] = lastEpoch;
   }
-  let { topics } = image;
+  const topics: TopicImage[] = [];
   const unlimited: RebuiltMetadata["unlimited"][number][] = [];
-  for (const topic of image.topics.values()) {
+  for (const topic of storedTopics(image)) {
     const partitions = withLogs(topic.partitions, epochs.get(topic.topicId)?.byPartition ?? []);
     // A lost entry may have extended the retention.
-    const isUnlimited = !isComplete && !isProtectedByDefault(topic);
+    const isUnlimited = !isComplete && !isProtectedByDefault(topic) && topic.deleted === undefined;
     const configs = isUnlimited ? new Map([...topic.configs, ...noRetention()]) : topic.configs;
-    topics = topics.with(topic.topicId, { ...topic, partitions, configs });
+    topics.push({ ...topic, partitions, configs });
     if (isUnlimited) unlimited.push({ name: topic.name, overrides: retentionOf(topic) });
   }
   const remembered = recordedElsewhere(disk, dataDir);
   const hasPeers = remembered.hasPeers || [...image.nodes.keys()].some((nodeId) => nodeId !== node.nodeId);
   // Former peers must not follow this node: they would delete their logs, which the new metadata does not assign.
-  metadata.restore({ ...image, topics }, { isSameCluster: !hasPeers });
+  metadata.restore(withStoredTopics(image, topics), { isSameCluster: !hasPeers });
   const addedTopics: string[] = [];
   for (const [topicId, { name, byPartition }] of epochs) {
-    if (image.topics.has(topicId)) continue;
+    if (storedTopic(image, topicId) !== undefined) continue;
     const leaderEpochs = withLogs([], byPartition).map(({ leaderEpoch }) => leaderEpoch);
     metadata.addLostTopic({ topicId, name, leaderEpochs, configs: noRetention() });
     addedTopics.push(name);

@@ -3,7 +3,7 @@ import type { Disk } from "@chronik/wal";
 import { hasJournalFile, type LogIdentity } from "@chronik/wal/internal";
 import { RaftLogError } from "@chronik/wal/raft";
 import { hasForgotten, recordedRaftEnd } from "../controller/index.ts";
-import { LEVELS, lastStoredImage } from "../metadata/index.ts";
+import { LEVELS, lastStoredImage, storedTopic } from "../metadata/index.ts";
 import { expectedLogs } from "../node/index.ts";
 import type { Address } from "../ports.ts";
 import { storedRaftLog } from "./stored-metadata.ts";
@@ -63,6 +63,6 @@ export function storedPartitions(
     throw new RaftLogError(`its feature level ${image.featureLevel} is too low to record a loss of records`);
   }
   return expectedLogs(image, nodeId).map((key) => {
-    return { ...key, isReplicated: image.topics.get(key.topicId)!.partitions[key.partition]!.replicas.length > 1 };
+    return { ...key, isReplicated: storedTopic(image, key.topicId)!.partitions[key.partition]!.replicas.length > 1 };
   });
 }

@@ -1,7 +1,7 @@
 import type { NodeId } from "@chronik/raft-core";
 import type { Disk, PartitionKey } from "@chronik/wal";
 import { checkString, integer } from "../checks.ts";
-import { type MetadataImage, storedImages } from "../metadata/index.ts";
+import { type MetadataImage, storedImages, storedTopic } from "../metadata/index.ts";
 import { storedRaftLog } from "./stored-metadata.ts";
 
 /** A partition's replicas according to one node's copy of the metadata. */
@@ -33,5 +33,5 @@ export function storedReplicas(disk: Disk, dataDir: string, key: PartitionKey): 
 }
 
 function partitionIn(image: MetadataImage, { topicId, partition }: PartitionKey) {
-  return image.topics.get(topicId)?.partitions[partition];
+  return storedTopic(image, topicId)?.partitions[partition];
 }

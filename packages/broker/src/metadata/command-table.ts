@@ -16,7 +16,7 @@ import { applyChangeIsr, applyChangeIsrs } from "./apply/change-isr.ts";
 import { applyCompleteReassignment } from "./apply/complete-reassignment.ts";
 import { applyCreatePartitions } from "./apply/create-partitions.ts";
 import { applyCreateTopic } from "./apply/create-topic.ts";
-import { applyDeleteTopic } from "./apply/delete-topic.ts";
+import { applyDeleteTopic, applyPurgeTopics, applyRecordOutcome } from "./apply/delete-topic.ts";
 import { applyElectLeaders } from "./apply/elect-leaders.ts";
 import { applyFailReplicas } from "./apply/fail-replicas.ts";
 import { applyFenceNode } from "./apply/fence-node.ts";
@@ -146,10 +146,38 @@ const COMMANDS: { readonly [Kind in CommandKind]: CommandDefinition<Kind> } = {
     apply: applyCreateTopic,
   },
   deleteTopic: {
-    level: () => LEVELS.first,
-    write: ({ topicId }) => ({ topicId: writeTopicId(topicId) }),
-    read: ({ topicId }) => ({ kind: "deleteTopic", topicId: readTopicId(topicId) }),
+    level: ({ timeMs }) => (timeMs === undefined ? LEVELS.first : LEVELS.recovery),
+    write: ({ topicId, timeMs }) => ({
+      topicId: writeTopicId(topicId),
+      ...(timeMs !== undefined && { timeMs: uint64(timeMs, "time") }),
+    }),
+    read: ({ topicId, timeMs }) => ({
+      kind: "deleteTopic",
+      topicId: readTopicId(topicId),
+      ...(typeof timeMs === "number" && { timeMs: readInteger(timeMs) }),
+    }),
     apply: applyDeleteTopic,
+  },
+  purgeTopics: {
+    level: () => LEVELS.recovery,
+    write: ({ topicIds }) => ({ topicIds: topicIds.map(writeTopicId) }),
+    read: ({ topicIds }) => ({ kind: "purgeTopics", topicIds: (topicIds ?? []).map(readTopicId) }),
+    apply: applyPurgeTopics,
+  },
+  recordOutcome: {
+    level: () => LEVELS.recovery,
+    write: ({ topicIds, producerId, result }) => ({
+      topicIds: topicIds.map(writeTopicId),
+      producerId: uint64(producerId, "producer id"),
+      isCommitted: result === "commit",
+    }),
+    read: ({ topicIds, producerId, isCommitted }) => ({
+      kind: "recordOutcome",
+      topicIds: (topicIds ?? []).map(readTopicId),
+      producerId: readInteger(producerId),
+      result: isCommitted ? "commit" : "abort",
+    }),
+    apply: applyRecordOutcome,
   },
   createPartitions: {
     level: ({ overRacks }) => (overRacks ? LEVELS.operations : LEVELS.failedReplicas),

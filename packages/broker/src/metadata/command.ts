@@ -13,6 +13,8 @@ export type MetadataCommand =
   | UnfenceNode
   | CreateTopic
   | DeleteTopic
+  | PurgeTopics
+  | RecordOutcome
   | CreatePartitions
   | ElectLeaders
   | AlterTopicConfigs
@@ -142,6 +144,22 @@ export interface CreateTopic {
 export interface DeleteTopic {
   readonly kind: "deleteTopic";
   readonly topicId: TopicId;
+  /** The time of the deletion, if the replicas are to be kept for the backup. Requires feature level `recovery`. */
+  readonly timeMs?: number;
+}
+
+/** Removes the replicas of deleted topics. See `deleted-topics.ts`. */
+export interface PurgeTopics {
+  readonly kind: "purgeTopics";
+  readonly topicIds: readonly TopicId[];
+}
+
+/** Records the end of a transaction in deleted topics, in place of its markers. */
+export interface RecordOutcome {
+  readonly kind: "recordOutcome";
+  readonly topicIds: readonly TopicId[];
+  readonly producerId: number;
+  readonly result: "commit" | "abort";
 }
 
 /** Adds partitions to a topic (KIP-195). */

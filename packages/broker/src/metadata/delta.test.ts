@@ -9,6 +9,7 @@ import { createTopic, TestCluster, TOPIC_ID } from "./testing/cluster.ts";
 const NOTHING = {
   topicsCreated: [],
   topicsDeleted: [],
+  deletedChanged: [],
   partitionsChanged: [],
   configsChanged: [],
   nodesChanged: [],

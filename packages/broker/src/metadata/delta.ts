@@ -11,7 +11,10 @@ import { type MapChange, PersistentMap } from "./persistent-map.ts";
  */
 export interface ImageDelta {
   readonly topicsCreated: readonly TopicImage[];
+  /** The topics that clients no longer see, whether or not their replicas are kept for the backup. */
   readonly topicsDeleted: readonly TopicImage[];
+  /** The changes of `deletedTopics`. No other member lists them. */
+  readonly deletedChanged: readonly MapChange<TopicImage>[];
   /** Only for topics that are in both images. */
   readonly partitionsChanged: readonly PartitionChange[];
   /** The new state of topics whose configurations changed. */
@@ -57,7 +60,20 @@ export function imageDelta(before: MetadataImage, after: MetadataImage): ImageDe
   const nodeConfigsChanged = [...configuredNodes].filter(
     (nodeId) => before.nodeConfigs.get(nodeId) !== after.nodeConfigs.get(nodeId),
   );
-  return { topicsCreated, topicsDeleted, partitionsChanged, configsChanged, nodesChanged, nodeConfigsChanged };
+  return {
+    topicsCreated,
+    topicsDeleted,
+    deletedChanged: deletedChanges(before, after),
+    partitionsChanged,
+    configsChanged,
+    nodesChanged,
+    nodeConfigsChanged,
+  };
+}
+
+export function deletedChanges(before: MetadataImage, after: MetadataImage): MapChange<TopicImage>[] {
+  const none = PersistentMap.of<TopicImage>();
+  return PersistentMap.changesBetween(before.deletedTopics ?? none, after.deletedTopics ?? none);
 }
 
 /**

@@ -23,6 +23,11 @@ export interface MetadataImage {
   readonly appliedIndex: number;
   readonly nodes: ReadonlyMap<NodeId, NodeRegistration>;
   readonly topics: PersistentMap<TopicImage>;
+  /**
+   * The deleted topics whose replicas are kept until the backup has their last records. They are not among
+   * {@link topics}, and their names are free. Absent if there are none. See `deleted-topics.ts`.
+   */
+  readonly deletedTopics?: PersistentMap<TopicImage>;
   readonly topicIdByName: PersistentMap<TopicId>;
   /** Topic names by their normalized metric name (`apply/topic-name.ts`). */
   readonly topicNameByMetricName: PersistentMap<string>;
@@ -134,6 +139,19 @@ export interface TopicImage {
   readonly internal?: true;
   /** Present while the backup service fills the topic, which clients cannot use until then. Describes the source. */
   readonly restore?: string;
+  /** Present exactly for the topics in {@link MetadataImage.deletedTopics}. */
+  readonly deleted?: TopicDeletion;
+}
+
+/** What a deleted topic keeps besides its partitions. */
+export interface TopicDeletion {
+  /** No two deleted topics of the same name have the same time. */
+  readonly timeMs: number;
+  /**
+   * By producer id, how the first transaction ended that included the topic's name after the deletion. The logs accept
+   * no more markers, so this decides the transactions that are open in them.
+   */
+  readonly outcomes: ReadonlyMap<number, "commit" | "abort">;
 }
 
 /** The metadata of one partition: its replicas, ISR, leader and epochs. */

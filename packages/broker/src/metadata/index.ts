@@ -77,6 +77,7 @@ export {
   renewToken,
   userDeletions,
 } from "./delegation-tokens.ts";
+export { awaitsOutcome, deletedTopicsByName, storedTopic, storedTopics, withStoredTopics } from "./deleted-topics.ts";
 export {
   checkProtection,
   checkRetention,

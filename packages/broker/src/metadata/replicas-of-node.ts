@@ -1,9 +1,10 @@
 import type { NodeId } from "@chronik/raft-core";
+import { storedTopics } from "./deleted-topics.ts";
 import type { MetadataImage } from "./image.ts";
 
-/** Returns the partitions of which a node has a replica. */
+/** Returns the partitions of which a node has a replica, including those of deleted topics. */
 export function replicasOfNode(image: MetadataImage, nodeId: NodeId): { topicId: string; partition: number }[] {
-  return [...image.topics.values()].flatMap(({ topicId, partitions }) =>
+  return [...storedTopics(image)].flatMap(({ topicId, partitions }) =>
     partitions.filter(({ replicas }) => replicas.includes(nodeId)).map(({ partition }) => ({ topicId, partition })),
   );
 }

@@ -5,9 +5,11 @@
  * Invariant: no election discards the sealed records of a tiered partition. A replica whose log does not continue them
  * empties it before it offers to lead (`replica/recovery/sealed-history.ts`), so a loss begins at their end or later.
  */
+
 import { errorCodes } from "@chronik/kafka-protocol";
 import { accept, type Outcome, reject } from "./apply/outcome.ts";
 import type { SealRecords } from "./command.ts";
+import { storedTopic, withStoredTopics } from "./deleted-topics.ts";
 import type { MetadataImage, PartitionImage } from "./image.ts";
 import { isTiered } from "./tiered-storage.ts";
 
@@ -26,7 +28,7 @@ export function withOnlyTieredSegments(partition: PartitionImage): PartitionImag
 
 export function applySealRecords(image: MetadataImage, command: SealRecords): Outcome {
   const { sealed, previousVersion, tieredStartOffset } = command;
-  const topic = image.topics.get(command.topicId);
+  const topic = storedTopic(image, command.topicId);
   const partition = topic?.partitions[command.partition];
   if (topic === undefined || partition?.leaderEpoch !== command.leaderEpoch) {
     return reject(image, errorCodes.NOT_LEADER_OR_FOLLOWER, "the partition has changed");
@@ -39,5 +41,5 @@ export function applySealRecords(image: MetadataImage, command: SealRecords): Ou
   }
   const start = tieredStartOffset !== undefined && isTiered(topic.configs) && { tieredStartOffset };
   const partitions = topic.partitions.with(command.partition, { ...partition, ...start, sealed });
-  return accept({ ...image, topics: image.topics.with(topic.topicId, { ...topic, partitions }) });
+  return accept(withStoredTopics(image, [{ ...topic, partitions }]));
 }

@@ -1,6 +1,7 @@
 import { readAccess, writeAccess } from "./access-codec.ts";
 import { metricNameOf } from "./apply/topic-name.ts";
 import { readConfiguredNode, writeConfiguredNode } from "./config-change-codec.ts";
+import { storedTopics } from "./deleted-topics.ts";
 import { IMPLICIT_LEVEL, LEVELS } from "./feature-level.ts";
 import type { chronik } from "./generated/metadata.js";
 import {
@@ -18,6 +19,7 @@ import { readDesiredRole, readRegistration, writeDesiredRole, writeRegistration 
 import { PersistentMap } from "./persistent-map.ts";
 import type { AppliedRequest } from "./request-window.ts";
 import { readSealed, writeSealed } from "./sealed-records-codec.ts";
+import { readDeletion, writeDeletion } from "./topic-codec.ts";
 import {
   corrupt,
   decodeStrictly,
@@ -76,7 +78,7 @@ export function encodeSnapshot(
     ...(image.highestSchemaId !== undefined && { highestSchemaId: uint32(image.highestSchemaId, "schema id") }),
     ...(image.backupHead && { backupHead: image.backupHead }),
   };
-  const topics = [...image.topics.values()].map(topicBytes);
+  const topics = [...storedTopics(image)].map(topicBytes);
   const parts = [wire.Snapshot.encode(before).finish(), ...topics, wire.Snapshot.encode(after).finish()];
   // Unknown fields are written verbatim.
   return wire.Snapshot.encode({ $unknowns: parts }).finish();
@@ -87,9 +89,13 @@ export function encodeTopic(
   topic: TopicImage,
   partitionBytes: (partition: PartitionImage) => Uint8Array = encodePartition,
 ): Uint8Array {
-  const { topicId, name, partitions, configs, internal, restore } = topic;
+  const { topicId, name, partitions, configs, internal, restore, deleted } = topic;
   const before = wire.Topic.encode({ topicId: writeTopicId(topicId), name }).finish();
-  const marks = { ...(internal && { internal }), ...(restore && { restore }) };
+  const marks = {
+    ...(internal && { internal }),
+    ...(restore && { restore }),
+    ...(deleted && { deleted: writeDeletion(deleted) }),
+  };
   const after = wire.Topic.encode({ configs: writeConfigs(configs), ...marks }).finish();
   return wire.Snapshot.encode({ topics: [{ $unknowns: [before, ...partitions.map(partitionBytes), after] }] }).finish();
 }
@@ -115,12 +121,17 @@ export function decodeSnapshot(bytes: Uint8Array): MetadataSnapshot {
     bytes,
     (reader) => wire.Snapshot.decode(reader),
     (message) => {
-      const topics = message.topics.map(readTopic);
+      const stored = message.topics.map(readTopic);
+      const topics = stored.filter((topic) => topic.deleted === undefined);
+      const deleted = stored.filter((topic) => topic.deleted !== undefined);
       return {
         image: {
           appliedIndex: readInteger(message.appliedIndex),
           nodes: new Map(message.nodes.map(readNode).map((node) => [node.nodeId, node])),
           topics: PersistentMap.of(topics.map((topic) => [topic.topicId, topic])),
+          ...(deleted.length > 0 && {
+            deletedTopics: PersistentMap.of(deleted.map((topic) => [topic.topicId, topic])),
+          }),
           topicIdByName: PersistentMap.of(topics.map((topic) => [topic.name, topic.topicId])),
           topicNameByMetricName: PersistentMap.of(topics.map(({ name }) => [metricNameOf(name), name])),
           nextProducerId: readInteger(message.nextProducerId),
@@ -175,6 +186,7 @@ function readTopic(message: chronik.metadata.v1.Topic.$Properties): TopicImage {
     configs: readConfigs(message.configs),
     ...(message.internal && { internal: true }),
     ...(message.restore && { restore: message.restore }),
+    ...(message.deleted && { deleted: readDeletion(message.deleted) }),
   };
 }
 

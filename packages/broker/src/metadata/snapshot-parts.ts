@@ -1,5 +1,6 @@
 import { nextTurn, Scope, type Task } from "@chronik/wal/internal";
 import type { Timers } from "../ports.ts";
+import { storedTopics } from "./deleted-topics.ts";
 import type { MetadataImage, PartitionImage, TopicImage } from "./image.ts";
 import { encodePartition, encodeTopic } from "./snapshot-codec.ts";
 
@@ -23,9 +24,9 @@ export class SnapshotParts {
     return this.#topics.get(topic) ?? encodeTopic(topic, (partition) => this.#partition(partition));
   }
 
-  *#encodeEach({ topics }: MetadataImage): Task {
+  *#encodeEach(image: MetadataImage): Task {
     let count = 0;
-    for (const topic of topics.values()) {
+    for (const topic of storedTopics(image)) {
       if (topic.partitions.length >= LARGE_TOPIC_PARTITIONS) {
         for (const partition of topic.partitions) {
           this.#partitions.set(partition, encodePartition(partition));

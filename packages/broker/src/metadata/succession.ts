@@ -1,4 +1,5 @@
 import { assert } from "@chronik/wal/internal";
+import { deletedChanges } from "./delta.ts";
 import { type MetadataImage, NO_LEADER, type PartitionImage } from "./image.ts";
 import { PersistentMap } from "./persistent-map.ts";
 
@@ -9,8 +10,9 @@ import { PersistentMap } from "./persistent-map.ts";
 export function assertSuccessor(before: MetadataImage, after: MetadataImage): void {
   assert(after.nextProducerId >= before.nextProducerId, "producer ids are never reused");
   assert((after.highestSchemaId ?? 0) >= (before.highestSchemaId ?? 0), "schema ids are never reused");
-  if (after.topics === before.topics) return;
-  for (const { before: earlier, after: later } of PersistentMap.changesBetween(before.topics, after.topics)) {
+  if (after.topics === before.topics && after.deletedTopics === before.deletedTopics) return;
+  const changes = [...PersistentMap.changesBetween(before.topics, after.topics), ...deletedChanges(before, after)];
+  for (const { before: earlier, after: later } of changes) {
     if (earlier === undefined || later === undefined || earlier.partitions === later.partitions) continue;
     assert(later.partitions.length >= earlier.partitions.length, "a topic never loses a partition");
     for (let at = 0; at < earlier.partitions.length; at++) {

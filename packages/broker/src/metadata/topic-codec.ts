@@ -1,6 +1,7 @@
 import type { CreatePartitions, CreateTopic } from "./command.ts";
 import type { chronik } from "./generated/metadata.js";
-import { readTopicId, sint32, uint32, writeTopicId } from "./wire.ts";
+import type { TopicDeletion } from "./image.ts";
+import { readInteger, readTopicId, sint32, uint32, uint64, writeTopicId } from "./wire.ts";
 
 export function writeCreateTopic(command: CreateTopic): chronik.metadata.v1.CreateTopic.$Properties {
   return {
@@ -74,4 +75,17 @@ function readAssignments({
   readonly assignments?: chronik.metadata.v1.Assignments.$Properties | null;
 }): readonly (readonly number[])[] | null {
   return assignments ? (assignments.partitions ?? []).map(({ nodeIds }) => nodeIds ?? []) : null;
+}
+
+export function writeDeletion({ timeMs, outcomes }: TopicDeletion): chronik.metadata.v1.TopicDeletion.$Properties {
+  const idsOf = (wanted: string) =>
+    [...outcomes].flatMap(([producerId, result]) => (result === wanted ? uint64(producerId, "producer id") : []));
+  return { timeMs: uint64(timeMs, "time"), committedProducerIds: idsOf("commit"), abortedProducerIds: idsOf("abort") };
+}
+
+export function readDeletion(message: chronik.metadata.v1.TopicDeletion.$Properties): TopicDeletion {
+  const outcomes = new Map<number, "commit" | "abort">();
+  for (const producerId of message.committedProducerIds ?? []) outcomes.set(readInteger(producerId), "commit");
+  for (const producerId of message.abortedProducerIds ?? []) outcomes.set(readInteger(producerId), "abort");
+  return { timeMs: readInteger(message.timeMs), outcomes };
 }

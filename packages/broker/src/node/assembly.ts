@@ -1,6 +1,7 @@
 /** The composition root of a node: creates its subsystems, and gives each those that it depends on. */
 
 import type { Leadership } from "@chronik/raft-core";
+import type { PartitionKey } from "@chronik/wal";
 import { backupSubsystem, type RemoteStorageFactories } from "../backup/index.ts";
 import {
   ClusterClock,
@@ -63,10 +64,12 @@ export function assembleNode(init: AssemblyInit) {
   init.onStorageOpened(storage);
   const { subsystems, running, ...parts } = createSubsystems(node, { ...init, clock }, storage);
   const { services } = subsystems.partitions;
+  const replicaOf = ({ topicId, partition }: PartitionKey) =>
+    services.replicas.withDeleted.partition(topicId, partition);
   storage.listen({
-    onPartitionFault: (log, error) => services.replicas.partition(log.topicId, log.partition)?.fail(error),
+    onPartitionFault: (log, error) => replicaOf(log)?.fail(error),
     onCorruptRead: (log, location) => {
-      const partition = services.replicas.partition(log.topicId, log.partition);
+      const partition = replicaOf(log);
       if (partition !== undefined) subsystems.maintenance.scrubber.readFailed(partition, location);
     },
     onDiskFull: (diskFull) => subsystems.membership.diskReport.changed(diskFull),
@@ -91,7 +94,7 @@ function createSubsystems(node: NodeContext, init: AssemblyInit & { readonly clo
   const cluster = clusterServices(node, { log, quorum, clock, hasBackup: init.createBackup !== undefined });
   const partitions = partitionSubsystem(node, { cluster, wal, stats, sourceLimits: init.storage.replication });
   const { services, diskFetches } = partitions;
-  const backup = backupSubsystem(services, init);
+  const backup = backupSubsystem(services, connections, init);
   const maintenance = maintenanceSubsystem(node, services, { ...storage, metadata });
   const { scrubber } = maintenance;
   const appending = appenderSubsystem(services);

@@ -1,7 +1,7 @@
 import type { NodeId } from "@chronik/raft-core";
 import type { Disk, WallClock } from "@chronik/wal";
 import { ALL_LOGS, type LogIdentity, markTruncated, type RebuiltWal, rebuildWal } from "@chronik/wal/internal";
-import { type MetadataImage, replicasOfNode } from "../metadata/index.ts";
+import { type MetadataImage, replicasOfNode, storedTopic } from "../metadata/index.ts";
 import { kafkaBatchFraming } from "../partitions/index.ts";
 
 export interface RebuildLogsInit {
@@ -36,5 +36,5 @@ export function rebuildLogs({
 
 /** Returns the logs that the metadata assigns to a node. */
 export function expectedLogs(image: MetadataImage, nodeId: NodeId): LogIdentity[] {
-  return replicasOfNode(image, nodeId).map((key) => ({ ...key, topic: image.topics.get(key.topicId)!.name }));
+  return replicasOfNode(image, nodeId).map((key) => ({ ...key, topic: storedTopic(image, key.topicId)!.name }));
 }

@@ -89,7 +89,12 @@ function makeScrubber(
     raftLog,
     format,
     metadata,
-    replicas,
+    // The backup cannot read the last records of a deleted topic from a corrupt log.
+    replicas: {
+      ...replicas.withDeleted,
+      fitsRefill: (partition) => replicas.fitsRefill(partition),
+      repairChanged: (key) => replicas.repairChanged(key),
+    },
     addressOf,
     self: options.nodeId,
     incarnation: options.incarnation,

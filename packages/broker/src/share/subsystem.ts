@@ -6,7 +6,7 @@ import {
   internalTopicDirectory,
   internalTopicLog,
 } from "../coordinator/index.ts";
-import { type MetadataImage, SHARE_STATE_TOPIC, topicNamed } from "../metadata/index.ts";
+import { type MetadataImage, SHARE_STATE_TOPIC, storedTopic, topicNamed } from "../metadata/index.ts";
 import type { DiskFetches, ReplicaServices, RoutedAppender } from "../partitions/index.ts";
 import type { Subsystem } from "../subsystem/index.ts";
 import { DeadLetterService } from "./dead-letters/dead-letter-service.ts";
@@ -69,7 +69,8 @@ export function shareSubsystem(services: ReplicaServices, { appender, diskFetche
     onMetadata({ before, after, delta }) {
       delivery.imageChanged(delta);
       if (before.groupConfigs !== after.groupConfigs) delivery.settingsChanged();
-      if (delta.topicsDeleted.length > 0) coordinator.removeDeletedTopics();
+      const isPurged = delta.deletedChanged.some((change) => change.after === undefined);
+      if (delta.topicsDeleted.length > 0 || isPurged) coordinator.removeDeletedTopics();
     },
     *findings() {
       yield* deadLetters.stalled().map(describeDeadLetters);
@@ -94,7 +95,8 @@ function makeCoordinator(services: ReplicaServices, directory: CoordinatorDirect
       timers,
       logger,
       log,
-      hasTopic: (topicId) => image().topics.has(topicId),
+      // The last restore point of a deleted topic needs its state.
+      hasTopic: (topicId) => storedTopic(image(), topicId) !== undefined,
       lastLossOffset: (partition) =>
         topicNamed(image(), SHARE_STATE_TOPIC)?.partitions[partition]?.unclean?.last?.endOffset,
       leaderEpochOf: ({ topicId, partition }) => image().topics.get(topicId)?.partitions[partition]?.leaderEpoch,

@@ -1,6 +1,7 @@
 import { LEVELS } from "../metadata/index.ts";
 import { type AddPartitions, type ReplicaServices, readLostMarkers } from "../partitions/index.ts";
 import { TransactionPartitions } from "./delivery/add-partitions.ts";
+import { DeletedOutcomes } from "./delivery/deleted-outcomes.ts";
 import { KnownPartitions } from "./delivery/known-partitions.ts";
 import { LedPartitions, type LedPartitionsOptions } from "./delivery/led-partitions.ts";
 import { MarkerDelivery } from "./delivery/marker-delivery.ts";
@@ -29,12 +30,14 @@ export interface LinkedCoordinators {
 }
 
 export function linkTransactions(
-  { options, ports, image, replicas, addressOf }: ReplicaServices,
+  { options, ports, image, replicas, addressOf, propose }: ReplicaServices,
   linked: () => LinkedCoordinators,
 ): TransactionLinks {
   const { timers, logger, network } = ports;
   const { nodeId: self, incarnation } = options;
+  const deleted = new DeletedOutcomes({ timers, image, propose });
   const partitions = new LedPartitions({
+    deleted,
     timers,
     image,
     replica: (topicId, partition) => replicas.partition(topicId, partition),
@@ -64,7 +67,7 @@ export function linkTransactions(
   });
   return {
     partitions,
-    markers: new MarkerDelivery({ self, incarnation, image, endPosition, peers, local: partitions }),
+    markers: new MarkerDelivery({ self, incarnation, image, endPosition, peers, deleted, local: partitions }),
     coordinators: new TransactionPartitions({ self, image, local, peers }),
     peerHandler: new PeerTransactionHandler({
       timers,

@@ -71,7 +71,7 @@ export async function verifyBackup(flags: VerifyFlags, output: Output): Promise<
     if (flags.startOver) file.remove();
     const resumed = flags.startOver ? null : await findCheckpoint(file, () => run(listPoints(bucket)));
     const plan = await run(planRestore(bucket, { atMs: at, allowPartial, object: resumed?.point }));
-    const topics = plan.topics.map((topic) => describeTopic(plan.point, topic));
+    const topics = [...plan.topics, ...plan.deleted].map((topic) => describeTopic(plan.point, topic));
     const partitions = topics.reduce((sum, topic) => sum + topic.partitions, 0);
     const bytes = topics.reduce((sum, topic) => sum + topic.dataBytes, 0);
     const progress: VerifyProgress = resumed?.progress ?? new Map();

@@ -39,6 +39,13 @@ export function addBackupCommands(program: Command): void {
     .option("--start-over", "Read everything again, instead of resuming an interrupted repair")
     .option("--json", "Print one JSON object")
     .action(lazyAction("repairBackup"));
+  addConfirmOptions(clientCommand(backup, "discard", { isDestructive: true }))
+    .description(
+      "Free the disk space of deleted topics whose last records are not backed up yet, and lose those records",
+    )
+    .argument("<topics...>", "The names that the deleted topics had")
+    .option("--json", "Print one JSON object per topic")
+    .action(lazyAction("discardTopics"));
 }
 
 /** Adds the options that choose a restore point. */
@@ -67,4 +74,5 @@ Examples:
   chronik backup now
   chronik backup list --from s3://backups/chronik
   chronik backup verify --from file:///mnt/backup --at 1d
-  chronik backup repair --topic orders --dry-run`;
+  chronik backup repair --topic orders --dry-run
+  chronik backup discard orders`;

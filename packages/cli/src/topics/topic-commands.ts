@@ -12,7 +12,7 @@ import {
 } from "@chronik/client";
 import { counted, UsageError } from "@chronik/common";
 import { createPartitions, errorCodes } from "@chronik/kafka-protocol";
-import { DELETION_PROTECTION } from "@chronik/kafka-protocol/internal";
+import { DELETION_PROTECTION, describeHealth } from "@chronik/kafka-protocol/internal";
 import type { MoveFlags } from "../balance/execute.ts";
 import { changeReplicationFactor } from "../balance/replication-factor.ts";
 import { type ConfirmFlags, confirm } from "../confirm.ts";
@@ -122,13 +122,28 @@ export function deleteTopicsCommand(
     const what = names.length === 1 ? `topic ${names[0]} and all its` : `topics ${names.join(", ")} and all their`;
     await confirm(`Delete ${what} records?`, flags, { proceedsInScripts: true });
     const failures = new Failures();
-    for (const { name, error } of await removeTopics(cluster, names)) {
+    const results = await removeTopics(cluster, names);
+    for (const { name, error } of results) {
       if (error === null) printOutcome(output, flags, `deleted topic ${name}`, { topic: name, result: "deleted" });
       else failures.add(error);
+    }
+    const deleted = results.filter(({ error }) => error === null).map(({ name }) => name);
+    if (deleted.length > 0 && !flags.json && (await hasBackup(cluster))) {
+      note(`to undo this, run chronik restore --topic ${deleted.length === 1 ? deleted[0] : "<name>"}`);
     }
     failures.end();
     return 0;
   });
+}
+
+/** False also if the cluster does not tell this user, or is not Chronik. The deletion has succeeded either way. */
+async function hasBackup(cluster: Cluster): Promise<boolean> {
+  try {
+    return Boolean((await cluster.request("any", describeHealth, {})).health?.backup);
+  } catch (error) {
+    if (error instanceof ClientError) return false;
+    throw error;
+  }
 }
 
 async function previewDeletion(

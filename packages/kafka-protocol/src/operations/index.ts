@@ -1,4 +1,5 @@
 /** Chronik's own APIs, which are called operations to distinguish them from Kafka's (ADR 54). */
+
 import type { AnyApi } from "../api.ts";
 import { acknowledgeLosses } from "./acknowledge-losses.ts";
 import { createRestorePoint, describeTopicRestore, repairBackup, restoreTopic } from "./backup.ts";
@@ -6,12 +7,20 @@ import { cancelReassignments } from "./cancel-reassignments.ts";
 import { checkReassignments } from "./check-reassignments.ts";
 import { describeHealth } from "./describe-health.ts";
 import { describeQueue } from "./describe-queue.ts";
+import { discardDeletedTopics } from "./discard-deleted-topics.ts";
 import { listDelayedJobs, listUnfinishedJobs } from "./list-jobs.ts";
 
 export * from "./backup.ts";
 export * from "./list-jobs.ts";
 export type { Operation } from "./operation.ts";
-export { acknowledgeLosses, cancelReassignments, checkReassignments, describeHealth, describeQueue };
+export {
+  acknowledgeLosses,
+  cancelReassignments,
+  checkReassignments,
+  describeHealth,
+  describeQueue,
+  discardDeletedTopics,
+};
 
 const declared = [
   describeHealth,
@@ -25,6 +34,7 @@ const declared = [
   repairBackup,
   listDelayedJobs,
   listUnfinishedJobs,
+  discardDeletedTopics,
 ] as const;
 
 export type AnyOperation = (typeof declared)[number];

@@ -4,7 +4,7 @@ import { CoordinatorExpiries } from "./coordinator-expiries.ts";
 import { DeletionInvariants } from "./deletion-invariants.ts";
 import { LossInvariants } from "./loss-invariants.ts";
 import { MetadataInvariants } from "./metadata-invariants.ts";
-import type { ObservedDisk, ObservedImage, ObservedNode } from "./observed.ts";
+import { type ObservedDisk, type ObservedImage, type ObservedNode, storedReplicas } from "./observed.ts";
 import { ProducerIdInvariants } from "./producer-id-invariants.ts";
 import { RaftInvariants } from "./raft-invariants.ts";
 import { ReplicaChangeDetector } from "./replica-change-detector.ts";
@@ -101,7 +101,7 @@ export class Invariants {
     this.#raft.afterStep(node, raft, observed.raftLog);
     this.metadata.afterStep(node, observed.metadata.image);
     this.losses.afterStep(node, observed);
-    const replicas = observed.replicas.all();
+    const replicas = storedReplicas(observed);
     if (this.#changeDetector.isSame(node, replicas)) return this.#bounds.afterStep(node, observed);
     this.replicas.afterStep(node, replicas, observed.metadata.image);
     this.deletions.afterStep(node, replicas, wallMs);
@@ -114,8 +114,8 @@ export class Invariants {
   #begin(node: number, observed: ObservedNode): void {
     const before = this.#incarnations.get(node);
     if (before !== undefined) {
-      this.deletions.stopped(before.replicas.all());
-      this.replicas.stopped(before.replicas.all());
+      this.deletions.stopped(storedReplicas(before));
+      this.replicas.stopped(storedReplicas(before));
       this.replicas.ended(node, before.metadata.image.nodes.get(node)?.nodeEpoch ?? 0);
     }
     if (this.#replaced.delete(node)) {

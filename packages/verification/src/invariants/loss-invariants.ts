@@ -10,6 +10,7 @@ import {
   type ObservedReplica,
   type ObservedTopic,
   type PartitionKey,
+  storedTopics,
 } from "./observed.ts";
 import { clientText, type Election, PartitionLosses } from "./partition-losses.ts";
 import { demand } from "./violation.ts";
@@ -106,8 +107,9 @@ export class LossInvariants {
   #advance(image: ObservedImage): void {
     const before = this.#newest;
     this.#newest = image;
-    for (const topic of image.topics.values()) {
-      const topicBefore = before?.topics.get(topic.topicId);
+    const topicsBefore = before && storedTopics(before);
+    for (const topic of storedTopics(image).values()) {
+      const topicBefore = topicsBefore?.get(topic.topicId);
       if (topicBefore === topic) continue;
       for (const partition of topic.partitions) {
         const earlier = topicBefore?.partitions[partition.partition];

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import type { ObservedImage, ObservedPartition } from "./observed.ts";
+import { type ObservedImage, type ObservedPartition, storedTopics } from "./observed.ts";
 import { demand } from "./violation.ts";
 
 /**
@@ -51,8 +51,9 @@ export class MetadataInvariants {
       () => `node ${node}, from index ${before?.appliedIndex} to ${image.appliedIndex}`,
     );
     this.#compare(node, image);
-    for (const topic of image.topics.values()) {
-      const topicBefore = before?.topics.get(topic.topicId);
+    const topicsBefore = before && storedTopics(before);
+    for (const topic of storedTopics(image).values()) {
+      const topicBefore = topicsBefore?.get(topic.topicId);
       if (topicBefore === topic) continue;
       for (const partition of topic.partitions) {
         const name = `${topic.name}-${partition.partition}`;
@@ -167,7 +168,7 @@ function checkChange(name: string, before: ObservedPartition, after: ObservedPar
 
 /** Serializes everything that nodes must agree on, in a canonical order. */
 function textOf(image: ObservedImage): string {
-  const topics = sorted(image.topics).map(([, topic]) => [topic, sorted(topic.configs)]);
+  const topics = sorted(storedTopics(image)).map(([, topic]) => [topic, sorted(topic.configs)]);
   return JSON.stringify([sorted(image.nodes), topics, image.nextProducerId]);
 }
 

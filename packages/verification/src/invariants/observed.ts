@@ -9,8 +9,25 @@ export interface ObservedNode {
   readonly loop: { basicStatus(): ObservedRaft };
   readonly raftLog: ObservedRaftLog;
   readonly metadata: { readonly image: ObservedImage; readonly pendingProposalCount: number };
-  readonly replicas: { all(): Iterable<ObservedReplica> };
+  readonly replicas: ObservedReplicas & { readonly withDeleted?: ObservedReplicas };
   readonly wal: { partitions(): Iterable<PartitionLog>; stats(): { readonly journalPendingBytes: number } };
+}
+
+interface ObservedReplicas {
+  all(): Iterable<ObservedReplica>;
+}
+
+/** Includes the replicas of the deleted topics that wait for the backup, which must stay as safe as any other. */
+export function storedReplicas({ replicas }: ObservedNode): Iterable<ObservedReplica> {
+  return (replicas.withDeleted ?? replicas).all();
+}
+
+/** Returns the topics by id, including the deleted ones that wait for the backup. */
+export function storedTopics({
+  topics,
+  deletedTopics,
+}: Pick<ObservedImage, "topics" | "deletedTopics">): ObservedImage["topics"] {
+  return deletedTopics === undefined ? topics : new Map([...topics, ...deletedTopics]);
 }
 
 export interface ObservedRaft {
@@ -34,6 +51,7 @@ export interface ObservedImage {
   readonly appliedIndex: number;
   readonly nodes: ReadonlyMap<number, ObservedRegistration>;
   readonly topics: ReadonlyMap<string, ObservedTopic>;
+  readonly deletedTopics?: ReadonlyMap<string, ObservedTopic>;
   readonly nextProducerId: number;
 }
 
@@ -49,6 +67,7 @@ export interface ObservedTopic {
   readonly name: string;
   readonly partitions: readonly ObservedPartition[];
   readonly configs: ReadonlyMap<string, string>;
+  readonly deleted?: { readonly timeMs: number };
 }
 
 /** A partition's metadata. */

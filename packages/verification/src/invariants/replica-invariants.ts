@@ -21,6 +21,7 @@ import {
   type ObservedReplica,
   type ObservedTopic,
   type PartitionKey,
+  storedTopics,
   UNSEEN_DISK,
 } from "./observed.ts";
 import { demandStableOffset, stableOffsetOf, stableOffsetsAhead } from "./stable-offset.ts";
@@ -156,7 +157,11 @@ export class ReplicaInvariants {
     }
   }
 
-  afterStep(node: number, replicas: Iterable<ObservedReplica>, image: Pick<ObservedImage, "nodes" | "topics">): void {
+  afterStep(
+    node: number,
+    replicas: Iterable<ObservedReplica>,
+    image: Pick<ObservedImage, "nodes" | "topics" | "deletedTopics">,
+  ): void {
     const { nodes } = image;
     let count = 0;
     this.#step++;
@@ -201,7 +206,7 @@ export class ReplicaInvariants {
       watched.replacements = watched.shadow.replacements;
       partition.replicaCountMin = Math.min(partition.replicaCountMin, replicaCountOf(replica.image));
     }
-    if (count !== this.#counts.get(node)) this.#sweep(node, image.topics);
+    if (count !== this.#counts.get(node)) this.#sweep(node, storedTopics(image));
   }
 
   /** Returns the end offset of the partition's committed records. */

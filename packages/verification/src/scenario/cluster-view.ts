@@ -139,7 +139,7 @@ export class ClusterView {
     const expected = cluster.ids.filter((node) => voters.includes(node) || !hasRejoined(node));
     if (voters.join() !== expected.join()) return `the voters are ${voters}`;
     for (const { topicId, topic, partition } of wal.partitions()) {
-      if (replicas.partition(topicId, partition) === undefined)
+      if (replicas.withDeleted.partition(topicId, partition) === undefined)
         return `it has an unassigned log of ${topic}-${partition}`;
     }
     for (const topic of metadata.image.topics.values()) {

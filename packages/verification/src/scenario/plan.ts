@@ -130,6 +130,8 @@ export interface BackupKnobs {
   readonly outageMs: number;
   /** If set, the clients' topic is tiered, with this `local.retention.bytes`. */
   readonly localBytes?: number;
+  /** Whether a client deletes topics and restores them during the faults. Default: false. */
+  readonly deletesTopics?: boolean;
 }
 
 /** Default retention of topics. */

@@ -3,6 +3,7 @@ import { checkHistory, type Evidence, type FinalLog, History, timeQueries, whyTi
 import { demand, Violation } from "../invariants/index.ts";
 import { readLimitMs, tieringConfigs } from "./backup/backup-plan.ts";
 import { checkRestores } from "./backup/check-restores.ts";
+import { DeletingClient } from "./backup/deleting-client.ts";
 import { THROTTLED_TOPIC_CONFIGS, throttleUntil } from "./balancing.ts";
 import { ClusterView, TOPIC } from "./cluster-view.ts";
 import { FaultInjector } from "./fault-injector.ts";
@@ -56,6 +57,7 @@ export class Run {
   readonly #shareGroup: ShareGroup | undefined;
   readonly #scheduledJobs: ScheduledJobs | undefined;
   readonly #jobQueue: JobQueue | undefined;
+  readonly #deleting: DeletingClient | undefined;
   /** Id of the clients' topic; null until it exists. */
   #topicId: string | null = null;
   #hasRecoveredQuorum = false;
@@ -88,6 +90,9 @@ export class Run {
     this.#scheduledJobs = schedule && new ScheduledJobs({ ...run, schedule, client: clientOptions("scheduler") });
     const jobQueue = queuePlanOf(plan);
     this.#jobQueue = jobQueue && new JobQueue({ ...run, queue: jobQueue, history, clientOptions });
+    if (world.backup !== null && plan.knobs.backup?.deletesTopics) {
+      this.#deleting = new DeletingClient({ plan, world, backup: world.backup, client: clientOptions("deleting") });
+    }
   }
 
   get stats(): RunStats {
@@ -128,6 +133,7 @@ export class Run {
         expiry: this.#expiryEvidence(),
         groupIds: this.#workload.groupIds,
         wasRolledBack: this.#hasRecoveredQuorum,
+        deleting: this.#deleting,
         until: (rule, missing) => this.#until(rule, missing, readLimitMs(this.#plan)),
         read: (topic, partitions, readCommitted = false) => {
           const history = new History(this.world.queue);
@@ -220,6 +226,7 @@ export class Run {
     this.#shareGroup?.start();
     this.#scheduledJobs?.start();
     this.#jobQueue?.start();
+    this.#deleting?.start();
     queue.runUntil(() => this.#checkProgress(), this.#plan.safetyMs);
     this.#until("an accident does not end", () => (this.#injector.accidents.isInProgress ? "nodes are down" : null));
   }

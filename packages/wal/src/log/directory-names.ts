@@ -8,13 +8,13 @@ import {
 } from "./kafka-files.ts";
 
 /**
- * Assigns directory names to logs. A log gets Kafka's `<topic>-<partition>` if possible. If that name is too long, or
- * collides on a case-insensitive disk, the log gets a unique name that is stored with it.
+ * Assigns directory names to logs. A log gets Kafka's `<topic>-<partition>` if possible. If that name is too long, is
+ * taken, or collides on a case-insensitive disk, the log gets a unique name that is stored with it.
  */
 export class DirectoryNames {
   readonly #ignoresCase: boolean;
-  /** The Kafka-style names of all logs. */
-  readonly #partitions = new Set<string>();
+  /** The number of logs with each Kafka-style name. */
+  readonly #partitions = new Map<string, number>();
   readonly #taken = new Set<string>();
 
   constructor(ignoresCase: boolean) {
@@ -33,13 +33,17 @@ export class DirectoryNames {
   }
 
   add(log: NamedDirectory): void {
-    this.#partitions.add(partitionDirectoryName(log.topic, log.partition));
+    const name = partitionDirectoryName(log.topic, log.partition);
+    this.#partitions.set(name, (this.#partitions.get(name) ?? 0) + 1);
     this.#taken.add(this.#key(logDirectoryName(log)));
   }
 
   /** Forgets a deleted log, whose directory may still exist. */
   forget({ topic, partition }: NamedDirectory): void {
-    this.#partitions.delete(partitionDirectoryName(topic, partition));
+    const name = partitionDirectoryName(topic, partition);
+    const count = this.#partitions.get(name) ?? 0;
+    if (count > 1) this.#partitions.set(name, count - 1);
+    else this.#partitions.delete(name);
   }
 
   /** Makes the name available to other logs. */

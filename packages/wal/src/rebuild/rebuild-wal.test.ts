@@ -287,3 +287,13 @@ describe("a partition.metadata with another topic id", () => {
     expect(fixture.wal.partition({ topicId: NEW_ID, partition: 0 })!.logEndOffset).toBe(16);
   });
 });
+
+test("keeps both logs of a name that two topics share", () => {
+  const namesake = { ...LOG, topicId: NEW_ID };
+  const fixture = killedAfter((_, { wal }) => wal.createPartition({ ...namesake, mayShareName: true }));
+  const { logs } = rebuild(fixture, [LOG, namesake]);
+  expect(logs.map(({ topicId, logEndOffset }) => [topicId, logEndOffset])).toEqual([
+    [TOPIC_ID, 16],
+    [NEW_ID, 0],
+  ]);
+});

@@ -92,25 +92,33 @@ function intactCheckpoint({ disk, directory }: RebuildWalInit): Checkpoint | nul
   }
 }
 
-/** Returns at most one log for each partition name. Lost frames may have deleted a topic and created it again. */
+/** Returns at most one log for each directory. Lost frames may have deleted a topic and created it again. */
 function findLogs({ disk, directory, expected }: RebuildWalInit, plan: ReplayPlan): FoundLog[] {
   const nameOf = ({ topic, partition }: LogIdentity): string => partitionDirectoryName(topic, partition);
   const logs = new Map<string, FoundLog>();
   for (const log of [...plan.logs.values()].sort((left, right) => left.stream - right.stream)) {
-    logs.set(nameOf(log.identity), { identity: log.identity, stream: log.stream, plan: log });
+    logs.set(logDirectoryName(log.identity), { identity: log.identity, stream: log.stream, plan: log });
   }
   const directories = new Map<string, LogIdentity[]>();
   for (const found of listLogDirectories(disk, directory)) {
     directories.set(nameOf(found), [...(directories.get(nameOf(found)) ?? []), found]);
   }
-  for (const { topicId, topic, partition } of expected) {
-    const name = partitionDirectoryName(topic, partition);
-    if (logs.get(name)?.identity.topicId === topicId) continue;
-    const candidates = directories.get(name) ?? [];
-    const found =
-      candidates.find((each) => each.topicId === topicId) ??
-      (logs.has(name) ? undefined : candidates.find((each) => each.topicId === ""));
-    if (found !== undefined) logs.set(name, { identity: { ...found, topicId }, stream: plan.nextStream++ });
+  const idOf = ({ topicId, partition }: LogIdentity): string => `${topicId} ${partition}`;
+  const known = new Set(Array.from(logs.values(), ({ identity }) => idOf(identity)));
+  const missing = expected.filter((log) => !known.has(idOf(log)));
+  const directoryOf = (log: LogIdentity) =>
+    directories.get(nameOf(log))?.find(({ topicId }) => topicId === log.topicId);
+  const unidentified = missing.filter((log) => directoryOf(log) === undefined).map(nameOf);
+  for (const log of missing) {
+    const name = nameOf(log);
+    // A deleted topic may share the name, and a directory without a topic id could belong to either.
+    const mayClaim = (each: LogIdentity) =>
+      each.topicId === "" &&
+      !logs.has(logDirectoryName(each)) &&
+      unidentified.indexOf(name) === unidentified.lastIndexOf(name);
+    const found = directoryOf(log) ?? directories.get(name)?.find(mayClaim);
+    if (found === undefined) continue;
+    logs.set(logDirectoryName(found), { identity: { ...found, topicId: log.topicId }, stream: plan.nextStream++ });
   }
   return [...logs.values()];
 }

@@ -146,6 +146,7 @@ function summarize(plan: RestorePlan, dataDir: string, earlierBackups: readonly 
     ...(plan.topics.some(({ configs }) => isTiered(configs))
       ? ["tiered topics keep all new records on disk unless the node is started with remote.storage.url"]
       : []),
+    ...plan.deleted.map(({ name: topic }) => `topic ${topic} had just been deleted, and is left out`),
     ...unfinished.map((topic) => `topic ${topic} was itself being restored, and is left out`),
     ...expiryWarnings(plan, nodeClock.nowMs()).map(
       ({ message }) =>

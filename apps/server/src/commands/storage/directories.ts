@@ -93,9 +93,14 @@ export function findLogs(argument: string, partition: string | null): LogLocatio
     .map((name) => ({ name, directory: join(directory, name), stored: null }));
   const all = [...logs, ...strays];
   if (partition === null) return { logs: all, wal };
-  const selected = all.filter(({ name }) => name === partition);
+  const selected = all.filter((log) => log.name === partition || qualifiedName(log) === partition);
   if (selected.length === 0) throw new UsageError(`${directory} has no partition ${partition}${hint(all)}`);
   return { logs: selected, wal };
+}
+
+/** Tells a log apart from that of a deleted topic of the same name. */
+export function qualifiedName({ name, stored }: LogLocation): string {
+  return stored === null ? name : `${name}@${stored.topicId}`;
 }
 
 function hasSegments(directory: string): boolean {

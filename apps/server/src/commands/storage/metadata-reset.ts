@@ -100,19 +100,20 @@ function problemOf(directory: string, meta: MetaProperties): string | null {
 }
 
 const nameOf = ({ topic, partition }: LogIdentity): string => `${topic}-${partition}`;
+const directoryOf = (log: LogIdentity): string => log.folderName ?? nameOf(log);
 
 /** Includes the directories that the checkpoint and the journal do not list, because those may be lost too. */
 function logsIn(directory: string): (LogIdentity & { readonly lastEpoch: number })[] {
   const { logs, damage } = inspectWal(nodeDisk, directory, kafkaBatchFraming);
-  const known = new Set(logs.map(nameOf));
-  const found = listLogs(nodeDisk, directory).filter((log) => !known.has(nameOf(log)));
+  const known = new Set(logs.map(directoryOf));
+  const found = listLogs(nodeDisk, directory).filter((log) => !known.has(directoryOf(log)));
   const others = withTopicIds(found, logs);
   // An intact journal has the creation of every log that is not in the checkpoint.
   const isListed = damage === null && logs.length > 0;
   return [
     ...logs.map((log) => ({ ...log, lastEpoch: log.vouched.epochs.at(-1)?.epoch ?? -1 })),
     ...(isListed ? [] : others).map((log) => {
-      return { ...log, lastEpoch: lastEpochIn(`${directory}/${log.folderName ?? nameOf(log)}`) };
+      return { ...log, lastEpoch: lastEpochIn(`${directory}/${directoryOf(log)}`) };
     }),
   ];
 }

@@ -5,7 +5,7 @@ import { Wal } from "@chronik/wal";
 import type { StoredLog } from "@chronik/wal/inspect";
 import { Scope, type Task } from "@chronik/wal/internal";
 import { nodePorts, nodeTimers } from "@chronik/wal/node";
-import { findLogs } from "./directories.ts";
+import { findLogs, qualifiedName } from "./directories.ts";
 
 /** The partition cannot be repaired. The message explains what to do instead. */
 export class RepairRejectedError extends Error {
@@ -19,6 +19,13 @@ export function findLog(directory: string, name: string): StoredLog {
     const { message } = wal.damage;
     throw new RepairRejectedError(
       `${message}. First start the node or run chronik journal reset, either of which rebuilds the logs`,
+    );
+  }
+  const namesakes = logs.filter((log) => log.stored !== null);
+  if (namesakes.length > 1) {
+    const choices = namesakes.map((log) => `${qualifiedName(log)} (${log.directory})`).join(" or ");
+    throw new RepairRejectedError(
+      `a deleted topic that waits for the backup also has a log ${name}; specify ${choices}`,
     );
   }
   const stored = logs[0]?.stored;

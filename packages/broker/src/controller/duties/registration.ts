@@ -32,7 +32,7 @@ import type {
   TopicPartitions,
   UnsyncedReplica,
 } from "../../metadata/index.ts";
-import { FEATURE_LEVEL, isRemoved, LEVELS } from "../../metadata/index.ts";
+import { FEATURE_LEVEL, isRemoved, LEVELS, storedTopic } from "../../metadata/index.ts";
 import type { Address, Clock, Logger, Timers } from "../../ports.ts";
 import { ReplacedError } from "./replaced-error.ts";
 
@@ -266,7 +266,7 @@ export class Registration {
     if (node.incarnation !== stoppedIncarnation) return [...unsyncedReplicas(), ...truncated];
     // A failed log was not synced at the shutdown, and has not led since, so no loss has been recorded for it.
     const hasFailed = ({ topicId, partition }: UnsyncedReplica) =>
-      metadata.image.topics.get(topicId)?.partitions[partition]?.failed?.includes(node.nodeId) === true;
+      storedTopic(metadata.image, topicId)?.partitions[partition]?.failed?.includes(node.nodeId) === true;
     return [...unsyncedReplicas().filter(hasFailed), ...truncated];
   }
 

@@ -1,6 +1,6 @@
 import { deleteTopics, errorCodes, type ResponseInputOf, ZERO_UUID } from "@chronik/kafka-protocol";
 import type { CommandResult } from "../../metadata/index.ts";
-import { checkProtection, isEnforcedByLog, topicNamed } from "../../metadata/index.ts";
+import { checkProtection, isEnforcedByLog, LEVELS, topicNamed } from "../../metadata/index.ts";
 import type { RequestContext } from "../../ports.ts";
 import type { Services } from "../../requests/index.ts";
 import {
@@ -19,8 +19,8 @@ type TopicResponse = ElementOf<ResponseInputOf<typeof deleteTopics>["responses"]
  * DeleteTopics (key 20).
  *
  * Behavior: each topic is deleted by its own metadata log command, and the response is sent when this node has applied
- * them. Each node removes the logs when it applies the command. Protected topics cannot be deleted, and no topic can if
- * `delete.topic.enable` is false.
+ * them. Each node removes the logs when it applies the command or, in a cluster with a backup, once a restore point has
+ * their last records. Protected topics cannot be deleted, and no topic can if `delete.topic.enable` is false.
  *
  * Version notes: from v5 on it may return THROTTLING_QUOTA_EXCEEDED (KIP-599). From v6 on a topic is identified by
  * either name or id, not both.
@@ -58,7 +58,9 @@ function deleteOne(
     return done({ ...wanted, errorCode });
   }
   const { name, topicId } = topic;
-  const command = { kind: "deleteTopic", topicId } as const;
+  const isBackedUp = services.hasBackup === true && image.featureLevel >= LEVELS.recovery;
+  const timeMs = Math.max(0, Math.round(services.ports.clock.nowMs()));
+  const command = { kind: "deleteTopic", topicId, ...(isBackedUp && { timeMs }) } as const;
   const finish = (result: CommandResult) =>
     done({ name, topicId, errorCode: result.error, errorMessage: result.message });
   const denied = isEnforcedByLog(image) ? null : checkProtection(image, topic, "delete");

@@ -1,5 +1,6 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { PartitionRejection } from "../command.ts";
+import { storedTopic, withStoredTopics } from "../deleted-topics.ts";
 import type { MetadataImage, PartitionImage, TopicId } from "../image.ts";
 import { partitionId } from "../partition-id.ts";
 import type { Rejection } from "./assignments.ts";
@@ -33,7 +34,7 @@ export function changeEach<Change extends PartitionChange>(
   const changed = new Map<TopicId, PartitionImage[]>();
   for (const by of changes) {
     const { topicId, partition } = by;
-    const topic = image.topics.get(topicId);
+    const topic = storedTopic(image, topicId);
     const partitions = changed.get(topicId) ?? topic?.partitions;
     const before = partitions?.[partition];
     const after = twice.has(partitionId(by))
@@ -50,11 +51,8 @@ export function changeEach<Change extends PartitionChange>(
   }
   const result = refused.length === 0 ? SUCCESS : { ...SUCCESS, refused };
   if (changed.size === 0) return { image, result };
-  let { topics } = image;
-  for (const [topicId, partitions] of changed) {
-    topics = topics.with(topicId, { ...topics.get(topicId)!, partitions });
-  }
-  return { image: { ...image, topics }, result };
+  const topics = Array.from(changed, ([topicId, partitions]) => ({ ...storedTopic(image, topicId)!, partitions }));
+  return { image: withStoredTopics(image, topics), result };
 }
 
 function unknown({ topicId, partition }: PartitionChange): Rejection {

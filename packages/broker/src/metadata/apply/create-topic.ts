@@ -1,6 +1,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { rememberEarlyAcks } from "../acknowledged-early.ts";
 import type { CreateTopic } from "../command.ts";
+import { storedTopic } from "../deleted-topics.ts";
 import type { MetadataImage, PartitionImage, TopicImage } from "../image.ts";
 import { checkSchedulePartitions } from "../schedule-topics.ts";
 import { tieringChangeProblem } from "../tiered-storage.ts";
@@ -56,7 +57,7 @@ function validateCommand(image: MetadataImage, command: CreateTopic, rules: Meta
     const message = `topic ${command.name} collides with topic ${colliding}: the names differ only in '.' and '_'`;
     return { error: errorCodes.INVALID_TOPIC_EXCEPTION, message };
   }
-  if (!/^[0-9a-f]{32}$/.test(command.topicId) || image.topics.has(command.topicId)) {
+  if (!/^[0-9a-f]{32}$/.test(command.topicId) || storedTopic(image, command.topicId) !== undefined) {
     return { error: errorCodes.INVALID_REQUEST, message: `topic id ${command.topicId} is malformed or taken` };
   }
   const invalidConfig = rules.validateTopicConfigs(command.configs, image.featureLevel);

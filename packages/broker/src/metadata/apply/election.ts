@@ -12,7 +12,9 @@
  * - Any replica may lead only in an unclean election (`unclean-election.ts`).
  * - A replica with a failed log is treated as fenced for that partition.
  */
+
 import type { NodeId } from "@chronik/raft-core";
+import { storedTopics, withStoredTopics } from "../deleted-topics.ts";
 import { LEVELS } from "../feature-level.ts";
 import { type MetadataImage, NO_LEADER, type PartitionImage, type TopicId, type TopicImage } from "../image.ts";
 import { electionContext } from "./election-configs.ts";
@@ -188,18 +190,18 @@ export function electLeader(candidates: Candidates, nodes: Nodes): NodeId {
   return leader ?? NO_LEADER;
 }
 
-/** Returns the image with every partition of every topic mapped, sharing unchanged objects. */
+/** Returns the image with every partition of every stored topic mapped, sharing unchanged objects. */
 export function mapPartitions(
   image: MetadataImage,
   change: (partition: PartitionImage, context: ElectionContext, topicId: TopicId) => PartitionImage,
 ): MetadataImage {
-  let { topics } = image;
-  for (const topic of image.topics.values()) {
+  const changed: TopicImage[] = [];
+  for (const topic of storedTopics(image)) {
     const context = electionContext(image, topic);
     const partitions = mapShared(topic.partitions, (partition) => change(partition, context, topic.topicId));
-    if (partitions !== topic.partitions) topics = topics.with(topic.topicId, { ...topic, partitions });
+    if (partitions !== topic.partitions) changed.push({ ...topic, partitions });
   }
-  return { ...image, topics };
+  return withStoredTopics(image, changed);
 }
 
 function mapShared<T>(items: readonly T[], change: (item: T) => T): readonly T[] {

@@ -20,6 +20,13 @@ export function applyUnregisterNode(image: MetadataImage, command: UnregisterNod
     const message = `node ${nodeId} has replicas of ${held.length} partitions, which have to be moved first`;
     return reject(image, errorCodes.INVALID_REQUEST, message);
   }
+  const deleted = [...(image.deletedTopics?.values() ?? [])];
+  if (deleted.some(({ partitions }) => partitions.some(({ replicas }) => replicas.includes(nodeId)))) {
+    const message =
+      `node ${nodeId} has replicas of deleted topics that wait for the backup; try again when chronik status no ` +
+      "longer lists them, or run chronik backup discard";
+    return reject(image, errorCodes.INVALID_REQUEST, message);
+  }
   if (image.nodes.size === 1) return reject(image, errorCodes.INVALID_REQUEST, `node ${nodeId} is the only node`);
   const nodes = new Map(image.nodes);
   nodes.delete(nodeId);

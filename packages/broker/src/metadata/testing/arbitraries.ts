@@ -152,7 +152,19 @@ const commands: { readonly [Kind in CommandKind]: Variants<CommandOf<Kind>> } = 
     }),
   ],
   createTopic: [createTopic, createSmallTopic, createInternalTopic, createRestoredTopic],
-  deleteTopic: [fc.record({ kind: fc.constant("deleteTopic" as const), topicId })],
+  deleteTopic: [
+    fc.record({ kind: fc.constant("deleteTopic" as const), topicId }),
+    fc.record({ kind: fc.constant("deleteTopic" as const), topicId, timeMs: uint32 }),
+  ],
+  purgeTopics: [fc.record({ kind: fc.constant("purgeTopics" as const), topicIds: fc.array(topicId) })],
+  recordOutcome: [
+    fc.record({
+      kind: fc.constant("recordOutcome" as const),
+      topicIds: fc.array(topicId),
+      producerId: uint32,
+      result: fc.constantFrom("commit" as const, "abort" as const),
+    }),
+  ],
   createPartitions: [createPartitions],
   electLeaders: [
     fc.record(

@@ -25,6 +25,7 @@ import { electionConfigs } from "../apply/election-configs.ts";
 import { leastInSync } from "../apply/eligible-replicas.ts";
 import { metricNameOf } from "../apply/topic-name.ts";
 import { awaitsOffers, isElectable, uncleanCandidates } from "../apply/unclean-election.ts";
+import { storedTopic, storedTopics } from "../deleted-topics.ts";
 import {
   ALL_NODES,
   type MetadataImage,
@@ -53,9 +54,16 @@ export function assertImage(image: MetadataImage): void {
     check(group.groupId === groupId, `the configurations of group ${groupId} under its own id`);
     check(group.configs.size > 0, `the configurations of group ${groupId} are not empty`);
   }
+  check(image.deletedTopics?.size !== 0, "no empty map of deleted topics");
+  for (const [topicId, { name, deleted }] of image.deletedTopics ?? []) {
+    check(deleted !== undefined && !image.topics.has(topicId), `topic ${name} is marked as deleted`);
+  }
   for (const [topicId, topic] of image.topics) {
+    check(topic.deleted === undefined, `topic ${topic.name} is not marked as deleted`);
     check(topic.topicId === topicId && image.topicIdByName.get(topic.name) === topicId, `topic ${topic.name} indexed`);
     check(image.topicNameByMetricName.get(metricNameOf(topic.name)) === topic.name, `topic ${topic.name} in metrics`);
+  }
+  for (const topic of storedTopics(image)) {
     check(topic.partitions.length > 0, `topic ${topic.name} has partitions`);
     for (const [index, partition] of topic.partitions.entries()) {
       check(partition.partition === index, `partitions of ${topic.name} without gaps`);
@@ -77,8 +85,8 @@ export function assertSuccession(before: MetadataImage, after: MetadataImage): v
     check(later !== undefined || isRemoved, `node ${nodeId} does not vanish`);
     check(later === undefined || later.nodeEpoch >= node.nodeEpoch, `the epoch of node ${nodeId} does not fall`);
   }
-  for (const [topicId, topic] of before.topics) {
-    const later = after.topics.get(topicId);
+  for (const topic of storedTopics(before)) {
+    const later = storedTopic(after, topic.topicId);
     if (later === undefined || later === topic) continue;
     for (const [index, partition] of topic.partitions.entries()) {
       const next = later.partitions[index];

@@ -27,9 +27,11 @@ export function partitionConfig(options: InternalTopicOptions, topic: TopicImage
   const key = ownTopicConfig("confluent.key.schema.validation", topic.configs) ?? false;
   const value = ownTopicConfig("confluent.value.schema.validation", topic.configs) ?? false;
   const isRestoring = topic.restore !== undefined;
+  const isDeleted = topic.deleted !== undefined;
   return {
     topic: config,
     isRestoring,
+    ...(isDeleted && { isDeleted }),
     localRetention: isTiered(topic.configs) && !isRestoring ? localRetention(config, topic) : undefined,
     minInsyncReplicas: config.minInsyncReplicas,
     maxMessageBytes: config.messageBytesMax,
@@ -45,7 +47,7 @@ export function partitionConfig(options: InternalTopicOptions, topic: TopicImage
         : null,
     // Records of internal topics stay valid until they are superseded, so retention does not apply.
     retention:
-      isRestoring || isInternalTopic(topic) || !config.cleanupPolicy.has("delete")
+      isRestoring || isDeleted || isInternalTopic(topic) || !config.cleanupPolicy.has("delete")
         ? null
         : { ageMs: limit(config.retentionMs), sizeBytes: limit(config.retentionBytes) },
     compression: config.compression,

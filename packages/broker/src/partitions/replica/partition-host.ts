@@ -39,6 +39,8 @@ export interface PartitionConfig {
   readonly hasOnlyDefaults?: boolean;
   /** Whether the topic is being restored from a backup. It then accepts no other batches. Default: false. */
   readonly isRestoring?: boolean;
+  /** Whether the topic was deleted, and is kept only for the backup. It then accepts no batches. Default: false. */
+  readonly isDeleted?: boolean;
   /** Set for a tiered topic: what its logs retain. Null if they retain everything. */
   readonly localRetention?: Retention | null | undefined;
 }
@@ -56,6 +58,8 @@ export interface PartitionHost {
   proposeTieredStart?(start: Omit<AdvanceTieredStart, "kind">, done: (error: number) => void): void;
   /** Whether leaders must not advance their high watermarks now. Default: false. */
   areCommitsPaused?(): boolean;
+  /** Whether the leader must reject the partition's writes for now. Default: false. */
+  areWritesHeld?(key: PartitionKey): boolean;
   monotonicMs(): number;
   /** Wall-clock time in milliseconds since the Unix epoch. */
   nowMs(): number;

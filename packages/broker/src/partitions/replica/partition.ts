@@ -245,7 +245,8 @@ export class Partition {
     const state = this.#state;
     const isElected = image.leader === this.#host.self;
     if (state.kind === "leader" && (!isElected || image.leaderEpoch !== state.leadership.epoch)) {
-      const isReelected = isElected && hasSameLeadership(before, image);
+      // For its readers, such as share groups and schedules, the leadership of a deleted topic has ended.
+      const isReelected = isElected && hasSameLeadership(before, image) && this.#config.isDeleted !== true;
       this.#resign(isReelected ? { kind: "reelected", sinceEpoch: state.sinceEpoch } : { kind: "follower" });
     }
     // Resigning calls the waiters, which may read the log and find that it has failed.
@@ -284,7 +285,11 @@ export class Partition {
   #append(batch: LeaderBatch, wait: AppendWait, onCommitted: (error: number) => void): AppendOutcome {
     if (this.fault !== null) return { kind: "refused", error: errorCodes.KAFKA_STORAGE_ERROR };
     const leadership = this.#leadership;
-    if (leadership === null) return { kind: "refused", error: errorCodes.NOT_LEADER_OR_FOLLOWER };
+    if (leadership === null || this.#config.isDeleted === true) {
+      return { kind: "refused", error: errorCodes.NOT_LEADER_OR_FOLLOWER };
+    }
+    // Producers and coordinators retry after this error, and a coordinator keeps its state.
+    if (this.#host.areWritesHeld?.(this.key)) return { kind: "refused", error: errorCodes.NOT_ENOUGH_REPLICAS };
     // Any other batch would shift the offsets of the restored ones.
     if ((batch.origin === "restore") !== (this.#config.isRestoring === true)) {
       return { kind: "refused", error: errorCodes.LEADER_NOT_AVAILABLE };

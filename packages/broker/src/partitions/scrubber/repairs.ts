@@ -3,7 +3,14 @@ import type { NodeId } from "@chronik/raft-core";
 import { CorruptionError, type TimerHandle } from "@chronik/wal";
 import { type LogCorruption, rethrowViolation, type WalScrubber } from "@chronik/wal/internal";
 import type { Metadata } from "../../metadata/index.ts";
-import { LEVELS, NO_LEADER, neededInSync, type PartitionImage, partitionId } from "../../metadata/index.ts";
+import {
+  LEVELS,
+  NO_LEADER,
+  neededInSync,
+  type PartitionImage,
+  partitionId,
+  storedTopic,
+} from "../../metadata/index.ts";
 import { PEER_REQUESTS, sendPeerRequest } from "../../peers/index.ts";
 import type { Address, Logger, PeerNetwork, Timers } from "../../ports.ts";
 import { OrderedWork } from "../replica/append/ordered-work.ts";
@@ -392,7 +399,7 @@ export class Repairs {
 
   /** The partition's own image can lag behind the metadata. */
   #imageOf({ key }: Partition): PartitionImage | undefined {
-    return this.#options.metadata.image.topics.get(key.topicId)?.partitions[key.partition];
+    return storedTopic(this.#options.metadata.image, key.topicId)?.partitions[key.partition];
   }
 }
 

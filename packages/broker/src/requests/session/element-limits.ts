@@ -12,6 +12,7 @@ import {
   cancelReassignments,
   checkReassignments,
   describeQueue,
+  discardDeletedTopics,
   REPAIR_GAPS_MAX,
   repairBackup,
   restoreTopic,
@@ -39,5 +40,6 @@ export const ELEMENT_LIMITS: ReadonlyMap<number, number> = new Map([
   [cancelReassignments.key, 1_000_000],
   [restoreTopic.key, 200],
   [repairBackup.key, REPAIR_GAPS_MAX],
+  [discardDeletedTopics.key, 100_000],
   [acknowledgeLosses.key, 10_000],
 ]);

@@ -55,6 +55,7 @@ const OPERATION_CHANGES: { readonly [Api in AnyOperation as Api["name"]]: Descri
   RestoreTopic: describeBackupChange,
   DescribeTopicRestore: null,
   RepairBackup: describeBackupChange,
+  DiscardDeletedTopics: (_request, { discarded = [] }) => discarded.map(({ topic }) => `deleted topic ${topic}`),
   AcknowledgeLosses: (_request, { acknowledged = [] }) =>
     acknowledged.map(({ topic, partition, firstOffset }) => `${topic}-${partition} from offset ${firstOffset}`),
 };

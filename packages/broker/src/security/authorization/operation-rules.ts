@@ -8,6 +8,7 @@ import {
   describeHealth,
   describeQueue,
   describeTopicRestore,
+  discardDeletedTopics,
   listDelayedJobs,
   listUnfinishedJobs,
   repairBackup,
@@ -39,6 +40,7 @@ export const OPERATION_RULES: { readonly [Api in AnyOperation as Api["name"]]: R
   RestoreTopic: whole(restoreTopic, restoreError),
   DescribeTopicRestore: whole(describeTopicRestore, onCluster("alter")),
   RepairBackup: whole(repairBackup, onCluster("alter")),
+  DiscardDeletedTopics: whole(discardDeletedTopics, onCluster("alter")),
   AcknowledgeLosses: whole(acknowledgeLosses, onCluster("alter")),
 };
 

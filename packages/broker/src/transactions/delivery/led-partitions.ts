@@ -2,12 +2,15 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import { type MetadataImage, OFFSETS_TOPIC, type TopicId, topicNamed } from "../../metadata/index.ts";
 import type { Partition, TopicPartition, TransactionEnd } from "../../partitions/index.ts";
 import type { Timers } from "../../ports.ts";
+import type { DeletedOutcomes } from "./deleted-outcomes.ts";
 import type { EndTransaction, MarkerPosition } from "./ports.ts";
 
 export interface LedPartitionsOptions {
   readonly timers: Timers;
   readonly image: () => MetadataImage;
   readonly replica: (topicId: TopicId, partition: number) => Partition | undefined;
+  /** Default: no deleted topic is kept. */
+  readonly deleted?: Pick<DeletedOutcomes, "record">;
   readonly groups: {
     /** Like `Partition.endTransaction`, for a partition of `__consumer_offsets`. */
     endTransaction(partition: number, end: TransactionEnd, done: (error: number) => void): void;
@@ -39,7 +42,9 @@ export class LedPartitions implements EndTransaction {
   }
 
   endTransaction(at: TopicPartition, end: TransactionEnd, done: (error: number) => void): void {
-    const { timers, image, groups } = this.#options;
+    const { timers, image, groups, deleted } = this.#options;
+    // The coordinator may not know yet that the name now belongs to another topic.
+    if (deleted?.record(at.topic, end, done)) return;
     const replica = this.replica(at);
     if (replica === undefined) {
       const isThere = topicNamed(image(), at.topic)?.partitions[at.partition] !== undefined;

@@ -3,6 +3,7 @@ import type { NodeId } from "@chronik/raft-core";
 import type { TimerHandle } from "@chronik/wal";
 import { type MetadataImage, NO_LEADER, topicNamed } from "../../metadata/index.ts";
 import type { TopicPartition, TransactionEnd } from "../../partitions/index.ts";
+import type { DeletedOutcomes } from "./deleted-outcomes.ts";
 import { PARTITIONS_MAX, PeerRequestBatcher, type PeerRequestPorts } from "./peer-request-batcher.ts";
 import { type LedPartition, MARKERS, type Markers, type MarkersRequest } from "./peer-transaction-requests.ts";
 import type { EndTransaction, MarkerPosition, MarkerWritten } from "./ports.ts";
@@ -21,6 +22,8 @@ export interface MarkerDeliveryOptions {
   readonly local: EndTransaction;
   readonly endPosition: (at: TopicPartition) => MarkerPosition | undefined;
   readonly peers: PeerRequestPorts;
+  /** Default: no deleted topic is kept. */
+  readonly deleted?: Pick<DeletedOutcomes, "record">;
 }
 
 /**
@@ -73,10 +76,11 @@ export class MarkerDelivery {
 
   /** Sends the marker to each partition's leader. Calls the callback once per partition, asynchronously. */
   #send(end: TransactionEnd, to: readonly TopicPartition[], onResult: ResultCallback): void {
-    const { self, local, endPosition, peers } = this.#options;
+    const { self, local, endPosition, peers, deleted } = this.#options;
     const image = this.#options.image();
     const byLeader = new Map<NodeId, Target[]>();
     for (const at of to) {
+      if (deleted?.record(at.topic, end, (error) => onResult(at, error))) continue;
       const topic = topicNamed(image, at.topic);
       const partition = topic?.partitions[at.partition];
       if (topic === undefined || partition === undefined) {

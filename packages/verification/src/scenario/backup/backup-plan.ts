@@ -1,5 +1,5 @@
 import { SeededRandom } from "@chronik/wal/testing";
-import type { BackupKnobs, Plan } from "../plan.ts";
+import { type BackupKnobs, mayLoseRecords, type Plan } from "../plan.ts";
 
 /**
  * A quarter of the plans back the cluster up, as do all in which state expires. The sizes are small enough that chains
@@ -18,6 +18,7 @@ export function withBackup(plan: Plan): Plan {
     faultPercent: random.pick([0, 2, 10]),
     outageMs: random.pick([0, 0, 1000]),
     ...(random.chance(0.7) && !plan.knobs.compacted && { localBytes: random.pick([0, 1000]) }),
+    ...(random.chance(0.6) && !mayLoseRecords(plan.knobs) && { deletesTopics: true }),
   };
   return { ...plan, knobs: { ...plan.knobs, backup } };
 }

@@ -1,4 +1,5 @@
 /** The last phase of a run with a backup: restores of the latest point, of an earlier one, and of one topic. */
+
 import { listPoints, type PointName, planRestore, verifyPoint } from "@chronik/backup";
 import type { BackupOperations } from "@chronik/broker/internal";
 import { type ResponseInputOf, ZERO_UUID } from "@chronik/kafka-protocol";
@@ -16,6 +17,7 @@ import { lossEvidence } from "../loss-evidence.ts";
 import { mayLoseRecords, type Plan } from "../plan.ts";
 import type { SimWorld } from "../sim-world.ts";
 import { TABLE_TOPIC } from "../workload.ts";
+import type { DeletingClient } from "./deleting-client.ts";
 import { checkPoint, differenceOf } from "./point-checks.ts";
 import { RestoredCluster } from "./restored-cluster.ts";
 import type { SimBackup } from "./sim-backup.ts";
@@ -35,6 +37,7 @@ export interface RestoreContext {
   readonly groupIds: readonly string[];
   /** Whether the metadata may have lost the commit of a point. */
   readonly wasRolledBack: boolean;
+  readonly deleting: DeletingClient | undefined;
   until(rule: string, missing: () => string | null): void;
   read(topic: string, partitions: number, readCommitted?: boolean): readonly FinalLog[];
 }
@@ -57,6 +60,7 @@ export function checkRestores(backup: SimBackup, context: RestoreContext): numbe
     },
     ({ timeMs = -1 }) => timeMs !== -1,
   );
+  checkDeletedTopics(context);
   if (now.full && plan.knobs.backup?.localBytes !== undefined) {
     const logs = context.read(TOPIC, committedLogs.length, true);
     requireSame("a full backup changes a tiered topic", committedLogs, logs, false);
@@ -90,6 +94,26 @@ export function checkRestores(backup: SimBackup, context: RestoreContext): numbe
   const logs = restore(new RestoredCluster({ ...source, tiered }), earlier, backup, context);
   restoreTopic(earlier, logs, backup, context);
   return [...last, ...logs].reduce((sum, { records }) => sum + records.length, 0);
+}
+
+/** Every deleted topic is purged in the end, and one that was restored has all that it had acknowledged. */
+function checkDeletedTopics({ deleting, view, until, read }: RestoreContext): void {
+  until("a deleted topic is not restored", () => deleting?.state ?? null);
+  until("a deleted topic is not purged", () => {
+    const deleted = [...(view.image?.deletedTopics?.values() ?? [])];
+    // After a quorum recovery, a partition may have no replica left.
+    return deleted.find(({ partitions }) => partitions.every(({ leader }) => leader >= 0))?.name ?? null;
+  });
+  for (const { name, partitions, records } of deleting?.restored ?? []) {
+    const logs = read(name, partitions);
+    const lost = records.find(
+      ({ partition, offset, value }) =>
+        !logs[partition]!.records.some((each) => each.offset === offset && each.value === value),
+    );
+    demand(lost === undefined, "a deleted topic is restored without an acknowledged record", () =>
+      JSON.stringify(lost),
+    );
+  }
 }
 
 function restore(cluster: RestoredCluster, { object }: PointName, backup: SimBackup, context: RestoreContext) {

@@ -22,6 +22,8 @@ export class SimBackup {
   readonly #replicas: Invariants["replicas"];
   /** By the key that publishes the point. */
   readonly #cuts = new Map<string, CutTime>();
+  /** By topic id, the time of the deletion and the keys of the final points that were proposed. */
+  readonly #deletions = new Map<string, { readonly timeMs: number; readonly keys: readonly string[] }>();
   #isPeerRequest = false;
 
   constructor(knobs: BackupKnobs, queue: EventQueue, streams: RandomStreams, replicas: Invariants["replicas"]) {
@@ -37,6 +39,12 @@ export class SimBackup {
     return { key, ...time };
   }
 
+  /** Returns undefined if the topic has no final point. */
+  deletionOf(topicId: string): { readonly timeMs: number; readonly isExpired: boolean } | undefined {
+    const deletion = this.#deletions.get(topicId);
+    return deletion && { timeMs: deletion.timeMs, isExpired: deletion.keys.some((key) => this.store.deleted.has(key)) };
+  }
+
   readonly createService = (host: BackupHost): Backup => {
     const service = new Backup(this.#watched(host), backupOptions(this.#knobs, this.store.client(host.ports.timers)));
     const handlePeer = service.handlePeer.bind(service);
@@ -49,7 +57,7 @@ export class SimBackup {
   };
 
   #textOfPoint(head: string): string {
-    const random = head.replace(/-partial$/, "").slice(-12);
+    const random = head.replace(/(-partial)?(-final)?$/, "").slice(-12);
     const [, { bytes }] = [...this.store.objects].findLast(([key]) => key.endsWith(random))!;
     return Buffer.from(bytes).toString();
   }
@@ -81,7 +89,14 @@ export class SimBackup {
       propose: (command, limits, done) => {
         if (command.kind === "recordBackup") {
           this.#cuts.set(command.head, { fromMs, untilMs: this.#queue.nowMs });
-          bounds?.check(this.#textOfPoint(command.head), host.image());
+          const text = this.#textOfPoint(command.head);
+          bounds?.check(text, host.image());
+          for (const { topicId, timeMs } of JSON.parse(text.split("\n")[1]!).deleted ?? []) {
+            this.#deletions.set(topicId, {
+              timeMs,
+              keys: [...(this.#deletions.get(topicId)?.keys ?? []), command.head],
+            });
+          }
           bounds = undefined;
         }
         host.propose(command, limits, done);

@@ -7,11 +7,14 @@ import {
   electionConfigs,
   type ImageDelta,
   imageDelta,
+  LEVELS,
   type MetadataImage,
   mayHideRemoval,
   NO_LEADER,
   type NodeRegistration,
   type PartitionImage,
+  storedTopic,
+  storedTopics,
   type TopicImage,
 } from "../../../metadata/index.ts";
 import type { PeerConnectionEvent } from "../../../ports.ts";
@@ -45,11 +48,18 @@ const REPLICAS_PER_TURN = 100;
  *   still queued behave like replicas on a node that gets the change slightly later.
  * - A log is deleted only if an image from the registration on lacks its topic id, which is never reused, or assigns
  *   the partition to other replicas, which were all in sync when that was decided (KIP-455).
+ * - A replica of a deleted topic leads and follows until the topic is purged. Only {@link withDeleted} returns it, and
+ *   the listeners do not learn of its leadership.
  * - A replica stops following before it leads, and vice versa. One with a failed log does neither.
  * - A replica that restarts with an empty log, or under an uncleanly elected leader, becomes a new {@link Partition},
  *   which resets its high watermark.
  */
 export class ReplicaManager {
+  /** Also finds the replicas of the deleted topics that wait for the backup. */
+  readonly withDeleted: Pick<ReplicaManager, "partition" | "all"> = {
+    partition: (topicId, partition) => this.#partitions.get({ topicId, partition }),
+    all: () => this.#partitions.list(),
+  };
   readonly #options: ReplicaManagerOptions;
   readonly #partitions = new PartitionMap<Partition>();
   readonly #listeners: LeadershipListener[] = [];
@@ -66,6 +76,7 @@ export class ReplicaManager {
   #nodeEpoch = 0;
   #phase: "starting" | "running" | "stopped" = "starting";
   #areCommitsPaused = false;
+  #isHeld: ((partition: Partition) => boolean) | null = null;
   readonly #ticker: PartitionTicker;
 
   constructor(options: ReplicaManagerOptions) {
@@ -86,7 +97,7 @@ export class ReplicaManager {
         return incarnation !== undefined && incarnation === this.#router.connectedIncarnation(node);
       },
       awaitsPrefix: (partition) => {
-        const topic = this.#image!.topics.get(partition.key.topicId);
+        const topic = this.#topic(partition.key.topicId);
         return topic !== undefined && this.#offers.awaitsPrefix(partition, electionConfigs(this.#image!, topic));
       },
       refill: (partition) => this.#refill(partition),
@@ -121,7 +132,7 @@ export class ReplicaManager {
     this.#router.start(this.#nodeEpoch);
     for (const log of this.#options.wal.partitions()) {
       const { topic, partition } = log;
-      const known = image.topics.get(log.topicId);
+      const known = storedTopic(image, log.topicId);
       if (isNewDirectory && known !== undefined && known.partitions[partition]?.replicas.includes(self) !== true) {
         this.#tearDown(log, "displaced");
       }
@@ -137,7 +148,7 @@ export class ReplicaManager {
     }
     this.#image = image;
     this.#router.imageChanged(image);
-    for (const topic of image.topics.values()) this.#applyTopic(topic);
+    for (const topic of storedTopics(image)) this.#applyTopic(topic);
     this.#work.add(1, () => {
       this.#phase = "running";
       this.#ticker.start();
@@ -158,12 +169,18 @@ export class ReplicaManager {
       this.#offers.unfenced();
     const delta = knownDelta ?? imageDelta(before, image);
     for (const topic of delta.topicsDeleted) this.#removeTopic(topic);
+    for (const { before: earlier, after: later } of delta.deletedChanged) {
+      const topic = (later ?? earlier)!;
+      for (const [at, partition] of topic.partitions.entries()) {
+        if (earlier?.partitions[at] !== later?.partitions[at]) this.#followImage(topic, partition);
+      }
+    }
     for (const topic of delta.topicsCreated) this.#applyTopic(topic);
     // The topic defaults may have changed.
     const isReconfigured = delta.nodeConfigsChanged.some((node) => node === ALL_NODES || node === this.#options.self);
     // The feature level decides which replicas take part in an unclean election.
     const affectsAll = isReconfigured || before.featureLevel !== image.featureLevel;
-    for (const topic of affectsAll ? image.topics.values() : delta.configsChanged) this.#applyTopic(topic);
+    for (const topic of affectsAll ? storedTopics(image) : delta.configsChanged) this.#applyTopic(topic);
     for (const { topic, after } of delta.partitionsChanged) this.#followImage(topic, after);
     if (delta.nodesChanged.length > 0) {
       // A follower's progress counts only for its registered incarnation, which may have changed.
@@ -180,18 +197,25 @@ export class ReplicaManager {
   }
 
   partition(topicId: string, partition: number): Partition | undefined {
-    return this.#partitions.get({ topicId, partition });
+    const found = this.#partitions.get({ topicId, partition });
+    return found?.config.isDeleted ? undefined : found;
   }
 
   all(): readonly Partition[] {
-    return this.#partitions.list();
+    const all = this.#partitions.list();
+    return all.some(({ config }) => config.isDeleted) ? all.filter(({ config }) => !config.isDeleted) : all;
+  }
+
+  /** Makes leaders reject the writes of the partitions for which `isHeld` returns true. Null ends that. */
+  holdWrites(isHeld: ((partition: Partition) => boolean) | null): void {
+    this.#isHeld = isHeld;
   }
 
   /** Stops or resumes the advance of all high watermarks that this node decides. */
   pauseCommits(isPaused: boolean): void {
     this.#areCommitsPaused = isPaused;
     if (isPaused) return;
-    for (const partition of this.all()) {
+    for (const partition of this.#partitions.list()) {
       if (partition.highWatermark < partition.replica.logEndOffset) partition.durableAdvanced();
     }
   }
@@ -203,7 +227,7 @@ export class ReplicaManager {
 
   /** Whether the disk has the space to refill the replica's log. */
   fitsRefill(partition: Partition): boolean {
-    return this.#space.fitsRefill(partition, this.all());
+    return this.#space.fitsRefill(partition, this.#partitions.list());
   }
 
   /** Called when the result of the `awaitsRepair` option may have changed. */
@@ -238,6 +262,10 @@ export class ReplicaManager {
     for (const { key } of this.#partitions.values()) this.#tearDown(key, "shutdown");
   }
 
+  #topic(topicId: string): TopicImage | undefined {
+    return this.#image === null ? undefined : storedTopic(this.#image, topicId);
+  }
+
   #applyTopic(topic: TopicImage): void {
     for (const image of topic.partitions) this.#followImage(topic, image);
   }
@@ -245,7 +273,7 @@ export class ReplicaManager {
   /** Queues a replica for an update to the latest image. */
   #followImage({ topicId }: TopicImage, { partition }: PartitionImage): void {
     this.#work.add(1, () => {
-      const topic = this.#image?.topics.get(topicId);
+      const topic = this.#topic(topicId);
       // The topic was deleted in the meantime.
       if (topic === undefined) this.#tearDown({ topicId, partition }, "topicDeleted");
       else this.#applyReplica(topic, topic.partitions[partition]!);
@@ -286,12 +314,14 @@ export class ReplicaManager {
   #open(key: PartitionKey, topic: TopicImage, image: PartitionImage): Partition | undefined {
     const { wal, ports } = this.#options;
     try {
-      const log = wal.partition(key) ?? wal.createPartition({ ...key, topic: topic.name });
+      // The log of a deleted topic of the same name may still be here.
+      const mayShareName = this.#image!.featureLevel >= LEVELS.recovery;
+      const log = wal.partition(key) ?? wal.createPartition({ ...key, topic: topic.name, mayShareName });
       const replica = new ReplicaState(log, (sizeBytes) => this.#space.admit(partition, sizeBytes));
       const config = this.#options.partitionConfig(topic);
       // The partition has no leader until the caller applies the image.
       const idle = { ...image, leader: NO_LEADER };
-      const traffic = this.#options.stats.topics?.of(topic.topicId, topic.name);
+      const traffic = config.isDeleted ? undefined : this.#options.stats.topics?.of(topic.topicId, topic.name);
       const known = { key, topic: topic.name, ...(traffic && { traffic }) };
       const partition: Partition = new Partition({ ...known, replica, config, image: idle, host: this.#host });
       this.#partitions.set(key, partition);
@@ -334,7 +364,7 @@ export class ReplicaManager {
   /** Recreates the replica with an empty log. Throws if the old log cannot be retained. */
   #refill({ key, fault }: Partition): void {
     assert(fault !== null, "only a replica whose log has failed is refilled");
-    const topic = this.#image?.topics.get(key.topicId);
+    const topic = this.#topic(key.topicId);
     if (topic === undefined) return;
     this.#tearDown(key, "refill");
     this.#applyReplica(topic, topic.partitions[key.partition]!);
@@ -360,8 +390,10 @@ export class ReplicaManager {
     if (leads && before !== image.leaderEpoch) {
       assert(!this.#announcedLeaders.has(partition), "a leadership is announced only after the previous one has ended");
       this.#router.source.becameLeader(key);
-      this.#announcedLeaders.add(partition);
-      for (const listener of this.#listeners) listener.becameLeader(topic, key.partition, image.leaderEpoch);
+      if (!partition.config.isDeleted) {
+        this.#announcedLeaders.add(partition);
+        for (const listener of this.#listeners) listener.becameLeader(topic, key.partition, image.leaderEpoch);
+      }
     }
     if (leads) return this.#router.source.resumeThrottled(key);
     assert(partition.leadingEpoch === undefined, "a replica stops leading before it follows");
@@ -460,6 +492,7 @@ export class ReplicaManager {
       lagMaxMs: replicaLagMaxMs,
       producerIdleMsMax: this.#options.producerIdleMsMax,
       areCommitsPaused: () => this.#areCommitsPaused,
+      areWritesHeld: (key) => this.#isHeld?.(this.#partitions.get(key)!) === true,
       tier: () => this.#options.tier?.(),
       proposeTieredStart: (start, done) =>
         this.#options.proposeTieredStart!(start, (error) => this.afterChanges(() => done(error))),

@@ -2,7 +2,7 @@ import type { NodeId } from "@chronik/raft-core";
 import type { Wal } from "@chronik/wal";
 import { ownTopicConfig } from "../../../config/index.ts";
 import type { MetadataImage, TopicImage, UnsyncedReplica } from "../../../metadata/index.ts";
-import { hasAcknowledgedEarly, isStrict } from "../../../metadata/index.ts";
+import { hasAcknowledgedEarly, isStrict, storedTopics } from "../../../metadata/index.ts";
 import type { Logger } from "../../../ports.ts";
 
 /**
@@ -10,10 +10,10 @@ import type { Logger } from "../../../ports.ts";
  * log was recovered).
  */
 export function unsyncedReplicas(
-  image: Pick<MetadataImage, "topics" | "featureLevel">,
+  image: Pick<MetadataImage, "topics" | "deletedTopics" | "featureLevel">,
   { self, wal }: { readonly self: NodeId; readonly wal: Pick<Wal, "partition"> },
 ): UnsyncedReplica[] {
-  const relaxed = [...image.topics.values()].filter(({ configs }) => hasAcknowledgedEarly(image, configs));
+  const relaxed = [...storedTopics(image)].filter(({ configs }) => hasAcknowledgedEarly(image, configs));
   return relaxed.flatMap(({ topicId, partitions }) =>
     partitions
       .filter(({ replicas }) => replicas.includes(self))

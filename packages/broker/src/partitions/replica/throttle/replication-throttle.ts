@@ -11,7 +11,7 @@
 import type { NodeId } from "@chronik/raft-core";
 import type { Batches, PartitionKey, SourceThrottle, TimerHandle, Timers } from "@chronik/wal";
 import { PartitionMap } from "@chronik/wal/internal";
-import type { MetadataImage } from "../../../metadata/index.ts";
+import { type MetadataImage, storedTopic } from "../../../metadata/index.ts";
 import type { Clock } from "../../../ports.ts";
 import { ByteBudget } from "./byte-budget.ts";
 import { type Flow, type Limit, type Side, sharesOf, throttledFlows } from "./throttled-flows.ts";
@@ -79,7 +79,7 @@ export class ReplicationThrottle implements SourceThrottle {
     const outgoing = this.#find(node, key);
     if (outgoing === undefined) {
       // A follower may learn of its new assignment first. It waits until this node knows whether it is throttled.
-      const replicas = this.#image.topics.get(key.topicId)?.partitions[key.partition]?.replicas;
+      const replicas = storedTopic(this.#image, key.topicId)?.partitions[key.partition]?.replicas;
       return replicas?.includes(node) === false ? 0 : Number.POSITIVE_INFINITY;
     }
     if (outgoing.grantedBytes > 0 || this.#waiting.has(outgoing)) return outgoing.grantedBytes;

@@ -6,6 +6,7 @@ import {
   describeHealth,
   describeQueue,
   describeTopicRestore,
+  discardDeletedTopics,
   listDelayedJobs,
   listUnfinishedJobs,
   repairBackup,
@@ -78,5 +79,6 @@ export const OPERATION_CASES: readonly Case[] = [
     { denied: ["create topic copy"], request: restore, handled: restore, response: { errorCode: 0 } },
   ),
   ...when(describeTopicRestore, { denied: ["alter cluster"], request: { name: "copy" }, response: NOT_ON_CLUSTER }),
+  ...when(discardDeletedTopics, { denied: ["alter cluster"], request: {}, response: NOT_ON_CLUSTER }),
   ...when(acknowledgeLosses, { denied: ["alter cluster"], request: {}, response: NOT_ON_CLUSTER }),
 ];

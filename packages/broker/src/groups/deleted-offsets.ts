@@ -1,0 +1,190 @@
+import { errorCodes, ZERO_UUID } from "@chronik/kafka-protocol";
+import type { TimerHandle } from "@chronik/wal";
+import type { ShardWriter } from "../coordinator/index.ts";
+import type { TopicImage } from "../metadata/index.ts";
+import type { Timers } from "../ports.ts";
+import type { CommittedOffset } from "./group-metadata.ts";
+import type { HostedGroups } from "./hosted-groups.ts";
+import { inBatches } from "./record-batches.ts";
+import { offsetKey, type ShardImage } from "./shard-image.ts";
+import { DELETED_TOPIC_PREFIX, type OffsetRecord, type StoredRecord } from "./stored-record.ts";
+import { offsetTombstone } from "./tombstones.ts";
+import type { TopicNames } from "./topic-names.ts";
+
+const RETRY_MS = 1000;
+
+interface DeletedOffsetsSetup {
+  readonly image: ShardImage;
+  readonly writer: Pick<ShardWriter<StoredRecord>, "unapplied">;
+  readonly groups: Pick<HostedGroups, "append">;
+  readonly topics: TopicNames;
+  readonly timers: Timers;
+}
+
+/** What one key of the log will hold once the appends in flight have committed. */
+interface Slot {
+  readonly groupId: string;
+  readonly topic: string;
+  readonly partition: number;
+  committed: CommittedOffset | null;
+  /** The offsets of open transactions. */
+  pending: CommittedOffset[];
+}
+
+/** The changes of the metadata that cause an update. */
+export interface DeletionChange {
+  /** The topics that were deleted just now, so that no group can have committed to a successor. */
+  readonly deleted: readonly TopicImage[];
+  readonly purged: readonly TopicImage[];
+}
+
+/**
+ * Keeps the committed offsets of the deleted topics that wait for the backup, out of the clients' sight.
+ *
+ * The key of an offset has the topic's name. If the store is down, a group may commit to a new topic of that name before
+ * the last restore point of the deleted one is stored. The offsets therefore move to keys with the topic's id, until the
+ * topic is purged.
+ *
+ * Invariant: one batch writes the new key and removes the old one, so every restore point has the offset.
+ */
+export class DeletedOffsets {
+  readonly #setup: DeletedOffsetsSetup;
+  /** Set while an update is due. */
+  #timer: TimerHandle | null = null;
+  #awaitsMarkers = false;
+  #isClosed = false;
+
+  constructor(setup: DeletedOffsetsSetup) {
+    this.#setup = setup;
+    // The previous coordinator may not have finished.
+    if (setup.image.deletedOffsets.size > 0 || setup.topics.deleted?.().size) this.#updateAfter(0);
+  }
+
+  /** Whether an offset that is stored under a topic's name belongs to a deleted topic. */
+  hides(topic: string, offset: CommittedOffset): boolean {
+    return this.#ownerOf(topic, offset, []) !== undefined;
+  }
+
+  /** Must be called before an offset is written, which could replace one that has yet to move. */
+  beforeCommit(): void {
+    if (this.#timer !== null) this.update();
+  }
+
+  transactionEnded(): void {
+    if (this.#awaitsMarkers) this.update();
+  }
+
+  /** Moves the offsets of the deleted topics, and removes those of the purged ones. */
+  update({ deleted, purged }: DeletionChange = { deleted: [], purged: [] }): void {
+    if (this.#isClosed) return;
+    this.#timer?.cancel();
+    this.#timer = null;
+    this.#awaitsMarkers = false;
+    const { image, topics } = this.#setup;
+    const byName = topics.deleted?.() ?? new Map<string, readonly TopicImage[]>();
+    const isPurged = (topic: string, { topicId, commitTimestampMs }: CommittedOffset) =>
+      purged.some((each) =>
+        topicId === ZERO_UUID
+          ? each.name === topic && commitTimestampMs <= each.deleted!.timeMs
+          : each.topicId === topicId,
+      );
+    const changes = new Map<string, Map<OffsetRecord, StoredRecord[]>>();
+    /** The records are written in one batch. */
+    const write = (first: OffsetRecord, ...rest: StoredRecord[]) =>
+      changes.set(first.groupId, (changes.get(first.groupId) ?? new Map()).set(first, rest));
+    for (const slot of this.#slots(new Set([...byName.keys(), ...purged.map(({ name }) => name)]))) {
+      const { groupId, topic, partition, committed, pending } = slot;
+      const tombstone = offsetTombstone(groupId, topic, partition);
+      const all = committed === null ? pending : [committed, ...pending];
+      if (all.length > 0 && all.every((offset) => isPurged(topic, offset))) {
+        write(tombstone);
+        continue;
+      }
+      this.#awaitsMarkers ||= pending.length > 0 && all.some((offset) => this.hides(topic, offset));
+      const topicId = committed && this.#ownerOf(topic, committed, deleted)?.topicId;
+      if (!topicId) continue;
+      // The record version with an expiry time has no topic id.
+      const value = { ...committed, topicId, expireTimestampMs: -1 };
+      const moved = { ...tombstone, topic: DELETED_TOPIC_PREFIX + topicId, value };
+      // A tombstone would also discard the offsets of open transactions.
+      if (pending.length > 0) write(moved);
+      else write(moved, tombstone);
+    }
+    const keptIds = new Set([...byName.values()].flat().map(({ topicId }) => topicId));
+    const inFlight = this.#unapplied().filter(({ record }) => record.topic.startsWith(DELETED_TOPIC_PREFIX));
+    const moved = new Map([
+      ...image.deletedOffsets,
+      ...inFlight.map(({ record }) => [offsetKey(record), record] as const),
+    ]);
+    for (const { groupId, topic, partition, value } of moved.values()) {
+      // This node's metadata may be older than the previous coordinator's, and lack the deletion.
+      if (value === null || keptIds.has(value.topicId) || topics.nameOf(value.topicId) !== undefined) continue;
+      write(offsetTombstone(groupId, topic, partition));
+    }
+    for (const [groupId, records] of changes) this.#append(groupId, records);
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#timer?.cancel();
+  }
+
+  #append(groupId: string, records: ReadonlyMap<OffsetRecord, readonly StoredRecord[]>): void {
+    for (const batch of inBatches([...records.keys()])) {
+      const all = batch.flatMap((first) => [first, ...records.get(first)!]);
+      this.#setup.groups.append(groupId, all, (error) => {
+        if (error !== errorCodes.NONE) this.#updateAfter(RETRY_MS);
+      });
+    }
+  }
+
+  #updateAfter(delayMs: number): void {
+    if (!this.#isClosed) this.#timer ??= this.#setup.timers.set(delayMs, () => this.update());
+  }
+
+  /** An offset has no topic id if it was committed with a retention time, or by an early version. */
+  #ownerOf(topic: string, offset: CommittedOffset, justDeleted: readonly TopicImage[]): TopicImage | undefined {
+    const { topics } = this.#setup;
+    const candidates = topics.deleted?.().get(topic);
+    if (candidates === undefined) return undefined;
+    if (offset.topicId !== ZERO_UUID) return candidates.find(({ topicId }) => topicId === offset.topicId);
+    const mayBeLater = topics.idOf(topic) !== undefined && !justDeleted.includes(candidates.at(-1)!);
+    const owner = candidates.find(({ deleted }) => offset.commitTimestampMs <= deleted!.timeMs);
+    return owner ?? (mayBeLater ? undefined : candidates.at(-1));
+  }
+
+  /** Returns the keys of the topics with these names. */
+  #slots(names: ReadonlySet<string>): Iterable<Slot> {
+    const slots = new Map<string, Slot>();
+    const slotOf = (groupId: string, topic: string, partition: number): Slot => {
+      const key = offsetKey({ groupId, topic, partition });
+      if (!slots.has(key)) slots.set(key, { groupId, topic, partition, committed: null, pending: [] });
+      return slots.get(key)!;
+    };
+    for (const [groupId, { offsets, pending }] of this.#setup.image.groups) {
+      for (const topic of new Set([...offsets.keys(), ...pending.keys()])) {
+        if (!names.has(topic)) continue;
+        for (const [partition, offset] of offsets.get(topic) ?? [])
+          slotOf(groupId, topic, partition).committed = offset;
+        for (const [partition, holders] of pending.get(topic) ?? []) {
+          slotOf(groupId, topic, partition).pending = [...holders.values()].flatMap(({ value }) => value ?? []);
+        }
+      }
+    }
+    for (const { record, isTransactional } of this.#unapplied()) {
+      if (!names.has(record.topic)) continue;
+      const slot = slotOf(record.groupId, record.topic, record.partition);
+      if (isTransactional) slot.pending.push(record.value!);
+      else Object.assign(slot, { committed: record.value, pending: [] });
+    }
+    return slots.values();
+  }
+
+  #unapplied(): { readonly record: OffsetRecord; readonly isTransactional: boolean }[] {
+    return this.#setup.writer
+      .unapplied()
+      .flatMap(({ records, producer }) =>
+        records.flatMap((record) => (record.kind === "offset" ? { record, isTransactional: producer !== null } : [])),
+      );
+  }
+}

@@ -1,0 +1,98 @@
+import { Backup, type BackupOptions, type ObjectStore } from "@chronik/backup";
+import type { BackupHost } from "@chronik/broker/internal";
+import { createTopics, deleteTopics, errorCodes, type RequestInputOf } from "@chronik/kafka-protocol";
+import { createRestorePoint, describeTopicRestore, restoreTopic } from "@chronik/kafka-protocol/internal";
+import type { ClusterKnobs } from "@chronik/simulator/internal";
+import { expect } from "vitest";
+import { SimStore } from "../../scenario/backup/sim-store.ts";
+import { TestClient } from "./test-client.ts";
+import { TestCluster } from "./test-cluster.ts";
+
+const STORE = { ageMsMax: 0, retentionMs: 0, spanBytes: 0, fanOut: 0, latencyMs: 40, faultPercent: 0, outageMs: 0 };
+
+/** A running cluster whose backup uses a store that the test can take down. */
+export class BackedUpCluster {
+  readonly world: TestCluster;
+  readonly client: TestClient;
+  readonly store: SimStore;
+  /** What the backup services have logged. */
+  readonly log: { readonly node: number; readonly level: string; readonly message: string }[] = [];
+  isStoreDown = false;
+  #requestCount = 0;
+
+  /** @param options Null turns the backup off. */
+  constructor(options: Partial<BackupOptions> | null = {}, knobs: ClusterKnobs = {}) {
+    const createBackup = options === null ? undefined : (host: BackupHost) => this.#createBackup(host, options);
+    this.world = new TestCluster({ seed: 1, knobs: { ...knobs, createBackup } });
+    this.store = new SimStore(STORE, this.world.queue, this.world.streams.stream("object store"));
+    this.world.startAll();
+    this.client = new TestClient(this.world);
+  }
+
+  /** A node that serves clients. */
+  get node(): number {
+    return this.world.cluster.readyNodes[0]!;
+  }
+
+  get image() {
+    return this.world.cluster.inspect(this.node)!.metadata.image;
+  }
+
+  /** Creates a topic with one partition, and returns its id. */
+  create(name: string, brokerIds = [1, 2, 3], configs: Record<string, string> = {}): string {
+    const topic = {
+      name,
+      numPartitions: -1,
+      replicationFactor: -1,
+      assignments: [{ partitionIndex: 0, brokerIds }],
+      configs: Object.entries(configs).map(([key, value]) => ({ name: key, value })),
+    };
+    const [created] = this.client.request(this.node, createTopics, { topics: [topic], timeoutMs: 5000 })!.topics;
+    expect(created!.errorCode).toBe(errorCodes.NONE);
+    this.world.queue.runFor(50);
+    return created!.topicId;
+  }
+
+  delete(name: string): void {
+    const response = this.client.request(this.node, deleteTopics, { topics: [{ name }], timeoutMs: 5000 });
+    expect(response!.responses[0]!.errorCode).toBe(errorCodes.NONE);
+  }
+
+  storePoint(): void {
+    const request = { id: `${++this.#requestCount}` };
+    this.world.eventually(() => this.client.request(this.node, createRestorePoint, request)!.timeMs !== -1);
+  }
+
+  /** Repeats the request as the command line does, and waits for the restore if it starts one. */
+  restore(topic: string, fields: RequestInputOf<typeof restoreTopic> = {}) {
+    const request = { id: `${++this.#requestCount}`, topic, name: topic, ...fields };
+    const send = () => this.client.request(this.node, restoreTopic, request)!;
+    let response = send();
+    this.world.eventually(() => {
+      if (response.failure?.isTransient) response = send();
+      return !response.failure?.isTransient;
+    }, 120_000);
+    if (response.failure === null && !request.dryRun) {
+      this.world.eventually(() => this.client.request(this.node, describeTopicRestore, { name: request.name })!.isDone);
+      this.world.queue.runFor(50);
+    }
+    return response;
+  }
+
+  #createBackup(host: BackupHost, options: Partial<BackupOptions>): Backup {
+    const at = (level: string) => (message: string) => void this.log.push({ node: host.nodeId, level, message });
+    const logger = { debug: at("debug"), info: at("info"), warn: at("warn"), error: at("error") };
+    const up = this.store.client(host.ports.timers);
+    const fail = (done: (error: Error) => void) => up.list("", { after: "", limit: 1 }, () => done(new Error("down")));
+    const store: ObjectStore = {
+      url: up.url,
+      put: (key, content, done) => (this.isStoreDown ? fail(done) : up.put(key, content, done)),
+      get: (key, range, done) => (this.isStoreDown ? fail(done) : up.get(key, range, done)),
+      list: (directory, page, done) => (this.isStoreDown ? fail(done) : up.list(directory, page, done)),
+      delete: (key, done) => (this.isStoreDown ? fail(done) : up.delete(key, done)),
+    };
+    const onBug = (error: Error) => expect.fail(error.stack);
+    const defaults = { ageMsMax: 60_000, retentionMs: 3_600_000, cacheBytes: 4_000_000, shutdownTimeoutMs: 5000 };
+    return new Backup({ ...host, ports: { ...host.ports, logger } }, { ...defaults, ...options, store, onBug });
+  }
+}

@@ -1,0 +1,183 @@
+import {
+  createTopics,
+  deleteTopics,
+  encodeBatch,
+  errorCodes,
+  metadata,
+  offsetCommit,
+  produce,
+  type RequestInputOf,
+} from "@chronik/kafka-protocol";
+import { describeTopicRestore, restoreTopic } from "@chronik/kafka-protocol/internal";
+import type { Task } from "@chronik/wal/internal";
+import { ClusterClient } from "../../client/cluster-client.ts";
+import { CoordinatorLink } from "../../client/coordinator-link.ts";
+import type { ClientOptions } from "../../client/index.ts";
+import { recordBytes } from "../../client/record-text.ts";
+import { BROKER_TIMEOUT_MS, createTopicBody, produceBody } from "../../client/request-bodies.ts";
+import { demand } from "../../invariants/index.ts";
+import type { Plan } from "../plan.ts";
+import type { SimWorld } from "../sim-world.ts";
+import { cleanConfigs } from "../unclean-plan.ts";
+import type { SimBackup } from "./sim-backup.ts";
+
+const NAME = "mistake";
+export const DELETING_GROUP = "mistake readers";
+const PARTITIONS = 2;
+const INTERVAL_MS = 100;
+const WRITES_MAX = 10;
+const DELETIONS_MAX = 3;
+
+/** A topic that was deleted, and restored under another name. */
+export interface RestoredTopic {
+  readonly name: string;
+  readonly partitions: number;
+  /** The records that the deleted topic had acknowledged. */
+  readonly records: readonly { readonly partition: number; readonly offset: number; readonly value: string }[];
+}
+
+export interface DeletingClientInit {
+  readonly plan: Plan;
+  readonly world: SimWorld;
+  readonly backup: SimBackup;
+  readonly client: ClientOptions;
+}
+
+/**
+ * Writes to a topic, deletes it, perhaps creates it again at once, and restores the deleted one, all under faults. It
+ * reads the ids and the time of the deletion from the cluster's state, as an operator would from the logs.
+ */
+export class DeletingClient {
+  readonly restored: RestoredTopic[] = [];
+  /** What it is waiting for; null once it has stopped. */
+  state: string | null = "the start";
+  readonly #init: DeletingClientInit;
+  readonly #cluster: ClusterClient;
+  readonly #coordinator: CoordinatorLink;
+  #count = 0;
+
+  constructor(init: DeletingClientInit) {
+    this.#init = init;
+    this.#cluster = new ClusterClient(init.client);
+    this.#coordinator = new CoordinatorLink(this.#cluster, DELETING_GROUP);
+  }
+
+  start(): void {
+    this.#cluster.lifecycle.tasks.run(this.#run());
+  }
+
+  get #image() {
+    return this.#init.world.invariants.newestImage!;
+  }
+
+  #named(name: string) {
+    return [...this.#image.topics.values()].find((topic) => topic.name === name);
+  }
+
+  *#run(): Task {
+    const { world, client } = this.#init;
+    for (let count = 1; count <= DELETIONS_MAX && !world.isCalm; count++) {
+      const topicId = yield* this.#create();
+      const records = yield* this.#write(topicId);
+      this.state = "the deletion";
+      const topics = [{ name: null, topicId }];
+      while (this.#image.topics.has(topicId)) {
+        // By id, so that a delayed request cannot delete a later topic.
+        yield* this.#cluster.call("any", deleteTopics, () => ({ topics, timeoutMs: BROKER_TIMEOUT_MS }));
+        if (this.#image.topics.has(topicId)) yield* this.#cluster.sleep(INTERVAL_MS);
+      }
+      if (client.random.chance(0.5)) {
+        yield* this.#create();
+        if (this.#image.deletedTopics?.has(topicId)) {
+          SIMULATION: globalThis.chronikSometimes?.("a topic has the name of a deleted one that waits for the backup");
+        }
+      }
+      const name = `${NAME}-${count}`;
+      if (yield* this.#restore(topicId, name)) this.restored.push({ name, partitions: PARTITIONS, records });
+    }
+    this.state = null;
+  }
+
+  /** Returns the topic's id. */
+  *#create(): Task<string> {
+    const { knobs } = this.#init.plan;
+    this.state = "the creation";
+    const configs = {
+      "retention.ms": "-1",
+      "retention.bytes": "-1",
+      "cleanup.policy": "delete",
+      ...cleanConfigs(knobs),
+    };
+    const request = createTopicBody({
+      name: NAME,
+      partitions: PARTITIONS,
+      replicationFactor: knobs.replicationFactor,
+      configs,
+    });
+    while (this.#named(NAME) === undefined) {
+      yield* this.#cluster.call("any", createTopics, () => request);
+      if (this.#named(NAME) === undefined) yield* this.#cluster.sleep(INTERVAL_MS);
+    }
+    return this.#named(NAME)!.topicId;
+  }
+
+  *#write(topicId: string): Task<RestoredTopic["records"]> {
+    const { random } = this.#init.client;
+    const cluster = this.#cluster;
+    const records: RestoredTopic["records"][number][] = [];
+    this.state = "the writes";
+    for (let left = 1 + random.below(WRITES_MAX); left > 0; left--) {
+      yield* cluster.sleep(random.below(2 * INTERVAL_MS));
+      const { body: known } = yield* cluster.call("any", metadata, () => ({ topics: [] }));
+      if (known !== undefined) cluster.metadata.update(known);
+      const { partition, leader } = random.pick([...this.#image.topics.get(topicId)!.partitions]);
+      const value = `${NAME} ${++this.#count}`;
+      const timestamp = Math.floor(cluster.lifecycle.nowMs);
+      const batch = encodeBatch({ records: [{ timestamp, key: null, value: recordBytes(value, 0) }] });
+      const { body } = yield* cluster.call(leader, produce, () =>
+        produceBody({ name: NAME, topicId }, partition, batch),
+      );
+      const result = body?.responses[0]?.partitionResponses[0];
+      if (result?.errorCode !== errorCodes.NONE) continue;
+      records.push({ partition, offset: result.baseOffset, value });
+      const partitions = [{ partitionIndex: partition, committedOffset: result.baseOffset + 1 }];
+      const commit = { groupId: DELETING_GROUP, topics: [{ name: NAME, topicId, partitions }] };
+      yield* cluster.call(this.#coordinator, offsetCommit, () => commit);
+    }
+    return records;
+  }
+
+  /** Returns false if the final point has expired first. */
+  *#restore(topicId: string, name: string): Task<boolean> {
+    const { world, backup } = this.#init;
+    const cluster = this.#cluster;
+    world.invariants.deletions.restoring(name);
+    for (; ; yield* cluster.sleep(INTERVAL_MS)) {
+      const deletion = backup.deletionOf(topicId);
+      const waiting = this.#image.deletedTopics?.get(topicId)?.deleted?.timeMs;
+      const atMs = waiting ?? deletion?.timeMs;
+      demand(atMs !== undefined, "a deleted topic is purged without a final point", () => topicId);
+      if (this.#named(name) !== undefined) {
+        const { body } = yield* cluster.call("any", describeTopicRestore, () => ({ name }));
+        this.state = `the end of the restore: ${JSON.stringify(body)}`;
+        if (body?.isDone) break;
+        continue;
+      }
+      if (waiting === undefined && deletion!.isExpired) return false;
+      const request: RequestInputOf<typeof restoreTopic> = { id: name, topic: NAME, name, atMs };
+      const { body } = yield* cluster.call("any", restoreTopic, () => request);
+      this.state = `the start of the restore: ${JSON.stringify(body)}`;
+      // Once the final point has expired, the time selects another one.
+      if (body?.failure === null && body.timeMs !== atMs) {
+        demand(
+          backup.deletionOf(topicId)?.isExpired === true,
+          "a restore ignores a final point",
+          () => `${this.state}`,
+        );
+        return false;
+      }
+    }
+    SIMULATION: globalThis.chronikSometimes?.("a deleted topic is restored");
+    return true;
+  }
+}
