@@ -76,7 +76,7 @@ const BUGS: readonly Omit<InjectedBug, "package">[] = [
   },
   {
     name: "an epoch bump under the same leader ends all locks",
-    find: "isElected && hasSameLeadership(before, image);",
+    find: "isElected && hasSameLeadership(before, image) && this.#config.isDeleted !== true;",
     replace: "isElected && before.leaderEpoch === image.leaderEpoch;",
   },
   {
