@@ -187,6 +187,19 @@ export async function backUp(kafka: Pick<RunningKafka, "brokers">, { full = fals
   return JSON.parse(await succeed(kafka, `backup now --json${full ? " --full" : ""}`)).time;
 }
 
+/** Moves an object away as soon as the topic is created. Then resolves with a function that puts it back. */
+export function stallRestore(logger: KafkaLogger, topic: string, object: string, cwd: string): Promise<() => void> {
+  const away = join(cwd, "object");
+  return new Promise((resolve) => {
+    const spy = vi.spyOn(logger, "info").mockImplementation((message, fields) => {
+      if (message !== "topic created" || fields?.topic !== topic) return;
+      spy.mockRestore();
+      fs.renameSync(object, away);
+      resolve(() => fs.renameSync(away, object));
+    });
+  });
+}
+
 export async function values(kafka: RunningKafka, topic: string): Promise<unknown[]> {
   return (await kafka.records(topic)).map(({ value }) => value);
 }

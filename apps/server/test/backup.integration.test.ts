@@ -213,16 +213,13 @@ test("a restored topic keeps the defaults of its point if the current ones would
 
 test("the plan names a previous topic of the same name", async ({ kafka }) => {
   await backUp(kafka);
-  // Without a change, a request stores no point of its own.
   await kafka.produce("orders", ["three"]);
-  const time = await backUp(kafka);
   await kafka.deleteTopic("orders");
   await kafka.createTopic("orders");
   const later = await backUp(kafka);
   for (const flag of ["", ` --at ${later}`]) {
-    expect((await chronik(kafka, `restore --topic orders --as copy --dry-run${flag}`)).output).toContain(
-      `--at ${time}`,
-    );
+    const [at] = /--at \S+/.exec(await succeed(kafka, `restore --topic orders --as copy --dry-run${flag}`))!;
+    expect(await succeed(kafka, `restore --topic orders --as copy --dry-run ${at}`)).toContain("3 offsets");
   }
 });
 
@@ -263,8 +260,6 @@ test("the plan of a topic names a newer partial point", async ({ kafka, bucket }
   const plan = async (flag: string) =>
     (await chronik(kafka, `restore --topic orders --as copy --dry-run${flag}`)).output;
   expect((await chronik(kafka, "backup verify")).output).toContain(`${time} is newer, but partial`);
-  await kafka.deleteTopic("orders");
-  await backUp(kafka);
   expect(await plan("")).toContain(`a partial restore point of ${time} is newer`);
   expect(await plan(" --allow-partial")).not.toContain("is newer");
 });

@@ -29,6 +29,8 @@ export interface RestoreTopicRequest {
   /** Overrides of the stored configurations. */
   readonly configs: Readonly<Record<string, string>>;
   readonly dryRun: boolean;
+  /** Whether to leave out the groups and the companions. */
+  readonly recordsOnly?: boolean | undefined;
 }
 
 export interface RestoreProgress {
@@ -118,6 +120,27 @@ export interface TopicRestorePlan {
   readonly offsets: number;
   readonly dataBytes: number;
   readonly warnings: readonly string[];
+  /** This and the following members are set in a dry run that includes the groups. */
+  readonly groupCount?: number;
+  /** The first of the groups. */
+  readonly groups?: readonly PlannedGroup[];
+  readonly companions?: readonly Companion[];
+}
+
+export interface PlannedGroup {
+  readonly groupId: string;
+  readonly isShareGroup: boolean;
+  /** The number of partitions in which it has a position. */
+  readonly partitions: number;
+  /** The names of the configurations that it gets back. */
+  readonly configs: readonly string[];
+}
+
+/** A deleted schedule topic or dead-letter topic, as the arguments of its own restore. */
+export interface Companion {
+  readonly topic: string;
+  readonly name: string;
+  readonly atMs: number;
 }
 
 type RequestIn<Exchanges> = {

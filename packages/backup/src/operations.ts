@@ -13,9 +13,9 @@ import { timeText } from "./bucket/catalog.ts";
 import { hasCode, rejected, unavailable } from "./error.ts";
 import type { OffsetRange, TopicRestorePlan } from "./messages.ts";
 import type { BackupNode } from "./node.ts";
-import type { FoundTopic } from "./restore/find-topic.ts";
 import type { Searches } from "./restore/searches.ts";
 import type { TopicRestorer } from "./restore/topic-restorer.ts";
+import type { TopicSearch } from "./restore/topic-search.ts";
 import { beginTopicRestore } from "./restore/topic-source.ts";
 
 /** The maximum number of requests of each operation that are in progress. */
@@ -32,7 +32,7 @@ export interface OperationParts {
   readonly node: BackupNode;
   readonly scope: Scope;
   readonly restorer: TopicRestorer;
-  readonly searches: Searches<FoundTopic>;
+  readonly searches: Searches<TopicSearch>;
   isRunning(): boolean;
 }
 

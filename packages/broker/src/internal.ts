@@ -1,8 +1,15 @@
 /** Internals that other Chronik packages use. They have no stability guarantee and may change in any release. */
 
-export type { BackupHost, BackupOperations, BackupService, BackupStatus, TierReader } from "./backup/ports.ts";
+export type {
+  BackupHost,
+  BackupOperations,
+  BackupService,
+  BackupStatus,
+  GroupProgress,
+  TierReader,
+} from "./backup/ports.ts";
 export { AWAIT_REPLICAS, EXPECTED_SIZE } from "./config/cluster-size-config.ts";
-export type { ConfigDefinition, ConfigType, ConfigValue } from "./config/config-definition.ts";
+export { type ConfigDefinition, type ConfigType, type ConfigValue, splitList } from "./config/config-definition.ts";
 export { ConfigError } from "./config/config-error.ts";
 export {
   CONFIG_SOURCE,
@@ -45,6 +52,7 @@ export {
 export { connectionIncarnation } from "./controller/quorum/incarnation.ts";
 export { MEMORY_FILE } from "./controller/raft/node-memory.ts";
 export { command, type Finding, problem, topicArgument } from "./finding.ts";
+export { OffsetsReplay, type ReplayedTopic, ShareStateReplay } from "./groups/restore/progress-replay.ts";
 export { checkVoters, toleratedFailures } from "./health/quorum-rules.ts";
 export { LEADER_EPOCH_GAP } from "./inspect/advance-counters.ts";
 export { decodeBackupImage, encodeBackupImage } from "./inspect/backup-image.ts";
@@ -70,11 +78,13 @@ export {
   isProtectedByDefault,
   OFFSETS_TOPIC,
   SCHEMAS_TOPIC,
+  SHARE_STATE_TOPIC,
   TRANSACTIONS_TOPIC,
 } from "./metadata/internal-topics.ts";
 export { LimitedLog } from "./metadata/limited-log.ts";
 export { firstLostOffset } from "./metadata/log-losses.ts";
-export { scheduleTarget } from "./metadata/schedule-topics.ts";
+export { queueGroups } from "./metadata/queues.ts";
+export { scheduleSource, scheduleTarget } from "./metadata/schedule-topics.ts";
 export { schemaHistoryOf } from "./metadata/schema-ids.ts";
 export { isTiered } from "./metadata/tiered-storage.ts";
 export { type GivenTopicConfig, validateTopicConfigs } from "./metadata/validate-topic-configs.ts";

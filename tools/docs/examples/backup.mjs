@@ -120,6 +120,8 @@ async function restoreTopic({ cluster, follow, adapt }) {
   await follow("backup-and-restore", ["Restore a topic"], { toOwn, asOnPage });
   await dump("after.txt");
   await cluster.run("test $(wc -l < before.txt) = 1000 && grep -v new- after.txt | cmp before.txt");
+  const unread = await cluster.run("chronik consume orders --group billing | sort");
+  assert.equal(unread.trim(), "new-1\nnew-2\nnew-3");
   const replayed = await cluster.run("chronik consume orders --key-separator : | grep new- | sort");
   assert.equal(replayed.trim(), "a:new-1\nb:new-2\nc:new-3");
 }

@@ -11,7 +11,7 @@ const PREPARE_COMMIT = 2;
 /** By chain key, the producers whose open transaction a restore commits. It aborts the others. */
 export type CommittedProducers = Readonly<Record<string, readonly number[]>>;
 
-type Source = Pick<RestorePlan, "bucket" | "name" | "point" | "image">;
+type Source = Pick<RestorePlan, "bucket" | "point" | "image"> & { readonly name: { readonly isComplete: boolean } };
 type State = ReturnType<typeof transactionLogValue.decode>["value"];
 
 /** Finds the transactions in the topics that their coordinator had decided to commit, but had not completed. */

@@ -1,11 +1,12 @@
 /**
  * Appends the backup of a partition to its new leader, at the original offsets. The batches lose their producers, and
  * those of aborted transactions their records, because no coordinator of this cluster knows the transactions any more.
+ * Only the deliveries of a schedule topic keep theirs.
  *
  * The result depends only on the source, so any leader can continue at its log end.
  */
 import type { Partition } from "@chronik/broker/internal";
-import { errorCodes, NO_PRODUCER_ID } from "@chronik/kafka-protocol";
+import { errorCodes } from "@chronik/kafka-protocol";
 import { type Task, wait } from "@chronik/wal/internal";
 import type { Bucket } from "../bucket/bucket.ts";
 import type { Abort, Chain } from "../bucket/chain.ts";
@@ -22,11 +23,14 @@ export interface FillSource {
   readonly chain: Chain;
   /** The producers whose open transactions are committed. The others are aborted. */
   readonly committed: readonly number[];
+  /** Returns whether a batch keeps its producer. Default: none does. */
+  readonly keepsProducer?: ((batch: Batch) => boolean) | undefined;
   readonly onRestored: (bytes: number) => void;
 }
 
 /** Throws if the store fails or the leader rejects a batch. The caller may retry. */
-export function* fillPartition(partition: Partition, { bucket, chain, committed, onRestored }: FillSource): Task {
+export function* fillPartition(partition: Partition, source: FillSource): Task {
+  const { bucket, chain, committed, keepsProducer, onRestored } = source;
   const { replica, leadingEpoch } = partition;
   const unfinished = chain.open
     .filter(([producerId]) => !committed.includes(producerId))
@@ -35,7 +39,11 @@ export function* fillPartition(partition: Partition, { bucket, chain, committed,
   for (let next = yield* reader.next(); next !== null; next = yield* reader.next()) {
     const { span, batches } = next;
     yield* skipTo(partition, batches[0]!.header.baseOffset);
-    yield* append(partition, batches.map(withoutProducers(next, unfinished, chain.endOffset)));
+    const settle = withoutProducers(next, unfinished, chain.endOffset);
+    yield* append(
+      partition,
+      batches.map((batch) => (keepsProducer?.(batch) ? batch : settle(batch))),
+    );
     onRestored(span.dataBytes);
   }
   yield* skipTo(partition, chain.endOffset);
@@ -62,8 +70,8 @@ function* append(partition: Partition, batches: readonly Batch[]): Task {
     for (let bytes = 0, count = 0; at < batches.length && bytes < PORTION.bytes && count < PORTION.batches; count++) {
       const { header, bytes: batch } = batches[at++]!;
       if (header.baseOffset !== partition.replica.logEndOffset) throw rejected("the log has changed");
-      const producer = { producerId: NO_PRODUCER_ID, producerEpoch: -1, baseSequence: -1, origin: "restore" } as const;
-      const { maxTimestamp, lastOffsetDelta } = header;
+      const { maxTimestamp, lastOffsetDelta, producerId, producerEpoch, baseSequence } = header;
+      const producer = { producerId, producerEpoch, baseSequence, origin: "restore" } as const;
       const appended = { bytes: batch, recordCount: lastOffsetDelta + 1, maxTimestamp, ...producer };
       const outcome = partition.append(appended, NO_DEADLINE, () => {});
       if (outcome.kind === "refused") throw failure(outcome.error);

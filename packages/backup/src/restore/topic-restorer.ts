@@ -1,10 +1,13 @@
 import {
   command,
   type Finding,
+  type GroupProgress,
   type Partition,
   problem,
+  storedTopic,
   type TopicImage,
   topicArgument,
+  topicNamed,
 } from "@chronik/broker/internal";
 import { mapTasks, type Scope, sleep, type Task } from "@chronik/wal/internal";
 import { chainKey, Point } from "../bucket/point.ts";
@@ -15,6 +18,10 @@ import type { Sealer } from "../sealed/sealer.ts";
 import { attempt } from "../task-errors.ts";
 import { divide } from "./tiered-history.ts";
 import { fillPartition } from "./topic-filler.ts";
+import { groupConfigCommands } from "./topic-group-configs.ts";
+import { readGroups, type StoredTopic, writeGroups } from "./topic-groups.ts";
+import { inRestoredLog, isRedriveGroup } from "./topic-redrives.ts";
+import { deliveryDetector } from "./topic-schedules.ts";
 import { sourceOf } from "./topic-source.ts";
 
 const POLL_MS = 200;
@@ -30,9 +37,14 @@ interface Work {
   readonly finished: Map<Partition, number>;
   restoredBytes: number;
   problem: string | null;
+  /** Why this node, as the controller, cannot restore the groups. */
+  groupProblem: string | null;
 }
 
-/** Fills the partitions that this node leads of the topics being restored. The controller opens a complete topic. */
+/**
+ * Fills the partitions that this node leads of the topics being restored. Meanwhile the controller restores the groups,
+ * and it opens a topic when both are complete. A new controller repeats that, which changes no group that is restored.
+ */
 export class TopicRestorer {
   readonly #node: BackupNode;
   readonly #sealer: Sealer;
@@ -51,9 +63,10 @@ export class TopicRestorer {
       this.#work.get(topicId)?.scope.close();
       this.#work.delete(topicId);
     } else if (!this.#work.has(topicId)) {
-      const work: Work = { scope: this.#node.createScope(), finished: new Map(), restoredBytes: 0, problem: null };
+      const scope = this.#node.createScope();
+      const work: Work = { scope, finished: new Map(), restoredBytes: 0, problem: null, groupProblem: null };
       this.#work.set(topicId, work);
-      for (const task of [this.#fill(topic, work), this.#finish(topicId)]) {
+      for (const task of [this.#fill(topic, work), this.#finish(topic, work)]) {
         work.scope.run(task);
       }
     }
@@ -68,9 +81,10 @@ export class TopicRestorer {
       finished = new Map<Partition, number>(),
       restoredBytes = 0,
       problem = null,
+      groupProblem = null,
     } = this.#work.get(topicId) ?? {};
     const current = [...finished].filter(([partition, epoch]) => partition.leadingEpoch === epoch);
-    return { finished: current.map(([{ key }]) => key.partition), restoredBytes, problem };
+    return { finished: current.map(([{ key }]) => key.partition), restoredBytes, problem: problem ?? groupProblem };
   }
 
   *progress(topicId: string): Task<RestoreProgress> {
@@ -100,12 +114,13 @@ export class TopicRestorer {
         message: `topic ${topic} is being restored`,
         advice: "clients can use it when the restore is complete",
       });
-      if (work.problem === null) continue;
+      const reason = work.problem ?? work.groupProblem;
+      if (reason === null) continue;
       yield problem("stalledRestore", {
         isLocal: true,
         topic,
         commands: [command("topics", "delete", ...topicArgument(topic))],
-        message: `node ${host.nodeId} cannot restore topic ${topic}: ${work.problem}`,
+        message: `node ${host.nodeId} cannot restore topic ${topic}: ${reason}`,
         advice: "the restore continues when the cause is resolved; to give up, delete the topic",
       });
     }
@@ -115,7 +130,7 @@ export class TopicRestorer {
     const node = this.#node;
     const sealer = this.#sealer;
     const { bucket } = node;
-    const { point: object, topicId, committed, borrows } = sourceOf(topic)!;
+    const { point: object, topicId, committed, borrows, keepsDeliveries } = sourceOf(topic)!;
     const onRestored = (bytes: number) => {
       work.restoredBytes += bytes;
       work.problem = null;
@@ -134,7 +149,9 @@ export class TopicRestorer {
           const source = chainKey({ topicId, partition: key.partition });
           const stored = point!.chain(source);
           const { local: chain, borrowed } = borrows ? divide(stored) : { local: stored, borrowed: null };
-          yield* fillPartition(partition, { bucket, chain, committed: committed[source] ?? [], onRestored });
+          const keepsProducer = keepsDeliveries && deliveryDetector(node.host.ports.decompression);
+          const from = { bucket, chain, committed: committed[source] ?? [], keepsProducer };
+          yield* fillPartition(partition, { ...from, onRestored });
           if (borrowed !== null && partition.image.sealed === undefined) {
             // The log has none of the markers of the borrowed transactions.
             const fields = { lastEpoch: -1, seamOffset: borrowed.endOffset, pin: object };
@@ -154,16 +171,83 @@ export class TopicRestorer {
     }
   }
 
-  *#finish(topicId: string): Task {
+  *#finish(topic: TopicImage, work: Work): Task {
     const node = this.#node;
     const { host } = node;
+    const { topicId } = topic;
+    const { withGroups, companions = [] } = sourceOf(topic)!;
+    if (withGroups) yield* this.#restoreGroups(topic, work);
+    // Two topics can be each other's companions, so only those that wait for none are awaited.
+    const isAwaited = (name: string) => {
+      const companion = topicNamed(host.image(), name);
+      const source = companion === undefined ? null : sourceOf(companion);
+      return source !== null && (source.companions ?? []).length === 0;
+    };
     for (;;) {
       yield* sleep(POLL_MS);
-      if (host.controllerId() !== host.nodeId) continue;
-      const { finished } = yield* this.progress(topicId);
-      if (finished.length !== host.image().topics.get(topicId)?.partitions.length) continue;
+      if (host.controllerId() !== host.nodeId || companions.some(isAwaited)) continue;
+      if (!(yield* this.#isFilled(topicId))) continue;
       // If it fails, the next check proposes it again.
       yield* attempt(node.propose({ kind: "finishRestore", topicId }));
     }
+  }
+
+  *#isFilled(topicId: string): Task<boolean> {
+    const { finished } = yield* this.progress(topicId);
+    return finished.length === this.#node.host.image().topics.get(topicId)?.partitions.length;
+  }
+
+  /** Returns once this node has restored the groups, which it does only as the controller. */
+  *#restoreGroups(topic: TopicImage, work: Work): Task {
+    const node = this.#node;
+    const { host, bucket } = node;
+    const { point: object, topicId } = sourceOf(topic)!;
+    let read: { source: StoredTopic; groups: GroupProgress[] } | undefined;
+    for (let delayMs = POLL_MS; ; ) {
+      yield* sleep(delayMs);
+      if (host.controllerId() !== host.nodeId) {
+        [read, work.groupProblem, delayMs] = [undefined, null, POLL_MS];
+        continue;
+      }
+      try {
+        if (read === undefined) {
+          const point = yield* Point.read(bucket, object);
+          const image = yield* point.image(bucket);
+          const source = { point, image, topic: storedTopic(image, topicId)! };
+          read = { source, groups: yield* readGroups(node.retryingBucket, source, host.ports.decompression) };
+        }
+        yield* this.#writeGroups(topic, read.source, read.groups);
+        work.groupProblem = null;
+        return;
+      } catch (error) {
+        const reason = node.describe(error as Error);
+        delayMs = isDamage(error) ? Math.min(2 * Math.max(delayMs, RETRY_MS), DAMAGE_RETRY_MS_MAX) : RETRY_MS;
+        const fields = { topic: topic.name, reason };
+        if (work.groupProblem === null)
+          host.ports.logger.warn("cannot restore the groups of a topic; retrying", fields);
+        work.groupProblem = reason;
+      }
+    }
+  }
+
+  *#writeGroups(topic: TopicImage, source: StoredTopic, groups: readonly GroupProgress[]): Task {
+    const node = this.#node;
+    const { host } = node;
+    yield* writeGroups(
+      node,
+      topic,
+      groups.filter((group) => !isRedriveGroup(group)),
+    );
+    yield* node.syncMetadata();
+    for (const change of groupConfigCommands(source, groups, host.image(), topic.name)) yield* node.propose(change);
+    const redrives = groups.filter(isRedriveGroup);
+    if (redrives.length === 0) return;
+    while (!(yield* this.#isFilled(topic.topicId))) yield* sleep(POLL_MS);
+    const filled = host.image().topics.get(topic.topicId)!;
+    yield* writeGroups(
+      node,
+      topic,
+      redrives.map((group) => inRestoredLog(group, source, filled)),
+    );
   }
 }

@@ -6,6 +6,7 @@ import {
   isTopicConfigName,
   type MetadataImage,
   SCHEMAS_TOPIC,
+  scheduleSource,
   scheduleTarget,
   storedTopics,
   type TopicImage,
@@ -20,10 +21,14 @@ import type { BackupNode } from "../node.ts";
 import { decodeSealed } from "../sealed/sealed-index.ts";
 import { attempt } from "../task-errors.ts";
 import type { CommittedProducers } from "./committed-producers.ts";
-import { type FoundTopic, findTopic } from "./find-topic.ts";
 import { keptDefaults } from "./kept-defaults.ts";
 import { defaultsOf, describeTopic, expiryWarnings, originalDefaults } from "./plan.ts";
 import type { Searches } from "./searches.ts";
+import { nameInUse } from "./topic-advice.ts";
+import { companionNames } from "./topic-companions.ts";
+import { restoredTopicId } from "./topic-lineage.ts";
+import { scheduleLink } from "./topic-schedules.ts";
+import { hasRecovery, searchTopic, type TopicSearch } from "./topic-search.ts";
 
 /** The value of `TopicImage.restore`. */
 export interface TopicSource {
@@ -33,6 +38,12 @@ export interface TopicSource {
   readonly committed: CommittedProducers;
   /** Whether the topic borrows its tiered records from the point. */
   readonly borrows?: true;
+  /** Whether the groups get their progress and configurations back. The broker's `isRestoringGroups` reads this too. */
+  readonly withGroups?: true;
+  /** Whether the batches that a schedule topic has delivered keep their producers. */
+  readonly keepsDeliveries?: true;
+  /** The names of its schedule and dead-letter topics. The topic stays closed while they are being restored. */
+  readonly companions?: readonly string[];
   readonly plan: TopicRestorePlan;
 }
 
@@ -55,16 +66,6 @@ export function sourcesInUse(image: MetadataImage, directory: string): Set<strin
   return objects;
 }
 
-/** A running producer re-creates a deleted topic at once, so the topic in the way may have acknowledged records. */
-function nameInUse({ topic, name }: RestoreTopicRequest): string {
-  if (name !== topic) return `topic ${name} exists; choose another name for --as`;
-  return (
-    `topic ${name} exists; restore it under another name with --as. If a client has re-created it, do not delete it ` +
-    "before you have saved its new records: stop the clients, run chronik backup now, and then " +
-    `chronik restore --topic ${name} --as ${name}-new`
-  );
-}
-
 /**
  * Returns the plan, and starts the restore unless this is a dry run. Repeating the request is harmless.
  *
@@ -72,40 +73,48 @@ function nameInUse({ topic, name }: RestoreTopicRequest): string {
  */
 export function* beginTopicRestore(
   node: BackupNode,
-  searches: Searches<FoundTopic>,
+  searches: Searches<TopicSearch>,
   request: RestoreTopicRequest,
   onPropose: (plan: TopicRestorePlan) => void,
 ): Task<TopicRestorePlan> {
   const { host, bucket } = node;
   const { name } = request;
   yield* node.syncMetadata();
-  const existing = topicNamed(host.image(), name);
+  const before = topicNamed(host.image(), name);
+  const found = yield* searches.result(JSON.stringify(request), searchTopic(node, request));
+  const { name: pointName, point, image, topic, namesake, partial, committed, withGroups, details } = found;
+  const existing = before ?? topicNamed(host.image(), name);
   const running = existing === undefined ? null : sourceOf(existing);
-  if (existing !== undefined && running === null) throw rejected(nameInUse(request));
-  const found = yield* searches.result(JSON.stringify(request), findTopic(node, request));
-  const { name: pointName, point, image, topic, namesake, partial, committed } = found;
+  if (existing !== undefined && running === null) throw rejected(nameInUse(host.image(), request));
+  const withDetails = (plan: TopicRestorePlan): TopicRestorePlan =>
+    details === undefined ? plan : { ...plan, ...details, warnings: [...plan.warnings, ...details.warnings] };
   if (running !== null) {
     const state = `topic ${name} is being restored from ${timeText(running.plan.timeMs)}`;
     if (running.topicId !== topic.topicId || (request.atMs !== undefined && running.point !== pointName.object)) {
       throw rejected(`${state}; delete it to start over`);
     }
+    if (running.withGroups && !withGroups) throw rejected(`${state} with its groups; delete it to start over`);
     const other = Object.entries(request.configs).find(([key, value]) => existing!.configs.get(key) !== value);
-    if (other === undefined) return { ...running.plan, topicId: existing!.topicId };
+    if (other === undefined) {
+      return { ...(running.withGroups ? withDetails(running.plan) : running.plan), topicId: existing!.topicId };
+    }
     throw rejected(`${state} without ${other.join("=")}; set that with chronik topics alter, or delete the topic`);
   }
-  // The metadata keeps marks of its own among the configurations. A schedule topic delivers to one name only.
-  const stored = [...topic.configs].filter(
-    ([key]) => isTopicConfigName(key) && (key !== SCHEDULE_SOURCE || name === topic.name),
-  );
+  if (isProtectedByDefault(topic)) {
+    throw rejected(`topic ${topic.name} holds the state of a coordinator; restore the whole cluster`);
+  }
+  if (scheduleTarget(topic.configs) !== undefined && !hasRecovery(node)) {
+    throw rejected(`topic ${topic.name} is a schedule topic; upgrade all nodes, and run chronik features finalize`);
+  }
+  // The metadata keeps marks of its own among the configurations.
+  const own = [...topic.configs].filter(([key]) => isTopicConfigName(key) && key !== SCHEDULE_SOURCE);
+  const stored = [...own, ...scheduleLink(host.image(), topic, request)];
   const defaults = defaultsOf(host.image(), host.topicDefaults());
   const ofNodes = Array.from(host.image().nodeConfigs.values(), (own) => ({ ...defaults, ...Object.fromEntries(own) }));
   const inherited = [...keptDefaults(topic, originalDefaults({ point, image }), [defaults, ...ofNodes])].filter(
     ([key]) => !Object.hasOwn(request.configs, key),
   );
   const configs = new Map([...stored, ...inherited, ...Object.entries(request.configs)]);
-  if (isProtectedByDefault(topic) || [topic.configs, configs].some((each) => scheduleTarget(each) !== undefined)) {
-    throw rejected(`topic ${topic.name} holds the state of a coordinator or a schedule; restore the whole cluster`);
-  }
   if (isCoordinatorTopic(name) || name === SCHEMAS_TOPIC)
     throw rejected(`the name ${name} is reserved; choose another`);
   const { partitions, offsets, dataBytes } = describeTopic(point, topic);
@@ -133,11 +142,13 @@ export function* beginTopicRestore(
     committed,
     plan,
     ...(borrows && { borrows }),
+    ...(withGroups && { withGroups, companions: [...companionNames(found, name).values()] }),
+    ...(hasRecovery(node) && scheduleSource(configs) !== undefined && { keepsDeliveries: true }),
   };
   const command = {
     kind: "createTopic" as const,
     name,
-    topicId: host.ports.random.uuid(),
+    topicId: restoredTopicId(host.ports.random.uuid(), topic),
     assignments: null,
     partitionCount: partitions,
     placementSeed: host.ports.random.below(2 ** 31),
@@ -150,7 +161,7 @@ export function* beginTopicRestore(
   };
   const problem = host.validate(command);
   if (problem !== null) throw rejected(problem);
-  if (request.dryRun) return plan;
+  if (request.dryRun) return withDetails(plan);
   onPropose(plan);
   yield* node.propose(command);
   // A sweep may have removed the point meanwhile. From now on, sweeps keep it.

@@ -5,12 +5,17 @@ import { askBackupPeer } from "./peer-requests.ts";
 import type { BackupHost } from "./ports.ts";
 
 /** Connects a backup service to the components of a node. */
-export function backupHost(services: ReplicaServices, connections: Pick<BackupHost, "isConnected">): BackupHost {
+export function backupHost(
+  services: ReplicaServices,
+  connections: Pick<BackupHost, "isConnected">,
+  restoreGroup: BackupHost["restoreGroup"],
+): BackupHost {
   const { ports, options, replicas, image, controllerId, syncMetadata, propose } = services;
   return {
     ports,
     image,
     controllerId,
+    restoreGroup,
     syncMetadata: (done) => syncMetadata((ok) => replicas.afterChanges(() => done(ok))),
     propose: (command, limits, done) => propose(command, limits, (result) => replicas.afterChanges(() => done(result))),
     retentionNowMs: () => services.retentionTime.nowMs(),

@@ -11,6 +11,29 @@ import type { CommandResult, MetadataCommand, MetadataImage } from "../metadata/
 import type { Partition, RemoteTier } from "../partitions/index.ts";
 import type { BrokerPorts } from "../ports.ts";
 
+/** How far a group has come in one partition. */
+export interface PartitionProgress {
+  readonly partition: number;
+  /** The committed offset, or a share group's start offset, which is -1 if the group has not chosen one yet. */
+  readonly offset: number;
+  /** Empty for a share group. */
+  readonly metadata: string;
+  /** The state of a share group's records from the start offset on. See `StateBatch`. */
+  readonly batches: readonly {
+    readonly firstOffset: number;
+    readonly lastOffset: number;
+    readonly deliveryState: 0 | 1 | 2 | 3 | 4;
+    readonly deliveryCount: number;
+  }[];
+}
+
+/** How far a group has come in one topic. */
+export interface GroupProgress {
+  readonly groupId: string;
+  readonly isShareGroup: boolean;
+  readonly partitions: readonly PartitionProgress[];
+}
+
 /** What a node offers to its {@link BackupService}. It has no stability guarantee. */
 export interface BackupHost {
   readonly nodeId: NodeId;
@@ -42,6 +65,12 @@ export interface BackupHost {
   propose(command: MetadataCommand, limits: { timeoutMs: number }, done: (result: CommandResult) => void): void;
   /** Returns why the current image or the node's defaults rule out the creation of a topic, or null. */
   validate(command: Extract<MetadataCommand, { kind: "createTopic" }>): string | null;
+  /**
+   * Stores a group's progress in a topic that is being restored, except in the partitions in which the group has some.
+   * Creates the group and the internal topics if they are missing. Calls `done` once, possibly synchronously: with 0
+   * after the commit, with GROUP_ID_NOT_FOUND if a group of the other type has the id, or with an error to retry.
+   */
+  restoreGroup(topicId: string, progress: GroupProgress, done: (error: number) => void): void;
   /** Sends a request to the service of another node. Calls `done` once, asynchronously. */
   ask(node: NodeId, request: string, timeoutMs: number, done: (response: string | Error) => void): void;
 }

@@ -25,8 +25,9 @@ export function backupSubsystem(
   services: ReplicaServices,
   connections: Pick<BackupHost, "isConnected">,
   factories: RemoteStorageFactories,
+  restoreGroup: BackupHost["restoreGroup"],
 ): BackupSubsystem {
-  const host = backupHost(services, connections);
+  const host = backupHost(services, connections, restoreGroup);
   const service = factories.createBackup?.(host) ?? null;
   const tierReader = service === null ? (factories.createTierReader?.(host) ?? null) : null;
   const unreadable = () => services.replicas.all().filter((partition) => tierReader?.canRead(partition) !== true);

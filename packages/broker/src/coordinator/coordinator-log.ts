@@ -141,7 +141,7 @@ function leads(partition: Partition | undefined, at: LedPartition): partition is
 }
 
 /** Returns null for a control batch that is not a transaction marker. */
-function loggedBatch(header: BatchHeader, decoded: readonly DecodedRecord[]): LoggedBatch | null {
+export function loggedBatch(header: BatchHeader, decoded: readonly DecodedRecord[]): LoggedBatch | null {
   const { attributes, baseOffset, producerId, producerEpoch } = header;
   const producer = { producerId, producerEpoch };
   if (isControlBatch(attributes)) {

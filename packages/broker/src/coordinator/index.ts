@@ -3,6 +3,7 @@
 export { compileRegex, type RegexError } from "./client-regex.ts";
 export { CoordinatorError, invariant } from "./coordinator-error.ts";
 export type { CoordinatorKind, CoordinatorShard, ShardSetup } from "./coordinator-kind.ts";
+export { loggedBatch } from "./coordinator-log.ts";
 export { CoordinatorRuntime } from "./coordinator-runtime.ts";
 export { followLeadership, internalTopicDirectory, internalTopicLog } from "./internal-topic.ts";
 export { partitionOfKey } from "./partition-of-key.ts";

@@ -1,4 +1,5 @@
 import { errorCodes } from "@chronik/kafka-protocol";
+import type { GroupProgress } from "../backup/index.ts";
 import { DEFAULT_ASSIGNORS } from "../config/index.ts";
 import type { CoordinatorDirectory, CoordinatorPorts } from "../coordinator/index.ts";
 import { CoordinatorRuntime, RegexScheduler } from "../coordinator/index.ts";
@@ -44,7 +45,7 @@ import type {
 import type { ShardImage, StoredGroup } from "./shard-image.ts";
 import type { ShareGroupServices } from "./share/ports.ts";
 import { ShareGroupDirectory } from "./share/share-group-directory.ts";
-import { wrongTypeMessage } from "./share/share-messages.ts";
+import { GroupFailure, wrongTypeMessage } from "./share/share-messages.ts";
 import type { StoredRecord } from "./stored-record.ts";
 import type { TopicNames } from "./topic-names.ts";
 
@@ -293,6 +294,27 @@ export class GroupCoordinator {
     const shard = this.#runtime.shardOf(request.groupId);
     if (typeof shard === "number") respond({ errorCode: shard, topics: [] });
     else shard.deleteOffsets(request, respond);
+  }
+
+  /** See `BackupHost.restoreGroup`. */
+  restore(topicId: string, progress: GroupProgress, respond: (error: number) => void): void {
+    const { groupId, isShareGroup, partitions } = progress;
+    const topic = this.topics.nameOf(topicId);
+    // This node's metadata is behind, or the request of a former controller has arrived after the end of the restore.
+    if (topic === undefined || !this.topics.isRestoring?.(topic)) return respond(errorCodes.UNKNOWN_TOPIC_ID);
+    const shard = this.#runtime.shardOf(groupId);
+    if (typeof shard === "number") return respond(shard);
+    if (!isShareGroup) {
+      if (shard.shareGroups.has(groupId)) respond(errorCodes.GROUP_ID_NOT_FOUND);
+      else shard.restoredOffsets.write(topicId, progress, respond);
+      return;
+    }
+    const group = shard.shareGroups.find(groupId, { create: true });
+    if (group instanceof GroupFailure) return respond(group.errorCode);
+    const states = partitions.map(({ partition, offset: startOffset, batches }) => {
+      return { groupId, topicId, partition, startOffset, batches };
+    });
+    group.restoreStates(states, respond);
   }
 
   /** Responds with 0 or an error code. */

@@ -22,6 +22,7 @@ import type {
   FetchOffsetsResult,
 } from "./offset-messages.ts";
 import { inBatches } from "./record-batches.ts";
+import { RestoredOffsets } from "./restore/restored-offsets.ts";
 import type { ShardImage, StoredGroup } from "./shard-image.ts";
 import { HostedShareGroups } from "./share/hosted-share-groups.ts";
 import type { ShareGroupServices } from "./share/ports.ts";
@@ -38,6 +39,7 @@ import { groupTombstones, offsetTombstone, topicTombstones } from "./tombstones.
  */
 export class GroupShard implements CoordinatorShard {
   readonly commits: OffsetCommits;
+  readonly restoredOffsets: RestoredOffsets;
   readonly shareGroups: HostedShareGroups;
   readonly deletedOffsets: DeletedOffsets;
   readonly #ports: CoordinatorPorts;
@@ -81,6 +83,7 @@ export class GroupShard implements CoordinatorShard {
       transactions,
       topics,
     });
+    this.restoredOffsets = new RestoredOffsets({ image, writer, groups, stamps, topics, deleted: this.deletedOffsets });
     this.#scheduleExpiry();
   }
 

@@ -17,6 +17,7 @@ import type { ConsumerGroupOptions } from "./consumer/consumer-group.ts";
 import { GroupCoordinator } from "./group-coordinator.ts";
 import { addGroupHandlers } from "./handlers/add-handlers.ts";
 import type { ShareOffsetSources } from "./handlers/share/describe-share-group-offsets.ts";
+import { GroupRestorer } from "./restore/group-restorer.ts";
 import { ImageTopicNames } from "./topic-names.ts";
 
 const MS_PER_MINUTE = 60_000;
@@ -33,6 +34,7 @@ interface GroupInputs {
 export interface GroupSubsystem extends Subsystem {
   readonly coordinator: GroupCoordinator;
   readonly directory: CoordinatorDirectory;
+  readonly restorer: GroupRestorer;
 }
 
 /** The group coordinator, which stores its state in the local partitions of `__consumer_offsets`. */
@@ -40,9 +42,12 @@ export function groupSubsystem(services: ReplicaServices, inputs: GroupInputs): 
   const directory = internalTopicDirectory(services, OFFSETS_TOPIC);
   const groups = makeCoordinator(services, directory, inputs);
   followLeadership(services, OFFSETS_TOPIC, groups);
+  const restorer = new GroupRestorer(services, directory, groups);
   return {
     coordinator: groups,
     directory,
+    restorer,
+    peerHandlers: restorer.peerHandlers,
     addHandlers: (add) => addGroupHandlers(add, services, { groups, shareOffsets: inputs.shareOffsets }),
     onMetadata({ after, delta }) {
       if (delta.partitionsChanged.some((change) => change.before === null)) groups.partitionsAdded();

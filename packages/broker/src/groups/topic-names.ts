@@ -1,5 +1,6 @@
 import {
   deletedTopicsByName,
+  isRestoringGroups,
   type MetadataImage,
   type PartitionImage,
   type TopicId,
@@ -18,6 +19,8 @@ export interface TopicNames {
   lossesOf?(topic: string, partition: number): Pick<PartitionImage, "losses"> | undefined;
   /** Returns the deleted topics that wait for the backup by name, oldest first. Default: none. */
   deleted?(): ReadonlyMap<string, readonly TopicImage[]>;
+  /** Whether the topic is being restored together with the progress of its groups. Default: false. */
+  isRestoring?(topic: string): boolean;
   /** Changes when topics are created or deleted. */
   readonly version: unknown;
 }
@@ -51,6 +54,10 @@ export class ImageTopicNames implements TopicNames {
 
   deleted(): ReadonlyMap<string, readonly TopicImage[]> {
     return deletedTopicsByName(this.#image());
+  }
+
+  isRestoring(topic: string): boolean {
+    return isRestoringGroups(topicNamed(this.#image(), topic));
   }
 
   get version(): unknown {

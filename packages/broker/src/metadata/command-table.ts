@@ -261,7 +261,7 @@ const COMMANDS: { readonly [Kind in CommandKind]: CommandDefinition<Kind> } = {
     apply: applyAlterNodeConfigs,
   },
   alterGroupConfigs: {
-    level: () => LEVELS.mixedGroups,
+    level: ({ keepsValues }) => (keepsValues ? LEVELS.recovery : LEVELS.mixedGroups),
     write: writeAlterGroupConfigs,
     read: readAlterGroupConfigs,
     apply: applyAlterGroupConfigs,

@@ -252,6 +252,8 @@ export interface AlterNodeConfigs {
 export interface AlterGroupConfigs extends Pick<AlterNodeConfigs, "replace" | "changes"> {
   readonly kind: "alterGroupConfigs";
   readonly groupId: string;
+  /** Skips a `set` of a configuration that has a value. Requires feature level `recovery`. */
+  readonly keepsValues?: true;
 }
 
 export interface NodeConfigChange extends ConfigChange {

@@ -49,13 +49,15 @@ export function readAlterNodeConfigs(message: chronik.metadata.v1.AlterNodeConfi
 }
 
 export function writeAlterGroupConfigs(command: AlterGroupConfigs): chronik.metadata.v1.AlterGroupConfigs.$Properties {
-  return { groupId: command.groupId, replace: command.replace, changes: command.changes.map(writeChangeWithDefault) };
+  const { groupId, replace, changes, keepsValues } = command;
+  return { groupId, replace, changes: changes.map(writeChangeWithDefault), ...(keepsValues && { keepsValues }) };
 }
 
 export function readAlterGroupConfigs(message: chronik.metadata.v1.AlterGroupConfigs.$Properties): AlterGroupConfigs {
   return {
     kind: "alterGroupConfigs",
     groupId: message.groupId ?? "",
+    ...(message.keepsValues && { keepsValues: true }),
     replace: message.replace ?? false,
     changes: (message.changes ?? []).map(readChangeWithDefault),
   };

@@ -152,6 +152,7 @@ export { hasQueueDefaults, type QueueGroup, queueGroups } from "./queues.ts";
 export { NO_NODE, nodeIdOf, raftIdOf } from "./raft-id.ts";
 export { INDEX_GAP, mayFollowRecovery } from "./recovery-gap.ts";
 export { replicasOfNode } from "./replicas-of-node.ts";
+export { isRestoringGroups } from "./restored-topics.ts";
 export { scheduleSource, scheduleTarget } from "./schedule-topics.ts";
 export { isReservedForRegistry, schemaHistoryOf } from "./schema-ids.ts";
 export { SCHEMA_BATCH_BYTES_MAX, schemasTopicRequest } from "./schemas-topic-request.ts";

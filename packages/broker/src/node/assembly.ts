@@ -94,7 +94,6 @@ function createSubsystems(node: NodeContext, init: AssemblyInit & { readonly clo
   const cluster = clusterServices(node, { log, quorum, clock, hasBackup: init.createBackup !== undefined });
   const partitions = partitionSubsystem(node, { cluster, wal, stats, sourceLimits: init.storage.replication });
   const { services, diskFetches } = partitions;
-  const backup = backupSubsystem(services, connections, init);
   const maintenance = maintenanceSubsystem(node, services, { ...storage, metadata });
   const { scrubber } = maintenance;
   const appending = appenderSubsystem(services);
@@ -109,6 +108,7 @@ function createSubsystems(node: NodeContext, init: AssemblyInit & { readonly clo
   const transactions = transactionSubsystem(services);
   const { coordinators } = transactions.links;
   const groups = groupSubsystem(services, { shareOffsets, transactions: coordinators });
+  const backup = backupSubsystem(services, connections, init, (...request) => groups.restorer.restore(...request));
   const control = controllerSubsystem(node, { services, log, connections, links: partitions.links, scrubber });
   const elections = electionSubsystem(node, { log, quorum, controller: control, connections });
   const standing = standingOf(services, connections, scrubber);

@@ -8,7 +8,7 @@ export { FetchBudget } from "./fetch/fetch-budget.ts";
 export { FetchedPartition, type FetchRules, READ_COMMITTED } from "./fetch/fetched-partition.ts";
 export { LeaderHints } from "./leader-hint.ts";
 export { type MaintenanceSubsystem, maintenanceSubsystem, retentionSubsystem } from "./maintenance.ts";
-export { findLed, findReadable, findTopic, type PartitionLookup } from "./partition-lookup.ts";
+export { findLed, findReadable, findTopic, forConsumer, type PartitionLookup } from "./partition-lookup.ts";
 export { withRejectionTracking } from "./produce/intercepted-produce.ts";
 export type {
   AddPartitions,

@@ -72,6 +72,12 @@ export function findReplica(
   return partition === undefined || error !== errorCodes.NONE ? { error, image } : { partition, image };
 }
 
+/** Replaces the error of a topic that is being restored with one that the Java consumers retry in a fetch. */
+export function forConsumer<Lookup extends PartitionLookup>(lookup: Lookup): Lookup {
+  const isClosed = "error" in lookup && lookup.error === errorCodes.LEADER_NOT_AVAILABLE;
+  return isClosed ? { ...lookup, error: errorCodes.NOT_LEADER_OR_FOLLOWER } : lookup;
+}
+
 function replicaError(
   partition: Partition | undefined,
   { image, self, role }: { image: PartitionImage; self: NodeId; role: "leader" | "any" },

@@ -64,7 +64,8 @@ export function partitionSubsystem(node: NodeContext, inputs: PartitionInputs): 
   const services = { ...cluster, replicas, stats, rejections: new RecentRejections(cluster.ports.clock) };
   const diskFetches = new DiskFetches(ports.timers);
   const producerExpiration = new ProducerExpiration({
-    partitions: () => replicas.all(),
+    // A schedule topic repeats its last deliveries once a restored target is open, however old they are.
+    partitions: () => replicas.all().filter((partition) => partition.config.isRestoring !== true),
     time: cluster.retentionTime,
     timers: ports.timers,
     idleMsMax: () => config.producerIdleMsMax,

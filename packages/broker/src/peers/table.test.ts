@@ -25,5 +25,6 @@ test("the kind bytes stay the same, because nodes of other versions depend on th
     27: "stopDecision",
     28: "stopClaim",
     30: "reachableNodes",
+    35: "restoreGroup",
   });
 });

@@ -52,6 +52,9 @@ export const PEER_REQUESTS = table({
   transactionOutcomes: { kind: 9, level: LEVELS.safeRecovery, timeoutMs: 5000, moreFollow: true, inParts: false },
   shareState: { kind: 13, level: LEVELS.first, timeoutMs: 5000, moreFollow: true, inParts: false },
 
+  // groups/. A share group waits up to 10 seconds for its share coordinators.
+  restoreGroup: { kind: 35, level: LEVELS.recovery, timeoutMs: 15_000, moreFollow: true, inParts: false },
+
   // partitions/
   verifyLog: { kind: 10, level: LEVELS.balancing, timeoutMs: "handshake", moreFollow: false, inParts: false },
   deadLetters: { kind: 14, level: LEVELS.first, timeoutMs: 5000, moreFollow: true, inParts: true },

@@ -83,6 +83,7 @@ export class BacklogWatch implements RetentionLimits {
     const led = [...this.#options.partitions()].filter(
       (partition) =>
         partition.leadingEpoch !== undefined &&
+        partition.config.isRestoring !== true &&
         partition.highWatermark > partition.startOffset &&
         this.#finishedAt.get(partition) !== partition.highWatermark &&
         this.#groupsOf(partition).length > 0,

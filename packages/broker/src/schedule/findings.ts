@@ -79,7 +79,9 @@ export function* checkScheduleSources(image: MetadataImage): Iterable<Finding> {
       yield problem("lateSchedule", {
         topic: name,
         message: `the schedule topic of queue ${name} was deleted, and with it the delayed and repeating jobs`,
-        advice: "start a worker or call setup(), which creates it again, and add those jobs again",
+        advice:
+          "restore it from the backup with chronik restore --topic; without a backup, start a worker or call " +
+          "setup(), which creates it again, and add those jobs again",
       });
     }
     if (source === undefined || scheduleTarget(source.configs) === name) continue;

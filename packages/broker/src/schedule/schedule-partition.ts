@@ -80,7 +80,7 @@ export class SchedulePartition {
     this.#services = services;
     this.#state = state;
     this.#log = log;
-    const parts = { services, state, log, target: () => this.#target(), wake: () => this.#wake(-Infinity) };
+    const parts = { services, state, log, target: () => this.#openTarget(), wake: () => this.#wake(-Infinity) };
     this.#dispatcher = new Dispatcher({ ...parts, topic: partition.topic });
     this.#lister = new DelayedLister({ state, log, pending: () => this.#dispatcher.pending });
     this.#sweep = new DedupSweep({ ...parts, deliveredOffset: () => this.#dispatcher.deliveredOffset });
@@ -233,6 +233,14 @@ export class SchedulePartition {
     if (target === undefined) return `topic ${name} does not exist; create it with ${SCHEDULE_SOURCE}=${topic}`;
     if (scheduleSource(target.configs) === topic) return target;
     return `topic ${name} does not accept scheduled records; set its ${SCHEDULE_SOURCE}=${topic}`;
+  }
+
+  /** Jobs are accepted for a target that is being restored, but they wait. */
+  #openTarget(): TopicImage | string {
+    const target = this.#target();
+    return typeof target === "string" || target.restore === undefined
+      ? target
+      : `topic ${target.name} is being restored`;
   }
 
   /** Returns no bytes if the batch cannot be read. */

@@ -30,6 +30,8 @@ export class Scheduler implements ScheduleIntake {
     const topicId = topicNamed(image(), topic)?.topicId;
     const partition = topicId === undefined ? undefined : replicas.partition(topicId, 0);
     if (partition?.config.scheduleTarget === undefined || partition.leadingEpoch === undefined) return;
+    // A partly restored log has jobs and outboxes that its later records remove.
+    if (partition.config.isRestoring) return;
     if (this.#isStopped || this.#current(topic)?.partition === partition) return;
     this.#led.get(topic)?.close();
     this.#led.set(topic, new SchedulePartition(this.#services, partition));

@@ -26,6 +26,12 @@ export function scheduleSubsystem(services: ReplicaServices, inputs: ScheduleInp
   replicas.addLeadershipListener(scheduler);
   return {
     scheduler,
+    onMetadata({ before, delta }) {
+      for (const { topicId, name, restore } of delta.configsChanged) {
+        const isRestored = restore === undefined && before.topics.get(topicId)?.restore !== undefined;
+        if (isRestored) replicas.afterChanges(() => scheduler.becameLeader(name));
+      }
+    },
     *findings() {
       for (const schedule of scheduler.summaries()) yield* checkSchedule(schedule, image());
       yield* checkScheduleSources(image());

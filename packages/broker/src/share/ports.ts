@@ -66,10 +66,12 @@ export interface ShareStateStore {
   /**
    * Creates or resets the state. Repeating a call that has taken effect changes nothing. Fails with FENCED_STATE_EPOCH
    * if the stored state epoch is higher, and with UNKNOWN_TOPIC_OR_PARTITION if the topic does not exist.
+   *
+   * @param state Has batches only for a restored topic. They require feature level `recovery`.
    */
   initialize(
     key: SharePartitionKey,
-    state: Pick<ShareState, "stateEpoch" | "startOffset">,
+    state: Pick<ShareState, "stateEpoch" | "startOffset"> & Partial<Pick<ShareState, "batches">>,
     done: (error: number) => void,
   ): void;
   /** Returns null if the state is not initialized. */

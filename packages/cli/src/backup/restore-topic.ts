@@ -1,6 +1,8 @@
 import { randomUUID } from "node:crypto";
 import { timeText } from "@chronik/backup";
+import type { Cluster } from "@chronik/client";
 import { counted } from "@chronik/common";
+import type { RequestInputOf, ResponseOf } from "@chronik/kafka-protocol";
 import { describeTopicRestore, restoreTopic as restoreTopicApi } from "@chronik/kafka-protocol/internal";
 import { type ConfirmFlags, confirm } from "../confirm.ts";
 import { DRY_RUN } from "../destructive-change.ts";
@@ -14,50 +16,97 @@ import { occasionalNotes } from "./progress.ts";
 export interface RestoreTopicFlags extends CommandFlags, ConfirmFlags, PointFlags {
   readonly topic: string;
   readonly as?: string;
+  readonly recordsOnly?: true;
   readonly config: readonly { readonly name: string; readonly value: string }[];
 }
 
 const STOP_CONSUMERS =
   "stop the topic's consumers first; one that keeps running can be ahead of the restored log and skip new records";
 
+/** The restore of one topic. */
+interface Planned {
+  readonly request: RequestInputOf<typeof restoreTopicApi> & { readonly topic: string; readonly name: string };
+  readonly plan: ResponseOf<typeof restoreTopicApi>;
+}
+
 /** `chronik restore --topic`. The cluster does the work, and continues if the command is interrupted. */
 export function restoreTopic(flags: RestoreTopicFlags, output: Output): Promise<number> {
   return withCluster(flags, async (cluster) => {
-    const { topic, as: name = topic, at: atMs, allowPartial, config: configs } = flags;
-    const request = { id: randomUUID(), topic, name, allowPartial, configs };
-    const plan = await requestBackup(cluster, restoreTopicApi, { ...request, atMs, dryRun: true });
-    const { timeMs, partitions, offsets, dataBytes, gaps } = plan;
-    const warnings = name === topic ? [...plan.warnings, STOP_CONSUMERS] : plan.warnings;
-    const time = timeText(timeMs);
+    const { topic, as: name = topic, at: atMs, allowPartial, recordsOnly, config: configs } = flags;
+    const planOf = async (wanted: Planned["request"]): Promise<Planned> => {
+      const request = { ...wanted, id: randomUUID(), allowPartial };
+      return { request, plan: await requestBackup(cluster, restoreTopicApi, { ...request, dryRun: true }) };
+    };
+    const main = await planOf({ topic, name, atMs, recordsOnly, configs });
+    const companions: Planned[] = [];
+    for (const companion of main.plan.companions) companions.push(await planOf(companion));
+    // The members of a share group keep no position of their own.
+    const hasOnlyWorkers = main.plan.groups.length > 0 && main.plan.groups.every(({ isShareGroup }) => isShareGroup);
+    const warnings = name === topic && !hasOnlyWorkers ? [...main.plan.warnings, STOP_CONSUMERS] : main.plan.warnings;
+    const shown = { ...main, plan: { ...main.plan, warnings } };
     const lines = [
-      `Restore point: ${time}`,
-      `Topic ${topic}${name === topic ? "" : `, as ${name}`}: ${counted(partitions, "partition")}, ` +
-        `${counted(offsets, "offset")}, about ${formatBytes(dataBytes)}`,
-      ...gaps.map((gap) => `Warning: the restore point is partial: ${gap}`),
-      ...warnings.map((warning) => `Warning: ${warning}`),
+      `Restore point: ${timeText(main.plan.timeMs)}`,
+      ...planLines(shown, "Topic"),
+      ...companions.flatMap((each) => planLines(each, "Also topic")),
+      ...[...companions, shown].flatMap(warningLines),
     ];
-    const fields = { time, topic, name, partitions, offsets, bytes: dataBytes, gaps, warnings };
+    const fields = { ...fieldsOf(shown), ...(companions.length > 0 && { companions: companions.map(fieldsOf) }) };
     if (flags.dryRun) {
       printOutcome(output, flags, [...lines, DRY_RUN], { ...fields, result: "wouldRestore" });
       return 0;
     }
     if (!flags.json) for (const line of lines) output.line(line);
     output.flush?.();
-    await confirm(`Create topic ${name} from this restore point?`, flags, { proceedsInScripts: true });
-    const { topicId } = await requestBackup(cluster, restoreTopicApi, { ...request, atMs: timeMs, dryRun: false });
-    const report = occasionalNotes();
-    await pollBackup(
-      cluster,
-      describeTopicRestore,
-      { name, topicId },
-      ({ isDone, finished, restoredBytes, problem }) => {
-        const state = `restored ${finished.length} of ${counted(partitions, "partition")}, ${formatBytes(restoredBytes)}`;
-        if (!isDone) report(problem === null ? state : `${state}; retrying: ${problem}`);
-        return isDone;
-      },
-    );
-    const done = [`restored topic ${name}`, "Committed offsets are not restored; set them with chronik groups reset."];
+    const names = [main, ...companions].map(({ request }) => request.name);
+    const question = `Create ${names.length === 1 ? "topic" : "topics"} ${names.join(", ")} from the backup?`;
+    await confirm(question, flags, { proceedsInScripts: true });
+    const start = ({ request, plan }: Planned) =>
+      requestBackup(cluster, restoreTopicApi, { ...request, atMs: plan.timeMs, dryRun: false });
+    // The topic itself is last, so that its name is still free if an interrupted command has to be repeated.
+    const started = new Map<Planned, string>();
+    for (const each of [...companions, main]) started.set(each, (await start(each)).topicId);
+    for (const [each, topicId] of started) await awaitRestore(cluster, each, topicId);
+    const done = names.map((each) => `restored topic ${each}`);
+    if (main.plan.groupCount < 0) done.push("Committed offsets are not restored; set them with chronik groups reset.");
     printOutcome(output, flags, done, { ...fields, result: "restored" });
     return 0;
   });
+}
+
+async function awaitRestore(cluster: Cluster, { request: { name }, plan }: Planned, topicId: string): Promise<void> {
+  const report = occasionalNotes();
+  await pollBackup(cluster, describeTopicRestore, { name, topicId }, ({ isDone, finished, restoredBytes, problem }) => {
+    const count = `${finished.length} of ${counted(plan.partitions, "partition")}`;
+    const state = `restored ${count} of ${name}, ${formatBytes(restoredBytes)}`;
+    if (!isDone) report(problem === null ? state : `${state}; retrying: ${problem}`);
+    return isDone;
+  });
+}
+
+function planLines({ request: { topic, name }, plan }: Planned, title: string): string[] {
+  const { partitions, offsets, dataBytes, groups, groupCount } = plan;
+  const unlisted = groupCount - groups.length;
+  return [
+    `${title} ${topic}${name === topic ? "" : `, as ${name}`}: ${counted(partitions, "partition")}, ` +
+      `${counted(offsets, "offset")}, about ${formatBytes(dataBytes)}`,
+    ...groups.map(({ groupId, isShareGroup, partitions, configs }) => {
+      const progress = `${isShareGroup ? "progress" : "offsets"} in ${counted(partitions, "partition")}`;
+      const parts = [...(partitions > 0 ? [progress] : []), ...configs];
+      return `  ${isShareGroup ? "share group" : "group"} ${groupId}: ${parts.join(", ")}`;
+    }),
+    ...(unlisted > 0 ? [`  ${counted(unlisted, "further group")}`] : []),
+  ];
+}
+
+function warningLines({ plan: { gaps, warnings } }: Planned): string[] {
+  return [...gaps.map((gap) => `the restore point is partial: ${gap}`), ...warnings].map((text) => `Warning: ${text}`);
+}
+
+function fieldsOf({ request: { topic, name }, plan }: Planned): object {
+  const { timeMs, partitions, offsets, dataBytes: bytes, gaps, warnings, groupCount } = plan;
+  const groups = plan.groups.map(({ groupId, isShareGroup, partitions, configs }) => {
+    return { group: groupId, type: isShareGroup ? "share" : "consumer", partitions, configs };
+  });
+  const fields = { time: timeText(timeMs), topic, name, partitions, offsets, bytes, gaps, warnings };
+  return groupCount < 0 ? fields : { ...fields, groupCount, groups };
 }

@@ -64,7 +64,7 @@ export const LEGACY_ENCODINGS: ReadonlyMap<number, SendLegacy> = new Map([
 
   encoding(createRestorePoint, (request, send) => sendBackupJson({ kind: "now", ...request }, send)),
 
-  encoding(restoreTopic, (request, send) => {
+  encoding(restoreTopic, ({ recordsOnly: _, ...request }, send) => {
     const atMs = request.atMs === LATEST_POINT ? undefined : request.atMs;
     const configs = Object.fromEntries(request.configs.map(({ name, value }) => [name, value]));
     return sendBackupJson({ kind: "restoreTopic", ...request, atMs, configs }, send);

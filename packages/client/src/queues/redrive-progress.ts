@@ -6,6 +6,7 @@ import {
   encodeProgress,
   type LogHistory,
   mergeRanges,
+  REDRIVE_RETENTION_MS,
   type RedriveProgress,
   truncateProgress,
 } from "@chronik/kafka-protocol/internal";
@@ -25,8 +26,6 @@ export interface ProgressKey extends TopicPartition {
 const METADATA_LENGTH_MAX = 4096;
 /** Space for the digits that later epochs and offsets add. */
 const HISTORY_GROWTH_MAX = 32;
-/** A century. By default an offset expires after a week, and the dead letters that it hides would return. */
-const RETENTION_MS = 100 * 365 * 86_400_000;
 
 /**
  * Returns a group's progress in partitions of one topic, without the offsets whose records have been lost since.
@@ -97,7 +96,7 @@ async function commitProgress(cluster: Cluster, key: ProgressKey, progress: Redr
   const { groupId, topic, partition: partitionIndex } = key;
   const { offset: committedOffset, metadata: committedMetadata } = encodeProgress(progress, key.history);
   const topics = [{ name: topic, partitions: [{ partitionIndex, committedOffset, committedMetadata }] }];
-  const body = { groupId, memberId: "", generationIdOrMemberEpoch: -1, retentionTimeMs: RETENTION_MS, topics };
+  const body = { groupId, memberId: "", generationIdOrMemberEpoch: -1, retentionTimeMs: REDRIVE_RETENTION_MS, topics };
   // Version 5 and later have no retention time.
   const response = await cluster.request(await cluster.coordinatorOf(groupId), offsetCommit, body, { versionMax: 4 });
   const result = response.topics[0]!.partitions[0]!;

@@ -32,6 +32,9 @@ export interface StoredProgress {
 /** The group setting that names the dead-letter topic. */
 export const DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
 
+/** A century. By default an offset expires after a week, and the dead letters that it hides would return. */
+export const REDRIVE_RETENTION_MS: number = 100 * 365 * 86_400_000;
+
 /** Starts with the queue's group, so that a prefixed ACL covers both. A topic name cannot contain a colon. */
 export function redriveGroupId(topic: string, group: string): string {
   return `${group}:redrive:${topic}`;

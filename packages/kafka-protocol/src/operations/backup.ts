@@ -63,11 +63,14 @@ export const createRestorePoint = defineOperation({
   },
 });
 
-/** Plans the restore of one topic, and starts it unless this is a dry run. */
+/**
+ * Plans the restore of one topic, and starts it unless this is a dry run. Version 1 adds `recordsOnly`, and the groups
+ * and companions of the plan.
+ */
 export const restoreTopic = defineOperation({
   key: 20_004,
   name: "RestoreTopic",
-  versions: "0",
+  versions: "0-1",
   request: {
     /** Chosen by the client, so that it does not get the result of a search that another client began earlier. */
     id: string(),
@@ -80,6 +83,8 @@ export const restoreTopic = defineOperation({
     /** Overrides of the stored configurations. */
     configs: array({ of: { name: string(), value: string() } }),
     dryRun: bool(),
+    /** Whether to leave out the groups and the companions, as the nodes that lack version 1 do. */
+    recordsOnly: bool({ versions: "1+", ignorable: true }),
   },
   response: {
     ...outcome,
@@ -93,6 +98,23 @@ export const restoreTopic = defineOperation({
     offsets: int64(),
     dataBytes: int64(),
     warnings: array({ of: string() }),
+    /** In a dry run, the number of groups that are restored with the topic; -1 if groups are left out. */
+    groupCount: int32({ versions: "1+", default: -1, ignorable: true }),
+    /** The first of these groups, if the client may describe them. */
+    groups: array({
+      versions: "1+",
+      ignorable: true,
+      of: {
+        groupId: string(),
+        isShareGroup: bool(),
+        /** The number of partitions in which it has a position. */
+        partitions: int32(),
+        /** The names of the configurations that it gets back. */
+        configs: array({ of: string() }),
+      },
+    }),
+    /** In a dry run, the deleted schedule and dead-letter topics, whose restores the client should start first. */
+    companions: array({ versions: "1+", ignorable: true, of: { topic: string(), name: string(), atMs: int64() } }),
   },
 });
 

@@ -41,7 +41,7 @@ const BUGS: readonly Omit<InjectedBug, "package">[] = [
   },
   {
     name: "a share group's reset does not record its leader epoch",
-    find: "state.startOffset > 0 ? (this.#ports.leaderEpochOf?.(key) ?? -1) : -1;",
+    find: "hasProgress ? (this.#ports.leaderEpochOf?.(key) ?? -1) : -1;",
     replace: "-1;",
     needsShareGroup: true,
   },

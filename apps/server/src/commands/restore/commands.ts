@@ -15,7 +15,8 @@ import { type RestoreFlags, restoreDirectory } from "./restore-directory.ts";
 const HELP = `
 With --from, this writes the data directory of a new single-node cluster, which other nodes can then join. It only
 reads the backup. If it is interrupted, run it again.
-With --topic, a running cluster restores the topic from its own backup, by default as it was last backed up.
+With --topic, a running cluster restores the topic from its own backup, by default as it was last backed up. A
+deleted topic gets its groups' progress back, and a queue its schedule topic and dead-letter topics.
 
 Examples:
   chronik restore --from s3://backups/chronik --data /var/lib/chronik
@@ -37,6 +38,7 @@ export function addRestoreCommand(program: Command): void {
     )
     .option("--topic <topic>", "Restore this topic into the running cluster")
     .option("--as <name>", "With --topic: give the restored topic this name")
+    .option("--records-only", "With --topic: leave out its groups, its schedule topic and its dead-letter topics")
     .option("--config <name=value>", "With --topic: override a topic setting (repeatable)", collecting(parsePair), []);
   addConfirmOptions(addPointOptions(command))
     .option("--json", "Print one JSON object")
@@ -60,7 +62,7 @@ function usageProblem({ from, topic }: Flags, command: Command): string | null {
   }
   const [mode, others] =
     topic === undefined
-      ? ["--topic", ["as", "config", "bootstrapServer"]]
+      ? ["--topic", ["as", "recordsOnly", "config", "bootstrapServer"]]
       : ["--from", ["data", "nodeId", "exclude", "downloadTiered"]];
   const misplaced = command.options.find(
     (option) =>

@@ -17,6 +17,8 @@ interface Wanted {
   readonly topics: readonly WantedTopic[] | null;
   readonly byId: boolean;
   readonly requireStable: boolean;
+  /** Whether the client knows UNSTABLE_OFFSET_COMMIT. */
+  readonly knowsUnstable: boolean;
   /** See `FetchOffsetsRequest`. */
   readonly member?: { readonly memberId: string; readonly memberEpoch: number } | undefined;
 }
@@ -33,7 +35,9 @@ interface WantedTopic {
  * Behavior: returns a group's committed offsets, or -1 if there is none. Offsets of a deleted topic with the same name
  * are ignored. With `requireStable`, the response waits for in-flight commits, and a partition with an offset in an
  * open transaction gets UNSTABLE_OFFSET_COMMIT (KIP-447), which consumers retry. An offset beyond the point at which
- * its partition has since lost records is rewound to that point (ADR 51).
+ * its partition has since lost records is rewound to that point (ADR 51). While a topic is restored with its groups, a
+ * partition without an offset gets UNSTABLE_OFFSET_COMMIT too, or the consumer would apply `auto.offset.reset` just
+ * before its offset returns. Versions before 7 lack that error, and get COORDINATOR_LOAD_IN_PROGRESS instead.
  *
  * Version notes: v2 adds null topics for all offsets, and a top-level error, which v1 repeats for each partition. v8
  * batches groups (KIP-709). v9 adds the member id and epoch of the consumer protocol (KIP-848). v10 adds topic ids and
@@ -50,7 +54,8 @@ export function offsetFetchHandler(groups: GroupCoordinator): Handler<typeof off
     }
     const topics = request.topics?.map((topic) => ({ ...topic, topicId: ZERO_UUID })) ?? null;
     const { groupId, requireStable } = request;
-    fetchOne(groups, { groupId, topics, byId: false, requireStable }, ({ topics: fetched, errorCode }) => {
+    const wanted = { groupId, topics, byId: false, requireStable, knowsUnstable: apiVersion >= 7 };
+    fetchOne(groups, wanted, ({ topics: fetched, errorCode }) => {
       const failed = apiVersion < 2 && errorCode !== errorCodes.NONE;
       respond({ errorCode, topics: failed ? everyPartition(request, errorCode!) : fetched });
     });
@@ -64,7 +69,7 @@ export function offsetFetchHandler(groups: GroupCoordinator): Handler<typeof off
 function wantedGroups({ groups, requireStable }: Request, apiVersion: number): Wanted[] {
   return groups.map(({ groupId, topics, memberId, memberEpoch }) => {
     const member = memberId === null || memberEpoch < 0 ? undefined : { memberId, memberEpoch };
-    return { groupId, topics, byId: apiVersion >= 10, requireStable, member };
+    return { groupId, topics, byId: apiVersion >= 10, requireStable, knowsUnstable: true, member };
   });
 }
 
@@ -90,6 +95,10 @@ function fetchOne(groups: GroupCoordinator, wanted: Wanted, done: (response: Gro
   groups.fetchOffsets({ groupId, topics: known ?? null, requireStable, member }, ({ errorCode, topics }) => {
     if (errorCode !== errorCodes.NONE) return done({ groupId, errorCode });
     const fetched = topics.flatMap((topic) => topicResponse(groups, topic, { byId, all: wanted.topics === null }));
+    const isUnstable = (each: PartitionResponse) => each.errorCode === errorCodes.UNSTABLE_OFFSET_COMMIT;
+    if (!wanted.knowsUnstable && fetched.some(({ partitions }) => partitions.some(isUnstable))) {
+      return done({ groupId, errorCode: errorCodes.COORDINATOR_LOAD_IN_PROGRESS });
+    }
     const unknown = wanted.topics?.filter((_, i) => named?.[i] === undefined).map(unknownTopic) ?? [];
     done({ groupId, errorCode, topics: [...fetched, ...unknown] });
   });
@@ -98,9 +107,10 @@ function fetchOne(groups: GroupCoordinator, wanted: Wanted, done: (response: Gro
 function topicResponse(groups: GroupCoordinator, fetched: FetchedTopic, of: { byId: boolean; all: boolean }) {
   const topicId = groups.topics.idOf(fetched.topic);
   if (of.byId && topicId === undefined) return [];
+  const mayReturn = !of.all && groups.topics.isRestoring?.(fetched.topic) === true;
   const current = fetched.partitions.map(({ partition, committed, isUnstable }) => {
     if (committed === undefined || !isOfTopic(committed, topicId))
-      return { partition, committed: undefined, isUnstable };
+      return { partition, committed: undefined, isUnstable: isUnstable || mayReturn };
     return {
       partition,
       committed: rewound(committed, groups.topics.lossesOf?.(fetched.topic, partition) ?? {}),

@@ -1,7 +1,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { mapConcurrently } from "../../map-concurrently.ts";
 import type { TopicId } from "../../metadata/index.ts";
-import type { SharePartitionKey, ShareStateSummary } from "../../share/index.ts";
+import type { SharePartitionKey, ShareStateSummary, StateBatch } from "../../share/index.ts";
 import { hasPartition, type Partitions } from "../consumer/owned-partitions.ts";
 import type { ShareGroupPorts } from "./ports.ts";
 import type { StatePartitions } from "./stored-share-group.ts";
@@ -10,6 +10,8 @@ import type { StatePartitions } from "./stored-share-group.ts";
 export interface InitialState extends SharePartitionKey {
   /** -1 leaves the choice to `share.auto.offset.reset`. */
   readonly startOffset: number;
+  /** The state of the records from the start offset on. Default: none has been delivered. */
+  readonly batches?: readonly StateBatch[];
   /** Whether existing state is kept instead of being reset. Default false. */
   readonly keepsState?: boolean;
 }
@@ -75,9 +77,10 @@ export class PartitionStates implements StatePartitions {
     };
   }
 
-  /** Whether the topic exists and has a partition that is not initialized. */
+  /** Whether the topic exists and has a partition that is not initialized, and that no restore may still initialize. */
   isIncomplete(topic: string): boolean {
     const { topics } = this.#ports;
+    if (topics.isRestoring?.(topic)) return false;
     const topicId = topics.idOf(topic);
     return topicId !== undefined && (this.initialized.get(topicId)?.size ?? 0) < topics.partitionCount(topic)!;
   }
@@ -125,8 +128,9 @@ export class PartitionStates implements StatePartitions {
       this.#change(wanted, {
         begin: () => this.#addTopics(new Set(wanted.map(({ topicId }) => topicId))),
         apply: (key, { stateEpoch, exists }, applied) => {
+          const { startOffset, batches } = key;
           if (exists && key.keepsState) applied(errorCodes.NONE);
-          else this.#ports.states.initialize(key, { stateEpoch, startOffset: key.startOffset }, applied);
+          else this.#ports.states.initialize(key, { stateEpoch, startOffset, ...(batches && { batches }) }, applied);
         },
         end: (errors) => {
           for (const key of wanted.filter((_, i) => errors[i] === errorCodes.NONE)) {

@@ -105,6 +105,19 @@ export class ShareGroup {
     });
   }
 
+  /** Gives the partitions of a restored topic their state, unless they have some. The group may have members. */
+  restoreStates(states: readonly InitialState[], respond: (error: number) => void): void {
+    this.#enqueue((finish) => {
+      const done = (errors: readonly number[]) => {
+        respond(errors.find((error) => error !== errorCodes.NONE) ?? errorCodes.NONE);
+        finish();
+      };
+      if (this.#closedError !== errorCodes.NONE) return done([this.#closedError]);
+      const wanted = states.map((state) => ({ ...state, keepsState: true }));
+      this.#states.initialize(wanted, done);
+    });
+  }
+
   /** Deletes the state of topics. A topic without state gets UNKNOWN_TOPIC_OR_PARTITION. */
   deleteOffsets(topicIds: readonly TopicId[], respond: (result: AdminResult) => void): void {
     this.#administer(respond, (done) => {

@@ -39,6 +39,8 @@ export class CoordinatorBench {
   topicPartitionCount = 4;
   /** The losses of every partition of a topic. */
   readonly losses = new Map<string, readonly LogLoss[]>();
+  /** The topics that are being restored with their groups. */
+  readonly restoring = new Set<string>();
   syncMetadata = (done: () => void): void => done();
   readonly partitionCount: number;
   /** Partitions of `__consumer_offsets`; 0 while the topic does not exist. */
@@ -72,6 +74,7 @@ export class CoordinatorBench {
       nameOf: (topicId) => [...this.topicIds].find(([, id]) => id === topicId)?.[0],
       all: () => this.topicIds,
       lossesOf: (topic) => ({ losses: this.losses.get(topic) ?? [] }),
+      isRestoring: (topic) => this.restoring.has(topic),
       get version() {
         return [...topicIds.keys()].join();
       },

@@ -18,6 +18,7 @@ export function applyAlterGroupConfigs(image: MetadataImage, command: AlterGroup
   const before = groupConfigs.get(groupId)?.configs ?? NONE;
   const configs = new Map(replace ? NONE : before);
   for (const change of changes) {
+    if (command.keepsValues && change.operation === "set" && configs.has(change.name)) continue;
     const problem = changeConfig(configs, change, change.listDefault);
     if (problem !== null) return reject(image, errorCodes.INVALID_CONFIG, problem);
   }

@@ -218,6 +218,13 @@ const commands: { readonly [Kind in CommandKind]: Variants<CommandOf<Kind>> } = 
       replace: fc.boolean(),
       changes: changesWithDefaults,
     }),
+    fc.record({
+      kind: fc.constant("alterGroupConfigs" as const),
+      groupId: text,
+      replace: fc.boolean(),
+      changes: changesWithDefaults,
+      keepsValues: fc.constant(true as const),
+    }),
   ],
   changeIsr: [isrRequest.map((request) => ({ kind: "changeIsr" as const, ...request }))],
   changeIsrs: [fc.record({ kind: fc.constant("changeIsrs" as const), changes: fc.array(isrRequest) })],

@@ -1,7 +1,7 @@
 import { errorCodes, type fetch, type ResponseInputOf } from "@chronik/kafka-protocol";
 import type { MetadataImage } from "../../metadata/index.ts";
 import { LeaderHints } from "../leader-hint.ts";
-import { findReadable, findReplica } from "../partition-lookup.ts";
+import { findReadable, findReplica, forConsumer } from "../partition-lookup.ts";
 import type { PartitionServices } from "../services.ts";
 import { ClosestReplica } from "./closest-replica.ts";
 import { type DiskFetches, readRecent } from "./disk-fetches.ts";
@@ -130,7 +130,7 @@ export abstract class PendingFetch implements FetchResults {
   }
 
   protected update(part: FetchedPartition, image: MetadataImage, topic: ReturnType<typeof findReadable>): void {
-    const found = findReplica(this.node.services, topic, part.wanted, this.#role);
+    const found = forConsumer(findReplica(this.node.services, topic, part.wanted, this.#role));
     part.update(found, this.#rules);
     if (this.#closest !== null && "partition" in found) {
       part.redirect(part.isUrgent ? -1 : this.#closest.find(image, found.partition, part.wanted.fetchOffset));

@@ -533,6 +533,8 @@ export class Partition {
   }
 
   #checkSequence(batch: LeaderBatch): SequenceVerdict {
+    // The original log has accepted the batch, and compaction may have left gaps in its producer's sequence.
+    if (batch.origin === "restore") return { kind: "append" };
     try {
       // Producers and coordinators retry after this error.
       if (!this.#inDoubt.admits(batch)) return { kind: "refused", error: errorCodes.NOT_ENOUGH_REPLICAS };

@@ -53,6 +53,7 @@ const RESTORE = {
     allowPartial: false,
     configs: [{ name: "k", value: "v" }],
     dryRun: false,
+    recordsOnly: false,
   },
   result: {
     timeMs: 5,

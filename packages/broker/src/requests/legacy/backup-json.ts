@@ -78,7 +78,7 @@ function readRestoreTopic(json: JsonObject): RequestOf<typeof restoreTopic> | nu
   const atMs = readTime(json.atMs);
   const configs = readConfigs(json.configs);
   if (atMs === null || configs === null) return null;
-  return { id, topic, name, atMs, allowPartial, configs, dryRun };
+  return { id, topic, name, atMs, allowPartial, configs, dryRun, recordsOnly: false };
 }
 
 function readTime(atMs: unknown): number | null {

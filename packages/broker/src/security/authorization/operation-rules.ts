@@ -37,7 +37,7 @@ export const OPERATION_RULES: { readonly [Api in AnyOperation as Api["name"]]: R
   CheckReassignments: whole(checkReassignments, onCluster("alter")),
   CancelReassignments: whole(cancelReassignments, onCluster("alter")),
   CreateRestorePoint: whole(createRestorePoint, onCluster("alter")),
-  RestoreTopic: whole(restoreTopic, restoreError),
+  RestoreTopic: both(whole(restoreTopic, restoreError), open(restoreTopic, withoutHiddenGroups)),
   DescribeTopicRestore: whole(describeTopicRestore, onCluster("alter")),
   RepairBackup: whole(repairBackup, onCluster("alter")),
   DiscardDeletedTopics: whole(discardDeletedTopics, onCluster("alter")),
@@ -73,6 +73,15 @@ function describeQueueRule(): Rule<typeof describeQueue> {
       return topics.authorize(isAllowed ? request : { ...request, shareGroupId: null }, rights);
     },
   };
+}
+
+/** The plan still has the number of all groups. */
+function withoutHiddenGroups(
+  response: ResponseInputOf<typeof restoreTopic>,
+  rights: Rights,
+): ResponseInputOf<typeof restoreTopic> {
+  const groups = response.groups?.filter(({ groupId = "" }) => rights.may("describe", "group", groupId));
+  return groups === undefined ? response : { ...response, groups };
 }
 
 /** The restore of a topic reads one topic and creates another. */

@@ -3,7 +3,7 @@ import { mapConcurrently } from "../../map-concurrently.ts";
 import type { MetadataImage } from "../../metadata/index.ts";
 import { LEVELS } from "../../metadata/index.ts";
 import type { Partition, PartitionServices } from "../../partitions/index.ts";
-import { findLed, findReadable } from "../../partitions/index.ts";
+import { findLed, findReadable, forConsumer } from "../../partitions/index.ts";
 import type { RequestContext } from "../../ports.ts";
 import { type AcknowledgementBatch, parseAcknowledgements } from "../delivery/acknowledgements.ts";
 import { invalidRequest, type ShareError } from "../delivery/errors.ts";
@@ -76,7 +76,7 @@ export function findShared(
   context: RequestContext,
 ): Partition | number {
   const found = findLed(services, findReadable(services.image(), { topicId: key.topicId }, context), key);
-  return "error" in found ? found.error : found.partition;
+  return "error" in found ? forConsumer(found).error : found.partition;
 }
 
 /**

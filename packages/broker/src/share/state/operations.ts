@@ -1,6 +1,6 @@
 /** The operations of the share coordinator, and the record that each of them appends. */
 import { errorCodes } from "@chronik/kafka-protocol";
-import type { SharePartitionKey, ShareState } from "../ports.ts";
+import { DELIVERY_STATES, type SharePartitionKey, type ShareState } from "../ports.ts";
 import type { StateRecord } from "./state-records.ts";
 import { type StoredState, updated } from "./stored-states.ts";
 
@@ -65,7 +65,7 @@ export function planOperation(
     if (stored !== undefined && stateEpoch >= given.stateEpoch) {
       return stateEpoch === given.stateEpoch ? errorCodes.NONE : errorCodes.FENCED_STATE_EPOCH;
     }
-    const deliveryCompleteCount = given.startOffset === -1 ? -1 : 0;
+    const deliveryCompleteCount = given.startOffset === -1 ? -1 : completeCountOf(given);
     return snapshotRecord(key, { ...given, deliveryCompleteCount }, stored, policy);
   }
   if (stored === undefined) return errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
@@ -83,6 +83,15 @@ export function planOperation(
   const next = updated(state, change);
   if (next.batches.length > STATE_BATCHES_MAX) return errorCodes.MESSAGE_TOO_LARGE;
   return snapshotRecord(key, next, stored, policy);
+}
+
+/** Returns -1 if the count exceeds the stored field, as it can with the gaps of a compacted log. */
+function completeCountOf({ batches }: ShareState): number {
+  const { acknowledged, archived } = DELIVERY_STATES;
+  const count = batches
+    .filter(({ deliveryState }) => deliveryState === acknowledged || deliveryState === archived)
+    .reduce((sum, { firstOffset, lastOffset }) => sum + lastOffset - firstOffset + 1, 0);
+  return count < 2 ** 31 ? count : -1;
 }
 
 export function snapshotRecord(

@@ -100,10 +100,10 @@ export class RoutedStateStore implements ShareStateStore {
 
   initialize(
     key: SharePartitionKey,
-    { stateEpoch, startOffset }: Pick<ShareState, "stateEpoch" | "startOffset">,
+    { stateEpoch, startOffset, batches = [] }: Parameters<ShareStateStore["initialize"]>[1],
     done: (error: number) => void,
   ): void {
-    this.#change({ kind: "initialize", key, state: { ...NO_STATE, stateEpoch, startOffset } }, done);
+    this.#change({ kind: "initialize", key, state: { ...NO_STATE, stateEpoch, startOffset, batches } }, done);
   }
 
   summarize(key: SharePartitionKey, done: (result: ShareStateSummary | null | number) => void): void {

@@ -132,7 +132,8 @@ export class ShareShard implements CoordinatorShard {
   /** Records which log a new start offset refers to, so that only later losses rewind it (`delivery/rewind.ts`). */
   #withLeaderEpoch(attempt: Attempt): Attempt {
     const { key, state } = attempt;
-    const leaderEpoch = state.startOffset > 0 ? (this.#ports.leaderEpochOf?.(key) ?? -1) : -1;
+    const hasProgress = state.startOffset > 0 || state.batches.length > 0;
+    const leaderEpoch = hasProgress ? (this.#ports.leaderEpochOf?.(key) ?? -1) : -1;
     return { ...attempt, state: { ...state, leaderEpoch } };
   }
 

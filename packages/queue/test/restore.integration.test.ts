@@ -1,0 +1,163 @@
+/**
+ * A queue is deleted, and restored with `chronik restore --topic`.
+ *
+ * @module-tag long
+ */
+
+import { type Job, UnrecoverableError } from "@chronik/queue";
+import type { RunningKafka } from "@chronik/server";
+import { expect } from "vitest";
+import { backUp, stallRestore, start, startCluster, succeed, test } from "../../../apps/server/test/backup-fixture.ts";
+import { chronik } from "../../../apps/server/test/chronik-in-process.ts";
+import { eventually } from "../../../apps/server/test/chronik-process.ts";
+import { adminOf, FAST, openQueue, openWorker, until } from "./fixture.ts";
+
+const DAY_MS = 86_400_000;
+const TOPICS = ["emails", "emails.scheduled", "dlq.emails"];
+
+type Kafka = Pick<RunningKafka, "brokers" | "deleteTopic" | "advanceTime">;
+
+/** Records the runs of jobs. Until `isRestored` is set, `bad` jobs fail, and `stuck` ones do not end. */
+class Runs {
+  readonly counts: Record<string, number> = {};
+  readonly deliveries: Record<string, number> = {};
+  isRestored = false;
+
+  readonly handler = async ({ data, deliveryCount }: Job<string>): Promise<void> => {
+    this.counts[data] = (this.counts[data] ?? 0) + 1;
+    this.deliveries[data] = deliveryCount;
+    if (this.isRestored) return;
+    if (data.startsWith("bad")) throw new UnrecoverableError("no such mailbox");
+    if (data === "stuck") await new Promise(() => {});
+  };
+}
+
+/** Leaves jobs in every state. The finished ones follow an unfinished one, so a start offset cannot describe them. */
+async function fillQueue({ brokers }: Kafka, runs: Runs): Promise<void> {
+  const queue = openQueue<string>("emails", { brokers });
+  await queue.setup({ partitions: 1 });
+  await queue.addBulk(["first", "stuck", "done", "bad-kept", "bad-discarded"].map((data) => ({ data })));
+  await queue.add("delivered", { delay: 1 });
+  const { worker, completed, failed } = openWorker("emails", runs.handler, { brokers, concurrency: 10 });
+  await until(() => completed.length === 3 && failed.length === 2);
+  const letters = await queue.getDeadLetters();
+  await queue.discardDeadLetters({ id: letters.find(({ data }) => data === "bad-discarded")!.id });
+  await worker.close(true);
+  await eventually("the release of the stuck job", async () => (await queue.getJobCounts()).active === 0);
+  await queue.add("waiting");
+  await queue.add("delayed", { delay: DAY_MS / 2 });
+  await queue.upsertSchedule("daily", { every: DAY_MS }, "repeating");
+  await queue.close();
+}
+
+const ONCE_EACH = {
+  ...{ first: 1, stuck: 2, done: 1, "bad-kept": 1, "bad-discarded": 1 },
+  ...{ delivered: 1, waiting: 1, delayed: 1, repeating: 1 },
+};
+
+async function finishJobs(kafka: Kafka, runs: Runs, topic = "emails"): Promise<void> {
+  await until(() => runs.counts.waiting && runs.counts.stuck === 2);
+  const queue = openQueue<string>(topic, { brokers: kafka.brokers, group: "emails" });
+  const isIdle = async (delayedCount: number) => {
+    const { waiting, active, delayed } = await queue.getJobCounts();
+    return waiting === 0 && active === 0 && delayed === delayedCount;
+  };
+  await eventually("the end of the waiting jobs", () => isIdle(1));
+  expect(runs.counts.delayed).toBeUndefined();
+  await kafka.advanceTime(DAY_MS);
+  await until(() => runs.counts.delayed && runs.counts.repeating);
+  await eventually("the end of the scheduled jobs", () => isIdle(0));
+}
+
+test("a queue is restored through a failover, and each job runs as if nothing had happened", async ({
+  bucket,
+  cwd,
+  logger,
+}) => {
+  const cluster = await startCluster({ nodes: 3, logger, configs: { ...bucket.configs, ...FAST } });
+  const { brokers } = cluster;
+  const runs = new Runs();
+  await fillQueue(cluster, runs);
+  for (const topic of TOPICS) await cluster.deleteTopic(topic);
+  const plan = JSON.parse(await succeed(cluster, "restore --topic emails --dry-run --json"));
+  expect(plan).toMatchObject({
+    groups: [{ group: "emails", type: "share", partitions: 1 }],
+    companions: [{ name: "emails.scheduled" }, { name: "dlq.emails", groups: [{ group: "emails:redrive:emails" }] }],
+  });
+
+  // Without this object, the restore stalls, so the worker joins and the controller fails while it is in progress.
+  const stall = stallRestore(logger, "emails", bucket.packWith("waiting"), cwd);
+  const restoring = chronik(cluster, "restore --topic emails");
+  const resume = await stall;
+  runs.isRestored = true;
+  openWorker("emails", runs.handler, { brokers });
+  const controllerId = await adminOf(cluster.nodes[0]!).controller();
+  const controller = cluster.nodes.find(({ nodeId }) => nodeId === controllerId)!;
+  await controller.stop();
+  resume();
+  expect(await restoring).toMatchObject({ code: 0 });
+  await controller.start();
+
+  await finishJobs(cluster, runs);
+  expect(runs.counts).toEqual(ONCE_EACH);
+  expect(runs.deliveries).toMatchObject({ stuck: 2, waiting: 1 });
+  const letters = await openQueue<string>("emails", { brokers }).getDeadLetters();
+  expect(letters.map(({ data }) => data)).toEqual(["bad-kept"]);
+  const again = await chronik(cluster, "restore --topic emails");
+  expect(again).toEqual({ code: 1, output: expect.stringContaining("has already been restored") });
+});
+
+test.for([
+  { deleted: ["emails"], restored: ["emails"] },
+  { deleted: ["emails.scheduled"], restored: ["emails.scheduled"] },
+  { deleted: ["emails.scheduled", "emails"], restored: ["emails"] },
+  // As after a command that was interrupted.
+  { deleted: TOPICS, restored: ["emails.scheduled", "emails"] },
+])("after the deletion of $deleted, restoring $restored loses and repeats no job", async (steps, { bucket }) => {
+  const kafka = await start({ configs: { ...bucket.configs, ...FAST } });
+  const runs = new Runs();
+  await fillQueue(kafka, runs);
+  for (const topic of steps.deleted) {
+    await kafka.deleteTopic(topic);
+    await backUp(kafka);
+  }
+  for (const topic of steps.restored) await succeed(kafka, `restore --topic ${topic}`);
+  runs.isRestored = true;
+  openWorker("emails", runs.handler, { brokers: kafka.brokers });
+  await finishJobs(kafka, runs);
+  expect(runs.counts).toEqual(ONCE_EACH);
+});
+
+test("the advice for a queue that a client has re-created loses and repeats no job", async ({ bucket }) => {
+  const kafka = await start({ configs: { ...bucket.configs, ...FAST } });
+  const { brokers } = kafka;
+  const runs = new Runs();
+  await fillQueue(kafka, runs);
+  for (const topic of TOPICS) await kafka.deleteTopic(topic);
+  runs.isRestored = true;
+  await openQueue<string>("emails", { brokers }).add("new", { delay: 1 });
+  const { completed } = openWorker("emails", runs.handler, { brokers });
+  await until(() => completed.length === 1);
+  await backUp(kafka);
+  const { code, output } = await chronik(kafka, "restore --topic emails");
+  expect([code, output]).toEqual([1, expect.stringContaining("workers on emails-old with the group that they have")]);
+  const restored = await succeed(kafka, /run chronik (.+?), and then/.exec(output)![1]!);
+  expect(restored).toContain("restored topic emails-old.scheduled\nrestored topic dlq.emails-old");
+  openWorker("emails-old", runs.handler, { brokers, group: "emails" });
+  await finishJobs(kafka, runs, "emails-old");
+  expect(runs.counts).toEqual({ ...ONCE_EACH, new: 1 });
+});
+
+test("a schedule topic does not keep its target under another name", async ({ bucket }) => {
+  const kafka = await start({ configs: bucket.configs });
+  await openQueue("emails", { brokers: kafka.brokers }).add("delayed", { delay: DAY_MS });
+  await backUp(kafka);
+  const rejected = { code: 1, output: expect.stringContaining("could get its jobs twice") };
+  for (const flags of ["--as copy", "--as copy --config chronik.schedule.target=emails"]) {
+    expect(await chronik(kafka, `restore --topic emails.scheduled ${flags}`)).toEqual(rejected);
+  }
+  await succeed(kafka, "restore --topic emails.scheduled --as copy.scheduled");
+  await openQueue("copy", { brokers: kafka.brokers }).setup();
+  await kafka.advanceTime(DAY_MS);
+  for (const topic of ["copy", "emails"]) expect(await kafka.untilRecords(topic, 1)).toHaveLength(1);
+});
