@@ -1,6 +1,6 @@
 import { acknowledgeTypes, errorCodes } from "@chronik/kafka-protocol";
 import { SeededRandom, SimScheduler } from "@chronik/wal/testing";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import type { ShareGroupSettings } from "../../config/share-group-settings.ts";
 import { fixture, image, key } from "../../partitions/replica/testing/partition-fixture.ts";
 import { RecordingLogger } from "../../testing/recording-connection.ts";
@@ -90,6 +90,16 @@ describe("a share partition", () => {
     const batches = [batch(4, 5, acknowledged), batch(6, 6, available)];
     expect(finish()).toEqual({ ...STORED, startOffset: 2, deliveryCompleteCount: 2, batches });
     expect(results).toEqual([[NONE], [NONE], [NONE]]);
+  });
+
+  it("does not confirm an acknowledgement that is committed after the deletion of its topic", () => {
+    const { partition, open, finish } = setUp();
+    const { take, acknowledge } = open();
+    take(2);
+    const result = acknowledge(0, 1, accept);
+    vi.spyOn(partition, "config", "get").mockReturnValue({ ...partition.config, isDeleted: true });
+    finish();
+    expect(result).toEqual([errorCodes.UNKNOWN_TOPIC_ID]);
   });
 
   it("writes a change again after an unknown outcome, and only then confirms a repeated acknowledgement", () => {

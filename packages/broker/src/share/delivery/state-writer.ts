@@ -94,7 +94,10 @@ export class StateWriter {
     });
     if (!isCommitted) this.#onFailed(error);
     this.#context.changed();
-    for (const done of waiters) done(error);
+    // If the topic was deleted meanwhile, its final restore point may lack this write, and a restore would deliver
+    // records again whose completion was confirmed.
+    const isDeleted = this.#context.partition.config.isDeleted === true;
+    for (const done of waiters) done(isCommitted && isDeleted ? errorCodes.UNKNOWN_TOPIC_ID : error);
   }
 
   #onFailed(error: number): void {
