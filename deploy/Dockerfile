@@ -1,7 +1,7 @@
 # One Chronik node. Run from the repository root:
 #
 #   docker build --tag chronik --file deploy/Dockerfile .
-#   docker run --publish 9092:9092 --volume chronik:/var/lib/chronik chronik
+#   docker run --hostname chronik --publish 9092:9092 --volume chronik:/var/lib/chronik chronik
 #
 # Configure it with variables: KAFKA_NUM_PARTITIONS=3 sets num.partitions=3. deploy/compose.yaml runs three nodes.
 

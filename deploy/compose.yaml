@@ -34,6 +34,8 @@ x-settings: &settings
 services:
   chronik-1:
     <<: *node
+    # A node whose host name changes may be a copy, and a new container would otherwise get a random one.
+    hostname: chronik-1
     ports: ["127.0.0.1:9092:9092"]
     volumes: ["data-1:/var/lib/chronik"]
     environment:
@@ -42,6 +44,7 @@ services:
       KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://localhost:9092,INTERNAL://chronik-1:19092
   chronik-2:
     <<: *node
+    hostname: chronik-2
     ports: ["127.0.0.1:9093:9092"]
     volumes: ["data-2:/var/lib/chronik"]
     environment:
@@ -50,6 +53,7 @@ services:
       KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://localhost:9093,INTERNAL://chronik-2:19092
   chronik-3:
     <<: *node
+    hostname: chronik-3
     ports: ["127.0.0.1:9094:9092"]
     volumes: ["data-3:/var/lib/chronik"]
     environment:

@@ -74,7 +74,8 @@ test("a restored cluster borrows tiered records, and needs the old backup until 
   expect(await succeed(reader, "status")).toContain("note: topic clicks reads");
   expect(await notes(reader)).toEqual([expect.stringMatching(/bucket.*set remote.storage.url/)]);
   await reader.close();
-  expect(bucket.snapshot()).toEqual(before);
+  const holds = bucket.files("holds");
+  expect([holds.length, bucket.snapshot(holds)]).toEqual([1, before]);
 
   // The copy cannot get past a missing segment.
   const segment = bucket.segmentWith("committed");
@@ -87,7 +88,8 @@ test("a restored cluster borrows tiered records, and needs the old backup until 
   expect(await notes(node)).toEqual([expect.stringContaining("keep that backup until the leaders have copied")]);
   fs.renameSync(join(cwd, "segment"), segment);
   await eventually("the note to go", async () => (await notes(node)).length === 0);
-  expect(bucket.snapshot()).toEqual(before);
+  expect([bucket.files("holds"), bucket.snapshot(holds)]).toEqual([holds, before]);
+  expect(await findings(node, "neededBackup")).toEqual([expect.stringContaining(url)]);
 
   fs.rmSync(bucket.path, { recursive: true });
   await node.stop();
@@ -110,6 +112,7 @@ test("a test node borrows tiered records, and neither its writes nor its deletio
   const node = await start({ from: { url } });
   await expectClicks(node);
   expect(await notes(node)).toHaveLength(1);
+  await eventually("a note", async () => (await findings(node, "unheldBackup")).join().includes("are safe until"));
   await node.produce("clicks", ["new"]);
   await succeed(node, "topics trim clicks --before 3 --yes");
   await node.advanceTime(3_600_000);
@@ -218,4 +221,106 @@ test("a repair and a restore name an absent old backup, and a repair recovers a 
   await node.start();
   expect(await succeed(node, "backup repair --topic clicks")).toContain("from an earlier restore point");
   await expectClicks(node);
+});
+
+test.for(["restore", "fork"])(
+  "the original keeps what a %s borrows, until that has copied the records and its own points have expired",
+  async (how, { bucket, url, logger, cwd }) => {
+    const [dataDir, copyDir] = [join(cwd, "data"), join(cwd, "new")];
+    const first = await start({ dataDir, configs: bucket.configs, logger, topics: ["ticks"] });
+    await backUpClicks(first, logger);
+    await first.close();
+    if (how === "fork") fs.cpSync(dataDir, copyDir, { recursive: true });
+    const line = how === "fork" ? "fork new --cluster-id drill" : `restore --from ${url} --data new`;
+    const [, clusterId] = /chronik backup release (\S+)/.exec((await spawn(cwd, line)).output)!;
+
+    const original = await start({ dataDir, configs: { ...bucket.configs, ...SHORT_RETENTION } });
+    const tickUntil = (what: string, condition: () => boolean) =>
+      eventually(what, async () => {
+        await original.produce("ticks", ["tick"]);
+        await sleep(100);
+        return condition();
+      });
+    const segments = bucket.files("segments");
+    await original.deleteTopic("clicks");
+    for (const sweep of ["a sweep", "another sweep"]) {
+      await original.produce("ticks", ["tick"]);
+      await backUp(original);
+      const latest = bucket.files("points").at(-1)!;
+      await tickUntil(sweep, () => !fs.existsSync(latest));
+    }
+    expect(await findings(original, "heldBackup")).toEqual([expect.stringContaining(`cluster ${clusterId}`)]);
+    expect(await succeed(original, `backup release ${clusterId} --dry-run`)).toContain("has held the restore point");
+    const reader = await start({ dataDir: copyDir });
+    await expectClicks(reader);
+    expect(await findings(reader, "unheldBackup")).toEqual([]);
+    await reader.close();
+
+    const own = new TestBucket(join(cwd, "own"));
+    const node = await start({ dataDir: copyDir, configs: { ...own.configs, ...SHORT_RETENTION } });
+    await tickUntil("the segments to be deleted", () => !segments.some((file) => fs.existsSync(file)));
+    expect([bucket.files("holds"), await findings(node, "neededBackup")]).toEqual([[], []]);
+    await expectClicks(node);
+  },
+);
+
+test("an operator releases an abandoned hold, and a read-only restore places none", async ({
+  kafka,
+  bucket,
+  url,
+  logger,
+  cwd,
+}) => {
+  await backUpClicks(kafka, logger);
+  const before = bucket.snapshot();
+  expect((await spawn(cwd, `restore --from ${url} --data drill --read-only`)).output).toContain("are safe until");
+  await expectClicks(await start({ dataDir: join(cwd, "drill") }));
+  expect(bucket.snapshot()).toEqual(before);
+  const { clusterId } = JSON.parse((await spawn(cwd, `restore --from ${url} --data new --json`)).output);
+  expect((await chronik(kafka, "backup release other --yes")).output).toContain("has no hold of other");
+  expect((await chronik(kafka, `backup release ${clusterId}`)).output).toContain("Add --yes");
+  expect(await succeed(kafka, `backup release ${clusterId} --yes`)).toContain("released 1 hold");
+  expect(bucket.snapshot()).toEqual(before);
+});
+
+test("a repair gives up an unreachable old backup only if it is told to, and the gap is a loss", async ({
+  kafka,
+  bucket,
+  url,
+  logger,
+  cwd,
+}) => {
+  await backUpClicks(kafka, logger);
+  await kafka.close();
+  const { backup } = JSON.parse((await spawn(cwd, `restore --from ${url} --data new --json`)).output);
+  fs.rmSync(bucket.path, { recursive: true });
+  const node = await start({ dataDir: join(cwd, "new"), configs: new TestBucket(join(cwd, "own")).configs });
+  await backUp(node);
+  const repair = "backup repair --topic clicks --yes";
+  const rejection = (text: string) => ({ code: 1, output: expect.stringMatching(`cannot check.*${text}.*--give-up`) });
+  expect(await chronik(node, repair)).toEqual(rejection("finds no backup"));
+  expect([fs.existsSync(bucket.path), await findings(node, "lostRecords")]).toEqual([false, []]);
+  // Requests now fail, as they do for a bucket that was deleted.
+  fs.writeFileSync(bucket.path, "");
+  expect(await chronik(node, repair)).toEqual(rejection("cannot read the backup"));
+  expect(await succeed(node, `${repair} --give-up ${backup}`)).toContain("recorded offsets 0 to 4 as a gap");
+  expect(await values(node, "clicks")).toEqual(["recent"]);
+  expect(await findings(node, "lostRecords")).toEqual([expect.stringContaining("clicks has gaps")]);
+});
+
+test("a copy with other listeners is reported until its move is confirmed", async ({ bucket, cwd }) => {
+  const dataDir = join(cwd, "data");
+  const first = await start({ dataDir, configs: bucket.configs });
+  await backUp(first);
+  await first.close();
+  const same = await start({ dataDir, configs: bucket.configs });
+  await backUp(same);
+  expect(await succeed(same, "backup confirm-move")).toContain("no node has an unconfirmed move");
+  await same.close();
+  const moved = await start({ dataDir, configs: { ...bucket.configs, listeners: "PLAINTEXT://127.0.0.1:0" } });
+  await backUp(moved);
+  expect(await succeed(moved, "status")).toMatch(/node 1 may be a copy.*chronik fork.*chronik backup confirm-move/s);
+  expect((await chronik(moved, "backup confirm-move")).output).toContain("Add --yes");
+  expect(await succeed(moved, "backup confirm-move --yes")).toContain("confirmed the move of 1 node");
+  expect(await findings(moved, "unconfirmedMove")).toEqual([]);
 });

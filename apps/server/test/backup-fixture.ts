@@ -61,7 +61,7 @@ export class TestBucket {
   }
 
   /** Returns the paths of all objects, or of those in one directory of the backup, in order. */
-  files(directory?: "data" | "points" | "segments"): string[] {
+  files(directory?: "data" | "holds" | "points" | "segments"): string[] {
     const all = fs.readdirSync(this.path, { recursive: true, withFileTypes: true });
     const paths = all.filter((entry) => entry.isFile()).map((entry) => join(entry.parentPath, entry.name));
     const isWanted = (path: string) =>
@@ -69,9 +69,10 @@ export class TestBucket {
     return paths.filter(isWanted).sort();
   }
 
-  /** Returns the size and the modification time of every object. */
-  snapshot(): Record<string, number[]> {
-    return Object.fromEntries(this.files().map((file) => [file, [fs.statSync(file).size, fs.statSync(file).mtimeMs]]));
+  /** Returns the size and the modification time of every object, except those that are omitted. */
+  snapshot(omitted: readonly string[] = []): Record<string, number[]> {
+    const files = this.files().filter((file) => !omitted.includes(file));
+    return Object.fromEntries(files.map((file) => [file, [fs.statSync(file).size, fs.statSync(file).mtimeMs]]));
   }
 
   /** Returns the index object of each restore point, oldest first. */

@@ -103,6 +103,8 @@ test("a flipped bit loses one batch, which becomes a gap only after a confirmati
   expect(await kafka.records("clicks")).toMatchObject(kept);
   expect(await (await start({ from: { url } })).records("clicks")).toMatchObject(kept);
   await succeed(kafka, "backup verify");
+  expect(await chronik(kafka, "status")).toEqual(failure("clicks has gaps in place of lost tiered records"));
+  expect(await succeed(kafka, "partitions acknowledge-loss clicks")).toContain("clicks-0 from offset 1");
   await succeed(kafka, "status");
 });
 

@@ -6,7 +6,6 @@
 
 import * as fs from "node:fs";
 import { dirname, join } from "node:path";
-import { setTimeout as delay } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { crc32c } from "@chronik/crc32c";
 import { Kafka, logLevel } from "kafkajs";
@@ -224,10 +223,11 @@ test("a restored cluster has the schemas, users, ACLs, share groups and schedule
   await kafka.advanceTime(3_600_000);
   await kafka.untilRecords("jobs", 2);
   expect((await chronik(kafka, "consume jobs --group workers --share -n 1")).output).toMatch(/^due$/m);
-  // A restore skips one id for each second since the backup, so it covers one schema per second of an earlier restore.
-  await delay(1100);
-  kafka = await start({ ...shared, from: { url } });
-  expect(await register("Third")).toBeGreaterThan(second);
+  for (const [at, name] of ["Third", "Fourth"].entries()) {
+    await spawn(cwd, `restore --from ${url} --data ${name}`);
+    kafka = await start({ ...shared, dataDir: join(cwd, name) });
+    expect(await register(name)).toBe(100_000_001 + at * 250_000);
+  }
 });
 
 test("a restored cluster expires its records by the original's segment.ms", async ({ kafka, url }) => {

@@ -22,7 +22,9 @@ type Implementation = (...values: unknown[]) => Promise<number>;
 const IMPLEMENTATIONS: Readonly<Record<string, unknown>> = {
   "acls create": built.createAclsCommand,
   "acls list": built.listAclsCommand,
+  "backup confirm-move": built.confirmMove,
   "backup now": built.backUpNow,
+  "backup release": built.releaseHold,
   "backup repair": built.repairBackup,
   "backup verify": built.verifyBackup,
   "configs describe": built.describeConfigsCommand,

@@ -2,7 +2,10 @@ export { Bucket } from "./bucket/bucket.ts";
 export { findBackup, listPoints, type PointName, timeText } from "./bucket/catalog.ts";
 export { BackupError } from "./error.ts";
 export type { OffsetRange } from "./messages.ts";
+export { holdForFork } from "./ownership/fork-holds.ts";
+export type { NodePlace } from "./ownership/moves.ts";
 export type * from "./ports.ts";
+export { claimRestore, RANDOM_SCHEMA_IDS, type RestoreClaims } from "./restore/claims.ts";
 export {
   describeRestoredTopic,
   describeTopic,

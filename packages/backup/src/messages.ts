@@ -78,13 +78,22 @@ interface PeerExchanges {
   stopping: [{ node: number; isLast: boolean }, { isStopping: boolean; isCommitting: boolean; unsaved: string | null }];
   /** Asks a follower to read a point. Repeated until `hasRead`. */
   probe: [object, { hasRead: boolean }];
+  /** Makes the controller list the holds again. Requires feature level `recovery`. */
+  listHolds: [object, object];
   restoreProgress: [{ topicId: string }, RestoreProgress];
   /**
    * Asks a partition's leader to check and repair its backup. Repeated with the same id until `isDone`. With `gaps`,
    * the leader checks only those ranges, and records what is still lost as empty offsets.
    */
   repair: [
-    { id: string; topicId: string; partition: number; dryRun: boolean; gaps: readonly OffsetRange[] },
+    {
+      id: string;
+      topicId: string;
+      partition: number;
+      dryRun: boolean;
+      gaps: readonly OffsetRange[];
+      lostBackups?: readonly string[];
+    },
     {
       isDone: boolean;
       checkedBytes: number;

@@ -19,7 +19,10 @@ function fixture() {
   const operations = new Operations({ node, scope: node.createScope(), isRunning: () => true } as never);
   const repair = (request: object = {}) =>
     new Promise((respond) => {
-      operations.repairBackup({ id: "a", topicId: "t", partition: 0, dryRun: false, gaps: [], ...request }, respond);
+      operations.repairBackup(
+        { id: "a", topicId: "t", partition: 0, dryRun: false, gaps: [], lostBackups: [], ...request },
+        respond,
+      );
     });
   return { repair, ask, leader };
 }
@@ -29,7 +32,15 @@ test("forwards a repair to the leader, and audits its start once and the gaps th
   expect(await repair({ gaps })).toMatchObject({ change: "backup repair of orders-0, with gaps for offsets 3 to 4" });
   const [node, request] = ask.mock.calls[0]!;
   expect(node).toBe(2);
-  expect(JSON.parse(request)).toEqual({ kind: "repair", id: "a", topicId: "t", partition: 0, dryRun: false, gaps });
+  expect(JSON.parse(request)).toEqual({
+    kind: "repair",
+    id: "a",
+    topicId: "t",
+    partition: 0,
+    dryRun: false,
+    gaps,
+    lostBackups: [],
+  });
   expect(await repair({ gaps })).toMatchObject({ isDone: false, change: "" });
   leader.response = { isDone: true, recorded: gaps };
   expect(await repair({ gaps })).toMatchObject({

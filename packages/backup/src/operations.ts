@@ -2,9 +2,11 @@ import { type BackupOperations, NO_LEADER, topicNamed } from "@chronik/broker/in
 import { type RequestOf, type ResponseInputOf, ZERO_UUID } from "@chronik/kafka-protocol";
 import {
   type BackupOutcomeInput,
+  type confirmMoves,
   createRestorePoint,
   describeTopicRestore,
   LATEST_POINT,
+  releaseHolds,
   repairBackup,
   restoreTopic,
 } from "@chronik/kafka-protocol/internal";
@@ -13,6 +15,8 @@ import { timeText } from "./bucket/catalog.ts";
 import { hasCode, rejected, unavailable } from "./error.ts";
 import type { OffsetRange, TopicRestorePlan } from "./messages.ts";
 import type { BackupNode } from "./node.ts";
+import { releaseForeignHolds } from "./ownership/foreign-holds.ts";
+import type { Ownership } from "./ownership/ownership.ts";
 import type { Searches } from "./restore/searches.ts";
 import type { TopicRestorer } from "./restore/topic-restorer.ts";
 import type { TopicSearch } from "./restore/topic-search.ts";
@@ -31,6 +35,7 @@ type Respond<Api> = (response: ResponseInputOf<Api>) => void;
 export interface OperationParts {
   readonly node: BackupNode;
   readonly scope: Scope;
+  readonly ownership: Ownership;
   readonly restorer: TopicRestorer;
   readonly searches: Searches<TopicSearch>;
   isRunning(): boolean;
@@ -77,6 +82,15 @@ export class Operations implements BackupOperations {
     this.#run(repairBackup.key, task, (response) => {
       respond({ ...response, change: [attempted, response.change].filter(Boolean).join("; ") });
     });
+  }
+
+  confirmMoves(request: RequestOf<typeof confirmMoves>, respond: Respond<typeof confirmMoves>): void {
+    this.#parts.ownership.confirmMoves(request, respond);
+  }
+
+  releaseHolds(request: RequestOf<typeof releaseHolds>, respond: Respond<typeof releaseHolds>): void {
+    const { node, ownership } = this.#parts;
+    this.#run(releaseHolds.key, releaseForeignHolds(node, request, ownership.mayDelete), respond);
   }
 
   #isNewRepair(key: string): boolean {
@@ -143,7 +157,7 @@ function* beginRestore(
 /** @param onAttempt Receives a change that may take effect although the request fails. */
 function* requestRepair(
   { node }: OperationParts,
-  { id, topicId, partition, dryRun, gaps }: RequestOf<typeof repairBackup>,
+  { id, topicId, partition, dryRun, gaps, lostBackups }: RequestOf<typeof repairBackup>,
   onAttempt: (change: string) => void,
 ): Task<ResponseInputOf<typeof repairBackup>> {
   if (id.length > REPAIR_ID_LENGTH_MAX) throw rejected(`the id must have at most ${REPAIR_ID_LENGTH_MAX} characters`);
@@ -160,7 +174,7 @@ function* requestRepair(
   const name = `${topic.name}-${partition}`;
   if (leader === NO_LEADER) throw unavailable(`${name} has no leader`);
   if (!dryRun) onAttempt(`backup repair of ${name}${gaps.length > 0 ? `, with gaps for ${rangesText(gaps)}` : ""}`);
-  const result = yield* node.ask(leader, { kind: "repair", id, topicId, partition, dryRun, gaps });
+  const result = yield* node.ask(leader, { kind: "repair", id, topicId, partition, dryRun, gaps, lostBackups });
   const hasRecorded = result.isDone && result.recorded.length > 0;
   return { ...result, change: hasRecorded ? `recorded gaps in ${name} for ${rangesText(result.recorded)}` : "" };
 }

@@ -14,6 +14,8 @@ import { type PeerRequest, REPAIR_ADVICE } from "./messages.ts";
 import { withOneTopic } from "./named-topic.ts";
 import { BackupNode } from "./node.ts";
 import { Operations } from "./operations.ts";
+import type { NodePlace } from "./ownership/moves.ts";
+import { Ownership } from "./ownership/ownership.ts";
 import type { ObjectStore } from "./ports.ts";
 import { Repairs } from "./repair/repairs.ts";
 import { Searches } from "./restore/searches.ts";
@@ -30,6 +32,8 @@ export interface BackupOptions
   extends Pick<BackupSettings, "ageMsMax" | "retentionMs" | "cacheBytes">,
     Partial<typeof DEFAULT_TUNING> {
   readonly store: ObjectStore;
+  /** Default: the node's data is temporary, so it places no holds and is never taken for a copy. */
+  readonly place?: NodePlace | undefined;
   /** `remote.backup.shutdown.timeout.ms`. Default: 0, so that no last restore point is stored. */
   readonly shutdownTimeoutMs?: number;
   /** Called with an unexpected error. Default: it is logged. */
@@ -50,13 +54,14 @@ export class Backup implements BackupService {
   readonly #probe: StoreProbe;
   readonly #departures: Departures;
   readonly #lastPoint: LastPoint;
+  readonly #ownership: Ownership;
   #coordinator: Coordinator | null = null;
   #isController = false;
   /** When the service started, by the monotonic clock; null while it is not running. */
   #startedMs: number | null = null;
   #isStopped = false;
 
-  constructor(host: BackupHost, { store, onBug, shutdownTimeoutMs = 0, ...given }: BackupOptions) {
+  constructor(host: BackupHost, { store, place, onBug, shutdownTimeoutMs = 0, ...given }: BackupOptions) {
     const log = (error: Error) => host.ports.logger.error("internal error in the backup", { error });
     const handle = (request: PeerRequest) => this.#handle(request);
     this.#node = new BackupNode({
@@ -77,7 +82,9 @@ export class Backup implements BackupService {
     this.#probe = new StoreProbe(this.#node, this.#scope);
     this.#departures = new Departures(this.#node, this.#scope, this.#uploader);
     this.#lastPoint = new LastPoint(this.#node, shutdownTimeoutMs, () => this.#uploader.coveredMs, this.#departures);
+    this.#ownership = new Ownership(this.#node, this.#scope, { hasStore: true, place });
     this.operations = new Operations({
+      ownership: this.#ownership,
       node: this.#node,
       scope: this.#scope,
       restorer: this.#restorer,
@@ -92,6 +99,7 @@ export class Backup implements BackupService {
     this.#startedMs = host.ports.clock.monotonicMs();
     for (const topicId of host.image().topics.keys()) this.#restorer.topicChanged(topicId);
     this.#sealer.start(this.#scope);
+    this.#ownership.start();
     this.controllerChanged(this.#isController);
   }
 
@@ -112,7 +120,9 @@ export class Backup implements BackupService {
   controllerChanged(isController: boolean): void {
     this.#isController = isController;
     this.#coordinator?.stop();
-    this.#coordinator = isController && this.#startedMs !== null ? new Coordinator(this.#node) : null;
+    const isActive = isController && this.#startedMs !== null;
+    this.#ownership.controllerChanged(isActive);
+    this.#coordinator = isActive ? new Coordinator(this.#node, this.#ownership.mayDelete) : null;
   }
 
   topicsChanged(topicIds: readonly string[]): void {
@@ -139,6 +149,7 @@ export class Backup implements BackupService {
     yield* this.#restorer.findings();
     yield* this.tier.findings();
     yield* this.#sealer.findings();
+    yield* this.#ownership.findings();
     const damage = this.#coordinator?.damage;
     if (damage) {
       const advice =
@@ -180,6 +191,10 @@ export class Backup implements BackupService {
     if (this.#startedMs === null) return { error: "it is starting or stopping", isTransient: true };
     if (request.kind === "restoreProgress") return this.#restorer.localProgress(request.topicId);
     if (request.kind === "stopping") return this.#departures.handle(request);
+    if (request.kind === "listHolds") {
+      this.#ownership.refreshHolds();
+      return {};
+    }
     if (request.kind === "probe") return this.#probe.handle();
     if (request.kind === "repair") return this.#repairs.handle(request);
     if (request.kind !== "now") return this.#uploader.handle(request);

@@ -32,6 +32,9 @@ export const DEFAULT_TUNING = {
   retryLimitMs: 60_000,
 };
 
+/** How long a command repeats a request to a backup that it can do without. */
+export const COMMAND_RETRY_MS = 10_000;
+
 export type Tuning = Readonly<typeof DEFAULT_TUNING>;
 
 export interface BackupSettings extends Tuning {
@@ -46,4 +49,9 @@ export interface BackupSettings extends Tuning {
 /** Data that misses one round is stored by the end of the next. A third of the limit leaves time for a retry. */
 export function roundIntervalMs({ ageMsMax }: BackupSettings): number {
   return ageMsMax / 3;
+}
+
+/** How often the controller checks the holds in its own backup and in others. A node without a backup has no age. */
+export function holdCheckIntervalMs({ ageMsMax }: BackupSettings): number {
+  return Math.min(30_000, ageMsMax || 30_000);
 }

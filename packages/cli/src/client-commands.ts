@@ -3,6 +3,7 @@
 export * from "./acls/acl-commands.ts";
 export { backUpNow, listBackup, verifyBackup } from "./backup/backup-commands.ts";
 export { discardTopics } from "./backup/discard.ts";
+export { confirmMove, releaseHold } from "./backup/ownership-commands.ts";
 export { repairBackup } from "./backup/repair.ts";
 export { restoreTopic } from "./backup/restore-topic.ts";
 export { electLeadersCommand } from "./balance/elect.ts";

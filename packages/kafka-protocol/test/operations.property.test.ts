@@ -18,6 +18,8 @@ test("each operation keeps its key and its name", () => {
     "20009 ListDelayedJobs",
     "20010 ListUnfinishedJobs",
     "20011 DiscardDeletedTopics",
+    "20012 ConfirmMoves",
+    "20013 ReleaseHolds",
   ]);
 });
 

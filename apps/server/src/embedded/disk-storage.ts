@@ -11,6 +11,7 @@ import type { Storage, StorageLocation } from "./storage.ts";
 /** Ignores `journal.dir`, where the journal would outlive its temporary data directory and block the next node. */
 const temporaryMachine: Machine = {
   ...realMachine,
+  isTemporary: true,
   openDirectory: (options) => realMachine.openDirectory({ ...options, isTemporary: true }),
   openJournal: (dataDir, _wanted, options) => realMachine.openJournal(dataDir, null, options),
 };

@@ -1,4 +1,4 @@
-import { earlierBackupsOf, findBackup, planRestore, restoreCluster, timeText } from "@chronik/backup";
+import { claimRestore, earlierBackupsOf, findBackup, planRestore, restoreCluster, timeText } from "@chronik/backup";
 import { parseStoreUrl, type StoreLocation, withStore } from "@chronik/backup/node";
 import { parseTime } from "@chronik/common";
 import { nodeDecompression } from "@chronik/common/compression";
@@ -56,7 +56,10 @@ export async function restoreFrom(
       const node = { nodeId: 1, directoryId: directory.directoryId, incarnation: machine.random.uuid() };
       const own = new Set(Object.keys(configs).map((name) => name.replace(/\.(hours|minutes)$/, ".ms")));
       const isOverridden = (name: string) => own.has(name);
-      const target = { disk: machine.diskOf(directory), dataDir, node, clock: machine.clock, isOverridden };
+      const { clock, random } = machine;
+      // A test that is killed could not release a hold.
+      const claims = await run(claimRestore(plan, { clusterId: directory.clusterId, host: null, clock, random }));
+      const target = { disk: machine.diskOf(directory), dataDir, node, claims, clock, isOverridden };
       const storage = { journal: machine.storage?.journal, decompression: nodeDecompression };
       // The directory is temporary, so it need not survive a power failure.
       await run(restoreCluster(plan, { ...target, ...storage, sync: (done) => done(null) }));

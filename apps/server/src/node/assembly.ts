@@ -27,6 +27,7 @@ import type { NodeTelemetry } from "../telemetry/node-telemetry.ts";
 import { ClientListeners } from "./client-listeners.ts";
 import { Lifetime } from "./lifetime.ts";
 import { type Machine, realMachine } from "./machine.ts";
+import { placeOf } from "./node-place.ts";
 import { Observers } from "./observers.ts";
 import { type OpenFiles, shareOpenFiles } from "./open-files.ts";
 import { RAFT_LISTENER, startPeerNetwork } from "./peer-network.ts";
@@ -235,6 +236,7 @@ export class Assembly {
     };
     const { backup } = config;
     const store = await membership.start(() => new Stores(backup?.location ?? null), close);
+    const place = this.machine.isTemporary ? undefined : placeOf(this.#options.config, directory);
     const toBroker = { config, raftPort, ...own, logger, privateNetwork, broker: () => broker };
     const isAlone = () => isOnlyNode(config, this.machine.diskOf(directory));
     const guards = [...listeners.guards, ...(this.#registry?.guards ?? [])];
@@ -266,8 +268,8 @@ export class Assembly {
           ...storage?.wal,
         },
       },
-      createBackup: backup === null ? undefined : (host) => new Backup(host, { ...backup, store }),
-      createTierReader: (host) => new BorrowingReader(host, { store, cacheBytes: config.remoteCacheBytes }),
+      createBackup: backup === null ? undefined : (host) => new Backup(host, { ...backup, store, place }),
+      createTierReader: (host) => new BorrowingReader(host, { store, place, cacheBytes: config.remoteCacheBytes }),
       onFatal: (error) => onFatal(journal?.lostError(error) ?? error),
       onForgotten,
     });

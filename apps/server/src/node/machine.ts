@@ -28,6 +28,8 @@ export interface Machine {
    * @param onSynced Called with the duration of each sync.
    */
   diskOf(directory: Pick<DataDir, "requireHeld">, onSynced?: (tookMs: number) => void): Disk;
+  /** Whether the data directory is deleted when the node closes. Default: false. */
+  readonly isTemporary?: boolean;
   /** Storage options for disks that need other than the defaults. */
   readonly storage?: BrokerNodeInit["storage"];
   /** The network to the other nodes. Default: TCP, to any node with the same cluster id. */

@@ -6,7 +6,8 @@ import type { MetadataImage } from "@chronik/broker/internal";
 import type { Task } from "@chronik/wal/internal";
 import { rejected } from "../error.ts";
 import type { ObjectStore } from "../ports.ts";
-import { Bucket, DATA, dataKey, LAST_CHARACTER, ROUND_DIGITS, SEGMENTS } from "./bucket.ts";
+import { unlessDamaged } from "../task-errors.ts";
+import { Bucket, DATA, dataKey, LAST_CHARACTER, objectAt, ROUND_DIGITS, SEGMENTS } from "./bucket.ts";
 
 const POINTS = "points/";
 const POINT_KEY = /^points\/(\d{10})-(-?\d{1,15})-([0-9a-f]{12})(-partial)?(-final)?$/;
@@ -45,7 +46,17 @@ function roundPrefix(round: number): string {
 
 /** The directory of a cluster's backup. The instance id separates clusters that were given the same cluster id. */
 export function clusterDirectory(clusterId: string, { clusterInstanceId = "" }: MetadataImage): string {
-  return `${clusterId.replace(/[^\w-]/g, "_")}.${clusterInstanceId.slice(0, 8)}/`;
+  return `${clusterName(clusterId)}.${clusterInstanceId.slice(0, 8)}/`;
+}
+
+/** Returns a cluster id as it appears in keys. */
+export function clusterName(clusterId: string): string {
+  return clusterId.replace(/[^\w-]/g, "_");
+}
+
+/** Opens another cluster's backup with the settings of a bucket. */
+export function backupAt(bucket: Bucket, location: string): Bucket {
+  return bucket.homeOf(objectAt(location, SEGMENTS));
 }
 
 /** Returns the latest committed point. A cluster that was forked under a new id does not inherit its original's. */
@@ -67,13 +78,24 @@ export function* listPoints(bucket: Bucket, fromRound = 0): Task<PointName[]> {
   return keys.map((key) => parsePointKey(key)!);
 }
 
+/** Whether there is a backup. A missing mount or a wrong URL has no points. */
+export function* hasPoints(bucket: Bucket): Task<boolean> {
+  return (yield* bucket.list(POINTS, roundPrefix(0), 1)).some((key) => POINT_KEY.test(key));
+}
+
+/** Whether no sweep has removed the point from the catalog. It does not rely on a listing, which may be stale. */
+export function* isPublished(bucket: Bucket, point: PointName): Task<boolean> {
+  return (yield* unlessDamaged(bucket.get(pointKey(point), null, () => true))) !== null;
+}
+
 /** Throws if a point of the head's round or a later one was not committed by this cluster. */
 export function requireOwn(points: readonly PointName[], head: PointName | null, url: string): void {
   const foreign = points.find(({ round, object }) => round >= (head?.round ?? 0) && object !== head?.object);
   if (foreign === undefined) return;
   throw rejected(
     `${url}/${pointKey(foreign)} was not written by this cluster, so either a copy of the cluster is using the same ` +
-      "backup, or this cluster was rolled back; stop any copy, and then run chronik backup now --take-over",
+      "backup, or this cluster was rolled back; stop any copy and run chronik fork on its data directories, and then " +
+      "run chronik backup now --take-over here",
   );
 }
 

@@ -36,6 +36,17 @@ export interface PointHeader {
    * even if it is partial.
    */
   readonly deleted?: readonly DeletedTopic[];
+  /** What a cluster that is restored from the point must know. Present if the cluster honors holds (`holds.ts`). */
+  readonly lineage?:
+    | {
+        /** `remote.backup.retention.ms` */
+        readonly retentionMs: number;
+        /** By the location of each backup from which the cluster borrows, the round of the point there. */
+        readonly sources: Readonly<Record<string, number>>;
+        /** The locations of the backups from which the cluster descends. */
+        readonly ancestors: readonly string[];
+      }
+    | undefined;
 }
 
 export interface DeletedTopic {

@@ -49,6 +49,7 @@ export class Coordinator {
   /** Consecutive rounds without a complete point. */
   #failures = 0;
   readonly #sweeper: Sweeper;
+  readonly #mayDelete: () => boolean;
   readonly #sweeps = new Semaphore(1);
   #sweepFailures = 0;
   #sweepFailure: string | null = null;
@@ -56,8 +57,9 @@ export class Coordinator {
   #sweepStartMs: number | null = null;
   readonly #damage: Record<"round" | "sweep", string | null> = { round: null, sweep: null };
 
-  constructor(node: BackupNode) {
+  constructor(node: BackupNode, mayDelete: () => boolean) {
     this.#node = node;
+    this.#mayDelete = mayDelete;
     this.#scope = node.createScope();
     this.#sweeper = new Sweeper(node.host.ports.random.below(2 ** 31));
     this.#rounds = new Rounds(node, () => this.#sweeper.oldestRound);
@@ -252,6 +254,7 @@ export class Coordinator {
       settings,
       head,
       nowMs,
+      mayDelete: this.#mayDelete,
       inUse: () => sourcesInUse(host.image(), node.directory),
       *requireOwn(points) {
         // Rounds continue meanwhile, and each of their points was committed before it was listed.

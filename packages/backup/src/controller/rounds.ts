@@ -14,6 +14,7 @@ import { FORMATS, type Lines, Point, type PointHeader, readListing, writeListing
 import { BackupError, hasCode, isDamage, rejected } from "../error.ts";
 import { SHARED_STORE_ADVICE } from "../messages.ts";
 import type { BackupNode } from "../node.ts";
+import { lineageOf } from "../ownership/notes.ts";
 import { decodeSealed } from "../sealed/sealed-index.ts";
 import { attempt } from "../task-errors.ts";
 import type { PartHeader } from "../upload/node-upload.ts";
@@ -44,7 +45,7 @@ export interface RoundResult {
   readonly obstacles?: Deletions["obstacles"];
 }
 
-type Settings = Pick<PointHeader, "topicDefaults" | "hasSchemaRegistry" | "nodeConfigNames">;
+type Settings = Pick<PointHeader, "topicDefaults" | "hasSchemaRegistry" | "nodeConfigNames" | "lineage">;
 
 interface Uploaded {
   readonly changes: Map<string, string>;
@@ -101,6 +102,7 @@ export class Rounds {
       topicDefaults: host.topicDefaults(),
       hasSchemaRegistry: host.hasSchemaRegistry(),
       nodeConfigNames: nodeConfigNamesOf(cut.image),
+      lineage: lineageOf(cut.image, node.settings.retentionMs),
     };
     // A client may be about to stop the cluster, whose memory can still replace a lost index or metadata object.
     if (isRequested) this.#stored = null;
@@ -245,8 +247,8 @@ export class Rounds {
   }
 
   *#hasMetadataOf({ header }: Point, image: MetadataImage, settings: Settings): Task<boolean> {
-    const { metadata, topicDefaults, hasSchemaRegistry, nodeConfigNames } = header;
-    if (JSON.stringify({ topicDefaults, hasSchemaRegistry, nodeConfigNames }) !== JSON.stringify(settings))
+    const { metadata, topicDefaults, hasSchemaRegistry, nodeConfigNames, lineage } = header;
+    if (JSON.stringify({ topicDefaults, hasSchemaRegistry, nodeConfigNames, lineage }) !== JSON.stringify(settings))
       return false;
     const bytes = this.#encode(image);
     if (bytes.length !== metadata.size || crc32c(bytes) !== metadata.crc) return false;

@@ -8,9 +8,9 @@ import { Stores } from "./stores.ts";
 export { parseStoreUrl, type StoreLocation } from "./store-url.ts";
 export { Stores };
 
-/** Opens a store for the duration of some work, which runs tasks with `run`. */
+/** Opens a store for the duration of some work, which runs tasks with `run`. Without one, it only opens others. */
 export async function withStore<Result>(
-  location: StoreLocation,
+  location: StoreLocation | null,
   work: (store: ObjectStore, run: <Value>(task: Task<Value>) => Promise<Value>) => Promise<Result>,
 ): Promise<Result> {
   const store = new Stores(location);

@@ -9,6 +9,7 @@ import { chainKey, Point } from "../bucket/point.ts";
 import { isUnreadable, type OffsetSpan, parseSegmentKey, segmentDirectory } from "../bucket/segment.ts";
 import { abortsIn } from "../bucket/transactions.ts";
 import { unavailable } from "../error.ts";
+import { requireOwnStore } from "../sealed/own-store.ts";
 import { SEGMENTS_PER_CHANGE, type SealedChange } from "../sealed/sealed-change.ts";
 import { isBorrowed } from "../sealed/sealed-index.ts";
 import { blocksOf, type NewBlock } from "../sealed/segment-writer.ts";
@@ -16,6 +17,7 @@ import { unlessDamaged } from "../task-errors.ts";
 import type { BlockCache } from "../tiering/block-cache.ts";
 import { overlaps } from "./find-damage.ts";
 import { type Piece, salvage } from "./salvage.ts";
+import type { SourceCheck } from "./source-check.ts";
 
 /** A block that replaces some of the damaged offsets. */
 export interface Recovered {
@@ -28,6 +30,7 @@ export interface RecoverySources {
   readonly change: SealedChange;
   readonly bucket: Bucket;
   readonly cache: BlockCache | null;
+  readonly sources: SourceCheck;
 }
 
 /** The outcome for the first part of a damaged span. The parts are small enough to be held in memory. */
@@ -38,8 +41,9 @@ export interface Recovery extends OffsetSpan {
 
 export const FROM_LOG = "the leader's log";
 
-/** Finds blocks for as many of the first offsets of a span as possible. Throws if the store fails. */
-export function* recover({ change, bucket, cache }: RecoverySources, whole: Span): Task<Recovery> {
+/** Finds blocks for as many of the first offsets of a span as possible. Throws if a store fails or is absent. */
+export function* recover(from: RecoverySources, whole: Span): Task<Recovery> {
+  const { change, bucket, cache, sources } = from;
   const { partition, node } = change;
   const found: Recovered[] = [];
   const bytesMax = SEGMENTS_PER_CHANGE * node.settings.segmentBytes;
@@ -57,10 +61,11 @@ export function* recover({ change, bucket, cache }: RecoverySources, whole: Span
     return { baseOffset, endOffset, found };
   }
   let span = { ...whole, endOffset: Math.min(whole.endOffset, logStartOffset) };
-  const earlier = yield* fromEarlierPoints(change, bucket, span, bytesMax);
+  const canRead = yield* sources.canRead(span);
+  const unread: Span[] = [];
+  const earlier = canRead ? yield* fromEarlierPoints(from, span, bytesMax, unread) : [];
   // A later point may have the records that follow.
-  const last = earlier.at(-1)?.batches.at(-1);
-  if (last !== undefined) span = { ...span, endOffset: endOffsetOf(last.header) };
+  span = { ...span, endOffset: endOffsetOfPieces(earlier) ?? span.endOffset };
   const lacking = () => uncovered(span, found);
   const take = (source: string, pieces: readonly Piece[]) => {
     for (const { batches, aborts } of pieces) {
@@ -85,7 +90,14 @@ export function* recover({ change, bucket, cache }: RecoverySources, whole: Span
     "the leader's cache",
     cached.map((each) => pieceOf(each.span, each.stored)),
   );
-  if (lacking().length > 0) take("the intact batches of the damaged object", yield* fromObject(bucket, span));
+  if (lacking().length > 0 && canRead) {
+    take("the intact batches of the damaged object", yield* fromObject(bucket, span));
+  }
+  // What is still lacking may be given up, so each store that failed to deliver it must really be there.
+  if (lacking().length > 0) {
+    yield* requireOwnStore(node);
+    for (const each of [span, ...unread]) yield* sources.requirePresent(each);
+  }
   found.sort((one, other) => one.block.baseOffset - other.block.baseOffset);
   return { baseOffset, endOffset: span.endOffset, found };
 }
@@ -118,8 +130,13 @@ interface Origin {
   readonly isSameHistory: (leaderEpoch: number) => boolean;
 }
 
-/** Searches the points of the partition itself, and then those of the partition from which it borrows the span. */
-function* fromEarlierPoints(change: SealedChange, bucket: Bucket, span: Span, bytesMax: number): Task<Piece[]> {
+/**
+ * Searches the points of the partition itself, and then those of the partition from which it borrows the span.
+ *
+ * @param unread Receives the spans of earlier points that should have had the records.
+ */
+function* fromEarlierPoints(from: RecoverySources, span: Span, bytesMax: number, unread: Span[]): Task<Piece[]> {
+  const { change, bucket, sources } = from;
   const { partition, node } = change;
   // After a loss, a log may differ from the earlier one even before the offset of the loss.
   const hasNoLoss = (image: PartitionImage | undefined, leaderEpoch: number) =>
@@ -130,7 +147,7 @@ function* fromEarlierPoints(change: SealedChange, bucket: Bucket, span: Span, by
     lastRound: Infinity,
     isSameHistory: (at: number) => hasNoLoss(partition.image, at),
   };
-  const pieces = yield* fromEarlierPoint(own, span, bytesMax);
+  const pieces = yield* fromEarlierPoint(own, span, bytesMax, { sources, unread });
   const segment = parseSegmentKey(dataKey(span.object));
   if (pieces.length > 0 || segment === null || !isBorrowed(span, partition)) return pieces;
   const [, topicId, index] = segment.key.split("/");
@@ -143,11 +160,16 @@ function* fromEarlierPoints(change: SealedChange, bucket: Bucket, span: Span, by
     lastRound: segment.round + 1,
     isSameHistory,
   };
-  return yield* fromEarlierPoint(source, span, bytesMax);
+  return yield* fromEarlierPoint(source, span, bytesMax, { sources, unread });
 }
 
 /** The last point before the records were sealed or copied has them in other objects. */
-function* fromEarlierPoint(origin: Origin, span: Span, bytesMax: number): Task<Piece[]> {
+function* fromEarlierPoint(
+  origin: Origin,
+  span: Span,
+  bytesMax: number,
+  { sources, unread }: { readonly sources: SourceCheck; readonly unread: Span[] },
+): Task<Piece[]> {
   const { bucket, key, lastRound, isSameHistory } = origin;
   const points = (yield* listPoints(bucket)).filter(({ round }) => round <= lastRound);
   let earlier: Chain | null = null;
@@ -161,15 +183,24 @@ function* fromEarlierPoint(origin: Origin, span: Span, bytesMax: number): Task<P
   }
   if (earlier === null || earlier.isCompacted || !isSameHistory(earlier.leaderEpoch)) return [];
   const spans = clip(earlier.spans, span.baseOffset, Math.min(span.endOffset, stableOffsetOf(earlier)));
+  for (const each of spans) if (!(yield* sources.canRead(each))) return [];
   const reader = new ChainReader(bucket, chainOfSpans(spans));
   const pieces: Piece[] = [];
   for (let bytes = 0; bytes < bytesMax; ) {
     const next = yield* unlessDamaged(reader.next());
-    if (next === null) break;
+    if (next === null) {
+      unread.push(...clip(spans, endOffsetOfPieces(pieces) ?? span.baseOffset, span.endOffset));
+      break;
+    }
     pieces.push(pieceOf(next.span, next.stored));
     bytes += next.stored.length;
   }
   return pieces;
+}
+
+function endOffsetOfPieces(pieces: readonly Piece[]): number | undefined {
+  const last = pieces.at(-1)?.batches.at(-1);
+  return last === undefined ? undefined : endOffsetOf(last.header);
 }
 
 function* fromObject(bucket: Bucket, span: Span): Task<Piece[]> {

@@ -8,7 +8,6 @@ import type { OffsetSpan } from "../bucket/segment.ts";
 import { BackupError, isDamage } from "../error.ts";
 import type { Failure, OffsetRange, PeerRequest, ResponseTo } from "../messages.ts";
 import type { BackupNode } from "../node.ts";
-import { checkSources } from "../restore/earlier-backups.ts";
 import { indexUnsealedTier } from "../sealed/borrowed.ts";
 import { requireOwnStore } from "../sealed/own-store.ts";
 import { SealedChange } from "../sealed/sealed-change.ts";
@@ -19,6 +18,7 @@ import type { Tier } from "../tiering/tier.ts";
 import { type Damaged, findDamage, overlaps } from "./find-damage.ts";
 import { FROM_LOG, type Recovered, recover, uncovered } from "./recover.ts";
 import { allSpans, emptyBlocks, replaceBlocks, rewriteIndex } from "./replace-span.ts";
+import { SourceCheck } from "./source-check.ts";
 
 type Request = Extract<PeerRequest, { kind: "repair" }>;
 type Report = ResponseTo<Request>;
@@ -47,7 +47,9 @@ export function* resealFromLog(sealer: Sealer, partition: Partition, range: Offs
       offset = yield* sealer.change(partition, function* (change) {
         const span = remainderOf(change, damaged, Math.max(offset, partition.replica.logStartOffset));
         if (span === undefined) return damaged.endOffset;
-        const { found, endOffset } = yield* recover({ change, bucket: change.node.bucket, cache: null }, span);
+        const { bucket } = change.node;
+        const sources = new SourceCheck(bucket, []);
+        const { found, endOffset } = yield* recover({ change, bucket, cache: null, sources }, span);
         yield* replaceBlocks(change, blocksIn(found), false);
         return endOffset;
       });
@@ -81,7 +83,7 @@ export class Repairs {
     if (!this.#node.hasSegments) {
       return { error: "a repair needs a higher feature level; upgrade all nodes, and run chronik features finalize" };
     }
-    const key = JSON.stringify([topicId, request.partition, dryRun, gaps]);
+    const key = JSON.stringify([topicId, request.partition, dryRun, gaps, request.lostBackups]);
     const partition = this.#node.host
       .partitions()
       .find((each) => each.key.topicId === topicId && each.key.partition === request.partition);
@@ -112,7 +114,7 @@ export class Repairs {
     return job;
   }
 
-  *#repair(partition: Partition, { dryRun, gaps }: Request, report: Report): Task {
+  *#repair(partition: Partition, { dryRun, gaps, lostBackups = [] }: Request, report: Report): Task {
     const node = this.#node;
     const onRetry = (reason: string) => {
       report.problem = reason;
@@ -134,16 +136,19 @@ export class Repairs {
     const spans = allSpans(new SealedChange(node, partition));
     const tail = gaps.length === 0 ? yield* this.#unsealedSpans(partition) : [];
     report.totalBytes = dataBytesOf([...spans, ...(tail ?? [])]);
-    const survey = yield* findDamage(bucket, spans, gaps.length === 0 ? [EVERYTHING] : accepted, onRead);
-    const sources = yield* checkSources(
-      bucket,
-      survey.damaged.map(({ span }) => span),
-    );
-    const reasonOf = ({ span, reason }: Damaged) => {
-      const source = sourceOfObject(span.object);
-      if (source === null || sources.get(source)) return reason;
-      return `node ${node.host.nodeId} finds no backup at ${source}; unless it was deleted, make it reachable there`;
-    };
+    const ranges = gaps.length === 0 ? [EVERYTHING] : accepted;
+    const sources = new SourceCheck(bucket, lostBackups);
+    const failing: Span[] = [];
+    for (const span of spans) if (!(yield* sources.canRead(span))) failing.push(span);
+    const readable = spans.filter((span) => !failing.includes(span));
+    const survey = yield* findDamage(bucket, readable, ranges, onRead);
+    for (const span of failing.filter((each) => ranges.some((range) => overlaps(each, range)))) {
+      survey.damaged.push({ span, reason: `the backup at ${sourceOfObject(span.object)} was given up` });
+    }
+    survey.damaged.sort((one, other) => one.span.baseOffset - other.span.baseOffset);
+    // The recovery checks again, but its failures are retried for a minute.
+    const ofEachSource = new Map(survey.damaged.map(({ span }) => [sourceOfObject(span.object), span]));
+    for (const span of ofEachSource.values()) yield* sources.requirePresent(span);
     const cache = this.#tier.blocks;
     /** Returns the offset up to which it has dealt with the span. */
     function* repairPart(change: SealedChange, damaged: Damaged, offset: number): Task<number> {
@@ -153,7 +158,7 @@ export class Repairs {
         report.repaired = merged(report.repaired, span, { source: FROM_LOG });
         return span.endOffset;
       }
-      const part = yield* recover({ change, bucket, cache }, span);
+      const part = yield* recover({ change, bucket, cache, sources }, span);
       const lacking = uncovered(part, part.found);
       const given = lacking.filter((range) => accepted.some((gap) => contains(gap, range)));
       const lost = lacking.filter((range) => !given.includes(range));
@@ -162,9 +167,10 @@ export class Repairs {
         ...given.flatMap((range) => emptyBlocks(change, range, span.maxTimestamp)),
       ];
       blocks.sort((one, other) => one.baseOffset - other.baseOffset);
+      change.gapOffset = given[0]?.baseOffset;
       if (!dryRun && blocks.length > 0) yield* replaceBlocks(change, blocks, lacking.length > 0);
       report.repaired = part.found.reduce((all, { block, source }) => merged(all, block, { source }), report.repaired);
-      report.lost = lost.reduce((all, range) => merged(all, range, { reason: reasonOf(damaged) }), report.lost);
+      report.lost = lost.reduce((all, range) => merged(all, range, { reason: damaged.reason }), report.lost);
       report.recorded = given.reduce((all, range) => merged(all, range, {}), report.recorded);
       return part.endOffset;
     }

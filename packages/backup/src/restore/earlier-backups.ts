@@ -5,7 +5,7 @@ import type { Chain, Span } from "../bucket/chain.ts";
 import { rejected } from "../error.ts";
 
 /** Tells for each other backup that some spans refer to whether the store has any of its objects. */
-export function* checkSources(bucket: Bucket, spans: readonly Span[]): Task<Map<string, boolean>> {
+function* checkSources(bucket: Bucket, spans: readonly Span[]): Task<Map<string, boolean>> {
   const found = new Map<string, boolean>();
   for (const [source, object] of new Map(spans.map(({ object }) => [sourceOfObject(object), object]))) {
     if (source !== null) found.set(source, (yield* bucket.homeOf(object).list("", "", 1)).length > 0);

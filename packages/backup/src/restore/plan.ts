@@ -49,8 +49,6 @@ export interface RestorePlan {
   readonly deleted: readonly TopicImage[];
   /** The points that are newer, and within the requested time. */
   readonly skipped: readonly PointName[];
-  /** The time of the latest point, whichever is restored. */
-  readonly latestMs: number;
   /** Whether users, tokens, ACLs or quotas differ in the latest point, or may because that is damaged. */
   readonly hasOutdatedAccess: boolean;
   readonly downloadsTiered: boolean;
@@ -98,7 +96,6 @@ export function* planRestore(bucket: Bucket, choice: RestoreChoice): Task<Restor
     unfinished,
     deleted: [...(stored.deletedTopics?.values() ?? [])],
     skipped,
-    latestMs: points.at(-1)!.timeMs,
     hasOutdatedAccess,
     downloadsTiered: choice.downloadsTiered === true,
   };

@@ -1,11 +1,12 @@
 import type { Clock } from "@chronik/broker";
-import { ALL_NODES, type MetadataImage, mapPartitions, type TopicImage } from "@chronik/broker/internal";
+import { ALL_NODES, type MetadataImage, mapPartitions, SCHEMA_ID_GAP, type TopicImage } from "@chronik/broker/internal";
 import { AdoptedMetadata, type AdoptingNode } from "@chronik/broker/recovery";
 import type { Decompression } from "@chronik/kafka-protocol";
 import type { Disk, JournalOptions } from "@chronik/wal";
 import { DirectoryNames, mapTasks, type Task, wait } from "@chronik/wal/internal";
 import { chainKey } from "../bucket/point.ts";
 import { encodeSealed } from "../sealed/sealed-index.ts";
+import type { RestoreClaims } from "./claims.ts";
 import { committedProducers } from "./committed-producers.ts";
 import { LogRestore } from "./log-restore.ts";
 import { configOf, isRestoredEmpty, originalDefaults, type RestorePlan, restoredPartitions } from "./plan.ts";
@@ -13,8 +14,6 @@ import { configOf, isRestoredEmpty, originalDefaults, type RestorePlan, restored
 const PARTITIONS_AT_ONCE = 8;
 /** Retention deletes whole segments, so restored ones are not as large as they may be. */
 const SEGMENT_BYTES_MAX = 128 * 1024 * 1024;
-/** About three years, so that a wrong clock cannot exhaust the schema ids. */
-const SKIPPED_SCHEMA_IDS_MAX = 100_000_000;
 /** What the last step writes. It is repeated after an interruption. */
 const LAST_FILES = ["raft", "journal", "checkpoint", "checkpoint.copy", "checkpoint.next"];
 
@@ -23,6 +22,7 @@ export interface RestoreTarget {
   /** Must be empty or hold an interrupted restore of this plan. The caller locks it and writes `meta.properties`. */
   readonly dataDir: string;
   readonly node: AdoptingNode;
+  readonly claims: RestoreClaims;
   readonly clock: Clock;
   readonly decompression: Decompression;
   /** Makes all files in the directory durable. */
@@ -57,7 +57,7 @@ export function* restoreCluster(plan: RestorePlan, target: RestoreTarget): Task 
   const metadata = new AdoptedMetadata(target.node);
   const dynamic = new Map([...(image.nodeConfigs.get(ALL_NODES) ?? [])].filter(([name]) => !isOverridden(name)));
   metadata.restore({
-    ...withBorrowedRecords(plan, withLaterSchemaIds(plan, clock.nowMs())),
+    ...withBorrowedRecords(plan, withClaims(image, target.claims)),
     nodeConfigs: new Map(dynamic.size === 0 ? [] : [[ALL_NODES, dynamic]]),
   });
   // A partial point does not list which of its partitions are older than the others.
@@ -83,11 +83,10 @@ function withBorrowedRecords(plan: RestorePlan, image: MetadataImage): MetadataI
   });
 }
 
-/** Skips an id for each second since the backup ended, because an earlier restore of it may have issued ids too. */
-function withLaterSchemaIds({ image, latestMs }: RestorePlan, nowMs: number): MetadataImage {
-  if (image.highestSchemaId === undefined) return image;
-  const seconds = Math.max(0, Math.floor((nowMs - latestMs) / 1000));
-  return { ...image, highestSchemaId: image.highestSchemaId + Math.min(seconds, SKIPPED_SCHEMA_IDS_MAX) };
+function withClaims(image: MetadataImage, { notes, schemaId }: RestoreClaims): MetadataImage {
+  // `AdoptedMetadata.restore` adds the gap again.
+  const highestSchemaId = Math.max(image.highestSchemaId ?? 0, (schemaId ?? 0) - SCHEMA_ID_GAP);
+  return { ...image, backupNotes: notes, ...(schemaId !== undefined && { highestSchemaId }) };
 }
 
 /** Retention and compaction treat whole segments, so the restored ones roll like the original's. */

@@ -128,7 +128,7 @@ export function* borrowedFindings({ topics }: MetadataImage, directory: string, 
       topic,
       message: `topic ${topic} reads ${amount} from ${[...sources].join(" and ")}; the copy is ${Math.min(99, percent)}% complete`,
       advice: canCopy
-        ? "keep that backup until the leaders have copied the records and this note has gone"
+        ? "keep that backup until the leaders have copied the records, and chronik status no longer names it"
         : "keep that backup, or set remote.storage.url so that the leaders copy the records to a backup of their own",
     });
   }

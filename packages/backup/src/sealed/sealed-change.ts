@@ -1,4 +1,4 @@
-import type { Partition } from "@chronik/broker/internal";
+import { LEVELS, type Partition } from "@chronik/broker/internal";
 import { assert, type Task } from "@chronik/wal/internal";
 import type { Abort, Span } from "../bucket/chain.ts";
 import { chainKey } from "../bucket/point.ts";
@@ -19,6 +19,8 @@ export class SealedChange {
   readonly partition: Partition;
   readonly before: SealedIndex;
   readonly directory: string;
+  /** The first offset whose record the change gives up. The commit reports it as a loss. */
+  gapOffset: number | undefined;
   readonly #leaderEpoch: number;
   readonly #log: LogReader;
 
@@ -86,6 +88,7 @@ export class SealedChange {
     if (partition.config.compaction !== null && spans.length > 0) throw rejected("it is compacted");
     const after = { ...before, version: before.version + 1, ...fields, endOffset, spans };
     const pin = spans.some((span) => isBorrowed(span, partition)) ? after.pin : undefined;
+    const gapOffset = node.host.image().featureLevel >= LEVELS.recovery ? this.gapOffset : undefined;
     yield* node.propose({
       kind: "sealRecords",
       ...partition.key,
@@ -93,6 +96,7 @@ export class SealedChange {
       previousVersion: before.version,
       sealed: encodeSealed({ ...after, pin }, { directory: node.directory, location: node.bucket.location }),
       ...(tieredStartOffset !== undefined && { tieredStartOffset }),
+      ...(gapOffset !== undefined && { gapOffset }),
     });
   }
 }

@@ -15,6 +15,8 @@ export class SweepPass {
   readonly head: Point;
   /** Oldest first. The last is the head. */
   kept: readonly KeptPoint[] = [];
+  /** Whether to skip all deletions. */
+  isCheckOnly = false;
   readonly #headObject: string;
   #deletedCount = 0;
   #headDamage: BackupError | null = null;
@@ -65,6 +67,7 @@ export class SweepPass {
   }
 
   *delete(keys: readonly string[]): Task {
+    if (this.isCheckOnly) return;
     yield* mapTasks(keys, REQUESTS_AT_ONCE, (key) => this.bucket.delete(key));
     this.#deletedCount += keys.length;
   }

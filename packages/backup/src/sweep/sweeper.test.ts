@@ -1,9 +1,11 @@
 import { crc32c } from "@chronik/crc32c";
 import { ManualTime, SeededRandom } from "@chronik/testkit";
+import { mapTasks, sleep, type Task } from "@chronik/wal/internal";
 import { expect, it } from "vitest";
 import { Bucket, DATA, dataKey, type Extent, objectName, SEGMENTS } from "../bucket/bucket.ts";
-import { listPoints, type PointName, publishPoint } from "../bucket/catalog.ts";
+import { isPublished, listPoints, type PointName, publishPoint } from "../bucket/catalog.ts";
 import { type Chain, clip, emptyChain, encodeChain, encodePage, pageOf, type Span } from "../bucket/chain.ts";
+import { deleteHolds, listHolds, placeHold } from "../bucket/holds.ts";
 import { Point, type PointHeader, writeListing } from "../bucket/point.ts";
 import { parseSegmentKey } from "../bucket/segment.ts";
 import { rejected } from "../error.ts";
@@ -124,7 +126,7 @@ class History {
   sweepOnly(init: Partial<SweepInit> = {}): number {
     const { bucket, head } = this;
     const defaults = { bucket, head, settings: SETTINGS, nowMs: head.timeMs, inUse: () => new Set<string>() };
-    return this.store.run(this.sweeper.sweep({ ...defaults, *requireOwn() {}, ...init }));
+    return this.store.run(this.sweeper.sweep({ ...defaults, mayDelete: () => true, *requireOwn() {}, ...init }));
   }
 
   /** Describes each segment as `<base offset>-<end offset> v<version>`. */
@@ -264,6 +266,68 @@ it("keeps a pinned point while a kept point borrows from it, directly or through
   history.commit();
   expect(history.sweep()).toEqual([7, 8, 9, 10]);
   expect(history.segments()).toEqual([]);
+});
+
+const HOLDER = { clusterId: "other", host: "host" };
+
+it("keeps a held point, and the point that it pins, until the hold is released", () => {
+  const { history, first } = withObsoletePoint();
+  const { store, bucket } = history;
+  history.header = { pins: { [first.object]: 2 } };
+  store.run(placeHold(bucket, history.commit(), HOLDER, 0));
+  history.commit(7);
+  expect(history.sweep({ nowMs: Number.POSITIVE_INFINITY })).toEqual([1, 2, 9]);
+  store.run(deleteHolds(bucket, store.run(listHolds(bucket))));
+  expect([history.sweep({ nowMs: Number.POSITIVE_INFINITY }), history.segments()]).toEqual([[9], []]);
+});
+
+it("keeps the next point if the held one is gone", () => {
+  const { history, first } = withObsoletePoint();
+  history.commit(KEPT + 1);
+  history.sweep();
+  history.store.run(placeHold(history.bucket, first, HOLDER, 0));
+  history.commit(2 * KEPT);
+  expect(history.sweep()).toEqual([3, 11, 12, 13, 14]);
+});
+
+it("either keeps the records of a hold that is placed during a sweep, or lets the borrower find its point gone", () => {
+  const outcomes = new Set<boolean>();
+  for (let seed = 1; seed <= 40; seed++) {
+    const random = new SeededRandom(seed);
+    const { history, first } = withObsoletePoint();
+    const { store, bucket, sweeper } = history;
+    const head = history.commit(2 * KEPT);
+    store.network = () => ({ delayMs: 1 + random.below(10) });
+    const init = { bucket, head, settings: SETTINGS, nowMs: head.timeMs, mayDelete: () => true };
+    function* borrow(): Task<boolean> {
+      yield* sleep(random.below(25));
+      yield* placeHold(bucket, first, HOLDER, 0);
+      return yield* isPublished(bucket, first);
+    }
+    const tasks: Task<unknown>[] = [borrow(), sweeper.sweep({ ...init, inUse: () => new Set(), *requireOwn() {} })];
+    const isHeld = store.run(mapTasks(tasks, 2, (task) => task))[0] === true;
+    outcomes.add(isHeld);
+    history.sweepOnly();
+    if (isHeld) expect(history.segments(), `seed ${seed}`).toEqual(["0-4 v1"]);
+  }
+  expect(outcomes.size).toBe(2);
+});
+
+it.each(["a hold cannot be read", "the cluster may be a copy"])("only looks for damage while %s", (cause) => {
+  const { history } = withObsoletePoint();
+  history.writeSegments(9)();
+  history.commit(2 * KEPT);
+  const init = { mayDelete: () => cause.includes("hold") };
+  if (cause.includes("hold")) history.store.set("holds/unknown", []);
+  expect(history.sweepOnly(init)).toBe(0);
+  const key = history.store.keys(SEGMENTS).at(-1)!;
+  const bytes = history.store.bytesOf(key);
+  history.store.remove(key);
+  expect(() => history.sweepOnly(init)).toThrow("is missing");
+  expect(history.store.requests.delete).toBe(0);
+  history.store.set(key, [bytes]);
+  history.store.remove("holds/unknown");
+  expect([history.sweep(), history.segments()]).toEqual([[6, 7, 8, 9], ["5-9 v2"]]);
 });
 
 it("keeps the old objects to which a point refers again after a rollback", () => {

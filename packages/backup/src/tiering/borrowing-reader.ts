@@ -1,6 +1,8 @@
-import type { BackupHost, Finding, Partition, TierReader } from "@chronik/broker/internal";
+import type { BackupHost, BackupOperations, Finding, Partition, TierReader } from "@chronik/broker/internal";
 import type { Scope } from "@chronik/wal/internal";
 import { BackupNode } from "../node.ts";
+import type { NodePlace } from "../ownership/moves.ts";
+import { Ownership } from "../ownership/ownership.ts";
 import type { ObjectStore } from "../ports.ts";
 import { unsealedTier } from "../sealed/borrowed.ts";
 import { DEFAULT_TUNING, type Tuning } from "../settings.ts";
@@ -9,6 +11,8 @@ import { Tier } from "./tier.ts";
 export interface BorrowingReaderOptions extends Partial<Tuning> {
   /** Its own requests fail. It only opens other stores. */
   readonly store: ObjectStore;
+  /** See `BackupOptions.place`. */
+  readonly place?: NodePlace | undefined;
   /** `remote.fetch.cache.bytes` */
   readonly cacheBytes: number;
   /** Called with an unexpected error. Default: it is logged. */
@@ -17,14 +21,18 @@ export interface BorrowingReaderOptions extends Partial<Tuning> {
 
 /**
  * The tier of a node without `remote.storage.url`, which was restored from a backup or has joined a cluster that has
- * one. It never writes to the store.
+ * one. It writes nothing to a store except the cluster's holds.
  */
 export class BorrowingReader implements TierReader {
   readonly tier: Tier;
+  readonly confirmMoves: BackupOperations["confirmMoves"];
   readonly #node: BackupNode;
   readonly #scope: Scope;
+  readonly #ownership: Ownership;
+  #isRunning = false;
+  #isController = false;
 
-  constructor(host: BackupHost, { store, onBug, ...given }: BorrowingReaderOptions) {
+  constructor(host: BackupHost, { store, place, onBug, ...given }: BorrowingReaderOptions) {
     this.#node = new BackupNode({
       host,
       store,
@@ -36,17 +44,33 @@ export class BorrowingReader implements TierReader {
     });
     this.#scope = this.#node.createScope();
     this.tier = new Tier(this.#node, this.#scope, null);
+    this.#ownership = new Ownership(this.#node, this.#scope, { hasStore: false, place });
+    this.confirmMoves = this.#ownership.confirmMoves;
+  }
+
+  start(): void {
+    this.#isRunning = true;
+    this.#ownership.start();
+    this.controllerChanged(this.#isController);
+  }
+
+  controllerChanged(isController: boolean): void {
+    this.#isController = isController;
+    this.#ownership.controllerChanged(isController && this.#isRunning);
   }
 
   canRead(partition: Partition): boolean {
     return unsealedTier(this.#node, partition) === null;
   }
 
-  findings(): Iterable<Finding> {
-    return this.tier.findings();
+  *findings(): Iterable<Finding> {
+    yield* this.tier.findings();
+    yield* this.#ownership.findings();
   }
 
   stop(): void {
+    this.#isRunning = false;
+    this.controllerChanged(false);
     this.#scope.close();
   }
 }

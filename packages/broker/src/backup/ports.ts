@@ -1,7 +1,9 @@
 import type { RequestOf, ResponseInputOf } from "@chronik/kafka-protocol";
 import type {
+  confirmMoves,
   createRestorePoint,
   describeTopicRestore,
+  releaseHolds,
   repairBackup,
   restoreTopic,
 } from "@chronik/kafka-protocol/internal";
@@ -95,6 +97,10 @@ export interface TierReader {
   readonly tier: RemoteTier<Partition>;
   /** Whether all of the partition's tiered records are in its index. */
   canRead(partition: Partition): boolean;
+  /** See {@link BackupService}. The reader keeps the cluster's holds in the backups from which it borrows. */
+  start?(): void;
+  controllerChanged?(isController: boolean): void;
+  readonly confirmMoves?: BackupOperations["confirmMoves"];
   findings(): Iterable<Finding>;
   stop(): void;
 }
@@ -107,6 +113,8 @@ export interface BackupOperations {
   readonly restoreTopic: Serve<typeof restoreTopic>;
   readonly describeTopicRestore: Serve<typeof describeTopicRestore>;
   readonly repairBackup: Serve<typeof repairBackup>;
+  readonly confirmMoves: Serve<typeof confirmMoves>;
+  readonly releaseHolds: Serve<typeof releaseHolds>;
 }
 
 /** Copies a cluster to object storage. `@chronik/backup` implements it. It has no stability guarantee. */

@@ -36,7 +36,7 @@ export function backupSubsystem(
     tierReader,
     tier: (service ?? tierReader)?.tier,
     addHandlers(add) {
-      addBackupHandlers(add, service?.operations ?? null);
+      addBackupHandlers(add, service?.operations ?? null, tierReader);
       add(discardDeletedTopicsHandler(services));
     },
     peerHandlers: backupPeerHandlers(service),
@@ -52,10 +52,10 @@ export function backupSubsystem(
       yield* checkDeletedTopics(services.image(), services.ports.clock.nowMs(), service?.status().ageMsMax ?? null);
     },
     whileOpen: (lifetime) => lifetime.onEnd(() => (service ?? tierReader)?.stop()),
-    whileRegistered: () => service?.start(),
+    whileRegistered: () => (service ?? tierReader)?.start?.(),
     whileController(lifetime) {
-      lifetime.onEnd(() => service?.controllerChanged(false));
-      service?.controllerChanged(true);
+      lifetime.onEnd(() => (service ?? tierReader)?.controllerChanged?.(false));
+      (service ?? tierReader)?.controllerChanged?.(true);
     },
   };
 }

@@ -18,6 +18,8 @@ const KEPT_RECORDS =
   "records that other replicas or a repair still had are kept in the directories <topic>-<partition>.*-stray, " +
   "*-retained and damaged/ of the nodes, and chronik log dump --records reads them";
 
+const GAPS = "consumers skip the gaps, and chronik backup repair has logged their offsets on the leaders";
+
 /** The remedy for the topics that a report has no space for. */
 export const FURTHER_LOSSES: Pick<Finding, "advice" | "commands"> = {
   advice: "list all partitions, and repeat the command without --dry-run to acknowledge their losses",
@@ -37,18 +39,22 @@ export function describeLosses({ featureLevel }: MetadataImage, topics: readonly
   const isOnlyTopic = topics.length === 1;
   const scope = isOnlyTopic ? "the loss" : "the losses, topic by topic or all at once";
   const effect = featureLevel < LEVELS.safeguards ? ", which finalizes the upgrade" : "";
-  const advice = `${KEPT_RECORDS}. Save those that you need. Then acknowledge ${scope}${effect}`;
   const isInternal = (topic: TopicImage) => Number(isInternalTopic(topic));
   return topics
     .toSorted((a, b) => isInternal(a) - isInternal(b) || (a.name < b.name ? -1 : 1))
     .map(({ name, partitions }) => {
       const losses = partitions.flatMap((partition) => unacknowledgedLoss(partition) ?? []);
+      const areGaps = losses.every(({ isGap }) => isGap);
+      const what = areGaps ? "has gaps in place of lost tiered records" : "may have lost records";
+      const first = areGaps
+        ? `${GAPS}. Send the records again if you can`
+        : `${KEPT_RECORDS}. Save those that you need`;
       return problem("lostRecords", {
         // A loss from before the upgrade must not block the rolling restart, which waits for a healthy cluster.
         isProblem: losses.some(({ isOpen }) => isOpen),
         topic: name,
-        message: `topic ${name} may have lost records in ${listPartitions(losses)}`,
-        advice,
+        message: `topic ${name} ${what} in ${listPartitions(losses)}`,
+        advice: `${first}. Then acknowledge ${scope}${effect}`,
         commands: [command(...ACKNOWLEDGE, ...(isOnlyTopic ? topicArgument(name) : ["--all"]))],
       });
     });

@@ -14,7 +14,7 @@ export const LEADER_EPOCH_GAP = 100_000;
 /** Protects clusters below the feature level `safeRecovery`, whose producer ids do not follow the clock. */
 const PRODUCER_ID_GAP = 2 ** 32;
 /** The records of the schemas that were registered in the lost part may be lost too. */
-const SCHEMA_ID_GAP = 100_000;
+export const SCHEMA_ID_GAP = 100_000;
 
 /** Returns the image with advanced counters. `lastIndex` is the index of the last entry in the metadata log. */
 export function advanceCounters(image: MetadataImage, lastIndex: number): MetadataImage {

@@ -3,7 +3,7 @@ import type { Disk } from "@chronik/wal";
 import { hasJournalFile, type LogIdentity } from "@chronik/wal/internal";
 import { RaftLogError } from "@chronik/wal/raft";
 import { hasForgotten, recordedRaftEnd } from "../controller/index.ts";
-import { LEVELS, lastStoredImage, storedTopic } from "../metadata/index.ts";
+import { LEVELS, lastStoredImage, type MetadataImage, storedTopic } from "../metadata/index.ts";
 import { expectedLogs } from "../node/index.ts";
 import type { Address } from "../ports.ts";
 import { storedRaftLog } from "./stored-metadata.ts";
@@ -15,6 +15,15 @@ import { storedRaftLog } from "./stored-metadata.ts";
  */
 export function storedNodes(disk: Disk, dataDir: string): readonly NodeId[] {
   return [...lastStoredImage(storedRaftLog(disk, dataDir)).nodes.keys()];
+}
+
+/**
+ * Returns the metadata of a stopped node.
+ *
+ * @throws as {@link storedNodes} does.
+ */
+export function storedImage(disk: Disk, dataDir: string): MetadataImage {
+  return lastStoredImage(storedRaftLog(disk, dataDir));
 }
 
 /**

@@ -11,7 +11,7 @@ import { applyAlterGroupConfigs } from "./apply/alter-group-configs.ts";
 import { applyAlterNodeConfigs } from "./apply/alter-node-configs.ts";
 import { applyAlterReassignments } from "./apply/alter-reassignments.ts";
 import { applyAlterTopicConfigs } from "./apply/alter-topic-configs.ts";
-import { applyFinishRestore, applyRecordBackup } from "./apply/backup.ts";
+import { applyFinishRestore, applyRecordBackup, applySetBackupNote } from "./apply/backup.ts";
 import { applyChangeIsr, applyChangeIsrs } from "./apply/change-isr.ts";
 import { applyCompleteReassignment } from "./apply/complete-reassignment.ts";
 import { applyCreatePartitions } from "./apply/create-partitions.ts";
@@ -296,7 +296,7 @@ const COMMANDS: { readonly [Kind in CommandKind]: CommandDefinition<Kind> } = {
     apply: applyRecordSchemaId,
   },
   sealRecords: {
-    level: () => LEVELS.sealedSegments,
+    level: ({ gapOffset }) => (gapOffset === undefined ? LEVELS.sealedSegments : LEVELS.recovery),
     write: writeSealRecords,
     read: readSealRecords,
     apply: applySealRecords,
@@ -311,6 +311,17 @@ const COMMANDS: { readonly [Kind in CommandKind]: CommandDefinition<Kind> } = {
       ...(isFull && { isFull }),
     }),
     apply: applyRecordBackup,
+  },
+  setBackupNote: {
+    level: () => LEVELS.recovery,
+    write: ({ name, previous, value }) => ({ name, previous, value }),
+    read: ({ name, previous, value }) => ({
+      kind: "setBackupNote",
+      name: name ?? "",
+      previous: previous ?? "",
+      value: value ?? "",
+    }),
+    apply: applySetBackupNote,
   },
   finishRestore: {
     level: () => LEVELS.backup,

@@ -26,6 +26,7 @@ export type MetadataCommand =
   | AllocateProducerIds
   | RecordSchemaId
   | RecordBackup
+  | SetBackupNote
   | FinishRestore
   | AdvanceTieredStart
   | SealRecords
@@ -385,6 +386,15 @@ export interface RecordBackup {
   readonly isFull?: true;
 }
 
+/** Changes an entry of `MetadataImage.backupNotes`. An empty value stands for an absent entry. */
+export interface SetBackupNote {
+  readonly kind: "setBackupNote";
+  readonly name: string;
+  /** Applies only if this is the current value. */
+  readonly previous: string;
+  readonly value: string;
+}
+
 /** Replaces the sealed records of a partition. See `sealed-records.ts`. */
 export interface SealRecords {
   readonly kind: "sealRecords";
@@ -397,6 +407,8 @@ export interface SealRecords {
   readonly sealed: SealedRecords;
   /** Sets the start of a partition that is being restored. */
   readonly tieredStartOffset?: number;
+  /** The first offset whose record the change gives up as lost. Requires feature level `recovery`. */
+  readonly gapOffset?: number;
 }
 
 /** Sets or raises the first offset of a tiered partition. See `tiered-storage.ts`. */

@@ -54,6 +54,8 @@ export interface MetadataImage {
   readonly highestSchemaId?: number;
   /** The name of the latest restore point. Only the backup service interprets it. */
   readonly backupHead?: string;
+  /** What the backup service remembers, by name. Only it interprets the values. Absent if empty. */
+  readonly backupNotes?: ReadonlyMap<string, string>;
 }
 
 export interface PendingRebalance {
@@ -269,6 +271,11 @@ export interface LossReview {
   readonly acknowledgedEpoch: number;
   /** Whether a later loss has been recorded since feature level `safeguards`. */
   readonly isOpen: boolean;
+  /**
+   * Present until the gaps that a repair has recorded in the tiered records are acknowledged. `leaderEpoch` identifies
+   * the last of them, and `firstOffset` is where the lowest begins.
+   */
+  readonly gap?: { readonly leaderEpoch: number; readonly firstOffset: number };
 }
 
 /** The end of a replica's log. */

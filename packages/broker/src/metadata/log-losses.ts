@@ -57,7 +57,7 @@ export function withLoss(
   const start = (partition.tieredStartOffset ?? 0) > endOffset && { tieredStartOffset: endOffset };
   const hasReturned = endOffset < log.endOffset && featureLevel >= LEVELS.backup;
   const loss = { leaderEpoch, endOffset, ...(hasReturned && { returned: { lastEpoch, endOffset: log.endOffset } }) };
-  const lossReview = { acknowledgedEpoch: partition.lossReview?.acknowledgedEpoch ?? -1, isOpen: true };
+  const lossReview = { acknowledgedEpoch: -1, ...partition.lossReview, isOpen: true };
   const review = featureLevel >= LEVELS.safeguards && { lossReview };
   return { ...partition, ...start, ...review, unclean, losses: bounded([...earlier, loss]) };
 }
@@ -71,10 +71,21 @@ export interface UnacknowledgedLoss {
   readonly firstOffset: number;
   /** False if all of them were recorded below feature level `safeguards`. */
   readonly isOpen: boolean;
+  /** Set if they are only gaps in the tiered records, so that no offset is reused. */
+  readonly isGap?: true;
 }
 
 /** Returns null if the partition has had no loss since the last one that was acknowledged. */
 export function unacknowledgedLoss(image: PartitionImage): UnacknowledgedLoss | null {
+  const loss = unacknowledgedLogLoss(image);
+  const gap = image.lossReview?.gap;
+  if (gap === undefined) return loss;
+  if (loss === null) return { partition: image.partition, ...gap, isOpen: true, isGap: true };
+  const leaderEpoch = Math.max(loss.leaderEpoch, gap.leaderEpoch);
+  return { ...loss, leaderEpoch, firstOffset: Math.min(loss.firstOffset, gap.firstOffset), isOpen: true };
+}
+
+function unacknowledgedLogLoss(image: PartitionImage): UnacknowledgedLoss | null {
   const last = image.unclean?.last;
   const { acknowledgedEpoch = -1, isOpen = false } = image.lossReview ?? {};
   if (!last || last.leaderEpoch <= acknowledgedEpoch) return null;

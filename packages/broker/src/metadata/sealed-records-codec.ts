@@ -27,7 +27,7 @@ export function readSealed(message: chronik.metadata.v1.SealedRecords.$Propertie
 }
 
 export function writeSealRecords(command: SealRecords): chronik.metadata.v1.SealRecords.$Properties {
-  const { tieredStartOffset } = command;
+  const { tieredStartOffset, gapOffset } = command;
   return {
     topicId: writeTopicId(command.topicId),
     partition: uint32(command.partition, "partition"),
@@ -35,6 +35,7 @@ export function writeSealRecords(command: SealRecords): chronik.metadata.v1.Seal
     previousVersion: uint64(command.previousVersion, "version"),
     sealed: writeSealed(command.sealed),
     ...(tieredStartOffset !== undefined && { tieredStartOffset: uint64(tieredStartOffset, "start offset") }),
+    ...(gapOffset !== undefined && { gapOffset: uint64(gapOffset, "offset") }),
   };
 }
 
@@ -47,5 +48,6 @@ export function readSealRecords(message: chronik.metadata.v1.SealRecords.$Proper
     previousVersion: readInteger(message.previousVersion),
     sealed: readSealed(message.sealed ?? {}),
     ...(typeof message.tieredStartOffset === "number" && { tieredStartOffset: readInteger(message.tieredStartOffset) }),
+    ...(typeof message.gapOffset === "number" && { gapOffset: readInteger(message.gapOffset) }),
   };
 }

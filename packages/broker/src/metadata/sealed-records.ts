@@ -10,7 +10,7 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import { accept, type Outcome, reject } from "./apply/outcome.ts";
 import type { SealRecords } from "./command.ts";
 import { storedTopic, withStoredTopics } from "./deleted-topics.ts";
-import type { MetadataImage, PartitionImage } from "./image.ts";
+import type { LossReview, MetadataImage, PartitionImage } from "./image.ts";
 import { isTiered } from "./tiered-storage.ts";
 
 /** Returns the end of the sealed records if consumers may depend on them, and otherwise 0. */
@@ -27,7 +27,7 @@ export function withOnlyTieredSegments(partition: PartitionImage): PartitionImag
 }
 
 export function applySealRecords(image: MetadataImage, command: SealRecords): Outcome {
-  const { sealed, previousVersion, tieredStartOffset } = command;
+  const { sealed, previousVersion, tieredStartOffset, gapOffset } = command;
   const topic = storedTopic(image, command.topicId);
   const partition = topic?.partitions[command.partition];
   if (topic === undefined || partition?.leaderEpoch !== command.leaderEpoch) {
@@ -40,6 +40,23 @@ export function applySealRecords(image: MetadataImage, command: SealRecords): Ou
     return reject(image, errorCodes.INVALID_REQUEST, "the change would discard tiered records");
   }
   const start = tieredStartOffset !== undefined && isTiered(topic.configs) && { tieredStartOffset };
-  const partitions = topic.partitions.with(command.partition, { ...partition, ...start, sealed });
+  const review = gapOffset !== undefined && {
+    lossReview: reviewWithGap(partition, gapOffset),
+    partitionEpoch: partition.partitionEpoch + 1,
+  };
+  const partitions = topic.partitions.with(command.partition, { ...partition, ...start, ...review, sealed });
   return accept(withStoredTopics(image, [{ ...topic, partitions }]));
+}
+
+/**
+ * Opens a loss for a gap. It is not added to `losses`: those say that offsets were reused, and would rewind consumers.
+ *
+ * An acknowledgment names an epoch, and must not cover a gap that was recorded after the operator listed the losses. A
+ * gap begins no leader epoch, so it gets a higher one than the losses before it.
+ */
+function reviewWithGap({ leaderEpoch, lossReview, unclean }: PartitionImage, offset: number): LossReview {
+  const { gap, ...review } = lossReview ?? { acknowledgedEpoch: -1, isOpen: false };
+  const lastEpoch = Math.max(gap?.leaderEpoch ?? -1, unclean?.last?.leaderEpoch ?? -1);
+  const firstOffset = Math.min(offset, gap?.firstOffset ?? offset);
+  return { ...review, gap: { leaderEpoch: Math.max(leaderEpoch, lastEpoch + 1), firstOffset } };
 }

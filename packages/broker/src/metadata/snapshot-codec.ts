@@ -77,6 +77,7 @@ export function encodeSnapshot(
     })),
     ...(image.highestSchemaId !== undefined && { highestSchemaId: uint32(image.highestSchemaId, "schema id") }),
     ...(image.backupHead && { backupHead: image.backupHead }),
+    ...(image.backupNotes && { backupNotes: writeConfigs(image.backupNotes) }),
   };
   const topics = [...storedTopics(image)].map(topicBytes);
   const parts = [wire.Snapshot.encode(before).finish(), ...topics, wire.Snapshot.encode(after).finish()];
@@ -147,6 +148,7 @@ export function decodeSnapshot(bytes: Uint8Array): MetadataSnapshot {
           access: readAccess(message.access),
           ...(message.highestSchemaId > 0 && { highestSchemaId: message.highestSchemaId }),
           ...(message.backupHead && { backupHead: message.backupHead }),
+          ...(message.backupNotes.length > 0 && { backupNotes: readConfigs(message.backupNotes) }),
           ...(message.pendingRebalance && {
             pendingRebalance: {
               joined: message.pendingRebalance.joined ?? [],
@@ -271,12 +273,18 @@ function readLoss(message: chronik.metadata.v1.LogLoss.$Properties): LogLoss {
   return { ...loss, returned: { lastEpoch: returnedLastEpoch, endOffset: readInteger(returnedEndOffset) } };
 }
 
-function writeLossReview({ acknowledgedEpoch, isOpen }: LossReview): chronik.metadata.v1.LossReview.$Properties {
-  return { isOpen, ...(acknowledgedEpoch >= 0 && { acknowledgedEpoch: uint32(acknowledgedEpoch, "leader epoch") }) };
+function writeLossReview({ acknowledgedEpoch, isOpen, gap }: LossReview): chronik.metadata.v1.LossReview.$Properties {
+  return {
+    isOpen,
+    ...(acknowledgedEpoch >= 0 && { acknowledgedEpoch: uint32(acknowledgedEpoch, "leader epoch") }),
+    ...(gap && { gapOffset: uint64(gap.firstOffset, "offset"), gapEpoch: uint32(gap.leaderEpoch, "leader epoch") }),
+  };
 }
 
-function readLossReview({ acknowledgedEpoch, isOpen }: chronik.metadata.v1.LossReview.$Properties): LossReview {
-  return { acknowledgedEpoch: acknowledgedEpoch ?? -1, isOpen: isOpen ?? false };
+function readLossReview(message: chronik.metadata.v1.LossReview.$Properties): LossReview {
+  const { acknowledgedEpoch, isOpen, gapOffset, gapEpoch } = message;
+  const gap = typeof gapEpoch === "number" && { gap: { leaderEpoch: gapEpoch, firstOffset: readInteger(gapOffset) } };
+  return { acknowledgedEpoch: acknowledgedEpoch ?? -1, isOpen: isOpen ?? false, ...gap };
 }
 
 function writeUnclean({ requested, offers, last }: UncleanElections): chronik.metadata.v1.UncleanElection.$Properties {

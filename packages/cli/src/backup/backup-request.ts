@@ -18,11 +18,12 @@ export async function requestBackup<Api extends BackupOperation>(
   cluster: Cluster,
   api: Api,
   request: RequestInputOf<Api>,
+  versionMin = 0,
 ): Promise<ResponseOf<Api>> {
   const report = occasionalNotes();
   for (let retries = 0; ; ) {
     try {
-      const response = await cluster.request("any", api, request);
+      const response = await cluster.request("any", api, request, { versionMin });
       const { errorCode, failure } = response as BackupOutcome;
       checkAuthorized(cluster, api, errorCode);
       if (failure === null) return response;
@@ -42,9 +43,10 @@ export async function pollBackup<Api extends BackupOperation>(
   api: Api,
   request: RequestInputOf<Api>,
   isFinal: (response: ResponseOf<Api>) => boolean,
+  versionMin = 0,
 ): Promise<ResponseOf<Api>> {
   for (;;) {
-    const response = await requestBackup(cluster, api, request);
+    const response = await requestBackup(cluster, api, request, versionMin);
     if (isFinal(response)) return response;
     await sleep(POLL_MS);
   }

@@ -36,6 +36,12 @@ export function addBackupCommands(program: Command): void {
   addConfirmOptions(clientCommand(backup, "repair", { isDestructive: true }))
     .description("Repair a damaged backup, and record lost offsets as gaps (exit code 0 if no damage is left, else 1)")
     .option("--topic <name>", "Check only this topic (repeatable)", collecting(String), [])
+    .option(
+      "--give-up <url>",
+      "Count the records that are borrowed from this backup as lost if it is unreachable (repeatable)",
+      collecting(String),
+      [],
+    )
     .option("--start-over", "Read everything again, instead of resuming an interrupted repair")
     .option("--json", "Print one JSON object")
     .action(lazyAction("repairBackup"));
@@ -46,6 +52,15 @@ export function addBackupCommands(program: Command): void {
     .argument("<topics...>", "The names that the deleted topics had")
     .option("--json", "Print one JSON object per topic")
     .action(lazyAction("discardTopics"));
+  addConfirmOptions(clientCommand(backup, "release", { isDestructive: true }))
+    .description("Release the hold of a discarded restore or fork, so that the records it has borrowed can be deleted")
+    .argument("<cluster-id>", "Id of the discarded cluster, as chronik status shows it")
+    .option("--json", "Print one JSON object")
+    .action(lazyAction("releaseHold"));
+  addConfirmOptions(clientCommand(backup, "confirm-move", { isDestructive: true }))
+    .description("Confirm that the nodes with a new host name or new listeners are no copies, so that deletion resumes")
+    .option("--json", "Print one JSON object")
+    .action(lazyAction("confirmMove"));
 }
 
 /** Adds the options that choose a restore point. */

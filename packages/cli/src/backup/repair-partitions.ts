@@ -3,6 +3,7 @@ import { randomUUID } from "node:crypto";
 import type { OffsetRange } from "@chronik/backup";
 import { type Cluster, comparePartitions, findPartitions, keyOf, withRetries } from "@chronik/client";
 import { counted } from "@chronik/common";
+import type { ResponseOf } from "@chronik/kafka-protocol";
 import { REPAIR_GAPS_MAX, repairBackup } from "@chronik/kafka-protocol/internal";
 import { formatBytes } from "../status/status-lines.ts";
 import { BackupFailure, pollBackup } from "./backup-request.ts";
@@ -58,7 +59,11 @@ export function checkPartitions(
 }
 
 /** Checks the lost ranges again, and records those that are still lost as gaps. */
-export function recordGaps(cluster: Cluster, repairs: readonly PartitionRepair[]): Promise<void> {
+export function recordGaps(
+  cluster: Cluster,
+  repairs: readonly PartitionRepair[],
+  lostBackups: readonly string[],
+): Promise<void> {
   const damaged = repairs.filter(({ lost }) => lost.length > 0);
   return forEachPartition(damaged, async (repair, report) => {
     const ranges = repair.lost.map(({ firstOffset, endOffset }) => ({ firstOffset, endOffset }));
@@ -66,7 +71,7 @@ export function recordGaps(cluster: Cluster, repairs: readonly PartitionRepair[]
       await repairRanges(
         cluster,
         repair,
-        { id: randomUUID(), dryRun: false, gaps: ranges.slice(at, at + REPAIR_GAPS_MAX) },
+        { id: randomUUID(), dryRun: false, gaps: ranges.slice(at, at + REPAIR_GAPS_MAX), lostBackups },
         report,
       );
     }
@@ -77,6 +82,7 @@ interface Request {
   readonly id: string;
   readonly dryRun: boolean;
   readonly gaps: readonly OffsetRange[];
+  readonly lostBackups: readonly string[];
 }
 
 type Report = (state: string) => void;
@@ -111,7 +117,7 @@ async function forEachPartition(
 async function repairRanges(
   cluster: Cluster,
   repair: PartitionRepair,
-  { id, dryRun, gaps }: Request,
+  { id, dryRun, gaps, lostBackups }: Request,
   report: Report,
 ): Promise<void> {
   const request = {
@@ -120,12 +126,14 @@ async function repairRanges(
     partition: repair.partition,
     dryRun,
     gaps,
+    lostBackups,
   };
-  const result = await pollBackup(cluster, repairBackup, request, ({ isDone, checkedBytes, totalBytes, problem }) => {
+  const isFinal = ({ isDone, checkedBytes, totalBytes, problem }: ResponseOf<typeof repairBackup>) => {
     const state = `${keyOf(repair)}: read ${formatBytes(checkedBytes)} of about ${formatBytes(totalBytes)}`;
     report(problem === null ? state : `${state}; waiting: ${problem}`);
     return isDone;
-  });
+  };
+  const result = await pollBackup(cluster, repairBackup, request, isFinal, lostBackups.length > 0 ? 1 : 0);
   repair.repaired = [...repair.repaired, ...result.repaired];
   repair.recorded = [...repair.recorded, ...result.recorded];
   repair.lost = [...without(repair.lost, gaps), ...without(result.lost, result.recorded)];

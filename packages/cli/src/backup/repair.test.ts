@@ -74,6 +74,7 @@ test("prints what is repaired and lost, records the gaps under a new id once con
     expect.stringMatching(/check remote.storage.url.*put the objects back/),
     "orders-1: recorded offsets 10 to 19 as a gap",
     `stored the restore point of ${TIME}`,
+    expect.stringContaining("chronik partitions acknowledge-loss"),
     "the backup of 2 partitions has no damage left",
   ]);
   expect(withGaps()).toMatchObject([{ partition: 1, dryRun: false, gaps: [range(10, 20)] }]);
@@ -165,4 +166,11 @@ test("repeats the ids of an interrupted run, but not those of a finished one", a
   await run();
   await run();
   expect(repairs.map(({ id }) => id === repairs[0]!.id)).toEqual([true, true, false]);
+});
+
+test("passes the backups that are given up with the check and with the gaps, and rejects what is no URL", async () => {
+  const { run, repairs } = fixture();
+  await expect(run({ giveUp: ["old"] })).rejects.toThrow("--give-up must be s3://");
+  expect(await run({ giveUp: ["s3://old/a.b/?region=x"], yes: true })).toBe(0);
+  expect(repairs.map(({ lostBackups }) => lostBackups)).toEqual(Array(3).fill(["s3://old/a.b"]));
 });

@@ -1,7 +1,9 @@
 import { randomUUID } from "node:crypto";
 import { type OffsetRange, timeText } from "@chronik/backup";
+import { parseStoreUrl } from "@chronik/backup/node";
 import { type Cluster, keyOf } from "@chronik/client";
 import { counted, groupBy, UsageError } from "@chronik/common";
+import { LOST_BACKUPS_MAX } from "@chronik/kafka-protocol/internal";
 import { type ConfirmFlags, confirm, type Terminal } from "../confirm.ts";
 import { DRY_RUN } from "../destructive-change.ts";
 import { note } from "../note.ts";
@@ -15,9 +17,11 @@ const NAMES_MAX = 5;
 const BEFORE_GAPS =
   "Before you record lost offsets as gaps, check remote.storage.url on every node, and put the objects back if you " +
   "have a copy, such as an earlier version in the bucket. Consumers skip a gap, and it cannot be undone.";
+const AFTER_GAPS = "check chronik status, and acknowledge the gaps with chronik partitions acknowledge-loss";
 
 export interface RepairFlags extends ConfirmFlags, JsonFlag {
   readonly topic: readonly string[];
+  readonly giveUp?: readonly string[];
   readonly startOver?: true;
 }
 
@@ -33,6 +37,7 @@ async function checkResumably(
   cluster: Cluster,
   repairs: readonly PartitionRepair[],
   flags: RepairFlags,
+  lostBackups: readonly string[],
 ): Promise<void> {
   const dryRun = flags.dryRun === true;
   const file = new CheckpointFile("repair", { dryRun, topicIds: [...new Set(repairs.map(({ topicId }) => topicId))] });
@@ -40,7 +45,7 @@ async function checkResumably(
   const id = interrupted ?? randomUUID();
   if (interrupted === undefined) file.save({ point: id, progress: new Map() });
   else note("resuming an interrupted repair; to read everything again, add --start-over");
-  await checkPartitions(cluster, repairs, { id, dryRun });
+  await checkPartitions(cluster, repairs, { id, dryRun, lostBackups });
   file.remove();
 }
 
@@ -52,8 +57,9 @@ export async function repairCluster(
   terminal?: Terminal,
 ): Promise<number> {
   const dryRun = flags.dryRun === true;
+  const lostBackups = lostBackupsOf(flags);
   const repairs = await findRepairs(cluster, flags.topic);
-  await checkResumably(cluster, repairs, flags);
+  await checkResumably(cluster, repairs, flags, lostBackups);
   const found = findingLines(repairs, dryRun);
   const lost = lostOffsets(repairs);
   const asks = lost > 0 && !dryRun;
@@ -65,7 +71,7 @@ export async function repairCluster(
   const question = `Record ${counted(lost, "lost offset")} as gaps, which consumers skip?`;
   // The repairs still need a restore point if the user declines.
   const refusal = asks ? await refusalOf(confirm(question, flags, terminal && { terminal })) : null;
-  if (asks && refusal === null) await recordGaps(cluster, repairs);
+  if (asks && refusal === null) await recordGaps(cluster, repairs, lostBackups);
   const point = dryRun ? null : await storeRepairs(cluster, repairs);
   const time = typeof point === "number" ? timeText(point) : null;
   const pointFailure = point instanceof BackupFailure ? point.message : null;
@@ -79,12 +85,23 @@ export async function repairCluster(
   if (pointFailure !== null) lines.push(`cannot store a restore point: ${pointFailure}`);
   const all = counted(repairs.length, "partition");
   if (left > 0) lines.push(`the backup is DAMAGED or unchecked in ${left} of ${all}`);
+  if (repairs.some(({ recorded }) => recorded.length > 0)) lines.push(AFTER_GAPS);
   if (intact) lines.push(`the backup of ${all} has no damage left`);
   if (dryRun) lines.push(DRY_RUN);
   const findings = repairs.filter((repair) => findingLines([repair], dryRun).length > 0);
   printOutcome(output, flags, lines, { intact, dryRun, time, pointFailure, partitions: repairs.length, findings });
   if (refusal instanceof UsageError) throw refusal;
   return intact ? 0 : 1;
+}
+
+/** @throws UsageError if `--give-up` has anything but the URLs of backups. */
+function lostBackupsOf({ giveUp = [] }: RepairFlags): string[] {
+  if (giveUp.length > LOST_BACKUPS_MAX) throw new UsageError(`--give-up accepts at most ${LOST_BACKUPS_MAX} URLs`);
+  return giveUp.map((url) => {
+    const location = parseStoreUrl(url);
+    if ("problem" in location) throw new UsageError(`--give-up ${location.problem}`);
+    return location.url;
+  });
 }
 
 /** Returns why a change is not confirmed, or null if it is. */

@@ -148,11 +148,14 @@ const offsetRange = {
 /** The maximum number of gaps in one RepairBackup request. */
 export const REPAIR_GAPS_MAX = 1000;
 
+/** The maximum number of backups that one RepairBackup request gives up. */
+export const LOST_BACKUPS_MAX = 16;
+
 /** Checks the backup of one partition and repairs what it can. The client repeats the request until it is done. */
 export const repairBackup = defineOperation({
   key: 20_008,
   name: "RepairBackup",
-  versions: "0",
+  versions: "0-1",
   request: {
     /** Chosen by the client, and the same in every repetition. */
     id: string(),
@@ -161,6 +164,8 @@ export const repairBackup = defineOperation({
     dryRun: bool(),
     /** If not empty, only these ranges are checked, and what is still lost is recorded as a gap that consumers skip. */
     gaps: array({ of: offsetRange }),
+    /** The URLs of other backups whose borrowed records count as lost if the leader cannot reach them. */
+    lostBackups: array({ versions: "1+", of: string() }),
   },
   response: {
     ...outcome,
@@ -180,7 +185,42 @@ export const repairBackup = defineOperation({
   },
 });
 
+/** A node, with its host name and its listeners. */
+const nodePlace = { nodeId: int32(), place: string() } as const;
+const move = { ...nodePlace, previousPlace: string() } as const;
+
+/** Confirms that nodes were moved and not copied, and lists the moves that remain. An empty request lists them all. */
+export const confirmMoves = defineOperation({
+  key: 20_012,
+  name: "ConfirmMoves",
+  versions: "0",
+  request: {
+    /** A node that has moved again since it was listed is ignored. */
+    moves: array({ of: nodePlace }),
+  },
+  response: { ...outcome, remaining: array({ of: move }) },
+});
+
+/** Removes the holds that another cluster has placed in this cluster's backup. */
+export const releaseHolds = defineOperation({
+  key: 20_013,
+  name: "ReleaseHolds",
+  versions: "0",
+  request: {
+    /** The id of that cluster, or the name of a hold that cannot be read. */
+    holder: string(),
+    dryRun: bool(),
+  },
+  response: {
+    ...outcome,
+    /** Describes each hold that was removed, or would be. */
+    holds: array({ of: string() }),
+  },
+});
+
 export type BackupOperation =
+  | typeof confirmMoves
+  | typeof releaseHolds
   | typeof createRestorePoint
   | typeof restoreTopic
   | typeof describeTopicRestore

@@ -2,7 +2,14 @@
 
 import type { AnyApi } from "../api.ts";
 import { acknowledgeLosses } from "./acknowledge-losses.ts";
-import { createRestorePoint, describeTopicRestore, repairBackup, restoreTopic } from "./backup.ts";
+import {
+  confirmMoves,
+  createRestorePoint,
+  describeTopicRestore,
+  releaseHolds,
+  repairBackup,
+  restoreTopic,
+} from "./backup.ts";
 import { cancelReassignments } from "./cancel-reassignments.ts";
 import { checkReassignments } from "./check-reassignments.ts";
 import { describeHealth } from "./describe-health.ts";
@@ -35,6 +42,8 @@ const declared = [
   listDelayedJobs,
   listUnfinishedJobs,
   discardDeletedTopics,
+  confirmMoves,
+  releaseHolds,
 ] as const;
 
 export type AnyOperation = (typeof declared)[number];

@@ -12,6 +12,7 @@ import type { Output } from "@chronik/cli";
 import { existingDirectory } from "@chronik/common";
 import type { DirectoryLock } from "../../data-dir/directory-lock.ts";
 import { lockDirectory, requireMeta } from "../storage/stopped-node.ts";
+import { holdBorrowedRecords } from "./fork-holds.ts";
 
 export interface ForkFlags {
   readonly clusterId: string;
@@ -45,6 +46,9 @@ export async function forkCluster(paths: readonly string[], { clusterId }: ForkF
     const directories = Array.from(locks, ([path, lock]) => ({ path, lock, meta: requireMeta(path) }));
     validate(directories, clusterId);
     for (const directory of directories) output.line(forkDirectory(directory, clusterId));
+    const lines = new Set<string>();
+    for (const { path } of directories) for (const line of await holdBorrowedRecords(path, clusterId)) lines.add(line);
+    for (const line of lines) output.line(line);
   } finally {
     for (const lock of locks.values()) await lock.release();
   }

@@ -13,8 +13,9 @@ import type { Command } from "commander";
 import { type RestoreFlags, restoreDirectory } from "./restore-directory.ts";
 
 const HELP = `
-With --from, this writes the data directory of a new single-node cluster, which other nodes can then join. It only
-reads the backup. If it is interrupted, run it again.
+With --from, this writes the data directory of a new single-node cluster, which other nodes can then join. In the
+backup, it reserves schema ids and holds the tiered records that the new cluster borrows. If it is interrupted, run it
+again.
 With --topic, a running cluster restores the topic from its own backup, by default as it was last backed up. A
 deleted topic gets its groups' progress back, and a queue its schedule topic and dead-letter topics.
 
@@ -36,6 +37,7 @@ export function addRestoreCommand(program: Command): void {
       "--download-tiered",
       "With --from: write tiered records to disk too, instead of reading them from the backup",
     )
+    .option("--read-only", "With --from: hold and reserve nothing in the backup, for a cluster that you will discard")
     .option("--topic <topic>", "Restore this topic into the running cluster")
     .option("--as <name>", "With --topic: give the restored topic this name")
     .option("--records-only", "With --topic: leave out its groups, its schedule topic and its dead-letter topics")
@@ -63,7 +65,7 @@ function usageProblem({ from, topic }: Flags, command: Command): string | null {
   const [mode, others] =
     topic === undefined
       ? ["--topic", ["as", "recordsOnly", "config", "bootstrapServer"]]
-      : ["--from", ["data", "nodeId", "exclude", "downloadTiered"]];
+      : ["--from", ["data", "nodeId", "exclude", "downloadTiered", "readOnly"]];
   const misplaced = command.options.find(
     (option) =>
       others.includes(option.attributeName()) && command.getOptionValueSource(option.attributeName()) === "cli",

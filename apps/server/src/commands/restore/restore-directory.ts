@@ -1,7 +1,9 @@
 /** `chronik restore --from`. The directory gets its identity last, so that no node starts from a partial restore. */
+import { hostname } from "node:os";
 import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import {
+  claimRestore,
   describeRestoredTopic,
   earlierBackupsOf,
   expiryWarnings,
@@ -9,6 +11,7 @@ import {
   originalDefaults,
   type PointName,
   planRestore,
+  RANDOM_SCHEMA_IDS,
   type RestorePlan,
   restoreCluster,
   timeText,
@@ -52,6 +55,7 @@ export interface RestoreFlags extends ConfirmFlags, JsonFlag {
   readonly allowPartial?: true;
   readonly exclude: readonly string[];
   readonly downloadTiered?: true;
+  readonly readOnly?: true;
 }
 
 /** Returns the exit code. */
@@ -74,14 +78,16 @@ export async function restoreDirectory(flags: RestoreFlags, output: Output): Pro
     const choice = { atMs, allowPartial, object, excluded: flags.exclude, downloadsTiered };
     const plan = await run(planRestore(bucket, choice));
     const earlierBackups = await run(earlierBackupsOf(plan, allowPartial === true));
+    const clusterId = interrupted?.clusterId ?? drawKafkaUuid();
     const source = {
+      clusterId,
       backup: bucket.url,
       point: plan.name.object,
       excluded: flags.exclude.toSorted().join(),
       downloadsTiered,
     };
     directory.requireFor(source);
-    const summary = summarize(plan, path, earlierBackups);
+    const summary = summarize(plan, path, earlierBackups, flags.readOnly === true);
     const lines = planLines(summary, interrupted !== null);
     if (flags.dryRun) {
       printOutcome(output, flags, [...lines, "Dry run: nothing was written."], { ...summary, result: "wouldRestore" });
@@ -91,30 +97,41 @@ export async function restoreDirectory(flags: RestoreFlags, output: Output): Pro
     output.flush?.();
     await confirm("Start the restore?", flags, { proceedsInScripts: true });
     await directory.begin(source);
+    const claimant = { clusterId, host: flags.readOnly ? null : hostname(), clock: nodeClock, random: nodeRandom };
+    const claims = await run(claimRestore(plan, claimant));
+    summary.warnings.push(...claims.warnings);
+    if (!flags.json) for (const warning of claims.warnings) output.line(`Warning: ${warning}`);
+    output.flush?.();
     const node = { nodeId, directoryId: drawKafkaUuid(), incarnation: nodeRandom.uuid() };
     const sync = (done: (error: Error | null) => void) => void syncTree(path).then(() => done(null), done);
     const onRestored = byteProgress("restored", summary.bytes - summary.borrowedBytes);
     const ports = { disk: nodeDisk, clock: nodeClock, decompression: nodeDecompression };
-    await run(restoreCluster(plan, { ...ports, dataDir: path, node, sync, onRestored })).catch(async (error: Error) => {
-      // This throws if the cause is that the point has expired meanwhile.
-      if (systemErrorCode(error) === "OBJECT_MISSING") await run(planRestore(bucket, { object: source.point }));
-      throw withAdvice(error);
-    });
-    const clusterId = drawKafkaUuid();
+    await run(restoreCluster(plan, { ...ports, dataDir: path, node, claims, sync, onRestored })).catch(
+      async (error: Error) => {
+        // This throws if the cause is that the point has expired meanwhile.
+        if (systemErrorCode(error) === "OBJECT_MISSING") await run(planRestore(bucket, { object: source.point }));
+        throw withAdvice(error);
+      },
+    );
     await directory.finish({ clusterId, nodeId, directoryId: node.directoryId });
     const next = [
       `Restored as cluster ${clusterId}. Start it with: chronik start --node-id ${nodeId} --data ${shellWord(path)}`,
       "It has no backup of its own until you set remote.storage.url.",
       ...(summary.borrowedBytes > 0 ? [BORROWING] : []),
+      ...claims.held.map(
+        (url) =>
+          `It holds those records in ${url}. If you discard it, run chronik backup release ${clusterId} against the ` +
+          "cluster that writes that backup.",
+      ),
       "Further nodes need that id as --cluster-id. Restart all clients of the original cluster before they can connect:",
       "a consumer that keeps running is ahead of the restored logs and could skip new records.",
     ];
-    printOutcome(output, flags, next, { ...summary, clusterId, nodeId, result: "restored" });
+    printOutcome(output, flags, next, { ...summary, clusterId, nodeId, held: claims.held, result: "restored" });
     return 0;
   });
 }
 
-function summarize(plan: RestorePlan, dataDir: string, earlierBackups: readonly string[]) {
+function summarize(plan: RestorePlan, dataDir: string, earlierBackups: readonly string[], isReadOnly: boolean) {
   const { bucket, name, point, unfinished, skipped } = plan;
   const topics = plan.topics.map((topic) => {
     const { dataBytes: bytes, ...counts } = describeRestoredTopic(plan, topic);
@@ -147,6 +164,10 @@ function summarize(plan: RestorePlan, dataDir: string, earlierBackups: readonly 
       ? ["tiered topics keep all new records on disk unless the node is started with remote.storage.url"]
       : []),
     ...plan.deleted.map(({ name: topic }) => `topic ${topic} had just been deleted, and is left out`),
+    ...(isReadOnly && topics.some(({ borrowedBytes }) => borrowedBytes > 0)
+      ? ["the tiered records are not held, so the original may delete them once the restore point has expired"]
+      : []),
+    ...(isReadOnly && plan.image.highestSchemaId !== undefined ? [RANDOM_SCHEMA_IDS] : []),
     ...unfinished.map((topic) => `topic ${topic} was itself being restored, and is left out`),
     ...expiryWarnings(plan, nodeClock.nowMs()).map(
       ({ message }) =>

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { foreignEntries, type MetaProperties, writeMetaProperties } from "@chronik/broker/internal";
-import { UsageError } from "@chronik/common";
+import { parseClusterId, UsageError } from "@chronik/common";
 import { createDurableDirectory, nodeDisk } from "@chronik/wal/node";
 import { RESTORE_MARKER } from "../../data-dir/data-dir.ts";
 import { DirectoryLock } from "../../data-dir/directory-lock.ts";
@@ -18,6 +18,8 @@ export interface RestoreSource {
   /** The excluded topics, separated by commas. */
   readonly excluded: string;
   readonly downloadsTiered: boolean;
+  /** The id of the new cluster, which names its holds. Earlier versions chose it last. */
+  readonly clusterId?: string | undefined;
 }
 
 /** The destination of a restore. A marker file names the restore point until the directory is complete. */
@@ -43,10 +45,11 @@ export class RestoreDirectory {
     if (!statSync(path).isDirectory()) throw reject("is not a directory");
     const meta = readMetaProperties(path);
     if (meta !== null) throw reject(`already contains the data of node ${meta.nodeId}`);
-    const [backup, point, excluded = "", mode] = existsSync(this.#marker)
+    const [backup, point, excluded = "", mode, id = ""] = existsSync(this.#marker)
       ? readFileSync(this.#marker, "utf8").split("\n")
       : [];
-    if (backup && point) return { backup, point, excluded, downloadsTiered: mode !== BORROWS };
+    const clusterId = parseClusterId(id).ok ? id : undefined;
+    if (backup && point) return { backup, point, excluded, downloadsTiered: mode !== BORROWS, clusterId };
     // The marker is synced before anything else is written, so a torn one is alone.
     const foreign = foreignEntries(path).find((name) => name !== RESTORE_MARKER);
     if (foreign !== undefined) throw reject(`is not empty (${foreign})`);
@@ -80,7 +83,8 @@ export class RestoreDirectory {
     this.requireFor(source);
     if (this.interrupted() !== null) return;
     const mode = source.downloadsTiered ? "downloads" : BORROWS;
-    writeFileSync(this.#marker, `${source.backup}\n${source.point}\n${source.excluded}\n${mode}\n`, { flush: true });
+    const lines = [source.backup, source.point, source.excluded, mode, source.clusterId ?? "", ""];
+    writeFileSync(this.#marker, lines.join("\n"), { flush: true });
     nodeDisk.syncFolderNow(this.#path);
   }
 

@@ -47,6 +47,7 @@ export function memoryMachine(disk = new MemoryDisk(), known: MetaProperties | n
 
   return {
     ...realMachine,
+    isTemporary: true,
     openJournal: () => Promise.resolve(null),
     storage: STORAGE,
     openDirectory,

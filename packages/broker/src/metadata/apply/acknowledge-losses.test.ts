@@ -55,3 +55,26 @@ test.each([LEVELS.shareGroups, LEVELS.backup])("a loss at level %i is not open, 
   expect(lossOf(cluster)).toEqual({ partition: 0, leaderEpoch: 1, firstOffset: 10, isOpen: false });
   expect([acknowledge(cluster, 1), lossOf(cluster)]).toEqual([errorCodes.NONE, null]);
 });
+
+function recordGap(cluster: TestCluster, gapOffset: number): void {
+  const { leaderEpoch, sealed: before } = cluster.partition();
+  const previousVersion = before?.version ?? 0;
+  const sealed = { version: previousVersion + 1, endOffset: 0, lastEpoch: -1, index: "" };
+  cluster.do({ kind: "sealRecords", topicId: TOPIC_ID, partition: 0, leaderEpoch, previousVersion, sealed, gapOffset });
+}
+
+test("a gap is an open loss that rewinds no position, and an acknowledgment covers no later one", () => {
+  const cluster = clusterAt(LEVELS.recovery);
+  recordGap(cluster, 20);
+  recordGap(cluster, 30);
+  cluster.image = decodeSnapshot(encodeSnapshot({ image: cluster.image, appliedRequests: [] })).image;
+  expect(acknowledge(cluster, 0)).toBe(errorCodes.FENCED_LEADER_EPOCH);
+  expect(lossOf(cluster)).toEqual({ partition: 0, leaderEpoch: 1, firstOffset: 20, isOpen: true, isGap: true });
+  expect(firstLostOffset(cluster.partition(), -1)).toBe(Number.POSITIVE_INFINITY);
+  expect([acknowledge(cluster, 1), lossOf(cluster)]).toEqual([errorCodes.NONE, null]);
+  cluster.truncate(1, 50);
+  expect(lossOf(cluster)).toEqual({ partition: 0, leaderEpoch: 1, firstOffset: 50, isOpen: true });
+  recordGap(cluster, 5);
+  cluster.truncate(1, 40);
+  expect(lossOf(cluster)).toEqual({ partition: 0, leaderEpoch: 2, firstOffset: 5, isOpen: true });
+});

@@ -15,7 +15,8 @@ export function applyAcknowledgeLosses(image: MetadataImage, { losses }: Acknowl
       const message = `the partition has no unacknowledged loss whose last leader epoch is ${leaderEpoch}`;
       return { error: errorCodes.FENCED_LEADER_EPOCH, message };
     }
-    const lossReview = { acknowledgedEpoch: leaderEpoch, isOpen: false };
+    // The epoch of a gap may be that of a future loss.
+    const lossReview = { acknowledgedEpoch: partition.unclean?.last?.leaderEpoch ?? -1, isOpen: false };
     return { ...partition, lossReview, partitionEpoch: partition.partitionEpoch + 1 };
   });
 }

@@ -1,5 +1,5 @@
 import { errorCodes } from "@chronik/kafka-protocol";
-import type { FinishRestore, RecordBackup } from "../command.ts";
+import type { FinishRestore, RecordBackup, SetBackupNote } from "../command.ts";
 import type { MetadataImage } from "../image.ts";
 import { withOnlyTieredSegments } from "../sealed-records.ts";
 import { mapPartitions } from "./election.ts";
@@ -11,6 +11,16 @@ export function applyRecordBackup(image: MetadataImage, { previous, head, isFull
     return reject(image, errorCodes.INVALID_UPDATE_VERSION, "another restore point was committed in the meantime");
   }
   return accept({ ...(isFull ? mapPartitions(image, withOnlyTieredSegments) : image), backupHead: head });
+}
+
+export function applySetBackupNote(image: MetadataImage, { name, previous, value }: SetBackupNote): Outcome {
+  const { backupNotes, ...rest } = image;
+  if ((backupNotes?.get(name) ?? "") !== previous) {
+    return reject(image, errorCodes.INVALID_UPDATE_VERSION, "the state of the backup has changed in the meantime");
+  }
+  const notes = new Map(backupNotes).set(name, value);
+  if (value === "") notes.delete(name);
+  return accept(notes.size === 0 ? rest : { ...rest, backupNotes: notes });
 }
 
 export function applyFinishRestore(image: MetadataImage, { topicId }: FinishRestore): Outcome {

@@ -266,7 +266,17 @@ const commands: { readonly [Kind in CommandKind]: Variants<CommandOf<Kind>> } = 
       isFull: fc.constant(true as const),
     }),
   ],
+  setBackupNote: [fc.record({ kind: fc.constant("setBackupNote" as const), name, previous: name, value: name })],
   sealRecords: [
+    fc.record({
+      kind: fc.constant("sealRecords" as const),
+      topicId,
+      partition: uint32,
+      leaderEpoch: uint32,
+      previousVersion: uint32,
+      sealed: fc.record({ version: uint32, endOffset: uint32, lastEpoch: fc.integer({ min: -1 }), index: name }),
+      gapOffset: uint32,
+    }),
     fc.record({
       kind: fc.constant("sealRecords" as const),
       topicId,

@@ -56,6 +56,8 @@ const OPERATION_CHANGES: { readonly [Api in AnyOperation as Api["name"]]: Descri
   DescribeTopicRestore: null,
   RepairBackup: describeBackupChange,
   DiscardDeletedTopics: (_request, { discarded = [] }) => discarded.map(({ topic }) => `deleted topic ${topic}`),
+  ConfirmMoves: describeBackupChange,
+  ReleaseHolds: describeBackupChange,
   AcknowledgeLosses: (_request, { acknowledged = [] }) =>
     acknowledged.map(({ topic, partition, firstOffset }) => `${topic}-${partition} from offset ${firstOffset}`),
 };

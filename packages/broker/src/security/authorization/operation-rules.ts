@@ -4,6 +4,7 @@ import {
   acknowledgeLosses,
   cancelReassignments,
   checkReassignments,
+  confirmMoves,
   createRestorePoint,
   describeHealth,
   describeQueue,
@@ -11,6 +12,7 @@ import {
   discardDeletedTopics,
   listDelayedJobs,
   listUnfinishedJobs,
+  releaseHolds,
   repairBackup,
   restoreTopic,
 } from "@chronik/kafka-protocol/internal";
@@ -41,6 +43,8 @@ export const OPERATION_RULES: { readonly [Api in AnyOperation as Api["name"]]: R
   DescribeTopicRestore: whole(describeTopicRestore, onCluster("alter")),
   RepairBackup: whole(repairBackup, onCluster("alter")),
   DiscardDeletedTopics: whole(discardDeletedTopics, onCluster("alter")),
+  ConfirmMoves: whole(confirmMoves, onCluster("alter")),
+  ReleaseHolds: whole(releaseHolds, onCluster("alter")),
   AcknowledgeLosses: whole(acknowledgeLosses, onCluster("alter")),
 };
 

@@ -4,6 +4,7 @@ import {
   BorrowingReader,
   Bucket,
   backupScope,
+  claimRestore,
   planRestore,
   restoreCluster,
 } from "@chronik/backup";
@@ -34,6 +35,7 @@ import { clusterKnobs } from "../sim-world.ts";
 import { backupOptions, REQUEST_TIMEOUT_MS } from "./sim-backup.ts";
 import { SimStore } from "./sim-store.ts";
 
+const CLUSTER_ID = "restored";
 const DATA_DIR = "/data";
 const LIMIT_MS = 120_000;
 /** A restore is interrupted this often, and then left to finish. */
@@ -80,7 +82,12 @@ export class RestoredCluster {
     // The records and offsets must stay as they were restored.
     const { expiry: _, ...lasting } = plan.knobs;
     const knobs = clusterKnobs({ ...lasting, nodeCount: 1, clockSkewPpm: [] }, sharePlanOf(plan));
-    const broker = { ...knobs.broker, logCleaner: null, retentionCheckIntervalMs: 10 * LIMIT_MS };
+    const broker = {
+      ...knobs.broker,
+      clusterId: CLUSTER_ID,
+      logCleaner: null,
+      retentionCheckIntervalMs: 10 * LIMIT_MS,
+    };
     const optionsOf = ({ ports }: BackupHost) => backupOptions(plan.knobs.backup!, this.#store.client(ports.timers));
     const remote: Pick<BrokerNodeInit, "createBackup" | "createTierReader"> =
       tiered === "copied"
@@ -115,17 +122,26 @@ export class RestoredCluster {
     const { directoryId } = openDataDir(disk, DATA_DIR, { below: (bound) => random.below(bound), uuid });
     const journal = { fileBytes: 32 * 1024, firstFileBytes: 16 * 1024, readyFilesMax: 1 };
     const choice = { object, downloadsTiered: this.#tiered === "downloaded" };
+    const clock = machine.clock.ofProcess();
+    const claimant = {
+      clusterId: CLUSTER_ID,
+      host: "simulated",
+      clock,
+      random: { below: (bound: number) => random.below(bound), uuid },
+    };
     function* restore(bucket: Bucket): Task {
       const node = { nodeId: 1, directoryId, incarnation: uuid() };
       const target = {
         disk,
         dataDir: DATA_DIR,
         node,
-        clock: machine.clock.ofProcess(),
+        clock,
         decompression: RUN_LENGTH_CODEC,
         journal,
       };
-      yield* restoreCluster(yield* planRestore(bucket, choice), { ...target, sync: (done) => done(syncAll(disk)) });
+      const plan = yield* planRestore(bucket, choice);
+      const claims = yield* claimRestore(plan, claimant);
+      yield* restoreCluster(plan, { ...target, claims, sync: (done) => done(syncAll(disk)) });
     }
     for (let count = 0; count < INTERRUPTIONS; count++) {
       const error = this.#try(restore, 2, random.below(400))?.value;
@@ -148,18 +164,30 @@ export class RestoredCluster {
     );
   }
 
-  /** Waits through a crash until the node has copied what it borrows, and then deletes the original backup. */
+  /** Waits through a crash until the node's status no longer names the original backup, and then deletes that. */
   becomeIndependent(): void {
     const machine = this.#cluster.machine(1);
     this.#queue.runFor(this.#streams.stream("restore").below(1000));
     machine.kill();
     machine.start();
     this.#store.heal();
-    const borrows = () =>
-      [...this.#cluster.inspect(1)!.backup!.findings()].some(({ kind }) => kind === "borrowedRecords");
+    const kinds = () => Array.from(this.#cluster.inspect(1)!.backup!.findings(), ({ kind }) => kind);
+    const borrows = () => kinds().some((kind) => kind === "borrowedRecords" || kind === "neededBackup");
+    const isHeld = () => [...this.#store.objects.keys()].some((key) => key.startsWith(`${this.#directory}holds/`));
     for (let waitedMs = 0; this.#cluster.readyNodes.length === 0 || borrows(); waitedMs += 500) {
       demand(waitedMs < 5 * LIMIT_MS, "a restored node keeps depending on the backup", () => `after ${waitedMs} ms`);
+      const isExposed = this.#cluster.readyNodes.length > 0 && kinds().includes("borrowedRecords") && !isHeld();
+      demand(!isExposed, "a restored node borrows records without a hold", () => kinds().join());
       this.#queue.runFor(500);
+    }
+    this.#until("a restored node keeps its hold", () => !isHeld());
+    const points = [...this.#store.objects].filter(
+      ([key]) => !key.startsWith(this.#directory) && key.includes("/points/"),
+    );
+    for (const [key, { bytes }] of points) {
+      const point = this.#store.objects.get(key.replace(/points\/.*/, Buffer.from(bytes).toString().trim()));
+      const isDependent = Buffer.from(point?.bytes ?? []).includes(`${this.#directory.slice(0, -1)} `);
+      demand(!isDependent, "a hold is released although a restore point needs it", () => key);
     }
     for (const key of this.#store.objects.keys()) if (key.startsWith(this.#directory)) this.#store.objects.delete(key);
   }
@@ -189,7 +217,7 @@ export class RestoredCluster {
   repair(partition: number, gaps: RepairRequest["gaps"]): RepairResponse {
     const { metadata, backup } = this.#cluster.inspect(1)!;
     const topicId = metadata.image.topicIdByName.get(TOPIC)!;
-    const request = { id: `repair ${++this.#clients}`, topicId, partition, dryRun: false, gaps };
+    const request = { id: `repair ${++this.#clients}`, topicId, partition, dryRun: false, gaps, lostBackups: [] };
     let last: RepairResponse | undefined;
     for (let waitedMs = 0; last?.isDone !== true; waitedMs += 100) {
       demand(waitedMs < 5 * LIMIT_MS && last?.failure?.isTransient !== false, "a repair fails", () =>

@@ -55,6 +55,8 @@ export class SimStore {
       const timer = fault === "hangs" ? null : timers.set(delayMs, () => done(result));
       return () => timer?.cancel();
     };
+    const requireWritable = (key: string) =>
+      demand(prefix === "" || key.startsWith("holds/"), "a node changes the backup that it borrows from", () => key);
     return {
       url: `${URL}/${prefix}`.slice(0, -1),
       open: (location) => this.client(timers, faultPercent, `${decodeURI(location.slice(URL.length + 1))}/`),
@@ -63,8 +65,8 @@ export class SimStore {
         demand(crc === undefined || crc === crc32c(bytes), "an object is uploaded with a wrong checksum", () => key);
         // The real store moves the buffers to its thread.
         for (const { buffer } of chunks) new Uint8Array(buffer).fill(0);
-        demand(prefix === "", "a node writes to the backup that it borrows from", () => key);
-        return send(() => this.#put(key, bytes), done);
+        requireWritable(key);
+        return send(() => this.#put(prefix + key, bytes), done);
       },
       get: (key, range, done) =>
         send((isWrong) => {
@@ -83,12 +85,14 @@ export class SimStore {
           const keys = listed.map(([key]) => key.slice(prefix.length)).filter((key) => key > after);
           return keys.sort().slice(0, limit);
         }, done),
-      delete: (key, done) =>
-        send(() => {
-          this.objects.delete(key);
-          this.deleted.add(key);
+      delete: (key, done) => {
+        requireWritable(key);
+        return send(() => {
+          this.objects.delete(prefix + key);
+          this.deleted.add(prefix + key);
           return null;
-        }, done),
+        }, done);
+      },
     };
   }
 

@@ -2,6 +2,7 @@ import {
   acknowledgeLosses,
   cancelReassignments,
   checkReassignments,
+  confirmMoves,
   createRestorePoint,
   describeHealth,
   describeQueue,
@@ -9,6 +10,7 @@ import {
   discardDeletedTopics,
   listDelayedJobs,
   listUnfinishedJobs,
+  releaseHolds,
   repairBackup,
   restoreTopic,
 } from "@chronik/kafka-protocol/internal";
@@ -69,6 +71,8 @@ export const OPERATION_CASES: readonly Case[] = [
   ...when(checkReassignments, { denied: ["alter cluster"], request: bothWithPartitions, response: NOT_ON_CLUSTER }),
   ...when(cancelReassignments, { denied: ["alter cluster"], request: bothWithPartitions, response: NOT_ON_CLUSTER }),
   ...when(repairBackup, { denied: ["alter cluster"], request: {}, response: NOT_ON_CLUSTER }),
+  ...when(confirmMoves, { denied: ["alter cluster"], request: {}, response: NOT_ON_CLUSTER }),
+  ...when(releaseHolds, { denied: ["alter cluster"], request: {}, response: NOT_ON_CLUSTER }),
   ...when(createRestorePoint, { denied: ["alter cluster"], request: {}, response: NOT_ON_CLUSTER }),
   ...when(
     restoreTopic,

@@ -1,0 +1,22 @@
+import { hostname } from "node:os";
+import type { NodePlace } from "@chronik/backup";
+import { formatAddress } from "@chronik/common";
+import type { NodeConfig } from "../config/node-config.ts";
+import type { DataDir } from "../data-dir/data-dir.ts";
+
+/**
+ * Describes where a node runs, so that a copy of its data directory can be recognized.
+ *
+ * @param config As it was given: names are not resolved, and port 0 stays 0.
+ */
+export function placeOf(
+  { clientListeners, broker }: Pick<NodeConfig, "clientListeners" | "broker">,
+  { directoryId, earlierDirectoryIds }: Pick<DataDir, "directoryId" | "earlierDirectoryIds">,
+): NodePlace {
+  const clients = clientListeners.map(({ name, bind, advertised }) => {
+    const [bound, known] = [formatAddress(bind), formatAddress(advertised)];
+    return `${name}://${known}${bound === known ? "" : ` (bound to ${bound})`}`;
+  });
+  const listeners = [...clients.sort(), `controller ${formatAddress(broker.peering.address)}`].join(", ");
+  return { directoryId: earlierDirectoryIds?.[0] ?? directoryId, host: hostname(), listeners };
+}

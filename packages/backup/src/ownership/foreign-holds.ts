@@ -1,0 +1,73 @@
+/** The holds of other clusters in this cluster's backup. */
+import { command, type Finding, problem, topicArgument } from "@chronik/broker/internal";
+import type { RequestOf, ResponseInputOf } from "@chronik/kafka-protocol";
+import type { releaseHolds } from "@chronik/kafka-protocol/internal";
+import { sleep, type Task } from "@chronik/wal/internal";
+import { deleteHolds, describeHold, type Hold, listHolds } from "../bucket/holds.ts";
+import { BackupError, rejected } from "../error.ts";
+import type { BackupNode } from "../node.ts";
+import { requireOwnStore } from "../sealed/own-store.ts";
+import { Semaphore } from "../semaphore.ts";
+import { holdCheckIntervalMs } from "../settings.ts";
+import { attempt } from "../task-errors.ts";
+import { hasNotes } from "./notes.ts";
+
+/** Lists the holds for the status while this node is the controller. A sweep lists them itself. */
+export class HoldWatch {
+  readonly #node: BackupNode;
+  readonly #listings = new Semaphore(1);
+  #holds: readonly Hold[] = [];
+
+  constructor(node: BackupNode) {
+    this.#node = node;
+  }
+
+  *run(): Task {
+    for (let delayMs = 0; ; delayMs = holdCheckIntervalMs(this.#node.settings)) {
+      yield* sleep(delayMs);
+      yield* this.refresh();
+    }
+  }
+
+  *refresh(): Task {
+    if (this.#node.head === null) return;
+    const holds = yield* attempt(this.#listings.run(listHolds(this.#node.bucket)));
+    // The rounds report a store that fails.
+    if (!(holds instanceof BackupError)) this.#holds = holds;
+  }
+
+  *findings(): Iterable<Finding> {
+    for (const hold of this.#holds) {
+      const isUnreadable = hold.point === null;
+      const effect = isUnreadable
+        ? "so nothing is deleted in the backup"
+        : "so the backup keeps that point, and all tiered records that have been deleted since";
+      yield problem("heldBackup", {
+        isProblem: isUnreadable,
+        isLocal: true,
+        message: `${describeHold(hold)}, ${effect}`,
+        advice: isUnreadable
+          ? "a newer version may have written it; release it if no other cluster borrows records from this backup"
+          : "that cluster releases the hold when it no longer needs the records; release it only if the cluster is gone",
+        commands: [command("backup", "release", ...topicArgument(hold.holder))],
+      });
+    }
+  }
+}
+
+/** Serves `chronik backup release`. */
+export function* releaseForeignHolds(
+  node: BackupNode,
+  { holder, dryRun }: RequestOf<typeof releaseHolds>,
+  mayDelete: () => boolean,
+): Task<ResponseInputOf<typeof releaseHolds>> {
+  yield* node.syncMetadata();
+  if (!mayDelete()) throw rejected("a node may be a copy, so this cluster deletes nothing; see chronik status");
+  yield* requireOwnStore(node);
+  const holds = (yield* listHolds(node.bucket)).filter((hold) => hold.holder === holder);
+  if (dryRun || holds.length === 0) return { holds: holds.map(describeHold) };
+  yield* deleteHolds(node.bucket, holds);
+  // This only updates the status sooner.
+  if (hasNotes(node.host.image())) yield* attempt(node.ask(node.host.controllerId(), { kind: "listHolds" }));
+  return { holds: holds.map(describeHold), change: `released the holds of ${holder}` };
+}

@@ -1,0 +1,104 @@
+import type { Timers } from "@chronik/broker";
+import { expect, test } from "vitest";
+import { SimNode } from "../../../broker/src/testing/sim-node.ts";
+import { Backup } from "../service.ts";
+import { MemoryStore } from "../testing/memory-store.ts";
+import type { NodePlace } from "./moves.ts";
+
+const HOME: NodePlace = { directoryId: "d", host: "one", listeners: "PLAINTEXT://one:9092" };
+
+/** A node whose restore points expire after a second. */
+function fixture() {
+  let timers: Timers;
+  let backup: Backup;
+  let place = HOME;
+  let clusterId = "original";
+  const store = new MemoryStore({
+    set: (delayMs: number, callback: () => void) => timers.set(delayMs, callback),
+  } as never);
+  const onBug = (error: Error) => {
+    throw error;
+  };
+  const sim = new SimNode({
+    seed: 1,
+    get options() {
+      return { clusterId };
+    },
+    createBackup(host) {
+      timers = host.ports.timers;
+      backup = new Backup(host, { store, place, ageMsMax: 300, retentionMs: 1000, cacheBytes: 1_000_000, onBug });
+      return backup;
+    },
+  });
+  sim.start();
+  sim.advance(2000);
+  let count = 0;
+  function call<Response>(send: (respond: (response: Response) => void) => void): Response {
+    const responses: Response[] = [];
+    send((response) => responses.push(response));
+    sim.until(() => responses.length > 0);
+    return responses[0]!;
+  }
+  return {
+    sim,
+    store,
+    restart(at: Partial<NodePlace>, id = clusterId) {
+      sim.cutPower();
+      [place, clusterId] = [{ ...HOME, ...at }, id];
+      sim.start();
+      sim.advance(100);
+    },
+    /** Stores points, and returns whether anything is deleted while they expire. */
+    deletes(): boolean {
+      const before = { deletions: store.requests.delete, points: store.keys().length };
+      for (let left = 3; left > 0; left--) {
+        backup.operations.createRestorePoint({ id: `${count++}`, full: true, takeOver: false }, () => {});
+        sim.advance(2000);
+      }
+      const hasDeleted = store.requests.delete > before.deletions;
+      if (!hasDeleted) expect(store.keys().length, "the backup continues").toBeGreaterThan(before.points);
+      return hasDeleted;
+    },
+    findings: () => [...backup.findings()].map(({ kind, isProblem }) => `${kind}${isProblem ? "!" : ""}`),
+    confirm: (moves: { nodeId: number; place: string }[]) =>
+      call<{ readonly remaining?: readonly object[] | undefined }>((respond) =>
+        backup.operations.confirmMoves({ moves }, respond),
+      ).remaining as { nodeId: number; place: string }[],
+    release: (holder: string) =>
+      call<object>((respond) => backup.operations.releaseHolds({ holder, dryRun: false }, respond)),
+  };
+}
+
+test.each([{ host: "two" }, { listeners: "PLAINTEXT://one:9093" }])(
+  "a node that starts with %j deletes nothing, through restarts, until its move is confirmed",
+  (change) => {
+    const { sim, restart, deletes, findings, confirm, release } = fixture();
+    restart(change);
+    expect(JSON.stringify(sim.logger)).toMatch(/may be a copy.*chronik fork.*chronik backup confirm-move/);
+    expect([deletes(), findings()]).toEqual([false, ["unconfirmedMove"]]);
+    expect(release("other")).toMatchObject({ failure: { message: expect.stringContaining("may be a copy") } });
+    const listed = confirm([]);
+    restart({ directoryId: "new", host: "three" });
+    expect([deletes(), confirm(listed).length]).toEqual([false, 1]);
+    expect([confirm(confirm([])), findings(), deletes()]).toEqual([[], [], true]);
+  },
+);
+
+test.each([
+  ["in the same place", {}, "original"],
+  ["elsewhere with a new data directory", { directoryId: "new", host: "two" }, "original"],
+  ["elsewhere as a fork", { host: "two" }, "fork"],
+])("a node that starts %s needs no confirmation", (_, change, clusterId) => {
+  const { restart, deletes, findings } = fixture();
+  restart(change, clusterId);
+  expect([deletes(), findings()]).toEqual([true, []]);
+});
+
+test("a hold that cannot be read is a problem, and stops all deletion until it is released", () => {
+  const { sim, store, deletes, findings, release } = fixture();
+  store.set(`${store.keys()[0]!.split("/")[0]}/holds/future`, []);
+  expect([deletes(), findings()]).toEqual([false, ["heldBackup!"]]);
+  expect(release("future")).toMatchObject({ change: "released the holds of future" });
+  sim.advance(10);
+  expect([findings(), deletes()]).toEqual([[], true]);
+});

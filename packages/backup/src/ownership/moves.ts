@@ -1,0 +1,110 @@
+/**
+ * A node that starts on another host or with other listeners has either been moved or copied. An unforked copy takes
+ * the original's backup for its own, and would delete the original's tiered records. The cluster therefore deletes
+ * nothing in any store until the operator confirms the move (ADR 44).
+ */
+import { command, type Finding, problem } from "@chronik/broker/internal";
+import type { RequestOf, ResponseInputOf } from "@chronik/kafka-protocol";
+import type { confirmMoves } from "@chronik/kafka-protocol/internal";
+import { sleep, type Task } from "@chronik/wal/internal";
+import { BackupError } from "../error.ts";
+import type { BackupNode } from "../node.ts";
+import { attempt } from "../task-errors.ts";
+import { changeNote, hasNotes, notesOf, type PlaceNote } from "./notes.ts";
+
+const RETRY_MS = 1000;
+/** A move is a note at first, so that it does not stop a rolling restart that waits for a healthy cluster. */
+const PROBLEM_AFTER_MS = 24 * 3_600_000;
+const ADVICE =
+  "if this cluster is a copy, stop it and run chronik fork on its data directories; if the node was moved or " +
+  "reconfigured, and no other process uses its old data directory, run chronik backup confirm-move";
+
+/** Where a node runs. */
+export interface NodePlace {
+  /** The first id of the data directory. A new directory is no copy, wherever it is. */
+  readonly directoryId: string;
+  readonly host: string;
+  /** As configured, without resolved addresses or ports that the operating system has chosen. */
+  readonly listeners: string;
+}
+
+type Moved = PlaceNote & { readonly nodeId: number; readonly move: NonNullable<PlaceNote["move"]> };
+
+export class Moves {
+  readonly #node: BackupNode;
+  readonly #place: NodePlace | undefined;
+  #isRecorded = false;
+
+  constructor(node: BackupNode, place: NodePlace | undefined) {
+    this.#node = node;
+    this.#place = place;
+  }
+
+  /** Whether no node may be a copy. */
+  get mayDelete(): boolean {
+    if (!hasNotes(this.#node.host.image())) return true;
+    return (this.#isRecorded || this.#place === undefined) && this.#unconfirmed.length === 0;
+  }
+
+  /** It includes removed nodes: a copy remains one after its nodes have been replaced. */
+  get #unconfirmed(): Moved[] {
+    const { host } = this.#node;
+    return [...notesOf(host.image(), "node")].flatMap(([name, { move, ...note }]) =>
+      move !== undefined && note.clusterId === host.clusterId ? [{ ...note, move, nodeId: Number(name) }] : [],
+    );
+  }
+
+  /** Compares this node's place with the recorded one. A node without a record is trusted. */
+  *record(): Task {
+    if (this.#place === undefined) return;
+    const node = this.#node;
+    const { clusterId, nodeId, ports } = node.host;
+    const { directoryId, host, listeners } = this.#place;
+    const place = `host ${host} with ${listeners}`;
+    const update = (note: PlaceNote | undefined): PlaceNote => {
+      const known = note?.clusterId === clusterId ? note : undefined;
+      const hasMoved = known?.directoryId === directoryId && known.place !== place;
+      const move = known?.move ?? (hasMoved ? { from: known.place, atMs: ports.clock.nowMs() } : undefined);
+      return { clusterId, directoryId, place, move };
+    };
+    for (let delayMs = 0; !this.#isRecorded; delayMs = RETRY_MS) {
+      yield* sleep(delayMs);
+      if (!hasNotes(node.host.image())) continue;
+      // The proposal fails only while there is no controller, which has its own finding.
+      this.#isRecorded = !((yield* attempt(changeNote(node, "node", `${nodeId}`, update))) instanceof BackupError);
+    }
+    const own = this.#unconfirmed.find((each) => each.nodeId === nodeId);
+    if (own !== undefined) ports.logger.warn(`${describeMove(own)}; ${ADVICE}`);
+  }
+
+  *confirm({ moves }: RequestOf<typeof confirmMoves>): Task<ResponseInputOf<typeof confirmMoves>> {
+    yield* this.#node.syncMetadata();
+    const isRequested = ({ nodeId, place }: Moved) =>
+      moves.some((each) => each.nodeId === nodeId && each.place === place);
+    const confirmed = this.#unconfirmed.filter(isRequested);
+    for (const { nodeId, place } of confirmed) {
+      const confirm = (note: PlaceNote | undefined) => (note?.place === place ? { ...note, move: undefined } : note);
+      yield* changeNote(this.#node, "node", `${nodeId}`, confirm);
+    }
+    return {
+      change: confirmed.map(({ nodeId, place }) => `confirmed the move of node ${nodeId} to ${place}`).join("; "),
+      remaining: this.#unconfirmed.map(({ nodeId, place, move }) => ({ nodeId, place, previousPlace: move.from })),
+    };
+  }
+
+  *findings(): Iterable<Finding> {
+    for (const moved of this.#unconfirmed) {
+      yield problem("unconfirmedMove", {
+        isProblem: this.#node.host.ports.clock.nowMs() - moved.move.atMs > PROBLEM_AFTER_MS,
+        message: describeMove(moved),
+        advice: ADVICE,
+        commands: [command("backup", "confirm-move")],
+      });
+    }
+  }
+}
+
+function describeMove({ nodeId, place, move }: Moved): string {
+  const now = place === move.from ? "has run elsewhere since" : `now runs on ${place}`;
+  return `node ${nodeId} may be a copy, so nothing is deleted in the backup: it ran on ${move.from}, and ${now}`;
+}
