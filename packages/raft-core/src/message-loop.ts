@@ -15,7 +15,7 @@ import { initialConfiguration } from "./options.ts";
 import { OwnedBytes, ownMessage } from "./owned-bytes.ts";
 import type { LogWrite } from "./ports.ts";
 import { requireCommands } from "./propose.ts";
-import { RawNode, type Ready, requireNodeId } from "./raw-node.ts";
+import { RawNode, type Ready, requireNodeId, requireStalledFollower } from "./raw-node.ts";
 import type { ReadIndexRefusal } from "./read-index.ts";
 import { type SnapshotCallback, Snapshots } from "./snapshots.ts";
 import type { BasicStatus, ProposeResult, ReadResult, Status } from "./status.ts";
@@ -186,6 +186,12 @@ export class MessageLoop {
   reportUnreachable(id: NodeId): void {
     requireNodeId(id);
     if (this.#state === "running") this.#guard(() => this.#node.reportUnreachable(id));
+  }
+
+  /** As {@link RawNode.reportStalled}. */
+  reportStalled(id: NodeId, commit: number): void {
+    requireStalledFollower(id, commit);
+    if (this.#state === "running") this.#guard(() => this.#node.reportStalled(id, commit));
   }
 
   /**

@@ -28,6 +28,7 @@ import { quietTicks } from "./quiet-ticks.ts";
 import { confirmReads, type ReadIndexResult, readIndex, tickForwardedReads } from "./read-index.ts";
 import { advanceCommit, replicate, tickLeader } from "./replication.ts";
 import { handleChunkFailed, handleChunkStored, markSent, markUnreadable } from "./snapshot-transfer.ts";
+import { reportStalled } from "./stalled-follower.ts";
 import type { BasicStatus, Leadership, PeerStatus, ProposeResult, ReadResult, Status } from "./status.ts";
 import { stepMessage } from "./step.ts";
 import { decodeStoredSnapshot, parseReference, type SnapshotChunk, type StoredSnapshot } from "./stored-snapshot.ts";
@@ -219,6 +220,16 @@ export class RawNode {
     const progress = this.#enter().leading?.progress.get(id);
     if (progress?.state === "replicate") progress.becomeProbe();
     if (progress?.transfer !== undefined) progress.transfer.waiting = false;
+    this.#settle();
+  }
+
+  /**
+   * Reports that a follower in this term is alive, but cannot acknowledge anything because its storage has stalled. A
+   * leader sends it what follows `commit`, which is the follower's own commit index. Repeat it while the stall lasts.
+   */
+  reportStalled(id: NodeId, commit: number): void {
+    requireStalledFollower(id, commit);
+    reportStalled(this.#enter(), id, commit);
     this.#settle();
   }
 
@@ -490,6 +501,12 @@ export class RawNode {
 /** @throws TypeError unless `id` is a number. */
 export function requireNodeId(id: NodeId): void {
   requireArgument(Number.isInteger(id), "a node id must be an integer", id);
+}
+
+/** @throws TypeError unless these are valid arguments of `reportStalled`. */
+export function requireStalledFollower(id: NodeId, commit: number): void {
+  requireNodeId(id);
+  requireArgument(isCount(commit), "reportStalled takes the follower's commit index", commit);
 }
 
 /** Whether a value is an integer or infinite. */

@@ -132,6 +132,7 @@ describe("an argument with a mistake", () => {
       changeMembership: [[{ kind: "addLearner", node: 2, identity: "disk", address: "host" }], "auto", { force: true }],
       transferLeadership: [1],
       reportUnreachable: [2],
+      reportStalled: [2, 0],
       setInitialVoters: [[1]],
       setCaution: [{ term: 1, least: { lastTerm: 1, lastIndex: 1 } }],
     }).map(([method, given]) =>

@@ -20,25 +20,39 @@ export const nodeSockets: Sockets = {
 
 type LookedUp = (error: NodeJS.ErrnoException | null, found: string | LookupAddress[], family?: number) => void;
 
+/** Time after which a connection uses the previous result instead of waiting for a lookup. */
+const LOOKUP_WAIT_MS = 1000;
+/** Number of names whose last result is kept. */
+const RESULTS_MAX = 1024;
+
 /** Callbacks waiting for an in-flight lookup, by host and options. */
-const lookUps = new Map<string, LookedUp[]>();
+const lookUps = new Map<string, Set<LookedUp>>();
+/** The result of the last lookup, if that succeeded. */
+const results = new Map<string, Parameters<LookedUp>>();
 
 /**
  * Coalesces concurrent DNS lookups of one name. Each lookup blocks a thread of the pool that also performs disk writes,
  * for as long as the name servers take.
+ *
+ * Conversely, writes to a stalled disk can occupy all of these threads, and the node must still be able to report that
+ * to its peers. A lookup that takes long therefore falls back on the previous result.
  */
 export const lookUpOnce: LookupFunction = (host: string, options: LookupOptions, callback: LookedUp) => {
   const key = JSON.stringify([host, options]);
-  const waiting = lookUps.get(key);
-  if (waiting !== undefined) {
-    waiting.push(callback);
-    return;
+  const running = lookUps.get(key);
+  const callbacks = (running ?? new Set<LookedUp>()).add(callback);
+  const previous = results.get(key);
+  if (previous !== undefined) {
+    setTimeout(() => callbacks.delete(callback) && callback(...previous), LOOKUP_WAIT_MS).unref();
   }
-  const callbacks = [callback];
+  if (running !== undefined) return;
   lookUps.set(key, callbacks);
   dns.lookup(host, options, (...result) => {
     lookUps.delete(key);
-    for (const each of callbacks) each(...result);
+    results.delete(key);
+    if (result[0] === null) results.set(key, result);
+    if (results.size > RESULTS_MAX) results.delete(results.keys().next().value!);
+    for (const each of callbacks) if (callbacks.delete(each)) each(...result);
   });
 };
 

@@ -3,12 +3,14 @@ import { afterEach, expect, test, vi } from "vitest";
 import { eventually, turns } from "../test/eventually.ts";
 import { FakeTimers } from "../test/fake-timers.ts";
 import { closeAll, nodeOf } from "../test/fixtures.ts";
+import { lookUpOnce } from "./node-sockets.ts";
 
 type LookupCallback = (error: Error | null, found: { address: string; family: number }[]) => void;
 
 afterEach(async () => {
   await closeAll();
   vi.restoreAllMocks();
+  vi.useRealTimers();
 });
 
 test("with slow DNS, the name is resolved once and the connection timeout starts afterwards", async () => {
@@ -34,6 +36,26 @@ test("with slow DNS, the name is resolved once and the connection timeout starts
   asked[0]!(null, [{ address: "127.0.0.1", family: 4 }]);
   await eventually(() => a.canReach(2) && responses.length === 1);
   expect(responses).toEqual([Uint8Array.of(7)]);
+});
+
+test("a lookup that does not return, as when all threads wait for a disk, falls back on the previous result", () => {
+  vi.useFakeTimers();
+  const asked: LookupCallback[] = [];
+  vi.spyOn(dns, "lookup").mockImplementation(((_host: string, _options: object, respond: LookupCallback) => {
+    asked.push(respond);
+  }) as unknown as typeof dns.lookup);
+  const found: unknown[] = [];
+  const lookUp = () => lookUpOnce("stuck.test", { all: true }, (_, addresses) => found.push(addresses));
+  const [before, after] = [[{ address: "127.0.0.1", family: 4 }], [{ address: "127.0.0.2", family: 4 }]];
+  lookUp();
+  asked[0]!(null, before);
+  lookUp();
+  vi.advanceTimersByTime(1000);
+  expect(found).toEqual([before, before]);
+  lookUp();
+  asked[1]!(null, after);
+  vi.advanceTimersByTime(1000);
+  expect(found).toEqual([before, before, after]);
 });
 
 test("a brief outage of a peer is not logged as a fault, but a lasting one is", async () => {

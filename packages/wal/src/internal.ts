@@ -18,6 +18,7 @@ export { isLogFileName, segmentFileName } from "./log/kafka-files.ts";
 export type { SegmentState } from "./log/segment-state.ts";
 export { verifyRead } from "./log/verify-read.ts";
 export { copyFile, setAside } from "./move.ts";
+export type { PendingWrite } from "./pending-write.ts";
 export { LogRecovery } from "./raft/log-recovery.ts";
 export { type RaftEntries, type RaftFrame, RaftFrameReader } from "./raft/raft-frames.ts";
 export { salvageRaftLog } from "./raft/salvage-log.ts";

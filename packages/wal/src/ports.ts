@@ -75,6 +75,11 @@ export interface Disk {
   syncFolderNow(path: string): void;
   /** Returns the size of the file system that holds a directory. Omit it if that is unknown. */
   volume?(directory: string): DiskVolume;
+  /**
+   * Whether asynchronous calls currently wait for a thread that is busy with computation, and not for the device. It is
+   * polled while a write is late. Optional: without it, every late write counts against the device.
+   */
+  isBacklogged?(): boolean;
 }
 
 /** Total and usable size of a file system. */

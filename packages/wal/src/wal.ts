@@ -24,6 +24,7 @@ import type { PartitionLog } from "./log/partition-log.ts";
 import type { SegmentContext } from "./log/segment-context.ts";
 import { DEFAULT_LOG_SETTINGS, type Done } from "./log/types.ts";
 import { WriteBehind } from "./log/write-behind.ts";
+import type { PendingWrite } from "./pending-write.ts";
 import type { EventLog, TimerHandle } from "./ports.ts";
 import { removeKept } from "./recovery/kept-batches.ts";
 import { recover } from "./recovery/recover.ts";
@@ -413,6 +414,29 @@ export class Wal extends DeprecatedScrubMethods {
   /** Calls `done` once everything appended so far is durable, so that background I/O can yield to the journal. */
   flushed(done: Done): void {
     this.#journal.flushed(done);
+  }
+
+  /**
+   * Returns the write that acknowledgments wait for. If the journal has its own device, a small sync in the WAL's
+   * directory stands for the other one. Checkpoints and other background syncs are not listed, because they may take
+   * long on a healthy disk. For Chronik's broker; not a stable API.
+   */
+  pendingWrites(): PendingWrite[] {
+    const group = this.#journal.pendingWrite;
+    const writes = [
+      group !== null && this.#inPlace.isSettling ? { ...group, directory: this.#directory } : group,
+      this.#journalEnd?.pendingWrite ?? null,
+    ];
+    return writes.filter((write) => write !== null);
+  }
+
+  /**
+   * Makes a durable write to the journal that changes nothing. On a full disk it writes nothing, to spare the journal's
+   * reserve. For Chronik's broker; not a stable API.
+   */
+  probe(done: Done): void {
+    if (this.#journal.diskFull) this.#init.defer(() => done(null));
+    else this.#journal.probe(done);
   }
 
   stats(): WalStats {

@@ -13,6 +13,7 @@
 import type { StoredCheckpoint } from "../checkpoint/checkpoint-files.ts";
 import { CorruptionError, isDataLoss } from "../errors.ts";
 import { readFile, withFile } from "../file-io.ts";
+import type { PendingWrite } from "../pending-write.ts";
 import type { Disk, EventLog, TimerHandle, Timers } from "../ports.ts";
 import { asciiBytes, asciiText, withChecksum, withoutChecksum } from "../text.ts";
 import { firstStream } from "./first-stream.ts";
@@ -122,13 +123,18 @@ export class JournalEnd {
   #sequence = 0;
   #timer: TimerHandle | null = null;
   #written = 0;
-  #isSyncing = false;
+  /** The sync in flight, with the sequence number that it covers. */
+  #sync: PendingWrite | null = null;
   #isClosed = false;
   /** The operations that failed the last time: the write of a file, by its path, or the sync. */
   readonly #failed = new Set<string>();
 
   constructor(init: JournalEndInit) {
     this.#init = init;
+  }
+
+  get pendingWrite(): PendingWrite | null {
+    return this.#sync;
   }
 
   advance(sequence: number): void {
@@ -159,13 +165,13 @@ export class JournalEnd {
   }
 
   #confirm(): void {
-    if (this.#isSyncing) return;
+    if (this.#sync !== null) return;
     const sequence = this.#written;
     try {
       const file = this.#init.disk.open(this.#path, "open");
-      this.#isSyncing = true;
+      this.#sync = { directory: this.#init.directory, sequence };
       file.datasync((error) => {
-        this.#isSyncing = false;
+        this.#sync = null;
         file.close();
         if (this.#isClosed) return;
         if (error !== null) return this.#warn(this.#path, error, SYNC);

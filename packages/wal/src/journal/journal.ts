@@ -3,6 +3,7 @@ import { assert, isOutOfSpace, rethrowViolation, WalError } from "../errors.ts";
 import { completeAll, reportFailure } from "../input/callbacks.ts";
 import { requireBytes, requireFunction, requireIntegerIn } from "../input/values.ts";
 import { slice } from "../log/slice.ts";
+import type { PendingWrite } from "../pending-write.ts";
 import type { DiskFile } from "../ports.ts";
 import { scanJournalFiles } from "../scrub/journal-scan.ts";
 import type { Corruption } from "../scrub/scan.ts";
@@ -155,6 +156,16 @@ export class Journal {
     return this.#files.full;
   }
 
+  /**
+   * What the oldest frame waits for: the write of its group, or the next file. Null if it waits for nothing, or for
+   * disk space. Not a stable API.
+   */
+  get pendingWrite(): PendingWrite | null {
+    const isWaiting = this.#group.length > 0 || this.#stalled;
+    if (!isWaiting || this.#files.full || this.#state === "failed" || this.#state === "closed") return null;
+    return { directory: directoryOf(this.#init), sequence: this.#durableSequence + 1 };
+  }
+
   /** The error that failed the journal, or null. */
   get failure(): WalError | null {
     return this.#failure;
@@ -285,6 +296,15 @@ export class Journal {
       if (!error && this.#state !== "closed") this.#files.release(sequence);
       done(error);
     });
+  }
+
+  /**
+   * Writes a frame that has no effect, to test whether the disk completes writes. It repeats the last release, which
+   * every version can read. Not a stable API.
+   */
+  probe(done: (error: Error | null) => void): void {
+    if (this.#state === "open") this.release(0, done);
+    else this.#init.defer(() => done(this.#failure ?? new WalError("closed", "the journal is closed")));
   }
 
   /** @deprecated Use `shutdownMarker`. */

@@ -92,6 +92,8 @@ export class InPlace implements InPlaceWriter {
   readonly #prepare: ((done: Done) => void) | undefined;
   /** Sequence number of the last in-place frame, or 0 if there is none. */
   lastSequence = 0;
+  /** Whether the journal's current group waits for the syncs of segments. */
+  isSettling = false;
   #state: "unused" | "preparing" | "ready" = "unused";
 
   constructor(framing: BatchFraming, bytesMin: number, prepare: ((done: Done) => void) | undefined) {
@@ -106,11 +108,14 @@ export class InPlace implements InPlaceWriter {
     SIMULATION: globalThis.chronikSometimes?.("a large append goes to its segment alone");
     const stored = new Set<PendingFrame>();
     let left = large.size;
+    this.isSettling = true;
     for (const [log, appends] of large) {
       const writes = appends.map(({ placed }) => (placed as InPlaceAppend).write);
       log.sync(writes, (isDurable) => {
         if (isDurable) for (const frame of appends) stored.add(frame);
-        if (--left === 0) done(frames.map((frame) => (stored.has(frame) ? this.#reference(frame) : frame)));
+        if (--left > 0) return;
+        this.isSettling = false;
+        done(frames.map((frame) => (stored.has(frame) ? this.#reference(frame) : frame)));
       });
     }
     return true;

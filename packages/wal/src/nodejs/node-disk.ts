@@ -5,6 +5,7 @@ import type { Disk } from "../ports.ts";
 import { fsyncDirectory, fsyncDirectoryNow } from "./directory-sync.ts";
 import { files } from "./files.ts";
 import { NodeFile } from "./node-file.ts";
+import { isThreadPoolBacklogged } from "./thread-pool.ts";
 
 const FLAGS = { create: "wx+", open: "r+", read: "r" } as const;
 
@@ -42,6 +43,7 @@ export function makeNodeDisk(requireHeld: () => void, onSynced: (tookMs: number)
     },
     syncFolder: fsyncDirectory,
     syncFolderNow: fsyncDirectoryNow,
+    isBacklogged: isThreadPoolBacklogged,
     volume(directory) {
       const { blocks, bavail, bsize } = statfsSync(directory);
       return { totalBytes: blocks * bsize, usableBytes: bavail * bsize };

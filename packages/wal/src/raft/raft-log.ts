@@ -6,6 +6,7 @@ import { Journal } from "../journal/journal.ts";
 import { FRAME_HEADER_BYTES, GROUP_HEADER_BYTES, SECTOR_BYTES } from "../journal/layout.ts";
 import type { JournalOptions } from "../journal/options.ts";
 import type { JournalScan } from "../journal/scan.ts";
+import type { PendingWrite } from "../pending-write.ts";
 import type { Defer, Disk, Timers } from "../ports.ts";
 import type { Corruption } from "../scrub/scan.ts";
 import type { Task } from "../tasks/index.ts";
@@ -155,6 +156,16 @@ export class DurableRaftLog implements RaftLog {
     };
     if (write.compaction === undefined) this.#write(FRAME.write, encodeWrite(write), written);
     else this.#checkpoint(written);
+  }
+
+  /** The write that the oldest append waits for, if any. For Chronik's broker; not a stable API. */
+  get pendingWrite(): PendingWrite | null {
+    return this.#journal.pendingWrite;
+  }
+
+  /** Makes a durable write that changes nothing. For Chronik's broker; not a stable API. */
+  probe(done: (error: Error | null) => void): void {
+    this.#journal.probe(done);
   }
 
   /** Verifies the stored entries and snapshot. For the scrubber; not a stable API. */
