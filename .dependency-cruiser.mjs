@@ -62,7 +62,10 @@ const subsystemLayers = {
     layers: ["handlers", "fetch", "produce", "compaction", "scrubber", "replica"],
     base: ["leader-hint", "partition-lookup", "services", "disk-space-warning"],
   },
-  controller: { layers: ["subsystems", "handlers", "stop", "duties", "time", "quorum", "raft", "balance"], base: [] },
+  controller: {
+    layers: ["subsystems", "handlers", "stall", "stop", "duties", "time", "quorum", "raft", "balance"],
+    base: [],
+  },
   requests: { layers: ["legacy", "handlers", "session", "dispatch", "quotas"], base: [] },
 };
 /** The files besides `index.ts` and `subsystem.ts` that assemble a subsystem, and may therefore import all of it. */

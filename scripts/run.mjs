@@ -18,7 +18,7 @@ const checks = {
   model: "Explore every execution of a small cluster, within bounds",
   "wal:crash": "Crash the storage before every write",
   "wal:bitflip": "Flip every bit of a data directory",
-  "wal:disk": "Test kill -9, full disks and failing syncs on a real disk",
+  "wal:disk": "Test kill -9, full and stalled disks, and failing syncs on a real disk",
   fuzz: "Send a node unusual and malformed requests for every API version",
   clients: "Test third-party Kafka clients and tools against a cluster",
   "chaos:kafka": "Check the verdicts of chronik-chaos on Apache Kafka, with safe and unsafe settings (needs Java)",

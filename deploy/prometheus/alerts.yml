@@ -48,6 +48,12 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.instance }} rejects produce requests because its disk is full"
+      - alert: ChronikDiskStalled
+        expr: chronik_disk_stalled == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: "Writes to {{ $labels.directory }} on {{ $labels.instance }} have stalled"
       - alert: ChronikDiskFillsUp
         expr: >-
           chronik_disk_low == 1

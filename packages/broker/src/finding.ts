@@ -26,6 +26,7 @@ export const FINDING_KINDS = [
   "restoringTopic",
   "singleCopy",
   "stalledDeadLetters",
+  "stalledDisk",
   "stalledMove",
   "stalledRestore",
   "stalledSharePartition",

@@ -81,6 +81,7 @@ export type {
 
 // Status, metrics, logging and tracing
 
+export type { DiskStall } from "./controller/stall/disk-monitor.ts";
 export type { Metric, MetricSource, Sample } from "./metrics/metric.ts";
 export type {
   ClusterEvent,

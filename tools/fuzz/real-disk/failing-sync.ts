@@ -1,15 +1,13 @@
-import { execFileSync, spawn } from "node:child_process";
+import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { CHRONIK } from "../../built-server.ts";
 import { check } from "./check.ts";
-import { UnsupportedHostError } from "./unsupported-host-error.ts";
+import { compileShim } from "./compile-shim.ts";
 import { WriterProcess } from "./writer-process.ts";
 
-const SHIM = fileURLToPath(new URL("failing-sync.c", import.meta.url));
 /**
  * Number of the first sync that fails; all later ones fail too. Covers early syncs and those of file rolls and
  * recycling. If a log's own sync fails, that log goes offline, and the journal's next sync stops the process.
@@ -30,7 +28,7 @@ const CHRONIK_MS_MAX = 30_000;
 export async function failingSync(): Promise<void> {
   const parent = mkdtempSync(join(tmpdir(), "chronik-eio-"));
   try {
-    const library = compile(join(parent, "failing-sync.so"));
+    const library = compileShim("failing-sync", parent);
     for (const sync of FAILING_SYNCS) {
       const directory = join(parent, `data-${sync}`);
       const writer = new WriterProcess(directory, { LD_PRELOAD: library, FAILING_SYNC: String(sync) });
@@ -72,16 +70,4 @@ async function failServer(library: string, directory: string, sync: number): Pro
   if (code !== 1 || errorLine === undefined)
     throw new Error(`sync ${sync} failed, and the server exited with ${signal ?? code}:\n${output}`);
   console.log(`EIO from sync ${sync} of a server: "${CHRONIK_ERROR.exec(errorLine)![0]}"`);
-}
-
-/** @throws {UnsupportedHostError} If there is no C compiler. */
-function compile(library: string): string {
-  try {
-    execFileSync("cc", ["-shared", "-fPIC", "-O1", "-o", library, SHIM, "-ldl"], { stdio: "pipe" });
-  } catch (cause) {
-    throw new UnsupportedHostError(
-      `the library that makes fdatasync fail needs a C compiler (${(cause as Error).message.trim()})`,
-    );
-  }
-  return library;
 }

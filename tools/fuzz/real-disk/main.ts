@@ -4,6 +4,7 @@ import { exitWithUsageError, parseFlags, positiveInteger } from "../../command.m
 import { failingSync } from "./failing-sync.ts";
 import { fullDisk } from "./full-disk.ts";
 import { killLoop } from "./kill-loop.ts";
+import { stalledDisk } from "./stalled-disk.ts";
 import { UnsupportedHostError } from "./unsupported-host-error.ts";
 
 const HELP = `Test the write-ahead log against failures on a real disk.
@@ -13,22 +14,26 @@ const HELP = `Test the write-ahead log against failures on a real disk.
   kill         Repeatedly kill -9 under load, recover and verify the same directory
   full         Fill a small tmpfs and a small ext4 loop device under load, then free space (needs root)
   eio          Make fdatasync fail with EIO under load and during server startup (needs a C compiler)
+  stall        Stall the disk of a leader among three nodes; writes must resume within 15 s (needs a C compiler)
   all          Run all checks (default)
 
   --kills N    Number of kills (default 50)
+  --runs N     Number of stalls; in every second one, the leader is also the controller (default 10)
   --help       Show this help
 
 Exit codes: 0 passed; 1 failed; 2 invalid arguments; 3 a check cannot run on this host, and the others passed.`;
 
 const { values, positionals } = parseFlags(HELP, {
-  options: { kills: { type: "string", default: "50" } },
+  options: { kills: { type: "string", default: "50" }, runs: { type: "string", default: "10" } },
   allowPositionals: true,
 });
 const kills = positiveInteger("kills", values.kills);
+const runs = positiveInteger("runs", values.runs);
 const checks = new Map([
   ["kill", [() => killLoop(kills)]],
   ["full", [() => fullDisk("tmpfs"), () => fullDisk("ext4")]],
   ["eio", [failingSync]],
+  ["stall", [() => stalledDisk(runs)]],
 ]);
 checks.set("all", [...checks.values()].flat());
 const name = positionals.join(" ") || "all";

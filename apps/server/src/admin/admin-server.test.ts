@@ -28,6 +28,8 @@ it("/readyz reports readiness and the startup step", async () => {
   progress.isReady = true;
   progress.description = "ready";
   expect(await get("/readyz?verbose")).toEqual([200, "ready\n"]);
+  Object.assign(progress, { isFailedOver: true, description: "stalled" });
+  expect(await get("/readyz")).toEqual([503, "stalled\n"]);
 });
 
 it("/healthz returns 200 as long as the process responds", async () => {

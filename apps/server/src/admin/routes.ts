@@ -5,7 +5,7 @@ import { type Route, send } from "./router.ts";
 
 /** The parts of the node that the admin port serves. */
 export interface AdminFeatures extends RestartSource {
-  readonly progress: RestartSource["progress"] & { readonly isReady: boolean };
+  readonly progress: RestartSource["progress"] & { readonly isReady: boolean; readonly isFailedOver?: boolean };
   /** Returns the node's full state. Must be JSON-serializable. */
   readonly status: () => object;
   readonly metrics: RequestListener;
@@ -18,7 +18,7 @@ export interface AdminFeatures extends RestartSource {
 export function adminRoutes(features: AdminFeatures): readonly Route[] {
   const { progress, metrics, console, testControls } = features;
   const { inSync, canStop } = restartHandlers(features);
-  const ready: RequestListener = (_, response) => send(response, progress.isReady ? 200 : 503, progress.description);
+  const ready: RequestListener = (_, response) => send(response, isReady(progress) ? 200 : 503, progress.description);
   const alive: RequestListener = (_, response) => send(response, 200, "alive");
   const routes: Route[] = [
     { method: "GET", path: "/readyz", access: "public", handle: ready },
@@ -42,10 +42,14 @@ export function adminRoutes(features: AdminFeatures): readonly Route[] {
   return routes;
 }
 
+function isReady(progress: AdminFeatures["progress"]): boolean {
+  return progress.isReady && progress.isFailedOver !== true;
+}
+
 function sendStatus(response: ServerResponse, { progress, status }: AdminFeatures): void {
   let body: string;
   try {
-    body = JSON.stringify({ ready: progress.isReady, state: progress.description, ...status() }, null, 2);
+    body = JSON.stringify({ ready: isReady(progress), state: progress.description, ...status() }, null, 2);
   } catch (error) {
     return send(response, 500, `cannot read the status: ${(error as Error).message}`);
   }

@@ -32,7 +32,7 @@ import { Observers } from "./observers.ts";
 import { type OpenFiles, shareOpenFiles } from "./open-files.ts";
 import { RAFT_LISTENER, startPeerNetwork } from "./peer-network.ts";
 import type { NodePorts } from "./ready-message.ts";
-import { shutDown } from "./shutdown.ts";
+import { shutDown, shutdownMsMaxOf } from "./shutdown.ts";
 import { startAdmin } from "./start-admin.ts";
 import { StartupProgress } from "./startup-progress.ts";
 import { isOnlyNode, namesPeers, withControllerAddress } from "./stored-peers.ts";
@@ -115,7 +115,8 @@ export class Assembly {
     const isFull = () => this.#broker?.diskFull === true;
     const standing = () => this.#broker?.standing() ?? null;
     const blocker = () => this.#network?.distrust ?? this.#broker?.bootstrapBlocker ?? null;
-    this.progress = new StartupProgress(options.logger, isFull, blocker, standing);
+    const diskStall = () => this.#broker?.diskStall ?? null;
+    this.progress = new StartupProgress(options.logger, isFull, blocker, standing, diskStall);
   }
 
   /** Aborted when the node is stopped. */
@@ -280,7 +281,7 @@ export class Assembly {
   async recover(broker: BrokerNode, directory: DataDir): Promise<void> {
     await this.#membership.start(
       () => withDirectoryErrors(directory.path, () => broker.recover()),
-      () => shutDown(broker, this.#listeners, this.#options.config.backup?.shutdownTimeoutMs ?? 0),
+      () => shutDown(broker, this.#listeners, shutdownMsMaxOf(this.#options.config)),
     );
     withDirectoryErrors(directory.path, () => this.#journal?.recovered());
     this.#broker = broker;

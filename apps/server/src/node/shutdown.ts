@@ -1,5 +1,6 @@
 import type { BrokerNode } from "@chronik/broker";
 import { nodeTimers } from "@chronik/wal/node";
+import type { NodeConfig } from "../config/node-config.ts";
 import type { ClientListeners } from "./client-listeners.ts";
 
 /** How long the broker may take to hand off its leaderships and to flush. */
@@ -7,14 +8,17 @@ const SHUTDOWN_MS_MAX = 10_000;
 /** How long shutdown waits for the responses to requests that were already received. */
 const DRAIN_MS_MAX = 2_000;
 
+/** Returns how long the broker may take to shut down, including the wait for a last restore point. */
+export function shutdownMsMaxOf({ backup }: Pick<NodeConfig, "backup">): number {
+  return SHUTDOWN_MS_MAX + (backup?.shutdownTimeoutMs ?? 0);
+}
+
 /**
  * Shuts the broker down, and closes the client connections after their last responses.
  *
- * @param lastPointMs The additional time that the broker may wait for a last restore point.
  * @throws Error if the broker did not shut down cleanly or in time.
  */
-export function shutDown(broker: BrokerNode, clients: ClientListeners | undefined, lastPointMs: number): Promise<void> {
-  const limitMs = SHUTDOWN_MS_MAX + lastPointMs;
+export function shutDown(broker: BrokerNode, clients: ClientListeners | undefined, limitMs: number): Promise<void> {
   return new Promise((resolve, reject) => {
     const deadline = nodeTimers.set(limitMs, () => {
       reject(new Error(`the broker did not finish within ${limitMs / 1000} s`));

@@ -1,4 +1,4 @@
-import type { LogFields, Logger, NodeStanding } from "@chronik/broker";
+import type { DiskStall, LogFields, Logger, NodeStanding } from "@chronik/broker";
 
 /** The startup steps, in order. */
 export const STARTUP_STEPS = [
@@ -17,6 +17,7 @@ export class StartupProgress {
   readonly #logger: Logger;
   readonly #diskFull: () => boolean;
   readonly #blocker: () => string | null;
+  readonly #diskStall: () => DiskStall | null;
   /** Called after each step and at shutdown. */
   onStep: (message: string) => void = () => {};
   #done = 0;
@@ -31,11 +32,13 @@ export class StartupProgress {
     diskFull: () => boolean,
     blocker: () => string | null = () => null,
     standing: () => NodeStanding | null = () => null,
+    diskStall: () => DiskStall | null = () => null,
   ) {
     this.#logger = logger;
     this.#diskFull = diskFull;
     this.#blocker = blocker;
     this.#standing = standing;
+    this.#diskStall = diskStall;
   }
 
   /** The node's replication and quorum status. Null while it serves no clients. */
@@ -48,6 +51,14 @@ export class StartupProgress {
     return this.#done === STARTUP_STEPS.length && !this.#stopping;
   }
 
+  /**
+   * Whether other nodes have taken over because the disk has stalled. A node that none can replace stays ready: it
+   * still serves reads, and if all disks stall, a load balancer must not drop every node.
+   */
+  get isFailedOver(): boolean {
+    return this.#diskStall()?.isFailedOver === true;
+  }
+
   /** A short description: "ready", "stopping", or the current step. */
   get description(): string {
     if (this.#stopping) return "stopping";
@@ -57,6 +68,8 @@ export class StartupProgress {
       const why = blocker === null ? "" : `: ${blocker}`;
       return `startup ${this.#done + 1}/${STARTUP_STEPS.length}: ${step}${why}`;
     }
+    const stall = this.#diskStall();
+    if (stall !== null) return `${stall.isFailedOver ? "" : "ready for fetch requests only: "}${stall.description}`;
     return this.#diskFull()
       ? "ready for fetch requests only: the disk is full, and produce requests fail until it has free space"
       : "ready";

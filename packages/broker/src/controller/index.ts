@@ -19,13 +19,23 @@ export {
 export { configurationInNodeIds, inNodeIds } from "./raft/raft-group.ts";
 export { openRaftLog } from "./raft/raft-log.ts";
 export { elsewhereIn } from "./raft/remember-elsewhere.ts";
-export { describeImpact, formsMajority, isInSync, othersPossible, stopImpact, stopsWith } from "./stop/stop-impact.ts";
+export { DiskMonitor, type DiskStall } from "./stall/disk-monitor.ts";
+export {
+  canVote,
+  describeImpact,
+  formsMajority,
+  isInSync,
+  othersPossible,
+  stopImpact,
+  stopsWith,
+} from "./stop/stop-impact.ts";
 export type { StopVerdict } from "./stop/stop-lease.ts";
 export { controllerSubsystem } from "./subsystems/controller.ts";
 export { electionSubsystem } from "./subsystems/elections.ts";
 export { type MetadataLogSubsystem, metadataLogSubsystem } from "./subsystems/metadata-log.ts";
 export { quorumSubsystem } from "./subsystems/quorum.ts";
 export { type LogReport, registrationSubsystem } from "./subsystems/registration.ts";
+export { stalledDiskSubsystem } from "./subsystems/stalled-disks.ts";
 export { stopLeaseSubsystem } from "./subsystems/stop-lease.ts";
 export { recordsTime, skippingClock } from "./time/client-time.ts";
 export { ClusterClock } from "./time/cluster-clock.ts";

@@ -150,8 +150,9 @@ interface Obstacle {
 function obstacleOf({ nodes }: MetadataImage, partition: PartitionImage): Obstacle | null {
   if (partition.leader === NO_LEADER) return { reason: "it has no leader", remedy: "bring an in-sync replica back" };
   for (const node of awaitedReplicas(partition)) {
-    const { fenced = true, diskFull } = nodes.get(node) ?? {};
+    const { fenced = true, diskFull, diskStalled } = nodes.get(node) ?? {};
     if (diskFull) return { reason: `the disk of node ${node} is full`, remedy: `free disk space on node ${node}` };
+    if (diskStalled) return { reason: `the disk of node ${node} has stalled`, remedy: "repair that disk" };
     if (fenced) return { reason: `node ${node} is down`, remedy: `start node ${node}` };
   }
   return null;

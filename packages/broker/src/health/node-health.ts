@@ -6,6 +6,7 @@
 import type { NodeId } from "@chronik/raft-core";
 import type { DropNote } from "@chronik/wal/internal";
 import type { BackupService, BackupStatus } from "../backup/index.ts";
+import { canVote } from "../controller/index.ts";
 import { type Finding, problem } from "../finding.ts";
 import type { ImageDelta, TopicImage } from "../metadata/index.ts";
 import type { Partition, StorageFinding } from "../partitions/index.ts";
@@ -95,8 +96,8 @@ export class NodeHealth {
   get toleratedFailures(): number {
     // Only a leader can fence a node, so without one the flags are stale.
     if (!this.#options.hasLeader()) return 0;
-    const { nodes } = this.#options.image();
-    return toleratedFailures(this.#options.voters(), (node) => nodes.get(node)?.fenced === false);
+    const image = this.#options.image();
+    return toleratedFailures(this.#options.voters(), (node) => canVote(image, node));
   }
 
   /** Yields all findings, and null periodically so that the caller can do other work. */

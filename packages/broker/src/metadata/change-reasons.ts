@@ -1,5 +1,6 @@
 /** Derives the reason for a leader or ISR change from two successive images. */
 import type { NodeId } from "@chronik/raft-core";
+import { canWrite, whyUnwritable } from "./apply/unwritable-disks.ts";
 import { type MetadataImage, NO_LEADER, type PartitionImage } from "./image.ts";
 
 /** A partition change, with the images before and after it. */
@@ -29,6 +30,6 @@ function exclusionReason({ images, after }: PartitionHistory, nodeId: NodeId): s
   if (!after.replicas.includes(nodeId)) return `the replica on node ${nodeId} was reassigned`;
   if (after.failed?.includes(nodeId)) return `the log on node ${nodeId} failed`;
   if (node === undefined || node.fenced) return `node ${nodeId} is fenced`;
-  if (node.diskFull) return `the disk of node ${nodeId} is full`;
+  if (!canWrite(node)) return whyUnwritable(node);
   return node.nodeEpoch === images.before.nodes.get(nodeId)?.nodeEpoch ? null : `node ${nodeId} was restarted`;
 }

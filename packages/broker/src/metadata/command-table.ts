@@ -27,6 +27,7 @@ import { applyRepairReplica } from "./apply/repair-replica.ts";
 import type { MetadataRules } from "./apply/rules.ts";
 import { applySetDesiredRole } from "./apply/set-desired-role.ts";
 import { applySetDiskFull } from "./apply/set-disk-full.ts";
+import { applySetDisksStalled } from "./apply/set-disks-stalled.ts";
 import { applySetFeatureLevel } from "./apply/set-feature-level.ts";
 import { applyUnfenceNode } from "./apply/unfence-node.ts";
 import { applyUnregisterNode } from "./apply/unregister-node.ts";
@@ -132,6 +133,16 @@ const COMMANDS: { readonly [Kind in CommandKind]: CommandDefinition<Kind> } = {
     write: (command) => ({ ...writeNodeEpoch(command), diskFull: command.diskFull }),
     read: (message) => ({ kind: "setDiskFull", ...readNodeEpoch(message), diskFull: message.diskFull ?? false }),
     apply: applySetDiskFull,
+  },
+  setDisksStalled: {
+    level: () => LEVELS.recovery,
+    write: ({ nodes, diskStalled }) => ({ nodes: nodes.map(writeNodeEpoch), diskStalled }),
+    read: ({ nodes, diskStalled }) => ({
+      kind: "setDisksStalled",
+      nodes: (nodes ?? []).map(readNodeEpoch),
+      diskStalled: diskStalled ?? false,
+    }),
+    apply: applySetDisksStalled,
   },
   createTopic: {
     level: ({ internal, replicationFactorMin, overRacks, configs, restore, firstLeaderEpoch }) => {

@@ -33,6 +33,7 @@ export type MetadataCommand =
   | AcknowledgeLosses
   | FailReplicas
   | SetDiskFull
+  | SetDisksStalled
   | RepairReplica
   | SetDesiredRole
   | UnregisterNode
@@ -321,6 +322,17 @@ export interface SetDiskFull {
   /** Applies to this registration only. */
   readonly nodeEpoch: number;
   readonly diskFull: boolean;
+}
+
+/**
+ * Sets or clears the stalled-disk flag, which has the effects of a full disk. Nodes that stall together are listed
+ * together, or a partition could move from one of them to another.
+ */
+export interface SetDisksStalled {
+  readonly kind: "setDisksStalled";
+  /** A node that has registered again or has been fenced is skipped. */
+  readonly nodes: readonly { readonly nodeId: NodeId; readonly nodeEpoch: number }[];
+  readonly diskStalled: boolean;
 }
 
 /** Starts or cancels reassignments (KIP-455), each decided independently; see {@link CommandResult.refused}. */

@@ -117,6 +117,8 @@ export interface NodeRegistration {
    * replica can, so that reads continue.
    */
   readonly diskFull?: true;
+  /** Present from when the disk has stalled until it has been healthy for a while. Has the effects of `diskFull`. */
+  readonly diskStalled?: true;
 }
 
 /** Where clients reach a node on one listener. */

@@ -29,6 +29,7 @@ export { validateTopicName } from "./apply/topic-name.ts";
 export { awaitsOffers, awaitsUnclean, NO_COMPLETE_DIRECTORY, uncleanCandidates } from "./apply/unclean-election.ts";
 export { awaitsComparison } from "./apply/unproven-replicas.ts";
 export { partitionsOn } from "./apply/unregister-node.ts";
+export { canWrite, whyUnwritable } from "./apply/unwritable-disks.ts";
 export { awaitsReplicas, hasAwaitedReplicas } from "./awaited-replicas.ts";
 export { ChangeLog } from "./change-log.ts";
 export {

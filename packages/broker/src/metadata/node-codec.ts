@@ -17,9 +17,10 @@ import {
   writeTopicPartitions,
 } from "./wire.ts";
 
+type NodeState = "nodeEpoch" | "fenced" | "diskFull" | "diskStalled";
 /** The fields that a {@link RegisterNode} command and a node in a snapshot have in common. */
-type Registration = Omit<NodeRegistration, "nodeEpoch" | "fenced" | "diskFull">;
-type WireRegistration = Omit<chronik.metadata.v1.Node.$Properties, "nodeEpoch" | "fenced" | "diskFull">;
+type Registration = Omit<NodeRegistration, NodeState>;
+type WireRegistration = Omit<chronik.metadata.v1.Node.$Properties, NodeState>;
 
 export function writeRegistration(node: Registration): WireRegistration {
   const { minInsyncReplicas, controller, directoryStarts, machine } = node;

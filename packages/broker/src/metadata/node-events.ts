@@ -3,7 +3,7 @@ import type { ClusterEvent, ClusterEventListener } from "../ports.ts";
 import type { NodeRegistration } from "./image.ts";
 
 /**
- * Emits events when nodes restart, are fenced, or have a full disk.
+ * Emits events when nodes restart, are fenced, or have a full or stalled disk.
  *
  * It compares with the last emitted state rather than the previous image. A node that has just started or missed
  * updates therefore emits the net changes, and every state that began also ends.
@@ -37,6 +37,11 @@ export class NodeEvents {
       const full = { phase: "begins", message: "disk full: the node leaves the ISRs" } as const;
       const free = { phase: "ends", message: "the disk has free space again" } as const;
       this.#emit({ kind: "disk", ...(node.diskFull ? full : free) }, node);
+    }
+    if (node.diskStalled !== before?.diskStalled) {
+      const stalled = { phase: "begins", message: "disk stalled: the node leaves the ISRs" } as const;
+      const ended = { phase: "ends", message: "the disk no longer counts as stalled" } as const;
+      this.#emit({ kind: "disk", ...(node.diskStalled ? stalled : ended) }, node);
     }
     if (node.fenced !== (before?.fenced ?? false)) {
       const fenced = { phase: "begins", message: "node fenced: its replicas are offline" } as const;

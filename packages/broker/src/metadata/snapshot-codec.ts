@@ -168,6 +168,7 @@ function writeNode(node: NodeRegistration): chronik.metadata.v1.Node.$Properties
     nodeEpoch: uint64(node.nodeEpoch, "node epoch"),
     fenced: node.fenced,
     ...(node.diskFull && { diskFull: true }),
+    ...(node.diskStalled && { diskStalled: true }),
   };
 }
 
@@ -177,6 +178,7 @@ function readNode(message: chronik.metadata.v1.Node.$Properties): NodeRegistrati
     nodeEpoch: readInteger(message.nodeEpoch),
     fenced: message.fenced ?? false,
     ...(message.diskFull && { diskFull: true }),
+    ...(message.diskStalled && { diskStalled: true }),
   };
 }
 

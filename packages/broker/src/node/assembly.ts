@@ -6,11 +6,13 @@ import { backupSubsystem, type RemoteStorageFactories } from "../backup/index.ts
 import {
   ClusterClock,
   controllerSubsystem,
+  DiskMonitor,
   electionSubsystem,
   metadataLogSubsystem,
   type PeerConnections,
   quorumSubsystem,
   registrationSubsystem,
+  stalledDiskSubsystem,
   stopLeaseSubsystem,
 } from "../controller/index.ts";
 import { groupSubsystem } from "../groups/index.ts";
@@ -85,14 +87,16 @@ export function assembleNode(init: AssemblyInit) {
 function createSubsystems(node: NodeContext, init: AssemblyInit & { readonly clock: ClusterClock }, storage: Storage) {
   const { connections, stats, quotas, clock, onLeadership, onOutdated } = init;
   const { wal, raftLog, memory } = storage;
-  const log = metadataLogSubsystem(node, { raftLog, snapshotEntries: init.storage.raftSnapshotEntries, onLeadership });
+  const diskMonitor = new DiskMonitor({ ...node.ports, wal, raftLog, limitMs: node.options.brokerSessionTimeoutMs });
+  const { raftSnapshotEntries: snapshotEntries, replication: sourceLimits } = init.storage;
+  const log = metadataLogSubsystem(node, { raftLog, diskMonitor, snapshotEntries, onLeadership });
   const { metadata } = log;
   const voting = quorumSubsystem(node, { log, storage, connections, clock, onOutdated });
   const { quorum } = voting;
   // It subscribes to the metadata after the quorum, so that the subsystems know the address of a new node.
   const running = new RunningSubsystems(node.ports.timers, metadata);
   const cluster = clusterServices(node, { log, quorum, clock, hasBackup: init.createBackup !== undefined });
-  const partitions = partitionSubsystem(node, { cluster, wal, stats, sourceLimits: init.storage.replication });
+  const partitions = partitionSubsystem(node, { cluster, wal, diskMonitor, stats, sourceLimits });
   const { services, diskFetches } = partitions;
   const maintenance = maintenanceSubsystem(node, services, { ...storage, metadata });
   const { scrubber } = maintenance;
@@ -114,6 +118,7 @@ function createSubsystems(node: NodeContext, init: AssemblyInit & { readonly clo
   const standing = standingOf(services, connections, scrubber);
   const stopping = stopLeaseSubsystem(node, { services, log, localVerdict: () => localStopVerdict(standing()) });
   const membership = registrationSubsystem(node, { metadata, quorum, memory, logs: partitions.logReport });
+  const stalledDisks = stalledDiskSubsystem(node, { log, quorum, diskMonitor });
   const health = healthSubsystem(node, { partitions, maintenance, backup: backup.service, running });
   partitions.connect({ repairs: scrubber, tier: backup.tier, coordinators, schedules: schedule.scheduler });
   transactions.connect(groups.coordinator);
@@ -122,7 +127,7 @@ function createSubsystems(node: NodeContext, init: AssemblyInit & { readonly clo
   const subsystems = {
     ...{ log, partitions, queues, retention, maintenance },
     ...{ schemas, appending, schedule, share, transactions, groups },
-    ...{ elections, voting, control, health, membership, backup, stopping },
+    ...{ elections, voting, control, health, membership, stalledDisks, backup, stopping },
   };
   return { subsystems, running, standing, shareOffsets };
 }

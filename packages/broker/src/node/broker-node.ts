@@ -3,7 +3,7 @@ import type { ReplicationMessage } from "@chronik/wal";
 import type { BackupHost, BackupService, TierReader } from "../backup/index.ts";
 import { checkBoolean, checkBytes, checkFunction, checkObject, omissible, withoutNulls } from "../checks.ts";
 import { type BrokerOptions, normalizedOptions } from "../config/index.ts";
-import { formsMajority, PeerConnections, type StopVerdict } from "../controller/index.ts";
+import { type DiskStall, formsMajority, PeerConnections, type StopVerdict } from "../controller/index.ts";
 import { dataDirOf, type WithDataDir } from "../deprecated-options.ts";
 import { BrokerError, type BrokerErrorCode, ForgottenError } from "../errors.ts";
 import type { Endpoint } from "../metadata/index.ts";
@@ -446,6 +446,11 @@ export class BrokerNode {
     return this.#opened?.storage.wal.diskFull === true;
   }
 
+  /** Null unless this node's disk has stalled, or the node has not returned yet after a stall. */
+  get diskStall(): DiskStall | null {
+    return this.#opened?.stalledDisks.reporter.stall ?? null;
+  }
+
   /** The nodes that have reported a full disk. */
   get fullNodes(): readonly number[] {
     const nodes = this.#opened?.log.metadata.image.nodes.values() ?? [];
@@ -508,8 +513,9 @@ export class BrokerNode {
     opened.membership.registration.leave({ timeoutMs: LEAVE_TIMEOUT_MS }, once);
   }
 
-  #transferRaftLeadership({ log: { loop }, voting: { quorum } }: NodeAssembly, done: () => void): void {
-    const successor = this.#connections.connectedNodes().find((node) => quorum.isVoter(node));
+  #transferRaftLeadership({ log: { loop, metadata }, voting: { quorum } }: NodeAssembly, done: () => void): void {
+    const canLead = (node: number) => quorum.isVoter(node) && metadata.image.nodes.get(node)?.diskStalled !== true;
+    const successor = this.#connections.connectedNodes().find(canLead);
     if (this.#leadership.role !== "leader" || successor === undefined) return done();
     if (!loop.transferLeadership(successor).ok) return done();
     SIMULATION: globalThis.chronikSometimes?.("a node that stops hands over the metadata log");

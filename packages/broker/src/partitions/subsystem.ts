@@ -1,5 +1,5 @@
 import type { SourceLimits, Wal } from "@chronik/wal";
-import type { ClusterServices, LogReport } from "../controller/index.ts";
+import type { ClusterServices, DiskMonitor, LogReport } from "../controller/index.ts";
 import { byTopic } from "../metadata/index.ts";
 import type { NodeContext, Subsystem } from "../subsystem/index.ts";
 import { volumeOf } from "./disk-space-warning.ts";
@@ -27,6 +27,7 @@ const NO_TIMEOUT = { timeoutMs: Number.POSITIVE_INFINITY };
 interface PartitionInputs {
   readonly cluster: ClusterServices;
   readonly wal: Wal;
+  readonly diskMonitor: DiskMonitor;
   readonly stats: ReplicaStats & RequestCounts;
   readonly sourceLimits: Partial<SourceLimits> | undefined;
 }
@@ -99,7 +100,7 @@ export function partitionSubsystem(node: NodeContext, inputs: PartitionInputs): 
 
 function makeReplicas(
   { ports, options, config }: NodeContext,
-  { cluster: { image, propose }, wal, stats, sourceLimits }: PartitionInputs,
+  { cluster: { image, propose }, wal, diskMonitor, stats, sourceLimits }: PartitionInputs,
   links: ReplicationLinks,
   upper: () => UpperPorts,
 ): ReplicaManager {
@@ -117,6 +118,7 @@ function makeReplicas(
     wal,
     stats,
     links,
+    disk: diskMonitor,
     replicaLagMaxMs: options.replicaLagTimeMsMax,
     producerIdleMsMax: () => config.producerIdleMsMax,
     sourceLimits: { highWatermarkDelayMs: HIGH_WATERMARK_DELAY_MS, ...sourceLimits },

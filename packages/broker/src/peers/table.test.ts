@@ -25,6 +25,8 @@ test("the kind bytes stay the same, because nodes of other versions depend on th
     27: "stopDecision",
     28: "stopClaim",
     30: "reachableNodes",
+    31: "stallReport",
+    32: "diskProbe",
     35: "restoreGroup",
   });
 });

@@ -44,6 +44,8 @@ export const PEER_REQUESTS = table({
   stopDecision: { kind: 27, level: LEVELS.safeguards, timeoutMs: 3000, moreFollow: false, inParts: false },
   stopClaim: { kind: 28, level: LEVELS.safeguards, timeoutMs: 1000, moreFollow: false, inParts: false },
   reachableNodes: { kind: 30, level: LEVELS.first, timeoutMs: 1500, moreFollow: true, inParts: false },
+  stallReport: { kind: 31, level: LEVELS.recovery, timeoutMs: 1000, moreFollow: true, inParts: false },
+  diskProbe: { kind: 32, level: LEVELS.recovery, timeoutMs: "caller", moreFollow: true, inParts: false },
 
   // transactions/ and share/. A live peer responds within a second, with partial results if necessary. The network
   // layer detects a dead peer before the timeout.

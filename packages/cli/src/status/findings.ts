@@ -25,7 +25,9 @@ export function assessSafety(
   const described = nodes.filter(({ role }) => role === "leader" || role === "voter").map(({ nodeId }) => nodeId);
   // Without a leader, DescribeQuorum lists no voters.
   const voters = described.length > 0 ? described : (newestReport(reports)?.voters ?? []);
-  const isUp = (voter: number) => nodes.some(({ nodeId, state }) => nodeId === voter && state === "up");
+  const isStalled = (node: number) => logDirs.get(node)?.health?.findings.some(({ kind }) => kind === "stalledDisk");
+  const isUp = (voter: number) =>
+    nodes.some(({ nodeId, state }) => nodeId === voter && state === "up") && !isStalled(voter);
   const nodesThat = (test: (response: LogDirs) => boolean) =>
     [...logDirs].filter(([, response]) => response !== null && test(response)).map(([nodeId]) => nodeId);
   const unchecked = nodesThat(({ health }) => health === undefined);

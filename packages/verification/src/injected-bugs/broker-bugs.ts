@@ -39,8 +39,15 @@ export const BROKER_BUGS: readonly InjectedBug[] = [
   {
     name: "a node with a full disk stays in the ISRs and blocks producers",
     package: "broker",
-    find: "  return nodeIds.every(hasFreeSpace) ||",
-    replace: "  return nodeIds.length > 1 || nodeIds.every(hasFreeSpace) ||",
+    find: "  return nodeIds.every(isWritable) ||",
+    replace: "  return nodeIds.length > 1 || nodeIds.every(isWritable) ||",
+  },
+  {
+    name: "a node with a stalled disk receives no metadata after an election",
+    package: "broker",
+    find: "    loop.reportStalled(nodeId, commit);",
+    replace: "",
+    fault: "stalledNode",
   },
   {
     name: "pending produce requests succeed when leadership ends",

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import { type ObservedImage, type ObservedPartition, storedTopics } from "./observed.ts";
+import { type ObservedImage, type ObservedPartition, type ObservedRegistration, storedTopics } from "./observed.ts";
 import { demand } from "./violation.ts";
 
 /**
@@ -60,6 +60,7 @@ export class MetadataInvariants {
         checkPartition(name, partition);
         checkFenced(name, partition, image);
         checkFreeSpace(name, partition, image);
+        checkStalled(name, partition, image);
         checkFailed(name, partition);
         const earlier = topicBefore?.partitions[partition.partition];
         if (earlier === undefined || earlier === partition) continue;
@@ -117,9 +118,19 @@ function checkFenced(name: string, { isr }: ObservedPartition, { nodes }: Observ
 
 function checkFreeSpace(name: string, { isr }: ObservedPartition, { nodes }: ObservedImage): void {
   const isFull = (member: number) => nodes.get(member)?.diskFull === true;
-  // If all disks are full, some replica must still serve reads.
-  const full = isr.every(isFull) ? undefined : isr.find(isFull);
+  // If no member can write, some replica must still serve reads.
+  const full = isr.some((member) => canWrite(nodes.get(member))) ? isr.find(isFull) : undefined;
   demand(full === undefined, "a node with a full disk shares an ISR", () => `${name}: node ${full} of ISR ${isr}`);
+}
+
+function checkStalled(name: string, { isr }: ObservedPartition, { nodes }: ObservedImage): void {
+  const stalled = isr.find((member) => nodes.get(member)?.diskStalled);
+  const isAlone = stalled === undefined || !isr.some((member) => canWrite(nodes.get(member)));
+  demand(isAlone, "a node with a stalled disk shares an ISR", () => `${name}: node ${stalled} of ISR ${isr}`);
+}
+
+function canWrite(node: ObservedRegistration | undefined): boolean {
+  return node?.diskFull !== true && node?.diskStalled !== true;
 }
 
 function checkFailed(name: string, { isr, leader, failed = [] }: ObservedPartition): void {

@@ -59,6 +59,7 @@ export interface ObservedRegistration {
   readonly nodeEpoch: number;
   readonly fenced: boolean;
   readonly diskFull?: true;
+  readonly diskStalled?: true;
   readonly directoryId: string;
 }
 

@@ -34,6 +34,9 @@ test.each<FaultPlan>([
   { atMs: 300, kind: "damageFolder", part: "index", how: "missing", ...outage },
   { atMs: 300, kind: "damageFolder", part: "meta", how: "empty", ...outage },
   { atMs: 300, kind: "raftRot", target: "raftLeader", part: "snapshot", durationMs: 100 },
+  { atMs: 300, kind: "stalledNode", victim: "leader", partition: 0, how: "slow", end: "nothing" },
+  { atMs: 300, kind: "stalledNode", victim: "controller", partition: 0, how: "stalled", end: "terminate" },
+  { atMs: 300, kind: "stalledNode", victim: "all", partition: 0, how: "stalled", end: "nothing" },
   { atMs: 300, kind: "oddTimestamps", timestamp: "seconds", durationMs: 1000 },
 ])("all acknowledged records survive $kind", (fault) => {
   const { violation, stats } = runPlan(planWith(fault));

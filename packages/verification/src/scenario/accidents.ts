@@ -10,6 +10,7 @@ import { fullLeader } from "./full-leader.ts";
 import { mayWaitForOperator } from "./guarantees.ts";
 import { LostTail } from "./lost-tail.ts";
 import { movedWhilePaused } from "./moved-while-paused.ts";
+import { stalledNode } from "./stalled-disks.ts";
 import { UncleanElection } from "./unclean-election.ts";
 import { until } from "./until.ts";
 
@@ -81,6 +82,7 @@ export class Accidents {
   #scriptOf(accident: Accident): Task | null {
     const context = this.#context;
     if (accident.kind === "movedWhilePaused") return movedWhilePaused(context, accident);
+    if (accident.kind === "stalledNode") return stalledNode(context, accident);
     if (accident.kind === "batchRot") return new BatchRot(context, accident).run();
     if (accident.kind === "lostTail") return new LostTail(context).run(accident);
     if (accident.kind === "uncleanElection") {

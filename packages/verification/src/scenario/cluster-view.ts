@@ -133,6 +133,7 @@ export class ClusterView {
     const voters = quorum.configuration.voters;
     const { cluster } = this.#world;
     const { nodes, desiredRoles } = metadata.image;
+    if (cluster.node(id)!.diskStall !== null) return "it has not recovered from a stalled disk";
     const hasRejoined = (node: number) =>
       cluster.mayRejoinAsLearner(node) && nodes.has(node) && !desiredRoles.has(node);
     // All other nodes are initial voters or request to become voters.

@@ -239,6 +239,19 @@ export type Accident =
       readonly waitsForScrubber: boolean;
     }
   /**
+   * A disk stalls while all others are healthy, or all disks stall together (`stalled-disks.ts`). The partition must
+   * remain available in the first case, and nothing may move in the second.
+   */
+  | {
+      readonly kind: "stalledNode";
+      readonly victim: "leader" | "follower" | "controller" | "all";
+      readonly partition: number;
+      /** With `slow`, every write completes, but takes longer than the session timeout. */
+      readonly how: "stalled" | "slow";
+      /** What happens to a single victim's process just before its disk recovers. */
+      readonly end: "nothing" | "kill" | "terminate";
+    }
+  /**
    * The partition leader's disk is full for `fullMs` while the other replicas are healthy. The partition must remain
    * available.
    */
@@ -252,6 +265,7 @@ const ACCIDENTS: readonly FaultKind[] = [
   "lostTail",
   "uncleanElection",
   "fullLeader",
+  "stalledNode",
   "batchRot",
 ];
 

@@ -30,6 +30,13 @@ export const ACCIDENT_GENERATORS: FaultGenerators<Accident["kind"]> = {
   uncleanElection: (random, picker) => generateUncleanElection(random, picker.partition()),
   movedWhilePaused: (random) => ({ kind: "movedWhilePaused", awayMs: between(random, 2000, 6000), priorChanges: 0 }),
   fullLeader: (_, picker) => ({ kind: "fullLeader", partition: picker.partition(), fullMs: FULL_MS }),
+  stalledNode: (random, picker) => ({
+    kind: "stalledNode",
+    victim: random.pick(["leader", "leader", "follower", "controller", "controller", "all"]),
+    partition: picker.partition(),
+    how: random.pick(["stalled", "stalled", "slow"]),
+    end: random.pick(["nothing", "nothing", "nothing", "kill", "terminate"]),
+  }),
   batchRot: (random, picker) => {
     const during = random.pick(["nothing", "move", "move", "moreReplicas", "lowSpace", "crash"] as const);
     return {

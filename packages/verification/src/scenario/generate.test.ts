@@ -79,6 +79,7 @@ describe("generated plans", () => {
         "slowLink",
         "split",
         "stalledDisk",
+        "stalledNode",
         "terminate",
         "wipe",
       ].sort(),

@@ -63,7 +63,10 @@ export function generate(seed: number, only?: readonly FaultKind[]): Plan {
   const hasWrongClock = faults.some(({ kind }) => kind === "wrongClock") && !mayLoseRecords(knobs);
   const dated = hasWrongClock ? { ...knobs, compacted: false, retention: keepDays(random, knobs.retention) } : knobs;
   const plan = withBalancing({ seed, knobs: dated, clients, faults, safetyMs, healMs: HEAL_MS });
-  const faulty = withLostTail(withBatchRot(withSnapshots(withScrubber(plan, only), only), only), only);
+  const faulty = withLostTail(
+    withStalledDisks(withBatchRot(withSnapshots(withScrubber(plan, only), only), only), only),
+    only,
+  );
   return withBackup(withinGuarantees(withSchedule(withShareGroup(faulty))));
 }
 
@@ -132,6 +135,27 @@ function withBatchRot(plan: Plan, only?: readonly FaultKind[]): Plan {
   };
   const adjusted = { ...plan, knobs, clients: plan.clients.filter(({ kind }) => kind !== "mover") };
   return only === undefined ? withLateFaults(adjusted, "batchRot", random) : adjusted;
+}
+
+/**
+ * In a quarter of the runs, disks stall for longer than the session timeout, or each write takes about that long. In
+ * half of these, that happens amid the other faults, to one disk or to all. The others end with a stall in a healthy
+ * cluster, whose outcome is checked.
+ */
+function withStalledDisks(plan: Plan, only?: readonly FaultKind[]): Plan {
+  const random = new SeededRandom(Math.imul(plan.seed, 0x4cf5ad43));
+  if (only !== undefined || !random.chance(1 / 4)) return plan;
+  if (random.chance(0.5)) return withLateFaults(plan, "stalledNode", random);
+  const { brokerSessionTimeoutMs: timeoutMs, nodeCount } = plan.knobs;
+  const all = Array.from({ length: nodeCount }, (_, index) => index + 1);
+  const targets = random.chance(0.25) ? all : [new TargetPicker(random, plan.knobs).one()];
+  const when = { atMs: between(random, 0, plan.safetyMs >> 1), durationMs: between(random, timeoutMs, 4 * timeoutMs) };
+  const how = random.chance(0.5)
+    ? ({ kind: "stalledDisk" } as const)
+    : ({ kind: "slowDisk", syncMs: timeoutMs * random.pick([0.3, 0.9, 1.2, 2]) } as const);
+  const added = targets.map((target) => ({ ...when, ...how, target }));
+  const safetyMs = Math.max(plan.safetyMs, when.atMs + timeoutMs + LATE_MS);
+  return { ...plan, safetyMs, faults: [...plan.faults, ...added].sort((one, other) => one.atMs - other.atMs) };
 }
 
 /** Time by which a run is extended for faults that start only in a healthy cluster. */

@@ -78,6 +78,16 @@ export const GUARANTEE_LIMITS: readonly GuaranteeLimit[] = [
       fault.kind !== "fullLeader" || (isrComplete && !faultsInProgress),
   },
   {
+    limit: "a partition survives a stalled disk only with enough other replicas and no reassignment",
+    reason: "the stalled node cannot acknowledge anything, and new replicas must catch up first",
+    keeps: (fault, plan) =>
+      fault.kind !== "stalledNode" ||
+      fault.victim === "all" ||
+      (plan.knobs.replicationFactor > plan.knobs.minInsyncReplicas && !movesPartitions(plan)),
+    allows: (fault, { isrComplete, faultsInProgress }) =>
+      fault.kind !== "stalledNode" || (isrComplete && !faultsInProgress),
+  },
+  {
     limit: "a corrupt batch is repaired only if another replica has it intact and is not reassigned away or lost",
     reason: "no node knows that it holds the last intact copy of a batch before the corruption is found",
     keeps: (fault, plan) => fault.kind !== "batchRot" || !(movesPartitions(plan) || mayLoseRecords(plan.knobs)),

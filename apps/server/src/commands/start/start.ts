@@ -11,6 +11,7 @@ import { controlled } from "../../embedded/controls/http/controlled.ts";
 import { adminUrlOf } from "../../node/admin-url.ts";
 import { ChronikNode } from "../../node/chronik-node.ts";
 import type { ReadyMessage } from "../../node/ready-message.ts";
+import { shutdownMsMaxOf } from "../../node/shutdown.ts";
 import { tuneV8 } from "../../node/v8-tuning.ts";
 import { type EndOtlp, startOtlp } from "../../telemetry/otlp/start-otlp.ts";
 import { configSourcesOf, type StartFlags } from "../flags.ts";
@@ -21,13 +22,14 @@ import { createStartupTopics } from "./create-topics.ts";
 import { createEphemeralDir } from "./ephemeral-dir.ts";
 import { watchParent } from "./parent-watch.ts";
 import { startNodes } from "./start-nodes.ts";
+import { hasStuckIo, rejectIfStuck } from "./stuck-io.ts";
 import { type TopicAtStart, topicsAtStart } from "./topics-at-start.ts";
 
 /** Startup errors that may be transient, such as a full disk or a predecessor that is still shutting down. */
 const TRANSIENT_ERRORS: readonly ServerErrorCode[] = ["FOLDER_NOT_USABLE", "FOLDER_IN_USE", "NODE_FAILED"];
 
-/** Flushes the log and exits. */
-type Exit = (code: number) => never;
+/** Flushes the log and exits. With `isStuck`, the process kills itself, because it would wait for its disk forever. */
+type Exit = (code: number, isStuck?: boolean) => never;
 
 /** Runs one node, or several with `--nodes`, until a stop signal arrives. Then exits the process. */
 export async function start(flags: StartFlags): Promise<void> {
@@ -35,8 +37,9 @@ export async function start(flags: StartFlags): Promise<void> {
   if (loaded.config.nodeCount > 1 && !flags.supervised) return startNodes(flags, loaded);
   tuneV8();
   const output = new DescriptorSink({ fd: nonBlocking(flags.print === undefined ? process.stdout : process.stderr) });
-  const exit: Exit = (code) => {
+  const exit: Exit = (code, isStuck = node.broker?.diskStall?.isRecovering === false) => {
     output.flush(EXIT_FLUSH_MS_MAX);
+    if (isStuck) process.kill(process.pid, "SIGKILL");
     process.exit(code);
   };
   const logger = loggerFor(flags, output);
@@ -63,7 +66,7 @@ export async function start(flags: StartFlags): Promise<void> {
     logger.info(`stopping: ${why}`);
     const telemetryFlushed = endTelemetry();
     const stopped = node.stop().finally(() => telemetryFlushed);
-    void exitAfter(stopped, logger, exit);
+    void exitAfter(Promise.race([stopped, rejectIfStuck(shutdownMsMaxOf(config))]), logger, exit);
   };
   onStopSignals({
     source: process,
@@ -137,10 +140,10 @@ async function exitAfter(stopped: Promise<void>, logger: Logger, exit: Exit): Pr
   try {
     await stopped;
     logger.info("stopped");
-    exit(0);
+    exit(0, false);
   } catch (error) {
     logger.error("shutdown was not clean; the node will recover at the next start", { error });
-    exit(1);
+    exit(1, await hasStuckIo());
   }
 }
 

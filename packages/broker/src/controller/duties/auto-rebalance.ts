@@ -15,7 +15,15 @@
 import type { NodeId } from "@chronik/raft-core";
 import type { TimerHandle } from "@chronik/wal";
 import type { AutoRebalanceConfig, Metadata, MetadataCommand } from "../../metadata/index.ts";
-import { isCordoned, type MetadataImage, NO_LEADER, type PendingRebalance, topicNamed } from "../../metadata/index.ts";
+import {
+  canWrite,
+  isCordoned,
+  type MetadataImage,
+  NO_LEADER,
+  type PendingRebalance,
+  topicNamed,
+  whyUnwritable,
+} from "../../metadata/index.ts";
 import type { Logger, Timers } from "../../ports.ts";
 import { type PlannedMove, planMoves } from "../balance/plan-moves.ts";
 import { partitionsToMove } from "./leader-balance.ts";
@@ -157,9 +165,10 @@ function allPartitions({ topics }: MetadataImage) {
 }
 
 function whyPaused(image: MetadataImage, hasStarted: boolean): string | null {
-  for (const { nodeId, fenced, diskFull } of image.nodes.values()) {
+  for (const node of image.nodes.values()) {
+    const { nodeId, fenced } = node;
     if (fenced) return `node ${nodeId} is down`;
-    if (diskFull) return `the disk of node ${nodeId} is full`;
+    if (!canWrite(node)) return whyUnwritable(node);
     const hasReplicas = () => allPartitions(image).some(({ replicas }) => replicas.includes(nodeId));
     if (isCordoned(image, nodeId) && hasReplicas()) return `node ${nodeId} is being drained`;
   }

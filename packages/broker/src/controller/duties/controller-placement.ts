@@ -63,6 +63,8 @@ export interface ControllerPlacementOptions {
   /** Whether the node has closed its connection, which counts as silence at once. */
   readonly hasDisconnected: (node: NodeId) => boolean;
   readonly isFenced: (node: NodeId) => boolean;
+  /** Whether the metadata records that the node's disk has stalled. Default: false. */
+  readonly isStalled?: (node: NodeId) => boolean;
   readonly addressOf: (node: NodeId) => Address | undefined;
   readonly network: Pick<PeerNetwork, "ask">;
   readonly clock: Pick<Clock, "monotonicMs">;
@@ -141,7 +143,8 @@ export class ControllerPlacement {
 
   /** Transfers the leadership, unless the nodes that only the voter reached have responded in the meantime. */
   #transfer(voter: NodeId, gained: readonly NodeId[]): void {
-    const { loop, clock, logger } = this.#options;
+    const { loop, clock, logger, isStalled } = this.#options;
+    if (isStalled?.(voter) === true) return;
     const unreachable = this.#silentNodes().filter((node) => gained.includes(node));
     if (unreachable.length === 0 || clock.monotonicMs() - this.#transferredMs < TRANSFER_INTERVAL_MS) return;
     if (!loop.transferLeadership(voter).ok) return;

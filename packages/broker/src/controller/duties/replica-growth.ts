@@ -16,6 +16,7 @@ import { AWAIT_REPLICAS } from "../../config/index.ts";
 import type { Metadata, MetadataImage, PartitionImage, Reassignment, TopicImage } from "../../metadata/index.ts";
 import {
   ALL_NODES,
+  canWrite,
   furtherReplicas,
   hasAwaitedReplicas,
   isCordoned,
@@ -108,7 +109,7 @@ export class ReplicaGrowth {
     const settled = this.#settled;
     if (settled?.topics === topics && settled.nodes === nodes && settled.nodeConfigs === nodeConfigs) return [];
     const candidates = [...nodes.values()].filter(
-      ({ nodeId, fenced, diskFull }) => !fenced && !diskFull && !isCordoned(image, nodeId),
+      (node) => !node.fenced && canWrite(node) && !isCordoned(image, node.nodeId),
     );
     const placementSeed = this.#options.random.below(2 ** 31);
     const addReplicas = furtherReplicas(nodes, { candidates, placementSeed, apart: true });

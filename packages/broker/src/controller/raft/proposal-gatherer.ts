@@ -19,6 +19,8 @@ export interface Proposing {
  * A batch that Raft rejects is dropped, as it could be in transit, and its proposers retry.
  */
 export class ProposalGatherer implements ProposalSink {
+  /** Called with each proposal that is accepted for sending. */
+  onProposed: (bytes: Uint8Array) => void = () => {};
   readonly #timers: Timers;
   #raft: Proposing | null = null;
   #gathered: Uint8Array[] = [];
@@ -35,6 +37,7 @@ export class ProposalGatherer implements ProposalSink {
 
   propose(bytes: Uint8Array): ReturnType<ProposalSink["propose"]> {
     if ((this.#raft?.basicStatus().leader ?? NO_NODE) === NO_NODE) return { ok: false, reason: "noLeader" };
+    this.onProposed(bytes);
     if (this.#gathered.length === 0) this.#timers.defer(() => this.#flush());
     this.#gathered.push(bytes);
     this.#gatheredBytes += bytes.length;

@@ -77,6 +77,10 @@ export class RaftGroup extends MessageLoop {
     super.reportUnreachable(raftIdOf(node));
   }
 
+  override reportStalled(node: NodeId, commit: number): void {
+    this.timed(() => super.reportStalled(raftIdOf(node), commit));
+  }
+
   override basicStatus(): BasicStatus {
     return withNodeIds(super.basicStatus());
   }

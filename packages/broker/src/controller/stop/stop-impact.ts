@@ -34,9 +34,7 @@ export function stopImpact({ image, voters, stopping, absent = [], isConnected }
     }
   }
   const others = voters.filter((node) => !stops(node));
-  const ready = others.filter(
-    (node) => remains(node) && image.nodes.get(node)?.fenced === false && (isConnected?.(node) ?? true),
-  );
+  const ready = others.filter((node) => remains(node) && canVote(image, node) && (isConnected?.(node) ?? true));
   const needed = Math.min(majorityOf(voters), others.length);
   return { needing, hasDecidingVote: voters.some(stops) && ready.length < needed };
 }
@@ -54,6 +52,12 @@ export function describeImpact({ needing, hasDecidingVote }: StopImpact): string
 export function stopsWith({ nodes }: MetadataImage, node: NodeId): NodeId[] {
   const others = [...nodes.values()].filter((each) => each.nodeId !== node && machineOf(each) === node);
   return [node, ...others.map(({ nodeId }) => nodeId)];
+}
+
+/** Whether a voter can take part in elections and commits, as far as the metadata tells. */
+export function canVote({ nodes }: MetadataImage, node: NodeId): boolean {
+  const registration = nodes.get(node);
+  return registration?.fenced === false && registration.diskStalled !== true;
 }
 
 export function majorityOf(voters: readonly NodeId[]): number {

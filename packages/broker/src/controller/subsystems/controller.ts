@@ -57,6 +57,7 @@ export function controllerSubsystem(node: NodeContext, inputs: ControllerInputs)
     connectedNodes: () => membersOf(services.quorum.configuration).filter((id) => id !== self && links.isUp(id)),
     hasDisconnected: (id) => connections.brokenAtMs(id) !== undefined,
     isFenced: (id) => log.metadata.image.nodes.get(id)?.fenced !== false,
+    isStalled: (id) => log.metadata.image.nodes.get(id)?.diskStalled === true,
     addressOf: services.addressOf,
   });
   const controller = makeController(node, inputs, placement);

@@ -7,6 +7,7 @@ import type { NodeContext, Subsystem } from "../../subsystem/index.ts";
 import { ProposalGatherer } from "../raft/proposal-gatherer.ts";
 import { RaftGroup } from "../raft/raft-group.ts";
 import { TICK_MS } from "../raft/raft-ticker.ts";
+import type { DiskMonitor } from "../stall/disk-monitor.ts";
 
 const ELECTION_TIMEOUT_MS = 1000;
 /** By default, a follower can miss three heartbeats without starting an election. */
@@ -16,6 +17,7 @@ const SNAPSHOT_BYTES_MAX = 64 * 1024 * 1024;
 
 interface MetadataLogInputs {
   readonly raftLog: DurableRaftLog;
+  readonly diskMonitor: Pick<DiskMonitor, "blocksMetadata">;
   /** Number of entries between two snapshots. Default: that of the message loop. */
   readonly snapshotEntries: number | undefined;
   readonly onLeadership: (leadership: Leadership) => void;
@@ -24,6 +26,7 @@ interface MetadataLogInputs {
 export interface MetadataLogSubsystem extends Subsystem {
   readonly metadata: MetadataLog;
   readonly loop: RaftGroup;
+  readonly proposals: ProposalGatherer;
   readonly changeLog: ChangeLog;
   /** Whether the log is empty, and the node must look for an existing cluster before it creates one. */
   readonly bootstrapsLater: boolean;
@@ -50,6 +53,7 @@ export function metadataLogSubsystem(node: NodeContext, inputs: MetadataLogInput
   return {
     metadata,
     loop,
+    proposals,
     changeLog,
     bootstrapsLater,
     onMetadata({ after, delta }) {
@@ -65,7 +69,7 @@ export function metadataLogSubsystem(node: NodeContext, inputs: MetadataLogInput
 
 function makeLoop(
   { ports, options, onFailure }: NodeContext,
-  { raftLog: log, snapshotEntries: entries, onLeadership }: MetadataLogInputs,
+  { raftLog: log, diskMonitor, snapshotEntries: entries, onLeadership }: MetadataLogInputs,
   voters: readonly NodeId[],
   stateMachine: MetadataLog,
 ): RaftGroup {
@@ -83,7 +87,13 @@ function makeLoop(
       toleratesLostState: true,
     },
     log,
-    network: ports.network.raft,
+    network: {
+      send(message) {
+        // A node that cannot store its vote must not start an election. It would enter a term that it cannot announce,
+        // and then ignore a leader that remains in the previous one.
+        if (message.kind !== "preVoteRequest" || !diskMonitor.blocksMetadata) ports.network.raft.send(message);
+      },
+    },
     stateMachine,
     onLeadership,
     // The metadata image is always serializable, so this is a bug.

@@ -38,7 +38,7 @@ export function onlyReplica(turns: ManualTurns) {
       nowMs: () => turns.nowMs,
       defer: (callback) => turns.defer(callback),
       liveIncarnation: () => undefined,
-      hasFreeSpace: () => true,
+      canWrite: () => true,
       connectedIncarnation: () => undefined,
       proposeIsr: () => {},
       appended: () => {},

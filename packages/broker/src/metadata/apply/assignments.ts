@@ -4,11 +4,11 @@ import { isCordoned } from "../cordoned-nodes.ts";
 import { LEVELS } from "../feature-level.ts";
 import type { MetadataImage, NodeRegistration, PartitionImage } from "../image.ts";
 import { electLeader } from "./election.ts";
-import { withFreeSpace } from "./full-disks.ts";
 import { furtherReplicas } from "./further-replicas.ts";
 import { countMachines } from "./machines.ts";
 import { placeReplicas } from "./placement.ts";
 import { placeOverRacks } from "./rack-placement.ts";
+import { preferWritable } from "./unwritable-disks.ts";
 
 /** Maximum partitions per topic, so that one command cannot stall the nodes that apply it. */
 export const PARTITION_COUNT_MAX = 10_000;
@@ -44,7 +44,7 @@ export function placeOnNodes(
   }
   const liveIds = live.map(({ nodeId }) => nodeId);
   const uncordonedIds = liveIds.filter((nodeId) => !isCordoned(image, nodeId));
-  const availableIds = withFreeSpace(uncordonedIds.length > 0 ? uncordonedIds : liveIds, image.nodes);
+  const availableIds = preferWritable(uncordonedIds.length > 0 ? uncordonedIds : liveIds, image.nodes);
   const available = live.filter(({ nodeId }) => availableIds.includes(nodeId));
   const onAvailable = { ...wanted, replicationFactor: replicasOn(available, nodes, replicationFactor) };
   const sharesMachines = available.some(({ machine }) => machine !== undefined);
@@ -125,7 +125,7 @@ export function newPartition(
   image: MetadataImage,
   { partition, replicas, replicasWanted }: Pick<PartitionImage, "partition" | "replicas" | "replicasWanted">,
 ): PartitionImage {
-  const isr = withFreeSpace(liveReplicas(image, replicas), image.nodes);
+  const isr = preferWritable(liveReplicas(image, replicas), image.nodes);
   const leader = electLeader({ isr }, image.nodes);
   const created = { partition, replicas, isr, leader, leaderEpoch: 0, partitionEpoch: 0 };
   return replicasWanted === undefined ? created : { ...created, replicasWanted };

@@ -5,11 +5,12 @@ import type { Rejection } from "./assignments.ts";
 import { changeEach } from "./change-each.ts";
 import { failedAfter, updatePartition } from "./election.ts";
 import { type Outcome, reject } from "./outcome.ts";
+import { whyUnwritable } from "./unwritable-disks.ts";
 
 /**
  * AlterPartition (KIP-497): compare-and-set of the ISR that the leader requests. Each member carries the node epoch at
  * which the leader saw it in sync, so a node that has since restarted, possibly with an empty disk, is rejected
- * (KIP-841, KIP-903). So is a node whose disk is full. A leader with a full disk hands over to a replica it adds.
+ * (KIP-841, KIP-903). So is a node whose disk is full or stalled. Such a leader hands over to a replica it adds.
  */
 export function applyChangeIsr(image: MetadataImage, command: ChangeIsr): Outcome {
   const { image: changed, result } = applyChangeIsrs(image, { changes: [command] });
@@ -47,9 +48,8 @@ function validateChange(image: MetadataImage, partition: PartitionImage, command
   }
   for (const { nodeId, nodeEpoch } of command.isr) {
     const node = image.nodes.get(nodeId);
-    if (node?.diskFull && nodeId !== command.leader) {
-      return { error: errorCodes.INELIGIBLE_REPLICA, message: `the disk of node ${nodeId} is full` };
-    }
+    const obstacle = nodeId === command.leader ? null : whyUnwritable(node);
+    if (obstacle !== null) return { error: errorCodes.INELIGIBLE_REPLICA, message: obstacle };
     if (partition.replicas.includes(nodeId) && node?.fenced === false && node.nodeEpoch === nodeEpoch) continue;
     SIMULATION: globalThis.chronikSometimes?.("an ISR change names a stale incarnation");
     const message = `node ${nodeId} in epoch ${nodeEpoch} is not a live replica`;

@@ -8,7 +8,7 @@
  * - If that replica cannot lead, a live ELR member becomes leader and sole ISR member (`eligible-replicas.ts`).
  * - A replica whose node crashed leads only if no other has all records, or after a log comparison
  *   (`unproven-replicas.ts`).
- * - A node with a full disk stays in the ISR only if no member has free space (`full-disks.ts`).
+ * - A node with a full or stalled disk stays in the ISR only if no member can write (`unwritable-disks.ts`).
  * - Any replica may lead only in an unclean election (`unclean-election.ts`).
  * - A replica with a failed log is treated as fenced for that partition.
  */
@@ -19,10 +19,10 @@ import { LEVELS } from "../feature-level.ts";
 import { type MetadataImage, NO_LEADER, type PartitionImage, type TopicId, type TopicImage } from "../image.ts";
 import { electionContext } from "./election-configs.ts";
 import { type ElectionContext, eligibleAfter } from "./eligible-replicas.ts";
-import { withFreeSpace } from "./full-disks.ts";
 import { type Assignment, settled } from "./reassignment.ts";
 import { electUncleanly, type UncleanUpdate } from "./unclean-election.ts";
 import { type Candidates, holdersOf } from "./unproven-replicas.ts";
+import { preferWritable } from "./unwritable-disks.ts";
 
 type Nodes = MetadataImage["nodes"];
 
@@ -79,7 +79,7 @@ function updateCleanly(before: PartitionImage, update: PartitionUpdate, context:
     // Only the last replica standing can have lost the awaited directory.
     return awaitsDirectoryId === undefined || !before.isr.includes(nodeId);
   };
-  const inSync = withFreeSpace(kept(update.isr ?? before.isr), nodes);
+  const inSync = preferWritable(kept(update.isr ?? before.isr), nodes);
   const unprovenNodes = unprovenAfter(before, update);
   const keepsLeader = inSync.includes(before.leader) && update.endsLeadership !== true;
   const others = replicas.filter((nodeId) => !inSync.includes(nodeId) && isHolder(before, nodeId) && holds(nodeId));
@@ -168,7 +168,7 @@ function elect(candidates: Candidates, nodes: Nodes): { leader: NodeId; isr: rea
   const leader = electLeader(candidates, nodes);
   if (leader !== NO_LEADER) return { leader, isr };
   const able = elr.filter((nodeId) => nodes.get(nodeId)?.fenced === false && isTrusted(candidates, nodeId, nodes));
-  const [eligible] = withFreeSpace(able, nodes);
+  const [eligible] = preferWritable(able, nodes);
   if (eligible === undefined) return { leader, isr: isr.length > 1 ? isr.slice(0, 1) : isr };
   SIMULATION: globalThis.chronikSometimes?.("an eligible replica outside of the ISR is elected");
   return { leader: eligible, isr: [eligible] };

@@ -14,7 +14,9 @@ export function applyFenceNode(image: MetadataImage, command: FenceNode): Outcom
   if (found.node.fenced) return accept(image);
 
   const { nodeId } = command;
-  const nodes = new Map(image.nodes).set(nodeId, { ...found.node, fenced: true });
+  // A node that has died cannot clear this flag, and one that returns with a stalled disk reports it again.
+  const { diskStalled: _, ...node } = found.node;
+  const nodes = new Map(image.nodes).set(nodeId, { ...node, fenced: true });
   const changed = mapPartitions({ ...image, nodes }, (partition, context) => {
     // An offline partition may have been waiting for this node's offer.
     if (!partition.isr.includes(nodeId) && partition.leader !== NO_LEADER) return partition;

@@ -85,3 +85,25 @@ describe("a node whose disk is full", () => {
     expect(cluster.apply(stale).error).toBe(errorCodes.STALE_BROKER_EPOCH);
   });
 });
+
+describe("nodes whose disks have stalled", () => {
+  function record(cluster: TestCluster, diskStalled: boolean, ...nodeIds: number[]): void {
+    const nodes = nodeIds.map((nodeId) => ({ nodeId, nodeEpoch: cluster.node(nodeId).nodeEpoch }));
+    cluster.do({ kind: "setDisksStalled", nodes, diskStalled });
+  }
+
+  it("keep a partition that only they have, until the first of them recovers", () => {
+    const cluster = clusterOf(1, 2);
+    record(cluster, true, 1, 2);
+    expect(cluster.state).toBe("1@0 [1,2]");
+    record(cluster, false, 2);
+    expect(cluster.state).toBe("2@1 [2]");
+  });
+
+  it("are not recorded for an earlier process", () => {
+    const cluster = clusterOf(1, 2, 3);
+    const nodes = [{ nodeId: 1, nodeEpoch: cluster.node(1).nodeEpoch - 1 }];
+    cluster.do({ kind: "setDisksStalled", nodes, diskStalled: true });
+    expect(cluster.state).toBe("1@0 [1,2,3]");
+  });
+});

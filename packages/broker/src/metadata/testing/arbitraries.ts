@@ -120,6 +120,13 @@ const commands: { readonly [Kind in CommandKind]: Variants<CommandOf<Kind>> } = 
   setDiskFull: [
     fc.record({ kind: fc.constant("setDiskFull" as const), nodeId, nodeEpoch: uint64, diskFull: fc.boolean() }),
   ],
+  setDisksStalled: [
+    fc.record({
+      kind: fc.constant("setDisksStalled" as const),
+      nodes: fc.array(fc.record({ nodeId, nodeEpoch: uint64 }), { maxLength: 3 }),
+      diskStalled: fc.boolean(),
+    }),
+  ],
   completeReassignment: [
     fc.record({
       kind: fc.constant("completeReassignment" as const),

@@ -125,10 +125,10 @@ function assertPartition(image: MetadataImage, partition: PartitionImage, name: 
   const members = isr.map((nodeId) => image.nodes.get(nodeId)!);
   if (isr.length > 1) {
     check(!members.some(isFenced), `no fenced node in the ISR of ${name}`);
-    const full = members.filter(({ diskFull }) => diskFull);
+    const full = members.filter(({ diskFull, diskStalled }) => diskFull || diskStalled);
     check(
       full.length === 0 || full.length === members.length,
-      `the ISR of ${name} does not mix full disks with others`,
+      `the ISR of ${name} does not mix full or stalled disks with others`,
     );
     check(!isr.some((nodeId) => failedSet.has(nodeId)), `no failed replica in the ISR of ${name}`);
   }

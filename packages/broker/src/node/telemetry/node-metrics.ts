@@ -87,6 +87,7 @@ export class NodeMetrics implements MetricSource {
       ...raftMetrics(() => opened()?.log.loop.status()),
       ...storageMetrics({
         wal: () => opened()?.storage.wal,
+        stall: () => opened()?.stalledDisks.reporter.stall ?? null,
         volume: () => volumeOf(ports, options.options.dataFolder),
         isLow: () => opened()?.maintenance.dataSpace.isLow || opened()?.maintenance.journalSpace.isLow,
       }),

@@ -67,8 +67,10 @@ export interface PartitionHost {
   defer(callback: () => void): void;
   /** A node's registered, unfenced incarnation, if any. */
   liveIncarnation(node: NodeId): number | undefined;
-  /** Whether the node has not reported a full disk. */
-  hasFreeSpace(node: NodeId): boolean;
+  /** Whether the metadata records neither a full nor a stalled disk for the node. */
+  canWrite(node: NodeId): boolean;
+  /** The state of this node's disk; see `DiskMonitor`. Default: it is healthy. */
+  readonly disk?: { readonly isStalled: boolean; readonly isSuspect: boolean } | undefined;
   /** The incarnation at the other end of the replication connection, if connected. */
   connectedIncarnation(node: NodeId): number | undefined;
   /** Whether another node has been silent or disconnected for about two seconds. Default: false. */

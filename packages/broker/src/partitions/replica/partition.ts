@@ -294,11 +294,16 @@ export class Partition {
     if ((batch.origin === "restore") !== (this.#config.isRestoring === true)) {
       return { kind: "refused", error: errorCodes.LEADER_NOT_AVAILABLE };
     }
+    // No replica could take over. A request that waited would delay those behind it on its connection, and a growing
+    // log would keep a follower from catching up and taking over.
+    if (this.#host.disk?.isStalled === true && !this.#host.canWrite(this.#host.self)) {
+      return { kind: "refused", error: errorCodes.KAFKA_STORAGE_ERROR };
+    }
     if (wait.acks === "all" && this.#underMinIsr()) {
       SIMULATION: globalThis.chronikSometimes?.("a batch is rejected because of too few in-sync replicas");
       // A node with a full disk leads only if all disks are full; report that cause instead of the small ISR.
-      const hasFreeSpace = this.#host.hasFreeSpace(this.#host.self);
-      return { kind: "refused", error: hasFreeSpace ? errorCodes.NOT_ENOUGH_REPLICAS : errorCodes.KAFKA_STORAGE_ERROR };
+      const canWrite = this.#host.canWrite(this.#host.self);
+      return { kind: "refused", error: canWrite ? errorCodes.NOT_ENOUGH_REPLICAS : errorCodes.KAFKA_STORAGE_ERROR };
     }
     const verdict = this.#checkSequence(batch);
     if (verdict.kind === "refused") return verdict;

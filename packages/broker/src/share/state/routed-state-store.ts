@@ -3,6 +3,7 @@ import type { NodeId } from "@chronik/raft-core";
 import { PeerBatcher, type PeerRequestPorts, partitionOfKey } from "../../coordinator/index.ts";
 import {
   canBeCreated,
+  canWrite,
   isInternalTopic,
   type MetadataImage,
   NO_LEADER,
@@ -185,7 +186,8 @@ export class RoutedStateStore implements ShareStateStore {
     const topic = topicNamed(image(), SHARE_STATE_TOPIC);
     if (topic === undefined) return stalls.recordFailure(stallId, { ...key, error: result });
     const { partition, leader, isr, replicas } = topic.partitions[partitionOfKey(id, topic.partitions.length)]!;
-    const hasOtherFinding = leader === NO_LEADER || isr.length < replicas.length || image().nodes.get(leader)?.diskFull;
+    const hasOtherFinding =
+      leader === NO_LEADER || isr.length < replicas.length || !canWrite(image().nodes.get(leader));
     if (hasOtherFinding) stalls.clear(stallId);
     else stalls.recordFailure(stallId, { ...key, error: result, statePartition: partition });
   }

@@ -49,10 +49,10 @@ export class IsrMembership {
     if (leadership === null || leadership.inSync.pending !== null) return;
     const { replica, image, highWatermark, logStart } = this.#partition;
     const floor = Math.max(highWatermark, leadership.startOffset);
-    // A follower that joins a leader with a full disk takes over immediately, so it needs all acks=1 records too.
-    const needed = this.#host.hasFreeSpace(this.#host.self) ? floor : replica.logEndOffset;
+    // A follower that joins a leader that cannot write takes over immediately, so it needs all acks=1 records too.
+    const needed = this.#host.canWrite(this.#host.self) ? floor : replica.logEndOffset;
     const ready = leadership.inSync.readyToJoin(needed, (node) =>
-      this.#host.hasFreeSpace(node) ? this.#host.liveIncarnation(node) : undefined,
+      this.#host.canWrite(node) ? this.#host.liveIncarnation(node) : undefined,
     );
     // A follower may learn of its new assignment before the leader does.
     const joining = ready.filter(
@@ -80,6 +80,8 @@ export class IsrMembership {
     const { logEndOffset } = this.#partition.replica;
     const lagging = inSync.lagging({ nowMs, lagMaxMs: this.#host.lagMaxMs, logEndOffset });
     if (lagging.length === 0) return;
+    // All disks may have stalled. The change would then be committed when they recover, and remove healthy followers.
+    if (this.#host.disk?.isSuspect === true) return;
     SIMULATION: globalThis.chronikSometimes?.("the ISR shrinks");
     this.#propose(
       leadership,

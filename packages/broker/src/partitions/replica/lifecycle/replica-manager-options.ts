@@ -36,6 +36,7 @@ export interface ReplicaManagerOptions {
   readonly volume?: () => DiskVolume | undefined;
   /** Whether the replica has known or suspected corruption. Default: never. */
   readonly awaitsRepair?: (partition: Partition) => boolean;
+  readonly disk?: PartitionHost["disk"];
   readonly tier?: PartitionHost["tier"];
   readonly proposeTieredStart?: PartitionHost["proposeTieredStart"];
   /** Returns a topic's effective configuration. */

@@ -4,6 +4,7 @@ import { assert, PartitionMap, TurnBudget } from "@chronik/wal/internal";
 import { connectionIncarnation } from "../../../controller/index.ts";
 import {
   ALL_NODES,
+  canWrite,
   electionConfigs,
   type ImageDelta,
   imageDelta,
@@ -506,7 +507,8 @@ export class ReplicaManager {
           incarnations.set(registration, connectionIncarnation(registration.incarnation));
         return incarnations.get(registration);
       },
-      hasFreeSpace: (node) => this.#image?.nodes.get(node)?.diskFull !== true,
+      canWrite: (node) => canWrite(this.#image?.nodes.get(node)),
+      disk: this.#options.disk,
       connectedIncarnation: (node) => this.#router.connectedIncarnation(node),
       isUnreachable: (node) => {
         const state = this.#options.links?.check(node);

@@ -1,0 +1,25 @@
+/**
+ * A process whose disk has stalled cannot exit in the usual way: its shutdown waits for the lock's heartbeat, and
+ * `process.exit` for every thread of the pool.
+ */
+import { setTimeout as sleep } from "node:timers/promises";
+
+const POLL_MS = 50;
+/** A healthy disk completes all calls within this time, once the node has stopped making new ones. */
+const STUCK_MS = 1000;
+
+/** Resolves to whether calls to the file system remain in flight for a second. */
+export async function hasStuckIo(): Promise<boolean> {
+  for (let waitedMs = 0; waitedMs < STUCK_MS; waitedMs += POLL_MS) {
+    if (!process.getActiveResourcesInfo().some((resource) => resource.startsWith("FSReq"))) return false;
+    await sleep(POLL_MS);
+  }
+  return true;
+}
+
+/** Rejects if the time has passed and calls to the file system are stuck. Otherwise it never settles. */
+export async function rejectIfStuck(afterMs: number): Promise<never> {
+  await sleep(afterMs);
+  while (!(await hasStuckIo())) await sleep(STUCK_MS);
+  throw new Error("the disk does not complete its writes");
+}
