@@ -28,16 +28,16 @@ const RUNNING: Report = { isStopping: false, isCommitting: false, unsaved: null 
 export class Departures {
   readonly #node: BackupNode;
   readonly #scope: Scope;
-  readonly #covered: Pick<Uploader, "coveredMs" | "coveredOffsets">;
+  readonly #covered: Pick<Uploader, "coveredOffsets">;
   #isStopping = false;
   /** The latest request of each stopping node. */
   readonly #notices = new Map<number, { readonly isLast: boolean; readonly untilMs: number }>();
   /** The latest response of each node to this one; null if it has not responded. */
   readonly #reports = new Map<number, Report | null>();
-  /** The time of the last complete cut, as of when a node whose departure ends the quorum last sent a request. */
-  #finalCutMs: number | null = null;
+  /** Whether another node has announced that its departure ends the quorum. */
+  #hasSeenEnd = false;
 
-  constructor(node: BackupNode, scope: Scope, covered: Pick<Uploader, "coveredMs" | "coveredOffsets">) {
+  constructor(node: BackupNode, scope: Scope, covered: Pick<Uploader, "coveredOffsets">) {
     this.#node = node;
     this.#scope = scope;
     this.#covered = covered;
@@ -57,7 +57,7 @@ export class Departures {
   handle({ node, isLast }: Notice): Report {
     this.#notices.set(node, { isLast, untilMs: this.#node.host.ports.clock.monotonicMs() + LEASE_MS });
     if (isLast) {
-      this.#finalCutMs = this.#covered.coveredMs;
+      this.#hasSeenEnd = true;
       this.#hold();
     }
     return this.#report();
@@ -89,9 +89,9 @@ export class Departures {
     return this.#unsavedAmong([...this.#reports.values()].filter((report) => !report?.isStopping));
   }
 
-  /** Whether the node that ended the quorum has stored the latest complete point. */
-  get hasFinalCut(): boolean {
-    return this.#finalCutMs !== null && this.#finalCutMs === this.#covered.coveredMs;
+  /** Whether another node has ended the quorum, so that the last point was its task. */
+  get followsLastNode(): boolean {
+    return this.#hasSeenEnd && this.#isEnding;
   }
 
   /** Whether the voters that keep running are no majority. */

@@ -40,7 +40,7 @@ function fixture(respond: (request: NowRequest) => object, limitMs = 10_000) {
     isCommitting: false,
     unsaved: null,
     unsavedToLog: null,
-    hasFinalCut: false,
+    followsLastNode: false,
   };
   const node = new BackupNode({ host, handle, onBug } as never);
   const lastPoint = new LastPoint(node, limitMs, () => state.coveredMs, departures);

@@ -24,7 +24,7 @@ const ADVICE =
   "the newest records may be only on the nodes' disks; before you delete a data directory, run chronik backup now " +
   "while the cluster is running";
 
-type Peers = Pick<Departures, "begin" | "refresh" | "isCommitting" | "unsaved" | "unsavedToLog" | "hasFinalCut">;
+type Peers = Pick<Departures, "begin" | "refresh" | "isCommitting" | "unsaved" | "unsavedToLog" | "followsLastNode">;
 
 export class LastPoint {
   readonly #node: BackupNode;
@@ -152,12 +152,12 @@ export class LastPoint {
 
   #log(problem: string | null): void {
     const { logger } = this.#node.host.ports;
-    const { unsavedToLog: unsaved, hasFinalCut } = this.#departures;
+    const { unsavedToLog: unsaved, followsLastNode } = this.#departures;
     if (unsaved !== null) {
       const message = `no complete restore point with every acknowledged record was stored before the shutdown: ${ADVICE}`;
       logger.error(message, { partition: unsaved, reason: problem ?? this.#waitsFor });
     } else if (problem !== null && !this.#isCovered) {
-      if (hasFinalCut) return logger.info("the last restore point already has the records of this node");
+      if (followsLastNode) return logger.info("the last restore point already has the records of this node");
       logger.warn(`no complete restore point was stored before the shutdown: ${ADVICE}`, { reason: problem });
     } else if (this.#uncommitted !== null) {
       const reason = `the last records of ${this.#uncommitted} are not committed`;

@@ -162,6 +162,20 @@ it("topics of one name outlast an outage of the store and a restart, and each is
   expect(findings()).toEqual([]);
 });
 
+it("a group's offset outlasts an outage of the store in which the group commits to a new topic of the name", () => {
+  const { rig, commit, offsets } = setUp();
+  commit("readers", 2);
+  rig.isStoreDown = true;
+  rig.delete(TOPIC);
+  const [{ deleted } = {}] = rig.image.deletedTopics!.values();
+  rig.create(TOPIC);
+  commit("readers", 0);
+  rig.isStoreDown = false;
+  rig.restore(TOPIC, { name: "old", atMs: deleted!.timeMs });
+  const committed = offsets("readers").topics.map(({ name, partitions }) => [name, partitions[0]!.committedOffset]);
+  expect(Object.fromEntries(committed)).toEqual({ [TOPIC]: 0, old: 2 });
+});
+
 it.each([1, 2])("a transaction of version %i that ends after the deletion is restored as it ended", (version) => {
   const { rig, world, client } = setUp();
   const producer = new TestProducer(world, client, version);

@@ -37,6 +37,7 @@ function stop(timesMs: Record<number, number>, { acks = -1, replicas = [1, 2, 3]
   return {
     lacksRecords: storedCount < Math.max(...acknowledged),
     errors: rig.log.filter(({ level }) => level === "error").map(({ node }) => node),
+    lastLine: rig.log.at(-1)!,
     codes: new Set(results.map(({ errorCode }) => errorCode)),
   };
 }
@@ -49,6 +50,10 @@ it.each([
   { gapMs: 3000, acks: -1 },
 ])("nodes that stop $gapMs ms apart store every record that they acknowledged with acks=$acks", ({ gapMs, acks }) => {
   expect(stop({ 1: 0, 2: gapMs, 3: 2 * gapMs }, { acks })).toMatchObject({ lacksRecords: false, errors: [] });
+});
+
+it("the last node does not warn if the one before it has stored its records", () => {
+  expect(stop({ 1: 0, 2: 1000, 3: 2500 }).lastLine).toMatchObject({ node: 3, level: "info" });
 });
 
 it("the last node logs an error if it has acknowledged records without a quorum", () => {
