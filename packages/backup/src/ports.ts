@@ -5,8 +5,14 @@ export const WHOLE_BYTES_MAX = 256 * 1024 * 1024;
 export type Abort = () => void;
 
 /**
+ * Receives the number of bytes that a request has transferred since the last call, or that the requests for which it
+ * waits have. It is called asynchronously, and not after the request has completed or was aborted.
+ */
+export type OnProgress = (bytes: number) => void;
+
+/**
  * A bucket or a directory. Keys are relative to its URL, and consist of names that are separated by `/`. Each method
- * calls `done` at most once, asynchronously. The caller enforces a deadline. Errors must not contain credentials.
+ * calls `done` at most once, asynchronously. The caller enforces a timeout. Errors must not contain credentials.
  * One that waiting cannot cure has the property `isPermanent`.
  */
 export interface ObjectStore {
@@ -15,10 +21,10 @@ export interface ObjectStore {
   /** What follows a path in the store's URL: empty, or a query that begins with `?`. Default: empty. */
   readonly parameters?: string;
   /**
-   * Stores an object atomically and durably. Takes ownership of the chunks, so each can be stored only once. A chunk
-   * must not share its buffer.
+   * Stores an object atomically and durably, and succeeds only if it is intact. Takes ownership of the chunks, so each
+   * can be stored only once. A chunk must not share its buffer.
    */
-  put(key: string, content: Content, done: (error: Error | null) => void): Abort;
+  put(key: string, content: Content, done: (error: Error | null) => void, onProgress?: OnProgress): Abort;
   /**
    * Returns reused memory with arbitrary contents. The caller owns its buffer until it passes a view of it to
    * {@link put} or {@link release}, and may also abandon it.
@@ -27,7 +33,12 @@ export interface ObjectStore {
   /** Takes back a result of {@link allocate} that is not stored. The bytes must not be used afterward. */
   release?(bytes: Uint8Array): void;
   /** Reads an object, or a range of it. The result is null if the object does not exist. */
-  get(key: string, range: ByteRange | null, done: (result: Uint8Array | null | Error) => void): Abort;
+  get(
+    key: string,
+    range: ByteRange | null,
+    done: (result: Uint8Array | null | Error) => void,
+    onProgress?: OnProgress,
+  ): Abort;
   /** Frees a result of {@link get} sooner than the garbage collector would. The bytes must not be used afterward. */
   free?(bytes: Uint8Array): void;
   /**
@@ -36,9 +47,14 @@ export interface ObjectStore {
    *
    * @param directory Empty, or ends with `/`.
    */
-  list(directory: string, page: ListPage, done: (result: readonly string[] | Error) => void): Abort;
+  list(
+    directory: string,
+    page: ListPage,
+    done: (result: readonly string[] | Error) => void,
+    onProgress?: OnProgress,
+  ): Abort;
   /** Succeeds if the object does not exist. */
-  delete(key: string, done: (error: Error | null) => void): Abort;
+  delete(key: string, done: (error: Error | null) => void, onProgress?: OnProgress): Abort;
   /** Returns the store at another URL, from which a restored cluster borrows records. Default: there is none. */
   open?(location: string): ObjectStore;
 }

@@ -19,7 +19,7 @@ export const DEFAULT_TUNING = {
   fanOut: 8,
   /** Minimum time that a node uploads in one round before it reports what it has. */
   uploadMsMin: 10_000,
-  /** Deadline of a request, in addition to the time for its bytes. */
+  /** How long a request may make no progress. An upload also gets the time to empty its buffers. */
   requestTimeoutMs: 20_000,
   /** A compacted log is uploaded again once its backup exceeds twice its size by this much. */
   rebaseSlackBytes: MIB,

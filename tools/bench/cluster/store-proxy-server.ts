@@ -1,18 +1,21 @@
 /** The HTTP server of the proxy in front of an S3 server. It streams bodies, and never interprets keys. */
 import { createServer, type IncomingMessage, request, type Server, type ServerResponse } from "node:http";
-import type { Writable } from "node:stream";
+import { Transform, type Writable } from "node:stream";
 
 export const FAULTS = ["slowDown", "internalError", "reset", "resetInBody"] as const;
 export type Fault = (typeof FAULTS)[number];
 
 /** Longer than clients keep an idle connection, so that the only resets are injected ones. */
 const KEEP_ALIVE_MS = 600_000;
+const CRC_HEADER = "x-amz-checksum-crc32c";
 
 export interface ProxyBehavior {
   /** Delay before each request is forwarded or fails. Default: none. */
   readonly latencyMs?: number;
   /** Larger uploads are acknowledged and discarded. Default: no limit. */
   readonly storedBytesMax?: number;
+  /** The rate of the bodies in each direction. Default: no limit. */
+  readonly bytesPerS?: number;
   /** Called once for each request that is not discarded. */
   readonly nextFault?: () => Fault | undefined;
 }
@@ -32,7 +35,8 @@ export interface ProxyCounts {
 
 /** Returns a server that is not listening yet, and its live counts. */
 export function createProxyServer(target: string, behavior: ProxyBehavior): { server: Server; counts: ProxyCounts } {
-  const { latencyMs = 0, storedBytesMax = Number.POSITIVE_INFINITY, nextFault } = behavior;
+  const { latencyMs = 0, storedBytesMax = Number.POSITIVE_INFINITY, bytesPerS, nextFault } = behavior;
+  const [uplink, downlink] = [createLink(bytesPerS), createLink(bytesPerS)];
   const counts: ProxyCounts = {
     requests: 0,
     requestsByKind: {},
@@ -50,12 +54,17 @@ export function createProxyServer(target: string, behavior: ProxyBehavior): { se
       // The server has executed the request, but the client cannot know that.
       if (resetsInBody && (method === "HEAD" || bodyBytesOf(response) === 0)) return reset();
       outgoing.writeHead(response.statusCode!, response.headers);
-      relay(response, outgoing, (bytes) => (counts.downloadedBytes += bytes), resetsInBody ? reset : undefined);
+      relay(
+        response,
+        downlink(outgoing),
+        (bytes) => (counts.downloadedBytes += bytes),
+        resetsInBody ? reset : undefined,
+      );
     });
     forwarded.on("error", () => outgoing.destroy());
     outgoing.on("close", () => outgoing.writableFinished || forwarded.destroy());
     const resetsUpload = resetsInBody && bodyBytesOf(incoming) > 0;
-    relay(incoming, forwarded, (bytes) => (counts.uploadedBytes += bytes), resetsUpload ? reset : undefined);
+    relay(incoming, uplink(forwarded), (bytes) => (counts.uploadedBytes += bytes), resetsUpload ? reset : undefined);
   };
 
   const handle = (incoming: IncomingMessage, outgoing: ServerResponse) => {
@@ -64,7 +73,8 @@ export function createProxyServer(target: string, behavior: ProxyBehavior): { se
     if (sizeBytes > storedBytesMax) {
       return void incoming.resume().on("end", () => {
         counts.discardedBytes += sizeBytes;
-        outgoing.end();
+        // Without this confirmation, the node would read the object back.
+        outgoing.setHeader(CRC_HEADER, incoming.headers[CRC_HEADER] ?? "").end();
       });
     }
     const fault = nextFault?.();
@@ -75,7 +85,7 @@ export function createProxyServer(target: string, behavior: ProxyBehavior): { se
     else forward(incoming, outgoing, fault === "resetInBody");
   };
 
-  const server = createServer({ keepAliveTimeout: KEEP_ALIVE_MS }, (incoming, outgoing) => {
+  const server = createServer({ keepAliveTimeout: KEEP_ALIVE_MS, requestTimeout: 0 }, (incoming, outgoing) => {
     const kind = kindOf(incoming);
     counts.requests++;
     counts.requestsByKind[kind] = (counts.requestsByKind[kind] ?? 0) + 1;
@@ -83,6 +93,22 @@ export function createProxyServer(target: string, behavior: ProxyBehavior): { se
     else setTimeout(handle, latencyMs, incoming, outgoing);
   });
   return { server, counts };
+}
+
+/** Returns a function that puts the link in front of a stream. The streams take turns, a chunk at a time. */
+function createLink(bytesPerS: number | undefined): (to: Writable) => Writable {
+  if (bytesPerS === undefined) return (to) => to;
+  let freeMs = 0;
+  return (to) => {
+    const link = new Transform({
+      transform(chunk: Buffer, _encoding, done) {
+        freeMs = Math.max(freeMs, performance.now()) + (1000 * chunk.length) / bytesPerS;
+        setTimeout(done, Math.max(0, freeMs - performance.now()), null, chunk);
+      },
+    });
+    link.pipe(to);
+    return link;
+  };
 }
 
 /** Copies a body. With `interrupt`, copies only its first half and then calls that. */

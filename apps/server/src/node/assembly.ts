@@ -236,7 +236,7 @@ export class Assembly {
       compactionThread: await membership.start(() => compactionThread({ logger }), close),
     };
     const { backup } = config;
-    const store = await membership.start(() => new Stores(backup?.location ?? null), close);
+    const store = await membership.start(() => new Stores(backup?.location ?? null, logger), close);
     const place = this.machine.isTemporary ? undefined : placeOf(this.#options.config, directory);
     const toBroker = { config, raftPort, ...own, logger, privateNetwork, broker: () => broker };
     const isAlone = () => isOnlyNode(config, this.machine.diskOf(directory));

@@ -2,6 +2,7 @@ import { crc32c } from "@chronik/crc32c";
 import { ManualTime } from "@chronik/testkit";
 import type { Task } from "@chronik/wal/internal";
 import { expect, it } from "vitest";
+import type { ObjectStore, OnProgress } from "../ports.ts";
 import { MemoryStore } from "../testing/memory-store.ts";
 import { Bucket, dataKey } from "./bucket.ts";
 
@@ -47,6 +48,53 @@ it("counts timeouts toward its limit, and aborts the requests", () => {
   expect(() => store.run(bucket.read(EXTENT))).toThrow("no complete response within 20 s");
   expect(store.requests.get).toBe(RETRY_LIMIT_MS / TIMEOUT_MS);
   expect(time.timerCount).toBe(0);
+});
+
+/** A bucket whose transfers complete after an hour, and report `stepBytes` every `stepMs` until `stallMs`. */
+function slowFixture(stepBytes: number, stepMs: number, stallMs = Number.POSITIVE_INFINITY) {
+  const time = new ManualTime();
+  const transfer = (done: () => void, onProgress?: OnProgress) => {
+    const step = () => {
+      if (time.elapsedMs >= 3_600_000) return done();
+      timer = time.set(stepMs, step);
+      if (time.elapsedMs <= stallMs) onProgress!(stepBytes);
+    };
+    let timer = time.set(stepMs, step);
+    return () => timer.cancel();
+  };
+  const store: Partial<ObjectStore> = {
+    get: (_key, _range, done, onProgress) => transfer(() => done(BYTES), onProgress),
+    put: (_key, _content, done, onProgress) => transfer(() => done(null), onProgress),
+  };
+  const bucket = new Bucket(store as ObjectStore, "", TIMEOUT_MS);
+  const run = (task: Task<unknown>) => new MemoryStore(time).run(task);
+  return {
+    time,
+    read: () => run(bucket.read(EXTENT)),
+    write: (size: number) => run(bucket.put(KEY, [new Uint8Array(size)])),
+  };
+}
+
+it("continues a download for as long as it makes progress", () => {
+  expect(slowFixture(5000, 1000).read()).toEqual(BYTES);
+});
+
+it("ends a download that stalls", () => {
+  const { time, read } = slowFixture(100_000, 1000, 60_000);
+  expect(read).toThrow("no complete response within 20 s");
+  expect(time.elapsedMs).toBe(60_000 + TIMEOUT_MS);
+});
+
+it("ends a download that only trickles", () => {
+  expect(slowFixture(100, 3000).read).toThrow("only 600 bytes were transferred within 20 s");
+});
+
+it("waits for an upload whose progress is hidden by buffers, but not forever", () => {
+  const slow = slowFixture(4_000_000, 100_000);
+  slow.write(8_000_000);
+  expect(slow.time.elapsedMs).toBe(3_600_000);
+  expect(() => slowFixture(4_000_000, 1, 1).write(8_000_000)).toThrow("no complete response within 140 s");
+  expect(() => slowFixture(3, 1, 1).write(3)).toThrow("within 20 s");
 });
 
 it("does not repeat a request after a permanent error", () => {

@@ -1,13 +1,17 @@
 import { crc32c } from "@chronik/crc32c";
 import { sleep, type Task, wait } from "@chronik/wal/internal";
 import { BackupError, rejected } from "../error.ts";
-import type { Abort, ByteRange, Content, ObjectStore } from "../ports.ts";
+import type { Abort, ByteRange, Content, ObjectStore, OnProgress } from "../ports.ts";
 import { DEFAULT_TUNING } from "../settings.ts";
 
-/** The slowest transfer that meets its deadline. */
-const BYTES_PER_MS_MIN = 200;
+/** A slower transfer does not count as progress. Otherwise a store that trickles bytes could hold a request forever. */
+const BYTES_PER_MS_MIN = 4;
+/** Socket buffers and proxies accept this much of an upload at once, and show no progress while they pass it on. */
+const BUFFERED = { bytesMax: 6_000_000, bytesPerMsMin: 50 };
 /** The maximum number of keys that S3 lists in one response. */
 export const LIST_LIMIT = 1000;
+/** A prime, so that the pages of a second listing end at other keys than those of the first. */
+const SECOND_LIST_LIMIT = 997;
 /** No key in a directory sorts after this character, so a listing that starts there skips the directory. */
 export const LAST_CHARACTER = "\u{10ffff}";
 const RETRY_MS = { first: 100, max: 5000 };
@@ -42,7 +46,7 @@ export interface RetryPolicy {
   readonly onRetry?: ((reason: string) => void) | undefined;
 }
 
-/** A directory of an object store, with deadlines, checksums, and errors that name the object. */
+/** A directory of an object store, with timeouts, checksums, and errors that name the object. */
 export class Bucket {
   readonly #store: ObjectStore;
   readonly #directory: string;
@@ -94,7 +98,10 @@ export class Bucket {
   *put(key: string, chunks: readonly Uint8Array[], crc?: number): Task {
     const content: Content = { chunks, crc };
     const size = chunks.reduce((sum, { length }) => sum + length, 0);
-    yield* this.#request<null>("write", key, size, (done) => this.#store.put(this.#directory + key, content, done));
+    const timeoutMs = this.#timeoutMs + Math.ceil(Math.min(size, BUFFERED.bytesMax) / BUFFERED.bytesPerMsMin);
+    yield* this.#request<null>("write", key, timeoutMs, (done, onProgress) =>
+      this.#store.put(this.#directory + key, content, done, onProgress),
+    );
     this.#stats.uploadedBytes += size;
   }
 
@@ -125,8 +132,8 @@ export class Bucket {
   *get(key: string, range: ByteRange | null, isIntact: (bytes: Uint8Array) => boolean): Task<Uint8Array> {
     let size = 0;
     for (let tries = 0; tries < 2; tries++) {
-      const bytes = yield* this.#request<Uint8Array | null>("read", key, range?.size ?? 0, (done) =>
-        this.#store.get(this.#directory + key, range, done),
+      const bytes = yield* this.#request<Uint8Array | null>("read", key, this.#timeoutMs, (done, onProgress) =>
+        this.#store.get(this.#directory + key, range, done, onProgress),
       );
       if (bytes === null) throw this.missing(key);
       this.#stats.downloadedBytes += bytes.length;
@@ -148,17 +155,23 @@ export class Bucket {
     const keys: string[] = [];
     while (keys.length < limit) {
       const page = { after: own + (keys.at(-1) ?? after), limit: Math.min(LIST_LIMIT, limit - keys.length) };
-      const found = yield* this.#request<readonly string[]>("list", directory, 0, (done) =>
-        this.#store.list(own + directory, page, done),
+      const found = yield* this.#request<readonly string[]>("list", directory, this.#timeoutMs, (done, onProgress) =>
+        this.#store.list(own + directory, page, done, onProgress),
       );
       if (found.length === 0) break;
+      // Each page starts after the last key of the previous one, so another order would hide keys.
+      if (found.some((key, at) => key <= (found[at - 1] ?? page.after))) {
+        throw rejected(`${this.location} does not list its keys in ascending order; use a store that does`);
+      }
       for (const key of found) keys.push(key.slice(own.length));
     }
     return keys;
   }
 
   *delete(key: string): Task {
-    yield* this.#request<null>("delete", key, 0, (done) => this.#store.delete(this.#directory + key, done));
+    yield* this.#request<null>("delete", key, this.#timeoutMs, (done, onProgress) =>
+      this.#store.delete(this.#directory + key, done, onProgress),
+    );
   }
 
   missing(key: string): BackupError {
@@ -169,10 +182,10 @@ export class Bucket {
     return new BackupError("OBJECT_CORRUPT", `${this.urlOf(key)} is corrupt: ${problem}`);
   }
 
-  *#request<Value>(verb: string, key: string, sizeBytes: number, send: Send<Value>): Task<Value> {
+  *#request<Value>(verb: string, key: string, timeoutMs: number, send: Send<Value>): Task<Value> {
     const { limitMs, onRetry } = this.#retryPolicy;
     for (let pausedMs = 0, delayMs = RETRY_MS.first; ; delayMs = Math.min(RETRY_MS.max, 2 * delayMs)) {
-      const { result, timedOutMs } = yield* this.#attempt(sizeBytes, send);
+      const { result, timedOutMs } = yield* this.#attempt(timeoutMs, send);
       if (!(result instanceof Error)) return result;
       this.#stats.failedRequests++;
       const message = `cannot ${verb} ${this.urlOf(key)}: ${result.message}`;
@@ -185,19 +198,28 @@ export class Bucket {
     }
   }
 
-  #attempt<Value>(sizeBytes: number, send: Send<Value>): Task<{ result: Value | Error; timedOutMs: number }> {
+  /** Times out if `timeoutMs` passes without progress, however long the whole request takes. */
+  #attempt<Value>(timeoutMs: number, send: Send<Value>): Task<{ result: Value | Error; timedOutMs: number }> {
     return wait((done, { timers }) => {
-      const timeoutMs = Math.ceil(this.#timeoutMs + sizeBytes / BYTES_PER_MS_MIN);
+      let recentBytes = 0;
+      const onTimeout = () => {
+        abort();
+        const problem = recentBytes === 0 ? "no complete response" : `only ${recentBytes} bytes were transferred`;
+        done({ result: new Error(`${problem} within ${Math.round(timeoutMs / 1000)} s`), timedOutMs: timeoutMs });
+      };
+      const onProgress = (bytes: number) => {
+        recentBytes += bytes;
+        if (recentBytes < timeoutMs * BYTES_PER_MS_MIN) return;
+        recentBytes = 0;
+        timer.cancel();
+        timer = timers.set(timeoutMs, onTimeout);
+      };
       this.#stats.requests++;
       const abort = send((result) => {
         timer.cancel();
         done({ result, timedOutMs: 0 });
-      });
-      const timer = timers.set(timeoutMs, () => {
-        abort();
-        const result = new Error(`no complete response within ${Math.round(timeoutMs / 1000)} s`);
-        done({ result, timedOutMs: timeoutMs });
-      });
+      }, onProgress);
+      let timer = timers.set(timeoutMs, onTimeout);
       return () => {
         timer.cancel();
         abort();
@@ -206,7 +228,21 @@ export class Bucket {
   }
 }
 
-type Send<Value> = (done: (result: Value | Error) => void) => Abort;
+type Send<Value> = (done: (result: Value | Error) => void, onProgress: OnProgress) => Abort;
+
+/**
+ * Returns the keys that are in either of two listings, for a caller to whom an omitted key would do harm. A store may
+ * omit one at the end of a page, or while one of its servers is down.
+ */
+export function* listTwice(bucket: Bucket, directory: string): Task<string[]> {
+  const keys = new Set(yield* bucket.list(directory));
+  for (let after = "", isLast = false; !isLast; ) {
+    const page = yield* bucket.list(directory, after, SECOND_LIST_LIMIT);
+    for (const key of page) keys.add(key);
+    [after, isLast] = [page.at(-1) ?? after, page.length !== SECOND_LIST_LIMIT];
+  }
+  return [...keys].sort();
+}
 
 export const DATA = "data/";
 export const SEGMENTS = "segments/";

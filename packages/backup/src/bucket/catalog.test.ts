@@ -1,7 +1,7 @@
-import { wait } from "@chronik/wal/internal";
-import { nodeTimers } from "@chronik/wal/node";
+import { ManualTime } from "@chronik/testkit";
 import { expect, it } from "vitest";
-import { backupScope } from "../task-errors.ts";
+import { MemoryStore } from "../testing/memory-store.ts";
+import { Bucket } from "./bucket.ts";
 import { choosePoint, listPoints, pointKey } from "./catalog.ts";
 
 it("selects each point by its own time after the clock was set back", () => {
@@ -10,9 +10,26 @@ it("selects each point by its own time after the clock was set back", () => {
   expect([...times, 250, undefined].map((atMs) => choosePoint(points, { atMs }).round)).toEqual([0, 1, 2, 3, 2, 3]);
 });
 
-it.each([[[1, 2, 5, 3]], [[1, 2, 2]]])("rejects a store that lists the points as %j", async (rounds) => {
-  const keys = rounds.map((round) => pointKey({ round, timeMs: 1, object: `${round}-0123456789ab`, isComplete: true }));
-  const bucket = { location: "s3://b/", list: () => wait<string[]>((done) => done(keys)) };
-  const result = await new Promise((done) => backupScope(nodeTimers).runCatching(listPoints(bucket as never), done));
-  expect(result).toMatchObject({ message: expect.stringContaining("s3://b/ does not list its keys in ascending") });
+const keyOf = (round: number) => pointKey({ round, timeMs: 1, object: `${round}-0123456789ab`, isComplete: true });
+
+/** Lists the points of a store that changes each page of its listings. */
+function listRounds(count: number, change: (keys: readonly string[]) => readonly string[]): number[] {
+  const store = new MemoryStore(new ManualTime());
+  for (let round = 1; round <= count; round++) store.set(keyOf(round), []);
+  const list = store.list.bind(store);
+  store.list = (directory, page, done) => list(directory, page, (keys) => done(change(keys as string[])));
+  return store.run(listPoints(new Bucket(store, ""))).map(({ round }) => round);
+}
+
+it.each([[[1, 2, 5, 3]], [[1, 2, 2]]])("rejects a store that lists the points as %j", (rounds) => {
+  expect(() => listRounds(5, () => rounds.map(keyOf))).toThrow("memory: does not list its keys in ascending order");
+});
+
+it("finds a point that one listing omits", () => {
+  let pages = 0;
+  expect(listRounds(3, (keys) => (pages++ === 0 ? keys.toSpliced(1, 1) : keys))).toEqual([1, 2, 3]);
+});
+
+it("finds all points if the store omits a key at the end of each full page", () => {
+  expect(listRounds(2500, (keys) => (keys.length > 900 ? keys.toSpliced(-2, 1) : keys))).toHaveLength(2500);
 });

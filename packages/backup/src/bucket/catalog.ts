@@ -7,7 +7,7 @@ import type { Task } from "@chronik/wal/internal";
 import { rejected } from "../error.ts";
 import type { ObjectStore } from "../ports.ts";
 import { unlessDamaged } from "../task-errors.ts";
-import { Bucket, DATA, dataKey, LAST_CHARACTER, objectAt, ROUND_DIGITS, SEGMENTS } from "./bucket.ts";
+import { Bucket, DATA, dataKey, LAST_CHARACTER, listTwice, objectAt, ROUND_DIGITS, SEGMENTS } from "./bucket.ts";
 
 const POINTS = "points/";
 const POINT_KEY = /^points\/(\d{10})-(-?\d{1,15})-([0-9a-f]{12})(-partial)?(-final)?$/;
@@ -70,12 +70,9 @@ export function publishPoint(bucket: Bucket, point: PointName): Task {
 
 /** Lists the points from a round on, oldest first. */
 export function* listPoints(bucket: Bucket, fromRound = 0): Task<PointName[]> {
-  const keys = (yield* bucket.list(POINTS, roundPrefix(fromRound))).filter((key) => POINT_KEY.test(key));
-  // Each page starts after the last key of the previous one, so another order would hide points.
-  if (keys.some((key, at) => at > 0 && key <= keys[at - 1]!)) {
-    throw rejected(`${bucket.location} does not list its keys in ascending order; use a store that does`);
-  }
-  return keys.map((key) => parsePointKey(key)!);
+  // A sweep would delete the objects of a point that its listing omits, and a restore would choose an older one.
+  const keys = yield* fromRound === 0 ? listTwice(bucket, POINTS) : bucket.list(POINTS, roundPrefix(fromRound));
+  return keys.flatMap((key) => parsePointKey(key) ?? []);
 }
 
 /** Whether there is a backup. A missing mount or a wrong URL has no points. */

@@ -1,12 +1,14 @@
 import { encodeBatch } from "@chronik/kafka-protocol";
-import { type Task, wait } from "@chronik/wal/internal";
+import { ManualTime } from "@chronik/testkit";
+import { sleep, type Task, wait } from "@chronik/wal/internal";
 import { nodeTimers } from "@chronik/wal/node";
 import { expect, it } from "vitest";
 import { BackupError } from "../error.ts";
 import { backupScope } from "../task-errors.ts";
+import { MemoryStore } from "../testing/memory-store.ts";
 import type { Bucket } from "./bucket.ts";
 import { emptyChain, type Span } from "./chain.ts";
-import { ChainReader, endOffsetOf, filler } from "./chain-reader.ts";
+import { ChainReader, endOffsetOf, filler, mapChains } from "./chain-reader.ts";
 
 const run = <Value>(task: Task<Value>) =>
   new Promise<Value | Error>((done) => backupScope(nodeTimers).runCatching(task, done));
@@ -26,6 +28,25 @@ it("cuts an empty batch that overlaps the records read before a compaction", asy
     [0, 2, 2],
     [2, 6, 0],
   ]);
+});
+
+it.each([1, 8])("keeps 128 MiB in flight for %i long chains", (count) => {
+  const spans = Array.from({ length: 100 }, (_, at) => ({ size: 4 << 20, baseOffset: at, endOffset: at + 1 }) as Span);
+  let [reads, readsMax] = [0, 0];
+  function* read({ baseOffset, endOffset }: Span): Task<Uint8Array> {
+    readsMax = Math.max(readsMax, ++reads);
+    yield* sleep(100 + baseOffset);
+    reads--;
+    return filler(baseOffset, endOffset, 0).bytes;
+  }
+  const chains = Array.from({ length: count }, () => ({ ...emptyChain(0), endOffset: spans.length, spans }));
+  new MemoryStore(new ManualTime()).run(
+    mapChains(chains, function* (chain, aheadFactor) {
+      const reader = new ChainReader({ read } as unknown as Bucket, chain, 0, aheadFactor);
+      while ((yield* reader.next()) !== null);
+    }),
+  );
+  expect(readsMax).toBe(32);
 });
 
 it("reports the offsets for which a missing object is needed", async () => {

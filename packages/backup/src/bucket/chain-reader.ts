@@ -1,6 +1,6 @@
 import { emptyBatch, hasRemovedTombstones } from "@chronik/broker/internal";
 import { type BatchHeader, NO_PRODUCER_ID, readBatches, readBatchHeader } from "@chronik/kafka-protocol";
-import { fork, type Task } from "@chronik/wal/internal";
+import { fork, mapTasks, type Task } from "@chronik/wal/internal";
 import { BackupError, isDamage } from "../error.ts";
 import { attempt } from "../task-errors.ts";
 import { type Bucket, dataKey, isSegment } from "./bucket.ts";
@@ -10,6 +10,7 @@ import { isIndexPage, isUnreadable, rebuildIndexPage } from "./segment.ts";
 /** Limits of the reads that are in flight ahead of the caller. */
 const AHEAD_BYTES = 16 * 1024 * 1024;
 const AHEAD_SPANS = 16;
+const CHAINS_AT_ONCE = 8;
 /** The largest range that one batch can cover. */
 const OFFSETS_PER_BATCH_MAX = 2 ** 31 - 1;
 
@@ -63,6 +64,25 @@ export function* readPage(bucket: Bucket, page: Span): Task<Span[]> {
   }
 }
 
+/** Returns how many times the usual read-ahead a reader may use. */
+export type AheadFactor = () => number;
+
+/**
+ * Runs a task that reads a chain for each item, several at a time. The last ones take over the read-ahead of those that
+ * have ended, so that one large partition fills a distant link as well as many do. The store adapts to a slow one.
+ */
+export function mapChains<Item, Value>(
+  items: readonly Item[],
+  taskOf: (item: Item, aheadFactor: AheadFactor) => Task<Value>,
+): Task<Value[]> {
+  let unfinished = items.length;
+  return mapTasks(items, CHAINS_AT_ONCE, function* (item) {
+    const value = yield* taskOf(item, () => Math.max(1, CHAINS_AT_ONCE / unfinished));
+    unfinished--;
+    return value;
+  });
+}
+
 /** Reads a chain from an offset to its end, a span at a time. */
 export class ChainReader {
   readonly #bucket: Bucket;
@@ -70,10 +90,18 @@ export class ChainReader {
   /** The spans that have not been requested, last first. */
   readonly #stack: Span[];
   readonly #ahead: { readonly span: Span; readonly bytes: Task<Uint8Array> }[] = [];
+  readonly #aheadFactor: AheadFactor;
   #offset: number;
+  #readBytes = 0;
 
   /** @param fromOffset The chain's start offset, or the end of a batch. */
-  constructor(bucket: Bucket, chain: Chain, fromOffset: number = chain.startOffset) {
+  constructor(
+    bucket: Bucket,
+    chain: Chain,
+    fromOffset: number = chain.startOffset,
+    aheadFactor: AheadFactor = () => 1,
+  ) {
+    this.#aheadFactor = aheadFactor;
     this.#bucket = bucket;
     this.#startOffset = chain.startOffset;
     this.#offset = fromOffset;
@@ -90,6 +118,7 @@ export class ChainReader {
     if (next === undefined) return null;
     const { span } = next;
     const stored = yield* next.bytes;
+    this.#readBytes += span.size;
     const batches = batchesOf(span, stored);
     for (const { header } of batches) {
       const isFirst = this.#offset === this.#startOffset && header.baseOffset < this.#offset;
@@ -102,7 +131,9 @@ export class ChainReader {
 
   *#readAhead(): Task {
     const aheadBytes = () => this.#ahead.reduce((sum, { span }) => sum + span.size, 0);
-    while (this.#stack.length > 0 && this.#ahead.length < AHEAD_SPANS && aheadBytes() < AHEAD_BYTES) {
+    // It grows with what was read, because a reader is abandoned at the first damage, together with its read-ahead.
+    const factor = Math.min(this.#aheadFactor(), 1 + this.#readBytes / AHEAD_BYTES);
+    while (this.#stack.length > 0 && this.#ahead.length < factor * AHEAD_SPANS && aheadBytes() < factor * AHEAD_BYTES) {
       const span = this.#stack.at(-1)!;
       if (!span.isPage) {
         this.#stack.pop();

@@ -8,7 +8,7 @@
  */
 import { mapTasks, type Task } from "@chronik/wal/internal";
 import { announce } from "./announce.ts";
-import type { Bucket } from "./bucket.ts";
+import { type Bucket, listTwice } from "./bucket.ts";
 import { clusterName, type PointName, timeText } from "./catalog.ts";
 
 const HOLDS = "holds/";
@@ -32,7 +32,7 @@ export interface Holder {
 
 export function* listHolds(bucket: Bucket): Task<Hold[]> {
   // Some tools store a directory as an empty object.
-  return (yield* bucket.list(HOLDS)).filter((key) => key !== HOLDS).map(parseHold);
+  return (yield* listTwice(bucket, HOLDS)).filter((key) => key !== HOLDS).map(parseHold);
 }
 
 export function* holdsOf(bucket: Bucket, clusterId: string): Task<Hold[]> {

@@ -1,6 +1,7 @@
 import { LEVELS } from "@chronik/broker/internal";
 import { fork, type Scope, sleep, type Task, wait } from "@chronik/wal/internal";
 import { requireOwn } from "../bucket/catalog.ts";
+import { requireListed } from "../bucket/listing-checks.ts";
 import { isDamage } from "../error.ts";
 import type { NowRequest, NowResponse } from "../messages.ts";
 import { type BackupNode, liveNodes } from "../node.ts";
@@ -22,6 +23,8 @@ const FAILURES_PER_LOG_LINE = 15;
 /** A client's request fails after this many rounds that stored nothing complete and were not merely behind. */
 const REQUEST_FAILURES_MAX = 6;
 const REQUESTS_MAX = 100;
+/** How often the latest point is looked up as a restore would, if no client asks for a point. */
+const LISTING_CHECK_MS = 600_000;
 const SWEEPS_PER_RETENTION = 28;
 const SWEEP_FAILURES_REPORTED_FROM = 3;
 const SWEEP_INTERVAL_MS = { first: 600_000, max: 6 * 3_600_000 };
@@ -48,6 +51,8 @@ export class Coordinator {
   #deletionRounds = 0;
   /** Consecutive rounds without a complete point. */
   #failures = 0;
+  /** When the latest point was last found in a listing, by the monotonic clock. */
+  #listedMs: number | null = null;
   readonly #sweeper: Sweeper;
   readonly #mayDelete: () => boolean;
   readonly #sweeps = new Semaphore(1);
@@ -171,6 +176,7 @@ export class Coordinator {
         if (full) this.#damage.sweep = null;
         // Tiered records are not uploaded again, so damage may remain.
         if (full) yield* fork(this.#sweep());
+        if (result.gaps.length === 0) yield* this.#checkListing(requests.length > 0);
       }
     } catch (error) {
       result = { timeMs: 0, gaps: [node.describe(error as Error)], isBehind: false };
@@ -196,6 +202,15 @@ export class Coordinator {
     if (topicId === undefined) return problem === null ? null : { reason: problem, isExpected: false };
     if (!this.#node.host.image().deletedTopics?.has(topicId)) return null;
     return obstacles?.get(topicId) ?? { reason: problem ?? "the upload is in progress", isExpected: false };
+  }
+
+  *#checkListing(isRequested: boolean): Task {
+    const { host, bucket, head, settings } = this.#node;
+    const nowMs = host.ports.clock.monotonicMs();
+    const isDue = isRequested || nowMs - (this.#listedMs ?? this.#start.monotonicMs) >= LISTING_CHECK_MS;
+    if (head === null || !isDue) return;
+    yield* requireListed(bucket, head, settings.requestTimeoutMs / 4);
+    this.#listedMs = nowMs;
   }
 
   #log(problem: string | null, isBehind: boolean): void {

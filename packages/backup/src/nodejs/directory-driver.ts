@@ -3,7 +3,7 @@ import * as fs from "node:fs";
 import { dirname, join } from "node:path";
 import { createDurableDirectory, nodeDisk } from "@chronik/wal/node";
 import type { ListPage } from "../ports.ts";
-import { type Driver, mapOperations, storeError } from "./driver.ts";
+import { type Driver, mapOperations, SLICE_BYTES, slicesOf, storeError } from "./driver.ts";
 
 /** Holds the files that are being written. Listings omit it. */
 const INCOMING = ".incoming";
@@ -21,7 +21,7 @@ const PERMANENT = ["EACCES", "EPERM", "EROFS", "ENOTDIR", "EISDIR"];
 export function directoryDriver(root: string): Driver {
   let hasCleaned = false;
   const driver: Driver = {
-    async put(key, { chunks }) {
+    async put(key, { chunks }, _signal, onProgress) {
       const incoming = join(root, INCOMING);
       const path = join(root, key);
       // Only the root is private, so that an operator can open the whole store to a group with one mode.
@@ -32,7 +32,10 @@ export function directoryDriver(root: string): Driver {
       const temporary = join(incoming, randomUUID());
       try {
         withFile(fs.openSync(temporary, "wx", 0o640), (fd) => {
-          for (const chunk of chunks) fs.writeFileSync(fd, chunk);
+          for (const slice of slicesOf(chunks)) {
+            fs.writeFileSync(fd, slice);
+            onProgress?.(slice.length);
+          }
           fs.fdatasyncSync(fd);
         });
         fs.renameSync(temporary, path);
@@ -42,7 +45,7 @@ export function directoryDriver(root: string): Driver {
       nodeDisk.syncFolderNow(dirname(path));
       return true;
     },
-    async get(key, range) {
+    async get(key, range, _signal, onProgress) {
       const opened = unlessMissing(() => fs.openSync(join(root, key), "r"));
       if (opened === null) return null;
       return withFile(opened, (fd) => {
@@ -50,7 +53,8 @@ export function directoryDriver(root: string): Driver {
         const bytes = Buffer.allocUnsafeSlow(size);
         let filled = 0;
         for (let count = 1; count > 0 && filled < size; filled += count) {
-          count = fs.readSync(fd, bytes, filled, size - filled, position + filled);
+          count = fs.readSync(fd, bytes, filled, Math.min(SLICE_BYTES, size - filled), position + filled);
+          onProgress?.(count);
         }
         return bytes.subarray(0, filled);
       });

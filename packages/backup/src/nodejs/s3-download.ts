@@ -1,81 +1,153 @@
 import type { Readable } from "node:stream";
 import { finished } from "node:stream/promises";
-import { GetObjectCommand, type S3Client } from "@aws-sdk/client-s3";
-import { type ByteRange, WHOLE_BYTES_MAX } from "../ports.ts";
-import { failure, type SdkError } from "./s3-errors.ts";
+import { setTimeout as delay } from "node:timers/promises";
+import { GetObjectCommand, type GetObjectCommandOutput } from "@aws-sdk/client-s3";
+import { type ByteRange, type OnProgress, WHOLE_BYTES_MAX } from "../ports.ts";
+import type { Transfer } from "./driver.ts";
+import { failure, NOT_S3, type SdkError, UNSUPPORTED } from "./s3-errors.ts";
+import type { S3Session } from "./s3-session.ts";
 
+/** Maximum size of an error response, or of a page of a listing. */
+export const DOCUMENT_BYTES_MAX = 8 * 1024 * 1024;
+
+const HTTP_OK = 200;
 const HTTP_PARTIAL_CONTENT = 206;
 const HTTP_RANGE_NOT_SATISFIABLE = 416;
 /** Maximum attempts at a download that stalls or whose connection breaks during the body. The SDK retries neither. */
 const DOWNLOAD_TRIES_MAX = 3;
-/** A download that receives nothing for this long has stalled. The deadline of a large one is much later. */
+/** An attempt that has added this much to a range does not count. */
+const USEFUL_BYTES_MIN = 64 * 1024;
+/** A download that receives nothing for this long is repeated, before its caller gives up. */
 const STALLED_MS = 15_000;
-const STALLED = "ESTALLED";
+const INCOMPLETE = "EINCOMPLETE";
+/** The pause before an object that the server has not found is requested again. */
+const MISSING_PAUSE_MS = 100;
 
-/** Downloads an object, or a range of it. Returns null if the object does not exist. */
+interface ObjectName {
+  readonly Bucket: string;
+  readonly Key: string;
+}
+
+/** A range, of which the first `filled` bytes have been received. */
+interface Part {
+  readonly position: number;
+  readonly bytes: Buffer;
+  filled: number;
+}
+
+/** Downloads an object, or a range of it, which it resumes if necessary. Returns null if the object does not exist. */
 export async function getObject(
-  client: S3Client,
-  input: { Bucket: string; Key: string },
+  session: S3Session,
+  name: ObjectName,
   range: ByteRange | null,
-  signal: AbortSignal,
+  transfer: Transfer,
 ): Promise<Uint8Array | null> {
-  for (let tries = 1; ; tries++) {
+  const part = range && { position: range.position, bytes: Buffer.allocUnsafeSlow(range.size), filled: 0 };
+  const filled = () => part?.filled ?? 0;
+  for (let failures = 0, wasMissing = false; ; ) {
+    const filledBefore = filled();
     try {
-      return await unlessStalled(signal, (watch) => download(client, input, range, watch));
-    } catch (error) {
-      const { name, code, $metadata } = error as SdkError;
-      if (name === "NoSuchKey") return null;
-      if ($metadata?.httpStatusCode === HTTP_RANGE_NOT_SATISFIABLE) return new Uint8Array(0);
-      const isBroken = code === STALLED || (code === "ECONNRESET" && $metadata === undefined);
-      if (!isBroken || tries === DOWNLOAD_TRIES_MAX) throw error;
+      return await unlessStalled(transfer, (watched) =>
+        part === null ? downloadWhole(session, name, watched) : downloadRest(session, name, part, watched),
+      );
+    } catch (caught) {
+      const error = caught as SdkError;
+      if (error.name === "NoSuchKey") {
+        // A sweep deletes what only a missing restore point refers to, so one such response is not proof enough.
+        if (wasMissing) return null;
+        wasMissing = true;
+        await delay(MISSING_PAUSE_MS);
+        continue;
+      }
+      if (part !== null && error.$metadata?.httpStatusCode === HTTP_RANGE_NOT_SATISFIABLE) {
+        return part.bytes.subarray(0, part.filled);
+      }
+      const isBroken = error.code === INCOMPLETE || (error.code === "ECONNRESET" && error.$metadata === undefined);
+      if (filled() - filledBefore < USEFUL_BYTES_MIN) failures++;
+      if (!isBroken || failures === DOWNLOAD_TRIES_MAX) throw error;
     }
   }
 }
 
-interface Watch {
-  readonly abortSignal: AbortSignal;
-  readonly onData: () => void;
-}
-
-/** Aborts a transfer when the signal does, or when it has not called `onData` for too long. */
-async function unlessStalled<Value>(signal: AbortSignal, transfer: (watch: Watch) => Promise<Value>): Promise<Value> {
+/** Aborts a download when the signal does, or when it has made no progress for too long. */
+async function unlessStalled<Value>(
+  { signal, onProgress }: Transfer,
+  download: (watched: Transfer) => Promise<Value>,
+): Promise<Value> {
   signal.throwIfAborted();
   const own = new AbortController();
   const abort = () => own.abort();
   const timer = setTimeout(abort, STALLED_MS);
   signal.addEventListener("abort", abort);
+  const onData = (bytes: number) => {
+    timer.refresh();
+    onProgress(bytes);
+  };
   try {
-    return await transfer({ abortSignal: own.signal, onData: () => void timer.refresh() });
+    return await download({ signal: own.signal, onProgress: onData });
   } catch (error) {
     if (!own.signal.aborted || signal.aborted) throw error;
-    throw failure(`the server has sent nothing for ${STALLED_MS / 1000} s`, STALLED);
+    throw failure(`the server has sent nothing for ${STALLED_MS / 1000} s`, INCOMPLETE);
   } finally {
     clearTimeout(timer);
     signal.removeEventListener("abort", abort);
   }
 }
 
-async function download(
-  client: S3Client,
-  input: { Bucket: string; Key: string },
-  range: ByteRange | null,
-  { abortSignal, onData }: Watch,
-): Promise<Uint8Array> {
-  const Range = range === null ? undefined : `bytes=${range.position}-${range.position + range.size - 1}`;
-  const response = await client.send(new GetObjectCommand({ ...input, Range }), { abortSignal });
-  const body = response.Body as Readable;
-  if (range === null) return new Uint8Array(await collect(body, WHOLE_BYTES_MAX, onData));
-  body.on("data", onData);
-  // Some servers ignore the range.
-  const isWhole = response.$metadata.httpStatusCode !== HTTP_PARTIAL_CONTENT && !response.ContentRange;
-  return readBody(body, isWhole && response.ContentLength !== range.size ? range.position : 0, range.size);
+async function downloadWhole(session: S3Session, name: ObjectName, transfer: Transfer): Promise<Uint8Array> {
+  const { Body } = await request(session, name, undefined, transfer);
+  return new Uint8Array(await collect(Body as Readable, WHOLE_BYTES_MAX, transfer.onProgress));
 }
 
-export async function collect(body: Readable, bytesMax: number, onData?: () => void): Promise<Uint8Array> {
+/** Returns fewer bytes than the part has only if the object ends before it. */
+async function downloadRest(session: S3Session, name: ObjectName, part: Part, transfer: Transfer): Promise<Uint8Array> {
+  const [from, end] = [part.position + part.filled, part.position + part.bytes.length];
+  // The connection may have broken after the last byte.
+  if (from === end) return part.bytes;
+  const response = await request(session, name, `bytes=${from}-${end - 1}`, transfer);
+  const body = response.Body as Readable;
+  const [, first, total] = /^bytes (\d+)-\d+\/(\d+)?/.exec(response.ContentRange ?? "") ?? [];
+  // Some servers ignore the range.
+  const isWhole = response.$metadata.httpStatusCode === HTTP_OK && response.ContentLength !== end - from;
+  const start = Number(first ?? (isWhole ? 0 : from));
+  if (start > from) {
+    body.destroy();
+    throw failure("the server has sent another range than requested; check the server and any proxy");
+  }
+  await fill(part, body, start, transfer.onProgress);
+  const reached = part.position + part.filled;
+  if (reached < Math.min(end, Number(total ?? 0))) throw failure("the server has sent too few bytes", INCOMPLETE);
+  if (reached < end && isWhole && first === undefined && response.ETag === undefined) throw notAnObject();
+  return part.bytes.subarray(0, part.filled);
+}
+
+/** Rejects the responses that are not the stored bytes. They would fail their checksum, and be taken for damage. */
+async function request(
+  session: S3Session,
+  name: ObjectName,
+  Range: string | undefined,
+  { signal: abortSignal }: Transfer,
+): Promise<GetObjectCommandOutput> {
+  const command = new GetObjectCommand({ ...name, Range });
+  const response = await session.request((client) => client.send(command, { abortSignal }));
+  const { $metadata, ContentType = "", ContentEncoding = "" } = response;
+  const isContent = $metadata.httpStatusCode === HTTP_OK || $metadata.httpStatusCode === HTTP_PARTIAL_CONTENT;
+  const isObject = isContent && !/html|xml/i.test(ContentType);
+  if (isObject && !/\b(gzip|br|deflate|zstd|compress)\b/i.test(ContentEncoding)) return response;
+  (response.Body as Readable).destroy();
+  if (!isObject) throw notAnObject();
+  throw failure("the response is compressed; turn off compression in the server or the proxy", UNSUPPORTED);
+}
+
+function notAnObject(): SdkError {
+  return failure("the response is not an object; check the endpoint and any proxy", NOT_S3);
+}
+
+export async function collect(body: Readable, bytesMax: number, onProgress?: OnProgress): Promise<Uint8Array> {
   const chunks: Buffer[] = [];
   let size = 0;
   for await (const chunk of body as AsyncIterable<Buffer>) {
-    onData?.();
+    onProgress?.(chunk.length);
     size += chunk.length;
     if (size > bytesMax) throw failure("the response is too large");
     chunks.push(chunk);
@@ -83,16 +155,20 @@ export async function collect(body: Readable, bytesMax: number, onData?: () => v
   return Buffer.concat(chunks);
 }
 
-/** Closes the connection if the body continues beyond the wanted bytes. */
-async function readBody(body: Readable, skippedBytes: number, sizeBytes: number): Promise<Uint8Array> {
-  const bytes = Buffer.allocUnsafeSlow(sizeBytes);
-  let position = -skippedBytes;
+/**
+ * Closes the connection if the body continues beyond the part.
+ *
+ * @param start The position of the body in the object. It leaves no gap after the bytes that the part has.
+ */
+async function fill(part: Part, body: Readable, start: number, onProgress: OnProgress): Promise<void> {
+  const { bytes } = part;
+  let at = start - part.position;
   body.on("data", (chunk: Buffer) => {
-    if (position + chunk.length > 0 && position < sizeBytes)
-      chunk.copy(bytes, Math.max(0, position), Math.max(0, -position));
-    position += chunk.length;
-    if (position > sizeBytes) body.destroy();
+    onProgress(chunk.length);
+    if (at + chunk.length > 0 && at < bytes.length) chunk.copy(bytes, Math.max(0, at), Math.max(0, -at));
+    at += chunk.length;
+    part.filled = Math.max(part.filled, Math.min(at, bytes.length));
+    if (at > bytes.length) body.destroy();
   });
-  await finished(body).catch((error: Error) => position > sizeBytes || Promise.reject(error));
-  return bytes.subarray(0, Math.max(0, position));
+  await finished(body).catch((error: Error) => at > bytes.length || Promise.reject(error));
 }

@@ -3,7 +3,7 @@
 import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { createServer, type RequestListener, type Server, type ServerResponse } from "node:http";
+import { createServer, type IncomingMessage, type RequestListener, type Server, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -11,13 +11,14 @@ import { buffer } from "node:stream/consumers";
 import { setTimeout as delay } from "node:timers/promises";
 import { crc32c } from "@chronik/crc32c";
 import { expect, it, onTestFinished, vi } from "vitest";
-import type { StoreError } from "./driver.ts";
+import type { Notice, StoreError } from "./driver.ts";
 import { s3Driver } from "./s3-driver.ts";
 import type { S3Location } from "./store-url.ts";
 
 const { signal } = new AbortController();
 
 let file: string;
+let notices: Notice[];
 const setKey = (key: string) =>
   writeFileSync(file, `[test]\naws_access_key_id=${key}\naws_secret_access_key=${key}-secret\n`);
 
@@ -43,7 +44,8 @@ function open(options: Partial<S3Location>) {
     rmSync(directory, { recursive: true });
   });
   const location = { kind: "s3", url: "s3://bucket", bucket: "bucket", prefix: "", region: "us-east-1" } as const;
-  return s3Driver({ ...location, endpoint: undefined, ...options });
+  notices = [];
+  return s3Driver({ ...location, endpoint: undefined, ...options }, (notice) => notices.push(notice));
 }
 
 async function driverOf(listener: RequestListener, options: Partial<S3Location> = {}) {
@@ -72,12 +74,150 @@ const errorOf = (request: Promise<unknown>) =>
     (error: StoreError) => error,
   );
 
+/** The headers with which S3 confirms an upload, whatever its body was. */
+function confirmationOf({ headers }: IncomingMessage): Record<string, string> {
+  const echoed = ["x-amz-checksum-crc32c", "x-amz-server-side-encryption"].filter((name) => name in headers);
+  const etag = `"${Buffer.from(`${headers["content-md5"] ?? ""}`, "base64").toString("hex")}"`;
+  return { etag, ...Object.fromEntries(echoed.map((name) => [name, `${headers[name]}`])) };
+}
+
+interface Behavior {
+  readonly verifies?: "crc" | "md5";
+  readonly etag?: "md5" | "opaque";
+}
+
+/** Opens a store that ignores the checksums which it does not verify. The next `flips` uploads arrive corrupted. */
+async function storeOf({ verifies, etag }: Behavior, options: Partial<S3Location> = {}) {
+  const store = { objects: new Map<string, Buffer>(), methods: [] as string[], flips: 0 };
+  const driver = await driverOf(async (request, response) => {
+    const key = request.url!.split(/[/?]/)[2]!;
+    store.methods.push(request.method!);
+    if (request.method === "GET") {
+      const object = store.objects.get(key)!;
+      return response.writeHead(206, { "content-range": `bytes 0-${object.length - 1}/${object.length}` }).end(object);
+    }
+    const body = await buffer(request);
+    if (store.flips > 0) [body[0], store.flips] = [body[0]! ^ 1, store.flips - 1];
+    const md5 = createHash("md5").update(body).digest();
+    const sent = request.headers[verifies === "crc" ? "x-amz-checksum-crc32c" : "content-md5"] as string | undefined;
+    const digest = verifies === undefined || sent === undefined ? null : Buffer.from(sent, "base64");
+    if (digest !== null && !(verifies === "crc" ? digest.readUInt32BE() === crc32c(body) : digest.equals(md5))) {
+      return response.writeHead(400).end("<Error><Code>BadDigest</Code></Error>");
+    }
+    store.objects.set(key, body);
+    if (etag !== undefined) response.setHeader("etag", `"${etag === "md5" ? md5.toString("hex") : "0".repeat(32)}"`);
+    if (verifies === "crc" && sent !== undefined) response.setHeader("x-amz-checksum-crc32c", sent);
+    return response.end();
+  }, options);
+  return Object.assign(store, { put: (key: string) => driver.put(key, { chunks: [Buffer.from(key)] }, signal) });
+}
+
+const BEHAVIORS: [Behavior, string, string[]][] = [
+  [{ verifies: "crc", etag: "opaque" }, "verifies uploads with CRC-32C", ["PUT"]],
+  [{ etag: "md5" }, "verified with MD5", ["PUT"]],
+  [{ verifies: "md5", etag: "opaque" }, "verified with MD5", ["PUT"]],
+  [{ verifies: "md5" }, "verified by downloading", ["PUT", "GET"]],
+  [{ etag: "opaque" }, "verified by downloading", ["PUT", "GET"]],
+  [{}, "verified by downloading", ["PUT", "GET"]],
+];
+
+it.each(BEHAVIORS)(
+  "learns the cheapest proof of an upload to %j, and reports it once",
+  async (behavior, proof, last) => {
+    const store = await storeOf(behavior);
+    for (const key of ["a", "b", "c"]) await store.put(key);
+    store.methods.length = 0;
+    await store.put("d");
+    expect(store.methods).toEqual(last);
+    expect(notices).toEqual([{ message: expect.stringContaining(proof) }]);
+  },
+);
+
+it.each(BEHAVIORS)("repeats any upload to %j in which a bit flips, a few times", async (behavior) => {
+  const keys = ["a", "b", "c", "d"];
+  for (const flipped of keys) {
+    const store = await storeOf(behavior);
+    for (const key of keys) {
+      store.flips = key === flipped ? 1 : 0;
+      await store.put(key);
+    }
+    expect([...store.objects.values()].map(String)).toEqual(keys);
+    expect(notices).toHaveLength(1);
+    store.flips = 100;
+    await expect(store.put("e")).rejects.toThrow(/check the (server|network) and any proxy/);
+  }
+});
+
+it.each([
+  ["an error document", "<Error><Code>InternalError</Code></Error>", "InternalError"],
+  ["a web page", "<html>Maintenance</html>", "does not return the object"],
+])("does not take HTTP 200 with %s for a stored object", async (_name, page, expected) => {
+  const driver = await driverOf(async (request, response) => {
+    await buffer(request);
+    if (request.method === "PUT") response.end(page);
+    else response.writeHead(404).end("<Error><Code>NoSuchKey</Code></Error>");
+  });
+  await expect(driver.put("key", { chunks: [Uint8Array.of(1)] }, signal)).rejects.toThrow(expected);
+  expect(notices).toEqual([]);
+});
+
+it("sends no records to a store that ignores the request for encryption", async () => {
+  const store = await storeOf({ verifies: "crc" }, { encryption: "AES256" });
+  for (const key of ["a", "b"]) {
+    const { message, isPermanent } = await errorOf(store.put(key));
+    expect([message, isPermanent]).toEqual([expect.stringContaining("does not confirm encryption=AES256"), true]);
+  }
+  expect([...store.objects.keys()]).toEqual(["encryption-test"]);
+});
+
+it.each([
+  [301, "PermanentRedirect"],
+  [400, "AuthorizationHeaderMalformed"],
+])("remembers the bucket's region after HTTP %i %s, and reports it once", async (status, code) => {
+  const regions: string[] = [];
+  const driver = await driverOf(async (request, response) => {
+    await buffer(request);
+    regions.push(request.headers.authorization!.split("/")[2]!);
+    if (regions.at(-1) === "eu-west-1") response.writeHead(200, confirmationOf(request)).end();
+    else response.writeHead(status, { "x-amz-bucket-region": "eu-west-1" }).end(`<Error><Code>${code}</Code></Error>`);
+  });
+  const put = () => driver.put("key", { chunks: [Uint8Array.of(1)] }, signal);
+  await Promise.all([put(), put(), driver.delete("key", null, signal)]);
+  regions.length = 0;
+  await put();
+  await driver.get("key", null, signal);
+  expect(regions).toEqual(["eu-west-1", "eu-west-1"]);
+  expect(notices.map(({ region, message }) => region ?? message)).toEqual(["eu-west-1", expect.stringMatching("CRC")]);
+});
+
+it("does not follow a redirect to something that is not a region", async () => {
+  const driver = await driverOf((_request, response) => {
+    response.writeHead(301, { "x-amz-bucket-region": "a.test/" }).end("<Error><Code>PermanentRedirect</Code></Error>");
+  });
+  await expect(driver.get("key", null, signal)).rejects.toThrow("check ?region= in the URL");
+  expect(notices).toEqual([]);
+});
+
+it("reports the progress of an upload, a download and a listing", async () => {
+  const page = "<ListBucketResult><IsTruncated>false</IsTruncated></ListBucketResult>";
+  const driver = await driverOf(async (request, response) => {
+    await buffer(request);
+    response.writeHead(200, confirmationOf(request)).end(request.method === "GET" ? page : undefined);
+  });
+  const steps: number[] = [];
+  const onProgress = (bytes: number) => void steps.push(bytes);
+  await driver.put("key", { chunks: [new Uint8Array(512 * 1024 + 1)] }, signal, onProgress);
+  await driver.get("key", null, signal, onProgress);
+  await driver.list("", { after: "", limit: 1 }, signal, onProgress);
+  expect(steps).toEqual([256 * 1024, 256 * 1024, 1, page.length, page.length]);
+});
+
 it("sends the whole body again when it retries an upload", async () => {
   const received: unknown[] = [];
   const driver = await driverOf(async (request, response) => {
     const crc = Buffer.from(`${request.headers["x-amz-checksum-crc32c"]}`, "base64").readUInt32BE();
     received.push([[...(await buffer(request))], crc]);
-    response.writeHead(received.length === 1 ? 500 : 200).end();
+    response.writeHead(received.length === 1 ? 500 : 200, confirmationOf(request)).end();
   });
   await driver.put("key", { chunks: [Uint8Array.of(1, 2), Uint8Array.of(3)] }, signal);
   expect(received).toEqual(Array(2).fill([[1, 2, 3], crc32c(Uint8Array.of(1, 2, 3))]));
@@ -92,7 +232,7 @@ it.each([
     const body = [...(await buffer(request))];
     const isRejected = "x-amz-checksum-crc32c" in request.headers;
     if (!isRejected) stored.push(body);
-    response.writeHead(isRejected ? 400 : 200).end();
+    response.writeHead(isRejected ? 400 : 200, confirmationOf(request)).end();
   });
   const bytes = Uint8Array.of(1, 2, 3);
   const put = driver.put("key", { chunks: [bytes], crc: (crc32c(bytes) ^ flippedBits) >>> 0 }, signal);
@@ -107,7 +247,7 @@ it("reports that chunks can be reused only if no attempt is still sending them",
     // The response is complete for the client. Ending it would make the server read the rest of the request.
     if (++count === 1) return response.writeHead(500, { "content-length": 0 }).flushHeaders();
     await buffer(request);
-    response.end();
+    response.writeHead(200, confirmationOf(request)).end();
   });
   const content = { chunks: [new Uint8Array(32 * 1024 * 1024)] };
   expect([await driver.put("key", content, signal), await driver.put("key", content, signal)]).toEqual([false, true]);
@@ -118,7 +258,7 @@ it("protects all chunks with MD5 and the signature if the server rejects the che
   const driver = await driverOf(async (request, response) => {
     const { headers } = request;
     received = [`${await buffer(request)}`, headers["content-md5"], headers["x-amz-content-sha256"]];
-    response.writeHead("x-amz-checksum-crc32c" in headers ? 400 : 200).end();
+    response.writeHead("x-amz-checksum-crc32c" in headers ? 400 : 200, confirmationOf(request)).end();
   });
   await driver.put("key", { chunks: [Buffer.from("a"), Buffer.from("bc")] }, signal);
   const hash = (algorithm: string) => createHash(algorithm).update("abc");
@@ -129,7 +269,8 @@ it("sends checksums again some time after the server has rejected one", async ()
   const hasCrc: boolean[] = [];
   const driver = await driverOf(async (request, response) => {
     await buffer(request);
-    response.writeHead(hasCrc.push("x-amz-checksum-crc32c" in request.headers) === 1 ? 400 : 200).end();
+    const count = hasCrc.push("x-amz-checksum-crc32c" in request.headers);
+    response.writeHead(count === 1 ? 400 : 200, confirmationOf(request)).end();
   });
   vi.useFakeTimers({ toFake: ["performance"] });
   onTestFinished(() => void vi.useRealTimers());
@@ -146,17 +287,37 @@ it("reads a range from a server that ignores ranges", async () => {
   expect([...(await driver.get("key", { position: 251_000 - 1, size: 2 }, signal))!]).toEqual([250, 0]);
 });
 
-it("repeats a download that is cut off, a few times", async () => {
-  let cuts = 4;
-  const driver = await driverOf((request, response) => {
-    response.writeHead(206, { "content-length": 8 }).write("half", () => {
-      if (cuts-- > 0) request.socket.end();
-      else response.end("more");
-    });
+it.each([
+  ["is cut off", 70_000],
+  ["is shorter than requested", 0],
+])("resumes a download whose response %s", async (_name, missingBytes) => {
+  const object = Uint8Array.from({ length: 500_000 }, (_, at) => at % 251);
+  const starts: number[] = [];
+  const driver = await driverOf(({ headers, socket }, response) => {
+    const from = Number(/\d+/.exec(headers.range!));
+    const part = object.subarray(from, from + 100_000);
+    const length = Math.min(part.length + missingBytes, object.length - from);
+    starts.push(from);
+    response.writeHead(206, { "content-length": length, "content-range": `bytes ${from}-${from + length - 1}/500000` });
+    if (length === part.length) response.end(part);
+    // A broken response discards what the client has not read yet.
+    else
+      response.write(part, () => void vi.waitUntil(() => received >= from + part.length - 10).then(() => socket.end()));
   });
-  const get = () => driver.get("key", { position: 0, size: 8 }, signal);
-  await expect(get()).rejects.toThrow("aborted");
-  expect(Buffer.from((await get())!).toString()).toBe("halfmore");
+  let received = 0;
+  const bytes = await driver.get("key", { position: 10, size: 600_000 }, signal, (count) => (received += count));
+  expect(Buffer.compare(bytes!, object.subarray(10))).toBe(0);
+  expect(starts).toEqual([10, 100_010, 200_010, 300_010, 400_010]);
+});
+
+it("gives up on a download that is cut off again and again after a few bytes", async () => {
+  let requests = 0;
+  const driver = await driverOf(({ socket }, response) => {
+    requests++;
+    response.writeHead(206, { "content-length": 100 }).write("a", () => socket.end());
+  });
+  await expect(driver.get("key", { position: 0, size: 100 }, signal)).rejects.toThrow("aborted");
+  expect(requests).toBe(3);
 });
 
 it.each([
@@ -165,9 +326,10 @@ it.each([
   ["body", null],
 ])("repeats a download that stalls before the end of its %s", async (part, range) => {
   let requests = 0;
-  const driver = await driverOf(async (_request, response) => {
-    response.writeHead(206, { "content-length": 8 });
-    if (requests++ > 0) return void response.end("halfmore");
+  const driver = await driverOf(async ({ headers }, response) => {
+    const rest = "halfmore".slice(Number(/\d+/.exec(headers.range ?? "0")));
+    response.writeHead(206, { "content-length": rest.length });
+    if (requests++ > 0) return void response.end(rest);
     if (part === "body") response.write("half");
     await delay(50);
     vi.advanceTimersByTime(15_000);
@@ -175,6 +337,31 @@ it.each([
   vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
   onTestFinished(() => void vi.useRealTimers());
   expect(Buffer.from((await driver.get("key", range, signal))!).toString()).toBe("halfmore");
+});
+
+it.each([
+  [200, { "content-type": "text/html" }, "not an object"],
+  [200, { "content-type": "application/xml" }, "not an object"],
+  [200, {}, "not an object"],
+  [204, {}, "not an object"],
+  [206, { "content-encoding": "gzip" }, "turn off compression"],
+  [206, { "content-range": "bytes 11-14/100" }, "another range"],
+  [404, {}, "HTTP 404"],
+])("does not take HTTP %i with %j for a damaged or missing object", async (status, headers, expected) => {
+  const driver = await driverOf((_request, response) => response.writeHead(status, headers).end("page"));
+  await expect(driver.get("key", { position: 10, size: 20 }, signal)).rejects.toThrow(expected);
+});
+
+it("reports an object as missing only if the server does so twice", async () => {
+  let requests = 0;
+  const driver = await driverOf((_request, response) => {
+    if (++requests === 2) response.end("a");
+    else response.writeHead(404).end("<Error><Code>NoSuchKey</Code></Error>");
+  });
+  expect([await driver.get("key", null, signal), await driver.get("key", null, signal)]).toEqual([
+    Uint8Array.of(97),
+    null,
+  ]);
 });
 
 it.each([{ position: 0, size: 3 }, null])("continues a slow download of the range %j", async (range) => {
@@ -222,6 +409,37 @@ it("lists the first key after a directory marker if the server responds like Min
   expect(await driver.list("a/", { after: "a/", limit: 1 }, signal)).toEqual(["a/b"]);
 });
 
+/** Opens a store whose listings are these pages, whatever a request asks for. */
+function listerOf(pages: readonly (readonly string[])[], extra = "") {
+  const listener: RequestListener = ({ url }, response) => {
+    const at = Number(/continuation-token=(\d+)/.exec(url!)?.[1] ?? 0);
+    const contents = pages[at]!.map((key) => `<Contents><Key>${key}</Key></Contents>`).join("");
+    const token = at + 1 < pages.length ? `<NextContinuationToken>${at + 1}</NextContinuationToken>` : "";
+    response.end(`<ListBucketResult><Name>bucket</Name>${extra}${token}${contents}</ListBucketResult>`);
+  };
+  return driverOf(listener, { prefix: "p=1/" });
+}
+
+it("lists keys if the server ignores the start and the limit, and has empty pages and repeated keys", async () => {
+  const driver = await listerOf([["p=1/a", "p=1/b"], [], ["p=1/b", "p=1/c", "p=1/c", "p=1/d/", "p=1/e", "p=1/f"]]);
+  expect(await driver.list("", { after: "b", limit: 2 }, signal)).toEqual(["c", "e"]);
+});
+
+it("decodes keys if the server has encoded them", async () => {
+  const driver = await listerOf([["p%3D1%2Fa+b%2B"]], "<EncodingType>url</EncodingType>");
+  expect(await driver.list("", { after: "", limit: 2 }, signal)).toEqual(["a b+"]);
+});
+
+it.each([
+  [[["p=1/c", "p=1/e", "p=1/d"]], "ascending order"],
+  [[["p=1/b"], ["p=1/a"]], "ascending order"],
+  [[["p=2/c"]], "without the requested prefix"],
+  [[["p%3D1/c"]], "without the requested prefix"],
+])("rejects the listing %j", async (pages, expected) => {
+  const { message, isPermanent } = await errorOf((await listerOf(pages)).list("", { after: "b", limit: 1 }, signal));
+  expect([message, isPermanent]).toEqual([expect.stringContaining(expected), true]);
+});
+
 it("does not take a truncated listing without a continuation token for its end", async () => {
   const driver = await driverOf((_request, response) => {
     const page = "<IsTruncated>true</IsTruncated><NextMarker>a</NextMarker><Contents><Key>a</Key></Contents>";
@@ -263,11 +481,14 @@ it("requests encryption with either checksum, and sends Content-MD5 if the serve
   const listener: RequestListener = async (request, response) => {
     await buffer(request);
     const names = ["x-amz-server-side-encryption", "x-amz-server-side-encryption-aws-kms-key-id", "content-md5"];
-    response.writeHead(received.push(names.map((name) => request.headers[name])) === 1 ? 400 : 200).end();
+    const count = received.push(names.map((name) => request.headers[name]));
+    response.writeHead(count === 2 ? 400 : 200, confirmationOf(request)).end();
   };
   const driver = await driverOf(listener, { encryption: "aws:kms", kmsKey: "alias/backup" });
   await driver.put("key", { chunks: [Buffer.from("a"), Buffer.from("bc")] }, signal);
   expect(received).toEqual([
+    // The test of encryption.
+    ["aws:kms", "alias/backup", undefined],
     ["aws:kms", "alias/backup", undefined],
     ["aws:kms", "alias/backup", "kAFQmDzST7DWlj99KOF/cg=="],
   ]);
@@ -277,7 +498,8 @@ it("keeps sending the CRC after an expired token", async () => {
   const hasCrc: boolean[] = [];
   const driver = await driverOf(async (request, response) => {
     await buffer(request);
-    if (hasCrc.push("x-amz-checksum-crc32c" in request.headers) > 1) response.end();
+    if (hasCrc.push("x-amz-checksum-crc32c" in request.headers) > 1)
+      response.writeHead(200, confirmationOf(request)).end();
     else response.writeHead(400).end("<Error><Code>ExpiredToken</Code></Error>");
   });
   await expect(driver.put("key", { chunks: [Uint8Array.of(1)] }, signal)).rejects.toThrow("ExpiredToken");
@@ -385,7 +607,7 @@ it.each([
   const proxy = createServer(async (request, response) => {
     const { url, headers } = request;
     received.push([url!.split("?")[0], headers["proxy-authorization"], `${await buffer(request)}`]);
-    response.end();
+    response.writeHead(200, confirmationOf(request)).end();
   });
   const driver = await proxiedDriverOf(proxy, { endpoint: "http://store.test:9000", addressing });
   for (const _ of [1, 2]) await driver.put("key", { chunks: [Buffer.from("abc")] }, signal);

@@ -6,18 +6,23 @@ export type SdkError = Error & {
   /** The code in the server's error document. */
   readonly Code?: string;
   readonly $metadata?: { readonly httpStatusCode?: number };
+  readonly $response?: { readonly headers?: Readonly<Record<string, string>> };
 };
 
 /** The code of an error that only a change to the proxy or its variable can cure. */
 export const PROXY_REJECTED = "EPROXY";
 /** The code of an error for a successful response that an S3 server would not send. */
 export const NOT_S3 = "ENOTS3";
+/** The code of an error for a server that does not meet a requirement. */
+export const UNSUPPORTED = "EUNSUPPORTED";
 
+const HTTP_REDIRECTS = [301, 307];
 const HTTP_DENIED = [401, 403];
 const HTTP_PROXY_AUTHENTICATION_REQUIRED = 407;
 /** Request Timeout, Conflict, Too Many Requests, and the status of Google and MinIO for a canceled request. */
 const HTTP_TRANSIENT = [408, 409, 429, 499];
 
+const WRONG_REGION = ["AuthorizationHeaderMalformed", "IllegalLocationConstraintException"];
 const UNKNOWN_ISSUER = /SELF_SIGNED_CERT|^UNABLE_TO_(GET_ISSUER_CERT|VERIFY_LEAF_SIGNATURE)/;
 const INVALID_CERTIFICATE = /^(CERT_|INVALID_(CA|PURPOSE)$|ERR_TLS_CERT_ALTNAME_INVALID$)/;
 /** The peer speaks another protocol than TLS or HTTP. */
@@ -47,6 +52,7 @@ const PERMANENT = new Set([
 const ADVICE: Readonly<Record<string, string>> = {
   AccessDenied: "allow s3:GetObject, s3:PutObject, s3:DeleteObject and s3:ListBucket",
   AuthorizationHeaderMalformed: "check ?region= in the URL",
+  BadDigest: "uploads are corrupted on their way; check the network and any proxy",
   InvalidAccessKeyId: "check the access key",
   "KMS.DisabledException": "enable the KMS key",
   "KMS.NotFoundException": "check the KMS key and its region",
@@ -86,6 +92,14 @@ export function explain(error: SdkError, encryption: string | undefined): string
   return `the server responded with ${kind} (HTTP ${status})${advice}${kmsAdvice}`;
 }
 
+/** Returns the bucket's region if the server has rejected a request because it was meant for another one. */
+export function redirectedRegion({ name, $metadata, $response }: SdkError): string | null {
+  const region = $response?.headers?.["x-amz-bucket-region"] ?? "";
+  const isRedirect = HTTP_REDIRECTS.includes($metadata?.httpStatusCode ?? 0) || WRONG_REGION.includes(name);
+  // The region becomes a part of a host name and of a log line.
+  return isRedirect && /^[a-z\d-]{1,63}$/i.test(region) ? region : null;
+}
+
 /** Returns whether the server's response reports a condition that passes, whatever the request contained. */
 export function isTransientResponse({ name }: SdkError): boolean {
   return TRANSIENT.test(name);
@@ -102,7 +116,8 @@ export function isPermanent(error: SdkError, hasWorked: boolean): boolean {
   if (name === "CredentialsProviderError") return !hasWorked;
   if (code !== undefined) {
     if (code === NOT_S3 || WRONG_PROTOCOL.test(code)) return !hasWorked;
-    return code === PROXY_REJECTED || UNKNOWN_ISSUER.test(code) || INVALID_CERTIFICATE.test(code);
+    if (code === PROXY_REJECTED || code === UNSUPPORTED) return true;
+    return UNKNOWN_ISSUER.test(code) || INVALID_CERTIFICATE.test(code);
   }
   const status = $metadata?.httpStatusCode;
   if (status === undefined || status >= 500 || HTTP_TRANSIENT.includes(status)) return false;

@@ -1,19 +1,17 @@
 import type { Readable } from "node:stream";
 import { setTimeout as delay } from "node:timers/promises";
 import { S3Client, type S3ClientConfig } from "@aws-sdk/client-s3";
-import { storeError } from "./driver.ts";
+import { type Notify, storeError } from "./driver.ts";
 import { RoutingHandler } from "./s3-connections.ts";
-import { collect } from "./s3-download.ts";
-import { explain, failure, isPermanent, type SdkError } from "./s3-errors.ts";
+import { collect, DOCUMENT_BYTES_MAX } from "./s3-download.ts";
+import { explain, failure, isPermanent, redirectedRegion, type SdkError } from "./s3-errors.ts";
 import type { S3Location } from "./store-url.ts";
 
-/** Maximum size of an error response, or of a page of a listing. */
-const DOCUMENT_BYTES_MAX = 8 * 1024 * 1024;
 /** How servers reject expired and revoked credentials. */
 const HTTP_UNAUTHORIZED = [400, 401, 403];
 /** Minimum time before credentials are loaded again. A slow provider must have time to finish. */
 const RELOAD_MS = { rejected: 1000, unresponsive: 120_000 };
-/** Less than the deadline of a request, so that the error names the cause. */
+/** Less than the timeout of a request, so that the error names the cause. */
 const CREDENTIALS_MS_MAX = 15_000;
 const NO_CREDENTIALS_IN_TIME = "ECREDENTIALS";
 /** Maximum delay before the first retry. It doubles with each further one. */
@@ -22,29 +20,50 @@ const RETRY_MS_MAX = 20_000;
 
 type Credentials = Awaited<ReturnType<S3Client["config"]["credentials"]>>;
 
-/** Holds the SDK's client, and replaces it if its credentials are rejected. */
+/** Holds the SDK's client, and replaces it if its credentials are rejected or the bucket is in another region. */
 export class S3Session {
-  client: S3Client;
-  readonly #config: S3ClientConfig;
+  #client: S3Client;
+  #config: S3ClientConfig;
   readonly #location: S3Location;
+  readonly #notify: Notify;
   #createdMs = performance.now();
   #hasWorked = false;
 
-  static async open(location: S3Location): Promise<S3Session> {
-    return new S3Session(location, await configOf(location));
+  static async open(location: S3Location, notify: Notify): Promise<S3Session> {
+    return new S3Session(location, await configOf(location), notify);
   }
 
-  private constructor(location: S3Location, config: S3ClientConfig) {
+  private constructor(location: S3Location, config: S3ClientConfig, notify: Notify) {
     this.#location = location;
     this.#config = config;
-    this.client = new S3Client(config);
+    this.#notify = notify;
+    this.#client = new S3Client(config);
   }
 
-  /** Runs an operation on the client, and replaces its error with one that contains no secret. */
+  /** Sends a request, and follows a redirect to the bucket's region. The SDK would forget that region each time. */
+  async request<Value>(send: (client: S3Client) => Promise<Value>): Promise<Value> {
+    const usedRegion = this.#config.region;
+    try {
+      return await send(this.#client);
+    } catch (error) {
+      const region = redirectedRegion(error as SdkError);
+      if (region === null || region === usedRegion) throw error;
+      if (region !== this.#config.region) {
+        this.#config = { ...this.#config, region };
+        this.#client = new S3Client(this.#config);
+        const message = `the bucket is in the region ${region}; add region=${region} to its URL to avoid a redirect`;
+        this.#notify({ message, region });
+      }
+      await loadCredentials(this.#client);
+      return send(this.#client);
+    }
+  }
+
+  /** Runs an operation of one or more requests, and replaces its error with one that contains no secret. */
   async run<Value>(operation: () => Promise<Value>): Promise<Value> {
     let credentials: Credentials | undefined;
     try {
-      credentials = await loadCredentials(this.client);
+      credentials = await loadCredentials(this.#client);
       const value = await operation();
       this.#hasWorked = true;
       return value;
@@ -61,7 +80,7 @@ export class S3Session {
   /** A client keeps credentials that have no expiration time, although their file may have been replaced. */
   #reloadCredentials(ageMsMin: number): void {
     if (performance.now() - this.#createdMs < ageMsMin) return;
-    this.client = new S3Client(this.#config);
+    this.#client = new S3Client(this.#config);
     this.#createdMs = performance.now();
   }
 
@@ -70,7 +89,7 @@ export class S3Session {
     // A role gets a new key whenever it is loaded, but has the same permissions.
     if (expiration !== undefined) return expiration.getTime() <= Date.now();
     // If they cannot be loaded now, the next request reports that.
-    const current = await loadCredentials(this.client).catch(() => null);
+    const current = await loadCredentials(this.#client).catch(() => null);
     return current?.secretAccessKey !== secretAccessKey;
   }
 }
@@ -106,7 +125,6 @@ async function configOf({ endpoint, region, addressing }: S3Location): Promise<S
     requestHandler,
     retryStrategy: retriesWithoutQuota(await defaults.maxAttempts()),
     region: configured,
-    followRegionRedirects: true,
     forcePathStyle: addressing === undefined ? hasEndpoint : addressing === "path",
     ...(endpoint !== undefined && { endpoint }),
     // Many servers reject the SDK's optional checksums.

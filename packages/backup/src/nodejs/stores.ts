@@ -1,5 +1,7 @@
+import type { Logger } from "@chronik/broker";
 import { rejected } from "../error.ts";
-import type { Abort, ByteRange, Content, ListPage, ObjectStore } from "../ports.ts";
+import type { Abort, ByteRange, Content, ListPage, ObjectStore, OnProgress } from "../ports.ts";
+import { StoreNotices } from "./store-notices.ts";
 import { parseStoreUrl, type StoreLocation } from "./store-url.ts";
 import { ThreadStore } from "./thread-store.ts";
 
@@ -9,15 +11,18 @@ export class Stores implements ObjectStore {
   readonly parameters: string;
   readonly #own: ThreadStore | null;
   readonly #others = new Map<string, ThreadStore>();
+  readonly #notices: StoreNotices;
 
-  constructor(location: StoreLocation | null) {
-    this.#own = location && new ThreadStore(location);
+  /** @param logger Receives what is learned about a store, such as its region. */
+  constructor(location: StoreLocation | null, logger?: Pick<Logger, "info">) {
+    this.#notices = new StoreNotices(logger);
+    this.#own = location && new ThreadStore(location, undefined, this.#notices);
     this.url = this.#own?.url ?? "<remote.storage.url>";
     this.parameters = this.#own?.parameters ?? "";
   }
 
-  put(key: string, content: Content, done: (error: Error | null) => void): Abort {
-    return this.#own?.put(key, content, done) ?? failUnset(done);
+  put(key: string, content: Content, done: (error: Error | null) => void, onProgress?: OnProgress): Abort {
+    return this.#own?.put(key, content, done, onProgress) ?? failUnset(done);
   }
 
   allocate(sizeBytes: number): Uint8Array {
@@ -28,27 +33,37 @@ export class Stores implements ObjectStore {
     this.#own?.release(bytes);
   }
 
-  get(key: string, range: ByteRange | null, done: (result: Uint8Array | null | Error) => void): Abort {
-    return this.#own?.get(key, range, done) ?? failUnset(done);
+  get(
+    key: string,
+    range: ByteRange | null,
+    done: (result: Uint8Array | null | Error) => void,
+    onProgress?: OnProgress,
+  ): Abort {
+    return this.#own?.get(key, range, done, onProgress) ?? failUnset(done);
   }
 
   free(bytes: Uint8Array): void {
     (this.#own ?? this.#others.values().next().value)?.free(bytes);
   }
 
-  list(directory: string, page: ListPage, done: (result: readonly string[] | Error) => void): Abort {
-    return this.#own?.list(directory, page, done) ?? failUnset(done);
+  list(
+    directory: string,
+    page: ListPage,
+    done: (result: readonly string[] | Error) => void,
+    onProgress?: OnProgress,
+  ): Abort {
+    return this.#own?.list(directory, page, done, onProgress) ?? failUnset(done);
   }
 
-  delete(key: string, done: (error: Error | null) => void): Abort {
-    return this.#own?.delete(key, done) ?? failUnset(done);
+  delete(key: string, done: (error: Error | null) => void, onProgress?: OnProgress): Abort {
+    return this.#own?.delete(key, done, onProgress) ?? failUnset(done);
   }
 
   open(url: string): ObjectStore {
     if (!this.#others.has(url)) {
       const location = parseStoreUrl(url);
       if ("problem" in location) throw rejected(`the URL of the backup with the borrowed records ${location.problem}`);
-      this.#others.set(url, new ThreadStore(location));
+      this.#others.set(url, new ThreadStore(location, undefined, this.#notices));
     }
     return this.#others.get(url)!;
   }

@@ -1,20 +1,26 @@
 import { existsSync } from "node:fs";
 import { Worker } from "node:worker_threads";
 import { rejected } from "../error.ts";
-import type { Abort, ByteRange, Content, ListPage, ObjectStore } from "../ports.ts";
+import type { Abort, ByteRange, Content, ListPage, ObjectStore, OnProgress } from "../ports.ts";
+import { DownloadQueue } from "./download-queue.ts";
 import { type Driver, type FromThread, storeError, type ToThread } from "./driver.ts";
+import { StoreNotices } from "./store-notices.ts";
 import { formatParameters, type StoreLocation } from "./store-url.ts";
 import { UploadBuffers } from "./upload-buffers.ts";
 
 const WORKER_FILE = "./object-store-worker.cjs";
-/** Bounds the memory that requests hold while the thread is blocked, for example by a network file system. */
-const UNANSWERED_BYTES_MAX = 256 * 1024 * 1024;
+/**
+ * Bounds the memory that aborted requests hold while the thread is blocked, for example by a network file system. The
+ * callers bound the others, which on a slow link may all be in flight at once.
+ */
+const ABORTED_BYTES_MAX = 256 * 1024 * 1024;
 /** What a request without a body counts for. */
 const REQUEST_BYTES = 16 * 1024;
 
 interface Request {
   /** Null once it is aborted. */
   done: ((result: never) => void) | null;
+  readonly onProgress: OnProgress | undefined;
   readonly bytes: number;
 }
 
@@ -29,19 +35,26 @@ export class ThreadStore implements ObjectStore {
   readonly #startWorker: (location: StoreLocation) => Worker;
   readonly #requests = new Map<number, Request>();
   readonly #buffers = new UploadBuffers();
+  readonly #downloads = new DownloadQueue();
+  readonly #notices: StoreNotices;
   #worker: Worker | null = null;
   #nextId = 0;
-  #unansweredBytes = 0;
+  #abortedBytes = 0;
 
-  constructor(location: StoreLocation, start: (location: StoreLocation) => Worker = startWorker) {
+  constructor(
+    location: StoreLocation,
+    start: (location: StoreLocation) => Worker = startWorker,
+    notices = new StoreNotices(),
+  ) {
+    this.#notices = notices;
     this.#startWorker = start;
     this.url = location.url;
     this.parameters = formatParameters(location);
     this.#location = location;
   }
 
-  put(key: string, content: Content, done: (error: Error | null) => void): Abort {
-    return this.#send({ operation: "put", key, argument: content }, done, content.chunks);
+  put(key: string, content: Content, done: (error: Error | null) => void, onProgress?: OnProgress): Abort {
+    return this.#send({ operation: "put", key, argument: content }, done, onProgress, content.chunks);
   }
 
   allocate(sizeBytes: number): Uint8Array {
@@ -52,8 +65,17 @@ export class ThreadStore implements ObjectStore {
     this.#buffers.release(bytes);
   }
 
-  get(key: string, range: ByteRange | null, done: (result: Uint8Array | null | Error) => void): Abort {
-    return this.#send({ operation: "get", key, argument: range }, done);
+  get(
+    key: string,
+    range: ByteRange | null,
+    done: (result: Uint8Array | null | Error) => void,
+    onProgress: OnProgress = () => {},
+  ): Abort {
+    const start = (onDone: typeof done, onReceived: OnProgress) =>
+      this.#send({ operation: "get", key, argument: range }, onDone, onReceived);
+    // Whole objects are restore points, for which a round may be waiting. A directory is read one request at a time.
+    if (range === null || this.#location.kind === "directory") return start(done, onProgress);
+    return this.#downloads.add(range.size, start, done, onProgress);
   }
 
   /**
@@ -64,12 +86,17 @@ export class ThreadStore implements ObjectStore {
     structuredClone(buffer, { transfer: [buffer as ArrayBuffer] });
   }
 
-  list(directory: string, page: ListPage, done: (result: readonly string[] | Error) => void): Abort {
-    return this.#send({ operation: "list", key: directory, argument: page }, done);
+  list(
+    directory: string,
+    page: ListPage,
+    done: (result: readonly string[] | Error) => void,
+    onProgress?: OnProgress,
+  ): Abort {
+    return this.#send({ operation: "list", key: directory, argument: page }, done, onProgress);
   }
 
-  delete(key: string, done: (error: Error | null) => void): Abort {
-    return this.#send({ operation: "delete", key, argument: null }, done);
+  delete(key: string, done: (error: Error | null) => void, onProgress?: OnProgress): Abort {
+    return this.#send({ operation: "delete", key, argument: null }, done, onProgress);
   }
 
   /** Ends the thread without waiting for it, because it may be blocked. Requests in flight never complete. */
@@ -77,34 +104,39 @@ export class ThreadStore implements ObjectStore {
     void this.#worker?.terminate();
     this.#worker = null;
     this.#requests.clear();
+    this.#downloads.clear();
   }
 
   #send(
     message: { readonly operation: keyof Driver; readonly key: string; readonly argument: unknown },
     done: (result: never) => void,
+    onProgress: OnProgress | undefined,
     chunks: readonly Uint8Array[] = [],
   ): Abort {
-    if (this.#unansweredBytes > UNANSWERED_BYTES_MAX) {
+    if (this.#abortedBytes > ABORTED_BYTES_MAX) {
       const immediate = setImmediate(() => done(new Error("earlier requests have not completed") as never));
       return () => clearImmediate(immediate);
     }
     const id = this.#nextId++;
     const bytes = chunks.reduce((sum, { length }) => sum + length, REQUEST_BYTES);
-    const request: Request = { done, bytes };
+    const request: Request = { done, onProgress, bytes };
     this.#worker ??= this.#start();
     this.#requests.set(id, request);
-    this.#unansweredBytes += request.bytes;
     const buffers = chunks.map(({ buffer }) => buffer as ArrayBuffer);
     this.#worker.postMessage({ id, ...message } satisfies ToThread, buffers);
     return () => {
+      if (request.done === null || !this.#requests.has(id)) return;
       request.done = null;
+      this.#abortedBytes += bytes;
       this.#worker?.postMessage({ id, operation: "abort" } satisfies ToThread);
     };
   }
 
   #start(): Worker {
-    const worker = this.#startWorker(this.#location);
+    const worker = this.#startWorker(this.#notices.withKnownRegion(this.#location));
     worker.on("message", (response: FromThread) => {
+      if ("progress" in response) return this.#reportProgress(response.progress);
+      if ("notice" in response) return this.#notices.add(this.#location, response.notice);
       for (const buffer of response.buffers ?? []) this.#buffers.releaseTransferred(buffer);
       this.#complete(
         response.id,
@@ -116,16 +148,26 @@ export class ThreadStore implements ObjectStore {
       this.#worker = null;
       for (const id of [...this.#requests.keys()]) this.#complete(id, new Error(`its thread failed: ${error.message}`));
     });
-    // The deadline of a request keeps the process alive.
+    // The timeout of a request keeps the process alive.
     worker.unref();
     return worker;
+  }
+
+  #reportProgress(progress: ReadonlyMap<number, number>): void {
+    // The requests to a directory wait for each other, so the progress of one is that of all.
+    const isSerial = this.#location.kind === "directory";
+    const totalBytes = [...progress.values()].reduce((sum, bytes) => sum + bytes, 0);
+    for (const id of [...(isSerial ? this.#requests : progress).keys()]) {
+      const request = this.#requests.get(id);
+      if (request?.done) request.onProgress?.(isSerial ? totalBytes : progress.get(id)!);
+    }
   }
 
   #complete(id: number, result: unknown): void {
     const request = this.#requests.get(id);
     if (request === undefined) return;
     this.#requests.delete(id);
-    this.#unansweredBytes -= request.bytes;
+    if (request.done === null) this.#abortedBytes -= request.bytes;
     request.done?.(result as never);
   }
 }

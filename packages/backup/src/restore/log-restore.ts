@@ -20,7 +20,7 @@ import {
 } from "@chronik/wal/internal";
 import type { Bucket } from "../bucket/bucket.ts";
 import type { Chain } from "../bucket/chain.ts";
-import { type Batch, batchOf, ChainReader, endOffsetOf } from "../bucket/chain-reader.ts";
+import { type AheadFactor, type Batch, batchOf, ChainReader, endOffsetOf } from "../bucket/chain-reader.ts";
 import { withoutProducers } from "./without-producers.ts";
 
 /** Relative offsets within a segment are signed 32-bit integers. */
@@ -64,11 +64,11 @@ export class LogRestore {
     this.#offset = init.chain.startOffset;
   }
 
-  *run(): Task<AdoptedLog> {
+  *run(aheadFactor?: AheadFactor): Task<AdoptedLog> {
     const { bucket, chain, identity, disk, dataDir, onRestored } = this.#init;
     try {
       yield* this.#resume();
-      const reader = new ChainReader(bucket, chain, this.#offset);
+      const reader = new ChainReader(bucket, chain, this.#offset, aheadFactor);
       for (let next = yield* reader.next(); next !== null; next = yield* reader.next()) {
         const { seamOffset = 0 } = chain;
         const settle = next.span.baseOffset < seamOffset ? withoutProducers(next, [], chain.endOffset) : null;

@@ -3,7 +3,8 @@ import { ALL_NODES, type MetadataImage, mapPartitions, SCHEMA_ID_GAP, type Topic
 import { AdoptedMetadata, type AdoptingNode } from "@chronik/broker/recovery";
 import type { Decompression } from "@chronik/kafka-protocol";
 import type { Disk, JournalOptions } from "@chronik/wal";
-import { DirectoryNames, mapTasks, type Task, wait } from "@chronik/wal/internal";
+import { DirectoryNames, type Task, wait } from "@chronik/wal/internal";
+import { mapChains } from "../bucket/chain-reader.ts";
 import { chainKey } from "../bucket/point.ts";
 import { encodeSealed } from "../sealed/sealed-index.ts";
 import type { RestoreClaims } from "./claims.ts";
@@ -11,7 +12,6 @@ import { committedProducers } from "./committed-producers.ts";
 import { LogRestore } from "./log-restore.ts";
 import { configOf, isRestoredEmpty, originalDefaults, type RestorePlan, restoredPartitions } from "./plan.ts";
 
-const PARTITIONS_AT_ONCE = 8;
 /** Retention deletes whole segments, so restored ones are not as large as they may be. */
 const SEGMENT_BYTES_MAX = 128 * 1024 * 1024;
 /** What the last step writes. It is repeated after an interruption. */
@@ -52,7 +52,7 @@ export function* restoreCluster(plan: RestorePlan, target: RestoreTarget): Task 
       return { bucket, chain, identity, disk, dataDir, ...segments, nowMs: plan.name.timeMs, committed, onRestored };
     });
   });
-  const logs = yield* mapTasks(restores, PARTITIONS_AT_ONCE, (init) => new LogRestore(init).run());
+  const logs = yield* mapChains(restores, (init, aheadFactor) => new LogRestore(init).run(aheadFactor));
   yield* wait<null>((done) => target.sync(done));
   const metadata = new AdoptedMetadata(target.node);
   const dynamic = new Map([...(image.nodeConfigs.get(ALL_NODES) ?? [])].filter(([name]) => !isOverridden(name)));

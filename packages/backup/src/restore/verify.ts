@@ -1,16 +1,14 @@
 import type { TopicImage } from "@chronik/broker/internal";
 import { verifyBatchCrc } from "@chronik/kafka-protocol";
-import { mapTasks, type Task } from "@chronik/wal/internal";
+import type { Task } from "@chronik/wal/internal";
 import type { Bucket } from "../bucket/bucket.ts";
 import { hasExpired, timeText } from "../bucket/catalog.ts";
 import type { Chain } from "../bucket/chain.ts";
-import { ChainReader, corruptSpan } from "../bucket/chain-reader.ts";
+import { ChainReader, corruptSpan, mapChains } from "../bucket/chain-reader.ts";
 import { BackupError, hasCode, rejected } from "../error.ts";
 import type { OffsetRange } from "../messages.ts";
 import { attempt } from "../task-errors.ts";
 import { chainsOf, type RestorePlan } from "./plan.ts";
-
-const PARTITIONS_AT_ONCE = 8;
 
 /** Consecutive offsets of a partition that cannot be read. */
 export interface Damage extends OffsetRange {
@@ -56,12 +54,13 @@ export function* verifyPoint(
   const logs = [...plan.topics, ...plan.deleted].flatMap((topic) =>
     chainsOf(point, topic).map((chain, partition) => ({ topic: nameOf(topic), partition, chain })),
   );
-  const results = yield* mapTasks(logs, PARTITIONS_AT_ONCE, function* ({ topic, partition, chain }): Task<Damage[]> {
+  const results = yield* mapChains(logs, function* ({ topic, partition, chain }, aheadFactor): Task<Damage[]> {
     const key = `${topic}-${partition}`;
     const state = progress.get(key) ?? { offset: chain.startOffset, readBytes: 0, damage: [] };
     progress.set(key, state);
     while (state.offset < chain.endOffset) {
-      const error = yield* attempt(readToEnd(bucket, chain, state, onRead));
+      const reader = new ChainReader(bucket, chain, state.offset, aheadFactor);
+      const error = yield* attempt(readToEnd(bucket, reader, state, onRead));
       if (hasCode(error, "STORE_FAILED")) throw error;
       if (!(error instanceof BackupError)) break;
       skipDamage(chain, state, error);
@@ -79,8 +78,12 @@ export function* verifyPoint(
 }
 
 /** Throws at the first damage. */
-function* readToEnd(bucket: Bucket, chain: Chain, state: PartitionProgress, onRead: (bytes: number) => void): Task {
-  const reader = new ChainReader(bucket, chain, state.offset);
+function* readToEnd(
+  bucket: Bucket,
+  reader: ChainReader,
+  state: PartitionProgress,
+  onRead: (bytes: number) => void,
+): Task {
   for (let next = yield* reader.next(); next !== null; next = yield* reader.next()) {
     const { span, batches } = next;
     const invalid = batches.find(({ bytes }) => !verifyBatchCrc(bytes, 0))?.header.baseOffset;

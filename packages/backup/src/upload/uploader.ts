@@ -194,12 +194,16 @@ export class Uploader {
     return {};
   }
 
-  /** A finished upload holds nothing, so it may wait for the outcome while other nodes upload. */
+  /**
+   * An attempt holds nothing before its cut and after its upload. It may then wait for any time, while other nodes
+   * download the last point or upload over a slow link.
+   */
   #awaitController(): void {
     const { host, settings } = this.#node;
     this.#silenceTimer?.cancel();
     this.#silenceTimer = host.ports.timers.set(SILENCE_MS + settings.requestTimeoutMs, () => {
       const attempt = this.#attempt!;
+      if (attempt.cut === undefined) return;
       if (attempt.upload?.hasWork !== false && typeof attempt.part !== "string") this.#end();
     });
   }

@@ -5,6 +5,7 @@ import {
   type PointName,
   planRestore,
   timeText,
+  unlistedPointWarnings,
   type VerifyProgress,
   verifyPoint,
 } from "@chronik/backup";
@@ -71,6 +72,7 @@ export async function verifyBackup(flags: VerifyFlags, output: Output): Promise<
     if (flags.startOver) file.remove();
     const resumed = flags.startOver ? null : await findCheckpoint(file, () => run(listPoints(bucket)));
     const plan = await run(planRestore(bucket, { atMs: at, allowPartial, object: resumed?.point }));
+    for (const warning of await run(unlistedPointWarnings(bucket, plan.name))) note(`warning: ${warning}`);
     const topics = [...plan.topics, ...plan.deleted].map((topic) => describeTopic(plan.point, topic));
     const partitions = topics.reduce((sum, topic) => sum + topic.partitions, 0);
     const bytes = topics.reduce((sum, topic) => sum + topic.dataBytes, 0);

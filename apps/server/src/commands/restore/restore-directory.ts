@@ -15,6 +15,7 @@ import {
   type RestorePlan,
   restoreCluster,
   timeText,
+  unlistedPointWarnings,
 } from "@chronik/backup";
 import { parseStoreUrl, withStore } from "@chronik/backup/node";
 import { isTiered, NODE_SYNONYMS, OFFSETS_TOPIC } from "@chronik/broker/internal";
@@ -88,6 +89,7 @@ export async function restoreDirectory(flags: RestoreFlags, output: Output): Pro
     };
     directory.requireFor(source);
     const summary = summarize(plan, path, earlierBackups, flags.readOnly === true);
+    summary.warnings.unshift(...(await run(unlistedPointWarnings(bucket, plan.name))));
     const lines = planLines(summary, interrupted !== null);
     if (flags.dryRun) {
       printOutcome(output, flags, [...lines, "Dry run: nothing was written."], { ...summary, result: "wouldRestore" });
