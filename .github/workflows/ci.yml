@@ -38,7 +38,7 @@ jobs:
       - name: Allow the user namespaces in which the examples run the container image
         if: matrix.lane == 'release'
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-      # The script installs MinIO, Helm and actionlint with it.
+      # The script installs MinIO, rclone, Helm and actionlint with it.
       - uses: mamba-org/setup-micromamba@v2
         if: matrix.lane == 'release'
       - name: Cache the builds of earlier releases

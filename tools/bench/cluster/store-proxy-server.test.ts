@@ -69,6 +69,13 @@ it("resets a connection in the middle of a download or an upload, or before an e
   expect(executed).toEqual(["GET", "DELETE"]);
 });
 
+it("limits the rate that downloads share", async () => {
+  const { url } = await setUp({ bytesPerS: 20 * BODY.length });
+  const startMs = performance.now();
+  for (const body of await Promise.all([download(url), download(url)])) expect(body.equals(BODY)).toBe(true);
+  expect(performance.now() - startMs).toBeGreaterThan(90);
+});
+
 it("discards only large uploads", async () => {
   const { url, counts, executed } = await setUp({ storedBytesMax: 10 });
   for (const body of [BODY, "small"]) expect((await fetch(url, { method: "PUT", body })).ok).toBe(true);

@@ -19,7 +19,9 @@ export type ProxyMode =
    */
   | { readonly kind: "discard" }
   /** Delays every request, and fails the given fraction of them. */
-  | { readonly kind: "network"; readonly latencyMs: number; readonly failureRate: number };
+  | { readonly kind: "network"; readonly latencyMs: number; readonly failureRate: number }
+  /** Limits the rate of each direction, which all requests share. */
+  | { readonly kind: "link"; readonly bytesPerS: number };
 
 export interface StoreProxy {
   readonly endpoint: string;
@@ -45,6 +47,7 @@ export async function startStoreProxy(target: string, mode: ProxyMode): Promise<
 
 function behaviorOf(mode: ProxyMode): ProxyBehavior {
   if (mode.kind === "discard") return { storedBytesMax: STORED_BYTES_MAX };
+  if (mode.kind === "link") return { bytesPerS: mode.bytesPerS };
   const nextFault = () =>
     Math.random() < mode.failureRate ? FAULTS[Math.floor(Math.random() * FAULTS.length)] : undefined;
   return { latencyMs: mode.latencyMs, nextFault };

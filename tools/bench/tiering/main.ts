@@ -8,11 +8,20 @@ import { downloads } from "./downloads.ts";
 import { read } from "./read.ts";
 import { restore } from "./restore.ts";
 import { size } from "./size.ts";
+import { slowLink } from "./slow-link.ts";
 import { smallDisk } from "./small-disk.ts";
 import { NETWORK_TEXT } from "./store.ts";
 import { year } from "./year.ts";
 
-const CASES: Readonly<Record<string, Case>> = { downloads, size, read, year, restore, "small-disk": smallDisk };
+const CASES: Readonly<Record<string, Case>> = {
+  downloads,
+  size,
+  read,
+  year,
+  restore,
+  "slow-link": slowLink,
+  "small-disk": smallDisk,
+};
 const NAMES = Object.keys(CASES).join(", ");
 
 const HELP = `npm run bench -- tiering [options]
@@ -20,10 +29,11 @@ const HELP = `npm run bench -- tiering [options]
 Measure tiered storage with real nodes and MinIO, behind a proxy that adds ${NETWORK_TEXT}.
 Exits with code 1 if a case fails or misses a target. Needs minio, and curl 7.75 or later, on the PATH.
 The case year needs neither: it runs the backup code on a store in memory, under a virtual clock.
+In the case slow-link, the proxy only limits each direction to 20 Mbit/s.
 
   --only <case>          Run one of ${NAMES}
   --megabytes <n>        Size of each tiered topic (default: downloads 256, read 600, restore 100 and ten times
-                         that, small-disk 5000)
+                         that, small-disk 5000), or of the topic that slow-link restores (default 140)
   --rounds <n>           Measured rounds of read and restore (default 3)
   --trickle-rounds <n>   Number of restore points over which size writes its records (default 64)
   --disk-megabytes <n>   Disk space of the restored node in small-disk (default 1000)
@@ -52,7 +62,7 @@ if (selected.length === 0) exitWithUsageError(`--only must be one of ${NAMES}, n
 
 /** Prints results to standard output and progress to standard error. Returns whether all cases met their targets. */
 async function main(parent: string, signal: AbortSignal): Promise<boolean> {
-  console.log(`${ENVIRONMENT_TEXT}; the proxy adds ${NETWORK_TEXT}`);
+  console.log(`${ENVIRONMENT_TEXT}; except in slow-link, the proxy adds ${NETWORK_TEXT}`);
   let hasPassed = true;
   for (const [name, measure] of selected) {
     const directory = join(parent, name);

@@ -5,7 +5,7 @@ import type { Command } from "../../../packages/chaos-cli/src/chronik-command.ts
 import type { Cluster } from "../../../packages/chaos-cli/src/cluster.ts";
 import { hasMinio, type Minio, NO_MINIO, startMinio } from "../../minio.mjs";
 import { LocalClusters } from "../cluster/local-clusters.ts";
-import { type StoreProxy, startStoreProxy } from "../cluster/store-proxy.ts";
+import { type ProxyMode, type StoreProxy, startStoreProxy } from "../cluster/store-proxy.ts";
 import { formatInteger, formatMegabytes, formatNumber } from "../shared/output.ts";
 import type { CaseContext } from "./case.ts";
 
@@ -36,6 +36,7 @@ export interface Store {
 export async function withStore(
   { directory, signal }: CaseContext,
   work: (store: Store) => Promise<void>,
+  mode: ProxyMode = NETWORK,
 ): Promise<void> {
   if (!hasMinio()) throw new Error(NO_MINIO);
   const minio = await startMinio(join(directory, "minio"));
@@ -46,7 +47,7 @@ export async function withStore(
   const clusters = new LocalClusters(join(directory, "nodes"), signal);
   let proxy: StoreProxy | undefined;
   try {
-    proxy = await startStoreProxy(minio.endpoint, NETWORK);
+    proxy = await startStoreProxy(minio.endpoint, mode);
     const { endpoint } = proxy;
     const urlOf = (prefix: string) => `s3://${BUCKET}/${prefix}?endpoint=${endpoint}`;
     const startNode: Store["startNode"] = (name, { prefix = name, settings = [], ...options } = {}) =>

@@ -1,11 +1,12 @@
-// Follows the backup guide: its exercise on one node with a directory as the store, and then two drills against MinIO.
-// A topic is deleted, re-created by a producer and restored, and a three-node cluster is destroyed under transactional
-// load, restored and expanded. The tiered topic of the other page is part of both drills.
+// Follows the backup guide: its exercise on one node with a directory as the store, and then two drills against each of
+// two S3 servers. A topic is deleted, re-created by a producer and restored, and a three-node cluster is destroyed
+// under transactional load, restored and expanded. The tiered topic of the other page is part of both drills.
 import assert from "node:assert/strict";
 import { mkdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { hasMinio, NO_MINIO, startMinio } from "../../minio.mjs";
+import { hasRclone, NO_RCLONE, startRclone } from "../../rclone.mjs";
 import { Cluster } from "./cluster.mjs";
 import { installCommand } from "./command.mjs";
 import { followPage } from "./follow.mjs";
@@ -21,22 +22,33 @@ const TIME_OF_PAGE = "2026-01-31T12:00:00.000Z";
 /** The time that the page shows for points after the deletion of the topic. */
 const LATER_TIME_OF_PAGE = "2026-01-31T12:10:00.000Z";
 const TIMES = /\d{4}-\d\d-\d\dT[\d:.]+Z/g;
+/** `proof` is how the nodes must find that they can verify uploads. rclone ignores their CRC-32C. */
+const SERVERS = [
+  { name: "MinIO", isInstalled: hasMinio, advice: NO_MINIO, start: startMinio, proof: "verifies uploads with CRC-32C" },
+  { name: "rclone", isInstalled: hasRclone, advice: NO_RCLONE, start: startRclone, proof: "verified with MD5" },
+];
 
 export async function drillBackup({ steps, directory, tarball, root }) {
   const installed = await installCommand({ directory, tarball });
   await steps.try("backup: the exercise for a laptop", () => tryOnLaptop({ directory, root, installed }));
-  if (!hasMinio()) return steps.notTried("backup: the drills against MinIO", NO_MINIO);
-  const project = join(directory, "backup");
+  for (const server of SERVERS) {
+    if (server.isInstalled()) await drillAgainst(server, { steps, directory, root, installed });
+    else steps.notTried(`backup: the drills against ${server.name}`, server.advice);
+  }
+}
+
+async function drillAgainst(server, { steps, directory, root, installed }) {
+  const project = join(directory, `backup-${server.name}`);
   mkdirSync(project);
-  const minio = await startMinio(join(project, "minio"));
+  const store = await server.start(join(project, "store"));
   const cluster = await Cluster.prepare(project, {
     ...installed,
-    ...minio.environment,
-    KAFKA_REMOTE_STORAGE_URL: minio.url,
+    ...store.environment,
+    KAFKA_REMOTE_STORAGE_URL: store.url,
     KAFKA_REMOTE_BACKUP_MAX_AGE_MS: AGE_MS_MAX,
     KAFKA_LOG_RETENTION_CHECK_INTERVAL_MS: 500,
   });
-  const adapt = (code) => cluster.toOwn(withListeners(code.replace("s3://backups/chronik", `'${minio.url}'`)));
+  const adapt = (code) => cluster.toOwn(withListeners(code.replace("s3://backups/chronik", `'${store.url}'`)));
   const asOnPage = (output) => withTimeOfPage(output).replaceAll(cluster.toOwn("/var/lib/chronik"), "/var/lib/chronik");
   const follow = (name, sections, options = {}) => {
     const page = join(root, `docs/operations/${name}.md`);
@@ -53,12 +65,13 @@ export async function drillBackup({ steps, directory, tarball, root }) {
   const drill = { cluster, project, follow, adapt };
   try {
     await cluster.start();
-    await steps.try("backup: records are read from tiered storage", () => tier(drill));
-    await steps.try("backup: a deleted topic is restored", () => restoreTopic(drill));
-    await steps.try("backup: a destroyed cluster is restored", () => restoreCluster(drill));
+    await steps.try(`backup to ${server.name}: records are read from tiered storage`, () => tier(drill));
+    await steps.try(`backup to ${server.name}: uploads are verified`, () => requireLogged(cluster, server.proof));
+    await steps.try(`backup to ${server.name}: a deleted topic is restored`, () => restoreTopic(drill));
+    await steps.try(`backup to ${server.name}: a destroyed cluster is restored`, () => restoreCluster(drill));
   } finally {
     await cluster.stop();
-    await minio.stop();
+    await store.stop();
   }
 }
 
@@ -94,6 +107,10 @@ async function tier({ cluster, follow }) {
   const isMoved = () => NODES.some((node) => cluster.log(node).includes("records moved to remote storage"));
   await until("records are moved", isMoved);
   await requireClicks(cluster);
+}
+
+function requireLogged(cluster, text) {
+  return until(`a node logs "${text}"`, () => NODES.some((node) => cluster.log(node).includes(text)));
 }
 
 function requireClicks(cluster) {
