@@ -26,7 +26,7 @@ function verify(objects: string, { listed = [pointKey(name)], progress = new Map
   });
   const point = { chain: () => ({ ...emptyChain(0), endOffset: 3 * spans.length, spans }) };
   const topics = [{ name: "clicks", topicId: "id", partitions: [{ partition: 0 }] }];
-  const task = verifyPoint({ bucket, name, point, topics } as never, () => {}, progress);
+  const task = verifyPoint({ bucket, name, point, topics, deleted: [] } as never, () => {}, progress);
   return new Promise((done) => backupScope(nodeTimers).runCatching(task, done));
 }
 
