@@ -4,6 +4,7 @@ import { readSpan } from "../bucket/chain-reader.ts";
 import type { BackupNode } from "../node.ts";
 import { Semaphore } from "../semaphore.ts";
 import { Block } from "./block.ts";
+import { downloadSizeOf, readSmallSegment } from "./small-segment.ts";
 
 /** How long a failure is remembered before the block is loaded again. */
 export const RETRY_MS = 1000;
@@ -24,7 +25,8 @@ export interface Hold {
 
 interface Entry {
   readonly key: string;
-  readonly span: Span;
+  /** For a small segment, the span of its page until the block is loaded. */
+  span: Span;
   readonly sizeBytes: number;
   /** Each is called once the block is loaded or has failed. */
   readonly holders: Set<() => void>;
@@ -60,7 +62,10 @@ export class BlockCache {
     );
   }
 
-  /** Loads a block unless it is cached. Returns null if there is no space. `onLoaded` is called asynchronously. */
+  /**
+   * Loads a block or a small segment unless it is cached. Returns null if there is no space. `onLoaded` is called
+   * asynchronously.
+   */
   hold(span: Span, onLoaded: () => void): Hold | null {
     const entry = this.#entries.get(keyOf(span)) ?? this.#load(span);
     if (entry === null) return null;
@@ -99,7 +104,7 @@ export class BlockCache {
   #load(span: Span): Entry | null {
     const entry = this.#insert(span);
     if (entry === null) return null;
-    this.#scope.runCatching(this.#read(span), (result) =>
+    this.#scope.runCatching(span.isPage ? this.#readSmall(entry) : this.#read(span), (result) =>
       this.#scope.timers.defer(() => {
         entry.result = result;
         entry.loadedMs = this.#node.host.ports.clock.monotonicMs();
@@ -115,6 +120,12 @@ export class BlockCache {
 
   *#read(span: Span): Task<Block> {
     return yield* Block.decode(yield* readSpan(this.#node.bucket, span));
+  }
+
+  *#readSmall(entry: Entry): Task<Block> {
+    const { span, bytes, aborts } = yield* readSmallSegment(this.#node.bucket, entry.span);
+    entry.span = span;
+    return yield* Block.decode(bytes, aborts);
   }
 
   /** A block that is larger than the cache is loaded when the cache is empty. */
@@ -150,6 +161,6 @@ export function keyOf({ object, position, size }: Span): string {
   return `${object} ${position} ${size}`;
 }
 
-export function bytesOf({ size }: Span): number {
-  return Math.max(BLOCK_BYTES_MIN, size);
+export function bytesOf(span: Span): number {
+  return Math.max(BLOCK_BYTES_MIN, downloadSizeOf(span));
 }

@@ -2,7 +2,7 @@ import type { RemoteBatches } from "@chronik/broker/internal";
 import { readBatches } from "@chronik/kafka-protocol";
 import { nextTurn, type Task } from "@chronik/wal/internal";
 import type { Abort, Span } from "../bucket/chain.ts";
-import { endOffsetOf } from "../bucket/chain-reader.ts";
+import { batchOf, endOffsetOf } from "../bucket/chain-reader.ts";
 import { TransactionScan } from "../bucket/transactions.ts";
 
 const BATCHES_PER_TURN = 2000;
@@ -18,7 +18,7 @@ export class Block {
   /** Null once the block is evicted. */
   #bytes: Uint8Array | null;
   readonly #index: Float64Array;
-  /** The transactions whose abort markers are in the block, even if a span is clipped before them. */
+  /** Includes the transactions whose abort markers are in the block, even if a span is clipped before them. */
   readonly #aborts: readonly Abort[];
 
   private constructor(bytes: Uint8Array, index: readonly number[], aborts: readonly Abort[]) {
@@ -27,7 +27,8 @@ export class Block {
     this.#aborts = aborts;
   }
 
-  static *decode(bytes: Uint8Array): Task<Block> {
+  /** @param aborts Those with later markers, if the span by which the block is read does not list them. */
+  static *decode(bytes: Uint8Array, aborts: readonly Abort[] = []): Task<Block> {
     const index: number[] = [];
     const scan = new TransactionScan();
     for (const { header, position } of readBatches(bytes)) {
@@ -36,7 +37,7 @@ export class Block {
       index.push(end, endOffsetOf(header), header.maxTimestamp, header.recordsCount);
       if (index.length % (COLUMNS * BATCHES_PER_TURN) === 0) yield* nextTurn();
     }
-    return new Block(bytes, index, scan.aborts);
+    return new Block(bytes, index, [...scan.aborts, ...aborts]);
   }
 
   /** Returns a copy of all batches. */
@@ -58,6 +59,21 @@ export class Block {
       offset = this.#at(batch, END_OFFSET);
     }
     return Math.min(offset, span.endOffset);
+  }
+
+  /** The size of all batches. */
+  get sizeBytes(): number {
+    return this.#startOf(this.#count);
+  }
+
+  /** The block must not be evicted. */
+  beginsBatchAt(offset: number): boolean {
+    return batchOf(this.#bytes!.subarray(this.#startOf(this.#batchAt(offset)))).header.baseOffset === offset;
+  }
+
+  /** @param offset The offset after a batch's last record. */
+  endsBatchAt(offset: number): boolean {
+    return this.#at(this.#batchAt(offset - 1), END_OFFSET) === offset;
   }
 
   /** Returns the batches of a span from an offset on. Calls `onEnd` if a read returns the last one. */

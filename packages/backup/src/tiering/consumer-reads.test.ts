@@ -99,8 +99,8 @@ it("downloads each block of a slow consumer once, while a fast one reads many ti
   };
   together(consume(0, 4, 3000), consume(100, 300, 1));
   expect(slowDownloads).toBe(4);
-  // The slow consumer stops with two blocks read ahead.
-  expect(store.requests.get).toBe(4 + 2 + 300);
+  // The slow consumer stops with one block read ahead.
+  expect(store.requests.get).toBe(4 + 1 + 300);
 });
 
 it("downloads only the requested block for a consumer that reads one", () => {

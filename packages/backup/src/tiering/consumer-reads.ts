@@ -7,16 +7,21 @@
  *   and of the downloads. One share is kept free for the next consumer.
  * - The read-ahead starts at zero. It grows only when the consumer has had to wait, and stays a fraction of what the
  *   consumer has read, so that little is wasted if it stops.
+ * - A response continues with the blocks that have been read ahead, as far as they fit. Otherwise a partition with small
+ *   blocks would take a fetch for each.
+ * - A new connection that begins exactly where another has stopped takes over its read-ahead. It is usually the same
+ *   client, or the next member of its group.
  * - If there are more consumers than the cache has blocks, they take turns.
  */
 import type { Partition, RemoteFetch } from "@chronik/broker/internal";
 import { type Scope, sleep } from "@chronik/wal/internal";
 import type { Span } from "../bucket/chain.ts";
-import { isDamage } from "../error.ts";
+import { BackupError, isDamage } from "../error.ts";
 import type { BackupNode } from "../node.ts";
 import { Block } from "./block.ts";
 import { type BlockCache, bytesOf, type Hold, keyOf, RETRY_MS } from "./block-cache.ts";
 import type { PageCache } from "./page-cache.ts";
+import { isSmallSegment } from "./small-segment.ts";
 
 const LOADS = { node: 96, consumerMax: 48 };
 /** The limit of the read-ahead: this many blocks, and this share of what the consumer has read. */
@@ -41,6 +46,13 @@ export interface FoundBlock {
   readonly block: Block;
   /** Call this when the last batch of the span has been read. */
   readonly onRead: () => void;
+  /** Returns the consumer's next block if it is loaded. */
+  readonly next: () => FoundBlock | null;
+  /**
+   * Call this if a response has used up the read-ahead as far as this block. Otherwise even a slow consumer would have
+   * to wait in its next fetch, and its read-ahead would keep growing.
+   */
+  readonly readAhead: () => void;
 }
 
 interface Consumer {
@@ -52,6 +64,8 @@ interface Consumer {
   heldBytes: number;
   loads: number;
   readBytes: number;
+  /** The size of the block that it has read last. */
+  lastBlockBytes: number;
   /** The value of `readBytes` when the read-ahead last grew. */
   grownAtBytes: number;
   aheadBytes: number;
@@ -61,13 +75,22 @@ interface Consumer {
   deniedTurn: number;
 }
 
+/** The end of the block that was read last in a partition, and the state of its reader. */
+interface Trail {
+  readonly endOffset: number;
+  readonly atMs: number;
+  readonly progress: Pick<Consumer, "readBytes" | "lastBlockBytes" | "grownAtBytes" | "aheadBytes" | "current">;
+}
+
 /** One consumer's position in one partition. */
 interface Cursor {
   readonly consumer: Consumer;
   readonly partition: Partition;
   turn: number;
-  /** Consecutive spans of batches. The first is the one that was requested last. */
+  /** Consecutive blocks and small segments. The first is the one that was requested last. */
   leaves: Span[];
+  /** The last small segment that could not be read as one block. */
+  opened: string;
   source: Source;
   readonly holds: Map<string, Hold>;
   /** The block that has been counted as a hit or a miss. */
@@ -84,6 +107,7 @@ export class ConsumerReads {
   readonly #consumers = new Map<object, Consumer>();
   /** For each consumer that holds nothing because the cache is full, the cursor that is served first. */
   readonly #queue = new Map<Consumer, Cursor>();
+  readonly #trails = new WeakMap<Partition, Trail>();
   /** Number of consumers that hold blocks. */
   #activeCount = 0;
   #isPolling = false;
@@ -97,7 +121,7 @@ export class ConsumerReads {
 
   /** Returns null until the block with the offset is loaded, and then wakes the partition's fetches. */
   find(fetch: RemoteFetch, partition: Partition, source: Source, offset: number): FoundBlock | Error | null {
-    const cursor = this.#cursorOf(fetch, partition, source);
+    const cursor = this.#cursorOf(fetch, partition, source, offset);
     const { consumer } = cursor;
     const isFirst = cursor.turn !== consumer.turn;
     cursor.turn = consumer.turn;
@@ -118,18 +142,44 @@ export class ConsumerReads {
     const span = cursor.leaves[0]!;
     const key = keyOf(span);
     const hold = cursor.holds.get(key) ?? this.#demand(cursor, span);
+    if (span.isPage && hold?.result instanceof BackupError && hold.result.code !== "STORE_FAILED") {
+      this.#release(cursor, key);
+      cursor.opened = key;
+      cursor.leaves = [];
+      return this.#find(cursor, source, offset);
+    }
     if (hold?.result instanceof Error) return this.#failed(cursor, hold, source);
     if (hold === null) return null;
     if (cursor.counted !== key) this.stats[hold.result === null ? "cacheMisses" : "cacheHits"]++;
     cursor.counted = key;
-    this.#readAhead(cursor, source);
-    if (!(hold.result instanceof Block)) return null;
+    this.#readAhead(cursor, source, 0);
+    return this.#loaded(cursor, source, 0);
+  }
+
+  /** Returns one of the cursor's leaves if it is held and loaded. */
+  #loaded(cursor: Cursor, source: Source, at: number): FoundBlock | null {
+    const span = cursor.leaves[at];
+    const hold = span && cursor.holds.get(keyOf(span));
+    if (span === undefined || !(hold?.result instanceof Block)) return null;
+    const key = keyOf(span);
+    // Another fetch of the same connection may move the cursor before this one reads.
+    const isInPlace = () => cursor.leaves[at] === span;
     const onRead = () => {
       if (!cursor.holds.has(key)) return;
-      cursor.consumer.readBytes += hold.sizeBytes;
+      const { consumer, partition } = cursor;
+      consumer.readBytes += hold.sizeBytes;
+      consumer.lastBlockBytes = hold.sizeBytes;
+      const { readBytes, lastBlockBytes, grownAtBytes, current } = consumer;
+      const progress = { readBytes, lastBlockBytes, grownAtBytes, current, aheadBytes: this.#aheadOf(consumer) };
+      this.#trails.set(partition, { endOffset: span.endOffset, atMs: this.#nowMs(), progress });
       this.#release(cursor, key, true);
+      if (at > 0) this.stats.cacheHits++;
     };
-    return { span, block: hold.result, onRead };
+    const next = () => (isInPlace() ? this.#loaded(cursor, source, at + 1) : null);
+    const readAhead = () => {
+      if (isInPlace()) this.#readAhead(cursor, source, at);
+    };
+    return { span, block: hold.result, onRead, next, readAhead };
   }
 
   /** Looks the block up again, at once if a repair or a copy may have replaced it. */
@@ -144,8 +194,12 @@ export class ConsumerReads {
     return null;
   }
 
-  /** Appends to the cursor's spans, synchronously if the pages are cached. Returns a recent failure. */
-  #locate(cursor: Cursor, source: Source, offset: number): Error | null {
+  /**
+   * Appends to the cursor's spans, synchronously if the pages are cached. Returns a recent failure.
+   *
+   * @param onAppended Called if spans were added.
+   */
+  #locate(cursor: Cursor, source: Source, offset: number, onAppended?: () => void): Error | null {
     const { consumer, partition, locating } = cursor;
     if (locating === "running") return null;
     const failure = locating !== "idle" && cursor.source.version === source.version ? locating : null;
@@ -158,13 +212,17 @@ export class ConsumerReads {
     // A consumer that fetches less often than a failure is remembered must still receive it.
     let result = failure?.error ?? null;
     const before = cursor.leaves.at(-1);
-    this.#scope.runCatching(this.#pages.leaves(source.spans, offset, this.#aheadOf(consumer)), (leaves) => {
+    const isReadWhole = (page: Span) =>
+      isSmallSegment(page, this.#node.settings.blockBytes) && keyOf(page) !== cursor.opened;
+    const task = this.#pages.leaves(source.spans, offset, this.#aheadOf(consumer), isReadWhole);
+    this.#scope.runCatching(task, (leaves) => {
       consumer.loads--;
       cursor.locating = leaves instanceof Error ? { error: leaves, atMs: this.#nowMs() } : "idle";
       if (!(leaves instanceof Error) && cursor.leaves.at(-1) === before) {
         cursor.leaves = [...cursor.leaves, ...leaves];
         const wanted = new Set(cursor.leaves.map(keyOf));
         for (const key of cursor.holds.keys()) if (!wanted.has(key)) this.#release(cursor, key);
+        if (leaves.length > 0) onAppended?.();
       }
       if (isWaiting) this.#scope.timers.defer(() => partition.wakeFetches());
       else result = leaves instanceof Error ? leaves : null;
@@ -185,16 +243,25 @@ export class ConsumerReads {
     return hold;
   }
 
-  #readAhead(cursor: Cursor, source: Source): void {
+  /** @param position The index of the leaf that the consumer has reached. */
+  #readAhead(cursor: Cursor, source: Source, position: number): void {
     const { consumer, leaves } = cursor;
     // The consumer's other partitions come first.
     if (consumer.deniedTurn >= consumer.turn - 1) return;
-    let bytesLeft = this.#aheadOf(consumer);
-    for (let at = 1; bytesLeft > 0; at++) {
+    const aheadBytes = this.#aheadOf(consumer);
+    for (let at = position + 1, bytesLeft = aheadBytes; bytesLeft > 0; at++) {
       const span = leaves[at];
       const { endOffset } = leaves[at - 1]!;
       if (endOffset >= Math.min(cursor.partition.replica.logStartOffset, source.spans.at(-1)!.endOffset)) return;
-      if (span === undefined) return void this.#locate(cursor, source, endOffset);
+      // A block in each of many partitions would exceed the total.
+      if (aheadBytes < bytesOf(span ?? leaves[at - 1]!) / 2) return;
+      if (span === undefined) {
+        // If this waited for the next fetch, a slow consumer would wait at every page, and its read-ahead would grow.
+        return void this.#locate(cursor, source, endOffset, () => {
+          const reached = cursor.leaves.indexOf(leaves[position]!);
+          this.#readAhead(cursor, source, Math.max(0, reached));
+        });
+      }
       const isHeld = cursor.holds.has(keyOf(span)) || (this.#mayHold(consumer, span) && this.#hold(cursor, span));
       if (!isHeld) return;
       bytesLeft -= bytesOf(span);
@@ -203,9 +270,7 @@ export class ConsumerReads {
 
   /** The read-ahead in each of the consumer's partitions. */
   #aheadOf({ aheadBytes, cursors }: Consumer): number {
-    const bytes = aheadBytes / Math.max(1, cursors.size);
-    // Less than a block in each of many partitions would exceed the total.
-    return bytes < this.#node.settings.blockBytes / 2 ? 0 : bytes;
+    return aheadBytes / Math.max(1, cursors.size);
   }
 
   #mayHold({ heldBytes, loads, fetch, aheadBytes }: Consumer, span: Span): boolean {
@@ -242,18 +307,25 @@ export class ConsumerReads {
     if (hold.result === null) consumer.loads--;
   }
 
-  #cursorOf(fetch: RemoteFetch, partition: Partition, source: Source): Cursor {
-    const consumer = this.#consumers.get(fetch.consumer) ?? newConsumer();
+  #cursorOf(fetch: RemoteFetch, partition: Partition, source: Source, offset: number): Cursor {
+    const consumer = this.#consumers.get(fetch.consumer) ?? this.#createConsumer(partition, offset);
     this.#consumers.set(fetch.consumer, consumer);
     if (consumer.fetch !== fetch) this.#beginTurn(consumer, fetch);
     consumer.fetchedMs = this.#nowMs();
     this.#poll();
     const { cursors } = consumer;
     if (!cursors.has(partition)) {
-      const position = { turn: 0, leaves: [], source, counted: "", locating: "idle" as const };
+      const position = { turn: 0, leaves: [], opened: "", source, counted: "", locating: "idle" as const };
       cursors.set(partition, { consumer, partition, holds: new Map(), ...position });
     }
     return cursors.get(partition)!;
+  }
+
+  #createConsumer(partition: Partition, offset: number): Consumer {
+    const trail = this.#trails.get(partition);
+    if (trail?.endOffset !== offset || this.#nowMs() - trail.atMs >= IDLE_MS) return newConsumer();
+    this.#trails.delete(partition);
+    return { ...newConsumer(), ...trail.progress };
   }
 
   #beginTurn(consumer: Consumer, fetch: RemoteFetch): void {
@@ -261,7 +333,9 @@ export class ConsumerReads {
     if (hasWaited && !wasServed) {
       const { blockBytes } = this.#node.settings;
       const limit = AHEAD.blocks * blockBytes + AHEAD.shareOfRead * consumer.readBytes;
-      const recentBytes = Math.min(blockBytes, consumer.readBytes - consumer.grownAtBytes);
+      // With small blocks, one wait must not add the hundreds that the consumer has read since the last.
+      const stepBytes = Math.min(blockBytes, Math.max(consumer.lastBlockBytes, consumer.aheadBytes));
+      const recentBytes = Math.min(stepBytes, consumer.readBytes - consumer.grownAtBytes);
       consumer.aheadBytes = Math.min(limit, consumer.aheadBytes + Math.max(recentBytes, consumer.aheadBytes / 2));
       consumer.grownAtBytes = consumer.readBytes;
     }
@@ -327,5 +401,5 @@ export class ConsumerReads {
 function newConsumer(): Consumer {
   const current = { hasWaited: false, wasServed: false };
   const counters = { turn: 0, fetchedMs: 0, heldBytes: 0, loads: 0, readBytes: 0, aheadBytes: 0, deniedTurn: -2 };
-  return { cursors: new Map(), fetch: null, current, grownAtBytes: 0, ...counters };
+  return { cursors: new Map(), fetch: null, current, grownAtBytes: 0, lastBlockBytes: 0, ...counters };
 }

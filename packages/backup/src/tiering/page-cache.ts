@@ -6,7 +6,7 @@ import { BackupError } from "../error.ts";
 import type { BackupNode } from "../node.ts";
 import { Semaphore } from "../semaphore.ts";
 import { attempt } from "../task-errors.ts";
-import { RETRY_MS } from "./block-cache.ts";
+import { bytesOf, RETRY_MS } from "./block-cache.ts";
 
 const LOADS_MAX = 32;
 /** About 10 MB. */
@@ -37,7 +37,7 @@ export class PageCache {
 
   /** Like `readPage`. It does not wait if the page is cached. */
   *read(page: Span): Task<readonly Span[]> {
-    const key = [page.object, page.position, page.baseOffset, page.endOffset, page.aborts].join(" ");
+    const key = pageKey(page);
     const known = this.#entries.get(key);
     if (known !== undefined) this.#remove(key, known);
     const isUsable = known !== undefined && known.expiresMs > this.#node.host.ports.clock.monotonicMs();
@@ -54,19 +54,27 @@ export class PageCache {
   /**
    * Returns consecutive spans of batches from an offset on: those of its page, and further ones up to a size. It
    * throws only if the first page cannot be read.
+   *
+   * @param isReadWhole Selects the pages that are returned instead of their blocks, unless they are cached.
    */
-  *leaves(spans: readonly Span[], fromOffset: number, bytesMin: number): Task<Span[]> {
+  *leaves(
+    spans: readonly Span[],
+    fromOffset: number,
+    bytesMin: number,
+    isReadWhole: (page: Span) => boolean = () => false,
+  ): Task<Span[]> {
     const leaves: Span[] = [];
     let bytes = 0;
     const rest = (some: readonly Span[]) => some.filter(({ endOffset }) => endOffset > fromOffset).reverse();
     for (const stack = rest(spans); stack.length > 0; ) {
       const span = stack.pop()!;
-      if (span.isPage && leaves.length > 0 && bytes >= bytesMin) break;
-      const inner = span.isPage ? yield* attempt(this.read(span)) : null;
+      const isOpened = span.isPage && (!isReadWhole(span) || Boolean(this.#entries.get(pageKey(span))?.spans));
+      if (isOpened && leaves.length > 0 && bytes >= bytesMin) break;
+      const inner = isOpened ? yield* attempt(this.read(span)) : null;
       if (inner instanceof BackupError && leaves.length > 0) break;
       if (inner instanceof BackupError) throw inner;
       if (inner !== null) for (const each of rest(inner)) stack.push(each);
-      else bytes += leaves[leaves.push(span) - 1]!.size;
+      else bytes += bytesOf(leaves[leaves.push(span) - 1]!);
     }
     return leaves;
   }
@@ -93,4 +101,8 @@ export class PageCache {
     this.#entries.delete(key);
     this.#spanCount -= spans?.length ?? 0;
   }
+}
+
+function pageKey({ object, position, baseOffset, endOffset, aborts }: Span): string {
+  return [object, position, baseOffset, endOffset, aborts].join(" ");
 }

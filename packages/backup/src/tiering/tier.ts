@@ -17,6 +17,7 @@ import { sealedIndexOf } from "../sealed/sealed-index.ts";
 import { agrees, survivingEnd } from "../upload/cut-log.ts";
 import { BlockCache, RETRY_MS } from "./block-cache.ts";
 import { ConsumerReads, type Source } from "./consumer-reads.ts";
+import { joinedBatches } from "./joined-batches.ts";
 import { PageCache } from "./page-cache.ts";
 import { TierFailures } from "./tier-failures.ts";
 import { type LocalRemoval, TieredRetention } from "./tiered-retention.ts";
@@ -78,7 +79,7 @@ export class Tier implements RemoteTier<Partition> {
       this.#retryLater(partition);
       return null;
     }
-    const { block, onRead } = found;
+    const { block } = found;
     this.#failures.succeeded(partition, offset);
     const { logStartOffset } = partition.replica;
     const span = { ...found.span, endOffset: Math.min(found.span.endOffset, logStartOffset) };
@@ -87,7 +88,7 @@ export class Tier implements RemoteTier<Partition> {
     if (firstOffset === span.endOffset && firstOffset < logStartOffset && skipped < SKIPPED_SPANS_MAX) {
       return this.read(partition, firstOffset, fetch, skipped + 1);
     }
-    return block.batchesFrom(span, firstOffset < span.endOffset ? firstOffset : offset, onRead);
+    return joinedBatches({ ...found, span }, firstOffset < span.endOffset ? firstOffset : offset, logStartOffset);
   }
 
   findBatch(partition: Partition, search: BatchSearch, done: (batch: Uint8Array | null | Error) => void): void {
