@@ -13,6 +13,8 @@ import { expect, onTestFinished, vi } from "vitest";
 import {
   backUp,
   connectProducer,
+  findings,
+  spawn,
   start,
   startCluster,
   succeed,
@@ -146,6 +148,28 @@ test("after a rollback of the data directory, taking over the backup skips the s
   kafka = await startIn(copy);
   await succeed(kafka, "backup now --take-over");
   expect(await register("d")).toBe(4);
+});
+
+test("config check and status point out a backup that was turned off, until that is confirmed", async ({
+  bucket,
+  cwd,
+}) => {
+  const dataDir = join(cwd, "data");
+  let kafka = await start({ dataDir, configs: bucket.configs });
+  await backUp(kafka);
+  await kafka.close();
+  const check = (more = "") => spawn(cwd, `config check --data data${more}`);
+  const note = expect.stringContaining("but remote.storage.url is not set");
+  const warned = await check();
+  expect(warned).toEqual({ code: 0, output: note });
+  expect((await check(` -o remote.storage.url=${bucket.url}`)).output).not.toEqual(note);
+
+  kafka = await start({ dataDir });
+  expect(await chronik(kafka, "status")).toEqual({ code: 0, output: note });
+  await succeed(kafka, `configs set --cluster ${/health.accepted.risks=backupOff:\d+/.exec(warned.output)![0]}`);
+  expect(await findings(kafka, "backupOff")).toEqual([]);
+  await kafka.close();
+  expect((await check()).output).not.toEqual(note);
 });
 
 test("topics and groups can be described while the restore of a topic has stalled", async ({ kafka, bucket, cwd }) => {

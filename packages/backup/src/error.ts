@@ -2,7 +2,7 @@
  * - `OBJECT_MISSING`, `OBJECT_CORRUPT`: the backup is damaged; the message names the object
  * - `STORE_FAILED`: a request to the object store failed or timed out
  * - `BACKUP_REJECTED`: the operation is not possible as requested
- * - `CLUSTER_UNAVAILABLE`: a node or the controller does not respond, which usually passes
+ * - `CLUSTER_UNAVAILABLE`: a node or the controller does not respond, or the cluster has changed, which usually passes
  * - `IN_PROGRESS`: the work continues, and the client must repeat its request to get the result
  */
 export type BackupErrorCode =

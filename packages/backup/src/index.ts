@@ -1,5 +1,5 @@
 export { Bucket } from "./bucket/bucket.ts";
-export { findBackup, listPoints, type PointName, timeText } from "./bucket/catalog.ts";
+export { findBackup, lastPointOf, listPoints, type PointName, timeText } from "./bucket/catalog.ts";
 export { unlistedPointWarnings } from "./bucket/listing-checks.ts";
 export { BackupError } from "./error.ts";
 export type { OffsetRange } from "./messages.ts";

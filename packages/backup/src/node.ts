@@ -14,6 +14,13 @@ import { backupScope } from "./task-errors.ts";
 /** A node responds to every peer request immediately, so a longer wait means that it is unresponsive. */
 const PEER_TIMEOUT_MS = 2000;
 const PROPOSAL_TIMEOUT_MS = 10_000;
+/** The controller is busy or unknown, or another change, such as a deletion or an election, has come first. */
+const TRANSIENT_ERRORS: readonly number[] = [
+  errorCodes.REQUEST_TIMED_OUT,
+  errorCodes.THROTTLING_QUOTA_EXCEEDED,
+  errorCodes.NOT_LEADER_OR_FOLLOWER,
+  errorCodes.INVALID_UPDATE_VERSION,
+];
 
 export interface BackupNodeInit {
   readonly host: BackupHost;
@@ -91,7 +98,7 @@ export class BackupNode {
   *propose(command: Parameters<BackupHost["propose"]>[0]): Task {
     yield* wait((done) =>
       this.host.propose(command, { timeoutMs: PROPOSAL_TIMEOUT_MS }, ({ error, message }) =>
-        done(error === 0 ? undefined : (error === errorCodes.REQUEST_TIMED_OUT ? unavailable : rejected)(`${message}`)),
+        done(error === 0 ? undefined : (TRANSIENT_ERRORS.includes(error) ? unavailable : rejected)(`${message}`)),
       ),
     );
   }

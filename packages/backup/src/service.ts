@@ -59,6 +59,8 @@ export class Backup implements BackupService {
   #isController = false;
   /** When the service started, by the monotonic clock; null while it is not running. */
   #startedMs: number | null = null;
+  /** When this node last joined the live nodes or left them, by the monotonic clock. */
+  #livenessChangedMs = Number.NEGATIVE_INFINITY;
   #isStopped = false;
 
   constructor(host: BackupHost, { store, place, onBug, shutdownTimeoutMs = 0, ...given }: BackupOptions) {
@@ -125,6 +127,10 @@ export class Backup implements BackupService {
     this.#coordinator = isActive ? new Coordinator(this.#node, this.#ownership.mayDelete) : null;
   }
 
+  livenessChanged(): void {
+    this.#livenessChangedMs = this.#node.host.ports.clock.monotonicMs();
+  }
+
   topicsChanged(topicIds: readonly string[]): void {
     if (this.#startedMs !== null) for (const topicId of topicIds) this.#restorer.topicChanged(topicId);
     const { deletedTopics } = this.#node.host.image();
@@ -169,7 +175,8 @@ export class Backup implements BackupService {
     const nowMs = this.#node.host.ports.clock.monotonicMs();
     const { ageMs, ageMsMax } = this.status();
     if (nowMs - this.#startedMs <= ageMsMax || (ageMs >= 0 && ageMs <= ageMsMax)) return;
-    const isContacted = nowMs - this.#uploader.contactMs <= ageMsMax;
+    // A node that was frozen or cut off has missed the rounds, and learns the real age from the next one.
+    const isContacted = nowMs - Math.max(this.#uploader.contactMs, this.#livenessChangedMs) <= ageMsMax;
     // The controller reports for all nodes that hear from it.
     if (isContacted && this.#coordinator === null) return;
     // The metadata names only the latest point, so a node that has restarted does not know the last complete one.

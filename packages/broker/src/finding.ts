@@ -1,5 +1,6 @@
 /** The kinds of findings. They are the values of a metric label and of a JSON field, so they must stay stable. */
 export const FINDING_KINDS = [
+  "backupOff",
   "blockedRegistry",
   "borrowedRecords",
   "corruptBackup",
@@ -24,6 +25,7 @@ export const FINDING_KINDS = [
   "outOfSync",
   "pausedCopy",
   "restoringTopic",
+  "sharedHost",
   "singleCopy",
   "stalledDeadLetters",
   "stalledDisk",
@@ -38,6 +40,11 @@ export const FINDING_KINDS = [
   "unheldBackup",
   "unreachableNode",
   "unreadableTier",
+  "unsafeBootstrap",
+  "unsafeElections",
+  "unsafeFlush",
+  "unsafeMinIsr",
+  "unsafeReplication",
 ] as const;
 
 export type FindingKind = (typeof FINDING_KINDS)[number];
@@ -51,7 +58,7 @@ export interface Finding {
   readonly isLocal: boolean;
   /**
    * The only topic that the other fields may name, apart from its schedule topic. Clients that may not describe it do
-   * not receive them.
+   * not receive them. A note about many topics has none, and names only those that its client may describe.
    */
   readonly topic: string | null;
   readonly message: string;

@@ -56,6 +56,7 @@ export { OffsetsReplay, type ReplayedTopic, ShareStateReplay } from "./groups/re
 export { checkVoters, toleratedFailures } from "./health/quorum-rules.ts";
 export { LEADER_EPOCH_GAP, SCHEMA_ID_GAP } from "./inspect/advance-counters.ts";
 export { decodeBackupImage, encodeBackupImage } from "./inspect/backup-image.ts";
+export { configurationRisks } from "./inspect/configuration-risks.ts";
 export { DroppedBatches, type RestoredMarker, type UndecidedMarker } from "./inspect/dropped-batches.ts";
 export { type RebuiltMetadata, rebuildMetadata } from "./inspect/rebuild-metadata.ts";
 export { storedImage, storedPartitions } from "./inspect/stored-nodes.ts";
@@ -66,6 +67,7 @@ export { deletedTopicsByName, storedTopic, storedTopics } from "./metadata/delet
 export { FEATURE_LEVEL, LEVELS } from "./metadata/feature-level.ts";
 export {
   ALL_NODES,
+  EMPTY_IMAGE,
   type MetadataImage,
   NO_LEADER,
   type PartitionImage,

@@ -44,8 +44,22 @@ export function findingsOf(reports: readonly HealthReport[], connectionArgs: rea
     .filter(({ kind, topic }) => kind !== "outOfSync" || topic === null)
     .map((finding) => formatFinding(withCheckedCancellation(finding, current), connectionArgs));
   // The findings about hidden topics are identical.
-  const distinct = new Map(findings.map((finding) => [`${finding.isProblem} ${finding.message}`, finding]));
+  const distinct = new Map(mergeNodes(findings).map((finding) => [`${finding.isProblem} ${finding.message}`, finding]));
   return [...distinct.values()].sort((a, b) => Number(b.isProblem) - Number(a.isProblem));
+}
+
+/** Merges the notes that differ only in their node, as those about a setting that all nodes have. */
+function mergeNodes(findings: readonly HealthFinding[]): HealthFinding[] {
+  const groups = new Map<unknown, { readonly first: HealthFinding; readonly text: string; readonly nodes: string[] }>();
+  for (const finding of findings) {
+    const [, text = "", node] = (!finding.isProblem && /^(.*) \(node (\d+)\)$/.exec(finding.message)) || [];
+    const key = node === undefined ? finding : JSON.stringify({ ...finding, message: text });
+    if (!groups.has(key)) groups.set(key, { first: finding, text, nodes: [] });
+    if (node !== undefined) groups.get(key)!.nodes.push(node);
+  }
+  return Array.from(groups.values(), ({ first, text, nodes }) =>
+    nodes.length < 2 ? first : { ...first, message: `${text} (nodes ${nodes.join(", ")})` },
+  );
 }
 
 /**

@@ -12,7 +12,9 @@ export async function followOperations({ steps, directory, tarball, root }) {
   const project = join(directory, "operations");
   mkdirSync(project);
   await steps.try("operations: check-health", async () => {
-    const cluster = await Cluster.prepare(project, environment);
+    // The page shows a cluster that has the required settings.
+    const settings = { KAFKA_MIN_INSYNC_REPLICAS: "2", KAFKA_CLUSTER_BOOTSTRAP_POLICY: "all" };
+    const cluster = await Cluster.prepare(project, { ...environment, ...settings });
     try {
       await cluster.start();
       await follow(cluster, { project, root });

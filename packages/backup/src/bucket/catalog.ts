@@ -64,6 +64,11 @@ export function headOf({ backupHead }: MetadataImage, directory: string): PointN
   return backupHead?.startsWith(directory) ? parsePointKey(backupHead.slice(directory.length)) : null;
 }
 
+/** Like {@link headOf}, for a node that has no backup and thus no directory. */
+export function lastPointOf(clusterId: string, image: MetadataImage): PointName | null {
+  return headOf(image, clusterDirectory(clusterId, image));
+}
+
 export function publishPoint(bucket: Bucket, point: PointName): Task {
   return bucket.put(pointKey(point), [new TextEncoder().encode(`${dataKey(point.object)}\n`)]);
 }

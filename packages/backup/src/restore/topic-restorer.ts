@@ -37,8 +37,12 @@ interface Work {
   readonly finished: Map<Partition, number>;
   restoredBytes: number;
   problem: string | null;
+  /** False after one failed request or a change of the leader, which the next attempt usually overcomes. */
+  isStalled: boolean;
   /** Why this node, as the controller, cannot restore the groups. */
   groupProblem: string | null;
+  /** Like {@link isStalled}, for the groups. */
+  areGroupsStalled: boolean;
 }
 
 /**
@@ -64,7 +68,15 @@ export class TopicRestorer {
       this.#work.delete(topicId);
     } else if (!this.#work.has(topicId)) {
       const scope = this.#node.createScope();
-      const work: Work = { scope, finished: new Map(), restoredBytes: 0, problem: null, groupProblem: null };
+      const work: Work = {
+        scope,
+        finished: new Map(),
+        restoredBytes: 0,
+        problem: null,
+        isStalled: false,
+        groupProblem: null,
+        areGroupsStalled: false,
+      };
       this.#work.set(topicId, work);
       for (const task of [this.#fill(topic, work), this.#finish(topic, work)]) {
         work.scope.run(task);
@@ -114,7 +126,7 @@ export class TopicRestorer {
         message: `topic ${topic} is being restored`,
         advice: "clients can use it when the restore is complete",
       });
-      const reason = work.problem ?? work.groupProblem;
+      const reason = (work.isStalled ? work.problem : null) ?? (work.areGroupsStalled ? work.groupProblem : null);
       if (reason === null) continue;
       yield problem("stalledRestore", {
         isLocal: true,
@@ -164,6 +176,7 @@ export class TopicRestorer {
         const previous = work.problem;
         retryMs = previous !== null && isDamage(error) ? Math.min(2 * retryMs, DAMAGE_RETRY_MS_MAX) : RETRY_MS;
         work.problem = node.describe(error as Error);
+        work.isStalled = previous !== null || isDamage(error);
         const isNew = previous === null || (isDamage(error) && previous !== work.problem);
         const fields = { topic: topic.name, reason: work.problem };
         if (isNew) node.host.ports.logger.warn("cannot restore a topic; retrying", fields);
@@ -225,6 +238,7 @@ export class TopicRestorer {
         const fields = { topic: topic.name, reason };
         if (work.groupProblem === null)
           host.ports.logger.warn("cannot restore the groups of a topic; retrying", fields);
+        work.areGroupsStalled = work.groupProblem !== null || isDamage(error);
         work.groupProblem = reason;
       }
     }

@@ -3,7 +3,7 @@ import { assert, type Task } from "@chronik/wal/internal";
 import type { Abort, Span } from "../bucket/chain.ts";
 import { chainKey } from "../bucket/point.ts";
 import { segmentDirectory, segmentKey } from "../bucket/segment.ts";
-import { rejected, unavailable } from "../error.ts";
+import { unavailable } from "../error.ts";
 import type { BackupNode } from "../node.ts";
 import { LogReader } from "../upload/log-reader.ts";
 import { requireOwnStore } from "./own-store.ts";
@@ -85,7 +85,7 @@ export class SealedChange {
       "no change drops sealed records",
     );
     yield* requireOwnStore(node);
-    if (partition.config.compaction !== null && spans.length > 0) throw rejected("it is compacted");
+    if (partition.config.compaction !== null && spans.length > 0) throw unavailable("it has become compacted");
     const after = { ...before, version: before.version + 1, ...fields, endOffset, spans };
     const pin = spans.some((span) => isBorrowed(span, partition)) ? after.pin : undefined;
     const gapOffset = node.host.image().featureLevel >= LEVELS.recovery ? this.gapOffset : undefined;

@@ -26,6 +26,8 @@ interface Failure {
   readonly message: string;
   readonly isDamage: boolean;
   readonly retryAtMs: number;
+  /** The failure ends with this leadership. */
+  readonly sinceEpoch: number | undefined;
 }
 
 /**
@@ -114,7 +116,10 @@ export class Sealer {
 
   *findings(): Iterable<Finding> {
     for (const [work, failures] of Object.entries(this.#failures)) {
-      const reported = [...failures].filter(([, { count, isDamage }]) => isDamage || count >= FAILURES_REPORTED_FROM);
+      const reported = [...failures].filter(
+        ([partition, { count, isDamage, sinceEpoch }]) =>
+          isLedSince(partition, sinceEpoch) && (isDamage || count >= FAILURES_REPORTED_FROM),
+      );
       for (const [{ topic, key }, failure] of new Map(reported.map((entry) => [entry[0].topic, entry])).values()) {
         const what = work === "seal" ? "seal the records" : "copy the borrowed records";
         yield problem(failure.isDamage ? "corruptBackup" : "lateBackup", {
@@ -139,11 +144,13 @@ export class Sealer {
     for (let isBusy = false; ; ) {
       yield* sleep(isBusy ? 0 : intervalMs);
       isBusy = false;
-      for (const partition of failures.keys()) {
-        if (partition.leadingEpoch === undefined || next(partition) === null) failures.delete(partition);
+      for (const [partition, { sinceEpoch }] of failures) {
+        if (!isLedSince(partition, sinceEpoch) || next(partition) === null) failures.delete(partition);
       }
       const isDue = (partition: Partition) =>
         partition.leadingEpoch !== undefined &&
+        // Its index cannot change any more. A round stores its last records.
+        !partition.config.isDeleted &&
         (failures.get(partition)?.retryAtMs ?? 0) <= clock.monotonicMs() &&
         next(partition) !== null;
       const due: Partition[] = [];
@@ -152,6 +159,7 @@ export class Sealer {
         if (at % PARTITIONS_PER_TURN === PARTITIONS_PER_TURN - 1) yield* nextTurn();
       }
       yield* mapTasks(due, AT_ONCE[work], function* (partition) {
+        const sinceEpoch = partition.leadingSinceEpoch;
         try {
           const { sealed } = partition.image;
           yield* next(partition) ?? [];
@@ -160,8 +168,9 @@ export class Sealer {
         } catch (error) {
           const count = (failures.get(partition)?.count ?? 0) + 1;
           const message = node.describe(error as Error);
+          if (!isLedSince(partition, sinceEpoch)) return;
           const retryAtMs = clock.monotonicMs() + Math.min(RETRY_MS_MAX, (intervalMs / 8) * 2 ** count);
-          failures.set(partition, { count, message, isDamage: isDamage(error), retryAtMs });
+          failures.set(partition, { count, message, isDamage: isDamage(error), retryAtMs, sinceEpoch });
           if (count !== FAILURES_REPORTED_FROM || hasCode(error, "CLUSTER_UNAVAILABLE")) return;
           const fields = { topic: partition.topic, partition: partition.key.partition, reason: message };
           logger.warn("cannot write the segments of a partition to remote storage; retrying", fields);
@@ -238,6 +247,11 @@ export class Sealer {
     const spans = [...before.spans.slice(0, ownAt), ...(yield* writer.finish())];
     yield* change.commit(spans, { lastEpoch, atMs: node.host.ports.clock.nowMs() });
   }
+}
+
+/** Whether this node has led a partition without interruption since an epoch, and it has not been deleted. */
+function isLedSince({ leadingSinceEpoch, config }: Partition, epoch: number | undefined): boolean {
+  return epoch !== undefined && leadingSinceEpoch === epoch && !config.isDeleted;
 }
 
 function limitOf({ lastStableOffset, logStart }: Partition): number {

@@ -1,5 +1,6 @@
 import type { BackupHost, BackupOperations, Finding, Partition, TierReader } from "@chronik/broker/internal";
 import type { Scope } from "@chronik/wal/internal";
+import { lastPointOf } from "../bucket/catalog.ts";
 import { BackupNode } from "../node.ts";
 import type { NodePlace } from "../ownership/moves.ts";
 import { Ownership } from "../ownership/ownership.ts";
@@ -61,6 +62,10 @@ export class BorrowingReader implements TierReader {
 
   canRead(partition: Partition): boolean {
     return unsealedTier(this.#node, partition) === null;
+  }
+
+  lastPoint(): ReturnType<TierReader["lastPoint"]> {
+    return lastPointOf(this.#node.host.clusterId, this.#node.host.image());
   }
 
   *findings(): Iterable<Finding> {

@@ -7,8 +7,8 @@
  *   and of the downloads. One share is kept free for the next consumer.
  * - The read-ahead starts at zero. It grows only when the consumer has had to wait, and stays a fraction of what the
  *   consumer has read, so that little is wasted if it stops.
- * - A response continues with the blocks that have been read ahead, as far as they fit. Otherwise a partition with small
- *   blocks would take a fetch for each.
+ * - A response continues with the blocks that have been read ahead, as far as they fit. Otherwise a partition with
+ *   small blocks would take a fetch for each.
  * - A new connection that begins exactly where another has stopped takes over its read-ahead. It is usually the same
  *   client, or the next member of its group.
  * - If there are more consumers than the cache has blocks, they take turns.

@@ -1,15 +1,20 @@
 import { expect, test } from "vitest";
 import { BackupError, rejected } from "../error.ts";
+import { FollowerError } from "./store-probe.ts";
 import { TierFailures } from "./tier-failures.ts";
 
 function fixture() {
   let nowMs = 0;
   const ports = { clock: { monotonicMs: () => nowMs }, logger: { warn: () => {} } };
-  const failures = new TierFailures({ host: { nodeId: 1, ports }, describe: ({ message }: Error) => message } as never);
+  const nodes = new Map([[2, { incarnation: "first" }]]);
+  const host = { nodeId: 1, ports, image: () => ({ nodes }) };
+  const failures = new TierFailures({ host, describe: ({ message }: Error) => message } as never);
   const partition = {
     topic: "clicks",
     key: { partition: 0 },
-    leadingEpoch: 0,
+    leadingSinceEpoch: 0 as number | undefined,
+    config: {},
+    image: { isr: [1, 2] },
     logStart: { isTiered: true },
     replica: { logStartOffset: 100 },
   };
@@ -17,8 +22,9 @@ function fixture() {
     partition,
     failures,
     check: (error: Error | null) => failures.checked(partition as never, error),
-    findingsLater() {
-      nowMs += 240_000;
+    nodes,
+    findingsLater(ms = 240_000) {
+      nowMs += ms;
       return [...failures.findings()].map(({ message }) => message);
     },
   };
@@ -34,17 +40,58 @@ test("a failed retention check is reported until one succeeds", () => {
   expect(findingsLater()).toEqual([]);
 });
 
-test.each([{ leadingEpoch: undefined }, { logStart: { isTiered: false } }])("the report ends with %o", (change) => {
-  const { check, findingsLater, partition } = fixture();
+const CHANGES = [
+  { leadingSinceEpoch: undefined },
+  { leadingSinceEpoch: 2 },
+  { logStart: { isTiered: false } },
+  { state: "closed" },
+  { config: { isDeleted: true } },
+];
+
+test.each(CHANGES)("the report of a check and of a read ends at once with %o", (change) => {
+  const { check, failures, findingsLater, partition } = fixture();
   check(rejected("a follower has no access"));
+  failures.add(partition as never, new BackupError("OBJECT_MISSING", "data/1 is missing"));
+  expect(findingsLater(0)).toHaveLength(1);
   Object.assign(partition, change);
-  expect(findingsLater()).toEqual([]);
+  expect(findingsLater(0)).toEqual([]);
 });
 
-test("the report of an outage of the store expires before the next check", () => {
+test("a follower reports its failed reads, but not the end of a check that it began as the leader", () => {
+  const { check, failures, findingsLater, partition } = fixture();
+  partition.leadingSinceEpoch = undefined;
+  check(new BackupError("OBJECT_MISSING", "data/1 is missing"));
+  expect(findingsLater(0)).toEqual([]);
+  failures.add(partition as never, new BackupError("OBJECT_MISSING", "data/1 is missing"));
+  expect(findingsLater(0)).toHaveLength(1);
+});
+
+test.each(["restarts", "leaves the ISR"])("a follower without access is reported until it %s", (change) => {
+  const { check, findingsLater, partition, nodes } = fixture();
+  check(new FollowerError(2, "first", "remote.storage.url is not set"));
+  expect(findingsLater()).toHaveLength(1);
+  if (change === "restarts") nodes.set(2, { incarnation: "second" });
+  else partition.image.isr = [1];
+  expect(findingsLater(0)).toEqual([]);
+});
+
+test("an outage is reported from the second check that it fails, and the report expires before the next", () => {
   const { check, findingsLater } = fixture();
   check(new BackupError("STORE_FAILED", "timed out"));
-  expect(findingsLater()).toEqual([]);
+  expect([findingsLater(0), findingsLater()]).toEqual([[], []]);
+  check(new BackupError("STORE_FAILED", "timed out"));
+  expect([findingsLater(0), findingsLater()]).toEqual([[expect.stringContaining("timed out")], []]);
+});
+
+test("failed reads are reported once they have lasted for seconds, and until one succeeds", () => {
+  const { failures, findingsLater, partition } = fixture();
+  const fail = () => {
+    failures.add(partition as never, new BackupError("STORE_FAILED", "timed out"));
+    return findingsLater(1000).length;
+  };
+  expect([fail(), fail(), fail(), fail()]).toEqual([0, 0, 0, 1]);
+  failures.succeeded(partition as never, 0);
+  expect([findingsLater(0).length, fail()]).toEqual([0, 0]);
 });
 
 test.each([

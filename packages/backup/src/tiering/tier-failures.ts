@@ -2,21 +2,29 @@ import { command, type Finding, type Partition, problem } from "@chronik/broker/
 import { type BackupError, hasCode, isDamage } from "../error.ts";
 import { REPAIR_ADVICE } from "../messages.ts";
 import type { BackupNode } from "../node.ts";
+import { FollowerError } from "./store-probe.ts";
 
 /** How long a failure is reported, and not logged again. */
 const REPORTED_MS = 60_000;
+/** Any store fails a request now and then. It has an outage once its requests have kept failing for this long. */
+const OUTAGE_MS = 3000;
 
 interface Failure {
+  readonly error: Error;
   readonly message: string;
   /** The unreadable offsets that are not on disk, if they are known. */
   readonly lost: BackupError["offsets"];
   readonly isOutage: boolean;
+  /** When the first of the consecutive failed requests ended. */
+  readonly sinceMs: number;
   readonly atMs: number;
+  /** The leadership with which the failure ends; undefined if a follower has found it. */
+  readonly sinceEpoch: number | undefined;
   /** Whether a retention check has found it, so that the next one decides whether it has passed. */
-  readonly isFromCheck?: boolean;
+  readonly isFromCheck: boolean;
 }
 
-/** Logs and reports the failed reads of tiered partitions. */
+/** Logs and reports the failed reads and retention checks of tiered partitions. */
 export class TierFailures {
   readonly #node: BackupNode;
   readonly #failures = new Map<Partition, Failure>();
@@ -28,40 +36,32 @@ export class TierFailures {
     this.#node = node;
   }
 
+  /** Records a failed read. */
   add(partition: Partition, error: Error): void {
-    const { clock, logger } = this.#node.host.ports;
-    const nowMs = clock.monotonicMs();
-    const isKnown = nowMs - (this.#failures.get(partition)?.atMs ?? -REPORTED_MS) < REPORTED_MS;
-    const message = this.#node.describe(error);
-    this.#failures.set(partition, {
-      message,
-      lost: lostOffsets(partition, error),
-      isOutage: hasCode(error, "STORE_FAILED"),
-      atMs: nowMs,
-    });
-    if ((isKnown || message === this.#logged.message) && nowMs - this.#logged.atMs < REPORTED_MS) return;
-    this.#logged = { message, atMs: nowMs };
-    this.#forgetOld();
-    const fields = { topic: partition.topic, partition: partition.key.partition, reason: message };
-    logger.warn("cannot use remote storage for a tiered partition", fields);
+    this.#record(partition, error, false);
   }
 
   /** Records the outcome of a retention check. An outage is reported only briefly, because it may end at any time. */
   checked(partition: Partition, error: Error | null): void {
-    this.#blocked.delete(partition);
     if (error === null && this.#failures.get(partition)?.isFromCheck) this.#failures.delete(partition);
-    // Other findings report a cluster without a controller or a leader.
-    if (error === null || hasCode(error, "CLUSTER_UNAVAILABLE")) return;
-    this.add(partition, error);
-    const failure = Object.assign(this.#failures.get(partition)!, { isFromCheck: true });
-    if (!failure.isOutage) this.#blocked.set(partition, failure);
+    // The partition has changed, or other findings report a cluster without a controller or a leader.
+    const isFailure = error !== null && !hasCode(error, "CLUSTER_UNAVAILABLE");
+    const failure = isFailure ? this.#record(partition, error, true) : null;
+    if (failure === null) this.#blocked.delete(partition);
+    else this.#blocked.set(partition, failure);
   }
 
-  /** Call this after a successful read. Damage remains a problem until the damaged records themselves are read. */
-  succeeded(partition: Partition, offset: number): void {
+  /**
+   * Call this after a successful read. Damage remains a problem until the damaged records themselves are read.
+   *
+   * @param offset Omitted after a lookup.
+   */
+  succeeded(partition: Partition, offset = -1): void {
     for (const failures of [this.#failures, this.#blocked]) {
       const { isOutage, lost } = failures.get(partition) ?? {};
-      if (isOutage || (lost && lost.baseOffset <= offset && offset < lost.endOffset)) failures.delete(partition);
+      // A read says nothing about the writes of the next check.
+      const hasEnded = isOutage && failures === this.#failures;
+      if (hasEnded || (lost && lost.baseOffset <= offset && offset < lost.endOffset)) failures.delete(partition);
     }
   }
 
@@ -74,7 +74,9 @@ export class TierFailures {
   *findings(): Iterable<Finding> {
     this.#forgetOld();
     const reported = new Set<string>();
-    for (const [{ topic, key }, { message, lost }] of new Map([...this.#blocked, ...this.#failures])) {
+    const lasting = [...this.#blocked].filter(([, { isOutage }]) => !isOutage);
+    const recent = [...this.#failures].filter(([, each]) => !each.isOutage || each.atMs - each.sinceMs >= OUTAGE_MS);
+    for (const [{ topic, key }, { message, lost }] of new Map([...lasting, ...recent])) {
       // Unless it names offsets, the cause is the same for the topic's other partitions.
       if (lost === undefined && reported.has(topic)) continue;
       if (lost === undefined) reported.add(topic);
@@ -92,18 +94,54 @@ export class TierFailures {
     }
   }
 
+  /** Returns null if the failure is already obsolete. */
+  #record(partition: Partition, error: Error, isFromCheck: boolean): Failure | null {
+    const { clock, logger } = this.#node.host.ports;
+    const nowMs = clock.monotonicMs();
+    const last = this.#failures.get(partition);
+    const recent = last !== undefined && nowMs - last.atMs < REPORTED_MS ? last : undefined;
+    // Checks are minutes apart.
+    const previous = recent ?? (isFromCheck ? this.#blocked.get(partition) : undefined);
+    const message = this.#node.describe(error);
+    const failure: Failure = {
+      error,
+      message,
+      lost: lostOffsets(partition, error),
+      isOutage: hasCode(error, "STORE_FAILED"),
+      sinceMs: previous?.isOutage ? previous.sinceMs : nowMs,
+      atMs: nowMs,
+      sinceEpoch: partition.leadingSinceEpoch,
+      isFromCheck,
+    };
+    if (this.#isObsolete(partition, failure)) return null;
+    this.#failures.set(partition, failure);
+    const isKnown = recent !== undefined || message === this.#logged.message;
+    if (isKnown && nowMs - this.#logged.atMs < REPORTED_MS) return failure;
+    this.#logged = { message, atMs: nowMs };
+    this.#forgetOld();
+    const fields = { topic: partition.topic, partition: partition.key.partition, reason: message };
+    logger.warn("cannot use remote storage for a tiered partition", fields);
+    return failure;
+  }
+
+  /** Whether the partition, the role of this node, the records or the follower that a failure concerns are gone. */
+  #isObsolete(partition: Partition, { error, lost, sinceEpoch, isFromCheck }: Failure): boolean {
+    if (partition.state === "closed" || partition.config.isDeleted || !partition.logStart.isTiered) return true;
+    if (sinceEpoch === undefined ? isFromCheck : partition.leadingSinceEpoch !== sinceEpoch) return true;
+    if (lost !== undefined && lost.endOffset <= partition.startOffset) return true;
+    if (!(error instanceof FollowerError)) return false;
+    const { follower, incarnation } = error;
+    const isSameProcess = this.#node.host.image().nodes.get(follower)?.incarnation === incarnation;
+    return !isSameProcess || !partition.image.isr.includes(follower);
+  }
+
   #forgetOld(): void {
     const nowMs = this.#node.host.ports.clock.monotonicMs();
     for (const failures of [this.#failures, this.#blocked]) {
-      for (const [partition, { lost }] of failures) {
-        if (lost !== undefined && lost.endOffset <= partition.startOffset) failures.delete(partition);
-      }
+      for (const [partition, failure] of failures) if (this.#isObsolete(partition, failure)) failures.delete(partition);
     }
     for (const [partition, { atMs }] of this.#failures) {
       if (nowMs - atMs > REPORTED_MS) this.#failures.delete(partition);
-    }
-    for (const partition of this.#blocked.keys()) {
-      if (partition.leadingEpoch === undefined || !partition.logStart.isTiered) this.#blocked.delete(partition);
     }
   }
 }

@@ -125,6 +125,7 @@ export class Tier implements RemoteTier<Partition> {
   #run<Value>(partition: Partition, task: Task<Value>, done: (result: Value | Error) => void): void {
     this.#scope.runCatching(task, (result) => {
       if (result instanceof Error) this.#failures.add(partition, result);
+      else this.#failures.succeeded(partition);
       done(result);
     });
   }

@@ -97,6 +97,8 @@ export interface TierReader {
   readonly tier: RemoteTier<Partition>;
   /** Whether all of the partition's tiered records are in its index. */
   canRead(partition: Partition): boolean;
+  /** Returns the cluster's latest restore point, or null if the cluster has never had a backup. */
+  lastPoint(): { readonly round: number; readonly timeMs: number } | null;
   /** See {@link BackupService}. The reader keeps the cluster's holds in the backups from which it borrows. */
   start?(): void;
   controllerChanged?(isController: boolean): void;
@@ -131,6 +133,8 @@ export interface BackupService {
   stop(): void;
   /** Called when this node becomes the controller, or stops being it. */
   controllerChanged(isController: boolean): void;
+  /** Called when this node is fenced or unfenced. */
+  livenessChanged?(): void;
   /** Called with the topics that were created, deleted or configured, and with the deleted ones that have changed. */
   topicsChanged(topicIds: readonly string[]): void;
   /** Handles a request from {@link BackupHost.ask}. */

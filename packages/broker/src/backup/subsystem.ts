@@ -40,8 +40,11 @@ export function backupSubsystem(
       add(discardDeletedTopicsHandler(services));
     },
     peerHandlers: backupPeerHandlers(service),
-    onMetadata({ delta: { topicsCreated, topicsDeleted, deletedChanged, configsChanged } }) {
-      const kept = deletedChanged.flatMap(({ after }) => after ?? []);
+    onMetadata({ before, after, delta: { topicsCreated, topicsDeleted, deletedChanged, configsChanged } }) {
+      const { nodeId } = services.options;
+      // One change can include both the fencing and its end.
+      if (before.nodes.get(nodeId) !== after.nodes.get(nodeId)) service?.livenessChanged?.();
+      const kept = deletedChanged.flatMap((change) => change.after ?? []);
       service?.topicsChanged(
         [...topicsCreated, ...topicsDeleted, ...kept, ...configsChanged].map(({ topicId }) => topicId),
       );

@@ -44,6 +44,7 @@ export const DYNAMIC_NODE_SETTINGS = {
   },
   "auto.replica.rebalance.max.moves": { definition: NODE_CONFIGS["auto.replica.rebalance.max.moves"], level: "first" },
   "auto.replica.rebalance.rate": { definition: NODE_CONFIGS["auto.replica.rebalance.rate"], level: "first" },
+  "health.accepted.risks": { definition: NODE_CONFIGS["health.accepted.risks"], level: "first" },
   "log.cleaner.backoff.ms": { definition: NODE_CONFIGS["log.cleaner.backoff.ms"], level: "first" },
   "log.cleaner.dedupe.buffer.size": { definition: NODE_CONFIGS["log.cleaner.dedupe.buffer.size"], level: "first" },
   "log.scrubber.io.max.bytes.per.second": {

@@ -1,5 +1,6 @@
 /** Configuration definitions. */
 
+export { ACCEPTED_RISKS, ACCEPTED_RISKS_CONFIG, type SettingRisk } from "./accepted-risks-config.ts";
 export { AGREED_CONFIGS, UNCLEAN_ELECTIONS } from "./agreed-configs.ts";
 export { type AssignorName, DEFAULT_ASSIGNORS } from "./assignors-config.ts";
 export type {

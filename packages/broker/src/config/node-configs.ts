@@ -1,3 +1,4 @@
+import { ACCEPTED_RISKS_CONFIG } from "./accepted-risks-config.ts";
 import { ACCESS_CONFIGS } from "./access-configs.ts";
 import { ACL_CONFIGS } from "./acl-configs.ts";
 import { assignorsConfig } from "./assignors-config.ts";
@@ -540,6 +541,7 @@ const NODE = {
       "The percentage of free space on the file system of the data directory or of the journal below which the node " +
       "logs a warning and sets chronik_disk_low. 0 disables the warning.",
   }),
+  "health.accepted.risks": ACCEPTED_RISKS_CONFIG,
   "chronik.admin.host": stringConfig({
     default: "127.0.0.1",
     doc: "The address that the admin HTTP listener (readiness, status, metrics and the console) binds to.",

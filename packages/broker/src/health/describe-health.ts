@@ -12,8 +12,9 @@ export interface HealthServices extends PartitionServices {
 /**
  * DescribeHealth (a Chronik operation).
  *
- * Behavior: returns this node's health report. Clients query each node separately. The authorizer affects only which
- * findings a long report keeps; the operation's rule hides the topics that the client may not describe.
+ * Behavior: returns this node's health report. Clients query each node separately. The authorizer affects which
+ * findings a long report keeps, and which topics a note about many of them names. The operation's rule hides the other
+ * findings about topics that the client may not describe.
  */
 export function describeHealthHandler(
   services: HealthServices,

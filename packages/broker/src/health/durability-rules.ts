@@ -13,7 +13,7 @@ import {
   TRANSACTIONS_TOPIC,
 } from "../metadata/index.ts";
 
-const MIN_ISR = "min.insync.replicas";
+export const MIN_ISR = "min.insync.replicas";
 
 /** The startup settings with which topics are compared. */
 export interface ConfiguredDurability

@@ -1,4 +1,5 @@
 /** The rules behind `chronik status`, the findings in the console, and the health metrics. */
 
 export { NodeHealth } from "./node-health.ts";
+export { RiskCheck, type RiskInputs } from "./risks.ts";
 export { healthSubsystem } from "./subsystem.ts";

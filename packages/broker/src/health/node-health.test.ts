@@ -1,11 +1,11 @@
 import { CorruptionError } from "@chronik/wal";
 import { describe, expect, it } from "vitest";
-import { STANDARD_TOPIC_CONFIG } from "../config/index.ts";
 import { ALL_NODES, type PartitionImage } from "../metadata/image.ts";
 import { createTopic, FIRST_PARTITION, registerNode, TestCluster, TOPIC_ID } from "../metadata/testing/cluster.ts";
 import type { Partition } from "../partitions/replica/partition.ts";
 import type { StorageFinding } from "../partitions/scrubber/findings.ts";
 import { NodeHealth } from "./node-health.ts";
+import { SAFE_OPTIONS } from "./testing/safe-options.ts";
 
 /** The health of node 1. */
 class Scene {
@@ -22,6 +22,7 @@ class Scene {
   copiedOffset = 0;
   nowMs = 0;
   timers: (() => void)[] = [];
+  readonly topicDefaults = { ...SAFE_OPTIONS.topicDefaults };
   readonly health = new NodeHealth({
     self: 1,
     dataDir: "/data",
@@ -31,7 +32,7 @@ class Scene {
     hasLeader: () => this.hasLeader,
     dropNotes: () => this.dropNotes,
     corruption: () => this.corruption,
-    configured: { topicDefaults: STANDARD_TOPIC_CONFIG, transactions: { topicMinInsyncReplicas: 2 } },
+    configured: { ...SAFE_OPTIONS, topicDefaults: this.topicDefaults },
     blocksRemoval: () => false,
     lostMarkers: () => [],
     subsystemFindings: () => [],
@@ -238,7 +239,7 @@ describe("a move", () => {
 
   it.each([2, 3])("is out of sync only once a replica is down (node %i)", (node) => {
     const scene = moving();
-    expect(scene.health.report().findings).toEqual([]);
+    expect(scene.health.report().findings).toMatchObject([{ kind: "unsafeReplication" }]);
     scene.cluster.fence(node);
     expect(scene.health.report().findings).toContainEqual(expect.objectContaining({ kind: "outOfSync" }));
   });
@@ -331,7 +332,10 @@ describe("a throttle", () => {
   });
 
   it("on all replicas is a note", () => {
-    expect(throttled("*").health.report().findings).toMatchObject([{ kind: "throttle", isProblem: false }]);
+    expect(throttled("*").health.report().findings).toMatchObject([
+      { kind: "throttle", isProblem: false },
+      { kind: "unsafeReplication" },
+    ]);
   });
 });
 
@@ -349,4 +353,15 @@ it("reports an idle transaction only once the node has run for longer than any t
   expect(scene.problems).toEqual([
     "hangingTransaction: transactions abort --topic orders --partition 0 --start-offset 3",
   ]);
+});
+
+it("names the node in a note about its settings, and only the topics that the client may describe", () => {
+  const scene = new Scene(1, 2, 3);
+  scene.topicDefaults.minInsyncReplicas = 1;
+  scene.cluster.do(createTopic({ replicationFactor: 2 }));
+  expect(scene.health.report().findings).toMatchObject([
+    { kind: "unsafeMinIsr", isProblem: false, message: expect.stringMatching(/ \(node 1\)$/) },
+    { kind: "unsafeReplication", isProblem: false, message: expect.stringMatching(/: orders$/) },
+  ]);
+  expect(JSON.stringify(scene.health.report(() => false))).not.toContain("orders");
 });

@@ -11,11 +11,11 @@ import { type Finding, problem } from "../finding.ts";
 import type { ImageDelta, TopicImage } from "../metadata/index.ts";
 import type { Partition, StorageFinding } from "../partitions/index.ts";
 import type { Clock } from "../ports.ts";
-import type { ConfiguredDurability } from "./durability-rules.ts";
 import { checkLinks } from "./link-rules.ts";
 import { describeLosses, FURTHER_LOSSES, hasUnacknowledgedLoss } from "./loss-rules.ts";
 import { checkMoves, MoveWatch, type MoveWatchOptions } from "./move-watch.ts";
 import { checkSize, checkVoters, noQuorum, toleratedFailures } from "./quorum-rules.ts";
+import { RiskCheck, type RiskInputs } from "./risks.ts";
 import {
   checkDrops,
   describeCorruption,
@@ -42,12 +42,14 @@ export interface NodeHealthOptions extends LocalNode, MoveWatchOptions {
   readonly linkDownMs?: (node: NodeId) => number;
   /** `transaction.max.timeout.ms` */
   readonly transactionTimeoutMsMax: number;
-  readonly configured: ConfiguredDurability;
+  readonly configured: RiskInputs["options"];
   readonly clock: Clock;
   /** Returns the findings that other subsystems declare. */
   readonly subsystemFindings: () => Iterable<Finding>;
   /** Null if backup is off. */
   readonly backup: Pick<BackupService, "status"> | null;
+  /** See `RiskInputs.abandonedPoint`. Default: null. */
+  readonly abandonedPoint?: () => RiskInputs["abandonedPoint"];
   /** Whether the replica waits for disk space. */
   readonly awaitsDiskSpace: (partition: Partition) => boolean;
   /** Whether the journal has its own device, which is low on space. Default: false. */
@@ -100,8 +102,12 @@ export class NodeHealth {
     return toleratedFailures(this.#options.voters(), (node) => canVote(image, node));
   }
 
-  /** Yields all findings, and null periodically so that the caller can do other work. */
-  *findings(): Iterable<Finding | null> {
+  /**
+   * Yields all findings, and null periodically so that the caller can do other work.
+   *
+   * @param mayDescribe Whether a note about many topics may name one. Default: it names none.
+   */
+  *findings(mayDescribe: (topic: string) => boolean = () => false): Iterable<Finding | null> {
     const options = this.#options;
     const image = options.image();
     if (!options.hasLeader()) yield noQuorum(options.self, options.voters());
@@ -127,11 +133,20 @@ export class NodeHealth {
     );
     yield* checkVoters(options.voters(), liveFirst);
     const checkTopic = topicRules(image, options.configured);
+    const risks = new RiskCheck({
+      options: options.configured,
+      image,
+      nodes: liveFirst,
+      isFirstStart: (image.nodes.get(options.self)?.directoryStarts ?? 1) <= 1,
+      abandonedPoint: options.abandonedPoint?.() ?? null,
+      mayDescribe,
+    });
     const withLosses: TopicImage[] = [];
     let checked = 0;
     for (const topic of image.topics.values()) {
       yield* checkTopic(topic);
       yield* checkMoves(image, topic);
+      risks.add(topic);
       if (hasUnacknowledgedLoss(topic)) withLosses.push(topic);
       checked += topic.partitions.length;
       if (checked < PARTITIONS_PER_PIECE) continue;
@@ -139,6 +154,10 @@ export class NodeHealth {
       yield null;
     }
     yield* describeLosses(image, withLosses);
+    // Clients merge the notes that differ only in this suffix.
+    for (const risk of risks.findings()) {
+      yield risk.isLocal ? { ...risk, message: `${risk.message} (node ${options.self})` } : risk;
+    }
   }
 
   /**
@@ -149,7 +168,7 @@ export class NodeHealth {
   report(mayDescribe: (topic: string) => boolean = () => true): HealthReport {
     const findings: Finding[] = [];
     const groups = new Map<string, { readonly first: Finding; count: number }>();
-    for (const finding of this.findings()) {
+    for (const finding of this.findings(mayDescribe)) {
       if (finding === null) continue;
       // Notes must not displace problems. Visible topics must not displace hidden ones in a kind that has no count.
       const isHidden = finding.kind === "outOfSync" && !mayDescribe(finding.topic!);

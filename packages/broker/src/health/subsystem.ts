@@ -1,5 +1,5 @@
 import { dropNotes } from "@chronik/wal/internal";
-import type { BackupService } from "../backup/index.ts";
+import type { BackupService, TierReader } from "../backup/index.ts";
 import {
   logEarlyAcks,
   type MaintenanceSubsystem,
@@ -16,6 +16,8 @@ interface HealthInputs {
   readonly partitions: PartitionSubsystem;
   readonly maintenance: MaintenanceSubsystem;
   readonly backup: BackupService | null;
+  /** Null if backup is on. */
+  readonly tierReader: TierReader | null;
   readonly running: Pick<RunningSubsystems, "findings">;
 }
 
@@ -25,7 +27,7 @@ export interface HealthSubsystem extends Subsystem {
 
 /** Checks the quorum, the topics and this node's replicas, and reports that with the findings of other subsystems. */
 export function healthSubsystem({ ports, options }: NodeContext, inputs: HealthInputs): HealthSubsystem {
-  const { backup, running } = inputs;
+  const { backup, tierReader, running } = inputs;
   const { scrubber, journalSpace } = inputs.maintenance;
   const { services, links } = inputs.partitions;
   const { replicas, quorum, image, hasLeader } = services;
@@ -47,6 +49,7 @@ export function healthSubsystem({ ports, options }: NodeContext, inputs: HealthI
     awaitsDiskSpace: (partition) => replicas.awaitsDiskSpace(partition),
     isJournalDiskLow: () => journalSpace.isLow,
     backup,
+    abandonedPoint: () => tierReader?.lastPoint() ?? null,
     subsystemFindings: () => running.findings(),
   });
   return {

@@ -119,7 +119,8 @@ function createSubsystems(node: NodeContext, init: AssemblyInit & { readonly clo
   const stopping = stopLeaseSubsystem(node, { services, log, localVerdict: () => localStopVerdict(standing()) });
   const membership = registrationSubsystem(node, { metadata, quorum, memory, logs: partitions.logReport });
   const stalledDisks = stalledDiskSubsystem(node, { log, quorum, diskMonitor });
-  const health = healthSubsystem(node, { partitions, maintenance, backup: backup.service, running });
+  const remote = { backup: backup.service, tierReader: backup.tierReader };
+  const health = healthSubsystem(node, { partitions, maintenance, ...remote, running });
   partitions.connect({ repairs: scrubber, tier: backup.tier, coordinators, schedules: schedule.scheduler });
   transactions.connect(groups.coordinator);
   // They stop from the last to the first: the work for the cluster, then what uses the replicas, then the replicas, and

@@ -1,0 +1,31 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { lastPointOf } from "@chronik/backup";
+import { configurationRisks, EMPTY_IMAGE, storedImage } from "@chronik/broker/internal";
+import { formatFinding } from "@chronik/client";
+import type { Disk } from "@chronik/wal";
+import type { NodeConfig } from "../../config/node-config.ts";
+import { readClusterId } from "../../data-dir/meta-properties.ts";
+
+/**
+ * Returns a warning for each setting that the guarantees require and the node lacks, and for a backup that the
+ * configuration turns off. The metadata in the data directory supplies the dynamic settings, the nodes and the topics.
+ */
+export function riskWarnings(config: NodeConfig, disk: Disk): string[] {
+  const { broker: options, nodeCount, dataDir, backup } = config;
+  const warnings: string[] = [];
+  let image = EMPTY_IMAGE;
+  let clusterId: string | null = null;
+  try {
+    if (existsSync(join(dataDir, "raft"))) [image, clusterId] = [storedImage(disk, dataDir), readClusterId(dataDir)];
+  } catch (error) {
+    const skipped = "dynamic settings, topics and an earlier backup were not checked";
+    warnings.push(`${skipped}, because the metadata in ${dataDir} cannot be read: ${(error as Error).message}`);
+  }
+  const abandonedPoint = backup === null && clusterId !== null ? lastPointOf(clusterId, image) : null;
+  for (const finding of configurationRisks({ options, image, nodeCount, abandonedPoint })) {
+    const { message, advice, commands } = formatFinding(finding, []);
+    warnings.push(`${message}; ${advice}${commands.length > 0 ? `: ${commands.join("; ")}` : ""}`);
+  }
+  return warnings;
+}

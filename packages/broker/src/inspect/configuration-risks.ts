@@ -1,0 +1,35 @@
+import type { NodeId } from "@chronik/raft-core";
+import type { BrokerOptions } from "../config/index.ts";
+import type { Finding } from "../finding.ts";
+import { RiskCheck, type RiskInputs } from "../health/index.ts";
+
+export interface ConfiguredNode extends Pick<RiskInputs, "image" | "abandonedPoint"> {
+  readonly options: RiskInputs["options"] & Pick<BrokerOptions, "peering">;
+  /** `chronik.nodes` */
+  readonly nodeCount: number;
+}
+
+/** Returns the risks that `chronik status` would report after a start with these options. */
+export function configurationRisks({ options, image, nodeCount, abandonedPoint }: ConfiguredNode): Finding[] {
+  const { nodeId: self, peering } = options;
+  const nodes = new Map<NodeId, RiskInputs["nodes"][number]>(image.nodes);
+  const isFirstStart = !nodes.has(self);
+  // The initial voters say nothing about a cluster that has run, which may have shrunk since.
+  if (nodes.size === 0) for (const [nodeId, controller] of peering.voters) nodes.set(nodeId, { nodeId, controller });
+  for (let nodeId = self; nodeId < self + nodeCount; nodeId++) {
+    if (!nodes.has(nodeId)) nodes.set(nodeId, { nodeId, machine: self, controller: peering.address });
+  }
+  const joins = image.nodes.size === 0 && peering.voters.size === 0;
+  const check = new RiskCheck({
+    options,
+    image,
+    nodes: [...nodes.values()],
+    otherMachines: joins ? peering.bootstrapServers.length : 0,
+    isFirstStart,
+    abandonedPoint,
+    // The caller can read the data directory.
+    mayDescribe: () => true,
+  });
+  for (const topic of image.topics.values()) check.add(topic);
+  return [...check.findings()];
+}
