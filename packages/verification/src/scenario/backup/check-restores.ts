@@ -205,6 +205,7 @@ function restoreTopic(point: PointName, logs: readonly FinalLog[], backup: SimBa
     topic: TOPIC,
     name: RESTORED_TOPIC,
     allowPartial: false,
+    recordsOnly: false,
     configs: Object.entries(all).map(([name, value]) => ({ name, value })),
     dryRun: false,
   };

@@ -5,6 +5,7 @@ import {
   errorCodes,
   metadata,
   offsetCommit,
+  offsetFetch,
   produce,
   type RequestInputOf,
 } from "@chronik/kafka-protocol";
@@ -22,7 +23,7 @@ import { cleanConfigs } from "../unclean-plan.ts";
 import type { SimBackup } from "./sim-backup.ts";
 
 const NAME = "mistake";
-export const DELETING_GROUP = "mistake readers";
+const DELETING_GROUP = "mistake readers";
 const PARTITIONS = 2;
 const INTERVAL_MS = 100;
 const WRITES_MAX = 10;
@@ -55,6 +56,8 @@ export class DeletingClient {
   readonly #cluster: ClusterClient;
   readonly #coordinator: CoordinatorLink;
   #count = 0;
+  /** By partition, the group's offset in the current topic; null after a commit whose outcome is unknown. */
+  readonly #offsets = new Map<number, number | null>();
 
   constructor(init: DeletingClientInit) {
     this.#init = init;
@@ -126,6 +129,7 @@ export class DeletingClient {
     const cluster = this.#cluster;
     const records: RestoredTopic["records"][number][] = [];
     this.state = "the writes";
+    this.#offsets.clear();
     for (let left = 1 + random.below(WRITES_MAX); left > 0; left--) {
       yield* cluster.sleep(random.below(2 * INTERVAL_MS));
       const { body: known } = yield* cluster.call("any", metadata, () => ({ topics: [] }));
@@ -142,7 +146,14 @@ export class DeletingClient {
       records.push({ partition, offset: result.baseOffset, value });
       const partitions = [{ partitionIndex: partition, committedOffset: result.baseOffset + 1 }];
       const commit = { groupId: DELETING_GROUP, topics: [{ name: NAME, topicId, partitions }] };
-      yield* cluster.call(this.#coordinator, offsetCommit, () => commit);
+      const { body: committed } = yield* cluster.call<typeof offsetCommit>(
+        this.#coordinator,
+        offsetCommit,
+        () => commit,
+      );
+      const isKnown =
+        committed?.topics[0]?.partitions[0]?.errorCode === errorCodes.NONE && this.#offsets.get(partition) !== null;
+      this.#offsets.set(partition, isKnown ? result.baseOffset + 1 : null);
     }
     return records;
   }
@@ -178,6 +189,32 @@ export class DeletingClient {
       }
     }
     SIMULATION: globalThis.chronikSometimes?.("a deleted topic is restored");
+    if (this.#init.plan.knobs.expiry === undefined) yield* this.#checkOffsets(name);
     return true;
+  }
+
+  *#checkOffsets(name: string): Task {
+    const partitionIndexes = Array.from({ length: PARTITIONS }, (_, partition) => partition);
+    const group = {
+      groupId: DELETING_GROUP,
+      topics: [{ name, topicId: this.#named(name)!.topicId, partitionIndexes }],
+    };
+    const request = (version: number) =>
+      version >= 8 ? { groups: [group] } : { groupId: DELETING_GROUP, topics: [{ name, partitionIndexes }] };
+    for (; ; yield* this.#cluster.sleep(INTERVAL_MS)) {
+      const { body } = yield* this.#cluster.call<typeof offsetFetch>(this.#coordinator, offsetFetch, request);
+      this.state = `the restored offsets: ${JSON.stringify(body)}`;
+      const found = (body?.groups[0] ?? body)?.topics[0]?.partitions ?? [];
+      if (found.length === 0 || found.some(({ errorCode }) => errorCode !== errorCodes.NONE)) continue;
+      for (const { partitionIndex, committedOffset } of found) {
+        const known = this.#offsets.get(partitionIndex) ?? committedOffset;
+        demand(
+          committedOffset === known,
+          "a deleted topic is restored without its offsets",
+          () => `${known}; ${this.state}`,
+        );
+      }
+      return;
+    }
   }
 }
