@@ -1,3 +1,4 @@
+import type { BackupOperations } from "@chronik/broker/internal";
 import {
   createTopics,
   deleteTopics,
@@ -7,10 +8,11 @@ import {
   offsetCommit,
   offsetFetch,
   produce,
-  type RequestInputOf,
+  type ResponseInputOf,
+  ZERO_UUID,
 } from "@chronik/kafka-protocol";
-import { describeTopicRestore, restoreTopic } from "@chronik/kafka-protocol/internal";
-import type { Task } from "@chronik/wal/internal";
+import type { describeTopicRestore, restoreTopic } from "@chronik/kafka-protocol/internal";
+import { type Task, wait } from "@chronik/wal/internal";
 import { ClusterClient } from "../../client/cluster-client.ts";
 import { CoordinatorLink } from "../../client/coordinator-link.ts";
 import type { ClientOptions } from "../../client/index.ts";
@@ -28,6 +30,8 @@ const PARTITIONS = 2;
 const INTERVAL_MS = 100;
 const WRITES_MAX = 10;
 const DELETIONS_MAX = 3;
+/** A node that is killed never responds. */
+const OPERATION_TIMEOUT_MS = 3000;
 
 /** A topic that was deleted, and restored under another name. */
 export interface RestoredTopic {
@@ -169,17 +173,30 @@ export class DeletingClient {
       const atMs = waiting ?? deletion?.timeMs;
       demand(atMs !== undefined, "a deleted topic is purged without a final point", () => topicId);
       if (this.#named(name) !== undefined) {
-        const { body } = yield* cluster.call("any", describeTopicRestore, () => ({ name }));
+        const body = yield* this.#operate<ResponseInputOf<typeof describeTopicRestore>>((operations, respond) =>
+          operations.describeTopicRestore({ name, topicId: ZERO_UUID }, respond),
+        );
         this.state = `the end of the restore: ${JSON.stringify(body)}`;
         if (body?.isDone) break;
         continue;
       }
       if (waiting === undefined && deletion!.isExpired) return false;
-      const request: RequestInputOf<typeof restoreTopic> = { id: name, topic: NAME, name, atMs };
-      const { body } = yield* cluster.call("any", restoreTopic, () => request);
+      const request = {
+        id: name,
+        topic: NAME,
+        name,
+        atMs,
+        allowPartial: false,
+        recordsOnly: false,
+        configs: [],
+        dryRun: false,
+      };
+      const body = yield* this.#operate<ResponseInputOf<typeof restoreTopic>>((operations, respond) =>
+        operations.restoreTopic(request, respond),
+      );
       this.state = `the start of the restore: ${JSON.stringify(body)}`;
       // Once the final point has expired, the time selects another one.
-      if (body?.failure === null && body.timeMs !== atMs) {
+      if (body !== null && !body.failure && body.timeMs !== atMs) {
         demand(
           backup.deletionOf(topicId)?.isExpired === true,
           "a restore ignores a final point",
@@ -191,6 +208,24 @@ export class DeletingClient {
     SIMULATION: globalThis.chronikSometimes?.("a deleted topic is restored");
     if (this.#init.plan.knobs.expiry === undefined) yield* this.#checkOffsets(name);
     return true;
+  }
+
+  /** Calls the backup service of a node, because simulated clients speak only Kafka's APIs. Null if none responds. */
+  #operate<Response>(
+    send: (operations: BackupOperations, respond: (response: Response) => void) => void,
+  ): Task<Response | null> {
+    const { cluster, queue } = this.#init.world;
+    return wait<Response | null>((done) => {
+      let isOver = false;
+      const finish = (response: Response | null) => {
+        if (!isOver) queue.after(0, () => done(response));
+        isOver = true;
+      };
+      if (cluster.readyNodes.length === 0) return finish(null);
+      const node = cluster.readyNodes[0]!;
+      queue.after(OPERATION_TIMEOUT_MS, () => finish(null));
+      cluster.simNode(node)!.post(() => send(cluster.inspect(node)!.backup!.operations, finish));
+    });
   }
 
   *#checkOffsets(name: string): Task {
