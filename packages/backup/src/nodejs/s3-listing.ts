@@ -1,46 +1,98 @@
 import type { Readable } from "node:stream";
 import { ListObjectsV2Command, type ListObjectsV2CommandInput, type ListObjectsV2Output } from "@aws-sdk/client-s3";
-import { LIST_LIMIT } from "../bucket/bucket.ts";
+import { LAST_CHARACTER, LIST_LIMIT } from "../bucket/bucket.ts";
 import type { ListPage } from "../ports.ts";
-import type { Transfer } from "./driver.ts";
+import type { Notify, Transfer } from "./driver.ts";
 import { collect, DOCUMENT_BYTES_MAX } from "./s3-download.ts";
 import { failure, NOT_S3, UNSUPPORTED } from "./s3-errors.ts";
 import type { S3Session } from "./s3-session.ts";
 import type { S3Location } from "./store-url.ts";
 
-/** Maximum number of consecutive pages without a wanted key. Delete markers can cause some. */
-const EMPTY_PAGES_MAX = 1000;
+/** Maximum number of pages that are read for one listing. */
+const PAGES_MAX = 1000;
+/** A scan with smaller pages would take too many requests. */
+const SCAN_KEYS_MIN = 500;
 
-/** See `ObjectStore.list`. The server may ignore `StartAfter` and `MaxKeys`, and return short or empty pages. */
-export async function listKeys(
-  session: S3Session,
-  { bucket: Bucket, prefix }: S3Location,
-  directory: string,
-  { after, limit }: ListPage,
-  transfer: Transfer,
-): Promise<string[]> {
-  const Prefix = prefix + directory;
-  const query = { Bucket, Prefix, StartAfter: after > directory ? prefix + after : undefined };
-  // If one key is requested and an object is named like the directory, MinIO lists only that object.
-  let next: { MaxKeys: number; ContinuationToken?: string } = { MaxKeys: Math.max(2, limit) };
-  let previous = "";
-  for (let pages = 0; pages < EMPTY_PAGES_MAX; pages++) {
-    const page = await readPage(session, { ...query, ...next }, transfer);
-    const listed = keysOf(page, Prefix, previous);
-    previous = listed.at(-1) ?? previous;
-    const keys = listed.map((key) => key.slice(prefix.length)).filter((key) => key > after);
-    const { NextContinuationToken: ContinuationToken, IsTruncated = Boolean(ContinuationToken) } = page;
-    const isStuck = IsTruncated && ContinuationToken !== undefined && ContinuationToken === next.ContinuationToken;
-    if (isStuck) throw failure("the server repeats a page of the listing");
-    if (keys.length > 0 || !IsTruncated) return keys.slice(0, limit);
-    if (!ContinuationToken) throw failure("the listing is incomplete; the server must support ListObjectsV2", NOT_S3);
-    next = { MaxKeys: LIST_LIMIT, ContinuationToken };
+/**
+ * Lists the keys of one store. The server may ignore `MaxKeys`, and return short or empty pages.
+ *
+ * Each listing continues after the last key of the previous one, so a server with another order would hide keys.
+ * rclone, for example, orders them by time, and ignores a `StartAfter` that is not a key. With such a server, every
+ * listing scans its whole directory.
+ */
+export class S3Lister {
+  readonly #session: S3Session;
+  readonly #location: S3Location;
+  readonly #notify: Notify;
+  /** Null until a listing has had keys. */
+  #isOrdered: boolean | null = null;
+
+  constructor(session: S3Session, location: S3Location, notify: Notify) {
+    this.#session = session;
+    this.#location = location;
+    this.#notify = notify;
   }
-  throw failure(`the listing has ${EMPTY_PAGES_MAX} pages without a new key; remove the bucket's delete markers`);
+
+  /** See `ObjectStore.list`. */
+  async list(directory: string, page: ListPage, transfer: Transfer): Promise<string[]> {
+    if (this.#isOrdered !== false) {
+      const keys = await this.#listInOrder(directory, page, transfer);
+      if (keys !== null) return keys;
+      this.#learnDisorder();
+    }
+    const { after, limit } = page;
+    let first: string[] = [];
+    for await (const keys of this.#pages(directory, "", limit < SCAN_KEYS_MIN ? LIST_LIMIT : limit, transfer)) {
+      first = [...new Set([...first, ...keys.filter((key) => key > after)])].sort().slice(0, limit);
+    }
+    return first;
+  }
+
+  /** Returns null if the server has another order, or ignores the start. */
+  async #listInOrder(directory: string, { after, limit }: ListPage, transfer: Transfer): Promise<string[] | null> {
+    // If one key is requested and an object is named like the directory, MinIO lists only that object.
+    for await (const keys of this.#pages(directory, after, Math.max(2, limit), transfer)) {
+      if (keys.some((key, at) => key < (keys[at - 1] ?? after))) return null;
+      // A few keys may be in order by chance.
+      if (keys.length > 0 && this.#isOrdered === null) {
+        for await (const beyond of this.#pages(directory, directory + LAST_CHARACTER, 2, transfer)) {
+          if (beyond.length > 0) return null;
+        }
+        this.#isOrdered ??= true;
+      }
+      // Some servers repeat the key after which they are to start.
+      const found = keys.filter((key, at) => key !== (keys[at - 1] ?? after));
+      if (found.length > 0) return found.slice(0, limit);
+    }
+    return [];
+  }
+
+  #learnDisorder(): void {
+    if (this.#isOrdered === false) return;
+    this.#isOrdered = false;
+    this.#notify({ message: "the object store does not list keys in order; each listing reads its whole directory" });
+  }
+
+  /** Yields the keys of each page, relative to the store's URL. */
+  async *#pages(directory: string, after: string, MaxKeys: number, transfer: Transfer): AsyncIterable<string[]> {
+    const { bucket: Bucket, prefix } = this.#location;
+    const query = { Bucket, Prefix: prefix + directory, StartAfter: after > directory ? prefix + after : undefined };
+    let ContinuationToken: string | undefined;
+    for (let pages = 0; pages < PAGES_MAX; pages++) {
+      const page = await readPage(this.#session, { ...query, MaxKeys, ContinuationToken }, transfer);
+      yield keysOf(page, query.Prefix).map((key) => key.slice(prefix.length));
+      const { NextContinuationToken: next, IsTruncated = Boolean(next) } = page;
+      if (!IsTruncated) return;
+      if (!next) throw failure("the listing is incomplete; the server must support ListObjectsV2", NOT_S3);
+      if (next === ContinuationToken) throw failure("the server repeats a page of the listing");
+      ContinuationToken = next;
+    }
+    throw failure(`the listing needs more than ${PAGES_MAX} pages; remove delete markers, or use another server`);
+  }
 }
 
 /** Returns the keys of a page without directory markers. Throws if they are not the ones that were requested. */
-function keysOf(page: ListObjectsV2Output, prefix: string, previous: string): string[] {
+function keysOf(page: ListObjectsV2Output, prefix: string): string[] {
   if (page.IsTruncated === undefined && page.Contents === undefined && page.Name === undefined) {
     throw failure("the response is not a listing; check the endpoint", NOT_S3);
   }
@@ -50,11 +102,7 @@ function keysOf(page: ListObjectsV2Output, prefix: string, previous: string): st
   if (keys.some((key) => !key.startsWith(prefix))) {
     throw failure("the server lists keys without the requested prefix; check the endpoint and any proxy", UNSUPPORTED);
   }
-  // The next listing starts after the last key of this one, so another order would hide keys.
-  if (keys.some((key, at) => Buffer.compare(Buffer.from(keys[at - 1] ?? previous), Buffer.from(key)) > 0)) {
-    throw failure("the server does not list keys in ascending order; use a store that does", UNSUPPORTED);
-  }
-  return keys.filter((key, at) => key !== keys[at - 1]);
+  return keys;
 }
 
 function readPage(
