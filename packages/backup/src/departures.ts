@@ -100,7 +100,9 @@ export class Departures {
     const { host } = this.#node;
     const voters = host.voters();
     const { nodes } = host.image();
-    const isUp = (node: number) => host.isConnected(node) && nodes.get(node)?.fenced === false;
+    // A voter whose disk has stalled responds, but cannot acknowledge the commit of a later point.
+    const isUp = (node: number) =>
+      host.isConnected(node) && nodes.get(node)?.fenced === false && nodes.get(node)?.diskStalled !== true;
     return voters.filter((node) => this.#stays(node) && isUp(node)).length <= voters.length / 2;
   }
 

@@ -4,7 +4,7 @@
  * really had: a transaction cannot have its marker in one partition and lack records in another, and no committed
  * offset is beyond its log.
  */
-import { type MetadataImage, NO_LEADER } from "@chronik/broker/internal";
+import { type MetadataImage, NO_LEADER, storedTopics } from "@chronik/broker/internal";
 import { mapTasks, sleep, type Task } from "@chronik/wal/internal";
 import { BackupError, rejected } from "../error.ts";
 import { type PeerRequest, type ResponseTo, withEpoch } from "../messages.ts";
@@ -12,6 +12,11 @@ import { type BackupNode, liveNodes } from "../node.ts";
 import { attempt } from "../task-errors.ts";
 
 const POLL_MS_MAX = 200;
+/**
+ * How long a cut waits for a node whose disk has stalled, if it leads nothing. Its download of the last point may hang
+ * until it times out, because the DNS lookup needs one of the threads that wait for the disk.
+ */
+const STALLED_WAIT_MS = 500;
 
 type Prepare = Extract<PeerRequest, { kind: "prepare" }>;
 
@@ -38,9 +43,14 @@ export function* takeCut(node: BackupNode, prepare: Prepare, limitMs: number): T
     return responses;
   }
   // Only nodes that have just responded are paused, so that an unresponsive one does not prolong the others' pauses.
-  const ready = yield* askAll(liveNodes(host.image()), (id) => poll(node, id, prepare, ({ isReady }) => isReady));
+  const untilMs = host.ports.clock.monotonicMs() + STALLED_WAIT_MS;
+  const isLeftOut = (id: number) => host.ports.clock.monotonicMs() >= untilMs && isReplaced(host.image(), id);
+  const prepared = yield* askAll(liveNodes(host.image()), (id) =>
+    poll(node, id, prepare, ({ isReady }) => isReady || isLeftOut(id)),
+  );
+  const ready = [...prepared].filter(([, { isReady }]) => isReady).map(([each]) => each);
   const { attempt: id } = prepare;
-  const paused = yield* askAll([...ready.keys()], (each) => node.ask(each, { kind: "pause", attempt: id, limitMs }));
+  const paused = yield* askAll(ready, (each) => node.ask(each, { kind: "pause", attempt: id, limitMs }));
   const image = host.image();
   const timeMs = host.ports.clock.nowMs();
   const reports = yield* askAll([...paused.keys()], (each) => node.ask(each, { kind: "resume", attempt: id }));
@@ -62,6 +72,12 @@ export function* poll<Request extends PeerRequest>(
     if (isFinal(response)) return response;
     yield* sleep(delayMs);
   }
+}
+
+/** Whether a node's disk has stalled, and other nodes lead all of its partitions. */
+function isReplaced(image: MetadataImage, id: number): boolean {
+  if (image.nodes.get(id)?.diskStalled !== true) return false;
+  return [...storedTopics(image)].every(({ partitions }) => partitions.every(({ leader }) => leader !== id));
 }
 
 /** A partition is covered if the node that leads it in the image has cut it in that leader epoch. */
