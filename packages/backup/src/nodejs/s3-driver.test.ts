@@ -170,6 +170,16 @@ it("sends no records to a store that ignores the request for encryption", async 
   expect([...store.objects.keys()]).toEqual(["encryption-test"]);
 });
 
+it.each(["holds/a", "cluster/schema-ids/a"])("encrypts %s with credentials that allow only that key", async (key) => {
+  const listener: RequestListener = async (request, response) => {
+    await buffer(request);
+    if (request.url!.startsWith(`/bucket/${key}`)) response.writeHead(200, confirmationOf(request)).end();
+    else response.writeHead(403).end("<Error><Code>AccessDenied</Code></Error>");
+  };
+  const driver = await driverOf(listener, { encryption: "AES256" });
+  await expect(driver.put(key, { chunks: [Uint8Array.of(1)] }, signal)).resolves.toBe(true);
+});
+
 it.each([
   [301, "PermanentRedirect"],
   [400, "AuthorizationHeaderMalformed"],

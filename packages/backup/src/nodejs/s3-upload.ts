@@ -29,6 +29,8 @@ const CORRUPTED = [...WRONG_MD5, "XAmzContentChecksumMismatch", "XAmzContentSHA2
 const NOT_STORED = "ENOTSTORED";
 /** The object with which encryption is tested, so that no records are stored without it. */
 const ENCRYPTION_TEST_KEY = "encryption-test";
+/** What a restored cluster writes to another's backup. It has no records, and its policy may allow only these keys. */
+const ANNOUNCEMENT_KEY = /(^|\/)(holds|schema-ids)\/[^/]+$/;
 
 const PROOFS = {
   crc: "the object store verifies uploads with CRC-32C",
@@ -66,7 +68,7 @@ export class S3Uploader {
 
   /** See `Driver.put`. */
   async put(key: string, content: Content, transfer: Transfer): Promise<boolean> {
-    if (this.#location.encryption !== undefined && !this.#hasEncrypted) {
+    if (this.#location.encryption !== undefined && !this.#hasEncrypted && !ANNOUNCEMENT_KEY.test(key)) {
       await this.#put(ENCRYPTION_TEST_KEY, { chunks: [Buffer.from("Chronik tests encryption here.\n")] }, transfer);
       this.#hasEncrypted = true;
     }
