@@ -1,7 +1,18 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { expect, it } from "vitest";
-import { COLLECT_LESS_OFTEN, COUNT_BUFFERS_AS_HEAP, OPTIMIZE_SOONER, v8Flags } from "./v8-tuning.ts";
+import {
+  COLLECT_LESS_OFTEN,
+  COLLECT_LESS_OFTEN_WITH_BUFFERS,
+  COUNT_BUFFERS_AS_HEAP,
+  OPTIMIZE_SOONER,
+  v8Flags,
+} from "./v8-tuning.ts";
+
+const HEAP_GARBAGE = {
+  code: "const kept = []; for (let i = 0; i < 50_000; i++) kept[i % 400] = new Array(10_000).fill(i);",
+  event: /Mark-Compact/g,
+};
 
 /** Programs that trigger events which their flag makes rarer. */
 const WORKLOADS: Record<string, { readonly code: string; readonly event: RegExp }> = {
@@ -9,10 +20,8 @@ const WORKLOADS: Record<string, { readonly code: string; readonly event: RegExp 
     code: "const kept = []; for (let i = 0; i < 3000; i++) kept[i % 8] = Buffer.allocUnsafeSlow(1 << 20);",
     event: /Mark-Compact/g,
   },
-  [COLLECT_LESS_OFTEN]: {
-    code: "const kept = []; for (let i = 0; i < 25_000; i++) kept[i % 400] = new Array(10_000).fill(i);",
-    event: /Mark-Compact/g,
-  },
+  [COLLECT_LESS_OFTEN]: HEAP_GARBAGE,
+  [COLLECT_LESS_OFTEN_WITH_BUFFERS]: HEAP_GARBAGE,
   [OPTIMIZE_SOONER]: {
     code: `const f = (x) => x * x + x;
       function run() {

@@ -13,6 +13,9 @@ export const COUNT_BUFFERS_AS_HEAP = "--external-memory-accounted-in-global-limi
  */
 export const COLLECT_LESS_OFTEN = "--heap-growing-percent=500";
 
+/** Five times. With {@link COUNT_BUFFERS_AS_HEAP}, the live size includes the buffer pools, so garbage costs more. */
+export const COLLECT_LESS_OFTEN_WITH_BUFFERS = "--heap-growing-percent=400";
+
 /**
  * A request passes through hundreds of short functions, which would otherwise stay unoptimized for tens of thousands of
  * requests. The value is the bytecode that a function executes between two checks; V8's default is 67,584 bytes.
@@ -22,7 +25,7 @@ export const OPTIMIZE_SOONER = "--interrupt-budget=8000";
 /** Returns the flags that this version of Node.js has, and that help on it. */
 export function v8Flags(): readonly string[] {
   const { node } = process.versions;
-  if (node.startsWith("24.")) return [COLLECT_LESS_OFTEN, COUNT_BUFFERS_AS_HEAP];
+  if (node.startsWith("24.")) return [COLLECT_LESS_OFTEN_WITH_BUFFERS, COUNT_BUFFERS_AS_HEAP];
   return node.startsWith("20.") ? [COLLECT_LESS_OFTEN, OPTIMIZE_SOONER] : [COLLECT_LESS_OFTEN];
 }
 
