@@ -70,6 +70,8 @@ export default defineConfig({
   esbuildOptions(options, context) {
     baseOptions.esbuildOptions?.(options, context);
     options.conditions = ["source"];
+    // Names and lines stay, so stack traces remain readable.
+    options.minifySyntax = true;
   },
   esbuildPlugins: [shareBundle, omitLong, inlineDecoders, checkContents, licenses],
   async onSuccess() {
