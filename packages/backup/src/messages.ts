@@ -56,7 +56,8 @@ interface PeerExchanges {
   /**
    * `digest` covers the leader epochs of the cut, and `omitted` names a partition that the node leads but could not
    * cut. `floor` is the oldest round whose objects the node still needs. While there are deleted topics, `ends` has the
-   * leader epoch and the end offset of their partitions and of the coordinators', by chain key.
+   * leader epoch and the end offset of their partitions and of the coordinators', by chain key, and `settled` has the
+   * result of `BackupHost.settledDeletions` at the cut.
    */
   resume: [
     { attempt: string },
@@ -67,6 +68,7 @@ interface PeerExchanges {
       hasWork: boolean;
       floor: number;
       ends?: Record<string, [number, number]>;
+      settled?: readonly string[];
     },
   ];
   /** Starts the upload. Repeated until the response names the object that lists the changed chains. */

@@ -1,5 +1,5 @@
 /** Decides for which deleted topics a point is final, so that the cluster may remove their files (ADR 65). */
-import { isCoordinatorTopic, NO_LEADER, type TopicImage } from "@chronik/broker/internal";
+import { isCoordinatorTopic, NO_LEADER, OFFSETS_TOPIC, type TopicImage, topicNamed } from "@chronik/broker/internal";
 import { type Chain, decodeChain, emptyChain } from "../bucket/chain.ts";
 import { chainKey, type DeletedTopic, type Lines } from "../bucket/point.ts";
 import type { Cut } from "./cut.ts";
@@ -73,7 +73,13 @@ function openTransaction({ cut, lines, transactionTimeoutMsMax }: Candidate, top
   const open = topic.partitions.find(({ partition }) =>
     chainOf(lines, chainKey({ ...topic, partition })).open.some(([producerId]) => !outcomes.has(producerId)),
   );
-  return open === undefined ? null : `a transaction that wrote to ${topic.name}-${open.partition} has not ended yet`;
+  if (open !== undefined) return `a transaction that wrote to ${topic.name}-${open.partition} has not ended yet`;
+  // A transaction that has read from the topic can still commit. Without its offsets, a restored group would process
+  // the same records again.
+  const unsettled = topicNamed(cut.image, OFFSETS_TOPIC)?.partitions.find(
+    ({ leader }) => !cut.reports.get(leader)?.settled?.includes(topic.topicId),
+  );
+  return unsettled === undefined ? null : `node ${unsettled.leader} may still commit offsets of ${topic.name}`;
 }
 
 function chainOf(lines: Lines, key: string): Chain {

@@ -28,6 +28,7 @@ interface Attempt {
     readonly omitted: string | undefined;
     /** Those of all replicas. A follower's is at most its leader's. */
     readonly highWatermarks: WeakMap<Partition, number>;
+    readonly settled: readonly string[];
   };
   upload?: NodeUpload;
   /** Null while the upload is running. */
@@ -131,7 +132,8 @@ export class Uploader {
         omitted ??= `${partition.topic}-${partition.key.partition}`;
       }
     }
-    attempt.cut = { monotonicMs: clock.monotonicMs(), logs, omitted, highWatermarks };
+    const settled = host.image().deletedTopics === undefined ? [] : host.settledDeletions();
+    attempt.cut = { monotonicMs: clock.monotonicMs(), logs, omitted, highWatermarks, settled };
     return {};
   }
 
@@ -166,7 +168,7 @@ export class Uploader {
       omitted: attempt.cut?.omitted,
       hasWork: attempt.upload.hasWork,
       floor: bases.floor(round),
-      ...(hasDeleted && { ends: endsOf(logs) }),
+      ...(hasDeleted && { ends: endsOf(logs), settled: attempt.cut?.settled ?? [] }),
     };
   }
 

@@ -8,14 +8,14 @@ import type { BackupHost } from "./ports.ts";
 export function backupHost(
   services: ReplicaServices,
   connections: Pick<BackupHost, "isConnected">,
-  restoreGroup: BackupHost["restoreGroup"],
+  groups: Pick<BackupHost, "restoreGroup" | "settledDeletions">,
 ): BackupHost {
   const { ports, options, replicas, image, controllerId, syncMetadata, propose } = services;
   return {
     ports,
     image,
     controllerId,
-    restoreGroup,
+    ...groups,
     syncMetadata: (done) => syncMetadata((ok) => replicas.afterChanges(() => done(ok))),
     propose: (command, limits, done) => propose(command, limits, (result) => replicas.afterChanges(() => done(result))),
     retentionNowMs: () => services.retentionTime.nowMs(),

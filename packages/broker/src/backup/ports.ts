@@ -73,6 +73,11 @@ export interface BackupHost {
    * after the commit, with GROUP_ID_NOT_FOUND if a group of the other type has the id, or with an error to retry.
    */
   restoreGroup(topicId: string, progress: GroupProgress, done: (error: number) => void): void;
+  /**
+   * Returns the ids of the deleted topics whose offsets are final in the groups that this node coordinates: it knows of
+   * the deletion, so it confirms no more commits, and no open transaction has an offset of the topic.
+   */
+  settledDeletions(): readonly string[];
   /** Sends a request to the service of another node. Calls `done` once, asynchronously. */
   ask(node: NodeId, request: string, timeoutMs: number, done: (response: string | Error) => void): void;
 }

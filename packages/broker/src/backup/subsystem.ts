@@ -25,9 +25,9 @@ export function backupSubsystem(
   services: ReplicaServices,
   connections: Pick<BackupHost, "isConnected">,
   factories: RemoteStorageFactories,
-  restoreGroup: BackupHost["restoreGroup"],
+  groups: Pick<BackupHost, "restoreGroup" | "settledDeletions">,
 ): BackupSubsystem {
-  const host = backupHost(services, connections, restoreGroup);
+  const host = backupHost(services, connections, groups);
   const service = factories.createBackup?.(host) ?? null;
   const tierReader = service === null ? (factories.createTierReader?.(host) ?? null) : null;
   const unreadable = () => services.replicas.all().filter((partition) => tierReader?.canRead(partition) !== true);

@@ -65,6 +65,18 @@ export class DeletedOffsets {
     return this.#ownerOf(topic, offset, []) !== undefined;
   }
 
+  /** Yields the ids of the deleted topics that have an offset in an open transaction. */
+  *inTransactions(): Iterable<string> {
+    for (const { pending } of this.#setup.image.groups.values()) {
+      for (const [topic, partitions] of pending) {
+        for (const { value } of [...partitions.values()].flatMap((holders) => [...holders.values()])) {
+          const owner = value && this.#ownerOf(topic, value, []);
+          if (owner) yield owner.topicId;
+        }
+      }
+    }
+  }
+
   /** Must be called before an offset is written, which could replace one that has yet to move. */
   beforeCommit(): void {
     if (this.#timer !== null) this.update();

@@ -128,6 +128,14 @@ export class GroupCoordinator {
     for (const shard of this.#runtime.shards()) shard.deletedOffsets.update(change);
   }
 
+  /** See `BackupHost.settledDeletions`. */
+  settledDeletions(): string[] {
+    const deleted = [...(this.topics.deleted?.().values() ?? [])].flat();
+    if (deleted.length === 0 || this.#runtime.isLoading) return [];
+    const open = new Set([...this.#runtime.shards()].flatMap((shard) => [...shard.deletedOffsets.inTransactions()]));
+    return deleted.map(({ topicId }) => topicId).filter((topicId) => !open.has(topicId));
+  }
+
   /** Initializes added partitions in the share groups that use their topics. */
   partitionsAdded(): void {
     for (const shard of this.#runtime.shards()) shard.shareGroups.topicsChanged();

@@ -112,7 +112,10 @@ function createSubsystems(node: NodeContext, init: AssemblyInit & { readonly clo
   const transactions = transactionSubsystem(services);
   const { coordinators } = transactions.links;
   const groups = groupSubsystem(services, { shareOffsets, transactions: coordinators });
-  const backup = backupSubsystem(services, connections, init, (...request) => groups.restorer.restore(...request));
+  const backup = backupSubsystem(services, connections, init, {
+    restoreGroup: (...request) => groups.restorer.restore(...request),
+    settledDeletions: () => groups.coordinator.settledDeletions(),
+  });
   const control = controllerSubsystem(node, { services, log, connections, links: partitions.links, scrubber });
   const elections = electionSubsystem(node, { log, quorum, controller: control, connections });
   const standing = standingOf(services, connections, scrubber);

@@ -199,6 +199,19 @@ it.each([1, 2])("a transaction of version %i that ends after the deletion is res
   expect([client.consume("old"), client.consume("refunds")]).toEqual([["early", "late", "committed"], []]);
 });
 
+it("an offset that a transaction commits after the deletion is restored", () => {
+  const { rig, world, client, commit, offsets } = setUp();
+  commit("readers", 1);
+  const producer = new TestProducer(world, client, 2);
+  producer.init();
+  producer.sendOffset("readers", TOPIC, 2);
+  rig.delete(TOPIC);
+  world.queue.runFor(3000);
+  producer.end("commit");
+  rig.restore(TOPIC);
+  expect(offsets("readers").topics[0]!.partitions[0]!.committedOffset).toBe(2);
+});
+
 it("an offline partition keeps only its own deleted topic, until the operator discards it", () => {
   const { rig, world, client, logCount, findings } = setUp();
   for (const name of ["offline", "lost"]) rig.create(name, [3]);

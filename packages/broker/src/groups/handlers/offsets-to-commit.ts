@@ -39,12 +39,18 @@ export function commitValidOffsets(
   );
   const finish = (errors: readonly number[]) => {
     let next = 0;
+    const errorOf = ({ topic, topicId }: OffsetToCommit): number => {
+      const error = errors[next++]!;
+      // If the topic was deleted meanwhile, its final restore point may lack this commit.
+      if (error !== errorCodes.NONE || (names.idOf(topic) ?? ZERO_UUID) === topicId) return error;
+      return byId ? errorCodes.UNKNOWN_TOPIC_ID : errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
+    };
     const results = topics.map(({ name, topicId, partitions }, t) => ({
       name,
       topicId,
       partitions: partitions.map(({ partitionIndex }, p) => {
         const verdict = verdicts[t]![p]!;
-        return { partitionIndex, errorCode: typeof verdict === "number" ? verdict : errors[next++]! };
+        return { partitionIndex, errorCode: typeof verdict === "number" ? verdict : errorOf(verdict) };
       }),
     }));
     respond(results);

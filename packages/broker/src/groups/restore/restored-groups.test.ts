@@ -2,6 +2,7 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import { expect, test } from "vitest";
 import { box } from "../../coordinator/testing/box.ts";
 import { call } from "../../coordinator/testing/handler-call.ts";
+import { offsetCommitHandler } from "../handlers/offset-commit.ts";
 import { offsetFetchHandler } from "../handlers/offset-fetch.ts";
 import type { ShareGroup } from "../share/share-group.ts";
 import {
@@ -51,6 +52,18 @@ test("only an offset of the same topic is kept", () => {
   bench.turns.endTurn();
   expect([restore(), restore()]).toEqual([errorCodes.NONE, errorCodes.NONE]);
   expect(offsets(at)).toEqual(["orders-0=5", "orders-1=40"]);
+});
+
+test("a commit that is in flight at the deletion is not confirmed, because a restore may lack it", () => {
+  const { bench, at } = setUp();
+  bench.log.autoCommit = false;
+  const topics = [{ name: "orders", partitions: [{ partitionIndex: 0, committedOffset: 5 }] }];
+  const result = call(offsetCommitHandler(at), 8, { groupId: "group", topics });
+  bench.turns.endTurn();
+  bench.topicIds.delete("orders");
+  bench.log.commit(0);
+  bench.turns.endTurn();
+  expect(result.response!.topics[0]!.partitions[0]!.errorCode).toBe(errorCodes.UNKNOWN_TOPIC_OR_PARTITION);
 });
 
 test("a commit in flight is not overwritten", () => {
