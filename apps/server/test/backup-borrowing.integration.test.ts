@@ -324,3 +324,15 @@ test("a copy with other listeners is reported until its move is confirmed", asyn
   expect(await succeed(moved, "backup confirm-move --yes")).toContain("confirmed the move of 1 node");
   expect(await findings(moved, "unconfirmedMove")).toEqual([]);
 });
+
+test("a restored cluster that uses no backup moves without a confirmation", async ({ kafka, url, cwd }) => {
+  await backUp(kafka);
+  await spawn(cwd, `restore --from ${url} --data new`);
+  for (const host of ["localhost", "127.0.0.1"]) {
+    const node = await start({ dataDir: join(cwd, "new"), configs: { listeners: `PLAINTEXT://${host}:0` } });
+    // A node records its place at its start, so that precedes this change of the metadata.
+    await node.createTopic(`on-${host}`);
+    expect(await findings(node, "unconfirmedMove")).toEqual([]);
+    await node.close();
+  }
+});

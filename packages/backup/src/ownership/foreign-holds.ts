@@ -41,7 +41,7 @@ export class HoldWatch {
       const isUnreadable = hold.point === null;
       const effect = isUnreadable
         ? "so nothing is deleted in the backup"
-        : "so the backup keeps that point, and all tiered records that have been deleted since";
+        : "so the backup keeps that point, and the sealed records of all topics that have been deleted since";
       yield problem("heldBackup", {
         isProblem: isUnreadable,
         isLocal: true,

@@ -18,14 +18,19 @@ import { unrecordedSources } from "./sources.ts";
 export function* holdForFork(store: ObjectStore, image: MetadataImage, holder: Holder, nowMs: number): Task<string[]> {
   const lines: string[] = [];
   const bucket = new Bucket(store, "").withRetries({ limitMs: COMMAND_RETRY_MS });
+  // Below feature level `recovery`, the nodes could not release a hold.
+  const host = hasNotes(image) ? holder.host : null;
+  const later =
+    host === null
+      ? "The nodes place a hold once the copy's upgrade is finalized"
+      : "The nodes try again when they start";
   for (const [location, note] of unrecordedSources(image, holder.clusterId)) {
-    const host = hasNotes(image) ? holder.host : null;
     const { risk } = yield* protect(backupAt(bucket, location), note, host, nowMs);
     lines.push(
       risk === null
         ? `The copy holds its tiered records in ${location}. If you discard it, run chronik backup release ` +
             `${holder.clusterId} against the cluster that writes that backup.`
-        : `Warning: ${describeRisk(location, risk)}. The nodes try again when they start.`,
+        : `Warning: ${describeRisk(location, risk)}. ${later}.`,
     );
   }
   return lines;

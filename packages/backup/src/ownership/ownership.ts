@@ -4,6 +4,7 @@ import { hasCode } from "../error.ts";
 import type { BackupNode } from "../node.ts";
 import { HoldWatch } from "./foreign-holds.ts";
 import { Moves, type NodePlace } from "./moves.ts";
+import { notesOf } from "./notes.ts";
 import { SourceKeeper, sourceFindings } from "./source-keeper.ts";
 
 export interface OwnershipOptions {
@@ -40,9 +41,10 @@ export class Ownership {
   };
 
   start(): void {
-    const { backupHead, backupNotes } = this.#node.host.image();
-    // A cluster that has never used a store has nothing that a copy could delete.
-    if (this.#options.hasStore || backupHead || backupNotes) this.#scope.run(this.#moves.record());
+    const image = this.#node.host.image();
+    // A cluster that has neither a backup nor a hold in another one has nothing that a copy could delete.
+    const usesStore = this.#options.hasStore || image.backupHead || notesOf(image, "source").size > 0;
+    if (usesStore) this.#scope.run(this.#moves.record());
   }
 
   /** Call this with true before the controller's first round, and only after {@link start}. */
