@@ -4,11 +4,9 @@ import { setTimeout as delay } from "node:timers/promises";
 import { GetObjectCommand, type GetObjectCommandOutput } from "@aws-sdk/client-s3";
 import { type ByteRange, type OnProgress, WHOLE_BYTES_MAX } from "../ports.ts";
 import type { Transfer } from "./driver.ts";
+import { collect } from "./s3-body.ts";
 import { failure, NOT_S3, type SdkError, UNSUPPORTED } from "./s3-errors.ts";
 import type { S3Session } from "./s3-session.ts";
-
-/** Maximum size of an error response, or of a page of a listing. */
-export const DOCUMENT_BYTES_MAX = 8 * 1024 * 1024;
 
 const HTTP_OK = 200;
 const HTTP_PARTIAL_CONTENT = 206;
@@ -141,18 +139,6 @@ async function request(
 
 function notAnObject(): SdkError {
   return failure("the response is not an object; check the endpoint and any proxy", NOT_S3);
-}
-
-export async function collect(body: Readable, bytesMax: number, onProgress?: OnProgress): Promise<Uint8Array> {
-  const chunks: Buffer[] = [];
-  let size = 0;
-  for await (const chunk of body as AsyncIterable<Buffer>) {
-    onProgress?.(chunk.length);
-    size += chunk.length;
-    if (size > bytesMax) throw failure("the response is too large");
-    chunks.push(chunk);
-  }
-  return Buffer.concat(chunks);
 }
 
 /**

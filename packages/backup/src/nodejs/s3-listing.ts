@@ -3,7 +3,7 @@ import { ListObjectsV2Command, type ListObjectsV2CommandInput, type ListObjectsV
 import { LAST_CHARACTER, LIST_LIMIT } from "../bucket/bucket.ts";
 import type { ListPage } from "../ports.ts";
 import type { Notify, Transfer } from "./driver.ts";
-import { collect, DOCUMENT_BYTES_MAX } from "./s3-download.ts";
+import { collect, DOCUMENT_BYTES_MAX } from "./s3-body.ts";
 import { failure, NOT_S3, UNSUPPORTED } from "./s3-errors.ts";
 import type { S3Session } from "./s3-session.ts";
 import type { S3Location } from "./store-url.ts";

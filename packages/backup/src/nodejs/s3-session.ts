@@ -2,8 +2,8 @@ import type { Readable } from "node:stream";
 import { setTimeout as delay } from "node:timers/promises";
 import { S3Client, type S3ClientConfig } from "@aws-sdk/client-s3";
 import { type Notify, storeError } from "./driver.ts";
+import { collect, DOCUMENT_BYTES_MAX } from "./s3-body.ts";
 import { RoutingHandler } from "./s3-connections.ts";
-import { collect, DOCUMENT_BYTES_MAX } from "./s3-download.ts";
 import { explain, failure, isPermanent, redirectedRegion, type SdkError } from "./s3-errors.ts";
 import type { S3Location } from "./store-url.ts";
 
