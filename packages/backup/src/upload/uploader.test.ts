@@ -7,7 +7,7 @@ import { Uploader } from "./uploader.ts";
 it("waits for a silent controller before its cut, but does not hold a cut for it", () => {
   const time = new ManualTime();
   const ports = { timers: time, clock: { monotonicMs: () => time.elapsedMs } };
-  const host = { ports, partitions: () => [], pauseCommits: () => {} };
+  const host = { ports, image: () => ({}), partitions: () => [], pauseCommits: () => {} };
   const node = { host, settings: DEFAULT_TUNING, createScope: () => backupScope(time) };
   const uploader = new Uploader(node as never, null as never);
   uploader.handle({ kind: "prepare", attempt: "a", round: 1, base: null, full: false });
