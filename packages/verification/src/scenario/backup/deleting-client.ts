@@ -239,7 +239,9 @@ export class DeletingClient {
     for (; ; yield* this.#cluster.sleep(INTERVAL_MS)) {
       const { body } = yield* this.#cluster.call<typeof offsetFetch>(this.#coordinator, offsetFetch, request);
       this.state = `the restored offsets: ${JSON.stringify(body)}`;
-      const found = (body?.groups[0] ?? body)?.topics[0]?.partitions ?? [];
+      const response = body?.groups[0] ?? body;
+      const found = response?.topics[0]?.partitions ?? [];
+      for (const each of [response, ...found]) this.#coordinator.noteError(each?.errorCode ?? errorCodes.NONE);
       if (found.length === 0 || found.some(({ errorCode }) => errorCode !== errorCodes.NONE)) continue;
       for (const { partitionIndex, committedOffset } of found) {
         const known = this.#offsets.get(partitionIndex) ?? committedOffset;
