@@ -175,7 +175,7 @@ export class Coordinator {
         this.#damage.round = null;
         if (full) this.#damage.sweep = null;
         // Tiered records are not uploaded again, so damage may remain.
-        // And an operator who has removed what the last sweep found should not wait minutes for the finding to end.
+        // After the damage that the last sweep found is repaired, the finding should not persist for minutes.
         const hasFinding = this.#damage.sweep !== null || this.#sweepFailures >= SWEEP_FAILURES_REPORTED_FROM;
         if (full || (requests.length > 0 && hasFinding && !this.#sweeps.isBusy)) yield* fork(this.#sweep());
         if (result.gaps.length === 0) yield* this.#checkListing(requests.length > 0);

@@ -11,7 +11,7 @@ import type { Abort, OnProgress } from "../ports.ts";
 const SLOT_BYTES = 256 * 1024;
 /** The budget without a recent rate: four large downloads. */
 const BUDGET_BYTES_MIN = 4 * SLOT_BYTES;
-/** The budget is what the link has delivered in about this time. */
+/** The bytes in flight are limited to about the number that were downloaded within this time. */
 const DECAY_MS = 1500;
 
 /** Starts a download, which calls `done` asynchronously. */

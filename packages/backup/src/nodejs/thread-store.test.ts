@@ -29,7 +29,7 @@ it("gives up the buffer of an upload, and reuses it once its thread returns it",
 const DIRECTORY: StoreLocation = { kind: "directory", url: "file:///backup", path: "/backup" };
 const BUCKET = { kind: "s3", url: "s3://b", bucket: "b", prefix: "", endpoint: undefined, region: undefined } as const;
 
-/** A store whose thread never responds by itself. */
+/** A store whose thread never responds automatically. */
 function fixture(location: StoreLocation, notices?: StoreNotices) {
   const thread = Object.assign(new EventEmitter(), { postMessage: vi.fn(), unref: vi.fn(), terminate: vi.fn() });
   const start = vi.fn((_location: StoreLocation) => thread as never);

@@ -10,7 +10,7 @@ import type { BackupNode } from "../node.ts";
 /** Another backup from which the cluster borrows, by its location. */
 export interface SourceNote {
   readonly clusterId: string;
-  /** The round of the point from which it borrows. Absent if that is not known. */
+  /** The round of the restore point whose records this cluster borrows. Absent if it is unknown. */
   readonly round?: number | undefined;
   /** The key of the last hold that it has placed. */
   readonly hold?: string | undefined;
@@ -20,7 +20,7 @@ export interface SourceNote {
   readonly isReadOnly?: true | undefined;
   /** The cluster's own first restore point that does not need the source. Absent while partitions do. */
   readonly independent?: { readonly round: number; readonly timeMs: number } | undefined;
-  /** Whether all that is left to do is to release the hold. */
+  /** Whether this cluster no longer needs the source backup, and only has to release its hold. */
   readonly isUnneeded?: true | undefined;
 }
 

@@ -84,7 +84,7 @@ test("an earlier point serves for one that was thinned out, and a later one only
   });
 });
 
-test("nothing is written where there is no backup", () => {
+test("nothing is written if the store has no backup", () => {
   const { store, bucket } = new EmptyBackup();
   expect(store.run(protect(bucket, NOTE, "host", 0)).risk?.isUrgent).toBe(true);
   expect(store.keys()).toEqual([]);

@@ -26,7 +26,7 @@ interface Attempt {
     readonly monotonicMs: number;
     readonly logs: readonly CutLog[];
     readonly omitted: string | undefined;
-    /** Those of all replicas. A follower's is at most its leader's. */
+    /** The high watermark of each local replica at the cut. A follower's is at most its leader's. */
     readonly highWatermarks: WeakMap<Partition, number>;
     readonly settled: readonly string[];
   };
@@ -44,7 +44,7 @@ interface Attempt {
 export class Uploader {
   /** When the last cut that is known to be in a complete point was taken, by the monotonic clock. */
   coveredMs: number | null = null;
-  /** By replica, an offset up to which that cut has its records. */
+  /** For each local replica, an offset below which all records are in a complete restore point. */
   coveredOffsets = new WeakMap<Partition, number>();
   /** Why the last round stored no complete point. */
   problem: string | null = null;
