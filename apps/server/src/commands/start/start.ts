@@ -22,7 +22,7 @@ import { createStartupTopics } from "./create-topics.ts";
 import { createEphemeralDir } from "./ephemeral-dir.ts";
 import { watchParent } from "./parent-watch.ts";
 import { startNodes } from "./start-nodes.ts";
-import { hasStuckIo, rejectIfStuck } from "./stuck-io.ts";
+import { hasStuckIo, killSelf, rejectIfStuck } from "./stuck-io.ts";
 import { type TopicAtStart, topicsAtStart } from "./topics-at-start.ts";
 
 /** Startup errors that may be transient, such as a full disk or a predecessor that is still shutting down. */
@@ -39,7 +39,7 @@ export async function start(flags: StartFlags): Promise<void> {
   const output = new DescriptorSink({ fd: nonBlocking(flags.print === undefined ? process.stdout : process.stderr) });
   const exit: Exit = (code, isStuck = node.broker?.diskStall?.isRecovering === false) => {
     output.flush(EXIT_FLUSH_MS_MAX);
-    if (isStuck) process.kill(process.pid, "SIGKILL");
+    if (isStuck) killSelf();
     process.exit(code);
   };
   const logger = loggerFor(flags, output);

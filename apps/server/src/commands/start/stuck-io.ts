@@ -23,3 +23,20 @@ export async function rejectIfStuck(afterMs: number): Promise<never> {
   while (!(await hasStuckIo())) await sleep(STUCK_MS);
   throw new Error("the disk does not complete its writes");
 }
+
+/** The exit code that a shell reports for SIGKILL. */
+const KILLED_EXIT_CODE = 137;
+
+interface KillableProcess extends Pick<NodeJS.Process, "pid" | "kill" | "execPath"> {
+  /** Available from Node.js 22.15. */
+  readonly execve?: (file: string, args: string[], environment: Record<string, string>) => unknown;
+}
+
+/**
+ * Ends the process without waiting for its threads. Linux ignores the signal that process 1 of a container sends to
+ * itself, so that process is replaced with one that only exits.
+ */
+export function killSelf(self: KillableProcess = process): void {
+  self.kill(self.pid, "SIGKILL");
+  if (self.pid === 1) self.execve?.(self.execPath, [self.execPath, "-e", `process.exit(${KILLED_EXIT_CODE})`], {});
+}
