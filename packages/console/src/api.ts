@@ -63,7 +63,7 @@ export interface Overview {
     readonly host: string;
     readonly port: number;
     readonly rack: string | null;
-    readonly state: "online" | "fenced" | "diskFull";
+    readonly state: "online" | "fenced" | "diskFull" | "diskStalled";
     readonly leaderCount: number;
     readonly replicaCount: number;
   }[];

@@ -85,6 +85,7 @@ export function createConsoleNode(options: ConsoleNodeOptions): ConsoleNode {
       rates: throughput.rates,
       clusterThroughput: throughput.clusterThroughput,
       fullNodes: broker()?.fullNodes ?? [],
+      stalledNodes: broker()?.stalledNodes ?? [],
       minInsyncReplicas: config.broker.topicDefaults?.minInsyncReplicas ?? 1,
     }),
   };

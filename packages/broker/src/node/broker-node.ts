@@ -457,6 +457,12 @@ export class BrokerNode {
     return [...nodes].filter(({ diskFull }) => diskFull).map(({ nodeId }) => nodeId);
   }
 
+  /** The nodes that have been replaced because their disks have stalled. */
+  get stalledNodes(): readonly number[] {
+    const nodes = this.#opened?.log.metadata.image.nodes.values() ?? [];
+    return [...nodes].filter(({ diskStalled }) => diskStalled).map(({ nodeId }) => nodeId);
+  }
+
   #onLeadership(leadership: Leadership): void {
     const before = this.#leadership;
     this.#leadership = leadership;

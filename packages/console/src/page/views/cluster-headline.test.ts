@@ -14,7 +14,7 @@ const HEALTHY: Overview = {
   rates: { recordsInPerS: 0, bytesInPerS: 0, bytesOutPerS: 0 },
   clusterThroughput: { rates: { recordsInPerS: 0, bytesInPerS: 0, bytesOutPerS: 0 }, missingNodes: [] },
 };
-const withNode = (state: "fenced" | "diskFull") =>
+const withNode = (state: Overview["nodes"][number]["state"]) =>
   HEALTHY.nodes.map((node) => (node.nodeId === 2 ? { ...node, state } : node));
 const partitions = (changes: Partial<Overview["partitions"]>) => ({
   ...HEALTHY,
@@ -48,6 +48,7 @@ test("shows the most severe condition", () => {
     [{ ...partitions({ underReplicated: 2 }), nodes: withNode("fenced") }, "warn", "Node 2 is offline"],
     [{ ...partitions(lacking), nodes: withNode("fenced") }, "bad", "1 partition is under min ISR"],
     [{ ...partitions(lacking), nodes: withNode("diskFull") }, "bad", "Node 2: disk full"],
+    [{ ...partitions(lacking), nodes: withNode("diskStalled") }, "bad", "Node 2: disk stalled"],
     [partitions({ ...lacking, offline: 1 }), "bad", "1 partition is offline"],
     [{ ...partitions({ offline: 1 }), controller: null }, "bad", "The cluster has no controller"],
   ];

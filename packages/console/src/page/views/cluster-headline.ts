@@ -52,6 +52,14 @@ export function headlineOf(
       description: "Produce requests are rejected there until disk space is freed.",
     };
   }
+  const stalled = nodes.filter((node) => node.state === "diskStalled").map(({ nodeId }) => nodeId);
+  if (stalled.length > 0) {
+    return {
+      tone: "bad",
+      title: `${nodesOf(stalled)}: disk stalled`,
+      description: "Other in-sync replicas lead the partitions until the disk completes its writes again.",
+    };
+  }
   if (underMinIsr > 0) {
     const description = "Too few replicas are in sync, so producers with acks=all must wait.";
     return {

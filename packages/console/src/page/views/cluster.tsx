@@ -22,6 +22,7 @@ const NODE_STATES = {
   online: { tone: "good", description: "online" },
   fenced: { tone: "warn", description: "offline" },
   diskFull: { tone: "bad", description: "disk full" },
+  diskStalled: { tone: "bad", description: "disk stalled" },
 } as const;
 
 /** The cluster at a glance. */

@@ -28,7 +28,7 @@ export async function readOverview({ cluster, facts, minIsr }: ApiRequest): Prom
         host,
         port,
         rack,
-        state: stateOf(isFenced, facts.fullNodes.includes(nodeId)),
+        state: stateOf(nodeId, isFenced, facts),
         leaderCount: leaders.get(nodeId) ?? 0,
         replicaCount: replicas.get(nodeId) ?? 0,
       }))
@@ -47,8 +47,9 @@ export async function readOverview({ cluster, facts, minIsr }: ApiRequest): Prom
   };
 }
 
-function stateOf(isFenced: boolean, isFull: boolean): Overview["nodes"][number]["state"] {
-  if (isFull) return "diskFull";
+function stateOf(nodeId: number, isFenced: boolean, facts: ApiRequest["facts"]): Overview["nodes"][number]["state"] {
+  if (facts.stalledNodes.includes(nodeId)) return "diskStalled";
+  if (facts.fullNodes.includes(nodeId)) return "diskFull";
   return isFenced ? "fenced" : "online";
 }
 

@@ -31,6 +31,8 @@ export interface NodeFacts {
   readonly clusterThroughput: Overview["clusterThroughput"];
   /** The nodes that are out of service because their disks are full. */
   readonly fullNodes: readonly number[];
+  /** The nodes that are out of service because their disks have stalled. */
+  readonly stalledNodes: readonly number[];
   /** The default for topics that do not set their own. */
   readonly minInsyncReplicas: number;
 }
