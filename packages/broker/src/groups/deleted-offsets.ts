@@ -45,6 +45,9 @@ export interface DeletionChange {
  * the last restore point of the deleted one is stored. The offsets therefore move to keys with the topic's id, until the
  * topic is purged.
  *
+ * The offset of an open transaction moves only once that has committed. If a commit to the new topic has superseded it
+ * by then, it is among the image's displaced offsets, which a new coordinator and a restore derive from the log too.
+ *
  * Invariant: one batch writes the new key and removes the old one, so every restore point has the offset.
  */
 export class DeletedOffsets {
@@ -56,8 +59,10 @@ export class DeletedOffsets {
 
   constructor(setup: DeletedOffsetsSetup) {
     this.#setup = setup;
+    setup.image.onDisplaced = () => this.#updateAfter(0);
     // The previous coordinator may not have finished.
-    if (setup.image.deletedOffsets.size > 0 || setup.topics.deleted?.().size) this.#updateAfter(0);
+    if (setup.image.deletedOffsets.size > 0 || setup.image.displaced.size > 0 || setup.topics.deleted?.().size)
+      this.#updateAfter(0);
   }
 
   /** Whether an offset that is stored under a topic's name belongs to a deleted topic. */
@@ -67,6 +72,7 @@ export class DeletedOffsets {
 
   /** Yields the ids of the deleted topics that have an offset in an open transaction. */
   *inTransactions(): Iterable<string> {
+    for (const offsets of this.#setup.image.displacedPending.values()) yield* offsets.map(({ value }) => value.topicId);
     for (const { pending } of this.#setup.image.groups.values()) {
       for (const [topic, partitions] of pending) {
         for (const { value } of [...partitions.values()].flatMap((holders) => [...holders.values()])) {
@@ -104,6 +110,20 @@ export class DeletedOffsets {
     /** The records are written in one batch. */
     const write = (first: OffsetRecord, ...rest: StoredRecord[]) =>
       changes.set(first.groupId, (changes.get(first.groupId) ?? new Map()).set(first, rest));
+    const keptIds = new Set([...byName.values()].flat().map(({ topicId }) => topicId));
+    const inFlight = this.#unapplied().filter(({ record }) => record.topic.startsWith(DELETED_TOPIC_PREFIX));
+    const moved = new Map([
+      ...image.deletedOffsets,
+      ...inFlight.map(({ record }) => [offsetKey(record), record] as const),
+    ]);
+    // These come first, because an offset that is still under the topic's name is later.
+    for (const [key, record] of image.displaced) {
+      const { topicId } = record.value;
+      if (keptIds.has(topicId) && !covers(moved.get(key), record.value)) write(record);
+      // This node's metadata may lack the deletion as yet.
+      const isNeeded = keptIds.has(topicId) || topics.nameOf(topicId) !== undefined;
+      if (!isNeeded || covers(image.deletedOffsets.get(key), record.value)) image.displaced.delete(key);
+    }
     for (const slot of this.#slots(new Set([...byName.keys(), ...purged.map(({ name }) => name)]))) {
       const { groupId, topic, partition, committed, pending } = slot;
       const tombstone = offsetTombstone(groupId, topic, partition);
@@ -117,17 +137,11 @@ export class DeletedOffsets {
       if (!topicId) continue;
       // The record version with an expiry time has no topic id.
       const value = { ...committed, topicId, expireTimestampMs: -1 };
-      const moved = { ...tombstone, topic: DELETED_TOPIC_PREFIX + topicId, value };
+      const copy = { ...tombstone, topic: DELETED_TOPIC_PREFIX + topicId, value };
       // A tombstone would also discard the offsets of open transactions.
-      if (pending.length > 0) write(moved);
-      else write(moved, tombstone);
+      if (pending.length > 0) write(copy);
+      else write(copy, tombstone);
     }
-    const keptIds = new Set([...byName.values()].flat().map(({ topicId }) => topicId));
-    const inFlight = this.#unapplied().filter(({ record }) => record.topic.startsWith(DELETED_TOPIC_PREFIX));
-    const moved = new Map([
-      ...image.deletedOffsets,
-      ...inFlight.map(({ record }) => [offsetKey(record), record] as const),
-    ]);
     for (const { groupId, topic, partition, value } of moved.values()) {
       // This node's metadata may be older than the previous coordinator's, and lack the deletion.
       if (value === null || keptIds.has(value.topicId) || topics.nameOf(value.topicId) !== undefined) continue;
@@ -199,4 +213,11 @@ export class DeletedOffsets {
         records.flatMap((record) => (record.kind === "offset" ? { record, isTransactional: producer !== null } : [])),
       );
   }
+}
+
+/** Whether the record has this commit, or a later one. */
+function covers(record: OffsetRecord | undefined, { commitTimestampMs, offset }: CommittedOffset): boolean {
+  if (!record?.value) return false;
+  const laterMs = record.value.commitTimestampMs - commitTimestampMs;
+  return laterMs > 0 || (laterMs === 0 && record.value.offset === offset);
 }

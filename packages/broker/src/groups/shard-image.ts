@@ -1,3 +1,4 @@
+import { ZERO_UUID } from "@chronik/kafka-protocol";
 import type { LoggedEnd, ShardState, TransactionalProducer } from "../coordinator/index.ts";
 import { type ByPartition, removeFrom, setIn } from "./by-partition.ts";
 import { type ConsumerGroupRecord, StoredConsumerGroup } from "./consumer/stored-consumer-group.ts";
@@ -39,6 +40,11 @@ export interface PendingOffset {
   value: CommittedOffset | null;
 }
 
+/** An offset under the key that it has once its topic is deleted. */
+export interface MovedOffset extends OffsetRecord {
+  readonly value: CommittedOffset;
+}
+
 /**
  * State of one `__consumer_offsets` partition, built from its committed records.
  *
@@ -50,6 +56,13 @@ export class ShardImage implements ShardState<StoredRecord> {
   readonly shareGroups = new Map<string, StoredShareGroup>();
   /** The offsets of deleted topics, by their keys. They belong to no group. See `deleted-offsets.ts`. */
   readonly deletedOffsets = new Map<string, OffsetRecord>();
+  /**
+   * The committed offsets that an offset of another topic of the same name has superseded, by their new keys.
+   * Compaction removes their records, so `DeletedOffsets` writes them again, and then deletes them here.
+   */
+  readonly displaced = new Map<string, MovedOffset>();
+  /** Like {@link displaced}, for the offsets of open transactions, by producer id. */
+  readonly displacedPending = new Map<number, MovedOffset[]>();
   readonly #groups = new Map<string, StoredGroup>();
   /** Pending offsets of all groups, by producer id. */
   readonly #pending = new Map<number, Set<PendingOffset>>();
@@ -57,6 +70,8 @@ export class ShardImage implements ShardState<StoredRecord> {
   #position = 0;
   /** Called when the last stored state of a group is removed. */
   onForgotten: ((groupId: string) => void) | null = null;
+  /** Called when {@link displaced} gets an offset. */
+  onDisplaced: (() => void) | null = null;
 
   get groups(): ReadonlyMap<string, StoredGroup> {
     return this.#groups;
@@ -95,15 +110,36 @@ export class ShardImage implements ShardState<StoredRecord> {
       if (result === "commit" && value !== null) this.#show(offset, value);
       else this.#forgetIfEmpty(groupId);
     }
+    if (result === "commit") for (const offset of this.displacedPending.get(producerId) ?? []) this.#displace(offset);
+    this.displacedPending.delete(producerId);
   }
 
   /** Makes the offset visible and supersedes pending offsets from earlier records. */
   #show({ groupId, topic, partition, position }: PendingOffset, value: CommittedOffset): void {
     const { offsets, pending } = this.#group(groupId);
+    const earlier = offsets.get(topic)?.get(partition);
+    if (isOfOtherTopic(earlier, value)) this.#displace(movedOffset(groupId, partition, earlier));
     setIn(offsets, topic, partition, value);
-    for (const other of pending.get(topic)?.get(partition)?.values() ?? []) {
-      if (other.position < position) other.value = null;
+    for (const [producerId, other] of pending.get(topic)?.get(partition) ?? []) {
+      if (other.position < position) this.#supersede(other, producerId, value);
     }
+  }
+
+  #supersede(offset: PendingOffset, producerId: number, successor: CommittedOffset): void {
+    const { groupId, partition, value } = offset;
+    offset.value = null;
+    if (!isOfOtherTopic(value, successor)) return;
+    const displaced = this.displacedPending.get(producerId) ?? [];
+    displaced.push(movedOffset(groupId, partition, value));
+    this.displacedPending.set(producerId, displaced);
+  }
+
+  #displace(offset: MovedOffset): void {
+    const key = offsetKey(offset);
+    const known = this.displaced.get(key)?.value;
+    if (known !== undefined && known.commitTimestampMs > offset.value.commitTimestampMs) return;
+    this.displaced.set(key, offset);
+    this.onDisplaced?.();
   }
 
   /** Replaces any offset that the same transaction has for the partition. */
@@ -115,7 +151,10 @@ export class ShardImage implements ShardState<StoredRecord> {
     const ofProducer = this.#pending.get(producerId) ?? new Set();
     if (ofProducer.size === 0) this.#pending.set(producerId, ofProducer);
     const earlier = holders.get(producerId);
-    if (earlier !== undefined) ofProducer.delete(earlier);
+    if (earlier !== undefined) {
+      ofProducer.delete(earlier);
+      this.#supersede(earlier, producerId, offset.value!);
+    }
     holders.set(producerId, offset);
     ofProducer.add(offset);
   }
@@ -177,4 +216,14 @@ export class ShardImage implements ShardState<StoredRecord> {
       this.onForgotten?.(groupId);
     }
   }
+}
+
+function isOfOtherTopic(offset: CommittedOffset | null | undefined, other: CommittedOffset): offset is CommittedOffset {
+  return !!offset && offset.topicId !== other.topicId && offset.topicId !== ZERO_UUID;
+}
+
+function movedOffset(groupId: string, partition: number, value: CommittedOffset): MovedOffset {
+  const topic = DELETED_TOPIC_PREFIX + value.topicId;
+  // The record version with an expiry time has no topic id.
+  return { kind: "offset", groupId, topic, partition, value: { ...value, expireTimestampMs: -1 } };
 }

@@ -60,7 +60,7 @@ test("the topic id selects the offsets, and the name only if they have none", ()
     ...[commit("newer", 5, { commitTimestampMs: 2 }), commit("newer", 4, { topic: DELETED_TOPIC_PREFIX + ID })],
     ...[commit("old", 6, { topicId: ZERO_UUID }), commit("other", 7, { topicId: ZERO_UUID, topic: "users" })],
   ];
-  expect(replayed(batches)).toEqual({ last: 2, moved: 3, newer: 5, old: 6 });
+  expect(replayed(batches)).toEqual({ last: 2, replaced: 1, moved: 3, newer: 5, old: 6 });
 });
 
 test("only the transactions that committed, or whose commit was decided, count", () => {
@@ -68,6 +68,17 @@ test("only the transactions that committed, or whose commit was decided, count",
   const batches = groups.flatMap((group, producerId) => [commit(group, 1), commit(group, 2, { producerId })]);
   const offsets = replayed([...batches, marker(0, "commit"), marker(1, "abort")], [2]);
   expect(offsets).toEqual({ committed: 2, aborted: 1, decided: 2, open: 1 });
+});
+
+test("the offset of a transaction outlasts a commit to a new topic of the name, if the transaction commits", () => {
+  const groups = ["committed", "aborted", "decided", "open"];
+  const batches = groups.flatMap((group, producerId) => [
+    ...[commit(group, 1), commit(group, 2, { producerId })],
+    commit(group, 9, { topicId: OTHER_ID }),
+  ]);
+  const own = [commit("own", 2, { producerId: 0 }), commit("own", 9, { producerId: 0, topicId: OTHER_ID })];
+  const offsets = replayed([...batches, ...own, marker(0, "commit"), marker(1, "abort")], [2]);
+  expect(offsets).toEqual({ committed: 2, aborted: 1, decided: 2, open: 1, own: 2 });
 });
 
 test("an offset is not beyond the restored log, or beyond a later loss of records", () => {

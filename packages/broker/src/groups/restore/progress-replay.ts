@@ -61,6 +61,7 @@ export class OffsetsReplay {
       groups.set(groupId, offsets.set(partition, value));
     };
     for (const record of this.#image.deletedOffsets.values()) add(record);
+    for (const record of this.#image.displaced.values()) add(record);
     for (const [groupId, { offsets }] of this.#image.groups) {
       for (const [topic, values] of offsets) {
         for (const [partition, value] of values) add({ groupId, topic, partition, value });

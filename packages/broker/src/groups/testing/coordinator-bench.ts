@@ -4,7 +4,7 @@ import { partitionOfKey } from "../../coordinator/partition-of-key.ts";
 import type { CoordinatorDirectory } from "../../coordinator/ports.ts";
 import { type Box, box } from "../../coordinator/testing/box.ts";
 import { LogModel } from "../../coordinator/testing/log-model.ts";
-import type { LogLoss } from "../../metadata/image.ts";
+import type { LogLoss, TopicImage } from "../../metadata/image.ts";
 import type { AddPartitions, AddPartitionsRequest } from "../../partitions/produce/ports.ts";
 import type { TransactionEnd } from "../../partitions/replica/transactions/transaction-end.ts";
 import type { Clock, Random } from "../../ports.ts";
@@ -41,6 +41,8 @@ export class CoordinatorBench {
   readonly losses = new Map<string, readonly LogLoss[]>();
   /** The topics that are being restored with their groups. */
   readonly restoring = new Set<string>();
+  /** The deleted topics that wait for the backup, by name. */
+  readonly deleted = new Map<string, readonly TopicImage[]>();
   syncMetadata = (done: () => void): void => done();
   readonly partitionCount: number;
   /** Partitions of `__consumer_offsets`; 0 while the topic does not exist. */
@@ -74,6 +76,7 @@ export class CoordinatorBench {
       nameOf: (topicId) => [...this.topicIds].find(([, id]) => id === topicId)?.[0],
       all: () => this.topicIds,
       lossesOf: (topic) => ({ losses: this.losses.get(topic) ?? [] }),
+      deleted: () => this.deleted,
       isRestoring: (topic) => this.restoring.has(topic),
       get version() {
         return [...topicIds.keys()].join();
