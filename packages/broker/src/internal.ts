@@ -130,6 +130,8 @@ export {
 export { leaderEpochAt } from "./partitions/replica/transactions/in-doubt-transactions.ts";
 export { addLostMarkers, readLostMarkers } from "./partitions/replica/transactions/lost-markers.ts";
 export { ConnectionPace } from "./requests/quotas/connection-pace.ts";
+export { encodeOutbox, outboxIn } from "./schedule/outbox-records.ts";
+export type { OutboxBatch, StoredOutbox } from "./schedule/stored-records.ts";
 export { aclProblem } from "./security/authorization/acl-problems.ts";
 export { SUBJECT_PREFIX } from "./security/authorization/acls.ts";
 export { DenialLog } from "./security/authorization/denial-log.ts";

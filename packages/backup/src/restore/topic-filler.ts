@@ -63,7 +63,8 @@ function* skipTo(partition: Partition, offset: number): Task {
   yield* append(partition, fillers(partition.replica.logEndOffset, offset, 0));
 }
 
-function* append(partition: Partition, batches: readonly Batch[]): Task {
+/** Appends batches that continue the log, and waits until they are committed. */
+export function* append(partition: Partition, batches: readonly Batch[]): Task {
   for (let at = 0; at < batches.length; ) {
     // Rolling a segment is slow, so a portion ends with the batch that is likely to do it.
     const rollTimestamp = batches[at]!.header.maxTimestamp + partition.config.segmentMs;

@@ -16,10 +16,10 @@ import type { RestoreProgress } from "../messages.ts";
 import { type BackupNode, liveNodes } from "../node.ts";
 import type { Sealer } from "../sealed/sealer.ts";
 import { attempt } from "../task-errors.ts";
-import { divide } from "./tiered-history.ts";
 import { fillPartition } from "./topic-filler.ts";
 import { groupConfigCommands } from "./topic-group-configs.ts";
 import { readGroups, type StoredTopic, writeGroups } from "./topic-groups.ts";
+import { divideBeforeOutbox, settleOutbox } from "./topic-outbox.ts";
 import { inRestoredLog, isRedriveGroup } from "./topic-redrives.ts";
 import { deliveryDetector } from "./topic-schedules.ts";
 import { sourceOf } from "./topic-source.ts";
@@ -160,10 +160,13 @@ export class TopicRestorer {
           if (leadingEpoch === undefined) return;
           const source = chainKey({ topicId, partition: key.partition });
           const stored = point!.chain(source);
-          const { local: chain, borrowed } = borrows ? divide(stored) : { local: stored, borrowed: null };
+          const { local: chain, borrowed } = borrows
+            ? yield* divideBeforeOutbox(bucket, topic, key.partition, point!)
+            : { local: stored, borrowed: null };
           const keepsProducer = keepsDeliveries && deliveryDetector(node.host.ports.decompression);
           const from = { bucket, chain, committed: committed[source] ?? [], keepsProducer };
           yield* fillPartition(partition, { ...from, onRestored });
+          yield* settleOutbox(node, topic, partition, point!);
           if (borrowed !== null && partition.image.sealed === undefined) {
             // The log has none of the markers of the borrowed transactions.
             const fields = { lastEpoch: -1, seamOffset: borrowed.endOffset, pin: object };

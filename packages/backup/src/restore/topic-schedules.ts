@@ -58,8 +58,8 @@ export function scheduleLink(
 
 /**
  * Returns a function that recognizes the batches that a schedule topic has delivered. They keep their producer in a
- * restored target: the schedule topic sends its last outbox again, and only the sequence numbers show whether the
- * deleted topic had appended it (ADR 52).
+ * restored target: a schedule topic that has outlived the target still sends its last outbox, and only the sequence
+ * numbers show whether the deleted topic had appended it (ADR 52).
  */
 export function deliveryDetector(compression: Decompression): (batch: Batch) => boolean {
   const known = new Map<number, boolean>();
