@@ -27,6 +27,17 @@ it("reports a schedule topic that is more than 30 s late, or cannot deliver", ()
   }
 });
 
+it("advises restoring a missing target if there is a backup, and reports no problem during the restore", () => {
+  const cluster = oneNode();
+  const schedule = { topic: "t.scheduled", target: "t", lateMs: 60_000, problem: "topic t does not exist" };
+  const backedUp = { ...cluster.image, backupHead: "point" };
+  expect(problems(checkSchedule(schedule, backedUp))).toEqual(["lateSchedule: restore --topic t"]);
+  cluster.do(createTopic({ name: "t", assignments: [[1]] }));
+  const topics = new Map([...cluster.image.topics].map(([key, topic]) => [key, { ...topic, restore: "{}" }]));
+  const restoring = { ...schedule, problem: "topic t is being restored" };
+  expect(problems(checkSchedule(restoring, { ...cluster.image, topics }))).toEqual([]);
+});
+
 it("reports an ordinary topic in the place of a schedule topic", () => {
   const cluster = oneNode();
   cluster.do(createTopic({ assignments: [[1]], configs: [{ name: "chronik.schedule.source", value: "later" }] }));

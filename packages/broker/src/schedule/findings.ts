@@ -44,9 +44,24 @@ export function* checkSchedule(schedule: ScheduleHealth, image: MetadataImage): 
     const advice = `raise its ${SCHEDULE_JOBS_MAX}, or cancel jobs`;
     yield problem("lateSchedule", { isLocal: true, topic: target, message, advice });
   }
+  // The topic's own finding says that it is unavailable until its restore is complete.
+  if (topicNamed(image, target)?.restore !== undefined) return;
   if (reason === null) yield* held.map((jobs) => describeHeld(jobs, target));
   if (reason === null && (lateMs <= LATE_MS_MAX || held.length > 0)) return;
   const late = `the scheduled jobs of ${target} are up to ${Math.round(lateMs / 1000)} s late`;
+  // An interrupted restore of a queue leaves this state, and creating the target would take the name that it needs.
+  if (reason !== null && topicNamed(image, target) === undefined && image.backupHead !== undefined) {
+    yield problem("lateSchedule", {
+      isLocal: true,
+      topic: target,
+      message: `${topic} cannot deliver its jobs: topic ${target} does not exist`,
+      advice:
+        "if it was deleted by mistake, or its restore was interrupted, restore it. Otherwise create it with " +
+        `${SCHEDULE_SOURCE}=${topic}. Deleting the schedule topic would discard the jobs`,
+      commands: [command("restore", "--topic", target)],
+    });
+    return;
+  }
   yield problem("lateSchedule", {
     isLocal: true,
     topic: target,
