@@ -148,6 +148,16 @@ test("the advice for a queue that a client has re-created loses and repeats no j
   expect(runs.counts).toEqual({ ...ONCE_EACH, new: 1 });
 });
 
+test("the option that keeps a queue's old records keeps its dead letters too", async ({ bucket }) => {
+  const kafka = await start({ configs: bucket.configs });
+  await openQueue("emails", { brokers: kafka.brokers }).setup();
+  for (const topic of TOPICS) await kafka.deleteTopic(topic);
+  await succeed(kafka, "restore --topic emails --config retention.ms=-1 --config max.message.bytes=5000");
+  const described = await succeed(kafka, "topics describe dlq.emails");
+  expect(described).toContain("retention.ms=-1");
+  expect(described).not.toContain("max.message.bytes=5000");
+});
+
 test("a schedule topic does not keep its target under another name", async ({ bucket }) => {
   const kafka = await start({ configs: bucket.configs });
   await openQueue("emails", { brokers: kafka.brokers }).add("delayed", { delay: DAY_MS });

@@ -23,6 +23,8 @@ export interface RestoreTopicFlags extends CommandFlags, ConfirmFlags, PointFlag
 const STOP_CONSUMERS =
   "stop the topic's consumers first; one that keeps running can be ahead of the restored log and skip new records";
 
+const RETENTION_LIMITS = ["retention.ms", "retention.bytes"];
+
 /** The restore of one topic. */
 interface Planned {
   readonly request: RequestInputOf<typeof restoreTopicApi> & { readonly topic: string; readonly name: string };
@@ -39,7 +41,9 @@ export function restoreTopic(flags: RestoreTopicFlags, output: Output): Promise<
     };
     const main = await planOf({ topic, name, atMs, recordsOnly, configs });
     const companions: Planned[] = [];
-    for (const companion of main.plan.companions) companions.push(await planOf(companion));
+    // The plan's warnings advise these, also for a companion. Unlike other settings, they cannot harm one.
+    const keeping = configs.filter(({ name, value }) => RETENTION_LIMITS.includes(name) && value === "-1");
+    for (const companion of main.plan.companions) companions.push(await planOf({ ...companion, configs: keeping }));
     // The members of a share group keep no position of their own.
     const hasOnlyWorkers = main.plan.groups.length > 0 && main.plan.groups.every(({ isShareGroup }) => isShareGroup);
     const warnings = name === topic && !hasOnlyWorkers ? [...main.plan.warnings, STOP_CONSUMERS] : main.plan.warnings;
@@ -48,7 +52,8 @@ export function restoreTopic(flags: RestoreTopicFlags, output: Output): Promise<
       `Restore point: ${timeText(main.plan.timeMs)}`,
       ...planLines(shown, "Topic"),
       ...companions.flatMap((each) => planLines(each, "Also topic")),
-      ...[...companions, shown].flatMap(warningLines),
+      ...companions.flatMap((each) => warningLines(each, ` for ${each.request.topic}`)),
+      ...warningLines(shown),
     ];
     const fields = { ...fieldsOf(shown), ...(companions.length > 0 && { companions: companions.map(fieldsOf) }) };
     if (flags.dryRun) {
@@ -98,8 +103,10 @@ function planLines({ request: { topic, name }, plan }: Planned, title: string): 
   ];
 }
 
-function warningLines({ plan: { gaps, warnings } }: Planned): string[] {
-  return [...gaps.map((gap) => `the restore point is partial: ${gap}`), ...warnings].map((text) => `Warning: ${text}`);
+function warningLines({ plan: { gaps, warnings } }: Planned, subject = ""): string[] {
+  return [...gaps.map((gap) => `the restore point is partial: ${gap}`), ...warnings].map(
+    (text) => `Warning${subject}: ${text}`,
+  );
 }
 
 function fieldsOf({ request: { topic, name }, plan }: Planned): object {
