@@ -119,7 +119,8 @@ function createSubsystems(node: NodeContext, init: AssemblyInit & { readonly clo
   const control = controllerSubsystem(node, { services, log, connections, links: partitions.links, scrubber });
   const elections = electionSubsystem(node, { log, quorum, controller: control, connections });
   const standing = standingOf(services, connections, scrubber);
-  const stopping = stopLeaseSubsystem(node, { services, log, localVerdict: () => localStopVerdict(standing()) });
+  const localVerdict = () => localStopVerdict(standing(), diskMonitor.isStalled);
+  const stopping = stopLeaseSubsystem(node, { services, log, localVerdict });
   const membership = registrationSubsystem(node, { metadata, quorum, memory, logs: partitions.logReport });
   const stalledDisks = stalledDiskSubsystem(node, { log, quorum, diskMonitor });
   const remote = { backup: backup.service, tierReader: backup.tierReader };

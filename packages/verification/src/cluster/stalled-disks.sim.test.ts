@@ -164,3 +164,19 @@ it("a disk that alternates stays out, once the hold period has grown beyond its 
   }
   expect(returns).toEqual([true, true, false, false]);
 });
+
+it("a node does not wait out a long hold period while a partition rejects writes without it", () => {
+  const { world, cluster, queue, leader, others, controller, device, send, isRecorded } = setup();
+  for (let round = 0; round < 5; round++) {
+    world.until(() => world.isr(TOPIC, others[0]!).length === 3);
+    device(leader).stall();
+    send(cluster.node(others[0]!)!.status()!.partitions[0]!.leader, `round ${round}`);
+    world.until(() => isRecorded(leader), 2 * FAILOVER_MS);
+    device(leader).unstall();
+  }
+  queue.runFor(3 * TIMEOUT_MS);
+  expect(isRecorded(leader)).toBe(true);
+  const survivor = controller()!;
+  cluster.machine(others.find((id) => id !== survivor)!).kill();
+  world.until(() => world.isr(TOPIC, survivor).includes(leader), 4 * TIMEOUT_MS);
+});

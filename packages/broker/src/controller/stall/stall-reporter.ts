@@ -8,10 +8,17 @@
  * Invariants:
  * - At most one report is in flight.
  * - The node asks to return only after its disk has been healthy for the hold period, which doubles each time that the
- *   disk stalls again soon.
+ *   disk stalls again soon. The first period suffices if a partition rejects writes without this node.
  */
 import type { BasicStatus, NodeId } from "@chronik/raft-core";
-import { LEVELS, type MetadataImage, NO_NODE, type NodeRegistration } from "../../metadata/index.ts";
+import {
+  LEVELS,
+  leastInSync,
+  type MetadataImage,
+  NO_LEADER,
+  NO_NODE,
+  type NodeRegistration,
+} from "../../metadata/index.ts";
 import { sendPeerRequest } from "../../peers/index.ts";
 import type { Address, Clock, Logger, PeerNetwork } from "../../ports.ts";
 import type { DiskMonitor, DiskStall } from "./disk-monitor.ts";
@@ -114,7 +121,7 @@ export class StallReporter {
     const { featureLevel } = image();
     const { leader, term, commit } = raft();
     if (featureLevel < LEVELS.recovery || leader === NO_NODE || this.#registration === undefined) return;
-    const mayReturn = this.#isFailedOver && monitor.healthyMs >= this.#holdMs;
+    const mayReturn = this.#isFailedOver && this.#hasWaited();
     const report = { nodeId: self, incarnation, isStalled: monitor.isStalled, mayReturn, term, commit, proposals };
     this.#hasReportedStall ||= report.isStalled;
     if (leader === self) {
@@ -132,10 +139,27 @@ export class StallReporter {
     });
   }
 
+  #hasWaited(): boolean {
+    const { monitor, image, self } = this.#options;
+    return monitor.healthyMs >= this.#holdMs || (monitor.healthyMs >= monitor.limitMs && isNeeded(image(), self));
+  }
+
   /** The registration of this process, if it has one. */
   get #registration(): NodeRegistration | undefined {
     const { image, self, incarnation } = this.#options;
     const node = image().nodes.get(self);
     return node?.incarnation === incarnation ? node : undefined;
   }
+}
+
+/** Whether a partition with a replica on this node rejects writes until a further replica can write. */
+function isNeeded({ nodes, topics }: MetadataImage, node: NodeId): boolean {
+  for (const { partitions, configs } of topics.values()) {
+    for (const partition of partitions) {
+      if (!partition.replicas.includes(node) || partition.leader === NO_LEADER) continue;
+      const others = partition.isr.filter((member) => member !== node);
+      if (others.length < (leastInSync(partition, { nodes, configs }) ?? 1)) return true;
+    }
+  }
+  return false;
 }
