@@ -1,9 +1,11 @@
 import { command, type Finding, problem, topicArgument } from "../finding.ts";
-import { type MetadataImage, NO_LEADER } from "../metadata/index.ts";
+import { anyNodeBacksUp, type MetadataImage, NO_LEADER } from "../metadata/index.ts";
 import type { Partition } from "../partitions/index.ts";
 
 /** By default, this leaves time for a transaction that was open at the deletion to time out. */
 const LATE_DELETION_FACTOR = 2;
+/** The default of `remote.backup.max.age.ms`, which a node assumes if only others have a backup. */
+const ASSUMED_AGE_MS_MAX = 60_000;
 
 /** Finds the tiered records that a node without remote storage cannot serve. */
 export function* checkTierless(self: number, partitions: readonly Partition[]): Iterable<Finding> {
@@ -21,16 +23,21 @@ export function* checkTierless(self: number, partitions: readonly Partition[]): 
 /**
  * Reports the deleted topics that still occupy the disks.
  *
- * @param ageMsMax `remote.backup.max.age.ms`, or null if the backup is off.
+ * @param ownAgeMsMax `remote.backup.max.age.ms`, or null if this node has no backup.
  */
-export function* checkDeletedTopics(image: MetadataImage, nowMs: number, ageMsMax: number | null): Iterable<Finding> {
+export function* checkDeletedTopics(
+  image: MetadataImage,
+  nowMs: number,
+  ownAgeMsMax: number | null,
+): Iterable<Finding> {
+  const ageMsMax = ownAgeMsMax ?? (anyNodeBacksUp(image) ? ASSUMED_AGE_MS_MAX : null);
   for (const { name: topic, partitions, deleted } of image.deletedTopics?.values() ?? []) {
     const ageMs = Math.max(0, nowMs - deleted!.timeMs);
     const offline = partitions.find(({ leader }) => leader === NO_LEADER);
     const full = partitions.flatMap(({ replicas }) => replicas).find((node) => image.nodes.get(node)?.diskFull);
     const state = `topic ${topic} was deleted ${Math.round(ageMs / 1000)} s ago, and stays on the disks`;
     const causes = [
-      ageMsMax === null && "the backup is off",
+      ownAgeMsMax === null && (ageMsMax === null ? "the backup is off" : "not all nodes have remote.storage.url"),
       offline !== undefined && `its partition ${offline.partition} has no leader`,
       full !== undefined && `the disk of node ${full} is full`,
     ].filter(Boolean);

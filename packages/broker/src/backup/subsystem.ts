@@ -2,6 +2,7 @@ import type { Partition, RemoteTier, ReplicaServices } from "../partitions/index
 import type { Subsystem } from "../subsystem/index.ts";
 import { addBackupHandlers } from "./add-handlers.ts";
 import { backupHost } from "./backup-host.ts";
+import { recordBackupMark } from "./backup-mark.ts";
 import { discardDeletedTopicsHandler } from "./discard-deleted-topics.ts";
 import { checkDeletedTopics, checkTierless } from "./findings.ts";
 import { backupPeerHandlers } from "./peer-requests.ts";
@@ -55,7 +56,10 @@ export function backupSubsystem(
       yield* checkDeletedTopics(services.image(), services.ports.clock.nowMs(), service?.status().ageMsMax ?? null);
     },
     whileOpen: (lifetime) => lifetime.onEnd(() => (service ?? tierReader)?.stop()),
-    whileRegistered: () => (service ?? tierReader)?.start?.(),
+    whileRegistered(lifetime) {
+      lifetime.run(recordBackupMark(services, service !== null));
+      (service ?? tierReader)?.start?.();
+    },
     whileController(lifetime) {
       lifetime.onEnd(() => (service ?? tierReader)?.controllerChanged?.(false));
       (service ?? tierReader)?.controllerChanged?.(true);

@@ -4,6 +4,7 @@
  * It moves from `image.topics` to `image.deletedTopics`, so it is gone for all code that does not ask for it. Only
  * elections, replication, recovery and the backup do, through the functions in this file.
  */
+import type { NodeId } from "@chronik/raft-core";
 import type { MetadataImage, TopicId, TopicImage } from "./image.ts";
 import { PersistentMap } from "./persistent-map.ts";
 
@@ -14,6 +15,20 @@ type ByName = ReadonlyMap<string, readonly TopicImage[]>;
 const OUTCOMES_MAX = 10_000;
 const NO_NAMES: ByName = new Map();
 const namesOf = new WeakMap<PersistentMap<TopicImage>, ByName>();
+
+/** Returns the name of the entry of `backupNotes` that a node has if it was last started with a backup. */
+export function backupMarkOf(nodeId: NodeId): string {
+  return `backup ${nodeId}`;
+}
+
+/**
+ * Whether the cluster has a backup, or is getting one. Nodes that are down count, and removed ones do not.
+ *
+ * @param except A node that knows its own state, which its entry may not have yet.
+ */
+export function anyNodeBacksUp({ nodes, backupNotes }: MetadataImage, except?: NodeId): boolean {
+  return [...nodes.keys()].some((nodeId) => nodeId !== except && backupNotes?.has(backupMarkOf(nodeId)));
+}
 
 /** Returns a topic that has replicas, whether or not it was deleted. */
 export function storedTopic({ topics, deletedTopics }: Topics, topicId: TopicId): TopicImage | undefined {

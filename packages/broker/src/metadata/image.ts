@@ -54,7 +54,7 @@ export interface MetadataImage {
   readonly highestSchemaId?: number;
   /** The name of the latest restore point. Only the backup service interprets it. */
   readonly backupHead?: string;
-  /** What the backup service remembers, by name. Only it interprets the values. Absent if empty. */
+  /** What the backup service remembers, by name, and which nodes have one (`backupMarkOf`). Absent if empty. */
   readonly backupNotes?: ReadonlyMap<string, string>;
 }
 

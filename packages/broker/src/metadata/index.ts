@@ -78,7 +78,15 @@ export {
   renewToken,
   userDeletions,
 } from "./delegation-tokens.ts";
-export { awaitsOutcome, deletedTopicsByName, storedTopic, storedTopics, withStoredTopics } from "./deleted-topics.ts";
+export {
+  anyNodeBacksUp,
+  awaitsOutcome,
+  backupMarkOf,
+  deletedTopicsByName,
+  storedTopic,
+  storedTopics,
+  withStoredTopics,
+} from "./deleted-topics.ts";
 export {
   checkProtection,
   checkRetention,

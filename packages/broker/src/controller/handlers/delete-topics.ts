@@ -1,6 +1,6 @@
 import { deleteTopics, errorCodes, type ResponseInputOf, ZERO_UUID } from "@chronik/kafka-protocol";
 import type { CommandResult } from "../../metadata/index.ts";
-import { checkProtection, isEnforcedByLog, LEVELS, topicNamed } from "../../metadata/index.ts";
+import { anyNodeBacksUp, checkProtection, isEnforcedByLog, LEVELS, topicNamed } from "../../metadata/index.ts";
 import type { RequestContext } from "../../ports.ts";
 import type { Services } from "../../requests/index.ts";
 import {
@@ -19,7 +19,7 @@ type TopicResponse = ElementOf<ResponseInputOf<typeof deleteTopics>["responses"]
  * DeleteTopics (key 20).
  *
  * Behavior: each topic is deleted by its own metadata log command, and the response is sent when this node has applied
- * them. Each node removes the logs when it applies the command or, in a cluster with a backup, once a restore point has
+ * them. Each node removes the logs when it applies the command or, if any node has a backup, once a restore point has
  * their last records. Protected topics cannot be deleted, and no topic can if `delete.topic.enable` is false.
  *
  * Version notes: from v5 on it may return THROTTLING_QUOTA_EXCEEDED (KIP-599). From v6 on a topic is identified by
@@ -58,7 +58,8 @@ function deleteOne(
     return done({ ...wanted, errorCode });
   }
   const { name, topicId } = topic;
-  const isBackedUp = services.hasBackup === true && image.featureLevel >= LEVELS.recovery;
+  const hasBackup = services.hasBackup === true || anyNodeBacksUp(image, services.options.nodeId);
+  const isBackedUp = hasBackup && image.featureLevel >= LEVELS.recovery;
   const timeMs = Math.max(0, Math.round(services.ports.clock.nowMs()));
   const command = { kind: "deleteTopic", topicId, ...(isBackedUp && { timeMs }) } as const;
   const finish = (result: CommandResult) =>
