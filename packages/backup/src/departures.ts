@@ -8,7 +8,7 @@
  * A stopping node keeps notifying all others. It marks itself before it sends a request, so if two nodes stop at the
  * same time, at least one of them learns of the other.
  */
-import { LEVELS, type Partition } from "@chronik/broker/internal";
+import { LEVELS, NO_LEADER, type Partition, storedTopics } from "@chronik/broker/internal";
 import { mapTasks, type Scope, sleep, type Task } from "@chronik/wal/internal";
 import { BackupError, hasCode } from "./error.ts";
 import type { PeerRequest, ResponseTo } from "./messages.ts";
@@ -24,6 +24,8 @@ type Notice = Extract<PeerRequest, { kind: "stopping" }>;
 type Report = ResponseTo<Notice>;
 
 const RUNNING: Report = { isStopping: false, isCommitting: false, unsaved: null };
+/** Stands for the response of a node that rejects the request, because it has no backup. */
+const WITHOUT_BACKUP: Report = { ...RUNNING };
 
 export class Departures {
   readonly #node: BackupNode;
@@ -34,6 +36,8 @@ export class Departures {
   readonly #notices = new Map<number, { readonly isLast: boolean; readonly untilMs: number }>();
   /** The latest response of each node to this one; null if it has not responded. */
   readonly #reports = new Map<number, Report | null>();
+  /** The node epoch in which each node last began a clean shutdown. Such a node logs its own outcome. */
+  readonly #departed = new Map<number, number | undefined>();
   /** Whether another node has announced that its departure ends the quorum. */
   #hasSeenEnd = false;
 
@@ -56,6 +60,7 @@ export class Departures {
 
   handle({ node, isLast }: Notice): Report {
     this.#notices.set(node, { isLast, untilMs: this.#node.host.ports.clock.monotonicMs() + LEASE_MS });
+    this.#noteDeparture(node);
     if (isLast) {
       this.#hasSeenEnd = true;
       this.#hold();
@@ -113,7 +118,33 @@ export class Departures {
   }
 
   #unsavedAmong(others: readonly (Report | null)[]): string | null {
-    return [this.#report(), ...(this.#isEnding ? others : [])].find((report) => report?.unsaved)?.unsaved ?? null;
+    if (!this.#isEnding) return this.#report().unsaved;
+    return [this.#report(), ...others].find((report) => report?.unsaved)?.unsaved ?? this.#unreported();
+  }
+
+  /** Names a partition that no node can report on, as when its only in-sync replica has crashed. */
+  #unreported(): string | null {
+    const { host } = this.#node;
+    const image = host.image();
+    const voters = host.voters();
+    const hasDeparted = (node: number) => this.#departed.get(node) === (image.nodes.get(node)?.nodeEpoch ?? -1);
+    const responds = (node: number) => {
+      const report = node === host.nodeId ? RUNNING : this.#reports.get(node);
+      // A node that stops without a quorum does not wait for responses.
+      if (report === undefined) return host.isConnected(node) || !voters.includes(node);
+      return report !== null && report !== WITHOUT_BACKUP;
+    };
+    for (const { name, restore, partitions } of storedTopics(image)) {
+      const found = partitions.find(
+        ({ isr, leader }) => !isr.some((node) => hasDeparted(node) || (leader !== NO_LEADER && responds(node))),
+      );
+      if (found !== undefined && restore === undefined) return `${name}-${found.partition}`;
+    }
+    return null;
+  }
+
+  #noteDeparture(node: number): void {
+    this.#departed.set(node, this.#node.host.image().nodes.get(node)?.nodeEpoch);
   }
 
   #stays(node: number): boolean {
@@ -143,8 +174,8 @@ export class Departures {
     if (!isEnding && !this.#isStopping) return RUNNING;
     const held = host.partitions().filter((partition) => {
       const { config, image, fault } = partition;
-      // A complete point says nothing about a deleted topic, and one that is being restored has acknowledged nothing.
-      if (config.isDeleted || config.isRestoring || fault !== null || !image.isr.includes(host.nodeId)) return false;
+      // A topic that is being restored has acknowledged nothing.
+      if (config.isRestoring || fault !== null || !image.isr.includes(host.nodeId)) return false;
       return isEnding || this.#losesAllReplicas(partition);
     });
     const { coveredOffsets } = this.#covered;
@@ -167,8 +198,8 @@ export class Departures {
     const notice = { kind: "stopping", node: this.#node.host.nodeId, isLast: this.#isLast } as const;
     const report = yield* attempt(this.#node.ask(node, notice));
     if (hasCode(report, "CLUSTER_UNAVAILABLE")) this.#reports.set(node, null);
-    // A node without a backup rejects the request.
-    else this.#reports.set(node, report instanceof BackupError ? RUNNING : report);
+    else this.#reports.set(node, report instanceof BackupError ? WITHOUT_BACKUP : report);
+    if (this.#reports.get(node)?.isStopping) this.#noteDeparture(node);
   }
 }
 

@@ -102,7 +102,7 @@ export class LastPoint {
         yield* sleep(POLL_MS);
         yield* departures.refresh();
         if (departures.unsaved === null) return;
-        this.#waitsFor = `the last records of ${departures.unsaved} are not committed`;
+        this.#waitsFor = `the last records of ${departures.unsaved} are not committed, or cannot be uploaded`;
         if (rounds === ROUNDS_MAX) throw rejected(this.#waitsFor);
         this.#sinceMs = clock.monotonicMs();
         continue;

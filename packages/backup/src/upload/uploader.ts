@@ -190,7 +190,12 @@ export class Uploader {
     if (attempt === null) return {};
     if (problem === null && attempt.cut !== undefined) {
       this.coveredMs = attempt.cut.monotonicMs;
-      this.coveredOffsets = attempt.cut.highWatermarks;
+      const { highWatermarks } = attempt.cut;
+      // A point is complete without the last records of a deleted topic. They count as unsaved until it is purged.
+      for (const partition of this.#node.host.partitions().filter(({ config }) => config.isDeleted)) {
+        highWatermarks.set(partition, this.coveredOffsets.get(partition) ?? partition.startOffset);
+      }
+      this.coveredOffsets = highWatermarks;
     }
     this.#end();
     return {};

@@ -5,6 +5,7 @@ import { errorCodes, produce } from "@chronik/kafka-protocol";
 import { expect, it } from "vitest";
 import { BackedUpCluster } from "./testing/backed-up-cluster.ts";
 import { type PendingResponse, produceBody } from "./testing/test-client.ts";
+import { TestProducer } from "./testing/test-producer.ts";
 
 const TOPIC = "orders";
 
@@ -73,4 +74,85 @@ it.each([false, true])("a node that stops alone accepts writes and logs no error
 
 it("a node that stops alone stores every record of a partition that has no other replica", () => {
   expect(stop({ 1: 0 }, { replicas: [1] })).toMatchObject({ lacksRecords: false, errors: [] });
+});
+
+/** Returns a cluster without writes, whose backup has everything. */
+function idleCluster(replicas: number[]) {
+  const rig = new BackedUpCluster();
+  const { world, client } = rig;
+  rig.create(TOPIC, replicas);
+  client.produceAcked(TOPIC, ["saved"]);
+  world.queue.runFor(1000);
+  rig.storePoint();
+  const terminate = (...nodes: number[]) => {
+    for (const node of nodes) world.cluster.machine(node).terminate();
+    world.until(() => nodes.every((node) => !world.cluster.machine(node).isUp));
+  };
+  return { rig, world, client, terminate, hasError: () => rig.log.some(({ level }) => level === "error") };
+}
+
+it.each([false, true])("a shutdown stores a deleted topic, or logs an error (store down: %s)", (isStoreDown) => {
+  const { rig, client, terminate, hasError } = idleCluster([1, 2, 3]);
+  client.produceAcked(TOPIC, ["unsaved"]);
+  rig.isStoreDown = isStoreDown;
+  rig.delete(TOPIC);
+  terminate(1, 2, 3);
+  const hasFinalPoint = [...rig.store.objects.keys()].some((key) => key.endsWith("-final"));
+  expect([hasFinalPoint, hasError()]).toEqual([!isStoreDown, isStoreDown]);
+});
+
+it("a shutdown logs an error if an open transaction keeps a deleted topic from its final point", () => {
+  const { rig, world, client, terminate, hasError } = idleCluster([1, 2, 3]);
+  const producer = new TestProducer(world, client, 2);
+  producer.init();
+  producer.send(TOPIC, "open");
+  client.produceAcked(TOPIC, ["unsaved"]);
+  rig.delete(TOPIC);
+  rig.storePoint();
+  terminate(1, 2, 3);
+  expect(hasError()).toBe(true);
+});
+
+it("a shutdown logs an error if the only node of a deleted topic has crashed", () => {
+  const { rig, world, client, terminate, hasError } = idleCluster([3]);
+  client.produceAcked(TOPIC, ["unsaved"]);
+  world.cluster.machine(3).kill();
+  world.until(() => rig.image.nodes.get(3)!.fenced);
+  rig.delete(TOPIC);
+  rig.storePoint();
+  terminate(1, 2);
+  expect(hasError()).toBe(true);
+});
+
+it("a rolling restart logs no error while a deleted topic waits for the store", () => {
+  const { rig, world, client, terminate, hasError } = idleCluster([1, 2, 3]);
+  client.produceAcked(TOPIC, ["unsaved"]);
+  rig.isStoreDown = true;
+  rig.delete(TOPIC);
+  for (const node of [1, 2, 3]) {
+    terminate(node);
+    world.cluster.machine(node).start();
+    world.until(() => world.cluster.readyNodes.length === 3);
+    world.queue.runFor(3000);
+  }
+  expect([rig.image.deletedTopics!.size, hasError()]).toEqual([1, false]);
+});
+
+it.each([0, 20_000])("a shutdown logs an error if a partition's only node crashed %i ms before", (beforeMs) => {
+  const { world, client, terminate, hasError } = idleCluster([3]);
+  client.produceAcked(TOPIC, ["unsaved"]);
+  world.cluster.machine(3).kill();
+  world.queue.runFor(beforeMs);
+  terminate(1, 2);
+  expect(hasError()).toBe(true);
+});
+
+it("a shutdown logs no error for a partition whose only node has stopped cleanly before", () => {
+  const { world, client, terminate, hasError } = idleCluster([3]);
+  client.produceAcked(TOPIC, ["last"]);
+  for (const node of [3, 1, 2]) {
+    terminate(node);
+    world.queue.runFor(5000);
+  }
+  expect(hasError()).toBe(false);
 });
