@@ -4,11 +4,23 @@
  * @module-tag long
  */
 
+import * as fs from "node:fs";
+import { join } from "node:path";
 import { encodeBatch, produce } from "@chronik/kafka-protocol";
 import { Kafka, logLevel } from "kafkajs";
 import { expect, onTestFinished, vi } from "vitest";
 import type { RunningKafka } from "../src/embedded/types.ts";
-import { backUp, stallRestore, start, succeed, test, values, WITH_AUTHORIZER } from "./backup-fixture.ts";
+import {
+  backUp,
+  connectProducer,
+  spawn,
+  stallRestore,
+  start,
+  succeed,
+  test,
+  values,
+  WITH_AUTHORIZER,
+} from "./backup-fixture.ts";
 import { chronik } from "./chronik-in-process.ts";
 import { KafkaUser } from "./kafka-user.ts";
 import { sendRequest } from "./send-request.ts";
@@ -87,4 +99,42 @@ test("a restored target recognizes a repeated delivery of its schedule topic, bu
   for (const sequence of [0, 1]) await send(1, sequence, "chronik-due-at");
   await send(2, 0, "own");
   expect(await values(kafka, "jobs")).toEqual(["chronik-due-at 0", "own 0", "chronik-due-at 1", "own 0"]);
+});
+
+test("a new cluster gets a deleted topic and its offsets instead of a later one, also after an interruption", async ({
+  kafka,
+  bucket,
+  url,
+  cwd,
+}) => {
+  await commit(kafka, "billing", 1);
+  await commit(kafka, "audit", 2);
+  // An open transaction delays the final point until clients have used a new topic of the name.
+  const transaction = await (await connectProducer(kafka)).transaction();
+  await transaction.send({ topic: "orders", messages: [{ value: "three" }] });
+  await kafka.deleteTopic("orders");
+  await kafka.createTopic("orders");
+  await kafka.produce("orders", ["later"]);
+  for (const group of ["billing", "newcomers"]) await commit(kafka, group, 0);
+  await transaction.commit();
+  const list = () => succeed(kafka, "backup list --deleted --json");
+  await vi.waitFor(async () => expect(await list()).toContain("orders"), 60_000);
+  await kafka.produce("users", ["ada"]);
+  await backUp(kafka);
+  const { time } = JSON.parse(await list());
+  await kafka.close();
+
+  const pack = bucket.packWith("three");
+  fs.renameSync(pack, join(cwd, "object"));
+  expect(await spawn(cwd, `restore --from ${url} --data new --at ${time}`)).toEqual({
+    code: 1,
+    output: expect.stringMatching(/orders was deleted at .*the later topic orders.* is left out.*is missing/s),
+  });
+  fs.renameSync(join(cwd, "object"), pack);
+  expect((await spawn(cwd, `restore --from ${url} --data new`)).output).toMatch(/Resuming.*Restored as cluster/s);
+  const restored = await start({ dataDir: join(cwd, "new") });
+  expect(await succeed(restored, "consume orders --isolation-level read_committed")).toBe("one\ntwo\nthree\n");
+  const groups = ["billing", "audit", "newcomers"];
+  expect(await Promise.all(groups.map((group) => committed(restored, group)))).toEqual(["1", "2", "-1"]);
+  await succeed(restored, "status");
 });

@@ -23,6 +23,7 @@ const IMPLEMENTATIONS: Readonly<Record<string, unknown>> = {
   "acls create": built.createAclsCommand,
   "acls list": built.listAclsCommand,
   "backup confirm-move": built.confirmMove,
+  "backup list": built.listBackup,
   "backup now": built.backUpNow,
   "backup release": built.releaseHold,
   "backup repair": built.repairBackup,

@@ -7,6 +7,7 @@ export { holdForFork } from "./ownership/fork-holds.ts";
 export type { NodePlace } from "./ownership/moves.ts";
 export type * from "./ports.ts";
 export { claimRestore, RANDOM_SCHEMA_IDS, type RestoreClaims } from "./restore/claims.ts";
+export { readFinalPoints } from "./restore/deleted-topics.ts";
 export {
   describeRestoredTopic,
   describeTopic,

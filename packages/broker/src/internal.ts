@@ -53,6 +53,7 @@ export { connectionIncarnation } from "./controller/quorum/incarnation.ts";
 export { MEMORY_FILE } from "./controller/raft/node-memory.ts";
 export { command, type Finding, problem, topicArgument } from "./finding.ts";
 export { OffsetsReplay, type ReplayedTopic, ShareStateReplay } from "./groups/restore/progress-replay.ts";
+export { RevivedOffsets } from "./groups/revived-offsets.ts";
 export { checkVoters, toleratedFailures } from "./health/quorum-rules.ts";
 export { LEADER_EPOCH_GAP, SCHEMA_ID_GAP } from "./inspect/advance-counters.ts";
 export { decodeBackupImage, encodeBackupImage } from "./inspect/backup-image.ts";

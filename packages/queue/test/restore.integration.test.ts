@@ -1,13 +1,22 @@
 /**
- * A queue is deleted, and restored with `chronik restore --topic`.
+ * A queue is deleted, and restored with `chronik restore`.
  *
  * @module-tag long
  */
 
+import { join } from "node:path";
 import { type Job, UnrecoverableError } from "@chronik/queue";
 import type { RunningKafka } from "@chronik/server";
 import { expect } from "vitest";
-import { backUp, stallRestore, start, startCluster, succeed, test } from "../../../apps/server/test/backup-fixture.ts";
+import {
+  backUp,
+  spawn,
+  stallRestore,
+  start,
+  startCluster,
+  succeed,
+  test,
+} from "../../../apps/server/test/backup-fixture.ts";
 import { chronik } from "../../../apps/server/test/chronik-in-process.ts";
 import { eventually } from "../../../apps/server/test/chronik-process.ts";
 import { adminOf, FAST, openQueue, openWorker, until } from "./fixture.ts";
@@ -170,4 +179,26 @@ test("a schedule topic does not keep its target under another name", async ({ bu
   await openQueue("copy", { brokers: kafka.brokers }).setup();
   await kafka.advanceTime(DAY_MS);
   for (const topic of ["copy", "emails"]) expect(await kafka.untilRecords(topic, 1)).toHaveLength(1);
+});
+
+test("a new cluster that is restored to the deletion of a queue loses and repeats no job", async ({ bucket, cwd }) => {
+  const kafka = await start({ configs: { ...bucket.configs, ...FAST } });
+  const runs = new Runs();
+  await fillQueue(kafka, runs);
+  const list = () => succeed(kafka, "backup list --deleted --json");
+  for (const topic of TOPICS) {
+    await kafka.deleteTopic(topic);
+    await eventually(`the final point of ${topic}`, async () => (await list()).includes(`"${topic}"`));
+  }
+  const { time } = JSON.parse((await list()).split("\n")[0]!);
+  await kafka.close();
+  expect(await spawn(cwd, `restore --from ${bucket.url} --data new --at ${time}`)).toMatchObject({ code: 0 });
+  const restored = await start({ dataDir: join(cwd, "new"), configs: FAST });
+  const queue = openQueue<string>("emails", { brokers: restored.brokers });
+  expect(await queue.getJobCounts()).toMatchObject({ waiting: 2 });
+  runs.isRestored = true;
+  openWorker("emails", runs.handler, { brokers: restored.brokers });
+  await finishJobs(restored, runs);
+  expect(runs.counts).toEqual(ONCE_EACH);
+  expect((await queue.getDeadLetters()).map(({ data }) => data)).toEqual(["bad-kept"]);
 });

@@ -10,7 +10,7 @@ import { unlessDamaged } from "../task-errors.ts";
 import { Bucket, DATA, dataKey, LAST_CHARACTER, listTwice, objectAt, ROUND_DIGITS, SEGMENTS } from "./bucket.ts";
 
 const POINTS = "points/";
-const POINT_KEY = /^points\/(\d{10})-(-?\d{1,15})-([0-9a-f]{12})(-partial)?(-final)?$/;
+const POINT_KEY = /^points\/(\d{10})-(-?\d{1,15})-([0-9a-f]{12})(-partial)?(?:-([0-9a-f]+)-final)?$/;
 /** Number of directories and other entries that are searched for backups. */
 const ENTRIES_MAX = 1000;
 /** How long a command repeats its first request, and each later one. */
@@ -23,13 +23,14 @@ export interface PointName {
   /** The data object that holds the point. */
   readonly object: string;
   readonly isComplete: boolean;
-  /** Whether it is the final point of a deleted topic. See `PointHeader.deleted`. */
-  readonly isFinal?: true;
+  /** Present if it is the final point of deleted topics: the `deletionFilter` of `PointHeader.deleted`. */
+  readonly finalOf?: string;
 }
 
-export function pointKey({ round, timeMs, object, isComplete, isFinal }: PointName): string {
+export function pointKey({ round, timeMs, object, isComplete, finalOf }: PointName): string {
   const random = object.slice(object.indexOf("-") + 1);
-  return `${roundPrefix(round)}${timeMs}-${random}${isComplete ? "" : "-partial"}${isFinal ? "-final" : ""}`;
+  const final = finalOf === undefined ? "" : `-${finalOf}-final`;
+  return `${roundPrefix(round)}${timeMs}-${random}${isComplete ? "" : "-partial"}${final}`;
 }
 
 export function parsePointKey(key: string): PointName | null {
@@ -37,7 +38,7 @@ export function parsePointKey(key: string): PointName | null {
   if (match === null) return null;
   const round = Number(match[1]);
   const name = { round, timeMs: Number(match[2]), object: `${round}-${match[3]}`, isComplete: match[4] === undefined };
-  return match[5] === undefined ? name : { ...name, isFinal: true };
+  return match[5] === undefined ? name : { ...name, finalOf: match[5] };
 }
 
 function roundPrefix(round: number): string {
@@ -99,11 +100,6 @@ export function requireOwn(points: readonly PointName[], head: PointName | null,
       "backup, or this cluster was rolled back; stop any copy and run chronik fork on its data directories, and then " +
       "run chronik backup now --take-over here",
   );
-}
-
-/** Whether a sweep has removed the point since it was listed. */
-export function* hasExpired(bucket: Bucket, { round, object }: PointName): Task<boolean> {
-  return !(yield* listPoints(bucket, round)).some((each) => each.object === object);
 }
 
 /**

@@ -1,5 +1,6 @@
 import {
   encodeBackupImage,
+  LEVELS,
   type MetadataImage,
   type PartitionImage,
   storedTopic,
@@ -10,6 +11,7 @@ import { mapTasks, sameBytes, type Task } from "@chronik/wal/internal";
 import { type Bucket, dataKey, type Extent, objectName, SEGMENTS, sourceOfObject } from "../bucket/bucket.ts";
 import { listPoints, type PointName, pointKey, publishPoint, requireOwn } from "../bucket/catalog.ts";
 import { decodeChain } from "../bucket/chain.ts";
+import { deletionFilter } from "../bucket/deletion-filter.ts";
 import { FORMATS, type Lines, Point, type PointHeader, readListing, writeListing } from "../bucket/point.ts";
 import { BackupError, hasCode, isDamage, rejected } from "../error.ts";
 import { SHARED_STORE_ADVICE } from "../messages.ts";
@@ -123,7 +125,7 @@ export class Rounds {
     const { changes, gaps, failures, isBehind } = yield* this.#upload(id, busy, cut, full);
     const { transactionTimeoutMsMax } = host;
     const linesOf = () => {
-      const isKept = (key: string) => storedTopic(cut.image, key.slice(0, key.indexOf("/"))) !== undefined;
+      const isKept = (key: string) => storedTopic(cut.image, topicIdOf(key)) !== undefined;
       return new Map([...[...(base?.lines ?? [])].filter(([key]) => isKept(key)), ...changes]);
     };
     const { finished = [], obstacles = new Map() } = cut.image.deletedTopics
@@ -145,15 +147,21 @@ export class Rounds {
       full || takeOver || (base?.header.format ?? format) < format,
     );
     const header: PointHeader = { format, clusterId: host.clusterId, floor, gaps, metadata, ...settings, ...forSweeps };
+    const removals = this.#removals(takeOver || object !== head?.object ? null : base, cut.image, round);
     const isFinal = finished.length > 0;
     const name = {
       round,
       timeMs,
       object: this.#newName(round),
       isComplete: gaps.length === 0,
-      ...(isFinal && { isFinal }),
+      ...(isFinal && { finalOf: deletionFilter(finished) }),
     };
-    yield* writeListing(node.bucket, name.object, { ...header, ...(isFinal && { deleted: finished }) }, lines);
+    yield* writeListing(
+      node.bucket,
+      name.object,
+      { ...header, removals, ...(isFinal && { deleted: finished }) },
+      lines,
+    );
     const committed = node.directory + pointKey(name);
     yield* node.propose({
       kind: "recordBackup",
@@ -185,6 +193,18 @@ export class Rounds {
       ...(isRestart ? [round] : []),
     ];
     return { ...(pins.length > 0 && { pins: Object.fromEntries(pins) }), ...(restarts.length > 0 && { restarts }) };
+  }
+
+  /** @param previous Null unless it is known to be the last point in the store. */
+  #removals(previous: Point | null, image: MetadataImage, round: number): PointHeader["removals"] {
+    if (image.featureLevel < LEVELS.recovery) return undefined;
+    if (previous?.header.removals === undefined) return { since: round, rounds: [] };
+    const { removals, deleted } = previous.header;
+    const finalIds = new Set(deleted?.map(({ topicId }) => topicId));
+    const isRemoved = (topicId: string) => storedTopic(image, topicId) === undefined && !finalIds.has(topicId);
+    const hasRemoval = Array.from(previous.lines.keys(), topicIdOf).some(isRemoved);
+    const rounds = removals.rounds.filter((each) => each > this.#oldestRound());
+    return { since: removals.since, rounds: hasRemoval ? [...rounds, round] : rounds };
   }
 
   /** A full round needs a base only for tiered records. If the head is lost, the newest readable point may have them. */
@@ -291,6 +311,10 @@ export class Rounds {
   #newName(round: number): string {
     return objectName(round, this.#node.host.ports.random.uuid());
   }
+}
+
+function topicIdOf(chainKey: string): string {
+  return chainKey.slice(0, chainKey.indexOf("/"));
 }
 
 /** A restore would not find a backup within another one, and deleting the outer one would delete both. */

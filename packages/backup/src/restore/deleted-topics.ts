@@ -3,6 +3,7 @@ import { deletedTopicsByName, type MetadataImage, type TopicImage, topicNamed } 
 import { mapTasks, sleep, type Task } from "@chronik/wal/internal";
 import type { Bucket } from "../bucket/bucket.ts";
 import type { PointName } from "../bucket/catalog.ts";
+import { mayContain } from "../bucket/deletion-filter.ts";
 import { type DeletedTopic, Point } from "../bucket/point.ts";
 import { BackupError, hasCode, rejected } from "../error.ts";
 import type { RestoreTopicRequest } from "../messages.ts";
@@ -54,21 +55,42 @@ function* awaitPurge(node: BackupNode, request: { readonly id: string; readonly 
   }
 }
 
-/** Returns the final points of the deleted topics that had a name, oldest first. Skips damaged points. */
-export function* finalPointsOf(bucket: Bucket, points: readonly PointName[], name: string): Task<FinalPoint[]> {
-  const finals = points.filter(({ isFinal }) => isFinal);
-  const found = yield* mapTasks(finals, POINTS_AT_ONCE, function* (point) {
-    const deleted = (yield* unlessDamaged(Point.read(bucket, point.object)))?.header.deleted ?? [];
-    return deleted.filter((topic) => topic.name === name).map((topic) => ({ ...topic, point }));
+/** Whether the key of a point allows that it is the final one of a topic with this name, or this deletion time. */
+export function mayBeFinalOf({ finalOf }: PointName, nameOrTimeMs: string | number): boolean {
+  return finalOf !== undefined && mayContain(finalOf, nameOrTimeMs);
+}
+
+/**
+ * Returns the deleted topics whose final points are among these, oldest first, and the damaged points that may be.
+ *
+ * @param name Default: topics of any name.
+ */
+export function* readFinalPoints(
+  bucket: Bucket,
+  points: readonly PointName[],
+  name?: string,
+): Task<{ finals: FinalPoint[]; damaged: PointName[] }> {
+  const damaged: PointName[] = [];
+  const wanted = points.filter((point) => (name === undefined ? point.finalOf : mayBeFinalOf(point, name)));
+  const found = yield* mapTasks(wanted, POINTS_AT_ONCE, function* (point) {
+    const stored = yield* unlessDamaged(Point.read(bucket, point.object));
+    if (stored === null) damaged.push(point);
+    const topics = stored?.header.deleted?.filter((topic) => name === undefined || topic.name === name) ?? [];
+    return topics.map((topic) => ({ ...topic, point }));
   });
-  return found.flatMap((some) => some.sort((one, other) => one.timeMs - other.timeMs));
+  return { finals: found.flatMap((some) => some.sort((one, other) => one.timeMs - other.timeMs)), damaged };
 }
 
 /** Returns the image in which a deleted topic has its name again, as have the others whose name is free. */
 export function withDeletedTopic(image: MetadataImage, wanted: TopicImage): MetadataImage {
-  let { topics, topicIdByName } = image;
   const latest = Array.from(deletedTopicsByName(image).values(), (namesakes) => namesakes.at(-1)!);
-  for (const topic of [...latest.filter(({ name }) => !image.topicIdByName.has(name)), wanted]) {
+  return withTopicsNamed(image, [...latest.filter(({ name }) => !image.topicIdByName.has(name)), wanted]);
+}
+
+/** Returns the image in which each of these topics has taken the place of any other of its name. */
+export function withTopicsNamed(image: MetadataImage, added: readonly TopicImage[]): MetadataImage {
+  let { topics, topicIdByName } = image;
+  for (const topic of added) {
     topics = topics.without(topicIdByName.get(topic.name) ?? "").with(topic.topicId, topic);
     topicIdByName = topicIdByName.with(topic.name, topic.topicId);
   }

@@ -29,7 +29,9 @@ function search(ids: Record<number, string>, lost?: { round: number; isExpired?:
     };
     return given({ header: { metadata: { object: topicId } }, image: () => given(image) });
   });
-  const bucket = { list: () => given(points.map(pointKey)) };
+  const get = (key: string) =>
+    given(points.map(pointKey).includes(key) ? new Uint8Array() : new BackupError("OBJECT_MISSING", key));
+  const bucket = { list: () => given(points.map(pointKey)), get };
   const host = { image: () => ({ topics: new Map() }) };
   const task = findTopic({ retryingBucket: bucket, host } as never, { topic: "orders", dryRun: true } as never);
   return new Promise((done) =>

@@ -7,14 +7,14 @@ import {
 } from "@chronik/broker/internal";
 import { mapTasks, sleep, type Task } from "@chronik/wal/internal";
 import type { Bucket } from "../bucket/bucket.ts";
-import { choosePoint, hasExpired, listPoints, type PointName, timeText } from "../bucket/catalog.ts";
+import { choosePoint, isPublished, listPoints, type PointName, timeText } from "../bucket/catalog.ts";
 import { Point } from "../bucket/point.ts";
 import { BackupError, hasCode, rejected } from "../error.ts";
 import type { RestoreTopicRequest } from "../messages.ts";
 import type { BackupNode } from "../node.ts";
-import { attempt } from "../task-errors.ts";
+import { attempt, unlessDamaged } from "../task-errors.ts";
 import { type CommittedProducers, committedProducers } from "./committed-producers.ts";
-import { awaitFinalPoints, type FinalPoint, finalPointsOf, withDeletedTopic } from "./deleted-topics.ts";
+import { awaitFinalPoints, type FinalPoint, readFinalPoints, withDeletedTopic } from "./deleted-topics.ts";
 import { requireSources } from "./earlier-backups.ts";
 import { chainsOf } from "./plan.ts";
 
@@ -36,11 +36,23 @@ interface Found {
 }
 
 export interface FoundTopic extends Found {
+  /** The point under the name that it has in the catalog. */
+  readonly published: PointName;
+  /** Why the point is partial, unless the topic is known to be whole. */
+  readonly gaps: readonly string[];
   /** The last of the partial points that follow the chosen one. */
   readonly partial: PointName | undefined;
   /** Empty in a dry run. */
   readonly committed: CommittedProducers;
   readonly warnings: readonly string[];
+}
+
+interface Catalog {
+  readonly all: readonly PointName[];
+  /** Those of the wanted name. */
+  readonly finals: readonly FinalPoint[];
+  /** The damaged points that may be final ones of that name. */
+  readonly damaged: readonly PointName[];
 }
 
 /** Returns the topic that a point has under the wanted name. */
@@ -51,8 +63,8 @@ export function* findTopic(node: BackupNode, request: RestoreTopicRequest): Task
   const { retryingBucket: bucket, host } = node;
   const warnings = yield* awaitFinalPoints(node, request);
   const all = yield* listThroughHead(node);
-  const finals = yield* finalPointsOf(bucket, all, request.topic);
-  const found = yield* searchPoints(bucket, all, finals, request);
+  const { finals, damaged } = yield* readFinalPoints(bucket, all, request.topic);
+  const found = yield* searchPoints(bucket, { all, finals, damaged }, request);
   const { name, topic } = found;
   const isWhole = topic.deleted !== undefined && finals.some(({ topicId }) => topicId === topic.topicId);
   if (!isWhole && request.atMs === undefined && storedTopic(host.image(), topic.topicId) === undefined) {
@@ -66,7 +78,8 @@ export function* findTopic(node: BackupNode, request: RestoreTopicRequest): Task
   yield* requireSources(bucket, chainsOf(found.point, topic), request.allowPartial === true);
   const from = { ...found, bucket };
   const committed = request.dryRun ? {} : yield* committedProducers(from, [topic], host.ports.decompression);
-  return { ...found, partial, committed, warnings };
+  const published = all.find(({ object }) => object === name.object)!;
+  return { ...found, published, gaps: isWhole ? [] : found.point.header.gaps, partial, committed, warnings };
 }
 
 /** A listing without the latest point could lack a final point too. If the store has lost it, the others still count. */
@@ -79,21 +92,12 @@ function* listThroughHead({ retryingBucket: bucket, head }: BackupNode): Task<Po
 }
 
 /** Finds the last state that a topic of the name had, up to the requested time if there is one. */
-function* searchPoints(
-  bucket: Bucket,
-  all: readonly PointName[],
-  finals: readonly FinalPoint[],
-  request: RestoreTopicRequest,
-): Task<Found> {
+function* searchPoints(bucket: Bucket, catalog: Catalog, request: RestoreTopicRequest): Task<Found> {
+  const { all, finals } = catalog;
   const { atMs, allowPartial } = request;
   const usable = all.filter(({ isComplete }) => isComplete || allowPartial);
-  const finalIds = new Set(finals.map(({ topicId }) => topicId));
-  const choose: TopicChoice = (image) => {
-    // With --allow-partial, a deleted topic counts before it has a final point.
-    const deleted = allowPartial ? deletedTopicsByName(image).get(request.topic)?.at(-1) : undefined;
-    const topic = topicNamed(image, request.topic) ?? (deleted && !finalIds.has(deleted.topicId) ? deleted : undefined);
-    return topic?.restore === undefined ? topic : undefined;
-  };
+  // With --allow-partial, a deleted topic counts before it has a final point.
+  const choose = topicChoice(request.topic, finals, allowPartial === true);
   const idIn = topicIdReader(bucket, choose);
   const exact = finals.findLast(({ timeMs }) => timeMs === atMs);
   const final = exact ?? finals.findLast(({ timeMs }) => timeMs <= (atMs ?? timeMs));
@@ -111,8 +115,11 @@ function* searchPoints(
     found = name === undefined ? null : yield* readTopic(bucket, name, choose);
   }
   if (found === null && atMs === undefined) {
-    const since = final === undefined ? usable.slice(0, -1) : usable.filter(({ round }) => round >= final.point.round);
-    const name = yield* lastWithTopic(bucket, since, idIn);
+    const firstRound = final?.point.round ?? 0;
+    const lastRound = yield* lastRoundToSearch(bucket, catalog, { topic: request.topic, firstRound, usable });
+    const unread = final === undefined ? usable.slice(0, -1) : usable;
+    const between = unread.filter(({ round }) => firstRound <= round && round <= lastRound);
+    const name = yield* lastWithTopic(bucket, between, idIn);
     found = name === undefined ? null : yield* readTopic(bucket, name, choose);
   }
   if (found === null && final !== undefined) {
@@ -130,6 +137,34 @@ function* searchPoints(
   const earlier = finals.findLast(({ topicId, timeMs }) => topicId !== topic.topicId && timeMs <= name.timeMs);
   const namesake = earlier && { ...earlier.point, timeMs: earlier.timeMs };
   return { ...found, namesake: namesake ?? (yield* namesakeOf(found, usable, idIn)) };
+}
+
+/** @param acceptsDeleted Whether to choose a deleted topic too, if it has no final point. */
+function topicChoice(name: string, finals: readonly FinalPoint[], acceptsDeleted: boolean): TopicChoice {
+  const finalIds = new Set(finals.map(({ topicId }) => topicId));
+  return (image) => {
+    const deleted = acceptsDeleted ? deletedTopicsByName(image).get(name)?.at(-1) : undefined;
+    const topic = topicNamed(image, name) ?? (deleted && !finalIds.has(deleted.topicId) ? deleted : undefined);
+    return topic?.restore === undefined ? topic : undefined;
+  };
+}
+
+/**
+ * Returns a round after which no point has a topic of the name that lacks a final point. Such a topic either still
+ * exists, or is in the last point before a removal or a damaged final point, so only those points are read.
+ */
+function* lastRoundToSearch(
+  bucket: Bucket,
+  { all, finals, damaged }: Catalog,
+  { topic, firstRound, usable }: { topic: string; firstRound: number; usable: readonly PointName[] },
+): Task<number> {
+  const removals = (yield* unlessDamaged(Point.read(bucket, all.at(-1)!.object)))?.header.removals;
+  if (removals === undefined) return Number.POSITIVE_INFINITY;
+  const ends = [...removals.rounds, ...damaged.map(({ round }) => round)];
+  const lasts = new Set([usable.at(-1), ...ends.map((end) => all.findLast(({ round }) => round < end))]);
+  const points = all.filter((point) => lasts.has(point) && point.round >= Math.max(firstRound, removals.since));
+  const last = yield* lastWithTopic(bucket, points, topicIdReader(bucket, topicChoice(topic, finals, true)));
+  return last?.round ?? removals.since - 1;
 }
 
 function* readTopic(bucket: Bucket, name: PointName, choose: TopicChoice): Task<Found | null> {
@@ -165,7 +200,7 @@ function* lastWithTopic(
     const ids = yield* mapTasks(names, POINTS_AT_ONCE, (name) => attempt(idIn(name)));
     for (const [at, id] of ids.entries()) {
       if (typeof id === "string") return names[at];
-      if (id === undefined || (hasCode(id, "OBJECT_MISSING") && (yield* hasExpired(bucket, names[at]!)))) continue;
+      if (id === undefined || (hasCode(id, "OBJECT_MISSING") && !(yield* isPublished(bucket, names[at]!)))) continue;
       const point = `the restore point of ${timeText(names[at]!.timeMs)}`;
       const advice = id.code === "STORE_FAILED" ? "try again" : "specify --at with a time before the topic's deletion";
       throw new BackupError(id.code, `cannot search ${point}: ${id.message}; ${advice}`);

@@ -1,6 +1,7 @@
 import { kafkaBatchFraming } from "@chronik/broker";
 import { AdoptedProducers } from "@chronik/broker/recovery";
 import {
+  encodeBatch,
   encodeEndTxnMarker,
   readBatchHeader,
   stampPartitionLeaderEpoch,
@@ -40,6 +41,8 @@ export interface LogRestoreInit {
   readonly nowMs: number;
   /** The producers whose open transactions are committed. The others are aborted. */
   readonly committed: ReadonlySet<number>;
+  /** Batches of records that follow those of the backup. A resumed restore may write them twice. */
+  readonly appended?: readonly (readonly { readonly key: Uint8Array; readonly value: Uint8Array | null }[])[];
   readonly onRestored: (bytes: number) => void;
 }
 
@@ -79,6 +82,7 @@ export class LogRestore {
         onRestored(next.span.dataBytes);
       }
       this.#endOpenTransactions();
+      this.#appendRecords();
       if (this.#segment === null) this.#open(this.#offset, "create");
       this.#seal();
     } finally {
@@ -99,6 +103,15 @@ export class LogRestore {
       const location = { baseOffset: this.#offset, partitionLeaderEpoch: this.#epochs.at(-1)?.epoch ?? 0 };
       const result = committed.has(producerId) ? "commit" : "abort";
       this.#append(batchOf(encodeEndTxnMarker({ ...marker, ...location, result, timestamp })));
+    }
+  }
+
+  #appendRecords(): void {
+    const { appended = [], nowMs: timestamp } = this.#init;
+    for (const batch of appended) {
+      const records = batch.map(({ key, value }) => ({ key, value, timestamp }));
+      const partitionLeaderEpoch = this.#epochs.at(-1)?.epoch ?? 0;
+      this.#append(batchOf(encodeBatch({ baseOffset: this.#offset, partitionLeaderEpoch, records })));
     }
   }
 

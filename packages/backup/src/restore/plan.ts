@@ -20,7 +20,9 @@ import { type Chain, dataBytesOf, emptyChain } from "../bucket/chain.ts";
 import { chainKey, Point } from "../bucket/point.ts";
 import { BackupError, hasCode, isDamage, rejected } from "../error.ts";
 import { attempt } from "../task-errors.ts";
+import { mayBeFinalOf } from "./deleted-topics.ts";
 import { requireSources } from "./earlier-backups.ts";
+import { withRevivedTopics } from "./revived-topics.ts";
 import { type Division, divide } from "./tiered-history.ts";
 
 const DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
@@ -42,10 +44,15 @@ export interface RestorePlan {
   readonly point: Point;
   /** Has only the chosen topics. */
   readonly image: MetadataImage;
+  /** Those with `deleted` are revived: they had been deleted, and this is their final point. */
   readonly topics: readonly TopicImage[];
+  /** The time of the deletion that has selected the point, if one has. */
+  readonly deletedMs: number | undefined;
+  /** The names that revived topics take from later topics, which are left out. */
+  readonly displaced: readonly string[];
   /** The topics that were themselves being restored. They are left out. */
   readonly unfinished: readonly string[];
-  /** The deleted topics whose records the point has. They are left out too. */
+  /** The other deleted topics whose records the point has. They are left out too. */
   readonly deleted: readonly TopicImage[];
   /** The points that are newer, and within the requested time. */
   readonly skipped: readonly PointName[];
@@ -54,17 +61,22 @@ export interface RestorePlan {
   readonly downloadsTiered: boolean;
 }
 
-/** Chooses a point and reads its metadata. */
+/** Chooses a point and reads its metadata. The exact time of a deletion chooses the final point of that topic. */
 export function* planRestore(bucket: Bucket, choice: RestoreChoice): Task<RestorePlan> {
   const points = yield* listPoints(bucket);
-  const name = choice.object === undefined ? choosePoint(points, choice) : findPoint(points, choice.object);
-  const { point, stored } = yield* readChosen(bucket, name);
+  const name =
+    choice.object === undefined
+      ? ((yield* chooseFinalPoint(bucket, points, choice)) ?? choosePoint(points, choice))
+      : findPoint(points, choice.object);
+  const point = yield* withAdvice(name, Point.read(bucket, name.object));
+  const original = yield* withAdvice(name, point.image(bucket));
+  const deletedMs = point.header.deleted?.find(({ timeMs }) => timeMs === choice.atMs)?.timeMs;
+  const stored = deletedMs === undefined ? original : withRevivedTopics(original, point, deletedMs);
   const { topics: chosen, excluded = [] } = choice;
   const unknown = [...(chosen ?? []), ...excluded].find((topic) => topicNamed(stored, topic) === undefined);
   if (unknown !== undefined) {
-    const deletedMs = deletedTopicsByName(stored).get(unknown)?.at(-1)?.deleted?.timeMs;
-    const advice =
-      deletedMs === undefined ? "" : `, which was deleted at ${timeText(deletedMs)}; specify an earlier time`;
+    const timeMs = deletedTopicsByName(stored).get(unknown)?.at(-1)?.deleted?.timeMs;
+    const advice = timeMs === undefined ? "" : `, which was deleted at ${timeText(timeMs)}; specify that time`;
     throw rejected(`the restore point has no topic ${unknown}${advice}`);
   }
   const all = [...stored.topics.values()].sort((one, other) => (one.name < other.name ? -1 : 1));
@@ -87,14 +99,17 @@ export function* planRestore(bucket: Bucket, choice: RestoreChoice): Task<Restor
   const unfinished = wanted.filter(({ restore }) => restore !== undefined).map((topic) => topic.name);
   const skipped = points.filter(({ round, timeMs }) => round > name.round && timeMs <= (choice.atMs ?? timeMs));
   const hasOutdatedAccess = latest === null || (latest !== stored && !haveSameAccess(stored, latest));
+  const isLeftOut = ({ topicId }: TopicImage) => !stored.topics.has(topicId);
   return {
     bucket,
     name,
     point,
     image,
     topics,
+    deletedMs,
+    displaced: [...original.topics.values()].filter(isLeftOut).map((topic) => topic.name),
     unfinished,
-    deleted: [...(stored.deletedTopics?.values() ?? [])],
+    deleted: [...(original.deletedTopics?.values() ?? [])].filter(isLeftOut),
     skipped,
     hasOutdatedAccess,
     downloadsTiered: choice.downloadsTiered === true,
@@ -110,6 +125,25 @@ export function earlierBackupsOf(plan: RestorePlan, allowsAbsent: boolean): Task
 function haveSameAccess(one: MetadataImage, other: MetadataImage): boolean {
   const rest = withOnly(other, []);
   return sameBytes(encodeBackupImage({ ...rest, access: one.access }), encodeBackupImage(rest));
+}
+
+/** Returns the final point of a topic that was deleted at exactly the requested time, if there is one. */
+function* chooseFinalPoint(
+  bucket: Bucket,
+  points: readonly PointName[],
+  { atMs, allowPartial }: PointChoice,
+): Task<PointName | undefined> {
+  for (const name of points.filter((each) => atMs !== undefined && mayBeFinalOf(each, atMs))) {
+    const { header } = yield* withAdvice({ timeMs: atMs! }, Point.read(bucket, name.object));
+    const topic = header.deleted?.find(({ timeMs }) => timeMs === atMs);
+    if (topic === undefined) continue;
+    if (name.isComplete || allowPartial) return name;
+    throw rejected(
+      `the final point of the deleted topic ${topic.name} has all of that topic, but is partial for others: ` +
+        `${header.gaps.join("; ")}; chronik restore accepts it with --allow-partial`,
+    );
+  }
+  return undefined;
 }
 
 function findPoint(points: readonly PointName[], object: string): PointName {
@@ -240,10 +274,10 @@ export function expiryWarnings(
   });
 }
 
-function* readChosen(bucket: Bucket, { object, timeMs }: PointName): Task<{ point: Point; stored: MetadataImage }> {
+/** Adds advice if the task finds a part of the chosen point damaged. */
+function* withAdvice<Value>({ timeMs }: Pick<PointName, "timeMs">, task: Task<Value>): Task<Value> {
   try {
-    const point = yield* Point.read(bucket, object);
-    return { point, stored: yield* point.image(bucket) };
+    return yield* task;
   } catch (error) {
     if (!isDamage(error)) throw error;
     const advice =

@@ -9,8 +9,10 @@ import { chainKey } from "../bucket/point.ts";
 import { encodeSealed } from "../sealed/sealed-index.ts";
 import type { RestoreClaims } from "./claims.ts";
 import { committedProducers } from "./committed-producers.ts";
+import { withTopicsNamed } from "./deleted-topics.ts";
 import { LogRestore } from "./log-restore.ts";
 import { configOf, isRestoredEmpty, originalDefaults, type RestorePlan, restoredPartitions } from "./plan.ts";
+import { revivedOffsets } from "./revived-topics.ts";
 
 /** Retention deletes whole segments, so restored ones are not as large as they may be. */
 const SEGMENT_BYTES_MAX = 128 * 1024 * 1024;
@@ -35,7 +37,12 @@ export interface RestoreTarget {
 
 /** Writes the data directory of a single-node cluster. It only reads the backup. */
 export function* restoreCluster(plan: RestorePlan, target: RestoreTarget): Task {
-  const { bucket, point, image } = plan;
+  const { bucket, point } = plan;
+  const revived = plan.topics.filter(({ deleted }) => deleted !== undefined);
+  const image = withTopicsNamed(
+    plan.image,
+    revived.map(({ deleted: _, ...topic }) => topic),
+  );
   const { disk, dataDir, clock, journal, onRestored = () => {}, isOverridden = () => false } = target;
   const producers = yield* committedProducers(plan, plan.topics, target.decompression);
   for (const name of LAST_FILES) disk.remove(`${dataDir}/${name}`);
@@ -52,7 +59,10 @@ export function* restoreCluster(plan: RestorePlan, target: RestoreTarget): Task 
       return { bucket, chain, identity, disk, dataDir, ...segments, nowMs: plan.name.timeMs, committed, onRestored };
     });
   });
-  const logs = yield* mapChains(restores, (init, aheadFactor) => new LogRestore(init).run(aheadFactor));
+  const logs = yield* mapChains(restores, function* (init, aheadFactor) {
+    const appended = yield* revivedOffsets(init, revived);
+    return yield* new LogRestore({ ...init, appended }).run(aheadFactor);
+  });
   yield* wait<null>((done) => target.sync(done));
   const metadata = new AdoptedMetadata(target.node);
   const dynamic = new Map([...(image.nodeConfigs.get(ALL_NODES) ?? [])].filter(([name]) => !isOverridden(name)));
@@ -60,9 +70,10 @@ export function* restoreCluster(plan: RestorePlan, target: RestoreTarget): Task 
     ...withBorrowedRecords(plan, withClaims(image, target.claims)),
     nodeConfigs: new Map(dynamic.size === 0 ? [] : [[ALL_NODES, dynamic]]),
   });
-  // A partial point does not list which of its partitions are older than the others.
+  // A partial point does not list which of its partitions are older than the others. Revived topics are whole.
   if (!plan.name.isComplete) {
-    metadata.recordLosses(logs.filter(({ topicId }) => !isRestoredEmpty(image.topics.get(topicId)!)));
+    const mayLackRecords = (topic: TopicImage) => topic.deleted === undefined && !isRestoredEmpty(topic);
+    metadata.recordLosses(logs.filter(({ topicId }) => mayLackRecords(plan.image.topics.get(topicId)!)));
   }
   // Otherwise a node without the original's configuration file could delete what the original retained.
   for (const [name, value] of Object.entries(point.header.topicDefaults)) {

@@ -26,7 +26,7 @@ import { type Batch, batchesOf, batchOf, readPage, readSpan } from "../bucket/ch
 import { chainKey, Point } from "../bucket/point.ts";
 import { BackupError, isDamage } from "../error.ts";
 import type { BackupNode } from "../node.ts";
-import { finalPointsOf } from "./deleted-topics.ts";
+import { readFinalPoints } from "./deleted-topics.ts";
 import { type Division, divide } from "./tiered-history.ts";
 import { append } from "./topic-filler.ts";
 import { sourceOf } from "./topic-source.ts";
@@ -101,7 +101,7 @@ function* otherReceivers(node: BackupNode, restored: TopicImage, target: string,
   const { bucket, host } = node;
   const { timeMs } = sourceOf(restored)!.plan;
   const points = (yield* listPoints(bucket)).filter((each) => each.timeMs >= outbox.sinceMs);
-  const finals = (yield* finalPointsOf(bucket, points, target)).filter((each) => each.timeMs <= timeMs);
+  const finals = (yield* readFinalPoints(bucket, points, target)).finals.filter((each) => each.timeMs <= timeMs);
   const named = finals.map(({ point, topicId }) => ({ point, topicId }));
   const current = topicNamed(host.image(), scheduleTarget(restored.configs)!);
   const later = points.find((each) => each.isComplete && each.timeMs > timeMs + MARGIN_MS) ?? points.at(-1);

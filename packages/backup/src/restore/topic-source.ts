@@ -14,7 +14,7 @@ import {
 } from "@chronik/broker/internal";
 import { SCHEDULE_SOURCE } from "@chronik/kafka-protocol/internal";
 import type { Task } from "@chronik/wal/internal";
-import { hasExpired, timeText } from "../bucket/catalog.ts";
+import { isPublished, timeText } from "../bucket/catalog.ts";
 import { rejected } from "../error.ts";
 import type { RestoreTopicRequest, TopicRestorePlan } from "../messages.ts";
 import type { BackupNode } from "../node.ts";
@@ -135,7 +135,7 @@ export function* beginTopicRestore(
     const newer = `a partial restore point of ${timeText(partial.timeMs)} is newer, and may have a later state of the topic`;
     warnings.push(`${newer}; add --allow-partial to accept it`);
   }
-  const plan = { timeMs: pointName.timeMs, gaps: point.header.gaps, partitions, offsets, dataBytes, warnings };
+  const plan = { timeMs: pointName.timeMs, gaps: found.gaps, partitions, offsets, dataBytes, warnings };
   const source: TopicSource = {
     point: pointName.object,
     topicId: topic.topicId,
@@ -165,9 +165,9 @@ export function* beginTopicRestore(
   onPropose(plan);
   yield* node.propose(command);
   // A sweep may have removed the point meanwhile. From now on, sweeps keep it.
-  const isExpired = yield* attempt(hasExpired(bucket, pointName));
+  const isKept = yield* attempt(isPublished(bucket, found.published));
   // The restore has begun, and its progress reports both a failing store and a missing object.
-  if (isExpired === true) {
+  if (isKept === false) {
     const kept = (yield* attempt(node.propose({ kind: "deleteTopic", topicId: command.topicId }))) instanceof Error;
     const advice = `${kept ? `delete topic ${name}, and ` : ""}choose a later one`;
     throw rejected(`the restore point of ${timeText(pointName.timeMs)} has just expired; ${advice}`);

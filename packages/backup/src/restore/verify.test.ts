@@ -20,7 +20,8 @@ function verify(objects: string, { listed = [pointKey(name)], progress = new Map
     if (object === ".") return given(filler(baseOffset, endOffset, 0).bytes);
     return given(new BackupError(object === "!" ? "STORE_FAILED" : "OBJECT_MISSING", `${object} is missing`));
   };
-  const bucket = { list: () => given(listed), read };
+  const get = (key: string) => given(listed.includes(key) ? new Uint8Array() : new BackupError("OBJECT_MISSING", key));
+  const bucket = { get, read };
   const spans = [...objects].map((object, at) => {
     return { object, size: 1, dataBytes: 10, baseOffset: 3 * at, endOffset: 3 * at + 3 };
   });

@@ -2,7 +2,7 @@ import type { TopicImage } from "@chronik/broker/internal";
 import { verifyBatchCrc } from "@chronik/kafka-protocol";
 import type { Task } from "@chronik/wal/internal";
 import type { Bucket } from "../bucket/bucket.ts";
-import { hasExpired, timeText } from "../bucket/catalog.ts";
+import { isPublished, timeText } from "../bucket/catalog.ts";
 import type { Chain } from "../bucket/chain.ts";
 import { ChainReader, corruptSpan, mapChains } from "../bucket/chain-reader.ts";
 import { BackupError, hasCode, rejected } from "../error.ts";
@@ -71,7 +71,7 @@ export function* verifyPoint(
     });
   });
   const damage = results.flat();
-  if (damage.length > 0 && (yield* hasExpired(bucket, plan.name))) {
+  if (damage.length > 0 && !(yield* isPublished(bucket, plan.name))) {
     throw rejected(`the restore point of ${timeText(plan.name.timeMs)} has just expired; verify a later one`);
   }
   return damage;

@@ -47,7 +47,7 @@ it("keeps the final point of a deleted topic for the whole retention period, eve
       object: `${round}`,
       timeMs: hour * HOUR_MS,
       isComplete: round > 0,
-      ...(round === 0 && { isFinal: true }),
+      ...(round === 0 && { finalOf: "ff" }),
     };
   });
   const roundsAt = (hour: number) =>

@@ -34,7 +34,7 @@ export function retainedPoints(
     const isObsolete = !point.isComplete && nextComplete !== undefined && supersededMs > thinnedStepMs;
     if (supersededMs <= retentionMs && !isThinned && !isObsolete) kept.add(point);
     // No other point has the last records of a deleted topic.
-    if (point.isFinal && nowMs - point.timeMs <= retentionMs) kept.add(point);
+    if (point.finalOf !== undefined && nowMs - point.timeMs <= retentionMs) kept.add(point);
     if (point.isComplete) nextComplete = point;
   }
   return kept;

@@ -4,6 +4,7 @@ import {
   listPoints,
   type PointName,
   planRestore,
+  readFinalPoints,
   timeText,
   unlistedPointWarnings,
   type VerifyProgress,
@@ -51,7 +52,8 @@ export function backUpNow(flags: CommandFlags & { full?: true; takeOver?: true }
 }
 
 /** `chronik backup list`. */
-export async function listBackup(flags: SourceFlags, output: Output): Promise<number> {
+export async function listBackup(flags: SourceFlags & { readonly deleted?: true }, output: Output): Promise<number> {
+  if (flags.deleted) return listDeletedTopics(flags, output);
   const points = await withStore(await locate(flags), async (store, run) =>
     run(listPoints(await run(findBackup(store, retryNotes())))),
   );
@@ -60,6 +62,20 @@ export async function listBackup(flags: SourceFlags, output: Output): Promise<nu
     TIME: ({ time }) => time,
     STATE: (row) => (row.complete ? "complete" : "partial"),
   });
+  return 0;
+}
+
+async function listDeletedTopics(flags: SourceFlags, output: Output): Promise<number> {
+  const { finals, damaged } = await withStore(await locate(flags), async (store, run) => {
+    const bucket = await run(findBackup(store, retryNotes()));
+    return run(readFinalPoints(bucket, await run(listPoints(bucket))));
+  });
+  for (const { timeMs } of damaged) {
+    note(`warning: the restore point of ${timeText(timeMs)} is damaged or has just expired; its topics are not listed`);
+  }
+  // A topic has several final points if the controller has changed before it could purge the topic.
+  const topics = new Map(finals.map(({ topicId, name, timeMs }) => [topicId, { time: timeText(timeMs), topic: name }]));
+  printTable(output, flags, [...topics.values()], { DELETED: ({ time }) => time, TOPIC: ({ topic }) => topic });
   return 0;
 }
 

@@ -24,7 +24,8 @@ export function addBackupCommands(program: Command): void {
   clientCommand(backup, "list", { isDestructive: false })
     .description("List the restore points, oldest first")
     .option("--from <url>", FROM)
-    .option("--json", "Print one JSON object per restore point")
+    .option("--deleted", "List the deleted topics instead, with their times for --at")
+    .option("--json", "Print one JSON object per restore point or topic")
     .action(lazyAction("listBackup"));
   const verify = addPointOptions(clientCommand(backup, "verify", { isDestructive: false }))
     .description("Read a whole restore point and check it (exit code 0 if it is intact, 1 if not)")

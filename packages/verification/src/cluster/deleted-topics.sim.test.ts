@@ -222,7 +222,7 @@ it("an offline partition keeps only its own deleted topic, until the operator di
   world.until(() => rig.image.nodes.get(3)!.fenced);
   rig.delete("lost");
   rig.delete(TOPIC);
-  expect(rig.restore(TOPIC)).toMatchObject({ failure: null, gaps: ["offline-0 has no leader"] });
+  expect(rig.restore(TOPIC)).toMatchObject({ failure: null, gaps: [], warnings: [] });
   expect([client.consume(TOPIC), logCount()]).toEqual([["early", "late"], 0]);
   // A deleted topic does not make points partial.
   rig.delete("offline");
@@ -269,4 +269,60 @@ it("the final point of a tiered topic outlasts thinning and sweeps, until the re
   expect(client.consume("old")).toEqual([...values, "d"]);
   pass(20);
   expect([...rig.store.objects.keys()].filter((key) => key.endsWith("-final"))).toEqual([]);
+});
+
+it("a deletion through a node without a backup waits for the backup, until no node has one", () => {
+  const { rig, world, client, logCount } = setUp();
+  const { cluster } = world;
+  const { createBackup } = rig.knobs;
+  const restart = (node: number, hasBackup: boolean) => {
+    rig.knobs.createBackup = hasBackup ? createBackup : undefined;
+    cluster.machine(node).kill();
+    cluster.machine(node).start();
+    world.until(() => cluster.readyNodes.length === 3);
+    world.queue.runFor(1000);
+  };
+  const deleteThrough = (node: number) => {
+    const { responses } = client.request(node, deleteTopics, { topics: [{ name: TOPIC }], timeoutMs: 5000 })!;
+    expect(responses[0]!.errorCode).toBe(errorCodes.NONE);
+  };
+  restart(3, false);
+  deleteThrough(3);
+  restart(3, true);
+  expect(rig.restore(TOPIC)).toMatchObject({ failure: null, warnings: [] });
+  expect([client.consume(TOPIC), logCount()]).toEqual([["early", "late"], 0]);
+  for (const node of [1, 2, 3]) restart(node, false);
+  deleteThrough(3);
+  expect(cluster.inspect(3)!.metadata.image.deletedTopics).toBeUndefined();
+});
+
+it("the search for a deleted topic reads few points, and still finds a later one that was discarded", () => {
+  const { rig, world, client } = setUp();
+  rig.delete(TOPIC);
+  const deleteOthers = (count: number) => {
+    for (let at = 0; at < count; at++) {
+      rig.create(`other-${at}`, [1]);
+      client.produceAcked(`other-${at}`, ["x"]);
+      rig.delete(`other-${at}`);
+      world.until(() => rig.image.deletedTopics === undefined);
+    }
+  };
+  const search = (topic: string) => {
+    const before = rig.readKeys.length;
+    const plan = rig.restore(topic, { dryRun: true, recordsOnly: true });
+    return { ...plan, objectCount: new Set(rig.readKeys.slice(before)).size };
+  };
+  deleteOthers(24);
+  expect(search(TOPIC)).toMatchObject({ offsets: 2, warnings: [] });
+  expect(search(TOPIC).objectCount).toBeLessThan(16);
+  expect(search("unknown").objectCount).toBeLessThan(4);
+  rig.create(TOPIC);
+  client.produceAcked(TOPIC, ["a", "b", "c"]);
+  rig.storePoint();
+  rig.isStoreDown = true;
+  rig.delete(TOPIC);
+  client.request(rig.node, discardDeletedTopics, { topicIds: [...rig.image.deletedTopics!.keys()] });
+  rig.isStoreDown = false;
+  deleteOthers(2);
+  expect(search(TOPIC)).toMatchObject({ offsets: 3 });
 });

@@ -15,7 +15,7 @@ import { type RestoreFlags, restoreDirectory } from "./restore-directory.ts";
 const HELP = `
 With --from, this writes the data directory of a new single-node cluster, which other nodes can then join. In the
 backup, it reserves schema ids and holds the tiered records that the new cluster borrows. If it is interrupted, run it
-again.
+again. To get a deleted topic too, give --at the time that chronik backup list --deleted prints for it.
 With --topic, a running cluster restores the topic from its own backup, by default as it was last backed up. A
 deleted topic gets its groups' progress back, and a queue its schedule topic and dead-letter topics.
 

@@ -74,9 +74,15 @@ export async function restoreDirectory(flags: RestoreFlags, output: Output): Pro
       throw new UsageError(`${path} is inside the backup; choose another directory with --data`);
     }
     // Without a time, newer points must not displace the one that was begun.
-    const object = atMs === undefined && interrupted?.backup === bucket.url ? interrupted.point : undefined;
+    const begun = atMs === undefined && interrupted?.backup === bucket.url ? interrupted : undefined;
     const downloadsTiered = flags.downloadTiered === true || interrupted?.downloadsTiered === true;
-    const choice = { atMs, allowPartial, object, excluded: flags.exclude, downloadsTiered };
+    const choice = {
+      atMs: atMs ?? begun?.deletedMs,
+      allowPartial,
+      object: begun?.point,
+      excluded: flags.exclude,
+      downloadsTiered,
+    };
     const plan = await run(planRestore(bucket, choice));
     const earlierBackups = await run(earlierBackupsOf(plan, allowPartial === true));
     const clusterId = interrupted?.clusterId ?? drawKafkaUuid();
@@ -84,6 +90,7 @@ export async function restoreDirectory(flags: RestoreFlags, output: Output): Pro
       clusterId,
       backup: bucket.url,
       point: plan.name.object,
+      deletedMs: plan.deletedMs,
       excluded: flags.exclude.toSorted().join(),
       downloadsTiered,
     };
@@ -165,7 +172,7 @@ function summarize(plan: RestorePlan, dataDir: string, earlierBackups: readonly 
     ...(plan.topics.some(({ configs }) => isTiered(configs))
       ? ["tiered topics keep all new records on disk unless the node is started with remote.storage.url"]
       : []),
-    ...plan.deleted.map(({ name: topic }) => `topic ${topic} had just been deleted, and is left out`),
+    ...deletionWarnings(plan),
     ...(isReadOnly && topics.some(({ borrowedBytes }) => borrowedBytes > 0)
       ? ["the tiered records are not held, so the original may delete them once the restore point has expired"]
       : []),
@@ -190,6 +197,19 @@ function summarize(plan: RestorePlan, dataDir: string, earlierBackups: readonly 
     topicDefaults,
     warnings,
   };
+}
+
+function deletionWarnings({ topics, displaced, deleted: leftOut }: RestorePlan): string[] {
+  return [
+    ...topics.flatMap(({ name, deleted }) =>
+      deleted ? `topic ${name} was deleted at ${timeText(deleted.timeMs)}, and is restored as it was then` : [],
+    ),
+    ...displaced.map((name) => `the later topic ${name}, which was created after that deletion, is left out`),
+    ...leftOut.map(({ name, deleted }) => {
+      const time = timeText(deleted!.timeMs);
+      return `topic ${name} had just been deleted, and is left out; to restore it, specify --at ${time}`;
+    }),
+  ];
 }
 
 function nodeConfigWarning(config: string, hasClusterValue: boolean): string {

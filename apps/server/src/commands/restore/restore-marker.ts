@@ -20,6 +20,8 @@ export interface RestoreSource {
   readonly downloadsTiered: boolean;
   /** The id of the new cluster, which names its holds. Earlier versions chose it last. */
   readonly clusterId?: string | undefined;
+  /** The time of the deletion that has selected the point, if one has. */
+  readonly deletedMs?: number | undefined;
 }
 
 /** The destination of a restore. A marker file names the restore point until the directory is complete. */
@@ -45,11 +47,12 @@ export class RestoreDirectory {
     if (!statSync(path).isDirectory()) throw reject("is not a directory");
     const meta = readMetaProperties(path);
     if (meta !== null) throw reject(`already contains the data of node ${meta.nodeId}`);
-    const [backup, point, excluded = "", mode, id = ""] = existsSync(this.#marker)
+    const [backup, point, excluded = "", mode, id = "", deleted] = existsSync(this.#marker)
       ? readFileSync(this.#marker, "utf8").split("\n")
       : [];
     const clusterId = parseClusterId(id).ok ? id : undefined;
-    if (backup && point) return { backup, point, excluded, downloadsTiered: mode !== BORROWS, clusterId };
+    const deletedMs = deleted ? Number(deleted) : undefined;
+    if (backup && point) return { backup, point, excluded, downloadsTiered: mode !== BORROWS, clusterId, deletedMs };
     // The marker is synced before anything else is written, so a torn one is alone.
     const foreign = foreignEntries(path).find((name) => name !== RESTORE_MARKER);
     if (foreign !== undefined) throw reject(`is not empty (${foreign})`);
@@ -57,7 +60,7 @@ export class RestoreDirectory {
   }
 
   /** @throws UsageError unless the directory is empty or holds a part of this source. */
-  requireFor({ backup, point, excluded, downloadsTiered }: RestoreSource): void {
+  requireFor({ backup, point, excluded, downloadsTiered, deletedMs }: RestoreSource): void {
     const known = this.interrupted();
     if (known !== null && known.downloadsTiered !== downloadsTiered) {
       const advice = "to resume it, omit that option; to start over, remove the directory";
@@ -69,7 +72,7 @@ export class RestoreDirectory {
       const advice = `to resume it, specify ${flags}; to start over, remove the directory`;
       throw new UsageError(`${this.#path} holds an interrupted restore with another --exclude; ${advice}`);
     }
-    if (known === null || (known.backup === backup && known.point === point)) return;
+    if (known === null || (known.backup === backup && known.point === point && known.deletedMs === deletedMs)) return;
     // The marker lacks the parameters of the URL, so it must not suggest a --from.
     const other =
       known.backup === backup ? "another restore point; to resume it, omit --at" : `the backup ${known.backup}`;
@@ -83,7 +86,15 @@ export class RestoreDirectory {
     this.requireFor(source);
     if (this.interrupted() !== null) return;
     const mode = source.downloadsTiered ? "downloads" : BORROWS;
-    const lines = [source.backup, source.point, source.excluded, mode, source.clusterId ?? "", ""];
+    const lines = [
+      source.backup,
+      source.point,
+      source.excluded,
+      mode,
+      source.clusterId ?? "",
+      source.deletedMs ?? "",
+      "",
+    ];
     writeFileSync(this.#marker, lines.join("\n"), { flush: true });
     nodeDisk.syncFolderNow(this.#path);
   }

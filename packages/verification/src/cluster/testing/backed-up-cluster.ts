@@ -17,13 +17,18 @@ export class BackedUpCluster {
   readonly store: SimStore;
   /** What the backup services have logged. */
   readonly log: { readonly node: number; readonly level: string; readonly message: string }[] = [];
+  /** The keys that the nodes have tried to read, in order. */
+  readonly readKeys: string[] = [];
+  /** Nodes read these at each start. */
+  readonly knobs: { -readonly [Name in keyof ClusterKnobs]: ClusterKnobs[Name] };
   isStoreDown = false;
   #requestCount = 0;
 
   /** @param options Null turns the backup off. */
   constructor(options: Partial<BackupOptions> | null = {}, knobs: ClusterKnobs = {}) {
     const createBackup = options === null ? undefined : (host: BackupHost) => this.#createBackup(host, options);
-    this.world = new TestCluster({ seed: 1, knobs: { ...knobs, createBackup } });
+    this.knobs = { ...knobs, createBackup };
+    this.world = new TestCluster({ seed: 1, knobs: this.knobs });
     this.store = new SimStore(STORE, this.world.queue, this.world.streams.stream("object store"));
     this.world.startAll();
     this.client = new TestClient(this.world);
@@ -87,7 +92,10 @@ export class BackedUpCluster {
     const store: ObjectStore = {
       url: up.url,
       put: (key, content, done) => (this.isStoreDown ? fail(done) : up.put(key, content, done)),
-      get: (key, range, done) => (this.isStoreDown ? fail(done) : up.get(key, range, done)),
+      get: (key, range, done) => {
+        this.readKeys.push(key);
+        return this.isStoreDown ? fail(done) : up.get(key, range, done);
+      },
       list: (directory, page, done) => (this.isStoreDown ? fail(done) : up.list(directory, page, done)),
       delete: (key, done) => (this.isStoreDown ? fail(done) : up.delete(key, done)),
     };

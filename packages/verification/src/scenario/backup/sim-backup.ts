@@ -57,7 +57,7 @@ export class SimBackup {
   };
 
   #textOfPoint(head: string): string {
-    const random = head.replace(/(-partial)?(-final)?$/, "").slice(-12);
+    const random = head.replace(/(-partial)?(-[0-9a-f]+-final)?$/, "").slice(-12);
     const [, { bytes }] = [...this.store.objects].findLast(([key]) => key.endsWith(random))!;
     return Buffer.from(bytes).toString();
   }
