@@ -12,6 +12,8 @@ export interface SourceNote {
   readonly clusterId: string;
   /** The round of the restore point whose records this cluster borrows. Absent if it is unknown. */
   readonly round?: number | undefined;
+  /** The round of the newest pack that it borrows, or 0 if it borrows only segments. Absent if it is unknown. */
+  readonly packRound?: number | undefined;
   /** The key of the last hold that it has placed. */
   readonly hold?: string | undefined;
   /** Whether that hold was placed in time, and is honored. */

@@ -4,9 +4,10 @@ import { EmptyBackup } from "../testing/backups.ts";
 import type { SourceNote } from "./notes.ts";
 import { protect } from "./protection.ts";
 
-const DAY_MS = 86_400_000;
+const HOUR_MS = 3_600_000;
+const DAY_MS = 24 * HOUR_MS;
 const HONORS = { lineage: { retentionMs: 4 * DAY_MS, sources: {}, ancestors: [] } };
-const NOTE: SourceNote = { clusterId: "new", round: 2 };
+const NOTE: SourceNote = { clusterId: "new", round: 2, packRound: 0 };
 
 /** Has a point on each of the days 1 and 2. */
 function fixture(header: object = HONORS) {
@@ -51,8 +52,45 @@ test("the latest point of a cluster that is gone stays safe", () => {
 });
 
 test("the first point of a backup is safe only until it can be thinned out", () => {
+  const backup = new EmptyBackup();
+  for (const timeMs of [0, 1]) backup.addPoint(timeMs, HONORS);
+  const { risk } = backup.store.run(protect(backup.bucket, { ...NOTE, round: 1 }, null, 2));
+  expect(risk?.message).toContain(timeText(DAY_MS + 1));
+});
+
+test.each([
+  ["only segments", 0, 1, 6],
+  ["packs that an earlier point has too", 1, 1, 6],
+  ["packs that no earlier point has", 2, 1, 3],
+  ["objects of an unknown kind", undefined, 1, 3],
+  ["the packs of a point that is the last of its hour", 2, HOUR_MS, 6],
+])("without a hold, says until when %s are safe", (_name, packRound, nextAfterMs, day) => {
+  const { backup, check } = fixture();
+  backup.addPoint(2 * DAY_MS + nextAfterMs, HONORS);
+  expect(check({ ...NOTE, packRound }, 2, null).risk?.message).toContain(timeText(day * DAY_MS + nextAfterMs));
+});
+
+test.each([2, undefined])("no earlier point serves for the packs of a thinned one (round %s)", (round) => {
+  const { backup, store, points, check } = fixture();
+  backup.addPoint(3 * DAY_MS, HONORS);
+  store.remove(pointKey(points[1]!));
+  const first = check({ ...NOTE, round, packRound: 2 }, 3);
+  expect(first).toMatchObject({
+    risk: { message: expect.stringMatching(/may have been deleted; what is left is held/), isUrgent: true },
+    note: { isSafe: undefined },
+  });
+  expect(check(first.note, 4)).toEqual(first);
+  expect(store.keys("holds/")).toEqual(["new.1-", "new.3-"].map((name) => expect.stringContaining(name)));
+});
+
+test("a hold that is older than the borrowed packs is not enough", () => {
   const { check } = fixture();
-  expect(check({ ...NOTE, round: 1 }, 2, null).risk?.message).toContain(timeText(3 * DAY_MS));
+  const { note } = check({ clusterId: "new" }, 3);
+  expect(note.hold).toContain("new.1-");
+  expect(check({ ...note, packRound: 2, isSafe: undefined }, 3)).toMatchObject({
+    risk: null,
+    note: { hold: expect.stringContaining("new.2-") },
+  });
 });
 
 test("a removed hold that cannot be replaced is urgent", () => {

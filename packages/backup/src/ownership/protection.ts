@@ -1,8 +1,14 @@
-/** Holds a restore point in another cluster's backup, or finds out for how long its records are safe without that. */
+/**
+ * Holds a restore point in another cluster's backup, or finds out for how long its records are safe without that.
+ *
+ * If the borrowed point was thinned out, an earlier one can serve. It keeps all later segments, because the oldest kept
+ * point decides which are deleted. But it keeps only the packs to which it refers itself, so it must not be older than
+ * the newest borrowed pack.
+ */
 import type { Task } from "@chronik/wal/internal";
 import type { Bucket } from "../bucket/bucket.ts";
 import { isPublished, listPoints, type PointName, timeText } from "../bucket/catalog.ts";
-import { type Holder, holdsOf, placeHold } from "../bucket/holds.ts";
+import { type Hold, type Holder, holdsOf, placeHold } from "../bucket/holds.ts";
 import { Point } from "../bucket/point.ts";
 import { BackupError } from "../error.ts";
 import { DEFAULT_TUNING } from "../settings.ts";
@@ -48,16 +54,25 @@ function* holdPoint(source: Bucket, known: SourceNote, host: string | null, nowM
   const points = yield* listPoints(source);
   // A hold must not be written to the empty directory of a missing mount.
   if (points.length === 0) return { note: known, risk: { message: "there is no backup at that URL", isUrgent: true } };
-  const round = known.round ?? holds[0]?.point?.round ?? points[0]!.round;
-  // The oldest kept point decides which segments are deleted, so an earlier one serves if this one was thinned out.
+  const round = Math.max(known.round ?? holds[0]?.point?.round ?? points[0]!.round, known.packRound ?? 0);
+  const packRound = known.packRound ?? round;
+  /** Returns a hold of the point, or of an earlier one from a round on. */
+  function* holdOf(point: PointName, fromRound: number): Task<Hold | BackupError | null> {
+    const placed = holds.find(
+      ({ point: held }) => held !== null && fromRound <= held.round && held.round <= point.round,
+    );
+    return placed ?? (host === null ? null : yield* attempt(placeHold(source, point, { clusterId, host }, nowMs)));
+  }
   const point = points.findLast((each) => each.round <= round) ?? points[0]!;
-  const hold =
-    holds.find((each) => each.point !== null && each.point.round <= point.round) ??
-    (host === null ? null : yield* attempt(placeHold(source, point, { clusterId, host }, nowMs)));
-  const key = hold instanceof BackupError ? undefined : hold?.key;
+  const next = points.find((each) => each.round > round);
+  const lacksPacks = point.round < packRound;
+  const hold = yield* holdOf(point, lacksPacks ? 0 : packRound);
+  const key = keyOf(hold);
   const note = { ...known, round, hold: key ?? known.hold, isSafe: undefined };
-  if (point.round > round || !(yield* isPublished(source, point))) {
-    const rest = key === undefined ? "" : "; what is left is held";
+  if (point.round > round || lacksPacks || !(yield* isPublished(source, point))) {
+    // The next point has the newer packs that are left.
+    const lastKey = lacksPacks && next !== undefined ? keyOf(yield* holdOf(next, next.round)) : key;
+    const rest = key === undefined || lastKey === undefined ? "" : "; what is left is held";
     const message = `their restore point has expired, so some of them may have been deleted${rest}`;
     return { note, risk: { message, isUrgent: true } };
   }
@@ -70,11 +85,16 @@ function* holdPoint(source: Bucket, known: SourceNote, host: string | null, nowM
       : hold instanceof BackupError
         ? hold.message
         : "this cluster only reads that backup";
-  const { untilMs, periodMs } = safePeriod(points, point, retentionMs ?? ASSUMED_RETENTION_MS, nowMs);
+  const usable = points.filter((each) => each.round >= packRound);
+  const { untilMs, periodMs } = safePeriod(usable, point, retentionMs ?? ASSUMED_RETENTION_MS, nowMs);
   const assumption = retentionMs === undefined ? ", if that backup has the default retention" : "";
   const tense = untilMs > nowMs ? "are safe until at least" : "were safe until";
   const message = `${isRemoved ? "the hold was removed; " : ""}${cause}; they ${tense} ${timeText(untilMs)}${assumption}`;
   return { note, risk: { message, isUrgent: isRemoved || untilMs - nowMs < URGENT_SHARE * periodMs } };
+}
+
+function keyOf(hold: Hold | BackupError | null): string | undefined {
+  return hold instanceof BackupError ? undefined : hold?.key;
 }
 
 /** Returns undefined unless the backup's cluster honors holds. */
@@ -87,12 +107,13 @@ function* retentionOf(source: Bucket, points: readonly PointName[]): Task<number
   return undefined;
 }
 
-/** Returns until when the backup keeps the point or an earlier one without a hold. See `sweep/retained-points.ts`. */
+/** Returns until when the point or an earlier one of `points` stays without a hold. See `sweep/retained-points.ts`. */
 function safePeriod(points: readonly PointName[], point: PointName, retentionMs: number, nowMs: number) {
   const { thinningAfterMs, thinnedStepMs } = DEFAULT_TUNING;
   const stepOf = ({ timeMs }: PointName) => Math.floor(timeMs / thinnedStepMs);
   const earlier = points.filter(({ round, isComplete }) => isComplete && round <= point.round);
-  const outlastsThinning = earlier.some((each) => stepOf(each) < stepOf(point));
+  const nextComplete = points.find(({ round, isComplete }) => isComplete && round > point.round);
+  const outlastsThinning = earlier.some((each) => stepOf(each) < stepOf(nextComplete ?? point));
   const limitMs = outlastsThinning ? retentionMs : earlier.length > 0 ? thinningAfterMs : thinnedStepMs;
   const periodMs = Math.min(retentionMs, limitMs);
   // The latest point never expires, so the records of a cluster that is gone stay safe.

@@ -54,7 +54,7 @@ export class SourceKeeper {
     while (notesOf(host.image(), "source").size > 0) {
       const borrowed = borrowedSources(host.image(), host.clusterId);
       for (const [location, note] of notesOf(host.image(), "source")) {
-        yield* this.#succeeds(this.#check(location, note, borrowed.has(location)));
+        yield* this.#succeeds(this.#check(location, note, borrowed.get(location)));
       }
       yield* sleep(intervalMs);
     }
@@ -88,14 +88,17 @@ export class SourceKeeper {
     yield* changeNote(node, "ancestors", "", (known) => withAncestor(original, known));
   }
 
-  *#check(location: string, known: SourceNote, isBorrowed: boolean): Task {
+  /** @param packRound See {@link borrowedSources}. Undefined if no partition reads the source. */
+  *#check(location: string, known: SourceNote, packRound: number | undefined): Task {
     const node = this.#node;
     const { clusterId, ports } = node.host;
     const save = (note: SourceNote | undefined) => changeNote(node, "source", location, () => note);
     // A fork inherits the note even if only the restore points of its original need the source.
     if (known.clusterId !== clusterId) return yield* save(undefined);
-    const need = isBorrowed ? NEEDED : yield* this.#needOfPoints(location, known);
-    const note = { ...known, ...need };
+    const need = packRound !== undefined ? NEEDED : yield* this.#needOfPoints(location, known);
+    // The first value stays, because the cluster's restore points still need the packs that it has copied since.
+    const packs = known.packRound === undefined && packRound !== undefined && { packRound, isSafe: undefined };
+    const note = { ...known, ...need, ...packs };
     yield* save(note);
     // An interrupted restore may have placed a hold before it was resumed as read-only.
     const host = note.isReadOnly && note.hold === undefined ? null : this.#options.host;

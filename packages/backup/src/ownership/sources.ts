@@ -1,6 +1,6 @@
 /** Finds the other backups from which a cluster borrows records. */
 import { type MetadataImage, storedTopics } from "@chronik/broker/internal";
-import { sourceOfObject } from "../bucket/bucket.ts";
+import { dataKey, roundOfDataKey, sourceOfObject } from "../bucket/bucket.ts";
 import { clusterDirectory, headOf } from "../bucket/catalog.ts";
 import { clip, type Span } from "../bucket/chain.ts";
 import { decodeSealed } from "../sealed/sealed-index.ts";
@@ -10,15 +10,23 @@ export function sourcesOfSpans(spans: readonly Span[]): Set<string> {
   return new Set(spans.flatMap(({ object }) => sourceOfObject(object) ?? []));
 }
 
-/** Returns the locations of the backups from which the partitions read, including those of deleted topics. */
-export function borrowedSources(image: MetadataImage, clusterId: string): Set<string> {
+/**
+ * Returns the locations of the backups from which the partitions read, including those of deleted topics, each with its
+ * `SourceNote.packRound`.
+ */
+export function borrowedSources(image: MetadataImage, clusterId: string): Map<string, number> {
   const directory = clusterDirectory(clusterId, image);
-  const sources = new Set<string>();
+  const sources = new Map<string, number>();
   for (const { partitions } of storedTopics(image)) {
     for (const { sealed, tieredStartOffset } of partitions) {
       if (sealed === undefined || tieredStartOffset === undefined) continue;
       const { spans, endOffset } = decodeSealed(sealed, directory);
-      for (const source of sourcesOfSpans(clip(spans, tieredStartOffset, endOffset))) sources.add(source);
+      // A page is never older than the spans that it lists, and the page of a segment lists no packs.
+      for (const { object } of clip(spans, tieredStartOffset, endOffset)) {
+        const source = sourceOfObject(object);
+        const packRound = roundOfDataKey(dataKey(object)) ?? 0;
+        if (source !== null) sources.set(source, Math.max(sources.get(source) ?? 0, packRound));
+      }
     }
   }
   return sources;
@@ -39,8 +47,11 @@ export function unrecordedSources(image: MetadataImage, clusterId: string): Map<
   const notes = notesOf(image, "source");
   const original = originalOf(image, clusterId);
   const isOriginal = (location: string) => `${location.split("?")[0]}/`.endsWith(`/${original?.directory}`);
-  const locations = [...borrowedSources(image, clusterId)].filter((each) => notes.get(each)?.clusterId !== clusterId);
-  return new Map(
-    locations.map((each) => [each, { clusterId, round: isOriginal(each) ? original?.round : notes.get(each)?.round }]),
-  );
+  const unrecorded = new Map<string, SourceNote>();
+  for (const [location, packRound] of borrowedSources(image, clusterId)) {
+    const known = notes.get(location);
+    if (known?.clusterId === clusterId) continue;
+    unrecorded.set(location, { clusterId, round: isOriginal(location) ? original?.round : known?.round, packRound });
+  }
+  return unrecorded;
 }

@@ -281,6 +281,18 @@ it("keeps a held point, and the point that it pins, until the hold is released",
   expect([history.sweep({ nowMs: Number.POSITIVE_INFINITY }), history.segments()]).toEqual([[9], []]);
 });
 
+it("keeps the segments that are sealed after a held point, which a fork may borrow, but not the later packs", () => {
+  const history = new History();
+  history.store.run(placeHold(history.bucket, history.commit(), HOLDER, 0));
+  history.writeSegments(4)();
+  const pack = history.append();
+  history.commit();
+  history.deleteBefore(5);
+  history.commit(2 * KEPT);
+  history.sweep();
+  expect([history.segments(), history.store.keys(pack)]).toEqual([["0-4 v1"], []]);
+});
+
 it("keeps the next point if the held one is gone", () => {
   const { history, first } = withObsoletePoint();
   history.commit(KEPT + 1);
