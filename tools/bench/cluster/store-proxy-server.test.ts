@@ -81,3 +81,11 @@ it("discards only large uploads", async () => {
   for (const body of [BODY, "small"]) expect((await fetch(url, { method: "PUT", body })).ok).toBe(true);
   expect([counts.discardedBytes, counts.uploadedBytes, executed]).toEqual([BODY.length, 5, ["PUT"]]);
 });
+
+it("verifies the first discarded uploads, as a node requires before it trusts a checksum", async () => {
+  const { url } = await setUp({ storedBytesMax: 1 });
+  const put = (crc: string) =>
+    fetch(url, { method: "PUT", body: "123456789", headers: { "x-amz-checksum-crc32c": crc } });
+  expect((await put("AAAAAA==")).status).toBe(400);
+  expect((await put("4waSgw==")).headers.get("etag")).toBe('"25f9e794323b453885f5181f1b624d0b"');
+});

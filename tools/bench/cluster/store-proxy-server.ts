@@ -1,6 +1,8 @@
 /** The HTTP server of the proxy in front of an S3 server. It streams bodies, and never interprets keys. */
+import { createHash } from "node:crypto";
 import { createServer, type IncomingMessage, request, type Server, type ServerResponse } from "node:http";
 import { Transform, type Writable } from "node:stream";
+import { crc32c } from "@node-rs/crc32";
 
 export const FAULTS = ["slowDown", "internalError", "reset", "resetInBody"] as const;
 export type Fault = (typeof FAULTS)[number];
@@ -8,6 +10,8 @@ export type Fault = (typeof FAULTS)[number];
 /** Longer than clients keep an idle connection, so that the only resets are injected ones. */
 const KEEP_ALIVE_MS = 600_000;
 const CRC_HEADER = "x-amz-checksum-crc32c";
+/** The first discarded uploads are verified, because a node trusts the CRC only after a wrong one was rejected. */
+const VERIFIED_DISCARDS = 64;
 
 export interface ProxyBehavior {
   /** Delay before each request is forwarded or fails. Default: none. */
@@ -67,16 +71,28 @@ export function createProxyServer(target: string, behavior: ProxyBehavior): { se
     relay(incoming, uplink(forwarded), (bytes) => (counts.uploadedBytes += bytes), resetsUpload ? reset : undefined);
   };
 
+  let discards = 0;
+  const discard = (incoming: IncomingMessage, outgoing: ServerResponse) => {
+    const sent = incoming.headers[CRC_HEADER] as string | undefined;
+    const md5 = discards++ < VERIFIED_DISCARDS ? createHash("md5") : null;
+    let crc = 0;
+    incoming.on("data", (chunk: Buffer) => {
+      if (md5?.update(chunk)) crc = crc32c(chunk, crc);
+    });
+    incoming.on("end", () => {
+      if (md5 !== null && sent !== undefined && Buffer.from(sent, "base64").readUInt32BE() !== crc) {
+        return void outgoing.writeHead(400).end("<Error><Code>BadDigest</Code></Error>");
+      }
+      counts.discardedBytes += bodyBytesOf(incoming);
+      // Without these confirmations, the node would read the object back.
+      if (md5 !== null) outgoing.setHeader("etag", `"${md5.digest("hex")}"`);
+      outgoing.setHeader(CRC_HEADER, sent ?? "").end();
+    });
+  };
+
   const handle = (incoming: IncomingMessage, outgoing: ServerResponse) => {
     if (incoming.socket.destroyed) return;
-    const sizeBytes = bodyBytesOf(incoming);
-    if (sizeBytes > storedBytesMax) {
-      return void incoming.resume().on("end", () => {
-        counts.discardedBytes += sizeBytes;
-        // Without this confirmation, the node would read the object back.
-        outgoing.setHeader(CRC_HEADER, incoming.headers[CRC_HEADER] ?? "").end();
-      });
-    }
+    if (bodyBytesOf(incoming) > storedBytesMax) return discard(incoming, outgoing);
     const fault = nextFault?.();
     if (fault !== undefined) counts.faults++;
     if (fault === "slowDown") reject(incoming, outgoing, 503, "SlowDown");

@@ -3,7 +3,8 @@ import * as fs from "node:fs";
 import { dirname, join } from "node:path";
 import { createDurableDirectory, nodeDisk } from "@chronik/wal/node";
 import type { ListPage } from "../ports.ts";
-import { type Driver, mapOperations, SLICE_BYTES, slicesOf, storeError } from "./driver.ts";
+import { handOverDirectory, handOverFile } from "./directory-owner.ts";
+import { ANNOUNCEMENT_KEY, type Driver, mapOperations, SLICE_BYTES, slicesOf, storeError } from "./driver.ts";
 
 /** Holds the files that are being written. Listings omit it. */
 const INCOMING = ".incoming";
@@ -26,12 +27,17 @@ export function directoryDriver(root: string): Driver {
       const path = join(root, key);
       // Only the root is private, so that an operator can open the whole store to a group with one mode.
       createDurableDirectory(root, { isPrivate: true });
-      for (const directory of [incoming, dirname(path)]) createDurableDirectory(directory);
+      const isAnnouncement = ANNOUNCEMENT_KEY.test(key);
+      for (const directory of [incoming, dirname(path)]) {
+        createDurableDirectory(directory);
+        if (isAnnouncement) handOverDirectory(directory);
+      }
       if (!hasCleaned) removeAbandoned(incoming);
       hasCleaned = true;
       const temporary = join(incoming, randomUUID());
       try {
         withFile(fs.openSync(temporary, "wx", 0o640), (fd) => {
+          if (isAnnouncement) handOverFile(fd, dirname(path));
           for (const slice of slicesOf(chunks)) {
             fs.writeFileSync(fd, slice);
             onProgress?.(slice.length);

@@ -2,6 +2,8 @@ import type { ByteRange, Content, ListPage, OnProgress } from "../ports.ts";
 
 /** The steps in which a write, or a read of a file, reports its progress. */
 export const SLICE_BYTES = 256 * 1024;
+/** What a restored cluster or a fork writes to another cluster's backup. It has no records. */
+export const ANNOUNCEMENT_KEY = /(^|\/)(holds|schema-ids)\/[^/]+$/;
 
 /** The operations of an `ObjectStore`, as its thread performs them. */
 export interface Driver {

@@ -6,7 +6,7 @@ import { type ProxySetting, proxyFor } from "./proxy-variables.ts";
 import { failure, PROXY_REJECTED, type SdkError } from "./s3-errors.ts";
 
 /**
- * The callers and `download-queue.ts` bound the number of requests. Here, small ones would wait behind large ones.
+ * The callers and `transfer-queue.ts` bound the number of requests. Here, small ones would wait behind large ones.
  *
  * The timeout closes idle connections, which a firewall may have dropped silently, and those to a proxy that does not
  * respond to CONNECT. It does not affect a request in flight.

@@ -7,7 +7,7 @@ import { createServer, type IncomingMessage, type RequestListener, type Server, 
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { buffer } from "node:stream/consumers";
+import * as consumers from "node:stream/consumers";
 import { setTimeout as delay } from "node:timers/promises";
 import { crc32c } from "@chronik/crc32c";
 import { expect, it, onTestFinished, vi } from "vitest";
@@ -74,21 +74,33 @@ const errorOf = (request: Promise<unknown>) =>
     (error: StoreError) => error,
   );
 
-/** The headers with which S3 confirms an upload, whatever its body was. */
-function confirmationOf({ headers }: IncomingMessage): Record<string, string> {
-  const echoed = ["x-amz-checksum-crc32c", "x-amz-server-side-encryption"].filter((name) => name in headers);
-  const etag = `"${Buffer.from(`${headers["content-md5"] ?? ""}`, "base64").toString("hex")}"`;
+const bodies = new WeakMap<IncomingMessage, Buffer>();
+
+/** Reads the body of a request, and keeps it for {@link confirmationOf}. */
+async function buffer(request: IncomingMessage): Promise<Buffer> {
+  bodies.set(request, await consumers.buffer(request));
+  return bodies.get(request)!;
+}
+
+/** The headers with which a store that ignores checksums confirms an upload. */
+function confirmationOf(request: IncomingMessage): Record<string, string> {
+  const { headers } = request;
+  const echoed = ["x-amz-server-side-encryption"].filter((name) => name in headers);
+  const etag = `"${createHash("md5").update(bodies.get(request)!).digest("hex")}"`;
   return { etag, ...Object.fromEntries(echoed.map((name) => [name, `${headers[name]}`])) };
 }
 
 interface Behavior {
   readonly verifies?: "crc" | "md5";
   readonly etag?: "md5" | "opaque";
+  /** Whether it repeats a CRC, and keeps it with the object, although it does not verify it. */
+  readonly echoesCrc?: true;
 }
 
 /** Opens a store that ignores the checksums which it does not verify. The next `flips` uploads arrive corrupted. */
-async function storeOf({ verifies, etag }: Behavior, options: Partial<S3Location> = {}) {
+async function storeOf({ verifies, etag, echoesCrc }: Behavior, options: Partial<S3Location> = {}) {
   const store = { objects: new Map<string, Buffer>(), methods: [] as string[], flips: 0 };
+  const wrongCrcKeys = new Set<string>();
   const driver = await driverOf(async (request, response) => {
     const key = request.url!.split(/[/?]/)[2]!;
     store.methods.push(request.method!);
@@ -106,14 +118,22 @@ async function storeOf({ verifies, etag }: Behavior, options: Partial<S3Location
     }
     store.objects.set(key, body);
     if (etag !== undefined) response.setHeader("etag", `"${etag === "md5" ? md5.toString("hex") : "0".repeat(32)}"`);
-    if (verifies === "crc" && sent !== undefined) response.setHeader("x-amz-checksum-crc32c", sent);
+    const crc = verifies === "crc" || echoesCrc ? (request.headers["x-amz-checksum-crc32c"] as string) : undefined;
+    if (crc !== undefined) response.setHeader("x-amz-checksum-crc32c", crc);
+    if (crc === undefined || Buffer.from(crc, "base64").readUInt32BE() === crc32c(body)) wrongCrcKeys.delete(key);
+    else wrongCrcKeys.add(key);
     return response.end();
   }, options);
-  return Object.assign(store, { put: (key: string) => driver.put(key, { chunks: [Buffer.from(key)] }, signal) });
+  const put = (key: string, bytes = Buffer.from(key)) => driver.put(key, { chunks: [bytes] }, signal);
+  return Object.assign(store, { put, wrongCrcKeys });
 }
 
 const BEHAVIORS: [Behavior, string, string[]][] = [
   [{ verifies: "crc", etag: "opaque" }, "verifies uploads with CRC-32C", ["PUT"]],
+  [{ verifies: "crc", etag: "md5" }, "verifies uploads with CRC-32C", ["PUT"]],
+  [{ echoesCrc: true, etag: "md5" }, "verified with MD5", ["PUT"]],
+  [{ echoesCrc: true, verifies: "md5", etag: "opaque" }, "verified with MD5", ["PUT"]],
+  [{ echoesCrc: true, etag: "opaque" }, "verified by downloading", ["PUT", "GET"]],
   [{ etag: "md5" }, "verified with MD5", ["PUT"]],
   [{ verifies: "md5", etag: "opaque" }, "verified with MD5", ["PUT"]],
   [{ verifies: "md5" }, "verified by downloading", ["PUT", "GET"]],
@@ -129,6 +149,7 @@ it.each(BEHAVIORS)(
     store.methods.length = 0;
     await store.put("d");
     expect(store.methods).toEqual(last);
+    expect([[...store.objects.keys()], [...store.wrongCrcKeys]]).toEqual([["a", "b", "c", "d"], []]);
     expect(notices).toEqual([{ message: expect.stringContaining(proof) }]);
   },
 );
@@ -146,6 +167,16 @@ it.each(BEHAVIORS)("repeats any upload to %j in which a bit flips, a few times",
     store.flips = 100;
     await expect(store.put("e")).rejects.toThrow(/check the (server|network) and any proxy/);
   }
+});
+
+it("tests the CRC once, and with a large upload only if many were verified without it", async () => {
+  const store = await storeOf({ verifies: "crc", etag: "md5" });
+  const counts: number[] = [];
+  for (const key of "abcdefg") {
+    await store.put(key, Buffer.alloc(2 * 1024 * 1024));
+    counts.push(store.methods.splice(0).length);
+  }
+  expect(counts).toEqual([1, 1, 1, 1, 2, 1, 1]);
 });
 
 it.each([
@@ -519,14 +550,14 @@ it("requests encryption with either checksum, and sends Content-MD5 if the serve
     await buffer(request);
     const names = ["x-amz-server-side-encryption", "x-amz-server-side-encryption-aws-kms-key-id", "content-md5"];
     const count = received.push(names.map((name) => request.headers[name]));
-    response.writeHead(count === 2 ? 400 : 200, confirmationOf(request)).end();
+    response.writeHead(count === 1 ? 400 : 200, confirmationOf(request)).end();
   };
   const driver = await driverOf(listener, { encryption: "aws:kms", kmsKey: "alias/backup" });
   await driver.put("key", { chunks: [Buffer.from("a"), Buffer.from("bc")] }, signal);
   expect(received).toEqual([
     // The test of encryption.
     ["aws:kms", "alias/backup", undefined],
-    ["aws:kms", "alias/backup", undefined],
+    ["aws:kms", "alias/backup", expect.any(String)],
     ["aws:kms", "alias/backup", "kAFQmDzST7DWlj99KOF/cg=="],
   ]);
 });

@@ -2,7 +2,7 @@
  * An upload counts only once the store has shown that it has the right bytes. Some stores ignore a checksum that they
  * do not know, and acknowledge whatever arrives. The cheapest of these proofs is used:
  *
- * 1. The response repeats the CRC-32C of the request.
+ * 1. The response repeats the CRC-32C of the request, and the store has rejected a wrong one before.
  * 2. The ETag is the MD5 of the bytes.
  * 3. The request had Content-MD5, and the store has rejected a wrong one before. With KMS, an ETag is not an MD5.
  * 4. The object is read back.
@@ -11,7 +11,7 @@ import { createHash } from "node:crypto";
 import type { PutObjectCommandInput, PutObjectCommandOutput } from "@aws-sdk/client-s3";
 import { crc32c } from "@chronik/crc32c";
 import type { Content } from "../ports.ts";
-import type { Notify, Transfer } from "./driver.ts";
+import { ANNOUNCEMENT_KEY, type Notify, type Transfer } from "./driver.ts";
 import { getObject } from "./s3-download.ts";
 import { failure, isTransientResponse, type SdkError, UNSUPPORTED } from "./s3-errors.ts";
 import type { S3Session } from "./s3-session.ts";
@@ -23,14 +23,14 @@ const HTTP_UNSUPPORTED = [400, 403, 501];
 /** How long it takes until a test is repeated whose rejection may have had another, transient cause. */
 const RETEST_MS = 600_000;
 const UPLOAD_TRIES_MAX = 3;
+/** A test of the CRC sends an upload twice. It waits for one that is small, also compared with the earlier ones. */
+const CRC_TEST = { bytes: 1024 * 1024, share: 1 / 8 };
 const WRONG_MD5 = ["BadDigest", "InvalidDigest"];
 /** How servers reject bytes that have changed on their way. */
 const CORRUPTED = [...WRONG_MD5, "XAmzContentChecksumMismatch", "XAmzContentSHA256Mismatch"];
 const NOT_STORED = "ENOTSTORED";
 /** The object with which encryption is tested, so that no records are stored without it. */
 const ENCRYPTION_TEST_KEY = "encryption-test";
-/** What a restored cluster writes to another's backup. It has no records, and its policy may allow only these keys. */
-const ANNOUNCEMENT_KEY = /(^|\/)(holds|schema-ids)\/[^/]+$/;
 
 const PROOFS = {
   crc: "the object store verifies uploads with CRC-32C",
@@ -54,6 +54,10 @@ export class S3Uploader {
   readonly #reported = new Set<keyof typeof PROOFS>();
   /** Uploads have a CRC from this time on. */
   #crcFromMs = Number.NEGATIVE_INFINITY;
+  /** What the store does with a CRC. That is of no interest until a response has repeated one. */
+  #crc: "unneeded" | "unknown" | "verified" | "ignored" = "unneeded";
+  /** While that is unknown, one upload of at most this size is sent with a wrong CRC from this time on. */
+  readonly #crcTest = { bytesMax: CRC_TEST.bytes, fromMs: Number.NEGATIVE_INFINITY };
   /** What the store does with Content-MD5. That is of no interest until an ETag has differed from the MD5. */
   #md5: "unneeded" | "unknown" | "verified" | "ignored" = "unneeded";
   /** While that is unknown, one upload is sent with a wrong MD5 from this time on. */
@@ -68,6 +72,7 @@ export class S3Uploader {
 
   /** See `Driver.put`. */
   async put(key: string, content: Content, transfer: Transfer): Promise<boolean> {
+    // The policy of a restored cluster may allow only the keys of announcements.
     if (this.#location.encryption !== undefined && !this.#hasEncrypted && !ANNOUNCEMENT_KEY.test(key)) {
       await this.#put(ENCRYPTION_TEST_KEY, { chunks: [Buffer.from("Chronik tests encryption here.\n")] }, transfer);
       this.#hasEncrypted = true;
@@ -95,7 +100,8 @@ export class S3Uploader {
   async #store(upload: Upload): Promise<PutObjectCommandOutput> {
     const sendsCrc = performance.now() >= this.#crcFromMs;
     const unconfirmed = sendsCrc ? await this.#sendWithCrc(upload) : null;
-    if (unconfirmed?.ChecksumCRC32C === encodeCrc(upload.crc)) {
+    const isEchoed = unconfirmed?.ChecksumCRC32C === encodeCrc(upload.crc);
+    if (isEchoed && this.#crc === "verified") {
       this.#report("crc");
       return unconfirmed;
     }
@@ -107,27 +113,61 @@ export class S3Uploader {
     // A success without an ETag may come from a proxy that has not passed the request on.
     const hasEtag = response.ETag !== undefined;
     const isVerified = hasEtag && unconfirmed === null && this.#md5 === "verified";
-    if (isVerified || response.ETag?.replaceAll('"', "").toLowerCase() === md5.toString("hex")) this.#report("md5");
+    const hasMd5 = response.ETag?.replaceAll('"', "").toLowerCase() === md5.toString("hex");
+    if (isEchoed && this.#crc !== "ignored") {
+      // The CRC may yet be proven, so the other proofs serve only this upload.
+      if (this.#crc === "unneeded") this.#crc = "unknown";
+      this.#crcTest.bytesMax += CRC_TEST.share * upload.body.sizeBytes;
+      if (!hasMd5) await this.#readBack(upload);
+      return response;
+    }
+    if (isVerified || hasMd5) this.#report("md5");
     else {
       await this.#readBack(upload);
       if (!hasEtag || this.#md5 === "ignored") this.#report("readBack");
       else if (this.#md5 === "unneeded") this.#md5 = "unknown";
     }
     // Only now is it certain that the response came from the store, which has therefore ignored or rejected the CRC.
-    if (sendsCrc) this.#crcFromMs = unconfirmed === null ? performance.now() + RETEST_MS : Number.POSITIVE_INFINITY;
+    const isIgnored = unconfirmed !== null || this.#crc === "ignored";
+    if (sendsCrc) this.#crcFromMs = isIgnored ? Number.POSITIVE_INFINITY : performance.now() + RETEST_MS;
     return response;
   }
 
-  /** Returns null if the server may have rejected the checksum. */
+  /** Returns null if the upload must be repeated without a CRC, for example because the server may have rejected it. */
   async #sendWithCrc(upload: Upload): Promise<PutObjectCommandOutput | null> {
+    // A CRC protects the body instead of the signature, whose SHA-256 would cost more than the whole backup.
+    const send = (crc: number) => this.#send(upload, { ChecksumCRC32C: encodeCrc(crc) }, "UNSIGNED-PAYLOAD");
+    const test = this.#crcTest;
+    const isTest =
+      this.#crc === "unknown" && upload.body.sizeBytes <= test.bytesMax && performance.now() >= test.fromMs;
     try {
-      // A CRC protects the body instead of the signature, whose SHA-256 would cost more than the whole backup.
-      return await this.#send(upload, { ChecksumCRC32C: encodeCrc(upload.crc) }, "UNSIGNED-PAYLOAD");
+      return await (isTest ? this.#testCrc(send, upload.crc) : send(upload.crc));
     } catch (error) {
       if (upload.isFirstTry && CORRUPTED.includes((error as SdkError).name)) throw error;
       const status = (error as SdkError).$metadata?.httpStatusCode ?? 0;
       if (!HTTP_UNSUPPORTED.includes(status) || isTransientResponse(error as SdkError)) throw error;
       return null;
+    }
+  }
+
+  /**
+   * Sends the right bytes with a wrong CRC first, so the test needs no object of its own. Returns null if the store
+   * accepts that: it may have kept the wrong CRC, which other tools would take for damage.
+   */
+  async #testCrc(
+    send: (crc: number) => Promise<PutObjectCommandOutput>,
+    crc: number,
+  ): Promise<PutObjectCommandOutput | null> {
+    this.#crcTest.fromMs = performance.now() + RETEST_MS;
+    try {
+      await send(~crc >>> 0);
+      this.#crc = "ignored";
+      return null;
+    } catch (error) {
+      // If the cause was not the CRC, this fails too, or the test is repeated later.
+      const response = await send(crc);
+      if (CORRUPTED.includes((error as SdkError).name)) this.#crc = "verified";
+      return response;
     }
   }
 

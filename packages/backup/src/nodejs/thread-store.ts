@@ -7,11 +7,12 @@ import { type Driver, type FromThread, storeError, type ToThread } from "./drive
 import { StoreNotices } from "./store-notices.ts";
 import { formatParameters, type StoreLocation } from "./store-url.ts";
 import { UploadBuffers } from "./upload-buffers.ts";
+import { UploadQueue } from "./upload-queue.ts";
 
 const WORKER_FILE = "./object-store-worker.cjs";
 /**
  * Bounds the memory that aborted requests hold while the thread is blocked, for example by a network file system. The
- * callers bound the others, which on a slow link may all be in flight at once.
+ * callers bound the others.
  */
 const ABORTED_BYTES_MAX = 256 * 1024 * 1024;
 /** What a request without a body counts for. */
@@ -36,6 +37,7 @@ export class ThreadStore implements ObjectStore {
   readonly #requests = new Map<number, Request>();
   readonly #buffers = new UploadBuffers();
   readonly #downloads = new DownloadQueue();
+  readonly #uploads = new UploadQueue();
   readonly #notices: StoreNotices;
   #worker: Worker | null = null;
   #nextId = 0;
@@ -53,8 +55,12 @@ export class ThreadStore implements ObjectStore {
     this.#location = location;
   }
 
-  put(key: string, content: Content, done: (error: Error | null) => void, onProgress?: OnProgress): Abort {
-    return this.#send({ operation: "put", key, argument: content }, done, onProgress, content.chunks);
+  put(key: string, content: Content, done: (error: Error | null) => void, onProgress: OnProgress = () => {}): Abort {
+    const start = (onDone: typeof done, onSent: OnProgress) =>
+      this.#send({ operation: "put", key, argument: content }, onDone, onSent, content.chunks);
+    if (this.#location.kind === "directory") return start(done, onProgress);
+    const sizeBytes = content.chunks.reduce((sum, { length }) => sum + length, 0);
+    return this.#uploads.add(sizeBytes, start, done, onProgress);
   }
 
   allocate(sizeBytes: number): Uint8Array {
@@ -105,6 +111,7 @@ export class ThreadStore implements ObjectStore {
     this.#worker = null;
     this.#requests.clear();
     this.#downloads.clear();
+    this.#uploads.clear();
   }
 
   #send(
