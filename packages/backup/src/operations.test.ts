@@ -9,12 +9,19 @@ const gaps = [{ firstOffset: 3, endOffset: 5 }];
 /** Node 1 serves the requests. Node 2 leads orders-0, and orders-1 is offline. */
 function fixture() {
   const topics = new Map([["t", { name: "orders", partitions: [{ leader: 2 }, { leader: NO_LEADER }] }]]);
+  const deletedTopics = new Map([["d", { name: "old", partitions: [{ leader: 2 }, { leader: 2 }] }]]);
   const leader = { response: { isDone: false, recorded: [] } as object };
   const ask = vi.fn((_node: number, _request: string, _timeoutMs: number, done: (response: string) => void) =>
     done(JSON.stringify(leader.response)),
   );
   const syncMetadata = (done: (ok: boolean) => void) => done(true);
-  const host = { nodeId: 1, ports: { timers: nodeTimers }, image: () => ({ topics }), ask, syncMetadata };
+  const host = {
+    nodeId: 1,
+    ports: { timers: nodeTimers },
+    image: () => ({ topics, deletedTopics }),
+    ask,
+    syncMetadata,
+  };
   const node = new BackupNode({ host } as never);
   const operations = new Operations({ node, scope: node.createScope(), isRunning: () => true } as never);
   const repair = (request: object = {}) =>
@@ -46,6 +53,13 @@ test("forwards a repair to the leader, and audits its start once and the gaps th
   expect(await repair({ gaps })).toMatchObject({
     isDone: true,
     change: "recorded gaps in orders-0 for offsets 3 to 4",
+  });
+});
+
+test("forwards the repair of a deleted topic that waits for the backup, and reports its partitions", async () => {
+  expect(await fixture().repair({ topicId: "d" })).toMatchObject({
+    change: "backup repair of old-0",
+    partitionCount: 2,
   });
 });
 

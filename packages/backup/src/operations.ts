@@ -1,4 +1,4 @@
-import { type BackupOperations, NO_LEADER, topicNamed } from "@chronik/broker/internal";
+import { type BackupOperations, NO_LEADER, storedTopic, topicNamed } from "@chronik/broker/internal";
 import { type RequestOf, type ResponseInputOf, ZERO_UUID } from "@chronik/kafka-protocol";
 import {
   type BackupOutcomeInput,
@@ -166,8 +166,9 @@ function* requestRepair(
     throw rejected(`the gap from offset ${invalid.firstOffset} up to ${invalid.endOffset} is empty or negative`);
   }
   // The client may have learned of the partition from another node.
-  if (node.host.image().topics.get(topicId)?.partitions[partition] === undefined) yield* node.syncMetadata();
-  const topic = node.host.image().topics.get(topicId);
+  if (storedTopic(node.host.image(), topicId)?.partitions[partition] === undefined) yield* node.syncMetadata();
+  // Damage to its tiered records can keep a deleted topic from getting its final point.
+  const topic = storedTopic(node.host.image(), topicId);
   if (topic === undefined) throw rejected("the topic was deleted");
   const leader = topic.partitions[partition]?.leader;
   if (leader === undefined) throw rejected(`topic ${topic.name} has no partition ${partition}`);
@@ -176,7 +177,8 @@ function* requestRepair(
   if (!dryRun) onAttempt(`backup repair of ${name}${gaps.length > 0 ? `, with gaps for ${rangesText(gaps)}` : ""}`);
   const result = yield* node.ask(leader, { kind: "repair", id, topicId, partition, dryRun, gaps, lostBackups });
   const hasRecorded = result.isDone && result.recorded.length > 0;
-  return { ...result, change: hasRecorded ? `recorded gaps in ${name} for ${rangesText(result.recorded)}` : "" };
+  const change = hasRecorded ? `recorded gaps in ${name} for ${rangesText(result.recorded)}` : "";
+  return { ...result, partitionCount: topic.partitions.length, change };
 }
 
 function rangesText(ranges: readonly OffsetRange[]): string {

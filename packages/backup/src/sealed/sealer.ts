@@ -118,7 +118,7 @@ export class Sealer {
     for (const [work, failures] of Object.entries(this.#failures)) {
       const reported = [...failures].filter(
         ([partition, { count, isDamage, sinceEpoch }]) =>
-          isLedSince(partition, sinceEpoch) && (isDamage || count >= FAILURES_REPORTED_FROM),
+          isLedSince(this.#node, partition, sinceEpoch) && (isDamage || count >= FAILURES_REPORTED_FROM),
       );
       for (const [{ topic, key }, failure] of new Map(reported.map((entry) => [entry[0].topic, entry])).values()) {
         const what = work === "seal" ? "seal the records" : "copy the borrowed records";
@@ -145,12 +145,11 @@ export class Sealer {
       yield* sleep(isBusy ? 0 : intervalMs);
       isBusy = false;
       for (const [partition, { sinceEpoch }] of failures) {
-        if (!isLedSince(partition, sinceEpoch) || next(partition) === null) failures.delete(partition);
+        if (!isLedSince(node, partition, sinceEpoch) || next(partition) === null) failures.delete(partition);
       }
       const isDue = (partition: Partition) =>
         partition.leadingEpoch !== undefined &&
-        // Its index cannot change any more. A round stores its last records.
-        !partition.config.isDeleted &&
+        !isFinished(node, partition) &&
         (failures.get(partition)?.retryAtMs ?? 0) <= clock.monotonicMs() &&
         next(partition) !== null;
       const due: Partition[] = [];
@@ -168,7 +167,7 @@ export class Sealer {
         } catch (error) {
           const count = (failures.get(partition)?.count ?? 0) + 1;
           const message = node.describe(error as Error);
-          if (!isLedSince(partition, sinceEpoch)) return;
+          if (!isLedSince(node, partition, sinceEpoch)) return;
           const retryAtMs = clock.monotonicMs() + Math.min(RETRY_MS_MAX, (intervalMs / 8) * 2 ** count);
           failures.set(partition, { count, message, isDamage: isDamage(error), retryAtMs, sinceEpoch });
           if (count !== FAILURES_REPORTED_FROM || hasCode(error, "CLUSTER_UNAVAILABLE")) return;
@@ -201,7 +200,8 @@ export class Sealer {
   }
 
   #nextCopy(partition: Partition): Task | null {
-    if (partition.image.tieredStartOffset === undefined || partition.config.isRestoring) return null;
+    const { isRestoring, isDeleted } = partition.config;
+    if (partition.image.tieredStartOffset === undefined || isRestoring || isDeleted) return null;
     const isBorrowing = sealedIndexOf(this.#node, partition).spans.some((span) => isBorrowed(span, partition));
     return isBorrowing ? this.change(partition, copyBorrowed) : null;
   }
@@ -249,9 +249,17 @@ export class Sealer {
   }
 }
 
-/** Whether this node has led a partition without interruption since an epoch, and it has not been deleted. */
-function isLedSince({ leadingSinceEpoch, config }: Partition, epoch: number | undefined): boolean {
-  return epoch !== undefined && leadingSinceEpoch === epoch && !config.isDeleted;
+/** Whether this node has led a partition without interruption since an epoch, and may still have to seal it. */
+function isLedSince(node: BackupNode, partition: Partition, epoch: number | undefined): boolean {
+  return epoch !== undefined && partition.leadingSinceEpoch === epoch && !isFinished(node, partition);
+}
+
+/**
+ * Whether a partition is deleted, and a round can store its last records. A round cannot if the log starts after tiered
+ * records that neither the index nor the latest point has, so the topic would wait for its final point forever.
+ */
+function isFinished(node: BackupNode, partition: Partition): boolean {
+  return partition.config.isDeleted === true && unsealedTier(node, partition) === null;
 }
 
 function limitOf({ lastStableOffset, logStart }: Partition): number {

@@ -4,7 +4,7 @@ import type { OffsetRange } from "@chronik/backup";
 import { type Cluster, comparePartitions, findPartitions, keyOf, withRetries } from "@chronik/client";
 import { counted } from "@chronik/common";
 import type { ResponseOf } from "@chronik/kafka-protocol";
-import { REPAIR_GAPS_MAX, repairBackup } from "@chronik/kafka-protocol/internal";
+import { discardDeletedTopics, REPAIR_GAPS_MAX, repairBackup } from "@chronik/kafka-protocol/internal";
 import { formatBytes } from "../status/status-lines.ts";
 import { BackupFailure, pollBackup } from "./backup-request.ts";
 import { occasionalNotes } from "./progress.ts";
@@ -17,6 +17,8 @@ export interface PartitionRepair {
   readonly topic: string;
   readonly topicId: string;
   readonly partition: number;
+  /** Whether the topic is deleted, and waits for its final point. */
+  readonly isDeleted?: true;
   repaired: readonly (OffsetRange & { readonly source: string })[];
   /** Readable nowhere, and not recorded as gaps. */
   lost: readonly (OffsetRange & { readonly reason: string })[];
@@ -26,36 +28,76 @@ export interface PartitionRepair {
   failure: string | null;
 }
 
-/** Returns the partitions of the named topics, or of all topics if none is named. */
-export async function findRepairs(cluster: Cluster, names: readonly string[]): Promise<PartitionRepair[]> {
-  for (const name of names) await findPartitions(cluster, name);
-  const { topics } = await withRetries(() => cluster.describe(names.length === 0 ? null : [...new Set(names)]));
-  const repairs = topics.flatMap(({ name, topicId, partitions }) =>
-    partitions.map(({ partitionIndex: partition, leaderId }): PartitionRepair => {
-      const failure = leaderId < 0 ? OFFLINE : null;
-      return {
-        topic: name!,
-        topicId,
-        partition,
-        repaired: [],
-        lost: [],
-        recorded: [],
-        needsFullBackup: false,
-        failure,
-      };
-    }),
-  );
+/**
+ * Returns the partitions of the named topics, or of all topics if none is named. Of a deleted topic, that is only the
+ * first.
+ *
+ * @param keepsDeleted Whether deleted topics wait for the backup at the cluster's feature level.
+ */
+export async function findRepairs(
+  cluster: Cluster,
+  names: readonly string[],
+  keepsDeleted: boolean,
+): Promise<PartitionRepair[]> {
+  const waiting = keepsDeleted ? await listDeletedTopics(cluster) : [];
+  const deleted = waiting.filter(({ topic }) => names.length === 0 || names.includes(topic));
+  for (const name of names) if (!deleted.some(({ topic }) => topic === name)) await findPartitions(cluster, name);
+  const listsAll = names.length === 0 || deleted.length > 0;
+  const { topics } = await withRetries(() => cluster.describe(listsAll ? null : [...new Set(names)]));
+  const repairs = topics
+    .filter(({ name }) => names.length === 0 || names.includes(name!))
+    .flatMap(({ name, topicId, partitions }) =>
+      partitions.map(({ partitionIndex: partition, leaderId }) => ({
+        ...newRepair({ topic: name!, topicId, partition }),
+        failure: leaderId < 0 ? OFFLINE : null,
+      })),
+    );
+  for (const { topic, topicId } of deleted) repairs.push(newRepair({ topic, topicId, partition: 0, isDeleted: true }));
   return repairs.sort(comparePartitions);
 }
 
-/** Checks the whole backup of each online partition, and repairs what can be repaired unless this is a dry run. */
-export function checkPartitions(
+/**
+ * Checks the whole backup of each online partition, and repairs what can be repaired unless this is a dry run. Returns
+ * the partitions together with the other ones of the deleted topics.
+ */
+export async function checkPartitions(
   cluster: Cluster,
   repairs: readonly PartitionRepair[],
   run: Omit<Request, "gaps">,
-): Promise<void> {
-  const online = repairs.filter(({ failure }) => failure === null);
-  return forEachPartition(online, (repair, report) => repairRanges(cluster, repair, { ...run, gaps: [] }, report));
+): Promise<PartitionRepair[]> {
+  const others: PartitionRepair[] = [];
+  const check = async (repair: PartitionRepair, report: Report) => {
+    const { partitionCount } = await repairRanges(cluster, repair, { ...run, gaps: [] }, report);
+    if (!repair.isDeleted || repair.partition > 0) return;
+    for (let partition = 1; partition < partitionCount; partition++) others.push(newRepair({ ...repair, partition }));
+  };
+  await forEachPartition(
+    repairs.filter(({ failure }) => failure === null),
+    check,
+  );
+  await forEachPartition(others, check);
+  return withoutRemoved(cluster, [...repairs, ...others].sort(comparePartitions));
+}
+
+/** Drops the failures of deleted topics that have been removed meanwhile, as they are once nothing holds them back. */
+export async function withoutRemoved(cluster: Cluster, repairs: PartitionRepair[]): Promise<PartitionRepair[]> {
+  const mayBeRemoved = ({ isDeleted, failure }: PartitionRepair) => isDeleted && failure !== null;
+  if (!repairs.some(mayBeRemoved)) return repairs;
+  const waiting = new Set((await listDeletedTopics(cluster)).map(({ topicId }) => topicId));
+  return repairs.filter((repair) => !mayBeRemoved(repair) || waiting.has(repair.topicId));
+}
+
+function listDeletedTopics(cluster: Cluster): Promise<ResponseOf<typeof discardDeletedTopics>["remaining"]> {
+  return withRetries(async () => {
+    // An empty request discards nothing.
+    const response = await cluster.request("any", discardDeletedTopics, { topicIds: [] });
+    cluster.checkResponse(discardDeletedTopics, "the backup", response);
+    return response.remaining;
+  });
+}
+
+function newRepair(name: Pick<PartitionRepair, "topic" | "topicId" | "partition" | "isDeleted">): PartitionRepair {
+  return { ...name, repaired: [], lost: [], recorded: [], needsFullBackup: false, failure: null };
 }
 
 /** Checks the lost ranges again, and records those that are still lost as gaps. */
@@ -119,7 +161,7 @@ async function repairRanges(
   repair: PartitionRepair,
   { id, dryRun, gaps, lostBackups }: Request,
   report: Report,
-): Promise<void> {
+): Promise<ResponseOf<typeof repairBackup>> {
   const request = {
     id: `${id}-${repair.partition}`,
     topicId: repair.topicId,
@@ -138,6 +180,7 @@ async function repairRanges(
   repair.recorded = [...repair.recorded, ...result.recorded];
   repair.lost = [...without(repair.lost, gaps), ...without(result.lost, result.recorded)];
   repair.needsFullBackup ||= result.needsFullBackup;
+  return result;
 }
 
 /** Returns the parts of the ranges that none of `removed` covers. */

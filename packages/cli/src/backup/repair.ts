@@ -1,16 +1,18 @@
 import { randomUUID } from "node:crypto";
 import { type OffsetRange, timeText } from "@chronik/backup";
 import { parseStoreUrl } from "@chronik/backup/node";
-import { type Cluster, keyOf } from "@chronik/client";
+import { LEVELS } from "@chronik/broker/internal";
+import { type Cluster, keyOf, withRetries } from "@chronik/client";
 import { counted, groupBy, UsageError } from "@chronik/common";
 import { LOST_BACKUPS_MAX } from "@chronik/kafka-protocol/internal";
 import { type ConfirmFlags, confirm, type Terminal } from "../confirm.ts";
 import { DRY_RUN } from "../destructive-change.ts";
+import { readLevels } from "../features/feature-level.ts";
 import { note } from "../note.ts";
 import { type JsonFlag, type Output, printOutcome } from "../output.ts";
 import { type CommandFlags, withCluster } from "../with-cluster.ts";
 import { BackupFailure, storePoint } from "./backup-request.ts";
-import { checkPartitions, findRepairs, type PartitionRepair, recordGaps } from "./repair-partitions.ts";
+import { checkPartitions, findRepairs, type PartitionRepair, recordGaps, withoutRemoved } from "./repair-partitions.ts";
 import { CheckpointFile } from "./verify-checkpoint.ts";
 
 const NAMES_MAX = 5;
@@ -38,15 +40,16 @@ async function checkResumably(
   repairs: readonly PartitionRepair[],
   flags: RepairFlags,
   lostBackups: readonly string[],
-): Promise<void> {
+): Promise<PartitionRepair[]> {
   const dryRun = flags.dryRun === true;
   const file = new CheckpointFile("repair", { dryRun, topicIds: [...new Set(repairs.map(({ topicId }) => topicId))] });
   const interrupted = flags.startOver ? undefined : file.load()?.point;
   const id = interrupted ?? randomUUID();
   if (interrupted === undefined) file.save({ point: id, progress: new Map() });
   else note("resuming an interrupted repair; to read everything again, add --start-over");
-  await checkPartitions(cluster, repairs, { id, dryRun, lostBackups });
+  const checked = await checkPartitions(cluster, repairs, { id, dryRun, lostBackups });
   file.remove();
+  return checked;
 }
 
 /** Resolves to the exit code, which is 0 only if nothing is left damaged or unchecked. */
@@ -58,10 +61,11 @@ export async function repairCluster(
 ): Promise<number> {
   const dryRun = flags.dryRun === true;
   const lostBackups = lostBackupsOf(flags);
-  const repairs = await findRepairs(cluster, flags.topic);
-  await checkResumably(cluster, repairs, flags, lostBackups);
-  const found = findingLines(repairs, dryRun);
-  const lost = lostOffsets(repairs);
+  const hasRecovery = (await withRetries(() => readLevels(cluster, "any"))).level >= LEVELS.recovery;
+  const partitions = await findRepairs(cluster, flags.topic, hasRecovery);
+  const checked = await checkResumably(cluster, partitions, flags, lostBackups);
+  const found = findingLines(checked, dryRun);
+  const lost = lostOffsets(checked);
   const asks = lost > 0 && !dryRun;
   for (const line of lost > 0 ? [...found, BEFORE_GAPS] : found) {
     if (!flags.json) output.line(line);
@@ -71,7 +75,8 @@ export async function repairCluster(
   const question = `Record ${counted(lost, "lost offset")} as gaps, which consumers skip?`;
   // The repairs still need a restore point if the user declines.
   const refusal = asks ? await refusalOf(confirm(question, flags, terminal && { terminal })) : null;
-  if (asks && refusal === null) await recordGaps(cluster, repairs, lostBackups);
+  if (asks && refusal === null) await recordGaps(cluster, checked, lostBackups);
+  const repairs = await withoutRemoved(cluster, checked);
   const point = dryRun ? null : await storeRepairs(cluster, repairs);
   const time = typeof point === "number" ? timeText(point) : null;
   const pointFailure = point instanceof BackupFailure ? point.message : null;
@@ -85,7 +90,9 @@ export async function repairCluster(
   if (pointFailure !== null) lines.push(`cannot store a restore point: ${pointFailure}`);
   const all = counted(repairs.length, "partition");
   if (left > 0) lines.push(`the backup is DAMAGED or unchecked in ${left} of ${all}`);
-  if (repairs.some(({ recorded }) => recorded.length > 0)) lines.push(AFTER_GAPS);
+  // Below that level, and in a deleted topic, a gap opens no loss that could be acknowledged.
+  if (hasRecovery && repairs.some(({ recorded, isDeleted }) => recorded.length > 0 && !isDeleted))
+    lines.push(AFTER_GAPS);
   if (intact) lines.push(`the backup of ${all} has no damage left`);
   if (dryRun) lines.push(DRY_RUN);
   const findings = repairs.filter((repair) => findingLines([repair], dryRun).length > 0);
@@ -140,7 +147,7 @@ function findingLines(repairs: readonly PartitionRepair[], dryRun: boolean): str
       ...(repair.needsFullBackup ? ["recent data is damaged, and needs a full upload from the nodes"] : []),
       ...repair.lost.map((range) => `LOST ${offsetsText(range)}: ${range.reason}`),
       ...repair.recorded.map((range) => `recorded ${offsetsText(range)} as a gap`),
-    ].map((line) => `${keyOf(repair)}: ${line}`),
+    ].map((line) => `${keyOf(repair)}${repair.isDeleted ? " (deleted)" : ""}: ${line}`),
   );
   const failed = repairs.filter(({ failure }) => failure !== null);
   for (const [failure, group] of groupBy(failed, (repair) => repair.failure)) {
