@@ -19,6 +19,7 @@ import { pageCacheBytes } from "../config/memory-shares.ts";
 import type { NodeConfig } from "../config/node-config.ts";
 import type { DataDir } from "../data-dir/data-dir.ts";
 import { withDirectoryErrors } from "../data-dir/directory-errors.ts";
+import { readForkSchemaId } from "../data-dir/fork-schema-ids.ts";
 import type { JournalDir } from "../data-dir/journal-dir.ts";
 import { withDeprecatedFields } from "../deprecated.ts";
 import { NodeRegistry } from "../schema-registry/node-registry.ts";
@@ -303,12 +304,13 @@ export class Assembly {
     }
   }
 
-  async #planRegistry({ guards }: ClientListeners, { clusterId }: DataDir): Promise<NodeRegistry | undefined> {
+  async #planRegistry({ guards }: ClientListeners, { path, clusterId }: DataDir): Promise<NodeRegistry | undefined> {
     const { config, logger, heldPorts } = this.#options;
     if (config.schemaRegistry === null) return undefined;
     const options = {
       config: config.schemaRegistry,
       clusterId,
+      forkSchemaId: readForkSchemaId(path, clusterId),
       logger,
       broker: () => this.#broker,
       guards,

@@ -1,16 +1,25 @@
 import type { BrokerNode, SchemaLogPage } from "@chronik/broker";
 import type { SchemaLog } from "@chronik/schema-registry";
 
-/** Adapts the broker's `_schemas` log to the registry's port. */
-export function brokerLog(broker: () => Pick<BrokerNode, "schemaLog">): Required<SchemaLog> {
+/**
+ * Adapts the broker's `_schemas` log to the registry's port.
+ *
+ * @param forkSchemaId The id after which a fork continues.
+ */
+export function brokerLog(broker: () => Pick<BrokerNode, "schemaLog">, forkSchemaId = 0): Required<SchemaLog> {
+  const recordHighestId = (id: number, logId: string) =>
+    settled<boolean>((done) => broker().schemaLog.recordHighestId(id, logId, done));
   return {
     async read(offset) {
       const page = await settled<SchemaLogPage>((done) => broker().schemaLog.read(offset, done));
       const records = page.records.map(({ offset, key, value }) => ({ offset, key: copy(key), value: copy(value) }));
-      return { ...page, records };
+      if ((page.highestId ?? forkSchemaId) >= forkSchemaId) return { ...page, records };
+      // Nodes that join later learn of it from the metadata. If the log has changed, the next read tries again.
+      await recordHighestId(forkSchemaId, page.logId);
+      return { ...page, records, highestId: forkSchemaId };
     },
     append: (records, expected) => settled<boolean>((done) => broker().schemaLog.append(records, expected, done)),
-    recordHighestId: (id, logId) => settled<boolean>((done) => broker().schemaLog.recordHighestId(id, logId, done)),
+    recordHighestId,
   };
 }
 

@@ -43,6 +43,8 @@ type Broker = Pick<BrokerNode, "allowsSubject" | "credentials" | "schemaLog">;
 export interface NodeRegistryOptions {
   readonly config: SchemaRegistryConfig;
   readonly clusterId: string;
+  /** The id after which new schemas continue, if the cluster is a fork. */
+  readonly forkSchemaId?: number | undefined;
   readonly logger: Logger;
   /** Returns the current broker, or undefined before its recovery. */
   readonly broker: () => Broker | undefined;
@@ -250,7 +252,7 @@ export class NodeRegistry implements SubjectDirectory {
 
   #calls(): NodeCalls {
     return {
-      ...brokerLog(() => this.#broker()),
+      ...brokerLog(() => this.#broker(), this.#options.forkSchemaId),
       authenticate: (credentials) => this.#withinBudget(() => this.#authenticate(credentials)),
       allows: ({ principal, host }, operation, subjects) =>
         this.#withinBudget(() => {

@@ -69,3 +69,15 @@ test.each([0, 1_999_999_999, 2 ** 31 - 2])(
     expect([start >= highestId, start < 2 ** 31]).toEqual([true, true]);
   },
 );
+
+test("a random range has 1.4 billion possible starts, and the next generation at least 270 million", () => {
+  const startsAfter = (highestId: number) => {
+    const startAt = (below: (bound: number) => number) =>
+      randomStart({ clusterId: "", highestId, random: { below, uuid: () => "" } });
+    const last = startAt((bound) => bound - 1);
+    return { last, count: last - startAt(() => 0) + 1 };
+  };
+  const first = startsAfter(5);
+  expect(first.count).toBe(1_400_000_000);
+  expect(startsAfter(first.last).count).toBeGreaterThan(270_000_000);
+});

@@ -19,8 +19,11 @@ const RANGE_KEY = /^schema-ids\/(\d{10})\.([\w-]+)$/;
 export const RANGE_IDS = 250_000;
 /** The ids below are left to the original, which may still be running. */
 const FIRST_RESERVED_ID = 100_000_000;
-/** Reservations take ten years to get here, so they seldom meet a range that was chosen at random. */
-const FIRST_RANDOM_ID = 1_000_000_000;
+/**
+ * Where random ranges start, unless the source's ids are already near the end. The first 400 reservations are below, so
+ * they meet none. The ids above are left to later generations, because ids only grow.
+ */
+const RANDOM_IDS = { first: 200_000_000, last: 1_600_000_000 };
 const LAST_START = 2 ** 31 - 1 - RANGE_IDS;
 const TIES_MAX = 10;
 
@@ -75,12 +78,15 @@ export function* reserveSchemaIds(backups: readonly Bucket[], request: RangeRequ
   return { start: randomStart(request), problem: problems[0] ?? "no free range was found" };
 }
 
-/** Any id can be the start, so two clusters collide only if the ids that they really issue overlap. */
+/**
+ * Any id can be the start, so two clusters collide only if the ids that they really issue overlap. If they issue `a`
+ * and `b` ids, the probability is `a + b` divided by the number of possible starts.
+ */
 export function randomStart({ highestId, random }: RangeRequest): number {
-  const floor = Math.max(FIRST_RANDOM_ID, highestId + RANGE_IDS);
+  const floor = Math.max(RANDOM_IDS.first, highestId + RANGE_IDS);
   if (floor >= LAST_START) return Math.max(highestId, LAST_START);
-  // The other half is left to the clusters that are restored from this one.
-  return floor + random.below(Math.ceil((LAST_START - floor) / 2));
+  // A later generation leaves half of the remaining ids to the clusters that are restored from it.
+  return floor + random.below(Math.max(RANDOM_IDS.last - floor, Math.ceil((LAST_START - floor) / 2)));
 }
 
 function* listRanges(backup: Bucket): Task<string[]> {

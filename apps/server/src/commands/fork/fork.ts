@@ -2,8 +2,8 @@
  * `chronik fork`: turns copies of data directories into a separate cluster by changing their cluster id. Nodes compare
  * that id in every handshake, so the copy and the original reject each other whatever addresses they have.
  *
- * The id is stored only in `meta.properties`, which is replaced atomically. After an interruption each directory is
- * either unchanged or complete, and running the command again finishes the rest.
+ * The id is stored only in `meta.properties`, which is replaced atomically. After an interruption each directory has
+ * either the old id or the new one, and running the command again finishes the rest.
  */
 import { existsSync, readdirSync, realpathSync } from "node:fs";
 import { join } from "node:path";
@@ -12,7 +12,7 @@ import type { Output } from "@chronik/cli";
 import { existingDirectory } from "@chronik/common";
 import type { DirectoryLock } from "../../data-dir/directory-lock.ts";
 import { lockDirectory, requireMeta } from "../storage/stopped-node.ts";
-import { holdBorrowedRecords } from "./fork-holds.ts";
+import { claimForFork } from "./fork-claims.ts";
 
 export interface ForkFlags {
   readonly clusterId: string;
@@ -46,9 +46,7 @@ export async function forkCluster(paths: readonly string[], { clusterId }: ForkF
     const directories = Array.from(locks, ([path, lock]) => ({ path, lock, meta: requireMeta(path) }));
     validate(directories, clusterId);
     for (const directory of directories) output.line(forkDirectory(directory, clusterId));
-    const lines = new Set<string>();
-    for (const { path } of directories) for (const line of await holdBorrowedRecords(path, clusterId)) lines.add(line);
-    for (const line of lines) output.line(line);
+    for (const line of await claimForFork([...dataDirs], clusterId)) output.line(line);
   } finally {
     for (const lock of locks.values()) await lock.release();
   }
