@@ -252,3 +252,16 @@ test("a full backup to a store without the tiered records needs --take-over", as
   expect(await repair(kafka, "--yes")).toMatchObject({ code: 0, recorded: [{ firstOffset: 0, endOffset: 1 }] });
   await succeed(kafka, "backup verify");
 });
+
+test("a deleted topic is repaired while it waits for its final point", async ({ kafka, bucket, logger }) => {
+  await tierEach(kafka, logger, ["lost", "kept"]);
+  const transaction = await (await connectProducer(kafka)).transaction();
+  await transaction.send({ topic: "clicks", messages: [{ value: "open" }] });
+  await kafka.deleteTopic("clicks");
+  fs.rmSync(bucket.segmentWith("lost"));
+  const recorded = [{ firstOffset: 0, endOffset: 1 }];
+  expect(await repair(kafka, "--yes")).toMatchObject({ code: 0, isDeleted: true, recorded });
+  await transaction.commit();
+  await succeed(kafka, "restore --topic clicks --yes");
+  expect(await committedValues(kafka, "clicks")).toEqual(["kept", "open"]);
+});

@@ -228,6 +228,12 @@ test("a restored cluster has the schemas, users, ACLs, share groups and schedule
     kafka = await start({ ...shared, dataDir: join(cwd, name) });
     expect(await register(name)).toBe(100_000_001 + at * 250_000);
   }
+  const warning = "new schema ids continue at a random number";
+  expect((await spawn(cwd, `restore --from ${url} --data new --read-only --dry-run`)).output).toContain(warning);
+  await kafka.close();
+  expect((await spawn(cwd, "fork Fourth --cluster-id drill")).output).toContain(warning);
+  kafka = await start({ ...shared, dataDir: join(cwd, "Fourth") });
+  expect([await register("Fifth"), await register("First")]).toEqual([expect.toSatisfy((next) => next > 2e8), id]);
 });
 
 test("a restored cluster expires its records by the original's segment.ms", async ({ kafka, url }) => {

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { ServerError } from "@chronik/common";
 import { nodeDisk } from "@chronik/wal/node";
 
-const FILE = "fork.schema.ids";
+const FILE = "fork-schema-ids";
 const ID_MAX = 2 ** 31 - 1;
 
 /** Returns the id after which the cluster continues, or undefined if the directory has none for this cluster. */

@@ -37,7 +37,7 @@ it.each([
 
 it.each(["", "99999999999 drill\n"])("rejects the file %j", (text) => {
   const path = createDirectory();
-  writeFileSync(join(path, "fork.schema.ids"), text);
+  writeFileSync(join(path, "fork-schema-ids"), text);
   expect(() => readForkSchemaId(path, "drill")).toThrow("is corrupt; delete it");
 });
 
