@@ -58,7 +58,7 @@ export { SCHEDULE_JOBS_MAX } from "./schedule-configs.ts";
 export { isSecurityConfig, securityNearMiss } from "./security-names.ts";
 export { shareGroupOptions } from "./share-group-options.ts";
 export { type ShareGroupSettings, shareGroupSettings } from "./share-group-settings.ts";
-export { THROTTLED_RATE_CONFIGS } from "./throttle-configs.ts";
+export { THROTTLED_RATE_CONFIGS, THROTTLED_REPLICAS_CONFIGS } from "./throttle-configs.ts";
 export {
   isTopicConfigName,
   NODE_SYNONYMS,

@@ -1,5 +1,6 @@
 /** The part of the metadata that a backup stores, and the single-node cluster that is restored from it. */
-import type { MetadataImage, PartitionImage } from "../metadata/index.ts";
+import { splitList, THROTTLED_REPLICAS_CONFIGS } from "../config/index.ts";
+import type { MetadataImage, PartitionImage, TopicImage } from "../metadata/index.ts";
 import {
   ALL_NODES,
   clusterDefaults,
@@ -37,7 +38,20 @@ export function encodeBackupImage(image: MetadataImage): Uint8Array {
 
 /** @throws MetadataError if the bytes are corrupt or from a newer version. */
 export function decodeBackupImage(bytes: Uint8Array): MetadataImage {
-  return decodeSnapshot(bytes).image;
+  const { image } = decodeSnapshot(bytes);
+  return withStoredTopics(image, [...storedTopics(image)].flatMap(withoutThrottledReplicas));
+}
+
+/**
+ * Returns the topic without its lists of throttled replicas, or nothing if it has none. They belong to a move between
+ * the original's nodes, and no restore has that placement. The value `*` is a policy, and stays. This is done on
+ * decoding, because the points of earlier releases have such lists too.
+ */
+function withoutThrottledReplicas(topic: TopicImage): TopicImage[] {
+  const kept = [...topic.configs].filter(
+    ([name, value]) => !Object.hasOwn(THROTTLED_REPLICAS_CONFIGS, name) || splitList(value).includes("*"),
+  );
+  return kept.length === topic.configs.size ? [] : [{ ...topic, configs: new Map(kept) }];
 }
 
 /** Keeps the record of losses, by which stored positions in the log are interpreted, and which are open. */
