@@ -122,7 +122,7 @@ export function* borrowedFindings({ topics }: MetadataImage, directory: string, 
     }
     if (sources.size === 0) continue;
     const percent = Math.floor((100 * (bytes.all - bytes.borrowed)) / Math.max(1, bytes.all));
-    const amount = `${Math.ceil(bytes.borrowed / 1e6)} MB of tiered records`;
+    const amount = `${sizeText(bytes.borrowed)} of tiered records`;
     yield problem("borrowedRecords", {
       isProblem: false,
       topic,
@@ -132,4 +132,12 @@ export function* borrowedFindings({ topics }: MetadataImage, directory: string, 
         : "keep that backup, or set remote.storage.url so that the leaders copy the records to a backup of their own",
     });
   }
+}
+
+/** Formats a size as the command line does, which prints it beside the findings. */
+function sizeText(bytes: number): string {
+  const units = ["bytes", "KiB", "MiB", "GiB", "TiB", "PiB"];
+  const power = Math.min(units.length - 1, Math.floor(Math.log2(Math.max(1, bytes)) / 10));
+  const value = bytes / 1024 ** power;
+  return `${value >= 10 || power === 0 ? Math.round(value) : value.toFixed(1)} ${units[power]}`;
 }
