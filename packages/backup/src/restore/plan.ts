@@ -34,6 +34,8 @@ export interface RestoreChoice extends PointChoice {
   readonly excluded?: readonly string[] | undefined;
   /** Whether tiered records are written to disk too, so that the new cluster never needs the backup. */
   readonly downloadsTiered?: boolean | undefined;
+  /** Whether the time of a deletion selects its final point even if that is partial, as in the restore of a topic. */
+  readonly acceptsPartialFinal?: boolean | undefined;
   /** The object of a point that was chosen earlier. */
   readonly object?: string | undefined;
 }
@@ -131,13 +133,13 @@ function haveSameAccess(one: MetadataImage, other: MetadataImage): boolean {
 function* chooseFinalPoint(
   bucket: Bucket,
   points: readonly PointName[],
-  { atMs, allowPartial }: PointChoice,
+  { atMs, allowPartial, acceptsPartialFinal }: RestoreChoice,
 ): Task<PointName | undefined> {
   for (const name of points.filter((each) => atMs !== undefined && mayBeFinalOf(each, atMs))) {
     const { header } = yield* withAdvice({ timeMs: atMs! }, Point.read(bucket, name.object));
     const topic = header.deleted?.find(({ timeMs }) => timeMs === atMs);
     if (topic === undefined) continue;
-    if (name.isComplete || allowPartial) return name;
+    if (name.isComplete || allowPartial || acceptsPartialFinal) return name;
     throw rejected(
       `the final point of the deleted topic ${topic.name} has all of that topic, but is partial for others: ` +
         `${header.gaps.join("; ")}; chronik restore accepts it with --allow-partial`,

@@ -25,6 +25,11 @@ import { type Checkpoint, CheckpointFile } from "./verify-checkpoint.ts";
 
 const CHECKPOINT_INTERVAL_MS = 3000;
 const REPAIR = "if the cluster is running, run chronik backup repair";
+const PUT_BACK =
+  "the records of a deleted topic cannot be uploaded again: put the objects back, or restore an earlier point";
+const OTHER_FINALS =
+  "this does not check the final points of other deleted topics; to check one, give --at the time that " +
+  "chronik backup list --deleted prints for it";
 
 export interface PointFlags {
   readonly at?: number;
@@ -86,8 +91,12 @@ export async function verifyBackup(flags: VerifyFlags, output: Output): Promise<
     const bucket = await run(findBackup(store, retryNotes()));
     const file = new CheckpointFile(bucket.location, { at: atText ?? at, allowPartial });
     if (flags.startOver) file.remove();
-    const resumed = flags.startOver ? null : await findCheckpoint(file, () => run(listPoints(bucket)));
-    const plan = await run(planRestore(bucket, { atMs: at, allowPartial, object: resumed?.point }));
+    const points = await run(listPoints(bucket));
+    const resumed = flags.startOver ? null : findCheckpoint(file, points);
+    const choice = { atMs: at, allowPartial, acceptsPartialFinal: true, object: resumed?.point };
+    const plan = await run(planRestore(bucket, choice));
+    const hasOtherFinals = points.some(({ finalOf, object }) => finalOf !== undefined && object !== plan.name.object);
+    if (hasOtherFinals && plan.deletedMs === undefined) note(OTHER_FINALS);
     for (const warning of await run(unlistedPointWarnings(bucket, plan.name))) note(`warning: ${warning}`);
     const topics = [...plan.topics, ...plan.deleted].map((topic) => describeTopic(plan.point, topic));
     const partitions = topics.reduce((sum, topic) => sum + topic.partitions, 0);
@@ -106,13 +115,20 @@ export async function verifyBackup(flags: VerifyFlags, output: Output): Promise<
       .slice(-1)
       .filter(({ isComplete }) => !isComplete)
       .map(({ timeMs }) => timeText(timeMs));
+    const finals = (plan.point.header.deleted ?? []).map(({ name, timeMs }) => ({
+      topic: name,
+      time: timeText(timeMs),
+    }));
+    const purged = new Set(finals.map((each) => `${each.topic} (deleted ${each.time})`));
+    const remedies = new Set(damage.map(({ topic }) => (purged.has(topic) ? PUT_BACK : REPAIR)));
     const lines = [
+      ...finals.map((each) => `this is the final point of topic ${each.topic}, which was deleted at ${each.time}`),
       ...newer.map((each) => `Warning: the restore point of ${each} is newer, but partial; chronik status says why`),
       ...damage.map(({ topic, partition, message }) => `${topic}-${partition}: ${message}`),
       ...gaps.map((gap) => `partial: ${gap}`),
       damage.length === 0
         ? `the restore point of ${time} is intact: ${contents}`
-        : `the restore point of ${time} is DAMAGED in ${counted(damaged, "partition")}; ${REPAIR}`,
+        : `the restore point of ${time} is DAMAGED in ${counted(damaged, "partition")}; ${[...remedies].join("; ")}`,
     ];
     const intact = damage.length === 0;
     const size = { topics: topics.length, partitions, bytes };
@@ -123,6 +139,7 @@ export async function verifyBackup(flags: VerifyFlags, output: Output): Promise<
       newerPartialTime: newer[0] ?? null,
       ...size,
       damage,
+      ...(finals.length > 0 && { deletedTopics: finals }),
       resumed: resumed !== null,
     });
     return intact ? 0 : 1;
@@ -130,10 +147,10 @@ export async function verifyBackup(flags: VerifyFlags, output: Output): Promise<
 }
 
 /** Returns the checkpoint of an interrupted verification, if its point is still in the backup. */
-async function findCheckpoint(file: CheckpointFile, list: () => Promise<PointName[]>): Promise<Checkpoint | null> {
+function findCheckpoint(file: CheckpointFile, points: readonly PointName[]): Checkpoint | null {
   const checkpoint = file.load();
   if (checkpoint === null) return null;
-  const name = (await list()).find(({ object }) => object === checkpoint.point);
+  const name = points.find(({ object }) => object === checkpoint.point);
   if (name === undefined) return null;
   const point = `the restore point of ${timeText(name.timeMs)}`;
   note(`resuming the interrupted verification of ${point}; to start over, add --start-over`);
