@@ -19,6 +19,7 @@ export const FINDING_KINDS = [
   "missingNodes",
   "neededBackup",
   "noQuorum",
+  "offlineDeletedTopic",
   "weakMinIsr",
   "weakQuorum",
   "missingReplicas",

@@ -37,8 +37,11 @@ export function* awaitFinalPoints(node: BackupNode, request: RestoreTopicRequest
     if (!(error instanceof BackupError)) continue;
     if (!hasCode(error, "BACKUP_REJECTED")) throw error;
     const problem = `the backup lacks the last records of the deleted topic ${name}: ${error.message}`;
+    const advice =
+      "if that is temporary, try again later. Otherwise add --allow-partial to restore what the backup has, and only " +
+      "then run chronik backup discard";
     if (request.allowPartial) warnings.push(problem);
-    else throw rejected(`${problem}; remove that cause and try again, or add --allow-partial to restore what it has`);
+    else throw rejected(`${problem}; ${advice}`);
   }
   return warnings;
 }

@@ -68,7 +68,8 @@ export function* findTopic(node: BackupNode, request: RestoreTopicRequest): Task
   const { name, topic } = found;
   const isWhole = topic.deleted !== undefined && finals.some(({ topicId }) => topicId === topic.topicId);
   if (!isWhole && request.atMs === undefined && storedTopic(host.image(), topic.topicId) === undefined) {
-    warnings.push("the topic may have had later records, which were not backed up before it was deleted");
+    const advice = request.allowPartial ? "" : "; if it was discarded, --allow-partial may find some of them";
+    warnings.push(`the topic may have had later records, which were not backed up before it was deleted${advice}`);
   }
   let partial: PointName | undefined;
   for (const later of request.allowPartial || isWhole ? [] : all.slice(all.indexOf(name) + 1)) {
@@ -102,13 +103,21 @@ function* searchPoints(bucket: Bucket, catalog: Catalog, request: RestoreTopicRe
   const exact = finals.findLast(({ timeMs }) => timeMs === atMs);
   const final = exact ?? finals.findLast(({ timeMs }) => timeMs <= (atMs ?? timeMs));
   let found: Found | null = null;
-  if (final === undefined) {
+  if (allowPartial && atMs !== undefined && exact === undefined && all.length > 0) {
+    // The time of its deletion also selects a topic that still waits for its final point.
+    const waiting: TopicChoice = (image) =>
+      deletedTopicsByName(image)
+        .get(request.topic)
+        ?.find(({ deleted }) => deleted!.timeMs === atMs);
+    found = yield* unlessDamaged(readTopic(bucket, { ...all.at(-1)!, timeMs: atMs }, waiting));
+  }
+  if (found === null && final === undefined) {
     const latest = choosePoint(all, request);
     found = yield* readTopic(bucket, latest, choose);
     if (found === null && atMs !== undefined) {
       throw rejected(`the restore point of ${timeText(latest.timeMs)} has no topic ${request.topic}`);
     }
-  } else if (atMs !== undefined && exact === undefined) {
+  } else if (found === null && final !== undefined && atMs !== undefined && exact === undefined) {
     // A point from before the deletion is used only if it is named by its own time.
     const isSince = ({ timeMs }: PointName) => final.timeMs <= timeMs && timeMs <= atMs;
     const name = usable.findLast(({ timeMs }) => timeMs === atMs) ?? usable.findLast(isSince);

@@ -10,8 +10,9 @@ import { type Handler, handler, operationTimeoutMs, type Services } from "../req
  */
 export function discardDeletedTopicsHandler(services: Services): Handler<typeof discardDeletedTopics> {
   const list = () =>
-    Array.from(services.image().deletedTopics?.values() ?? [], ({ topicId, name, deleted }) => {
-      return { topicId, topic: name, deletedMs: deleted!.timeMs };
+    Array.from(services.image().deletedTopics?.values() ?? [], ({ topicId, name, deleted, partitions }) => {
+      const nodeIds = [...new Set(partitions.flatMap(({ replicas }) => replicas))];
+      return { topicId, topic: name, deletedMs: deleted!.timeMs, nodeIds };
     });
   return handler(discardDeletedTopics, (request, _context, respond) => {
     services.syncMetadata((isCurrent) => {

@@ -1,5 +1,5 @@
 import { command, type Finding, problem, topicArgument } from "../finding.ts";
-import { anyNodeBacksUp, type MetadataImage, NO_LEADER } from "../metadata/index.ts";
+import { anyNodeBacksUp, type MetadataImage, NO_LEADER, topicNamed } from "../metadata/index.ts";
 import type { Partition } from "../partitions/index.ts";
 
 /** By default, this leaves time for a transaction that was open at the deletion to time out. */
@@ -33,12 +33,13 @@ export function* checkDeletedTopics(
   const ageMsMax = ownAgeMsMax ?? (anyNodeBacksUp(image) ? ASSUMED_AGE_MS_MAX : null);
   for (const { name: topic, partitions, deleted } of image.deletedTopics?.values() ?? []) {
     const ageMs = Math.max(0, nowMs - deleted!.timeMs);
-    const offline = partitions.find(({ leader }) => leader === NO_LEADER);
+    const [offline, ...others] = partitions.filter(({ leader }) => leader === NO_LEADER);
     const full = partitions.flatMap(({ replicas }) => replicas).find((node) => image.nodes.get(node)?.diskFull);
     const state = `topic ${topic} was deleted ${Math.round(ageMs / 1000)} s ago, and stays on the disks`;
+    const verb = others.length === 0 ? "has" : `and ${others.length} more have`;
     const causes = [
       ownAgeMsMax === null && (ageMsMax === null ? "the backup is off" : "not all nodes have remote.storage.url"),
-      offline !== undefined && `its partition ${offline.partition} has no leader`,
+      offline !== undefined && `its partition ${offline.partition} ${verb} no leader`,
       full !== undefined && `the disk of node ${full} is full`,
     ].filter(Boolean);
     const isProblem = ageMsMax === null || full !== undefined || ageMs > LATE_DELETION_FACTOR * ageMsMax;
@@ -46,14 +47,33 @@ export function* checkDeletedTopics(
       ageMsMax === null
         ? "set remote.storage.url again"
         : "remove the cause, which a restore of the topic with --dry-run reports";
+    const message = [`${state} until the backup has its last records`, ...causes].join("; ");
+    const discard = command("backup", "discard", ...topicArgument(topic));
+    if (offline !== undefined && ageMsMax !== null) {
+      const nodes = [...new Set([offline, ...others].flatMap(({ replicas }) => replicas))].sort((a, b) => a - b);
+      const { timeMs } = deleted!;
+      const at = new Date(timeMs).toISOString();
+      const rename = topicNamed(image, topic) === undefined ? [] : ["--as", `${topic}-old`];
+      yield problem("offlineDeletedTopic", {
+        isProblem,
+        topic,
+        message,
+        advice:
+          `start the nodes that have the missing records (${nodes.join(", ")}). If their data is lost, ` +
+          "restore what the backup has, which includes the last records of the partitions that have a leader, and " +
+          "only then discard the deleted topic",
+        commands: [command("restore", "--topic", topic, "--at", at, ...rename, "--allow-partial"), discard],
+      });
+      continue;
+    }
     yield problem("deletedTopic", {
       isProblem,
       topic,
-      message: [`${state} until the backup has its last records`, ...causes].join("; "),
+      message,
       advice: isProblem
         ? `${remedy}; to free the space and lose the records that are not backed up, discard the topic`
         : "the cluster then removes its files",
-      commands: isProblem ? [command("backup", "discard", ...topicArgument(topic))] : [],
+      commands: isProblem ? [discard] : [],
     });
   }
 }

@@ -22,7 +22,7 @@ import type { Defer, Disk, Timers } from "@chronik/wal";
 import { arrayOf, checkFunction, checkNodeId } from "../checks.ts";
 import { configurationInNodeIds, directoryOf, inNodeIds, openRaftLog } from "../controller/index.ts";
 import { dataDirOf, type WithDataDir } from "../deprecated-options.ts";
-import type { MetadataImage, SetDesiredRole } from "../metadata/index.ts";
+import type { MetadataImage, SetDesiredRole, TopicImage } from "../metadata/index.ts";
 import {
   encodeProposal,
   encodeSnapshot,
@@ -67,6 +67,8 @@ export interface RecoveryPlan {
   readonly behind: readonly string[];
   /** Partitions without a local replica. */
   readonly elsewhere: readonly string[];
+  /** Partitions of deleted topics that wait for the backup, and whose last records may be on other nodes only. */
+  readonly deleted?: readonly string[];
 }
 
 /**
@@ -91,7 +93,9 @@ export function planRecovery(
   const { clusterInstanceId = null, topics } = image;
   const machineOf = (id: NodeId) => image.nodes.get(id)?.machine ?? id;
   const sameMachine = [...image.nodes.keys()].filter((id) => id !== nodeId && machineOf(id) === machineOf(nodeId));
-  const partitions = partitionsOf(image, [nodeId, ...intactNodes]);
+  const partitions = partitionsOf(topics.values(), [nodeId, ...intactNodes]);
+  const { behind, elsewhere } = partitionsOf(image.deletedTopics?.values() ?? [], [nodeId, ...intactNodes]);
+  const deleted = [...behind, ...elsewhere];
   const held = isHeld(withPrecautionaryHold(image)) && { heldLevel: image.featureLevel };
   return {
     survivor,
@@ -102,6 +106,7 @@ export function planRecovery(
     sameMachine,
     ...held,
     ...partitions,
+    ...(deleted.length > 0 && { deleted }),
   };
 }
 
@@ -175,11 +180,11 @@ function roleChangesOf(
 }
 
 function partitionsOf(
-  { topics }: MetadataImage,
+  topics: Iterable<TopicImage>,
   nodes: readonly NodeId[],
 ): Pick<RecoveryPlan, "complete" | "behind" | "elsewhere"> {
   const found = { complete: [] as string[], behind: [] as string[], elsewhere: [] as string[] };
-  for (const { name, partitions } of topics.values()) {
+  for (const { name, partitions } of topics) {
     for (const { partition, replicas, isr, elr = [], failed = [] } of partitions) {
       const holdsAll = nodes.some((id) => (isr.includes(id) || elr.includes(id)) && !failed.includes(id));
       const where = holdsAll ? "complete" : nodes.some((id) => replicas.includes(id)) ? "behind" : "elsewhere";

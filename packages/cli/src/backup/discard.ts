@@ -4,6 +4,7 @@ import { counted } from "@chronik/common";
 import { discardDeletedTopics } from "@chronik/kafka-protocol/internal";
 import type { ConfirmFlags } from "../confirm.ts";
 import { previewAndApply } from "../destructive-change.ts";
+import { note } from "../note.ts";
 import type { Output } from "../output.ts";
 import { type CommandFlags, withAdminCluster } from "../with-cluster.ts";
 
@@ -31,6 +32,7 @@ export function discardTopics(
       .filter(({ topic }) => names.includes(topic))
       .sort((one, other) => one.deletedMs - other.deletedMs);
     const items = chosen.map(({ topic, deletedMs }) => ({ topic, deleted: timeText(deletedMs) }));
+    note("if you need the records that the backup has, first restore each topic with --allow-partial");
     return previewAndApply(
       {
         verb: "Discard",

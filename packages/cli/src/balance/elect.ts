@@ -1,5 +1,6 @@
 import { electPartitionLeaders, keyOf } from "@chronik/client";
 import { counted } from "@chronik/common";
+import { noteOfflineDeletedTopics } from "../backup/waiting-topics.ts";
 import { type ConfirmFlags, confirm } from "../confirm.ts";
 import { Failures } from "../failures.ts";
 import { note } from "../note.ts";
@@ -20,6 +21,7 @@ export function electLeadersCommand(
   output: Output,
 ): Promise<number> {
   return withAdminCluster(flags, async (cluster) => {
+    const hasDeleted = flags.unclean && (await noteOfflineDeletedTopics(cluster, topic === undefined ? [] : [topic]));
     const isSelected = await selectPartitions(cluster, topic, numbers);
     const due = partitionsOf(await cluster.describe(topic === undefined ? null : [topic]))
       .filter(isSelected)
@@ -28,7 +30,8 @@ export function electLeadersCommand(
     const type = flags.unclean ? "unclean" : "preferred";
     const what = flags.unclean ? "a live replica" : "the preferred replica";
     if (due.length === 0) {
-      note(`no election is needed: every partition has ${flags.unclean ? "a leader" : "its preferred leader"}`);
+      if (hasDeleted) note("no election was held: every other partition has a leader");
+      else note(`no election is needed: every partition has ${flags.unclean ? "a leader" : "its preferred leader"}`);
       return 0;
     }
     if (flags.dryRun) {

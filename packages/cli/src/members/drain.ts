@@ -10,6 +10,7 @@ import {
 } from "@chronik/client";
 import { counted } from "@chronik/common";
 import { errorCodes } from "@chronik/kafka-protocol";
+import { checkDeletedReplicas } from "../backup/waiting-topics.ts";
 import { cancel, previewCancellation } from "../balance/cancellation.ts";
 import { approve, electPreferred, execute, type MoveContext, type MoveFlags, printResult } from "../balance/execute.ts";
 import { checkVisible } from "../balance/hidden-topics.ts";
@@ -35,8 +36,10 @@ export function drainMembers(nodeIds: readonly number[], flags: DrainFlags, outp
     const context = { cluster, flags, output };
     const nodes = `${nodeIds.length === 1 ? "node" : "nodes"} ${nodeIds.join(", ")}`;
     if (flags.cancel) await cancelDrain(context, nodeIds, nodes);
-    else if (await drain(context, nodeIds, `Move all replicas off ${nodes}?`)) {
-      await printResult(context, `drained ${nodes}`, { result: "drained", nodeIds });
+    else {
+      const isDone = await drain(context, nodeIds, `Move all replicas off ${nodes}?`);
+      await checkDeletedReplicas(cluster, nodeIds, flags);
+      if (isDone) await printResult(context, `drained ${nodes}`, { result: "drained", nodeIds });
     }
     return 0;
   });

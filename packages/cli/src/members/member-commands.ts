@@ -2,6 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { ClientError, type Cluster } from "@chronik/client";
 import { counted, formatAddress, nodeClock } from "@chronik/common";
 import { addRaftVoter, type RequestInputOf, removeRaftVoter, unregisterBroker } from "@chronik/kafka-protocol";
+import { checkDeletedReplicas } from "../backup/waiting-topics.ts";
 import type { MoveFlags } from "../balance/execute.ts";
 import { AS_PERMITTED_USER, readHiddenReplicaCount } from "../balance/hidden-topics.ts";
 import { listError } from "../balance/plan.ts";
@@ -73,6 +74,7 @@ export function removeMember(nodeId: number, flags: RemoveFlags, output: Output)
       const question = `Move all replicas off node ${nodeId}, then remove it permanently?`;
       await drain({ cluster, flags, output }, [nodeId], question, { proceedsInScripts: true });
     } else if (!flags.dryRun) await confirm(`Remove node ${nodeId} permanently?`, flags, { proceedsInScripts: true });
+    if (flags.dryRun) await checkDeletedReplicas(cluster, [nodeId], flags);
     if (flags.dryRun) return succeed(output, flags, `would remove node ${nodeId}`, { nodeId, result: "wouldRemove" });
     // Send the request through another node, because the removed node may stop before it responds.
     await change(cluster, nodeId, unregisterBroker, { brokerId: nodeId }, others);

@@ -1,5 +1,6 @@
 import { ClientError, type Cluster, findPartitions, keyOf, type ReplicaSizes, readReplicaSizes } from "@chronik/client";
 import { errorCodes } from "@chronik/kafka-protocol";
+import { noteOfflineDeletedTopics } from "../backup/waiting-topics.ts";
 import { note } from "../note.ts";
 import type { Output } from "../output.ts";
 import { partitionsOf } from "../status/replicas.ts";
@@ -16,6 +17,7 @@ export interface ListPartitionsFlags extends CommandFlags {
 /** `chronik partitions list`. */
 export function listPartitions(names: readonly string[], flags: ListPartitionsFlags, output: Output): Promise<number> {
   return withAdminCluster(flags, async (cluster) => {
+    if (flags.offline) await noteOfflineDeletedTopics(cluster, names);
     for (const name of names) await findPartitions(cluster, name);
     const described = await cluster.describe(names.length > 0 ? [...new Set(names)] : null);
     const sizes = await readSizesIfAllowed(cluster);

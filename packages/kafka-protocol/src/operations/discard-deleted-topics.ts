@@ -1,7 +1,13 @@
 import { array, int16, int32, int64, string, uuid } from "../schema/field.ts";
 import { defineOperation } from "./operation.ts";
 
-const deletedTopic = { topicId: uuid(), topic: string(), deletedMs: int64() } as const;
+const deletedTopic = {
+  topicId: uuid(),
+  topic: string(),
+  deletedMs: int64(),
+  /** The nodes that have a replica. */
+  nodeIds: array({ of: int32() }),
+} as const;
 
 /**
  * Removes the files of deleted topics whose last records the backup does not have yet, and lists those that remain. An

@@ -1,7 +1,9 @@
+import { planRecovery } from "@chronik/broker/recovery";
 import {
   alterPartitionReassignments,
   alterShareGroupOffsets,
   createPartitions,
+  createTopics,
   deleteRecords,
   deleteTopics,
   describeConfigs,
@@ -49,7 +51,7 @@ function setUp(...args: ConstructorParameters<typeof BackedUpCluster>) {
       [...world.cluster.inspect(node)!.wal.partitions()].filter((log) => log.topicId === topicId),
     ).length;
   const findings = () =>
-    client.request(rig.node, describeHealth, {})!.health!.findings.filter(({ kind }) => kind === "deletedTopic");
+    client.request(rig.node, describeHealth, {})!.health!.findings.filter(({ kind }) => /deletedTopic/i.test(kind));
   return { rig, world, client, topicId, coordinator, commit, offsets, logCount, findings };
 }
 
@@ -235,6 +237,31 @@ it("an offline partition keeps only its own deleted topic, until the operator di
   expect([discarded.map(({ topic }) => topic).sort(), findings()]).toEqual([["lost", "offline"], []]);
   expect(rig.restore("lost", { dryRun: true }).warnings[0]).toContain("not backed up");
   expect(client.consume(TOPIC)).toHaveLength(2);
+});
+
+it("the advice for a deleted topic with a lost partition keeps the last records of the others", () => {
+  const { rig, world, client, findings } = setUp();
+  const assignments = [1, 3].map((node, partitionIndex) => ({ partitionIndex, brokerIds: [node] }));
+  const topic = { name: "split", numPartitions: -1, replicationFactor: -1, assignments };
+  client.request(rig.node, createTopics, { topics: [topic], timeoutMs: 5000 });
+  client.produceAcked("split", ["early"]);
+  rig.storePoint();
+  client.produceAcked("split", ["late"]);
+  world.cluster.machine(3).kill();
+  world.until(() => rig.image.nodes.get(3)!.fenced);
+  rig.delete("split");
+  rig.create("split", [1]);
+  const { remaining } = client.request(rig.node, discardDeletedTopics, {})!;
+  expect(remaining).toMatchObject([{ topic: "split", nodeIds: [1, 3] }]);
+  const disk = world.cluster.machine(1).disk;
+  expect(planRecovery({ disk, dataFolder: "/data", nodeId: 1 })).toMatchObject({ deleted: ["split-1"] });
+  const atMs = remaining[0]!.deletedMs;
+  const restore = `restore --topic split --at ${new Date(atMs).toISOString()} --as split-old --allow-partial`;
+  const commands = [{ args: restore.split(" ") }, { args: ["backup", "discard", "split"] }];
+  expect(findings()).toMatchObject([{ kind: "offlineDeletedTopic", commands }]);
+  expect(rig.restore("split", { name: "split-old", atMs, allowPartial: true })).toMatchObject({ timeMs: atMs });
+  client.request(rig.node, discardDeletedTopics, { topicIds: [remaining[0]!.topicId] });
+  expect([client.consume("split-old"), findings()]).toEqual([["early", "late"], []]);
 });
 
 it("the final point of a tiered topic outlasts thinning and sweeps, until the retention has passed", () => {

@@ -138,6 +138,14 @@ function printPlan(
     output.line("    chronik partitions elect <topic> <partition> --unclean --bootstrap-server <host:port>");
     output.line("  chronik status then reports their losses until you run chronik partitions acknowledge-loss.");
   }
+  if (plan.deleted !== undefined) {
+    printPartitions(
+      `Partitions of deleted topics whose last records ${here} and the backup may lack`,
+      plan.deleted,
+      output,
+    );
+    output.line("  They cannot have an election. chronik status shows how to restore the rest of their topics.");
+  }
 }
 
 /**
