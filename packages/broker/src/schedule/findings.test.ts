@@ -33,7 +33,8 @@ it("advises restoring a missing target if there is a backup, and reports no prob
   const backedUp = { ...cluster.image, backupHead: "point" };
   expect(problems(checkSchedule(schedule, backedUp))).toEqual(["lateSchedule: restore --topic t"]);
   cluster.do(createTopic({ name: "t", assignments: [[1]] }));
-  const topics = new Map([...cluster.image.topics].map(([key, topic]) => [key, { ...topic, restore: "{}" }]));
+  const [target] = cluster.image.topics.values();
+  const topics = cluster.image.topics.with(target!.topicId, { ...target!, restore: "{}" });
   const restoring = { ...schedule, problem: "topic t is being restored" };
   expect(problems(checkSchedule(restoring, { ...cluster.image, topics }))).toEqual([]);
 });
