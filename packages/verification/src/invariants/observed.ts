@@ -114,9 +114,16 @@ export const UNSEEN_DISK: ObservedDisk = {
   contentsBeforeRot: () => new Uint8Array(0),
 };
 
+interface NamedLog {
+  readonly topic: string;
+  readonly partition: number;
+  /** The WAL's logs have this if their usual name was taken, as by a deleted topic that waits for the backup. */
+  readonly folderName?: string | undefined;
+}
+
 /** Returns the directory of a log. */
-export function directoryOf({ topic, partition }: { readonly topic: string; readonly partition: number }): string {
-  return `/data/${topic}-${partition}`;
+export function directoryOf({ topic, partition, folderName }: NamedLog): string {
+  return `/data/${folderName ?? `${topic}-${partition}`}`;
 }
 
 /** One replica of a partition on a node. */

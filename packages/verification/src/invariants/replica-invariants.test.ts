@@ -170,6 +170,20 @@ test("corruption in the deleted prefix of a log does not affect committed record
   expect(invariants.shadowOf(after.fake.asLog)).toMatchObject({ startOffset: 1, endOffset: 3 });
 });
 
+test("a log whose usual directory name was taken is compared with its own files", () => {
+  const before = replica(3);
+  const after = new FakeReplica();
+  after.fake.batches = [...before.fake.batches];
+  const log = Object.assign(after.fake.asLog, { folderName: "t-0.7" });
+  invariants.stopped([before]);
+  invariants.recovered(3, [log], {
+    ...UNSEEN_DISK,
+    list: (directory) => (directory === "/data/t-0.7" ? ["00000000000000000000.log"] : []),
+    contents: () => after.fake.read({ offset: 0 }),
+  });
+  expect(invariants.shadowOf(log)).toMatchObject({ endOffset: log.logEndOffset });
+});
+
 test("snapshots that recovery may load are compared with the log", () => {
   const known = { producerId: 7, producerEpoch: 0, lastSequence: 4, lastOffset: 3, offsetDelta: 0, timestamp: 0 };
   const [right, wrong] = [
