@@ -1,4 +1,5 @@
 import { NO_LEADER } from "@chronik/broker/internal";
+import { repairBackup } from "@chronik/kafka-protocol/internal";
 import { nodeTimers } from "@chronik/wal/node";
 import { expect, test, vi } from "vitest";
 import { BackupNode } from "./node.ts";
@@ -61,6 +62,11 @@ test("forwards the repair of a deleted topic that waits for the backup, and repo
     change: "backup repair of old-0",
     partitionCount: 2,
   });
+});
+
+test("responds to the command line of an earlier release", async () => {
+  const response = repairBackup.response.encode((await fixture().repair()) as never, 0);
+  expect(repairBackup.response.decode(response, 0)).toMatchObject({ isDone: false, failure: null });
 });
 
 test("audits a repair whose response is lost, but not a dry run", async () => {

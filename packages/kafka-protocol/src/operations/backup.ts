@@ -183,7 +183,7 @@ export const repairBackup = defineOperation({
     /** Why the partition's leader is waiting or retrying. */
     problem: string({ nullable: true, default: null }),
     /** The number of the topic's partitions. Metadata omits a deleted topic that waits for the backup. */
-    partitionCount: int32({ versions: "1+" }),
+    partitionCount: int32({ versions: "1+", ignorable: true }),
   },
 });
 
