@@ -29,6 +29,8 @@ export function directoryDriver(root: string): Driver {
       createDurableDirectory(root, { isPrivate: true });
       const isAnnouncement = ANNOUNCEMENT_KEY.test(key);
       for (const directory of [incoming, dirname(path)]) {
+        // The nodes already use that directory, whoever owns the root.
+        if (directory === incoming && fs.existsSync(incoming)) continue;
         createDurableDirectory(directory);
         if (isAnnouncement) handOverDirectory(directory);
       }

@@ -26,6 +26,18 @@ describe.skipIf(process.geteuid?.() !== 0)("another user's backup (skipped unles
     }
   });
 
+  it.each([0, OTHER_USER])("accepts a hold from that user if user %i owns the directory above it", async (owner) => {
+    const { parent, root, put } = fixture();
+    chownSync(root, owner, owner);
+    for (const path of [parent, root]) chmodSync(path, 0o777);
+    const umask = process.umask(0o022);
+    process.seteuid!(NODE_USER);
+    const results = ["cluster/points/a", "cluster/holds/a"].map(put);
+    process.seteuid!(0);
+    process.umask(umask);
+    expect(await Promise.all(results)).toEqual([true, true]);
+  });
+
   it("gets no directory to which it links", async () => {
     const { parent, root, put } = fixture();
     const other = join(parent, "other");

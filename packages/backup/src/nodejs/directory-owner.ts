@@ -14,7 +14,8 @@ const { O_DIRECTORY, O_NOFOLLOW, O_RDONLY, S_IRWXG, S_IRWXO } = fs.constants;
  */
 export function handOverDirectory(path: string): void {
   const parent = fs.statSync(dirname(path));
-  if (!isOtherUser(parent.uid)) return;
+  // Root needs no access, and typically owns only the mount point that the nodes use.
+  if (parent.uid === 0 || !isOtherUser(parent.uid)) return;
   // The owner of the parent must not be able to get another directory by means of a link.
   const fd = fs.openSync(path, O_RDONLY | O_DIRECTORY | O_NOFOLLOW);
   try {
