@@ -6,30 +6,29 @@ import { clip, type Span } from "../bucket/chain.ts";
 import { decodeSealed } from "../sealed/sealed-index.ts";
 import { notesOf, type SourceNote } from "./notes.ts";
 
-export function sourcesOfSpans(spans: readonly Span[]): Set<string> {
-  return new Set(spans.flatMap(({ object }) => sourceOfObject(object) ?? []));
-}
-
-/**
- * Returns the locations of the backups from which the partitions read, including those of deleted topics, each with its
- * `SourceNote.packRound`.
- */
-export function borrowedSources(image: MetadataImage, clusterId: string): Map<string, number> {
-  const directory = clusterDirectory(clusterId, image);
+/** Returns the locations of the other backups that hold these spans, each with its `SourceNote.packRound`. */
+export function sourcesOfSpans(spans: readonly Span[]): Map<string, number> {
   const sources = new Map<string, number>();
-  for (const { partitions } of storedTopics(image)) {
-    for (const { sealed, tieredStartOffset } of partitions) {
-      if (sealed === undefined || tieredStartOffset === undefined) continue;
-      const { spans, endOffset } = decodeSealed(sealed, directory);
-      // A page is never older than the spans that it lists, and the page of a segment lists no packs.
-      for (const { object } of clip(spans, tieredStartOffset, endOffset)) {
-        const source = sourceOfObject(object);
-        const packRound = roundOfDataKey(dataKey(object)) ?? 0;
-        if (source !== null) sources.set(source, Math.max(sources.get(source) ?? 0, packRound));
-      }
-    }
+  // A page is never older than the spans that it lists, and the page of a segment lists no packs.
+  for (const { object } of spans) {
+    const source = sourceOfObject(object);
+    const packRound = roundOfDataKey(dataKey(object)) ?? 0;
+    if (source !== null) sources.set(source, Math.max(sources.get(source) ?? 0, packRound));
   }
   return sources;
+}
+
+/** Like {@link sourcesOfSpans}, for the tiered records of all partitions, including those of deleted topics. */
+export function borrowedSources(image: MetadataImage, clusterId: string): Map<string, number> {
+  const directory = clusterDirectory(clusterId, image);
+  const partitions = [...storedTopics(image)].flatMap((topic) => topic.partitions);
+  return sourcesOfSpans(
+    partitions.flatMap(({ sealed, tieredStartOffset }) => {
+      if (sealed === undefined || tieredStartOffset === undefined) return [];
+      const { spans, endOffset } = decodeSealed(sealed, directory);
+      return clip(spans, tieredStartOffset, endOffset);
+    }),
+  );
 }
 
 /** Returns the latest point of the cluster of which this one is a fork, until it has a point of its own. */

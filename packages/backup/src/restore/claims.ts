@@ -42,9 +42,9 @@ export function* claimRestore(plan: RestorePlan, { clusterId, host, clock, rando
   const warnings: string[] = [];
   const divisions = plan.topics.flatMap((topic) => restoredPartitions(plan, topic));
   const borrowed = divisions.flatMap((each) => each.borrowed?.spans ?? []).map((span) => spanAt(own, span));
-  for (const location of sourcesOfSpans(borrowed)) {
+  for (const [location, packRound] of sourcesOfSpans(borrowed)) {
     const round = location === own ? plan.name.round : lineage?.sources[location];
-    const first: SourceNote = { clusterId, round, ...(host === null && { isReadOnly: true }) };
+    const first: SourceNote = { clusterId, round, packRound, ...(host === null && { isReadOnly: true }) };
     const { note, risk } = yield* protect(open(location), first, host, clock.nowMs());
     notes.set(...encodeNote("source", location, note));
     if (note.hold !== undefined) held.push(location);
