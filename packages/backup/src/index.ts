@@ -19,6 +19,7 @@ export {
   type RestorePlan,
 } from "./restore/plan.ts";
 export { type RestoreTarget, restoreCluster } from "./restore/restore-cluster.ts";
+export { isFinalPointOf } from "./restore/revived-topics.ts";
 export { randomStart } from "./restore/schema-ranges.ts";
 export { type Damage, type PartitionProgress, type VerifyProgress, verifyPoint } from "./restore/verify.ts";
 export { Backup, type BackupOptions } from "./service.ts";

@@ -46,7 +46,7 @@ export interface RestorePlan {
   readonly point: Point;
   /** Has only the chosen topics. */
   readonly image: MetadataImage;
-  /** Those with `deleted` are revived: they had been deleted, and this is their final point. */
+  /** Those with `deleted` are revived. See {@link withRevivedTopics}. */
   readonly topics: readonly TopicImage[];
   /** The time of the deletion that has selected the point, if one has. */
   readonly deletedMs: number | undefined;

@@ -12,7 +12,7 @@ import { committedProducers } from "./committed-producers.ts";
 import { withTopicsNamed } from "./deleted-topics.ts";
 import { LogRestore } from "./log-restore.ts";
 import { configOf, isRestoredEmpty, originalDefaults, type RestorePlan, restoredPartitions } from "./plan.ts";
-import { revivedOffsets } from "./revived-topics.ts";
+import { isFinalPointOf, revivedOffsets } from "./revived-topics.ts";
 
 /** Retention deletes whole segments, so restored ones are not as large as they may be. */
 const SEGMENT_BYTES_MAX = 128 * 1024 * 1024;
@@ -70,11 +70,11 @@ export function* restoreCluster(plan: RestorePlan, target: RestoreTarget): Task 
     ...withBorrowedRecords(plan, withClaims(image, target.claims)),
     nodeConfigs: new Map(dynamic.size === 0 ? [] : [[ALL_NODES, dynamic]]),
   });
-  // A partial point does not list which of its partitions are older than the others. Revived topics are whole.
-  if (!plan.name.isComplete) {
-    const mayLackRecords = (topic: TopicImage) => topic.deleted === undefined && !isRestoredEmpty(topic);
-    metadata.recordLosses(logs.filter(({ topicId }) => mayLackRecords(plan.image.topics.get(topicId)!)));
-  }
+  // A partial point does not list which of its partitions are older than the others. Deleted topics never make a point
+  // partial, and are whole only in their final one.
+  const mayLackRecords = (topic: TopicImage) =>
+    topic.deleted === undefined ? !plan.name.isComplete && !isRestoredEmpty(topic) : !isFinalPointOf(point, topic);
+  metadata.recordLosses(logs.filter(({ topicId }) => mayLackRecords(plan.image.topics.get(topicId)!)));
   // Otherwise a node without the original's configuration file could delete what the original retained.
   for (const [name, value] of Object.entries(point.header.topicDefaults)) {
     if (!dynamic.has(name) && !isOverridden(name)) metadata.setNodeConfig("all", name, value);

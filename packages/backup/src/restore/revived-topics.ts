@@ -13,19 +13,25 @@ import { withTopicsNamed } from "./deleted-topics.ts";
 import type { LogRestoreInit } from "./log-restore.ts";
 
 /**
- * Returns the image in which the topics whose final point this is have their names again. They keep `deleted`.
+ * Returns the image in which the topics that were deleted from `atMs` on have their names again. They keep `deleted`.
  *
  * The point is later than the deletion, so a client may have re-created a topic by then. The name goes to the topic
- * that had it at `atMs`. A topic that was deleted before that time returns only if its name is free.
+ * that had it at `atMs`. That topic returns even if the point is not its final one: the topics of a queue are deleted
+ * one after the other, and the final point of the last may already lack the first. A topic that was deleted before
+ * `atMs` returns only if its name is free and this is its final point.
  */
-export function withRevivedTopics(image: MetadataImage, { header }: Point, atMs: number): MetadataImage {
-  const finalIds = new Set(header.deleted?.map(({ topicId }) => topicId));
+export function withRevivedTopics(image: MetadataImage, point: Point, atMs: number): MetadataImage {
   const revived = [...deletedTopicsByName(image)].flatMap(([name, namesakes]) => {
-    const latest = image.topicIdByName.has(name) ? undefined : namesakes.at(-1);
-    const topic = namesakes.find(({ deleted }) => deleted!.timeMs >= atMs) ?? latest;
-    return topic !== undefined && finalIds.has(topic.topicId) ? [topic] : [];
+    const latest = namesakes.at(-1)!;
+    const returns = !image.topicIdByName.has(name) && isFinalPointOf(point, latest);
+    return namesakes.find(({ deleted }) => deleted!.timeMs >= atMs) ?? (returns ? [latest] : []);
   });
   return withTopicsNamed(image, revived);
+}
+
+/** Whether the point is known to have all records of a deleted topic. */
+export function isFinalPointOf({ header }: Point, { topicId }: TopicImage): boolean {
+  return header.deleted?.some((each) => each.topicId === topicId) === true;
 }
 
 /** Returns the records that a log needs after its own, so that the groups have their offsets in the revived topics. */

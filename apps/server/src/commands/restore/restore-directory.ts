@@ -8,6 +8,7 @@ import {
   earlierBackupsOf,
   expiryWarnings,
   findBackup,
+  isFinalPointOf,
   originalDefaults,
   type PointName,
   planRestore,
@@ -199,11 +200,15 @@ function summarize(plan: RestorePlan, dataDir: string, earlierBackups: readonly 
   };
 }
 
-function deletionWarnings({ topics, displaced, deleted: leftOut }: RestorePlan): string[] {
+function deletionWarnings({ point, topics, displaced, deleted: leftOut }: RestorePlan): string[] {
   return [
-    ...topics.flatMap(({ name, deleted }) =>
-      deleted ? `topic ${name} was deleted at ${timeText(deleted.timeMs)}, and is restored as it was then` : [],
-    ),
+    ...topics.flatMap((topic) => {
+      if (topic.deleted === undefined) return [];
+      const state = isFinalPointOf(point, topic)
+        ? "is restored as it was then"
+        : "is restored, but may lack its last records, because this is not its final point";
+      return `topic ${topic.name} was deleted at ${timeText(topic.deleted.timeMs)}, and ${state}`;
+    }),
     ...displaced.map((name) => `the later topic ${name}, which was created after that deletion, is left out`),
     ...leftOut.map(({ name, deleted }) => {
       const time = timeText(deleted!.timeMs);

@@ -120,7 +120,7 @@ function restore(cluster: RestoredCluster, { object }: PointName, backup: SimBac
   const { plan, world, view, history } = context;
   const { deletions } = world.invariants;
   const topicId = view.image!.topicIdByName.get(TOPIC)!;
-  cluster.start(object);
+  cluster.start({ object });
   const logs = cluster.read(TOPIC);
   checkPoint({
     topic: TOPIC,

@@ -6,6 +6,7 @@ import {
   backupScope,
   claimRestore,
   planRestore,
+  type RestoreChoice,
   restoreCluster,
 } from "@chronik/backup";
 import type { BrokerNodeInit, Timers } from "@chronik/broker";
@@ -114,14 +115,14 @@ export class RestoredCluster {
   }
 
   /** Restores a point through interruptions and faults of the store, and starts the node. */
-  start(object: string): void {
+  start(point: Pick<RestoreChoice, "object" | "atMs" | "allowPartial">): void {
     const machine = this.#cluster.machine(1);
     const random = this.#streams.stream("restore");
     const uuid = () => Array.from({ length: 32 }, () => random.below(16).toString(16)).join("");
     const disk = new SimDisk({ complete: (callback) => this.#timers.set(0.1, callback) });
     const { directoryId } = openDataDir(disk, DATA_DIR, { below: (bound) => random.below(bound), uuid });
     const journal = { fileBytes: 32 * 1024, firstFileBytes: 16 * 1024, readyFilesMax: 1 };
-    const choice = { object, downloadsTiered: this.#tiered === "downloaded" };
+    const choice = { ...point, downloadsTiered: this.#tiered === "downloaded" };
     const clock = machine.clock.ofProcess();
     const claimant = {
       clusterId: CLUSTER_ID,
@@ -238,6 +239,11 @@ export class RestoredCluster {
     const partitions = image.topics.get(image.topicIdByName.get(topic) ?? "")?.partitions.length;
     if (partitions === undefined) return [];
     return this.#call((client, onDone) => new LogReader({ ...client, topic, partitions, readCommitted: true, onDone }));
+  }
+
+  topicsWithLosses(): string[] {
+    const topics = [...this.#cluster.inspect(1)!.metadata.image.topics.values()];
+    return topics.filter(({ partitions }) => partitions.some(({ losses }) => losses)).map(({ name }) => name);
   }
 
   committedOffsets(group: string, topic: string, partitions: number): ReadonlyMap<number, number> {
