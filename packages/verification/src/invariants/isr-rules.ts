@@ -56,7 +56,7 @@ export function demandEligible({ topic, key, image }: ObservedReplica, { partiti
 export function demandRaised(replica: ObservedReplica, { partition, watched, isOutdated }: CheckContext): void {
   const { highWatermark, isr, config, image, leadingEpoch } = replica;
   const { isr: isrBefore, node } = watched;
-  const { durableEndOffsets, lostEndOffsets, removedIn } = partition;
+  const { durableEndOffsets, lostEndOffsets, deletedEndOffsets, removedIn } = partition;
   const at = () => `${replica.topic}-${replica.key.partition} on node ${node}, high watermark ${highWatermark}`;
   const least = Math.min(config.minInsyncReplicas, image.replicas.length - (image.reassignment?.adding.length ?? 0));
   // The ISR may have shrunk later in the same step. A new leader treats deleted records as committed, which does not
@@ -65,10 +65,13 @@ export function demandRaised(replica: ObservedReplica, { partition, watched, isO
     Math.max(isr.length, isrBefore?.length ?? 0) >= least || highWatermark <= replica.replica.log.logStartOffset;
   demand(sufficed, "the high watermark advances below min.insync.replicas", () => `${at()}: ISR ${isr}`);
   // An acknowledgment from a member whose log has since failed may still be in flight. It counts until the leader
-  // learns of the failure.
+  // learns of the failure. The same holds for a member that has learned of the topic's deletion before the leader.
   const failed = image.partitionEpoch < partition.partitionEpoch ? partition.failed : [];
   const acknowledgedBy = (member: number) =>
-    Math.max(durableEndOffsets.get(member) ?? 0, failed.includes(member) ? (lostEndOffsets.get(member) ?? 0) : 0);
+    Math.max(
+      durableEndOffsets.get(member) ?? deletedEndOffsets.get(member) ?? 0,
+      failed.includes(member) ? (lostEndOffsets.get(member) ?? 0) : 0,
+    );
   const behind = isr
     .filter((member) => !isOutdated(member) && !hasLeft(removedIn, member, leadingEpoch))
     .find((member) => acknowledgedBy(member) < highWatermark);

@@ -43,6 +43,19 @@ const failLog = (node: number) => {
   check(node);
 };
 
+test("an acknowledgment still counts after its sender has deleted the topic, but only for what it had on disk", () => {
+  invariants.afterStep(3, [], { nodes, topics: new Map() });
+  replica(1).highWatermark = 3;
+  check(1);
+  for (const node of [1, 2]) {
+    replica(node).fake.append(1, "d");
+    replica(node).durableEndOffset = 4;
+    check(node);
+  }
+  replica(1).highWatermark = 4;
+  expect(() => check(1)).toThrow("the high watermark is beyond what the ISR has on disk");
+});
+
 describe("correct replicas", () => {
   test("may be removed if enough others have the committed records, even before the leader knows", () => {
     removeReplica(3);

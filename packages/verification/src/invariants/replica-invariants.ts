@@ -487,8 +487,9 @@ export class ReplicaInvariants {
       if (present.has(key)) continue;
       this.#shadows.delete(replica.replica.log);
       const partition = this.#partition(key, replica.topic);
-      partition.durableEndOffsets.delete(node);
       const image = topics.get(replica.key.topicId)?.partitions[replica.key.partition];
+      if (image === undefined) partition.deletedEndOffsets.set(node, partition.durableEndOffsets.get(node) ?? 0);
+      partition.durableEndOffsets.delete(node);
       if (image === undefined) continue;
       partition.removedIn.set(node, image.leaderEpoch);
       demandCopies(node, replica, partition);

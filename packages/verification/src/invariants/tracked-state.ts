@@ -56,6 +56,8 @@ export interface Partition {
   readonly durableEndOffsets: Map<number, number>;
   /** For nodes whose log became shorter, the previous value of {@link durableEndOffsets}. */
   readonly lostEndOffsets: Map<number, number>;
+  /** For nodes that have removed their log with the topic, the last value of {@link durableEndOffsets}. */
+  readonly deletedEndOffsets: Map<number, number>;
   /** For nodes that removed their log after a reassignment, the leader epoch at that time. */
   readonly removedIn: Map<number, number>;
   /** The lowest replica count that the partition was ever assigned. */
@@ -78,6 +80,7 @@ export function unseenPartition(isCompacted: boolean): Partition {
     leaders: new Map(),
     durableEndOffsets: new Map(),
     lostEndOffsets: new Map(),
+    deletedEndOffsets: new Map(),
     removedIn: new Map(),
     replicaCountMin: Number.POSITIVE_INFINITY,
     copiesWereLost: false,
