@@ -204,6 +204,8 @@ test("a repair and a restore name an absent old backup, and a repair recovers a 
   const restore = `restore --from ${own.url} --data again --dry-run`;
   expect((await spawn(cwd, restore)).output).toContain(absent);
   expect((await chronik(node, "restore --topic clicks --as copy")).output).toContain(absent);
+  const allowed = await succeed(node, "restore --topic clicks --as copy --allow-partial --dry-run");
+  expect(allowed).toContain(`Warning: there is no backup at ${url}`);
   await expect(start({ from: { url: own.url } })).rejects.toThrow(absent);
   expect(await spawn(cwd, `${restore} --allow-partial`)).toEqual({
     code: 0,

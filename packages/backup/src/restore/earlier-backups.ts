@@ -13,12 +13,19 @@ function* checkSources(bucket: Bucket, spans: readonly Span[]): Task<Map<string,
   return found;
 }
 
-/** Returns the URLs of the other backups that the chains need. Throws if one is absent, unless that is allowed. */
-export function* requireSources(bucket: Bucket, chains: readonly Chain[], allowsAbsent: boolean): Task<string[]> {
+/**
+ * Returns the URLs of the other backups that the chains need, each with whether it is present. Throws if one is absent,
+ * unless that is allowed.
+ */
+export function* requireSources(
+  bucket: Bucket,
+  chains: readonly Chain[],
+  allowsAbsent: boolean,
+): Task<Map<string, boolean>> {
   const spans = chains.flatMap((chain) => chain.spans);
   const sources = yield* checkSources(bucket, spans);
   const [absent] = [...sources].find(([, isPresent]) => !isPresent) ?? [];
-  if (absent === undefined || allowsAbsent) return [...sources.keys()];
+  if (absent === undefined || allowsAbsent) return sources;
   throw rejected(
     `the restore point needs tiered records from an earlier backup, but there is none at ${absent}; make it ` +
       "reachable, or use a point from after those records were copied. To restore without them, chronik restore " +

@@ -76,7 +76,13 @@ export function* findTopic(node: BackupNode, request: RestoreTopicRequest): Task
     if (later.isComplete || later.timeMs > (request.atMs ?? later.timeMs)) break;
     partial = later;
   }
-  yield* requireSources(bucket, chainsOf(found.point, topic), request.allowPartial === true);
+  const sources = yield* requireSources(bucket, chainsOf(found.point, topic), request.allowPartial === true);
+  for (const [url] of [...sources].filter(([, isPresent]) => !isPresent)) {
+    warnings.push(
+      `there is no backup at ${url}, which has tiered records of this topic; consumers wait for them until it is ` +
+        "reachable, or until you run chronik backup repair --give-up with that URL",
+    );
+  }
   const from = { ...found, bucket };
   const committed = request.dryRun ? {} : yield* committedProducers(from, [topic], host.ports.decompression);
   const published = all.find(({ object }) => object === name.object)!;

@@ -119,9 +119,9 @@ export function* planRestore(bucket: Bucket, choice: RestoreChoice): Task<Restor
 }
 
 /** Returns the URLs of the earlier backups that a plan needs too. See {@link requireSources}. */
-export function earlierBackupsOf(plan: RestorePlan, allowsAbsent: boolean): Task<string[]> {
+export function* earlierBackupsOf(plan: RestorePlan, allowsAbsent: boolean): Task<string[]> {
   const chains = plan.topics.flatMap((topic) => restoredChains(plan, topic));
-  return requireSources(plan.bucket, chains, allowsAbsent);
+  return [...(yield* requireSources(plan.bucket, chains, allowsAbsent)).keys()];
 }
 
 function haveSameAccess(one: MetadataImage, other: MetadataImage): boolean {

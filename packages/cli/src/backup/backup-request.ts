@@ -25,7 +25,7 @@ export async function requestBackup<Api extends BackupOperation>(
     try {
       const response = await cluster.request("any", api, request, { versionMin });
       const { errorCode, failure } = response as BackupOutcome;
-      checkAuthorized(cluster, api, errorCode);
+      checkAuthorized(cluster, api, request as NamedTopic, errorCode);
       if (failure === null) return response;
       if (!failure.isInProgress) throw new BackupFailure(failure.isTransient ? "NOT_NOW" : "REFUSED", failure.message);
       retries = 0;
@@ -66,11 +66,18 @@ export async function storePoint(
   return timeMs;
 }
 
-function checkAuthorized(cluster: Cluster, api: BackupOperation, errorCode: number): void {
+/** The fields that the request to restore a topic has. */
+interface NamedTopic {
+  readonly topic?: string;
+  readonly name?: string;
+}
+
+function checkAuthorized(cluster: Cluster, api: BackupOperation, { topic, name }: NamedTopic, errorCode: number): void {
   if (errorCode === errorCodes.TOPIC_AUTHORIZATION_FAILED) {
+    const names = topic === undefined || name === undefined ? "" : ` (${topic}, to be restored as ${name})`;
     throw new ClientError(
       "REFUSED",
-      "authorization failed: a restore needs Read on the topic, and Create on its new name",
+      `authorization failed: a restore needs Read on the topic, and Create on its new name${names}`,
     );
   }
   cluster.checkResponse(api, "the backup", { errorCode });
