@@ -8,6 +8,7 @@ export type { NodePlace } from "./ownership/moves.ts";
 export type * from "./ports.ts";
 export { claimRestore, RANDOM_SCHEMA_IDS, type RestoreClaims } from "./restore/claims.ts";
 export { readFinalPoints } from "./restore/deleted-topics.ts";
+export { deletionWarnings } from "./restore/deletion-warnings.ts";
 export {
   describeRestoredTopic,
   describeTopic,
@@ -19,7 +20,6 @@ export {
   type RestorePlan,
 } from "./restore/plan.ts";
 export { type RestoreTarget, restoreCluster } from "./restore/restore-cluster.ts";
-export { isFinalPointOf } from "./restore/revived-topics.ts";
 export { randomStart } from "./restore/schema-ranges.ts";
 export { type Damage, type PartitionProgress, type VerifyProgress, verifyPoint } from "./restore/verify.ts";
 export { Backup, type BackupOptions } from "./service.ts";

@@ -172,6 +172,7 @@ export class Coordinator {
       if (node.host.image().featureLevel >= LEVELS.backup) {
         result = yield* this.#rounds.run({ attempt: id, pauseMsMax, full, takeOver, isRequested: requests.length > 0 });
         for (const request of requests) request.flags = {};
+        if (result.isPostponed) this.#deletionRounds = 0;
         this.#damage.round = null;
         if (full) this.#damage.sweep = null;
         // Tiered records are not uploaded again, so damage may remain.

@@ -1,11 +1,21 @@
 /** Decides for which deleted topics a point is final, so that the cluster may remove their files (ADR 65). */
-import { isCoordinatorTopic, NO_LEADER, OFFSETS_TOPIC, type TopicImage, topicNamed } from "@chronik/broker/internal";
+import {
+  isCoordinatorTopic,
+  type MetadataImage,
+  NO_LEADER,
+  OFFSETS_TOPIC,
+  type TopicImage,
+  topicNamed,
+} from "@chronik/broker/internal";
 import { type Chain, decodeChain, emptyChain } from "../bucket/chain.ts";
 import { chainKey, type DeletedTopic, type Lines } from "../bucket/point.ts";
 import type { Cut } from "./cut.ts";
 
 /** The time that a coordinator has to abort a transaction after its timeout. */
 const ABORT_MS = 60_000;
+/** Limits the delay of a final point while topics are deleted continually. A deletion costs at most two rounds. */
+const POSTPONED_ROUNDS_MAX = 8;
+const POSTPONED: Obstacle = { reason: "another topic is being deleted", isExpected: true };
 
 /** Why a point is not the final one of a deleted topic. */
 export interface Obstacle {
@@ -16,6 +26,9 @@ export interface Obstacle {
 
 export interface Candidate {
   readonly cut: Cut;
+  /** The metadata after the upload. */
+  readonly current: MetadataImage;
+  readonly isPartial: boolean;
   readonly lines: Lines;
   /** By node, why its upload has failed. */
   readonly failures: ReadonlyMap<number, string>;
@@ -26,13 +39,46 @@ export interface Deletions {
   readonly finished: readonly DeletedTopic[];
   /** By topic id. */
   readonly obstacles: ReadonlyMap<string, Obstacle>;
+  /** Whether final points wait only for the next round. */
+  readonly isPostponed?: boolean;
+}
+
+/**
+ * Keeps a point from being final if another deletion has interfered with it.
+ *
+ * A cluster is restored from a single point, and the topics of a queue are often deleted one after the other. Each
+ * deletion begins a leader epoch, which ends a running upload of that topic, and may keep it out of the next cut. The
+ * final point of the first topic would then have a schedule topic that is older than its target, and no later point
+ * would have the first topic.
+ */
+export class FinalPoints {
+  /** The deleted topics of the previous candidate. */
+  #known: MetadataImage["deletedTopics"];
+  #postponedRounds = 0;
+
+  check(candidate: Candidate): Deletions {
+    const { cut, current, isPartial } = candidate;
+    const deletions = checkDeletions(candidate);
+    const { finished, obstacles } = deletions;
+    const hasNewObstacle = [...obstacles.keys()].some((topicId) => !this.#known?.has(topicId));
+    this.#known = cut.image.deletedTopics;
+    const isInterrupted =
+      isPartial && [...cut.image.topics.values()].some(({ topicId }) => !current.topics.has(topicId));
+    if (finished.length === 0 || !(hasNewObstacle || isInterrupted) || this.#postponedRounds === POSTPONED_ROUNDS_MAX) {
+      if (finished.length > 0) this.#postponedRounds = 0;
+      return deletions;
+    }
+    this.#postponedRounds++;
+    const postponed = finished.map(({ topicId }) => [topicId, POSTPONED] as const);
+    return { finished: [], obstacles: new Map([...obstacles, ...postponed]), isPostponed: true };
+  }
 }
 
 /**
  * A point is final if it has the whole logs of the topic, how their transactions ended, and the state of the
  * coordinators, which holds the groups' progress. Other partitions do not matter.
  */
-export function checkDeletions(candidate: Candidate): Deletions {
+function checkDeletions(candidate: Candidate): Deletions {
   const { deletedTopics, topics } = candidate.cut.image;
   const finished: DeletedTopic[] = [];
   const obstacles = new Map<string, Obstacle>();

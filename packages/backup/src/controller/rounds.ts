@@ -21,7 +21,7 @@ import { decodeSealed } from "../sealed/sealed-index.ts";
 import { attempt } from "../task-errors.ts";
 import type { PartHeader } from "../upload/node-upload.ts";
 import { type Cut, poll, takeCut } from "./cut.ts";
-import { checkDeletions, type Deletions } from "./final-points.ts";
+import { type Deletions, FinalPoints } from "./final-points.ts";
 import { skipIssuedSchemaIds } from "./issued-schema-ids.ts";
 import { nodeConfigNamesOf, withUnanimousDefaults } from "./node-configs.ts";
 
@@ -45,6 +45,7 @@ export interface RoundResult {
   readonly isBehind: boolean;
   /** By id, why the deleted topics of the cut still wait. */
   readonly obstacles?: Deletions["obstacles"];
+  readonly isPostponed?: Deletions["isPostponed"];
 }
 
 type Settings = Pick<PointHeader, "topicDefaults" | "hasSchemaRegistry" | "nodeConfigNames" | "lineage">;
@@ -69,6 +70,7 @@ interface Uploaded {
 export class Rounds {
   readonly #node: BackupNode;
   readonly #oldestRound: () => number;
+  readonly #finalPoints = new FinalPoints();
   /** The head that is known to be published. */
   #published: string | null = null;
   #checkedMs = 0;
@@ -128,10 +130,11 @@ export class Rounds {
       const isKept = (key: string) => storedTopic(cut.image, topicIdOf(key)) !== undefined;
       return new Map([...[...(base?.lines ?? [])].filter(([key]) => isKept(key)), ...changes]);
     };
-    const { finished = [], obstacles = new Map() } = cut.image.deletedTopics
-      ? checkDeletions({ cut, lines: linesOf(), failures, transactionTimeoutMsMax })
-      : {};
-    const result = { timeMs, gaps, isBehind, obstacles };
+    const candidate = { cut, current: host.image(), isPartial: gaps.length > 0, failures, transactionTimeoutMsMax };
+    const { finished, ...waiting } = cut.image.deletedTopics
+      ? this.#finalPoints.check({ ...candidate, lines: linesOf() })
+      : { finished: [] };
+    const result = { timeMs, gaps, isBehind, ...waiting };
     const isUnchanged = changes.size === 0 && finished.length === 0 && isCurrent(gaps);
     if (isUnchanged && (!isRequested || (yield* this.#isReadable(object!)))) return result;
     const floor = Math.min(round, ...Array.from(cut.reports.values(), (report) => report.floor));

@@ -17,10 +17,10 @@ import { sameBytes, type Task } from "@chronik/wal/internal";
 import type { Bucket } from "../bucket/bucket.ts";
 import { choosePoint, listPoints, type PointChoice, type PointName, timeText } from "../bucket/catalog.ts";
 import { type Chain, dataBytesOf, emptyChain } from "../bucket/chain.ts";
-import { chainKey, Point } from "../bucket/point.ts";
+import { chainKey, type DeletedTopic, Point } from "../bucket/point.ts";
 import { BackupError, hasCode, isDamage, rejected } from "../error.ts";
 import { attempt } from "../task-errors.ts";
-import { mayBeFinalOf } from "./deleted-topics.ts";
+import { mayBeFinalOf, readFinalPoints } from "./deleted-topics.ts";
 import { requireSources } from "./earlier-backups.ts";
 import { withRevivedTopics } from "./revived-topics.ts";
 import { type Division, divide } from "./tiered-history.ts";
@@ -50,12 +50,14 @@ export interface RestorePlan {
   readonly topics: readonly TopicImage[];
   /** The time of the deletion that has selected the point, if one has. */
   readonly deletedMs: number | undefined;
-  /** The names that revived topics take from later topics, which are left out. */
-  readonly displaced: readonly string[];
+  /** The later topics whose names revived topics take. They are left out. */
+  readonly displaced: readonly TopicImage[];
   /** The topics that were themselves being restored. They are left out. */
   readonly unfinished: readonly string[];
   /** The other deleted topics whose records the point has. They are left out too. */
   readonly deleted: readonly TopicImage[];
+  /** The topics that were deleted from `deletedMs` on, but whose final points precede this one, which lacks them. */
+  readonly purged: readonly DeletedTopic[];
   /** The points that are newer, and within the requested time. */
   readonly skipped: readonly PointName[];
   /** Whether users, tokens, ACLs or quotas differ in the latest point, or may because that is damaged. */
@@ -109,9 +111,10 @@ export function* planRestore(bucket: Bucket, choice: RestoreChoice): Task<Restor
     image,
     topics,
     deletedMs,
-    displaced: [...original.topics.values()].filter(isLeftOut).map((topic) => topic.name),
+    displaced: [...original.topics.values()].filter(isLeftOut),
     unfinished,
     deleted: [...(original.deletedTopics?.values() ?? [])].filter(isLeftOut),
+    purged: deletedMs === undefined ? [] : yield* purgedSince(bucket, points, name, original, deletedMs),
     skipped,
     hasOutdatedAccess,
     downloadsTiered: choice.downloadsTiered === true,
@@ -146,6 +149,21 @@ function* chooseFinalPoint(
     );
   }
   return undefined;
+}
+
+/** Returns the topics that were deleted from `atMs` on, and that the chosen point no longer has. */
+function* purgedSince(
+  bucket: Bucket,
+  points: readonly PointName[],
+  chosen: PointName,
+  image: MetadataImage,
+  atMs: number,
+): Task<DeletedTopic[]> {
+  const between = points.filter(({ round, timeMs }) => round < chosen.round && timeMs >= atMs);
+  const { finals } = yield* readFinalPoints(bucket, between);
+  const purged = finals.filter(({ topicId, timeMs }) => timeMs >= atMs && !image.deletedTopics?.has(topicId));
+  // A topic has two final points if the controller failed before it had purged it.
+  return [...new Map(purged.map((topic) => [topic.topicId, topic])).values()];
 }
 
 function findPoint(points: readonly PointName[], object: string): PointName {

@@ -157,7 +157,8 @@ export class NodeUpload {
       const { topic, key } = log.partition;
       // A point is complete without the last records of a deleted topic.
       if (chain.endOffset < log.endOffset && !log.isDeleted && gaps.length < GAPS_MAX) {
-        gaps.push(`${topic}-${key.partition} is not fully uploaded${log.problem === null ? "" : `: ${log.problem}`}`);
+        const problem = log.partition.config.isDeleted ? "its topic was deleted during the upload" : log.problem;
+        gaps.push(`${topic}-${key.partition} is not fully uploaded${problem === null ? "" : `: ${problem}`}`);
       }
       if (chain === stored) continue;
       const { leaderEpoch } = log;

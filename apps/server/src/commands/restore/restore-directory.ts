@@ -4,11 +4,11 @@ import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import {
   claimRestore,
+  deletionWarnings,
   describeRestoredTopic,
   earlierBackupsOf,
   expiryWarnings,
   findBackup,
-  isFinalPointOf,
   originalDefaults,
   type PointName,
   planRestore,
@@ -198,23 +198,6 @@ function summarize(plan: RestorePlan, dataDir: string, earlierBackups: readonly 
     topicDefaults,
     warnings,
   };
-}
-
-function deletionWarnings({ point, topics, displaced, deleted: leftOut }: RestorePlan): string[] {
-  return [
-    ...topics.flatMap((topic) => {
-      if (topic.deleted === undefined) return [];
-      const state = isFinalPointOf(point, topic)
-        ? "is restored as it was then"
-        : "is restored, but may lack its last records, because this is not its final point";
-      return `topic ${topic.name} was deleted at ${timeText(topic.deleted.timeMs)}, and ${state}`;
-    }),
-    ...displaced.map((name) => `the later topic ${name}, which was created after that deletion, is left out`),
-    ...leftOut.map(({ name, deleted }) => {
-      const time = timeText(deleted!.timeMs);
-      return `topic ${name} had just been deleted, and is left out; to restore it, specify --at ${time}`;
-    }),
-  ];
 }
 
 function nodeConfigWarning(config: string, hasClusterValue: boolean): string {
