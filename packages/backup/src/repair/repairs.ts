@@ -18,7 +18,7 @@ import type { Tier } from "../tiering/tier.ts";
 import { type Damaged, findDamage, overlaps } from "./find-damage.ts";
 import { FROM_LOG, type Recovered, recover, uncovered } from "./recover.ts";
 import { allSpans, emptyBlocks, replaceBlocks, rewriteIndex } from "./replace-span.ts";
-import { SourceCheck } from "./source-check.ts";
+import { requireBorrowed, SourceCheck } from "./source-check.ts";
 
 type Request = Extract<PeerRequest, { kind: "repair" }>;
 type Report = ResponseTo<Request>;
@@ -116,6 +116,8 @@ export class Repairs {
 
   *#repair(partition: Partition, { dryRun, gaps, lostBackups = [] }: Request, report: Report): Task {
     const node = this.#node;
+    // A request with gaps follows one without, and its own earlier gaps may have ended the borrowing.
+    if (gaps.length === 0) requireBorrowed(lostBackups, node.host.image(), node.host.clusterId);
     const onRetry = (reason: string) => {
       report.problem = reason;
     };

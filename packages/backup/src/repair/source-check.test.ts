@@ -1,8 +1,10 @@
+import type { MetadataImage } from "@chronik/broker/internal";
 import { expect, test } from "vitest";
 import { Bucket } from "../bucket/bucket.ts";
 import type { Span } from "../bucket/chain.ts";
+import { encodeNote } from "../ownership/notes.ts";
 import { EmptyBackup } from "../testing/backups.ts";
-import { SourceCheck } from "./source-check.ts";
+import { requireBorrowed, SourceCheck } from "./source-check.ts";
 
 const URL = "s3://old/a.b";
 const SPAN = { object: `${URL}?region=x segments/lost`, size: 1 } as Span;
@@ -34,6 +36,14 @@ test.each([
   expect(kept.require).toThrow("cannot list");
   expect(givenUp.canRead()).toBe(false);
   expect(givenUp.require).not.toThrow();
+});
+
+test("only a backup from which the cluster borrows can be given up", () => {
+  const empty = { topics: new Map() } as unknown as MetadataImage;
+  const image = { ...empty, backupNotes: new Map([encodeNote("source", `${URL}?region=x`, { clusterId: "new" })]) };
+  expect(() => requireBorrowed([`${URL}/`], image, "new")).not.toThrow();
+  expect(() => requireBorrowed([URL, "s3://old"], image, "new")).toThrow(`at s3://old; --give-up accepts ${URL}`);
+  expect(() => requireBorrowed([URL], empty, "new")).toThrow("omit --give-up");
 });
 
 test("a backup that is given up is still read if it responds", () => {

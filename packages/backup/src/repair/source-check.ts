@@ -2,12 +2,15 @@
  * An object that cannot be read is lost only if the store that should have it is there. A missing mount looks like an
  * empty directory, so a backup from which records are borrowed must show a restore point.
  */
+import type { MetadataImage } from "@chronik/broker/internal";
 import type { Task } from "@chronik/wal/internal";
 import { type Bucket, dataKey, sourceOfObject } from "../bucket/bucket.ts";
 import { hasPoints } from "../bucket/catalog.ts";
 import type { Span } from "../bucket/chain.ts";
 import { isUnreadable } from "../bucket/segment.ts";
 import { type BackupError, hasCode, rejected } from "../error.ts";
+import { notesOf } from "../ownership/notes.ts";
+import { borrowedSources } from "../ownership/sources.ts";
 import { COMMAND_RETRY_MS } from "../settings.ts";
 import { attempt } from "../task-errors.ts";
 
@@ -57,6 +60,20 @@ export class SourceCheck {
       "make it reachable there; only if it is lost for good, repeat the repair with --give-up and that URL";
     return rejected(`it ${problem}; ${advice}`);
   }
+}
+
+/** Throws unless each URL names a backup from which the cluster borrows. */
+export function requireBorrowed(urls: readonly string[], image: MetadataImage, clusterId: string): void {
+  // The notes outlast the borrowing, which the repair of another partition may just have ended.
+  const noted = [...notesOf(image, "source").keys()].map(withoutParameters);
+  const unnoted = urls.map(withoutParameters).filter((url) => !noted.includes(url));
+  if (unnoted.length === 0) return;
+  const sources = new Set([...noted, ...[...borrowedSources(image, clusterId).keys()].map(withoutParameters)]);
+  const unknown = unnoted.find((url) => !sources.has(url));
+  if (unknown === undefined) return;
+  const advice =
+    sources.size === 0 ? "it borrows from none, so omit --give-up" : `--give-up accepts ${[...sources].join(", ")}`;
+  throw rejected(`the cluster does not borrow from a backup at ${unknown}; ${advice}`);
 }
 
 function withoutParameters(url: string): string {
