@@ -266,6 +266,37 @@ test.for(["restore", "fork"])(
   },
 );
 
+test("forks with the same cluster id share neither a hold nor a backup", async ({ bucket, logger, cwd }) => {
+  const dataDir = join(cwd, "data");
+  const original = await start({ dataDir, configs: bucket.configs, logger });
+  await backUpClicks(original, logger);
+  await original.close();
+  for (const name of ["one", "two"]) {
+    fs.cpSync(dataDir, join(cwd, name), { recursive: true });
+    await spawn(cwd, `fork ${name} --cluster-id drill`);
+  }
+  const own = new TestBucket(join(cwd, "own"));
+  for (const [name, holds] of [
+    ["one", 2],
+    ["two", 1],
+  ] as const) {
+    expect(bucket.files("holds")).toHaveLength(holds);
+    const node = await start({
+      dataDir: join(cwd, name),
+      configs: { ...own.configs, ...SHORT_RETENTION },
+      topics: ["ticks"],
+    });
+    await eventually("the fork to release its hold", async () => {
+      await node.produce("ticks", ["tick"]);
+      await sleep(100);
+      return bucket.files("holds").length < holds;
+    });
+    await expectClicks(node);
+    await node.close();
+  }
+  expect(fs.readdirSync(own.path).filter((name) => name.startsWith("drill."))).toHaveLength(2);
+});
+
 test("an operator releases an abandoned hold, and a read-only restore places none", async ({
   kafka,
   bucket,
@@ -305,6 +336,8 @@ test("a repair gives up an unreachable old backup only if it is told to, and the
   // Requests now fail, as they do for a bucket that was deleted.
   fs.writeFileSync(bucket.path, "");
   expect(await chronik(node, repair)).toEqual(rejection("cannot read the backup"));
+  const mistaken = await chronik(node, `${repair} --give-up ${url}`);
+  expect(mistaken).toEqual({ code: 1, output: expect.stringContaining(`--give-up accepts ${backup}`) });
   expect(await succeed(node, `${repair} --give-up ${backup}`)).toContain("recorded offsets 0 to 4 as a gap");
   expect(await values(node, "clicks")).toEqual(["recent"]);
   expect(await findings(node, "lostRecords")).toEqual([expect.stringContaining("clicks has gaps")]);

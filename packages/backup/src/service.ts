@@ -96,12 +96,14 @@ export class Backup implements BackupService {
   }
 
   start(): void {
-    if (this.#isStopped) return;
+    if (!this.#isStopped) this.#ownership.start(() => this.#run());
+  }
+
+  #run(): void {
     const { host } = this.#node;
     this.#startedMs = host.ports.clock.monotonicMs();
     for (const topicId of host.image().topics.keys()) this.#restorer.topicChanged(topicId);
     this.#sealer.start(this.#scope);
-    this.#ownership.start();
     this.controllerChanged(this.#isController);
   }
 

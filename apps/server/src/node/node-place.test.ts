@@ -5,7 +5,7 @@ import { placeOf } from "./node-place.ts";
 function listenersOf(settings: Record<string, string>): string {
   const flags = Object.entries(settings).map(([name, value]) => ({ name, value, origin: "test" }));
   const { config } = loadConfig({ file: undefined, environment: {}, overrides: [], flags, workingDir: "/" });
-  return placeOf(config, { directoryId: "d" }).listeners;
+  return placeOf(config, { path: import.meta.dirname, clusterId: "c", directoryId: "d" }).listeners;
 }
 
 test("the place has the listeners as configured, so that neither a new IP address nor a chosen port changes it", () => {

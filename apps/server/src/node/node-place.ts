@@ -3,6 +3,7 @@ import type { NodePlace } from "@chronik/backup";
 import { formatAddress } from "@chronik/common";
 import type { NodeConfig } from "../config/node-config.ts";
 import type { DataDir } from "../data-dir/data-dir.ts";
+import { readForkId } from "../data-dir/fork-id.ts";
 
 /**
  * Describes where a node runs, so that a copy of its data directory can be recognized.
@@ -11,12 +12,18 @@ import type { DataDir } from "../data-dir/data-dir.ts";
  */
 export function placeOf(
   { clientListeners, broker }: Pick<NodeConfig, "clientListeners" | "broker">,
-  { directoryId, earlierDirectoryIds }: Pick<DataDir, "directoryId" | "earlierDirectoryIds">,
+  {
+    path,
+    clusterId,
+    directoryId,
+    earlierDirectoryIds,
+  }: Pick<DataDir, "path" | "clusterId" | "directoryId" | "earlierDirectoryIds">,
 ): NodePlace {
   const clients = clientListeners.map(({ name, bind, advertised }) => {
     const [bound, known] = [formatAddress(bind), formatAddress(advertised)];
     return `${name}://${known}${bound === known ? "" : ` (bound to ${bound})`}`;
   });
   const listeners = [...clients.sort(), `controller ${formatAddress(broker.peering.address)}`].join(", ");
-  return { directoryId: earlierDirectoryIds?.[0] ?? directoryId, host: hostname(), listeners };
+  const forkId = readForkId(path, clusterId);
+  return { directoryId: earlierDirectoryIds?.[0] ?? directoryId, host: hostname(), listeners, forkId };
 }

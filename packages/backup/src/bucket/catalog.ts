@@ -8,6 +8,7 @@ import { rejected } from "../error.ts";
 import type { ObjectStore } from "../ports.ts";
 import { unlessDamaged } from "../task-errors.ts";
 import { Bucket, DATA, dataKey, LAST_CHARACTER, listTwice, objectAt, ROUND_DIGITS, SEGMENTS } from "./bucket.ts";
+import { forkNoteOf } from "./fork-note.ts";
 
 const POINTS = "points/";
 const POINT_KEY = /^points\/(\d{10})-(-?\d{1,15})-([0-9a-f]{12})(-partial)?(?:-([0-9a-f]+)-final)?$/;
@@ -15,6 +16,9 @@ const POINT_KEY = /^points\/(\d{10})-(-?\d{1,15})-([0-9a-f]{12})(-partial)?(?:-(
 const ENTRIES_MAX = 1000;
 /** How long a command repeats its first request, and each later one. */
 const RETRY_LIMIT_MS = { first: 4000, later: 600_000 };
+
+/** Number of characters of an instance id that appear in keys. */
+export const INSTANCE_ID_LENGTH = 8;
 
 export interface PointName {
   readonly round: number;
@@ -46,8 +50,9 @@ function roundPrefix(round: number): string {
 }
 
 /** The directory of a cluster's backup. The instance id separates clusters that were given the same cluster id. */
-export function clusterDirectory(clusterId: string, { clusterInstanceId = "" }: MetadataImage): string {
-  return `${clusterName(clusterId)}.${clusterInstanceId.slice(0, 8)}/`;
+export function clusterDirectory(clusterId: string, image: MetadataImage): string {
+  const instanceId = forkNoteOf(image, clusterId)?.instanceId ?? image.clusterInstanceId ?? "";
+  return `${clusterName(clusterId)}.${instanceId.slice(0, INSTANCE_ID_LENGTH)}/`;
 }
 
 /** Returns a cluster id as it appears in keys. */

@@ -12,12 +12,12 @@ import { type Bucket, listTwice } from "./bucket.ts";
 import { clusterName, type PointName, timeText } from "./catalog.ts";
 
 const HOLDS = "holds/";
-const HOLD_KEY = /^holds\/([\w-]+)\.(\d{1,10})-(-?\d{1,15})-([0-9a-f]{12})\.(\d{1,15})\.([\w.-]+)$/;
+const HOLD_KEY = /^holds\/([\w-]+(?:\.\w{8})?)\.(\d{1,10})-(-?\d{1,15})-([0-9a-f]{12})\.(\d{1,15})\.([\w.-]+)$/;
 const HOST_LENGTH_MAX = 64;
 
 export type Hold = {
   readonly key: string;
-  /** The id of the cluster that borrows, or the name of the object if it cannot be read. */
+  /** The {@link holderName} of the cluster that borrows, or the name of the object if it cannot be read. */
   readonly holder: string;
 } & (
   | { readonly point: Omit<PointName, "isComplete">; readonly sinceMs: number; readonly host: string }
@@ -27,7 +27,13 @@ export type Hold = {
 /** Who places a hold. The host only helps an operator to recognize the cluster. */
 export interface Holder {
   readonly clusterId: string;
+  /** Distinguishes forks that have the same cluster id. A restored cluster needs none, because its id is random. */
+  readonly id?: string | undefined;
   readonly host: string;
+}
+
+function holderName(clusterId: string, id: string | undefined): string {
+  return id === undefined ? clusterName(clusterId) : `${clusterName(clusterId)}.${id}`;
 }
 
 export function* listHolds(bucket: Bucket): Task<Hold[]> {
@@ -35,19 +41,22 @@ export function* listHolds(bucket: Bucket): Task<Hold[]> {
   return (yield* listTwice(bucket, HOLDS)).filter((key) => key !== HOLDS).map(parseHold);
 }
 
-export function* holdsOf(bucket: Bucket, clusterId: string): Task<Hold[]> {
-  return (yield* listHolds(bucket)).filter(({ holder }) => holder === clusterName(clusterId));
+/** @param ids See `holderIdsOf`. */
+export function* holdsOf(bucket: Bucket, clusterId: string, ids: readonly string[]): Task<Hold[]> {
+  const names = (ids.length === 0 ? [undefined] : ids).map((id) => holderName(clusterId, id));
+  return (yield* listHolds(bucket)).filter(({ holder }) => names.includes(holder));
 }
 
 /** The caller must have listed the point, and must check afterward that it has not expired. */
-export function* placeHold(bucket: Bucket, point: PointName, { clusterId, host }: Holder, nowMs: number): Task<Hold> {
+export function* placeHold(bucket: Bucket, point: PointName, holder: Holder, nowMs: number): Task<Hold> {
+  const { clusterId, id, host } = holder;
   const random = point.object.slice(point.object.indexOf("-") + 1);
   const label =
     host
       .replace(/[^\w.-]/g, "_")
       .slice(0, HOST_LENGTH_MAX)
       .replace(/\.+$/, "") || "unknown";
-  const key = `${HOLDS}${clusterName(clusterId)}.${point.round}-${point.timeMs}-${random}.${Math.floor(nowMs)}.${label}`;
+  const key = `${HOLDS}${holderName(clusterId, id)}.${point.round}-${point.timeMs}-${random}.${Math.floor(nowMs)}.${label}`;
   yield* announce(bucket, key, "Another cluster borrows records from this backup. See chronik backup release --help.");
   return parseHold(key);
 }

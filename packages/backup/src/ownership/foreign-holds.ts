@@ -55,6 +55,18 @@ export class HoldWatch {
   }
 }
 
+/** Returns the holds of one holder. A cluster id is enough unless several forks may have it. */
+function holdsNamed(all: readonly Hold[], name: string): Hold[] {
+  const exact = all.filter(({ holder }) => holder === name);
+  if (exact.length > 0) return exact;
+  const holds = all.filter(({ holder, point }) => point !== null && holder.startsWith(`${name}.`));
+  if (new Set(holds.map(({ holder }) => holder)).size <= 1) return holds;
+  throw rejected(
+    `several copies may have the id ${name}: ${holds.map(describeHold).join("; ")}. Run the command with the full ` +
+      `name of each one that is gone, such as ${holds[0]!.holder}`,
+  );
+}
+
 /** Serves `chronik backup release`. */
 export function* releaseForeignHolds(
   node: BackupNode,
@@ -64,7 +76,7 @@ export function* releaseForeignHolds(
   yield* node.syncMetadata();
   if (!mayDelete()) throw rejected("a node may be a copy, so this cluster deletes nothing; see chronik status");
   yield* requireOwnStore(node);
-  const holds = (yield* listHolds(node.bucket)).filter((hold) => hold.holder === holder);
+  const holds = holdsNamed(yield* listHolds(node.bucket), holder);
   if (dryRun || holds.length === 0) return { holds: holds.map(describeHold) };
   yield* deleteHolds(node.bucket, holds);
   // This only updates the status sooner.

@@ -20,12 +20,13 @@ export function* holdForFork(store: ObjectStore, image: MetadataImage, holder: H
   const bucket = new Bucket(store, "").withRetries({ limitMs: COMMAND_RETRY_MS });
   // Below feature level `recovery`, the nodes could not release a hold.
   const host = hasNotes(image) ? holder.host : null;
+  const ids = holder.id === undefined ? [] : [holder.id];
   const later =
     host === null
       ? "The nodes place a hold once the copy's upgrade is finalized"
       : "The nodes try again when they start";
   for (const [location, note] of unrecordedSources(image, holder.clusterId)) {
-    const { risk } = yield* protect(backupAt(bucket, location), note, host, nowMs);
+    const { risk } = yield* protect(backupAt(bucket, location), note, host, nowMs, ids);
     lines.push(
       risk === null
         ? `The copy holds its tiered records in ${location}. If you discard it, run chronik backup release ` +

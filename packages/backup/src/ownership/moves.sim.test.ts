@@ -59,6 +59,7 @@ function fixture() {
       if (!hasDeleted) expect(store.keys().length, "the backup continues").toBeGreaterThan(before.points);
       return hasDeleted;
     },
+    location: () => backup.status().location,
     findings: () => [...backup.findings()].map(({ kind, isProblem }) => `${kind}${isProblem ? "!" : ""}`),
     confirm: (moves: { nodeId: number; place: string }[]) =>
       call<{ readonly remaining?: readonly object[] | undefined }>((respond) =>
@@ -92,6 +93,41 @@ test.each([
   const { restart, deletes, findings } = fixture();
   restart(change, clusterId);
   expect([deletes(), findings()]).toEqual([true, []]);
+});
+
+test("a fork draws its backup directory before it writes, and keeps it", () => {
+  const { sim, store, restart, location } = fixture();
+  const directories = () => new Set(store.keys().map((key) => key.split("/")[0]!));
+  const [original] = directories();
+  restart({ forkId: "0000000a" }, "drill");
+  sim.advance(2000);
+  const drawn = location();
+  expect([...directories()].sort()).toEqual([drawn.split("/").at(-1), original]);
+  expect(drawn).not.toContain(original!.split(".")[1]);
+  // Another node of the same fork has another fork id.
+  restart({ forkId: "0000000b" });
+  sim.advance(2000);
+  expect([location(), directories().size]).toEqual([drawn, 2]);
+});
+
+test("a fork that already has a backup keeps its directory", () => {
+  const { sim, restart, location, deletes } = fixture();
+  restart({}, "drill");
+  sim.advance(2000);
+  const before = location();
+  restart({ forkId: "0000000a" });
+  expect([deletes(), location()]).toEqual([true, before]);
+});
+
+test("a cluster id releases a hold only if one fork has it", () => {
+  const { store, release } = fixture();
+  const holds = `${store.keys()[0]!.split("/")[0]}/holds/`;
+  for (const name of ["drill.0000000a", "drill.0000000b", "drill2"])
+    store.set(`${holds}${name}.1-1-000000000000.1.a`, []);
+  expect(release("drill")).toMatchObject({ failure: { message: expect.stringMatching(/0000000a.*0000000b/) } });
+  expect(release("drill.0000000a")).toMatchObject({ holds: [expect.stringContaining("drill.0000000a")] });
+  expect(release("drill")).toMatchObject({ holds: [expect.stringContaining("drill.0000000b")] });
+  expect(store.keys(holds)).toEqual([expect.stringContaining("drill2")]);
 });
 
 test("a hold that cannot be read is a problem, and stops all deletion until it is released", () => {

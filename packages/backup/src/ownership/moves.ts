@@ -26,6 +26,8 @@ export interface NodePlace {
   readonly host: string;
   /** As configured, without resolved addresses or ports that the operating system has chosen. */
   readonly listeners: string;
+  /** The random id that `chronik fork` has given to the data directory, and to the holds that it has placed. */
+  readonly forkId?: string | undefined;
 }
 
 type Moved = PlaceNote & { readonly nodeId: number; readonly move: NonNullable<PlaceNote["move"]> };

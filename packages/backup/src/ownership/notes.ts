@@ -4,6 +4,7 @@
  */
 import { LEVELS, type MetadataImage } from "@chronik/broker/internal";
 import type { Task } from "@chronik/wal/internal";
+import type { ForkNote } from "../bucket/fork-note.ts";
 import type { PointHeader } from "../bucket/point.ts";
 import type { BackupNode } from "../node.ts";
 
@@ -36,6 +37,8 @@ export interface PlaceNote {
 }
 
 interface Notes {
+  /** It has the empty name. */
+  fork: ForkNote;
   source: SourceNote;
   node: PlaceNote;
   /** The locations of the backups from which the cluster descends, newest first. It has the empty name. */

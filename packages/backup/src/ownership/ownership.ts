@@ -3,6 +3,7 @@ import type { Scope } from "@chronik/wal/internal";
 import { hasCode } from "../error.ts";
 import type { BackupNode } from "../node.ts";
 import { HoldWatch } from "./foreign-holds.ts";
+import { whenIdentified } from "./fork-identity.ts";
 import { Moves, type NodePlace } from "./moves.ts";
 import { notesOf } from "./notes.ts";
 import { SourceKeeper, sourceFindings } from "./source-keeper.ts";
@@ -40,14 +41,18 @@ export class Ownership {
     });
   };
 
-  start(): void {
-    const image = this.#node.host.image();
-    // A cluster that has neither a backup nor a hold in another one has nothing that a copy could delete.
-    const usesStore = this.#options.hasStore || image.backupHead || notesOf(image, "source").size > 0;
-    if (usesStore) this.#scope.run(this.#moves.record());
+  /** Calls `done`, usually synchronously, once the node may use stores. */
+  start(done: () => void): void {
+    whenIdentified(this.#node, this.#scope, this.#options.place?.forkId, () => {
+      const image = this.#node.host.image();
+      // A cluster that has neither a backup nor a hold in another one has nothing that a copy could delete.
+      const usesStore = this.#options.hasStore || image.backupHead || notesOf(image, "source").size > 0;
+      if (usesStore) this.#scope.run(this.#moves.record());
+      done();
+    });
   }
 
-  /** Call this with true before the controller's first round, and only after {@link start}. */
+  /** Call this with true before the controller's first round, and only after {@link start} is done. */
   controllerChanged(isController: boolean): void {
     this.#duties?.scope.close();
     this.#duties = null;

@@ -37,9 +37,13 @@ test("without a hold, says until when the records are safe, which is urgent only
   expect(check(NOTE, 3).risk).toEqual({
     message: expect.stringMatching(`access denied; they are safe until at least ${until}$`),
     isUrgent: false,
+    remedy: expect.stringContaining("write below holds/"),
   });
   expect(check(NOTE, 6.5).risk?.isUrgent).toBe(true);
-  expect(check(NOTE, 8).risk).toEqual({ message: expect.stringContaining(`were safe until ${until}`), isUrgent: true });
+  expect(check(NOTE, 8).risk).toMatchObject({
+    message: expect.stringContaining(`were safe until ${until}`),
+    isUrgent: true,
+  });
 });
 
 test("the latest point of a cluster that is gone stays safe", () => {
@@ -98,7 +102,11 @@ test("a removed hold that cannot be replaced is urgent", () => {
   const { note } = check(NOTE, 3);
   store.remove(note.hold!);
   backup.denyWrites();
-  const urgent = { message: expect.stringContaining("the hold was removed"), isUrgent: true };
+  const urgent = {
+    message: expect.stringContaining("the hold was removed"),
+    isUrgent: true,
+    remedy: expect.stringContaining("holds/"),
+  };
   expect(check(check(note, 3).note, 3).risk).toEqual(urgent);
 });
 
@@ -106,6 +114,7 @@ test("a hold is not trusted until the source honors it", () => {
   const { backup, store, check } = fixture({});
   const { note, risk } = check(NOTE, 2);
   expect(risk?.message).toMatch(new RegExp(`does not honor holds.*${timeText(9 * DAY_MS)}, if .* default retention`));
+  expect(risk?.remedy).toContain("finalize the upgrade");
   backup.addPoint(3 * DAY_MS, HONORS);
   expect([check(note, 3).risk, store.keys("holds/").length]).toEqual([null, 1]);
 });
@@ -117,13 +126,16 @@ test("an earlier point serves for one that was thinned out, and a later one only
   expect(check(NOTE, 3)).toMatchObject({ risk: null, note: { hold: expect.stringContaining("new.1-") } });
   store.remove(pointKey(points[0]!));
   expect(check({ ...NOTE, clusterId: "late" }, 3)).toMatchObject({
-    risk: { message: expect.stringMatching(/has expired.*what is left is held/), isUrgent: true },
+    risk: { message: expect.stringMatching(/has expired.*what is left is held/), isUrgent: true, remedy: undefined },
     note: { hold: expect.stringContaining("late.3-"), isSafe: undefined },
   });
 });
 
 test("nothing is written if the store has no backup", () => {
   const { store, bucket } = new EmptyBackup();
-  expect(store.run(protect(bucket, NOTE, "host", 0)).risk?.isUrgent).toBe(true);
+  expect(store.run(protect(bucket, NOTE, "host", 0)).risk).toMatchObject({
+    isUrgent: true,
+    remedy: expect.stringContaining("check the mount"),
+  });
   expect(store.keys()).toEqual([]);
 });

@@ -20,10 +20,16 @@ const ASSUMED_RETENTION_MS = 7 * 86_400_000;
 /** A risk is urgent in the last quarter of the time for which the records are safe. */
 const URGENT_SHARE = 1 / 4;
 
+const REACH = "check the mount or the URL of that backup, and the credentials of the nodes";
+const ALLOW_HOLDS = "allow the nodes to write below holds/ in that backup";
+const FINALIZE = "finalize the upgrade of the cluster that writes that backup";
+
 export interface Risk {
   /** Says why the records are not protected, and until when they are safe. */
   readonly message: string;
   readonly isUrgent: boolean;
+  /** What removes the cause. Absent if only a copy of the records helps. */
+  readonly remedy?: string | undefined;
 }
 
 export interface Protection {
@@ -36,24 +42,40 @@ export interface Protection {
  * Places a hold unless the cluster has one. A failure of the store is a risk too, and is not thrown.
  *
  * @param host See {@link Holder}. Null if nothing may be written.
+ * @param ids See `holderIdsOf`.
  */
-export function* protect(source: Bucket, note: SourceNote, host: string | null, nowMs: number): Task<Protection> {
-  const result = yield* attempt(holdPoint(source, note, host, nowMs));
-  return result instanceof BackupError ? { note, risk: { message: result.message, isUrgent: true } } : result;
+export function* protect(
+  source: Bucket,
+  note: SourceNote,
+  host: string | null,
+  nowMs: number,
+  ids: readonly string[] = [],
+): Task<Protection> {
+  const result = yield* attempt(holdPoint(source, note, host, nowMs, ids));
+  return result instanceof BackupError
+    ? { note, risk: { message: result.message, isUrgent: true, remedy: REACH } }
+    : result;
 }
 
 export function describeRisk(location: string, { message }: Risk): string {
   return `cannot hold the tiered records in ${location}: ${message}`;
 }
 
-function* holdPoint(source: Bucket, known: SourceNote, host: string | null, nowMs: number): Task<Protection> {
+function* holdPoint(
+  source: Bucket,
+  known: SourceNote,
+  host: string | null,
+  nowMs: number,
+  ids: readonly string[],
+): Task<Protection> {
   const { clusterId } = known;
-  const holds = yield* holdsOf(source, clusterId);
+  const holds = yield* holdsOf(source, clusterId, ids);
   const isStillHeld = holds.some(({ key }) => key === known.hold);
   if (known.isSafe && isStillHeld) return { note: known, risk: null };
   const points = yield* listPoints(source);
   // A hold must not be written to the empty directory of a missing mount.
-  if (points.length === 0) return { note: known, risk: { message: "there is no backup at that URL", isUrgent: true } };
+  if (points.length === 0)
+    return { note: known, risk: { message: "there is no backup at that URL", isUrgent: true, remedy: REACH } };
   const round = Math.max(known.round ?? holds[0]?.point?.round ?? points[0]!.round, known.packRound ?? 0);
   const packRound = known.packRound ?? round;
   /** Returns a hold of the point, or of an earlier one from a round on. */
@@ -61,7 +83,10 @@ function* holdPoint(source: Bucket, known: SourceNote, host: string | null, nowM
     const placed = holds.find(
       ({ point: held }) => held !== null && fromRound <= held.round && held.round <= point.round,
     );
-    return placed ?? (host === null ? null : yield* attempt(placeHold(source, point, { clusterId, host }, nowMs)));
+    return (
+      placed ??
+      (host === null ? null : yield* attempt(placeHold(source, point, { clusterId, id: ids[0], host }, nowMs)))
+    );
   }
   const point = points.findLast((each) => each.round <= round) ?? points[0]!;
   const next = points.find((each) => each.round > round);
@@ -74,7 +99,7 @@ function* holdPoint(source: Bucket, known: SourceNote, host: string | null, nowM
     const lastKey = lacksPacks && next !== undefined ? keyOf(yield* holdOf(next, next.round)) : key;
     const rest = key === undefined || lastKey === undefined ? "" : "; what is left is held";
     const message = `their restore point has expired, so some of them may have been deleted${rest}`;
-    return { note, risk: { message, isUrgent: true } };
+    return { note, risk: { message, isUrgent: true, remedy: hold instanceof BackupError ? ALLOW_HOLDS : undefined } };
   }
   const retentionMs = yield* retentionOf(source, points);
   if (key !== undefined && retentionMs !== undefined) return { note: { ...note, isSafe: true }, risk: null };
@@ -90,7 +115,8 @@ function* holdPoint(source: Bucket, known: SourceNote, host: string | null, nowM
   const assumption = retentionMs === undefined ? ", if that backup has the default retention" : "";
   const tense = untilMs > nowMs ? "are safe until at least" : "were safe until";
   const message = `${isRemoved ? "the hold was removed; " : ""}${cause}; they ${tense} ${timeText(untilMs)}${assumption}`;
-  return { note, risk: { message, isUrgent: isRemoved || untilMs - nowMs < URGENT_SHARE * periodMs } };
+  const remedy = key !== undefined ? FINALIZE : hold instanceof BackupError ? ALLOW_HOLDS : undefined;
+  return { note, risk: { message, isUrgent: isRemoved || untilMs - nowMs < URGENT_SHARE * periodMs, remedy } };
 }
 
 function keyOf(hold: Hold | BackupError | null): string | undefined {

@@ -1,6 +1,7 @@
 import { type Finding, type MetadataImage, problem } from "@chronik/broker/internal";
 import { sleep, type Task } from "@chronik/wal/internal";
 import { backupAt, clusterDirectory, headOf, listPoints, timeText } from "../bucket/catalog.ts";
+import { holderIdsOf } from "../bucket/fork-note.ts";
 import { deleteHolds, holdsOf, listHolds } from "../bucket/holds.ts";
 import { BackupError } from "../error.ts";
 import type { BackupNode } from "../node.ts";
@@ -65,13 +66,14 @@ export class SourceKeeper {
       const note = notesOf(this.#node.host.image(), "source").get(location);
       if (note === undefined || note.isUnneeded) continue;
       const copy = this.#options.hasStore ? "let the leaders finish their copy" : "set remote.storage.url to copy them";
-      const mayWrite = this.#options.host !== null && !note.isReadOnly;
+      const rest =
+        note.independent === undefined ? copy : "the records are copied, so only older restore points are at risk";
       yield problem("unheldBackup", {
         // Once the records are copied, only older restore points are at stake.
         isProblem: risk.isUrgent && note.independent === undefined,
         isLocal: true,
         message: describeRisk(location, risk),
-        advice: mayWrite ? `allow the nodes to read that backup and to write below its holds/, or ${copy}` : copy,
+        advice: risk.remedy === undefined ? rest : `${risk.remedy}; ${rest}`,
       });
     }
   }
@@ -108,7 +110,8 @@ export class SourceKeeper {
       return;
     }
     const source = backupAt(node.retryingBucket, location);
-    const { note: after, risk } = yield* protect(source, note, host, ports.clock.nowMs());
+    const ids = holderIdsOf(node.host.image(), clusterId);
+    const { note: after, risk } = yield* protect(source, note, host, ports.clock.nowMs(), ids);
     if (risk !== null && risk.isUrgent !== this.#risks.get(location)?.isUrgent) {
       ports.logger[risk.isUrgent ? "warn" : "info"](describeRisk(location, risk));
     }
@@ -116,6 +119,10 @@ export class SourceKeeper {
     else this.#risks.set(location, risk);
     if (after.hold !== note.hold) ports.logger.info("holding the borrowed records", { location, hold: after.hold });
     yield* save(after);
+    if (!after.isSafe || ids.length === 0 || host === null || !this.#options.mayDelete()) return;
+    // Each run of `chronik fork` has placed a hold, and one is enough.
+    const spare = (yield* holdsOf(source, clusterId, ids)).filter(({ key }) => key !== after.hold);
+    yield* deleteHolds(source, spare);
   }
 
   /** Finds out whether the cluster's own restore points need a source that no partition reads. */
@@ -149,7 +156,7 @@ export class SourceKeeper {
     if (!this.#options.mayDelete()) return false;
     function* release(): Task {
       const source = backupAt(retryingBucket, location);
-      yield* deleteHolds(source, yield* holdsOf(source, host.clusterId));
+      yield* deleteHolds(source, yield* holdsOf(source, host.clusterId, holderIdsOf(host.image(), host.clusterId)));
     }
     const error = yield* attempt(release());
     if (!(error instanceof BackupError)) {

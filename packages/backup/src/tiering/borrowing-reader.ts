@@ -50,9 +50,10 @@ export class BorrowingReader implements TierReader {
   }
 
   start(): void {
-    this.#isRunning = true;
-    this.#ownership.start();
-    this.controllerChanged(this.#isController);
+    this.#ownership.start(() => {
+      this.#isRunning = true;
+      this.controllerChanged(this.#isController);
+    });
   }
 
   controllerChanged(isController: boolean): void {

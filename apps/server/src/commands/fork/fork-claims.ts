@@ -6,15 +6,29 @@ import { LEVELS, type MetadataImage, storedImage } from "@chronik/broker/interna
 import { nodeRandom } from "@chronik/broker/node";
 import { nodeClock } from "@chronik/common";
 import { nodeDisk } from "@chronik/wal/node";
+import { FORK_ID_LENGTH, readForkId, writeForkId } from "../../data-dir/fork-id.ts";
 import { readForkSchemaId, writeForkSchemaId } from "../../data-dir/fork-schema-ids.ts";
 
 const RANDOM_IDS =
   "Warning: the copy's new schema ids continue at a random number, so it is unlikely but not impossible that another " +
   "copy or a restore issues them too.";
 const SAME_IDS = `Warning: below feature level ${LEVELS.recovery}, the copy repeats the original's new schema ids.`;
+const SAME_BACKUP =
+  `Warning: below feature level ${LEVELS.recovery}, copies with the same cluster id share one backup, and can delete ` +
+  "each other's tiered records. Use an id that no other copy of this cluster has.";
 
-/** Holds the tiered records that the directories borrow, and gives them schema ids. Returns the lines to print. */
-export async function claimForFork(dataDirs: readonly string[], clusterId: string): Promise<Set<string>> {
+/**
+ * Gives the directories a fork id and schema ids, and holds the tiered records that they borrow. Returns the lines to
+ * print.
+ *
+ * @param rename Changes the cluster id of the directories. It is called once they have their fork id, so that an
+ * interrupted command leaves no directory that can start without one.
+ */
+export async function claimForFork(
+  dataDirs: readonly string[],
+  clusterId: string,
+  rename: () => void,
+): Promise<Set<string>> {
   const lines: string[] = [];
   const images = new Map<string, MetadataImage>();
   for (const dataDir of dataDirs) {
@@ -26,12 +40,30 @@ export async function claimForFork(dataDirs: readonly string[], clusterId: strin
       lines.push(`Warning: cannot read the metadata in ${dataDir}, so ${effect}: ${(error as Error).message}`);
     }
   }
+  lines.push(...assignForkIds(dataDirs, [...images.values()], clusterId));
+  rename();
   lines.push(...assignSchemaIds(images, clusterId));
-  const holder = { clusterId, host: hostname() };
-  for (const image of images.values()) {
+  for (const [dataDir, image] of images) {
+    const holder = { clusterId, id: readForkId(dataDir, clusterId), host: hostname() };
     lines.push(...(await withStore(null, (store, run) => run(holdForFork(store, image, holder, nodeClock.nowMs())))));
   }
   return new Set(lines);
+}
+
+/** A directory keeps the id that it has, because it may name a hold. Returns the lines to print. */
+export function assignForkIds(
+  dataDirs: readonly string[],
+  images: readonly Pick<MetadataImage, "featureLevel" | "backupHead">[],
+  clusterId: string,
+): string[] {
+  if (images.length > 0 && images.every(({ featureLevel }) => featureLevel < LEVELS.recovery)) {
+    return images.some(({ backupHead }) => backupHead !== undefined) ? [SAME_BACKUP] : [];
+  }
+  const known = dataDirs.map((dataDir) => readForkId(dataDir, clusterId));
+  const id = known.find((each) => each !== undefined) ?? nodeRandom.uuid().slice(0, FORK_ID_LENGTH);
+  for (const [index, dataDir] of dataDirs.entries())
+    if (known[index] === undefined) writeForkId(dataDir, clusterId, id);
+  return [];
 }
 
 /**

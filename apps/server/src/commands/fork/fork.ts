@@ -45,8 +45,10 @@ export async function forkCluster(paths: readonly string[], { clusterId }: ForkF
     for (const path of dataDirs) locks.set(path, await lockDirectory(path, ForkRejectedError, advice));
     const directories = Array.from(locks, ([path, lock]) => ({ path, lock, meta: requireMeta(path) }));
     validate(directories, clusterId);
-    for (const directory of directories) output.line(forkDirectory(directory, clusterId));
-    for (const line of await claimForFork([...dataDirs], clusterId)) output.line(line);
+    const rename = () => {
+      for (const directory of directories) output.line(forkDirectory(directory, clusterId));
+    };
+    for (const line of await claimForFork([...dataDirs], clusterId, rename)) output.line(line);
   } finally {
     for (const lock of locks.values()) await lock.release();
   }
