@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import { ClientError, type Cluster, isRetriableError } from "@chronik/client";
+import { ClientError, type Cluster, type Connection, isRetriableError } from "@chronik/client";
 import { errorCodes, type RequestInputOf, type ResponseOf } from "@chronik/kafka-protocol";
 import { type BackupOperation, type BackupOutcome, createRestorePoint } from "@chronik/kafka-protocol/internal";
 import { occasionalNotes } from "./progress.ts";
@@ -21,16 +21,22 @@ export async function requestBackup<Api extends BackupOperation>(
   versionMin = 0,
 ): Promise<ResponseOf<Api>> {
   const report = occasionalNotes();
+  // The work in progress is on one node, and another would start it over. The client's choice of "any" node changes
+  // whenever that is briefly slow.
+  let working: Connection | null = null;
   for (let retries = 0; ; ) {
     try {
-      const response = await cluster.request("any", api, request, { versionMin });
+      const options = { versionMin };
+      const response = await (working?.request(api, request, options) ?? cluster.request("any", api, request, options));
       const { errorCode, failure } = response as BackupOutcome;
       checkAuthorized(cluster, api, request as NamedTopic, errorCode);
       if (failure === null) return response;
       if (!failure.isInProgress) throw new BackupFailure(failure.isTransient ? "NOT_NOW" : "REFUSED", failure.message);
       retries = 0;
       report(failure.message);
+      working ??= await cluster.connectionTo("any");
     } catch (error) {
+      working = null;
       if (!isRetriableError(error) || retries++ === RETRIES_MAX) throw error;
       await sleep(RETRY_MS);
     }
