@@ -1,6 +1,6 @@
 import type { Anomaly, Evidence } from "./evidence.ts";
 import type { PolledRecord } from "./operation.ts";
-import { isDiscarded } from "./partition-facts.ts";
+import { compactedAtMs, isDiscarded } from "./partition-facts.ts";
 import type { ShareFacts } from "./share-facts.ts";
 import { inPartition } from "./share-facts.ts";
 
@@ -29,6 +29,9 @@ export function skippedAfterLoss(share: ShareFacts, evidence: Evidence): Anomaly
       const here = deliveries.filter((each) => each.offset === offset);
       if (offset < startOffset || here.some((each) => each.value === value)) return false;
       const send = history.of("send").find((each) => each.value === value);
+      // Replicas compact independently, so the final log can have a record that an earlier leader had removed.
+      const removedAtMs = compactedAtMs(log, offset, evidence);
+      if (Number.isFinite(removedAtMs) && removedAtMs > (send?.invokedAtMs ?? -1)) return false;
       const wasCommitted = send?.type === "ok" && send.acks === -1 && send.offset === offset;
       return wasCommitted || !here.some(({ fetch }) => send !== undefined && send.invoked < fetch.completed);
     };

@@ -149,6 +149,7 @@ describe("a record", () => {
   test("at a reused offset must be delivered, although its predecessor was accepted", () => {
     const story = new Story().deliver("a", 1, 0, [{ ...RECORD, value: "lost" }]).acknowledge("a", "accept");
     expect(story.anomalies({}, { isDiscarded: () => true })).toEqual(["skipped-after-loss"]);
+    expect(story.anomalies({}, { isDiscarded: () => true, compactedAtMs: () => 0 })).toEqual([]);
     expect(story.deliver("b", 1, 2).anomalies({}, { isDiscarded: () => true })).toEqual([]);
   });
 
