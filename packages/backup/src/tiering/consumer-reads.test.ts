@@ -154,6 +154,20 @@ it("takes the only block from a consumer that has stalled", () => {
   expect(store.run(consume(10, 3, 1))).toBeLessThan(2000);
 });
 
+it("loads an evicted block again for a consumer that returns to it while its read-ahead fills its share", () => {
+  const { time, store, blocks, spans, fetchBlock, consume } = fixture(8);
+  const consumer = {};
+  store.run(consume(0, 40, 1, consumer));
+  // The block is read for a response, and the consumer takes none of its records.
+  const found = store.run(fetchBlock(consumer, 40)).found as FoundBlock;
+  found.onRead();
+  found.readAhead();
+  time.advance(1000);
+  store.run(consume(200, 10, 1));
+  expect(blocks.peek(spans[40]!)).toBeNull();
+  expect(store.run(consume(40, 10, 1, consumer))).toBe(LATENCY_MS);
+});
+
 it("reports a failed download without repeating it at once, and loads the block later", () => {
   const { time, store, fetchBlock, consume } = fixture(8);
   const consumer = {};

@@ -2,7 +2,7 @@
  * Decides which blocks are downloaded for which consumer.
  *
  * - A block that was downloaded for a consumer stays in the cache until the consumer has read it or has moved on,
- *   however slow the consumer is.
+ *   however slow the consumer is. Its read-ahead never keeps it from loading an earlier block.
  * - A consumer holds no more than one response can carry, plus its read-ahead, and no more than its share of the cache
  *   and of the downloads. One share is kept free for the next consumer.
  * - The read-ahead starts at zero. It grows only when the consumer has had to wait, and stays a fraction of what the
@@ -231,7 +231,21 @@ export class ConsumerReads {
     return result;
   }
 
+  /**
+   * Holds the block that the consumer waits for, if necessary at the expense of the cursor's read-ahead. A consumer may
+   * return to a block that it has read: a share fetch often acquires only some of the records that were read for it. If
+   * that block has been evicted and later ones fill the consumer's share, it could neither load it nor get past it.
+   */
   #demand(cursor: Cursor, span: Span): Hold | null {
+    for (;;) {
+      const hold = this.#holdOrQueue(cursor, span);
+      const last = hold === null ? cursor.leaves.findLast((leaf) => cursor.holds.has(keyOf(leaf))) : undefined;
+      if (last === undefined) return hold;
+      this.#release(cursor, keyOf(last));
+    }
+  }
+
+  #holdOrQueue(cursor: Cursor, span: Span): Hold | null {
     const { consumer } = cursor;
     const isCached = this.#blocks.peek(span) !== null;
     if (consumer.heldBytes > 0 && !this.#mayHold(consumer, span)) {
