@@ -428,7 +428,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
   {
     name: "a transactional offset overwrites a later commit",
     package: "broker",
-    find: "      if (other.position < position) other.value = null;",
+    find: "      if (other.position < position) this.#supersede(other, producerId, value);",
     replace: "",
     test: {
       file: "packages/broker/src/groups/transactional-commits.test.ts",
