@@ -140,13 +140,13 @@ test("a new cluster gets a deleted topic and its offsets instead of a later one,
 });
 
 test("verify checks a deleted topic at the time that its restore shows", async ({ kafka, bucket }) => {
-  await kafka.produce("orders", ["last words"]);
+  await kafka.produce("orders", ["final-record"]);
   await kafka.deleteTopic("orders");
   const time = /point: (\S+)/.exec(await succeed(kafka, "restore --topic orders --dry-run"))![1];
   await kafka.produce("users", ["ada"]);
   await backUp(kafka);
   expect(await succeed(kafka, `backup verify --at ${time}`)).toMatch(/final point of topic orders.*is intact/s);
-  fs.rmSync(bucket.packWith("last words"));
+  fs.rmSync(bucket.packWith("final-record"));
   expect(await chronik(kafka, `backup verify --at ${time}`)).toMatchObject({
     code: 1,
     output: expect.stringMatching(/orders \(deleted .* is missing.*DAMAGED in 1 partition; the records of a deleted/s),

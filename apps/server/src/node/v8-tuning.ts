@@ -13,7 +13,10 @@ export const COUNT_BUFFERS_AS_HEAP = "--external-memory-accounted-in-global-limi
  */
 export const COLLECT_LESS_OFTEN = "--heap-growing-percent=500";
 
-/** Five times. With {@link COUNT_BUFFERS_AS_HEAP}, the live size includes the buffer pools, so garbage costs more. */
+/**
+ * Lets the heap grow to five times its live size. With {@link COUNT_BUFFERS_AS_HEAP}, the live size includes the buffer
+ * pools, so garbage costs more.
+ */
 export const COLLECT_LESS_OFTEN_WITH_BUFFERS = "--heap-growing-percent=400";
 
 /**

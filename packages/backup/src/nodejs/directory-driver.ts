@@ -29,7 +29,7 @@ export function directoryDriver(root: string): Driver {
       createDurableDirectory(root, { isPrivate: true });
       const isAnnouncement = ANNOUNCEMENT_KEY.test(key);
       for (const directory of [incoming, dirname(path)]) {
-        // The nodes already use that directory, whoever owns the root.
+        // The nodes already use that directory, even if the root belongs to another user.
         if (directory === incoming && fs.existsSync(incoming)) continue;
         createDurableDirectory(directory);
         if (isAnnouncement) handOverDirectory(directory);

@@ -37,11 +37,11 @@ export interface PlaceNote {
 }
 
 interface Notes {
-  /** It has the empty name. */
+  /** A cluster has at most one such note, so its name is empty. */
   fork: ForkNote;
   source: SourceNote;
   node: PlaceNote;
-  /** The locations of the backups from which the cluster descends, newest first. It has the empty name. */
+  /** The locations of the backups from which the cluster descends, newest first. This note's name is empty too. */
   ancestors: readonly string[];
 }
 
