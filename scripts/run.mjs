@@ -110,7 +110,7 @@ const commands = {
     foreground(join(root, "apps/server/dist/chronik.js"), rest.length > 0 ? rest : ["cluster"]);
   },
   build() {
-    turbo("build");
+    turbo("build", ...rest);
   },
   test() {
     if (rest.includes("--force")) rmSync(join(root, ".turbo/passed-tests"), { recursive: true, force: true });
@@ -136,15 +136,21 @@ const commands = {
       ...rest,
     ]);
   },
-  /** Publishes the packages. `pack` only packs them, and `check` rehearses the release on a local registry. */
+  /**
+   * Publishes the packages. `pack` only packs them, `check` rehearses the release on a local registry, and
+   * `switch-to-npm` rewrites the installation commands of the pages.
+   */
   release() {
     const [action, ...args] = rest;
     // npm keeps a flag that precedes `--` for itself, so `npm run release --check` would publish.
-    const swallowed = ["pack", "check"].find((name) => process.env[`npm_config_${name}`] !== undefined);
+    const swallowed = ["pack", "check", "switch-to-npm"].find(
+      (name) => process.env[`npm_config_${name.replaceAll("-", "_")}`] !== undefined,
+    );
     if (swallowed !== undefined) {
       console.error(`--${swallowed} is not an option; run npm run release -- ${swallowed}`);
       process.exit(2);
     }
+    if (action === "switch-to-npm") return run("node", [join(root, "tools/release/switch-to-npm.mjs")]);
     turbo("build");
     if (action === "pack") return run("node", [join(root, "tools/release/pack.mjs")]);
     if (action !== "check") return run("node", [join(root, "tools/release/publish.mjs"), ...rest]);

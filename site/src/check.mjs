@@ -74,8 +74,6 @@ async function openAll({ page, url }, files) {
   const viewports = [PHONE, DESKTOP];
   for (const file of files) {
     await open(page, url + file.replace(/(^|\/)index\.html$/, "$1"));
-    const text = await page.locator("#VPContent").textContent();
-    if (/Chronik is.{0,20} not (yet )?on npm/.test(text)) problems.push(`${file} says that Chronik is not on npm`);
     for (const viewport of viewports) {
       await page.setViewportSize(viewport);
       const excess = await page.evaluate(() => document.documentElement.scrollWidth - document.body.clientWidth);

@@ -6,7 +6,7 @@ import { git } from "../../tools/release/git.mjs";
 import { publicPackages } from "../../tools/release/public-packages.mjs";
 import { resolveLink } from "./addresses.mjs";
 import { linksIn, parse } from "./github-markdown.mjs";
-import { CONTENTS, HOME, read } from "./paths.mjs";
+import { HOME, read } from "./paths.mjs";
 
 /**
  * @typedef {object} Content
@@ -43,7 +43,7 @@ export function collectContent() {
   };
   // The iteration includes the pages that it adds.
   for (const path of pending) {
-    const text = readmes.includes(path) ? withChangelog(path) : textOf(path);
+    const text = readmes.includes(path) ? withChangelog(path) : read(path);
     content.pages.set(path, text);
     if (PROJECT_README.test(path)) addDirectory(posix.dirname(path));
     for (const { token, attribute } of linksIn(parse(text))) {
@@ -63,12 +63,6 @@ export function collectContent() {
  * @param {string} path
  */
 export const isListed = (path) => !path.includes("/.");
-
-/** @param {string} path */
-function textOf(path) {
-  // The site is published after the packages.
-  return path === CONTENTS ? read(path).replace(/^Chronik is not on npm yet.*?\n\n/ms, "") : read(path);
-}
 
 /** @param {string} readme The README of a published package. */
 function withChangelog(readme) {

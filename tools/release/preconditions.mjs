@@ -3,6 +3,7 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { hasFullHistory, missingReleases } from "./bundled-changes.mjs";
 import { git } from "./git.mjs";
+import { pagesInstallingFromClone } from "./install-source.mjs";
 import { allPackages, readManifest } from "./public-packages.mjs";
 
 /**
@@ -23,7 +24,10 @@ export function checkoutProblems(checkout) {
   if (git(checkout, "status", "--porcelain", "--untracked-files=no") !== "")
     return ["the checkout has uncommitted changes, but the packages link to its commit: commit or discard them"];
   // A package whose version is already in the registry is not published again, even if its bundle has changed.
-  return missingReleases(checkout, []);
+  const problems = missingReleases(checkout, []);
+  if (pagesInstallingFromClone(checkout).length > 0)
+    problems.push("the pages still install from a clone: run npm run release -- switch-to-npm, and commit the result");
+  return problems;
 }
 
 /**

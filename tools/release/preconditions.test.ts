@@ -51,6 +51,12 @@ test("uncommitted changes and pending changesets stop a release", () => {
   expect(checkoutProblems(checkout)).toEqual([expect.stringContaining("changesets are pending (1)")]);
 });
 
+test("pages that still install from a clone stop a release", () => {
+  write("docs/install.md", "node /path/to/chronik/scripts/install.mjs @chronik/server\n");
+  pushToMain();
+  expect(checkoutProblems(checkout)).toEqual([expect.stringContaining("run npm run release -- switch-to-npm")]);
+});
+
 test("the repository's URL comes from the workflow or from REPOSITORY_URL", () => {
   const expected = { url: "https://example.com/Owner/chronik", commit: git("rev-parse", "HEAD").trim() };
   const workflow = { GITHUB_SERVER_URL: "https://example.com", GITHUB_REPOSITORY: "Owner/chronik" };

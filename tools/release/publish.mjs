@@ -12,7 +12,7 @@ try {
   const flags = process.argv.slice(2).join(" ");
   if (flags !== "" && flags !== "--rehearse")
     throw new Error(
-      `npm run release takes pack, check or no argument, but got ${flags}; ` +
+      `npm run release takes pack, check, switch-to-npm or no argument, but got ${flags}; ` +
         "set npm_config_registry to use another registry",
     );
   publish(flags === "--rehearse");

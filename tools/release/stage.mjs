@@ -5,6 +5,7 @@ import { join, relative, sep } from "node:path";
 import { root, toolEnvironment } from "../../scripts/bootstrap.mjs";
 import { absoluteLinks } from "./absolute-links.mjs";
 import { command } from "./command.mjs";
+import { installingFromNpm } from "./install-source.mjs";
 import { publicPackages, readManifest } from "./public-packages.mjs";
 
 /** @type {(directory: string) => string} */
@@ -44,7 +45,9 @@ function stagePackage(workspace, path, repository) {
   });
   for (const name of readdirSync(directory).filter((one) => one.endsWith(".md"))) {
     const file = join(directory, name);
-    writeFileSync(file, absoluteLinks(readFileSync(file, "utf8"), `${path}/${name}`, repository));
+    // A release requires the switch to npm, but the rehearsal also runs before it.
+    const page = installingFromNpm(readFileSync(file, "utf8"));
+    writeFileSync(file, absoluteLinks(page, `${path}/${name}`, repository));
   }
 }
 

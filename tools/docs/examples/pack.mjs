@@ -2,6 +2,7 @@ import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { root, toolEnvironment } from "../../../scripts/bootstrap.mjs";
 import { command } from "../../release/command.mjs";
+import { installingFromNpm } from "../../release/install-source.mjs";
 import { runCommand } from "./steps.mjs";
 
 /** Packs a workspace package as `npm publish` would, and returns the path of the tarball. */
@@ -22,7 +23,7 @@ export async function installExample(name, project, { dependencies, devDependenc
 }
 
 /**
- * Makes the `npm install` commands of a page install this checkout's packages instead of the registry's.
+ * Makes the installation commands of a page install packages that are already packed.
  *
  * @param tarballs The packed file of each package, by its name without the scope.
  */
@@ -31,5 +32,7 @@ export function withTarballs(code, tarballs) {
     if (!Object.hasOwn(tarballs, shortName)) throw new Error(`the page installs ${name}, which was not packed`);
     return tarballs[shortName];
   };
-  return code.replace(/^npm install .*$/gm, (line) => line.replace(/@chronik\/([\w-]+)(?:@\S+)?/g, tarballOf));
+  return installingFromNpm(code).replace(/^npm install .*$/gm, (line) =>
+    line.replace(/@chronik\/([\w-]+)(?:@\S+)?/g, tarballOf),
+  );
 }

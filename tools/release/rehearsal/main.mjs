@@ -9,6 +9,7 @@ import { dirname, join } from "node:path";
 import { root } from "../../../scripts/bootstrap.mjs";
 import { installNode, NODE_VERSIONS, OLDEST_NODE_VERSION } from "../../../scripts/runtimes.mjs";
 import { command } from "../command.mjs";
+import { installingFromNpm } from "../install-source.mjs";
 import { publicPackages, readManifest } from "../public-packages.mjs";
 import { releasedRepository } from "../repository.mjs";
 import { runExample } from "./example.mjs";
@@ -76,7 +77,7 @@ async function check(directory, address) {
   const project = join(scratch, name.split("/")[1]);
   try {
     await checkPublished(directory, { address, repository: releasedRepository(root, { REPOSITORY_URL }), render });
-    const example = firstExample(readFileSync(join(directory, "README.md"), "utf8"));
+    const example = firstExample(installingFromNpm(readFileSync(join(directory, "README.md"), "utf8")));
     mkdirSync(project);
     writeFileSync(join(project, "package.json"), JSON.stringify({ private: true }));
     const options = [

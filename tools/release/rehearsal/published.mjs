@@ -5,6 +5,7 @@ import { readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { root } from "../../../scripts/bootstrap.mjs";
 import { git } from "../git.mjs";
+import { installingFromNpm } from "../install-source.mjs";
 import { readManifest } from "../public-packages.mjs";
 import { pathInRepository } from "../stage.mjs";
 
@@ -46,7 +47,7 @@ function checkManifest(manifest, directory, { repository: { url } }) {
 
 /** @type {(published: string, source: string, rehearsal: Rehearsal) => void} */
 function checkPage(published, source, { repository, render }) {
-  const [html, original] = [published, readFileSync(source, "utf8")].map(render);
+  const [html, original] = [published, installingFromNpm(readFileSync(source, "utf8"))].map(render);
   const page = pathInRepository(source);
   const target = /(<(?:a|img|source)\b[^>]*?\s(?:href|src|srcset)=)["']([^"']*)["']/g;
   assert.equal(html.replace(target, "$1"), original.replace(target, "$1"), `${page}: more than its links changed`);

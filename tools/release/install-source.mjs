@@ -1,0 +1,29 @@
+// Until the packages are on npm, the pages install them from a clone. This converts them to install from npm.
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { git } from "./git.mjs";
+
+/** Takes the same arguments as `npm install`. */
+export const INSTALL_FROM_CLONE = "node /path/to/chronik/scripts/install.mjs";
+
+/** The paragraph that explains that command. */
+const NOTE = /^ *Chronik is not on npm yet\b.*\n(?:.+\n)*\n?/gm;
+
+/** @type {(page: string) => string} */
+export function installingFromNpm(page) {
+  return page.replace(NOTE, "").replaceAll(`${INSTALL_FROM_CLONE} `, "npm install ");
+}
+
+/**
+ * Returns the paths of the tracked pages that still install from a clone.
+ *
+ * @type {(checkout: string) => string[]}
+ */
+export function pagesInstallingFromClone(checkout) {
+  const pages = git(checkout, "ls-files", "-z", "--", "*.md").split("\0");
+  return pages.filter((path) => {
+    if (path === "") return false;
+    const page = readFileSync(join(checkout, path), "utf8");
+    return installingFromNpm(page) !== page;
+  });
+}

@@ -1,0 +1,16 @@
+import { join } from "node:path";
+import { run } from "../../scripts/bootstrap.mjs";
+import { readManifest } from "./public-packages.mjs";
+
+/**
+ * Packs a built package, and returns the path of its file. The name has no version, so that a project's reference to
+ * the file stays valid after an upgrade.
+ *
+ * @param {string} directory The package.
+ * @param {string} destination
+ */
+export function packPackage(directory, destination) {
+  const file = join(destination, `chronik-${readManifest(directory).name.split("/")[1]}.tgz`);
+  run("pnpm", ["pack", "--out", file], { cwd: directory, stdio: ["ignore", "ignore", "inherit"] });
+  return file;
+}
