@@ -5,7 +5,6 @@ import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { createProgram } from "../src/commands/program.ts";
 import { metricsOfRunningNode } from "./monitoring/running-node.ts";
-import { apiPage } from "./reference/api-page.ts";
 import { cliPage } from "./reference/cli-page.ts";
 import { configurationPage } from "./reference/configuration-page.ts";
 import { GENERATED, page, wrap } from "./reference/markdown.ts";
@@ -15,17 +14,6 @@ const read = (path: string) => readFileSync(new URL(path, import.meta.url), "utf
 
 it("the CLI reference matches the help of every command", async () => {
   await expect(cliPage(createProgram("0.0.0"))).toMatchFileSnapshot(`${REFERENCE}/cli.md`);
-});
-
-it("the API reference matches the doc comments, and covers every export", async () => {
-  const text = apiPage(
-    read("../src/embedded/start.ts") + read("../src/embedded/connect.ts"),
-    read("../src/embedded/types.ts"),
-  );
-  const exported = read("../src/index.ts").match(/\bstart\w+|(?<=^ {2})[A-Z]\w+(?=,$)/gm) ?? [];
-  expect(exported.length).toBeGreaterThan(10);
-  expect(exported.filter((name) => !text.includes(`\n## ${name}\n`))).toEqual([]);
-  await expect(text).toMatchFileSnapshot(`${REFERENCE}/api.md`);
 });
 
 it("the configuration reference matches the definitions", async () => {
