@@ -27,8 +27,8 @@ export function resolveLink(source, href) {
     if (!existsSync(join(root, path, "README.md"))) return { kind: "directory", path, hash };
     path = posix.join(path, "README.md");
   }
-  // The root README is not on the site. The home page and the table of contents replace it.
-  if (path === "README.md") path = hash === "#packages" ? CONTENTS : HOME;
+  // The root README is not on the site. The home page replaces it.
+  if (path === "README.md") path = HOME;
   if (path.endsWith(".md")) return { kind: "page", path, hash };
   return { kind: /\.(png|jpe?g|gif|webp|svg)$/.test(path) ? "image" : "file", path, hash };
 }

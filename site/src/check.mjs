@@ -8,7 +8,7 @@ import { DESKTOP, PHONE, scenarios } from "./scenarios.mjs";
 import { serveBuild } from "./serve.mjs";
 import { failOn } from "./site-error.mjs";
 
-const PHOTOGRAPHED = /^(index|operations\/first-cluster|reference\/(cli|configuration|clients))\.html$/;
+const PHOTOGRAPHED = /(^index|\/(guarantees|first-cluster|cli\/topics|api\/queue|configuration|clients))\.html$/;
 
 /** @param {number} port */
 export async function checkSite(port) {
@@ -78,12 +78,23 @@ async function openAll({ page, url }, files) {
       await page.setViewportSize(viewport);
       const excess = await page.evaluate(() => document.documentElement.scrollWidth - document.body.clientWidth);
       if (excess > 0) problems.push(`${file} is ${excess} px too wide for ${viewport.width} px`);
+      for (const text of await page.evaluate(clippedTexts)) {
+        problems.push(`${file} clips "${text}" at ${viewport.width} px`);
+      }
       if (PHOTOGRAPHED.test(file)) await screenshot(page, file.replace(".html", "").replaceAll("/", "-"));
     }
     // The next page starts at the current width, which saves a layout.
     viewports.reverse();
   }
   failOn("some pages are wrong", problems);
+}
+
+/** Runs in the browser. Returns the start of each element whose text is cut off or needs sideways scrolling. */
+function clippedTexts() {
+  return [...document.querySelectorAll(":is(#VPContent, .VPSidebar) *")]
+    .filter((element) => element.clientWidth > 1 && element.scrollWidth > element.clientWidth + 1)
+    .filter((element) => getComputedStyle(element).overflowX !== "visible")
+    .map((element) => element.textContent.trim().slice(0, 60));
 }
 
 /**

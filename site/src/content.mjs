@@ -23,9 +23,9 @@ const PROJECT_README = /^(deploy|examples\/.+)\/README\.md$/;
 /** @param {string} path */
 const slashed = (path) => path.replaceAll("\\", "/");
 
-/** Returns the paths of the pages in `docs/`, except for the generated `docs/api/`. */
+/** Returns the paths of the pages in `docs/`. */
 export function manualPages() {
-  return filesBelow("docs").filter((path) => path.endsWith(".md") && !path.startsWith("docs/api/"));
+  return filesBelow("docs").filter((path) => path.endsWith(".md"));
 }
 
 /** @returns {Content} */

@@ -4,6 +4,7 @@ import { addressOf, resolveLink } from "./addresses.mjs";
 import { DOWNLOAD } from "./file-pages.mjs";
 import { linksIn, withoutHtml } from "./github-markdown.mjs";
 import { anchorEntries } from "./search.mjs";
+import { narrowTables } from "./tables.mjs";
 
 /**
  * @param {string} base
@@ -15,7 +16,7 @@ export function markdownOptions(base) {
     attrs: { disable: true },
     theme: { light: "github-light-default", dark: "github-dark-default" },
     config(md) {
-      md.use(withoutHtml).disable(["emoji", "snippet", "toc"]);
+      md.use(withoutHtml).use(narrowTables).disable(["emoji", "snippet", "toc"]);
       md.core.ruler.push("site_links", (state) => rewriteLinks(state, base));
       md.core.ruler.push("site_entries", anchorEntries);
       // Vue would evaluate `{{ x }}`.

@@ -7,6 +7,8 @@ import { CONTENTS, read } from "./paths.mjs";
 /** @typedef {{ text: string, link?: string, items?: Item[], collapsed?: boolean }} Item */
 
 const OPERATIONS = "docs/operations/README.md";
+/** Each of these pages lists the pages of the directory with its name, which appear below it. */
+const NESTED_INDEXES = ["docs/reference/cli.md", "docs/reference/api.md"];
 const DECISIONS = "docs/internals/adr/README.md";
 
 /** @returns {Item[]} */
@@ -15,6 +17,10 @@ export function sidebar() {
   const groups = readIndex(CONTENTS, seen);
   const operations = groups.find(({ items }) => items.some(({ link }) => link === pageAddress(OPERATIONS)));
   operations?.items.push(...readIndex(OPERATIONS, seen));
+  for (const path of NESTED_INDEXES) {
+    const entry = groups.flatMap(({ items }) => items).find(({ link }) => link === pageAddress(path));
+    Object.assign(entry, { items: nestedPages(path), collapsed: true });
+  }
   return groups.map((group, index) => ({ ...group, collapsed: index > 0 }));
 }
 
@@ -27,6 +33,25 @@ export function omittedPages() {
     .map(({ path }) => pageAddress(path));
   const reached = new Set([pageAddress(CONTENTS), ...sidebar().flatMap(linksOf), ...decisions]);
   return manualPages().filter((path) => !reached.has(pageAddress(path)));
+}
+
+/**
+ * Makes an entry of the first link to each page in the directory that has the index's name.
+ * @param {string} path
+ * @returns {Item[]}
+ */
+function nestedPages(path) {
+  const items = new Map();
+  for (const { children } of parse(read(path))) {
+    for (const [start, token] of (children ?? []).entries()) {
+      const target = token.type === "link_open" ? resolveLink(path, token.attrGet("href")) : undefined;
+      if (target?.hash !== "" || !target.path.startsWith(path.replace(/\.md$/, "/")) || items.has(target.path))
+        continue;
+      const end = children.findIndex(({ type }, index) => index > start && type === "link_close");
+      items.set(target.path, { text: labelOf(children.slice(start, end)), link: addressOf(target) });
+    }
+  }
+  return [...items.values()];
 }
 
 /**
