@@ -227,6 +227,11 @@ export class JobAdmin<Data> {
     return this.run(async () => isQueuePaused(this.#cluster, await this.queue(named)));
   }
 
+  /** Resolves with 0 if the topic is missing, or if the client may not describe it. */
+  countPartitions(): Promise<number> {
+    return this.run(async () => (await this.#cluster.describe([this.#topic])).topics[0]?.partitions.length ?? 0);
+  }
+
   /** With a mistyped group, a call would miss the waiting jobs, and a removal would still remove the delayed ones. */
   async knownQueue(named: NamedGroup, code: "REFUSED" | "NOT_NOW" = "REFUSED"): Promise<QueueName> {
     const queue = await this.queue(named);

@@ -16,6 +16,8 @@ import type { DefaultJobOptions, JobOptions, ScheduleRule } from "./types.ts";
 export interface JobRecord extends SentRecord {
   /** The job id, schedule id or deduplication id if the record goes to the schedule topic, and otherwise null. */
   readonly scheduledId: string | null;
+  /** The id that the caller has chosen for a new job. */
+  readonly jobId?: string | undefined;
   /** The option or method for which the schedule topic must exist, if any. */
   readonly schedulingFeature: string | null;
   /** Whether `scheduledId` is a deduplication id. The broker then chooses the id of the job. */
@@ -94,7 +96,7 @@ function toJobRecord({ key, headers, bytes }: Content, options: JobOptions, dedu
   headers.push(due ?? header(SCHEDULE_HEADERS.delayMs, 0), header(SCHEDULE_HEADERS.jobId, scheduledId));
   if (jobId !== undefined) headers.push(...jobIdHeaders(options, dedupMs), REPORT_IGNORED);
   const schedulingFeature = runAt !== undefined ? "runAt" : delay ? "delay" : "jobId";
-  return { key, value: bytes, headers, scheduledId, schedulingFeature };
+  return { key, value: bytes, headers, scheduledId, jobId, schedulingFeature };
 }
 
 export function scheduleRecord(

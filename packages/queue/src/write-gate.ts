@@ -4,7 +4,7 @@ export class WriteGate {
   #last: Promise<unknown> | null = null;
 
   /** Starts the write after the earlier ones, unless its check rejects. */
-  pass<Result>(check: Promise<void> | null, write: () => Promise<Result>): Promise<Result> {
+  pass<Result>(check: Promise<unknown> | null, write: () => Promise<Result>): Promise<Result> {
     if (check === null && this.#last === null) return write();
     const turn = Promise.allSettled([this.#last, check]).then(() => check);
     const result = turn.then(write);

@@ -43,6 +43,26 @@ it("spreads jobs over the partitions, and sends them before it closes", async ()
   await expect(queue.add(1)).rejects.toThrow("queue jobs is closed");
 });
 
+it("rejects a jobId that it can also generate, and no other", async () => {
+  const { brokers } = await openNode({ configs: { "num.partitions": 3 } });
+  const queue = openQueue("jobs", { brokers, group: "jobs" });
+  const problem = 'jobId "2:0" can collide with the ids <partition>:<offset> that queue jobs generates';
+  const error = new TypeError(`${problem}; add a prefix, as in "job-2:0"`);
+  // The first call creates the topic, and the later ones know its partitions.
+  await expect(queue.add(1, { jobId: "2:0", keepOutcome: true })).rejects.toThrow(error);
+  await expect(queue.addBulk([{ data: 1 }, { data: 1, jobId: "2:0" }])).rejects.toThrow(error);
+  expect(await queue.getJobCounts()).toMatchObject({ waiting: 0, delayed: 0 });
+  const allowed = ["3:0", "42:1002", "00:0", "0:01", "0:0:0", "a0:0", "0"];
+  const added = await queue.addBulk(allowed.map((jobId) => ({ data: 1, jobId })));
+  expect(added.map(({ id }) => id)).toEqual(allowed);
+});
+
+it("keeps the order of calls while it checks a jobId", async () => {
+  const queue = openQueue("jobs", { brokers: (await openNode()).brokers });
+  const calls = [queue.add(1, { jobId: "42:1002", delay: 60_000 }), queue.cancel("42:1002")];
+  expect(await Promise.all(calls)).toMatchObject([{ deduplicated: false }, true]);
+});
+
 it("rejects jobs while its buffer is full, but not a larger addBulk", async () => {
   const kafka = await openNode({ topics: ["jobs"] });
   const queue = openQueue("jobs", { brokers: kafka.brokers, bufferBytes: 1000 });
