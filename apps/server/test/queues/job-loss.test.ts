@@ -50,6 +50,20 @@ test("deleting a queue's topics reports its unfinished and delayed jobs", async 
   expect(await notesOf(deleteTopicsCommand(["jobs"], { ...connection, yes: true }, output))).toEqual(expected);
 });
 
+test("deleting a queue names its outcome topic, but not another topic with that name", async () => {
+  const { kafka, connection, preview, notesOf, output } = await openBacklog();
+  const outcomeNotes = async (topic: string) =>
+    (await notesOf(deleteTopicsCommand([topic], preview, output))).filter((note) => note.includes("outcome"));
+  await kafka.createTopic({ name: "jobs.outcomes", configs: { "cleanup.policy": "compact,delete" } });
+  expect(await outcomeNotes("jobs")).toEqual([
+    "queue jobs also has the outcome topic jobs.outcomes, whose outcomes would be lost; delete that topic too",
+  ]);
+  expect(await outcomeNotes("jobs.scheduled")).toEqual([]);
+  await notesOf(deleteTopicsCommand(["jobs.outcomes"], { ...connection, yes: true }, output));
+  await kafka.createTopic({ name: "jobs.outcomes" });
+  expect(await outcomeNotes("jobs")).toEqual([]);
+});
+
 test("trimming counts only the unfinished jobs before the new start", async () => {
   const { preview, notesOf, output } = await openBacklog();
   expect(await notesOf(trimTopic("jobs", { ...preview, before: at("4"), partition: [] }, output))).toEqual([

@@ -5,11 +5,12 @@
 import { counted, groupBy } from "@chronik/common";
 import { ClientError } from "../client-error.ts";
 import type { Cluster } from "../cluster.ts";
+import { configItems, readConfigs } from "../configs/configs.ts";
 import { findGroup } from "../groups/group-description.ts";
 import type { CommittedOffset } from "../groups/group-offsets.ts";
 import { findQueues } from "./find-queues.ts";
-import { readSoon } from "./inspection.ts";
-import { scheduleTopicOf } from "./names.ts";
+import { readSoon, unlessDenied } from "./inspection.ts";
+import { outcomeTopicOf, scheduleTopicOf } from "./names.ts";
 import { readQueueState } from "./queue-state.ts";
 import { readScheduler } from "./schedules.ts";
 import { readRanges } from "./unfinished-jobs.ts";
@@ -34,7 +35,24 @@ export async function jobLossOfTopicDeletion(cluster: Cluster, topic: string): P
     if (scheduler.delayedCount === 0) return [];
     return [`queue ${queue} also has ${jobs}, which cannot run unless the queue is created again`];
   };
-  return [...warnings, ...(await orWarning(`cannot count the delayed jobs of ${queue}`, describeDelayed))];
+  const others = await Promise.all([
+    orWarning(`cannot count the delayed jobs of ${queue}`, describeDelayed),
+    isSchedule ? [] : orWarning(`cannot check for outcomes of ${queue}`, () => describeOutcomes(cluster, queue)),
+  ]);
+  return [...warnings, ...others.flat()];
+}
+
+/** An outcome belongs to one instance of the queue's topic, so creating or restoring the queue does not bring it back. */
+async function describeOutcomes(cluster: Cluster, queue: string): Promise<string[]> {
+  const name = outcomeTopicOf(queue);
+  const configs = await readSoon(`topic ${name}`, async () => {
+    const exists = (await cluster.describe([name])).topics.some(({ partitions }) => partitions.length > 0);
+    return exists ? unlessDenied(readConfigs(cluster, { type: "topic", name })) : null;
+  });
+  // An application's own topic may have the name, and the warning must not suggest deleting that one.
+  const policies = configItems(configs?.find((config) => config.name === "cleanup.policy")?.value);
+  if (!policies.includes("compact") || !policies.includes("delete")) return [];
+  return [`queue ${queue} also has the outcome topic ${name}, whose outcomes would be lost; delete that topic too`];
 }
 
 /** Returns the warnings for deleting the records before these offsets, by default all records of the topic. */
