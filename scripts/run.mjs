@@ -155,7 +155,6 @@ const commands = {
     if (action === "pack") return run("node", [join(root, "tools/release/pack.mjs")]);
     if (action !== "check") return run("node", [join(root, "tools/release/publish.mjs"), ...rest]);
     exclusively(() => run("node", [join(root, "tools/release/check-packages.mjs")]));
-    run("node", [join(root, "tools/docs/api.mjs"), "--check"]);
     run("node", [join(root, "tools/release/rehearsal/main.mjs"), ...args]);
   },
   /** Reached if no known check is named. */
@@ -214,7 +213,7 @@ const commands = {
     foreground(tsx, ["tools/fuzz/raft/main.ts", "--bugs", ...rest]);
   },
   reference() {
-    run("vitest", ["run", "apps/server/test/reference.test.ts", ...rest]);
+    run("vitest", ["run", "apps/server/test/reference.test.ts", "tools/docs/api/pages.test.ts", ...rest]);
   },
   examples() {
     run("node", [join(root, "tools/docs/examples/main.mjs"), ...rest]);

@@ -14,11 +14,12 @@ const commands = new Commands(ROOT);
 
 function problemsOf(page: Page): string[] {
   // The other packages know no configurations: their pages name members of objects.
-  const configurations = page.path.startsWith("packages") ? [] : unknownConfigurations(page);
+  const isLibraryPage = /^packages|^docs.reference.api.(?!server|md)/.test(page.path);
+  const configurations = isLibraryPage ? [] : unknownConfigurations(page);
   return [...brokenLinks(page, ROOT), ...commands.unknownOn(page), ...configurations];
 }
 
-/** The README of the repository, each package, deploy/ and tools/, and the manual but for what is generated. */
+/** The README of the repository, each package, deploy/ and tools/, and the manual. */
 function pages(): string[] {
   const packages = ["apps", "packages"].flatMap((group) =>
     readdirSync(join(ROOT, group)).map((name) => join(group, name)),
@@ -27,7 +28,7 @@ function pages(): string[] {
     .map((directory) => join(directory, "README.md"))
     .filter((path) => existsSync(join(ROOT, path)));
   const manual = readdirSync(join(ROOT, "docs"), { recursive: true, encoding: "utf8" });
-  const isPage = (path: string) => path.endsWith(".md") && !path.startsWith("api");
+  const isPage = (path: string) => path.endsWith(".md");
   return [...readmes, ...manual.filter(isPage).map((path) => join("docs", path))];
 }
 
