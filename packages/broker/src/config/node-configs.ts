@@ -244,8 +244,8 @@ const TOPICS = {
     default: false,
     doc:
       "The default for topics, unless a cluster-wide value is set. An unclean election is held only if every node " +
-      "that is up enables it. Does not apply to internal or imported topics, restored copies, or topics created " +
-      "by releases that copied this setting; use chronik configs set --cluster to include those.",
+      "that is up enables it. Does not apply to internal or imported topics or to restored copies; use chronik " +
+      "configs set --cluster to include those.",
   }),
 } as const;
 
@@ -500,8 +500,8 @@ const NODE = {
     min: 600,
     minTaken: 0,
     doc:
-      "The maximum time in milliseconds that a voter waits for a silent Raft leader before it starts an election. " +
-      "It waits at least half as long. A leader whose process has ended is replaced at once.",
+      "The maximum time in milliseconds that a voter waits for a silent controller before it starts an election. " +
+      "It waits at least half as long. A controller whose process has ended is replaced at once.",
   }),
   "auto.leader.rebalance.enable": booleanConfig({
     default: true,

@@ -7,8 +7,8 @@ export const QUEUE_TOPIC_CONFIGS = {
     definition: booleanConfig({
       default: false,
       doc:
-        "Whether the topic is a job queue, whose retention stops at the oldest unfinished job. If it is not set, a " +
-        "queue of an earlier release is recognized by the settings of its group.",
+        "Whether the topic is a job queue, whose retention stops at the oldest unfinished job. If it is not set, " +
+        "the settings of a share group can have the same effect.",
     }),
     level: "queues",
     nodeName: null,
