@@ -1,8 +1,7 @@
 import { EventEmitter } from "node:events";
 import { createRequire } from "node:module";
-import { addClientCommands, applyConventions } from "@chronik/cli";
+import { addClientCommands, applyConventions, DocumentedCommand } from "@chronik/cli";
 import { type ConsumeFlags, Interruption, NonBlockingOutput, printRecords } from "@chronik/cli/testing";
-import { Command } from "commander";
 import { addRestoreCommand } from "../src/commands/restore/commands.ts";
 import type { RunningKafka } from "../src/embedded/types.ts";
 import { RecordedOutput } from "./storage-directory.ts";
@@ -56,7 +55,7 @@ const IMPLEMENTATIONS: Readonly<Record<string, unknown>> = {
  * because a test worker has no terminal.
  */
 export async function chronik({ brokers }: Pick<RunningKafka, "brokers">, line: string): Promise<CommandResult> {
-  const program = new Command();
+  const program = new DocumentedCommand();
   addClientCommands(program);
   addRestoreCommand(program);
   applyConventions(program);

@@ -1,19 +1,29 @@
 /** @module-tag repository */
 
 // The reference pages are snapshots of the code. `npm run verify reference -- --update` updates them.
-import { readFileSync } from "node:fs";
-import { expect, it } from "vitest";
+import { readdirSync, readFileSync } from "node:fs";
+import { describe, expect, it } from "vitest";
 import { createProgram } from "../src/commands/program.ts";
 import { metricsOfRunningNode } from "./monitoring/running-node.ts";
-import { cliPage } from "./reference/cli-page.ts";
+import { cliPages } from "./reference/cli-pages.ts";
 import { configurationPage } from "./reference/configuration-page.ts";
 import { GENERATED, page, wrap } from "./reference/markdown.ts";
 
 const REFERENCE = "../../../docs/reference";
 const read = (path: string) => readFileSync(new URL(path, import.meta.url), "utf8");
 
-it("the CLI reference matches the help of every command", async () => {
-  await expect(cliPage(createProgram("0.0.0"))).toMatchFileSnapshot(`${REFERENCE}/cli.md`);
+describe("the CLI reference", () => {
+  const pages = cliPages(createProgram("0.0.0"));
+
+  it.each([...pages.keys()])("has %s as the commands define it", async (path) => {
+    await expect(pages.get(path)).toMatchFileSnapshot(`${REFERENCE}/${path}`);
+  });
+
+  it("has no page for a command that does not exist", () => {
+    const paths = readdirSync(new URL(`${REFERENCE}/cli`, import.meta.url)).map((name) => `cli/${name}`);
+    const leftOver = paths.filter((path) => !pages.has(path));
+    expect(leftOver, "delete these pages from docs/reference").toEqual([]);
+  });
 });
 
 it("the configuration reference matches the definitions", async () => {

@@ -1,9 +1,8 @@
-import type { Command } from "commander";
 import { addAclCommands } from "./acls/commands.ts";
 import { addBackupCommands } from "./backup/commands.ts";
 import { addRebalanceCommand } from "./balance/commands.ts";
-import { addCompletionCommand } from "./completion/commands.ts";
 import { addConfigCommands } from "./configs/commands.ts";
+import type { DocumentedCommand } from "./documented-command.ts";
 import { addFeatureCommands } from "./features/commands.ts";
 import { addGroupCommands } from "./groups/commands.ts";
 import { addMemberCommands } from "./members/commands.ts";
@@ -18,24 +17,37 @@ import { addTopicCommands } from "./topics/commands.ts";
 import { addTransactionCommands } from "./transactions/commands.ts";
 import { addUserCommands } from "./users/commands.ts";
 
+/** The headings of the commands in `chronik --help`, and in the index of the CLI reference. */
+export const COMMAND_GROUPS = {
+  nodes: "Run nodes:",
+  data: "Work with topics and records:",
+  access: "Control access:",
+  cluster: "Operate a cluster:",
+  directories: "Work with data directories:",
+  help: "Get help:",
+} as const;
+
 /** Adds the client commands to a program. Returns `member`, to which the server adds its offline subcommand. */
-export function addClientCommands(program: Command): { readonly member: Command } {
-  addCompletionCommand(program);
+export function addClientCommands(program: DocumentedCommand): { readonly member: DocumentedCommand } {
+  program.commandsGroup(COMMAND_GROUPS.data);
   addRecordCommands(program);
   addTopicCommands(program);
   addPartitionCommands(program);
-  addSchemaCommands(program);
   addGroupCommands(program);
   addQueueCommands(program);
+  addSchemaCommands(program);
   addTransactionCommands(program);
-  addConfigCommands(program);
+  program.commandsGroup(COMMAND_GROUPS.access);
   addUserCommands(program);
   addAclCommands(program);
   addTokenCommands(program);
   addQuotaCommands(program);
+  program.commandsGroup(COMMAND_GROUPS.cluster);
   addStatusCommand(program);
+  const member = addMemberCommands(program);
   addRebalanceCommand(program);
+  addConfigCommands(program);
   addFeatureCommands(program);
   addBackupCommands(program);
-  return { member: addMemberCommands(program) };
+  return { member };
 }

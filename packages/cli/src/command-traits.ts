@@ -1,4 +1,5 @@
 import type { Command } from "commander";
+import type { DocumentedCommand } from "./documented-command.ts";
 
 /** What every command that has an action declares about itself. */
 export interface CommandTraits {
@@ -14,7 +15,7 @@ export interface CommandTraits {
 const declared = new WeakMap<Command, CommandTraits>();
 
 /** Adds a subcommand that has an action. One that only groups others is added with commander's `command()`. */
-export function subcommand(parent: Command, name: string, traits: CommandTraits): Command {
+export function subcommand(parent: DocumentedCommand, name: string, traits: CommandTraits): DocumentedCommand {
   const command = parent.command(name, { hidden: traits.isHidden ?? false });
   declared.set(command, traits);
   return command;

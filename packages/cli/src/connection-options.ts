@@ -1,7 +1,9 @@
 /** The options and environment variables that select a cluster and secure the connection to it. */
+
 import { type BootstrapServer, type ConnectionOverrides, parseBootstrapServers } from "@chronik/client";
 import { UsageError } from "@chronik/common";
 import { type Command, InvalidArgumentError, Option } from "commander";
+import type { DocumentedCommand } from "./documented-command.ts";
 
 export interface ClusterFlags extends ConnectionOverrides {
   /** Path of a Kafka client properties file. An empty string means none. */
@@ -15,7 +17,7 @@ export interface RegistryFlags extends ClusterFlags {
 
 const REGISTRY_VARIABLE = "CHRONIK_SCHEMA_REGISTRY";
 
-export const SECURITY_OPTIONS_TITLE = "Authentication and TLS options:";
+const SECURITY_OPTIONS_TITLE = "Authentication and TLS options:";
 
 const VARIABLES = {
   bootstrapServer: "CHRONIK_BOOTSTRAP_SERVER",
@@ -30,7 +32,7 @@ const VARIABLES = {
 } as const satisfies Record<keyof ClusterFlags, string>;
 
 /** Adds the options that select a cluster. `applyConventions` later adds those of {@link addSecurityOptions}. */
-export function addClientOptions(command: Command): Command {
+export function addClientOptions(command: DocumentedCommand): DocumentedCommand {
   return command
     .addOption(
       option("-b, --bootstrap-server <host:port,…>", "Connect to these brokers, by default localhost:9092").argParser(
@@ -40,8 +42,13 @@ export function addClientOptions(command: Command): Command {
     .addOption(option("--command-config <file>", "Read connection settings from a Kafka client properties file"));
 }
 
+/** Whether an option is one of those that every client command has. */
+export function isConnectionOption(option: Option): boolean {
+  return Object.hasOwn(VARIABLES, option.attributeName());
+}
+
 /** Adds the option that selects a schema registry. */
-export function addRegistryOption(command: Command): Command {
+export function addRegistryOption(command: DocumentedCommand): DocumentedCommand {
   const description = `Use this schema registry, by default the cluster's own (env: ${REGISTRY_VARIABLE})`;
   return command.option("--schema-registry <url>", description);
 }

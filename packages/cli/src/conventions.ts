@@ -26,9 +26,10 @@ const SHORT_FLAGS: ReadonlyMap<string | undefined, string> = new Map([
 ]);
 
 /** Applies the conventions to a command and its descendants. Call it once, after all commands have been added. */
-export function applyConventions(command: Command): Command {
+export function applyConventions<Tree extends Command>(command: Tree): Tree {
   withUsageExit(command);
   addAliases(command);
+  if (command.commands.length > 0) command.helpCommand("help [command]", "Show help for a command");
   const argumentOptions = acceptArgumentsAsOptions(command);
   for (const option of command.options) acceptDuration(option);
   addShortFlags(command);

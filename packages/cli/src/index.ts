@@ -4,13 +4,15 @@
  */
 
 // Command definitions.
-export { addClientCommands } from "./add-client-commands.ts";
+export { addClientCommands, COMMAND_GROUPS } from "./add-client-commands.ts";
 export { addPointOptions } from "./backup/commands.ts";
 // Output and prompts.
 export { byteProgress, retryNotes } from "./backup/progress.ts";
 export { type CommandTraits, subcommand } from "./command-traits.ts";
+export { addCompletionCommand } from "./completion/commands.ts";
 export { askYesOrNo, type ConfirmFlags, confirm } from "./confirm.ts";
 export { applyConventions, findCommand } from "./conventions.ts";
+export { DocumentedCommand } from "./documented-command.ts";
 export { lazyAction } from "./load-client-commands.ts";
 export { note } from "./note.ts";
 // Running a command and parsing its options.

@@ -2,18 +2,19 @@
 
 import { type OffsetSpec, offsetSpecProblem, parseOffsetSpec } from "@chronik/client";
 import { assumeUtc } from "@chronik/common";
-import { type Command, InvalidArgumentError } from "commander";
+import { InvalidArgumentError } from "commander";
 import { type CommandTraits, subcommand } from "./command-traits.ts";
 import { addClientOptions } from "./connection-options.ts";
+import type { DocumentedCommand } from "./documented-command.ts";
 import { note } from "./note.ts";
 
 /** Adds a subcommand that connects to a cluster. */
-export function clientCommand(parent: Command, name: string, traits: CommandTraits): Command {
+export function clientCommand(parent: DocumentedCommand, name: string, traits: CommandTraits): DocumentedCommand {
   return addClientOptions(subcommand(parent, name, traits));
 }
 
 /** Adds the options of a command that deletes or moves something. See `confirm`. */
-export function addConfirmOptions(command: Command): Command {
+export function addConfirmOptions(command: DocumentedCommand): DocumentedCommand {
   return command
     .option("--dry-run", "Show what would change, without changing it")
     .option("-y, --yes", "Do not ask for confirmation");

@@ -1,6 +1,6 @@
-import { collecting } from "@chronik/cli";
+import { collecting, type DocumentedCommand } from "@chronik/cli";
 import { LOG_LEVELS, type LogLevel, type Setting } from "@chronik/common";
-import { type Command, InvalidArgumentError, Option } from "commander";
+import { InvalidArgumentError, Option } from "commander";
 import { LOG_FORMATS, type LogFormat } from "../adapters/logging.ts";
 import type { ConfigSources } from "../config/load.ts";
 import { REGISTRY_SETTING } from "../config/schema-registry.ts";
@@ -34,7 +34,7 @@ export interface StartFlags extends CommonFlags {
   readonly print?: "json";
 }
 
-export function addCommonFlags(command: Command, dataHelp: string): Command {
+export function addCommonFlags(command: DocumentedCommand, dataHelp: string): DocumentedCommand {
   return command
     .option("-c, --config <file>", "Read the configuration from a server.properties file")
     .option("-o, --override <name=value>", "Override one setting (repeatable)", collecting(String), [])

@@ -1,5 +1,14 @@
-import { addClientCommands, applyConventions, collecting, note, subcommand, usageOutput } from "@chronik/cli";
-import { Command } from "commander";
+import {
+  addClientCommands,
+  addCompletionCommand,
+  applyConventions,
+  COMMAND_GROUPS,
+  collecting,
+  DocumentedCommand,
+  note,
+  subcommand,
+  usageOutput,
+} from "@chronik/cli";
 import { cluster } from "./cluster.ts";
 import { addConfigCommands } from "./config/commands.ts";
 import { addCommonFlags, parseBasePort } from "./flags.ts";
@@ -10,17 +19,26 @@ import { addRestoreCommand } from "./restore/commands.ts";
 import { start } from "./start/start.ts";
 import { addStorageCommands } from "./storage/commands.ts";
 
+const VARIABLES =
+  "`KAFKA_*` variables work as in Kafka's container image: `KAFKA_NUM_PARTITIONS=3` sets `num.partitions`.";
+
 /** The `chronik` command. */
-export function createProgram(version: string): Command {
-  const program = new Command("chronik")
+export function createProgram(version: string): DocumentedCommand {
+  const program = new DocumentedCommand("chronik")
     .description("A Kafka-compatible broker with built-in replication.")
     .version(version, "-V, --version", "Print the version")
     .helpOption("-h, --help", "Show help")
-    .helpCommand("help [command]", "Show help for a command")
     .configureOutput(usageOutput)
     .showSuggestionAfterError()
     .showHelpAfterError("(add --help for usage)")
-    .addHelpText("after", EXAMPLES);
+    .detail("Nouns work in singular and plural, `ls` stands for `list`, and `rm` for `delete`: `chronik topic ls`.")
+    .detail(VARIABLES)
+    .example("Run one node on localhost:9092", "chronik start")
+    .example("Write a record", "echo hello | chronik produce orders")
+    .example("Print the last ten records", "chronik consume orders --last")
+    .example("Show cluster health", "chronik status")
+    .example("Show the options and examples of a command", "chronik topics create --help")
+    .commandsGroup(COMMAND_GROUPS.nodes);
   addCommonFlags(
     subcommand(program, "start", { isDestructive: false }),
     "Store data in this directory (log.dirs; default: .chronik/node-<id>)",
@@ -69,6 +87,17 @@ export function createProgram(version: string): Command {
     )
     .addOption(program.createOption("--supervised", "Stop when the parent process exits").hideHelp())
     .addOption(program.createOption("--machine <id>", "Id of the first of several nodes on this host").hideHelp())
+    .detail(VARIABLES)
+    .example("Run one node on localhost:9092, with data in .chronik/node-1", "chronik start")
+    .example("Run a node from a Kafka configuration file", "chronik start server.properties")
+    .example("Override one setting", "chronik start --override num.partitions=3")
+    .example("Create a topic with 12 partitions at startup", "chronik start --topic orders:12")
+    .example("Run a throwaway node on a free port, for a test", "chronik start --port 0 --ephemeral --print json")
+    .example("Run four nodes on a host with many cores", "chronik start --nodes 4")
+    .example(
+      "Add a node to the running cluster with the id orders",
+      "chronik start server.properties --node-id 4 --cluster-id orders --join host1:9192,host2:9192",
+    )
     .action((file: string | undefined, flags) => {
       const config = flags.config ?? file;
       if (file !== undefined && file !== config) note(`two configuration files are given; using ${config}`);
@@ -87,30 +116,18 @@ export function createProgram(version: string): Command {
     )
     .option("--schema-registry [address]", "Serve the schema registry at this host:port and the next two ports")
     .option("--no-schema-registry", "Do not serve the schema registry, which by default uses port 8081 if it is free")
+    .example("Run three nodes on ports 9092, 9093 and 9094", "chronik cluster")
+    .example(
+      "Run a second cluster beside it",
+      "chronik cluster --base-port 19092 --data other-cluster --no-schema-registry",
+    )
     .action(cluster);
   addConfigCommands(program);
   addRecoverCommand(addClientCommands(program).member);
-  addStorageCommands(program);
+  addRestoreCommand(program.commandsGroup(COMMAND_GROUPS.cluster));
+  addStorageCommands(program.commandsGroup(COMMAND_GROUPS.directories));
   addImportCommand(program);
-  addRestoreCommand(program);
   addForkCommand(program);
+  addCompletionCommand(program.commandsGroup(COMMAND_GROUPS.help));
   return applyConventions(program);
 }
-
-const EXAMPLES = `
-Examples:
-  chronik start                                Run one node on localhost:9092, with data in .chronik/node-1
-  chronik start server.properties              Run a node from a Kafka configuration file
-  chronik start --override num.partitions=3    Override one setting
-  chronik start --topic orders:12              Create a topic with 12 partitions at startup
-  chronik start --nodes 4                      Run four nodes on a host with many cores
-  chronik cluster                              Run three nodes on 127.0.0.1:9092, :9093 and :9094
-  chronik produce orders orders.txt            Write each line of a file to a topic
-  chronik consume orders --last                Print the last ten records
-  chronik status                               Show cluster health
-  chronik acls list                            List who may access what
-  chronik member list                          List the nodes of a running cluster
-  chronik log verify .chronik/node-1           Check a data directory for corruption
-
-Nouns work in singular and plural, ls stands for list, and rm for delete: chronik topic ls.
-KAFKA_* variables work as in Kafka's container image: KAFKA_NUM_PARTITIONS=3 sets num.partitions.`;

@@ -3,9 +3,8 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { addClientCommands } from "@chronik/cli";
+import { addClientCommands, DocumentedCommand } from "@chronik/cli";
 import * as commands from "@chronik/cli/client-commands";
-import { Command } from "commander";
 import { afterAll, beforeAll, it } from "vitest";
 import { startNode } from "../../src/embedded/start.ts";
 import type { RunningNode } from "../../src/embedded/types.ts";
@@ -15,7 +14,7 @@ import { ADMIN_STEPS, ADMIN_USER, AdminSession, BROKER_SETTINGS } from "./admin-
 /** Parses the arguments as `chronik` does, and runs the command in this process. */
 async function runInProcess(words: readonly string[]): Promise<readonly string[]> {
   const output = new RecordedOutput();
-  const program = new Command();
+  const program = new DocumentedCommand();
   addClientCommands(program);
   const noun = program.commands.find((each) => each.name() === words[0])!;
   const verb = noun.commands.find((each) => each.name() === words[1])!;

@@ -63,8 +63,10 @@ export function unknownConfigurations(page: Page): string[] {
   const variables = inlineCode(page)
     .flatMap((code) => /^KAFKA_([A-Z_]+)=\S*$/.exec(code)?.[1] ?? [])
     .map((name) => name.toLowerCase().replaceAll("_", "."));
-  // `--override name=value` is a placeholder that shows the syntax.
-  const names = [...alone, ...given, ...variables].filter((name) => name !== "name" && name !== TOPICS_VARIABLE);
+  // `--override name=value` and `--config <file>` have placeholders that show the syntax.
+  const names = [...alone, ...given, ...variables].filter(
+    (name) => !/^name$|^</.test(name) && name !== TOPICS_VARIABLE,
+  );
   return names.filter((name) => !FILES.test(name) && !isKnown(name)).map((name) => `there is no configuration ${name}`);
 }
 

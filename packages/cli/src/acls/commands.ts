@@ -1,34 +1,50 @@
 import { ACL_OPERATIONS, type AclOperation } from "@chronik/client";
-import { type Command, InvalidArgumentError, Option } from "commander";
+import { InvalidArgumentError, Option } from "commander";
+import type { DocumentedCommand } from "../documented-command.ts";
 import { lazyAction } from "../load-client-commands.ts";
 import { addConfirmOptions, clientCommand, collecting, parseName, parsePrincipal } from "../options.ts";
 
-const CREATE_EXAMPLES = `
-Examples:
-  chronik acls create --principal alice --producer --topic orders
-  chronik acls create --principal bob --consumer --topic orders --group reports
-  chronik acls create --principal alice --operation all --topic alice. --prefixed
-  chronik acls create --principal ci --operation write --subject '*'
-  chronik acls create --principal '*' --deny --host 10.1.0.0/16 --operation all --topic orders`;
-
 /** `chronik acls …`. */
-export function addAclCommands(program: Command): void {
+export function addAclCommands(program: DocumentedCommand): void {
   const acls = program.command("acls").description("List, create and delete access control entries");
   addAclOptions(clientCommand(acls, "list", { isDestructive: false }))
     .description("List the ACLs that apply to the given principals and resources, including wildcards and prefixes")
+    .example("List all ACLs", "chronik acls list")
+    .example("Show who may access a topic", "chronik acls list --topic orders")
     .action(lazyAction("listAclsCommand"));
   addAclOptions(clientCommand(acls, "create", { isDestructive: false }))
     .description("Allow or deny operations on resources (by default: allow, from any host)")
     .option("--dry-run", "Show what would change, without changing it")
-    .addHelpText("after", CREATE_EXAMPLES)
+    .example("Let a user write to a topic", "chronik acls create --principal alice --producer --topic orders")
+    .example(
+      "Let a user read a topic as a member of a group",
+      "chronik acls create --principal bob --consumer --topic orders --group reports",
+    )
+    .example(
+      "Give a user all topics whose names start with a prefix",
+      "chronik acls create --principal alice --operation all --topic alice. --prefixed",
+    )
+    .example(
+      "Let a user register schemas under any subject",
+      "chronik acls create --principal ci --operation write --subject '*'",
+    )
+    .example(
+      "Deny an address range access to a topic",
+      "chronik acls create --principal '*' --deny --host 10.1.0.0/16 --operation all --topic orders",
+    )
     .action(lazyAction("createAclsCommand"));
   addConfirmOptions(addAclOptions(clientCommand(acls, "delete", { isDestructive: false })))
     .description("Delete the ACLs that match all given options exactly")
+    .example(
+      "Undo a create command with the same options",
+      "chronik acls delete --principal alice --producer --topic orders",
+    )
+    .example("Delete all ACLs of a user", "chronik acls delete --principal bob")
     .action(lazyAction("deleteAclsCommand"));
 }
 
 /** All three commands take the same options, so that a `create` line can be listed or undone by changing the verb. */
-function addAclOptions(command: Command): Command {
+function addAclOptions(command: DocumentedCommand): DocumentedCommand {
   const names = collecting(parseName);
   return command
     .option("--principal <principal>", "User:alice, alice, or '*' for all (repeatable)", collecting(parsePrincipal), [])

@@ -1,62 +1,65 @@
-import { type Command, InvalidArgumentError, Option } from "commander";
+import { InvalidArgumentError, Option } from "commander";
 import { parseByteRate } from "../byte-rate.ts";
+import type { DocumentedCommand } from "../documented-command.ts";
 import { lazyAction } from "../load-client-commands.ts";
 import { addConfirmOptions, clientCommand, parseCount } from "../options.ts";
 import { parseNumber } from "../run-command.ts";
 import { MOVE_DEFAULTS } from "./move-defaults.ts";
 
-const REBALANCE_HELP = `
-Ctrl-C starts no further moves; those in progress continue. Run the command again to resume.
-
-Examples:
-  chronik rebalance --dry-run
-  chronik rebalance --throttle 50MiB --yes`;
-
-const MOVE_HELP = `
-Examples:
-  chronik partitions move orders 0 --to 2,3,4
-  chronik partitions move --file reassignment.json --throttle 50MiB`;
-
 /** `chronik rebalance`. */
-export function addRebalanceCommand(program: Command): void {
+export function addRebalanceCommand(program: DocumentedCommand): void {
   addMoveOptions(clientCommand(program, "rebalance", { isDestructive: false }))
     .description("Even out replicas, bytes and leaders over the nodes")
     .addOption(new Option("--status", "Show the balance and the moves in progress").conflicts(["cancel", "throttle"]))
     .addOption(new Option("--cancel", "Cancel all moves in progress").conflicts("throttle"))
     .option("--json", "Print one JSON object per line")
-    .addHelpText("after", REBALANCE_HELP)
+    .detail("Ctrl-C starts no further moves; those in progress continue. Run the command again to resume.")
+    .example("Show the planned moves", "chronik rebalance --dry-run")
+    .example("Move replicas at a limited rate, without a prompt", "chronik rebalance --throttle 50MiB --yes")
     .action(lazyAction("rebalance"));
 }
 
 /** Adds the subcommands of `chronik partitions` that move replicas and leaders. */
-export function addMoveCommands(partitions: Command): void {
+export function addMoveCommands(partitions: DocumentedCommand): void {
   addMoveOptions(clientCommand(partitions, "move", { isDestructive: true }))
     .description("Move the replicas of a partition to the given nodes")
-    .argument("[topic]")
+    .argument("[topic]", "Topic (required without --file)")
     .argument("[partition]", "Partition number", parseNumber)
     .option("--to <node,…>", "Place the replicas on these nodes, preferred leader first", parseNodes)
     .addOption(new Option("--file <path>", "Read the moves from a Kafka reassignment JSON file").conflicts("to"))
     .addOption(new Option("--no-wait", "Start all moves at once and exit").conflicts("throttle"))
     .option("--json", "Print one JSON object per line")
-    .addHelpText("after", MOVE_HELP)
+    .example("Place partition 0 on nodes 2, 3 and 4", "chronik partitions move orders 0 --to 2,3,4")
+    .example(
+      "Run a Kafka reassignment plan at a limited rate",
+      "chronik partitions move --file reassignment.json --throttle 50MiB",
+    )
     .action(lazyAction("movePartitions"));
   clientCommand(partitions, "moves", { isDestructive: false })
     .description("List the moves in progress")
     .option("--json", "Print one JSON object per line")
+    .example("Show which partitions are moving", "chronik partitions moves")
     .action(lazyAction("listMoves"));
   addSelection(addConfirmOptions(clientCommand(partitions, "cancel", { isDestructive: false })))
     .description("Cancel moves in progress, and remove the throttles that --throttle set")
     .option("--json", "Print one JSON object per line")
+    .example("Cancel the move of one partition", "chronik partitions cancel orders 0")
+    .example("Cancel all moves", "chronik partitions cancel")
     .action(lazyAction("cancelMoves"));
   addSelection(addConfirmOptions(clientCommand(partitions, "elect", { isDestructive: true })))
     .description("Make the preferred replicas the leaders")
     .option("--unclean", "Elect any live replica for partitions without a leader; this can lose records")
     .option("--json", "Print one JSON object per line")
+    .example("Return all partitions to their preferred leaders", "chronik partitions elect")
+    .example(
+      "Preview an unclean election for an offline partition",
+      "chronik partitions elect orders 0 --unclean --dry-run",
+    )
     .action(lazyAction("electLeadersCommand"));
 }
 
 /** Adds the options of a command that moves replicas. */
-export function addMoveOptions(command: Command): Command {
+export function addMoveOptions(command: DocumentedCommand): DocumentedCommand {
   return addConfirmOptions(command)
     .option("--throttle <rate>", "Limit copying to this many bytes per second and node, such as 50MiB", parseRate)
     .option("--batch-size <count>", "Copy at most this many partitions at a time", parseCount, MOVE_DEFAULTS.batchSize)
@@ -68,7 +71,7 @@ export function addMoveOptions(command: Command): Command {
     );
 }
 
-function addSelection(command: Command): Command {
+function addSelection(command: DocumentedCommand): DocumentedCommand {
   return command
     .argument("[topic]", "Topic (default: all)")
     .argument("[partition...]", "Partition numbers (default: all)", parseNumbers);

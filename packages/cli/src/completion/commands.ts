@@ -1,5 +1,6 @@
-import type { Command, Option } from "commander";
+import type { Option } from "commander";
 import { subcommand } from "../command-traits.ts";
+import type { DocumentedCommand } from "../documented-command.ts";
 import { loadClientCommands } from "../load-client-commands.ts";
 import { run } from "../run-command.ts";
 import type { ClusterFlags } from "../with-cluster.ts";
@@ -7,11 +8,13 @@ import { SHELL_NAMES, SHELLS, type ShellName } from "./shells.ts";
 import { type FetchNames, suggest } from "./suggest.ts";
 
 /** Adds `chronik completion`, and the hidden `chronik complete` that the generated scripts call. */
-export function addCompletionCommand(program: Command): void {
+export function addCompletionCommand(program: DocumentedCommand): void {
   subcommand(program, "completion", { isDestructive: false })
     .description("Print a shell completion script for commands, options, topics and groups")
-    .addArgument(program.createArgument("<shell>").choices(SHELL_NAMES))
-    .addHelpText("after", HELP)
+    .addArgument(program.createArgument("<shell>", "The shell that loads the script").choices(SHELL_NAMES))
+    .example("For bash, add this to ~/.bashrc", "source <(chronik completion bash)")
+    .example("For zsh, add this to ~/.zshrc, after compinit", "source <(chronik completion zsh)")
+    .example("For fish, add this to ~/.config/fish/config.fish", "chronik completion fish | source")
     .action((shell: ShellName) =>
       run((output) => {
         for (const line of SHELLS[shell].script.trimEnd().split("\n")) output.line(line);
@@ -34,7 +37,7 @@ export function addCompletionCommand(program: Command): void {
  * shell completes paths).
  */
 export async function completionLines(
-  program: Command,
+  program: DocumentedCommand,
   shellName: ShellName,
   typed: readonly string[],
   fetchNames: FetchNames = fetchFromCluster,
@@ -64,8 +67,3 @@ function parsed(option: Option, value: string): unknown {
     return undefined;
   }
 }
-
-const HELP = `
-For bash, in ~/.bashrc:                       source <(chronik completion bash)
-For zsh, in ~/.zshrc, after compinit:         source <(chronik completion zsh)
-For fish, in ~/.config/fish/config.fish:      chronik completion fish | source`;

@@ -1,6 +1,7 @@
 import { OFFSET_SPECS } from "@chronik/client";
-import { type Command, Option } from "commander";
+import { Option } from "commander";
 import { addRegistryOption } from "../connection-options.ts";
+import type { DocumentedCommand } from "../documented-command.ts";
 import { lazyAction } from "../load-client-commands.ts";
 import { note } from "../note.ts";
 import {
@@ -14,8 +15,10 @@ import {
 } from "../options.ts";
 import { parseNumber } from "../run-command.ts";
 
+const ESCAPES = "`\\t`, `\\n`, `\\r`, `\\0`, `\\\\` and `\\xNN`";
+
 /** `chronik produce` and `chronik consume`. */
-export function addRecordCommands(program: Command): void {
+export function addRecordCommands(program: DocumentedCommand): void {
   const produce = addRegistryOption(clientCommand(program, "produce", { isDestructive: false }))
     .description("Write each line of a file or standard input to a topic as a record")
     .argument("[topic]", "Topic name; created if missing and the cluster allows automatic creation")
@@ -56,7 +59,15 @@ export function addRecordCommands(program: Command): void {
         "zstd",
       ]),
     )
-    .addHelpText("after", PRODUCE_HELP)
+    .detail(`Separators and delimiters accept the escapes ${ESCAPES}.`)
+    .detail("The exit code is 0 once all in-sync replicas have acknowledged every record, and 1 otherwise.")
+    .example("Type one record per line, and finish with Ctrl-D", "chronik produce orders")
+    .example("Write each line of a file", "chronik produce orders orders.txt")
+    .example("Write a record with a key", 'echo "17:shipped" | chronik produce orders --key-separator :')
+    .example("Split keys from values at a tab", "chronik produce orders orders.tsv -K '\\t'")
+    .example("Write a file as one record", "chronik produce images logo.png --whole-file")
+    .example("Encode JSON with the schema of orders-value", "chronik produce orders orders.jsonl --encode")
+    .example("Copy a topic with its keys and headers", "chronik consume orders --json | chronik produce copy --json")
     .action(lazyAction("produce"));
   for (const option of [...encodeOptions("value"), ...encodeOptions("key")]) {
     produce.addOption(option.helpGroup("Schema options (each implies --encode or --encode-key):"));
@@ -120,7 +131,31 @@ export function addRecordCommands(program: Command): void {
       "When decoding, print Avro decimals, dates and times as such (default without --json or a piped --format)",
     )
     .option("--no-logical-types", "When decoding, print Avro logical types as their underlying bytes and integers")
-    .addHelpText("after", CONSUME_HELP)
+    .detail("The template of `--format` has these placeholders:", {
+      "%t": "Topic",
+      "%p": "Partition",
+      "%o": "Offset",
+      "%k": "Key (also %k{hex} and %k{base64})",
+      "%v": "Value (also %v{hex} and %v{base64})",
+      "%K": "Key size in bytes, or -1 if null",
+      "%V": "Value size in bytes, or -1 if null",
+      "%d": "Timestamp in milliseconds (also %d{iso})",
+      "%h": "Headers, as name=value,name=value",
+      "%%": "A percent sign",
+    })
+    .detail(`Templates and separators accept the escapes ${ESCAPES}.`)
+    .detail(
+      "With `--group`, offsets are committed only for records that were printed. With `--share`, printed records " +
+        "are accepted, and the command exits when the group has finished the existing records.",
+    )
+    .example("Print all records", "chronik consume orders")
+    .example("Print the last ten records", "chronik consume orders --last")
+    .example("Print the last record and all new ones", "chronik consume orders --last 1 --follow --json")
+    .example("Resume from the group's committed offsets", "chronik consume orders --group billing")
+    .example("Take one record from a share group's queue", "chronik consume jobs --group workers --share -n 1")
+    .example("Print two topics with a template", "chronik consume orders refunds -F '%t %k %v\\n'")
+    .example("Print the records from two hours to one hour ago", "chronik consume orders --from 2h --until 1h")
+    .example("Convert Avro or Protobuf records to JSON", "chronik consume orders --decode | jq .total")
     .action(lazyAction("consume"));
 }
 
@@ -138,38 +173,3 @@ function encodeOptions(part: "key" | "value"): Option[] {
     new Option(`${prefix}message <name>`, "Encode this Protobuf message instead of the first one").argParser(parseName),
   ];
 }
-
-const ESCAPES = String.raw`\t, \n, \r, \0, \\ and \xNN`;
-
-const PRODUCE_HELP = `
-Examples:
-  chronik produce orders                              Type one record per line; finish with Ctrl-D
-  chronik produce orders orders.txt                   Write each line of a file
-  echo "17:shipped" | chronik produce orders --key-separator :
-  chronik produce orders orders.tsv -K '\\t'           Split keys from values at a tab
-  chronik produce images logo.png --whole-file        Write a file as one record
-  chronik produce orders orders.jsonl --encode        Encode JSON with the schema of orders-value
-  chronik consume orders --json | chronik produce copy --json
-
-Separators and delimiters accept the escapes ${ESCAPES}.
-Exits with code 0 once all in-sync replicas have acknowledged every record, and with 1 otherwise.`;
-
-const CONSUME_HELP = `
-Examples:
-  chronik consume orders                              Print all records
-  chronik consume orders --last                       Print the last ten records
-  chronik consume orders --last 1 --follow --json     Print the last record and all new ones
-  chronik consume orders --group billing              Resume from the group's committed offsets
-  chronik consume jobs --group workers --share -n 1   Take one record from a share group's queue
-  chronik consume orders refunds -F '%t %k %v\\n'      Print two topics with a template
-  chronik consume orders --from 2h --until 1h         Print the records from two hours to one hour ago
-  chronik consume orders --decode | jq .total         Convert Avro or Protobuf records to JSON
-
-Placeholders of --format:
-  %t  topic        %k  key (also %k{hex}, %k{base64})      %K  key size in bytes, -1 if null
-  %p  partition    %v  value (also %v{hex}, %v{base64})    %V  value size in bytes, -1 if null
-  %o  offset       %d  timestamp in ms (also %d{iso})      %h  headers as name=value,name=value
-
-%% prints a percent sign. Templates and separators accept the escapes ${ESCAPES}.
-With --group, offsets are committed only for records that were printed.
-With --share, printed records are accepted, and the command exits when the group has finished the existing records.`;

@@ -1,10 +1,10 @@
-import type { Command } from "commander";
+import type { DocumentedCommand } from "../documented-command.ts";
 import { lazyAction } from "../load-client-commands.ts";
 import { clientCommand } from "../options.ts";
 import { parseNumber } from "../run-command.ts";
 
 /** `chronik status`. */
-export function addStatusCommand(program: Command): void {
+export function addStatusCommand(program: DocumentedCommand): void {
   clientCommand(program, "status", { isDestructive: false })
     .description("Show cluster health (exit code 0 if healthy, 1 if not)")
     .addOption(
@@ -15,14 +15,13 @@ export function addStatusCommand(program: Command): void {
     )
     .option("--watch", "Refresh until Ctrl-C; in a pipe, print only changes")
     .option("--json", "Print one JSON object (with --watch, one per line)")
-    .addHelpText("after", HELP)
+    .detail(
+      "A cluster is healthy if it has a controller and enough voters, every node is up and has free disk space, " +
+        "every replica is in sync, and no node reports a problem, such as corruption, a stalled move or a leftover " +
+        "throttle.",
+    )
+    .example("Check the cluster", "chronik status")
+    .example("Wait for the cluster to recover before you restart the next node", "chronik status --wait 5m")
+    .example("List the current problems", "chronik status --json | jq -r '.problems[]'")
     .action(lazyAction("showStatus"));
 }
-
-const HELP = `
-A cluster is healthy if every node is up and has free disk space, the metadata quorum has a leader and enough voters,
-every replica is in sync, and no node reports corruption, a stalled move or a leftover throttle.
-
-Examples:
-  chronik status --wait 5m && restart-the-next-node      Pace a rolling restart or upgrade
-  chronik status --json | jq -r '.problems[]'            List the current problems`;

@@ -1,31 +1,37 @@
 import { SCRAM_ITERATIONS, SCRAM_MECHANISMS, type ScramMechanism } from "@chronik/client";
-import { type Command, InvalidArgumentError, Option } from "commander";
+import { InvalidArgumentError, Option } from "commander";
+import type { DocumentedCommand } from "../documented-command.ts";
 import { lazyAction } from "../load-client-commands.ts";
 import { addConfirmOptions, clientCommand, parseName } from "../options.ts";
 
 /** `chronik users …`. */
-export function addUserCommands(program: Command): void {
+export function addUserCommands(program: DocumentedCommand): void {
   const users = program.command("users").description("List, create, update and delete SCRAM users");
   clientCommand(users, "list", { isDestructive: false })
     .description("List users with their SCRAM mechanisms")
     .option("--json", "Print one JSON object per line")
+    .example("List all users", "chronik users list")
     .action(lazyAction("listUsersCommand"));
   addPasswordOptions(clientCommand(users, "create", { isDestructive: false }), "both")
     .description("Create a user, and prompt for its password unless an option provides it")
     .option("--if-not-exists", "Succeed without changing the password if the user already exists")
+    .example("Create a user, and type its password", "chronik users create alice")
+    .example("Read the password from a file", "chronik users create bob --password-stdin < bob.password")
     .action(lazyAction("createUserCommand"));
   addPasswordOptions(clientCommand(users, "update", { isDestructive: false }), "those that the user has")
     .description("Change a user's password, or add a mechanism")
+    .example("Type a new password for a user", "chronik users update alice")
     .action(lazyAction("updateUserCommand"));
   addConfirmOptions(clientCommand(users, "delete", { isDestructive: false }))
     .description("Delete users, which also closes their connections and revokes their delegation tokens")
-    .argument("<user...>")
+    .argument("<user...>", "Names of the users")
     .addOption(mechanismOption("all"))
     .option("--json", "Print one JSON object per line")
+    .example("Delete a user", "chronik users delete alice")
     .action(lazyAction("deleteUsersCommand"));
 }
 
-function addPasswordOptions(command: Command, mechanismsDefault: string): Command {
+function addPasswordOptions(command: DocumentedCommand, mechanismsDefault: string): DocumentedCommand {
   const { min, max } = SCRAM_ITERATIONS;
   return command
     .argument("<user>", "Name of the user", parseName)

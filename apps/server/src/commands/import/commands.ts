@@ -1,9 +1,8 @@
-import { collecting, parseNumber, run, subcommand } from "@chronik/cli";
-import type { Command } from "commander";
+import { collecting, type DocumentedCommand, parseNumber, run, subcommand } from "@chronik/cli";
 import { type ImportFlags, importKafka } from "./import-kafka.ts";
 
 /** Adds `chronik import`. */
-export function addImportCommand(program: Command): void {
+export function addImportCommand(program: DocumentedCommand): void {
   subcommand(program, "import", { isDestructive: false })
     .description(
       "Import the topics, records and consumer groups of a stopped Apache Kafka broker into a new data directory",
@@ -23,5 +22,13 @@ export function addImportCommand(program: Command): void {
     .option("--dry-run", "Print the import plan without writing anything")
     .option("--yes", "Skip the confirmation prompt")
     .option("--accept-loss", "Import the available data even if partitions are missing or corrupt")
+    .example(
+      "Show what would be imported",
+      "chronik import /var/lib/kafka/data --data /var/lib/chronik --config server.properties --dry-run",
+    )
+    .example(
+      "Import three brokers into one node",
+      "chronik import /mnt/broker1/data /mnt/broker2/data /mnt/broker3/data --data /var/lib/chronik",
+    )
     .action((directories: string[], flags: ImportFlags) => run((output) => importKafka(directories, flags, output)));
 }

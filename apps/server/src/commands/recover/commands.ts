@@ -1,9 +1,8 @@
-import { run, subcommand } from "@chronik/cli";
-import type { Command } from "commander";
+import { type DocumentedCommand, run, subcommand } from "@chronik/cli";
 import { type RecoverFlags, recoverMember } from "./recover.ts";
 
 /** Adds `chronik member recover`, which works on the data directory of a stopped node. */
-export function addRecoverCommand(member: Command): void {
+export function addRecoverCommand(member: DocumentedCommand): void {
   subcommand(member, "recover", { isDestructive: true })
     .description(
       "Rebuild the quorum from one stopped node after losing a majority of voters (dry run unless --yes is given)",
@@ -13,5 +12,14 @@ export function addRecoverCommand(member: Command): void {
     .option("--json", "Print this node's log summary for --compare, and change nothing")
     .option("--compare <file...>", "Compare with the --json output of other survivors to find the most complete one")
     .option("--accept-loss", "Recover from this node even if another survivor has more data")
+    .example(
+      "On each other survivor, save a summary of its log",
+      "chronik member recover /var/lib/chronik --json > node2.json",
+    )
+    .example(
+      "Check whether this node is the most complete survivor",
+      "chronik member recover /var/lib/chronik --compare node2.json",
+    )
+    .example("Recover from this node", "chronik member recover /var/lib/chronik --compare node2.json --yes")
     .action((directory: string, flags: RecoverFlags) => run((output) => recoverMember(directory, flags, output)));
 }

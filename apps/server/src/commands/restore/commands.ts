@@ -3,30 +3,17 @@ import {
   addPointOptions,
   clientCommand,
   collecting,
+  type DocumentedCommand,
   lazyAction,
   parseNumber,
   parsePair,
   run,
 } from "@chronik/cli";
 import { UsageError } from "@chronik/common";
-import type { Command } from "commander";
 import { type RestoreFlags, restoreDirectory } from "./restore-directory.ts";
 
-const HELP = `
-With --from, this writes the data directory of a new single-node cluster, which other nodes can then join. In the
-backup, it reserves schema ids and holds the tiered records that the new cluster borrows. If it is interrupted, run it
-again. To get a deleted topic too, give --at the time that chronik backup list --deleted prints for it.
-With --topic, a running cluster restores the topic from its own backup, by default as it was last backed up. A
-deleted topic gets its groups' progress back, and a queue its schedule topic and dead-letter topics.
-
-Examples:
-  chronik restore --from s3://backups/chronik --data /var/lib/chronik
-  chronik restore --from file:///mnt/backup --at 2026-03-01T12:00Z --dry-run
-  chronik restore --topic orders
-  chronik restore --topic orders --at 2h --as orders-earlier`;
-
 /** Adds `chronik restore`. */
-export function addRestoreCommand(program: Command): void {
+export function addRestoreCommand(program: DocumentedCommand): void {
   const command = clientCommand(program, "restore", { isDestructive: true })
     .description("Build a new cluster from a backup, or restore one topic into a running cluster")
     .option("--from <url>", "Restore the whole cluster from the backup at this URL")
@@ -44,7 +31,26 @@ export function addRestoreCommand(program: Command): void {
     .option("--config <name=value>", "With --topic: override a topic setting (repeatable)", collecting(parsePair), []);
   addConfirmOptions(addPointOptions(command))
     .option("--json", "Print one JSON object")
-    .addHelpText("after", HELP)
+    .detail(
+      "With `--from`, this writes the data directory of a new single-node cluster, which other nodes can then " +
+        "join. In the backup, it reserves schema ids and holds the tiered records that the new cluster borrows. If " +
+        "it is interrupted, run it again. To get a deleted topic too, give `--at` the time that `chronik backup " +
+        "list --deleted` prints for it.",
+    )
+    .detail(
+      "With `--topic`, a running cluster restores the topic from its own backup, by default as it was last backed " +
+        "up. A deleted topic gets its groups' progress back, and a queue its schedule topic and dead-letter topics.",
+    )
+    .example("Restore a lost cluster", "chronik restore --from s3://backups/chronik --data /var/lib/chronik")
+    .example(
+      "Preview the restore of an earlier point",
+      "chronik restore --from file:///mnt/backup --at 2026-03-01T12:00Z --dry-run",
+    )
+    .example("Restore a deleted topic", "chronik restore --topic orders")
+    .example(
+      "Restore a topic as it was two hours ago, under another name",
+      "chronik restore --topic orders --at 2h --as orders-earlier",
+    )
     .action((flags: Flags) => {
       const problem = usageProblem(flags, command);
       if (problem !== null) return run(() => Promise.reject(new UsageError(problem)));
@@ -55,7 +61,7 @@ export function addRestoreCommand(program: Command): void {
 
 type Flags = Partial<RestoreFlags> & { readonly topic?: string };
 
-function usageProblem({ from, topic }: Flags, command: Command): string | null {
+function usageProblem({ from, topic }: Flags, command: DocumentedCommand): string | null {
   if (from === undefined && topic === undefined) {
     return "specify --from <url> to build a new cluster, or --topic <topic> to restore a topic into a running one";
   }

@@ -1,5 +1,5 @@
-import { parseNumber, run, subcommand } from "@chronik/cli";
-import { type Command, InvalidArgumentError } from "commander";
+import { type DocumentedCommand, parseNumber, run, subcommand } from "@chronik/cli";
+import { InvalidArgumentError } from "commander";
 import { dumpJournals, type JournalDumpFlags } from "./journal-dump.ts";
 import { type JournalResetFlags, resetJournal } from "./journal-reset.ts";
 import { type JournalVerifyFlags, verifyJournals } from "./journal-verify.ts";
@@ -9,12 +9,12 @@ import { type LogVerifyFlags, verifyLogs } from "./log-verify.ts";
 import { resetMetadata } from "./metadata-reset.ts";
 
 /** Adds `chronik journal` and `chronik log`, which inspect a data directory. */
-export function addStorageCommands(program: Command): void {
+export function addStorageCommands(program: DocumentedCommand): void {
   addJournalCommands(program);
   addLogCommands(program);
 }
 
-function addJournalCommands(program: Command): void {
+function addJournalCommands(program: DocumentedCommand): void {
   const journal = program
     .command("journal")
     .description("Inspect the journals of a data directory (the node may be running), or give up a lost one");
@@ -27,10 +27,12 @@ function addJournalCommands(program: Command): void {
     .description("Print every group and frame")
     .option("--from <sequence>", "Start at this sequence number", parseNumber)
     .option("--json", "Print one JSON object per line")
+    .example("Print the Raft journal", "chronik journal dump /var/lib/chronik --raft")
     .action((directory: string, flags: JournalDumpFlags) => run((output) => dumpJournals(directory, flags, output)));
   reader("verify")
     .description("Check journals for corruption (exit code 1 if any is found)")
     .option("--json", "Print one JSON object per line")
+    .example("Check both journals of a node", "chronik journal verify /var/lib/chronik")
     .action((directory: string, flags: JournalVerifyFlags) =>
       run((output) => verifyJournals(directory, flags, output)),
     );
@@ -40,12 +42,14 @@ function addJournalCommands(program: Command): void {
     .option("--raft", "Rebuild the metadata log of a single node instead")
     .option("--yes", "Give up the journal")
     .option("--accept-loss", "Reset even if records on other nodes or in remote storage may be lost")
+    .example("Show what a reset would lose", "chronik journal reset /var/lib/chronik")
+    .example("Perform the reset", "chronik journal reset /var/lib/chronik --yes")
     .action((directory: string, flags: JournalResetFlags & { readonly raft?: true }) =>
       run((output) => (flags.raft ? resetMetadata : resetJournal)(directory, flags, output)),
     );
 }
 
-function addLogCommands(program: Command): void {
+function addLogCommands(program: DocumentedCommand): void {
   const log = program.command("log").description("Inspect and repair the partition logs of a data directory");
   const directoryHelp = "A data directory or a partition directory";
   subcommand(log, "dump", { isDestructive: false })
@@ -55,12 +59,17 @@ function addLogCommands(program: Command): void {
     .option("--offsets <from..to>", "Print only batches in this offset range", parseRange)
     .option("--records", "Also print records")
     .option("--json", "Print one JSON object per line")
+    .example(
+      "Print the records in a range of offsets",
+      "chronik log dump /var/lib/chronik --partition orders-0 --offsets 100..200 --records",
+    )
     .action((directory: string, flags: LogDumpFlags) => run((output) => dumpLogs(directory, flags, output)));
   subcommand(log, "verify", { isDestructive: false })
     .description("Check logs for corruption (exit code 1 if any is found)")
     .argument("<directory>", directoryHelp)
     .option("--partition <topic-n>", "Read only this partition")
     .option("--json", "Print one JSON object per line")
+    .example("Check all logs of a node", "chronik log verify /var/lib/chronik")
     .action((directory: string, flags: LogVerifyFlags) => run((output) => verifyLogs(directory, flags, output)));
   subcommand(log, "repair", { isDestructive: true })
     .description("Truncate a stopped node's corrupt log, or drop its corrupt batches (dry run unless --yes is given)")
@@ -71,6 +80,11 @@ function addLogCommands(program: Command): void {
     .option("--yes", "Perform the repair")
     .option("--accept-loss", "Proceed even if other replicas have the records, and may lose them as a result")
     .option("--json", "Print one JSON object")
+    .example("Show what a truncation would lose", "chronik log repair /var/lib/chronik --partition orders-0")
+    .example(
+      "Drop only the corrupt batches",
+      "chronik log repair /var/lib/chronik --partition orders-0 --drop-corrupt --yes",
+    )
     .action((directory: string, flags: LogRepairFlags) => run((output) => repairLog(directory, flags, output)));
 }
 
