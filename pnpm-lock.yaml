@@ -573,6 +573,9 @@ importers:
       '@chronik/testkit':
         specifier: workspace:^
         version: link:../testkit
+      '@chronik/wal':
+        specifier: workspace:^
+        version: link:../wal
 
   packages/cli:
     dependencies:

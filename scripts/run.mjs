@@ -213,7 +213,12 @@ const commands = {
     foreground(tsx, ["tools/fuzz/raft/main.ts", "--bugs", ...rest]);
   },
   reference() {
-    run("vitest", ["run", "apps/server/test/reference.test.ts", "tools/docs/api/pages.test.ts", ...rest]);
+    const generators = [
+      "apps/server/test/reference.test.ts",
+      "packages/chaos-cli/test/reference.test.ts",
+      "tools/docs/api/pages.test.ts",
+    ];
+    run("vitest", ["run", ...generators, ...rest]);
   },
   examples() {
     run("node", [join(root, "tools/docs/examples/main.mjs"), ...rest]);
