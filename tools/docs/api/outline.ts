@@ -4,6 +4,7 @@ import ts from "typescript";
 import { slug } from "./markdown.ts";
 import type { Model } from "./model.ts";
 import { PACKAGES, type Package } from "./packages.ts";
+import { baseOf, heritageOf } from "./source-text.ts";
 
 export const GROUPS = ["Functions", "Classes", "Errors", "Constants", "Interfaces", "Types"] as const;
 
@@ -69,10 +70,14 @@ export class Outline {
 
   /** Returns the members to show. An inherited member is shown only if its base type has no section to link to. */
   membersOf(owner: DeclarationReflection): DeclarationReflection[] {
+    const { checker, nodes } = this.#model;
+    const linkedBases = heritageOf(nodes.get(owner))
+      .flatMap(({ types }) => types.filter((type) => this.linkToNode(baseOf(checker, type)) !== undefined))
+      .map((type) => checker.getTypeAtLocation(type));
     return (owner.children ?? []).filter((member) => {
       if ((member.getSignature ?? member).isDeprecated() || member.flags.isProtected) return false;
-      const base = this.#model.nodes.get(member)?.parent;
-      return !member.flags.isInherited || base === undefined || this.linkToNode(base as ts.Declaration) === undefined;
+      if (member.name === "name" && this.groupOf(owner) === "Errors") return false;
+      return !member.flags.isInherited || !linkedBases.some((base) => base.getProperty(member.name) !== undefined);
     });
   }
 
@@ -115,8 +120,12 @@ export class Outline {
   #sectionOf(module: DeclarationReflection): Section {
     const children = (module.children ?? []).toSorted((a, b) => a.name.localeCompare(b.name, "en"));
     const declared = children.filter((child) => !(child instanceof ReferenceReflection));
-    const listOf = (child: Reflection): CompactList | undefined =>
-      COMPACT_LISTS.find(({ files }) => files.test(this.#model.nodes.get(child)?.getSourceFile().fileName ?? ""));
+    const listOf = (child: Reflection): CompactList | undefined => {
+      const node = this.#model.nodes.get(child)!;
+      // A table of constants, such as `acknowledgeTypes`, does not follow the pattern of its file.
+      if (/ as const$/.test(node.getText())) return undefined;
+      return COMPACT_LISTS.find(({ files }) => files.test(node.getSourceFile().fileName));
+    };
     const listed = declared.filter((child) => listOf(child) !== undefined && child.kindOf(ReflectionKind.Variable));
     const others = declared.filter((child) => listOf(child) === undefined);
     return {

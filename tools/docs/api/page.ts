@@ -16,7 +16,17 @@ import { code, fenced, joinBlocks, listItem } from "./markdown.ts";
 import { loadModel, type Model } from "./model.ts";
 import { GROUPS, headingOf, isMethod, Outline, type Section } from "./outline.ts";
 import { PAGES_DIRECTORY, type Package } from "./packages.ts";
-import { blockText, inlineText, isLiteral, referencedTypes, signatureText, typeParametersText } from "./source-text.ts";
+import {
+  baseOf,
+  blockText,
+  heritageOf,
+  inlineText,
+  isLiteral,
+  referencedTypes,
+  shortDefinition,
+  signatureText,
+  typeParametersText,
+} from "./source-text.ts";
 
 const GENERATED = "<!-- Generated from doc comments by `npm run verify reference -- --update`. Do not edit. -->";
 
@@ -84,7 +94,7 @@ class PageRenderer {
       ...[...lists].flatMap(([{ title, introduction }, items]) => [
         `${this.#level} ${title}`,
         introduction,
-        items.map((item) => listItem(`${code(item.name)}: ${this.#summary(item)}`)).join("\n"),
+        items.map((item) => listItem(`${code(item.name)}: ${this.#summary(item).split("\n\n")[0]}`)).join("\n"),
       ]),
     ];
   }
@@ -133,10 +143,9 @@ class PageRenderer {
     if (ts.isVariableDeclaration(node) || ts.isTypeAliasDeclaration(node)) {
       return reflection.children === undefined ? [this.#typeLinks("Types:", [node.type], reflection)] : [];
     }
-    return ((node as ts.InterfaceDeclaration | ts.ClassDeclaration).heritageClauses ?? []).map(({ token, types }) => {
+    return heritageOf(node).map(({ token, types }) => {
       const bases = types.flatMap((type) => {
-        const [first, second] = referencedTypes(this.#model.checker, [type]);
-        const base = (/^(Omit|Pick|Partial|Required|Readonly)</.test(type.getText()) ? second : first) ?? first!;
+        const base = baseOf(this.#model.checker, type);
         const target = this.#outline.linkToNode(base);
         if (target !== undefined) return `[${code(inlineText(type))}](${target})`;
         // The members of the package's unexported types are listed as if they were declared here.
@@ -159,7 +168,9 @@ class PageRenderer {
     if (node.getSourceFile().isDeclarationFile) return [];
     const owner = signature.parent;
     const comment = signature.comment ?? owner.comment;
-    if (comment === undefined && !owner.kindOf(ReflectionKind.Constructor)) this.#reportUndocumented(owner);
+    const isDescribed =
+      comment !== undefined && (comment.summary.length > 0 || comment.getTag("@returns") !== undefined);
+    if (!isDescribed && !owner.kindOf(ReflectionKind.Constructor)) this.#reportUndocumented(owner);
     const parameters = (signature.parameters ?? []).flatMap((parameter) => {
       const description = this.#text(parameter.comment?.summary);
       const fields = this.#fields(parameter.type);
@@ -185,8 +196,8 @@ class PageRenderer {
       .map((text) => (text.includes("```") ? `\n\n${text}\n\n` : text))
       .join(" ");
     const links = fields === "" ? this.#typeLinks("See", [node], property, description) : "";
-    const text = `${description} ${links}`.replace(/\n +(?=See \[)/, "\n").replace(/^ +|\s+$/g, "");
-    const shownType = property.flags.isOptional ? type.replace(/ \| undefined$/, "") : type;
+    const text = `${description} ${links}`.replace(/\n\n +(?=See \[|`\w+` is )/, "\n\n").replace(/^ +|\s+$/g, "");
+    const shownType = property.flags.isOptional ? type.replace(/^\((.*)\) \| undefined$| \| undefined$/, "$1") : type;
     const label = code(`${property.flags.isStatic ? "static " : ""}${nameWithMark(property)}: ${shownType}`);
     return listItem(`${label}${text === "" ? "" : `: ${text}`}${fields}`);
   }
@@ -198,15 +209,23 @@ class PageRenderer {
     return members.map((member) => `\n${this.#property(member)}`).join("");
   }
 
-  /** Links to the types in a signature, because code cannot contain links. Omits those that `text` links to. */
+  /**
+   * Links to the types in a signature, because code cannot contain links, and defines the short ones that are not
+   * exported. Omits those that `text` links to.
+   */
   #typeLinks(label: string, types: readonly (ts.Node | undefined)[], owner: Reflection, text = ""): string {
     const own = [this.#outline.linkTo(owner), this.#outline.linkTo(owner.parent)];
-    const links = referencedTypes(this.#model.checker, types).flatMap((node) => {
+    const links: string[] = [];
+    const definitions: string[] = [];
+    for (const node of referencedTypes(this.#model.checker, types)) {
+      const name = code(ts.getNameOfDeclaration(node)!.getText());
       const target = this.#outline.linkToNode(node);
-      if (target === undefined || own.includes(target) || text.includes(`(${target})`)) return [];
-      return `[${code(ts.getNameOfDeclaration(node)!.getText())}](${target})`;
-    });
-    return links.length === 0 ? "" : `${label} ${links.join(", ")}.`;
+      const definition = target === undefined ? shortDefinition(node) : undefined;
+      if (definition !== undefined) definitions.push(`${name} is ${code(definition)}.`);
+      if (target === undefined || own.includes(target) || text.includes(`(${target})`)) continue;
+      links.push(`[${name}](${target})`);
+    }
+    return [...(links.length === 0 ? [] : [`${label} ${links.join(", ")}.`]), ...definitions].join(" ");
   }
 
   #summary(reflection: DeclarationReflection): string {
@@ -263,7 +282,7 @@ class PageRenderer {
 
   #reportUndocumented(reflection: Reflection): void {
     const file = this.#model.nodes.get(reflection)?.getSourceFile().fileName ?? this.#package.directory;
-    this.#problems.add(`${headingOf(reflection)} in ${relative(this.#package.directory, file)} has no doc comment`);
+    this.#problems.add(`${headingOf(reflection)} in ${relative(this.#package.directory, file)} has no description`);
   }
 }
 

@@ -47,7 +47,7 @@ export function signatureText(name: string, signature: SignatureReflection, node
   const shown = node.parameters.filter(({ type }) => type?.getText() !== "never[]");
   const parameters = shown.map((parameter, index) => {
     const reflection = signature.parameters?.[index];
-    const label = ts.isIdentifier(parameter.name) ? parameter.name.text : destructuredName(reflection?.name);
+    const label = ts.isIdentifier(parameter.name) ? parameter.name.text : destructuredName(parameter, reflection?.name);
     // Other default values name variables that the reader cannot see.
     const value =
       parameter.initializer !== undefined && isLiteral(parameter.initializer) ? parameter.initializer : null;
@@ -68,8 +68,22 @@ function parameterType(node: ts.TypeNode): string {
 }
 
 /** TypeDoc takes the name of a destructured parameter from its `@param` tag, if it has one. */
-function destructuredName(name: string | undefined): string {
-  return name === undefined || name === "__namedParameters" ? "options" : name;
+function destructuredName({ type }: ts.ParameterDeclaration, name: string | undefined): string {
+  if (name !== undefined && name !== "__namedParameters") return name;
+  const typeName = type !== undefined && ts.isTypeReferenceNode(type) ? type.typeName.getText() : "Options";
+  return /(Options|Init)$|^(Pick|Omit|Partial)$/.test(typeName)
+    ? "options"
+    : typeName[0]!.toLowerCase() + typeName.slice(1);
+}
+
+/** Returns the definition of an alias or interface, if it is short enough for a sentence. */
+export function shortDefinition(node: ts.Declaration): string | undefined {
+  if (node.getSourceFile().isDeclarationFile || typeParametersText(node) !== "") return undefined;
+  let text: string | undefined;
+  if (ts.isTypeAliasDeclaration(node)) text = inlineText(node.type);
+  if (ts.isInterfaceDeclaration(node) && !node.heritageClauses) text = inlineText(node).replace(/^[^{]*/, "");
+  text = text?.replace(/(\?: [^;{]*?) \| undefined/g, "$1");
+  return text !== undefined && text !== "string" && text.length <= CODE_COLUMNS ? text : undefined;
 }
 
 /** Whether an expression has only numbers, strings and booleans, such as `64 * 1024`. */
@@ -95,4 +109,16 @@ export function referencedTypes(checker: ts.TypeChecker, nodes: readonly (ts.Nod
   };
   for (const node of nodes) if (node !== undefined) visit(node);
   return [...found];
+}
+
+/** Returns the `extends` and `implements` clauses of a class or interface. */
+export function heritageOf(node: ts.Node | undefined): readonly ts.HeritageClause[] {
+  const isObjectType = node !== undefined && (ts.isClassDeclaration(node) || ts.isInterfaceDeclaration(node));
+  return (isObjectType ? node.heritageClauses : undefined) ?? [];
+}
+
+/** Returns the declaration of a base type, looking through a utility type such as `Omit`. */
+export function baseOf(checker: ts.TypeChecker, type: ts.ExpressionWithTypeArguments): ts.Declaration {
+  const [first, second] = referencedTypes(checker, [type]);
+  return (/^(Omit|Pick|Partial|Required|Readonly)</.test(type.getText()) ? second : first) ?? first!;
 }
