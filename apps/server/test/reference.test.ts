@@ -7,6 +7,7 @@ import { createProgram } from "../src/commands/program.ts";
 import { metricsOfRunningNode } from "./monitoring/running-node.ts";
 import { cliPages } from "./reference/cli-pages.ts";
 import { configurationPage } from "./reference/configuration-page.ts";
+import { healthPage } from "./reference/health-page.ts";
 import { GENERATED, page, wrap } from "./reference/markdown.ts";
 
 const REFERENCE = "../../../docs/reference";
@@ -29,6 +30,11 @@ describe("the CLI reference", () => {
 it("the configuration reference matches the definitions", async () => {
   const path = `${REFERENCE}/configuration.md`;
   await expect(configurationPage(read(path))).toMatchFileSnapshot(path);
+});
+
+it("the health reference matches the kinds of findings", async () => {
+  const path = `${REFERENCE}/health.md`;
+  await expect(healthPage(read(path))).toMatchFileSnapshot(path);
 });
 
 it("the metrics reference matches the metrics of a running node", async () => {

@@ -3,8 +3,8 @@ import {
   type BackupService,
   type BackupStatus,
   command,
+  createFinding,
   type Finding,
-  problem,
 } from "@chronik/broker/internal";
 import type { Scope } from "@chronik/wal/internal";
 import { Coordinator } from "./controller/coordinator.ts";
@@ -164,11 +164,16 @@ export class Backup implements BackupService {
         "check remote.storage.url, and that a directory is mounted; find out what changes the bucket, such as a " +
         `lifecycle rule; put the objects back if you can, and otherwise ${REPAIR_ADVICE}`;
       const commands = [command("backup", "repair")];
-      yield problem("corruptBackup", { isLocal: true, message: `the backup is damaged: ${damage}`, advice, commands });
+      yield createFinding("corruptBackup", {
+        isLocal: true,
+        message: `the backup is damaged: ${damage}`,
+        advice,
+        commands,
+      });
     }
     const sweepProblem = this.#coordinator?.sweepProblem;
     if (sweepProblem) {
-      yield problem("lateBackup", {
+      yield createFinding("lateBackup", {
         isLocal: true,
         message: `expired data stays in the backup: ${sweepProblem}`,
         advice: "remove that cause, and allow the nodes to delete objects; the next attempt is within ten minutes",
@@ -186,7 +191,7 @@ export class Backup implements BackupService {
     const state = ageMs < 0 ? unknown : `is ${Math.round(ageMs / 1000)} s behind`;
     const silence = `node ${this.#node.host.nodeId} receives no requests from the controller, which may be waiting for the store`;
     const reason = this.#coordinator === null ? silence : (this.#uploader.problem ?? "the upload is in progress");
-    yield problem("lateBackup", {
+    yield createFinding("lateBackup", {
       isLocal: true,
       ...withOneTopic(`the backup ${state}: ${reason}`),
       commands: [command("backup", "now")],

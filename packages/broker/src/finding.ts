@@ -1,55 +1,4 @@
-/** The kinds of findings. They are the values of a metric label and of a JSON field, so they must stay stable. */
-export const FINDING_KINDS = [
-  "backupOff",
-  "blockedRegistry",
-  "borrowedRecords",
-  "corruptBackup",
-  "corruptJournal",
-  "corruptReplica",
-  "deletedTopic",
-  "failedReplica",
-  "hangingTransaction",
-  "heldBackup",
-  "lateBackup",
-  "lateSchedule",
-  "lostRecords",
-  "lostReplica",
-  "lowJournalDisk",
-  "droppedRecords",
-  "missingNodes",
-  "neededBackup",
-  "noQuorum",
-  "offlineDeletedTopic",
-  "weakMinIsr",
-  "weakQuorum",
-  "missingReplicas",
-  "outOfSync",
-  "pausedCopy",
-  "restoringTopic",
-  "sharedHost",
-  "singleCopy",
-  "stalledDeadLetters",
-  "stalledDisk",
-  "stalledMove",
-  "stalledRestore",
-  "stalledSharePartition",
-  "stopLease",
-  "throttle",
-  "unattendedQueue",
-  "uncleanElections",
-  "unconfirmedMove",
-  "unfinalizedUpgrade",
-  "unheldBackup",
-  "unreachableNode",
-  "unreadableTier",
-  "unsafeBootstrap",
-  "unsafeElections",
-  "unsafeFlush",
-  "unsafeMinIsr",
-  "unsafeReplication",
-] as const;
-
-export type FindingKind = (typeof FINDING_KINDS)[number];
+import { FINDING_DEFINITIONS, type FindingKind } from "./finding-kinds.ts";
 
 /** Something that an operator should know about the cluster, and how to resolve it. */
 export interface Finding {
@@ -78,9 +27,17 @@ export function topicArgument(topic: string): string[] {
   return topic.startsWith("-") ? ["--", topic] : [topic];
 }
 
-/** Creates a problem. By default it is cluster-wide, concerns no topic and has no command. */
-export function problem(kind: FindingKind, fields: Pick<Finding, "message" | "advice"> & Partial<Finding>): Finding {
-  return { kind, isProblem: true, isLocal: false, topic: null, commands: [], ...fields };
+type Fields = Pick<Finding, "message" | "advice"> & Partial<Pick<Finding, "isLocal" | "topic" | "commands">>;
+
+/** A rule must decide whether its finding is a problem if the kind has a condition, and may not otherwise. */
+type Verdict<Kind extends FindingKind> = (typeof FINDING_DEFINITIONS)[Kind]["severity"] extends string
+  ? { readonly isProblem?: never }
+  : { readonly isProblem: boolean };
+
+/** Creates a finding with the severity of its kind. By default it is cluster-wide, and has no topic and no command. */
+export function createFinding<Kind extends FindingKind>(kind: Kind, fields: Fields & Verdict<Kind>): Finding {
+  const isProblem = FINDING_DEFINITIONS[kind].severity === "problem";
+  return { kind, isProblem, isLocal: false, topic: null, commands: [], ...fields };
 }
 
 /** Replaces a finding about a topic that the client may not describe. The client still learns that it exists. */

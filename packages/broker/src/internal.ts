@@ -51,7 +51,8 @@ export {
 } from "./controller/balance/plan-moves.ts";
 export { connectionIncarnation } from "./controller/quorum/incarnation.ts";
 export { MEMORY_FILE } from "./controller/raft/node-memory.ts";
-export { command, type Finding, problem, topicArgument } from "./finding.ts";
+export { command, createFinding, type Finding, topicArgument } from "./finding.ts";
+export { FINDING_DEFINITIONS, type FindingDefinition } from "./finding-kinds.ts";
 export { OffsetsReplay, type ReplayedTopic, ShareStateReplay } from "./groups/restore/progress-replay.ts";
 export { RevivedOffsets } from "./groups/revived-offsets.ts";
 export { checkVoters, toleratedFailures } from "./health/quorum-rules.ts";

@@ -2,6 +2,7 @@
 import { shellWord } from "@chronik/common";
 import type { DescribeLogDirsResponse, ResponseOf } from "@chronik/kafka-protocol";
 import type { describeHealth } from "@chronik/kafka-protocol/internal";
+import { clientFinding, type HealthFinding } from "./client-findings.ts";
 import { withCheckedCancellation } from "./reassignments/replica-findings.ts";
 
 /** One node's report. */
@@ -16,16 +17,6 @@ export interface DiskUsage {
 /** With less free space than both of these, a node rejects writes or is about to. */
 const NEEDED_BYTES = 64 * 1024 * 1024;
 const NEEDED_PERCENT = 5;
-
-export interface HealthFinding {
-  readonly kind: string;
-  /** Whether it makes the cluster unhealthy. Otherwise it is a note. */
-  readonly isProblem: boolean;
-  readonly message: string;
-  readonly advice: string;
-  /** Shell commands, in order. */
-  readonly commands: readonly string[];
-}
 
 /** Returns the report of the node with the most current metadata. */
 export function newestReport(reports: readonly HealthReport[]): HealthReport | undefined {
@@ -80,13 +71,13 @@ export function fullDisk(nodeId: number): HealthFinding {
   const message = `the disk of node ${nodeId} is full`;
   const needed = `${NEEDED_BYTES / 2 ** 20} MiB free, or ${NEEDED_PERCENT}% of a small disk`;
   const advice = `free disk space or enlarge the disk; a node needs at least ${needed}`;
-  return { kind: "fullDisk", isProblem: true, message, advice, commands: [] };
+  return clientFinding("fullDisk", { message, advice });
 }
 
 /** Describes a node whose DescribeLogDirs response has an error for a directory. */
 export function failedDirectory(nodeId: number): HealthFinding {
   const message = `node ${nodeId} cannot read a data directory`;
-  return { kind: "failedDirectory", isProblem: true, message, advice: "check its log and its disk", commands: [] };
+  return clientFinding("failedDirectory", { message, advice: "check its log and its disk" });
 }
 
 export function formatFinding(

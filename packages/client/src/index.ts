@@ -12,6 +12,7 @@ export * from "./access/tokens.ts";
 export * from "./access/users.ts";
 // Connections, errors and retries.
 export { ClientError } from "./client-error.ts";
+export { CLIENT_FINDING_DEFINITIONS, clientFinding, type HealthFinding } from "./client-findings.ts";
 // TLS and SASL settings.
 export { type ClientSettings, PLAINTEXT, type TlsSettings } from "./client-settings.ts";
 export { Cluster, type Destination, isRetriableError, RETRY_TIMEOUT_MS, withDeadline, withRetries } from "./cluster.ts";
@@ -66,7 +67,6 @@ export {
   findingsOf,
   formatFinding,
   fullDisk,
-  type HealthFinding,
   type HealthReport,
   newestReport,
 } from "./health.ts";

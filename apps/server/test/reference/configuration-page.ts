@@ -1,5 +1,5 @@
 import { type ConfigDefinition, GROUP_CONFIGS, NODE_CONFIGS, TOPIC_CONFIGS } from "@chronik/broker/internal";
-import { wrap } from "./markdown.ts";
+import { withGeneratedPart, wrap } from "./markdown.ts";
 
 type Definitions = Readonly<Record<string, ConfigDefinition<unknown>>>;
 
@@ -9,10 +9,7 @@ export function configurationPage(current: string): string {
 }
 
 function fill(page: string, kind: string, definitions: Definitions): string {
-  const begin = `<!-- generated: ${kind} configurations -->\n`;
-  const [before, rest] = page.split(begin);
-  if (rest === undefined) throw new Error(`the configuration page has no marker ${begin}`);
-  return `${before}${begin}\n${list(definitions)}\n\n${rest.slice(rest.indexOf("<!-- end -->"))}`;
+  return withGeneratedPart(page, `${kind} configurations`, list(definitions));
 }
 
 function list(definitions: Definitions): string {

@@ -18,6 +18,14 @@ export function page(blocks: readonly string[]): string {
   return `${blocks.filter((block) => block !== "").join("\n\n")}\n`;
 }
 
+/** Replaces what a hand-written page has between `<!-- generated: name -->` and the next `<!-- end -->`. */
+export function withGeneratedPart(text: string, name: string, part: string): string {
+  const begin = `<!-- generated: ${name} -->\n`;
+  const [before, rest] = text.split(begin);
+  if (rest === undefined) throw new Error(`the page has no marker ${begin}`);
+  return `${before}${begin}\n${part}\n\n${rest.slice(rest.indexOf("<!-- end -->"))}`;
+}
+
 export function fenced(code: string, language: string): string {
   return `\`\`\`${language}\n${code}\n\`\`\``;
 }

@@ -1,5 +1,5 @@
 /** The holds of other clusters in this cluster's backup. */
-import { command, type Finding, problem, topicArgument } from "@chronik/broker/internal";
+import { command, createFinding, type Finding, topicArgument } from "@chronik/broker/internal";
 import type { RequestOf, ResponseInputOf } from "@chronik/kafka-protocol";
 import type { releaseHolds } from "@chronik/kafka-protocol/internal";
 import { sleep, type Task } from "@chronik/wal/internal";
@@ -42,7 +42,7 @@ export class HoldWatch {
       const effect = isUnreadable
         ? "so nothing is deleted in the backup"
         : "so the backup keeps that point, and the sealed records of all topics that have been deleted since";
-      yield problem("heldBackup", {
+      yield createFinding("heldBackup", {
         isProblem: isUnreadable,
         isLocal: true,
         message: `${describeHold(hold)}, ${effect}`,

@@ -3,7 +3,7 @@
  * the original's backup for its own, and would delete the original's tiered records. The cluster therefore deletes
  * nothing in any store until the operator confirms the move (ADR 44).
  */
-import { command, type Finding, problem } from "@chronik/broker/internal";
+import { command, createFinding, type Finding } from "@chronik/broker/internal";
 import type { RequestOf, ResponseInputOf } from "@chronik/kafka-protocol";
 import type { confirmMoves } from "@chronik/kafka-protocol/internal";
 import { sleep, type Task } from "@chronik/wal/internal";
@@ -96,7 +96,7 @@ export class Moves {
 
   *findings(): Iterable<Finding> {
     for (const moved of this.#unconfirmed) {
-      yield problem("unconfirmedMove", {
+      yield createFinding("unconfirmedMove", {
         isProblem: this.#node.host.ports.clock.nowMs() - moved.move.atMs > PROBLEM_AFTER_MS,
         message: describeMove(moved),
         advice: ADVICE,

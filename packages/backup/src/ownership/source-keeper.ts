@@ -1,4 +1,4 @@
-import { type Finding, type MetadataImage, problem } from "@chronik/broker/internal";
+import { createFinding, type Finding, type MetadataImage } from "@chronik/broker/internal";
 import { sleep, type Task } from "@chronik/wal/internal";
 import { backupAt, clusterDirectory, headOf, listPoints, timeText } from "../bucket/catalog.ts";
 import { holderIdsOf } from "../bucket/fork-note.ts";
@@ -68,7 +68,7 @@ export class SourceKeeper {
       const copy = this.#options.hasStore ? "let the leaders finish their copy" : "set remote.storage.url to copy them";
       const rest =
         note.independent === undefined ? copy : "the records are copied, so only older restore points are at risk";
-      yield problem("unheldBackup", {
+      yield createFinding("unheldBackup", {
         // Once the records are copied, only older restore points are at stake.
         isProblem: risk.isUrgent && note.independent === undefined,
         isLocal: true,
@@ -189,8 +189,7 @@ export function* sourceFindings(image: MetadataImage, clusterId: string): Iterab
     if (note.clusterId !== clusterId || note.isUnneeded) continue;
     const { independent } = note;
     const who = independent ? `the restore points before ${timeText(independent.timeMs)} need` : "this cluster needs";
-    yield problem("neededBackup", {
-      isProblem: false,
+    yield createFinding("neededBackup", {
       message: `${who} the backup at ${location} for tiered records`,
       advice: `keep that backup until ${independent ? "those points have expired and " : ""}this note has gone`,
     });

@@ -1,9 +1,9 @@
 import {
   command,
+  createFinding,
   type Finding,
   type GroupProgress,
   type Partition,
-  problem,
   storedTopic,
   type TopicImage,
   topicArgument,
@@ -120,15 +120,14 @@ export class TopicRestorer {
     for (const [topicId, work] of this.#work) {
       const topic = host.image().topics.get(topicId)?.name;
       if (topic === undefined) continue;
-      yield problem("restoringTopic", {
-        isProblem: false,
+      yield createFinding("restoringTopic", {
         topic,
         message: `topic ${topic} is being restored`,
         advice: "clients can use it when the restore is complete",
       });
       const reason = (work.isStalled ? work.problem : null) ?? (work.areGroupsStalled ? work.groupProblem : null);
       if (reason === null) continue;
-      yield problem("stalledRestore", {
+      yield createFinding("stalledRestore", {
         isLocal: true,
         topic,
         commands: [command("topics", "delete", ...topicArgument(topic))],

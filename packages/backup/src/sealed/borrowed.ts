@@ -1,5 +1,5 @@
 /** Turns the records that a partition borrows, or that its index lacks, into segments of its own. */
-import { type Finding, type MetadataImage, type Partition, problem } from "@chronik/broker/internal";
+import { createFinding, type Finding, type MetadataImage, type Partition } from "@chronik/broker/internal";
 import type { Task } from "@chronik/wal/internal";
 import { type Bucket, sourceOfObject } from "../bucket/bucket.ts";
 import { type Chain, clip, dataBytesOf, type Span } from "../bucket/chain.ts";
@@ -123,8 +123,7 @@ export function* borrowedFindings({ topics }: MetadataImage, directory: string, 
     if (sources.size === 0) continue;
     const percent = Math.floor((100 * (bytes.all - bytes.borrowed)) / Math.max(1, bytes.all));
     const amount = `${sizeText(bytes.borrowed)} of tiered records`;
-    yield problem("borrowedRecords", {
-      isProblem: false,
+    yield createFinding("borrowedRecords", {
       topic,
       message: `topic ${topic} reads ${amount} from ${[...sources].join(" and ")}; the copy is ${Math.min(99, percent)}% complete`,
       advice: canCopy

@@ -1,4 +1,4 @@
-import { command, type Finding, leaderEpochAt, type Partition, problem } from "@chronik/broker/internal";
+import { command, createFinding, type Finding, leaderEpochAt, type Partition } from "@chronik/broker/internal";
 import { mapTasks, nextTurn, type Scope, sleep, type Task } from "@chronik/wal/internal";
 import { chainKey } from "../bucket/point.ts";
 import { BackupError, hasCode, isDamage } from "../error.ts";
@@ -122,7 +122,7 @@ export class Sealer {
       );
       for (const [{ topic, key }, failure] of new Map(reported.map((entry) => [entry[0].topic, entry])).values()) {
         const what = work === "seal" ? "seal the records" : "copy the borrowed records";
-        yield problem(failure.isDamage ? "corruptBackup" : "lateBackup", {
+        yield createFinding(failure.isDamage ? "corruptBackup" : "lateBackup", {
           isLocal: true,
           topic,
           message: `node ${this.#node.host.nodeId} cannot ${what} of ${topic}-${key.partition}: ${failure.message}`,

@@ -1,4 +1,4 @@
-import { command, type Finding, type Partition, problem } from "@chronik/broker/internal";
+import { command, createFinding, type Finding, type Partition } from "@chronik/broker/internal";
 import { type BackupError, hasCode, isDamage } from "../error.ts";
 import { REPAIR_ADVICE } from "../messages.ts";
 import type { BackupNode } from "../node.ts";
@@ -84,7 +84,7 @@ export class TierFailures {
         lost === undefined
           ? ""
           : `; offsets ${lost.baseOffset} to ${lost.endOffset - 1} need it; if it is lost for good, ${REPAIR_ADVICE}`;
-      yield problem("unreadableTier", {
+      yield createFinding("unreadableTier", {
         isLocal: true,
         topic,
         commands: lost === undefined ? [] : [command("backup", "repair", "--topic", topic)],

@@ -1,4 +1,4 @@
-import { command, type Finding, problem, topicArgument } from "../finding.ts";
+import { command, createFinding, type Finding, topicArgument } from "../finding.ts";
 import { anyNodeBacksUp, type MetadataImage, NO_LEADER, topicNamed } from "../metadata/index.ts";
 import type { Partition } from "../partitions/index.ts";
 
@@ -11,7 +11,7 @@ const ASSUMED_AGE_MS_MAX = 60_000;
 export function* checkTierless(self: number, partitions: readonly Partition[]): Iterable<Finding> {
   const tiered = partitions.filter(({ startOffset, replica }) => startOffset < replica.logStartOffset);
   for (const topic of new Set(tiered.map((partition) => partition.topic))) {
-    yield problem("unreadableTier", {
+    yield createFinding("unreadableTier", {
       isLocal: true,
       topic,
       advice: "set remote.storage.url, and restart the node",
@@ -54,7 +54,7 @@ export function* checkDeletedTopics(
       const { timeMs } = deleted!;
       const at = new Date(timeMs).toISOString();
       const rename = topicNamed(image, topic) === undefined ? [] : ["--as", `${topic}-old`];
-      yield problem("offlineDeletedTopic", {
+      yield createFinding("offlineDeletedTopic", {
         isProblem,
         topic,
         message,
@@ -66,7 +66,7 @@ export function* checkDeletedTopics(
       });
       continue;
     }
-    yield problem("deletedTopic", {
+    yield createFinding("deletedTopic", {
       isProblem,
       topic,
       message,

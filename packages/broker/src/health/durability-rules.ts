@@ -1,6 +1,6 @@
 /** The rules for topics that are less durable than the cluster's size and configuration suggest. */
 import { type BrokerOptions, ownTopicConfig, shareGroupOptions, UNCLEAN_ELECTIONS } from "../config/index.ts";
-import { command, type Finding, problem, topicArgument } from "../finding.ts";
+import { command, createFinding, type Finding, topicArgument } from "../finding.ts";
 import {
   ALL_NODES,
   electionConfigs,
@@ -31,8 +31,7 @@ export function checkUncleanElections(
   if (!mayHaveCopiedDefaults(topic) || ownTopicConfig(UNCLEAN_ELECTIONS, configs) !== true) return null;
   const clusterWide = ownTopicConfig(UNCLEAN_ELECTIONS, image.nodeConfigs.get(ALL_NODES) ?? new Map());
   if (clusterWide ?? configured.uncleanElections) return null;
-  return problem("uncleanElections", {
-    isProblem: false,
+  return createFinding("uncleanElections", {
     topic: name,
     message: `topic ${name} allows unclean elections, which can lose records, although they are off by default`,
     advice: "an earlier release may have copied the setting from a node's file; delete it if it is unintended",
@@ -58,7 +57,7 @@ export function checkSingleCopy(
   // A topic that was created with an explicit factor or assignment has no desired replica count.
   const isProblem = minimum > 1 && single.replicasWanted !== undefined && mayHaveCopiedDefaults(topic);
   const factor = Math.min(machines, Math.max(minimum, REPLICATION_FACTOR_STANDARD));
-  return problem("singleCopy", {
+  return createFinding("singleCopy", {
     isProblem,
     topic: name,
     message: `topic ${name} has a single copy in a cluster of ${machines} machines, so one failed disk loses records`,
@@ -79,7 +78,7 @@ export function checkStateMinIsr(topic: TopicImage, configured: ConfiguredDurabi
   if (partitions.every((partition) => stored >= neededInSync(partition, wanted))) return null;
   const setting =
     name === TRANSACTIONS_TOPIC ? "transaction.state.log.min.isr" : "share.coordinator.state.topic.min.isr";
-  return problem("weakMinIsr", {
+  return createFinding("weakMinIsr", {
     topic: name,
     message: `topic ${name} has ${MIN_ISR}=${stored}, although ${setting} is ${wanted}`,
     advice: `raise the topic's minimum, or lower ${setting} on all nodes to accept fewer copies`,

@@ -1,5 +1,5 @@
 /** The rule for records that may have been lost. Its finding stays until an operator acknowledges the loss (ADR 51). */
-import { command, type Finding, problem, topicArgument } from "../finding.ts";
+import { command, createFinding, type Finding, topicArgument } from "../finding.ts";
 import {
   isInternalTopic,
   LEVELS,
@@ -49,7 +49,7 @@ export function describeLosses({ featureLevel }: MetadataImage, topics: readonly
       const first = areGaps
         ? `${GAPS}. Send the records again if you can`
         : `${KEPT_RECORDS}. Save those that you need`;
-      return problem("lostRecords", {
+      return createFinding("lostRecords", {
         // A loss from before the upgrade must not block the rolling restart, which waits for a healthy cluster.
         isProblem: losses.some(({ isOpen }) => isOpen),
         topic: name,

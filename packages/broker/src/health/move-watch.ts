@@ -1,6 +1,6 @@
 import type { NodeId } from "@chronik/raft-core";
 import type { PartitionKey, TimerHandle } from "@chronik/wal";
-import { type Finding, problem } from "../finding.ts";
+import { createFinding, type Finding } from "../finding.ts";
 import {
   type MetadataImage,
   NO_LEADER,
@@ -169,7 +169,7 @@ function stalledMove(topic: string, image: PartitionImage, { reason, remedy }: O
   const removesComplete = [...image.isr, ...(image.elr ?? [])].some((node) => adding.includes(node));
   const areOriginalsInSync = image.replicas.every((node) => adding.includes(node) || image.isr.includes(node));
   const canCancel = image.leader !== NO_LEADER && (!removesComplete || areOriginalsInSync);
-  return problem("stalledMove", {
+  return createFinding("stalledMove", {
     topic,
     message: `the move of ${topic}-${image.partition} is stalled: ${reason}`,
     advice: canCancel ? `${remedy}, or cancel the move${cost}` : remedy,

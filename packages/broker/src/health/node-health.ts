@@ -7,7 +7,7 @@ import type { NodeId } from "@chronik/raft-core";
 import type { DropNote } from "@chronik/wal/internal";
 import type { BackupService, BackupStatus } from "../backup/index.ts";
 import { canVote } from "../controller/index.ts";
-import { type Finding, problem } from "../finding.ts";
+import type { Finding } from "../finding.ts";
 import type { ImageDelta, TopicImage } from "../metadata/index.ts";
 import type { Partition, StorageFinding } from "../partitions/index.ts";
 import type { Clock } from "../ports.ts";
@@ -183,7 +183,7 @@ export class NodeHealth {
       const where = isLocal ? ` on node ${this.#options.self}` : "";
       const message = `${count - FINDINGS_PER_KIND_MAX} more of kind ${kind}${where}`;
       const remedy = kind === "lostRecords" ? FURTHER_LOSSES : { advice: "resolve those shown, and check again" };
-      findings.push(problem(kind, { isProblem, isLocal, message, ...remedy }));
+      findings.push({ kind, isProblem, isLocal, topic: null, commands: [], message, ...remedy });
     }
     const { image, voters } = this.#options;
     return {

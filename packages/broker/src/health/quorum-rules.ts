@@ -1,6 +1,6 @@
 import type { NodeId } from "@chronik/raft-core";
 import { EXPECTED_SIZE } from "../config/index.ts";
-import { command, type Finding, problem } from "../finding.ts";
+import { command, createFinding, type Finding } from "../finding.ts";
 import type { MetadataImage } from "../metadata/index.ts";
 import {
   countMachines,
@@ -18,7 +18,7 @@ export function toleratedFailures(voters: readonly NodeId[], isUp: (node: NodeId
 
 /** Describes a node that knows no metadata leader. Its metadata cannot change, so it still lists dead nodes as live. */
 export function noQuorum(self: NodeId, voters: readonly NodeId[]): Finding {
-  return problem("noQuorum", {
+  return createFinding("noQuorum", {
     isLocal: true,
     message: `node ${self} has lost the metadata quorum: it knows no leader, so its metadata may be outdated`,
     advice: `start or reconnect a majority of the voters (${voters.join(", ")}); an election takes a few seconds`,
@@ -34,7 +34,7 @@ export function* checkVoters(voters: readonly NodeId[], nodes: readonly MachineN
   const missing = missingVoters(voting, nodes);
   if (missing.length === 0) return yield* checkVoterSpread(voting);
   const count = voters.length === 1 ? "1 voter" : `${voters.length} voters`;
-  yield problem("weakQuorum", {
+  yield createFinding("weakQuorum", {
     message: `the metadata quorum has ${count} for ${nodes.length} nodes, so one failure can stop the cluster`,
     advice: `promote nodes until ${SAFE_VOTER_COUNT} machines have a voter`,
     commands: missing.map((nodeId) => command("member", "promote", nodeId)),
@@ -49,7 +49,7 @@ function* checkVoterSpread(voters: readonly MachineNode[]): Iterable<Finding> {
   const crowded = voters.map(onMachineOf).find(({ length }) => 2 * length >= voters.length);
   if (crowded === undefined) return;
   const surplus = voters.filter((voter) => voter.nodeId !== Math.min(...onMachineOf(voter)));
-  yield problem("weakQuorum", {
+  yield createFinding("weakQuorum", {
     message: `voters ${crowded.join(", ")} run on the same machine, so its failure can stop the cluster`,
     advice: "keep one voter per machine",
     commands: surplus.map(({ nodeId }) => command("member", "demote", nodeId)),
@@ -61,7 +61,7 @@ export function* checkSize(image: MetadataImage): Iterable<Finding> {
   const machines = countMachines(image.nodes.values());
   const expected = expectedSize(image);
   if (machines === 0 || machines >= expected) return;
-  yield problem("missingNodes", {
+  yield createFinding("missingNodes", {
     message: `the cluster runs on ${machines} of the ${expected} machines in ${EXPECTED_SIZE}, so it lacks redundancy`,
     advice:
       "start the other nodes with chronik start --node-id <id> --cluster-id <cluster id> --join <controller address>, " +

@@ -3,7 +3,7 @@
  * A running node and `chronik config check` both apply these rules. None is a problem, because each may be intended.
  */
 import { ACCEPTED_RISKS, ACCEPTED_RISKS_CONFIG, type SettingRisk, splitList } from "../config/index.ts";
-import { command, type Finding, problem } from "../finding.ts";
+import { command, createFinding, type Finding } from "../finding.ts";
 import {
   ALL_NODES,
   countMachines,
@@ -65,7 +65,7 @@ export class RiskCheck {
     for (const { kind, advice, ...fields } of risks) {
       if (accepted.includes(kind) || (NEED_MACHINES.includes(kind) && !this.#hasMachines)) continue;
       const unless = `unless that is intended (${ACCEPTED_RISKS}=${kind})`;
-      yield problem(kind, { ...fields, isProblem: false, advice: `${unless}, ${advice}` });
+      yield createFinding(kind, { ...fields, advice: `${unless}, ${advice}` });
     }
   }
 }
@@ -88,8 +88,7 @@ function* checkBackupOff(
   if (accepted.includes(entry)) return;
   const entries = [...accepted.filter((each) => !each.startsWith("backupOff:")), entry];
   const time = new Date(timeMs).toISOString();
-  yield problem("backupOff", {
-    isProblem: false,
+  yield createFinding("backupOff", {
     isLocal: true,
     message: `the cluster has a backup, whose latest restore point is from ${time}, but remote.storage.url is not set`,
     advice: "set it again, and restart the node; or, once the backup is off on all nodes, confirm that it is intended",

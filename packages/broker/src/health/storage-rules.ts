@@ -2,7 +2,7 @@
 import type { NodeId } from "@chronik/raft-core";
 import { CorruptionError } from "@chronik/wal";
 import type { DropNote } from "@chronik/wal/internal";
-import { command, type Finding, problem } from "../finding.ts";
+import { command, createFinding, type Finding } from "../finding.ts";
 import type { Partition } from "../partitions/index.ts";
 import {
   type CorruptJournal,
@@ -21,7 +21,7 @@ export function describeCorruption(finding: StorageFinding, node: LocalNode): Fi
 }
 
 function describeJournal({ file }: CorruptJournal, { self }: LocalNode): Finding {
-  return problem("corruptJournal", {
+  return createFinding("corruptJournal", {
     isLocal: true,
     message: `a file that node ${self} needs for its next start is corrupt: ${file}`,
     advice:
@@ -36,7 +36,7 @@ function describeReplica(replica: CorruptReplica, node: LocalNode): Finding {
   const name = `${topic}-${partition}`;
   const message = `the replica of ${name} on node ${node.self} is corrupt at offset ${offset}`;
   const remedy = isOnlyCopy ? dropCorrupt(name, node, replicas) : { advice: automaticRepair(obstacle) };
-  return problem("corruptReplica", { isLocal: true, topic, message, ...remedy });
+  return createFinding("corruptReplica", { isLocal: true, topic, message, ...remedy });
 }
 
 function automaticRepair(obstacle: string | null): string {
@@ -51,8 +51,7 @@ function automaticRepair(obstacle: string | null): string {
 
 /** Only a note, like a data directory that is filling up. */
 export function describeLowJournalDisk({ self }: LocalNode): Finding {
-  return problem("lowJournalDisk", {
-    isProblem: false,
+  return createFinding("lowJournalDisk", {
     isLocal: true,
     message: `the journal device of node ${self} is filling up`,
     advice: "delete other files on that device, enlarge it, or change journal.dir and restart the node",
@@ -61,7 +60,8 @@ export function describeLowJournalDisk({ self }: LocalNode): Finding {
 
 /** Finds the logs from which `chronik log repair --drop-corrupt` has removed records. */
 export function checkDrops(self: number, read: () => readonly DropNote[]): Finding[] {
-  const dropped = (message: string, advice: string) => problem("droppedRecords", { isLocal: true, message, advice });
+  const dropped = (message: string, advice: string) =>
+    createFinding("droppedRecords", { isLocal: true, message, advice });
   try {
     return read().map(({ name, path }) =>
       dropped(
@@ -77,7 +77,7 @@ export function checkDrops(self: number, read: () => readonly DropNote[]): Findi
 
 /** Describes a new or rebuilt replica that has stopped copying. */
 export function describePause({ topic, key }: Pick<Partition, "topic" | "key">, { self }: LocalNode): Finding {
-  return problem("pausedCopy", {
+  return createFinding("pausedCopy", {
     isLocal: true,
     topic,
     message: `the replica of ${topic}-${key.partition} on node ${self} has stopped copying: the disk is almost full`,
@@ -95,8 +95,8 @@ export function describeFault(
   const name = `${topic}-${image.partition}`;
   const isCorrupt = fault instanceof CorruptionError;
   const message = `the replica of ${name} on node ${self} ${isCorrupt ? "is quarantined" : "failed"}: ${fault.message}`;
-  const failed = (remedy: Pick<Finding, "advice"> & Partial<Finding>) =>
-    problem("failedReplica", { isLocal: true, topic, message, ...remedy });
+  const failed = (remedy: Pick<Finding, "advice"> & Partial<Pick<Finding, "commands">>) =>
+    createFinding("failedReplica", { isLocal: true, topic, message, ...remedy });
   if (isCorrupt && image.replicas.length > 1 && image.replicas.every((each) => image.failed?.includes(each))) {
     return failed({
       advice:

@@ -2,7 +2,7 @@
 
 import { THROTTLE_MARKER } from "@chronik/kafka-protocol/internal";
 import { ownTopicConfig } from "../config/index.ts";
-import { command, type Finding, problem, topicArgument } from "../finding.ts";
+import { command, createFinding, type Finding, topicArgument } from "../finding.ts";
 import {
   countMachines,
   isCordoned,
@@ -48,7 +48,7 @@ function checkInSync({ name, partitions }: TopicImage, { nodes }: MetadataImage)
     return leader !== NO_LEADER && replicas.every((node) => isr.includes(node) || isCopying(node));
   };
   if (partitions.every(isInSync)) return null;
-  return problem("outOfSync", {
+  return createFinding("outOfSync", {
     topic: name,
     message: `topic ${name} has offline or under-replicated partitions`,
     advice: "start the nodes that are down, and wait for their replicas to catch up",
@@ -67,9 +67,9 @@ function checkLostReplicas({ name, partitions }: TopicImage): Finding | null {
   if (awaitsDirectoryId === NO_COMPLETE_DIRECTORY) {
     const message = `${name}-${partition} is offline because an unclean election has not found a leader${others}`;
     const advice = "start all of its replicas, repair one if all are quarantined, and repeat the election";
-    return problem("lostReplica", { topic: name, message, advice, commands });
+    return createFinding("lostReplica", { topic: name, message, advice, commands });
   }
-  return problem("lostReplica", {
+  return createFinding("lostReplica", {
     topic: name,
     message:
       `${name}-${partition} is offline because its only in-sync replica, on node ${isr[0]}, returned without some ` +
@@ -87,7 +87,7 @@ function checkReplicaCount({ name, partitions }: TopicImage, machines: number): 
   const present = ({ replicas, reassignment }: PartitionImage) => replicas.length - (reassignment?.adding.length ?? 0);
   const short = partitions.find((each) => present(each) < Math.min(each.replicasWanted ?? 0, machines));
   if (short === undefined) return null;
-  return problem("missingReplicas", {
+  return createFinding("missingReplicas", {
     topic: name,
     message: `${name}-${short.partition} has ${present(short)} of its ${short.replicasWanted} replicas`,
     advice: short.reassignment?.adding.length
@@ -117,7 +117,7 @@ function checkThrottles(topic: TopicImage, rates: ReturnType<typeof configuredLi
   const leftover = lists.filter(({ isForAll }) => !isForAll);
   const isProblem = leftover.length > 0;
   const names = (isProblem ? leftover : lists).map(({ config }) => config);
-  return problem("throttle", {
+  return createFinding("throttle", {
     isProblem,
     topic: name,
     message: `topic ${name} has a ${isProblem ? "leftover" : "permanent"} replication throttle, which slows recovery`,

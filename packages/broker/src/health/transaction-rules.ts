@@ -1,6 +1,6 @@
 /** The rules for transactions that no coordinator will end. */
 import type { NodeId } from "@chronik/raft-core";
-import { command, type Finding, problem } from "../finding.ts";
+import { command, createFinding, type Finding } from "../finding.ts";
 import type { Partition } from "../partitions/index.ts";
 
 /** How long after the longest timeout a coordinator may need to abort a transaction. Kafka allows the same. */
@@ -17,7 +17,7 @@ export function* checkTransactions(
   const hanging = partition.hangingTransactions(uptimeMs < idleMsMax ? Number.NEGATIVE_INFINITY : nowMs - idleMsMax);
   for (const { producerId, startOffset, cause } of hanging) {
     const state = cause === "idle" ? "has outlasted every transaction timeout" : "may have lost its marker";
-    yield problem("hangingTransaction", {
+    yield createFinding("hangingTransaction", {
       isLocal: true,
       topic,
       message:
@@ -38,7 +38,7 @@ export function* checkLostMarkers(self: NodeId, read: () => unknown): Iterable<F
   try {
     read();
   } catch (error) {
-    yield problem("hangingTransaction", {
+    yield createFinding("hangingTransaction", {
       isLocal: true,
       message: `node ${self} cannot end transactions after an unclean election: ${(error as Error).message}`,
       advice:

@@ -1,4 +1,4 @@
-import { command, type Finding, problem } from "../finding.ts";
+import { command, createFinding, type Finding } from "../finding.ts";
 import { formatDuration } from "../format-duration.ts";
 import type { MetadataImage } from "../metadata/index.ts";
 import { FEATURE_LEVEL, isHeld, pendingUpgrade } from "../metadata/index.ts";
@@ -12,7 +12,7 @@ export function* checkUpgrade(image: MetadataImage): Iterable<Finding> {
     "can be rolled back, and the protections of the new level are not active yet";
   const note = (advice: string) => {
     const commands = pending === null ? [] : [command("features", "finalize")];
-    return problem("unfinalizedUpgrade", { isProblem: false, message, advice, commands });
+    return createFinding("unfinalizedUpgrade", { message, advice, commands });
   };
   if (isHeld(image)) return yield note("the level is held until you finalize the upgrade");
   if (pending === null) {

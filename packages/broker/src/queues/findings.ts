@@ -1,6 +1,6 @@
 /** The rule for job queues whose jobs are not being finished. */
 import { QUEUE_ENABLE, QUEUE_TOPICS } from "@chronik/kafka-protocol/internal";
-import { command, type Finding, problem, topicArgument } from "../finding.ts";
+import { command, createFinding, type Finding, topicArgument } from "../finding.ts";
 
 /** The unfinished jobs of one group, in the partitions of a queue that this node leads. */
 export interface QueueBacklog {
@@ -27,7 +27,7 @@ export function describeBacklog({ topic, groupId, count, state, isRetained }: Qu
     paused: "resume the queue",
     working: "add workers, or check whether a job is stuck",
   }[state];
-  return problem("unattendedQueue", {
+  return createFinding("unattendedQueue", {
     isProblem: isRetained,
     isLocal: true,
     topic,

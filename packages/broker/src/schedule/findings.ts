@@ -1,7 +1,7 @@
 /** The rules for schedule topics that do not deliver their jobs in time. */
 import { QUEUE_ENABLE, SCHEDULE_SOURCE } from "@chronik/kafka-protocol/internal";
 import { ownTopicConfig, SCHEDULE_JOBS_MAX } from "../config/index.ts";
-import { command, type Finding, problem, topicArgument } from "../finding.ts";
+import { command, createFinding, type Finding, topicArgument } from "../finding.ts";
 import { type MetadataImage, scheduleSource, scheduleTarget, topicNamed } from "../metadata/index.ts";
 
 /** The due jobs that one cause keeps from being delivered. */
@@ -30,7 +30,7 @@ const LATE_MS_MAX = 30_000;
 export function* checkSchedule(schedule: ScheduleHealth, image: MetadataImage): Iterable<Finding> {
   const { topic, target, lateMs, problem: reason, held = [], fromTheFuture = [] } = schedule;
   if (fromTheFuture.length > 0) {
-    yield problem("lateSchedule", {
+    yield createFinding("lateSchedule", {
       isLocal: true,
       topic: target,
       message:
@@ -42,7 +42,7 @@ export function* checkSchedule(schedule: ScheduleHealth, image: MetadataImage): 
   if (schedule.isFull) {
     const message = `${topic} is full, so it rejects further delayed jobs and retries`;
     const advice = `raise its ${SCHEDULE_JOBS_MAX}, or cancel jobs`;
-    yield problem("lateSchedule", { isLocal: true, topic: target, message, advice });
+    yield createFinding("lateSchedule", { isLocal: true, topic: target, message, advice });
   }
   // The topic's own finding says that it is unavailable until its restore is complete.
   if (topicNamed(image, target)?.restore !== undefined) return;
@@ -51,7 +51,7 @@ export function* checkSchedule(schedule: ScheduleHealth, image: MetadataImage): 
   const late = `the scheduled jobs of ${target} are up to ${Math.round(lateMs / 1000)} s late`;
   // An interrupted restore of a queue leaves this state, and creating the target would take the name that it needs.
   if (reason !== null && topicNamed(image, target) === undefined && image.backupHead !== undefined) {
-    yield problem("lateSchedule", {
+    yield createFinding("lateSchedule", {
       isLocal: true,
       topic: target,
       message: `${topic} cannot deliver its jobs: topic ${target} does not exist`,
@@ -62,7 +62,7 @@ export function* checkSchedule(schedule: ScheduleHealth, image: MetadataImage): 
     });
     return;
   }
-  yield problem("lateSchedule", {
+  yield createFinding("lateSchedule", {
     isLocal: true,
     topic: target,
     message: reason === null ? late : `${topic} cannot deliver its jobs: ${reason}`,
@@ -77,7 +77,7 @@ export function* checkSchedule(schedule: ScheduleHealth, image: MetadataImage): 
 function describeHeld({ reason, count, deniedPrincipal, scheduleId }: HeldJobsHealth, target: string): Finding {
   const example = scheduleId === undefined ? "" : ` (the first is the repeating job ${JSON.stringify(scheduleId)})`;
   const remedy = deniedPrincipal === undefined ? "resolve that" : "allow the write, or delete the ACL that denies it";
-  return problem("lateSchedule", {
+  return createFinding("lateSchedule", {
     isLocal: true,
     topic: target,
     message: `${count} scheduled ${count === 1 ? "job" : "jobs"} of ${target} cannot be delivered, because ${reason}${example}`,
@@ -91,7 +91,7 @@ export function* checkScheduleSources(image: MetadataImage): Iterable<Finding> {
     const sourceName = scheduleSource(configs);
     const source = sourceName === undefined ? undefined : topicNamed(image, sourceName);
     if (sourceName !== undefined && source === undefined && ownTopicConfig(QUEUE_ENABLE, configs)) {
-      yield problem("lateSchedule", {
+      yield createFinding("lateSchedule", {
         topic: name,
         message: `the schedule topic of queue ${name} was deleted, and with it the delayed and repeating jobs`,
         advice:
@@ -104,10 +104,10 @@ export function* checkScheduleSources(image: MetadataImage): Iterable<Finding> {
     // The schedule topic of another target works, and must not be deleted.
     if (scheduleTarget(source.configs) !== undefined) {
       const message = `${SCHEDULE_SOURCE} of ${name} names the schedule topic of another topic`;
-      yield problem("lateSchedule", { topic: name, message, advice: "delete the setting", commands: [optOut] });
+      yield createFinding("lateSchedule", { topic: name, message, advice: "delete the setting", commands: [optOut] });
       continue;
     }
-    yield problem("lateSchedule", {
+    yield createFinding("lateSchedule", {
       topic: name,
       message: `${source.name} is not a schedule topic for ${name}, so the records in it are never delivered`,
       advice:

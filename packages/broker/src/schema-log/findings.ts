@@ -1,11 +1,11 @@
 import type { NodeId } from "@chronik/raft-core";
-import { type Finding, problem } from "../finding.ts";
+import { createFinding, type Finding } from "../finding.ts";
 import { SCHEMAS_TOPIC } from "../metadata/index.ts";
 
 /** @param reason Why the node's schema registry rejects writes, with the remedy; null if it does not. */
 export function* checkRegistry(self: NodeId, reason: string | null): Iterable<Finding> {
   if (reason === null) return;
-  yield problem("blockedRegistry", {
+  yield createFinding("blockedRegistry", {
     isLocal: true,
     topic: SCHEMAS_TOPIC,
     message: `the schema registry of node ${self} rejects new schemas: ${reason}`,

@@ -1,6 +1,6 @@
 /** The rules for share groups that cannot make progress. */
 import { errorCodes, errorInfo } from "@chronik/kafka-protocol";
-import { command, type Finding, problem, topicArgument } from "../finding.ts";
+import { command, createFinding, type Finding, topicArgument } from "../finding.ts";
 import { isInternalTopic, type MetadataImage, SHARE_STATE_TOPIC, topicNamed } from "../metadata/index.ts";
 
 export interface StalledDeadLetters {
@@ -13,7 +13,7 @@ export interface StalledDeadLetters {
 export function describeDeadLetters({ group, deadLetterTopic: topic, error, reason }: StalledDeadLetters): Finding {
   const enable = "errors.deadletterqueue.group.enable=true";
   const isMissing = error === errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
-  return problem("stalledDeadLetters", {
+  return createFinding("stalledDeadLetters", {
     isLocal: true,
     topic,
     message: `share group ${group} cannot write dead letters to ${topic}, so its partitions will stall: ${reason}`,
@@ -42,7 +42,7 @@ export function checkSharePartitions(stalled: readonly StalledSharePartition[], 
     const message = `share group ${each.groupId} cannot consume ${topic}-${each.partition}: ${reason}`;
     findings.set(
       `${topic} ${each.groupId}`,
-      problem("stalledSharePartition", { isLocal: true, topic, message, advice }),
+      createFinding("stalledSharePartition", { isLocal: true, topic, message, advice }),
     );
   }
   return [...findings.values()];

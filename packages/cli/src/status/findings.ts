@@ -1,6 +1,7 @@
 import { checkVoters, toleratedFailures } from "@chronik/broker/internal";
 import {
   backupOf,
+  clientFinding,
   failedDirectory,
   findingsOf,
   formatFinding,
@@ -65,11 +66,8 @@ function checkUnreportedVoters(
 }
 
 function notChecked(nodes: readonly number[]): HealthFinding {
-  return {
-    kind: "notChecked",
-    isProblem: false,
+  return clientFinding("notChecked", {
     message: `corruption, stalled moves and throttles were not checked on node ${nodes.join(", ")}`,
     advice: "Apache Kafka and older versions of Chronik do not report them; see the logs of these nodes",
-    commands: [],
-  };
+  });
 }

@@ -1,4 +1,4 @@
-import type { Cluster, HealthFinding } from "@chronik/client";
+import { type Cluster, clientFinding, type HealthFinding } from "@chronik/client";
 import { findHiddenTopics, topicOf } from "../balance/hidden-topics.ts";
 import type { LogDirs } from "./log-dirs.ts";
 
@@ -23,13 +23,11 @@ export async function checkHiddenTopics(
   const isChecked = logDirs.some((response) => response?.health !== undefined);
   const consequence = isChecked ? "their partitions and lag are not counted" : "their health is unknown";
   return [
-    {
-      kind: "hiddenTopics",
+    clientFinding("hiddenTopics", {
       isProblem: !isChecked,
       message: `some topics are not visible to this user, so ${consequence}`,
       advice: "repeat the check as a user with the Describe permission on all topics, and on all groups to see the lag",
-      commands: [],
-    },
+    }),
   ];
 }
 

@@ -1,4 +1,4 @@
-import { problem } from "../../finding.ts";
+import { createFinding } from "../../finding.ts";
 import { logMalformed, peerHandler } from "../../peers/index.ts";
 import type { NodeContext, Subsystem } from "../../subsystem/index.ts";
 import type { Quorum } from "../quorum/quorum.ts";
@@ -53,7 +53,7 @@ export function stalledDiskSubsystem({ ports, options }: NodeContext, inputs: St
     *findings() {
       const { stall } = reporter;
       if (stall === null) return;
-      yield problem("stalledDisk", { isLocal: true, message: stall.description, advice: adviceFor(stall) });
+      yield createFinding("stalledDisk", { isLocal: true, message: stall.description, advice: adviceFor(stall) });
     },
     whileOpen: (lifetime) => lifetime.keep(monitor),
     whileController(lifetime) {

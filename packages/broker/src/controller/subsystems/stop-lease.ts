@@ -1,4 +1,4 @@
-import { type Finding, problem } from "../../finding.ts";
+import { createFinding, type Finding } from "../../finding.ts";
 import type { NodeContext, Subsystem } from "../../subsystem/index.ts";
 import type { ClusterServices } from "../handlers/services.ts";
 import { StopArbiter } from "../stop/stop-arbiter.ts";
@@ -42,8 +42,7 @@ export function stopLeaseSubsystem({ ports, options }: NodeContext, inputs: Stop
 
 /** Omits the remaining time, so that `chronik status --watch` does not report a change every second. */
 function describeLease(holder: number): Finding {
-  return problem("stopLease", {
-    isProblem: false,
+  return createFinding("stopLease", {
     isLocal: true,
     message: `node ${holder} holds the lease to stop, so other nodes may have to wait before they stop`,
     advice: "the lease ends when the node exits, or a minute after its last /can-stop; monitors must pass lease=false",

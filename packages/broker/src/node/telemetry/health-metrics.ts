@@ -1,4 +1,4 @@
-import { FINDING_KINDS, type FindingKind } from "../../finding.ts";
+import { FINDING_KINDS, type FindingKind } from "../../finding-kinds.ts";
 import type { NodeHealth } from "../../health/index.ts";
 import { gauge, type Metric } from "../../metrics/index.ts";
 

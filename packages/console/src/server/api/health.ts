@@ -2,6 +2,7 @@ import {
   backupOf,
   ClientError,
   type Cluster,
+  clientFinding,
   type DiskUsage,
   diskOf,
   failedDirectory,
@@ -53,18 +54,12 @@ export async function readFindings(cluster: Cluster, nodes: readonly number[]): 
 
 /** Returns the node's report or why there is none, and findings if its data directory has failed or is full. */
 async function readReport(cluster: Cluster, nodeId: number): Promise<(HealthReport | HealthFinding)[]> {
-  const unknown = (message: string, advice: string) => ({
-    kind: "unknown",
-    isProblem: true,
-    message,
-    advice,
-    commands: [],
-  });
+  const unknown = (message: string, advice: string) => clientFinding("unknown", { message, advice });
   try {
     const request = readNodeReport(cluster, nodeId, { topics: [], includeHealth: true });
     const { logDirs, hasFailed, health } = await within(TIMEOUT_MS, request);
-    const older = unknown(`node ${nodeId} runs a version that does not report corruption`, "upgrade it");
-    const report = health ?? { ...older, kind: "notChecked", isProblem: false };
+    const older = { message: `node ${nodeId} runs a version that does not report corruption`, advice: "upgrade it" };
+    const report = health ?? clientFinding("notChecked", older);
     const space = await spaceFindings(cluster, nodeId, diskOf(logDirs));
     return [report, ...(hasFailed ? [failedDirectory(nodeId)] : []), ...space];
   } catch (error) {
@@ -81,5 +76,5 @@ async function spaceFindings(cluster: Cluster, nodeId: number, disk: DiskUsage |
   if (disk === null || !(await isDiskLow(cluster, nodeId, disk, 0))) return [];
   const message = `the disk of node ${nodeId} is filling up`;
   const advice = "add space, lower the retention or move partitions to other nodes";
-  return [{ kind: "lowDisk", isProblem: false, message, advice, commands: [] }];
+  return [clientFinding("lowDisk", { message, advice })];
 }
