@@ -1,3 +1,12 @@
+/**
+ * A {@link Queue} adds and manages jobs, and a {@link Worker} runs them. Durations are in milliseconds, and times are
+ * in milliseconds since the Unix epoch.
+ *
+ * [Use a topic as a job queue](../../../docs/operations/job-queue.md) is a step-by-step guide.
+ * [Queue behavior](../../../docs/reference/queue.md) has the rules for ids, deduplication, retries, dead letters,
+ * crashes, outcomes, permissions and Apache Kafka.
+ */
+
 export { JobFailedError, QueueError, UnrecoverableError } from "./errors.ts";
 export type {
   DeadLetter,

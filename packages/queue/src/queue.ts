@@ -69,8 +69,24 @@ const CALL_TIMEOUT_MS_MAX = Math.floor(INT32_MAX / 2);
 const DEDUPLICATION_MS = 5 * 60_000;
 const DATA_FIRST = "instead of add(name, data, options), call add(data, { name, ...options })";
 
-/** Adds jobs to a topic. Its first write creates the queue. It keeps the process alive until it is closed. */
+/**
+ * Adds, inspects and changes the jobs of a topic. A queue connects when it is first used, and its first write creates
+ * the topics that are missing. It keeps the process alive until it is closed.
+ *
+ * A call that fails in the cluster is retried until `callTimeout`, without creating duplicates, and then rejects with a
+ * {@link QueueError}. An invalid argument is a `TypeError`.
+ *
+ * `Data` is the type of the jobs' data, and `Result` is the type of the results that workers store for them.
+ *
+ * @example
+ * ```ts
+ * const queue = new Queue<{ to: string }>("emails", { brokers: ["localhost:9092"] });
+ * await queue.add({ to: "ada@example.com" });
+ * await queue.close();
+ * ```
+ */
 export class Queue<Data = unknown, Result = unknown> {
+  /** The name of the queue, and of its topic. */
   readonly topic: string;
   readonly #group: string;
   /** The worker's `fromBeginning: false`, which must also apply if the queue declares the group first. */
@@ -96,7 +112,10 @@ export class Queue<Data = unknown, Result = unknown> {
   #hasCompletedCall = false;
   #isClosing = false;
 
-  /** @throws TypeError if an option is invalid. */
+  /**
+   * @param topic The queue's name. It may contain only ASCII letters, digits, `.`, `_` and `-`.
+   * @throws TypeError if the name or an option is invalid.
+   */
   constructor(topic: string, options: QueueOptions<Data>, ...extra: never[]) {
     checkNoMoreArguments("new Queue(topic, { brokers })", extra);
     this.topic = checkTopicCharacters(checkName("topic", topic));
@@ -133,7 +152,22 @@ export class Queue<Data = unknown, Result = unknown> {
     );
   }
 
-  /** Changes the queue's settings, and creates what is missing. It is optional, and safe to call at every start. */
+  /**
+   * Creates the queue, or changes its settings. You need it only to change the defaults, or to prepare a queue for
+   * clients with few permissions. It is safe to call at every start.
+   *
+   * If the group also serves another queue, the call rejects a change of `deadLetterTopic`, and warns of a change to
+   * another setting of the group.
+   *
+   * It succeeds even if it cannot enable scheduling, because the cluster does not support it, the client lacks the
+   * permission, or the topic already has a schedule topic with another name. The calls that need scheduling then fail
+   * with the reason.
+   *
+   * @example
+   * ```ts
+   * await queue.setup({ partitions: 6, attempts: 3, backoff: { type: "exponential", delay: 1000, maxDelay: 30_000 } });
+   * ```
+   */
   setup(options: SetupOptions = {}, ...extra: never[]): Promise<void> {
     return this.#track(async () => {
       checkNoMoreArguments("setup(options)", extra);
@@ -147,10 +181,18 @@ export class Queue<Data = unknown, Result = unknown> {
   }
 
   /**
-   * Adds a job, and resolves when all in-sync replicas have it. Retries until `callTimeout` without creating
-   * duplicates.
+   * Adds a job, and resolves when all in-sync replicas have it.
    *
-   * @throws QueueError. If it is `retriable`, the job may have been added, unless its `code` is `QUEUE_FULL`.
+   * `add("text", { name })` is rejected, because it looks like BullMQ's `add(name, data)`. To name a job whose data is
+   * a string, use {@link addBulk}.
+   *
+   * @param data Any JSON value, unless the queue has the option `serialize`. For a job without data, pass null.
+   * @throws QueueError if the call fails. If the error is `retriable`, the job may have been added, unless its `code`
+   * is `QUEUE_FULL`.
+   * @example
+   * ```ts
+   * const { id } = await queue.add({ to: "ada@example.com" }, { name: "welcome", delay: 5000 });
+   * ```
    */
   add(data: Data, options: JobOptions = {}, ...extra: never[]): Promise<AddedJob> {
     return this.#track(() => {
@@ -159,7 +201,18 @@ export class Queue<Data = unknown, Result = unknown> {
     });
   }
 
-  /** Adds several jobs. This is not atomic: after a `QueueError`, some of them may have been added. */
+  /**
+   * Adds several jobs, each with the options of {@link add}. It writes a long list in parts, and `callTimeout` applies
+   * to each part.
+   *
+   * The call is not atomic: after a failure, some of the jobs may have been added. If you need to know which, call
+   * `add` for each job and use `Promise.allSettled`. Those calls are sent in batches too.
+   *
+   * @example
+   * ```ts
+   * await queue.addBulk([{ data: { to: "ada@example.com" } }, { data: { to: "grace@example.com" }, delay: 5000 }]);
+   * ```
+   */
   addBulk(jobs: readonly ({ readonly data: Data } & JobOptions)[], ...extra: never[]): Promise<AddedJob[]> {
     return this.#track(() => {
       // As a callback of `map`, it also receives an index and an array.
@@ -174,7 +227,17 @@ export class Queue<Data = unknown, Result = unknown> {
     });
   }
 
-  /** Removes a job that is delayed or waits for a retry. Resolves with whether there was one. */
+  /**
+   * Removes a job that is delayed or waits for a retry. If both a delayed job and retries have the id, it removes the
+   * delayed job and leaves the retries. For a job that may be due, use {@link remove}, and for a repeating job, use
+   * {@link removeSchedule}.
+   *
+   * @returns False if there is no such job, for example because it is already due.
+   * @example
+   * ```ts
+   * const wasCanceled = await queue.cancel("reminder-42");
+   * ```
+   */
   cancel(id: string, options: GroupOptions = {}, ...extra: never[]): Promise<boolean> {
     return this.#track(async () => {
       const cancelRetries = this.#admin.retryCanceler(id, options, extra);
@@ -185,31 +248,80 @@ export class Queue<Data = unknown, Result = unknown> {
   }
 
   /**
-   * Removes a job that is waiting, delayed or waits for a retry, and frees its id. Once it has resolved with true, no
-   * attempt of the job starts. It resolves with false if the job is active, finished or unknown.
+   * Removes a job that is waiting, delayed or waits for a retry, and frees its `jobId` or deduplication id. It also
+   * frees the `jobId` of a finished job. For a dead letter, use {@link discardDeadLetters}.
    *
-   * @throws QueueError. If it is `retriable`, the job may have been removed.
+   * A waiting job or a retry is removed only for one group, and its record stays in the topic. A delayed job is removed
+   * for all groups. Until the first worker of a queue has started, removing a waiting job needs {@link setup} or the
+   * queue's option `group`, because the group is not known otherwise.
+   *
+   * The call is fast for an id such as `0:17` until that job is delivered or its partition changes its leader.
+   * Otherwise it reads all waiting and active jobs, in one pass for concurrent calls. After a change of leader or a
+   * worker's lost connection, it waits until the earlier locks have expired. That takes up to four thirds of
+   * `lockDuration`, so keep `callTimeout` above that.
+   *
+   * @returns True if no worker of the group will start an attempt of the job, and false if the job is active, finished
+   * or unknown.
+   * @throws QueueError if the call fails. If the error is `retriable`, the job may have been removed.
+   * @example
+   * ```ts
+   * const wasRemoved = await queue.remove("reminder-42");
+   * ```
    */
   remove(id: string, options: GroupOptions = {}, ...extra: never[]): Promise<boolean> {
     return this.#track(() => this.#onceDeclared(this.#admin.remover(id, options, extra)));
   }
 
-  /** Removes the waiting jobs, and with `true` or `delayed` the delayed ones. It is not limited by `callTimeout`. */
+  /**
+   * Removes the group's waiting jobs, as {@link remove} does. Active jobs, schedules and dead letters stay. The call is
+   * not limited by `callTimeout`. If it rejects, some jobs may have been removed.
+   *
+   * @param options `true` is short for `{ delayed: true }`.
+   * @example
+   * ```ts
+   * const { removed } = await queue.drain({ delayed: true });
+   * ```
+   */
   drain(options: DrainOptions | boolean = {}, ...extra: never[]): Promise<DrainResult> {
     return this.#track(() => this.#onceDeclared(this.#admin.drainer(options, extra)));
   }
 
-  /** Makes a job due now if it is delayed or waits for a retry. Resolves with whether there was one. */
+  /**
+   * Makes a job due now if it is delayed or waits for a retry. A retry belongs to one group, while a change to any
+   * other delayed job affects all groups. If several delayed jobs and retries have the id, all of them are changed.
+   *
+   * @returns False if no delayed job has this id.
+   * @example
+   * ```ts
+   * await queue.promote("reminder-42");
+   * ```
+   */
   promote(id: string, options: GroupOptions = {}, ...extra: never[]): Promise<boolean> {
     return this.#track(() => this.#admin.promote(id, options, extra));
   }
 
-  /** Changes the due time of a job that is delayed or waits for a retry. Resolves with whether there was one. */
+  /**
+   * Changes when a delayed job is due. It applies to the same jobs as {@link promote}.
+   *
+   * @returns False if no delayed job has this id.
+   * @example
+   * ```ts
+   * await queue.reschedule("reminder-42", { runAt: new Date("2030-01-31T12:00:00Z") });
+   * ```
+   */
   reschedule(id: string, options: RescheduleOptions, ...extra: never[]): Promise<boolean> {
     return this.#track(() => this.#admin.reschedule(id, options, extra));
   }
 
-  /** Frees a deduplication id without removing the job that holds it. Resolves with whether a job held it. */
+  /**
+   * Frees a deduplication id, so that the next job with it is added. The job that held the id still runs.
+   *
+   * @returns False if no job held the id.
+   * @example
+   * ```ts
+   * await queue.removeDeduplicationKey("welcome-ada");
+   * ```
+   */
   removeDeduplicationKey(id: string | number, ...extra: never[]): Promise<boolean> {
     return this.#track(async () => {
       checkNoMoreArguments("removeDeduplicationKey(id)", extra);
@@ -219,7 +331,20 @@ export class Queue<Data = unknown, Result = unknown> {
 
   /**
    * Creates or replaces a repeating job, which the cluster adds once per occurrence. If the rule is unchanged, so is
-   * the next due time, which makes it safe to call at every start.
+   * the next due time, which makes the call safe at every start. A changed rule applies from the first occurrence that
+   * is not delivered yet, and skips a `runAt` that is in the past.
+   *
+   * Data such as `{ name }` or `{ name, data, opts }` is rejected, because it looks like a job template of BullMQ. If
+   * it really is your data, also pass the option `name`.
+   *
+   * @param options `delay` or `runAt` sets the start of the schedule, and `delay: 0` starts an interval now. A `delay`
+   * in `defaultJobOptions` does not apply. The other options apply to each occurrence.
+   * @throws QueueError with the code `INVALID_RECORD` if the cron expression is invalid.
+   * @example
+   * ```ts
+   * await queue.upsertSchedule("digest", { cron: "0 9 * * 1-5", tz: "Europe/Paris" }, { to: "team@example.com" });
+   * await queue.upsertSchedule("poll", { every: 30_000 }, { to: "monitor@example.com" }, { delay: 0 });
+   * ```
    */
   upsertSchedule(
     id: string,
@@ -239,7 +364,15 @@ export class Queue<Data = unknown, Result = unknown> {
     });
   }
 
-  /** Stops a repeating job. Resolves with false if there was no schedule with this id. */
+  /**
+   * Stops a repeating job.
+   *
+   * @returns False if no schedule has this id.
+   * @example
+   * ```ts
+   * await queue.removeSchedule("poll");
+   * ```
+   */
   removeSchedule(id: string, ...extra: never[]): Promise<boolean> {
     return this.#track(async () => {
       checkNoMoreArguments("removeSchedule(id)", extra);
@@ -247,42 +380,126 @@ export class Queue<Data = unknown, Result = unknown> {
     });
   }
 
-  /** Returns the repeating jobs, sorted by id. */
+  /**
+   * Returns the repeating jobs, sorted by id.
+   *
+   * @throws QueueError if the queue does not exist yet.
+   * @example
+   * ```ts
+   * for (const { id, next } of await queue.getSchedules()) console.log(id, new Date(next));
+   * ```
+   */
   getSchedules(...extra: never[]): Promise<Schedule[]> {
     return this.#track(() => this.#admin.getSchedules(extra));
   }
 
-  /** Counts the jobs in each state. A job that changes its state meanwhile can be counted twice or not at all. */
+  /**
+   * Counts the jobs in each state. The counts are approximate: for example, a job that changes its state meanwhile can
+   * be counted twice or not at all.
+   *
+   * @throws QueueError if the queue does not exist yet.
+   * @example
+   * ```ts
+   * const { waiting, active, delayed, dead } = await queue.getJobCounts();
+   * ```
+   */
   getJobCounts(options: GroupOptions = {}, ...extra: never[]): Promise<JobCounts> {
     return this.#track(() => this.#admin.getJobCounts(options, extra));
   }
 
-  /** Returns a page of the jobs in one state: delayed ones by due time, and the others by partition and offset. */
+  /**
+   * Returns a page of the jobs in one state. Delayed jobs are sorted by due time, and the others by partition and
+   * offset. A job that waits for a retry is listed under its own id, and only for the group that runs it again. If the
+   * queue does not exist yet, the page is empty.
+   *
+   * The list skips unavailable partitions, so **check every page for `missingPartitions` if you need all jobs**.
+   *
+   * @example
+   * ```ts
+   * let cursor: string | null = null;
+   * do {
+   *   const page: JobPage = await queue.getJobs({ state: "waiting", cursor });
+   *   for (const job of page.jobs) console.log(job.id, job.data);
+   *   cursor = page.cursor;
+   * } while (cursor !== null);
+   * ```
+   */
   getJobs(options: GetJobsOptions, ...extra: never[]): Promise<JobPage<Data>> {
     return this.#track(() => this.#admin.getJobs(options, extra));
   }
 
-  /** Finds a job that is not completed or canceled. Unless it is delayed, this may read all waiting and dead jobs. */
+  /**
+   * Finds a waiting, active, delayed or dead job. If a job has several dead letters, it returns the newest. A dead job
+   * that has a `jobId` and `removeOnFail: true` is found only by the id of its dead letter.
+   *
+   * The search is fast for a delayed job, for a dead letter's id such as `dead-0-12`, and for an id such as `0:17`
+   * until that job is retried. Otherwise it reads the waiting and active jobs, and then all dead letters.
+   *
+   * @returns Null if there is no such job. That includes a completed job, for which you can call {@link getOutcome}.
+   * @throws QueueError if the job was not found and may be in an unavailable partition.
+   * @example
+   * ```ts
+   * const job = await queue.getJob("reminder-42");
+   * console.log(job?.state);
+   * ```
+   */
   getJob(id: string, options: GroupOptions = {}, ...extra: never[]): Promise<JobInfo<Data> | null> {
     return this.#track(() => this.#admin.getJob(id, options, extra));
   }
 
-  /** Returns the state of a job. It can be `completed` only if the job was added with `keepOutcome`. */
+  /**
+   * Returns the state of any job. It can be `completed` only if the job was added with `keepOutcome`; otherwise a
+   * completed job is `unknown`. A job with a failed outcome or a dead letter is `failed`, even if a later job with its
+   * id has completed without an outcome.
+   *
+   * For an id that is neither unfinished nor has an outcome, the call reads all dead letters.
+   *
+   * @example
+   * ```ts
+   * if ((await queue.getJobState("welcome-42")) === "failed") await queue.redrive({ id: "welcome-42" });
+   * ```
+   */
   getJobState(id: string, options: GroupOptions = {}, ...extra: never[]): Promise<JobStatus> {
     return this.#track(() => this.#outcomes.getJobState(id, options, extra));
   }
 
-  /** Returns how a job with `keepOutcome` has ended, or null if it has not ended or has no outcome. */
+  /**
+   * Returns how a job with `keepOutcome` has ended. If several jobs have had the id, it returns the outcome of the last
+   * one.
+   *
+   * @returns Null if the job is unfinished or has no outcome.
+   * @example
+   * ```ts
+   * const outcome = await queue.getOutcome("welcome-42");
+   * if (outcome?.state === "completed") console.log(outcome.result);
+   * ```
+   */
   getOutcome(id: string, options: GroupOptions = {}, ...extra: never[]): Promise<JobOutcome<Result> | null> {
     return this.#track(() => this.#outcomes.getOutcome(id, options, extra));
   }
 
   /**
-   * Resolves with the result of a job with `keepOutcome`, also if it has finished earlier. It is not limited by
-   * `callTimeout` while the cluster is available.
+   * Resolves with the result of a job with `keepOutcome`, also if the job has finished earlier. It continues to wait
+   * through delays and retries, and while no worker is running. When it settles with an outcome, a `jobId` that ends
+   * with its job is already free, and the dead letter of a failed job can be sent back.
    *
-   * @param job What `add` has returned, or an id to wait for the latest job with that id.
-   * @throws JobFailedError if the job has failed for good, and QueueError if it has no outcome or the queue is closed.
+   * If the job ends without an outcome, for example because it is removed, the wait notices that within a few seconds.
+   * For a delayed job, each other wait of the queue adds 10 ms to that time.
+   *
+   * @param job What {@link add} has returned, or an id to wait for the latest job with that id.
+   * @throws JobFailedError if the job has failed for good.
+   * @throws QueueError with the code `WAIT_TIMED_OUT` if the `timeout` has passed.
+   * @throws QueueError with the code `OUTCOME_NOT_KEPT` if the job was added without `keepOutcome`.
+   * @throws QueueError with the code `NO_OUTCOME` if the job is not in the queue, and has no outcome.
+   * @throws QueueError with the code `RESULT_NOT_STORED` if the job has completed with a result that is too large or
+   * not JSON.
+   * @throws QueueError if the queue is closed, a permission is missing, or the cluster is unavailable for
+   * `callTimeout`.
+   * @example
+   * ```ts
+   * const job = await queue.add({ to: "ada@example.com" }, { keepOutcome: true });
+   * const result = await queue.waitUntilFinished(job, { timeout: 30_000 });
+   * ```
    */
   waitUntilFinished(job: string | AddedJob, options: WaitOptions = {}, ...extra: never[]): Promise<Result> {
     // Not tracked, because `close` ends it, and because a signal's reason must reach the caller unchanged.
@@ -291,39 +508,87 @@ export class Queue<Data = unknown, Result = unknown> {
       : this.#outcomes.waitUntilFinished(job, options, extra);
   }
 
-  /** Returns the oldest dead letters that have not been sent back or discarded. */
+  /**
+   * Returns the oldest dead letters that have not been sent back or discarded. It holds its whole result in memory, so
+   * if the jobs are large, lower `limit` or use {@link getJobs} with the state `dead`.
+   *
+   * @throws QueueError if the queue does not exist yet, or if the group has not been set up and has not read the topic.
+   * @example
+   * ```ts
+   * for (const { id, jobId, error } of await queue.getDeadLetters({ limit: 10 })) console.log(id, jobId, error);
+   * ```
+   */
   getDeadLetters(options: DeadLetterOptions = {}, ...extra: never[]): Promise<DeadLetter<Data>[]> {
     return this.#track(() => this.#admin.getDeadLetters(options, extra));
   }
 
   /**
-   * Sends dead letters back to the queue, at least once, where only their group runs them. It is not limited by
-   * `callTimeout`, because its duration depends on their number.
+   * Sends dead letters back to the queue, by default all of them. Each job is sent at least once, gets all its attempts
+   * again, and runs only in this group.
+   *
+   * The call is not limited by `callTimeout`, because its duration depends on the number of dead letters. If one of
+   * them cannot be read, it can take 30 seconds to fail.
+   *
+   * @throws QueueError if the queue does not exist yet, or if its topic rejects a job.
+   * @example
+   * ```ts
+   * const { sent } = await queue.redrive({ limit: 100 });
+   * ```
    */
   redrive(options: RedriveOptions = {}, ...extra: never[]): Promise<RedriveResult> {
     return this.#track(() => this.#admin.redrive(options, extra));
   }
 
-  /** Removes dead letters from the counts and lists without running them. It is not limited by `callTimeout`. */
+  /**
+   * Removes dead letters from the counts and lists without running them. Their records stay until retention deletes
+   * them. The call is not limited by `callTimeout`.
+   *
+   * With `id`, the job's deduplication id is freed too, if the client may write to the topic and to the schedule topic.
+   *
+   * @example
+   * ```ts
+   * const { discarded } = await queue.discardDeadLetters({ all: true });
+   * ```
+   */
   discardDeadLetters(options: DiscardOptions, ...extra: never[]): Promise<DiscardResult> {
     return this.#track(() => this.#admin.discardDeadLetters(options, extra));
   }
 
-  /** Stops all workers of the group from acquiring jobs. Active jobs continue, and jobs can still be added. */
+  /**
+   * Stops all workers of the group from acquiring this queue's jobs, until {@link resume} is called. Active jobs
+   * continue, and jobs can still be added. The pause is stored in the cluster, so it survives restarts.
+   *
+   * @throws QueueError if the group is not one of the queue's groups.
+   * @example
+   * ```ts
+   * await queue.pause();
+   * console.log(await queue.isPaused()); // true
+   * await queue.resume();
+   * ```
+   */
   pause(options: GroupOptions = {}, ...extra: never[]): Promise<void> {
     return this.#track(() => this.#onceCreated(this.#admin.pauser(true, options, extra)));
   }
 
-  /** Ends a pause of the queue. It does not affect `worker.pause()`. */
+  /**
+   * Ends a pause of the queue. It does not affect {@link Worker.pause}.
+   *
+   * @throws QueueError if the group is not one of the queue's groups.
+   */
   resume(options: GroupOptions = {}, ...extra: never[]): Promise<void> {
     return this.#track(() => this.#onceCreated(this.#admin.pauser(false, options, extra)));
   }
 
+  /** Returns whether the queue is paused for the group. */
   isPaused(options: GroupOptions = {}, ...extra: never[]): Promise<boolean> {
     return this.#track(() => this.#admin.isPaused(options, extra));
   }
 
-  /** Waits for the calls in progress, and disconnects. With `true` or `{ force: true }`, those calls fail instead. */
+  /**
+   * Waits for the calls in progress, and disconnects. Calls of {@link waitUntilFinished} reject at once.
+   *
+   * @param force With `true` or `{ force: true }`, the calls in progress fail instead, and may have taken effect.
+   */
   async close(force: boolean | { readonly force?: boolean | undefined } = false): Promise<void> {
     const isForced = checkForce(force);
     this.#isClosing = true;

@@ -1,6 +1,7 @@
 import type { ConnectionOptions as TlsOptions } from "node:tls";
 import type { OutcomeLimits } from "./outcomes/types.ts";
 
+/** The credentials of a client: a user name and a password, or a function that returns an OAuth token. */
 export type SaslOptions =
   | {
       readonly mechanism: "plain" | "scram-sha-256" | "scram-sha-512";
@@ -13,93 +14,164 @@ export type SaslOptions =
       readonly oauthBearerProvider: () => Promise<{ value: string; extensions?: Record<string, string> }>;
     };
 
-/** The options are named as in KafkaJS. */
+/**
+ * The options that {@link Queue} and {@link Worker} share. They are named as in KafkaJS.
+ *
+ * You can pass one options object to both constructors, and each uses the options that it knows. For example, `signal`
+ * closes only the worker, so its handlers can still add jobs while it shuts down. The exception is the worker's
+ * `timeout`, which a queue rejects. An option that neither class knows is a `TypeError`, or a warning inside `ssl` and
+ * `sasl`.
+ *
+ * @example
+ * ```ts
+ * const connection: ConnectionOptions = {
+ *   brokers: ["kafka-1:9092", "kafka-2:9092"],
+ *   ssl: true,
+ *   sasl: { mechanism: "scram-sha-256", username: "mailer", password: process.env.KAFKA_PASSWORD! },
+ * };
+ * ```
+ */
 export interface ConnectionOptions {
   /** Bootstrap servers as `host:port`, in an array or separated by commas. */
   readonly brokers: readonly string[] | string;
-  /** Default `chronik-queue`. */
+  /** The client's name in the broker's logs and quotas. Default: `chronik-queue`. */
   readonly clientId?: string | undefined;
-  /** True to use TLS with the default CAs, or options of `tls.connect()` such as `ca`, `cert` and `key`. */
+  /**
+   * True to use TLS with the default CAs, or options of `tls.connect()` such as `ca`, `cert`, `key` and `servername`.
+   * Default: no TLS.
+   */
   readonly ssl?: boolean | TlsOptions | undefined;
+  /** The credentials. Default: no authentication. */
   readonly sasl?: SaslOptions | undefined;
 }
 
+/**
+ * A compression codec. `lz4` reduces the size only if `lz4-napi` is installed and the application is not bundled.
+ * Workers read every codec without that package.
+ */
 export type Compression = "none" | "gzip" | "snappy" | "lz4" | "zstd";
 
+/** The options of a {@link Queue}. */
 export interface QueueOptions<Data = unknown> extends ConnectionOptions {
-  /** Default `none`. */
+  /** The codec with which jobs are written. Default: `none`. */
   readonly compression?: Compression | undefined;
-  /** Encodes a job's data. Default `JSON.stringify`. */
+  /** Encodes a job's data. Default: `JSON.stringify`. */
   readonly serialize?: ((data: Data) => string | Uint8Array) | undefined;
-  /** Decodes the data of the jobs that the queue lists. Defaults to JSON. */
+  /** Decodes the data of the jobs that the queue lists. Default: parses JSON. */
   readonly parse?: ((value: Buffer) => Data | Promise<Data>) | undefined;
   /**
-   * The share group of the workers, which the queue sets up, inspects and pauses. Defaults to the name of the topic.
-   * If that group is not in use and the topic has one other, the queue inspects and pauses that one.
+   * The share group of the workers, which the queue sets up, inspects and pauses. Default: the name of the topic. If
+   * that group is not in use and the topic has one other, the queue inspects and pauses that one.
    */
   readonly group?: string | undefined;
   /** Applies to every job and schedule that does not set the option itself. */
   readonly defaultJobOptions?: DefaultJobOptions | undefined;
-  /** Milliseconds for which a `jobId` stays taken after its job is due. Default five minutes. */
+  /** Milliseconds for which a `jobId` stays taken after its job is due. Default: 300000 (five minutes). */
   readonly deduplicationWindow?: number | undefined;
   /**
    * Approximate memory for the jobs that wait for the cluster, beyond which `add` fails with the code `QUEUE_FULL`.
-   * Each call counts a few kilobytes besides its data. Immediate and scheduled jobs are counted separately. Default
-   * 128 MiB, which the calls of one event loop turn may exceed.
+   * Default: 128 MiB, which the calls of one event loop turn may exceed.
    */
   readonly bufferBytes?: number | undefined;
-  /** Milliseconds after which a call fails, including all its retries. Default 60000. */
+  /** Milliseconds after which a call fails, including all its retries. Default: 60000. */
   readonly callTimeout?: number | undefined;
 }
 
-/** The delay in milliseconds before a failed job runs again. An exponential one doubles with each attempt. */
+/** The wait before a failed job runs again. */
 export interface BackoffOptions {
+  /** An `exponential` backoff doubles with each attempt. */
   readonly type: "fixed" | "exponential";
+  /** Milliseconds before the first retry. */
   readonly delay: number;
+  /** Milliseconds at which an exponential backoff stops growing. Default for the backoff of a job: a year. */
   readonly maxDelay?: number | undefined;
-  /** The largest share, from 0 to 1, by which each delay is randomly shortened. Only for the backoff of a job. */
+  /**
+   * The largest share, from 0 to 1, by which each delay is randomly shortened. Only the backoff of a job can have it.
+   * Default: 0.
+   */
   readonly jitter?: number | undefined;
 }
 
 /**
- * Omitted settings keep their current values, which at first are the cluster's defaults. Changing the backoff's `delay`
- * resets its `maxDelay`.
+ * The options of {@link Queue.setup}. An omitted option keeps its current value, which at first is the default.
+ *
+ * The broker stores `attempts`, `backoff`, `lockDuration` and `deadLetterTopic` with the group. Its `attempts` and
+ * `backoff` apply to jobs that have none of their own, such as those of other producers. For values beyond the broker's
+ * limits, use the queue's `defaultJobOptions`.
  */
 export interface SetupOptions {
-  /** The share group of the workers. Defaults to the queue's `group`. */
+  /** The share group of the workers. Default: the queue's `group`. */
   readonly group?: string | undefined;
-  /** Applies if the topic is created, or has fewer partitions and has never had a job. */
+  /**
+   * Number of partitions of the topic. If the topic exists with fewer and has never had a job, as after the start of a
+   * worker, the missing ones are added. If it has had a job, the call only warns. Default: the cluster's.
+   */
   readonly partitions?: number | undefined;
-  /** Applies only to topics that are created. */
+  /**
+   * Number of replicas of the topics that are created. If the queue's topic exists with fewer, the call only warns.
+   * Default: the cluster's.
+   */
   readonly replicationFactor?: number | undefined;
-  /** Maximum number of deliveries of a job. Brokers allow 2 to 10 by default. */
+  /** Maximum number of deliveries of a job. Brokers allow 2 to 10 by default. Default: 5. */
   readonly attempts?: number | undefined;
   /**
-   * Delay in milliseconds before a failed job is delivered again, or false to remove it. A number is a fixed delay.
-   * Brokers allow up to a minute by default; the `backoff` of a job can be longer. Apache Kafka does not support it.
+   * The wait before a failed job is delivered again, or false to remove it. A number is a fixed delay in milliseconds.
+   * Changing the `delay` resets an omitted `maxDelay`. Brokers allow up to 60 seconds by default. Default: none.
    */
   readonly backoff?: number | false | BackoffOptions | undefined;
-  /** Milliseconds after which the job of an unresponsive worker is delivered again. */
+  /**
+   * Milliseconds after which the job of an unresponsive worker is delivered again. Brokers allow 15 to 60 seconds by
+   * default. Default: 30000.
+   */
   readonly lockDuration?: number | undefined;
-  /** The topic for copies of jobs that failed permanently, or false for none. `dlq.<topic>` if the group has none. */
+  /**
+   * The topic for jobs that have failed for good, or false to discard them. Its name needs the cluster's prefix, by
+   * default `dlq.`. Redrive before you change it, because only the current topic is read. Default: `dlq.<topic>`.
+   */
   readonly deadLetterTopic?: string | false | undefined;
   /** Creates the topic for the outcomes of jobs with `keepOutcome`, or changes its limits. */
   readonly outcomes?: OutcomeLimits | undefined;
 }
 
+/**
+ * The options of a job that can also be set for a whole queue, as its `defaultJobOptions`. An option that a job leaves
+ * undefined keeps the queue's value, so pass null to turn off one such as `delay`. Headers are merged.
+ *
+ * Some options need scheduling, which Apache Kafka does not have.
+ */
 export interface DefaultJobOptions {
-  /** A label for the handler, as `job.name`. */
+  /** A label, which the handler can read as `job.name`. Default: none. */
   readonly name?: string | null | undefined;
-  /** Maximum number of attempts, instead of the group's. Null and numbers below 1 mean one attempt. */
+  /**
+   * Maximum number of attempts, which may exceed the group's. Null and numbers below 1 mean one attempt. Default: the
+   * group's, which is 5 unless you change it.
+   */
   readonly attempts?: number | null | undefined;
-  /** The delay before a retry, instead of the group's. A number is a fixed delay. Needs scheduling. */
+  /**
+   * The wait before a retry, which may exceed the group's limit. A number is a fixed delay in milliseconds. Needs
+   * scheduling if it is positive. Default: the group's, which is none unless you change it.
+   */
   readonly backoff?: number | BackoffOptions | false | null | undefined;
-  /** Selects the partition. It does not order or deduplicate jobs. */
+  /**
+   * Selects the partition, but does not order or deduplicate jobs. A job with a key waits until its partition is
+   * available. One without a key goes to any partition that has a leader, unless an interrupted request may already
+   * have written it.
+   */
   readonly key?: string | Uint8Array | null | undefined;
+  /**
+   * Headers for the job's record. The `chronik-…` names that the queue itself uses are rejected. Workers decode keys
+   * and headers as UTF-8, so encode binary values as text.
+   */
   readonly headers?: Readonly<Record<string, string | Uint8Array>> | undefined;
-  /** Milliseconds until the job is due, or until a schedule starts. Needs scheduling, unless it is 0 or less. */
+  /**
+   * Milliseconds until the job is due, or until a schedule starts, up to ten years. Needs scheduling if it is positive.
+   * Default: none.
+   */
   readonly delay?: number | null | undefined;
-  /** Whether the worker stores the job's result or last error, for `waitUntilFinished` and `getOutcome`. */
+  /**
+   * Whether the worker stores the job's result or last error, for {@link Queue.waitUntilFinished} and
+   * {@link Queue.getOutcome}. A result is stored as JSON, whatever the queue's `serialize` is. Default: false.
+   */
   readonly keepOutcome?: boolean | undefined;
   /**
    * With this option or `removeOnFail`, a `jobId` is taken until its job has finished. This one says how long it stays
@@ -111,8 +183,8 @@ export interface DefaultJobOptions {
 }
 
 /**
- * True or 0 frees a `jobId` at once, `age` after that many seconds, and false after `deduplicationWindow`. A positive
- * count without an `age` is rejected for a job with a `jobId`.
+ * How long a `jobId` stays taken after its job has finished. True or 0 frees it at once, `age` after that many seconds,
+ * and false after `deduplicationWindow`. A positive count without an `age` is rejected for a job with a `jobId`.
  */
 export type RemovalOption =
   | boolean
@@ -120,50 +192,67 @@ export type RemovalOption =
   | { readonly age?: number | undefined; readonly count?: number | undefined; readonly limit?: number | undefined }
   | null;
 
+/** The options of {@link Queue.upsertSchedule}. */
 export interface ScheduleOptions extends DefaultJobOptions {
-  /** Instead of `delay`, a time by the cluster's clock. A number is in milliseconds since the Unix epoch. */
+  /**
+   * Instead of `delay`, the due time by the cluster's clock. A number is in milliseconds since the Unix epoch. Needs
+   * scheduling.
+   */
   readonly runAt?: Date | number | undefined;
 }
 
+/**
+ * The options of {@link Queue.add}. They include `runAt` and all {@link DefaultJobOptions}, such as `name`, `delay`,
+ * `attempts` and `backoff`.
+ */
 export interface JobOptions extends ScheduleOptions {
   /**
-   * While this id is taken, adding another job with it does nothing. It is taken until `deduplicationWindow` after the
-   * job is due, unless the job has `removeOnComplete` or `removeOnFail`.
+   * The job's id, of up to 256 bytes. While it is taken, adding another job with it does nothing. It is taken until
+   * `deduplicationWindow` after the job is due, unless the job has `removeOnComplete` or `removeOnFail`. An id that the
+   * queue can also generate, such as `0:17`, is a `TypeError`. Needs scheduling.
    */
   readonly jobId?: string | undefined;
   /** Instead of `jobId`, deduplicates, throttles or debounces jobs as in BullMQ. Needs scheduling. */
   readonly deduplication?: DeduplicationOptions | null | undefined;
 }
 
+/** Makes `add` ignore a job, or replace an earlier one, while that earlier job holds the same id. */
 export interface DeduplicationOptions {
-  /** While a job holds this id, adding another with it does nothing. */
+  /** The deduplication id, of up to 230 bytes. */
   readonly id: string | number;
-  /** Milliseconds after `add` for which the job holds the id. By default, until it has completed or failed for good. */
+  /** Milliseconds after `add` for which the job holds the id. Default: until it has completed or failed for good. */
   readonly ttl?: number | null | undefined;
-  /** Whether each duplicate restarts `ttl`. */
+  /** Whether each duplicate restarts `ttl`. Default: false. */
   readonly extend?: boolean | undefined;
-  /** Whether a duplicate replaces the job, including its due time, if that is still delayed. */
+  /** Whether a duplicate replaces the job, including its due time, if that is still delayed. Default: false. */
   readonly replace?: boolean | undefined;
 }
 
-/** A cron expression of five fields, or six with seconds, in an IANA time zone (default UTC); or milliseconds. */
+/**
+ * When a repeating job is due:
+ *
+ * - `cron` has five fields, or six with seconds first. `tz` is an IANA time zone, by default UTC.
+ * - `every` is an interval in milliseconds, of at least 100. The first job is due after one interval.
+ */
 export type ScheduleRule =
   | { readonly cron: string; readonly tz?: string | null | undefined; readonly every?: null | undefined }
   | { readonly every: number; readonly cron?: null | undefined; readonly tz?: null | undefined };
 
+/** The result of {@link Queue.add}. */
 export interface AddedJob {
   /**
-   * The `jobId`, a generated id if the job has a delay or `deduplication`, and otherwise `<partition>:<offset>`. The
-   * worker sees the same. For a duplicate, the id of the earlier job.
+   * The `jobId`, a generated id if the job has a delay or `deduplication`, and otherwise `<partition>:<offset>`. For a
+   * duplicate, it is the id of the earlier job.
    */
   readonly id: string;
   /**
-   * -1 for a job with `delay`, `runAt`, `jobId` or `deduplication`, which reaches the topic later. So is its `offset`.
+   * The job's partition, or -1 if it reaches the topic later because of `delay`, `runAt`, `jobId` or `deduplication`.
    */
   readonly partition: number;
+  /** The job's offset, or -1 if `partition` is -1. */
   readonly offset: number;
   /** Whether the job was not added because its `jobId` or its deduplication id is taken. */
   readonly deduplicated: boolean;
-  /** Tells this job apart from others with its id, for `waitUntilFinished`. Only if it was added with `keepOutcome`. */
+  /** Tells this job apart from others with its id, for `waitUntilFinished`. Present only with `keepOutcome`. */
   readonly runId?: string;
 }

@@ -43,9 +43,30 @@ const CANNOT_CONFIGURE: ReadonlySet<number | null> = new Set([
   errorCodes.POLICY_VIOLATION,
 ]);
 
-/** Runs a handler for the jobs of a topic. It starts at once, and keeps the process alive until closed. */
+/**
+ * Runs a handler for the jobs of a topic. A worker starts at once, creates the topics that are missing, and keeps the
+ * process alive until it is closed. It emits the {@link WorkerEvents}.
+ *
+ * - If the handler returns, the job is completed.
+ * - If it throws or times out, the job is retried, and becomes a dead letter after its last attempt.
+ * - If it throws an {@link UnrecoverableError}, the job becomes a dead letter at once.
+ *
+ * Jobs run at least once, and in no guaranteed order.
+ *
+ * @example
+ * ```ts
+ * const worker = new Worker<{ to: string }>("emails", (job) => sendEmail(job.data.to, { signal: job.signal }), {
+ *   brokers: ["localhost:9092"],
+ *   concurrency: 10,
+ *   timeout: 60_000,
+ * });
+ * worker.on("failed", (job, error) => console.error(`job ${job.id} failed:`, error));
+ * ```
+ */
 export class Worker<Data = unknown, Result = unknown> extends EventEmitter<WorkerEvents<Data, Result>> {
+  /** The name of the queue, and of its topic. */
   readonly topic: string;
+  /** The worker's share group. */
   readonly group: string;
   readonly #handler: Handler<Data, Result>;
   readonly #parse: (value: Buffer) => Data | Promise<Data>;
@@ -78,7 +99,10 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
   #startFailure: Error | null = null;
   #closing: Promise<void> | null = null;
 
-  /** @throws TypeError if an option is invalid. */
+  /**
+   * @param topic The queue's name. It may contain only ASCII letters, digits, `.`, `_` and `-`.
+   * @throws TypeError if the name or an option is invalid.
+   */
   constructor(topic: string, handler: Handler<Data, Result>, options: WorkerOptions<Data>);
   constructor(topic: string, handler: Handler<Data, Result>, options: WorkerOptions<Data>, ...extra: unknown[]) {
     super({ captureRejections: true });
@@ -105,7 +129,10 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
     else this.#start(cluster, use).catch((error) => this.#onError(error));
   }
 
-  /** Maximum number of jobs in progress. It can be changed while the worker runs. */
+  /**
+   * Maximum number of jobs in progress. You can set it at any time. A lower value applies after the fetches that are in
+   * flight.
+   */
   get concurrency(): number {
     return this.#concurrency;
   }
@@ -121,6 +148,10 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
   /**
    * Resolves when the worker has joined its group. It keeps waiting while the cluster is unreachable.
    *
+   * A worker retries after every error, except a permanent one before it is ready, such as a wrong password. That error
+   * closes the worker and rejects this promise. If neither this promise nor an `error` listener receives it, it is an
+   * uncaught exception.
+   *
    * @throws QueueError if the cluster rejects the worker, or the worker is closed first.
    */
   waitUntilReady(): Promise<void>;
@@ -132,8 +163,16 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
   }
 
   /**
-   * Stops acquiring jobs. Resolves when the jobs in progress have finished, or when the worker is resumed. In a
-   * handler, it does not wait for that handler's job.
+   * Stops this worker from acquiring jobs. To pause all workers, use {@link Queue.pause}.
+   *
+   * It resolves when the jobs in progress have finished, including those of a fetch that was in flight, or when the
+   * worker is resumed. In a handler, it does not wait for that handler's job.
+   *
+   * @example
+   * ```ts
+   * await worker.pause();
+   * worker.resume();
+   * ```
    */
   pause(): Promise<void>;
   pause(...extra: unknown[]): Promise<void> {
@@ -148,6 +187,7 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
     );
   }
 
+  /** Lets this worker acquire jobs again after {@link pause}. */
   resume(): void;
   resume(...extra: unknown[]): void {
     warnOfArguments("resume()", extra);
@@ -157,10 +197,23 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
   }
 
   /**
-   * Stops acquiring jobs, waits for those in progress, and disconnects. With `true` or `{ force: true }`, which may
-   * follow a graceful call, it aborts their signals and disconnects at once, and the broker delivers them again.
+   * Stops acquiring jobs, waits for those in progress, and disconnects. A fetch that is in flight may still start jobs,
+   * and the call waits for those too. In a handler, it resolves when the other jobs have finished, and the worker
+   * closes after the handler has returned.
    *
-   * In a handler, it resolves when the other jobs have finished, and the worker closes after the handler has returned.
+   * If a broker does not respond, a graceful close can take 40 seconds, so force it at your own deadline. A process
+   * that exits without closing its worker stays in the group for 45 seconds by default, and until then the group cannot
+   * be reset or deleted.
+   *
+   * @param force With `true` or `{ force: true }`, the worker aborts the jobs' signals and disconnects at once, even if
+   * a graceful close has begun. The broker then delivers those jobs again. An argument that a listener receives, such
+   * as a signal's name, an exit code or an event, does not force it.
+   * @example
+   * ```ts
+   * const deadline = setTimeout(() => worker.close(true), 20_000);
+   * await worker.close();
+   * clearTimeout(deadline);
+   * ```
    */
   close(force: boolean | { readonly force?: boolean | undefined } = false): Promise<void> {
     const isForced = checkForce(force);
@@ -412,7 +465,11 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
     });
   }
 
-  /** Reports the rejection of an async listener like an exception. */
+  /**
+   * Reports the rejection of an async listener like an exception.
+   *
+   * @internal
+   */
   override [captureRejectionSymbol](error: Error, event: unknown, ..._: unknown[]): void {
     if (event !== "error") this.#report(publicError(error));
     else warn(`an error listener of the worker of ${this.topic} has failed`, publicError(error));
