@@ -1,6 +1,7 @@
 // Follows the backup guide: its exercise on one node with a directory as the store, and then two drills against each of
 // two S3 servers. A topic is deleted, re-created by a producer and restored, and a three-node cluster is destroyed
-// under transactional load, restored and expanded. The tiered topic of the other page is part of both drills.
+// under transactional load, restored and expanded. The tiered topic of the other page is part of both drills. The guide
+// for queues is followed on one node.
 import assert from "node:assert/strict";
 import { mkdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
@@ -10,6 +11,8 @@ import { hasRclone, NO_RCLONE, startRclone } from "../../rclone.mjs";
 import { Cluster } from "./cluster.mjs";
 import { installCommand } from "./command.mjs";
 import { followPage } from "./follow.mjs";
+import { codeBlocks } from "./markdown.mjs";
+import { pack, withTarballs } from "./pack.mjs";
 import { Terminal } from "./terminal.mjs";
 import { RECORDS_PER_TRANSACTION, TransactionalLoad } from "./transactional-load.mjs";
 
@@ -31,6 +34,7 @@ const SERVERS = [
 export async function drillBackup({ steps, directory, tarball, root }) {
   const installed = await installCommand({ directory, tarball });
   await steps.try("backup: the exercise for a laptop", () => tryOnLaptop({ directory, root, installed }));
+  await steps.try("backup: a deleted queue is restored", () => restoreQueue({ directory, root, installed }));
   for (const server of SERVERS) {
     if (server.isInstalled()) await drillAgainst(server, { steps, directory, root, installed });
     else steps.notTried(`backup: the drills against ${server.name}`, server.advice);
@@ -88,6 +92,36 @@ async function tryOnLaptop({ directory, root, installed }) {
     toOwn: (code) => cluster.toOwn(withListeners(code)),
     asOnPage: withTimeOfPage,
   });
+}
+
+/** @param {{ directory: string, root: string, installed: Record<string, string> }} options */
+async function restoreQueue({ directory, root, installed }) {
+  const project = join(directory, "backup-queue");
+  mkdirSync(project);
+  const cluster = await Cluster.prepare(project, installed);
+  const queue = pack("packages/queue", join(directory, "backup-queue.tgz"));
+  const page = join(root, "docs/operations/restore-a-queue.md");
+  /** @param {string} code */
+  const toOwn = (code) => cluster.toOwn(withListeners(withTarballs(code, { queue })));
+  /** @param {string} output */
+  const asOnPage = (output) => withDeletionsByName(withTimeOfPage(output));
+  const options = { page, project, environment: cluster.environment, toOwn, asOnPage };
+  // The exercise comes last on the page, and its node is stopped at its end.
+  await followPage({ ...options, sections: ["Try it on your laptop"] });
+  const start = codeBlocks(page).find(({ code }) => code.startsWith("chronik start "));
+  const node = new Terminal(toOwn(start.code), project, cluster.environment);
+  try {
+    await node.prints("…node is ready…", (output) => output);
+    await followPage({ ...options, sections: ["Restore the queue"] });
+  } finally {
+    await node.interrupt();
+  }
+}
+
+/** The order of topics that one command has deleted depends on the milliseconds between them. @param {string} output */
+function withDeletionsByName(output) {
+  const [header, ...rows] = output.trim().split("\n");
+  return header.startsWith("DELETED") ? [header, ...rows.sort()].join("\n") : output;
 }
 
 /** @param {string} code */
