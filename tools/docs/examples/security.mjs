@@ -11,7 +11,12 @@ import { parseCodeBlocks } from "./markdown.mjs";
 import { Terminal } from "./terminal.mjs";
 
 /** Each page continues with the cluster of the one before it. */
-const PAGES = ["docs/operations/security.md", "docs/operations/authentication.md", "docs/reference/security.md"];
+const PAGES = [
+  "docs/operations/security.md",
+  "docs/operations/authentication.md",
+  "docs/operations/credentials.md",
+  "docs/reference/security.md",
+];
 /** The blocks that cannot run here: how each one starts, and why. */
 const NOT_RUN = {
   "sudo install -D": "needs root and an account named chronik",
