@@ -1,4 +1,4 @@
-# The guide "Run on Kubernetes" (docs/operations/kubernetes.md) explains these values.
+# The reference of the chart's values. The guide "Run on Kubernetes" (docs/operations/kubernetes.md) has the procedures.
 
 # For a parent chart that has this one as a dependency, with "condition: chronik.enabled".
 enabled: true
