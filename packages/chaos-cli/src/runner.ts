@@ -1,8 +1,9 @@
 /** Runs a scenario one or more times, each with a directory of its own. That of a failed run is kept for diagnosis. */
-import { existsSync, mkdirSync, mkdtempSync, rmSync, type StatsFs, statfsSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { ReportFile } from "@chronik/console/timeline/report-file";
+import { readVolume } from "@chronik/wal/internal/node";
 import { prepareExternalRuns } from "./external/external-runs.ts";
 import { prepareLocalRuns } from "./local-runs.ts";
 import { formatReport, makeReport, type Report, type RunResult } from "./report.ts";
@@ -11,10 +12,21 @@ import type { Scenario } from "./scenario/scenario.ts";
 import { RunRecorder } from "./timeline/run-recorder.ts";
 
 /**
- * Runs a scenario the requested number of times. When it resolves, no process of a new cluster is left, and the nodes
- * of a running cluster have been brought back.
+ * Runs a scenario the requested number of times, and resolves to the report that `--json` prints. By then, no process
+ * of a new cluster is left, and the nodes of a running cluster have been brought back. It installs no signal handlers,
+ * so pass a `signal` that lets it clean up.
  *
- * @throws {Error} Before anything runs, if `chronik` is not found, the report cannot be written, or a running cluster
+ * @example
+ * ```js
+ * import { failover, runScenario } from "@chronik/chaos-cli";
+ *
+ * const abort = new AbortController();
+ * for (const name of ["SIGINT", "SIGTERM"]) process.once(name, () => abort.abort(new Error(name)));
+ * const report = await runScenario(failover, { runs: 1, signal: abort.signal });
+ * console.log(report.passed, report.medianMs);
+ * ```
+ *
+ * @throws Error before anything runs, if `chronik` is not found, the report cannot be written, or a running cluster
  * cannot be tested.
  */
 export async function runScenario(scenario: Scenario, given: Partial<RunnerOptions> = {}): Promise<Report> {
@@ -54,11 +66,10 @@ export async function runScenario(scenario: Scenario, given: Partial<RunnerOptio
 
 /** @throws {Error} If the scenario would fill the disk. */
 function requireFreeSpace(directory: string, { name, diskBytes = 0 }: Scenario): void {
-  // Blocks are counted in `frsize`, which older versions of Node.js do not expose.
-  const { bavail, bsize, frsize = bsize }: StatsFs & { frsize?: number } = statfsSync(directory);
-  if (bavail * frsize >= diskBytes) return;
+  const { usableBytes } = readVolume(directory);
+  if (usableBytes >= diskBytes) return;
   rmSync(directory, { recursive: true });
-  const [needed, free] = [diskBytes, bavail * frsize].map((bytes) => `${Math.floor(bytes / 1e9)} GB`);
+  const [needed, free] = [diskBytes, usableBytes].map((bytes) => `${Math.floor(bytes / 1e9)} GB`);
   throw new Error(
     `${name} needs about ${needed}, but only ${free} are free at ${directory}: use a smaller ` +
       "size, or choose another --data",

@@ -4,3 +4,4 @@ export { nodeAllocate } from "./node-allocate.ts";
 export { nodeBufferPool } from "./node-buffer-pool.ts";
 export { type MonotonicClock, nodeClock } from "./node-clock.ts";
 export { makeNodeDisk } from "./node-disk.ts";
+export { readVolume } from "./read-volume.ts";
