@@ -69,6 +69,7 @@ export abstract class ClusterUnderTest {
   /** Returns the nodes that are expected to respond. */
   protected abstract responsiveNodes(): number[];
 
+  /** The `host:port` addresses to give to a client. */
   get bootstrapServers(): string[] {
     return [...this.access.bootstrapServers];
   }

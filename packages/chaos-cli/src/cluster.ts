@@ -91,6 +91,7 @@ export class Cluster extends ClusterUnderTest {
     return this.#options.directory;
   }
 
+  /** The ids of all nodes, whether or not they are running. */
   get nodeIds(): number[] {
     return [...this.#ports.keys()];
   }

@@ -14,13 +14,14 @@ export interface RecordPosition {
 
 /** The records of one partition that have the same problem. */
 export interface ProblemLocation {
+  /** The name of the problem, such as `missing` or `duplicated`. */
   readonly problem: string;
   /** Null if the records did not name their topic. */
   readonly topic: string | null;
   readonly partition: number;
   /** Number of distinct offsets, including any that `offsets` omits. */
   readonly count: number;
-  /** The first 1,000 ranges, in ascending order. */
+  /** The first 1,000 ranges, each as `[first, last]`, in ascending order. */
   readonly offsets: readonly Range[];
   /** Number of further records, whose offset no acknowledgment named. */
   readonly unknownOffsets: number;

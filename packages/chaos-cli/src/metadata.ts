@@ -3,6 +3,7 @@ import type { Address } from "./address.ts";
 import { type PartitionMetadata, toPartitionMetadata } from "./partition-metadata.ts";
 import { decodeResponse, encodeRequest, sendRequest } from "./wire.ts";
 
+/** One broker's view of a topic. */
 export interface TopicMetadata {
   readonly errorCode: number;
   readonly partitions: readonly PartitionMetadata[];
@@ -12,7 +13,7 @@ export interface TopicMetadata {
 export interface ClusterMetadata {
   /** Ids of the live brokers, in ascending order. */
   readonly brokerIds: readonly number[];
-  /** The metadata leader, or −1 if the broker knows of none. */
+  /** The controller, or −1 if the broker knows of none. */
   readonly controllerId: number;
 }
 
@@ -41,7 +42,7 @@ export async function fetchTopicMetadata(
 }
 
 /**
- * Fetches the live brokers and the metadata leader from one broker.
+ * Fetches the live brokers and the controller from one broker.
  *
  * @throws Error if the broker is unreachable or times out.
  */

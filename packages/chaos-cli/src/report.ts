@@ -39,11 +39,15 @@ export interface RunResult {
 
 /** The combined result of all runs. */
 export interface Report {
+  /** The scenario's name. */
   readonly scenario: string;
+  /** Whether every requested run took place and passed. */
   readonly passed: boolean;
   /** A description of what `tookMs` measures. */
   readonly measure: string;
+  /** The median of the runs' `tookMs`, or null if none has one. */
   readonly medianMs: number | null;
+  /** The largest `tookMs` of any run, or null if none has one. */
   readonly worstMs: number | null;
   readonly runs: readonly RunResult[];
 }

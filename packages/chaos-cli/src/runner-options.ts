@@ -1,11 +1,16 @@
+/** The options of `runScenario`, any of which may be omitted. */
 export interface RunnerOptions {
+  /** Number of runs. Default 1. */
   readonly runs: number;
+  /** First of three consecutive ports per node. Default: free ports. */
   readonly basePort: number | undefined;
   /** Parent directory for the runs' data. Undefined uses a temporary directory. */
   readonly data: string | undefined;
-  /** Also keeps the data of passing runs. */
+  /** Also keeps the data of passing runs, or with `cluster` their topics and groups. Default false. */
   readonly keep: boolean;
+  /** Path of the `chronik` command. Default: the result of `findChronik(undefined)`. */
   readonly chronik: string | undefined;
+  /** Shows the logs of KafkaJS. Default false. */
   readonly verbose: boolean;
   /** Whether to use mutual TLS between nodes, and TLS with SASL for clients. Default false. */
   readonly secure?: boolean | undefined;
@@ -17,8 +22,9 @@ export interface RunnerOptions {
   readonly confirm?: ((plan: string) => boolean | Promise<boolean>) | undefined;
   /** Path of an HTML timeline of all runs. By default none is written. */
   readonly report?: string | undefined;
+  /** Receives each line of progress. Default: `console.log`. */
   readonly print: (line: string) => void;
-  /** Aborts the current run and skips the remaining ones. */
+  /** Aborts the current run, brings its nodes back, and skips the remaining runs. */
   readonly signal: AbortSignal;
 }
 

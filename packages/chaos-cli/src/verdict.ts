@@ -183,7 +183,12 @@ export class Audit {
   }
 }
 
-/** Verifies a complete list of consumed records, in any delivery order, against the acknowledged ones. */
+/**
+ * Verifies a complete list of consumed records, in any delivery order, against the acknowledged ones.
+ *
+ * @param options With `{ acks: 1 }`, duplicated and reordered records are not counted.
+ * @throws RangeError unless the ids number the records from 0.
+ */
 export function judge(
   acked: readonly AckedRecord[],
   consumed: readonly ConsumedRecord[],

@@ -7,7 +7,7 @@ import { commandsOf, inlineCode, type Page } from "./markdown.ts";
 
 /** Where the commands of package.json and of the packages read their flags. */
 const SOURCES: Readonly<Record<string, string>> = {
-  chaos: "packages/chaos-cli/src/cli.ts",
+  chaos: "packages/chaos-cli/src/program.ts",
   "chaos:kafka": "tools/compat/chaos/main.ts",
   "chronik-simulate": "packages/simulator/src/compare/arguments.ts",
   clients: "tools/compat/clients/main.mjs",

@@ -11,7 +11,7 @@ const TIMEOUT_MS = 30_000;
 const ISR_MS_MAX = 10_000;
 
 /**
- * Starts three empty nodes, and verifies that they elect a metadata leader and bring a topic's replicas in sync.
+ * Starts three empty nodes, and verifies that they elect a controller and bring a topic's replicas in sync.
  *
  * Timing starts just before the third process is spawned. Two nodes could elect a leader without it, but all three must
  * agree for the run to pass.
@@ -58,7 +58,7 @@ async function run({ cluster, client, steps, run: name, signal }: RunContext): P
   };
 }
 
-/** Returns the metadata leader if all views agree on it and list exactly these brokers. */
+/** Returns the controller if all views agree on it and list exactly these brokers. */
 export function agreedController(views: readonly ClusterMetadata[], brokerIds: readonly number[]): number | undefined {
   const controllerId = views[0]?.controllerId ?? -1;
   const agreed = views.every((view) => view.controllerId === controllerId && isSame(view.brokerIds, brokerIds));

@@ -97,7 +97,7 @@ it("every fault is chosen according to its weight, and deterministically for a s
   expect(choose(1)).toEqual(chosen);
 });
 
-it.each([undefined, {}, { network: {} }])("seed 2 starts with the fault that the README promises (%j)", (external) => {
+it.each([undefined, {}, { network: {} }])("seed 2 starts with the fault that the guide promises (%j)", (external) => {
   const faults = FAULTS.filter((fault) => fault.isPossible?.({ external } as Cluster) ?? true);
   expect(chooseFault(new SeededRandom(2), faults).name).toBe("kill -9 of a leader whose followers are suspended");
 });

@@ -15,7 +15,8 @@ const LINES: readonly Line[] = [
   { begins: "startup 7/7", kind: "process", phase: "ends" },
   { begins: "fatal ", kind: "process" },
   { begins: "this node cannot go on", kind: "process" }, // Logged by earlier versions.
-  { begins: "metadata leadership", kind: "election", node: "leader" },
+  { begins: "controller election", kind: "election", node: "leader" },
+  { begins: "metadata leadership", kind: "election", node: "leader" }, // Logged by earlier versions.
   { begins: "leader changed", kind: "leader", node: "leader" },
   { begins: "partition offline", kind: "leader", node: "previousLeader" },
   { begins: "unclean leader election", kind: "leader" },
@@ -42,7 +43,7 @@ export function eventsOfLog(log: string, nodeId: number): ReportedEvent[] {
     if (line === undefined) return [];
     const { message, fields } = partsOf(rest);
     const event = { atMs: Date.parse(`${date}T${time}Z`), kind: line.kind, phase: line.phase };
-    return [{ ...event, node: nodeOf(line, message, fields, nodeId), text: textOf(message, fields) }];
+    return [{ ...event, node: nodeOf(line, message, fields, nodeId), text: textOf(line, message, fields) }];
   });
 }
 
@@ -55,11 +56,11 @@ function nodeOf({ node: name }: Line, message: string, fields: Fields, nodeId: n
   return Number.isNaN(node) ? nodeId : node;
 }
 
-/** Each node logs its own role. The text names only the leader and term, so that the nodes' events can be merged. */
-function textOf(message: string, { role, ...fields }: Fields): string {
-  if (message !== "metadata leadership") return eventText(message, fields);
+/** Each node logs its own role. The text names only the controller and term, so that the nodes' events can be merged. */
+function textOf({ kind }: Line, message: string, { role, ...fields }: Fields): string {
+  if (kind !== "election") return eventText(message, fields);
   const { term, leader } = fields;
-  return leader === "null" ? `has no metadata leader: term=${term}` : `became metadata leader: term=${term}`;
+  return leader === "null" ? `has no controller: term=${term}` : `became the controller: term=${term}`;
 }
 
 function partsOf(text: string): { message: string; fields: Fields } {
