@@ -3,9 +3,9 @@
  *
  * - `RAFT_OPTIONS_INVALID`: the options are invalid or inconsistent
  * - `RAFT_LOG_INVALID`: stable storage does not hold a valid Raft log; the node must not participate
- * - `RAFT_INVARIANT_BROKEN`: a bug in this package or in a port; the node must stop
+ * - `RAFT_INVARIANT_BROKEN`: a bug in this package, in a port or in a callback; the node must stop
  * - `RAFT_STORAGE_FAILED`: a write to stable storage failed, which is fatal
- * - `RAFT_STATE_MACHINE_FAILED`: the state machine threw
+ * - `RAFT_STATE_MACHINE_FAILED`: `apply` or `restore` threw or rejected
  * - `RAFT_SNAPSHOT_FAILED`: a snapshot could not be taken, sent, received or removed; the node continues
  * - `RAFT_STATE_LOST`: this voter's storage lacks entries that it had acknowledged; the node must be replaced
  */

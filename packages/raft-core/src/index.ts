@@ -1,3 +1,12 @@
+/**
+ * Most applications use only {@link MessageLoop}, and the ports that it takes.
+ *
+ * A call with a mistyped argument changes nothing, and the node keeps running. Methods throw a `TypeError`, except that
+ * `changeMembership` and `transferLeadership` return a rejection. Every other error is a {@link RaftError}. An invalid
+ * message from a peer never throws: it is dropped, and counted in `status().refused`. That includes a message whose
+ * byte arrays went through JSON.
+ */
+
 export type { Caution, LogEnd } from "./caution.ts";
 export {
   addressOf,

@@ -10,7 +10,10 @@ import type { TimeoutNowRequest } from "./message.ts";
  * tells it to campaign immediately. If that takes longer than an election timeout, the leader aborts the transfer.
  */
 
-/** Whether the transfer started. It has succeeded once the target becomes leader. */
+/**
+ * Whether the transfer started. It has succeeded once the target becomes leader. With `notVoter` and `witness`, the
+ * target cannot lead.
+ */
 export type TransferResult =
   { readonly ok: true } | { readonly ok: false; readonly reason: "notLeader" | "notVoter" | "witness" | "stopped" };
 

@@ -26,12 +26,13 @@ export type MembershipResult =
 
 /** Why a membership change was rejected. A rejected change has no effect. */
 export type MembershipRefusal =
+  /** This node is not the leader; call the leader. */
   | "notLeader"
   /** Nothing of this term is committed yet; try again. */
   | "notReady"
   /** The last configuration is not committed yet; try again. */
   | "pending"
-  /** The configuration is joint: it must be left first. */
+  /** The configuration is joint; call `leaveJoint` first. */
   | "joint"
   /** There is no joint configuration to leave. */
   | "notJoint"
@@ -41,7 +42,10 @@ export type MembershipRefusal =
   | "witness"
   /** A member's identity would change. Its removal must be committed first. */
   | "identity"
-  /** The voters that have recently responded would not be a majority, so the group would stop committing. */
+  /**
+   * The voters that have recently responded would not be a majority, so the group would stop committing. Add the node
+   * as a learner first, or remove the failed voter.
+   */
   | "noQuorum"
   /** A leadership transfer is in progress. */
   | "transferring"

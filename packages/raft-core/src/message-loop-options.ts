@@ -8,6 +8,7 @@ import type { Leadership } from "./status.ts";
 
 /** The node options, ports and callbacks of a `MessageLoop`. */
 export interface MessageLoopOptions {
+  /** The node's id, initial members, timeouts and limits. */
   readonly node: Omit<RaftOptions, "log">;
   readonly log: RaftLog;
   readonly network: RaftNetwork;
@@ -28,11 +29,17 @@ export interface MessageLoopOptions {
   readonly onSnapshotError?: (error: RaftError) => void;
   /** Called when role, term, leader or readiness changes, after the resulting messages are sent and entries applied. */
   readonly onLeadership?: (leadership: Leadership) => void;
-  /** Called when a new configuration takes effect. It is final only once the entry at `index` is applied. */
+  /**
+   * Called when a configuration takes effect, which is as soon as its entry is in this node's log, or a snapshot from
+   * the leader brings it. If a new leader overwrites the uncommitted entry, this is called again with the configuration
+   * that then applies. A change is final once `status().commit` reaches `index` without such a replacement. This is not
+   * called for the configuration with which a node starts, and a node that catches up may skip some.
+   */
   readonly onConfiguration?: (configuration: Configuration, index: number) => void;
   /**
-   * Called once if storage or the state machine fails or an invariant is broken. The loop has then stopped: it no
-   * longer sends, applies or acknowledges anything.
+   * Called once if a write fails, if `apply`, `restore` or a callback throws, or if an invariant is broken. The loop
+   * has then stopped permanently: it sends, applies and acknowledges nothing. The error is also in
+   * `MessageLoop.failure`.
    */
   readonly onFailure?: (error: RaftError) => void;
 }

@@ -28,8 +28,10 @@ interface PendingWrite {
 }
 
 /**
- * Drives a {@link RawNode} over its ports. It processes every input immediately and has no timers: the application
- * calls {@link tick}.
+ * A Raft node that drives a {@link RawNode} over its ports. It processes every input immediately and has no timers: the
+ * application calls {@link tick}. `propose`, `changeMembership` and `transferLeadership` return `{ ok: true, … }`, or
+ * `{ ok: false, reason }` if they had no effect. The reason is `stopped` if the loop has not been started, was stopped
+ * or has failed.
  *
  * The loop is synchronous and re-entrant. A port or callback may call back into it; the call takes effect immediately,
  * and the processing round already in progress handles its output.
@@ -76,7 +78,11 @@ export class MessageLoop {
     });
   }
 
-  /** Advances the logical clock by one tick. Call it at regular intervals; a late tick only delays elections. */
+  /**
+   * Advances the logical clock by one tick. Call it at regular intervals; a late tick only delays elections. With a
+   * tick every 100 ms, the defaults give a heartbeat every 100 ms, and an election after one to two seconds without a
+   * leader.
+   */
   tick(): void {
     if (this.#state !== "running") return;
     this.#guard(() => {
@@ -96,8 +102,9 @@ export class MessageLoop {
   }
 
   /**
-   * Proposes one or more commands, which are copied. They are accepted all together or not at all. A command is known
-   * to be committed only when it is applied, which may never happen if leadership is lost.
+   * Proposes one or more commands, which are copied. They are accepted all together or not at all. A follower forwards
+   * them to the leader, and is not notified if the leader rejects them. A command is known to be committed only when it
+   * is applied, which may never happen if leadership is lost.
    *
    * @throws TypeError unless `data` is a non-empty array of byte arrays. The loop keeps running.
    */
@@ -107,8 +114,8 @@ export class MessageLoop {
   }
 
   /**
-   * Calls back when the state machine can be read linearizably, or with the reason why it cannot. The callback runs
-   * exactly once, possibly before this method returns.
+   * Calls back when the state machine can be read linearizably, or with the reason why it cannot. It works on followers
+   * too. The callback runs exactly once, possibly before this method returns.
    *
    * @throws TypeError unless `callback` is a function. The loop keeps running.
    */
@@ -119,12 +126,22 @@ export class MessageLoop {
     if (!result.ok) this.#reads.reject(readId, result.reason ?? "stopped");
   }
 
-  /** As {@link RawNode.transferLeadership}. */
+  /** Hands the leadership to another voter. Call it on the leader. See {@link RawNode.transferLeadership}. */
   transferLeadership(to: NodeId): TransferResult {
     return this.#call(() => this.#node.transferLeadership(to));
   }
 
-  /** As {@link RawNode.changeMembership}. */
+  /**
+   * Adds, promotes, demotes or removes members. Call it on the leader, because it is not forwarded. The change takes
+   * effect immediately, and is final once the entry at the returned index is committed. Removing a node that is not a
+   * member is accepted, and leaves the members unchanged.
+   *
+   * @example
+   * ```js
+   * const result = loop.changeMembership([{ kind: "addLearner", node: 4 }]);
+   * if (!result.ok) console.log(result.reason);
+   * ```
+   */
   changeMembership(
     changes: readonly MemberChange[],
     transition: Transition = "auto",
@@ -144,7 +161,7 @@ export class MessageLoop {
     if (this.#state !== "running") this.#snapshots.stop();
   }
 
-  /** As {@link RawNode.leaveJoint}. */
+  /** Leaves a joint configuration that was entered with `jointExplicit`. Call it on the leader. */
   leaveJoint(): MembershipResult {
     return this.#call(() => this.#node.leaveJoint());
   }
@@ -182,7 +199,7 @@ export class MessageLoop {
     if (this.#state === "running") this.#guard(() => this.#node.forgetLeader());
   }
 
-  /** As {@link RawNode.reportUnreachable}. */
+  /** Reports that the connection to a peer broke, so that the leader probes that peer again. */
   reportUnreachable(id: NodeId): void {
     requireNodeId(id);
     if (this.#state === "running") this.#guard(() => this.#node.reportUnreachable(id));
@@ -240,7 +257,10 @@ export class MessageLoop {
     return this.#node.basicStatus();
   }
 
-  /** See {@link RawNode.status}. Also works after the loop has stopped. */
+  /**
+   * Returns the role, the term, the indexes, the members and the progress of each peer, as this node sees them. Also
+   * works after the loop has stopped.
+   */
   status(): Status {
     return this.#node.status();
   }

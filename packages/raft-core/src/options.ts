@@ -7,10 +7,11 @@ import type { LogReader, MonotonicClock, RaftTrace, Random } from "./ports.ts";
 
 /** The options of one node. Times are in ticks: the application chooses the length of a tick and calls `tick`. */
 export interface RaftOptions {
+  /** This node's id, a positive integer. */
   readonly id: NodeId;
   /**
-   * The initial voters of a new group. The first leader records them in the log, which then takes precedence. Empty for
-   * a node that joins an existing group.
+   * The initial voters of a new group. The first leader records them in the log, which then takes precedence. Never
+   * change the list afterward. Empty for a node that joins an existing group.
    */
   readonly voters: readonly NodeId[];
   /** The learners of a new group. Default: none. */
@@ -38,13 +39,13 @@ export interface RaftOptions {
   readonly electionDelayTicks?: number;
   /** Maximum payload of one append message. A single entry is always sent. Default 1 MiB. */
   readonly appendBytesMax?: number;
-  /** Maximum size of one command. Default 8 MiB. */
+  /** Maximum size of one command. A larger one is rejected with `entryTooLarge`. Default 8 MiB. */
   readonly entryBytesMax?: number;
-  /** Maximum size of uncommitted commands. Further proposals are rejected. Default 64 MiB. */
+  /** Maximum size of uncommitted commands. Further proposals are rejected with `uncommittedLimit`. Default 64 MiB. */
   readonly uncommittedBytesMax?: number;
   /** Maximum size of the committed entries in one Ready. Default 4 MiB. */
   readonly committedBytesMax?: number;
-  /** Maximum number of unacknowledged appends per follower. Default 256. */
+  /** Maximum number of unacknowledged appends per follower, which is then paused until it responds. Default 256. */
   readonly inflightCountMax?: number;
   /** Maximum unacknowledged payload per follower. Default 16 MiB. */
   readonly inflightBytesMax?: number;
@@ -54,7 +55,7 @@ export interface RaftOptions {
   readonly snapshotBytesMax?: number;
   /**
    * Maximum memory of the entries that a leader keeps through a compaction, because a follower needs them after the
-   * snapshot that it is being sent. Default 128 MiB.
+   * snapshot that it is being sent. Beyond it, that follower needs another snapshot. Default 128 MiB.
    */
   readonly catchUpBytesMax?: number;
   /**
@@ -71,7 +72,7 @@ export interface RaftOptions {
   readonly outstandingWritesMax?: number;
   /** Maximum number of messages waiting for stable storage. Beyond it, the oldest are dropped. Default 4096. */
   readonly withheldMessagesMax?: number;
-  /** Maximum number of reads waiting for confirmation. Further reads are rejected. Default 4096. */
+  /** Maximum number of reads waiting for confirmation. Further reads are rejected with `readLimit`. Default 4096. */
   readonly pendingReadsMax?: number;
   /** Serves reads without a heartbeat round while the leader holds a lease. Default: off. */
   readonly lease?: LeaseOptions;
@@ -79,7 +80,9 @@ export interface RaftOptions {
   readonly trace?: RaftTrace;
 }
 
-/** Lease reads trust clocks to run at about the same speed (thesis, section 6.4.1). */
+/**
+ * Lease reads trust clocks to run at about the same speed (thesis, section 6.4.1). Enable them on all nodes or on none.
+ */
 export interface LeaseOptions {
   readonly clock: MonotonicClock;
   /**

@@ -46,8 +46,8 @@ export interface Compaction {
 /** Stable storage. Writes become durable in the order in which they were handed over. */
 export interface RaftLog extends LogReader {
   /**
-   * Starts the write and returns immediately. Calls `done` when the write is durable, never synchronously. An error is
-   * fatal: the message loop stops and acknowledges nothing more.
+   * Starts the write and returns immediately. Calls `done` when the write is durable, never synchronously. A returned
+   * promise does not replace `done`. An error is fatal: the message loop stops and acknowledges nothing more.
    */
   append(write: LogWrite, done: (error: Error | null) => void): void;
 }
@@ -58,7 +58,15 @@ export interface RaftNetwork {
   send(message: Message): void;
 }
 
-/** The application's state machine. Commands are applied in log order, each once per process incarnation. */
+/**
+ * The application's state machine. It receives the commands in log order, each once per process. After a restart, the
+ * commands since the last snapshot are applied again.
+ *
+ * `apply`, `restore` and `snapshot` may return a promise. Until it settles, the loop makes no other call on the state
+ * machine and completes no read, but it continues to vote, replicate and commit. Such a method must not wait for a
+ * proposal, a read or a snapshot of its own node, which would wait for it in turn. The type of `snapshot` is
+ * synchronous, so in TypeScript, use a {@link SnapshotStore} for asynchronous snapshots.
+ */
 export interface StateMachine {
   /**
    * Applies a command. If it returns a promise, later commands, reads and snapshots wait for it. Throwing or rejecting
@@ -85,20 +93,24 @@ export interface StateMachine {
  */
 export interface SnapshotStore {
   /**
-   * Captures the state now, and resolves once the snapshot is durable. Commands are applied meanwhile. Only one
-   * snapshot is taken at a time.
+   * Captures the state before it returns, and resolves once the snapshot is durable. Commands are applied meanwhile.
+   * Only one snapshot is taken at a time. After a failure, the next attempt follows an interval later.
    */
   take(): PromiseLike<StoredSnapshot>;
   /** Replaces all state with a snapshot. It may be called while a snapshot is being taken. A failure stops the loop. */
   restore(snapshot: StoredSnapshot): PromiseLike<void>;
-  /** Returns exactly these bytes of a snapshot. */
+  /** Resolves to exactly these bytes of a snapshot. After a failure, the leader takes a new snapshot. */
   read(snapshot: StoredSnapshot, offset: number, sizeBytes: number): PromiseLike<Uint8Array>;
   /**
-   * Writes the next chunk of the leader's snapshot. A chunk at offset 0 replaces an unfinished snapshot. After the last
-   * chunk, it resolves to the snapshot once that is durable. Only one chunk is written at a time.
+   * Writes the next chunk of the leader's snapshot. Chunks arrive in order, one at a time, and a chunk at offset 0
+   * replaces an unfinished snapshot. After the last chunk, it resolves to the snapshot once that is durable. After a
+   * failure, the transfer restarts.
    */
   receive(chunk: SnapshotChunk): PromiseLike<StoredSnapshot | undefined>;
-  /** Deletes a snapshot that is no longer needed. */
+  /**
+   * Deletes a snapshot that neither the durable log, a restore nor a transfer needs. Called during `tick`. After a
+   * failure, it is called again after the next snapshot.
+   */
   remove(snapshot: StoredSnapshot): PromiseLike<void>;
 }
 

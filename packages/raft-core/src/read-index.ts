@@ -13,10 +13,11 @@ import { broadcastHeartbeat } from "./replication.ts";
 
 /** Why a read was rejected. */
 export type ReadIndexRefusal =
+  /** No leader is known. Retry. */
   | "noLeader"
   /** This node has no state machine to read. */
   | "witness"
-  /** Too many reads are pending. */
+  /** `pendingReadsMax` reads are pending. Retry later. */
   | "readLimit"
   /** The message loop has stopped. */
   | "stopped";

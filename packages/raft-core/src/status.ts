@@ -23,14 +23,19 @@ export interface PeerStatus {
   readonly state: ProgressState;
   /** Highest index known to be durable on the peer and to match the leader's log. */
   readonly match: number;
+  /** The next index to send. */
   readonly next: number;
   /** Ticks since the last message from the peer. */
   readonly ticksSinceContact: number;
   /** Whether the peer has responded within the election timeout. */
   readonly recentActive: boolean;
+  /** Number of unacknowledged appends. */
   readonly inflightCount: number;
+  /** Size of the unacknowledged appends. */
   readonly inflightBytes: number;
+  /** Whether the peer votes. */
   readonly voter: boolean;
+  /** Whether the peer is a witness. */
   readonly witness: boolean;
 }
 
@@ -46,25 +51,36 @@ export interface Refused {
 
 /** The part of the status whose cost does not depend on the number of members. */
 export interface BasicStatus extends Leadership {
+  /** The last entry known to be committed. */
   readonly commit: number;
+  /** The last entry applied. */
   readonly applied: number;
+  /** The last entry in the log. */
   readonly lastIndex: number;
   /** Highest index of this node's log that is on stable storage. */
   readonly durableIndex: number;
 }
 
+/** A node's own view, which may be out of date. */
 export interface Status extends BasicStatus {
   readonly id: NodeId;
+  /** The node for which this one voted in the current term, or `NO_NODE`. */
   readonly vote: NodeId;
+  /** The first entry in the log. */
   readonly firstIndex: number;
   /** Highest index handed to storage. Later entries are held back by `outstandingWritesMax`. */
   readonly writtenIndex: number;
+  /** The last entry that the snapshot covers, or 0. */
   readonly snapshotIndex: number;
+  /** The members. The object is frozen. */
   readonly configuration: Configuration;
+  /** The index at which the members were set. */
   readonly configurationIndex: number;
+  /** The target of a leadership transfer, or `NO_NODE`. */
   readonly transferee: NodeId;
+  /** The size of the leader's uncommitted commands. */
   readonly uncommittedBytes: number;
-  /** Empty unless this node leads. */
+  /** The progress of each other member. Empty unless this node leads. */
   readonly peers: ReadonlyMap<NodeId, PeerStatus>;
   readonly refused: Readonly<Refused>;
 }
@@ -89,12 +105,13 @@ export type ProposeResult =
 
 /** Why a proposal was rejected. No part of a rejected proposal is in the log. */
 export type ProposeRefusal =
+  /** No leader is known. Retry. */
   | "noLeader"
   /** Uncommitted commands exceed `uncommittedBytesMax`. Retry after some are committed. */
   | "uncommittedLimit"
   /** One command is larger than `entryBytesMax`. */
   | "entryTooLarge"
-  /** A leadership transfer is in progress. */
+  /** A leadership transfer is in progress. Retry. */
   | "transferring"
   /** The message loop has stopped. */
   | "stopped";

@@ -4,7 +4,7 @@ import { RaftError } from "./error.ts";
 
 /** A snapshot whose bytes are in a `SnapshotStore`. The log holds only this reference, as the snapshot's `data`. */
 export interface StoredSnapshot {
-  /** Chosen by the store, and unique within it: 1 to 255 printable ASCII characters. */
+  /** Chosen by the store, which never uses a name twice: 1 to 255 printable ASCII characters. */
   readonly name: string;
   readonly sizeBytes: number;
 }

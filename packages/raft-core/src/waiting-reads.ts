@@ -1,7 +1,11 @@
 import { callEach } from "./callbacks.ts";
 import type { ReadIndexRefusal } from "./read-index.ts";
 
-/** The outcome of a read. On success, the local state machine has applied at least `readIndex`. */
+/**
+ * The outcome of a read. On success, the local state machine has applied at least `readIndex`. With `leadershipLost`,
+ * the leadership changed during the read. With `timeout`, a follower got no confirmation within an election timeout.
+ * Retry after either.
+ */
 export type ReadOutcome =
   | { readonly ok: true; readonly readIndex: number }
   | { readonly ok: false; readonly reason: ReadIndexRefusal | "leadershipLost" | "timeout" };

@@ -3,16 +3,16 @@
  *
  * - `timeout`: the call did not finish in time; the message says what the node was waiting for
  * - `aborted`: the call's signal was aborted; `cause` is its reason
- * - `overloaded`: too many calls are pending on this node
+ * - `overloaded`: too many calls or bytes are pending on this node, or its state machine cannot keep up
  * - `closed`: the node was closed, was removed or has failed
  * - `resultUnavailable`: the command was applied, but its result was not kept
- * - `changeRejected`: the membership change is invalid or unsafe
+ * - `changeRejected`: the membership change is invalid, or would leave no reachable majority
  * - `snapshotFailed`: a snapshot could not be taken, sent or stored; the node continues
  * - `directoryInvalid`: the directory is in use, belongs to another node, or is incomplete
  * - `listenFailed`: the address is in use or not local
- * - `peerProblem`: another node is misconfigured or cannot be authenticated; only in warnings
+ * - `peerProblem`: this node or another one is misconfigured, or cannot be authenticated; only in warnings
  * - `machineSlow`: commands waited for a snapshot, or the state machine has stalled; only in warnings
- * - `storageSlow`: the disk is full or too slow; only in warnings
+ * - `storageSlow`: the disk is full, or a write takes longer than `electionTimeoutMs`; only in warnings
  * - `stateLost`: the directory was emptied or restored from a copy, and the member must be replaced
  * - `machineFailed`: `apply` or `restore` threw
  * - `storageFailed`: the disk failed, or stored data is corrupt
@@ -36,13 +36,21 @@ export type RaftNodeErrorCode =
   | "storageFailed"
   | "internal";
 
-/** Whether a failed call took effect. With `unknown`, it may have, or may still do so later. */
+/**
+ * Whether a failed call took effect.
+ *
+ * - `notApplied`: the call has had no effect, and never will
+ * - `unknown`: it may have taken effect, or may still do so
+ * - `applied`: the command was applied
+ */
 export type Outcome = "notApplied" | "unknown" | "applied";
 
 /** An error of a node or of a call. Invalid arguments and options throw a `TypeError` or `RangeError` instead. */
 export class RaftNodeError extends Error {
   override readonly name = "RaftNodeError";
+  /** What failed. */
   readonly code: RaftNodeErrorCode;
+  /** Whether the call took effect. */
   readonly outcome: Outcome;
 
   constructor(code: RaftNodeErrorCode, message: string, details: { outcome?: Outcome; cause?: unknown } = {}) {
@@ -60,7 +68,10 @@ const REJECTION = Symbol.for("@chronik/raft-node CommandRejection");
  */
 export class CommandRejection extends Error {
   override name = "CommandRejection";
-  /** The application's own code for the rejection. */
+  /**
+   * The application's own code for the rejection. A retry with the same `requestId` receives a new `CommandRejection`
+   * with only the same message and code.
+   */
   readonly code: string | undefined;
 
   constructor(message: string, options: { readonly code?: string | undefined } | string = {}) {

@@ -18,8 +18,11 @@ import type { Ports } from "./ports.ts";
 import type { Reader } from "./reader.ts";
 import { ELECTION_TIMEOUT_TICKS, sleep } from "./timing.ts";
 
+/** The options of `remove`. */
 export interface RemoveOptions extends CallOptions {
-  /** Removes the node even if the remaining reachable voters are no majority. The group then stops until they are. */
+  /**
+   * Removes the node even if the remaining reachable voters are not a majority. The group then stops until they are.
+   */
   readonly force?: boolean | undefined;
 }
 

@@ -17,7 +17,7 @@ export interface RaftNodeEvents {
   error: [error: RaftNodeError];
   /** This node was removed from the group, and closes. */
   removed: [];
-  /** The node has released its directory and its port. */
+  /** The node has released its directory and its port, for any reason. */
   close: [];
 }
 

@@ -5,7 +5,11 @@ import type { NodeId } from "./members.ts";
 
 /** The options that a node and a test cluster have in common. */
 export interface TuningOptions {
-  /** A follower campaigns after one to two times this long without a leader. The same on all nodes. Default 1,000. */
+  /**
+   * A follower campaigns after one to two times this long without a leader. Choose a value that is longer than a write
+   * to your disk, than sending your largest command to all other nodes, and than any pause of your event loop. The node
+   * checks its timeouts ten times per election timeout. From 50 to 600,000. Default 1,000.
+   */
   readonly electionTimeoutMs?: number | undefined;
   /** How long a call without a `signal` or its own `timeoutMs` waits. Default 10,000. */
   readonly timeoutMs?: number | undefined;
@@ -13,7 +17,10 @@ export interface TuningOptions {
   readonly snapshotIntervalBytes?: number | undefined;
   /** Also takes a snapshot after this many commands. Default 250,000. */
   readonly snapshotIntervalCommands?: number | undefined;
-  /** Maximum size of this node's submitted commands that are not yet applied. Default 64 MiB. */
+  /**
+   * Maximum size of this node's submitted commands that are not yet applied. Beyond it, `submit` rejects with
+   * `overloaded`. Default 64 MiB.
+   */
   readonly pendingBytesMax?: number | undefined;
 }
 

@@ -8,7 +8,12 @@ import type { NodeRuntime } from "./node-runtime.ts";
 import type { NodeStatus, SnapshotInfo } from "./status.ts";
 import type { SubmitOptions } from "./submitter.ts";
 
-/** One node of a Raft group. Every method works on any node. Created by `openRaftNode`. */
+/**
+ * One node of a Raft group, created by `openRaftNode`. Every method works on any node, and waits through elections.
+ *
+ * A failed call rejects with a {@link RaftNodeError}, with the `CommandRejection` that `apply` threw, or with the error
+ * of a query. An invalid argument rejects with a `TypeError` or `RangeError`, and has no effect.
+ */
 // biome-ignore lint/suspicious/noExplicitAny: an untyped state machine takes any command
 export class RaftNode<Command = any, Result = unknown> extends EventEmitter<RaftNodeEvents> {
   readonly #runtime: NodeRuntime;
@@ -19,19 +24,30 @@ export class RaftNode<Command = any, Result = unknown> extends EventEmitter<Raft
     this.#runtime = runtimeOf(this);
   }
 
+  /** This node's name. */
   get id(): NodeId {
     return this.#runtime.settings.id;
   }
 
-  /** Whether this node believes that it leads. It may already have been replaced, so this is not a lock. */
+  /**
+   * Whether this node believes that it leads. It may already have been replaced, so this is not a lock. It suits work
+   * that one node should usually do, such as submitting a periodic command.
+   */
   get isLeader(): boolean {
     return this.#runtime.isLeader;
   }
 
   /**
-   * Replicates a command, and resolves to the result of `apply` once it is committed and applied on this node. The
-   * node retries through changes of leader, and the command is applied at most once. The commands of one node are
-   * applied in the order of the calls.
+   * Replicates a command, and resolves to the result of `apply` once the command is on the disks of a majority and
+   * applied on this node. The node retries through changes of leader, and the command is applied at most once.
+   * Concurrent commands share one write, and those of one node are applied in the order of the calls.
+   *
+   * @param command A JSON value, which may also contain `Buffer`, `Uint8Array`, `Date`, `Map`, `Set` and `BigInt`.
+   * Anything else, such as an instance of your own class, is a `TypeError`. At most 4 MiB when encoded.
+   * @example
+   * ```js
+   * const balance = await node.submit({ account: "a", deposit: 10 }, { requestId: crypto.randomUUID() });
+   * ```
    */
   submit(command: Command, options?: SubmitOptions): Promise<Result> {
     try {
@@ -43,7 +59,13 @@ export class RaftNode<Command = any, Result = unknown> extends EventEmitter<Raft
 
   /**
    * Calls `query` once the state includes every command that completed anywhere before this call, and resolves to its
-   * result. No command is applied on this node until an asynchronous query has finished.
+   * result. No command is applied on this node until an asynchronous query has finished, even if the call has timed
+   * out. A query cannot return an iterator, which would read the state later.
+   *
+   * @example
+   * ```js
+   * const balance = await node.read(() => accounts.get("a"));
+   * ```
    */
   async read<Value>(query: () => Value | PromiseLike<Value>, options?: CallOptions): Promise<Value> {
     if (typeof query !== "function") {
@@ -56,14 +78,16 @@ export class RaftNode<Command = any, Result = unknown> extends EventEmitter<Raft
 
   /**
    * Adds a running node as a learner, waits until it has caught up, and promotes it. Resolves once that is committed.
-   * For a member, it records a new address. The default timeout starts again whenever the node makes progress.
+   * For a member, it records a new address. The default timeout starts again whenever the node makes progress. If the
+   * call gives up, the node may remain a learner: call `add` again, or `remove`.
    */
   add(id: NodeId, address: string, options?: CallOptions): Promise<void> {
     return this.#runtime.membership.add("add", id, address, options);
   }
 
-  /** Replaces a member with a running node that has the same id and a new directory, by default at the same address. */
+  /** Replaces a member with a running node that has the same id and address, and a new directory. */
   replace(id: NodeId, options?: CallOptions): Promise<void>;
+  /** Replaces a member with a running node that has the same id, and a new directory and address. */
   replace(id: NodeId, address: string | undefined, options?: CallOptions): Promise<void>;
   replace(id: NodeId, address?: string | CallOptions, options?: CallOptions): Promise<void> {
     const { membership } = this.#runtime;
@@ -71,7 +95,13 @@ export class RaftNode<Command = any, Result = unknown> extends EventEmitter<Raft
     return membership.add("replace", id, address ?? undefined, options);
   }
 
-  /** Removes a member, which then closes. Resolves once that is committed, to false if there was nothing to remove. */
+  /**
+   * Removes a member, which then emits `removed` and closes. Resolves to true once that is committed, and to false if
+   * there was nothing to remove.
+   *
+   * @throws RaftNodeError `changeRejected` if the voters that are reachable and up to date would not be a majority of
+   * the remaining ones, unless `force` is set.
+   */
   remove(id: NodeId, options?: RemoveOptions): Promise<boolean> {
     return this.#runtime.membership.remove(id, options);
   }

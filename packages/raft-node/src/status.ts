@@ -12,12 +12,16 @@ import type { NodeId } from "./members.ts";
 export type NodeState =
   "bootstrapping" | "joining" | "learner" | "follower" | "candidate" | "leader" | "removed" | "failed" | "closed";
 
+/** A member of the group. */
 export interface MemberInfo {
   readonly id: NodeId;
+  /** The `host:port` that the group has recorded for the member. */
   readonly address: string;
+  /** A learner receives the log, but does not vote. */
   readonly role: "voter" | "learner";
 }
 
+/** A member, as this node sees it. */
 export interface MemberStatus extends MemberInfo {
   /** Whether this node has a connection to the member. True for the node itself. */
   readonly connected: boolean;
@@ -30,28 +34,38 @@ export interface NodeStatus {
   readonly id: NodeId;
   readonly address: string;
   readonly state: NodeState;
+  /** Whether this node believes that it leads. */
   readonly isLeader: boolean;
+  /** The leader that this node knows, or null. */
   readonly leader: NodeId | null;
+  /** The current term, which increases with each election. */
   readonly term: number;
   /** Why this node cannot serve calls now, or null if it knows of no reason. */
   readonly problem: string | null;
   readonly members: readonly MemberStatus[];
+  /** The last entry that is known to be committed. */
   readonly commitIndex: number;
+  /** The last entry that is applied. */
   readonly appliedIndex: number;
+  /** The last entry that the snapshot covers. */
   readonly snapshotIndex: number;
-  /** Number of commands that the state includes. */
+  /** Number of commands that the state includes, which is the `index` of the last one. */
   readonly appliedCommands: number;
+  /** Number of calls that have not settled. */
   readonly pendingCalls: number;
   /** Size of this node's submitted commands that are not yet applied. */
   readonly pendingBytes: number;
   /** Bytes of Raft messages that this process has sent. */
   readonly bytesSent: number;
+  /** Bytes of snapshots that this process has received. */
   readonly snapshotBytesReceived: number;
 }
 
+/** A snapshot that a node has taken. */
 export interface SnapshotInfo {
   /** The last log entry that the snapshot covers. */
   readonly index: number;
+  /** The size of the snapshot. */
   readonly bytes: number;
   /** How long it took to write, or 0 if the existing snapshot was up to date. */
   readonly durationMs: number;

@@ -18,6 +18,7 @@ const BATCH_BYTES = MIB / 4;
 const PROPOSED_BYTES_MAX = 4 * MIB;
 const PROPOSED_BATCHES_MAX = 32;
 
+/** The options of `submit`. */
 export interface SubmitOptions extends CallOptions {
   /**
    * Identifies the command across retries, on any node. If a recent command had the same id, this one is not applied,

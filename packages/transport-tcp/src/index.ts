@@ -1,3 +1,18 @@
+/**
+ * Every function checks its arguments first. If one is invalid, it throws a {@link TransportError} with the code
+ * `invalidOptions`, and changes nothing.
+ *
+ * - Node ids, terms, indexes, offsets and limits are integers of type `number`; convert strings and bigints with
+ *   `Number()`. Node ids and partition indexes are int32, and all other numbers are below 2⁵³.
+ * - A port is an integer or a string of digits.
+ * - Bytes are a `Uint8Array` or a `Buffer`, from any realm.
+ * - Peers and incarnations are a `Map` with node ids as keys.
+ * - The `from` of a Raft message must be this node's id.
+ * - An optional setting or limit that is `undefined` has its default.
+ * - A limit, a handler or a request option is an error if its name resembles a known one that is not set. Unrelated
+ *   properties are ignored, so `handlers` may be an object of your application.
+ */
+
 export * from "./deprecated.ts";
 export { TransportError, type TransportErrorCode } from "./errors.ts";
 export type { Channel } from "./handshake.ts";

@@ -8,6 +8,7 @@ import { receive } from "./receive.ts";
 /** Listen backlog. The default of 511 drops connections when many clients connect at once. */
 const BACKLOG = 4096;
 
+/** Plain TCP through `node:net`, without authentication. The default of the `sockets` option. */
 export const nodeSockets: Sockets = {
   connect: ({ host, port }) => {
     const socket = connect({ host, port, noDelay: true, allowHalfOpen: true, lookup: lookUpOnce });

@@ -59,6 +59,7 @@ export interface PeerNetworkLimits {
   readonly closeTimeoutMs: number;
 }
 
+/** The limits of a network whose `limits` option does not override them. */
 export const DEFAULT_LIMITS: PeerNetworkLimits = {
   frameBytesMax: 64 << 20,
   writeBytesMax: 4 << 20,
@@ -75,6 +76,12 @@ export const DEFAULT_LIMITS: PeerNetworkLimits = {
   closeTimeoutMs: 500,
 };
 
+/**
+ * The options of a `TcpPeerNetwork`. Only `sockets` enables TLS. If the network would use plain TCP, it rejects a
+ * property that suggests otherwise: `socket`, `secureSockets`, `credentials`, `certificates`, `keys`, `tls`, `ssl` or
+ * `secret`, or a similar name with a truthy value, such as `TLS` or `clusterSecret`. It also rejects the result or the
+ * options of `secureSockets` under another name. It ignores other unknown properties.
+ */
 export interface TcpPeerNetworkOptions {
   /** 1 to 256 characters. Peers with a different cluster id are rejected. */
   readonly clusterId: string;
@@ -102,6 +109,7 @@ export interface TcpPeerNetworkOptions {
   readonly peers?: ReadonlyMap<number, PeerAddress>;
   /** Events without a handler are dropped. */
   readonly handlers: Partial<PeerNetworkHandlers>;
+  /** Overrides of {@link DEFAULT_LIMITS}. */
   readonly limits?: Partial<PeerNetworkLimits>;
   /** Default: nothing is logged. */
   readonly logger?: Logger;
@@ -113,7 +121,8 @@ export interface TcpPeerNetworkOptions {
   readonly random?: Random;
   /**
    * Queues the caller's buffers instead of copies of them. The caller must then never modify a buffer that it has
-   * passed to `send`, `ask` or `respond`. Default false.
+   * passed to `send`, `ask` or `respond`. That holds for a `MessageLoop`, the replication of `@chronik/wal` and a
+   * `BrokerNode`, which do not modify what they have sent before the network has written it. Default false.
    */
   readonly zeroCopy?: boolean;
   /** Reusable memory for received replication messages; see `onReplicationMessage`. Default: none is reused. */

@@ -31,6 +31,10 @@ import { SendQueue } from "./send-queue.ts";
 /** Outages shorter than this are normal for a restarting or joining peer, and are logged at level `info`. */
 const LASTING_MS = 5000;
 
+/**
+ * The state of the connection to a peer: `idle` before the network is started, `waiting` until the next attempt,
+ * `dialling` during an attempt, `up`, or `stopped` permanently.
+ */
 export type OutgoingState = "idle" | "waiting" | "dialling" | "up" | "stopped";
 
 export interface OutgoingHandlers {

@@ -1,10 +1,3 @@
-/**
- * The TCP network between the nodes of a cluster.
- *
- * There is one connection per ordered pair of nodes and channel, dialed by the sender. Messages flow from dialer to
- * acceptor, and pings flow both ways. Raft and replication never share a connection, so heartbeats never wait for
- * record batches. Within a connection, messages arrive in order or not at all.
- */
 import type { Message, RaftNetwork } from "@chronik/raft-core";
 import type { ReplicationMessage, ReplicationNetwork } from "@chronik/wal";
 import { Acceptor, type AcceptorHandlers } from "./acceptor.ts";
@@ -17,6 +10,13 @@ import { copyAddress, copyPeers, entriesByNode, type PeerAddress } from "./peer-
 import { checkRequestOptions, type PeerRequestOptions, PeerRequests } from "./peer-requests.ts";
 import type { ConnectionEvent, RefusalEvent } from "./ports.ts";
 
+/**
+ * The TCP network between the nodes of a cluster.
+ *
+ * There is one connection per ordered pair of nodes and channel, dialed by the sender. Messages flow from dialer to
+ * acceptor, and pings flow both ways. Raft and replication never share a connection, so heartbeats never wait for
+ * record batches. Within a connection, messages arrive in order or not at all.
+ */
 export class TcpPeerNetwork {
   /**
    * Sends Raft messages. If a peer is down or slow, the newest are kept. Messages to unknown nodes are dropped. `send`
@@ -170,9 +170,11 @@ export class TcpPeerNetwork {
   /**
    * Sends a peer request to an address. The receiver need not be a peer or know this node, so a joining node uses this
    * to find its cluster. The application defines the contents. A request may have up to 512 bytes unless `moreFollow`
-   * is set, and a response up to 1 MiB.
+   * is set, and a response up to 1 MiB, including up to 10 bytes of framing. A larger request fails with
+   * `frameTooLarge`.
    *
-   * @param done Called once, asynchronously, with the response or an error. Not called after {@link close}.
+   * @param done Called once, asynchronously, with the response or an error. Not called after {@link close}, even for a
+   * request in flight, so if you wrap this in a promise, reject it yourself when you close the network.
    * @throws {@link TransportError} `invalidOptions`.
    */
   ask(

@@ -12,6 +12,7 @@ import type { PeerAddress } from "./peer-address.ts";
 import { RequestConnection } from "./request-connection.ts";
 import { REQUEST_BYTES_MAX } from "./request-connections.ts";
 
+/** The options of `TcpPeerNetwork.ask`. By default, each request uses its own connection. */
 export interface PeerRequestOptions {
   /**
    * Keeps the connection open for 30 seconds after each response, for further requests. The request may then be as

@@ -29,6 +29,7 @@ export interface Sockets {
   listen(address: PeerAddress, handlers: ListenerHandlers): Listener;
 }
 
+/** The events of a {@link Listener}. */
 export interface ListenerHandlers {
   /** Called once, with the bound port. */
   listening(port: number): void;
@@ -41,6 +42,7 @@ export interface ListenerHandlers {
   failed(error: Error): void;
 }
 
+/** A port that accepts connections. */
 export interface Listener {
   /** Stops accepting. `closed` is called once, when the port is free and all accepted streams are closed. */
   close(closed: () => void): void;
@@ -72,9 +74,11 @@ export interface ByteStream {
   destroy(): void;
   /** Suspends `data` and `ended`. The other side blocks once the kernel's buffers are full. */
   pause(): void;
+  /** Ends a {@link pause}. */
   resume(): void;
 }
 
+/** The events of a {@link ByteStream}. */
 export interface StreamHandlers {
   /** Name resolution has finished. If it was unsuccessful, `failed` follows. */
   lookedUp?(): void;
@@ -107,6 +111,7 @@ export interface LogRecord {
   readonly attributes: Readonly<Record<string, string | number>>;
 }
 
+/** Receives the network's log lines. If it throws, the error is thrown again at the end of the event loop turn. */
 export type Logger = (record: LogRecord) => void;
 
 /**
@@ -144,25 +149,32 @@ export interface RefusalEvent {
 
 /**
  * The application's event handlers. They are called from socket events, never from inside a `send`; `setPeers` may call
- * `onConnection` synchronously. Errors thrown by a handler are not caught. If the process survives one, the connection
- * that was being read is closed, so that its messages have no gap.
+ * `onConnection` synchronously. The network does not wait for an `async` handler before it delivers the next message.
+ *
+ * Errors thrown by a handler are not caught. If the process survives one, the connection that was being read is closed
+ * within one ping interval and delivers no later message, so that its messages have no gap.
  */
 export interface PeerNetworkHandlers {
   /**
-   * `message.from` is the peer of the handshake, and `message.to` is this node. The message owns its bytes.
+   * Called when a Raft message arrives. `message.from` is the peer of the handshake, and `message.to` is this node. The
+   * message owns its bytes.
+   *
    * `clusterInstanceId` is the value of the peer's {@link TcpPeerNetwork.setClusterInstanceId} at send time, or 0.
    */
   onRaftMessage(message: Message, clusterInstanceId: number): void;
   /**
-   * The receiver owns the payload of `batches`; it is never overwritten. It is a view that may retain up to 64 KiB of
-   * adjacent bytes, so copy a small payload that is kept for long.
+   * Called when a replication message arrives. The receiver owns the payload of `batches`; it is never overwritten. It
+   * is a view that may retain up to 64 KiB of adjacent bytes, so copy a small payload that is kept for long.
    *
-   * @param release Present if the payload is from `TcpPeerNetworkOptions.buffers`. Lets the pool overwrite it.
+   * @param release Present if the payload is from `TcpPeerNetworkOptions.buffers`. Lets the pool overwrite it. A
+   * payload that is not released stays valid.
    */
   onReplicationMessage(node: number, message: ReplicationMessage, release?: () => void): void;
   /** `replication.send` to this node returned false earlier, and can be called again now. */
   onReplicationWritable(node: number): void;
+  /** Called when a connection comes up or goes down. */
   onConnection(event: ConnectionEvent): void;
+  /** Called when either side rejects a handshake. */
   onRefused?(event: RefusalEvent): void;
   /**
    * Handles a peer request (see `TcpPeerNetwork.ask`). The sender knows the cluster id but need not be a peer. Call

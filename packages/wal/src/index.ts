@@ -1,4 +1,23 @@
-/** Logs, their journal and replication. This entry point does not depend on Node.js. */
+/**
+ * Logs, their journal and replication. This entry point does not depend on Node.js. For a single log with promises, use
+ * `openLog` from `@chronik/wal/node`.
+ *
+ * Every failure of the storage is a {@link WalError}. An invalid argument causes a `TypeError` or a `RangeError`, and
+ * changes nothing. A function that returns a promise rejects, an iterator throws at its first step, and every other
+ * function throws synchronously, even if it takes a `done`.
+ *
+ * - Offsets are integers of type `number`. Fractions, `NaN`, strings and bigints are rejected.
+ * - Bytes are a `Uint8Array` or a `Buffer`, from any realm. Other typed arrays and `ArrayBuffer` are rejected.
+ * - An option that is `undefined` has its default. A size with a fraction is rounded down, and the `timestampMs` of
+ *   `entryBatch` to the nearest integer.
+ * - An option is rejected if it is in the wrong group, or if its name resembles that of an option that is not set.
+ *   Other unknown properties are ignored, so you can spread a larger object into the options.
+ *
+ * If one of your callbacks throws, such as a `done`, `onFailure` or the `capture` of derived state, the exception is
+ * uncaught, which by default ends the process. If the process continues, so does the WAL, and the remaining callbacks
+ * run in order. The callbacks of `restoreState`, `Journal.open` and the inspection functions throw to the caller
+ * instead.
+ */
 
 // Opening a WAL
 

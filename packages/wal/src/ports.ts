@@ -38,8 +38,11 @@ export interface DiskFile {
   datasync(done: (error: Error | null) => void): void;
   /** Synchronous `datasync`, for startup and shutdown. Avoid it while serving requests. */
   datasyncNow(): void;
+  /** Sets the size of the file. The change is durable only after a later `datasync`. */
   truncate(sizeBytes: number): void;
+  /** Returns the size of the file in bytes. */
   size(): number;
+  /** Closes the file without syncing it. */
   close(): void;
 }
 
@@ -53,6 +56,7 @@ export interface Disk {
    * `syncFolder` on its directory.
    */
   open(path: string, mode: "create" | "open" | "read"): DiskFile;
+  /** Returns whether a file or a directory exists. */
   exists(path: string): boolean;
   /** Returns the sorted entry names of a directory, or an empty array if it does not exist. */
   list(directory: string): string[];
@@ -101,6 +105,7 @@ export interface BatchFrame {
 /** A descriptor that stays open until {@link end} is called, even if its file is closed. */
 export interface DescriptorLoan {
   readonly descriptor: number;
+  /** Returns the descriptor, which the borrower must not use afterward. */
   end(): void;
 }
 
@@ -202,6 +207,7 @@ export interface Timers {
 
 /** A pending timer, as {@link Timers.set} returns it. */
 export interface TimerHandle {
+  /** Keeps the timer from calling back. */
   cancel(): void;
 }
 

@@ -11,15 +11,20 @@ import type { BatchFraming, Buffers, Defer, Disk, EventLog, Timers, VerifyingRea
 import type { PartitionKey } from "./replication/message.ts";
 import { WAL_OPTION_NAMES, type WalOptions } from "./wal-options.ts";
 
-/** The directory, ports and callbacks that `Wal.open` takes. */
+/**
+ * The directory, ports and callbacks that `Wal.open` takes. On Node.js, spread `nodePorts` for `disk`, `timers`,
+ * `wallClock` and `defer`.
+ */
 export interface OpenWalOptions extends DirectoryOption {
   readonly disk: Disk;
   /** Absolute path of the WAL directory. Created if missing. Its parent must exist and be durable. */
   readonly directory?: string;
+  /** The format of the batches, such as `entryFraming`. Always open a directory with the same one. */
   readonly framing: BatchFraming;
   readonly timers: Timers;
   readonly wallClock: WallClock;
   readonly defer: Defer;
+  /** The tuning options. */
   readonly options?: Partial<WalOptions>;
   /** Allocates a read buffer, which may be uninitialized. Defaults to `new Uint8Array`. */
   readonly allocate?: (sizeBytes: number) => Uint8Array;
@@ -29,7 +34,7 @@ export interface OpenWalOptions extends DirectoryOption {
   readonly verifyingReader?: VerifyingReader | undefined;
   /**
    * Called once if the journal fails. Nothing more becomes durable, every `done` gets the error, and the node must
-   * stop.
+   * stop. If JavaScript code omits this, the failure is an uncaught exception.
    */
   readonly onFailure: (error: WalError) => void;
   /**
@@ -56,6 +61,7 @@ export interface OpenWalOptions extends DirectoryOption {
    * has a corrupt last write, `open` throws `journalDamaged` instead of taking that for a torn write. Default false.
    */
   readonly recordsJournalEnd?: boolean;
+  /** Receives log messages for the operator. By default they are discarded. */
   readonly log?: EventLog;
 }
 

@@ -71,7 +71,11 @@ export interface WalStats {
  * and the journal records only their location.
  */
 export class Wal extends DeprecatedScrubMethods {
-  /** Verifies and repairs stored data. For Chronik's broker; not a stable API. */
+  /**
+   * Verifies and repairs stored data. For Chronik's broker; not a stable API.
+   *
+   * @internal
+   */
   readonly scrubber: WalScrubber;
   readonly #init: OpenWalOptions;
   readonly #hooks: WalHooks;
@@ -264,6 +268,7 @@ export class Wal extends DeprecatedScrubMethods {
     for (const { log } of this.#records.values()) yield log;
   }
 
+  /** Returns the log of a partition, or undefined if there is none. */
   partition(key: PartitionKey): PartitionLog | undefined {
     requireKey(key);
     return this.#records.get(keyOf(key))?.log;
@@ -370,7 +375,7 @@ export class Wal extends DeprecatedScrubMethods {
    * Rejects further operations, makes accepted ones durable, writes a checkpoint, and closes all files. If the
    * checkpoint exceeds `closingCheckpointMsMax`, the next startup replays the journal instead.
    *
-   * @param shutdownMarker Latin-1 text that is available as {@link shutdownMarker} after reopening.
+   * @param shutdownMarker Latin-1 text that is available as `shutdownMarker` after reopening.
    * @throws WalError `closed` if already called.
    */
   close(done: Done, shutdownMarker = ""): void {
@@ -406,7 +411,11 @@ export class Wal extends DeprecatedScrubMethods {
     });
   }
 
-  /** Accepts and acknowledges nothing more, and writes no further checkpoint. After a bug; not a stable API. */
+  /**
+   * Accepts and acknowledges nothing more, and writes no further checkpoint. After a bug; not a stable API.
+   *
+   * @internal
+   */
   halt(cause: Error): void {
     this.#checkpointer.abort();
     this.#journal.halt(cause);
@@ -421,6 +430,8 @@ export class Wal extends DeprecatedScrubMethods {
    * Returns the write that acknowledgments wait for. If the journal has its own device, a small sync in the WAL's
    * directory stands for the other one. Checkpoints and other background syncs are not listed, because they may take
    * long on a healthy disk. For Chronik's broker; not a stable API.
+   *
+   * @internal
    */
   pendingWrites(): PendingWrite[] {
     const group = this.#journal.pendingWrite;
@@ -434,12 +445,15 @@ export class Wal extends DeprecatedScrubMethods {
   /**
    * Makes a durable write to the journal that changes nothing. On a full disk it writes nothing, to spare the journal's
    * reserve. For Chronik's broker; not a stable API.
+   *
+   * @internal
    */
   probe(done: Done): void {
     if (this.#journal.diskFull) this.#init.defer(() => done(null));
     else this.#journal.probe(done);
   }
 
+  /** Returns the current resource usage. */
   stats(): WalStats {
     return {
       journalBytes: this.#journal.sizeBytes,

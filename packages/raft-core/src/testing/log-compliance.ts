@@ -10,11 +10,13 @@ export interface ComplianceCase {
 }
 
 /**
- * What Raft relies on in a {@link RaftLog}, as cases for any test runner:
+ * Returns the tests that a {@link RaftLog} must pass, for any test runner.
  *
- *     for (const { name, run } of raftLogCompliance(makeLog)) test(name, run);
- *
- * `make` is called at least once per case, for a new and empty log each time.
+ * @param make Called at least once per test, for a new and empty log each time.
+ * @example
+ * ```js
+ * for (const { name, run } of raftLogCompliance(makeLog)) test(name, run);
+ * ```
  */
 export function raftLogCompliance(make: () => RaftLogUnderTest | Promise<RaftLogUnderTest>): readonly ComplianceCase[] {
   const cases = [...readAndWriteCases, ...compactionCases, ...crashCases];

@@ -12,12 +12,14 @@ import { openDirectory } from "./node-directory.ts";
 import { type Security, type SecurityOptions, securityOf } from "./security.ts";
 import { TcpNetwork } from "./tcp-network.ts";
 
+/** The options of {@link openRaftNode}. Use the same timeouts and intervals on all nodes. */
 // biome-ignore lint/suspicious/noExplicitAny: an untyped state machine takes any command
 export interface RaftNodeOptions<Command = any, Result = unknown> extends TuningOptions, SecurityOptions {
   /** This node's name. It never changes. */
   readonly id: NodeId;
   /** Where the node keeps its log and snapshots. It is created if necessary, and locked. */
   readonly directory: string;
+  /** The replicated state, with its methods `apply`, `snapshot` and `restore`. */
   readonly machine: StateMachine<Command, Result>;
   /**
    * The addresses of the initial voters, by id. They create the group once all of them are running with empty
@@ -35,11 +37,17 @@ export interface RaftNodeOptions<Command = any, Result = unknown> extends Tuning
 const KEYS = ["id", "directory", "machine", "bootstrap", "address", "listen", "secret", "tls", "insecure", "meter"];
 
 /**
- * Opens a node's directory and port, and starts the node. It does not wait for the other nodes: calls do. An open node
- * keeps the process alive.
+ * Opens a node's directory and port, and starts the node. It does not wait for the other nodes, or for the state to be
+ * restored: calls do. An open node keeps the process alive.
  *
- * @throws TypeError or RangeError for invalid options, or a `RaftNodeError` with the code `directoryInvalid`,
- * `storageFailed` or `listenFailed`.
+ * @example
+ * ```js
+ * const bootstrap = { 1: "127.0.0.1:7001", 2: "127.0.0.1:7002", 3: "127.0.0.1:7003" };
+ * const node = await openRaftNode({ id: 1, directory: "data/node-1", bootstrap, machine });
+ * ```
+ *
+ * @throws TypeError for an unknown or invalid option, or a `RangeError` for a number that is out of range.
+ * @throws RaftNodeError with the code `directoryInvalid`, `storageFailed` or `listenFailed`.
  */
 export async function openRaftNode<Command, Result>(
   options: RaftNodeOptions<Command, Result>,

@@ -7,6 +7,7 @@ import { type NodeId, nodeIdOf } from "../members.ts";
 import { appendDurably, type Storage } from "../ports.ts";
 import { isNodeDirectory, openDirectory } from "./node-directory.ts";
 
+/** The options of {@link unsafelyRecoverRaftNode}. */
 export interface RecoverOptions {
   readonly id: NodeId;
   /** The directory of a stopped survivor. */

@@ -12,7 +12,10 @@ export interface SecurityOptions {
    * With several, a node accepts any of them, so that you can change the secret one node at a time.
    */
   readonly secret?: string | readonly string[] | undefined;
-  /** Mutual TLS. `key`, `cert` and `ca` are required, and every certificate from that CA is accepted as a node. */
+  /**
+   * Mutual TLS. `key`, `cert` and `ca` are required, as PEM contents. Every certificate from that CA is accepted as a
+   * node.
+   */
   readonly tls?: SecureContextOptions | undefined;
   /** Allows plain TCP beyond loopback. Anyone who can reach the port can then read and change the state. */
   readonly insecure?: boolean | undefined;

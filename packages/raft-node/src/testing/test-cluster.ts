@@ -10,6 +10,10 @@ import { sleep } from "../timing.ts";
 import { MemoryDisk } from "./memory-disk.ts";
 import { MemoryNetwork } from "./memory-network.ts";
 
+/**
+ * The options of {@link createTestCluster}. Three defaults differ from those of a real node: `electionTimeoutMs` is
+ * 100, `timeoutMs` is 3,000, and `snapshotIntervalCommands` is 100.
+ */
 export interface TestClusterOptions<Machine extends StateMachine> extends TuningOptions {
   /** Creates an empty state machine. It is called for every start of a node. */
   readonly machine: (id: number) => Machine;
@@ -34,7 +38,11 @@ interface Process<Machine extends StateMachine> {
 const DEFAULTS = { electionTimeoutMs: 100, timeoutMs: 3000, snapshotIntervalCommands: 100 };
 const SNAPSHOT_DELAY_MS = 20;
 
-/** Starts a group in memory, and resolves once it has a leader. */
+/**
+ * Starts a group in memory, and resolves once it has a leader. A node that falls behind a snapshot restores it. The
+ * cluster runs on the global timers, so if you replace those with fake ones, keep advancing them while you await a
+ * call.
+ */
 export async function createTestCluster<Machine extends StateMachine>(
   options: TestClusterOptions<Machine>,
 ): Promise<TestCluster<Machine>> {

@@ -5,6 +5,7 @@
 import { scryptSync } from "node:crypto";
 import { TransportError } from "../errors.ts";
 
+/** A pre-shared key for TLS, as {@link clusterKey} derives it. */
 export interface ClusterKey {
   /** Identifies the key to the other side, which may have several. Reveals nothing about the key. */
   readonly id: string;
@@ -21,7 +22,8 @@ const COST = { N: 32_768, r: 8, p: 1, maxmem: 64 * 1024 * 1024 } as const;
 /**
  * Derives the key, which takes about 0.1 s, so call it at startup. The cluster id salts the derivation.
  *
- * @throws {@link TransportError} `invalidOptions` if an argument is not a string, or the secret is too short.
+ * @throws {@link TransportError} `invalidOptions` if an argument is not a string, or the secret has fewer than 16
+ * characters.
  */
 export function clusterKey(secret: string, clusterId: string): ClusterKey {
   for (const [name, value] of Object.entries({ secret, "cluster id": clusterId })) {

@@ -12,17 +12,19 @@ import { checkBoolean, checkFunction, checkObject, checkSpelling, invalid, isPro
 import { reasonOf } from "../errors.ts";
 import type { ClusterKey } from "./cluster-key.ts";
 
+/** The certificates for mutual TLS. `context` and `judge` must be synchronous. */
 export interface PeerCertificates {
   /**
-   * Returns the node's certificate, private key and trusted CAs. Called for each connection. Returning a new object
-   * replaces the certificates at runtime.
+   * Returns the node's certificate, private key and trusted CAs, as `cert`, `key` and `ca`. Called for each connection.
+   * Returning a new object replaces the certificates at runtime. If it throws or returns unusable options, `listen`
+   * rejects; later, each connection fails with the code `untrusted` until it works again.
    */
   readonly context: () => SecureContextOptions;
   /** Whether a dialed node's certificate must match the dialed host name. Default true. */
   readonly checksHost?: boolean;
   /**
-   * Returns why a trusted certificate does not identify a node of the cluster, or null to accept it. By default every
-   * trusted certificate is accepted.
+   * Returns why a trusted certificate does not identify a node of the cluster, or null to accept it. If it throws, or
+   * returns a promise or a boolean, the certificate is rejected. By default every trusted certificate is accepted.
    */
   readonly judge?: (certificate: PeerCertificate) => string | null;
 }

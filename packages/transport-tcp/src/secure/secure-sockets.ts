@@ -13,6 +13,7 @@ import { RejectedStream } from "./rejected-stream.ts";
 import { TlsAcceptor } from "./tls-acceptor.ts";
 import { IS_SECURE } from "./tls-intent.ts";
 
+/** The options of {@link secureSockets}. */
 export interface SecureSocketsOptions {
   /**
    * A peer with any of the keys is accepted. This node dials with the first key and falls back to the next if the peer
@@ -36,8 +37,17 @@ export interface SecureSocketsOptions {
 }
 
 /**
- * @throws {@link TransportError} `invalidOptions` if there are no credentials, or an option has the wrong type, is
- * misspelled or is misplaced.
+ * Returns a value for the network's `sockets` option that encrypts connections with TLS, and authenticates both sides.
+ * At most 128 TLS handshakes may be pending. Beyond that, the remote address with the most pending handshakes loses its
+ * oldest one.
+ *
+ * @example
+ * ```js
+ * const sockets = secureSockets({ credentials: { keys: [clusterKey(secret, "my-cluster")] } });
+ * ```
+ *
+ * @throws {@link TransportError} `invalidOptions` if there are no credentials, if `keys` holds anything but keys, such
+ * as the secret itself, or if an option has the wrong type, is misspelled or is misplaced.
  */
 export function secureSockets(options: SecureSocketsOptions): Sockets {
   checkObject(options, "the options");

@@ -2,6 +2,7 @@ import type { PeerAddress } from "../peer-address.ts";
 import type { ByteStream, Listener, Sockets } from "../ports.ts";
 import { PortCalls, StreamProbe } from "./stream-probe.ts";
 
+/** An implementation of `Sockets`, with the means to advance its time. */
 export interface SocketsUnderTest {
   /** The dialing side and the listening side. They may be the same object. */
   readonly dialler: Sockets;

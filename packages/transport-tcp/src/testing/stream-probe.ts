@@ -7,6 +7,7 @@ export class PortCalls {
   readonly violations: string[] = [];
   #isInside = false;
 
+  /** Runs a call to the port, during which no handler may be called. */
   call<Result>(body: () => Result): Result {
     this.#isInside = true;
     try {
@@ -21,6 +22,7 @@ export class PortCalls {
     this.expect(!this.#isInside, `${name} was called from inside a call of the port`);
   }
 
+  /** Records the violation unless the condition holds. */
   expect(holds: boolean, violation: string): void {
     if (!holds) this.violations.push(violation);
   }
@@ -68,19 +70,23 @@ export class StreamProbe implements StreamHandlers {
     return written;
   }
 
+  /** Half-closes the stream, and checks that this calls no handler synchronously. */
   end(): void {
     this.#calls.call(() => this.stream.end());
   }
 
+  /** Destroys the stream, and checks that this calls no handler synchronously. */
   destroy(): void {
     this.#isDestroyed = true;
     this.#calls.call(() => this.stream.destroy());
   }
 
+  /** Pauses the stream, and checks that this calls no handler synchronously. */
   pause(): void {
     this.#calls.call(() => this.stream.pause());
   }
 
+  /** Resumes the stream, and checks that this calls no handler synchronously. */
   resume(): void {
     this.#calls.call(() => this.stream.resume());
   }

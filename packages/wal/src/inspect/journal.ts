@@ -100,7 +100,9 @@ export interface JournalReport {
 
 /** Callbacks that receive the groups and frames that {@link inspectJournal} reads. */
 export interface JournalVisitor {
+  /** Called for each group of frames that were synced together. */
   group?(group: JournalGroupReport): void;
+  /** Called for each frame. */
   frame?(frame: JournalFrameReport): void;
 }
 

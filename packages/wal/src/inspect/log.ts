@@ -74,9 +74,11 @@ export interface LogReport {
 
 /** Callbacks that receive the segments, batches and findings of {@link inspectLog}. */
 export interface LogVisitor {
+  /** Called for each segment. */
   segment?(segment: SegmentReport): void;
   /** Called after any findings for the batch. */
   batch?(batch: BatchReport): void;
+  /** Called for each problem that the inspection finds. */
   finding?(finding: LogFinding): void;
 }
 

@@ -53,6 +53,7 @@ export class WalFrameReader {
     this.#names = new Map(names);
   }
 
+  /** Decodes a frame, and names the log that it belongs to. Pass the frames in the order of the journal. */
   read(frame: { readonly stream: number; readonly kind: number; readonly payload: Uint8Array }): WalFrameReport {
     requireBytes("the frame's payload", frame?.payload);
     const decoded = this.#decode(frame);

@@ -73,7 +73,7 @@ export interface JournalAppend {
    * false.
    */
   readonly essential?: boolean;
-  /** A handle that lets {@link InPlaceWriter} make the payload durable in place. */
+  /** A handle that lets the WAL make the payload durable in place. */
   readonly placed?: object | null | undefined;
 }
 

@@ -162,6 +162,8 @@ export class Journal {
   /**
    * What the oldest frame waits for: the write of its group, or the next file. Null if it waits for nothing, or for
    * disk space. Not a stable API.
+   *
+   * @internal
    */
   get pendingWrite(): PendingWrite | null {
     const isWaiting = this.#group.length > 0 || this.#stalled;
@@ -189,7 +191,11 @@ export class Journal {
     return this.#files.sizeBytes;
   }
 
-  /** Bytes that the owner should append between two releases at most, given the free disk space. Not a stable API. */
+  /**
+   * Bytes that the owner should append between two releases at most, given the free disk space. Not a stable API.
+   *
+   * @internal
+   */
   get releaseBytes(): number {
     return this.#files.budget.releaseBytes;
   }
@@ -253,7 +259,11 @@ export class Journal {
     );
   }
 
-  /** Verifies what the next startup reads, or only its last file. For the scrubber; not a stable API. */
+  /**
+   * Verifies what the next startup reads, or only its last file. For the scrubber; not a stable API.
+   *
+   * @internal
+   */
   scrub(stepBytes: number, part: "all" | "lastFile" = "all"): Task<Corruption | null> {
     const files = this.#files.durableFiles(this.#durableSequence);
     return scanJournalFiles({ disk: this.#init.disk, files: part === "all" ? files : files.slice(-1) }, stepBytes);
@@ -266,6 +276,8 @@ export class Journal {
    * is the active one, or with `startsFile`, its first frame starts a new file, unless the journal has just used up its
    * spare files.
    * @param done Called once the released files are durably gone. The corrupt file remains if it was not released.
+   *
+   * @internal
    */
   discard(
     { file, startsFile = false }: { readonly file: string; readonly startsFile?: boolean },
@@ -293,7 +305,11 @@ export class Journal {
     });
   }
 
-  /** Whether a durable frame is the first of its file, and an older file is still in use. Not a stable API. */
+  /**
+   * Whether a durable frame is the first of its file, and an older file is still in use. Not a stable API.
+   *
+   * @internal
+   */
   startsFile(sequence: number): boolean {
     return this.#files.endsFile(sequence - 1);
   }
@@ -328,6 +344,8 @@ export class Journal {
   /**
    * Writes a frame that has no effect, to test whether the disk completes writes. It repeats the last release, which
    * every version can read. Not a stable API.
+   *
+   * @internal
    */
   probe(done: (error: Error | null) => void): void {
     if (this.#state === "open") this.release(0, done);
@@ -342,7 +360,7 @@ export class Journal {
   /**
    * Makes all accepted appends durable, then closes the files. Later appends are rejected.
    *
-   * @param shutdownMarker A payload that is available as {@link shutdownMarker} when the journal is reopened.
+   * @param shutdownMarker A payload that is available as `shutdownMarker` when the journal is reopened.
    * @throws WalError `closed` if already called.
    */
   close(done: (error: Error | null) => void, shutdownMarker: Uint8Array = new Uint8Array(0)): void {
@@ -365,7 +383,11 @@ export class Journal {
     this.#scheduleFlush();
   }
 
-  /** Fails the journal as a failed write does: nothing more becomes durable. Not a stable API. */
+  /**
+   * Fails the journal as a failed write does: nothing more becomes durable. Not a stable API.
+   *
+   * @internal
+   */
   halt(cause: Error): void {
     if (this.#state !== "closed") this.#fail(cause);
   }
@@ -376,7 +398,11 @@ export class Journal {
     this.#files.close();
   }
 
-  /** Throws `appendTooLarge` unless a payload of this size fits in a file. Not a stable API. */
+  /**
+   * Throws `appendTooLarge` unless a payload of this size fits in a file. Not a stable API.
+   *
+   * @internal
+   */
   requireFit(payloadBytes: number): void {
     const { fileBytes } = this.#options;
     if (FRAME_HEADER_BYTES + payloadBytes + GROUP_OVERHEAD_BYTES <= fileBytes) return;
@@ -565,7 +591,11 @@ export class Journal {
     return this.#files.giveUpFile();
   }
 
-  /** Gives back preallocated space if the disk has less free space than before. Not a stable API. */
+  /**
+   * Gives back preallocated space if the disk has less free space than before. Not a stable API.
+   *
+   * @internal
+   */
   shrink(): void {
     if (this.#state === "open") this.#files.shrink();
   }

@@ -7,8 +7,11 @@ const MiB = 1024 * 1024;
 /** Tuning options of a journal: the sizes of its files and the limits of group commit. */
 export interface JournalOptions {
   /**
-   * Maximum size of a journal file. A single append must be slightly smaller. Default 64 MiB. Files are smaller if the
-   * disk has little free space.
+   * Maximum size of a journal file. A single append must be slightly smaller. Default 64 MiB.
+   *
+   * Files start small and grow under load. If the disk reports its free space (`Disk.volume`), a file takes at most
+   * 1/64 of it, and the spare files 1/16. The journal shrinks as the disk fills up, down to files of twice
+   * `firstFileBytes`, or of `nextFileBytesMin` if that is more. A larger append still gets a file that holds it.
    */
   readonly fileBytes: number;
   /** Size of the first file, which is written synchronously. Default 1 MiB. */

@@ -5,7 +5,8 @@ import { requirePath } from "../input/values.ts";
 import { nodeDisk } from "./node-disk.ts";
 
 /**
- * Creates a directory and any missing parents, and syncs them so that they survive a power failure.
+ * Creates a directory and any missing parents, and syncs them so that they survive a power failure. It does nothing
+ * if the path exists.
  *
  * @param path An absolute path.
  * @param options `isPrivate` closes the directory to other users if it is new. Its parents may be shared, so they

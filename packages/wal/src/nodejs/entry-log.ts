@@ -8,8 +8,9 @@ import type { SocketLock } from "./socket-lock.ts";
 const ENCODER = new TextEncoder();
 
 /**
- * A durable log of byte entries in its own directory. Created by `openLog`. An invalid argument is rejected with a
- * `TypeError` or a `RangeError`, and changes nothing. All other errors are `WalError`s.
+ * A durable log of byte entries in its own directory. Created by `openLog`. Appends, deletions and truncations take
+ * effect in the order of the calls, whether or not you await them. An invalid argument is rejected with a `TypeError`
+ * or a `RangeError`, and changes nothing. All other errors are `WalError`s.
  */
 export class EntryLog {
   readonly #source: EntrySource;
@@ -39,10 +40,13 @@ export class EntryLog {
    * order, so there is no need to await each one.
    *
    * An array is appended atomically: after a crash, the log has all of its entries or none. They get consecutive
-   * offsets, and the result is the first. An empty array appends nothing, and resolves to the offset that its first
-   * entry would have had.
+   * offsets and the same timestamp, become visible together, and the result is the first offset. An empty array appends
+   * nothing, and resolves to the offset that its first entry would have had.
    *
-   * @param entries A string is stored as UTF-8. Bytes are copied.
+   * @param entries A string is stored as UTF-8. Bytes are copied. To store another typed array, pass `new
+   * Uint8Array(array.buffer, array.byteOffset, array.byteLength)`.
+   * @throws WalError `appendTooLarge` unless the entries fit in one journal file (64 MiB by default), with 28 bytes of
+   * overhead each. After `overloaded` or `diskFull`, try again later.
    */
   append(entries: Uint8Array | string | readonly (Uint8Array | string)[]): Promise<number>;
   append(entries: unknown, extra?: unknown, collection?: unknown): Promise<number> {
@@ -82,11 +86,14 @@ export class EntryLog {
 
   /**
    * Like {@link read}, but waits for more entries at the end of the log. Ends without an error when the log is closed,
-   * possibly before its last entry.
+   * possibly before its last entry. Appends do not wait for an iterator. One that is catching up gives the event loop a
+   * turn between entries every 2 ms.
    *
+   * @param fromOffset Pass `endOffset` to skip the existing entries.
    * @throws LogTruncatedError if {@link truncateFrom} removes entries before the iterator's position, unless
    * `options.onTruncate` is set.
    * @throws OffsetOutOfRangeError if {@link deleteBefore} deletes the iterator's next entry.
+   * @throws WalError `journalFailed` if the journal fails, after the durable entries.
    */
   follow(
     fromOffset: number = this.startOffset,
@@ -101,8 +108,12 @@ export class EntryLog {
   }
 
   /**
-   * Removes the entries from `offset` on, including pending appends, and resolves once that is durable. The next append
-   * gets `offset`, which may be in the middle of an atomic append. Does nothing if the log ends at or before `offset`.
+   * Removes the entries from `offset` on, and resolves once that is durable. After a crash before then, the log has all
+   * of those entries or none. It also removes the entries of pending appends, whose promises still resolve. The next
+   * append gets `offset`, which may be in the middle of an atomic append. Does nothing if the log ends at or before
+   * `offset`.
+   *
+   * @throws WalError `offsetOutOfRange` if `offset` is below `startOffset`.
    */
   truncateFrom(offset: number): Promise<void> {
     return settled((done) => {

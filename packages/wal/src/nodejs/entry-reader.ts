@@ -22,7 +22,8 @@ export interface FollowOptions {
   /**
    * Called when the log was truncated before the iterator's next entry. Discard what you derived from the entries at or
    * after `offset`. The iterator awaits the result, and then continues at `offset`. If the log is truncated further in
-   * the meantime, this is called again first. Default: the iterator throws a `LogTruncatedError`.
+   * the meantime, this is called again first. If it throws, so does the iterator. Default: the iterator throws a
+   * `LogTruncatedError`.
    */
   readonly onTruncate?: ((offset: number) => unknown) | undefined;
 }

@@ -22,6 +22,7 @@ const TOPIC = "log";
 
 /** Options of {@link openLog}. */
 export interface OpenLogOptions {
+  /** The tuning options, such as `{ journal: { commitDelayMsMax: 2 }, log: { segmentBytesMax: 2 ** 26 } }`. */
   readonly wal?: Partial<WalOptions>;
   /** Receives log messages for the operator. By default they are discarded. */
   readonly onEvent?: EventLog;

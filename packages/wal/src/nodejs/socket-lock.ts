@@ -29,7 +29,10 @@ export class SocketLock {
   }
 
   /**
-   * Acquires the lock. Resolves to null if the file system does not support sockets or the path is too long for one.
+   * Locks an existing directory until {@link release} is called or the process exits.
+   *
+   * **If the result is null, the directory is not locked.** That happens if the file system does not support sockets,
+   * or the path is too long for one.
    *
    * @param inUse Creates the error to throw if the lock is already held. `owner` describes the holder, if known.
    * @throws The system's error if the directory does not exist.

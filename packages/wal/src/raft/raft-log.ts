@@ -52,6 +52,7 @@ export interface OpenRaftLogOptions extends DirectoryOption {
    * its last file or write. Default: none, and such a log opens with the entries that remain.
    */
   readonly endFile?: string | undefined;
+  /** Overrides of the journal's options. Its files have at most 16 MiB by default. */
   readonly journal?: Partial<JournalOptions>;
   /** Maximum payload of one frame. Default 4 MiB, or what fits a journal file. */
   readonly frameBytesMax?: number;
@@ -78,7 +79,7 @@ export class DurableRaftLog implements RaftLog {
   #closing = false;
 
   /**
-   * Opens the log and reads it into memory. Synchronous, intended for startup.
+   * Opens the log and reads it into memory. Synchronous, intended for startup. It does not lock the directory.
    *
    * @throws CorruptionError if durable data cannot be read. Nothing is changed.
    * @throws RaftLogError if the data is readable but invalid.
@@ -158,17 +159,29 @@ export class DurableRaftLog implements RaftLog {
     else this.#checkpoint(written);
   }
 
-  /** The write that the oldest append waits for, if any. For Chronik's broker; not a stable API. */
+  /**
+   * The write that the oldest append waits for, if any. For Chronik's broker; not a stable API.
+   *
+   * @internal
+   */
   get pendingWrite(): PendingWrite | null {
     return this.#journal.pendingWrite;
   }
 
-  /** Makes a durable write that changes nothing. For Chronik's broker; not a stable API. */
+  /**
+   * Makes a durable write that changes nothing. For Chronik's broker; not a stable API.
+   *
+   * @internal
+   */
   probe(done: (error: Error | null) => void): void {
     this.#journal.probe(done);
   }
 
-  /** Verifies the stored entries and snapshot. For the scrubber; not a stable API. */
+  /**
+   * Verifies the stored entries and snapshot. For the scrubber; not a stable API.
+   *
+   * @internal
+   */
   scrub(stepBytes: number): Task<Corruption | null> {
     return this.#journal.scrub(stepBytes);
   }
@@ -176,6 +189,8 @@ export class DurableRaftLog implements RaftLog {
   /**
    * Writes the whole log again from memory and removes the files before it, including the corrupt `file`. For the
    * scrubber; not a stable API.
+   *
+   * @internal
    */
   rewrite(file: string, done: (error: Error | null) => void): void {
     const mirror = this.#mirror;
@@ -193,7 +208,7 @@ export class DurableRaftLog implements RaftLog {
     this.#journal.discard({ file, startsFile }, supersede, done);
   }
 
-  /** Makes all appends durable, then closes the files. */
+  /** Makes all appends durable, then closes the files. Stop the `MessageLoop` first. */
   close(done: (error: Error | null) => void): void {
     if (typeof done !== "function") throw new TypeError("close takes a callback, and returns no promise");
     this.#closing = true;
@@ -203,7 +218,11 @@ export class DurableRaftLog implements RaftLog {
     });
   }
 
-  /** Makes nothing more durable. After a bug; not a stable API. */
+  /**
+   * Makes nothing more durable. After a bug; not a stable API.
+   *
+   * @internal
+   */
   halt(cause: Error): void {
     this.#journal.halt(cause);
   }

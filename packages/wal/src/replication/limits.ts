@@ -2,7 +2,7 @@ import { DELAY, DURATION, type NumberRule, numericOptions, POSITIVE_SIZE, SIZE }
 
 /** Limits of the leader's side. */
 export interface SourceLimits {
-  /** Maximum unacknowledged bytes per follower node, across all partitions. Default 8 MiB. */
+  /** Maximum unacknowledged bytes per follower node, across all partitions. One batch may exceed it. Default 8 MiB. */
   readonly windowBytesMax: number;
   /**
    * The separate window for partitions in which the node is out of sync, so that catch-up never delays producers. It is
@@ -19,7 +19,10 @@ export interface SourceLimits {
   readonly catchUpIntervalBytesMin: number;
   /** Maximum payload of one message. A larger batch is sent alone. Default 1 MiB. */
   readonly messageBytesMax: number;
-  /** Maximum queued rejection and divergence replies per follower node. Default 65,536. */
+  /**
+   * Maximum queued rejection and divergence replies per follower node. Further ones are dropped, and the follower
+   * retries. Default 65,536.
+   */
   readonly repliesMax: number;
   /**
    * How long a new high watermark may wait for another message to the same node, which saves a write on the leader and

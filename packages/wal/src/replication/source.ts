@@ -29,12 +29,12 @@ type SubscriptionKey = PartitionKey & { readonly session: number; readonly leade
  *
  * Invariants:
  * - A follower is served, and its acknowledgements count, only in the leader's epoch (KIP-320) and after the logs match
- *   (KIP-101, KIP-279, KAFKA-13141). A {@link Subscription} exists exactly in that state.
+ *   (KIP-101, KIP-279, KAFKA-13141). A subscription exists exactly in that state.
  * - A follower node has at most one subscription per partition: its latest.
  * - A subscription ends with its epoch, with its connection, or at the follower's request. The follower is notified
  *   unless it requested the end.
  * - No follower waits for another. Each node has its own window and queue, plus a second pair for its out-of-sync
- *   partitions, which are throttled in favor of producers ({@link CatchUpPace}) and by the {@link SourceThrottle}.
+ *   partitions, which are throttled in favor of producers (see catch-up-pace.ts) and by the {@link SourceThrottle}.
  */
 export class ReplicationSource {
   readonly #host: SourceHost;
