@@ -1,4 +1,18 @@
-/** The broker core and the types of its options and ports. This entry point does not depend on Node.js. */
+/**
+ * The broker core, and the types of its options and ports. This entry point does not depend on Node.js. To start a
+ * single broker, use [`startBroker`](#startbroker) from `@chronik/broker/node`.
+ *
+ * An invalid argument throws a `TypeError` that names it, and changes nothing:
+ *
+ * - Numbers must have the type `number`, and flags `boolean`, so convert values from `process.env`. Only the `port` of
+ *   `startBroker` may be a string of digits.
+ * - A property that would be ignored by mistake is an error: a misspelled name (`acl`), a name in the wrong object
+ *   (`options.authorizer`, `options.superUsers`), a Kafka configuration name (`super.users`), or `sasl`, `ssl` or
+ *   `tls`, also inside `security`. Unrelated properties are allowed, and so is a similar name next to the correct one.
+ * - `undefined` selects the default. The exceptions are the options `scrubber` and `diskFreeWarningPercent` and the
+ *   ports `allocate`, `hashing` and `onViolation`, which it turns off. If an option or a port is optional, `null` means
+ *   the same as `undefined`.
+ */
 
 // Running a node
 

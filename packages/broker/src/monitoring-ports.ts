@@ -33,9 +33,13 @@ export interface TracedBatch {
 
 /** A structured logger, with one line per event. */
 export interface Logger {
+  /** Logs details for debugging. */
   debug(message: string, fields?: LogFields): void;
+  /** Logs a normal event. */
   info(message: string, fields?: LogFields): void;
+  /** Logs a problem after which the node continues. */
   warn(message: string, fields?: LogFields): void;
+  /** Logs a failure. */
   error(message: string, fields?: LogFields): void;
 }
 

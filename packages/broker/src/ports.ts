@@ -135,8 +135,9 @@ export interface ClientConnection {
   authenticated?(): void;
   /** Number of written bytes that the client has read. Default: unknown, and stalled clients are not closed. */
   readonly takenBytes?: number;
-  /** Pauses and resumes the calls to `ClientSession.data`. */
+  /** Pauses the calls to `ClientSession.data`. */
   pause(): void;
+  /** Resumes the calls to `ClientSession.data`. */
   resume(): void;
   /**
    * Closes the connection; `ClientSession.closed` follows. `reason` is logged, even if this is called from `closed`.
@@ -208,7 +209,11 @@ export type SaslStep =
 
 /** The credentials in the cluster metadata. */
 export interface Credentials {
-  /** @param mechanism `SCRAM-SHA-256` or `SCRAM-SHA-512`. */
+  /**
+   * Returns a user's SCRAM credential, or undefined if there is none.
+   *
+   * @param mechanism `SCRAM-SHA-256` or `SCRAM-SHA-512`.
+   */
   scram(mechanism: string, user: string): ScramCredential | undefined;
   /** Returns undefined for an unknown or expired token. */
   delegationToken(tokenId: string): DelegationTokenSecret | undefined;
@@ -235,6 +240,7 @@ export interface DelegationTokenSecret {
 export interface Hashing {
   /** HMAC (RFC 2104). */
   hmac(hash: HashName, key: Uint8Array, message: Uint8Array): Uint8Array;
+  /** Returns the digest of the bytes. */
   hash(hash: HashName, bytes: Uint8Array): Uint8Array;
 }
 
@@ -257,7 +263,9 @@ export interface ClientSession {
    * passed to `data` as a view of it are not copied.
    */
   receiveBuffer?(): Uint8Array | null;
+  /** Reports that the connection accepts data again, after `ClientConnection.write` has returned false. */
   drained(): void;
+  /** Reports that the connection has closed, whichever side closed it. */
   closed(): void;
 }
 
@@ -476,7 +484,11 @@ export type ResourceOperation =
 
 /** Authorizes operations. It is called during request handling, so it must decide synchronously. */
 export interface Authorizer {
-  /** @param name The resource name; `kafka-cluster` for the cluster. */
+  /**
+   * Whether the client may perform the operation on the resource.
+   *
+   * @param name The resource name; `kafka-cluster` for the cluster.
+   */
   allows(client: RequestOrigin, operation: ResourceOperation, type: ResourceType, name: string): boolean;
   /** Whether the client may be allowed this operation on any resource of the type. */
   allowsAny(client: RequestOrigin, operation: ResourceOperation, type: ResourceType): boolean;

@@ -165,6 +165,7 @@ const table = [
 
 type Row = (typeof table)[number];
 
+/** The name of one of Kafka's errors, such as `"NOT_LEADER_OR_FOLLOWER"`. */
 export type ErrorName = Row[1];
 
 /** One of Kafka's error codes. */

@@ -1,3 +1,25 @@
+/**
+ * Each Kafka API is a constant such as `produce` or `fetch`, listed under [Messages](#messages). Pass it to {@link
+ * encodeRequest}, {@link decodeRequestBody}, {@link encodeResponse} or {@link decodeResponse}. For record batches,
+ * start with {@link encodeBatch}, {@link readBatches} and {@link decodeRecords}. To declare a new message, use {@link
+ * defineApi}.
+ *
+ * These rules apply to all messages:
+ *
+ * - When you encode, omitted fields get Kafka's defaults. A field that the version lacks must have its default value,
+ *   unless Kafka's schema marks it as ignorable. Otherwise encoding fails with `FIELD_NOT_IN_VERSION`, as it does in
+ *   Kafka.
+ * - A decoded value has every field: those that the version lacks get their defaults. Unknown tagged fields are
+ *   skipped.
+ * - For any input, a decoder returns a value or throws a {@link ProtocolError}. It checks lengths and counts against
+ *   the remaining bytes before it allocates memory, and by default accepts at most 5,000,000 array elements. Trailing
+ *   bytes are an error, except after a request body.
+ * - A 64-bit integer is a JavaScript number. It is exact up to ±2⁵³ and for ±2⁶³, and {@link INT64_MAX} represents the
+ *   largest int64. Other values are rounded to the nearest double.
+ * - A UUID is 32 lowercase hexadecimal digits. {@link uuidToBase64} converts it to the form that Kafka's tools print.
+ * - Kafka's null is `null`.
+ */
+
 export type {
   AnyApi,
   ApiDeclaration,

@@ -6,6 +6,7 @@ export interface LogRecord {
   readonly value: Uint8Array | null;
 }
 
+/** A record that was read from the log, with its offset. */
 export interface StoredRecord extends LogRecord {
   readonly offset: number;
 }
@@ -64,10 +65,14 @@ export interface Permissions {
   filter(operation: Operation, subjects: readonly (string | null)[]): Promise<readonly (string | null)[]>;
 }
 
+/** Authenticates the client of each request, and provides its permissions. */
 export interface Authorizer {
   /** The value of the `WWW-Authenticate` header of a 401 response. */
   readonly challenge: string;
-  /** Resolves to null if the credentials are missing or wrong. */
+  /**
+   * Resolves to the permissions of the client, or to null if the credentials are missing or wrong. If it rejects with
+   * an error whose `code` is `"overloaded"`, the response has status 429.
+   */
   authenticate(request: {
     /** The `Authorization` header. */
     readonly authorization: string | undefined;
@@ -75,7 +80,7 @@ export interface Authorizer {
   }): Promise<Permissions | null>;
 }
 
-/** `unknown`: the log failed, and the records may have been stored or may still be. */
+/** The result of an attempt to write. With `unknown`, the log failed, and the records may be stored nevertheless. */
 export type WriteOutcome = "stored" | "notStored" | "unknown";
 
 /** Receives what one request does, whether or not its client waits for the response. */

@@ -31,13 +31,19 @@ interface TaskOrigin {
 
 type ScheduleTask = (task: SchemaTask, origin: TaskOrigin) => Promise<TaskResult>;
 
+/** Options of the {@link SchemaRegistry} constructor. */
 export interface SchemaRegistryOptions {
+  /** The log that stores the schemas, such as a `MemorySchemaLog`. */
   readonly log: SchemaLog;
   /** Without an authorizer, every client may do everything. */
   readonly authorizer?: Authorizer | undefined;
   /** Receives unreadable records and the errors behind 5xx responses. Default: `process.emitWarning`. */
   readonly onError?: ((error: Error) => void) | undefined;
-  /** Has a `SchemaTaskRunner` parse and compare schemas, for example on another thread. Default: on this thread. */
+  /**
+   * Has a {@link SchemaTaskRunner} parse and compare schemas, for example on another thread. For fair scheduling,
+   * `origin.resource` is the subject, id or GUID that the request names, and `origin.isRead` is true for GET and HEAD.
+   * Default: tasks run on the calling thread.
+   */
   readonly runTask?: ScheduleTask | undefined;
   /** Once the stored schemas and settings take about this much memory, nothing can be added. Default: 512 MiB. */
   readonly storedBytesMax?: number | undefined;
@@ -56,6 +62,7 @@ export interface SchemaRegistryOptions {
 export interface RequestOptions {
   /** Replaces the registry's authorizer. */
   readonly authorizer?: Authorizer | undefined;
+  /** Receives the writes and denials of this request. Default: none. */
   readonly auditor?: Auditor | undefined;
 }
 

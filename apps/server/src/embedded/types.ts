@@ -16,9 +16,13 @@ export type ErrorName = KnownErrorName | (string & {});
 
 /** Receives the log messages of embedded nodes. `console` satisfies this interface. */
 export interface KafkaLogger {
+  /** Receives details for debugging. */
   debug(message: string, fields?: Readonly<Record<string, unknown>>): void;
+  /** Receives normal events, such as the steps of the startup. */
   info(message: string, fields?: Readonly<Record<string, unknown>>): void;
+  /** Receives problems after which the node continues. */
   warn(message: string, fields?: Readonly<Record<string, unknown>>): void;
+  /** Receives failures. */
   error(message: string, fields?: Readonly<Record<string, unknown>>): void;
 }
 

@@ -117,8 +117,12 @@ export interface BootstrapUser {
   readonly saltedPassword: Uint8Array;
 }
 
-/** A node's startup options. All values are validated and do not change while the node runs. */
+/**
+ * A node's startup options. All values are validated, and do not change while the node runs. The [configuration
+ * reference](../../../../docs/reference/configuration.md) explains the settings that they correspond to.
+ */
 export interface BrokerOptions {
+  /** The setting `node.id`. */
   readonly nodeId: NodeId;
   readonly clusterId: string;
   /** Identifies this process incarnation: a UUID as 32 lowercase hexadecimal digits, generated at every start. */
@@ -127,6 +131,7 @@ export interface BrokerOptions {
   readonly directoryId: string;
   /** Previous ids of a directory that kept its logs but got a new id after a {@link ForgottenError}. Default: none. */
   readonly earlierDirectoryIds?: readonly string[];
+  /** The setting `broker.rack`. */
   readonly rack: string | null;
   /**
    * Id of the first node on the same machine. A machine gets only one replica of a partition while other machines are
@@ -150,6 +155,7 @@ export interface BrokerOptions {
 
   /** Defaults for configurations that a topic does not override. */
   readonly topicDefaults: TopicConfig;
+  /** The setting `auto.create.topics.enable`. */
   readonly autoCreateTopics: boolean;
   /** The settings that automatic creation uses for these topics instead of the defaults. Default: none. */
   readonly declaredTopics?: readonly {
@@ -163,6 +169,7 @@ export interface BrokerOptions {
   readonly uncleanElections?: boolean;
   /** Whether clients may delete topics through this node. Default: true. */
   readonly deletesTopics?: boolean;
+  /** The setting `num.partitions`. */
   readonly partitionCountDefault: number;
   /** If null, 3. In a smaller cluster, a topic gains its remaining replicas as nodes join. */
   readonly replicationFactorDefault: number | null;
@@ -170,23 +177,35 @@ export interface BrokerOptions {
   /** Enables authorization with the ACLs in the cluster metadata. Default: all requests are allowed. */
   readonly acls?: AclOptions;
 
+  /** The setting `offsets.topic.num.partitions`. */
   readonly offsetsTopicPartitionCount: number;
+  /** The setting `offsets.topic.replication.factor`. */
   readonly offsetsTopicReplicationFactor: number;
+  /** The setting `offsets.topic.segment.bytes`. */
   readonly offsetsTopicSegmentBytes: number;
+  /** The setting `offsets.retention.minutes`. */
   readonly offsetsRetentionMinutes: number;
   /** Default: ten minutes. */
   readonly offsetsRetentionCheckIntervalMs?: number;
+  /** The setting `offset.metadata.max.bytes`. */
   readonly offsetMetadataBytesMax: number;
+  /** The setting `group.initial.rebalance.delay.ms`. */
   readonly groupInitialRebalanceDelayMs: number;
+  /** The setting `group.min.session.timeout.ms`. */
   readonly groupSessionTimeoutMsMin: number;
+  /** The setting `group.max.session.timeout.ms`. */
   readonly groupSessionTimeoutMsMax: number;
+  /** The setting `group.max.size`. */
   readonly groupSizeMax: number;
   /** Groups of the consumer protocol (KIP-848). */
   readonly consumerGroups: {
     /** The assignors that members may request. The first is the default. Default: `uniform` and `range`. */
     readonly assignors?: readonly AssignorName[];
+    /** The setting `group.consumer.session.timeout.ms`. */
     readonly sessionTimeoutMs: number;
+    /** The setting `group.consumer.heartbeat.interval.ms`. */
     readonly heartbeatIntervalMs: number;
+    /** The setting `group.consumer.max.size`. */
     readonly sizeMax: number;
     /** The directions in which a group with members may change its protocol. Default: `bidirectional`. */
     readonly migrationPolicy?: "bidirectional" | "upgrade" | "downgrade" | "disabled";
@@ -209,7 +228,9 @@ export interface BrokerOptions {
   readonly diskFreeWarningPercent?: number;
   /** Whether the journal is on its own file system, whose free space is then watched too. Default: false. */
   readonly hasJournalDevice?: boolean;
+  /** The setting `journal.commit.max.delay.ms`. */
   readonly journalCommitDelayMsMax: number;
+  /** The setting `socket.request.max.bytes`. */
   readonly requestBytesMax: number;
   /** Maximum bytes of records in a fetch response, unless its first batch is larger. Default and upper bound: 8 MiB. */
   readonly fetchBytesMax?: number;
@@ -226,10 +247,12 @@ export interface BrokerOptions {
   /** Interval between retention checks. */
   readonly retentionCheckIntervalMs: number;
   readonly producerExpiration: ProducerExpirationOptions;
+  /** The setting `replica.lag.time.max.ms`. */
   readonly replicaLagTimeMsMax: number;
+  /** The setting `broker.session.timeout.ms`. */
   readonly brokerSessionTimeoutMs: number;
   /**
-   * A voter starts an election when the Raft leader has been silent for 50% to 100% of this time. At least 400.
+   * A voter starts an election when the controller has been silent for 50% to 100% of this time. At least 400.
    * Default: 1000.
    */
   readonly electionTimeoutMs?: number;

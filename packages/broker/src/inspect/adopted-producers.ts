@@ -32,6 +32,7 @@ export class AdoptedProducers {
     this.#states.apply(header, batch, 0);
   }
 
+  /** Returns the transactions that have no end marker in the batches so far. */
   open(): OpenTransaction[] {
     return this.#states
       .active()

@@ -75,7 +75,8 @@ export interface RecoveryPlan {
  * Describes a recovery without changing anything. The node must be stopped.
  *
  * @param intactNodes Other nodes that keep their data directories, and whose replicas therefore count as local.
- * @throws as `storedRaftLog` and `storedImages` do.
+ * @throws CorruptionError if the Raft journal is corrupt.
+ * @throws RaftLogError or MetadataError if its contents are invalid.
  */
 export function planRecovery(
   target: WithDataDir<RecoveryTarget>,
@@ -113,7 +114,7 @@ export function planRecovery(
 /**
  * Performs the recovery that {@link planRecovery} describes. Calls `done` once it is durable or has failed.
  *
- * @param incarnation A new UUID.
+ * @param target.incarnation A new UUID.
  */
 export function recoverQuorum(
   target: WithDataDir<RecoveryTarget> & {

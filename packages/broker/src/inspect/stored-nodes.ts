@@ -11,7 +11,8 @@ import { storedRaftLog } from "./stored-metadata.ts";
 /**
  * Returns the cluster's nodes according to the metadata of a stopped node.
  *
- * @throws as `storedRaftLog` and `storedImages` do.
+ * @throws CorruptionError if the Raft journal is corrupt.
+ * @throws RaftLogError or MetadataError if its contents are invalid.
  */
 export function storedNodes(disk: Disk, dataDir: string): readonly NodeId[] {
   return [...lastStoredImage(storedRaftLog(disk, dataDir)).nodes.keys()];

@@ -494,9 +494,9 @@ export interface CommandResult {
   readonly error: number;
   /** Human-readable reason; null on success. */
   readonly message: string | null;
-  /** First id of the block, after {@link AllocateProducerIds}. */
+  /** First id of the block, after the command `allocateProducerIds`. */
   readonly firstProducerId?: number;
-  /** The partitions that {@link AlterReassignments} or {@link ChangeIsrs} rejected, with reasons. */
+  /** The partitions that the command `alterReassignments` or `changeIsrs` rejected, with reasons. */
   readonly refused?: readonly PartitionRejection[];
 }
 

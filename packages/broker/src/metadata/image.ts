@@ -42,7 +42,7 @@ export interface MetadataImage {
   readonly clusterInstanceId?: string;
   /** Desired quorum roles, for the nodes that have one. */
   readonly desiredRoles: ReadonlyMap<NodeId, DesiredRole>;
-  /** Dynamic configurations by Kafka name: per node, and cluster-wide under {@link ALL_NODES}. Has no empty entries. */
+  /** Dynamic configurations by Kafka name: per node, and cluster-wide under `ALL_NODES` (−1). Has no empty entries. */
   readonly nodeConfigs: ReadonlyMap<NodeId, ReadonlyMap<string, string>>;
   /** The groups that have configurations, by group id. They do not have to exist. */
   readonly groupConfigs: PersistentMap<GroupConfigsImage>;

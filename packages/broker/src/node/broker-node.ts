@@ -43,8 +43,8 @@ export interface BrokerNodeInit {
   readonly onFatal: (error: BrokerError) => void;
   /**
    * Called at most once, before registration, if the data directory is an older copy of the one that the cluster knows.
-   * The node has not used it yet: shut down, give the directory a new id, and start again. {@link recover} throws the
-   * same error if it can detect this locally. Default: `onFatal`.
+   * The node has not used it yet: shut down, give the directory a new id, and start again. {@link BrokerNode.recover}
+   * throws the same error if it can detect this locally. Default: `onFatal`.
    */
   readonly onForgotten?: (error: ForgottenError) => void;
 }
@@ -71,7 +71,7 @@ export let abandonNode: (node: BrokerNode, done: () => void) => void;
 /**
  * One node of a cluster: storage, Raft, partitions and coordinators, wired together through the node's ports. The owner
  * calls the startup steps in order: {@link recover}, {@link startRaft}, {@link whenLeaderKnown}, {@link register}, and
- * then passes client connections to {@link accept}.
+ * then passes client connections to {@link accept}. The methods take callbacks, and do not return promises.
  *
  * Invariants:
  * - Nothing is sent before the storage is recovered, and no client is served before this incarnation's registration has
@@ -86,7 +86,9 @@ export class BrokerNode {
     abandonNode = (node, done) => node.#abandon(done);
   }
 
+  /** The raw counters. */
   readonly stats = new BrokerStats();
+  /** All metrics, as a `MetricSource`, under the names that Kafka dashboards use. */
   readonly metrics: NodeMetrics;
   readonly #ports: BrokerPorts;
   readonly #options: BrokerOptions;
@@ -207,16 +209,22 @@ export class BrokerNode {
     this.#opened.onPeerRequest(request, respond);
   }
 
-  /** @param release Called if the payload is from `BrokerPorts.buffers`, once the node has borrowed what it needs. */
+  /**
+   * Handles a replication message from another node.
+   *
+   * @param release Called if the payload is from `BrokerPorts.buffers`, once the node has borrowed what it needs.
+   */
   onReplicationMessage(node: number, message: ReplicationMessage, release?: () => void): void {
     if (!this.#isHalted) this.#opened?.services.replicas.onMessage(node, message);
     if (message.kind === "batches" && this.#ports.buffers?.isReused(message.payload)) release?.();
   }
 
+  /** Resumes replication to a node whose connection accepts messages again. */
   onReplicationWritable(node: number): void {
     this.#opened?.services.replicas.onWritable(node);
   }
 
+  /** Reports that a connection to another node has opened or closed. */
   onPeerConnection(event: PeerConnectionEvent): void {
     this.#connections.note(event, this.#ports.clock.monotonicMs());
     if (this.#opened === null) return;

@@ -24,7 +24,7 @@ const stderrLogger: Logger = {
   error: (message, fields) => console.error(lineOf(message, fields)),
 };
 
-/** Returns the Node.js ports with overrides. A `clientTime` that has the deprecated `looks` keeps it in its type. */
+/** Like the general form, but the result keeps the type of a `clientTime` that has the deprecated `looks`. */
 export function nodePorts(
   ports: Partial<BrokerPorts> & { readonly clientTime: ClientTime },
 ): BrokerPorts & { readonly clientTime?: ClientTime };

@@ -26,7 +26,13 @@ export interface StartBrokerOptions extends Partial<DeprecatedStartBrokerOptions
   readonly host?: string;
   /** Port to listen on. Default: a free port. */
   readonly port?: number;
-  /** Overrides the defaults of `oneNodeOptions`. */
+  /**
+   * Overrides the defaults of `oneNodeOptions`, which are Kafka's, with `nodeId: 1`. Options with which the node would
+   * wait for other nodes, such as `voters: [1, 2]`, are rejected.
+   *
+   * The data directory determines `clusterId` and `directoryId`, and each start draws a new `incarnation`, so these
+   * three are ignored here. So are `dataDir` and `dataFolder`: only the top-level `dataDir` applies.
+   */
   readonly options?: Partial<BrokerOptions>;
   /** Overrides the defaults of `nodePorts`, for example the logger. */
   readonly ports?: Partial<BrokerPorts>;
@@ -49,6 +55,7 @@ const NAMES = ["dataDir", "dataFolder", "folder", "host", "port", "options", "po
 export interface RunningBroker {
   /** The address for clients: `host:port`. */
   readonly bootstrapServer: string;
+  /** The node, for its status and its metrics. */
   readonly node: BrokerNode;
   /** Syncs all data, closes all connections and releases the data directory. */
   stop(): Promise<void>;

@@ -48,7 +48,9 @@ interface StartOptions {
 /** Opens a node's replicas, applies metadata changes to them, and replicates their logs. */
 export interface ReplicaManager extends CurrentReplicaManager {
   start(image: CurrentImage, options?: StartOptions, done?: () => void): void;
+  /** Returns this node's replica of a partition, if it has one. */
   partition(topicId: string, partition: number): Partition | undefined;
+  /** Returns this node's replicas. */
   all(): readonly Partition[];
   /** @deprecated Use `awaitsDiskSpace`. */
   isPaused(partition: CurrentPartition): boolean;
@@ -138,6 +140,7 @@ export class TestCluster extends CurrentTestCluster {
     withDeprecatedFields(this.image);
   }
 
+  /** Applies a command, and returns its result. */
   override apply(command: MetadataCommand): CommandResult {
     const result = super.apply(withCurrentKind(command));
     withDeprecatedFields(this.image);
@@ -153,6 +156,7 @@ interface ManagerOptions extends Omit<ReplicaManagerOptions, "awaitsRepair"> {
   readonly awaitsRepair?: (partition: Partition) => boolean;
 }
 
+/** The constructor of the `ReplicaManager` interface. */
 export const ReplicaManager = CurrentReplicaManager as {
   new (options: ManagerOptions): ReplicaManager;
   readonly prototype: ReplicaManager;

@@ -1,4 +1,4 @@
-/** Access to a node's internals, and test doubles. */
+/** Access to a node's internals, and test doubles for its metadata and its logs. */
 
 // Inspecting and tuning a node
 

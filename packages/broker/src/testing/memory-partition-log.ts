@@ -59,6 +59,7 @@ export class MemoryPartitionLog implements PartitionLog {
     this.partition = partition;
   }
 
+  /** The first offset of the log. */
   get logStartOffset(): number {
     return this.#written.startOffset;
   }
@@ -67,6 +68,7 @@ export class MemoryPartitionLog implements PartitionLog {
     return this.#durable.startOffset;
   }
 
+  /** The offset that the next record gets. */
   get logEndOffset(): number {
     return endOf(this.#written);
   }
@@ -91,6 +93,7 @@ export class MemoryPartitionLog implements PartitionLog {
     return this.#written.batches.reduce((sum, { bytes }) => sum + bytes.byteLength, 0);
   }
 
+  /** All batches, including those that are not durable yet. */
   get batches(): readonly MemoryBatch[] {
     return this.#written.batches;
   }

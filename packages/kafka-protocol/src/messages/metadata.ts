@@ -8,7 +8,7 @@ import { CHRONIK_TAG } from "./chronik-tag.ts";
  * To request all topics, send an empty list in version 0 and null from version 1, in which an empty list means no
  * topics. Responses carry topic ids from version 10, and requests may use them from version 12 (KIP-516).
  *
- * `includeFreshness` is Chronik's extension: `mayBeOutdated` then reports whether the node knows no metadata leader or
+ * `includeFreshness` is Chronik's extension: `mayBeOutdated` then reports whether the node knows no controller or
  * is fenced, as when it is cut off from its peers.
  */
 export const metadata = defineApi({

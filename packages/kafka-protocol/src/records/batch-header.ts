@@ -17,9 +17,13 @@ export const BATCH_LENGTH_END = 12;
 /** The only record format that Kafka 4 still writes. */
 export const BATCH_MAGIC = 2;
 
+/** The producer id of a batch whose producer is not idempotent. */
 export const NO_PRODUCER_ID = -1;
+/** The producer epoch of a batch whose producer is not idempotent. */
 export const NO_PRODUCER_EPOCH = -1;
+/** The base sequence of a batch without sequence numbers. */
 export const NO_SEQUENCE = -1;
+/** The timestamp of a batch or record that has none. */
 export const NO_TIMESTAMP = -1;
 
 const OFFSET_LENGTH = 8;
@@ -76,6 +80,7 @@ export type BatchHeaderProblem =
   /** The batch claims to be shorter than its own header. */
   | "INVALID_LENGTH";
 
+/** The result of {@link readBatchHeader}. */
 export type BatchHeaderResult =
   { readonly ok: true; readonly header: BatchHeader } | { readonly ok: false; readonly problem: BatchHeaderProblem };
 
@@ -226,6 +231,7 @@ export function isLogAppendTime(attributes: number): boolean {
   return (attributes & ATTRIBUTE_LOG_APPEND_TIME) !== 0;
 }
 
+/** Whether the batch belongs to a transaction. */
 export function isTransactionalBatch(attributes: number): boolean {
   return (attributes & ATTRIBUTE_TRANSACTIONAL) !== 0;
 }
@@ -249,6 +255,7 @@ export interface BatchAttributes {
   readonly deleteHorizon: boolean;
 }
 
+/** Returns the value of the `attributes` field of a batch header. */
 export function batchAttributes(of: BatchAttributes): number {
   return (
     compressionCodecs.indexOf(of.codec) |

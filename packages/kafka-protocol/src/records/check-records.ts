@@ -14,6 +14,7 @@ const FAULTS_MAX = 1000;
 /** Kafka sets no limit. This one bounds how long it takes to check one record. */
 const HEADERS_MAX = 100_000;
 
+/** The rules that {@link checkBatchRecords} applies to each record. */
 export interface RecordRules {
   /** The earliest allowed timestamp in milliseconds since the Unix epoch, or −∞ for no limit. */
   readonly timestampMin: number;

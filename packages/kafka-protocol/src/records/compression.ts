@@ -1,6 +1,7 @@
 /** The compression codecs. The index in this list is the codec id in the batch attributes. */
 export const compressionCodecs = ["none", "gzip", "snappy", "lz4", "zstd"] as const;
 
+/** The name of one of the {@link compressionCodecs}. */
 export type CompressionCodec = (typeof compressionCodecs)[number];
 
 /**

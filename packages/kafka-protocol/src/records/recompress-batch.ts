@@ -6,6 +6,7 @@ const LENGTH_AT = 8;
 const CODEC_AT = 22;
 const CODEC_BITS = 0x07;
 
+/** Options of {@link recompressBatch}. */
 export interface RecompressOptions {
   readonly codec: CompressionCodec;
   readonly compression: Compression;

@@ -26,6 +26,7 @@ export interface Field<Value, Input = Value> extends FieldSpec {
   readonly [types]?: { readonly value: Value; readonly input: Input };
 }
 
+/** The fields of a message or structure, by name and in wire order. */
 export type Fields = Readonly<Record<string, Field<unknown, unknown>>>;
 
 /** The type of a decoded structure. Every field is present; fields that the version lacks have their defaults. */
@@ -60,12 +61,15 @@ export interface FieldSpec {
   readonly fields: Fields | null;
 }
 
-/** Options common to all kinds of field. See {@link FieldSpec}. */
+/** Options common to all kinds of field. Field constructors also take a `default`. */
 export interface FieldOptions {
+  /** The versions that have the field. Default: all versions of the enclosing structure. */
   readonly versions?: Versions;
-  /** `true` if the field is nullable in all its versions. */
+  /** The versions in which the field may be null, or `true` for all. Default: none. */
   readonly nullable?: Versions | true;
+  /** Whether a value other than the default is silently dropped in a version without the field. */
   readonly ignorable?: true;
+  /** Makes it a tagged field (KIP-482) with this tag. */
   readonly tag?: number;
 }
 
@@ -101,23 +105,31 @@ function scalar<Value extends boolean | number | string>(kind: ScalarKind, zero:
   return (options: Omit<Defaulting<Value>, "nullable"> = {}): Field<Value> => specify(kind, options, zero);
 }
 
+/** Declares a boolean field. */
 export const bool = scalar<boolean>("bool", false);
+/** Declares a signed 8-bit integer field. */
 export const int8 = scalar<number>("int8", 0);
+/** Declares a signed 16-bit integer field. */
 export const int16 = scalar<number>("int16", 0);
+/** Declares an unsigned 16-bit integer field. */
 export const uint16 = scalar<number>("uint16", 0);
+/** Declares a signed 32-bit integer field. */
 export const int32 = scalar<number>("int32", 0);
+/** Declares an unsigned 32-bit integer field. */
 export const uint32 = scalar<number>("uint32", 0);
-/** A JavaScript number, the nearest double to what is on the wire. */
+/** Declares a signed 64-bit integer field. It decodes to the nearest double. */
 export const int64 = scalar<number>("int64", 0);
+/** Declares a 64-bit floating-point field. */
 export const float64 = scalar<number>("float64", 0);
-/** 32 lower-case hexadecimal digits. */
+/** Declares a UUID field, whose value is 32 lowercase hexadecimal digits. */
 export const uuid = scalar<string>("uuid", "0".repeat(32));
 
+/** Declares a UTF-8 string field. */
 export function string<const O extends Defaulting<string>>(options?: O): Field<string | NullIf<O>> {
   return specify("string", options ?? {}, "");
 }
 
-/** Decodes to a view of the frame; encodes by copying. */
+/** Declares a field of bytes. It decodes to a view of the frame, and is encoded by copying. */
 export function bytes<const O extends NullDefaulting>(options?: O): Field<Uint8Array | NullIf<O>> {
   return specify("bytes", options ?? {}, "");
 }
@@ -127,12 +139,12 @@ export function records<const O extends NullDefaulting>(options?: O): Field<Uint
   return specify("records", options ?? {}, "");
 }
 
-/** `of` is one scalar, string or bytes field without options, or the fields of a structure. */
+/** Declares an array field. `of` is one scalar, string or bytes field without options, or the fields of a structure. */
 export function array<const O extends Repeating>(options: O): ArrayField<O["of"], NullIf<O>> {
   return { ...specify("array", options, ""), element: isField(options.of) ? options.of : struct({ of: options.of }) };
 }
 
-/** A single nested structure. */
+/** Declares a nested structure, whose fields are `of`. */
 export function struct<const O extends Containing>(options: O): StructField<O["of"], NullIf<O>> {
   return { ...specify("struct", options, ""), fields: options.of };
 }

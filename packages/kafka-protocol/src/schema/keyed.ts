@@ -17,7 +17,11 @@ export class KeyCodec<F extends Fields> {
     this.#codec = new Codec({ name: options.name, versions: "0", flexible: "none", fields: options.fields });
   }
 
-  /** @throws ProtocolError if a value does not fit its field. */
+  /**
+   * Encodes a key with the last of the record types.
+   *
+   * @throws ProtocolError if a value does not fit its field.
+   */
   encode(value: InferInput<F>): Uint8Array {
     return prefixed(this.kinds.at(-1)!, this.#codec.encode(value, 0));
   }
@@ -27,7 +31,11 @@ export class KeyCodec<F extends Fields> {
     return bytes.length >= 2 && this.kinds.includes(readPrefix(bytes));
   }
 
-  /** @throws ProtocolError if `bytes` is not exactly one key of these record types. */
+  /**
+   * Decodes a key.
+   *
+   * @throws ProtocolError if `bytes` is not exactly one key of these record types.
+   */
   decode(bytes: Uint8Array): Infer<F> {
     const kind = readPrefix(bytes);
     if (!this.kinds.includes(kind)) {

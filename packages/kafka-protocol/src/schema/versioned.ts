@@ -21,7 +21,11 @@ export class VersionedCodec<F extends Fields> {
     this.codec = new Codec(options);
   }
 
-  /** @throws ProtocolError if this version cannot represent the value. */
+  /**
+   * Encodes the version, followed by the value in that version.
+   *
+   * @throws ProtocolError if this version cannot represent the value.
+   */
   encode(value: InferInput<F>, version: number): Uint8Array {
     return prefixed(version, this.codec.encode(value, version));
   }

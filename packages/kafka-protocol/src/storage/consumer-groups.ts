@@ -11,8 +11,10 @@ const ofMember = { groupId: string(), memberId: string() } as const;
 
 const topicPartitions = { topicId: uuid(), partitions: array({ of: int32() }) } as const;
 
+/** Key of the epoch of a consumer group. */
 export const consumerGroupMetadataKey = new KeyCodec({ name: "ConsumerGroupMetadataKey", kinds: [3], fields: ofGroup });
 
+/** The epoch of a consumer group. */
 export const consumerGroupMetadataValue = new VersionedCodec({
   name: "ConsumerGroupMetadataValue",
   versions: "0",
@@ -24,12 +26,14 @@ export const consumerGroupMetadataValue = new VersionedCodec({
   },
 });
 
+/** Key of the client and subscription of a consumer group member. */
 export const consumerGroupMemberMetadataKey = new KeyCodec({
   name: "ConsumerGroupMemberMetadataKey",
   kinds: [5],
   fields: ofMember,
 });
 
+/** The client and subscription of a consumer group member. */
 export const consumerGroupMemberMetadataValue = new VersionedCodec({
   name: "ConsumerGroupMemberMetadataValue",
   versions: "0",
@@ -57,12 +61,14 @@ export const consumerGroupMemberMetadataValue = new VersionedCodec({
   },
 });
 
+/** Key of the epoch of a consumer group's target assignment. */
 export const consumerGroupTargetAssignmentMetadataKey = new KeyCodec({
   name: "ConsumerGroupTargetAssignmentMetadataKey",
   kinds: [6],
   fields: ofGroup,
 });
 
+/** The epoch of a consumer group's target assignment. */
 export const consumerGroupTargetAssignmentMetadataValue = new VersionedCodec({
   name: "ConsumerGroupTargetAssignmentMetadataValue",
   versions: "0",
@@ -70,12 +76,14 @@ export const consumerGroupTargetAssignmentMetadataValue = new VersionedCodec({
   fields: { assignmentEpoch: int32(), assignmentTimestamp: int64({ tag: 0, default: 0 }) },
 });
 
+/** Key of the target assignment of a consumer group member. */
 export const consumerGroupTargetAssignmentMemberKey = new KeyCodec({
   name: "ConsumerGroupTargetAssignmentMemberKey",
   kinds: [7],
   fields: ofMember,
 });
 
+/** The target assignment of a consumer group member. */
 export const consumerGroupTargetAssignmentMemberValue = new VersionedCodec({
   name: "ConsumerGroupTargetAssignmentMemberValue",
   versions: "0",
@@ -83,6 +91,7 @@ export const consumerGroupTargetAssignmentMemberValue = new VersionedCodec({
   fields: { topicPartitions: array({ of: topicPartitions }) },
 });
 
+/** Key of the current assignment of a consumer group member. */
 export const consumerGroupCurrentMemberAssignmentKey = new KeyCodec({
   name: "ConsumerGroupCurrentMemberAssignmentKey",
   kinds: [8],
@@ -95,6 +104,7 @@ const ownedPartitions = {
   assignmentEpochs: array({ tag: 0, nullable: true, default: null, of: int32() }),
 } as const;
 
+/** The current assignment of a consumer group member. */
 export const consumerGroupCurrentMemberAssignmentValue = new VersionedCodec({
   name: "ConsumerGroupCurrentMemberAssignmentValue",
   versions: "0",

@@ -6,14 +6,16 @@ import { array, bytes, int32, int64, string, uuid } from "../schema/field.ts";
 import { KeyCodec } from "../schema/keyed.ts";
 import { VersionedCodec } from "../schema/versioned.ts";
 
-/** Record type 0 has the same fields and was written by Kafka before 0.9. */
+/** Key of a committed offset. Record type 0 has the same fields and was written by Kafka before 0.9. */
 export const offsetCommitKey = new KeyCodec({
   name: "OffsetCommitKey",
   kinds: [0, 1],
   fields: { group: string(), topic: string(), partition: int32() },
 });
 
-/** Only version 1 has an expiry time. Version 3 adds the leader epoch, and version 4 the topic id. */
+/**
+ * A committed offset. Only version 1 has an expiry time. Version 3 adds the leader epoch, and version 4 the topic id.
+ */
 export const offsetCommitValue = new VersionedCodec({
   name: "OffsetCommitValue",
   versions: "0-4",
@@ -28,13 +30,17 @@ export const offsetCommitValue = new VersionedCodec({
   },
 });
 
+/** Key of the state of a classic group. */
 export const groupMetadataKey = new KeyCodec({
   name: "GroupMetadataKey",
   kinds: [2],
   fields: { group: string() },
 });
 
-/** Subscriptions and assignments are what the members sent, opaque to the coordinator. Times are in milliseconds. */
+/**
+ * The state of a classic group. Subscriptions and assignments are what the members sent, opaque to the coordinator.
+ * Times are in milliseconds.
+ */
 export const groupMetadataValue = new VersionedCodec({
   name: "GroupMetadataValue",
   versions: "0-4",

@@ -47,6 +47,8 @@ export type ProducerSnapshotEntryInput = Omit<ProducerSnapshotEntry, "coordinato
   Partial<ProducerSnapshotEntry>;
 
 /**
+ * Encodes the contents of one of Kafka's `<offset>.snapshot` files, which hold the producer state below that offset.
+ *
  * @param count The number of entries.
  * @throws ProtocolError `OUT_OF_RANGE` if an offset is not a safe integer.
  */
@@ -80,8 +82,10 @@ export function producerSnapshotSize(bytes: Uint8Array): number {
 }
 
 /**
+ * Decodes the contents of one of Kafka's `<offset>.snapshot` files.
+ *
  * @throws ProtocolError if `bytes` is not exactly one snapshot: UNSUPPORTED_VERSION for another version,
- * CHECKSUM_MISMATCH if it is corrupt.
+ *   CHECKSUM_MISMATCH if it is corrupt.
  */
 export function decodeProducerSnapshot(bytes: Uint8Array): ProducerSnapshotEntry[] {
   if (bytes.length < HEADER_BYTES) throw new ProtocolError("TRUNCATED", "the producer snapshot has no header");

@@ -13,12 +13,14 @@ const topicPartitions = { topicId: uuid(), partitions: array({ of: int32() }) } 
 const namedTopic = { topicId: uuid(), topicName: string() } as const;
 const namedPartitions = { ...namedTopic, partitions: array({ of: int32() }) } as const;
 
+/** Key of the client and subscription of a share group member. */
 export const shareGroupMemberMetadataKey = new KeyCodec({
   name: "ShareGroupMemberMetadataKey",
   kinds: [10],
   fields: ofMember,
 });
 
+/** The client and subscription of a share group member. */
 export const shareGroupMemberMetadataValue = new VersionedCodec({
   name: "ShareGroupMemberMetadataValue",
   versions: "0",
@@ -31,8 +33,10 @@ export const shareGroupMemberMetadataValue = new VersionedCodec({
   },
 });
 
+/** Key of the epoch of a share group. */
 export const shareGroupMetadataKey = new KeyCodec({ name: "ShareGroupMetadataKey", kinds: [11], fields: ofGroup });
 
+/** The epoch of a share group. */
 export const shareGroupMetadataValue = new VersionedCodec({
   name: "ShareGroupMetadataValue",
   versions: "0",
@@ -44,12 +48,14 @@ export const shareGroupMetadataValue = new VersionedCodec({
   },
 });
 
+/** Key of the epoch of a share group's target assignment. */
 export const shareGroupTargetAssignmentMetadataKey = new KeyCodec({
   name: "ShareGroupTargetAssignmentMetadataKey",
   kinds: [12],
   fields: ofGroup,
 });
 
+/** The epoch of a share group's target assignment. */
 export const shareGroupTargetAssignmentMetadataValue = new VersionedCodec({
   name: "ShareGroupTargetAssignmentMetadataValue",
   versions: "0",
@@ -57,12 +63,14 @@ export const shareGroupTargetAssignmentMetadataValue = new VersionedCodec({
   fields: { assignmentEpoch: int32(), assignmentTimestamp: int64({ tag: 0, default: 0 }) },
 });
 
+/** Key of the target assignment of a share group member. */
 export const shareGroupTargetAssignmentMemberKey = new KeyCodec({
   name: "ShareGroupTargetAssignmentMemberKey",
   kinds: [13],
   fields: ofMember,
 });
 
+/** The target assignment of a share group member. */
 export const shareGroupTargetAssignmentMemberValue = new VersionedCodec({
   name: "ShareGroupTargetAssignmentMemberValue",
   versions: "0",
@@ -70,12 +78,14 @@ export const shareGroupTargetAssignmentMemberValue = new VersionedCodec({
   fields: { topicPartitions: array({ of: topicPartitions }) },
 });
 
+/** Key of the current assignment of a share group member. */
 export const shareGroupCurrentMemberAssignmentKey = new KeyCodec({
   name: "ShareGroupCurrentMemberAssignmentKey",
   kinds: [14],
   fields: ofMember,
 });
 
+/** The current assignment of a share group member. */
 export const shareGroupCurrentMemberAssignmentValue = new VersionedCodec({
   name: "ShareGroupCurrentMemberAssignmentValue",
   versions: "0",
@@ -89,12 +99,14 @@ export const shareGroupCurrentMemberAssignmentValue = new VersionedCodec({
   },
 });
 
+/** Key of the partitions for which a share group has state. */
 export const shareGroupStatePartitionMetadataKey = new KeyCodec({
   name: "ShareGroupStatePartitionMetadataKey",
   kinds: [15],
   fields: ofGroup,
 });
 
+/** The partitions for which a share group has state. */
 export const shareGroupStatePartitionMetadataValue = new VersionedCodec({
   name: "ShareGroupStatePartitionMetadataValue",
   versions: "0",

@@ -12,8 +12,10 @@ const stateBatches = array({
   of: { firstOffset: int64(), lastOffset: int64(), deliveryState: int8(), deliveryCount: int16() },
 });
 
+/** Key of a snapshot in `__share_group_state`. */
 export const shareSnapshotKey = new KeyCodec({ name: "ShareSnapshotKey", kinds: [0], fields: sharePartition });
 
+/** The whole state of a share partition. */
 export const shareSnapshotValue = new VersionedCodec({
   name: "ShareSnapshotValue",
   versions: "0",
@@ -30,8 +32,10 @@ export const shareSnapshotValue = new VersionedCodec({
   },
 });
 
+/** Key of an update in `__share_group_state`. */
 export const shareUpdateKey = new KeyCodec({ name: "ShareUpdateKey", kinds: [1], fields: sharePartition });
 
+/** A change that is merged into the state of a share partition. */
 export const shareUpdateValue = new VersionedCodec({
   name: "ShareUpdateValue",
   versions: "0",

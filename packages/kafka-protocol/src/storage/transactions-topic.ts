@@ -3,13 +3,17 @@ import { array, int8, int16, int32, int64, string } from "../schema/field.ts";
 import { KeyCodec } from "../schema/keyed.ts";
 import { VersionedCodec } from "../schema/versioned.ts";
 
+/** Key of a transactional id in `__transaction_state`. */
 export const transactionLogKey = new KeyCodec({
   name: "TransactionLogKey",
   kinds: [0],
   fields: { transactionalId: string() },
 });
 
-/** The tagged fields of version 1 belong to transactions that bump their epoch (KIP-890). */
+/**
+ * The state of a transactional id. The tagged fields of version 1 belong to transactions that bump their epoch
+ * (KIP-890).
+ */
 export const transactionLogValue = new VersionedCodec({
   name: "TransactionLogValue",
   versions: "0-1",

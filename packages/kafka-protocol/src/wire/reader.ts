@@ -32,7 +32,7 @@ export class Reader {
   readonly #elementsMax: number;
   #elementCount = 0;
 
-  /** @param elementsMax Maximum total number of array elements. Default: {@link ELEMENTS_MAX}. */
+  /** @param elementsMax Maximum total number of array elements. Default: 5,000,000. */
   constructor(source: Uint8Array, position = 0, elementsMax: number = ELEMENTS_MAX) {
     this.#elementsMax = elementsMax;
     // Use a plain Uint8Array: a Buffer's `subarray` returns Buffers, whose `slice` unexpectedly does not copy.
@@ -43,31 +43,38 @@ export class Reader {
     this.#view = new DataView(source.buffer, source.byteOffset, source.length);
   }
 
+  /** Number of bytes from `position` to `end`. */
   get remaining(): number {
     return this.end - this.position;
   }
 
+  /** Reads a boolean as one byte. */
   bool(): boolean {
     return this.int8() !== 0;
   }
 
+  /** Reads a signed 8-bit integer. */
   int8(): number {
     const at = this.#advance(1);
     return (this.source[at]! << 24) >> 24;
   }
 
+  /** Reads a signed 16-bit integer. */
   int16(): number {
     return this.#view.getInt16(this.#advance(2));
   }
 
+  /** Reads an unsigned 16-bit integer. */
   uint16(): number {
     return this.#view.getUint16(this.#advance(2));
   }
 
+  /** Reads a signed 32-bit integer. */
   int32(): number {
     return this.#view.getInt32(this.#advance(4));
   }
 
+  /** Reads an unsigned 32-bit integer. */
   uint32(): number {
     return this.#view.getUint32(this.#advance(4));
   }
@@ -78,10 +85,12 @@ export class Reader {
     return this.#view.getInt32(at) * TWO_POW_32 + this.#view.getUint32(at + 4);
   }
 
+  /** Reads a 64-bit floating-point number. */
   float64(): number {
     return this.#view.getFloat64(this.#advance(8));
   }
 
+  /** Reads a UUID of 16 bytes. */
   uuid(): string {
     return uuidFromBytes(this.source, this.#advance(UUID_BYTES));
   }
@@ -118,37 +127,45 @@ export class Reader {
     return (low & 1) === 0 ? magnitude : -magnitude - 1;
   }
 
+  /** Reads a UTF-8 string with a 16-bit length. */
   string(): string {
     return this.#text(this.#presentLength(this.int16()));
   }
 
+  /** Reads a string with a 16-bit length, which is −1 for null. */
   nullableString(): string | null {
     const length = this.int16();
     return length === -1 ? null : this.#text(length);
   }
 
+  /** Reads a UTF-8 string with a compact length. */
   compactString(): string {
     return this.#text(this.#presentLength(this.uvarint() - 1));
   }
 
+  /** Reads a string with a compact length, or null. */
   compactNullableString(): string | null {
     const length = this.uvarint() - 1;
     return length === -1 ? null : this.#text(length);
   }
 
+  /** Reads bytes with a 32-bit length. */
   bytes(): Uint8Array {
     return this.#span(this.#presentLength(this.int32()));
   }
 
+  /** Reads bytes with a 32-bit length, which is −1 for null. */
   nullableBytes(): Uint8Array | null {
     const length = this.int32();
     return length === -1 ? null : this.#span(length);
   }
 
+  /** Reads bytes with a compact length. */
   compactBytes(): Uint8Array {
     return this.#span(this.#presentLength(this.uvarint() - 1));
   }
 
+  /** Reads bytes with a compact length, or null. */
   compactNullableBytes(): Uint8Array | null {
     const length = this.uvarint() - 1;
     return length === -1 ? null : this.#span(length);
@@ -159,22 +176,22 @@ export class Reader {
     return this.#span(length);
   }
 
-  /**
-   * The count of an array whose elements take `elementBytesMin` bytes or more each.
-   * The `nullable` kind returns −1 for null.
-   */
+  /** Reads the 32-bit count of an array, each of whose elements takes at least `elementBytesMin` bytes. */
   arrayCount(elementBytesMin: number): number {
     return this.#count(this.#presentLength(this.int32()), elementBytesMin);
   }
 
+  /** Like {@link arrayCount}, but returns −1 for null. */
   nullableArrayCount(elementBytesMin: number): number {
     return this.#count(this.int32(), elementBytesMin);
   }
 
+  /** Like {@link arrayCount}, for a compact count. */
   compactArrayCount(elementBytesMin: number): number {
     return this.#count(this.#presentLength(this.uvarint() - 1), elementBytesMin);
   }
 
+  /** Like {@link compactArrayCount}, but returns −1 for null. */
   compactNullableArrayCount(elementBytesMin: number): number {
     return this.#count(this.uvarint() - 1, elementBytesMin);
   }

@@ -75,33 +75,39 @@ export class Writer {
     this.#chunksBytes = 0;
   }
 
+  /** Writes a boolean as one byte. */
   bool(value: boolean): void {
     this.#byte(value ? 1 : 0);
   }
 
+  /** Writes a signed 8-bit integer. */
   int8(value: number): void {
     if ((value << 24) >> 24 !== value) throw outOfRange("int8", value);
     this.#byte(value);
   }
 
+  /** Writes a signed 16-bit integer. */
   int16(value: number): void {
     if ((value << 16) >> 16 !== value) throw outOfRange("int16", value);
     const at = this.#advance(2);
     this.#view.setInt16(at, value);
   }
 
+  /** Writes an unsigned 16-bit integer. */
   uint16(value: number): void {
     if ((value & 0xffff) !== value) throw outOfRange("uint16", value);
     const at = this.#advance(2);
     this.#view.setUint16(at, value);
   }
 
+  /** Writes a signed 32-bit integer. */
   int32(value: number): void {
     if ((value | 0) !== value) throw outOfRange("int32", value);
     const at = this.#advance(4);
     this.#view.setInt32(at, value);
   }
 
+  /** Writes an unsigned 32-bit integer. */
   uint32(value: number): void {
     if (value >>> 0 !== value) throw outOfRange("uint32", value);
     const at = this.#advance(4);
@@ -122,11 +128,13 @@ export class Writer {
     }
   }
 
+  /** Writes a 64-bit floating-point number. */
   float64(value: number): void {
     const at = this.#advance(8);
     this.#view.setFloat64(at, value);
   }
 
+  /** Writes a UUID of 16 bytes. */
   uuid(value: string): void {
     const at = this.#advance(UUID_BYTES);
     if (!writeUuid(value, this.#slab, at)) throw new ProtocolError("OUT_OF_RANGE", `not a UUID: ${value}`);
@@ -164,6 +172,7 @@ export class Writer {
     this.#byte(Number(coded));
   }
 
+  /** Writes a UTF-8 string with a 16-bit length. */
   string(value: string): void {
     const length = value.length;
     if (length > STRING_BYTES_MAX) throw tooLong(length);
@@ -179,11 +188,13 @@ export class Writer {
     this.raw(encoded);
   }
 
+  /** Writes a string with a 16-bit length, which is −1 for null. */
   nullableString(value: string | null): void {
     if (value === null) this.int16(-1);
     else this.string(value);
   }
 
+  /** Writes a UTF-8 string with a compact length. */
   compactString(value: string): void {
     const length = value.length;
     if (length > STRING_BYTES_MAX) throw tooLong(length);
@@ -198,46 +209,55 @@ export class Writer {
     this.raw(encoded);
   }
 
+  /** Writes a string with a compact length, or null. */
   compactNullableString(value: string | null): void {
     if (value === null) this.uvarint(0);
     else this.compactString(value);
   }
 
+  /** Writes bytes with a 32-bit length. */
   bytes(value: Uint8Array): void {
     this.int32(value.length);
     this.raw(value);
   }
 
+  /** Writes bytes with a 32-bit length, which is −1 for null. */
   nullableBytes(value: Uint8Array | null): void {
     if (value === null) this.int32(-1);
     else this.bytes(value);
   }
 
+  /** Writes bytes with a compact length. */
   compactBytes(value: Uint8Array): void {
     this.uvarint(value.length + 1);
     this.raw(value);
   }
 
+  /** Writes bytes with a compact length, or null. */
   compactNullableBytes(value: Uint8Array | null): void {
     if (value === null) this.uvarint(0);
     else this.compactBytes(value);
   }
 
+  /** Like {@link bytes}, but a large value is referenced, as by {@link payload}. */
   records(value: Uint8Array): void {
     this.int32(value.length);
     this.payload(value);
   }
 
+  /** Like {@link nullableBytes}, but a large value is referenced, as by {@link payload}. */
   nullableRecords(value: Uint8Array | null): void {
     if (value === null) this.int32(-1);
     else this.records(value);
   }
 
+  /** Like {@link compactBytes}, but a large value is referenced, as by {@link payload}. */
   compactRecords(value: Uint8Array): void {
     this.uvarint(value.length + 1);
     this.payload(value);
   }
 
+  /** Like {@link compactNullableBytes}, but a large value is referenced, as by {@link payload}. */
   compactNullableRecords(value: Uint8Array | null): void {
     if (value === null) this.uvarint(0);
     else this.compactRecords(value);

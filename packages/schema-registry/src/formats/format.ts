@@ -1,5 +1,6 @@
 /** The interface that Avro, Protobuf and JSON Schema implement. Formats do no I/O and generate no code. */
 
+/** The format of a schema. `JSON` is JSON Schema. */
 export type SchemaType = "AVRO" | "PROTOBUF" | "JSON";
 
 /** A schema with the text of everything that it references. */
@@ -70,11 +71,12 @@ export interface ParsedSchema {
   encode(json: string, message?: string, options?: EncodeOptions): Uint8Array;
 }
 
-/** Selects the form of decoded JSON. A format ignores the options of other formats. */
+/** Options for converting a key or value to JSON text. A format ignores the options of other formats. */
 export interface DecodeOptions {
   /**
-   * Whether to print Avro's logical types as decimals, dates and so on, and not as their underlying types, and a
-   * Protobuf `float` with the fewest digits that identify it.
+   * Whether to print Avro's logical types as decimals, dates and so on, and not as their underlying types. A Protobuf
+   * `float` then has the fewest digits that identify it: 19.99 instead of 19.989999771118164. An encoder accepts these
+   * forms. Default: false.
    */
   readonly logicalTypes?: boolean;
   /** Called in ascending order with the index in the JSON of each object that wraps the value of an Avro union. */
@@ -88,7 +90,7 @@ export interface DecodeOptions {
   readonly onLoss?: (description: string) => void;
 }
 
-/** Selects how JSON is read. A format ignores the options of other formats. */
+/** Options for converting JSON text to a key or value. A format ignores the options of other formats. */
 export interface EncodeOptions {
   /**
    * What a string means for an Avro logical type that is stored as bytes, such as `"12"` for a decimal. If false, the

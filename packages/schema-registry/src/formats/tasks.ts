@@ -28,6 +28,9 @@ export type Question =
 
 export type TextKind = "text" | "normalized" | "identity";
 
+/**
+ * A request to parse, print or compare schemas. It is plain data; pass it to {@link SchemaTaskRunner.run} unchanged.
+ */
 export interface SchemaTask {
   readonly schema: TaskSchema;
   readonly question: Question;
@@ -36,6 +39,9 @@ export interface SchemaTask {
 }
 
 /**
+ * The outcome of a {@link SchemaTask}, which has one of these members:
+ *
+ * - `value`: the result of a task that succeeded.
  * - `invalid`: the message of an {@link InvalidSchemaError}.
  * - `aborted`: why the task was stopped without a verdict, such as a limit on its time or memory.
  */
@@ -48,6 +54,7 @@ export class SchemaTaskRunner {
   readonly #cache = new Map<string, { readonly parsed: ParsedSchema; readonly characters: number }>();
   #characters = 0;
 
+  /** Runs a task. An invalid schema is a result, not an exception. */
   run(task: SchemaTask): TaskResult {
     try {
       return { value: this.#evaluate(task) };

@@ -1,15 +1,19 @@
 /** Confluent's wire format, which tells a consumer the schema of a key or value. */
 
+/** How a record identifies its schema: by id or by GUID. */
 export type SchemaId = { readonly id: number } | { readonly guid: string };
 
+/** The part of a record that has its own schema. */
 export type RecordPart = "key" | "value";
 
+/** The bytes of a Kafka record, in which {@link readFrame} looks for a schema id. */
 export interface FramedRecord {
   readonly key: Uint8Array | null;
   readonly value: Uint8Array | null;
   readonly headers: readonly { readonly key: string; readonly value: Uint8Array | null }[];
 }
 
+/** A key or value, split into its schema id and its data. */
 export interface Frame {
   readonly schema: SchemaId;
   /** The encoded data. For Protobuf it starts with the message indexes. */

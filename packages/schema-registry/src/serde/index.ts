@@ -1,3 +1,5 @@
+/** A client for any registry with Confluent's REST API, and a codec between JSON text and encoded records. */
+
 export {
   type DecodeOptions,
   type EncodeOptions,

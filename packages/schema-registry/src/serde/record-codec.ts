@@ -12,6 +12,7 @@ import { describeSchemaId, type Frame, type SchemaId, writeFrame } from "./frami
 import type { RegistryClient, Schema } from "./registry-client.ts";
 import { collectUnits, requireSameUnits, type Units } from "./units.ts";
 
+/** A key or value that {@link RecordCodec.decode} has converted to JSON text. */
 export interface Decoded {
   readonly schemaType: SchemaType;
   /** The data as JSON text, in which 64-bit integers keep all their digits. */
@@ -48,7 +49,11 @@ const MAX_CACHED_SCHEMAS = 1000;
 /** How long a failure is cached, so that the records of an unknown schema do not each cause a request. */
 const RETRY_AFTER_MS = 10_000;
 
-/** Decodes and encodes keys and values with the schemas of a registry, which it caches. */
+/**
+ * Converts between JSON text and encoded keys or values. It fetches the schemas from a registry, and caches them.
+ *
+ * If a faulty registry has given one id to different schemas, the option `subject` of each method selects the schema.
+ */
 export class RecordCodec {
   readonly #client: RegistryClient;
   readonly #onAmbiguity: ((warning: string) => void) | undefined;
@@ -60,14 +65,23 @@ export class RecordCodec {
     this.#client = client;
   }
 
-  /** Rejects with a `RegistryError`, an `InvalidSchemaError` or an `InvalidDataError`. */
+  /**
+   * Converts a key or value, as `readFrame` returns it, to JSON text.
+   *
+   * @throws RegistryError if the schema cannot be fetched, InvalidSchemaError if it cannot be parsed, or
+   *   InvalidDataError if the data does not match it.
+   */
   async decode({ schema, payload }: Frame, options?: DecodeOptions & InSubject): Promise<Decoded> {
     const { schemaType, parsed } = await this.#cached(schema, options?.subject);
     const json = parsed.decode(payload, options);
     return { schemaType, json, ...(parsed.messageOf && { message: parsed.messageOf(payload) }) };
   }
 
-  /** @param message The Protobuf message to encode. Default: the first one. */
+  /**
+   * Returns a function that converts JSON text to a key or value of the schema with this id.
+   *
+   * @param message The Protobuf message to encode. Default: the first one.
+   */
   async encoder(id: number, message?: string, options?: EncodeOptions & InSubject): Promise<Encoder> {
     const { schemaType, parsed } = await this.#cached({ id }, options?.subject);
     if (message !== undefined && schemaType !== "PROTOBUF") {
@@ -76,7 +90,10 @@ export class RecordCodec {
     return (json) => writeFrame(id, parsed.encode(json, message, options));
   }
 
-  /** Returns an encoder for the results of {@link decode}, which can be different messages of one schema. */
+  /**
+   * Returns an encoder for the results of {@link decode}, which can be different Protobuf messages of one schema. Use
+   * it to convert records to another schema.
+   */
   async messageEncoder(id: number, options?: EncodeOptions & InSubject): Promise<MessageEncoder> {
     const { parsed } = await this.#cached({ id }, options?.subject);
     return (json, message) => writeFrame(id, parsed.encode(json, message, options));

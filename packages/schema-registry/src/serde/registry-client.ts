@@ -2,27 +2,33 @@ import type { SchemaType } from "../formats/format.ts";
 import type { SchemaId } from "./framing.ts";
 import { RegistryError, type RegistryRequest, type Transport } from "./transport.ts";
 
+/** A schema's reference to a version of another subject. */
 export interface SchemaReference {
+  /** How the schema names it: an Avro type name, a Protobuf import path or a JSON Schema `$ref`. */
   readonly name: string;
   readonly subject: string;
   readonly version: number;
 }
 
+/** The text of a schema, with its type and references. */
 export interface Schema {
   readonly schemaType: SchemaType;
   readonly schema: string;
   readonly references: readonly SchemaReference[];
 }
 
+/** Identifies one version of a subject. */
 export interface SubjectVersion {
   readonly subject: string;
   readonly version: number;
 }
 
+/** A version of a subject, with its schema and the id of that schema. */
 export interface RegisteredSchema extends Schema, SubjectVersion {
   readonly id: number;
 }
 
+/** A version number, or `"latest"` for the latest version that is not deleted. */
 export type Version = number | "latest";
 
 /** Includes soft-deleted subjects and versions. */
@@ -43,14 +49,17 @@ export class RegistryClient {
     this.#transport = transport;
   }
 
+  /** Returns the subjects. With `deleted`, includes those that are soft-deleted. */
   subjects(options: Deleted = {}): Promise<string[]> {
     return this.#request("GET", pathOf(["subjects"], options), Array.isArray);
   }
 
+  /** Returns a subject's version numbers. With `deleted`, includes those that are soft-deleted. */
   versions(subject: string, options: Deleted = {}): Promise<number[]> {
     return this.#request("GET", pathOf(["subjects", subject, "versions"], options), Array.isArray);
   }
 
+  /** Returns one version of a subject. With `deleted`, it may be soft-deleted. */
   async version(subject: string, version: Version, options: Deleted = {}): Promise<RegisteredSchema> {
     const path = pathOf(["subjects", subject, "versions", version], options);
     return withDefaults(await this.#request("GET", path, has("schema")));
@@ -83,7 +92,11 @@ export class RegistryClient {
     });
   }
 
-  /** @param subject Selects the schema if the registry has given the id to several. It need not have the id. */
+  /**
+   * Returns the schema with an id or a GUID.
+   *
+   * @param subject Selects the schema if the registry has given the id to several. It need not have the id.
+   */
   async schema(schema: SchemaId, subject?: string): Promise<Schema> {
     const path = pathOf("id" in schema ? ["schemas", "ids", schema.id] : ["schemas", "guids", schema.guid]);
     const query = subject !== undefined && "id" in schema ? `?subject=${encodeURIComponent(subject)}` : "";
@@ -114,7 +127,7 @@ export class RegistryClient {
     return found && withDefaults(found);
   }
 
-  /** Returns the schema's id. */
+  /** Adds the schema to the subject as a new version, unless the subject already has it. Returns the schema's id. */
   async register(subject: string, schema: Schema, options: Normalize = {}): Promise<number> {
     const path = pathOf(["subjects", subject, "versions"], options);
     return (await this.#request<{ id: number }>("POST", path, has("id"), schema)).id;

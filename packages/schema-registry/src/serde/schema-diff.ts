@@ -4,6 +4,7 @@ import { isArray, isObject, type Json, parseJson, printJson } from "../formats/j
 import { LIMITS, scaleLimit } from "../formats/limits.ts";
 import type { Schema } from "./registry-client.ts";
 
+/** One line in the result of {@link diffSchemas}. */
 export interface DiffLine {
   readonly kind: "same" | "added" | "removed";
   readonly text: string;

@@ -3,6 +3,7 @@ import { request as httpsRequest } from "node:https";
 import { unescape as percentDecode } from "node:querystring";
 import type { ConnectionOptions } from "node:tls";
 
+/** An HTTP request that a {@link Transport} sends. */
 export interface RegistryRequest {
   readonly method: "GET" | "POST" | "PUT" | "DELETE";
   /** The percent-encoded path and query, such as `/subjects?deleted=true`. */
@@ -11,6 +12,7 @@ export interface RegistryRequest {
   readonly body?: string;
 }
 
+/** The HTTP status and the body of a response. */
 export interface RegistryResponse {
   readonly status: number;
   readonly body: string;
@@ -19,13 +21,16 @@ export interface RegistryResponse {
 /** Sends one request to a registry. Rejects only if there is no response. */
 export type Transport = (request: RegistryRequest) => Promise<RegistryResponse>;
 
+/** A user name and password for HTTP Basic authentication, or a bearer token. */
 export type Credentials = { readonly username: string; readonly password: string } | { readonly token: string };
 
+/** Options of {@link httpTransport}. */
 export interface HttpOptions {
   /** An `http:` or `https:` URL, which may have a path. A user name and password in it are sent with HTTP Basic. */
   readonly url: string;
   /** Used if the URL has no user name. */
   readonly credentials?: Credentials | undefined;
+  /** The CAs to trust and the client certificate, for an `https:` URL. Default: those of Node.js. */
   readonly tls?: Pick<ConnectionOptions, "ca" | "cert" | "key" | "secureContext">;
   /** The time limit for a request and its whole response. Default: 30 seconds. */
   readonly timeoutMs?: number | undefined;

@@ -36,6 +36,7 @@ export class RaftFrameReader {
   /** Pieces of the current write. Null until the first frame of a write has been seen. */
   #pieces: Uint8Array[] | null = null;
 
+  /** Decodes the next frame. */
   read(frame: { readonly stream: number; readonly kind: number; readonly payload: Uint8Array }): RaftFrame {
     const { stream, kind, payload } = frame;
     if (stream === 0) this.#pieces = [];

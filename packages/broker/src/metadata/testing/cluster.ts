@@ -66,6 +66,7 @@ export class TestCluster {
     if (error !== 0) throw new Error(`${command.kind}: error ${error}: ${message}`);
   }
 
+  /** Registers these nodes. */
   register(...nodeIds: NodeId[]): this {
     for (const nodeId of nodeIds) this.do(registerNode(nodeId));
     return this;
@@ -100,10 +101,12 @@ export class TestCluster {
     return this.apply({ kind: "changeIsr", ...partition, isr: members });
   }
 
+  /** Fences these nodes. */
   fence(...nodeIds: NodeId[]): void {
     for (const nodeId of nodeIds) this.do({ kind: "fenceNode", nodeId, nodeEpoch: this.node(nodeId).nodeEpoch });
   }
 
+  /** Unfences these nodes. */
   unfence(...nodeIds: NodeId[]): void {
     for (const nodeId of nodeIds) this.do({ kind: "unfenceNode", nodeId, nodeEpoch: this.node(nodeId).nodeEpoch });
   }
@@ -148,18 +151,21 @@ export class TestCluster {
     this.do({ kind: "setDiskFull", nodeId, nodeEpoch: this.node(nodeId).nodeEpoch, diskFull });
   }
 
+  /** Returns a node's registration, and throws if it has none. */
   node(nodeId: NodeId) {
     const node = this.image.nodes.get(nodeId);
     if (node === undefined) throw new Error(`node ${nodeId} is not registered`);
     return node;
   }
 
+  /** Returns a topic, and throws if it does not exist. */
   topic(name = "orders"): TopicImage {
     const topic = this.image.topics.get(this.image.topicIdByName.get(name) ?? "");
     if (topic === undefined) throw new Error(`no topic ${name}`);
     return topic;
   }
 
+  /** Returns a partition of the topic `orders`. */
   partition(partition = 0): PartitionImage {
     return this.topic().partitions[partition]!;
   }

@@ -134,6 +134,7 @@ export class Partition {
     });
   }
 
+  /** The replica's current role. */
   get state(): PartitionStateKind {
     return this.#state.kind;
   }
@@ -142,6 +143,7 @@ export class Partition {
     return this.#state.kind === "leader" ? this.#state.leadership : null;
   }
 
+  /** The configuration that {@link configure} has last applied. */
   get config(): PartitionConfig {
     return this.#config;
   }
@@ -151,10 +153,12 @@ export class Partition {
     return this.#config.topic ?? STANDARD_TOPIC_CONFIG;
   }
 
+  /** The metadata that {@link update} has last applied. */
   get image(): PartitionImage {
     return this.#image;
   }
 
+  /** The end of the committed records, as far as this replica knows. */
   get highWatermark(): number {
     return this.#highWatermark;
   }
@@ -202,6 +206,7 @@ export class Partition {
     return faultOf(this.#state);
   }
 
+  /** The in-sync replicas, without any change that is only proposed. */
   get isr(): readonly NodeId[] {
     return this.#leadership?.inSync.committed ?? this.#image.isr;
   }
@@ -494,10 +499,12 @@ export class Partition {
     this.#membership.expand();
   }
 
+  /** Wakes all fetches that wait for this partition. */
   wakeFetches(): void {
     this.#fetchWaiters.wakeAll(this);
   }
 
+  /** Registers a fetch that waits for this partition to change. */
   addFetchWaiter(waiter: FetchWaiter<Partition>): void {
     this.#fetchWaiters.add(waiter);
   }

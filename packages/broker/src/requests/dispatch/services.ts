@@ -32,7 +32,7 @@ export interface Services {
    * leader it is this node, which accepts them and waits for one, because some clients fail if no controller is named.
    */
   controllerId(): NodeId;
-  /** Whether this node knows no metadata leader, or is fenced, as it is until it has caught up. */
+  /** Whether this node knows no controller, or is fenced, as it is until it has caught up. */
   mayBeOutdated(): boolean;
   /** Proposes a command to the metadata log. Calls `done` when it is applied locally, or with REQUEST_TIMED_OUT. */
   propose(command: MetadataCommand, options: { timeoutMs: number }, done: (result: CommandResult) => void): void;

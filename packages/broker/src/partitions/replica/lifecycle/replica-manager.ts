@@ -158,7 +158,11 @@ export class ReplicaManager {
     this.#work.runNow();
   }
 
-  /** @param knownDelta The difference from the previous image, if the caller has already computed it. */
+  /**
+   * Applies new metadata to the local replicas.
+   *
+   * @param knownDelta The difference from the previous image, if the caller has already computed it.
+   */
   imageChanged(image: MetadataImage, knownDelta?: ImageDelta): void {
     const before = this.#image;
     if (before === null || before === image || this.#phase === "stopped") return;
@@ -247,14 +251,17 @@ export class ReplicaManager {
     return image.isr.includes(self) && disk?.isStalled !== true && this.#router.sink?.isStreaming(key) === true;
   }
 
+  /** Handles a replication message from another node. */
   onMessage(node: NodeId, message: ReplicationMessage): void {
     this.#router.onMessage(node, message);
   }
 
+  /** Resumes sending to a node whose connection accepts messages again. */
   onWritable(node: NodeId): void {
     this.#router.onWritable(node);
   }
 
+  /** Reports that a replication connection has opened or closed. */
   onConnection(event: PeerConnectionEvent): void {
     this.#router.onConnection(event);
     if (event.state === "up") this.#failed.nodesChanged();
