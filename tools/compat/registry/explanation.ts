@@ -8,7 +8,7 @@ import { agreesWithState } from "./stored.ts";
 
 /** A difference that the reference lists. It has one of the methods, each of which first tests a precondition. */
 export interface Difference {
-  /** The bold words of its entry in `docs/reference/schema-registry.md`. */
+  /** The bold words of its entry in `docs/reference/schema-registry.md` or `tools/compat/registry/README.md`. */
   readonly name: string;
   /** Returns a request that means to Confluent what this one means to Chronik. The responses are then compared. */
   rephrase?(seen: Observation): Request | false;

@@ -35,7 +35,7 @@ export interface Mismatch {
 
 /** A difference that the reference lists. Each generator exports its own as `listedDifferences`. */
 export interface ListedDifference {
-  /** The bold words of its entry in `docs/reference/schema-registry.md`. */
+  /** The bold words of its entry in `docs/reference/schema-registry.md` or `tools/compat/registry/README.md`. */
   readonly name: string;
   explains(mismatch: Mismatch): boolean;
 }
