@@ -28,6 +28,7 @@ const SOURCES: Readonly<Record<string, string>> = {
   registry: "tools/compat/registry/main.ts",
   "release -- check": "tools/release/rehearsal/main.mjs",
   "release -- pack": "tools/release/pack.mjs",
+  "release -- switch-to-npm": "tools/release/switch-to-npm.mjs",
   runtimes: "tools/compat/runtimes/main.mjs",
   sim: "packages/verification/src/command/flags.ts",
   "sim:bugs": "packages/verification/src/command/flags.ts",
