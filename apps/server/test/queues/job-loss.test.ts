@@ -56,7 +56,7 @@ test("deleting a queue names its outcome topic, but not another topic with that 
     (await notesOf(deleteTopicsCommand([topic], preview, output))).filter((note) => note.includes("outcome"));
   await kafka.createTopic({ name: "jobs.outcomes", configs: { "cleanup.policy": "compact,delete" } });
   expect(await outcomeNotes("jobs")).toEqual([
-    "queue jobs also has the outcome topic jobs.outcomes, whose outcomes would be lost; delete that topic too",
+    "queue jobs also has the outcome topic jobs.outcomes, which stays, but its outcomes would be hidden",
   ]);
   expect(await outcomeNotes("jobs.scheduled")).toEqual([]);
   await notesOf(deleteTopicsCommand(["jobs.outcomes"], { ...connection, yes: true }, output));

@@ -52,7 +52,7 @@ async function describeOutcomes(cluster: Cluster, queue: string): Promise<string
   // An application's own topic may have the name, and the warning must not suggest deleting that one.
   const policies = configItems(configs?.find((config) => config.name === "cleanup.policy")?.value);
   if (!policies.includes("compact") || !policies.includes("delete")) return [];
-  return [`queue ${queue} also has the outcome topic ${name}, whose outcomes would be lost; delete that topic too`];
+  return [`queue ${queue} also has the outcome topic ${name}, which stays, but its outcomes would be hidden`];
 }
 
 /** Returns the warnings for deleting the records before these offsets, by default all records of the topic. */
