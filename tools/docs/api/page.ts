@@ -79,10 +79,14 @@ class PageRenderer {
   #section({ module, exports, repeated, lists }: Section): string[] {
     const contents = (title: string, links: readonly string[]): string[] =>
       links.length === 0 ? [] : [listItem(`${title}: ${links.join(", ")}`)];
+    const introduction = this.#text(module.comment?.summary);
+    const endsWithList = /^- /m.test(introduction.split("\n\n").at(-1)!);
     const groups = Object.groupBy(exports, (reflection) => this.#outline.groupOf(reflection));
     return [
       this.#level === "##" ? "" : `## ${module.name}`,
-      this.#text(module.comment?.summary),
+      introduction,
+      // Markdown would join two lists that follow each other.
+      endsWithList ? "These are the exports:" : "",
       [
         ...GROUPS.flatMap((group) => contents(group, groups[group]?.map((item) => this.#link(item.name, item)) ?? [])),
         ...contents(
@@ -91,9 +95,9 @@ class PageRenderer {
         ),
       ].join("\n"),
       ...exports.flatMap((reflection) => this.#export(reflection)),
-      ...[...lists].flatMap(([{ title, introduction }, items]) => [
-        `${this.#level} ${title}`,
-        introduction,
+      ...[...lists].flatMap(([list, items]) => [
+        `${this.#level} ${list.title}`,
+        list.introduction,
         items.map((item) => listItem(`${code(item.name)}: ${this.#summary(item).split("\n\n")[0]}`)).join("\n"),
       ]),
     ];
