@@ -1,13 +1,15 @@
 import type { JobRecord } from "./job-record.ts";
+import { warn } from "./warnings.ts";
 
 /** The id of a job that is written straight to the topic. It has no leading zeros. */
 const GENERATED_ID = /^(?:0|[1-9]\d*):(?:0|[1-9]\d*)$/;
 
 /**
- * Rejects a `jobId` that the queue can also generate. If one job had the `jobId` `0:17` and another were at offset 17
+ * Detects a `jobId` that the queue can also generate. If one job had the `jobId` `0:17` and another were at offset 17
  * of partition 0, `remove("0:17")` could remove the wrong one, and the two would share an outcome.
  *
- * An id such as `42:1002` is allowed if the topic has no partition 42, because released programs use such ids.
+ * Released programs use such ids, and work if all of their jobs have a `jobId`. They get one warning. A job with
+ * `keepOutcome`, which those releases do not have, is rejected.
  */
 export class GeneratedIds {
   readonly #topic: string;
@@ -15,6 +17,7 @@ export class GeneratedIds {
   /** Zero until it is known. It is not read again, because no check could cover the partitions that are added later. */
   #partitionCount = 0;
   #counting: Promise<number> | null = null;
+  #hasWarned = false;
 
   /** @param countPartitions Resolves with 0 if the topic is not visible. */
   constructor(topic: string, countPartitions: () => Promise<number>) {
@@ -28,25 +31,27 @@ export class GeneratedIds {
    * @throws TypeError
    */
   check(records: readonly JobRecord[]): Promise<void> | null {
-    const ids = records
-      .filter(({ jobId }) => jobId !== undefined && GENERATED_ID.test(jobId))
-      .map(({ jobId }) => jobId!);
-    if (ids.length === 0) return null;
+    const suspects = records.filter(({ jobId }) => jobId !== undefined && GENERATED_ID.test(jobId));
+    if (suspects.length === 0) return null;
     if (this.#partitionCount > 0) {
-      this.#rejectCollision(ids);
+      this.#reportCollisions(suspects);
       return null;
     }
     this.#counting ??= this.#countPartitions().finally(() => (this.#counting = null));
     return this.#counting.then((count) => {
       this.#partitionCount = count;
-      this.#rejectCollision(ids);
+      this.#reportCollisions(suspects);
     });
   }
 
-  #rejectCollision(ids: readonly string[]): void {
-    const id = ids.find((each) => Number.parseInt(each, 10) < Math.max(1, this.#partitionCount));
-    if (id === undefined) return;
-    const problem = `jobId "${id}" can collide with the ids <partition>:<offset> that queue ${this.#topic} generates`;
-    throw new TypeError(`${problem}; add a prefix, as in "job-${id}"`);
+  #reportCollisions(suspects: readonly JobRecord[]): void {
+    for (const { jobId: id, runId } of suspects) {
+      if (Number.parseInt(id!, 10) >= Math.max(1, this.#partitionCount)) continue;
+      const problem = `jobId "${id}" can collide with the ids <partition>:<offset> that queue ${this.#topic} generates`;
+      const message = `${problem}; add a prefix, as in "job-${id}"`;
+      if (runId !== undefined) throw new TypeError(message);
+      if (!this.#hasWarned) warn(message);
+      this.#hasWarned = true;
+    }
   }
 }

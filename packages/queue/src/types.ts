@@ -209,7 +209,8 @@ export interface JobOptions extends ScheduleOptions {
   /**
    * The job's id, of up to 256 bytes. While it is taken, adding another job with it does nothing. It is taken until
    * `deduplicationWindow` after the job is due, unless the job has `removeOnComplete` or `removeOnFail`. An id that the
-   * queue can also generate, such as `0:17`, is a `TypeError`. Needs scheduling.
+   * queue can also generate, such as `0:17`, causes a warning, or with `keepOutcome` a `TypeError`. Needs
+   * scheduling.
    */
   readonly jobId?: string | undefined;
   /** Instead of `jobId`, deduplicates, throttles or debounces jobs as in BullMQ. Needs scheduling. */
