@@ -17,6 +17,7 @@ import { followOperations } from "./operations.mjs";
 import { pack } from "./pack.mjs";
 import { exampleSteps } from "./projects.mjs";
 import { runQueueExample } from "./queue.mjs";
+import { followReadme } from "./readme.mjs";
 import { followSecurity } from "./security.mjs";
 import { runSimulationExample } from "./simulation.mjs";
 import { Steps } from "./steps.mjs";
@@ -24,8 +25,8 @@ import { followTutorial } from "./tutorial.mjs";
 
 const HELP = `npm run verify examples -- [--only <name>] [--confluent] [--keep]
 
-  --only <name>  Run one of vitest, jest, node-test, queue, simulation, git, tutorial, first-cluster, operations,
-                 backup, security, grow-and-shrink, image, deploy, helm
+  --only <name>  Run one of vitest, jest, node-test, queue, simulation, git, readme, tutorial, first-cluster,
+                 operations, backup, security, grow-and-shrink, image, deploy, helm
   --confluent    Also test @confluentinc/kafka-javascript. npm downloads its native addon from GitHub, or compiles
                  it in a few minutes with npm_config_build_from_source=true and CKJS_LINKING=dynamic
   --keep         Keep the working directories`;
@@ -46,6 +47,7 @@ try {
     queue: runQueueExample,
     simulation: runSimulationExample,
     git: installFromGit,
+    readme: followReadme,
     tutorial: followTutorial,
     "first-cluster": followFirstCluster,
     operations: followOperations,
