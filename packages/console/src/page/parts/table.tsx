@@ -20,12 +20,10 @@ interface Props<T> {
   readonly rowKey: (row: T) => string;
   readonly rowClass?: (row: T) => string | undefined;
   readonly class?: string;
-  /** Number of rows prepended so far, so that existing rows keep their stripe. */
-  readonly newRows?: number;
 }
 
 /** A virtualized table of any length. */
-export function Table<T>({ caption, columns, rows, rowKey, rowClass, class: name = "", newRows = 0 }: Props<T>) {
+export function Table<T>({ caption, columns, rows, rowKey, rowClass, class: name = "" }: Props<T>) {
   const { body, first, end, above, below } = useRowWindow(rows.length);
   const shown = rows.slice(first, end);
   const classes = columns.map((column) =>
@@ -46,11 +44,7 @@ export function Table<T>({ caption, columns, rows, rowKey, rowClass, class: name
       <tbody ref={body}>
         {above > 0 && <Space height={above} />}
         {shown.map((row, index) => (
-          <tr
-            key={rowKey(row)}
-            aria-rowindex={first + index + 2}
-            class={[rowClass?.(row), hasTint(first + index - newRows) && "bar"].filter(Boolean).join(" ")}
-          >
+          <tr key={rowKey(row)} aria-rowindex={first + index + 2} class={rowClass?.(row)}>
             {columns.map((column, columnIndex) => (
               <td key={column.head} class={classes[columnIndex]}>
                 {column.cell(row)}
@@ -62,11 +56,6 @@ export function Table<T>({ caption, columns, rows, rowKey, rowClass, class: name
       </tbody>
     </table>
   );
-}
-
-/** Stripes rows in groups of three. Computed here and not in CSS, because unrendered rows count too. */
-function hasTint(row: number): boolean {
-  return Math.floor(row / 3) % 2 !== 0;
 }
 
 function Space({ height }: { height: number }) {

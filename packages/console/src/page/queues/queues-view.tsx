@@ -87,8 +87,9 @@ function NoQueues({ isSearch }: { isSearch: boolean }) {
     );
   }
   return (
-    <Empty title="No queues yet" command="npm install @chronik/queue">
-      A queue is a topic and a share group that works on it. To create one from Node.js, start with:
+    <Empty title="No queues yet" command="chronik topics create emails --config chronik.queue.enable=true">
+      A queue is a topic and a share group that works on it. The Node.js package @chronik/queue creates one on first
+      use. To create one yourself:
     </Empty>
   );
 }

@@ -11,11 +11,9 @@ export interface Arrivals {
   readonly waiting: readonly RecordView[];
   /** Number of records dropped. */
   readonly skipped: number;
-  /** Number of records shown so far. */
-  readonly total: number;
 }
 
-export const NO_ARRIVALS: Arrivals = { shown: [], waiting: [], skipped: 0, total: 0 };
+export const NO_ARRIVALS: Arrivals = { shown: [], waiting: [], skipped: 0 };
 
 export function arrive(before: Arrivals, records: readonly RecordView[], skipped = 0): Arrivals {
   const all = [...before.waiting, ...records];
@@ -23,9 +21,9 @@ export function arrive(before: Arrivals, records: readonly RecordView[], skipped
   return { ...before, waiting, skipped: before.skipped + skipped + all.length - waiting.length };
 }
 
-export function showWaiting({ shown, waiting, skipped, total }: Arrivals): Arrivals {
+export function showWaiting({ shown, waiting, skipped }: Arrivals): Arrivals {
   const all = [...waiting.toReversed(), ...shown];
-  return { shown: all.slice(0, ARRIVALS_MAX), waiting: [], skipped, total: total + waiting.length };
+  return { shown: all.slice(0, ARRIVALS_MAX), waiting: [], skipped };
 }
 
 /** Filters out records that a reconnected stream sends again. */

@@ -10,7 +10,6 @@ interface Props {
   readonly records: readonly RecordView[];
   /** The id of the record that is open in the side panel. */
   readonly chosen: string | undefined;
-  readonly newRows: number;
   readonly linkTo: (id: string) => string;
   readonly choose: (id: string) => void;
 }
@@ -19,7 +18,7 @@ export function idOf({ partition, offset }: RecordView): string {
   return `${partition}:${offset}`;
 }
 
-export function RecordTable({ topic, records, chosen, newRows, linkTo, choose }: Props) {
+export function RecordTable({ topic, records, chosen, linkTo, choose }: Props) {
   const columns: readonly Column<RecordView>[] = [
     { head: "Time", cell: (record) => <Time ms={record.timestampMs} />, class: "w-time" },
     {
@@ -49,7 +48,6 @@ export function RecordTable({ topic, records, chosen, newRows, linkTo, choose }:
     <div onClick={openRow} onKeyDown={(event) => moveBetweenRows(event, chosen !== undefined, choose)}>
       <Table
         class="records"
-        newRows={newRows}
         caption={`Records of ${topic}`}
         columns={columns}
         rows={records}

@@ -90,7 +90,6 @@ export function RecordsView({ topic, partitionCount, query }: Props) {
               topic={topic}
               records={records}
               chosen={query.record}
-              newRows={following.total}
               linkTo={linkToRecord}
               choose={(record) => replaceAddress(path, { ...query, record })}
             />
