@@ -14,7 +14,7 @@ const HELP = `npm run verify clients -- admin --kafka-libs <dir>
 Starts Apache Kafka with SCRAM and ACLs, and runs the chronik commands for users, ACLs, tokens, quotas, configurations,
 partitions and transactions against it.
 
-  --kafka-libs <dir>  Apache Kafka's jars (see docs/reference/clients.md)`;
+  --kafka-libs <dir>  Apache Kafka's jars (see docs/internals/client-checks.md)`;
 
 const READY_MS_MAX = 300_000;
 

@@ -7,7 +7,7 @@ import { kafkaVersion } from "./kafka-cluster.ts";
 
 const HELP = `npm run bench -- failover --kafka-libs <dir> [options]
 
-  --kafka-libs <dir>  Apache Kafka's jars, which need Java 25 (see docs/reference/clients.md)
+  --kafka-libs <dir>  Apache Kafka's jars, which need Java 25 (see docs/internals/client-checks.md)
   --runs <count>      Kill a leader, and suspend one, this many times for each broker (default: 10)`;
 
 const { values } = parseFlags(HELP, {

@@ -19,7 +19,7 @@ export function kafkaVersion(libs: string): string {
     const version = /^kafka_2\.13-(.+)\.jar$/.exec(name)?.[1];
     if (version !== undefined) return version;
   }
-  throw new Error(`no kafka_2.13 jar in ${libs}; docs/reference/clients.md explains how to get it`);
+  throw new Error(`no kafka_2.13 jar in ${libs}; docs/internals/client-checks.md explains how to get it`);
 }
 
 /**

@@ -35,7 +35,7 @@ Node.js must do on one node (the null broker) and on three (the floor).
   --headline                 Run only the headline cases, without the null broker and flushed Kafka,
                              and print a Markdown table with their targets. Adds the CRC-32C cases,
                              and the backup case if minio is on the PATH
-  --kafka-libs <dir>         Apache Kafka's jars, which need Java 25 (see docs/reference/clients.md).
+  --kafka-libs <dir>         Apache Kafka's jars, which need Java 25 (see docs/internals/client-checks.md).
                              Without them, Kafka and the cases that use its tools are skipped
   --rdkafka <program>        Path of rdkafka_performance, built by "make examples" in librdkafka
   --python <program>         Python with the confluent-kafka package, for the open-loop cases

@@ -23,7 +23,7 @@ const HELP = `npm run bench -- shares --kafka-libs <dir> [options]
 Compare the records per second of kafka-share-consumer-perf-test on three Chronik nodes and three Apache Kafka nodes.
 Records and share group state have three replicas.
 
-  --kafka-libs <dir>     Apache Kafka's jars, which need Java 25 (see docs/reference/clients.md)
+  --kafka-libs <dir>     Apache Kafka's jars, which need Java 25 (see docs/internals/client-checks.md)
   --against <chronik.js> Also measure another build of Chronik
   --consumers <n,...>    Members of the group (default 1,8)
   --partitions <n>       Partitions of the topic (default 6)

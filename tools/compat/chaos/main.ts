@@ -37,7 +37,7 @@ const CASES: Readonly<Record<string, Case>> = {
 
 const HELP = `npm run verify chaos:kafka -- --kafka-libs <dir> [--only <case>]…
 
-  --kafka-libs <dir>  Apache Kafka's jars, which need Java 25 (see docs/reference/clients.md)
+  --kafka-libs <dir>  Apache Kafka's jars, which need Java 25 (see docs/internals/client-checks.md)
   --only <case>       Run only this case: ${Object.keys(CASES).join(", ")}`;
 
 const { values } = parseFlags(HELP, {

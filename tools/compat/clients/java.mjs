@@ -14,5 +14,5 @@ export function javaWith(libs, ...classes) {
 export async function missingJava(libs, jar) {
   if (libs === undefined || !(await works(["java", "-version"]))) return "--kafka-libs, as for Apache Kafka's tools";
   if (existsSync(libs) && readdirSync(libs).some((name) => name.startsWith(jar))) return undefined;
-  return `no ${jar} jar in ${libs}; docs/reference/clients.md explains how to get it`;
+  return `no ${jar} jar in ${libs}; docs/internals/client-checks.md explains how to get it`;
 }

@@ -6,7 +6,7 @@ import { javaWith } from "./java.mjs";
 import { checkJavaTransactions } from "./java-transactions.mjs";
 
 const CLIENT = "Apache Kafka";
-const HOW = "install Java 25 or later, and pass --kafka-libs <directory> (see docs/reference/clients.md)";
+const HOW = "install Java 25 or later, and pass --kafka-libs <directory> (see docs/internals/client-checks.md)";
 const TOPIC = "tools-topic";
 const GROUP = "tools-group";
 const RECORDS = Array.from({ length: 50 }, (_, index) => `record ${index}`);
@@ -46,7 +46,7 @@ const DELETE_RECORDS = "org.apache.kafka.tools.DeleteRecordsCommand";
 export async function checkKafkaTools(checks, { bootstrap, directory: workDir, libs }) {
   if (libs === undefined || !(await works(["java", "-version"]))) return checks.notInstalled(CLIENT, HOW);
   if (!existsSync(libs) || !readdirSync(libs).some((name) => /^kafka-tools-4\.4\..*\.jar$/.test(name))) {
-    throw new Error(`no kafka-tools-4.4 jar in ${libs}; docs/reference/clients.md explains how to get it`);
+    throw new Error(`no kafka-tools-4.4 jar in ${libs}; docs/internals/client-checks.md explains how to get it`);
   }
   const java = javaWith(libs);
   const tools = {

@@ -44,7 +44,7 @@ const HELP = `npm run verify clients -- [options]
                          ${Object.keys(CLIENTS)
                            .join(", ")
                            .replace(/(.{60,}?,) /g, `$1\n${" ".repeat(25)}`)}
-  --kafka-libs <dir>     Jars of Apache Kafka's tools (see docs/reference/clients.md)
+  --kafka-libs <dir>     Jars of Apache Kafka's tools (see docs/internals/client-checks.md)
   --python <program>     A Python that can import confluent_kafka or kafka (default: python3)
   --node-project <dir>   A project that has installed @confluentinc/kafka-javascript or @cookiemonsterdev/kafka-core
   --keep                 Keep data and logs (always kept after a failure)

@@ -20,7 +20,7 @@ import { writeSample } from "./sample.ts";
 
 const HELP = `npm run verify clients -- import --kafka-libs <dir> [options]
 
-  --kafka-libs <dir>     Apache Kafka's jars (see docs/reference/clients.md)
+  --kafka-libs <dir>     Apache Kafka's jars (see docs/internals/client-checks.md)
   --crash                Kill the broker instead of shutting it down
   --sample <file>        Only archive a small Kafka log directory in this file, for tests
   --share-groups         With --sample: archive a share group instead of the other contents

@@ -27,7 +27,7 @@ credentials and certificates. Every outcome must be the same with Chronik as wit
 
   --only <client>        Test only this client, which must be installed (repeatable). One of
                          ${Object.keys(CLIENTS).join(", ")}
-  --kafka-libs <dir>     Apache Kafka's jars (see docs/reference/clients.md). Adds the Java client and compares
+  --kafka-libs <dir>     Apache Kafka's jars (see docs/internals/client-checks.md). Adds the Java client and compares
                          with this Kafka instead of the recorded outcomes
   --record               Test only Apache Kafka and record its outcomes
   --python <program>     A Python that can import confluent_kafka (default: python3)

@@ -15,10 +15,10 @@ interface KafkaApi {
 
 /** Apache Kafka's ApiVersions response, recorded by `tools/compat/clients/KafkaApis.java`. */
 const KAFKA: { apis: KafkaApi[] } = JSON.parse(read("../testing/kafka-apis.json"));
-const PAGE = "../../../../docs/reference/clients.md";
+const PAGE = "../../../../docs/reference/kafka-differences.md";
 const HEADING = "## Missing APIs";
 
-it("docs/reference/clients.md lists the APIs and versions of a Kafka broker that a node does not have", () => {
+it("docs/reference/kafka-differences.md lists the APIs and versions of a Kafka broker that a node lacks", () => {
   const sim = new SimNode({ seed: 7 });
   sim.start();
   const software = { clientSoftwareName: "test", clientSoftwareVersion: "1" };

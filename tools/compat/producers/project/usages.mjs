@@ -82,7 +82,7 @@ export const USAGES = {
   "Platformatic 2, idempotent, several partitions": {
     connect: platformatic(platformatic2, IDEMPOTENT),
     spansPartitions: true,
-    prevents: ["lost"],
+    prevents: ALL,
   },
   "Platformatic 1, idempotent": { connect: platformatic(platformatic1, IDEMPOTENT) },
   "Platformatic 1, acks: -1": { connect: platformatic(platformatic1, {}, { acks: -1 }), prevents: ["lost"] },
