@@ -5,9 +5,11 @@ import { BadInput, bytesOfMember, membersOf, recordFromJson, textOfFile } from "
 import type { InputRecord, InputRequest, RequestOptions, TopicOptions } from "../service/types.ts";
 import { parseKeepingDigits } from "./exact-numbers.ts";
 
+/** The contents of input files, as options of `simulate` and `simulateAndCompare`. */
 export interface Input {
+  /** The records, by topic. */
   readonly topics: Record<string, TopicOptions>;
-  /** By the name of the process that receives them. */
+  /** The requests, by the name of the process that receives them. */
   readonly requests: Record<string, RequestOptions>;
 }
 
@@ -19,11 +21,15 @@ const FORMS =
   '{"path":"/orders","body":{"id":1}}';
 
 /**
- * Reads files with one JSON object per line, and returns the options `topics` and `requests`. A record's topic defaults
- * to the name of its file, without the extension. The output of `chronik consume --json` is such a file.
+ * Reads files with one record or request per line, in JSON, and returns the options `topics` and `requests`. A record's
+ * topic defaults to the name of its file, without the extension. The output of `chronik consume --json` is such a file.
  *
- * @param defaults `to` is the process that receives the requests that name none.
+ * @param defaults.to The process that receives the requests that name none.
  * @throws TypeError if a file cannot be read, is empty, or has an invalid line.
+ * @example
+ * ```js
+ * const { topics, requests } = readInput(["orders.jsonl", "requests.jsonl"], { to: "api" });
+ * ```
  */
 export function readInput(files: string | readonly string[], defaults: { readonly to?: string } = {}): Input {
   const topics = new Map<string, InputRecord[]>();

@@ -17,12 +17,24 @@ import { isMasked } from "./values.ts";
 import { seedWarningsOf, unexplainedOf, unexplainedWarningsOf } from "./warnings.ts";
 
 /**
- * Runs a service without faults and then with them, and requires the same final rows and output records. Generated ids,
- * times, offsets and order are not compared, and records may be repeated.
+ * Runs a service without faults and then with them, and requires the same final rows, output records and requests to
+ * fixed responses. Generated ids, times, offsets and order are not compared, and records may be repeated. This is the
+ * comparison that the command `chronik-simulate` runs.
  *
  * @throws SimulationError for the first seed that differs, or if the runs without faults crash, fail or have no output.
  * @throws Error if every seed is inconclusive.
  * @throws TypeError if the options or the environment variables are invalid.
+ * @example
+ * ```js
+ * import { readInput, simulateAndCompare } from "@chronik/simulator";
+ *
+ * await simulateAndCompare({
+ *   ...readInput("orders.jsonl"),
+ *   processes: { billing: { entry: "dist/main.js" } },
+ *   postgres: {},
+ *   seeds: 30,
+ * });
+ * ```
  */
 export async function simulateAndCompare(options: ComparisonOptions): Promise<ComparisonSummary> {
   expect(isObject(options), "the options", "an object with processes and topics", options);

@@ -7,7 +7,16 @@ import type { GroupResult, StoreEntry, TopicRecord } from "./types.ts";
 /** The result of processing an input. The checks also accept rows, which may be any other object. */
 export type Output = TopicRecord | StoreEntry;
 
-/** How to find the input that an output belongs to. Ids are compared as strings. */
+/**
+ * Tells a check how to pair each input with its outputs. Outputs are records, rows or store entries, and ids are
+ * compared as strings.
+ *
+ * With `id`, the inputs of {@link atLeastOnce} and {@link exactlyOnce} can also be rows, requests or any other objects.
+ * The report then shows the statements, requests and records that mention the id of the failing input.
+ *
+ * An empty list of inputs fails, because it proves nothing. It is accepted only if requests have failed in a run with
+ * faults, and the same seed passes without faults.
+ */
 export interface Matching<Result extends object, Input extends object = TopicRecord> {
   /** Returns the id of an input, which must be unique. Required unless the inputs are records. Default: the key. */
   readonly id?: (input: Input) => string | number | bigint | null;
@@ -50,7 +59,15 @@ export class CheckError extends Error {
   }
 }
 
-/** Throws unless every input has at least one output. The inputs are records, or any objects with `matching.id`. */
+/**
+ * Throws unless every input has at least one output. Use it to find lost records if duplicates are acceptable.
+ *
+ * @param matching How to pair the inputs with the outputs. Default: by key.
+ * @example
+ * ```js
+ * atLeastOnce(records("orders"), records("invoices"));
+ * ```
+ */
 export function atLeastOnce<Result extends object, Input extends object = TopicRecord>(
   inputs: readonly Input[],
   outputs: readonly Result[],
@@ -60,8 +77,14 @@ export function atLeastOnce<Result extends object, Input extends object = TopicR
 }
 
 /**
- * Throws unless every input has exactly one output, and every output has an input. The inputs are records, or any
- * objects with `matching.id`.
+ * Throws unless every input has exactly one output, and every output has an input.
+ *
+ * @param matching How to pair the inputs with the outputs. Default: by key.
+ * @example
+ * ```js
+ * const orders = await sql("SELECT id FROM orders");
+ * exactlyOnce(orders, records("events"), { id: (row) => row.id, outputId: ({ key }) => key });
+ * ```
  */
 export function exactlyOnce<Result extends object, Input extends object = TopicRecord>(
   inputs: readonly Input[],
@@ -93,8 +116,17 @@ export function exactlyOnce<Result extends object, Input extends object = TopicR
 
 /**
  * Throws unless the inputs with the same key were processed in their order. Only the first output of each input counts,
- * because redelivery repeats inputs, and missing outputs are ignored unless all are. Outputs in different partitions
- * have no order, so those of one key must share a partition.
+ * because redelivery repeats inputs. Missing outputs are ignored unless all are missing, so combine it with
+ * {@link atLeastOnce} or {@link exactlyOnce}.
+ *
+ * @param outputs Rows must be sorted in the order in which they were written. Records in different partitions have no
+ *   order, so the outputs of one key must share a partition.
+ * @param matching How to pair the inputs with the outputs. Several inputs have the same key, so pass an `id` that is
+ *   unique.
+ * @example
+ * ```js
+ * inOrderPerKey(records("orders"), records("invoices"), { id: ({ value }) => JSON.parse(value).id });
+ * ```
  */
 export function inOrderPerKey<Result extends object>(
   inputs: readonly TopicRecord[],
@@ -126,7 +158,15 @@ export function inOrderPerKey<Result extends object>(
   }
 }
 
-/** Throws unless the group has consumed and committed every record of its topics. */
+/**
+ * Throws unless the group has consumed and committed every record of its topics. It passes for an empty topic, so
+ * combine it with {@link atLeastOnce} or {@link exactlyOnce}.
+ *
+ * @example
+ * ```js
+ * caughtUp(group("billing"));
+ * ```
+ */
 export function caughtUp(group: GroupResult): void {
   if (!Array.isArray(group?.partitions)) {
     throw new TypeError(`expected a group, as in caughtUp(group("billing")), but got ${inspect(group)}`);

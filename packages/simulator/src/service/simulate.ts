@@ -7,12 +7,25 @@ import type { SimulationOptions, SimulationSummary } from "./types.ts";
 import { requireAwait } from "./unawaited.ts";
 
 /**
- * Runs a service against a simulated cluster, once per seed, each time with different faults and timing.
+ * Runs a service against a simulated cluster, once per seed, each time with different faults and timing. The seeds run
+ * one after another, and it resolves if all of them pass.
  *
  * If the environment variable `SIMULATION_SEED` is set, only that seed runs, with the faults in `SIMULATION_FAULTS`.
  *
- * @throws SimulationError for the first seed that fails.
- * @throws TypeError if the options or the environment variables are invalid.
+ * @throws SimulationError for the first seed that fails, after its faults have been reduced to the fewest that still
+ *   fail.
+ * @throws TypeError if an option is unknown or invalid, or an environment variable is invalid.
+ * @example
+ * ```js
+ * import { atLeastOnce, simulate } from "@chronik/simulator";
+ *
+ * const { runs } = await simulate({
+ *   topics: { orders: { input: [{ key: "order-1", value: "paid" }] } },
+ *   processes: { billing: { entry: "dist/main.js", instances: 2 } },
+ *   check: ({ records }) => atLeastOnce(records("orders"), records("invoices")),
+ *   seeds: 20,
+ * });
+ * ```
  */
 export async function simulate(options: SimulationOptions): Promise<SimulationSummary> {
   return requireAwait(

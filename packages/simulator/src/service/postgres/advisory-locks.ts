@@ -1,6 +1,11 @@
 /**
  * Exclusive advisory locks. The only session would grant each of them to every connection, so their functions are
  * replaced. SQL reaches this module by asking whether a file exists, which works in any transaction.
+ *
+ * Other connections see only which locks are held after a whole query or transaction, and `pg_locks` omits them. A
+ * query that must wait is canceled and repeated later, so a handler for `query_canceled` defeats the wait, and effects
+ * that a rollback does not undo, such as `nextval()` and `PREPARE`, are repeated. A query that is in a transaction or a
+ * cursor, has committed, or has released a lock cannot be repeated, and fails instead of waiting.
  */
 
 export const LOCKS_DIRECTORY = "/locks";

@@ -1,7 +1,7 @@
 /**
  * A driver's cursor outside a transaction. It would hold the session until its last row, while the usual loop over it
  * writes through another connection. Its rows are therefore read at once, which matches its snapshot, and sent from
- * here.
+ * here. An error in a later row then arrives before the first row.
  */
 import type { Commands } from "./requests.ts";
 import { errorOf, type Message, message, tagsOf } from "./wire.ts";

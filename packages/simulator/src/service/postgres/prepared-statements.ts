@@ -1,6 +1,10 @@
 /**
  * Keeps the prepared statements of all connections in the engine's only session, under distinct names. The unnamed
  * statement gets a name too, so that it outlives those of other connections.
+ *
+ * `DEALLOCATE` therefore does not find a driver's statement by its name. After any connection's `DISCARD ALL`, the
+ * statements are prepared again, which hides a changed result type. A `DEALLOCATE ALL` inside a function goes
+ * unnoticed, and removes the statements of all connections.
  */
 import type { Engine } from "./engine.ts";
 import { type Message, message, splitString } from "./wire.ts";

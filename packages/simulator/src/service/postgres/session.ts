@@ -1,4 +1,18 @@
-/** Gives each connection its own prepared statements, settings and channels in the engine's only session. */
+/**
+ * Gives each connection its own prepared statements, settings and channels in the engine's only session.
+ *
+ * A connection's settings are applied whenever it gets the session, and it is closed if one is invalid by then. The
+ * emulation differs from PostgreSQL in these cases:
+ *
+ * - A driver's copy of the server's parameters does not follow the connection's options.
+ * - A custom setting of another connection is empty instead of undefined.
+ * - A setting may be lost, or affect other connections, if its name is computed or the current role cannot read it. The
+ *   same applies if it is set indirectly, as by a view, a default, a policy, an extension or `PREPARE`.
+ * - A reset may return to the wrong default, unless it is a query of its own outside a transaction.
+ * - `LISTEN` and `UNLISTEN` take effect when their query ends, even if it rolls back. Notifications are delivered only
+ *   when the sender releases the session, and carry the one process id that all connections share.
+ * - `setseed()`, the `CACHE` of a sequence, and the types that PL/pgSQL has resolved with one search path are shared.
+ */
 import type { Engine } from "./engine.ts";
 import { literal } from "./literals.ts";
 import { type Prepared, PreparedStatements } from "./prepared-statements.ts";
