@@ -6,7 +6,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 
-/** Tests the class in docs/testing/other-languages.md. */
+/** Tests the class in docs/testing/testcontainers.md. */
 class ChronikContainerTest {
   @Test
   void aProducerReachesTheAdvertisedPort() throws Exception {

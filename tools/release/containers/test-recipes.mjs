@@ -1,4 +1,4 @@
-// Compiles and runs the Testcontainers recipes of the testing guides.
+// Compiles and runs the Testcontainers recipes of the manual.
 import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "../../../scripts/bootstrap.mjs";
@@ -12,6 +12,7 @@ Needs Java 25, Maven 3.10, and Docker with an image named chronik.
 
   --compile-only  Do not run the recipes, so that Docker is not needed`;
 
+const PAGE = "docs/testing/testcontainers.md";
 const PACKAGES = "testcontainers@12.2.4 kafkajs@2.2.4 typescript@7.1.2 @types/node@26.6.13";
 
 const { values: flags } = parseFlags(HELP, { options: { "compile-only": { type: "boolean" } } });
@@ -22,14 +23,14 @@ await inTempDir({ name: "testcontainers" }, async (project) => {
     flags["compile-only"] ? steps.notTried(name, "--compile-only was given") : step(name, command);
 
   writeFileSync(join(project, "package.json"), '{ "type": "module" }');
-  writeFileSync(join(project, "container.test.ts"), recipeOf("nodejs.md", "ts"));
+  writeFileSync(join(project, "container.test.ts"), recipeOf("ts"));
   const install = `npm install --ignore-scripts --no-audit --no-fund ${PACKAGES}`;
   const typeCheck = "npx tsc --noEmit --strict --skipLibCheck --types node --module nodenext container.test.ts";
   if (await step("Node.js: types", `${install} && ${typeCheck}`)) await run("Node.js: test", "node container.test.ts");
 
   const sources = join(project, "src/test/java");
   mkdirSync(sources, { recursive: true });
-  writeFileSync(join(sources, "ChronikContainer.java"), recipeOf("other-languages.md", "java"));
+  writeFileSync(join(sources, "ChronikContainer.java"), recipeOf("java"));
   cpSync(join(import.meta.dirname, "ChronikContainerTest.java"), join(sources, "ChronikContainerTest.java"));
   cpSync(join(import.meta.dirname, "pom.xml"), join(project, "pom.xml"));
   const maven = "mvn --batch-mode --quiet";
@@ -39,10 +40,10 @@ await inTempDir({ name: "testcontainers" }, async (project) => {
   return steps.failed === 0;
 });
 
-/** @type {(page: string, language: string) => string} */
-function recipeOf(page, language) {
-  const blocks = codeBlocks(join(root, "docs/testing", page));
+/** @type {(language: string) => string} */
+function recipeOf(language) {
+  const blocks = codeBlocks(join(root, PAGE));
   const recipe = blocks.find((block) => block.language === language && block.heading.includes("Testcontainers"));
-  if (recipe === undefined) throw new Error(`${page} has no ${language} block in a section about Testcontainers`);
+  if (recipe === undefined) throw new Error(`${PAGE} has no ${language} block in a section about Testcontainers`);
   return recipe.code;
 }
