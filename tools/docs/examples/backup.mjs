@@ -101,10 +101,15 @@ async function restoreQueue({ directory, root, installed }) {
   const cluster = await Cluster.prepare(project, installed);
   const queue = pack("packages/queue", join(directory, "backup-queue.tgz"));
   const page = join(root, "docs/operations/restore-a-queue.md");
+  // Like the reader, take the time for --at from the list of deleted topics.
+  let time;
   /** @param {string} code */
-  const toOwn = (code) => cluster.toOwn(withListeners(withTarballs(code, { queue })));
+  const toOwn = (code) => cluster.toOwn(withListeners(withTarballs(code.replace(TIME_OF_PAGE, time), { queue })));
   /** @param {string} output */
-  const asOnPage = (output) => withDeletionsByName(withTimeOfPage(output));
+  const asOnPage = (output) => {
+    time ??= /^(\S+Z) +emails\.outcomes$/m.exec(output)?.[1];
+    return withDeletionsByName(withTimeOfPage(output));
+  };
   const options = { page, project, environment: cluster.environment, toOwn, asOnPage };
   // The exercise comes last on the page, and its node is stopped at its end.
   await followPage({ ...options, sections: ["Try it on your laptop"] });
