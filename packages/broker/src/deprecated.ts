@@ -48,7 +48,7 @@ export {
   /** @deprecated Not part of the public API. */ NODE_CONFIG_SYNONYMS,
   /** @deprecated Not part of the public API. */ NODE_CONFIGS,
   /** @deprecated Not part of the public API. */ type NodeConfigName,
-  /** @deprecated Not part of the public API. */ type NodeConfigValues,
+  /** @deprecated Not part of the public API. */ type ReleasedNodeConfigValues as NodeConfigValues,
 } from "./config/node-configs.ts";
 export {
   /** @deprecated Not part of the public API. */ isTopicConfigName,

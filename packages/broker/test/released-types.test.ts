@@ -6,7 +6,7 @@
  */
 import type { AppendAhead } from "@chronik/wal";
 import { describe, expect, expectTypeOf, it } from "vitest";
-import type { BrokerPorts, NodeStanding, Timers } from "../src/index.ts";
+import type { BrokerPorts, NodeConfigValues, NodeStanding, Timers } from "../src/index.ts";
 import type { RecoveryPlan } from "../src/inspect/index.ts";
 import { nodePorts } from "../src/nodejs/index.ts";
 
@@ -81,4 +81,10 @@ describe("clientTime", () => {
       expect(byFormerName).toBe(checks);
     }
   });
+});
+
+it("NodeConfigValues can be written without the settings of 0.5, and read as in 0.4", () => {
+  type Later = "chronik.image.defaults" | "health.accepted.risks" | "max.decompressed.message.bytes";
+  expectTypeOf<Omit<NodeConfigValues, Later>>().toExtend<NodeConfigValues>();
+  expectTypeOf<NodeConfigValues["num.partitions"]>().toEqualTypeOf<number>();
 });

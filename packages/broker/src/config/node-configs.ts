@@ -630,6 +630,13 @@ export type NodeConfigValues = {
     : ConfigValue<(typeof NODE_CONFIGS)[Name]> | null;
 };
 
+/** The settings that were added after 0.4, which is the last version whose exported values required all settings. */
+type LaterConfigName = "chronik.image.defaults" | "health.accepted.risks" | "max.decompressed.message.bytes";
+
+/** The values as the main entry point exports them. Programs that wrote them for 0.4 lack the later settings. */
+export type ReleasedNodeConfigValues = Omit<NodeConfigValues, LaterConfigName> &
+  Partial<Pick<NodeConfigValues, LaterConfigName>>;
+
 /** Alternative names of configurations. */
 export const NODE_CONFIG_SYNONYMS: ReadonlyMap<string, NodeConfigName> = new Map([
   ["chronik.founding.users", "chronik.bootstrap.users"],
