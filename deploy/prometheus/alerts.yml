@@ -15,7 +15,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.job }} has {{ $value }} active controllers instead of one"
+          summary: "{{ $labels.job }} has {{ $value }} controllers instead of one"
       - alert: ChronikPartitionsOffline
         expr: sum by (job) (kafka_controller_kafkacontroller_offlinepartitionscount) > 0
         for: 1m

@@ -107,7 +107,7 @@ function printBrokers(values) {
 function describeQuorum(values, [command]) {
   if (command !== "describe" || !values.status) return false;
   const { clusterId, metadataLeader, quorum } = status(values);
-  if (!Number.isInteger(metadataLeader)) fail("the metadata quorum has no leader");
+  if (!Number.isInteger(metadataLeader)) fail("the cluster has no controller");
   printAll([`ClusterId: ${clusterId}`, `LeaderId: ${metadataLeader}`, `CurrentVoters: [${quorum.voters}]`]);
 }
 

@@ -62,7 +62,7 @@ export async function withCluster<Result>(
 
 function finish(cluster: Cluster): void {
   if (cluster.mayBeOutdated)
-    note("this may be outdated, because no reachable node has a metadata leader; run chronik status");
+    note("this may be outdated, because no reachable node knows a controller; run chronik status");
   cluster.close();
 }
 

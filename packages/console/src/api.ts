@@ -90,7 +90,7 @@ export interface Overview {
 
 /** `GET /api/freshness`: the state of the node that serves the console. It needs no permission. */
 export interface Freshness {
-  /** Whether the node knows no metadata leader or is fenced, so that the other routes may return outdated data. */
+  /** Whether the node knows no controller or is fenced, so that the other routes may return outdated data. */
   readonly mayBeOutdated: boolean;
 }
 
@@ -100,7 +100,7 @@ export interface Health {
   readonly quorum: { readonly voters: readonly number[]; readonly toleratedFailures: number } | null;
   /** Absent if backup is off. `ageMs` bounds the age of what it lacks, and is null if no complete point is known. */
   readonly backup?: { readonly ageMs: number | null };
-  /** Whether all nodes that responded know no metadata leader. The overview is then outdated. */
+  /** Whether all nodes that responded know no controller. The overview is then outdated. */
   readonly isQuorumLost: boolean;
   /** Problems first. A node that could not be checked is a problem of kind `unknown`. */
   readonly findings: readonly {

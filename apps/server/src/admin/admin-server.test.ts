@@ -12,7 +12,7 @@ let server: HttpServer | undefined;
 afterEach(() => server?.close());
 
 async function open(options: Partial<AdminServerOptions & AdminFeatures> = {}) {
-  const progress = { isReady: false, description: "startup 5/7: waiting for a leader", standing: null };
+  const progress = { isReady: false, description: "startup 5/7: waiting for a controller", standing: null };
   const routes = testRoutes({ progress, status: () => ({ raft: { term: 3 } }), ...options });
   server = await openAdminServer({ host: "127.0.0.1", port: 0 }, { routes, ...options });
   const get = async (path: string, init?: RequestInit) => {
@@ -24,7 +24,7 @@ async function open(options: Partial<AdminServerOptions & AdminFeatures> = {}) {
 
 it("/readyz reports readiness and the startup step", async () => {
   const { progress, get } = await open();
-  expect(await get("/readyz")).toEqual([503, "startup 5/7: waiting for a leader\n"]);
+  expect(await get("/readyz")).toEqual([503, "startup 5/7: waiting for a controller\n"]);
   progress.isReady = true;
   progress.description = "ready";
   expect(await get("/readyz?verbose")).toEqual([200, "ready\n"]);
@@ -43,7 +43,7 @@ it("/status is JSON", async () => {
   expect(status).toBe(200);
   expect(JSON.parse(body as string)).toEqual({
     ready: false,
-    state: "startup 5/7: waiting for a leader",
+    state: "startup 5/7: waiting for a controller",
     raft: { term: 3 },
   });
 });

@@ -28,7 +28,7 @@ const progress: { isReady: boolean; description: string; standing: NodeStanding 
   description: "ready",
   standing: CALM,
 };
-const starting = { isReady: false, description: "startup 5/7: waiting for a leader", standing: null };
+const starting = { isReady: false, description: "startup 5/7: waiting for a controller", standing: null };
 const info = vi.fn();
 const warn = vi.fn();
 const TOKEN = "the-admin-token";
@@ -65,7 +65,7 @@ it("reports why the node is not in sync", async () => {
   progress.standing = { ...CALM, reachesMajority: false };
   expect(await get("/in-sync")).toEqual([503, "unknown: this node cannot reach a majority of the voters"]);
   Object.assign(progress, starting);
-  expect(await get("/in-sync")).toEqual([503, "startup 5/7: waiting for a leader"]);
+  expect(await get("/in-sync")).toEqual([503, "startup 5/7: waiting for a controller"]);
 });
 
 it("reports why the node should not be stopped now", async () => {
@@ -87,7 +87,7 @@ it("allows stopping a node that serves no clients, or a standalone node", async 
   Object.assign(progress, starting);
   expect(await get("/can-stop?wait=3600")).toEqual([
     200,
-    "yes: it serves no clients (startup 5/7: waiting for a leader)",
+    "yes: it serves no clients (startup 5/7: waiting for a controller)",
   ]);
 });
 

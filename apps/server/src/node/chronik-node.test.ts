@@ -105,7 +105,7 @@ it("logs seven startup steps and then serves clients", async () => {
     "startup 2/7 journals recovered, partition logs opened",
     "startup 3/7 raft message loop started",
     expect.stringMatching(/^startup 4\/7 peer receiver listens on 127\.0\.0\.1:\d+$/),
-    "startup 5/7 a leader is known",
+    "startup 5/7 a controller is known",
     "startup 6/7 node is registered, its metadata is applied",
     `startup 7/7 Kafka listener opened, node is ready: PLAINTEXT://127.0.0.1:${endpoint?.port}`,
   ]);
@@ -270,7 +270,9 @@ it("reports in /readyz that other nodes have a different secret", async () => {
   void built.node.start();
   await vi.waitFor(async () => {
     const response = await fetch(`http://127.0.0.1:${admin}/readyz`);
-    expect(await response.text()).toMatch(/a leader: cannot reach node 2 .*does not accept chronik.cluster.secret of/);
+    expect(await response.text()).toMatch(
+      /a controller: cannot reach node 2 .*does not accept chronik.cluster.secret of/,
+    );
   }, 10_000);
   await other.close();
 });

@@ -36,7 +36,7 @@ function begin(unreachable: readonly string[] = [], joins = false) {
   return { errors, abort, done, elapse, elect: () => leaderKnown?.(), pending: () => [timer, leaderKnown] };
 }
 
-it("resolves when a leader is known", async () => {
+it("resolves when a controller is known", async () => {
   const { elect, done, errors, pending } = begin();
   elect();
   await done;
@@ -51,7 +51,7 @@ it("logs the unreachable peers after 30 s and keeps waiting", async () => {
   ]);
   elapse();
   expect(errors).toEqual([
-    "no leader after 30 s: cannot reach node 2 at b:1 (ECONNREFUSED); cannot reach node 3 at c:1 " +
+    "no controller after 30 s: cannot reach node 2 at b:1 (ECONNREFUSED); cannot reach node 3 at c:1 " +
       "(ETIMEDOUT); still waiting",
   ]);
   elect();
@@ -62,7 +62,9 @@ it("reports when all peers are reachable", () => {
   const { elapse, errors } = begin();
   elapse();
   expect(errors).toEqual([
-    expect.stringMatching(/^no leader after 30 s: all peers can be reached, but none was elected leader; .*waiting$/),
+    expect.stringMatching(
+      /^no controller after 30 s: all peers can be reached, but none was elected controller; .*waiting$/,
+    ),
   ]);
 });
 

@@ -16,10 +16,10 @@ export interface LeaderWaitOptions {
 }
 
 const LOST_QUORUM =
-  "a node that lost its disk or set a corrupt journal or metadata log aside cannot vote until a leader admits it " +
+  "a node that lost its disk or set a corrupt journal or metadata log aside cannot vote until a controller admits it " +
   "again; if the logs show that for half or more of the voters, stop all nodes and run chronik member recover " +
   "(see docs/operations/recover-quorum.md)";
-const NO_LEADER_ELECTED = `all peers can be reached, but none was elected leader; ${LOST_QUORUM}`;
+const NO_LEADER_ELECTED = `all peers can be reached, but none was elected controller; ${LOST_QUORUM}`;
 const NO_CLUSTER_TO_JOIN =
   "no node in controller.quorum.bootstrap.servers belongs to a cluster; to start a new cluster, " +
   `set controller.quorum.voters. In an existing cluster, ${LOST_QUORUM}`;
@@ -35,7 +35,7 @@ export function waitForLeader(options: LeaderWaitOptions): Promise<void> {
     const warningTimer = timers.set(NO_LEADER_ERROR_AFTER_MS, () => {
       const reasons = [...unreachablePeers(), ...(broker.bootstrapBlocker ? [broker.bootstrapBlocker] : [])];
       const why = reasons.length > 0 ? reasons.join("; ") : joins ? NO_CLUSTER_TO_JOIN : NO_LEADER_ELECTED;
-      logger.error(`no leader after ${NO_LEADER_ERROR_AFTER_MS / 1000} s: ${why}; still waiting`);
+      logger.error(`no controller after ${NO_LEADER_ERROR_AFTER_MS / 1000} s: ${why}; still waiting`);
     });
     const cancelWait = broker.whenLeaderKnown(end);
     signal.addEventListener("abort", end, { once: true });

@@ -6,7 +6,7 @@ export const STARTUP_STEPS = [
   "recovery of journals and partition logs",
   "raft message loop",
   "peer receiver",
-  "waiting for a leader",
+  "waiting for a controller",
   "registration",
   "Kafka listener",
 ] as const;

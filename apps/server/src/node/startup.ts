@@ -63,7 +63,7 @@ async function joinAndServe(node: Assembly, opened: Opened): Promise<NodePorts |
   await waitForLeader({ broker, unreachablePeers: () => unreachablePeers(network), joins, timers, logger, signal });
   forgotten.signal.throwIfAborted();
   if (stopping.aborted) return null;
-  progress.completed("a leader is known");
+  progress.completed("a controller is known");
 
   // 6. Register the node and apply the cluster metadata.
   await new Promise<void>((resolve) => {

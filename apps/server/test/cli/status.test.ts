@@ -1,7 +1,7 @@
 /** @module-tag long */
 
 import { EventEmitter } from "node:events";
-import { cancelMoves, demoteMember, promoteMember, showStatus } from "@chronik/cli/client-commands";
+import { cancelMoves, demoteMember, listMembers, promoteMember, showStatus } from "@chronik/cli/client-commands";
 import type { ClusterStatus, NodeStatus } from "@chronik/cli/testing";
 import {
   type ClusterFlags,
@@ -75,7 +75,15 @@ describe("chronik status", () => {
       "quorum",
       "findings",
     ]);
-    expect(output.text).toMatch(/^cluster: +healthy, .*\nnodes: +3 up, node \d is the metadata leader\n/);
+    expect(output.text).toMatch(/^cluster: +healthy, .*\nnodes: +3 up, node \d is the controller\n/);
+  });
+
+  it("member list also names the controller, whose role in JSON is leader", async () => {
+    const [text, json] = [new RecordedOutput(), new RecordedOutput()];
+    await listMembers(flags, text);
+    await listMembers({ ...flags, json: true }, json);
+    expect(text.text.match(/controller|voter|leader/g)?.sort()).toEqual(["controller", "voter", "voter"]);
+    expect(json.text).toContain('"role":"leader"');
   });
 
   it("includes partitions without a committed offset in the lag", async () => {
@@ -122,12 +130,12 @@ describe("chronik status", () => {
   }
   const NO_LEADER = { errorCode: errorCodes.NOT_LEADER_OR_FOLLOWER };
 
-  it("finds the metadata leader through other nodes if the queried one cannot reach it", async () => {
+  it("finds the controller through other nodes if the queried one cannot reach it", async () => {
     alterResponses((destination, api) => (api === describeQuorum && destination !== 2 ? NO_LEADER : undefined));
     expect(await status()).toMatchObject({ code: 0, metadataLeader: expect.any(Number) });
   });
 
-  it("reports neither replicas in sync nor a tolerated failure without a metadata leader", async () => {
+  it("reports neither replicas in sync nor a tolerated failure without a controller", async () => {
     alterResponses((_, api) => (api === describeQuorum ? NO_LEADER : undefined));
     const found = await status();
     expect(found).toMatchObject({ code: 1, metadataLeader: null, quorum: { toleratedFailures: 0 } });
@@ -242,7 +250,7 @@ describe("cluster problems", () => {
   const baseline = { metadataLeader: 1, nodes: [node], partitions, quorum: null, findings: [], features: null };
 
   it.each([
-    [{ metadataLeader: null }, "the metadata quorum has no leader: is a majority of the voters up?"],
+    [{ metadataLeader: null }, "there is no controller: is a majority of the voters up?"],
     [{ nodes: [{ ...node, state: "silent" as const }] }, "node 1 is not responding at a:1"],
     [
       { nodes: [{ ...node, state: "joining" as const, behind: 7 }] },
@@ -308,7 +316,7 @@ describe("cluster problems", () => {
     const lines = statusLines({ healthy: false, problems: ["…"], clusterId: "c1", ...observed });
     expect(lines.map(({ text }) => text)).toEqual([
       "UNHEALTHY, c1",
-      "2 up, node 1 is the metadata leader",
+      "2 up, node 1 is the controller",
       "9, 6 under-replicated (a-0, a-1, a-2, a-3, a-4, …)",
       "node 2 with 4 partitions, about 3.0 GiB remaining",
       "none full; least free space on node 1: 93 GiB (10%)",

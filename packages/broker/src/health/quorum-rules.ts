@@ -16,11 +16,11 @@ export function toleratedFailures(voters: readonly NodeId[], isUp: (node: NodeId
   return Math.max(0, voters.filter(isUp).length - (Math.floor(voters.length / 2) + 1));
 }
 
-/** Describes a node that knows no metadata leader. Its metadata cannot change, so it still lists dead nodes as live. */
+/** Describes a node that knows no controller. Its metadata cannot change, so it still lists dead nodes as live. */
 export function noQuorum(self: NodeId, voters: readonly NodeId[]): Finding {
   return createFinding("noQuorum", {
     isLocal: true,
-    message: `node ${self} has lost the metadata quorum: it knows no leader, so its metadata may be outdated`,
+    message: `node ${self} has lost the metadata quorum: it knows no controller, so its metadata may be outdated`,
     advice: `start or reconnect a majority of the voters (${voters.join(", ")}); an election takes a few seconds`,
   });
 }

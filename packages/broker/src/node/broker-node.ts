@@ -485,12 +485,12 @@ export class BrokerNode {
     if (leadership.role === before.role && leadership.leader === before.leader) return;
     const { role, term } = leadership;
     const leader = leadership.leader === NO_NODE ? null : leadership.leader;
-    this.#ports.logger.info("metadata leadership", { role, term, leader });
+    this.#ports.logger.info("controller election", { role, term, leader });
     const node = leader ?? this.#options.nodeId;
     this.#ports.onEvent?.({
       kind: "election",
       node,
-      message: leader === null ? "no metadata leader is known" : "is the metadata leader",
+      message: leader === null ? "no controller is known" : "is the controller",
       fields: () => ({ term }),
     });
   }

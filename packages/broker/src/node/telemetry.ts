@@ -16,7 +16,7 @@ const COUNTERS: readonly (readonly [name: string, unit: string, read: (stats: Br
 
 const GAUGES: readonly (readonly [name: string, description: string, read: (status: NodeStatus) => number])[] = [
   ["chronik.raft.term", "Current term of the metadata log", ({ raft }) => raft.term],
-  ["chronik.raft.leader", "1 if this node leads the metadata log", ({ raft }) => (raft.role === "leader" ? 1 : 0)],
+  ["chronik.raft.leader", "1 if this node is the controller", ({ raft }) => (raft.role === "leader" ? 1 : 0)],
   [
     "chronik.raft.commit",
     "Index of the last entry that this node knows to be committed",

@@ -129,5 +129,5 @@ it("logs to a custom logger", async () => {
   const info = vi.fn<Logger["info"]>();
   const logger = { debug: () => {}, info, warn: () => {}, error: () => {} };
   await start({ ports: { logger } });
-  expect(info).toHaveBeenCalledWith("metadata leadership", expect.objectContaining({ role: "leader" }));
+  expect(info).toHaveBeenCalledWith("controller election", expect.objectContaining({ role: "leader" }));
 });

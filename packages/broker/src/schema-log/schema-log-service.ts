@@ -188,7 +188,7 @@ export class SchemaLogService implements SchemaLog {
     const start = () =>
       syncMetadata((isCurrent) => {
         if (!this.#calls.has(call)) return;
-        if (!isCurrent) return call.retry("this node cannot reach the metadata leader");
+        if (!isCurrent) return call.retry("this node cannot reach the controller");
         attempt(topicNamed(image(), SCHEMAS_TOPIC), call);
       });
     this.#calls.add(call);

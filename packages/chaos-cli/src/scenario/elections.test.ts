@@ -19,7 +19,7 @@ it.each<[string, ClusterMetadata[], number | undefined]>([
   ["there are no views", [], undefined],
 ])("agreedController if %s", (_, views, expected) => expect(agreedController(views, [1, 2, 3])).toBe(expected));
 
-/** A fake cluster that elects a leader after `electedMs` on a manual clock. */
+/** A fake cluster that elects a controller after `electedMs` on a manual clock. */
 function fakeContext({ electedMs = 0, isr = [3, 1, 2], start = async () => {} }) {
   let nowMs = 0;
   vi.spyOn(performance, "now").mockImplementation(() => nowMs);
@@ -61,12 +61,12 @@ it("starts the third node last, and passes within the limit", async () => {
   expect(started).toEqual([[2, 1], [3]]);
   expect(lines).toEqual([
     "[1/3] start three nodes: a:1",
-    "[2/3] node 2 is the leader, known on every node after 5000 ms",
+    "[2/3] node 2 is the controller, known on every node after 5000 ms",
     "[3/3] created elections-r: leader node 3, in sync: 1, 2, 3",
   ]);
 });
 
-it("fails and reports the time if the leader is known too late", async () => {
+it("fails and reports the time if the controller is known too late", async () => {
   const { context } = fakeContext({ electedMs: ELECTION_MS_MAX + 1 });
   expect(await elections.run(context)).toMatchObject({
     passed: false,

@@ -4,7 +4,7 @@ import { ms, type RunResult } from "../report.ts";
 import { waitFor } from "../wait-for.ts";
 import type { RunContext, Scenario } from "./scenario.ts";
 
-/** The run fails unless every node knows the leader within this time. */
+/** The run fails unless every node knows the controller within this time. */
 export const ELECTION_MS_MAX = 5000;
 /** Keep waiting beyond the limit, so that a failed run reports the actual time. */
 const TIMEOUT_MS = 30_000;
@@ -13,13 +13,13 @@ const ISR_MS_MAX = 10_000;
 /**
  * Starts three empty nodes, and verifies that they elect a controller and bring a topic's replicas in sync.
  *
- * Timing starts just before the third process is spawned. Two nodes could elect a leader without it, but all three must
- * agree for the run to pass.
+ * Timing starts just before the third process is spawned. Two nodes could elect a controller without it, but all three
+ * must agree for the run to pass.
  */
 export const elections: Scenario = {
   name: "elections",
   stepCount: 3,
-  measure: "start of the third process to a leader known on every node",
+  measure: "start of the third process to a controller known on every node",
   run,
 };
 
@@ -32,12 +32,12 @@ async function run({ cluster, client, steps, run: name, signal }: RunContext): P
   const ready = Promise.all([first, cluster.start([third!])]);
   const wait = new AbortController();
   const limits = { timeoutMs: TIMEOUT_MS, signal: AbortSignal.any([signal, wait.signal]) };
-  const known = waitFor({ what: "every node to know one leader", ...limits }, async () =>
+  const known = waitFor({ what: "every node to know one controller", ...limits }, async () =>
     agreedController(await cluster.views(), NODE_IDS),
   ).then((controllerId) => ({ controllerId, tookMs: performance.now() - startedMs }));
   // If a node exits before it is ready, fail immediately and stop polling the others.
   const [{ controllerId, tookMs }] = await Promise.all([known, ready]).finally(() => wait.abort());
-  steps.step(`node ${controllerId} is the leader, known on every node after ${ms(tookMs)}`);
+  steps.step(`node ${controllerId} is the controller, known on every node after ${ms(tookMs)}`);
 
   await client.createTopic(topic);
   const partition = await cluster.waitForPartition(topic, {

@@ -30,7 +30,8 @@ export function listMembers(flags: CommandFlags, output: Output): Promise<number
   return withAdminCluster(flags, async (cluster) => {
     printTable(output, flags, await readMembers(cluster), {
       NODE: ({ nodeId }) => nodeId,
-      ROLE: ({ role }) => role,
+      // The JSON output keeps the released value `leader`.
+      ROLE: ({ role }) => (role === "leader" ? "controller" : role),
       STATE: ({ state }) => state,
       ADDRESS: ({ address }) => (address === null ? "-" : formatAddress(address)),
       PARTITIONS: ({ partitions }) => partitions.length,

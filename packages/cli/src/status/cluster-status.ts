@@ -8,7 +8,7 @@ export interface ClusterStatus {
   /** Why the cluster is unhealthy, one sentence each. */
   readonly problems: readonly string[];
   readonly clusterId: string | null;
-  /** The leader of the metadata quorum, or null if there is none or it is unknown. */
+  /** The controller's node id, or null if there is none or it is unknown. */
   readonly metadataLeader: number | null;
   /** Null if the voters are unknown. */
   readonly quorum: QuorumStatus | null;

@@ -1,7 +1,7 @@
 import { type Cluster, type Destination, isRetriableError } from "@chronik/client";
 import { type Quorum, readQuorum } from "../members/members.ts";
 
-/** How long the queried node may wait for the metadata leader. */
+/** How long the queried node may wait for the controller. */
 const LEADER_MS_MAX = 5000;
 
 /** Returns the quorum state, or null if the node cannot get it from a leader. */

@@ -13,7 +13,7 @@ export function problemsOf({ metadataLeader, nodes, partitions, findings }: Obse
     return names.length === 0 ? [] : [`${counted(names.length, "partition")} ${what}: ${named(names)}`];
   };
   return [
-    ...(metadataLeader === null ? ["the metadata quorum has no leader: is a majority of the voters up?"] : []),
+    ...(metadataLeader === null ? ["there is no controller: is a majority of the voters up?"] : []),
     ...(metadataLeader !== null && mayBeOutdated ? ["the metadata of the queried node may be outdated"] : []),
     ...nodes.flatMap(problemOf),
     ...withNames(offline, "offline"),

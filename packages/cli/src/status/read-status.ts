@@ -56,7 +56,7 @@ async function readOnce(cluster: Cluster, connectionArgs: readonly string[]): Pr
     nodes,
     partitions: {
       ...partitions,
-      // Only a metadata leader can record that a replica has fallen behind.
+      // Only a controller can record that a replica has fallen behind.
       ...((quorum === null || described.mayBeOutdated) && { mayBeOutdated: true as const }),
       ...((hidden.length > 0 || safety.findings.some(isHiddenOutOfSync)) && { hasHiddenTopics: true as const }),
     },

@@ -54,7 +54,7 @@ function nodesText({ nodes, metadataLeader }: ClusterStatus): string {
     const lacks = state === "joining" && behind > 0 ? ` (${behind} entries behind)` : "";
     return [`node ${nodeId} ${STATES[state]}${lacks}`];
   });
-  const leader = metadataLeader === null ? "NO metadata leader" : `node ${metadataLeader} is the metadata leader`;
+  const leader = metadataLeader === null ? "NO controller" : `node ${metadataLeader} is the controller`;
   return [`${up === nodes.length ? "" : `${up} of `}${nodes.length} up`, ...others, leader].join(", ");
 }
 

@@ -149,7 +149,7 @@ async function findScheduleLeader(cluster: Cluster, queueTopic: string): Promise
   const topic = scheduleTopicOf(queueTopic);
   // The metadata is not cached, because a node that is cut off still responds as the leader, with the jobs that it had.
   const { topics, mayBeOutdated } = await cluster.describe([queueTopic, topic]);
-  if (mayBeOutdated) throw new ClientError("NOT_NOW", "no reachable node has a metadata leader; run chronik status");
+  if (mayBeOutdated) throw new ClientError("NOT_NOW", "no reachable node knows a controller; run chronik status");
   const [target, scheduled] = [queueTopic, topic].map((wanted) => topics.find(({ name }) => name === wanted)!);
   // Waits for a new topic, or explains the error.
   if (target!.errorCode !== errorCodes.NONE) await findPartitions(cluster, queueTopic);

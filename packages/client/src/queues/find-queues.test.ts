@@ -22,7 +22,7 @@ function listWithFailedNode(mayBeOutdated: boolean) {
 test("fails after 5 s if there is no quorum to fence a failed node, and stops retrying", async () => {
   const { onSettled, callCount } = listWithFailedNode(true);
   await vi.advanceTimersByTimeAsync(5000);
-  expect(onSettled).toHaveBeenCalledWith(expect.stringContaining("no reachable node has a metadata leader"));
+  expect(onSettled).toHaveBeenCalledWith(expect.stringContaining("no reachable node knows a controller"));
   await vi.advanceTimersByTimeAsync(1000);
   // Not the number of timers, which includes those of clients that other test files have left in this process.
   const countAtEnd = callCount();

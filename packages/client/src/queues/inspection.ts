@@ -43,7 +43,7 @@ export async function readFromAllNodes<Result>(
   const quorumLost = new Promise<never>((_, reject) => {
     const check = async () => {
       if (!(await cluster.describe([])).mayBeOutdated) return;
-      const cause = "no reachable node has a metadata leader; is a majority of the voters up?";
+      const cause = "no reachable node knows a controller; is a majority of the voters up?";
       throw new ClientError("NOT_NOW", `cannot read ${what}: ${cause}`);
     };
     timer = setInterval(() => check().catch(reject), INSPECTION_TIMEOUT_MS);

@@ -50,7 +50,7 @@ export function readScheduler(
   return readSoon(`topic ${topic}`, async () => {
     const { topics, mayBeOutdated } = await cluster.describe([topic]);
     // A node that is cut off still responds as the leader, with the jobs and schedules that it had.
-    if (mayBeOutdated) throw new ClientError("NOT_NOW", "no reachable node has a metadata leader; run chronik status");
+    if (mayBeOutdated) throw new ClientError("NOT_NOW", "no reachable node knows a controller; run chronik status");
     const errorCode = topics[0]?.errorCode;
     if (NO_SCHEDULE_TOPIC.has(errorCode)) return null;
     if (errorCode !== errorCodes.NONE) throw cluster.responseError(metadata, `topic ${topic}`, errorCode!);

@@ -80,7 +80,7 @@ export const TIMELINE: Timeline = {
   nodes: [1, 2, 3],
   events: [
     { atMs: FIRST_RECORD_MS + 200_000, node: 3, kind: "process", text: "stopping", sentence: "Node 3 is stopping." },
-    { atMs: FIRST_RECORD_MS + 201_000, node: 2, kind: "election", text: "node 2 leads the metadata quorum in term 4" },
+    { atMs: FIRST_RECORD_MS + 201_000, node: 2, kind: "election", text: "node 2 is the controller in term 4" },
   ],
   series: [
     { name: "Records in", unit: "records/s", node: 1, points: wave(900, 200) },

@@ -150,7 +150,7 @@ export class ControllerPlacement {
     if (!loop.transferLeadership(voter).ok) return;
     this.#transferredMs = clock.monotonicMs();
     SIMULATION: globalThis.chronikSometimes?.("the Raft leadership moves away from a cut link");
-    logger.warn("transferring the metadata leadership to a voter that reaches more nodes", {
+    logger.warn("transferring the controller role to a voter that reaches more nodes", {
       to: voter,
       unreachable: unreachable.join(),
     });

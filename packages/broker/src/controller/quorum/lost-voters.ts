@@ -24,7 +24,7 @@ export class LostVoters {
     if (voters.length === 2 || 2 * (voters.length - lost.length) > voters.length) return;
     this.#logger.error(
       `${nodesText(lost)} came back with empty data directories, and the other voters of ${voters.join(", ")} ` +
-        "are not a majority: no leader can be elected. If the old directories are permanently lost, stop this " +
+        "are not a majority: no controller can be elected. If the old directories are permanently lost, stop this " +
         "node and run chronik member recover on its data directory",
       { nodes: lost },
     );

@@ -177,7 +177,7 @@ export class StallArbiter {
     if (!loop.transferLeadership(voter).ok) return false;
     this.#transferredMs = clock.monotonicMs();
     SIMULATION: globalThis.chronikSometimes?.("a controller whose disk has stalled hands over");
-    logger.warn("the disk has stalled: transferring the metadata leadership", { to: voter });
+    logger.warn("the disk has stalled: transferring the controller role", { to: voter });
     return true;
   }
 

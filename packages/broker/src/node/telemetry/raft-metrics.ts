@@ -27,7 +27,7 @@ export function raftMetrics(status: () => Status | undefined): readonly Metric[]
     // Older and newer versions of the JMX exporter name it in these two ways.
     state("current_state"),
     state("current_state_info"),
-    value("current_leader", "Id of the node that leads the metadata log; -1 for none", ({ leader }) => leader),
+    value("current_leader", "Node id of the controller; -1 for none", ({ leader }) => leader),
     value("current_epoch", "Term of the metadata log", ({ term }) => term),
     value(
       "current_vote",

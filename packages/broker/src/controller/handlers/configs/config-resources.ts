@@ -60,7 +60,7 @@ export function alterResources(
   if (!resources.some(replacesDefaults)) return alterAll();
   whenCurrent(services, TIMEOUT_MS / SYNC_RETRY_MS, (isCurrent) => {
     if (isCurrent) return alterAll();
-    const failure = { errorCode: errorCodes.REQUEST_TIMED_OUT, errorMessage: "the metadata quorum has no leader" };
+    const failure = { errorCode: errorCodes.REQUEST_TIMED_OUT, errorMessage: "the cluster has no controller" };
     done(resources.map(({ resourceType, resourceName }) => ({ ...failure, resourceType, resourceName })));
   });
 }
