@@ -5,10 +5,10 @@ import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { createProgram } from "../src/commands/program.ts";
 import { metricsOfRunningNode } from "./monitoring/running-node.ts";
-import { cliPages } from "./reference/cli-pages.ts";
+import { cliPages, conventionsPage } from "./reference/cli-pages.ts";
 import { configurationPage } from "./reference/configuration-page.ts";
 import { healthPage } from "./reference/health-page.ts";
-import { GENERATED, page, wrap } from "./reference/markdown.ts";
+import { metricsPage } from "./reference/metrics-page.ts";
 
 const REFERENCE = "../../../docs/reference";
 const read = (path: string) => readFileSync(new URL(path, import.meta.url), "utf8");
@@ -18,6 +18,11 @@ describe("the CLI reference", () => {
 
   it.each([...pages.keys()])("has %s as the commands define it", async (path) => {
     await expect(pages.get(path)).toMatchFileSnapshot(`${REFERENCE}/${path}`);
+  });
+
+  it("lists the commands that reject a repeated option", async () => {
+    const path = `${REFERENCE}/cli-behavior.md`;
+    await expect(conventionsPage(read(path), createProgram("0.0.0"))).toMatchFileSnapshot(path);
   });
 
   it("has no page for a command that does not exist", () => {
@@ -38,14 +43,5 @@ it("the health reference matches the kinds of findings", async () => {
 });
 
 it("the metrics reference matches the metrics of a running node", async () => {
-  const metrics = new Map((await metricsOfRunningNode()).map((metric) => [metric.name, metric]));
-  const items = Array.from(metrics.values(), ({ name, labels = [], help }) => {
-    return wrap(`- \`${name}${labels.length === 0 ? "" : `{${labels.join(", ")}}`}\`: ${help}`);
-  });
-  const introduction =
-    "Each node serves these metrics at `/metrics` on its admin port. Labels are in braces. " +
-    "[Monitoring](../operations/monitoring.md) explains how to collect them. Each histogram has `_bucket`, `_sum` and " +
-    "`_count` series. Quantiles cover the most recent one to two minutes that had samples.";
-  const text = page(["# Metrics", GENERATED, wrap(introduction), items.join("\n")]);
-  await expect(text).toMatchFileSnapshot(`${REFERENCE}/metrics.md`);
+  await expect(metricsPage(await metricsOfRunningNode())).toMatchFileSnapshot(`${REFERENCE}/metrics.md`);
 });

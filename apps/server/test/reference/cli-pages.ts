@@ -1,7 +1,7 @@
 import type { DocumentedCommand } from "@chronik/cli";
-import { type Detail, type Example, isConnectionOption } from "@chronik/cli/testing";
+import { type Detail, type Example, isConnectionOption, isDestructive } from "@chronik/cli/testing";
 import type { Argument, Command, Option } from "commander";
-import { fenced, GENERATED, page, wrap } from "./markdown.ts";
+import { fenced, GENERATED, page, withGeneratedPart, wrap } from "./markdown.ts";
 
 const CONNECTION_PAGE = "connection-options.md";
 
@@ -12,6 +12,13 @@ export function cliPages(program: DocumentedCommand): Map<string, string> {
     [`cli/${CONNECTION_PAGE}`, connectionPage(program)],
     ...subcommandsOf(program).map((command) => [`cli/${command.name()}.md`, commandPage(command, program)] as const),
   ]);
+}
+
+/** Returns the hand-written page of conventions, with its list of destructive commands brought up to date. */
+export function conventionsPage(current: string, program: DocumentedCommand): string {
+  const commands = subcommandsOf(program).flatMap((command) => [command, ...subcommandsOf(command)]);
+  const names = commands.filter(isDestructive).map((command) => `\`${pathOf(command).replace("chronik ", "")}\``);
+  return withGeneratedPart(current, "destructive commands", wrap(`${names.sort().join(", ")}.`));
 }
 
 /** Returns the subcommands that the help lists, except `help` itself. */
@@ -42,14 +49,8 @@ function indexPage(program: DocumentedCommand): string {
       `## ${title}`,
       commands.map((command) => linkItem(command, `cli/${command.name()}.md`)).join("\n"),
     ]),
-    ...STUBS,
   ]);
 }
-
-const STUBS = ["partitions", "schemas", "log", "journal", "import", "produce", "consume", "groups"].flatMap((name) => [
-  `## chronik ${name}`,
-  `Moved to [chronik ${name}](cli/${name}.md).`,
-]);
 
 function connectionPage(program: DocumentedCommand): string {
   const options = commandNamed(program, "status").options.filter(isConnectionOption);

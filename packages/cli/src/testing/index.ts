@@ -1,5 +1,6 @@
 /** Internals for the tests in `apps/server/test`, which run the commands against real nodes. */
 export { CheckpointFile } from "../backup/verify-checkpoint.ts";
+export { isDestructive } from "../command-traits.ts";
 export { completionLines } from "../completion/commands.ts";
 export type { ShellName } from "../completion/shells.ts";
 export type { FetchNames } from "../completion/suggest.ts";

@@ -12,14 +12,15 @@ export function addRecoverCommand(member: DocumentedCommand): void {
     .option("--json", "Print this node's log summary for --compare, and change nothing")
     .option("--compare <file...>", "Compare with the --json output of other survivors to find the most complete one")
     .option("--accept-loss", "Recover from this node even if another survivor has more data")
+    .example("Show what a recovery from the only survivor would do", "chronik member recover /var/lib/chronik")
+    .example("Perform that recovery", "chronik member recover /var/lib/chronik --yes")
     .example(
-      "On each other survivor, save a summary of its log",
+      "If node 2 has survived too, save its summary there",
       "chronik member recover /var/lib/chronik --json > node2.json",
     )
     .example(
-      "Check whether this node is the most complete survivor",
+      "Find out which survivor is the most complete",
       "chronik member recover /var/lib/chronik --compare node2.json",
     )
-    .example("Recover from this node", "chronik member recover /var/lib/chronik --compare node2.json --yes")
     .action((directory: string, flags: RecoverFlags) => run((output) => recoverMember(directory, flags, output)));
 }
