@@ -34,8 +34,9 @@ export default defineConfig({
     logo: { src: "/logo.svg", alt: "" },
     nav: [
       { text: "Get started", link: "/getting-started/install.html", activeMatch: "^/getting-started/" },
-      { text: "Testing", link: "/testing/nodejs.html", activeMatch: "^/testing/" },
       { text: "Operations", link: "/operations/", activeMatch: "^/(operations|deploy)/" },
+      { text: "Libraries", link: "/libraries/key-value-store.html", activeMatch: "^/(libraries|packages)/" },
+      { text: "Testing", link: "/testing/nodejs.html", activeMatch: "^/testing/" },
       { text: "Reference", link: "/reference/cli.html", activeMatch: "^/reference/" },
       { text: "All pages", link: "/contents.html" },
     ],

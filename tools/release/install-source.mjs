@@ -1,5 +1,5 @@
 // Until the packages are on npm, the pages install them from a clone. This converts them to install from npm.
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { git } from "./git.mjs";
 
@@ -15,14 +15,18 @@ export function installingFromNpm(page) {
 }
 
 /**
- * Returns the paths of the tracked pages that still install from a clone.
+ * Returns the paths of the Markdown files that git tracks, except those whose deletion is not staged yet.
  *
  * @type {(checkout: string) => string[]}
  */
+export function trackedPages(checkout) {
+  const paths = git(checkout, "ls-files", "-z", "--", "*.md").split("\0");
+  return paths.filter((path) => path !== "" && existsSync(join(checkout, path)));
+}
+
+/** @type {(checkout: string) => string[]} */
 export function pagesInstallingFromClone(checkout) {
-  const pages = git(checkout, "ls-files", "-z", "--", "*.md").split("\0");
-  return pages.filter((path) => {
-    if (path === "") return false;
+  return trackedPages(checkout).filter((path) => {
     const page = readFileSync(join(checkout, path), "utf8");
     return installingFromNpm(page) !== page;
   });

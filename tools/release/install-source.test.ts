@@ -3,11 +3,10 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { git } from "./git.mjs";
-import { INSTALL_FROM_CLONE, installingFromNpm, pagesInstallingFromClone } from "./install-source.mjs";
+import { INSTALL_FROM_CLONE, installingFromNpm, pagesInstallingFromClone, trackedPages } from "./install-source.mjs";
 
 const ROOT = join(import.meta.dirname, "../..");
-const PAGES = git(ROOT, "ls-files", "--", "*.md", ":!*CHANGELOG.md", ":!.changeset").split("\n");
+const PAGES = trackedPages(ROOT);
 const read = (path: string) => readFileSync(join(ROOT, path), "utf8");
 
 test("the switch replaces the command, and removes only the paragraph that explains it", () => {
