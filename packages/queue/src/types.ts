@@ -183,8 +183,12 @@ export interface DefaultJobOptions {
 }
 
 /**
- * How long a `jobId` stays taken after its job has finished. True or 0 frees it at once, `age` after that many seconds,
- * and false after `deduplicationWindow`. A positive count without an `age` is rejected for a job with a `jobId`.
+ * How long a `jobId` stays taken after its job has finished:
+ *
+ * - `true`, `0` and `{ count: 0 }` free it at once.
+ * - `{ age }` frees it after that many seconds, whatever the `count` beside it.
+ * - `false` frees it after `deduplicationWindow`, as does omitting one of the two options.
+ * - A positive count without an `age` is a `TypeError` for a job with a `jobId`.
  */
 export type RemovalOption =
   | boolean

@@ -138,12 +138,14 @@ function areOfMembers(configuration: Configuration, list: readonly { readonly no
   return list.length > 0 && list.every(({ node }, at) => members.includes(node) && node > (list[at - 1]?.node ?? 0));
 }
 
+// The layout is a version byte, a flags byte (bit 0: auto-leave), and four lists (voters, outgoing, learners, learners
+// next), each a count followed by its ids. Numbers are base-128 varints, least significant group first. Version 2 adds
+// a fifth list, the witnesses. Version 3 also adds the identities: a count, then the node, length and characters of
+// each. Version 4 adds the addresses in the same form, after possibly zero identities. The lowest sufficient version is
+// always used, so that older nodes and logs agree on the bytes.
+
 /**
- * Encodes a configuration. The layout is a version byte, a flags byte (bit 0: auto-leave), and four lists (voters,
- * outgoing, learners, learners next), each a count followed by its ids. Numbers are base-128 varints, least significant
- * group first. Version 2 adds a fifth list, the witnesses. Version 3 also adds the identities: a count, then the node,
- * length and characters of each. Version 4 adds the addresses in the same form, after possibly zero identities. The
- * lowest sufficient version is always used, so that older nodes and logs agree on the bytes.
+ * Encodes a configuration as the data of a log entry or a snapshot.
  *
  * @throws TypeError if the configuration has members and violates an invariant.
  */

@@ -16,7 +16,7 @@ import { REQUEST_BYTES_MAX } from "./request-connections.ts";
 export interface PeerRequestOptions {
   /**
    * Keeps the connection open for 30 seconds after each response, for further requests. The request may then be as
-   * large as a response, if the other node's version supports it. Default false.
+   * large as a response. Default false.
    */
   readonly moreFollow?: boolean;
   /**

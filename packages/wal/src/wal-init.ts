@@ -49,11 +49,12 @@ export interface OpenWalOptions extends DirectoryOption {
   readonly onCorruptRead?: (log: PartitionLog, place: { readonly offset: number; readonly position: number }) => void;
   /** Called asynchronously when `Wal.diskFull` changes. */
   readonly onDiskFull?: (diskFull: boolean) => void;
+  // The broker uses this to mark its directory, because versions without in-place appends would discard them. Those
+  // versions can open the directory again once the WAL is closed and `Wal.hasInPlaceReferences` is false.
   /**
-   * Called once before large appends start bypassing the journal (see `WalOptions.inPlaceBytesMin`). Call `done` once
-   * the directory is durably marked as requiring this version, because older versions would discard such appends. If
-   * this is omitted or fails, everything is journaled. Older versions can open the directory again once the WAL is
-   * closed and `Wal.hasInPlaceReferences` is false.
+   * Allows large appends to bypass the journal (see `WalOptions.inPlaceBytesMin`). Called once before the first does,
+   * so that you can durably mark the directory as having that format. Call `done` to allow it. If this is omitted or
+   * fails, everything is journaled.
    */
   readonly beforeInPlace?: (done: Done) => void;
   /**

@@ -68,7 +68,7 @@ export interface WalOptions {
   /**
    * If one log appends at least this much within a journal group, the data goes only to its segment and the journal
    * records the location. Smaller appends go to both, because syncing many logs is slower than writing twice. Default
-   * 192 KiB. `Infinity` journals everything.
+   * 192 KiB. `Infinity` journals everything, as does a WAL without `OpenWalOptions.beforeInPlace`.
    */
   readonly inPlaceBytesMin: number;
   /** Retry interval for writes that wait for disk space. Default 1,000 ms. */

@@ -243,8 +243,8 @@ export class Wal extends DeprecatedScrubMethods {
   }
 
   /**
-   * Whether the next startup needs in-place frames, whose batches older versions would discard. Exact once the WAL is
-   * closed. See `OpenWalOptions.beforeInPlace`.
+   * Whether the next startup needs batches that have bypassed the journal. Exact once the WAL is closed. See
+   * `OpenWalOptions.beforeInPlace`.
    */
   get hasInPlaceReferences(): boolean {
     const last = Math.max(this.#inPlace.lastSequence, this.#lastStored);

@@ -5,6 +5,7 @@ import { slug } from "./markdown.ts";
 import type { Model } from "./model.ts";
 import { PACKAGES, type Package } from "./packages.ts";
 import { baseOf, heritageOf } from "./source-text.ts";
+import { SUMMARY_LISTS, type SummaryList, summaryListOf } from "./summary-lists.ts";
 
 export const GROUPS = ["Functions", "Classes", "Errors", "Constants", "Interfaces", "Types"] as const;
 
@@ -42,6 +43,7 @@ export interface Section {
   /** Exports that an earlier entry point has too. */
   readonly repeated: readonly ReferenceReflection[];
   readonly lists: ReadonlyMap<CompactList, readonly DeclarationReflection[]>;
+  readonly summaries: ReadonlyMap<SummaryList, readonly DeclarationReflection[]>;
 }
 
 export class Outline {
@@ -58,6 +60,13 @@ export class Outline {
     const exports = this.sections.flatMap((section) => section.exports);
     for (const reflection of exports) this.#exportsByNode.set(model.nodes.get(reflection), reflection);
 
+    for (const [list, items] of this.sections.flatMap((section) => [...section.summaries])) {
+      for (const reflection of items) {
+        this.#exportsByNode.set(model.nodes.get(reflection), reflection);
+        this.#anchors.set(reflection, `#${slug(list.title)}`);
+      }
+    }
+
     // Names such as `errorInfo` and `ErrorInfo` have the same slug, and GitHub numbers the later ones.
     const counts = new Map<string, number>();
     for (const reflection of exports.flatMap((owner) => [owner, ...this.membersOf(owner).filter(isMethod)])) {
@@ -68,7 +77,10 @@ export class Outline {
     }
   }
 
-  /** Returns the members to show. An inherited member is shown only if its base type has no section to link to. */
+  /**
+   * Returns the members to show. An inherited member, or a method that only inherits its doc comment, is shown only if
+   * its base type has no section to link to.
+   */
   membersOf(owner: DeclarationReflection): DeclarationReflection[] {
     const { checker, nodes } = this.#model;
     const linkedBases = heritageOf(nodes.get(owner))
@@ -77,7 +89,11 @@ export class Outline {
     return (owner.children ?? []).filter((member) => {
       if ((member.getSignature ?? member).isDeprecated() || member.flags.isProtected) return false;
       if (member.name === "name" && this.groupOf(owner) === "Errors") return false;
-      return !member.flags.isInherited || !linkedBases.some((base) => base.getProperty(member.name) !== undefined);
+      const node = nodes.get(member);
+      const inheritsComment =
+        node !== undefined && ts.isMethodDeclaration(node) && ts.getJSDocCommentsAndTags(node).length === 0;
+      if (!member.flags.isInherited && !inheritsComment) return true;
+      return !linkedBases.some((base) => base.getProperty(member.name) !== undefined);
     });
   }
 
@@ -114,7 +130,9 @@ export class Outline {
   linkToOtherPage(packageName: string | undefined, exportName: string | undefined): string | undefined {
     const other = PACKAGES.find(({ name }) => name === packageName && name !== this.#package.name);
     const isExported = other?.entryPoints.some(({ exports }) => exports.some(({ name }) => name === exportName));
-    return isExported ? `${packageName!.split("/")[1]}.md#${slug(exportName!)}` : undefined;
+    if (!isExported) return undefined;
+    const heading = summaryListOf(packageName!, exportName!)?.title ?? exportName!;
+    return `${packageName!.split("/")[1]}.md#${slug(heading)}`;
   }
 
   #sectionOf(module: DeclarationReflection): Section {
@@ -127,7 +145,14 @@ export class Outline {
       return COMPACT_LISTS.find(({ files }) => files.test(node.getSourceFile().fileName));
     };
     const listed = declared.filter((child) => listOf(child) !== undefined && child.kindOf(ReflectionKind.Variable));
-    const others = declared.filter((child) => listOf(child) === undefined);
+    const summaries = new Map(
+      SUMMARY_LISTS.filter(({ specifier }) => specifier === module.name).map((list) => [
+        list,
+        declared.filter(({ name }) => list.names.includes(name)),
+      ]),
+    );
+    const summarized = [...summaries.values()].flat();
+    const others = declared.filter((child) => listOf(child) === undefined && !summarized.includes(child));
     return {
       module,
       exports: GROUPS.flatMap((group) => others.filter((child) => this.groupOf(child) === group)),
@@ -137,6 +162,7 @@ export class Outline {
           ([, items]) => items.length > 0,
         ),
       ),
+      summaries,
     };
   }
 }

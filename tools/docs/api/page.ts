@@ -12,7 +12,7 @@ import {
   type SomeType,
 } from "typedoc";
 import ts from "typescript";
-import { code, fenced, joinBlocks, listItem } from "./markdown.ts";
+import { code, fenced, joinBlocks, listItem, slug } from "./markdown.ts";
 import { loadModel, type Model } from "./model.ts";
 import { GROUPS, headingOf, isMethod, Outline, type Section } from "./outline.ts";
 import { PAGES_DIRECTORY, type Package } from "./packages.ts";
@@ -27,6 +27,7 @@ import {
   signatureText,
   typeParametersText,
 } from "./source-text.ts";
+import type { SummaryList } from "./summary-lists.ts";
 
 const GENERATED = "<!-- Generated from doc comments by `npm run verify reference -- --update`. Do not edit. -->";
 
@@ -56,6 +57,8 @@ class PageRenderer {
   readonly #problems: Set<string>;
   /** The heading level of an export. Entry points have headings only if there are several. */
   readonly #level: string;
+  /** The types that the current export has linked to or defined. Its later members do not repeat that. */
+  readonly #mentioned = new Set<ts.Declaration>();
 
   constructor(package_: Package, model: Model) {
     this.#package = package_;
@@ -76,7 +79,7 @@ class PageRenderer {
     return { text, problems: [...this.#problems] };
   }
 
-  #section({ module, exports, repeated, lists }: Section): string[] {
+  #section({ module, exports, repeated, lists, summaries }: Section): string[] {
     const contents = (title: string, links: readonly string[]): string[] =>
       links.length === 0 ? [] : [listItem(`${title}: ${links.join(", ")}`)];
     const introduction = this.#text(module.comment?.summary);
@@ -90,6 +93,10 @@ class PageRenderer {
       [
         ...GROUPS.flatMap((group) => contents(group, groups[group]?.map((item) => this.#link(item.name, item)) ?? [])),
         ...contents(
+          "Listed briefly",
+          [...summaries.keys()].map(({ title }) => `[${title}](#${slug(title)})`),
+        ),
+        ...contents(
           "Also exported here",
           repeated.map((item) => this.#link(item.name, item)),
         ),
@@ -100,10 +107,28 @@ class PageRenderer {
         list.introduction,
         items.map((item) => listItem(`${code(item.name)}: ${this.#summary(item).split("\n\n")[0]}`)).join("\n"),
       ]),
+      ...[...summaries].flatMap(([list, items]) => this.#summaryList(list, items)),
     ];
   }
 
+  #summaryList({ title, introduction, names }: SummaryList, items: readonly DeclarationReflection[]): string[] {
+    // The sections are not shown, but rendering them reports their missing doc comments and broken links.
+    for (const item of items) this.#export(item);
+    const lines = names.map((name) => {
+      // A name can be both a constructor and the interface that describes its instances.
+      const named = items.filter((item) => item.name === name);
+      const item = named.find((candidate) => candidate.kindOf(ReflectionKind.Interface)) ?? named[0];
+      if (item === undefined) this.#problems.add(`the list "${title}" names ${name}, which is not exported`);
+      const text = this.#text((item?.comment ?? item?.signatures?.[0]?.comment)?.summary);
+      const sentence = text.split(/(?<=\.)\s|\n(?=\n|- )/)[0]!.replace(/:$/, ".");
+      const linksToThisList = new RegExp(`\\[([^\\]]*)\\]\\(#${slug(title)}\\)`, "g");
+      return listItem(`${code(name)}: ${sentence.replace(linksToThisList, "$1")}`);
+    });
+    return [`${this.#level} ${title}`, `${introduction} Your editor shows the details.`, lines.join("\n")];
+  }
+
   #export(reflection: DeclarationReflection): string[] {
+    this.#mentioned.clear();
     const heading = `${this.#level} ${reflection.name}`;
     if (reflection.kindOf(ReflectionKind.Function)) return [heading, ...this.#signatures(reflection, reflection.name)];
     const node = this.#model.nodes.get(reflection)!;
@@ -215,13 +240,15 @@ class PageRenderer {
 
   /**
    * Links to the types in a signature, because code cannot contain links, and defines the short ones that are not
-   * exported. Omits those that `text` links to.
+   * exported. Omits those that `text` links to, and those that the same export has mentioned before.
    */
   #typeLinks(label: string, types: readonly (ts.Node | undefined)[], owner: Reflection, text = ""): string {
     const own = [this.#outline.linkTo(owner), this.#outline.linkTo(owner.parent)];
     const links: string[] = [];
     const definitions: string[] = [];
     for (const node of referencedTypes(this.#model.checker, types)) {
+      if (this.#mentioned.has(node)) continue;
+      this.#mentioned.add(node);
       const name = code(ts.getNameOfDeclaration(node)!.getText());
       const target = this.#outline.linkToNode(node);
       const definition = target === undefined ? shortDefinition(node) : undefined;

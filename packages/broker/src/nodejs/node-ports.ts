@@ -24,7 +24,11 @@ const stderrLogger: Logger = {
   error: (message, fields) => console.error(lineOf(message, fields)),
 };
 
-/** Like the general form, but the result keeps the type of a `clientTime` that has the deprecated `looks`. */
+/**
+ * Like the general form, but the result keeps the type of a `clientTime` that has the deprecated `looks`.
+ *
+ * @internal
+ */
 export function nodePorts(
   ports: Partial<BrokerPorts> & { readonly clientTime: ClientTime },
 ): BrokerPorts & { readonly clientTime?: ClientTime };

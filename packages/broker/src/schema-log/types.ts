@@ -15,7 +15,10 @@ export interface SchemaLogPage {
   readonly nextOffset: number;
   /** The end of the committed records. It covers every append that was acknowledged before the read began. */
   readonly endOffset: number;
-  /** The highest id that was recorded for this log or an earlier one. Absent if the feature level cannot record it. */
+  /**
+   * The highest id that was recorded for this log or an earlier one. Can be absent until an upgrade of the cluster is
+   * finalized.
+   */
   readonly highestId?: number;
 }
 

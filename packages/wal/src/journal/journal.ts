@@ -324,7 +324,7 @@ export class Journal {
 
   /**
    * Declares that the owner no longer needs frames below `sequence` and has made their effects durable elsewhere. Their
-   * files are freed once the release is recorded. An earlier release of more frames stays in effect.
+   * files are freed once the release is recorded. Frames that were released before stay released.
    *
    * @throws RangeError if a frame below `sequence` is not durable yet.
    * @throws WalError `closed`.

@@ -5,16 +5,16 @@ import { join } from "node:path";
 import { systemErrorCode } from "../errors.ts";
 import { requireFunction, requirePath } from "../input/values.ts";
 
+// A stale socket is never reused: a contender binds the next number. At most one process gets the lock, because each
+// listens first and then checks for other listeners, so the later one sees the earlier one and gives up. Both may give
+// up. Only a holder removes stale sockets. It might remove a contender's socket that is bound but not yet listening, so
+// a contender finally checks that its own socket still exists.
+
 /**
  * Locks a directory for one process on this machine (Node has no flock). The lock is a listening Unix socket in the
  * directory, `.lock.<n>`. The kernel accepts connections to it exactly as long as the process has it open, so the lock
  * is released on any exit, including kill -9, and stays held while the process is stopped or hung. It relies on no file
  * contents, process ids or clocks, so it also works between containers that share the directory.
- *
- * A stale socket is never reused: a contender binds the next number. At most one process gets the lock, because each
- * listens first and then checks for other listeners, so the later one sees the earlier one and gives up. Both may give
- * up. Only a holder removes stale sockets. It might remove a contender's socket that is bound but not yet listening, so
- * a contender finally checks that its own socket still exists.
  *
  * On Windows the lock is a named pipe, which disappears with its process.
  */

@@ -53,12 +53,12 @@ export function backUpTruncatedData(init: Omit<TruncationInit, "framing">, plan:
   return written;
 }
 
+// The commit point is the rename of the checkpoint, which defines the log end. The files are truncated afterwards. If
+// offsets are lost, the log is first marked as truncated (`truncation-marks.ts`).
+
 /**
- * Truncates a log as planned by {@link planTruncation} and lifts its quarantine.
- *
- * The commit point is the rename of the checkpoint, which defines the log end. The files are truncated afterwards. A
- * crash therefore leaves the log either unchanged or truncated, and the next `Wal.open` sets aside any surplus data.
- * If offsets are lost, the log is first marked as truncated (`truncation-marks.ts`).
+ * Truncates a log as planned by {@link planTruncation} and lifts its quarantine. A crash leaves the log either
+ * unchanged or truncated, and the next `Wal.open` sets aside any surplus data.
  *
  * @throws WalError `notAtRest` if the journal has frames for the log after the checkpoint. Open and close the WAL
  * first.

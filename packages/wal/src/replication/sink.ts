@@ -20,21 +20,21 @@ export interface LeaderOf {
   readonly log: ReplicaLog;
 }
 
+// Invariants:
+// - No batch is duplicated or skipped. A batch is appended only in the latest session, in the followed epoch, and at
+//   the log end (`baseOffset === logEndOffset`). A mismatched offset starts a new session.
+// - An acknowledgement covers durable bytes of a log that matches the leader's. None is sent before the leader accepts
+//   the subscription, and everything appended after that came from the leader.
+// - A repair is durable before the follower resubscribes. The leader's high watermark is used only once the logs match
+//   (KAFKA-14704), is capped at the local durable offset, and never decreases within an epoch.
+// - Every wait is bounded: a pending subscription, a rejection and a lost connection each have a timer.
+// - A failed log stops only its own partition. Rejecting an invalid batch is not a log failure.
+
 /**
  * The follower side of replication for one node. Follows all partitions that other nodes lead.
  *
  * Events only update state and the local log. Messages are sent at the end of the turn, with one cumulative
  * acknowledgement per partition.
- *
- * Invariants:
- * - No batch is duplicated or skipped. A batch is appended only in the latest session, in the followed epoch, and at
- *   the log end (`baseOffset === logEndOffset`). A mismatched offset starts a new session.
- * - An acknowledgement covers durable bytes of a log that matches the leader's. None is sent before the leader accepts
- *   the subscription, and everything appended after that came from the leader.
- * - A repair is durable before the follower resubscribes. The leader's high watermark is used only once the logs match
- *   (KAFKA-14704), is capped at the local durable offset, and never decreases within an epoch.
- * - Every wait is bounded: a pending subscription, a rejection and a lost connection each have a timer.
- * - A failed log stops only its own partition. Rejecting an invalid batch is not a log failure.
  */
 export class ReplicationSink {
   readonly #network: ReplicationNetwork;

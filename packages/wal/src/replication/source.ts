@@ -22,19 +22,19 @@ const UNREADABLE_DELAY_MS = 5;
 /** A subscription, or a request for one. */
 type SubscriptionKey = PartitionKey & { readonly session: number; readonly leaderEpoch: number };
 
+// Invariants:
+// - A follower is served, and its acknowledgements count, only in the leader's epoch (KIP-320) and after the logs match
+//   (KIP-101, KIP-279, KAFKA-13141). A subscription exists exactly in that state.
+// - A follower node has at most one subscription per partition: its latest.
+// - A subscription ends with its epoch, with its connection, or at the follower's request. The follower is notified
+//   unless it requested the end.
+// - No follower waits for another. Each node has its own window and queue, plus a second pair for its out-of-sync
+//   partitions, which are throttled in favor of producers (see catch-up-pace.ts) and by the `SourceThrottle`.
+
 /**
  * The leader side of replication for one node. Serves all followers of all partitions that the node leads.
  *
  * Events only update state. Messages are sent at the end of the turn, one per follower and partition.
- *
- * Invariants:
- * - A follower is served, and its acknowledgements count, only in the leader's epoch (KIP-320) and after the logs match
- *   (KIP-101, KIP-279, KAFKA-13141). A subscription exists exactly in that state.
- * - A follower node has at most one subscription per partition: its latest.
- * - A subscription ends with its epoch, with its connection, or at the follower's request. The follower is notified
- *   unless it requested the end.
- * - No follower waits for another. Each node has its own window and queue, plus a second pair for its out-of-sync
- *   partitions, which are throttled in favor of producers (see catch-up-pace.ts) and by the {@link SourceThrottle}.
  */
 export class ReplicationSource {
   readonly #host: SourceHost;
