@@ -1,6 +1,6 @@
 // Does what `npm install` does, but takes the @chronik packages from this clone instead of the registry.
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, realpathSync, rmSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, readdirSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { packPackage } from "../tools/release/pack-package.mjs";
@@ -33,25 +33,57 @@ for (const name of names) {
   for (const dependency of Object.keys(dependencies)) if (directories.has(dependency)) names.add(dependency);
 }
 
-const destination = chooseDestination();
+const project = findProject();
 run(process.execPath, [join(root, "scripts/run.mjs"), "build", ...requested.map((name) => `--filter=${name}`)]);
-const files = [...names].map((name) => packPackage(directories.get(name), destination));
-process.exitCode = npm(["install", ...others, ...files], "inherit").status ?? 1;
+const scratch = mkdtempSync(join(tmpdir(), "chronik-install-"));
+process.on("exit", () => rmSync(scratch, { recursive: true, force: true }));
+process.exitCode = project === null ? install(others, packInto(scratch, names)) : installInProject(project);
 
-/** Returns the directory for the package files. A project keeps them, because its package.json refers to them. */
-function chooseDestination() {
-  if (others.some((arg) => ["--global", "-g", "--location=global"].includes(arg))) {
-    const temporary = mkdtempSync(join(tmpdir(), "chronik-install-"));
-    process.on("exit", () => rmSync(temporary, { recursive: true, force: true }));
-    return temporary;
-  }
-  const { status, stdout } = npm(["prefix"], ["ignore", "pipe", "inherit"]);
+/** @returns {string | null} The project that npm would change, or null for a global installation. */
+function findProject() {
+  if (others.some((arg) => ["--global", "-g", "--location=global"].includes(arg))) return null;
+  const prefix = others.filter((arg, index) => /^--prefix(=|$)/.test(arg) || others[index - 1] === "--prefix");
+  const { status, stdout } = npm(["prefix", ...prefix], ["ignore", "pipe", "inherit"]);
   if (status !== 0) fail("npm prefix failed, so the project's directory is unknown; see the messages above");
-  const project = stdout.trim();
-  if (realpathSync(project) === realpathSync(root)) {
+  const directory = stdout.trim();
+  if (existsSync(directory) && realpathSync(directory) === realpathSync(root)) {
     fail("this directory belongs to the clone; run the command in your own project, or pass --global");
   }
-  return join(project, "chronik-packages");
+  return directory;
+}
+
+/**
+ * Keeps the package files in the project, because its package.json refers to them.
+ *
+ * @type {(directory: string) => number} Returns the exit code.
+ */
+function installInProject(directory) {
+  const destination = join(directory, "chronik-packages");
+  if (existsSync(destination)) cpSync(destination, scratch, { recursive: true });
+  // With --save-dev, npm would also move a dependency that the project needs in production to its devDependencies.
+  const productionOf = () =>
+    (existsSync(join(directory, "package.json")) && readManifest(directory).dependencies) || {};
+  const before = productionOf();
+  const status = install(others, packInto(destination, names));
+  if (status !== 0 || others.includes("--dry-run")) {
+    // The lockfile still has the checksums of the earlier files.
+    rmSync(destination, { recursive: true });
+    if (readdirSync(scratch).length > 0) cpSync(scratch, destination, { recursive: true });
+    return status;
+  }
+  const after = productionOf();
+  const moved = [...names].filter((name) => !requested.includes(name) && name in before && !(name in after));
+  return moved.length === 0 ? 0 : install(["--save-prod", "--prefix", directory], packInto(destination, moved));
+}
+
+/** @type {(destination: string, packages: Iterable<string>) => string[]} */
+function packInto(destination, packages) {
+  return Array.from(packages, (name) => packPackage(directories.get(name), destination));
+}
+
+/** @type {(options: string[], files: string[]) => number} */
+function install(options, files) {
+  return npm(["install", ...options, ...files], "inherit").status ?? 1;
 }
 
 /** @type {(args: string[], stdio: import("node:child_process").StdioOptions) => { status: number | null, stdout: string }} */

@@ -5,5 +5,10 @@ import { root } from "../../scripts/bootstrap.mjs";
 import { installingFromNpm, pagesInstallingFromClone } from "./install-source.mjs";
 
 const pages = pagesInstallingFromClone(root);
-for (const path of pages) writeFileSync(join(root, path), installingFromNpm(readFileSync(join(root, path), "utf8")));
+for (const path of pages) {
+  const page = installingFromNpm(readFileSync(join(root, path), "utf8"));
+  // The examples depend on files in the clone, and npm keeps such a reference unless the command names a version.
+  const withVersions = page.replace(/^npm install .*$/gm, (line) => line.replace(/@chronik\/[\w-]+/g, "$&@latest"));
+  writeFileSync(join(root, path), path.startsWith("examples/") ? withVersions : page);
+}
 console.log(pages.length === 0 ? "all pages already install from npm" : `${pages.length} pages now install from npm`);

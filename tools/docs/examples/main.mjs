@@ -13,6 +13,7 @@ import { installFromGit } from "./git.mjs";
 import { growAndShrink } from "./grow-and-shrink.mjs";
 import { tryHelmChart } from "./helm.mjs";
 import { tryImage } from "./image.mjs";
+import { tryInstallScript } from "./install-script.mjs";
 import { followOperations } from "./operations.mjs";
 import { pack } from "./pack.mjs";
 import { exampleSteps } from "./projects.mjs";
@@ -25,8 +26,8 @@ import { followTutorial } from "./tutorial.mjs";
 
 const HELP = `npm run verify examples -- [--only <name>] [--confluent] [--keep]
 
-  --only <name>  Run one of vitest, jest, node-test, queue, simulation, git, readme, tutorial, first-cluster,
-                 operations, backup, security, grow-and-shrink, image, deploy, helm
+  --only <name>  Run one of vitest, jest, node-test, queue, simulation, git, install, readme, tutorial,
+                 first-cluster, operations, backup, security, grow-and-shrink, image, deploy, helm
   --confluent    Also test @confluentinc/kafka-javascript. npm downloads its native addon from GitHub, or compiles
                  it in a few minutes with npm_config_build_from_source=true and CKJS_LINKING=dynamic
   --keep         Keep the working directories`;
@@ -47,6 +48,7 @@ try {
     queue: runQueueExample,
     simulation: runSimulationExample,
     git: installFromGit,
+    install: tryInstallScript,
     readme: followReadme,
     tutorial: followTutorial,
     "first-cluster": followFirstCluster,

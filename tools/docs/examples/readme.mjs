@@ -5,6 +5,7 @@ import { installingFromNpm } from "../../release/install-source.mjs";
 import { followPage } from "./follow.mjs";
 import { freePorts } from "./ports.mjs";
 
+/** @param {{ steps: import("./steps.mjs").Steps, directory: string, root: string }} context */
 export async function followReadme({ steps, directory, root }) {
   const project = join(directory, "readme");
   mkdirSync(project);
