@@ -52,7 +52,7 @@ export const FINDING_DEFINITIONS = {
   },
   lostRecords: {
     group: "corruption",
-    severity: { problemIf: "the current version recorded the loss" },
+    severity: { problemIf: "version 0.4 or later recorded the loss" },
     meaning: "A topic may have lost records, or has gaps in its tiered records.",
     remedy: "[Acknowledge the loss](../operations/check-health.md#acknowledge-a-loss).",
   },

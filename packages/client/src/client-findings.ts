@@ -39,7 +39,7 @@ export const CLIENT_FINDING_DEFINITIONS = {
   notChecked: {
     group: "unchecked",
     severity: "note",
-    meaning: "A node reports no findings, because it is an Apache Kafka broker.",
+    meaning: "A node reports no findings, for example because it is an Apache Kafka broker.",
     remedy: "Read that node's log.",
   },
   unknown: {
