@@ -20,7 +20,7 @@ export async function tryInstallScript({ steps, directory, root }) {
   });
   await steps.try("install: a failed installation keeps the earlier package files", async () => {
     writeFileSync(join(files, "chronik-crc32c.tgz"), "an earlier build");
-    await assert.rejects(install("@chronik/kafka-protocol ./missing.tgz"), /ENOENT/);
+    await assert.rejects(install("--loglevel=error @chronik/kafka-protocol ./missing.tgz"), /ENOENT/);
     assert.deepEqual(readdirSync(files).sort(), ["chronik-crc32c.tgz", "chronik-wal.tgz"]);
     assert.equal(readFileSync(join(files, "chronik-crc32c.tgz"), "utf8"), "an earlier build");
   });
