@@ -5,7 +5,7 @@ import { type Outcome, RaftNodeError, type RaftNodeErrorCode } from "./errors.ts
 export interface CallOptions {
   /** Ends the call when it is aborted. With a signal, the node's default timeout does not apply. */
   readonly signal?: AbortSignal | undefined;
-  /** Default: the node's `timeoutMs`. */
+  /** How long the call waits, or `Infinity`. Default: the node's `timeoutMs`. */
   readonly timeoutMs?: number | undefined;
 }
 

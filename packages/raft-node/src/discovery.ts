@@ -6,6 +6,7 @@
  */
 import { type MessageLoop, NO_NODE } from "@chronik/raft-core";
 import { messageOf, RaftNodeError } from "./errors.ts";
+import { describeLostDisk, describeLostMajority, LostDisks } from "./lost-disks.ts";
 import { type Member, membersIn, type NodeId, type Peer } from "./members.ts";
 import type { NodeSettings } from "./options.ts";
 import type { Ports } from "./ports.ts";
@@ -14,6 +15,8 @@ import { ELECTION_TIMEOUT_TICKS } from "./timing.ts";
 export const INTRODUCTION_INTERVAL_TICKS = 2;
 /** How long a node stays a peer after its introduction, or after it has left the configuration. */
 const CONTACT_TICKS = 3 * ELECTION_TIMEOUT_TICKS;
+/** Delay of the warning about lost data. Its advice depends on how many other nodes turn out to have lost theirs. */
+const LOSS_WARNING_TICKS = 3 * INTRODUCTION_INTERVAL_TICKS;
 
 /** What a node tells others about itself. It is both the request and the response. */
 export interface Introduction extends Peer {
@@ -29,6 +32,8 @@ export interface Introduction extends Peer {
   readonly members: readonly Member[];
   readonly membersIndex: number;
   readonly areMembersCommitted: boolean;
+  /** The voters that have lost their data, if the others are not a majority. */
+  readonly lostMajority: readonly NodeId[];
   readonly lastIndex: number;
   readonly applied: number;
   /** Increases while the node catches up. */
@@ -57,6 +62,10 @@ export class Discovery {
   /** Nodes of this group as they introduced themselves, and former members, by storage id. */
   readonly #contacts = new Map<number, { readonly peer: Peer; readonly atTick: number }>();
   readonly #inFlight = new Set<string>();
+  readonly #lostDisks = new LostDisks();
+  /** The `lostMajority` of the last node with a log that has introduced itself. */
+  #reportedLostMajority: readonly NodeId[] = [];
+  #loss: { readonly message: string | null; readonly sinceTick: number } = { message: null, sinceTick: 0 };
   /** The highest index of a configuration that is known to include this node. */
   #memberAtIndex: number;
   #ticks = 0;
@@ -69,6 +78,15 @@ export class Discovery {
 
   get isMember(): boolean {
     return this.members.some(({ storage }) => storage === this.#options.ports.storage.storageId);
+  }
+
+  /** Describes a loss of data that keeps this node from working until the operator acts, or is null. */
+  get dataLoss(): string | null {
+    const { settings, ports } = this.#options;
+    const isEmptied = this.foundGroup === "lostDisk";
+    const lostMajority = isEmptied ? this.#reportedLostMajority : this.#lostMajority();
+    if (lostMajority.length > 0) return describeLostMajority(lostMajority);
+    return isEmptied ? describeLostDisk(settings.id, ports.storage.location) : null;
   }
 
   /** Returns a member or a recent contact, at the address that it last gave. */
@@ -92,7 +110,9 @@ export class Discovery {
   }
 
   tick(): void {
+    this.#lostDisks.tick();
     if (++this.#ticks % INTRODUCTION_INTERVAL_TICKS !== 0) return;
+    this.#warnOfLoss();
     const { leader } = this.#options.loop().basicStatus();
     for (const [storage, { atTick }] of this.#contacts) {
       const isNeeded = storage === leader || this.members.some((member) => member.storage === storage);
@@ -125,6 +145,21 @@ export class Discovery {
     return this.#introduction();
   }
 
+  #lostMajority(): NodeId[] {
+    const { ports, loop } = this.#options;
+    if (loop().basicStatus().leader !== NO_NODE) return [];
+    const isConnected = (storage: number): boolean =>
+      storage === ports.storage.storageId || ports.network.isConnected(storage);
+    return this.#lostDisks.blocking(this.members, loop().status().configurationIndex, isConnected);
+  }
+
+  #warnOfLoss(): void {
+    const message = this.dataLoss;
+    if (message !== this.#loss.message) this.#loss = { message, sinceTick: this.#ticks };
+    if (message === null || this.#ticks - this.#loss.sinceTick !== LOSS_WARNING_TICKS) return;
+    this.#options.onWarning(new RaftNodeError("stateLost", message));
+  }
+
   #introduction(): Introduction {
     const { settings, ports, loop, progress, initialBytes, isBootstrapping } = this.#options;
     const { lastIndex, configurationIndex, commit, applied } = loop().status();
@@ -140,6 +175,7 @@ export class Discovery {
       members: this.members,
       membersIndex: configurationIndex,
       areMembersCommitted: configurationIndex <= commit,
+      lostMajority: this.#lostMajority(),
       lastIndex,
       applied,
       progress: applied + progress(),
@@ -173,6 +209,7 @@ export class Discovery {
     if (other.storage === storage.storageId) return this.#stopIfCopy(other);
     const listsThisNode = other.members.some((member) => member.storage === storage.storageId);
     if (other.hasLog && loop().basicStatus().lastIndex === 0) this.#considerJoining(other, listsThisNode);
+    this.#lostDisks.observe(other, other.group === storage.group.id);
     if (other.group !== storage.group.id) return this.#warnOfOtherGroup(other);
     const { id } = other;
     // While the known address works, another one is that of a copy of the node's directory.
@@ -195,7 +232,8 @@ export class Discovery {
   }
 
   #considerJoining(other: Introduction, listsThisNode: boolean): void {
-    const { ports, settings, onWarning } = this.#options;
+    const { ports, settings } = this.#options;
+    this.#reportedLostMajority = other.lostMajority;
     if (listsThisNode) {
       this.foundGroup = "invited";
       const { id, joinedAtIndex } = ports.storage.group;
@@ -205,7 +243,6 @@ export class Discovery {
       if (other.group !== id) this.#contacts.clear();
     } else if (this.foundGroup === null && other.members.some(({ id }) => id === settings.id)) {
       this.foundGroup = "lostDisk";
-      onWarning(new RaftNodeError("stateLost", describeLostDisk(settings.id, ports.storage.location)));
     }
   }
 
@@ -235,11 +272,4 @@ export class Discovery {
 
 export function describeBootstrap({ bootstrap }: NodeSettings): string {
   return bootstrap.map(({ id, address }) => `${id}=${address}`).join(",");
-}
-
-export function describeLostDisk(id: NodeId, location: string): string {
-  return (
-    `the group already has a node ${id}, whose data is not in ${location}. If that data is lost, leave this node ` +
-    `running, and call replace(${JSON.stringify(id)}) on another node`
-  );
 }

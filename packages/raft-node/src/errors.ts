@@ -1,3 +1,5 @@
+import { show } from "./checks.ts";
+
 /**
  * Error codes of this package. A code never changes its meaning.
  *
@@ -6,14 +8,14 @@
  * - `overloaded`: too many calls or bytes are pending on this node, or its state machine cannot keep up
  * - `closed`: the node was closed, was removed or has failed
  * - `resultUnavailable`: the command was applied, but its result was not kept
- * - `changeRejected`: the membership change is invalid, or would leave no reachable majority
+ * - `changeRejected`: the membership change is invalid, would leave no reachable majority, or needs lost data
  * - `snapshotFailed`: a snapshot could not be taken, sent or stored; the node continues
  * - `directoryInvalid`: the directory is in use, belongs to another node, or is incomplete
  * - `listenFailed`: the address is in use or not local
  * - `peerProblem`: this node or another one is misconfigured, or cannot be authenticated; only in warnings
  * - `machineSlow`: commands waited for a snapshot, or the state machine has stalled; only in warnings
  * - `storageSlow`: the disk is full, or a write takes longer than `electionTimeoutMs`; only in warnings
- * - `stateLost`: the directory was emptied or restored from a copy, and the member must be replaced
+ * - `stateLost`: the directory was emptied or restored from a copy, or a majority has lost its data
  * - `machineFailed`: `apply` or `restore` threw
  * - `storageFailed`: the disk failed, or stored data is corrupt
  * - `internal`: a bug in Chronik
@@ -72,13 +74,19 @@ export class CommandRejection extends Error {
    * The application's own code for the rejection. A retry with the same `requestId` receives a new `CommandRejection`
    * with only the same message and code.
    */
-  readonly code: string | undefined;
+  readonly code: string | number | undefined;
 
-  constructor(message: string, options: { readonly code?: string | undefined } | string = {}) {
+  constructor(message: string, options?: { readonly code?: string | number | undefined } | string | number) {
     super(message);
-    this.code = typeof options === "string" ? options : options.code;
+    this.code = rejectionCodeOf(typeof options === "object" ? options?.code : options);
     Object.defineProperty(this, REJECTION, { value: true });
   }
+}
+
+/** Returns a code that can be kept for retries. Throwing for any other value would stop every node. */
+export function rejectionCodeOf(code: unknown): string | number | undefined {
+  if (typeof code === "string" || typeof code === "number") return code;
+  return code === undefined || code === null ? undefined : show(code);
 }
 
 /** Also recognizes the class of another copy of this package. */

@@ -1,6 +1,7 @@
 import type { RaftError } from "@chronik/raft-core";
 import { messageOf, RaftNodeError } from "./errors.ts";
 import type { NodeId } from "./members.ts";
+import type { Storage } from "./ports.ts";
 
 /** Converts the error that stopped the message loop into one that says what to do. */
 export function describeFailure(error: RaftError, id: NodeId, location: string): RaftNodeError {
@@ -27,9 +28,12 @@ function lacksSpace(error: unknown): boolean {
   );
 }
 
-export function describeStalledLog(location: string): string {
+export function describeStalledLog(storage: Storage): string {
+  const { location } = storage;
+  if (storage.lacksSpace())
+    return `the disk of ${location} is full, and the log cannot be written until you free space`;
   const problem = `a write to the log in ${location} is taking longer than an election timeout`;
-  return `${problem}. If the disk is full, free space; if it is slow, raise electionTimeoutMs`;
+  return `${problem}. Check the disk, and if it is merely slow, raise electionTimeoutMs`;
 }
 
 export function rolledBack(id: NodeId, location: string): RaftNodeError {

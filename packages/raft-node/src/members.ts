@@ -49,12 +49,12 @@ export function nodeIdOf(id: NodeId): NodeId {
 /** @throws TypeError unless the address is `host:port`. An IPv6 host is in brackets. */
 export function parseAddress(address: string, name: string): { host: string; port: number } {
   const match = typeof address === "string" ? /^(?:\[([\da-f:.]+)\]|([\w.-]{1,253})):(\d{1,5})$/i.exec(address) : null;
-  const port = Number(match?.[3]);
-  if (match === null || port < 1 || port > 65_535 || (match[1] !== undefined && !isIPv6(match[1]))) {
-    throw new TypeError(
-      `${name} must be "host:port" with a port from 1, such as "10.0.0.1:7000", not ${show(address)}`,
-    );
+  if (match === null || (match[1] !== undefined && !isIPv6(match[1]))) {
+    const example = name === "listen" ? '"127.0.0.1:7000", or "0.0.0.0:7000" for all interfaces' : '"10.0.0.1:7000"';
+    throw new TypeError(`${name} must be "host:port", such as ${example}, not ${show(address)}`);
   }
+  const port = Number(match[3]);
+  if (port < 1 || port > 65_535) throw new TypeError(`${name} must have a port from 1 to 65535, not ${show(address)}`);
   return { host: match[1] ?? match[2]!, port };
 }
 

@@ -45,7 +45,7 @@ export class Membership {
     this.#options = options;
   }
 
-  async add(action: "add" | "replace", givenId: NodeId, address?: string, options?: CallOptions): Promise<void> {
+  async add(action: "add" | "replace", givenId: NodeId, address?: string, options?: CallOptions): Promise<boolean> {
     const { settings, calls } = this.#options;
     const id = nodeIdOf(givenId);
     if (action === "add" || address !== undefined) settings.checkAddress(address!, "the address");
@@ -60,7 +60,7 @@ export class Membership {
       if (isOpenEnded && hasProgressed) call.deadlineMs = performance.now() + calls.timeoutMs;
       return { action, peer: { id, storage: other.storage, address: other.address }, isCaughtUp };
     });
-    await call.promise;
+    return call.promise;
   }
 
   async remove(givenId: NodeId, options?: RemoveOptions): Promise<boolean> {
@@ -120,6 +120,11 @@ export class Membership {
     let ticksWithoutQuorum = 0;
     for (; !call.isSettled; await sleep(settings.electionTimeoutMs / ELECTION_TIMEOUT_TICKS / 2)) {
       try {
+        const { dataLoss } = discovery;
+        if (dataLoss !== null) {
+          call.fail("changeRejected", dataLoss);
+          break;
+        }
         const goal = await goalOf(leaderCommit);
         if (goal === null || call.isSettled) continue;
         this.#goals.set(call, goal);

@@ -216,7 +216,7 @@ export class NodeRuntime {
       return this.#fail(directoryDeleted(this.settings.id, storage.location));
     }
     this.log.tick();
-    if (this.log.isStalled) this.#events.warn(new RaftNodeError("storageSlow", describeStalledLog(storage.location)));
+    if (this.log.isStalled) this.#events.warn(new RaftNodeError("storageSlow", describeStalledLog(storage)));
     this.#warnOfStall();
     this.loop.tick();
     this.backlog.tick(this.loop, storage.log, this.replica.commands);
@@ -325,11 +325,12 @@ export class NodeRuntime {
     }
   }
 
-  /** The directory stays locked while a write is pending, because that write could damage the log of a new owner. */
+  /** The directory stays locked while a write is in flight, because that write could damage the log of a new owner. */
   async #closeStorage(): Promise<void> {
     const { storage } = this.ports;
     const closed = storage.close().finally(() => this.#events.emit("close"));
     if (await waitAtMost(closed, this.settings.timeoutMs)) return;
-    throw new RaftNodeError("timeout", `the node has stopped, but ${describeStalledLog(storage.location)}`);
+    const problem = `the node has stopped, but a write to the log in ${storage.location} has not finished`;
+    throw new RaftNodeError("timeout", `${problem}. The directory stays locked until it does, or the process exits`);
   }
 }

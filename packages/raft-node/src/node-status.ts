@@ -1,7 +1,7 @@
 import { type MessageLoop, NO_NODE } from "@chronik/raft-core";
 import type { Bootstrap } from "./bootstrap.ts";
 import type { Calls } from "./calls.ts";
-import { type Discovery, describeLostDisk } from "./discovery.ts";
+import type { Discovery } from "./discovery.ts";
 import { describeStalledLog } from "./failures.ts";
 import { compareIds, type Member, membersIn } from "./members.ts";
 import type { NodeSettings } from "./options.ts";
@@ -58,9 +58,10 @@ export function problemOf(parts: NodeParts): string | null {
   const { settings, ports, loop, discovery, bootstrap, replica, end } = parts;
   const { leader, lastIndex, applied, snapshotIndex } = loop.status();
   if (end !== null) return end.message;
-  if (parts.log.isStalled) return describeStalledLog(ports.storage.location);
+  if (parts.log.isStalled) return describeStalledLog(ports.storage);
   if (bootstrap.isPending) return `this node is in no group yet: ${bootstrap.waitingFor}`;
-  if (discovery.foundGroup === "lostDisk") return describeLostDisk(settings.id, ports.storage.location);
+  const { dataLoss } = discovery;
+  if (dataLoss !== null) return dataLoss;
   if (stateOf(parts) === "joining") {
     if (leader !== NO_NODE || (lastIndex === 0 && discovery.foundGroup === "invited")) {
       return "this node has not received the group's state yet";

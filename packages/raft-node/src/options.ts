@@ -55,10 +55,11 @@ export const TUNING_KEYS = Object.keys(DEFAULTS) as readonly (keyof Tuning)[];
 /** @throws RangeError */
 export function tuningOf(options: TuningOptions, defaults: Partial<Tuning> = {}): Tuning {
   const tuning = { ...DEFAULTS, ...defaults };
-  for (const name of TUNING_KEYS) tuning[name] = positive(options[name] ?? tuning[name], name);
-  if (tuning.electionTimeoutMs < 50 || tuning.electionTimeoutMs > 600_000) {
-    throw new RangeError(`electionTimeoutMs must be from 50 to 600,000, not ${tuning.electionTimeoutMs}`);
+  const electionTimeoutMs = options.electionTimeoutMs ?? tuning.electionTimeoutMs;
+  if (typeof electionTimeoutMs !== "number" || !(electionTimeoutMs >= 50 && electionTimeoutMs <= 600_000)) {
+    throw new RangeError(`electionTimeoutMs must be a number from 50 to 600,000, not ${show(electionTimeoutMs)}`);
   }
+  for (const name of TUNING_KEYS) tuning[name] = positive(options[name] ?? tuning[name], name);
   return tuning;
 }
 

@@ -25,6 +25,8 @@ export interface Storage {
   readonly files: Files;
   /** False if it was deleted. Writes to its open files would still succeed, and be lost. */
   exists(): boolean;
+  /** While a write to the log is pending: whether it waits for free space, and not for the device. */
+  lacksSpace(): boolean;
   close(): Promise<void>;
 }
 

@@ -81,15 +81,18 @@ export class RaftNode<Command = any, Result = unknown> extends EventEmitter<Raft
    * For a member, it records a new address. The default timeout starts again whenever the node makes progress. If the
    * call gives up, the node may remain a learner: call `add` again, or `remove`.
    */
-  add(id: NodeId, address: string, options?: CallOptions): Promise<void> {
-    return this.#runtime.membership.add("add", id, address, options);
+  async add(id: NodeId, address: string, options?: CallOptions): Promise<void> {
+    await this.#runtime.membership.add("add", id, address, options);
   }
 
-  /** Replaces a member with a running node that has the same id and address, and a new directory. */
-  replace(id: NodeId, options?: CallOptions): Promise<void>;
+  /**
+   * Replaces a member with a running node that has the same id and address, and a new directory. Resolves to true once
+   * that is committed, and to false if there was nothing to replace, because that node already is the member.
+   */
+  replace(id: NodeId, options?: CallOptions): Promise<boolean>;
   /** Replaces a member with a running node that has the same id, and a new directory and address. */
-  replace(id: NodeId, address: string | undefined, options?: CallOptions): Promise<void>;
-  replace(id: NodeId, address?: string | CallOptions, options?: CallOptions): Promise<void> {
+  replace(id: NodeId, address: string | undefined, options?: CallOptions): Promise<boolean>;
+  replace(id: NodeId, address?: string | CallOptions, options?: CallOptions): Promise<boolean> {
     const { membership } = this.#runtime;
     if (typeof address === "object" && address !== null) return membership.add("replace", id, undefined, address);
     return membership.add("replace", id, address ?? undefined, options);
@@ -118,8 +121,11 @@ export class RaftNode<Command = any, Result = unknown> extends EventEmitter<Raft
 
   /**
    * Rejects new calls, lets pending ones finish for up to an election timeout, and hands over the leadership. Resolves
-   * once the state machine is idle and the directory and the port are released. Rejects, after releasing them, if the
-   * state machine is still busy after `timeoutMs`. It also rejects if the disk takes that long.
+   * once the state machine is idle and the directory and the port are released, even if the disk is full.
+   *
+   * @throws RaftNodeError `timeout`, after releasing both, if the state machine is still busy after `timeoutMs`.
+   * @throws RaftNodeError `timeout` if a write to the disk hangs for that long. The directory then stays locked until
+   * the write ends and the node emits `close`.
    */
   close(): Promise<void> {
     return this.#runtime.close();

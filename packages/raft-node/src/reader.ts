@@ -57,6 +57,7 @@ export class Reader {
     try {
       const result = query();
       if (!isThenable(result)) return call.resolve(checkResult(result) as never);
+      call.waitingFor = "the asynchronous read has started, but its query has not finished, and commands wait for it";
       const finished = Promise.resolve(result)
         .then((value) => call.resolve(checkResult(value) as never))
         .catch((error: unknown) => call.reject(error));

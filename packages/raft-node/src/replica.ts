@@ -1,5 +1,5 @@
 import { type BatchCommand, type BatchHeader, decodeBatch } from "./batch.ts";
-import { isRejection, messageOf, RaftNodeError } from "./errors.ts";
+import { CommandRejection, isRejection, messageOf, RaftNodeError, rejectionCodeOf } from "./errors.ts";
 import { isThenable, type StateMachine } from "./machine.ts";
 import {
   type KeptBatch,
@@ -273,11 +273,11 @@ export class Replica {
       throw new RaftNodeError("machineFailed", message, { cause });
     }
     const position = run.results.length;
-    this.#keep(run, {
-      message: String(cause.message),
-      code: cause.code === undefined ? undefined : String(cause.code),
-    });
-    run.listener?.reject(position, cause);
+    const message = String(cause.message);
+    const code = rejectionCodeOf(cause.code);
+    this.#keep(run, { message, code });
+    // A subclass may have set a code that cannot be kept. The first attempt must not differ from a retry.
+    run.listener?.reject(position, Object.is(code, cause.code) ? cause : new CommandRejection(message, { code }));
   }
 
   #keep({ commands, kept, results }: Run, result: KeptResult): void {

@@ -6,7 +6,7 @@ import type { BatchHeader } from "./batch.ts";
 import type { Encoded } from "./values.ts";
 
 /** What `apply` gave for a command: its encoded result, a rejection, or null if the result could not be kept. */
-export type KeptResult = Encoded | { readonly message: string; readonly code?: string | undefined } | null;
+export type KeptResult = Encoded | { readonly message: string; readonly code?: string | number | undefined } | null;
 
 /** The progress of one node's current process. */
 export interface Session {

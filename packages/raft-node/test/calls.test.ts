@@ -331,3 +331,32 @@ test(
     expect(await node.read(() => new Set([1]))).toEqual(new Set([1]));
   }),
 );
+
+test(
+  "a read that times out in its query blames the query",
+  simulated(async () => {
+    const { cluster } = await start({ electionTimeoutMs: 1000 });
+    const read = cluster.node(1).read(() => sleep(1500), { timeoutMs: 800 });
+    await expect(read).rejects.toThrow("its query has not finished");
+  }),
+);
+
+test.each<[string, () => CommandRejection, unknown]>([
+  ["a number", () => new CommandRejection("no", { code: 409 }), 409],
+  ["a number without options", () => new CommandRejection("no", 409), 409],
+  ["null", () => new CommandRejection("no", null as never), undefined],
+  ["an object", () => new CommandRejection("no", { code: { status: 409 } as never }), "{ status: 409 }"],
+  ["assigned later", () => Object.assign(new CommandRejection("no"), { code: Symbol("a") as never }), "Symbol(a)"],
+])("a retry gets the same rejection if its code is %s", (_, create, code) =>
+  simulated(async () => {
+    const machine = () => Object.assign(new Journal(), { apply: (_: unknown) => Promise.reject(create()) });
+    const { cluster } = await start({ size: 1, machine });
+    const attempt = () => cluster.node(1).submit("a", { requestId: "r" });
+    await expect(attempt()).rejects.toMatchObject({ message: "no", code });
+    await expect(attempt()).rejects.toMatchObject({ message: "no", code });
+    await cluster.node(1).snapshot();
+    cluster.kill(1);
+    cluster.start(1);
+    await expect(attempt()).rejects.toMatchObject({ message: "no", code });
+  })(),
+);

@@ -74,6 +74,6 @@ test("the tutorial shows the example, and its steps work", { timeout: 180_000 },
   await exitOf(3, "SIGTERM");
   rmSync(join(cwd, "data/node-3"), { recursive: true });
   await start(3);
-  expect(await request(1, "POST", "/nodes/3")).toBe("null");
+  expect(await request(1, "POST", "/nodes/3")).toBe("true");
   expect(await request(3, "GET", "/keys/color")).toBe('"blue"');
 });

@@ -187,3 +187,51 @@ test(
     expect(await failure).toMatchObject({ code: "stateLost", message: expect.stringContaining("another group") });
   }),
 );
+
+test(
+  "replace reports whether it replaced anything, and the emptied node rejects it at once",
+  simulated(async () => {
+    const { cluster, leader, follower } = await start();
+    expect(await cluster.node(leader).replace(follower)).toBe(false);
+    cluster.kill(follower, { loseDisk: true });
+    const rejection = { code: "changeRejected", message: expect.stringContaining("on another node") };
+    await expect(cluster.start(follower).replace(follower)).rejects.toMatchObject(rejection);
+    expect(await cluster.node(leader).replace(follower)).toBe(true);
+  }),
+);
+
+test.each([
+  { size: 3, lost: [1, 2], names: "node 1 and node 2" },
+  { size: 2, lost: [1], names: "node 1" },
+])("every node of $size names the recovery if the data of $names is lost", ({ size, lost, names }) =>
+  simulated(async () => {
+    const { cluster } = await start({ size });
+    await cluster.node(size).submit("a");
+    const ids = cluster.nodes.map(({ id }) => id as number);
+    for (const id of ids) cluster.kill(id, { loseDisk: lost.includes(id) });
+    const warnings: string[] = [];
+    for (const id of ids) cluster.start(id).on("warning", ({ message }) => warnings.push(message));
+    await sleep(1000);
+    const message = expect.stringMatching(
+      `lost its majority, because the data of ${names} is.*unsafelyRecoverRaftNode`,
+    );
+    expect(warnings).toEqual(ids.map(() => message));
+    for (const node of cluster.nodes) {
+      expect(node.status().problem).toEqual(message);
+      await expect(node.replace(1)).rejects.toMatchObject({ code: "changeRejected", message });
+    }
+  })(),
+);
+
+test(
+  "a lost disk and a node that is merely down are not a lost majority",
+  simulated(async () => {
+    const { cluster } = await start();
+    cluster.kill(1, { loseDisk: true });
+    cluster.kill(2);
+    cluster.start(1);
+    await sleep(1000);
+    expect(cluster.node(1).status().problem).toContain("call replace(1)");
+    expect(cluster.node(3).status().problem).toContain("the group has no leader");
+  }),
+);

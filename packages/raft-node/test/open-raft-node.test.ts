@@ -234,7 +234,9 @@ test.each<[object, string]>([
   [{ id: Number.NaN }, "a node id must be"],
   [{ directory: undefined }, "directory must be a path"],
   [{ machine: { apply() {} } }, "it has no snapshot"],
-  [{ electionTimeoutMs: "1000" }, "must be a number"],
+  [{ electionTimeoutMs: "1000" }, "must be a number from 50 to 600,000, not '1000'"],
+  [{ listen: ":7900" }, '"0.0.0.0:7000" for all interfaces'],
+  [{ listen: "127.0.0.1:0" }, "a port from 1 to 65535"],
 ])("invalid options are rejected before anything is created (%#)", async (options, message) => {
   await expect(open(1, options)).rejects.toThrow(message);
   expect(readdirSync(root)).toEqual([]);

@@ -179,3 +179,74 @@ test(
     await expect(cluster.close()).rejects.toThrow("restore failed: bug");
   }),
 );
+
+test.each([
+  ["a snapshot that omits the state", { snapshot: () => [] }, []],
+  ["a restore that keeps the state", { restore: keepingRestore }, ["a", "a"]],
+  ["nothing if they are correct", {}, ["a"]],
+])("a restart after one command exposes %s", (_, methods, expected) =>
+  simulated(async () => {
+    const { cluster, leader, follower } = await start({ machine: () => Object.assign(new Journal(), methods) });
+    await cluster.node(leader).submit("a");
+    for (const id of [leader, follower]) {
+      cluster.kill(id);
+      cluster.start(id);
+      await cluster.settle();
+      expect(cluster.machine(id).entries).toEqual(expected);
+      await expect(cluster.node(leader).submit("rejected")).rejects.toThrow("not allowed");
+    }
+  })(),
+);
+
+async function keepingRestore(this: Journal, records: AsyncIterable<unknown>): Promise<void> {
+  for await (const record of records) this.entries.push(record);
+}
+
+test(
+  "a restart exposes a state that cannot be encoded",
+  simulated(async () => {
+    class Unencodable extends Journal {
+      override apply(_: unknown) {
+        return super.apply(new URL("https://example.com/"));
+      }
+    }
+    const cluster = await createTestCluster({ machine: () => new Unencodable() });
+    await cluster.node(1).submit("a");
+    cluster.kill(1);
+    cluster.start(1);
+    await expect(cluster.settle()).rejects.toThrow("instance of URL");
+    await expect(cluster.close()).rejects.toMatchObject({ code: "snapshotFailed" });
+  }),
+);
+
+test(
+  "a slow capture does not get the advice to capture the state",
+  simulated(async () => {
+    const { cluster } = await start({ size: 1 });
+    const node = cluster.node(1);
+    await node.submit("a");
+    cluster.machine(1).snapshot = () => sleep(300).then(() => () => []);
+    const warning = new Promise((resolve) => node.on("warning", resolve));
+    await node.snapshot();
+    expect(String(await warning)).toContain("took that long to capture the state");
+  }),
+);
+
+test(
+  "the guide's readiness check outlasts a slow restore",
+  simulated(async () => {
+    class SlowRestore extends Journal {
+      override async restore(records: AsyncIterable<unknown>) {
+        this.entries = [];
+        for await (const record of records) this.entries.push(await sleep(10_000).then(() => record));
+      }
+    }
+    const { cluster, follower } = await start({ machine: () => new SlowRestore() });
+    await cluster.node(follower).submit("a");
+    await cluster.node(follower).snapshot();
+    cluster.kill(follower);
+    const node = cluster.start(follower);
+    await node.read(() => {}, { timeoutMs: Number.POSITIVE_INFINITY });
+    expect([node.status().problem, cluster.machine(follower).entries]).toEqual([null, ["a"]]);
+  }),
+);

@@ -42,7 +42,7 @@ test(
     await cluster.node(leader).submit("a");
     await sleep(500);
     expect(warnings).toMatchObject([{ code: "storageSlow" }]);
-    expect(cluster.node(follower).status().problem).toContain("If the disk is full");
+    expect(cluster.node(follower).status().problem).toContain("is taking longer than an election timeout");
     await expect(cluster.node(leader).remove(other)).rejects.toMatchObject({ code: "changeRejected" });
     resume();
     expect(await cluster.node(leader).remove(other)).toBe(true);
@@ -58,7 +58,7 @@ test(
     await cluster.settle();
     const resume = stall(follower);
     await expect(cluster.node(follower).snapshot()).rejects.toMatchObject({ code: "timeout" });
-    await expect(cluster.node(follower).close()).rejects.toThrow("a write to the log");
+    await expect(cluster.node(follower).close()).rejects.toThrow(/a write to the log.*stays locked/);
     resume();
   }),
 );

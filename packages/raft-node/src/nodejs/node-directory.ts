@@ -12,15 +12,20 @@ import { randomInt } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { decodeStoredSnapshot, LogMirror } from "@chronik/raft-core";
+import type { Disk } from "@chronik/wal";
 import { createDurableDirectory, nodePorts, SocketLock } from "@chronik/wal/node";
 import { DurableRaftLog } from "@chronik/wal/raft";
 import { messageOf, RaftNodeError } from "../errors.ts";
 import { replacementAdvice, storageFailure } from "../failures.ts";
 import type { NodeId } from "../members.ts";
 import type { Group, Storage } from "../ports.ts";
+import { waitAtMost } from "../timing.ts";
+import { type LogDisk, logDiskOf } from "./log-disk.ts";
 import { SnapshotDirectory } from "./snapshot-directory.ts";
 
 const FORMAT = 1;
+/** Interval between checks whether a closing log waits for free space. */
+const CLOSE_CHECK_MS = 50;
 
 interface Identity {
   readonly format: number;
@@ -35,16 +40,17 @@ interface Identity {
  *
  * @throws {RaftNodeError} `directoryInvalid` or `storageFailed`
  */
-export async function openDirectory(path: string, id: NodeId): Promise<Storage> {
+export async function openDirectory(path: string, id: NodeId, baseDisk: Disk = nodePorts.disk): Promise<Storage> {
+  const disk = logDiskOf(baseDisk);
   const lock = await lockDirectory(path);
   let log: DurableRaftLog | undefined;
   try {
     const stored = readIdentity(path, id);
     const files = { directory: join(path, "raft"), endFile: join(path, "raft-end") };
     // The message loop receives a failure through its write.
-    log = DurableRaftLog.open({ ...nodePorts, ...files, mirror: new LogMirror(), onFailure() {} });
+    log = DurableRaftLog.open({ ...nodePorts, ...files, disk, mirror: new LogMirror(), onFailure() {} });
     if (stored === null && log.hardState().term > 0) throw incomplete(path, "node.json", id);
-    return storageOf({ path, lock, log, identity: nextIdentity(stored, id) });
+    return storageOf({ path, lock, log, disk, identity: nextIdentity(stored, id) });
   } catch (error) {
     log?.abandon();
     await lock.release();
@@ -56,7 +62,8 @@ async function lockDirectory(path: string): Promise<SocketLock> {
   try {
     createDurableDirectory(path, { isPrivate: true });
     const lock = await SocketLock.acquire(path, (owner = "another process") => {
-      return invalid(`${path} is in use by ${owner}; give each node its own directory`);
+      const advice = "wait until the node that uses it has closed, or give a different node its own directory";
+      return invalid(`${path} is in use by ${owner}; ${advice}`);
     });
     if (lock === null) throw new Error("it cannot be locked");
     return lock;
@@ -66,8 +73,16 @@ async function lockDirectory(path: string): Promise<SocketLock> {
   }
 }
 
-function storageOf(opened: { path: string; lock: SocketLock; log: DurableRaftLog; identity: Identity }): Storage {
-  const { path, lock, log } = opened;
+interface OpenedDirectory {
+  readonly path: string;
+  readonly lock: SocketLock;
+  readonly log: DurableRaftLog;
+  readonly disk: LogDisk;
+  readonly identity: Identity;
+}
+
+function storageOf(opened: OpenedDirectory): Storage {
+  const { path, lock, log, disk } = opened;
   let { identity } = opened;
   const snapshots = join(path, "snapshots");
   createDurableDirectory(snapshots);
@@ -94,11 +109,25 @@ function storageOf(opened: { path: string; lock: SocketLock; log: DurableRaftLog
     log,
     files: new SnapshotDirectory(snapshots),
     exists: () => isNodeDirectory(path) && existsSync(join(path, "raft")) && existsSync(snapshots),
-    close: () =>
-      new Promise<void>((resolve, reject) =>
-        log.close((error) => (error === null ? resolve() : reject(error))),
-      ).finally(() => lock.release()),
+    lacksSpace: () => log.pendingWrite === null,
+    close: () => closeLog(log, disk).finally(() => lock.release()),
   };
+}
+
+/**
+ * On a full disk, the last writes would wait for free space indefinitely. None of them has been acknowledged, so they
+ * are dropped, as in a crash. That is safe only between two attempts, when no write is in flight.
+ */
+async function closeLog(log: DurableRaftLog, disk: LogDisk): Promise<void> {
+  const closed = new Promise<void>((resolve, reject) => log.close((error) => (error ? reject(error) : resolve())));
+  // The log starts writing in the next event loop turn.
+  await Promise.race([closed, new Promise((resolve) => setImmediate(resolve))]);
+  while (!(await waitAtMost(closed, CLOSE_CHECK_MS))) {
+    if (log.pendingWrite !== null || disk.isWriting()) continue;
+    log.halt(new Error("the disk is full"));
+    log.abandon();
+    return;
+  }
 }
 
 /** Whether a node has ever been opened in the directory. */

@@ -11,8 +11,16 @@ export interface FileSnapshotStoreOptions {
   readonly replica: Replica;
   /** Makes the file names unique. */
   readonly session: number;
-  /** Called when a snapshot is written. `pauseMs` is how long it held back commands. */
-  readonly onTaken: (times: { readonly durationMs: number; readonly pauseMs: number }) => void;
+  /** Called when a snapshot is written. */
+  readonly onTaken: (times: SnapshotTimes) => void;
+}
+
+export interface SnapshotTimes {
+  readonly durationMs: number;
+  /** How long the snapshot held back commands. */
+  readonly pauseMs: number;
+  /** Whether the state machine returned a function, so that only its capture held them back. */
+  readonly isCaptured: boolean;
 }
 
 /** Streams the replica's snapshots to and from files. */
@@ -52,7 +60,8 @@ export class FileSnapshotStore implements SnapshotStore {
     if (typeof capture.state !== "function") replica.hold("a snapshot", released);
     this.#taking = written;
     return written.then(async (snapshot) => {
-      onTaken({ durationMs: now() - startMs, pauseMs: (await releasedMs) - startMs });
+      const isCaptured = typeof (await state) === "function";
+      onTaken({ durationMs: now() - startMs, pauseMs: (await releasedMs) - startMs, isCaptured });
       return snapshot;
     });
   }
@@ -173,7 +182,7 @@ export class FileSnapshotStore implements SnapshotStore {
   }
 }
 
-function iterableOf(records: unknown): Iterable<unknown> | AsyncIterable<unknown> {
+export function iterableOf(records: unknown): Iterable<unknown> | AsyncIterable<unknown> {
   if (records === undefined) throw new TypeError("snapshot returned undefined; return the state's records, or []");
   if (typeof records !== "object" || records === null || types.isUint8Array(records)) return [records];
   return Symbol.iterator in records || Symbol.asyncIterator in records ? (records as Iterable<unknown>) : [records];

@@ -50,7 +50,10 @@ test("a flipped bit or a truncated file is detected", async () => {
     const file = await files.create("a");
     await file.write(isTruncated ? bytes.subarray(0, at) : bytes);
     await file.finish();
-    await expect(readContent(files, snapshot, 0, snapshot.sizeBytes)).rejects.toThrow("is corrupt");
+    const message = await readContent(files, snapshot, 0, snapshot.sizeBytes).then(() => "intact", String);
+    const [, from, to] = /is corrupt between bytes (\d+) and (\d+)/.exec(message) ?? [];
+    expect(at).toBeGreaterThanOrEqual(Number(from));
+    expect(at).toBeLessThan(Number(to));
   });
   await fc.assert(property, { seed: SEED, numRuns: runs(60) });
 });

@@ -84,7 +84,8 @@ export async function readContent(
     const position = (start / BLOCK_BYTES) * (BLOCK_BYTES + CHECKSUM_BYTES);
     const block = await files.read(snapshot.name, position, length + CHECKSUM_BYTES);
     if (block.length < length + CHECKSUM_BYTES || crc32c(block.subarray(0, length)) !== block.readUInt32BE(length)) {
-      throw new RaftNodeError("storageFailed", `the snapshot file ${snapshot.name} is corrupt at byte ${position}`);
+      const range = `between bytes ${position} and ${position + length + CHECKSUM_BYTES}`;
+      throw new RaftNodeError("storageFailed", `the snapshot file ${snapshot.name} is corrupt ${range}`);
     }
     parts.push(block.subarray(Math.max(0, offset - start), Math.min(length, end - start)));
   }

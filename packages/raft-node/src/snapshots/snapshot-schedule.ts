@@ -7,6 +7,7 @@ import type { NodeEvents } from "../node-events.ts";
 import { appendDurably } from "../ports.ts";
 import type { SnapshotInfo } from "../status.ts";
 import { sleep } from "../timing.ts";
+import type { SnapshotTimes } from "./file-snapshot-store.ts";
 
 /** A snapshot that holds back commands for longer is reported. */
 const PAUSE_MS_MAX = 250;
@@ -70,15 +71,16 @@ export class SnapshotSchedule {
     }
   }
 
-  onWritten({ durationMs, pauseMs }: { durationMs: number; pauseMs: number }): void {
+  onWritten({ durationMs, pauseMs, isCaptured }: SnapshotTimes): void {
     const { loop, counters, events } = this.#options;
     if (loop().basicStatus().applied === 0) return; // The initial state.
     this.#durationMs = Math.max(1, Math.round(durationMs));
     counters.snapshots++;
     if (pauseMs <= PAUSE_MS_MAX) return;
-    const message =
-      `commands waited for more than ${PAUSE_MS_MAX} ms during a snapshot. To write it in the background, ` +
-      "capture the state quickly in snapshot(), and return a function that returns the records";
+    const advice = isCaptured
+      ? "snapshot() took that long to capture the state. Copy less in it, and leave the rest to the function it returns"
+      : "To write it in the background, capture the state in snapshot() and return a function that returns the records";
+    const message = `commands waited for more than ${PAUSE_MS_MAX} ms during a snapshot. ${advice}`;
     events.warn(new RaftNodeError("machineSlow", message));
   }
 

@@ -34,6 +34,7 @@ export class MemoryDisk {
       log,
       files: filesIn(this.#files),
       exists: () => true,
+      lacksSpace: () => false,
       close: async () => log.complete(),
     };
   }

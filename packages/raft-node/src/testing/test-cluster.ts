@@ -1,19 +1,17 @@
 import type { Random } from "@chronik/raft-core";
 import { checkKeys, show } from "../checks.ts";
 import type { RaftNodeError } from "../errors.ts";
-import { isThenable, type StateMachine } from "../machine.ts";
+import type { StateMachine } from "../machine.ts";
 import { parseAddress } from "../members.ts";
 import { NodeRuntime } from "../node-runtime.ts";
 import { checkMachine, TUNING_KEYS, type Tuning, type TuningOptions, tuningOf } from "../options.ts";
 import { RaftNode } from "../raft-node.ts";
 import { sleep } from "../timing.ts";
+import { checkedMachine } from "./checked-machine.ts";
 import { MemoryDisk } from "./memory-disk.ts";
 import { MemoryNetwork } from "./memory-network.ts";
 
-/**
- * The options of {@link createTestCluster}. Three defaults differ from those of a real node: `electionTimeoutMs` is
- * 100, `timeoutMs` is 3,000, and `snapshotIntervalCommands` is 100.
- */
+/** The options of {@link createTestCluster}. The timeouts and limits mean the same as those of a real node. */
 export interface TestClusterOptions<Machine extends StateMachine> extends TuningOptions {
   /** Creates an empty state machine. It is called for every start of a node. */
   readonly machine: (id: number) => Machine;
@@ -21,6 +19,12 @@ export interface TestClusterOptions<Machine extends StateMachine> extends Tuning
   readonly size?: number | undefined;
   /** Seeds the election timeouts and the losses. A run repeats exactly only with fake timers. Default 1. */
   readonly seed?: number | undefined;
+  /** Default 100. */
+  readonly electionTimeoutMs?: number | undefined;
+  /** Default 3,000. */
+  readonly timeoutMs?: number | undefined;
+  /** Default 100. */
+  readonly snapshotIntervalCommands?: number | undefined;
 }
 
 type NodeOf<Machine extends StateMachine> = RaftNode<
@@ -36,7 +40,6 @@ interface Process<Machine extends StateMachine> {
 
 /** Short times, and frequent snapshots so that `snapshot` and `restore` are tested too. */
 const DEFAULTS = { electionTimeoutMs: 100, timeoutMs: 3000, snapshotIntervalCommands: 100 };
-const SNAPSHOT_DELAY_MS = 20;
 
 /**
  * Starts a group in memory, and resolves once it has a leader. A node that falls behind a snapshot restores it. The
@@ -108,7 +111,10 @@ export class TestCluster<Machine extends StateMachine> {
     return `node-${checkId(id, "a node id")}:7000`;
   }
 
-  /** Starts a stopped node on its disk, or a new node that waits for `add`, with a new state machine. */
+  /**
+   * Starts a stopped node on its disk, or a new node that waits for `add`, with a new state machine. Once a restarted
+   * node has caught up, its state passes through `snapshot` and `restore`, so that a test shows what they lose.
+   */
   start(id: number): NodeOf<Machine> {
     const address = this.address(id);
     if (this.#running().includes(id)) throw new Error(`node ${id} is running; kill it first`);
@@ -117,16 +123,26 @@ export class TestCluster<Machine extends StateMachine> {
     if (this.#running().some((other) => this.machine(other) === machine)) {
       throw new TypeError("machine must create a new state machine for each node");
     }
+    const isRestart = this.#disks.has(id);
     const disk = this.#disks.get(id) ?? new MemoryDisk(++this.#lastStorageId);
     disk.crash(this.#random);
     this.#disks.set(id, disk);
     const bootstrap = Array.from({ length: this.#size }, (_, at) => ({ id: at + 1, address: this.address(at + 1) }));
     // Without kept entries, a node that falls behind is sent a snapshot, and restores it over its state.
     const tuning = { ...this.#tuning, keepEntries: 0, checkAddress: parseAddress };
-    const settings = { ...tuning, id, address, machine: withSlowSnapshots(machine), bootstrap };
+    let runtime!: NodeRuntime;
+    const applied = [...this.#processes.values()].map((process) => process.runtime.replica.commands);
+    const checked = checkedMachine(machine, {
+      reloadIndex: isRestart ? Math.max(...applied) : 0,
+      isWritingSnapshot: () => runtime.end === null && runtime.store.isBusy,
+      onFailure: (error) => {
+        if (error.code === "snapshotFailed") node.emit("warning", error);
+        else this.#failure ??= error;
+      },
+    });
+    const settings = { ...tuning, id, address, machine: checked, bootstrap };
     const storage = disk.open();
     const ports = { storage, network: this.#network.open(address, storage.storageId), random: this.#random };
-    let runtime!: NodeRuntime;
     const node: NodeOf<Machine> = new RaftNode((events) => (runtime = new NodeRuntime(settings, ports, events)));
     node.on("error", (error) => {
       if (node.listenerCount("error") === 1) this.#failure ??= error;
@@ -138,7 +154,10 @@ export class TestCluster<Machine extends StateMachine> {
     return node;
   }
 
-  /** Stops a node at once, like a power failure. Its pending calls reject. With `loseDisk`, it restarts empty. */
+  /**
+   * Stops a node at once, like a power failure. Its pending calls reject, and it stays down until {@link start}. With
+   * `loseDisk`, its disk is empty at that start, so it has to be replaced.
+   */
   kill(id: number, options: { readonly loseDisk?: boolean } = {}): void {
     checkKeys(options, "the options of kill", ["loseDisk"]);
     const { runtime } = this.#process(id);
@@ -216,23 +235,6 @@ export class TestCluster<Machine extends StateMachine> {
     if (process !== undefined) return process;
     throw new RangeError(`there is no node ${show(id)}; the ids are ${[...this.#processes.keys()].join(", ")}`);
   }
-}
-
-/**
- * Delays the writing of a captured state, as a large state does. Commands are applied meanwhile, so that even a small
- * test shows a capture that they modify.
- */
-function withSlowSnapshots(machine: StateMachine): StateMachine {
-  const delay = (state: unknown): unknown =>
-    typeof state === "function" ? () => sleep(SNAPSHOT_DELAY_MS).then(() => state()) : state;
-  return {
-    apply: (command, context) => machine.apply(command, context),
-    restore: (records) => machine.restore(records),
-    snapshot() {
-      const state = machine.snapshot();
-      return isThenable(state) ? state.then(delay) : delay(state);
-    },
-  };
 }
 
 function checkId(value: number, name: string): number {

@@ -1,0 +1,72 @@
+import { isRejection, messageOf, RaftNodeError } from "../errors.ts";
+import { type ApplyContext, isThenable, type StateMachine } from "../machine.ts";
+import { iterableOf } from "../snapshots/file-snapshot-store.ts";
+import { sleep } from "../timing.ts";
+import { decodeValue, type Encoded, encodeValue } from "../values.ts";
+
+const SNAPSHOT_DELAY_MS = 20;
+
+export interface CheckedMachineOptions {
+  /** The index of the command after which the state is saved and restored, or 0. */
+  readonly reloadIndex: number;
+  /** Whether the node is writing a snapshot, whose capture might not survive a restore. */
+  readonly isWritingSnapshot: () => boolean;
+  readonly onFailure: (error: RaftNodeError) => void;
+}
+
+/**
+ * Wraps a state machine so that even a small test shows a faulty `snapshot` or `restore`.
+ *
+ * - The writing of a captured state is delayed, as that of a large state is. Commands are applied meanwhile, which
+ *   shows a capture that they modify.
+ * - A restarted node replays its log, and so rebuilds a state that its snapshots would lose. Once it has caught up, its
+ *   state therefore passes through `snapshot` and `restore`.
+ */
+export function checkedMachine(machine: StateMachine, options: CheckedMachineOptions): StateMachine {
+  const delay = (state: unknown): unknown =>
+    typeof state === "function" ? () => sleep(SNAPSHOT_DELAY_MS).then(() => state()) : state;
+  const applyAndReload = async (command: unknown, context: ApplyContext): Promise<unknown> => {
+    try {
+      const result = await machine.apply(command, context);
+      await reload(machine, options);
+      return result;
+    } catch (error) {
+      if (isRejection(error)) await reload(machine, options);
+      throw error;
+    }
+  };
+  return {
+    apply: (command, context) =>
+      context.index === options.reloadIndex ? applyAndReload(command, context) : machine.apply(command, context),
+    restore: (records) => machine.restore(records),
+    snapshot() {
+      const state = machine.snapshot();
+      return isThenable(state) ? state.then(delay) : delay(state);
+    },
+  };
+}
+
+async function reload(machine: StateMachine, { isWritingSnapshot, onFailure }: CheckedMachineOptions): Promise<void> {
+  while (isWritingSnapshot()) await sleep(1);
+  const records: Encoded[] = [];
+  try {
+    const state: unknown = await machine.snapshot();
+    const add = (record: unknown): void => {
+      const encoded = encodeValue(record, "a record of the snapshot");
+      records.push(typeof encoded === "string" ? encoded : Buffer.from(encoded));
+    };
+    const iterable = iterableOf(typeof state === "function" ? await state() : state);
+    if (Symbol.asyncIterator in iterable) for await (const record of iterable) add(record);
+    else for (const record of iterable) add(record);
+  } catch (cause) {
+    return onFailure(new RaftNodeError("snapshotFailed", `snapshot failed: ${messageOf(cause)}`, { cause }));
+  }
+  async function* decoded(): AsyncGenerator<unknown> {
+    for (const record of records) yield decodeValue(record);
+  }
+  try {
+    await machine.restore(decoded());
+  } catch (cause) {
+    onFailure(new RaftNodeError("machineFailed", `restore failed: ${messageOf(cause)}`, { cause }));
+  }
+}
