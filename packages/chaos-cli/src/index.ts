@@ -9,7 +9,7 @@ export {
   type TopicMetadata,
 } from "./metadata.ts";
 export type { PartitionMetadata } from "./partition-metadata.ts";
-export type { Report, RunResult } from "./report.ts";
+export type { Failure, Report, RunResult } from "./report.ts";
 export { runScenario } from "./runner.ts";
 export type { RunnerOptions } from "./runner-options.ts";
 export { catchUp } from "./scenario/catch-up.ts";

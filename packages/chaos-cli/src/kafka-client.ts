@@ -11,16 +11,17 @@ import {
   type RecordMetadata,
   type RetryOptions,
 } from "kafkajs";
-import type { ClusterAccess } from "./address.ts";
+import type { Address, ClusterAccess } from "./address.ts";
 import { Brokers } from "./brokers.ts";
+import { SetupError } from "./failure.ts";
 import { guardedProducer } from "./guarded-producer.ts";
 import { KafkaJsSockets } from "./kafkajs-sockets.ts";
 import { readLog } from "./log-reader.ts";
 import { OwnResources } from "./own-resources.ts";
 import { readRecord } from "./record.ts";
 import { CLIENT_ID, kafkaJsSecurity } from "./security/client-settings.ts";
-import type { ConsumedRecord } from "./verdict.ts";
-import { waitFor, within } from "./wait-for.ts";
+import type { ConsumedRecord, Loss } from "./verdict.ts";
+import { FatalError, waitFor, within } from "./wait-for.ts";
 
 /**
  * Retries every 50 ms for longer than any scenario lasts, so that measured times reflect the cluster and not the
@@ -85,6 +86,7 @@ export class KafkaClient {
   readonly #sequenceErrors = new Set<string>();
   /** The offset after the latest acknowledged record, by topic and partition. */
   readonly #ackedEnds = new Map<string, Map<number, number>>();
+  readonly #losses = new Map<string, () => Loss>();
   readonly #disconnects: (() => Promise<void>)[] = [];
 
   constructor(options: KafkaClientOptions) {
@@ -120,7 +122,21 @@ export class KafkaClient {
   /** Creates a topic (by default one partition with three replicas) and waits for its leaders. */
   createTopic(topic: string, numPartitions = 1, replicationFactor = 3): Promise<void> {
     const { topicConfig: config = {}, isShared: mustBeNew = false, signal } = this.#options;
-    return this.#own.createTopic({ name: topic, numPartitions, replicationFactor, config, mustBeNew }, signal);
+    const created = this.#own.createTopic({ name: topic, numPartitions, replicationFactor, config, mustBeNew }, signal);
+    return created.catch((cause: unknown) => {
+      // The cluster rejects the topic's settings, or the user.
+      throw cause instanceof FatalError ? new SetupError(cause.message, { cause }) : cause;
+    });
+  }
+
+  /** Sets the function that names the acknowledged records of a topic, in case the whole topic is lost. */
+  describeLoss(topic: string, describe: () => Loss): void {
+    this.#losses.set(topic, describe);
+  }
+
+  /** Returns the run's topics that none of these brokers knows anymore, and stops counting them as its own. */
+  async takeLostTopics(brokers: readonly Address[]): Promise<{ topic: string; loss: Loss | undefined }[]> {
+    return (await this.#own.takeLost(brokers)).map((topic) => ({ topic, loss: this.#losses.get(topic)?.() }));
   }
 
   /** Declares a group of the run. @throws Error if the client may not use it, which KafkaJS would retry silently. */

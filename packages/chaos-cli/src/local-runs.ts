@@ -1,7 +1,9 @@
 /** Runs a scenario on a new cluster of Chronik processes, which are all killed however the run ends. */
+
 import { type Command, findChronik } from "./chronik-command.ts";
 import { Cluster } from "./cluster.ts";
 import { KafkaClient } from "./kafka-client.ts";
+import { reportLostTopics } from "./lost-topics.ts";
 import { attempt, type OneRun, type RunEnd, type RunOnce } from "./one-run.ts";
 import { Steps } from "./report.ts";
 import type { RunnerOptions } from "./runner-options.ts";
@@ -24,7 +26,7 @@ async function runOnce(scenario: Scenario, chronik: Command, options: OneRun): P
   const client = new KafkaClient({ ...cluster.access, verbose, acks, onAcked, onRead, signal });
   const steps = new Steps({ count: scenario.stepCount, print });
   try {
-    return await attempt({ scenario, client, end, signal }, async () => {
+    const ended = await attempt({ scenario, client, end, signal }, async () => {
       const result = await scenario.run({ cluster, client, steps, run: `${process.pid}-${options.index}`, signal });
       await client.close();
       cluster.close();
@@ -33,6 +35,7 @@ async function runOnce(scenario: Scenario, chronik: Command, options: OneRun): P
       const summary = `${result.summary}; did not stop cleanly at the end: ${unclean.join(", ")}`;
       return { ...result, passed: false, summary };
     });
+    return await reportLostTopics(ended, { cluster, client });
   } finally {
     await cluster.killAll();
     cluster.close();

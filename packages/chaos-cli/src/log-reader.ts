@@ -18,6 +18,9 @@ const PROGRESS_MS_MAX = 90_000;
 /** How long the high watermark may stay below an acknowledged record before the record counts as missing. */
 const REPLICATION_MS_MAX = 15_000;
 
+/** A broker has returned records that cannot be decoded. */
+export class CorruptLogError extends FatalError {}
+
 export interface LogRead {
   readonly topic: string;
   /** The first offset, by partition. Default 0. */
@@ -81,7 +84,7 @@ async function readPartition(
     try {
       fetched = readCommittedFetch(response, offset);
     } catch (cause) {
-      throw new FatalError(`cannot decode ${name} from offset ${offset}: ${(cause as Error).message}`, { cause });
+      throw new CorruptLogError(`cannot decode ${name} from offset ${offset}: ${(cause as Error).message}`, { cause });
     }
     if (fetched.errorCode === errorCodes.OFFSET_OUT_OF_RANGE) {
       // The log has lost its start or its end. The verdict names the records.

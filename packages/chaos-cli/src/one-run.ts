@@ -1,5 +1,7 @@
 /** What a run on a new cluster and a run on a running cluster have in common. */
+import { failureOf, isCausedBy, SetupError } from "./failure.ts";
 import type { KafkaClient } from "./kafka-client.ts";
+import { CorruptLogError } from "./log-reader.ts";
 import type { RunResult } from "./report.ts";
 import type { RunnerOptions } from "./runner-options.ts";
 import type { Scenario } from "./scenario/scenario.ts";
@@ -50,7 +52,7 @@ export async function attempt(
   const late = new Error(`timed out after ${minutesMax} minutes; --verbose shows what KafkaJS is waiting for`);
   // Node.js runs a timer at once if its delay exceeds 32 bits.
   const timer = setTimeout(() => end.abort(late), Math.min(minutesMax * 60_000, 2 ** 31 - 1));
-  const result = await abortable(work(), signal).catch(failureOf);
+  const result = await abortable(work(), signal).catch(resultOf);
   clearTimeout(timer);
   const { sequenceErrors, unresolvedError } = client;
   const isInterrupted = !result.passed && signal.aborted && !end.signal.aborted && sequenceErrors.length === 0;
@@ -58,13 +60,18 @@ export async function attempt(
   const isStuck = result.tookMs === null && !result.passed && !isInterrupted && unresolvedError !== undefined;
   const notes = [...sequenceErrors, ...(isStuck ? [`a producer was retrying after: ${unresolvedError}`] : [])];
   const summary = [result.summary, ...notes].join("; ");
-  return { result: { ...result, passed: result.passed && sequenceErrors.length === 0, summary }, isInterrupted };
+  if (result.passed && sequenceErrors.length === 0) return { result, isInterrupted };
+  let failure = sequenceErrors.length > 0 ? "data" : failureOf(result);
+  if (isInterrupted && failure !== "data") failure = "interrupted";
+  return { result: { ...result, passed: false, failure, summary }, isInterrupted };
 }
 
-function failureOf(error: unknown): RunResult {
+function resultOf(error: unknown): RunResult {
   const message = error instanceof Error ? error.message : String(error);
   return {
     passed: false,
+    ...(isCausedBy(error, SetupError) && { failure: "setup" }),
+    ...(isCausedBy(error, CorruptLogError) && { failure: "data" }),
     summary: isFromKafkaJs(error) ? `no verdict, because KafkaJS stopped retrying: ${message}` : message,
     tookMs: null,
     details: error instanceof VerdictError ? { verdict: error.verdict } : {},

@@ -1,5 +1,6 @@
 import { createTopics, deleteGroups, deleteTopics, errorCodes } from "@chronik/kafka-protocol";
-import { type Brokers, checkResponse } from "./brokers.ts";
+import type { Address } from "./address.ts";
+import { type Brokers, checkResponse, type MetadataResponse } from "./brokers.ts";
 import { waitFor } from "./wait-for.ts";
 
 const REQUEST_MS_MAX = 30_000;
@@ -23,6 +24,8 @@ export class OwnResources {
   readonly #brokers: Brokers;
   readonly topics = new Set<string>();
   readonly groups = new Set<string>();
+  /** The topics that have had leaders, and whose deletion has not been requested. */
+  readonly #created = new Set<string>();
 
   constructor(brokers: Brokers) {
     this.#brokers = brokers;
@@ -52,6 +55,28 @@ export class OwnResources {
       const partitions = (await this.#brokers.metadata([name])).topics[0]?.partitions ?? [];
       return partitions.length > 0 && partitions.every(({ leaderId }) => leaderId >= 0) ? true : undefined;
     });
+    this.#created.add(name);
+  }
+
+  /**
+   * Returns the topics that were created but no longer exist, and forgets them. All these brokers must be live and
+   * agree, because one that has lost its own disk knows no topic until it has caught up.
+   */
+  async takeLost(brokers: readonly Address[]): Promise<string[]> {
+    const names = [...this.#created];
+    if (names.length === 0) return [];
+    const views = await Promise.allSettled(brokers.map((broker) => this.#brokers.metadata(names, broker)));
+    const isUnknown = (name: string, { brokers: live, topics }: MetadataResponse) =>
+      live.length === brokers.length &&
+      topics.find((topic) => topic.name === name)?.errorCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
+    const lost = names.filter((name) =>
+      views.every((view) => view.status === "fulfilled" && isUnknown(name, view.value)),
+    );
+    for (const name of lost) {
+      this.#created.delete(name);
+      this.topics.delete(name);
+    }
+    return lost;
   }
 
   /** Deletes the groups and the topics. Returns one sentence for each that remains. */
@@ -77,6 +102,7 @@ export class OwnResources {
   }
 
   async #deleteTopic(topic: string): Promise<void> {
+    this.#created.delete(topic);
     await waitFor({ what: `the deletion of the topic ${topic}`, timeoutMs: WAIT_MS_MAX, pollMs: POLL_MS }, async () => {
       const body = { topicNames: [topic], timeoutMs: REQUEST_MS_MAX };
       const options = { versionMax: DELETE_TOPICS_VERSION, timeoutMs: 2 * REQUEST_MS_MAX };

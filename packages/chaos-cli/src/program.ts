@@ -1,4 +1,5 @@
 /** The commands and options of `chronik-chaos`. */
+
 import { readFileSync } from "node:fs";
 import { inspect } from "node:util";
 import { Command, InvalidArgumentError, Option } from "commander";
@@ -6,6 +7,7 @@ import { type Command as ChronikCommand, findChronik } from "./chronik-command.t
 import { confirmPlan } from "./confirm.ts";
 import type { CrowdSizes } from "./crowd/crowd.ts";
 import { hideKafkaJsWarning } from "./kafkajs-warning.ts";
+import { makeReport, type Report } from "./report.ts";
 import { runScenario } from "./runner.ts";
 import type { RunnerOptions } from "./runner-options.ts";
 import { bulkCatchUp } from "./scenario/bulk-catch-up.ts";
@@ -67,7 +69,7 @@ interface ChosenFaults {
 
 const KILLS = [
   "--kills <count>",
-  "Kill this many processes with SIGKILL, in addition to other faults",
+  "Kill at least this many processes with SIGKILL, in addition to other faults",
   parseCount,
   KILLS_BY_DEFAULT,
 ] as const;
@@ -238,12 +240,16 @@ async function main(scenario: Scenario, flags: Flags): Promise<void> {
     print: (line) => output.write(`${line}\n`),
     signal: abort.signal,
   };
+  const printJson = (report: Report) => flags.json && process.stdout.write(`${JSON.stringify(report, null, 2)}\n`);
   try {
     const report = await runScenario(scenario, options);
-    if (flags.json) process.stdout.write(`${JSON.stringify(report, null, 2)}\n`);
+    printJson(hasCrashed && report.failure !== "data" ? { ...report, passed: false, failure: "other" } : report);
     process.exitCode = report.passed && !hasCrashed ? 0 : 1;
   } catch (error) {
-    process.stderr.write(`chronik-chaos: ${(error as Error).message}\n`);
+    const { message } = error as Error;
+    process.stderr.write(`chronik-chaos: ${message}\n`);
+    const failure = abort.signal.aborted ? "interrupted" : "setup";
+    printJson({ ...makeReport(scenario.name, scenario.measure, []), failure, error: message });
     process.exitCode = 1;
   }
   // KafkaJS may still be retrying connections to stopped nodes.

@@ -31,6 +31,17 @@ describe("makeReport", () => {
     expect(formatReport(report)).toBe("FAILED: 1 of 2 runs; x: median 1 ms, worst 1 ms");
   });
 
+  it("names the most serious failure, so that an interruption does not hide a loss", () => {
+    const failureOf = (...runs: RunResult[]) => makeReport("cold", "x", runs).failure;
+    const interrupted: RunResult = { ...result(false, null), failure: "interrupted" };
+    const lost = { ...result(false, 1), details: { late: { passed: false } } };
+    const slow = { ...result(false, 1), details: { verdict: { passed: true }, term: null } };
+    expect(failureOf(result(true, 1))).toBeUndefined();
+    expect(failureOf(result(true, 1), interrupted)).toBe("interrupted");
+    expect(failureOf(slow, interrupted)).toBe("other");
+    expect(failureOf(slow, lost, interrupted)).toBe("data");
+  });
+
   it("fails without times if there was no run", () => {
     expect(makeReport("cold", "x", [])).toMatchObject({ passed: false, medianMs: null, worstMs: null });
     expect(formatReport(makeReport("cold", "x", []))).toBe("FAILED: 0 of 0 runs");

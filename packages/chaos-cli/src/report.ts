@@ -1,3 +1,5 @@
+import { worstFailure } from "./failure.ts";
+
 /** Prints what a scenario does, step by step. */
 export class Steps {
   readonly #print: (line: string) => void;
@@ -26,9 +28,21 @@ export class Steps {
   }
 }
 
+/**
+ * Why a run failed:
+ *
+ * - `data`: records, committed offsets or topics were lost, or records were duplicated, reordered or changed.
+ * - `setup`: the cluster could not be tested, or a command of the cluster file does not work.
+ * - `interrupted`: a signal ended the run.
+ * - `other`: anything else, such as a timeout, an exceeded limit, or a node that was not restored.
+ */
+export type Failure = "data" | "setup" | "interrupted" | "other";
+
 /** The result of one run of a scenario. */
 export interface RunResult {
   readonly passed: boolean;
+  /** Why the run failed. Absent if it passed. A scenario may omit it. */
+  readonly failure?: Failure;
   /** A one-sentence description of the result. */
   readonly summary: string;
   /** The scenario's main measurement in milliseconds, or null if the run failed before it. */
@@ -43,6 +57,10 @@ export interface Report {
   readonly scenario: string;
   /** Whether every requested run took place and passed. */
   readonly passed: boolean;
+  /** The most serious failure of any run, in the order `data`, `other`, `setup`, `interrupted`. Absent if it passed. */
+  readonly failure?: Failure;
+  /** With `--json`, the error that kept a run from starting. `runScenario` throws it instead. */
+  readonly error?: string;
   /** A description of what `tookMs` measures. */
   readonly measure: string;
   /** The median of the runs' `tookMs`, or null if none has one. */
@@ -55,9 +73,11 @@ export interface Report {
 export function makeReport(scenario: string, measure: string, runs: readonly RunResult[]): Report {
   const times = runs.flatMap(({ tookMs }) => (tookMs === null ? [] : [tookMs]));
   const passed = runs.length > 0 && runs.every((run) => run.passed);
+  const failure = worstFailure(runs);
   return {
     scenario,
     passed,
+    ...(failure && { failure }),
     measure,
     medianMs: median(times),
     worstMs: times.length > 0 ? Math.max(...times) : null,

@@ -142,7 +142,18 @@ describe("runScenario", () => {
     const abort = new AbortController();
     const print = (line: string) => line === "passed: fine" && abort.abort();
     const { report } = start(async () => PASSED, { runs: 3, signal: abort.signal, print });
-    expect(await report).toMatchObject({ passed: false, runs: [{ passed: true }] });
+    expect(await report).toMatchObject({ passed: false, failure: "interrupted", runs: [{ passed: true }] });
+  });
+
+  it.each([
+    [1, "fake passed: with acks=1, fine"],
+    [2, "fake passed: 2 runs with acks=1"],
+  ])("names acks=1 in the verdict and in the heading of %i runs", async (runs, title) => {
+    const page = join(directory, "run.html");
+    const { report, lines } = start(async () => PASSED, { acks: 1, runs, report: page });
+    await report;
+    expect(lines).toContain("passed: with acks=1, fine");
+    expect(readFileSync(page, "utf8")).toContain(title);
   });
 
   it("rejects another spelling of acks instead of guessing", async () => {
@@ -200,7 +211,7 @@ describe("runScenario", () => {
       },
       { signal: abort.signal, runs: 5 },
     );
-    expect((await report).runs).toHaveLength(1);
+    expect(await report).toMatchObject({ failure: "interrupted", runs: [{ failure: "interrupted" }] });
     expect(lines).toContain("FAILED: interrupted by SIGINT");
     expect([1, 2, 3].map((nodeId) => isAlive(join(directory, "data/fake-1", `node-${nodeId}.pid`)))).toEqual([
       false,

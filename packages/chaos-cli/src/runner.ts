@@ -1,10 +1,12 @@
 /** Runs a scenario one or more times, each with a directory of its own. That of a failed run is kept for diagnosis. */
+
 import { existsSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { ReportFile } from "@chronik/console/timeline/report-file";
 import { readVolume } from "@chronik/wal/internal/node";
 import { prepareExternalRuns } from "./external/external-runs.ts";
+import { failureOf } from "./failure.ts";
 import { prepareLocalRuns } from "./local-runs.ts";
 import { formatReport, makeReport, type Report, type RunResult } from "./report.ts";
 import { type RunnerOptions, withDefaults } from "./runner-options.ts";
@@ -15,6 +17,9 @@ import { RunRecorder } from "./timeline/run-recorder.ts";
  * Runs a scenario the requested number of times, and resolves to the report that `--json` prints. By then, no process
  * of a new cluster is left, and the nodes of a running cluster have been brought back. It installs no signal handlers,
  * so pass a `signal` that lets it clean up.
+ *
+ * Of the exported scenarios, only {@link failover} and {@link cold} accept the option `cluster`. `failover --stop`,
+ * `rolling`, `soak` and `transactions` are not exported; run them with `chronik-chaos --json`.
  *
  * @example
  * ```js
@@ -36,13 +41,19 @@ export async function runScenario(scenario: Scenario, given: Partial<RunnerOptio
   const page = options.report === undefined ? undefined : new ReportFile(options.report);
   const isExternal = options.cluster !== undefined;
   const runOnce = isExternal ? await prepareExternalRuns(scenario, options) : prepareLocalRuns(scenario, options);
-  const recorder = page && new RunRecorder(scenario.name);
+  const recorder = page && new RunRecorder(scenario.name, options.acks);
   const runs: RunResult[] = [];
   for (let index = 1; index <= options.runs && !options.signal.aborted; index++) {
     if (options.runs > 1) options.print(`run ${index} of ${options.runs}`);
     const directory = createRunDir(options.data, `${scenario.name}-${index}`);
     requireFreeSpace(directory, scenario);
-    const { result, isInterrupted, isLast } = await runOnce({ ...options, index, directory, recorder });
+    const { isInterrupted, isLast, ...end } = await runOnce({ ...options, index, directory, recorder });
+    const result: RunResult = {
+      ...end.result,
+      ...(!end.result.passed && { failure: failureOf(end.result) }),
+      // The same loss means something else with acks=all, and a summary is often read without its command.
+      summary: `${options.acks === 1 ? "with acks=1, " : ""}${end.result.summary}`,
+    };
     recorder?.runEnded(directory, result.passed || isInterrupted ? null : result.summary);
     options.print(`${result.passed ? "passed" : "FAILED"}: ${result.summary}`);
     // The data of an aborted run is not useful for diagnosis.
@@ -55,7 +66,7 @@ export async function runScenario(scenario: Scenario, given: Partial<RunnerOptio
   }
   const made = makeReport(scenario.name, scenario.measure, runs);
   const skipped = options.runs - runs.length;
-  const report = { ...made, passed: made.passed && skipped <= 0 };
+  const report: Report = skipped > 0 ? { ...made, passed: false, failure: made.failure ?? "interrupted" } : made;
   if (options.runs > 1) options.print(`${formatReport(report)}${skipped > 0 ? `; ${skipped} skipped` : ""}`);
   if (page && recorder) {
     page.write(recorder.timeline(report));

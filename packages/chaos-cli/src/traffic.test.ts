@@ -31,6 +31,7 @@ class FakeTopic {
 
   client(): KafkaClient {
     return {
+      describeLoss() {},
       impatientProducer: async () => ({ send: this.#produce }) as unknown as Producer,
       read: async ({ from }: { from: ReadonlyMap<number, number> }, onRecord: (record: ConsumedRecord) => void) => {
         for (const [partition, log] of this.log.entries()) log.slice(from.get(partition) ?? 0).forEach(onRecord);

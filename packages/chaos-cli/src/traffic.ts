@@ -1,6 +1,6 @@
 import type { KafkaClient } from "./kafka-client.ts";
 import { PartitionProducer } from "./partition-producer.ts";
-import { Acks, Audit, type Verdict } from "./verdict.ts";
+import { Acks, Audit, lossOf, type Verdict } from "./verdict.ts";
 import { waitFor } from "./wait-for.ts";
 
 const ACK_MS_MAX = 60_000;
@@ -37,6 +37,7 @@ export class Traffic {
 
   static async start(client: KafkaClient, options: TrafficOptions): Promise<Traffic> {
     const acks = new Acks();
+    client.describeLoss(options.topic, () => lossOf(new Audit().verdict(acks)));
     const partitions = Array.from({ length: options.partitionCount }, (_, partition) => partition);
     const producers = await Promise.all(partitions.map(() => client.impatientProducer()));
     const senders = producers.map(

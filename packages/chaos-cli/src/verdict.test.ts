@@ -64,8 +64,16 @@ describe("judge", () => {
       "missing: 0-2, 4, 6 at t partition 0 offsets 100-103 and t partition 1 offset 100",
       "duplicated: 5 at t partition 1 offset 2",
       "out of order: 3 at t partition 1 offset 1",
-      "corrupt: -1 at t partition 1 offset 3",
+      "a record that this run did not send at t partition 1 offset 3",
     ]);
+  });
+
+  it("counts the records that the run did not send, apart from its own corrupt ones", () => {
+    const consumed = [-1, -1, 0].map((id, offset) => ({ id, partition: 0, offset, intact: false }));
+    expect(judge([], consumed)).toMatchObject({ passed: false, damaged: [-1, 0] });
+    expect(formatVerdict(judge([], consumed))).toBe(
+      "0 distinct of 0; corrupt: 0, and 2 records that this run did not send, at partition 0 offsets 0-2",
+    );
   });
 
   it("limits the ranges of offsets, and still counts all", () => {

@@ -30,7 +30,7 @@ export interface Verdict {
   readonly duplicated: readonly number[];
   /** Read after a record of the same partition that was sent later. */
   readonly outOfOrder: readonly number[];
-  /** Corrupt records, whose key, headers or value differ from what was sent. */
+  /** Corrupt records, whose key or headers differ from what was sent, and −1 if any value was never sent. */
   readonly damaged: readonly number[];
   /** Read from a different partition than the acknowledgment named. */
   readonly misplaced: readonly number[];
@@ -49,6 +49,17 @@ export class VerdictError extends Error {
     super(message);
     this.verdict = verdict;
   }
+}
+
+/** The verdict on a topic that no longer exists, and its text. */
+export interface Loss {
+  readonly verdict: object;
+  readonly text: string;
+}
+
+/** Returns the loss that a verdict on no consumed records describes. */
+export function lossOf(verdict: Verdict): Loss {
+  return { verdict, text: formatVerdict(verdict) };
 }
 
 /** The offset of each id. A typed array, because runs track millions of records. */
@@ -214,9 +225,20 @@ export function formatVerdict(verdict: Verdict): string {
     .filter((category) => verdict[category].length > 0)
     .map((category) => {
       const where = formatLocations(verdict.locations ?? [], category);
-      return `; ${LABELS[category]}: ${formatIds(verdict[category])}${where === "" ? "" : ` at ${where}`}`;
+      return `; ${formatProblem(verdict, category)}${where === "" ? "" : ` at ${where}`}`;
     });
   return `${verdict.distinct} distinct of ${verdict.acked}${categories.join("")}`;
+}
+
+function formatProblem(verdict: Verdict, category: keyof typeof LABELS): string {
+  const ids = verdict[category].filter((id) => id >= 0);
+  const known = `${LABELS[category]}: ${formatIds(ids)}`;
+  if (ids.length === verdict[category].length) return known;
+  // All foreign records share the id −1, so only their locations count them.
+  const locations = (verdict.locations ?? []).filter(({ problem }) => problem === category);
+  const count = locations.reduce((sum, location) => sum + location.count, 0) - ids.length;
+  const foreign = `${count > 1 ? `${count} records` : "a record"} that this run did not send`;
+  return ids.length === 0 ? foreign : `${known}, and ${foreign},`;
 }
 
 const LABELS = {

@@ -57,8 +57,8 @@ async function spawnChaos(args: string, actions: Actions, settings: object = {})
   child.stdout.on("data", (bytes) => (output.stdout += bytes));
   child.stderr.on("data", (bytes) => (output.log += bytes));
   const ended = once(child, "close").then(([code]) => {
-    const run = output.stdout === "" ? undefined : (JSON.parse(output.stdout) as Report).runs[0];
-    return { code, log: output.log, run, commands: control.received };
+    const report = output.stdout === "" ? undefined : (JSON.parse(output.stdout) as Report);
+    return { code, log: output.log, report, run: report?.runs[0], commands: control.received };
   });
   return { child, ended };
 }
@@ -112,6 +112,8 @@ it("changes nothing without confirmation, or if the scenario, the file or the cl
   const plan = await expectRejected("add --yes", "cold", actions);
   expect(plan).toContain("cold kills ALL nodes at once");
   expect(plan).toMatch(/kill +\S+ \S+control-client.mjs \d+ kill 3\n/);
+  const { report } = await chaos("cold --yes", actions, { nodes: [0, 1, 2] });
+  expect(report).toMatchObject({ passed: false, failure: "setup", error: expect.stringContaining("live brokers") });
   for (const name of ["schemas", "queue"]) await expectRejected("needs Chronik", `${name} --yes`, actions);
   await expectRejected("--secure applies only", "cold --yes --secure", actions);
   await expectRejected(": pause, resume", "soak --yes", withoutPause);
@@ -135,7 +137,57 @@ it("names the records that acks=1 loses, and keeps their topic", async () => {
   const { code, run } = await chaos("soak --kills 1 --seed 2 --acks 1 --yes", { ...actions, start: startLate });
   expect(code).toBe(1);
   expect(run?.summary).toMatch(/missing: \d+.* at chronik-chaos-soak-\S+ partition \d offsets? \d+/);
+  expect(run?.failure).toBe("data");
   expect(run?.details).toMatchObject({ notRestored: [], kept: { topics: [expect.stringContaining("soak")] } });
+});
+
+it.each([
+  ["cold", { missing: expect.arrayContaining([0]), distinct: 0 }],
+  ["soak --kills 3 --seed 3", { missing: expect.arrayContaining([0]), distinct: 0 }],
+  ["transactions --kills 3 --seed 17", { problems: expect.arrayContaining([expect.stringContaining("is missing")]) }],
+])("%s reports the loss of its whole topic", async (args, verdict) => {
+  const actions = await start();
+  const down = new Set<number>();
+  let hasLostAll = false;
+  const kill = async (nodeId: number) => {
+    await actions.kill!(nodeId);
+    hasLostAll ||= down.add(nodeId).size === 3;
+  };
+  const startEmpty = (nodeId: number) => {
+    if (down.delete(nodeId) && hasLostAll) rmSync(join(directory, `node-${nodeId}`), { recursive: true });
+    return actions.start!(nodeId);
+  };
+  // A start must not overtake the command of another node's kill.
+  const startLast = (nodeId: number) => Promise.all(kills).then(() => startEmpty(nodeId));
+  const kills: Promise<void>[] = [];
+  const commands = { ...actions, kill: (nodeId: number) => kills[kills.push(kill(nodeId)) - 1], start: startLast };
+  const { report, run, log } = await chaos(`${args} --yes`, commands, { timeoutSeconds: 30 });
+  expect(run?.summary, log).toMatch(/^the topic \S+ no longer exists, and all its acknowledged records are lost: \d+/);
+  expect(report?.failure).toBe("data");
+  expect(run?.details).toMatchObject({ verdict: { passed: false, ...verdict }, kept: { topics: [], groups: [] } });
+});
+
+it("has no verdict if the cluster only rejects writes", async () => {
+  const settings = { topicConfig: { "min.insync.replicas": 3 }, timeoutSeconds: 30 };
+  const { report, run } = await chaos("failover --yes", await start(), settings);
+  expect(run?.summary).toMatch(/^no verdict: timed out after 30 s waiting for an acknowledgment/);
+  expect(report?.failure).toBe("other");
+});
+
+it.each([
+  ["start", "kill", /^the start command exited with code 0, but node \d did not come up within 20 s .*check its log/],
+  ["resume", "pause", /^the resume command exited with code 0, but node \d did not come back within 20 s/],
+  ["reconnect", "disconnect", /^the reconnect command exited with code 0, but node \d did not come back within 20 s/],
+])("finds a %s without effect on a single node", async (undo, fault, summary) => {
+  const actions = await start();
+  const all = { ...actions, disconnect: actions.pause!, reconnect: actions.resume!, [undo]: () => {} };
+  const { report, run, log, commands } = await chaos("soak --kills 1 --seed 2 --yes", all, { timeoutSeconds: 20 });
+  expect(run?.summary, log).toMatch(summary);
+  expect(report?.failure).toBe("setup");
+  expect(commands.filter((command) => command.startsWith(fault))).toHaveLength(1);
+  const nodeId = Number(commands.find((command) => command.startsWith(fault))!.split(" ")[1]);
+  expect(run?.summary).toContain(`(it does not respond at 127.0.0.1:${cluster.address(nodeId).port})`);
+  expect(log).not.toMatch(/had no fault|\[1\/4\]/);
 });
 
 it.each(["failover", "cold"])("%s fails if the kill command is a clean shutdown", async (scenario) => {
@@ -269,22 +321,28 @@ it("repeats a start that had no effect", async () => {
 
 it("reconnects a node that it has cut off", async () => {
   const actions = await start();
-  // To the other nodes, a suspended node is the same as one that is cut off. With this seed, that is the first fault.
+  // To the other nodes, a suspended node is the same as one that is cut off. With this seed, that is the first
+  // fault after the trial.
   const network = { disconnect: actions.pause!, reconnect: actions.resume! };
   const { code, log, commands } = await chaos("soak --kills 1 --seed 4 --yes", { ...actions, ...network });
   expect(code, log).toBe(0);
-  expect(commands.filter((command) => command.includes("connect")).join()).toMatch(/^disconnect (\d),reconnect \1$/);
+  expect(commands.filter((command) => command.includes("connect")).join()).toMatch(
+    /^disconnect (\d),reconnect \1,disconnect (\d),reconnect \2$/,
+  );
 });
 
 it.each(["a repeated Ctrl-C", "a closed output"])("restores suspended nodes after %s", async (cause) => {
   const actions = await start();
+  let pauses = 0;
   const pause = (nodeId: number) => {
     actions.pause!(nodeId);
+    // The first suspension is the trial.
+    if (++pauses === 1) return;
     if (cause === "a closed output") child.stderr.destroy();
     else child.kill("SIGINT");
   };
   const resume = (nodeId: number) => {
-    child.kill("SIGQUIT");
+    if (pauses > 1) child.kill("SIGQUIT");
     actions.resume!(nodeId);
   };
   const { child, ended } = await spawnChaos("soak --kills 50 --seed 2 --yes", { ...actions, pause, resume });

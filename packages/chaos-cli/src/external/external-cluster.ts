@@ -1,14 +1,16 @@
 import { join } from "node:path";
+import { ClientError } from "@chronik/client";
 import { formatAddress } from "@chronik/common";
 import type { Address } from "../address.ts";
 import { Brokers } from "../brokers.ts";
 import { ClusterUnderTest, type ExternalAction, type Network } from "../cluster-under-test.ts";
+import { SetupError } from "../failure.ts";
 import { type Wait, waitFor } from "../wait-for.ts";
 import type { ClusterFile } from "./cluster-file.ts";
 import { formatCommand } from "./command-template.ts";
 import { healthProblem, METADATA_MS_MAX } from "./discovery.ts";
 import { type FaultCommand, NodeControl, type UndoCommand } from "./node-control.ts";
-import { ATTEMPTS, restoreNode } from "./restore-node.ts";
+import { ATTEMPTS, describeNoReturn, restoreNode } from "./restore-node.ts";
 
 /** Other clients use the cluster too, so it is polled less often than a local one. */
 const POLL_MS = 50;
@@ -23,6 +25,9 @@ const ACTIONS: Readonly<Record<FaultCommand | UndoCommand, ExternalAction>> = {
   disconnect: "disconnected",
   reconnect: "reconnected",
 };
+
+/** A node responds, but has not rejoined the cluster. */
+class NotLiveError extends Error {}
 
 export interface ExternalClusterOptions {
   readonly file: ClusterFile;
@@ -63,7 +68,7 @@ export class ExternalCluster extends ClusterUnderTest {
     }
     const network: Network = {
       disconnect: (nodeId) => this.#disconnect(nodeId),
-      reconnect: (nodeId) => this.#undo("reconnect", nodeId).then(() => this.#awaitReturn(nodeId)),
+      reconnect: (nodeId) => this.#reconnect(nodeId),
     };
     const canDisconnect = [...file.nodes.values()].every((commands) => commands.disconnect !== undefined);
     this.external = { sessionTimeoutMs: file.sessionTimeoutMs, network: canDisconnect ? network : undefined };
@@ -97,9 +102,11 @@ export class ExternalCluster extends ClusterUnderTest {
 
   async resume(nodeId: number): Promise<void> {
     await this.#undo("resume", nodeId);
-    const what = `node ${nodeId} to respond after its resume command`;
-    const limits = { timeoutMs: this.waitMsMax, pollMs: POLL_MS, signal: this.#options.signal };
-    await waitFor({ what, ...limits }, () => this.view(nodeId));
+    // A response is enough, because the cluster may have no quorum that could count the node as live.
+    const limits = { timeoutMs: this.waitMsMax, signal: this.#options.signal };
+    await this.#awaitRecovery(nodeId, limits, () => this.view(nodeId)).catch((error: Error) => {
+      throw this.#noReturn("resume", nodeId, error);
+    });
   }
 
   override waitForHealth(): Promise<void> {
@@ -122,7 +129,7 @@ export class ExternalCluster extends ClusterUnderTest {
   /** Runs the start commands on the running nodes, so that a wrong one is found before a node depends on it. */
   async tryStartCommands(): Promise<void> {
     await Promise.all([...this.#nodes.values()].map((node) => node.undo("start"))).catch((cause: Error) => {
-      throw new Error(`no fault was injected, because start must succeed for a running node: ${cause.message}`, {
+      throw new SetupError(`no fault was injected, because start must succeed for a running node: ${cause.message}`, {
         cause,
       });
     });
@@ -151,9 +158,10 @@ export class ExternalCluster extends ClusterUnderTest {
   async #restoreNodes(): Promise<Map<number, string>> {
     const { file, print, onNodeAction } = this.#options;
     const problems = [...this.#nodes].map(async ([nodeId, node]): Promise<[number, string][]> => {
-      const hadFault = node.pending.length > 0;
+      const hadFault = node.fault !== undefined;
       let hadCommand = false;
       const problem = await restoreNode({
+        nodeId,
         node,
         timeoutMs: this.waitMsMax,
         awaitReady: (timeoutMs) => this.#awaitReady(nodeId, { timeoutMs }),
@@ -220,6 +228,20 @@ export class ExternalCluster extends ClusterUnderTest {
     });
   }
 
+  async #reconnect(nodeId: number): Promise<void> {
+    await this.#undo("reconnect", nodeId);
+    await this.#awaitReturn(nodeId).catch((error: Error) => {
+      throw this.#noReturn("reconnect", nodeId, error);
+    });
+  }
+
+  #noReturn(command: UndoCommand, nodeId: number, cause: Error): Error {
+    if (this.#options.signal.aborted) return cause;
+    return new Error(describeNoReturn(command, { nodeId, timeoutMs: this.waitMsMax, reason: cause.message }), {
+      cause,
+    });
+  }
+
   /** Repeats the command, because it does nothing while the old process is still exiting. */
   async #startNode(nodeId: number): Promise<void> {
     const { print, signal } = this.#options;
@@ -227,7 +249,7 @@ export class ExternalCluster extends ClusterUnderTest {
       await this.#undo("start", nodeId);
       const [ready] = await Promise.allSettled([this.#awaitReturn(nodeId, share * this.waitMsMax)]);
       if (ready.status === "fulfilled") return;
-      if (signal.aborted || attempt === ATTEMPTS.length - 1) throw ready.reason;
+      if (signal.aborted || attempt === ATTEMPTS.length - 1) throw this.#noReturn("start", nodeId, ready.reason);
       print(`node ${nodeId} does not serve clients yet; running its start command again`);
     }
   }
@@ -243,7 +265,7 @@ export class ExternalCluster extends ClusterUnderTest {
    * enough, because an isolated node still lists itself.
    */
   async #awaitReady(nodeId: number, limits: Pick<Wait, "timeoutMs" | "signal">): Promise<void> {
-    await waitFor({ what: `node ${nodeId} to serve clients`, pollMs: POLL_MS, ...limits }, async () => {
+    await this.#awaitRecovery(nodeId, limits, async () => {
       const address = this.address(nodeId);
       const own = this.#brokers.metadata([], address);
       const peers = this.responsiveNodes().filter((other) => other !== nodeId);
@@ -253,13 +275,34 @@ export class ExternalCluster extends ClusterUnderTest {
       ]);
       const responses = views.flatMap((view) => (view.status === "fulfilled" ? [view.value] : []));
       // If all nodes have moved, only the file's bootstrap servers lead to them.
-      if (responses.length === 0) responses.push(await this.#brokers.metadata([]));
+      // Their errors are about other nodes, so the node's own is reported.
+      if (responses.length === 0) responses.push(await this.#brokers.metadata([]).catch(() => own));
       const listed = responses.map(({ brokers }) => brokers.find((one) => one.nodeId === nodeId));
       const moved = listed.find((broker) => broker && formatAddress(broker) !== formatAddress(address));
       if (moved) this.#options.addresses.set(nodeId, { host: moved.host, port: moved.port });
       await own;
-      if (listed.includes(undefined)) throw new Error("not all nodes count it among the live brokers");
+      if (listed.includes(undefined)) throw new NotLiveError("not all nodes count it among the live brokers");
       return moved ? undefined : true;
     });
+  }
+
+  /** Polls until the node has recovered from its fault. @throws Error that says only why it has not. */
+  async #awaitRecovery(
+    nodeId: number,
+    limits: Pick<Wait, "timeoutMs" | "signal">,
+    poll: () => Promise<unknown>,
+  ): Promise<void> {
+    let lastError: unknown;
+    const noteError = (error: unknown) => {
+      lastError = error;
+    };
+    await waitFor({ what: `node ${nodeId}`, pollMs: POLL_MS, ...limits }, () => poll().catch(noteError)).catch(() => {
+      limits.signal?.throwIfAborted();
+      // The client blames a silent node on TLS settings, but these have already worked.
+      const hasResponded =
+        lastError instanceof NotLiveError || (lastError instanceof ClientError && lastError.code === "REFUSED");
+      throw hasResponded ? lastError : new Error(`it does not respond at ${formatAddress(this.address(nodeId))}`);
+    });
+    this.#nodes.get(nodeId)!.fault = undefined;
   }
 }

@@ -1,6 +1,8 @@
 /** Runs a scenario against a cluster that is already running, and leaves the cluster as it was found. */
+
 import { randomBytes } from "node:crypto";
 import { KafkaClient } from "../kafka-client.ts";
+import { reportLostTopics } from "../lost-topics.ts";
 import { attempt, type OneRun, type RunOnce } from "../one-run.ts";
 import { type RunResult, Steps } from "../report.ts";
 import type { RunnerOptions } from "../runner-options.ts";
@@ -8,9 +10,9 @@ import { isPortable, needsChronik, type PortableScenario, type Scenario } from "
 import { loadCommandConfig } from "../security/client-settings.ts";
 import { watchPartitions } from "../timeline/partition-events.ts";
 import { type ClusterFile, readClusterFile } from "./cluster-file.ts";
+import { faultsToTry, tryCommands } from "./command-trial.ts";
 import { type DiscoveredCluster, discover } from "./discovery.ts";
 import { ExternalCluster } from "./external-cluster.ts";
-import { checkKillCommand, needsKillCheck } from "./kill-check.ts";
 import { formatPlan, selectCommands } from "./plan.ts";
 
 /** A scenario's time limit assumes nodes that recover within this time. It grows with the file's timeout. */
@@ -79,12 +81,12 @@ async function runOnce(
   // Random, because other people may test the same cluster.
   const run = `${randomBytes(4).toString("hex")}-${options.index}`;
   const limits = { scenario, client, end, signal, timeFactor: Math.ceil(file.timeoutMs / RECOVERY_MS) };
-  const { result, isInterrupted } = await attempt(limits, async () => {
+  const ended = await attempt(limits, async () => {
     await cluster.waitForHealth();
     const context = { cluster, client, steps, run, prefix, signal };
     if (options.index === 1) {
       await cluster.tryStartCommands();
-      if (needsKillCheck(scenario)) await checkKillCommand(context);
+      await tryCommands(context, faultsToTry(scenario, file));
     }
     const outcome = await scenario.run(context);
     // The last kill command may still fail.
@@ -94,10 +96,12 @@ async function runOnce(
   const disconnected = client.disconnect();
   const { notRestored, unhealthy } = await cluster.restore();
   await Promise.all([disconnected, watching]);
+  const { result, isInterrupted } = await reportLostTopics(ended, { cluster, client });
   for (const [nodeId, reason] of notRestored) print(`NOT RESTORED: node ${nodeId}: ${reason}`);
   if (notRestored.size === 0) print(`all ${cluster.nodeIds.length} nodes serve clients`);
-  // The topics of a failed run are the evidence.
-  const removes = !options.keep && notRestored.size === 0 && !unhealthy && (result.passed || isInterrupted);
+  // The topics of a failed run are the evidence. Its groups are of no use without them.
+  const hasEvidence = !result.passed && !isInterrupted && client.own.topics.length > 0;
+  const removes = !options.keep && notRestored.size === 0 && !unhealthy && !hasEvidence;
   if (removes && client.own.topics.length > 0) print("removing the topics and groups of this run");
   const notRemoved = removes ? await client.removeOwn() : [];
   const kept = client.own;
@@ -111,10 +115,11 @@ async function runOnce(
     ...(unhealthy ? [`at the end, ${unhealthy}`] : []),
     ...notRemoved,
   ];
+  const hasNoVerdict = result.failure === "other" && result.tookMs === null && !result.summary.startsWith("no verdict");
   const total: RunResult = {
     ...result,
     passed: result.passed && problems.length === 0,
-    summary: [result.summary, ...problems].join("; "),
+    summary: [`${hasNoVerdict ? "no verdict: " : ""}${result.summary}`, ...problems].join("; "),
     details: { ...result.details, notRestored: nodeIds, kept },
   };
   // After a failed command or a lost record, the operator should look at a shared cluster before it gets more faults.

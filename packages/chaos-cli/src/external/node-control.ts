@@ -4,6 +4,7 @@ import { formatAddress } from "@chronik/common";
 import { apiVersions } from "@chronik/kafka-protocol";
 import type { Address, ClusterAccess } from "../address.ts";
 import { openConnection } from "../brokers.ts";
+import { SetupError } from "../failure.ts";
 import type { NodeCommand } from "../scenario/scenario.ts";
 import { waitFor } from "../wait-for.ts";
 import { type Commands, UNDO } from "./cluster-file.ts";
@@ -36,6 +37,8 @@ export class NodeControl {
   readonly #options: NodeControlOptions;
   /** A fault is entered before its command runs, because a command that fails may still have had its effect. */
   readonly #pending = new Set<UndoCommand>();
+  /** The latest fault, until the node has been seen to recover from it. An undo can succeed without any effect. */
+  fault: FaultCommand | undefined;
   #queue: Promise<unknown> = Promise.resolve();
   /** Set if a command has failed in a way that leaves its effect possible, and the node still responded. */
   mayStillFail = false;
@@ -68,6 +71,7 @@ export class NodeControl {
       try {
         this.#options.signal.throwIfAborted();
         this.#pending.add(UNDO[fault]);
+        this.fault = fault;
         let hasDied = false;
         if (probe && fault === "kill") {
           probe.onClose = ({ code }) => {
@@ -128,7 +132,7 @@ export class NodeControl {
     // A `start` that does not exit may be the broker itself, or its parent.
     return runCommand(commands[name]!, { ...this.#options, survivesTimeout: name === "start" }).then(
       () => undefined,
-      (cause: Error) => new Error(`the ${name} command of node ${nodeId} failed: ${cause.message}`, { cause }),
+      (cause: Error) => new SetupError(`the ${name} command of node ${nodeId} failed: ${cause.message}`, { cause }),
     );
   }
 
@@ -168,7 +172,7 @@ export class NodeControl {
 
   #noEffect(fault: FaultCommand, address: Address): Error {
     const { nodeId, commands } = this.#options;
-    return new Error(
+    return new SetupError(
       `node ${nodeId} at ${formatAddress(address)} still responds after its ${fault} command; check that ` +
         `${formatCommand(commands[fault]!)} acts on the broker with this node id`,
     );

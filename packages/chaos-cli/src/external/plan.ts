@@ -1,9 +1,9 @@
-import { formatAddress } from "@chronik/common";
+import { counted, formatAddress } from "@chronik/common";
 import type { NodeCommand, PortableScenario } from "../scenario/scenario.ts";
 import type { ClusterFile, Commands } from "./cluster-file.ts";
 import { formatCommand } from "./command-template.ts";
+import { faultsToTry } from "./command-trial.ts";
 import type { DiscoveredCluster } from "./discovery.ts";
-import { needsKillCheck } from "./kill-check.ts";
 import { canRun } from "./run-command.ts";
 
 const OPTIONAL: readonly NodeCommand[] = ["disconnect", "reconnect"];
@@ -20,7 +20,8 @@ export function selectCommands(scenario: PortableScenario, file: ClusterFile): C
   return { ...file, nodes: new Map([...file.nodes].map(([nodeId, commands]) => [nodeId, select(commands)])) };
 }
 
-function checkCommands({ name, commands: needed }: PortableScenario, file: ClusterFile): void {
+function checkCommands(scenario: PortableScenario, file: ClusterFile): void {
+  const { commands: needed, invocation: name = scenario.name } = scenario;
   for (const commands of file.nodes.values()) {
     const missing = needed.filter((command) => commands[command] === undefined && !OPTIONAL.includes(command));
     if (missing.length > 0) throw new Error(`${name} needs these commands in ${file.path}: ${missing.join(", ")}`);
@@ -44,12 +45,16 @@ export function formatPlan(
     `  node ${nodeId} at ${formatAddress(cluster.addresses.get(nodeId)!)}`,
     ...Object.entries(commands).map(([name, command]) => `    ${name.padEnd(10)} ${formatCommand(command)}`),
   ]);
-  const topics = `${cluster.topicCount} ${cluster.topicCount === 1 ? "topic" : "topics"}`;
+  const id = cluster.clusterId === null ? "without an id" : JSON.stringify(cluster.clusterId);
+  const faults = faultsToTry(scenario, file);
   return [
-    `The cluster ${cluster.clusterId ?? "without an id"} has ${file.nodes.size} brokers and ${topics}.`,
-    `${scenario.name} ${scenario.impact}${runs > 1 ? `, in each of ${runs} runs` : ""}.`,
-    ...(needsKillCheck(scenario) ? ["Before that, it kills and starts one node to try the commands."] : []),
-    "Every other client of the cluster is affected too.",
+    `The cluster ${id} has ${file.nodes.size} brokers and ${counted(cluster.topicCount, "topic")}.`,
+    `${scenario.invocation ?? scenario.name} ${scenario.impact}${runs > 1 ? `, in each of ${runs} runs` : ""}.`,
+    ...(faults.length > 0
+      ? [`Before that, it tries these faults on one node, and undoes each: ${faults.join(", ")}.`]
+      : []),
+    "Every other client of the cluster is affected too, and can lose records unless it produces with acks=all.",
+    ...(scenario.warning === undefined ? [] : [scenario.warning]),
     `It creates topics and groups named ${file.prefix}*, and may run these commands in ${file.directory}:`,
     ...nodes,
   ].join("\n");

@@ -3,7 +3,7 @@ import { AckedProducer } from "../acked-producer.ts";
 import { NODE_IDS } from "../cluster.ts";
 import { Load } from "../load.ts";
 import { ms, type RunResult } from "../report.ts";
-import { formatVerdict, judge } from "../verdict.ts";
+import { formatVerdict, judge, lossOf } from "../verdict.ts";
 import type { RunContext, Scenario } from "./scenario.ts";
 
 const ISR_MS_MAX = 60_000;
@@ -31,6 +31,7 @@ async function run(context: RunContext, downSeconds: number): Promise<RunResult>
   const follower = NODE_IDS.find((nodeId) => nodeId !== leader)!;
 
   const producer = new AckedProducer(await client.producer(), { topic, run: name });
+  client.describeLoss(topic, () => lossOf(judge(producer.acked, [])));
   const load = new Load(producer);
   await cluster.kill([follower]);
   steps.step(`node ${leader} leads; kill -9 of its follower node ${follower}, under load`);

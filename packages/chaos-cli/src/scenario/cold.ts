@@ -3,9 +3,10 @@ import { EARLIEST } from "@chronik/client";
 import { AckedProducer } from "../acked-producer.ts";
 import { Cluster } from "../cluster.ts";
 import type { ClusterUnderTest } from "../cluster-under-test.ts";
+import { SetupError } from "../failure.ts";
 import { Load, RECORDS_PER_REQUEST } from "../load.ts";
 import { ms, type RunResult } from "../report.ts";
-import { formatVerdict, judge } from "../verdict.ts";
+import { formatVerdict, judge, lossOf } from "../verdict.ts";
 import { waitFor } from "../wait-for.ts";
 import { CommittingConsumer } from "./committing-consumer.ts";
 import { type PortableContext, type PortableScenario, prepareCluster, type Scenario } from "./scenario.ts";
@@ -39,6 +40,7 @@ async function run(context: PortableContext): Promise<RunResult> {
   await cluster.waitForSync(topic);
 
   const producer = new AckedProducer(await client.producer(), { topic, run: name });
+  client.describeLoss(topic, () => lossOf(judge(producer.acked, [])));
   const load = new Load(producer);
   const commits = await CommittingConsumer.start(await client.consumer(groupId), topic);
   const warm = { what: "records to be acknowledged and offsets to be committed", timeoutMs: cluster.waitMsMax, signal };
@@ -85,6 +87,7 @@ async function run(context: PortableContext): Promise<RunResult> {
   steps.step(`consumed all: ${formatVerdict(verdict)}`);
   return {
     passed: verdict.passed && problems.length === 0,
+    ...(problems.length > 0 && { failure: "data" }),
     summary: [formatVerdict(verdict), ...problems].join("; "),
     tookMs,
     details: {
@@ -118,7 +121,9 @@ async function checkAllDown(cluster: ClusterUnderTest): Promise<void> {
   const views = await Promise.allSettled(cluster.nodeIds.map((nodeId) => cluster.view(nodeId, SILENCE_MS)));
   const nodeId = cluster.nodeIds.find((_, index) => views[index]!.status === "fulfilled");
   if (nodeId === undefined) return;
-  throw new Error(`node ${nodeId} was back before all nodes were down; make its supervisor wait longer to restart it`);
+  throw new SetupError(
+    `node ${nodeId} was back before all nodes were down; make its supervisor wait longer to restart it`,
+  );
 }
 
 /** Returns undefined for a cluster that was already running, because the term is read from Chronik's admin listener. */

@@ -3,7 +3,7 @@ import { AckedProducer } from "../acked-producer.ts";
 import type { ClusterUnderTest } from "../cluster-under-test.ts";
 import type { PartitionMetadata } from "../partition-metadata.ts";
 import { ms, type RunResult } from "../report.ts";
-import { formatVerdict, judge } from "../verdict.ts";
+import { formatVerdict, judge, lossOf } from "../verdict.ts";
 import { watchForHandover } from "./handover.ts";
 import { type PortableContext, type PortableScenario, prepareCluster, type Scenario } from "./scenario.ts";
 
@@ -37,6 +37,7 @@ async function run(context: PortableContext): Promise<RunResult> {
   // If a kill cuts the power, the leader's connections stay open, and the producer must find its way past them.
   const connected = await client.impatientProducer(otherServers(cluster, before.leader));
   const producer = new AckedProducer(connected, { topic, run: name, timeoutMs: cluster.waitMsMax });
+  client.describeLoss(topic, () => lossOf(judge(producer.acked, [])));
   const verify = async () => {
     const verdict = judge(producer.acked, await client.consumeAll(topic, name), client);
     if (verdict.passed) await client.consumeInGroup(topic, cluster.waitMsMax);

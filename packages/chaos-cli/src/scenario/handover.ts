@@ -1,6 +1,7 @@
 import { errorCodes, fetch } from "@chronik/kafka-protocol";
 import { Brokers } from "../brokers.ts";
 import type { ClusterUnderTest } from "../cluster-under-test.ts";
+import { SetupError } from "../failure.ts";
 import { committedFetchOf, FETCH_VERSION_MAX } from "../transactions/committed-fetch.ts";
 
 /** The end of a partition's log on its leader. */
@@ -34,6 +35,8 @@ export async function watchForHandover(
     brokers.close();
     const [result] = await waiting;
     if (result.status === "rejected" || result.value !== errorCodes.NOT_LEADER_OR_FOLLOWER) return;
-    throw new Error(`node ${leader} handed over its leadership before it exited; its kill command must use SIGKILL`);
+    throw new SetupError(
+      `node ${leader} handed over its leadership before it exited; its kill command must use SIGKILL`,
+    );
   };
 }

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { counted } from "@chronik/common";
 import { Queue } from "@chronik/queue";
 import { SeededRandom } from "@chronik/testkit";
 import type { RecordPosition } from "../locations.ts";
@@ -93,10 +94,12 @@ async function run(context: RunContext, options: QueueOptions): Promise<RunResul
 async function runUnderLoad(context: RunContext, load: Load, options: QueueOptions): Promise<RunResult> {
   const { cluster, steps, signal } = context;
   const { topic, sender, scheduler, workers, progress } = load;
-  steps.step(`${WORKER_COUNT} workers process jobs; ${options.kills} kills, chosen by --seed ${options.seed}`);
+  steps.step(
+    `${WORKER_COUNT} workers process jobs; ${counted(options.kills, "kill")}, chosen by --seed ${options.seed}`,
+  );
   const killed = await injectFaults(context, load, options);
   const tookMs = progress.longestStallMs;
-  const kills = `${killed.nodes} kills of nodes and ${killed.workers} of workers`;
+  const kills = `${counted(killed.nodes, "kill")} of nodes and ${killed.workers} of workers`;
   steps.step(`${kills}; stop adding jobs and drain the group`);
   const faultsEndedMs = Date.now();
   await Promise.all([sender.stop(), scheduler.stop()]);

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { counted } from "@chronik/common";
 import { SeededRandom } from "@chronik/testkit";
 import { median, ms } from "../report.ts";
 import { VerdictError } from "../verdict.ts";
@@ -12,7 +13,7 @@ const PROGRESS_MS = 10_000;
 export const MINUTES_PER_KILL_MAX = 0.25;
 
 export interface FaultOptions {
-  /** Number of SIGKILLs after which the run ends. Other faults do not count. */
+  /** Minimum number of SIGKILLs. The last fault may kill several processes, and other faults do not count. */
   readonly kills: number;
   /** Seed for the choice of faults. */
   readonly seed: number;
@@ -45,7 +46,7 @@ export interface Workload<Context, Verdict> {
 /** Describes random faults to the operator of a cluster. */
 export function randomFaultsOf({ kills }: FaultOptions): Pick<PortableScenario, "impact" | "commands"> {
   return {
-    impact: `kills, suspends and restarts nodes at random, up to THREE AT ONCE, for --kills ${kills}`,
+    impact: `kills, suspends and restarts nodes at random, up to THREE AT ONCE, for at least ${counted(kills, "kill")}`,
     commands: ["kill", "stop", "start", "pause", "resume", "disconnect", "reconnect"],
   };
 }
@@ -87,7 +88,7 @@ export async function injectFaults<Context, Verdict extends { readonly passed: b
     printedMs = performance.now();
     steps.progress(`${killed} of ${kills} killed, ${workload.formatProgress()}`);
   }
-  steps.step(`killed ${killed} processes; ${workload.measure}, by fault:`);
+  steps.step(`killed ${killed} ${killed === 1 ? "process" : "processes"}; ${workload.measure}, by fault:`);
   for (const line of formatFaultResults(faults, results)) steps.progress(line);
   return { results, killed, longestGapMs: Math.max(...results.map(({ gapMs }) => gapMs)) };
 }
@@ -98,6 +99,6 @@ export function formatFaultResults(faults: readonly Fault<never>[], results: rea
     const gaps = results.filter(({ fault }) => fault === name).map(({ gapMs }) => gapMs);
     const middle = median(gaps);
     if (middle === null) return `${name}: none`;
-    return `${name}: ${gaps.length} times, median ${ms(middle)}, worst ${ms(Math.max(...gaps))}`;
+    return `${name}: ${counted(gaps.length, "time")}, median ${ms(middle)}, worst ${ms(Math.max(...gaps))}`;
   });
 }

@@ -1,3 +1,4 @@
+import { counted } from "@chronik/common";
 import type { Command } from "../chronik-command.ts";
 import { finalizeUpgrade } from "../finalize.ts";
 import type { ProducerErrors } from "../kafka-client.ts";
@@ -162,7 +163,9 @@ async function restart(
   await traffic.flows();
   const gapMs = traffic.takeLongestGapMs();
   const times = `stopped in ${ms(stoppedMs - stoppingMs)}, in sync again ${ms(syncedMs - stoppedMs)} later`;
-  steps.step(`node ${nodeId} led ${led} partitions; ${times}; at most ${ms(gapMs)} without an acknowledgment`);
+  steps.step(
+    `node ${nodeId} led ${counted(led, "partition")}; ${times}; at most ${ms(gapMs)} without an acknowledgment`,
+  );
   return { nodeId, gapMs };
 }
 
@@ -170,5 +173,5 @@ async function restart(
 export function formatErrors({ counts, inARowMax }: ProducerErrors): string {
   if (counts.size === 0) return "producers saw no error";
   const each = [...counts].map(([message, count]) => `${count} × ${message}`);
-  return `producers retried, at most ${inARowMax} times per request: ${each.join("; ")}`;
+  return `producers retried, at most ${counted(inARowMax, "time")} per request: ${each.join("; ")}`;
 }

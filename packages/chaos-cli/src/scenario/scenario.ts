@@ -42,6 +42,10 @@ export interface PortableContext extends Omit<RunContext, "cluster"> {
 export interface PortableScenario extends Scenario {
   /** What the scenario does to the cluster, as a phrase that follows its name. The operator must agree to it. */
   readonly impact: string;
+  /** The arguments that select the scenario, if they differ from its name. */
+  readonly invocation?: string;
+  /** What the scenario deliberately does to the data of other clients, as sentences of the plan. */
+  readonly warning?: string;
   /** The commands that the scenario may run. */
   readonly commands: readonly NodeCommand[];
   run(context: PortableContext): Promise<RunResult>;

@@ -78,6 +78,7 @@ async function run(context: RunContext, kills: number): Promise<RunResult> {
   steps.step(`read every subject on every node: ${counts}`);
   return {
     passed: lost + sharedIds + staleReads === 0 && reads > 0,
+    ...(lost + sharedIds + staleReads > 0 && { failure: "data" }),
     summary: [counts, ...phrases, ...unreadable, `at most ${ms(longestGapMs)} without an acknowledgment`].join("; "),
     tookMs: longestGapMs,
     details: { kills, acked: acked.size, unacknowledged, lost, sharedIds, reads, staleReads, affected, ...found },

@@ -1,3 +1,4 @@
+import { counted } from "@chronik/common";
 import { ms, type RunResult } from "../report.ts";
 import { Traffic } from "../traffic.ts";
 import { formatVerdict, type Verdict } from "../verdict.ts";
@@ -27,6 +28,9 @@ export function soak(options: FaultOptions): PortableScenario {
     overrides: [SHORT_SESSION],
     measure: MEASURE,
     ...randomFaultsOf(options),
+    warning:
+      "Even if the run passes, OTHER CLIENTS LOSE RECORDS that they produce with acks=0 or acks=1, because one fault\n" +
+      "kills a leader whose followers are suspended. Topics that allow unclean elections can lose records too.",
     run: (context) => run(context, options),
   };
 }
@@ -63,13 +67,14 @@ async function run(context: PortableContext, { kills, seed }: FaultOptions): Pro
   };
   try {
     await traffic.flows();
-    steps.step(`${PARTITION_COUNT} partitions are accepting records; ${kills} kills, chosen by --seed ${seed}`);
+    const goal = `at least ${counted(kills, "kill")}, chosen by --seed ${seed}`;
+    steps.step(`${PARTITION_COUNT} partitions are accepting records; ${goal}`);
     const { results, killed, longestGapMs } = await injectFaults(context, { kills, seed }, workload);
     const verdict = await traffic.close();
     if (verdict.passed) await client.consumeInGroup(topic, cluster.waitMsMax);
     const text = formatVerdict(verdict);
     steps.step(`read everything back: ${text}`);
-    const summary = `${text} after ${killed} kills; at most ${ms(longestGapMs)} without an acknowledgment`;
+    const summary = `${text} after ${counted(killed, "kill")}; at most ${ms(longestGapMs)} without an acknowledgment`;
     const details = { seed, killed, strikes: results, verdict };
     return { passed: verdict.passed, summary, tookMs: longestGapMs, details };
   } finally {

@@ -1,6 +1,6 @@
 import { AckedProducer } from "../acked-producer.ts";
 import { ms, type RunResult } from "../report.ts";
-import { formatVerdict, judge } from "../verdict.ts";
+import { formatVerdict, judge, lossOf } from "../verdict.ts";
 import { awaitSuccessor, otherServers } from "./failover.ts";
 import { type PortableContext, type PortableScenario, prepareCluster } from "./scenario.ts";
 
@@ -15,6 +15,7 @@ const FAILOVER_MS_MAX = 12_000;
  */
 export const stoppedLeader: PortableScenario = {
   name: "failover-stop",
+  invocation: "failover --stop",
   stepCount: 6,
   measure: "SIGSTOP to new leader",
   impact: "suspends one node until its partition has a new leader",
@@ -33,6 +34,7 @@ async function run(context: PortableContext): Promise<RunResult> {
   const others = otherServers(cluster, old);
   const timeoutMs = cluster.waitMsMax;
   const producer = new AckedProducer(await client.impatientProducer(others), { topic, run: name, timeoutMs });
+  client.describeLoss(topic, () => lossOf(judge(producer.acked, [])));
   // This producer keeps waiting for the old leader. Its records are verified separately, since the two producers are
   // unordered.
   const waiting = new AckedProducer(await client.patientProducer(), { topic, run: `${name}-faithful` });
@@ -63,13 +65,15 @@ async function run(context: PortableContext): Promise<RunResult> {
   await cluster.resume(old);
   await late;
   await cluster.waitForSync(topic);
-  steps.step(
-    `node ${old} resumed; the waiting producer's request was ` +
-      `${waited ? "still pending, and has now succeeded" : "NO LONGER pending"}`,
-  );
 
   const verdict = judge(producer.acked, (await client.consumeAll(topic, name)).filter(isOwn), client);
   const lateVerdict = judge(waiting.acked, (await client.consumeAll(topic, `${name}-faithful`)).filter(isOwn), client);
+  const outcome = lateVerdict.passed ? "retried on the new leader" : "got an ack, but its records FAIL the check";
+  steps.step(
+    waited
+      ? `node ${old} resumed with a request still in its socket; the waiting producer ${outcome}`
+      : `node ${old} resumed; the waiting producer's request was NO LONGER pending`,
+  );
   const summary = `${formatVerdict(verdict)}; waiting producer: ${formatVerdict(lateVerdict)}`;
   steps.step(`consumed all: ${summary}`);
   // The limit is a promise of Chronik with its default settings, which another cluster has not made.

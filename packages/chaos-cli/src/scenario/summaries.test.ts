@@ -19,6 +19,7 @@ describe("scenario summaries", () => {
     expect(lines[0]).toBe("kill -9 of a leader: 2 times, median 400 ms, worst 500 ms");
     expect(lines[1]).toBe("kill -9 of a follower: none");
     expect(lines).toHaveLength(9);
+    expect(formatFaultResults(FAULTS, [{ fault, killed: 1, gapMs: 300 }])[0]).toContain(": 1 time, ");
   });
 
   it("transactions: one line per kind of fault", () => {
@@ -30,7 +31,7 @@ describe("scenario summaries", () => {
   it("rolling: the errors that producers retried", () => {
     expect(formatErrors({ counts: new Map(), inARowMax: 0 })).toBe("producers saw no error");
     expect(formatErrors({ counts: new Map([["no leader", 7]]), inARowMax: 1 })).toBe(
-      "producers retried, at most 1 times per request: 7 × no leader",
+      "producers retried, at most 1 time per request: 7 × no leader",
     );
   });
 

@@ -1,3 +1,4 @@
+import { counted } from "@chronik/common";
 import { ms, type RunResult } from "../report.ts";
 import { PARTITION_COUNT } from "../transactions/copied-part.ts";
 import { formatTransactionVerdict, type TransactionVerdict } from "../transactions/transaction-audit.ts";
@@ -56,6 +57,7 @@ async function run(context: PortableContext, { kills, seed }: FaultOptions): Pro
     await client.adoptGroup(id);
   }
   const load = new TransactionalLoad({ cluster, topic, inputTopic, ids, hasKip890, signal });
+  client.describeLoss(topic, () => load.loss());
   const workload: Workload<TransactionFaultContext, TransactionVerdict> = {
     faults: TRANSACTION_FAULTS,
     measure: MEASURE,
@@ -73,12 +75,13 @@ async function run(context: PortableContext, { kills, seed }: FaultOptions): Pro
   };
   try {
     await load.flows();
-    steps.step(`${load.producers.length} producers commit transactions; ${kills} kills, chosen by --seed ${seed}`);
+    const goal = `at least ${counted(kills, "kill")}, chosen by --seed ${seed}`;
+    steps.step(`${load.producers.length} producers commit transactions; ${goal}`);
     const { results, killed, longestGapMs } = await injectFaults(context, { kills, seed }, workload);
     const verdict = await load.close();
     const text = formatTransactionVerdict(verdict);
     steps.step(`read everything back: ${text}`);
-    const summary = `${text} after ${killed} kills; at most ${ms(longestGapMs)} without a commit`;
+    const summary = `${text} after ${counted(killed, "kill")}; at most ${ms(longestGapMs)} without a commit`;
     const details = { seed, killed, strikes: results, errors: Object.fromEntries(load.errors), verdict };
     return { passed: verdict.passed, summary, tookMs: longestGapMs, details };
   } finally {

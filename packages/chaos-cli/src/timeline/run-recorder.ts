@@ -29,6 +29,7 @@ const ACTION_EVENTS: Readonly<Record<ExternalAction, readonly What[]>> = {
  */
 export class RunRecorder {
   readonly #scenario: string;
+  readonly #acks: "all" | 1;
   readonly #fromMs = Date.now();
   readonly #actions: ReportedEvent[] = [];
   readonly #nodes = new Set<number>();
@@ -37,8 +38,9 @@ export class RunRecorder {
   readonly #waits: Sample[] = [];
   readonly #read: Sample[] = [];
 
-  constructor(scenario: string) {
+  constructor(scenario: string, acks: "all" | 1 = "all") {
     this.#scenario = scenario;
+    this.#acks = acks;
   }
 
   readonly onNodeAction = (node: number, action: ExternalAction, agoMs = 0): void => {
@@ -80,7 +82,8 @@ export class RunRecorder {
 
   timeline({ passed, runs }: Report): Timeline {
     const toMs = Date.now();
-    const summary = runs.length === 1 ? runs[0]!.summary : `${runs.length} runs`;
+    const summary =
+      runs.length === 1 ? runs[0]!.summary : `${runs.length} runs${this.#acks === 1 ? " with acks=1" : ""}`;
     return {
       title: `${this.#scenario} ${passed ? "passed" : "FAILED"}: ${summary}`,
       fromMs: this.#fromMs,

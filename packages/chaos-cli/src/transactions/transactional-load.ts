@@ -1,4 +1,6 @@
+import { counted } from "@chronik/common";
 import type { ClusterUnderTest } from "../cluster-under-test.ts";
+import type { Loss } from "../verdict.ts";
 import { waitFor, within } from "../wait-for.ts";
 import { CommittedReader } from "./committed-reader.ts";
 import { parsePart } from "./copied-part.ts";
@@ -83,6 +85,13 @@ export class TransactionalLoad {
     const producers = await within({ what: "producers to stop", timeoutMs: cluster.waitMsMax, signal }, stopped);
     await this.#readOn();
     return this.#audit.verdict(producers, { isOver: true });
+  }
+
+  /** Returns the verdict for a topic in which nothing is left. */
+  loss(): Loss {
+    const producers = this.producers.map(({ committed, partOffsets }) => ({ committed, partOffsets, offset: 0 }));
+    const verdict = new TransactionAudit(this.#options.topic).verdict(producers, { isOver: false });
+    return { verdict, text: counted(verdict.acknowledged, "committed transaction") };
   }
 
   /** Kills all producer processes. */
