@@ -231,7 +231,10 @@ export class SchedulePartition {
     const { topic, config } = this.partition;
     const name = config.scheduleTarget!;
     const target = topicNamed(this.#services.image(), name);
-    if (target === undefined) return `topic ${name} does not exist; create it with ${SCHEDULE_SOURCE}=${topic}`;
+    if (target === undefined) {
+      const advice = `restore it if it was deleted by mistake, or else create it with ${SCHEDULE_SOURCE}=${topic}`;
+      return `topic ${name} does not exist; ${advice}`;
+    }
     if (scheduleSource(target.configs) === topic) return target;
     return `topic ${name} does not accept scheduled records; set its ${SCHEDULE_SOURCE}=${topic}`;
   }
