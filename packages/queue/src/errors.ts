@@ -47,7 +47,7 @@ export class QueueError extends Error {
    * The kind of failure:
    *
    * - `QUEUE_FULL`: the job was not added, because the queue's `bufferBytes` are used up.
-   * - `SCHEDULING_UNAVAILABLE`: the cluster cannot schedule, or the schedule topic could not be created.
+   * - `SCHEDULING_UNAVAILABLE`: the cluster cannot schedule, or the schedule topic is missing.
    * - One of the codes of {@link Queue.waitUntilFinished}, such as `NO_OUTCOME`.
    * - The name of a Kafka error, such as `MESSAGE_TOO_LARGE`.
    * - Null for any other failure, such as an unreachable cluster.

@@ -12,7 +12,7 @@ import { SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
 import { QueueError } from "./errors.ts";
 import type { FirstWrite } from "./first-write.ts";
 import { type JobRecord, memoryOf } from "./job-record.ts";
-import { linkProblem, readScheduleLink, scheduleTopicOf } from "./schedule-topic.ts";
+import { linkProblem, readScheduleLink, type ScheduleLink, scheduleTopicOf } from "./schedule-topic.ts";
 import type { Compression } from "./types.ts";
 import { WriteBudget } from "./write-budget.ts";
 
@@ -29,6 +29,10 @@ export interface WriterOptions {
 const DEADLINE_GRACE_MS = 50;
 /** One call fills at most this share of the buffer at a time, so that a large one neither fails nor blocks others. */
 const BUFFER_SHARE = 0.25;
+/** An empty topic takes the name that a restore needs, so creating one is not the first advice. */
+const AFTER_DELETION =
+  "if it was deleted by mistake, stop the producers and restore it from the backup; " +
+  "otherwise setup() creates an empty one";
 
 /**
  * Writes records to a queue's topic or its schedule topic.
@@ -127,8 +131,21 @@ export class JobWriter {
       const message = `deduplication needs a newer version of Chronik on every node (${error.message})`;
       throw new QueueError(message, { retriable: false, code: "SCHEDULING_UNAVAILABLE" });
     });
-    if (records.some(({ scheduledId }) => scheduledId !== null)) await this.#requireLink(feature);
+    if (records.some(({ scheduledId }) => scheduledId !== null)) await this.#confirmWrite(feature);
     return positions;
+  }
+
+  /** Checks that the topic which has accepted the records is the schedule topic. */
+  async #confirmWrite(feature: string): Promise<void> {
+    const link = await this.#link.get();
+    // If only the queue's topic has changed since the write, the jobs are stored, and wait for it.
+    if (link.target === this.#topic) return;
+    if (link.target !== undefined) return this.#checkLink(feature, link);
+    // The deleted topic may have delivered the jobs, and a restore brings them back.
+    this.#wasLinked = false;
+    const problem = `the schedule topic ${scheduleTopicOf(this.#topic)} was deleted during the call`;
+    const message = `${problem}, which may have taken effect; ${AFTER_DELETION}`;
+    throw new QueueError(message, { retriable: true, code: "SCHEDULING_UNAVAILABLE" });
   }
 
   /** @throws ClientError for a denied write, whose own error names only one topic, whichever permission is missing. */
@@ -138,23 +155,25 @@ export class JobWriter {
     throw new ClientError(cause.code, `${cause.message}; ${need}`, { cause, kafkaCode: cause.kafkaCode });
   }
 
-  /** @param restoresTopic Whether to create a deleted topic again. After a write, that would hide the deletion. */
-  async #requireLink(feature: string, restoresTopic = false): Promise<void> {
+  /** @param recreatesTopic Whether to create a deleted topic again. After a write, that would hide the deletion. */
+  async #requireLink(feature: string, recreatesTopic = false): Promise<void> {
     const { firstWrite } = this.#options;
     let link = await this.#link.get();
-    const isDeleted = link.source === undefined || link.target === undefined;
-    if (restoresTopic && isDeleted && !firstWrite.readiness?.scheduleProblem) {
+    if (recreatesTopic && lacksTopic(link) && !firstWrite.readiness?.scheduleProblem) {
       await firstWrite.repeat();
       link = await this.#link.get();
     }
+    this.#checkLink(feature, link);
+  }
+
+  /** @throws QueueError unless the two topics are linked. */
+  #checkLink(feature: string, link: ScheduleLink): void {
     const problem = linkProblem(this.#topic, link);
     this.#wasLinked = problem === null;
     if (problem === null) return;
-    const cause = firstWrite.readiness?.scheduleProblem ?? null;
-    const advice =
-      cause === null
-        ? "call setup() to restore it"
-        : `it could not be enabled: ${cause}; call setup() once that has changed`;
+    const cause = this.#options.firstWrite.readiness?.scheduleProblem ?? null;
+    const usual = lacksTopic(link) ? AFTER_DELETION : "call setup() to enable scheduling";
+    const advice = cause === null ? usual : `it could not be enabled: ${cause}; call setup() once that has changed`;
     const message = `${feature} needs scheduling, but ${problem}; ${advice}`;
     throw new QueueError(message, { retriable: false, code: "SCHEDULING_UNAVAILABLE" });
   }
@@ -164,6 +183,10 @@ export class JobWriter {
     const message = `queue ${this.#topic} is full: ${waiting}; wait for earlier calls before adding more`;
     return new QueueError(message, { retriable: true, code: "QUEUE_FULL" });
   }
+}
+
+function lacksTopic({ source, target }: ScheduleLink): boolean {
+  return source === undefined || target === undefined;
 }
 
 /** An older node finds the duration too long, and a newer one rejects it until the cluster's upgrade is finalized. */

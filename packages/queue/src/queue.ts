@@ -73,8 +73,9 @@ const DATA_FIRST = "instead of add(name, data, options), call add(data, { name, 
  * Adds, inspects and changes the jobs of a topic. A queue connects when it is first used, and its first write creates
  * the topics that are missing. It keeps the process alive until it is closed.
  *
- * A call that fails in the cluster is retried until `callTimeout`, without creating duplicates, and then rejects with a
- * {@link QueueError}. An invalid argument is a `TypeError`.
+ * A call that fails in the cluster is retried until `callTimeout`, and then rejects with a {@link QueueError}. These
+ * retries create no duplicates, unless the queue is deleted during the call: the job can then be in both the deleted
+ * queue and the one that replaces it. An invalid argument is a `TypeError`.
  *
  * `Data` is the type of the jobs' data, and `Result` is the type of the results that workers store for them.
  *

@@ -171,6 +171,58 @@ it("fails a write during which the schedule topic was replaced", async () => {
   expect(await added).toMatchObject([{ reason: UNAVAILABLE }]);
 });
 
+/** Deletes a topic between the write of a delayed job and the check that follows it. */
+async function addDuringDeletion(topic: string): Promise<PromiseSettledResult<unknown>> {
+  const kafka = await openNode();
+  const queue = openQueue("jobs", { brokers: kafka.brokers });
+  const always = { times: Number.POSITIVE_INFINITY };
+  await queue.setup();
+  kafka.failNext("Produce", "NOT_ENOUGH_REPLICAS", always);
+  const added = Promise.allSettled([queue.add(1, { delay: 60_000 })]);
+  await until(() => kafka.requests({ api: "Produce" }).length > 0);
+  const checks = kafka.requests({ api: "DescribeConfigs" }).length;
+  kafka.resetFaults();
+  kafka.failNext("DescribeConfigs", "REQUEST_TIMED_OUT", always);
+  await until(() => kafka.requests({ api: "DescribeConfigs" }).length > checks);
+  await kafka.deleteTopic(topic);
+  kafka.resetFaults();
+  return (await added)[0];
+}
+
+it("confirms a job that the schedule topic has stored before the queue's topic was deleted", async () => {
+  expect(await addDuringDeletion("jobs")).toMatchObject({ status: "fulfilled" });
+});
+
+it("reports that a job may have been added if the schedule topic was deleted after the write", async () => {
+  const reason = { ...unavailable("may have taken effect"), retriable: true };
+  expect(await addDuringDeletion("jobs.scheduled")).toMatchObject({ reason });
+});
+
+it("advises a restore before setup() if a topic is deleted while a job is written", async () => {
+  const kafka = await openNode();
+  const queue = openQueue("jobs", { brokers: kafka.brokers });
+  await queue.setup();
+  kafka.failNext("Produce", "NOT_ENOUGH_REPLICAS", { times: Number.POSITIVE_INFINITY });
+  const added = queue.add(1, { delay: 60_000 }).catch((error: Error) => error.message);
+  await until(() => kafka.requests({ api: "Produce" }).length > 0);
+  await kafka.deleteTopic("jobs");
+  kafka.resetFaults();
+  kafka.failNext("Produce", "INVALID_RECORD");
+  expect(await added).toMatch(/topic jobs does not exist; if it was deleted by mistake, .* restore .* setup\(\)/);
+});
+
+it("advises a restore if the schedule topic rejects a job because its target was deleted", async () => {
+  const kafka = await openNode();
+  const queue = openQueue("jobs", { brokers: kafka.brokers });
+  await queue.setup();
+  kafka.failNext("Produce", "NOT_ENOUGH_REPLICAS", { times: Number.POSITIVE_INFINITY });
+  const added = queue.add(1, { delay: 60_000 }).catch((error: Error) => error.message);
+  await until(() => kafka.requests({ api: "Produce" }).length > 0);
+  await kafka.deleteTopic("jobs");
+  kafka.resetFaults();
+  expect(await added).toContain("topic jobs does not exist; restore it if it was deleted by mistake");
+});
+
 it("retries a job whose backoff means none if the cluster rejects schedule topics", async () => {
   const kafka = await openNode();
   const { brokers } = kafka;

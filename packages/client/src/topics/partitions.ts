@@ -133,6 +133,10 @@ export async function findLeaders<Partition extends TopicPartition>(
     if (topics.some(({ name, errorCode }) => name === partition.topic && errorCode === kafkaCode)) {
       throw cluster.metadataError(`topic ${partition.topic} does not exist`);
     }
+    if (!leaders.has(keyOf(partition)) && leaders.has(keyOf({ ...partition, partition: 0 }))) {
+      const problem = `topic ${partition.topic} has no partition ${partition.partition}`;
+      throw cluster.metadataError(`${problem}: was it deleted and created again?`);
+    }
     throw cluster.metadataError(`${keyOf(partition)} has no leader: is a node down?`);
   });
 }
