@@ -8,7 +8,7 @@ import {
 import { parseOffsetSpec, RecordSender, resetOffsets } from "@chronik/client";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { RecordedOutput } from "../storage-directory.ts";
-import { allowOnly, enableScheduling, openQueueNode, recordOf, WITH_ACLS } from "./queue-node.ts";
+import { addLetters, allowOnly, enableScheduling, openQueueNode, recordOf, WITH_ACLS } from "./queue-node.ts";
 
 const at = (position: string) => parseOffsetSpec(position)!;
 const lost = (jobs: string, group: string) => `topic jobs is a queue: up to ${jobs} of group ${group} would be lost`;
@@ -59,9 +59,21 @@ test("deleting a queue names its outcome topic, but not another topic with that 
     "queue jobs also has the outcome topic jobs.outcomes, which stays, but its outcomes would be hidden",
   ]);
   expect(await outcomeNotes("jobs.scheduled")).toEqual([]);
+  expect(await notesOf(deleteTopicsCommand(["jobs", "jobs.outcomes"], preview, output))).toContain(
+    "queue jobs also has the outcome topic jobs.outcomes, whose outcomes would be lost",
+  );
   await notesOf(deleteTopicsCommand(["jobs.outcomes"], { ...connection, yes: true }, output));
   await kafka.createTopic({ name: "jobs.outcomes" });
   expect(await outcomeNotes("jobs")).toEqual([]);
+});
+
+test("deleting a queue reports the dead letters that could no longer be listed", async () => {
+  const { client, preview, notesOf, output } = await openBacklog();
+  await addLetters(client, ["a", "b", { value: "c", topic: "other" }]);
+  const notes = await notesOf(deleteTopicsCommand(["jobs"], preview, output));
+  expect(notes.filter((note) => note.includes("dead letter"))).toEqual([
+    "queue jobs also has 2 dead letters of group jobs, which cannot be listed or sent back without the queue",
+  ]);
 });
 
 test("trimming counts only the unfinished jobs before the new start", async () => {

@@ -117,7 +117,7 @@ export function deleteTopicsCommand(
   output: Output,
 ): Promise<number> {
   return withAdminCluster(flags, async (cluster) => {
-    for (const name of names) for (const warning of await jobLossOfTopicDeletion(cluster, name)) note(warning);
+    for (const name of names) for (const warning of await jobLossOfTopicDeletion(cluster, name, names)) note(warning);
     if (flags.dryRun) return previewDeletion(cluster, names, flags, output);
     const what = names.length === 1 ? `topic ${names[0]} and all its` : `topics ${names.join(", ")} and all their`;
     await confirm(`Delete ${what} records?`, flags, { proceedsInScripts: true });
@@ -128,12 +128,17 @@ export function deleteTopicsCommand(
       else failures.add(error);
     }
     const deleted = results.filter(({ error }) => error === null).map(({ name }) => name);
-    if (deleted.length > 0 && !flags.json && (await hasBackup(cluster))) {
-      note(`to undo this, run chronik restore --topic ${deleted.length === 1 ? deleted[0] : "<name>"}`);
-    }
+    if (deleted.length > 0 && !flags.json && (await hasBackup(cluster))) note(undoAdvice(deleted));
     failures.end();
     return 0;
   });
+}
+
+/** Names the shortest topic, which for a queue is its own. Restoring that one also restores its companions. */
+export function undoAdvice(deleted: readonly string[]): string {
+  const first = deleted.reduce((shortest, name) => (name.length < shortest.length ? name : shortest));
+  const advice = `to undo this, stop the producers, and run chronik restore --topic ${first}`;
+  return deleted.length === 1 ? advice : `${advice}; repeat that for each topic that it does not restore`;
 }
 
 /** False also if the cluster does not tell this user, or is not Chronik. The deletion has succeeded either way. */

@@ -8,6 +8,7 @@ import type { Cluster } from "../cluster.ts";
 import { configItems, readConfigs } from "../configs/configs.ts";
 import { findGroup } from "../groups/group-description.ts";
 import type { CommittedOffset } from "../groups/group-offsets.ts";
+import { countDeadLetters } from "./dead-letters.ts";
 import { findQueues } from "./find-queues.ts";
 import { readSoon, unlessDenied } from "./inspection.ts";
 import { outcomeTopicOf, scheduleTopicOf } from "./names.ts";
@@ -21,8 +22,16 @@ type Limit = (partition: number) => number;
 const ALL: Limit = () => Number.POSITIVE_INFINITY;
 const SCHEDULE_SUFFIX = scheduleTopicOf("");
 
-/** Returns the warnings for deleting a topic, which may also be the schedule topic of a queue. */
-export async function jobLossOfTopicDeletion(cluster: Cluster, topic: string): Promise<string[]> {
+/**
+ * Returns the warnings for deleting a topic, which may also be the schedule topic of a queue.
+ *
+ * @param deleted All topics that are deleted together.
+ */
+export async function jobLossOfTopicDeletion(
+  cluster: Cluster,
+  topic: string,
+  deleted: readonly string[] = [topic],
+): Promise<string[]> {
   const warnings = await jobLossOfTrim(cluster, topic);
   const isSchedule = warnings.length === 0 && topic.endsWith(SCHEDULE_SUFFIX);
   if (warnings.length === 0 && !isSchedule) return [];
@@ -37,13 +46,28 @@ export async function jobLossOfTopicDeletion(cluster: Cluster, topic: string): P
   };
   const others = await Promise.all([
     orWarning(`cannot count the delayed jobs of ${queue}`, describeDelayed),
-    isSchedule ? [] : orWarning(`cannot check for outcomes of ${queue}`, () => describeOutcomes(cluster, queue)),
+    isSchedule ? [] : orWarning(`cannot count the dead letters of ${queue}`, () => describeDead(cluster, queue)),
+    isSchedule
+      ? []
+      : orWarning(`cannot check for outcomes of ${queue}`, () => describeOutcomes(cluster, queue, deleted)),
   ]);
   return [...warnings, ...others.flat()];
 }
 
+/** A dead letter names its queue, and is listed only under that name, even if its own topic stays. */
+async function describeDead(cluster: Cluster, queue: string): Promise<string[]> {
+  const own = (await findQueues(cluster)).filter(({ topic }) => topic === queue);
+  const warnings = own.map(async ({ group }) => {
+    const dead = await unlessDenied(countDeadLetters(cluster, queue, group));
+    if (dead === null || dead.count === 0) return [];
+    const letters = `${dead.isEstimate ? "about " : ""}${counted(dead.count, "dead letter")} of group ${group}`;
+    return [`queue ${queue} also has ${letters}, which cannot be listed or sent back without the queue`];
+  });
+  return (await Promise.all(warnings)).flat();
+}
+
 /** An outcome belongs to one instance of the queue's topic, so creating or restoring the queue does not bring it back. */
-async function describeOutcomes(cluster: Cluster, queue: string): Promise<string[]> {
+async function describeOutcomes(cluster: Cluster, queue: string, deleted: readonly string[]): Promise<string[]> {
   const name = outcomeTopicOf(queue);
   const configs = await readSoon(`topic ${name}`, async () => {
     const exists = (await cluster.describe([name])).topics.some(({ partitions }) => partitions.length > 0);
@@ -52,7 +76,10 @@ async function describeOutcomes(cluster: Cluster, queue: string): Promise<string
   // An application's own topic may have the name, and the warning must not suggest deleting that one.
   const policies = configItems(configs?.find((config) => config.name === "cleanup.policy")?.value);
   if (!policies.includes("compact") || !policies.includes("delete")) return [];
-  return [`queue ${queue} also has the outcome topic ${name}, which stays, but its outcomes would be hidden`];
+  const fate = deleted.includes(name)
+    ? "whose outcomes would be lost"
+    : "which stays, but its outcomes would be hidden";
+  return [`queue ${queue} also has the outcome topic ${name}, ${fate}`];
 }
 
 /** Returns the warnings for deleting the records before these offsets, by default all records of the topic. */
