@@ -5,6 +5,7 @@
  */
 
 import { join } from "node:path";
+import { changeConfigs } from "@chronik/client";
 import { type Job, UnrecoverableError } from "@chronik/queue";
 import type { RunningKafka } from "@chronik/server";
 import { expect } from "vitest";
@@ -137,24 +138,61 @@ test.for([
   expect(runs.counts).toEqual(ONCE_EACH);
 });
 
-test("the advice for a queue that a client has re-created loses and repeats no job", async ({ bucket }) => {
+test.for([{ deleted: TOPICS }, { deleted: ["emails"] }, { deleted: ["emails", "dlq.emails"] }])(
+  "replacing the re-created topics $deleted as the guide says loses and repeats no job",
+  async ({ deleted }, { bucket }) => {
+    const kafka = await start({ configs: { ...bucket.configs, ...FAST } });
+    const { brokers } = kafka;
+    const runs = new Runs();
+    await fillQueue(kafka, runs);
+    for (const topic of deleted) await kafka.deleteTopic(topic);
+    runs.isRestored = true;
+    const producer = openQueue<string>("emails", { brokers });
+    await producer.add("new", { delay: 1 });
+    await producer.add("new-delayed", { delay: DAY_MS / 8 });
+    await producer.close();
+    // This worker runs through the whole procedure.
+    const { completed } = openWorker("emails", runs.handler, { brokers });
+    await until(() => completed.length === 1);
+    await kafka.untilConsumed("emails");
+    await backUp(kafka);
+    const { code, output } = await chronik(kafka, "restore --topic emails");
+    expect([code, output]).toEqual([1, expect.stringContaining("see docs/operations/restore-a-queue.md")]);
+
+    // A job that becomes due from here on must stay in the schedule topic, or it would be deleted with the new queue.
+    const unlink = [{ name: "chronik.schedule.source", value: null }];
+    await changeConfigs(adminOf(kafka), { type: "topic", name: "emails" }, unlink);
+    await kafka.advanceTime(DAY_MS / 4);
+    const queue = openQueue<string>("emails", { brokers });
+    const { jobs } = await queue.getJobs({ state: "delayed" });
+    expect(jobs.map(({ data }) => data)).toContain("new-delayed");
+    expect(await kafka.records("emails")).toHaveLength(1);
+
+    for (const topic of deleted) await kafka.deleteTopic(topic);
+    await succeed(kafka, /and run chronik (.+)/.exec(output)![1]!);
+    if (deleted.includes("emails.scheduled")) {
+      for (const { id, data, runAt } of jobs) await queue.add(data!, { jobId: id, runAt: runAt! });
+    }
+    await until(() => runs.counts["new-delayed"]);
+    await finishJobs(kafka, runs);
+    expect(runs.counts).toEqual({ ...ONCE_EACH, new: 1, "new-delayed": 1 });
+    expect((await queue.getDeadLetters()).map(({ data }) => data)).toEqual(["bad-kept"]);
+  },
+);
+
+test("a queue that is restored under another name loses and repeats no job, and the plan warns", async ({ bucket }) => {
   const kafka = await start({ configs: { ...bucket.configs, ...FAST } });
-  const { brokers } = kafka;
   const runs = new Runs();
   await fillQueue(kafka, runs);
   for (const topic of TOPICS) await kafka.deleteTopic(topic);
   runs.isRestored = true;
-  await openQueue<string>("emails", { brokers }).add("new", { delay: 1 });
-  const { completed } = openWorker("emails", runs.handler, { brokers });
-  await until(() => completed.length === 1);
-  await backUp(kafka);
-  const { code, output } = await chronik(kafka, "restore --topic emails");
-  expect([code, output]).toEqual([1, expect.stringContaining("workers on emails-old with the group that they have")]);
-  const restored = await succeed(kafka, /run chronik (.+?), and then/.exec(output)![1]!);
+  const restored = await succeed(kafka, "restore --topic emails --as emails-old");
+  expect(restored).toContain("workers on emails-old with the group that they have");
+  expect(restored).toContain("emails-old does not list the earlier dead letters");
   expect(restored).toContain("restored topic emails-old.scheduled\nrestored topic dlq.emails-old");
-  openWorker("emails-old", runs.handler, { brokers, group: "emails" });
+  openWorker("emails-old", runs.handler, { brokers: kafka.brokers, group: "emails" });
   await finishJobs(kafka, runs, "emails-old");
-  expect(runs.counts).toEqual({ ...ONCE_EACH, new: 1 });
+  expect(runs.counts).toEqual(ONCE_EACH);
 });
 
 test("the option that keeps a queue's old records keeps its dead letters too", async ({ bucket }) => {

@@ -1,7 +1,7 @@
 // Follows the backup guide: its exercise on one node with a directory as the store, and then two drills against each of
 // two S3 servers. A topic is deleted, re-created by a producer and restored, and a three-node cluster is destroyed
 // under transactional load, restored and expanded. The tiered topic of the other page is part of both drills. The guide
-// for queues is followed on one node.
+// for queues is followed on one node, with a queue that a producer has re-created.
 import assert from "node:assert/strict";
 import { mkdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
@@ -101,13 +101,15 @@ async function restoreQueue({ directory, root, installed }) {
   const cluster = await Cluster.prepare(project, installed);
   const queue = pack("packages/queue", join(directory, "backup-queue.tgz"));
   const page = join(root, "docs/operations/restore-a-queue.md");
-  // Like the reader, take the time for --at from the list of deleted topics.
-  let time;
+  // Like the reader, take each topic's time for --at from the list of deleted topics.
+  const times = new Map();
   /** @param {string} code */
-  const toOwn = (code) => cluster.toOwn(withListeners(withTarballs(code.replace(TIME_OF_PAGE, time), { queue })));
+  const withTime = (code) => code.replace(TIME_OF_PAGE, times.get(/--topic (\S+)/.exec(code)?.[1]));
+  /** @param {string} code */
+  const toOwn = (code) => cluster.toOwn(withListeners(withTarballs(withTime(code), { queue })));
   /** @param {string} output */
   const asOnPage = (output) => {
-    time ??= /^(\S+Z) +emails\.outcomes$/m.exec(output)?.[1];
+    for (const [, time, topic] of output.matchAll(/^(\S+Z) +(\S+)$/gm)) times.set(topic, time);
     return withDeletionsByName(withTimeOfPage(output));
   };
   const options = { page, project, environment: cluster.environment, toOwn, asOnPage };
@@ -118,9 +120,27 @@ async function restoreQueue({ directory, root, installed }) {
   try {
     await node.prints("…node is ready…", (output) => output);
     await followPage({ ...options, sections: ["Restore the queue"] });
+    await requireJobs({ project, cluster }, "waiting", ["alan@example.com", "edsger@example.com"]);
+    await requireJobs({ project, cluster }, "delayed", ["barbara@example.com", "donald@example.com"]);
+    await requireJobs({ project, cluster }, "dead", ["bob@down.example", "not-an-address"]);
   } finally {
     await node.interrupt();
   }
+}
+
+/**
+ * Checks that the restored queue has the jobs of both the deleted and the re-created one.
+ *
+ * @param {{ project: string, cluster: Cluster }} drill
+ * @param {string} state
+ * @param {string[]} addresses In alphabetical order.
+ */
+async function requireJobs({ project, cluster }, state, addresses) {
+  const command = cluster.toOwn(`chronik queues jobs emails --state ${state} --json`);
+  const terminal = new Terminal(command, project, cluster.environment);
+  await terminal.ended();
+  const jobs = terminal.output.trim().split("\n");
+  assert.deepEqual(jobs.map((line) => JSON.parse(JSON.parse(line).value).to).sort(), addresses);
 }
 
 /** The order of topics that one command has deleted depends on the milliseconds between them. @param {string} output */

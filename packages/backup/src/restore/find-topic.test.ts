@@ -47,7 +47,9 @@ it.each([11, 12, 13, 500, 991, 998, 999])("finds a topic that only point %i has,
 
 it("finds a topic in the oldest point, and reports one that no point has", async () => {
   expect(await search({ 0: "only" })).toEqual([0, undefined]);
-  expect(await search({})).toBe("no restore point with topic orders was found");
+  expect(await search({})).toBe(
+    "no restore point with topic orders was found; check the name with chronik backup list --deleted",
+  );
 });
 
 it("skips a point that expires during the search, but not a damaged one", async () => {

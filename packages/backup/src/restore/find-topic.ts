@@ -144,8 +144,10 @@ function* searchPoints(bucket: Bucket, catalog: Catalog, request: RestoreTopicRe
     found = yield* readTopic(bucket, name, (image) => image.deletedTopics?.get(topicId));
   }
   if (found === null) {
-    const advice = usable.length < all.length ? "; add --allow-partial to search the partial ones too" : "";
-    throw rejected(`no restore point with topic ${request.topic} was found${advice}`);
+    const partial =
+      usable.length < all.length ? ". If it is right, --allow-partial searches the partial points too" : "";
+    const advice = `check the name with chronik backup list --deleted${partial}`;
+    throw rejected(`no restore point with topic ${request.topic} was found; ${advice}`);
   }
   if (!request.dryRun) return found;
   const { name, topic } = found;

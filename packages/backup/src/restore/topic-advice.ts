@@ -10,7 +10,8 @@ import {
 import { timeText } from "../bucket/catalog.ts";
 import type { RestoreTopicRequest } from "../messages.ts";
 import type { FoundTopic } from "./find-topic.ts";
-import { scheduleTopicOf } from "./topic-schedules.ts";
+
+const QUEUE_GUIDE = "docs/operations/restore-a-queue.md";
 
 export function holdsJobs(image: MetadataImage, topic: TopicImage): boolean {
   return scheduleTarget(topic.configs) !== undefined || queueGroups(image, topic).length > 0;
@@ -31,19 +32,29 @@ export function nameInUse(current: MetadataImage, { topic, name }: RestoreTopicR
 }
 
 /**
- * Returns the advice to restore a deleted topic beside the one that has its name now. For a queue, this needs no pause,
- * and copying the jobs from one topic to the other would run the finished ones again.
+ * Returns the advice for a deleted topic whose name a new topic has taken.
+ *
+ * Jobs need their own name back. Under another one, producers would not find, cancel or deduplicate them, and the queue
+ * would keep the partitions and settings with which a client has re-created it.
  */
-export function restoreBesideCommand({ name: { timeMs }, image, topic }: FoundTopic): string {
-  const target = scheduleTarget(topic.configs);
-  const old = `${target ?? topic.name}-old`;
-  const name = target === undefined ? old : scheduleTopicOf(old);
-  const command = `run chronik restore --topic ${topic.name} --at ${timeText(timeMs)} --as ${name}`;
-  if (!holdsJobs(image, topic)) return `to read its records, ${command}`;
-  return `to finish its jobs, ${command}, and then ${workerAdvice(target ?? topic.name, old)}`;
+export function recreatedAdvice({ name: { timeMs }, image, topic }: FoundTopic): string {
+  const command = `run chronik restore --topic ${topic.name} --at ${timeText(timeMs)}`;
+  if (!holdsJobs(image, topic)) return `to read its records, ${command} --as ${topic.name}-old`;
+  return (
+    "stop the producers, and finish or save the new jobs, including delayed jobs and dead letters; see " +
+    `${QUEUE_GUIDE}. Only then delete the re-created topics, and ${command}`
+  );
 }
 
-/** Another group would have no progress, and would skip the retries, which name their group. */
-export function workerAdvice(queue: string, name: string): string {
-  return `run workers on ${name} with the group that they have on ${queue} (by default, group: "${queue}")`;
+/**
+ * Returns the warnings for a queue that is restored under another name. Another group would have no progress, and would
+ * skip the retries, which name their group.
+ */
+export function renamedQueueWarnings(queue: string, name: string): string[] {
+  return [
+    `run workers on ${name} with the group that they have on ${queue} (by default, group: "${queue}"); any other ` +
+      "group runs the finished jobs again",
+    `producers of ${queue} do not see the jobs of ${name}, and ${name} does not list the earlier dead letters; ` +
+      `to get the queue back under its own name, see ${QUEUE_GUIDE}`,
+  ];
 }

@@ -7,7 +7,7 @@ import type { Companion, RestoreTopicRequest } from "../messages.ts";
 import type { BackupNode } from "../node.ts";
 import { attempt } from "../task-errors.ts";
 import { type FoundTopic, findTopic } from "./find-topic.ts";
-import { restoreBesideCommand } from "./topic-advice.ts";
+import { recreatedAdvice } from "./topic-advice.ts";
 import type { StoredTopic } from "./topic-groups.ts";
 import { continues, isDeleted } from "./topic-lineage.ts";
 import { scheduleTopicOf } from "./topic-schedules.ts";
@@ -49,7 +49,7 @@ export function* findCompanions(node: BackupNode, request: RestoreTopicRequest, 
     if (topicNamed(current, name) === undefined) companions.push({ topic, name, atMs: found.name.timeMs });
     else {
       const state = `topic ${topic} was deleted too, and is not restored, because a new topic ${name} exists`;
-      warnings.push(`${state}; ${restoreBesideCommand(found)}`);
+      warnings.push(`${state}; ${recreatedAdvice(found)}`);
     }
   }
   return { companions, warnings };

@@ -6,7 +6,7 @@ import type { PlannedGroup, RestoreTopicRequest, TopicRestorePlan } from "../mes
 import type { BackupNode } from "../node.ts";
 import { attempt } from "../task-errors.ts";
 import { type FoundTopic, findTopic } from "./find-topic.ts";
-import { holdsJobs, nameInUse, restoreBesideCommand, workerAdvice } from "./topic-advice.ts";
+import { holdsJobs, nameInUse, recreatedAdvice, renamedQueueWarnings } from "./topic-advice.ts";
 import { findCompanions } from "./topic-companions.ts";
 import { groupConfigCommands } from "./topic-group-configs.ts";
 import { readGroups } from "./topic-groups.ts";
@@ -45,7 +45,7 @@ export function* searchTopic(node: BackupNode, request: RestoreTopicRequest): Ta
   const warnings = [...ofCompanions];
   const target = scheduleTarget(topic.configs);
   if (target === undefined && request.name !== topic.name && holdsJobs(image, topic)) {
-    warnings.push(`${workerAdvice(topic.name, request.name)}; any other group runs the finished jobs again`);
+    warnings.push(...renamedQueueWarnings(topic.name, request.name));
   }
   if (target !== undefined && topic.deleted === undefined && topicNamed(host.image(), target) !== undefined) {
     warnings.push(`the jobs that ${topic.name} delivered after this restore point are delivered again`);
@@ -73,6 +73,6 @@ function* explainNameInUse(node: BackupNode, request: RestoreTopicRequest): Task
   if (found instanceof Error) throw found;
   if (found.topic.topicId === existing.topicId) return general;
   if (continues(existing, found.topic)) return `topic ${existing.name} exists, and has already been restored`;
-  const state = `topic ${existing.name} exists, because a client has re-created it. Keep it, as it may have new jobs`;
-  return `${state}. The deleted topic is in the backup: ${restoreBesideCommand(found)}`;
+  const state = `topic ${existing.name} exists, because a client has re-created it, and it may have new jobs`;
+  return `${state}. The deleted topic is in the backup: ${recreatedAdvice(found)}`;
 }
