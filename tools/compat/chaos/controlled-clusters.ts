@@ -112,8 +112,9 @@ export async function runChaos(
       killSignal: "SIGKILL",
     });
     const [output] = await Promise.all([text(child.stdout), once(child, "exit")]);
-    if (output === "") throw new Error(`chronik-chaos ${args.join(" ")} did not start a run`);
-    return JSON.parse(output) as Report;
+    const report = output === "" ? undefined : (JSON.parse(output) as Report);
+    if (report !== undefined && report.error === undefined) return report;
+    throw new Error(`chronik-chaos ${args.join(" ")} did not start a run: ${report?.error ?? "see its message above"}`);
   } finally {
     control.close();
   }
