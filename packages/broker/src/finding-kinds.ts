@@ -80,6 +80,12 @@ export const FINDING_DEFINITIONS = {
     meaning: "A node knows no controller.",
     remedy: "Start or reconnect a majority of the voters.",
   },
+  otherCluster: {
+    group: "nodes",
+    severity: "problem",
+    meaning: "A node is contacted by nodes that have bootstrapped another cluster with the same id.",
+    remedy: "[Keep one of the clusters](../operations/troubleshooting.md#two-clusters-with-the-same-id).",
+  },
   unreachableNode: {
     group: "nodes",
     severity: "problem",

@@ -14,7 +14,7 @@ import type { Clock } from "../ports.ts";
 import { checkLinks } from "./link-rules.ts";
 import { describeLosses, FURTHER_LOSSES, hasUnacknowledgedLoss } from "./loss-rules.ts";
 import { checkMoves, MoveWatch, type MoveWatchOptions } from "./move-watch.ts";
-import { checkSize, checkVoters, noQuorum, toleratedFailures } from "./quorum-rules.ts";
+import { checkOtherCluster, checkSize, checkVoters, noQuorum, toleratedFailures } from "./quorum-rules.ts";
 import { RiskCheck, type RiskInputs } from "./risks.ts";
 import {
   checkDrops,
@@ -38,6 +38,8 @@ export interface NodeHealthOptions extends LocalNode, MoveWatchOptions {
   readonly voters: () => readonly NodeId[];
   /** Whether this node knows a leader of the metadata quorum. */
   readonly hasLeader: () => boolean;
+  /** Returns the connected nodes of another cluster with the same id. Default: none. */
+  readonly nodesOfOtherCluster?: () => readonly NodeId[];
   /** Returns for how long replication with a node has been impossible. Default: 0. */
   readonly linkDownMs?: (node: NodeId) => number;
   /** `transaction.max.timeout.ms` */
@@ -112,6 +114,7 @@ export class NodeHealth {
     const image = options.image();
     if (!options.hasLeader()) yield noQuorum(options.self, options.voters());
     else if (options.linkDownMs !== undefined) yield* checkLinks(options.self, image, options.linkDownMs);
+    yield* checkOtherCluster(options.self, options.nodesOfOtherCluster?.() ?? []);
     for (const finding of options.corruption()) yield describeCorruption(finding, options);
     if (options.isJournalDiskLow?.()) yield describeLowJournalDisk(options);
     if (options.dropNotes !== undefined) yield* checkDrops(options.self, options.dropNotes);

@@ -25,6 +25,17 @@ export function noQuorum(self: NodeId, voters: readonly NodeId[]): Finding {
   });
 }
 
+/** Reports the nodes of a cluster that has the same id but was bootstrapped separately. Clients may write to either. */
+export function* checkOtherCluster(self: NodeId, others: readonly NodeId[]): Iterable<Finding> {
+  if (others.length === 0) return;
+  const nodes = `${others.length === 1 ? "node" : "nodes"} ${others.join(", ")}`;
+  yield createFinding("otherCluster", {
+    isLocal: true,
+    message: `two clusters have the same id but different records: node ${self} is in one, ${nodes} in the other`,
+    advice: 'keep one of them, as in "Two clusters with the same id" of docs/operations/troubleshooting.md',
+  });
+}
+
 /**
  * Reports a quorum that one failure stops although the cluster has the machines for three voters. On one or two
  * machines no quorum tolerates a failure, so there is nothing to fix.

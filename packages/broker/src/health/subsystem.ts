@@ -39,6 +39,7 @@ export function healthSubsystem({ ports, options }: NodeContext, inputs: HealthI
     partitions: () => replicas.all(),
     voters: () => quorum.configuration.voters,
     hasLeader,
+    nodesOfOtherCluster: () => quorum.nodesOfOtherCluster(),
     linkDownMs: (node) => links.downMs(node),
     transactionTimeoutMsMax: options.transactions.timeoutMsMax,
     configured: options,

@@ -176,11 +176,18 @@ describe.each(seeds(2))("initial voters with empty directories, seed %i", (seed)
     expect(world.cluster.ids.map((id) => instanceId(world, id))).toEqual([other, other, old]);
     expect(world.cluster.ids.map((id) => topicCount(world, id))).toEqual([0, 0, 1]);
     expect(world.cluster.ids.map((id) => leader(world, id) === 3)).toEqual([false, false, true]);
+    const reportsOtherCluster = () =>
+      world.cluster
+        .inspect(3)!
+        .health.report()
+        .findings.some(({ kind }) => kind === "otherCluster");
+    expect(reportsOtherCluster()).toBe(true);
     loseDisks(world, 1, 2);
     start(world, 1, 2);
     const voters = () => world.cluster.inspect(3)!.quorum.configuration.voters.join();
     world.until(() => world.cluster.readyNodes.length === 3 && voters() === "1,2,3");
     world.until(() => world.isr(TOPIC, 3).length === 3);
+    expect(reportsOtherCluster()).toBe(false);
     expect(world.fatal).toEqual([]);
   });
 

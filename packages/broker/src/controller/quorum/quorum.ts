@@ -188,6 +188,16 @@ export class Quorum {
     return this.#bootstrap?.blocker ?? null;
   }
 
+  /** The connected nodes that belong to another cluster with the same id, in ascending order. */
+  nodesOfOtherCluster(): NodeId[] {
+    const { connections } = this.#init;
+    const isApart = (node: NodeId) => this.#otherCluster.has(node, connections.directoryIdOf(node));
+    return connections
+      .connectedNodes()
+      .filter(isApart)
+      .sort((a, b) => a - b);
+  }
+
   isVoter(node: NodeId): boolean {
     return isVoter(this.#configuration, node);
   }
