@@ -14,7 +14,7 @@ export type ForeignConfig =
 type Classification = readonly [kind: ForeignConfig["kind"], reason: string];
 
 const OPENSSL = "Chronik uses the TLS implementation of Node.js (OpenSSL)";
-const NO_ZOOKEEPER = "Chronik uses a Raft quorum instead of ZooKeeper; set controller.quorum.voters";
+const NO_ZOOKEEPER = "Chronik does not use ZooKeeper (several nodes find each other through controller.quorum.voters)";
 const NO_CLASSES = "Java classes cannot be loaded";
 const TIER_TUNING = "tiered storage needs only remote.storage.url";
 const NO_METRICS = "Chronik has no JMX metrics";
