@@ -169,7 +169,7 @@ describe("a SASL client", () => {
       socket.once("data", () => socket.removeAllListeners("data").on("data", () => socket.destroy()));
     };
     expect(await ask(await listen(createServer(closing)), {})).toMatch(
-      /if it requires authentication, set security.protocol to SASL_PLAINTEXT/,
+      /broker at \S+ \(it closed the connection: if it requires authentication, set security.protocol to SASL_PLAINTEXT/,
     );
   });
 

@@ -104,8 +104,13 @@ function summarize(failures: readonly ClientError[], { isDiscovered, advice }: N
     isRejection(error) || (error.code === "REFUSED" && (!isDiscovered || error.kafkaCode !== null));
   const final = failures.every(isFinal) ? failures[0] : isDiscovered ? undefined : failures.find(isRejection);
   if (final !== undefined) return final;
-  const message = `cannot connect to a Kafka broker at ${failures.map((error) => error.message).join(", ")}`;
+  const message = `cannot connect to a Kafka broker at ${failures.map(addressWithReason).join(", ")}`;
   // If a server did accept the connection, its failure has a more specific hint.
   const hasHint = failures.some((error) => error.code === "REFUSED" || /\?\)$|: if it requires/.test(error.message));
   return new ClientError("UNREACHABLE", hasHint ? message : `${message}; ${advice}`);
+}
+
+/** A failure after the handshake is a sentence that starts with the address. The others already have this form. */
+function addressWithReason({ message }: ClientError): string {
+  return message.replace(/^(\S+:\d+) (?!\()(.*)$/s, "$1 (it $2)");
 }
