@@ -4,7 +4,7 @@
 export { ImportRejectedError } from "./import-rejected-error.ts";
 // The steps of an import: open, plan, write
 export { type ImportOptions, planImport, requireComplete } from "./plan/plan-import.ts";
-export { printPlan, printResult } from "./report.ts";
+export { printPlan, printResult, printStartCommand } from "./report.ts";
 export { untilNextCheckpoint } from "./source/kafka-running.ts";
 export { openKafkaLogDirs } from "./source/kafka-source.ts";
 export { syncTree } from "./write/sync-tree.ts";

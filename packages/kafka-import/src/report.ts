@@ -108,7 +108,7 @@ function section(print: Print, title: string, sentences: readonly string[]): voi
   for (const sentence of sentences) print(`  - ${sentence}`);
 }
 
-export function printResult(plan: ImportPlan, result: ImportResult, print: Print): void {
+export function printResult(result: ImportResult, print: Print): void {
   for (const { partition, file, position, bytes, why } of result.lost) {
     const reason = why === "torn" ? "an incomplete write during a broker crash" : "corruption";
     print(
@@ -124,6 +124,9 @@ export function printResult(plan: ImportPlan, result: ImportResult, print: Print
   if (unknown > 0) print(`${counted(unknown, "transaction")} aborted (unknown to any coordinator)`);
   const { sharedBytes, copiedBytes } = result;
   print(`Done: ${sizeText(sharedBytes)} shared with Kafka's files, ${sizeText(copiedBytes)} copied.`);
+}
+
+export function printStartCommand(plan: ImportPlan, print: Print): void {
   const { config } = plan.options;
   const start = `Start it: chronik start --data ${shellWord(plan.path)} --node-id ${plan.node.nodeId}`;
   if (config !== undefined) return print(`${start} --config ${shellWord(config)}`);

@@ -64,7 +64,8 @@ export function readConfig(sources: ConfigSources): ReadConfig {
   const ports = listenersWith(sources.ports ?? {}, below);
   const flags = [...sources.flags, ...ports.settings];
   const listeners = declaredListeners([...below, ...flags]);
-  const variables = environment.map((setting): Setting => {
+  const remaining = environment.filter((setting) => !container.replaced.includes(setting));
+  const variables = remaining.map((setting): Setting => {
     return isSharedName(setting.name, listeners) ? { ...setting, isShared: true } : setting;
   });
   const image = imageSettings({ ...sources, explicit: [...below, ...flags], listeners });

@@ -59,6 +59,13 @@ export function readMounts(table = "/proc/self/mountinfo"): Mount[] {
   });
 }
 
+/** Returns the mount that contains an absolute path, which need not exist. */
+export function mountOf(path: string, mounts: readonly Mount[]): Mount | undefined {
+  const above = mounts.filter(({ point }) => point === "/" || `${path}/`.startsWith(`${point}/`));
+  // Of several mounts at one point, the last hides the others.
+  return above.sort((a, b) => a.point.length - b.point.length).at(-1);
+}
+
 function mountPointsIn(table: string): string[] {
   return Array.from(readTable(table).matchAll(/^[ \t]*[^#\s]\S*[ \t]+(\/\S*)/gm), ([, point]) => unescaped(point!));
 }

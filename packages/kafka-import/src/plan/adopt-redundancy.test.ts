@@ -12,5 +12,12 @@ it.each([
     metadata.take({ kind: "config", resourceType: CONFIG_RESOURCE.broker, resourceName, name: MIN_ISR, value: "2" });
   }
   const supplied = { described: new Map(), brokerDefaults: new Map([[MIN_ISR, "1"]]) };
-  expect(findMinIsr({ name: "orders" }, { metadata }, supplied)).toEqual(expected);
+  expect(findMinIsr({ name: "orders", replicationFactor: 3 }, { metadata }, supplied)).toEqual(expected);
+});
+
+it("the transaction log of a ZooKeeper cluster has Kafka's default minimum ISR only if it is replicated", () => {
+  const supplied = { described: new Map(), brokerDefaults: new Map() };
+  const minIsrWith = (replicationFactor: number) =>
+    findMinIsr({ name: "__transaction_state", replicationFactor }, { metadata: null }, supplied)?.value;
+  expect([1, 3].map(minIsrWith)).toEqual([undefined, "2"]);
 });

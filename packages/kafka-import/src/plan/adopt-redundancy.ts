@@ -16,7 +16,7 @@ const COORDINATOR_MIN_ISR = "2";
  * it is the cluster-wide dynamic default, which applies without a setting on the topic.
  */
 export function findMinIsr(
-  { name }: Pick<SourceTopic, "name">,
+  { name, replicationFactor }: Pick<SourceTopic, "name" | "replicationFactor">,
   { metadata }: Pick<KafkaSource, "metadata">,
   supplied: SuppliedConfigs,
 ): { readonly value: string; readonly isImported: boolean } | undefined {
@@ -25,8 +25,10 @@ export function findMinIsr(
   if (own !== undefined) return { value: own, isImported: false };
   const dynamic = dynamicDefault(MIN_ISR, metadata);
   if (dynamic?.value !== undefined) return { value: dynamic.value, isImported: true };
-  // Kafka creates these topics with a setting of their own, which ZooKeeper keeps out of reach.
-  const isCoordinators = metadata === null && [TRANSACTIONS_TOPIC, SHARE_STATE_TOPIC].includes(name);
+  // Kafka creates these topics with a setting of their own, which ZooKeeper keeps out of reach. With one replica, it
+  // cannot have been the default, because Kafka would have rejected every write.
+  const isCoordinators =
+    metadata === null && replicationFactor > 1 && [TRANSACTIONS_TOPIC, SHARE_STATE_TOPIC].includes(name);
   const value =
     described?.inherited.get(MIN_ISR) ??
     // A dynamic value on one broker has overridden the file.

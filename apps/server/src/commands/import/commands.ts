@@ -8,7 +8,10 @@ export function addImportCommand(program: DocumentedCommand): void {
       "Import the topics, records and consumer groups of a stopped Apache Kafka broker into a new data directory",
     )
     .argument("<directory...>", "The broker's log.dirs, and optionally those of other brokers of the same cluster")
-    .option("-d, --data <directory>", "Data directory to create (default: .chronik/node-<id>)")
+    .option(
+      "-d, --data <directory>",
+      "Data directory to create (default: .chronik/node-<id>; in the image, /var/lib/chronik)",
+    )
     .option("--node-id <id>", "Id of the new node (default: the broker's id)", parseNumber)
     .option("--without <topic>", "Exclude a topic (repeatable)", collecting(String), [])
     .option(

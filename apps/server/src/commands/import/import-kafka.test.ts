@@ -13,7 +13,7 @@ import {
   utimesSync,
   writeFileSync,
 } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { basename, dirname, join, resolve } from "node:path";
 import { crc32 } from "node:zlib";
 import { encodeBatch, isControlBatch, readBatches } from "@chronik/kafka-protocol";
 import { Kafka, logLevel } from "kafkajs";
@@ -22,6 +22,8 @@ import { KafkaSample } from "../../../test/kafka-sample.ts";
 import { RecordedOutput } from "../../../test/storage-directory.ts";
 import { readConfig } from "../../config/load.ts";
 import { readMetaProperties } from "../../data-dir/meta-properties.ts";
+import type { Mount } from "../../data-dir/mounts.ts";
+import { realPathOf } from "../../data-dir/real-path.ts";
 import { startNode } from "../../embedded/start.ts";
 import type { RunningKafka } from "../../embedded/types.ts";
 import { type ImportFlags, importKafka } from "./import-kafka.ts";
@@ -58,6 +60,35 @@ function logOf(partition: string): string {
 }
 
 const crash = () => rmSync(join(kafka.path, ".kafka_cleanshutdown"));
+
+describe("in a container", () => {
+  const mount = (point: string, source: string) => ({ point, source, isReadOnly: false, type: "ext4" });
+  const named = (point: string) => mount(point, "/docker/volumes/shop_data/_data");
+  const runWith = (volumes: readonly Mount[], flags: Partial<ImportFlags> = { data }) => {
+    const host = { isImage: true, workingDir: "/var/lib/chronik", mounts: [mount("/", "/"), ...volumes] };
+    return importKafka([kafka.path], { without: [], yes: true, ...flags }, output, AT_ONCE, host);
+  };
+
+  it("rejects a destination that is deleted with the container", async () => {
+    const anonymous = mount(realPathOf(data), `/docker/volumes/${"ab".repeat(32)}/_data`);
+    await expect(runWith([anonymous])).rejects.toMatchObject(rejection(/is not on a named volume/));
+    await expect(runWith([])).rejects.toMatchObject(rejection(/is not on a named volume/));
+    expect(existsSync(data)).toBe(false);
+  });
+
+  it("defaults to the directory that the image's node uses", async () => {
+    expect(await runWith([], { dryRun: true })).toBe(0);
+    expect(printed()).toContain(`Destination ${resolve("/var/lib/chronik")}: `);
+  });
+
+  it("plans to copy everything between two volumes, and tells how to start the service", async () => {
+    expect(await runWith([named(realPathOf(kafka.path)), named(realPathOf(data))])).toBe(0);
+    expect(printed()).not.toContain("immutable segments are shared");
+    expect(output.lines.at(-1)).toMatch(
+      /^Start it: docker compose up --wait, with KAFKA_NODE_ID=\d+ and KAFKA_LOG_DIRS=/,
+    );
+  });
+});
 
 describe("imported data", () => {
   it("is available to clients, which resume at their offsets", async () => {

@@ -13,10 +13,14 @@ import {
   planImport,
   printPlan,
   printResult,
+  printStartCommand,
   requireComplete,
   untilNextCheckpoint,
   writeImport,
 } from "@chronik/kafka-import";
+import { isRemovedWithContainer, OWN_DATA_DIR } from "../../config/images/volumes.ts";
+import { type Mount, mountOf, readMounts } from "../../data-dir/mounts.ts";
+import { realPrefixOf } from "../../data-dir/real-path.ts";
 import { requireFree, requireOutside, TargetDirectory } from "./target-directory.ts";
 
 export interface ImportFlags extends ImportOptions {
@@ -25,6 +29,14 @@ export interface ImportFlags extends ImportOptions {
   readonly nodeId?: number;
   readonly dryRun?: true;
   readonly yes?: true;
+}
+
+/** Where the import runs. */
+export interface ImportHost {
+  /** Whether this is a container of Chronik's image. */
+  readonly isImage: boolean;
+  readonly workingDir: string;
+  readonly mounts: readonly Mount[];
 }
 
 /**
@@ -38,14 +50,21 @@ export async function importKafka(
   flags: ImportFlags,
   output: Output,
   watch: () => Promise<void> = watchForActivity,
+  host: ImportHost = thisHost(),
 ): Promise<number> {
   const directories = openDirectories(paths);
   const nodeId = flags.nodeId ?? Math.min(...directories.map((directory) => directory.nodeId));
-  const path = resolve(flags.data ?? `.chronik/node-${nodeId}`);
+  // The default is where a node that is started in the same place looks for its data.
+  const isInOwnVolume = host.isImage && host.workingDir === OWN_DATA_DIR;
+  const path = resolve(host.workingDir, flags.data ?? (isInOwnVolume ? "." : `.chronik/node-${nodeId}`));
   requireOutside(path, directories);
   requireFree(path);
+  if (host.isImage && !flags.dryRun) requireLasting(path, host);
   const node = { nodeId, directoryId: drawKafkaUuid(), incarnation: nodeRandom.uuid() };
-  const plan = await planImport(directories, { path, node }, flags, watch);
+  // A hard link cannot cross mounts, even if they are of one file system, as the volumes of a container are.
+  const mounts = new Set([{ path }, ...directories].map((each) => mountOf(realPrefixOf(each.path), host.mounts)));
+  const options: ImportOptions = mounts.size > 1 ? { ...flags, copy: true } : flags;
+  const plan = await planImport(directories, { path, node }, options, watch);
   const print = (line: string) => output.line(line);
   printPlan(plan, print);
   requireComplete(plan);
@@ -62,8 +81,24 @@ export async function importKafka(
   const clusterId = plan.source.clusterId ?? drawKafkaUuid();
   await target.finish({ clusterId, nodeId, directoryId: node.directoryId });
   print(`Cluster id: ${clusterId}. This node reads it from its data directory; new nodes need it as --cluster-id.`);
-  printResult(plan, result, print);
+  printResult(result, print);
+  if (host.isImage) {
+    const logDirs = path === OWN_DATA_DIR ? "" : ` and KAFKA_LOG_DIRS=${path}`;
+    print(`Start it: docker compose up --wait, with KAFKA_NODE_ID=${nodeId}${logDirs}`);
+  } else printStartCommand(plan, print);
   return 0;
+}
+
+function thisHost(): ImportHost {
+  return { isImage: Boolean(process.env.CHRONIK_IN_IMAGE), workingDir: process.cwd(), mounts: readMounts() };
+}
+
+function requireLasting(path: string, { mounts }: ImportHost): void {
+  if (!isRemovedWithContainer(realPrefixOf(path), mounts)) return;
+  throw new ImportRejectedError(
+    `${path} is not on a named volume, so the import would be lost with this container; mount one there, or a ` +
+      "directory of the host",
+  );
 }
 
 function openDirectories(paths: readonly string[]): ReturnType<typeof openKafkaLogDirs> {

@@ -76,8 +76,10 @@ export function requireFree(path: string): void {
     throw new ImportRejectedError(`${path} is not a directory; choose another with --data`);
   const meta = readMetaProperties(path);
   if (meta !== null) {
-    const sentence = `${path} already contains the data of node ${meta.nodeId}; choose a new directory with --data`;
-    throw new ImportRejectedError(sentence);
+    throw new ImportRejectedError(
+      `${path} already contains the data of node ${meta.nodeId}; choose a new directory with --data. Nothing was ` +
+        "imported: to repeat an import with other options, first delete its result",
+    );
   }
   const names = foreignEntries(path);
   if (names.length === 0 || names.includes(MARKER)) return;

@@ -1,6 +1,6 @@
 /** @module-tag repository */
 
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, utimesSync, writeFileSync } from "node:fs";
 import { hostname, tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
@@ -97,6 +97,45 @@ describe("the data directory", () => {
     expect(load({}, mounts).config.dataDir).toBe(OWN);
   });
 
+  it("is not created beside a read-only volume with Kafka's records", () => {
+    writeKafka(KAFKA);
+    expect(() => load({}, [named(OWN), { ...named(KAFKA), isReadOnly: true }])).toThrow(`import ${KAFKA} `);
+  });
+
+  it("is not created beside a directory of Kafka that cannot be read", () => {
+    const mounts = [named(OWN), named("/bitnami")];
+    // Root ignores permissions, but cannot follow a loop either.
+    for (const directory of ["/bitnami/lost+found", "/bitnami/kafka/data"]) {
+      expect(load({}, mounts).config.dataDir).toBe(OWN);
+      mkdirSync(root + directory, { recursive: true });
+      symlinkSync("meta.properties", `${root}${directory}/meta.properties`);
+    }
+    expect(() => load({}, mounts)).toThrow("cannot check whether /bitnami/kafka/data contains the records");
+    writeNode(OWN);
+    expect(load({}, mounts).config.dataDir).toBe(OWN);
+  });
+
+  it("names the variable that still points to Kafka's directory after an import", () => {
+    writeKafka(KAFKA);
+    writeNode(OWN);
+    expect(() => load({ KAFKA_CFG_LOG_DIRS: KAFKA }, [named(OWN), named(KAFKA)])).toThrow(
+      `KAFKA_CFG_LOG_DIRS: ${KAFKA} is Apache Kafka's directory; remove this setting to use the data in ${OWN}`,
+    );
+  });
+
+  it("is reported as outdated if Kafka has run since the import", () => {
+    writeKafka(KAFKA);
+    write(`${KAFKA}/replication-offset-checkpoint`);
+    writeNode(OWN);
+    utimesSync(`${root}${OWN}/meta.properties`, 2000, 2000);
+    const warningsIfKafkaRanAt = (seconds: number) => {
+      utimesSync(`${root}${KAFKA}/replication-offset-checkpoint`, seconds, seconds);
+      return load({}, [named(OWN), named(KAFKA)]).warnings;
+    };
+    expect(warningsIfKafkaRanAt(1000)).toEqual([]);
+    expect(warningsIfKafkaRanAt(3000)).toEqual([expect.stringContaining(`Apache Kafka has run on ${KAFKA} since`)]);
+  });
+
   it("is not created beside data that is elsewhere in the volume", () => {
     writeNode("/bitnami/kafka");
     expect(() => load({}, [ANONYMOUS, named("/bitnami/kafka")])).toThrow("/bitnami/kafka contains the data of a node");
@@ -175,6 +214,24 @@ describe("the listeners", () => {
     expect(listenersOf({ KAFKA_LISTENERS: "PLAINTEXT://:9092" })).toEqual(["PLAINTEXT :9092 as localhost:9092"]);
   });
 
+  it("come with a warning if a file for Bitnami's image advertises nothing", () => {
+    const environment = { ALLOW_PLAINTEXT_LISTENER: "yes" };
+    expect(listenersOf(environment)).toEqual(["PLAINTEXT :9092 as localhost:9092"]);
+    expect(load(environment).warnings).toEqual([expect.stringContaining("other containers cannot reach")]);
+    expect(load({ ...environment, KAFKA_CFG_ADVERTISED_LISTENERS: "PLAINTEXT://kafka:9092" }).warnings).toEqual([]);
+  });
+
+  it("follow KAFKA_ADVERTISED_HOST_NAME unless listeners are set", () => {
+    const environment = { KAFKA_ADVERTISED_HOST_NAME: "kafka" };
+    expect(listenersOf(environment)).toEqual(["PLAINTEXT :9092 as kafka:9092"]);
+    const withPort = { ...environment, KAFKA_ADVERTISED_PORT: "19092" };
+    expect(listenersOf(withPort)).toEqual(["PLAINTEXT :19092,9092 as kafka:19092"]);
+    expect(load(withPort).warnings).toEqual([]);
+    const overridden = { ...environment, KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://other:9092" };
+    expect(listenersOf(overridden)).toEqual(["PLAINTEXT :9092 as other:9092"]);
+    expect(load(overridden).warnings).toEqual([expect.stringContaining("has no effect")]);
+  });
+
   it("bind the advertised ports on all interfaces", () => {
     const KAFKA_ADVERTISED_LISTENERS = "PLAINTEXT://broker:29092, PLAINTEXT_HOST://[::1]:9092";
     expect(listenersOf({ KAFKA_ADVERTISED_LISTENERS })).toEqual([
@@ -231,6 +288,17 @@ describe("the cluster id", () => {
       "MkU3OEVBNTcwNTJENDM2Qg",
     );
   });
+});
+
+it("a new node without voters warns if its settings need several nodes", () => {
+  const environment = { KAFKA_DEFAULT_REPLICATION_FACTOR: "3" };
+  expect(load(environment).warnings).toEqual([expect.stringContaining("starts a cluster of its own")]);
+  expect(load({ KAFKA_DEFAULT_REPLICATION_FACTOR: "1" }).warnings).toEqual([]);
+  const joining = { ...environment, CLUSTER_ID: "x", KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS: "other:9192" };
+  expect(load(joining).warnings).toEqual([]);
+  // Others may have joined it since.
+  writeNode(OWN);
+  expect(load(environment).warnings).toEqual([]);
 });
 
 it("Bitnami's initial controllers are the voters", () => {

@@ -4,7 +4,7 @@
  */
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { resolve } from "node:path";
-import { isUsedDirectory, META_FILE } from "@chronik/broker/internal";
+import { META_FILE } from "@chronik/broker/internal";
 import { type PropertiesFile, readPropertiesFile, type Setting, systemErrorCode } from "@chronik/common";
 import { readMounts } from "../../data-dir/mounts.ts";
 import type { Environment } from "../environment.ts";
@@ -15,7 +15,9 @@ import {
   defaultDataDir,
   findDataElsewhere,
   hasDataBesides,
+  holdsNodeData,
   OWN_DATA_DIR,
+  staleImportWarning,
 } from "./volumes.ts";
 
 export interface GivenSettings {
@@ -38,6 +40,8 @@ export interface ContainerSettings {
   readonly file: PropertiesFile;
   /** Takes precedence over the file and the variables. */
   readonly derived: readonly Setting[];
+  /** The variables that `derived` stands for, and that would have no effect otherwise. */
+  readonly replaced: readonly Setting[];
   /** Whether the only client listener also listens on port 9092. */
   readonly keepsDefaultPort: boolean;
   readonly problems: readonly string[];
@@ -51,22 +55,30 @@ const DEFAULT_CLUSTER_ID = "5L6g3nShT-eMCtK--X86sw";
 const BITNAMI_SCRIPTS = "/docker-entrypoint-initdb.d";
 /** Kafka's images do not read these either, unless the command names them. */
 const IGNORED_FILES = ["/opt/kafka/config/kraft/server.properties", "/etc/kafka/server.properties"];
+/** A value above 1 shows that the node is meant to be one of several. */
+const REPLICA_COUNTS = ["default.replication.factor", "min.insync.replicas", "offsets.topic.replication.factor"];
 
 export function containerSettings(given: GivenSettings, sources: ContainerSources): ContainerSettings {
   const isEnabled = new Derivation(given).value(ORIGIN)?.toLowerCase() === "true";
-  if (!isEnabled) return { file: given.file, derived: [], keepsDefaultPort: false, problems: [], warnings: [] };
+  if (!isEnabled) {
+    return { file: given.file, derived: [], replaced: [], keepsDefaultPort: false, problems: [], warnings: [] };
+  }
   const container = sources.container ?? { mounts: readMounts(), root: "" };
   const file = withMountedFile(given.file, sources, container);
   const derivation = new Derivation({ ...given, file }, file.settings.slice(given.file.settings.length));
-  const keepsDefaultPort = deriveListeners(derivation);
-  deriveClusterId(derivation, container.root + deriveDataDir(derivation, container, sources.workingDir));
+  const replaced = deriveFromAdvertisedHost(derivation);
+  const keepsDefaultPort = deriveListeners(derivation, sources.environment);
+  const dataDir = container.root + deriveDataDir(derivation, container, sources.workingDir);
+  const isNew = !existsSync(resolve(dataDir, META_FILE)) && !holdsNodeData(dataDir);
+  deriveClusterId(derivation, isNew);
+  if (isNew) warnOfMissingVoters(derivation);
   const { derived, problems, warnings } = derivation;
   if (existsSync(container.root + BITNAMI_SCRIPTS) && readdirSync(container.root + BITNAMI_SCRIPTS).length > 0) {
     warnings.push(`the scripts in ${BITNAMI_SCRIPTS} are not run; to create topics, set KAFKA_CREATE_TOPICS`);
   }
   const ignored = IGNORED_FILES.find((path) => existsSync(container.root + path) && path !== sources.file);
   if (ignored !== undefined) warnings.push(`${ignored} is not read; mount it at /mnt/shared/config/server.properties`);
-  return { file, derived, keepsDefaultPort, problems, warnings };
+  return { file, derived, replaced, keepsDefaultPort, problems, warnings };
 }
 
 /** Applies {@link ContainerSettings.keepsDefaultPort}, unless a flag has replaced the listener. */
@@ -154,8 +166,18 @@ function isReserved(port: string, derivation: Derivation): boolean {
   return Number(port) < 1024 || ["9192", "9292", ...numbers].includes(port);
 }
 
+/** Applies the variables that preceded `advertised.listeners` in Kafka, and returns those that it used. */
+function deriveFromAdvertisedHost(derivation: Derivation): Setting[] {
+  const [host, port] = [derivation.find("advertised.host.name"), derivation.find("advertised.port")];
+  const hasListeners = derivation.find("listeners") ?? derivation.find("advertised.listeners");
+  if (!host?.isVariable || hasListeners) return [];
+  const address = `${host.value.trim()}:${port?.value.trim() ?? DEFAULT_PORT}`;
+  derivation.set("advertised.listeners", `PLAINTEXT://${address}`, host);
+  return port === undefined ? [host] : [host, port];
+}
+
 /** Returns {@link ContainerSettings.keepsDefaultPort}. */
-function deriveListeners(derivation: Derivation): boolean {
+function deriveListeners(derivation: Derivation, environment: Environment): boolean {
   const nameOf = (item: string) => item.split("://")[0]!.toUpperCase();
   const controller = derivation.value("controller.listener.names")?.toUpperCase() ?? "CONTROLLER";
   const advertised = derivation.items("advertised.listeners").filter((item) => nameOf(item) !== controller);
@@ -183,6 +205,13 @@ function deriveListeners(derivation: Derivation): boolean {
   const advertisesHostName = !names.includes("PLAINTEXT") || (hasListeners && derivation.isForKafka);
   if (derivation.find("advertised.listeners") === undefined && !advertisesHostName) {
     derivation.set("advertised.listeners", `PLAINTEXT://localhost:${DEFAULT_PORT}`);
+    // Bitnami's image advertises the host name here. Users of Chronik's image rely on localhost, so that stays.
+    if (Object.keys(environment).some((variable) => /^(KAFKA_CFG_|ALLOW_PLAINTEXT_LISTENER$)/.test(variable))) {
+      derivation.warnings.push(
+        `the node advertises localhost:${DEFAULT_PORT}, which other containers cannot reach; for them, set ` +
+          `KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://<service>:${DEFAULT_PORT}`,
+      );
+    }
   }
   // The default of confluentinc/confluent-local.
   if (names.includes("PLAINTEXT_HOST") && derivation.find("listener.security.protocol.map") === undefined) {
@@ -216,6 +245,8 @@ function deriveDataDir(derivation: Derivation, container: Container, workingDir:
     return OWN_DATA_DIR;
   }
   if (choice.warning !== undefined) derivation.warnings.push(prefix + choice.warning);
+  const stale = staleImportWarning(choice.path, container);
+  if (stale !== undefined) derivation.warnings.push(stale);
   if (choice.path !== logDir) derivation.set("log.dirs", choice.path, setting);
   return choice.path;
 }
@@ -224,16 +255,30 @@ function deriveDataDir(derivation: Derivation, container: Container, workingDir:
 function importAdvice(path: string, derivation: Derivation, logDir: Setting | undefined): string {
   const removal = logDir === undefined ? "" : ` remove ${logDir.isVariable ? logDir.origin : logDir.name},`;
   const howToKeep = derivation.hasPeers
-    ? 'import all brokers into one node, as in "Multiple brokers" of docs/operations/migrate-from-kafka.md'
+    ? 'import all brokers into one node, as in "Keep the records of several brokers" of docs/operations/compose.md'
     : `also mount a new volume at ${OWN_DATA_DIR},${removal} and run: docker compose run --rm <service> import ` +
-      `${path} --data ${OWN_DATA_DIR}`;
+      `${path} --data ${OWN_DATA_DIR} (docs/operations/compose.md shows how to keep the retention settings too)`;
   return (
     `${path} contains the data of Apache Kafka, which Chronik does not open in place. To keep the records, ` +
     `${howToKeep}. To start without them, mount an empty volume`
   );
 }
 
-function deriveClusterId(derivation: Derivation, dataDir: string): void {
+/** Brokers that found each other through ZooKeeper have no setting that names the others. */
+function warnOfMissingVoters(derivation: Derivation): void {
+  const hasQuorum = ["voters", "bootstrap.servers"].some((name) => derivation.find(`controller.quorum.${name}`));
+  if (hasQuorum || (derivation.value("chronik.nodes") ?? "1") !== "1") return;
+  const setting = REPLICA_COUNTS.map((name) => derivation.find(name)).find((each) => Number(each?.value) > 1);
+  if (setting === undefined) return;
+  derivation.warnings.push(
+    `${setting.origin}: ${setting.name}=${setting.value.trim()} needs several nodes, but this node starts a cluster ` +
+      "of its own; to form one cluster, give all nodes the same CLUSTER_ID and KAFKA_CONTROLLER_QUORUM_VOTERS, and " +
+      "start them with empty volumes",
+  );
+}
+
+/** @param isNew Whether the data directory has yet to be formatted. */
+function deriveClusterId(derivation: Derivation, isNew: boolean): void {
   const setting = derivation.find("cluster.id");
   // Kafka accepts Base64 with padding. In the list form of `environment`, Compose keeps the quotes around a value.
   const id = setting?.value
@@ -241,9 +286,7 @@ function deriveClusterId(derivation: Derivation, dataDir: string): void {
     .replace(/^(["'])(.*)\1$/, "$2")
     .replace(/=+$/, "");
   if (id !== undefined) derivation.set("cluster.id", id, setting);
-  if (id !== undefined || !derivation.hasPeers || !derivation.isForKafka) return;
-  if (!existsSync(resolve(dataDir, META_FILE)) && !isUsedDirectory(dataDir)) {
-    derivation.set("cluster.id", DEFAULT_CLUSTER_ID);
-    derivation.warnings.push(`CLUSTER_ID is not set; using ${DEFAULT_CLUSTER_ID}, as Apache Kafka's image does`);
-  }
+  if (id !== undefined || !derivation.hasPeers || !derivation.isForKafka || !isNew) return;
+  derivation.set("cluster.id", DEFAULT_CLUSTER_ID);
+  derivation.warnings.push(`CLUSTER_ID is not set; using ${DEFAULT_CLUSTER_ID}, as Apache Kafka's image does`);
 }

@@ -2,11 +2,12 @@
  * Chooses the data directory of a node in a container. A Compose file that was written for one of Kafka's images mounts
  * its volume where that image keeps its data, so a node that wrote elsewhere would be empty in the next container.
  */
-import { accessSync, constants, existsSync, readdirSync } from "node:fs";
+import { accessSync, constants, existsSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { isUsedDirectory, META_FILE, readEntries } from "@chronik/broker/internal";
+import { systemErrorCode } from "@chronik/common";
 import { holdsKafkaData, isKafkaMeta } from "../../data-dir/kafka-directory.ts";
-import type { Mount } from "../../data-dir/mounts.ts";
+import { type Mount, mountOf } from "../../data-dir/mounts.ts";
 
 /** The `VOLUME` of Chronik's image. */
 export const OWN_DATA_DIR = "/var/lib/chronik";
@@ -18,6 +19,9 @@ const KAFKA_DATA_DIRS: Readonly<Record<string, readonly string[]>> = {
   "/tmp/kraft-combined-logs": ["/tmp/kraft-combined-logs"],
   "/tmp/kafka-logs": ["/tmp/kafka-logs"],
 };
+
+/** A running Kafka broker rewrites this file every few seconds. */
+const KAFKA_CHECKPOINT = "replication-offset-checkpoint";
 
 /** Per directory. A volume may be a whole source tree. */
 const SEARCHED_DIRECTORIES_MAX = 100;
@@ -73,7 +77,10 @@ export function dataDirFor(logDir: string, container: Container, isForKafka: boo
   const { root, mounts } = container;
   const hasKafkaVolume = kafkaVolumes(container).length > 0;
   if (!isForKafka && !hasKafkaVolume) return { path: logDir };
-  if (holdsKafkaData(root + logDir)) return { kafkaData: logDir };
+  if (holdsKafkaData(root + logDir)) {
+    if (!holdsNodeData(root + OWN_DATA_DIR)) return { kafkaData: logDir };
+    return { problem: `${logDir} is Apache Kafka's directory; remove this setting to use the data in ${OWN_DATA_DIR}` };
+  }
   const isMounted = mounts.some(({ point, type }) => {
     // A container with a read-only root usually has a tmpfs at /tmp, which is not meant for the data.
     const isScratch = type === "tmpfs" && point === "/tmp" && hasKafkaVolume;
@@ -103,7 +110,8 @@ export function hasDataBesides(logDir: string, { root }: Container): boolean {
 
 /**
  * Rejects a new data directory if a volume has this node's data in another one, as after a change of `log.dirs` or of
- * a mount point. The node would start an empty cluster. Other nodes may share the volume.
+ * a mount point. The node would start an empty cluster. Other nodes may share the volume. A directory in one of Kafka's
+ * volumes that cannot be read may have such data too.
  *
  * @param nodeId Undefined if it is not set.
  */
@@ -115,9 +123,13 @@ export function findDataElsewhere(dataDir: string, nodeId: string | undefined, c
     const entries = readdirSync(root + path, { withFileTypes: true }).filter((entry) => entry.isDirectory());
     return entries.slice(0, SEARCHED_DIRECTORIES_MAX).map(({ name }) => `${path}/${name}`);
   };
-  const points = writableVolumes(container).map(({ point }) => point);
-  const children = points.flatMap(subdirectories);
-  const found = [...points, ...children, ...children.flatMap(subdirectories)].filter((path) => {
+  const withSubdirectories = (points: readonly string[]): string[] => {
+    const children = points.flatMap(subdirectories);
+    return [...points, ...children, ...children.flatMap(subdirectories)];
+  };
+  const ofKafka = withSubdirectories(kafkaMountPoints(container));
+  const searched = [...withSubdirectories(writableVolumes(container).map(({ point }) => point)), ...ofKafka];
+  const found = searched.filter((path) => {
     const meta = mayAccess(join(root + path, META_FILE), constants.R_OK) && readEntries(join(root + path, META_FILE));
     return meta && (nodeId === undefined || (meta.get("node.id") ?? meta.get("broker.id")) === nodeId);
   });
@@ -127,7 +139,57 @@ export function findDataElsewhere(dataDir: string, nodeId: string | undefined, c
     return { problem: `${dataDir} has no data, but ${own} contains the data of a node; ${remedy}` };
   }
   const kafkaData = found.find((path) => holdsKafkaData(root + path));
-  return kafkaData === undefined ? null : { kafkaData };
+  if (kafkaData !== undefined) return { kafkaData };
+  for (const path of ofKafka) {
+    const reason = path.endsWith("/lost+found") ? null : whyUnreadable(root + path);
+    if (reason === null) continue;
+    const remedy = 'run the container as its owner (user: "1001" for Bitnami\'s image), or unmount the volume';
+    return { problem: `cannot check whether ${path} contains the records of Apache Kafka: ${reason}; ${remedy}` };
+  }
+  return null;
+}
+
+/** Returns a warning if a mounted directory of Kafka was used after the node's was created, as after a rollback. */
+export function staleImportWarning(dataDir: string, container: Container): string | undefined {
+  const modifiedMs = (directory: string, name: string): number | undefined => {
+    const path = join(container.root + directory, name);
+    return existsSync(path) ? statSync(path).mtimeMs : undefined;
+  };
+  const createdMs = modifiedMs(dataDir, META_FILE);
+  if (createdMs === undefined) return undefined;
+  const newer = kafkaVolumes(container).find(
+    (path) => path !== dataDir && (modifiedMs(path, KAFKA_CHECKPOINT) ?? 0) > createdMs,
+  );
+  if (newer === undefined) return undefined;
+  return (
+    `Apache Kafka has run on ${newer} since ${dataDir} was created, so the node lacks the records that Kafka ` +
+    "received then; import again as in docs/operations/compose.md, or unmount Kafka's volume"
+  );
+}
+
+/** Whether the path is in the container's own file system or an anonymous volume, which `run --rm` deletes. */
+export function isRemovedWithContainer(path: string, mounts: readonly Mount[]): boolean {
+  const mount = mountOf(path, mounts);
+  return mount !== undefined && (mount.point === "/" || ANONYMOUS_VOLUME.test(mount.source));
+}
+
+/** Includes those that are mounted read-only, as for an import. */
+function kafkaMountPoints({ mounts }: Container): string[] {
+  const known = Object.values(KAFKA_DATA_DIRS).flat();
+  return mounts.map(({ point }) => point).filter((point) => known.includes(point));
+}
+
+/** Returns why the directory cannot be listed or its `meta.properties` cannot be read, or null. */
+function whyUnreadable(path: string): string | null {
+  try {
+    accessSync(path, constants.R_OK);
+    accessSync(join(path, META_FILE), constants.R_OK);
+    return null;
+  } catch (error) {
+    const code = systemErrorCode(error) ?? String(error);
+    if (code === "ENOENT") return null;
+    return code === "EACCES" ? "permission denied" : code;
+  }
 }
 
 function kafkaVolumes({ mounts }: Container): string[] {
@@ -156,13 +218,13 @@ function otherVolumeWarning(container: Container): string | undefined {
 }
 
 /** Includes a directory that has lost its `meta.properties` or is being imported, so that it is not passed over. */
-function holdsNodeData(path: string): boolean {
+export function holdsNodeData(path: string): boolean {
   try {
     const hasOwnMeta = existsSync(join(path, META_FILE)) && !isKafkaMeta(path);
     return hasOwnMeta || isUsedDirectory(path) || readdirSync(path).some((name) => name.endsWith(".unfinished"));
   } catch (error) {
     // With `user:` in a Compose file, the node may not be able to list the image's own directory.
-    if (["ENOENT", "EACCES"].includes((error as NodeJS.ErrnoException).code ?? "")) {
+    if (["ENOENT", "ENOTDIR", "EACCES"].includes((error as NodeJS.ErrnoException).code ?? "")) {
       return existsSync(join(path, META_FILE));
     }
     throw error;
