@@ -29,6 +29,12 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.job }} had an unclean leader election and may have lost acknowledged records"
+      - alert: ChronikClusterSplit
+        expr: sum by (job) (chronik_health_problems{kind="otherCluster"}) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: "The nodes of {{ $labels.job }} form two clusters with the same id; run chronik status"
       - alert: ChronikRecordsLost
         expr: sum by (job) (chronik_health_problems{kind="lostRecords"}) > 0
         labels:
