@@ -1,8 +1,9 @@
 /** What a run on a new cluster and a run on a running cluster have in common. */
-import { failureOf, isCausedBy, SetupError } from "./failure.ts";
+import { isCausedBy, SetupError } from "./failure.ts";
 import type { KafkaClient } from "./kafka-client.ts";
 import { CorruptLogError } from "./log-reader.ts";
 import type { RunResult } from "./report.ts";
+import { failureOf } from "./report.ts";
 import type { RunnerOptions } from "./runner-options.ts";
 import type { Scenario } from "./scenario/scenario.ts";
 import type { RunRecorder } from "./timeline/run-recorder.ts";

@@ -1,5 +1,3 @@
-import { worstFailure } from "./failure.ts";
-
 /** Prints what a scenario does, step by step. */
 export class Steps {
   readonly #print: (line: string) => void;
@@ -37,6 +35,9 @@ export class Steps {
  * - `other`: anything else, such as a timeout, an exceeded limit, or a node that was not restored.
  */
 export type Failure = "data" | "setup" | "interrupted" | "other";
+
+/** From the most to the least serious. */
+const FAILURES: readonly Failure[] = ["data", "other", "setup", "interrupted"];
 
 /** The result of one run of a scenario. */
 export interface RunResult {
@@ -103,4 +104,16 @@ export function median(values: readonly number[]): number | null {
   const upper = sorted[sorted.length >> 1];
   const lower = sorted[(sorted.length - 1) >> 1];
   return upper === undefined || lower === undefined ? null : (lower + upper) / 2;
+}
+
+/** Returns why a run failed. Unless its result says so, that is `data` if any verdict in its details has failed. */
+export function failureOf({ failure, details }: RunResult): Failure {
+  const isFailedVerdict = (value: unknown) => (value as { passed?: unknown } | null | undefined)?.passed === false;
+  return failure ?? (Object.values(details ?? {}).some(isFailedVerdict) ? "data" : "other");
+}
+
+/** Returns the most serious failure of these runs, or undefined if none has failed. */
+function worstFailure(runs: readonly RunResult[]): Failure | undefined {
+  const failures = runs.filter(({ passed }) => !passed).map(failureOf);
+  return FAILURES.find((failure) => failures.includes(failure));
 }

@@ -1,9 +1,16 @@
-import type { Introduction } from "./discovery.ts";
 import { compareIds, type Member, type NodeId } from "./members.ts";
 import { ELECTION_TIMEOUT_TICKS } from "./timing.ts";
 
 /** How long an introduction counts. A node without a leader repeats them much more often. */
 const VALID_TICKS = 3 * ELECTION_TIMEOUT_TICKS;
+
+/** The part of a node's introduction that shows whether it has its data. */
+interface Sighting {
+  readonly id: NodeId;
+  readonly storage: number;
+  readonly hasLog: boolean;
+  readonly membersIndex: number;
+}
 
 /** Notices that so many voters run with empty directories that the others can never elect a leader. */
 export class LostDisks {
@@ -17,7 +24,7 @@ export class LostDisks {
     for (const [id, { atTick }] of this.#empty) if (this.#ticks - atTick > VALID_TICKS) this.#empty.delete(id);
   }
 
-  observe({ id, storage, hasLog, membersIndex }: Introduction, isSameGroup: boolean): void {
+  observe({ id, storage, hasLog, membersIndex }: Sighting, isSameGroup: boolean): void {
     if (hasLog) this.#empty.delete(id);
     else this.#empty.set(id, { storage, atTick: this.#ticks });
     if (isSameGroup) this.#latestMembersIndex = Math.max(this.#latestMembersIndex, membersIndex);
