@@ -17,6 +17,8 @@ export class Call<Result = unknown> {
   outcome: Outcome = "notApplied";
   /** What the call is waiting for, if it knows better than the node. */
   waitingFor: string | null = null;
+  /** What the caller has to do if the call times out or is aborted. */
+  advice: string | null = null;
   deadlineMs = Number.POSITIVE_INFINITY;
   signal: AbortSignal | undefined;
   readonly #onSettled: (call: Call<never>) => void;
@@ -42,7 +44,8 @@ export class Call<Result = unknown> {
   /** Rejects with the current outcome. */
   fail(code: RaftNodeErrorCode, message: string, cause?: unknown): void {
     const suffix = this.outcome === "unknown" ? "; it may still take effect" : "";
-    this.reject(new RaftNodeError(code, message + suffix, { outcome: this.outcome, cause }));
+    const advice = this.advice !== null && (code === "timeout" || code === "aborted") ? `. ${this.advice}` : "";
+    this.reject(new RaftNodeError(code, message + suffix + advice, { outcome: this.outcome, cause }));
   }
 
   #settle(): boolean {

@@ -38,6 +38,8 @@ export interface Introduction extends Peer {
   readonly applied: number;
   /** Increases while the node catches up. */
   readonly progress: number;
+  /** Why the node cannot store the log or a snapshot, or null. */
+  readonly diskProblem: string | null;
 }
 
 export interface DiscoveryOptions {
@@ -45,6 +47,7 @@ export interface DiscoveryOptions {
   readonly ports: Ports;
   readonly loop: () => MessageLoop;
   readonly progress: () => number;
+  readonly diskProblem: () => string | null;
   readonly initialBytes: () => number | null;
   /** Whether this node is creating a group, and so cannot join one. */
   readonly isBootstrapping: () => boolean;
@@ -57,7 +60,7 @@ export class Discovery {
   /** The members according to this node's log. The last change may not be committed. */
   members: readonly Member[] = [];
   /** Set if a group exists that has, or had, a member with this node's id, and this node has none of its log. */
-  foundGroup: "invited" | "lostDisk" | null = null;
+  foundGroup: "invited" | "lostDisk" | "removed" | null = null;
   readonly #options: DiscoveryOptions;
   /** Nodes of this group as they introduced themselves, and former members, by storage id. */
   readonly #contacts = new Map<number, { readonly peer: Peer; readonly atTick: number }>();
@@ -68,6 +71,8 @@ export class Discovery {
   #loss: { readonly message: string | null; readonly sinceTick: number } = { message: null, sinceTick: 0 };
   /** The highest index of a configuration that is known to include this node. */
   #memberAtIndex: number;
+  /** The index of the configuration from which `foundGroup` was last concluded, unless it is an invitation. */
+  #foundAtIndex = 0;
   #ticks = 0;
   #isStopped = false;
 
@@ -87,6 +92,11 @@ export class Discovery {
     const lostMajority = isEmptied ? this.#reportedLostMajority : this.#lostMajority();
     if (lostMajority.length > 0) return describeLostMajority(lostMajority);
     return isEmptied ? describeLostDisk(settings.id, ports.storage.location) : null;
+  }
+
+  /** Whether a node with this id has recently introduced itself without a log. */
+  isEmptied(id: NodeId): boolean {
+    return this.#lostDisks.isEmpty(id);
   }
 
   /** Returns a member or a recent contact, at the address that it last gave. */
@@ -161,7 +171,7 @@ export class Discovery {
   }
 
   #introduction(): Introduction {
-    const { settings, ports, loop, progress, initialBytes, isBootstrapping } = this.#options;
+    const { settings, ports, loop, progress, diskProblem, initialBytes, isBootstrapping } = this.#options;
     const { lastIndex, configurationIndex, commit, applied } = loop().status();
     return {
       kind: "introduction",
@@ -179,6 +189,7 @@ export class Discovery {
       lastIndex,
       applied,
       progress: applied + progress(),
+      diskProblem: diskProblem(),
       initialBytes: initialBytes(),
     };
   }
@@ -241,8 +252,12 @@ export class Discovery {
       ports.storage.join({ id: other.group, joinedAtIndex: other.membersIndex });
       this.#memberAtIndex = other.membersIndex;
       if (other.group !== id) this.#contacts.clear();
-    } else if (this.foundGroup === null && other.members.some(({ id }) => id === settings.id)) {
-      this.foundGroup = "lostDisk";
+    } else if (this.foundGroup !== "invited" && other.membersIndex >= this.#foundAtIndex) {
+      const hasThisId = other.members.some(({ id }) => id === settings.id);
+      if (!hasThisId && (this.foundGroup === null || !other.areMembersCommitted)) return;
+      // It never becomes null again, which would allow this node to create a second group.
+      this.foundGroup = hasThisId ? "lostDisk" : "removed";
+      this.#foundAtIndex = other.membersIndex;
     }
   }
 

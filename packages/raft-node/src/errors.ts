@@ -13,6 +13,7 @@ import { show } from "./checks.ts";
  * - `directoryInvalid`: the directory is in use, belongs to another node, or is incomplete
  * - `listenFailed`: the address is in use or not local
  * - `peerProblem`: this node or another one is misconfigured, or cannot be authenticated; only in warnings
+ * - `changeUnfinished`: this node is still a learner, so `add` or `replace` has to be repeated; only in warnings
  * - `machineSlow`: commands waited for a snapshot, or the state machine has stalled; only in warnings
  * - `storageSlow`: the disk is full, or a write takes longer than `electionTimeoutMs`; only in warnings
  * - `stateLost`: the directory was emptied or restored from a copy, or a majority has lost its data
@@ -31,6 +32,7 @@ export type RaftNodeErrorCode =
   | "directoryInvalid"
   | "listenFailed"
   | "peerProblem"
+  | "changeUnfinished"
   | "machineSlow"
   | "storageSlow"
   | "stateLost"

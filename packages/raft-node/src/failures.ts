@@ -20,7 +20,7 @@ export function storageFailure(cause: unknown, id: NodeId, location: string): Ra
   return new RaftNodeError("storageFailed", `cannot use ${location}: ${messageOf(cause)}. ${advice}`, { cause });
 }
 
-function lacksSpace(error: unknown): boolean {
+export function lacksSpace(error: unknown): boolean {
   if (!(error instanceof Error)) return false;
   return (
     ["ENOSPC", "EDQUOT", "EFBIG", "diskFull"].includes((error as NodeJS.ErrnoException).code ?? "") ||

@@ -30,6 +30,10 @@ export class LostDisks {
     if (isSameGroup) this.#latestMembersIndex = Math.max(this.#latestMembersIndex, membersIndex);
   }
 
+  isEmpty(id: NodeId): boolean {
+    return this.#empty.has(id);
+  }
+
   /** Returns the voters that have lost their data if the others are not a majority, and otherwise none. */
   blocking(members: readonly Member[], membersIndex: number, isConnected: (storage: number) => boolean): NodeId[] {
     // The group may have other voters by now.

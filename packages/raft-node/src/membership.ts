@@ -53,13 +53,17 @@ export class Membership {
     // A transfer takes as long as it takes, so the default timeout applies to a lack of progress.
     const isOpenEnded = options?.timeoutMs === undefined && options?.signal === undefined;
     const catchUp = new CatchUp();
-    this.#pursue(call, async (leaderCommit) => {
+    call.advice = `Call ${action} again: node ${id} may not vote until the call has succeeded`;
+    let diskProblem: string | null = null;
+    const goalOf = async (leaderCommit: number): Promise<Goal | null> => {
       const other = await this.#meet(call, action, id, address);
       if (other === null) return null;
+      diskProblem = other.diskProblem === null ? null : `on node ${id}, ${other.diskProblem}`;
       const { isCaughtUp, hasProgressed } = catchUp.observe(other, leaderCommit);
       if (isOpenEnded && hasProgressed) call.deadlineMs = performance.now() + calls.timeoutMs;
       return { action, peer: { id, storage: other.storage, address: other.address }, isCaughtUp };
-    });
+    };
+    this.#pursue(call, goalOf, () => diskProblem);
     return call.promise;
   }
 
@@ -113,8 +117,16 @@ export class Membership {
     return call.isSettled ? null : other;
   }
 
-  /** Repeats the request until the call settles. It resolves to whether anything had to be changed. */
-  async #pursue(call: Call<boolean>, goalOf: (leaderCommit: number) => Promise<Goal | null>): Promise<void> {
+  /**
+   * Repeats the request until the call settles. It resolves to whether anything had to be changed.
+   *
+   * @param obstacle Returns a more precise reason for waiting than the leader's, if there is one.
+   */
+  async #pursue(
+    call: Call<boolean>,
+    goalOf: (leaderCommit: number) => Promise<Goal | null>,
+    obstacle?: () => string | null,
+  ): Promise<void> {
     const { settings, discovery } = this.#options;
     let leaderCommit = Number.POSITIVE_INFINITY;
     let ticksWithoutQuorum = 0;
@@ -133,7 +145,7 @@ export class Membership {
         const response = await this.#requestStep(call, goal);
         if (response === null) continue;
         leaderCommit = response.commit;
-        call.waitingFor = response.reason;
+        call.waitingFor = obstacle?.() ?? response.reason;
         ticksWithoutQuorum = response.result === "noQuorum" ? ticksWithoutQuorum + 0.5 : 0;
         if (response.result === "rejected" || ticksWithoutQuorum >= ELECTION_TIMEOUT_TICKS) {
           call.fail("changeRejected", response.reason);

@@ -20,7 +20,7 @@ import { Membership } from "./membership.ts";
 import type { StepRequest } from "./membership-steps.ts";
 import { type Counters, observeNode } from "./metrics.ts";
 import { NodeEvents, type RaftNodeEvents } from "./node-events.ts";
-import { explainTimeout, memberInfos, statusOf } from "./node-status.ts";
+import { describeUnfinishedChange, diskProblemOf, explainTimeout, memberInfos, statusOf } from "./node-status.ts";
 import type { NodeSettings } from "./options.ts";
 import type { Ports } from "./ports.ts";
 import { Reader } from "./reader.ts";
@@ -60,6 +60,7 @@ export class NodeRuntime {
   readonly #ticker: NodeJS.Timeout;
   #leadership = { leader: NO_NODE, term: 0 };
   #ticks = 0;
+  #ticksAsLearner = 0;
   #reportedMembersIndex = 0;
   #initialBytes: number | null = null;
   #creating: Promise<void> | null = null;
@@ -91,6 +92,7 @@ export class NodeRuntime {
     this.discovery = new Discovery({
       ...{ settings, ports, loop, onWarning },
       progress: () => this.store.progress + this.replica.commands,
+      diskProblem: () => diskProblemOf(this),
       initialBytes: () => this.#initialBytes,
       isBootstrapping: () => this.#creating !== null,
       onRemoved: (members) => this.#onRemoved(members),
@@ -101,6 +103,7 @@ export class NodeRuntime {
     this.submitter = new Submitter({ ...settings, storage: storageId, session, calls, loop });
     this.store = new FileSnapshotStore({
       files,
+      location: storage.location,
       session,
       replica,
       onTaken: (times) => this.#schedule.onWritten(times),
@@ -218,6 +221,7 @@ export class NodeRuntime {
     this.log.tick();
     if (this.log.isStalled) this.#events.warn(new RaftNodeError("storageSlow", describeStalledLog(storage)));
     this.#warnOfStall();
+    this.#warnOfUnfinishedChange();
     this.loop.tick();
     this.backlog.tick(this.loop, storage.log, this.replica.commands);
     this.submitter.tick(this.backlog.isFull);
@@ -240,6 +244,14 @@ export class NodeRuntime {
     if ((activity === null && !this.store.isBusy) || performance.now() - sinceMs < timeoutMs) return;
     const message = `${activity?.what ?? "a snapshot"} has made no progress for ${timeoutMs} ms in the state machine`;
     this.#events.warn(new RaftNodeError("machineSlow", message));
+  }
+
+  #warnOfUnfinishedChange(): void {
+    const message = describeUnfinishedChange(this);
+    // A call usually waits for a long restore, and promotes the node soon after it.
+    this.#ticksAsLearner = message === null || this.store.isBusy ? 0 : this.#ticksAsLearner + 1;
+    if (this.#ticksAsLearner * this.#tickMs <= this.settings.timeoutMs) return;
+    this.#events.warn(new RaftNodeError("changeUnfinished", message!));
   }
 
   #create(voters: readonly Peer[]): void {

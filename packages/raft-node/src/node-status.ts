@@ -19,7 +19,7 @@ export interface NodeParts {
   readonly discovery: Discovery;
   readonly bootstrap: Bootstrap;
   readonly submitter: { readonly pendingBytes: number; readonly isOverloaded: boolean };
-  readonly store: { readonly bytesReceived: number };
+  readonly store: { readonly bytesReceived: number; readonly spaceProblem: string | null };
   readonly log: { readonly isStalled: boolean };
   readonly backlog: { readonly isFull: boolean };
   readonly end: { readonly state: NodeState; readonly message: string } | null;
@@ -36,7 +36,7 @@ export function statusOf(parts: NodeParts): NodeStatus {
     isLeader: state === "leader",
     leader: end === null ? (discovery.peerOf(leader)?.id ?? null) : null,
     term,
-    problem: problemOf(parts),
+    problem: problemOf(parts) ?? describeUnfinishedChange(parts),
     members: memberStatuses(parts),
     commitIndex: commit,
     appliedIndex: applied,
@@ -53,12 +53,26 @@ export function memberInfos(members: readonly Member[]): MemberInfo[] {
   return byId(members).map(infoOf);
 }
 
+/** Returns how to make this node a voter if it is a learner, and otherwise null. Only a pending call promotes it. */
+export function describeUnfinishedChange({ settings, ports, discovery }: NodeParts): string | null {
+  const namesakes = discovery.members.filter(({ id }) => id === settings.id);
+  if (!namesakes.some(({ storage, isVoter }) => storage === ports.storage.storageId && !isVoter)) return null;
+  const action = namesakes.some(({ isVoter }) => isVoter) ? "replace" : "add";
+  const call = `${action}(${JSON.stringify(settings.id)}, "${settings.address}")`;
+  return `this node is a learner, and does not vote. Unless ${call} is still running, call it again on a member`;
+}
+
+export function diskProblemOf({ ports, log, store }: NodeParts): string | null {
+  return log.isStalled ? describeStalledLog(ports.storage) : store.spaceProblem;
+}
+
 /** Returns why the node cannot serve calls now, or null. */
 export function problemOf(parts: NodeParts): string | null {
   const { settings, ports, loop, discovery, bootstrap, replica, end } = parts;
   const { leader, lastIndex, applied, snapshotIndex } = loop.status();
   if (end !== null) return end.message;
-  if (parts.log.isStalled) return describeStalledLog(ports.storage);
+  const diskProblem = diskProblemOf(parts);
+  if (diskProblem !== null) return diskProblem;
   if (bootstrap.isPending) return `this node is in no group yet: ${bootstrap.waitingFor}`;
   const { dataLoss } = discovery;
   if (dataLoss !== null) return dataLoss;
@@ -74,10 +88,21 @@ export function problemOf(parts: NodeParts): string | null {
   }
   if (applied < snapshotIndex) return "this node is restoring its state";
   if (parts.submitter.isOverloaded || parts.backlog.isFull) return "the state machine or the disk cannot keep up";
-  if (leader !== NO_NODE) return null;
-  const absent = memberStatuses(parts).filter(({ connected, role }) => !connected && role === "voter");
-  const names = absent.map(({ id, address }) => `node ${id} at ${address}`).join(", ");
-  return `the group has no leader${names === "" ? "" : `, and this node has no connection to ${names}`}`;
+  if (leader === NO_NODE) return describeMissingLeader(parts);
+  // The leader's messages arrive on its own connection, which can work although this node's does not.
+  if (leader === ports.storage.storageId || ports.network.isConnected(leader)) return null;
+  return "this node has no connection to the leader";
+}
+
+function describeMissingLeader(parts: NodeParts): string {
+  const members = memberStatuses(parts);
+  const absent = members.filter(({ connected, role }) => !connected && role === "voter");
+  const reasons = absent.map(({ id, address }) =>
+    parts.discovery.isEmptied(id) || members.some((other) => other.id === id && other.connected)
+      ? `node ${id} has a new directory, and does not vote until replace(${JSON.stringify(id)}) has succeeded`
+      : `this node has no connection to node ${id} at ${address}`,
+  );
+  return ["the group has no leader", ...reasons].join("; ");
 }
 
 export function explainTimeout(parts: NodeParts): string {

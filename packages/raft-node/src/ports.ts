@@ -43,6 +43,7 @@ export interface Files {
   /** Returns fewer bytes only at the end of the file. */
   read(name: string, position: number, sizeBytes: number): Promise<Buffer>;
   remove(name: string): Promise<void>;
+  freeBytes(): Promise<number>;
 }
 
 export interface FileWriter {

@@ -79,7 +79,7 @@ export class RaftNode<Command = any, Result = unknown> extends EventEmitter<Raft
   /**
    * Adds a running node as a learner, waits until it has caught up, and promotes it. Resolves once that is committed.
    * For a member, it records a new address. The default timeout starts again whenever the node makes progress. If the
-   * call gives up, the node may remain a learner: call `add` again, or `remove`.
+   * call gives up, the node may remain a learner, which does not vote: call `add` again, or `remove`.
    */
   async add(id: NodeId, address: string, options?: CallOptions): Promise<void> {
     await this.#runtime.membership.add("add", id, address, options);
@@ -87,7 +87,8 @@ export class RaftNode<Command = any, Result = unknown> extends EventEmitter<Raft
 
   /**
    * Replaces a member with a running node that has the same id and address, and a new directory. Resolves to true once
-   * that is committed, and to false if there was nothing to replace, because that node already is the member.
+   * that is committed, and to false if there was nothing to replace, because that node already is the member. If the
+   * call gives up, the node may remain a learner, which does not vote: call `replace` again.
    */
   replace(id: NodeId, options?: CallOptions): Promise<boolean>;
   /** Replaces a member with a running node that has the same id, and a new directory and address. */

@@ -269,7 +269,8 @@ export class Replica {
     if (!isRejection(cause)) {
       const message =
         `apply failed for command ${this.commands}: ${messageOf(cause)}. The command stays in the log, so correct ` +
-        "the cause and restart the node. To reject a command without stopping, throw a CommandRejection";
+        "the cause and restart the node. Throw a CommandRejection only for an invalid command that every node " +
+        "rejects, never for a local failure such as a full disk: the nodes would diverge";
       throw new RaftNodeError("machineFailed", message, { cause });
     }
     const position = run.results.length;

@@ -40,7 +40,7 @@ export interface NodeStatus {
   readonly leader: NodeId | null;
   /** The current term, which increases with each election. */
   readonly term: number;
-  /** Why this node cannot serve calls now, or null if it knows of no reason. */
+  /** Why this node cannot serve calls or vote now, or null if it knows of no reason. */
   readonly problem: string | null;
   readonly members: readonly MemberStatus[];
   /** The last entry that is known to be committed. */

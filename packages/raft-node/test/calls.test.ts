@@ -88,7 +88,7 @@ test(
     await expect(node.submit("never sent")).rejects.toMatchObject({
       code: "timeout",
       outcome: "notApplied",
-      message: expect.stringContaining("no leader, and this node has no connection to node"),
+      message: expect.stringContaining("no leader; this node has no connection to node"),
     });
     await expect(node.read(() => 1)).rejects.toMatchObject({ code: "timeout", outcome: "notApplied" });
     cluster.heal();
@@ -184,7 +184,7 @@ test(
     await expect(cluster.node(2).submit("a")).rejects.toMatchObject({ code: "closed", outcome: "unknown" });
     expect(await failure).toMatchObject({
       code: "machineFailed",
-      message: expect.stringContaining("CommandRejection"),
+      message: expect.stringMatching(/CommandRejection only for an invalid command.*never for a local failure/),
     });
     expect(cluster.node(2).status().state).toBe("failed");
     expect(await cluster.node(1).submit("b")).toBe(2);

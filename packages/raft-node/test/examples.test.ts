@@ -9,6 +9,8 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { bundle, readmeExample } from "@chronik/testkit/readme-example";
 import { expect, onTestFinished, test } from "vitest";
+import { CommandRejection } from "../src/index.ts";
+import { createTestCluster } from "../src/testing/index.ts";
 import { freePorts } from "./free-ports.ts";
 
 const pathOf = (relative: string) => fileURLToPath(new URL(relative, import.meta.url));
@@ -31,6 +33,27 @@ test("the example in the README runs twice", { timeout: 120_000 }, async () => {
   writeFileSync(program, code);
   const run = async () => (await promisify(execFile)(process.execPath, [program], { cwd })).stdout;
   expect([await run(), await run()]).toEqual(["40\n42\n", "82\n84\n"]);
+});
+
+test("the guide's leases are renewed with their token, and expire", { timeout: 120_000 }, async () => {
+  const guide = readFileSync(pathOf("../../../docs/libraries/raft-node.md"), "utf8");
+  const classes = guide
+    .match(/^(const TTL_MS|export class Locks).*?^}$/gms)!
+    .join("\n")
+    .replaceAll("export ", "");
+  const Leases = new Function("CommandRejection", `${classes}\nreturn Leases;`)(CommandRejection);
+  const cluster = await createTestCluster({ size: 1, timeoutMs: 60_000, machine: () => new Leases() });
+  onTestFinished(() => cluster.close());
+  const node = cluster.node(1);
+  const acquire = (owner: string, now?: number) => node.submit({ acquire: "printer", owner, now });
+  expect([await acquire("a", 0), await acquire("a", 20_000)]).toEqual([1, 1]);
+  await expect(acquire("b", 40_000)).rejects.toMatchObject({ code: "held" });
+  expect([await acquire("b", 50_000), await acquire("b", 80_000)]).toEqual([4, 5]);
+  await expect(acquire("b")).rejects.toThrow("now must be");
+  await node.submit({ expire: true, now: 100_000 });
+  expect(cluster.machine(1).held.size).toBe(1);
+  await node.submit({ expire: true, now: 110_000 });
+  expect(cluster.machine(1).held.size).toBe(0);
 });
 
 test("the tutorial shows the example, and its steps work", { timeout: 180_000 }, async () => {

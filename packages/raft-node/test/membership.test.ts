@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { RaftNode } from "../src/index.ts";
+import type { RaftNode, RaftNodeError } from "../src/index.ts";
 import { Journal, sleep, useSimulatedTime } from "./journal.ts";
 
 const { simulated, start } = useSimulatedTime();
@@ -232,6 +232,61 @@ test(
     cluster.start(1);
     await sleep(1000);
     expect(cluster.node(1).status().problem).toContain("call replace(1)");
-    expect(cluster.node(3).status().problem).toContain("the group has no leader");
+    expect(cluster.node(3).status().problem).toMatch(/no leader; node 1 has a new directory.*no connection to node 2/);
   }),
+);
+
+test.each([
+  { action: "add", id: 4 },
+  { action: "replace", id: 3 },
+] as const)("a node that $action has left as a learner reports it until the call is repeated", ({ action, id }) =>
+  simulated(async () => {
+    let delayMs = 0;
+    class Slow extends Journal {
+      override async restore(records: AsyncIterable<unknown>) {
+        await sleep(delayMs);
+        await super.restore(records);
+      }
+    }
+    const { cluster } = await start({ machine: () => new Slow() });
+    await cluster.settle();
+    if (action === "replace") cluster.kill(id, { loseDisk: true });
+    await cluster.node(1).submit("a");
+    delayMs = 2000;
+    const warnings: RaftNodeError[] = [];
+    const learner = cluster.start(id).on("warning", (warning) => warnings.push(warning));
+    const change = (timeoutMs: number) => cluster.node(1)[action](id, cluster.address(id), { timeoutMs });
+    await expect(change(1000)).rejects.toThrow(`Call ${action} again`);
+    await sleep(5000);
+    await learner.read(() => {});
+    const message = expect.stringContaining(`Unless ${action}(${id}, "${cluster.address(id)}") is still running`);
+    expect(learner.status()).toMatchObject({ state: "learner", problem: message });
+    expect(warnings.at(-1)).toMatchObject({ code: "changeUnfinished", message });
+    if (action === "replace") {
+      cluster.kill(2);
+      await sleep(1000);
+      expect(cluster.node(1).status().problem).toContain("node 3 has a new directory, and does not vote until");
+      cluster.start(2);
+    }
+    await change(10_000);
+    await learner.read(() => {});
+    expect(learner.status().problem).toBeNull();
+  })(),
+);
+
+test.each([1, 3])("an emptied node that is removed from a group begun by %i asks to be added", (size) =>
+  simulated(async () => {
+    const { cluster } = await start({ size });
+    cluster.node(1).on("warning", () => {});
+    if (size === 1) for (const id of [2, 3]) await cluster.node(1).add(cluster.start(id).id, cluster.address(id));
+    await cluster.settle();
+    cluster.kill(1, { loseDisk: true });
+    const emptied = cluster.start(1).on("warning", () => {});
+    await sleep(1000);
+    expect(emptied.status().problem).toContain("call replace(1)");
+    await cluster.node(2).remove(1);
+    await sleep(1000);
+    expect(emptied.status()).toMatchObject({ state: "joining", problem: expect.stringContaining("call add(1") });
+    await cluster.node(2).add(1, cluster.address(1));
+  })(),
 );

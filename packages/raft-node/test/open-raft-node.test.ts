@@ -1,7 +1,7 @@
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { OTHER_PAIR, PAIR } from "../../transport-tcp/test/certificates.ts";
 import {
   openRaftNode,
@@ -10,6 +10,7 @@ import {
   type RaftNodeOptions,
   unsafelyRecoverRaftNode,
 } from "../src/index.ts";
+import { CLIENT_ONLY, SERVER_AND_CLIENT, SERVER_ONLY } from "./certificates.ts";
 import { freePorts } from "./free-ports.ts";
 import { Journal } from "./journal.ts";
 
@@ -226,6 +227,14 @@ test.each<[object, string]>([
   [{ secrets: "a secret of some length" }, "unknown option 'secrets'"],
   [{ tls: PAIR }, "ca is missing"],
   [{ tls: { ...PAIR, ca: "ca.pem" } }, "contents of a PEM file"],
+  [{ tls: { ...PAIR, ca: PAIR.key } }, "tls.ca must be the contents of a PEM file with a certificate"],
+  [{ tls: { ...PAIR, ca: [] } }, "tls.ca must be"],
+  [{ tls: { ...PAIR, ca: [PAIR.cert, "ca.pem"] } }, "tls.ca must be"],
+  [{ tls: { ...PAIR, ca: PAIR.cert, checkServerIdentity() {} } }, "unknown option 'checkServerIdentity'"],
+  [{ tls: { ...PAIR, ca: PAIR.cert, crlFile: "crl.pem" } }, "unknown option 'crlFile'"],
+  [{ tls: { ...PAIR, ca: PAIR.cert, cert: SERVER_ONLY } }, "lacks the extended key usage clientAuth"],
+  [{ tls: { ...PAIR, ca: PAIR.cert, cert: CLIENT_ONLY } }, "lacks the extended key usage serverAuth"],
+  [{ tls: { ...PAIR, ca: PAIR.cert }, address: "127.0.0.2:7000" }, "not valid for this node's address 127.0.0.2"],
   [{ address: "0.0.0.0:7000", insecure: true }, "put that in listen"],
   [{ address: 7000 }, 'must be "host:port"'],
   [{ bootstrap: true }, "must map ids to addresses"],
@@ -240,6 +249,33 @@ test.each<[object, string]>([
 ])("invalid options are rejected before anything is created (%#)", async (options, message) => {
   await expect(open(1, options)).rejects.toThrow(message);
   expect(readdirSync(root)).toEqual([]);
+});
+
+test("an expired certificate is rejected", async () => {
+  vi.setSystemTime("2200-01-01");
+  onTestFinished(() => void vi.useRealTimers());
+  await expect(open(1, { tls: { ...PAIR, ca: PAIR.cert } })).rejects.toThrow("tls.cert expired on");
+});
+
+test("a group changes from a secret to certificates, and then to another CA, one node at a time", async () => {
+  const secret = "a secret of some length";
+  const old = { key: PAIR.key, cert: SERVER_AND_CLIENT };
+  const ca = [old.cert, Buffer.from(OTHER_PAIR.cert)];
+  const bootstrap = voters(1, 2);
+  const nodes = await Promise.all([1, 2].map((id) => open(id, { bootstrap, secret })));
+  await nodes[0]!.submit("a");
+  for (const security of [
+    { secret, tls: { ...old, ca: old.cert } },
+    { tls: { ...old, ca } },
+    { tls: { ...OTHER_PAIR, ca } },
+    { tls: { ...OTHER_PAIR, ca: OTHER_PAIR.cert } },
+  ]) {
+    for (const id of [1, 2]) {
+      await nodes[id - 1]!.close();
+      nodes[id - 1] = await open(id, { bootstrap, ...security });
+      for (const node of nodes) expect(await node.entries()).toEqual(["a"]);
+    }
+  }
 });
 
 test("metrics go to the meter until the node is closed", async () => {

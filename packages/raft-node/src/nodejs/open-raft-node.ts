@@ -9,7 +9,7 @@ import { NodeRuntime } from "../node-runtime.ts";
 import { checkMachine, type NodeSettings, TUNING_KEYS, type TuningOptions, tuningOf } from "../options.ts";
 import { RaftNode } from "../raft-node.ts";
 import { openDirectory } from "./node-directory.ts";
-import { type Security, type SecurityOptions, securityOf } from "./security.ts";
+import { checkOwnCertificate, type Security, type SecurityOptions, securityOf } from "./security.ts";
 import { TcpNetwork } from "./tcp-network.ts";
 
 /** The options of {@link openRaftNode}. Use the same timeouts and intervals on all nodes. */
@@ -88,6 +88,7 @@ function settingsOf(options: RaftNodeOptions, security: Security): NodeSettings 
   const address = options.address ?? bootstrap.find((voter) => voter.id === id)?.address;
   if (address === undefined) throw new TypeError(`set address, because bootstrap has no entry for node ${id}`);
   checkAddress(address, "address");
+  if (options.tls !== undefined) checkOwnCertificate(options.tls, address);
   const { machine, meter } = options;
   if (meter !== undefined && typeof meter?.createObservableGauge !== "function") {
     throw new TypeError("meter must be an OpenTelemetry Meter, as returned by getMeter");

@@ -1,9 +1,18 @@
-import { createSecureContext, type SecureContextOptions } from "node:tls";
+import { X509Certificate } from "node:crypto";
+import { checkServerIdentity, createSecureContext, type SecureContextOptions } from "node:tls";
 import { clusterKey, type SecureSocketsOptions, type Sockets, secureSockets } from "@chronik/transport-tcp";
-import { flag } from "../checks.ts";
+import { checkKeys, flag } from "../checks.ts";
 import { messageOf } from "../errors.ts";
 import { isLoopback, parseAddress } from "../members.ts";
 import { CLUSTER_ID } from "./tcp-network.ts";
+
+/** Node.js ignores unknown options, so a restriction such as `checkServerIdentity` would silently have no effect. */
+const TLS_KEYS = ["key", "cert", "ca", "passphrase", "crl", "ciphers", "minVersion"];
+
+/** A node both accepts and opens connections. */
+const USAGES = { serverAuth: "1.3.6.1.5.5.7.3.1", clientAuth: "1.3.6.1.5.5.7.3.2" };
+
+type TlsOptions = NonNullable<SecurityOptions["tls"]>;
 
 /** How nodes authenticate each other. Beyond loopback, one of these is required. */
 export interface SecurityOptions {
@@ -14,9 +23,14 @@ export interface SecurityOptions {
   readonly secret?: string | readonly string[] | undefined;
   /**
    * Mutual TLS. `key`, `cert` and `ca` are required, as PEM contents. Every certificate from that CA is accepted as a
-   * node.
+   * node. The node's own certificate must not have expired, must match the host of `address`, and must have both
+   * `serverAuth` and `clientAuth` if it lists extended key usages.
+   *
+   * With both `tls` and `secret`, either one admits a peer. Set both only while a group changes from one to the other.
    */
-  readonly tls?: SecureContextOptions | undefined;
+  readonly tls?:
+    | Pick<SecureContextOptions, "key" | "cert" | "ca" | "passphrase" | "crl" | "ciphers" | "minVersion">
+    | undefined;
   /** Allows plain TCP beyond loopback. Anyone who can reach the port can then read and change the state. */
   readonly insecure?: boolean | undefined;
 }
@@ -58,17 +72,49 @@ function secretsOf(secret: string | readonly string[]): readonly string[] {
   throw new TypeError("secret must be a string of at least 16 characters, or an array of such strings");
 }
 
-function certificatesOf(given: SecureContextOptions): { context: () => SecureContextOptions } {
+function certificatesOf(given: TlsOptions): { context: () => SecureContextOptions } {
+  checkKeys(given, "the options of tls", TLS_KEYS);
   // Without `ca`, Node.js would trust every public certificate.
   for (const name of ["key", "cert", "ca"] as const) {
-    if (!given?.[name]) throw new TypeError(`tls needs key, cert and ca, in PEM format, but ${name} is missing`);
+    if (!given[name]) throw new TypeError(`tls needs key, cert and ca, in PEM format, but ${name} is missing`);
   }
-  if (!String(given.ca).includes("-----BEGIN")) throw new TypeError("tls.ca must be the contents of a PEM file");
   const tls = { ...given };
+  for (const name of ["ca", "cert"] as const) firstCertificates(tls, name);
   try {
     createSecureContext(tls);
   } catch (cause) {
     throw new TypeError(`tls is invalid (${messageOf(cause)}); pass the contents of the PEM files`, { cause });
   }
   return { context: () => tls };
+}
+
+/**
+ * Rejects a certificate that the other nodes would reject.
+ *
+ * @throws TypeError
+ */
+export function checkOwnCertificate(tls: TlsOptions, address: string): void {
+  for (const certificate of firstCertificates(tls, "cert")) {
+    const { validTo, validToDate, keyUsage } = certificate;
+    if (validToDate.getTime() < Date.now()) throw new TypeError(`tls.cert expired on ${validTo}; renew it`);
+    for (const [usage, oid] of Object.entries(USAGES)) {
+      if (keyUsage === undefined || keyUsage.includes(oid)) continue;
+      throw new TypeError(`tls.cert lacks the extended key usage ${usage}; a node needs serverAuth and clientAuth`);
+    }
+    const mismatch = checkServerIdentity(parseAddress(address, "address").host, certificate.toLegacyObject());
+    if (mismatch === undefined) continue;
+    throw new TypeError(`tls.cert is not valid for this node's address ${address} (${mismatch.message})`);
+  }
+}
+
+/** Returns the first certificate of each PEM file. Node.js would ignore a `ca` that has none. */
+function firstCertificates(tls: TlsOptions, name: "ca" | "cert"): X509Certificate[] {
+  try {
+    const files = [tls[name]!].flat();
+    if (files.length === 0) throw new Error("the array is empty");
+    // As text, because X509Certificate would also accept DER.
+    return files.map((file) => new X509Certificate(Buffer.from(file).toString()));
+  } catch (cause) {
+    throw new TypeError(`tls.${name} must be the contents of a PEM file with a certificate`, { cause });
+  }
 }

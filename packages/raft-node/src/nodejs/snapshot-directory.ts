@@ -1,4 +1,4 @@
-import { open, rm } from "node:fs/promises";
+import { open, rm, statfs } from "node:fs/promises";
 import { join } from "node:path";
 import { nodePorts } from "@chronik/wal/node";
 import type { Files, FileWriter } from "../ports.ts";
@@ -57,5 +57,10 @@ export class SnapshotDirectory implements Files {
 
   remove(name: string): Promise<void> {
     return rm(join(this.#path, name), { force: true });
+  }
+
+  async freeBytes(): Promise<number> {
+    const { bavail, bsize } = await statfs(this.#path);
+    return bavail * bsize;
   }
 }

@@ -5,7 +5,13 @@ import { FileSnapshotStore } from "./file-snapshot-store.ts";
 
 test("a transfer that restarts makes no progress until it is further than before", async () => {
   const { files } = new MemoryDisk(1).open();
-  const store = new FileSnapshotStore({ files, replica: {} as Replica, session: 1, onTaken() {} });
+  const store = new FileSnapshotStore({
+    files,
+    replica: {} as Replica,
+    location: "its directory",
+    session: 1,
+    onTaken() {},
+  });
   const progress: number[] = [];
   for (const offset of [0, 10, 0, 10, 20, 0]) {
     await store.receive({ offset, data: Buffer.alloc(10), totalBytes: 30 });

@@ -1,6 +1,7 @@
 import { types } from "node:util";
 import type { SnapshotChunk, SnapshotStore, StoredSnapshot } from "@chronik/raft-core";
 import { messageOf, RaftNodeError } from "../errors.ts";
+import { lacksSpace } from "../failures.ts";
 import type { Files } from "../ports.ts";
 import type { Capture, Replica } from "../replica.ts";
 import { encodeValue } from "../values.ts";
@@ -8,6 +9,8 @@ import { readContent, readRecords, SnapshotWriter } from "./snapshot-file.ts";
 
 export interface FileSnapshotStoreOptions {
   readonly files: Files;
+  /** Describes the storage in messages. */
+  readonly location: string;
   readonly replica: Replica;
   /** Makes the file names unique. */
   readonly session: number;
@@ -36,6 +39,8 @@ export class FileSnapshotStore implements SnapshotStore {
   #taking: Promise<unknown> | null = null;
   #receiving: SnapshotWriter | null = null;
   #furthestOffset = 0;
+  /** Set if the last transfer did not fit on the disk. */
+  #shortage: { readonly message: string; readonly atCommands: number } | null = null;
   #fileCount = 0;
   #isStopped = false;
 
@@ -46,6 +51,11 @@ export class FileSnapshotStore implements SnapshotStore {
   /** Whether a snapshot is being taken or restored. */
   get isBusy(): boolean {
     return this.#busyCount > 0;
+  }
+
+  /** Describes a snapshot that did not fit, unless the node has continued without it. */
+  get spaceProblem(): string | null {
+    return this.#shortage?.atCommands === this.#options.replica.commands ? this.#shortage.message : null;
   }
 
   take(): Promise<StoredSnapshot> {
@@ -158,6 +168,7 @@ export class FileSnapshotStore implements SnapshotStore {
     try {
       if (offset === 0) {
         await this.#discardReceived();
+        if (this.#shortage !== null) await this.#requireSpace(totalBytes);
         this.#receiving = await this.#create();
       }
       await this.#receiving!.addBytes(data);
@@ -171,8 +182,26 @@ export class FileSnapshotStore implements SnapshotStore {
       return snapshot;
     } catch (error) {
       await this.#discardReceived();
-      throw error;
+      if (!lacksSpace(error)) throw error;
+      const { location, replica } = this.#options;
+      const space = `${Math.ceil(totalBytes / 2 ** 20)} MiB of free space`;
+      const message = `the disk of ${location} is too full for the leader's snapshot, which needs ${space}`;
+      this.#shortage = { message, atCommands: replica.commands };
+      throw new Error(message, { cause: error });
     }
+  }
+
+  /**
+   * Fails a transfer at its first chunk, which the leader repeats only once per election timeout. The first attempt is
+   * not checked, because a file system that compresses can hold more than it reports.
+   */
+  async #requireSpace(totalBytes: number): Promise<void> {
+    if ((await this.#options.files.freeBytes()) < totalBytes) {
+      // Once there is space, the whole transfer counts as progress.
+      this.#furthestOffset = 0;
+      throw Object.assign(new Error("not enough free space"), { code: "ENOSPC" });
+    }
+    this.#shortage = null;
   }
 
   async #discardReceived(): Promise<void> {

@@ -66,5 +66,6 @@ function filesIn(files: Map<string, Buffer>): Files {
       return Buffer.from(file.subarray(position, position + sizeBytes));
     },
     remove: async (name) => void files.delete(name),
+    freeBytes: async () => Number.POSITIVE_INFINITY,
   };
 }
