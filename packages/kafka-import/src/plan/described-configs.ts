@@ -1,4 +1,4 @@
-/** Reads topic configurations from the saved output of `kafka-configs --describe`. */
+/** Reads the saved output of `kafka-configs --describe` and `kafka-topics --describe`. */
 import { UsageError } from "@chronik/common";
 import { readKafkaText } from "./kafka-text.ts";
 
@@ -7,14 +7,22 @@ export interface DescribedTopic {
   readonly overrides: Map<string, string>;
   /** Values that the topic inherits from the broker. Only output of `--all` lists them. */
   readonly inherited: Map<string, string>;
+  /** From the output of `kafka-topics`. */
+  partitionCount?: number;
+  /** The ISR of each partition, from the output of `kafka-topics`. */
+  readonly inSync: Map<number, readonly number[]>;
 }
 
 export const DESCRIBE_COMMAND = "kafka-configs --bootstrap-server <host:port> --describe --entity-type topics --all";
+export const PARTITIONS_COMMAND = "kafka-topics --bootstrap-server <host:port> --describe";
 
 const SECTION = /^(Dynamic|All) configs for topic ([\w.-]+) are:$/;
 const ENTRY = /^([\w.-]+)=(.*?) sensitive=(true|false) synonyms=\{(.*)\}$/;
 /** The format of `--zookeeper`: all overrides of a topic on one line. Early versions print `topics:name`. */
 const ZOOKEEPER_LINE = /^Configs for (?:topic '([\w.-]+)'|topics:([\w.-]+)) are(?: (.*))?$/;
+/** The two kinds of lines of `kafka-topics`. Early versions print no space after some colons. */
+const TOPIC_LINE = /^Topic: ?([\w.-]+)\s+(?:TopicId: ?\S+\s+)?PartitionCount: ?(\d{1,6})\s/;
+const PARTITION_LINE = /^Topic: ?([\w.-]+)\s+Partition: ?(\d+)\s.*?\sIsr: ?(\d+(?:,\d+)*)?/;
 /** Values such as `compact,delete` contain commas, so only a comma before `name=` separates two settings. */
 const SEPARATOR = /,\s*(?=[a-zA-Z][\w.-]*=)/;
 /** Comments, and what the tool prints to standard error when it succeeds. */
@@ -37,7 +45,7 @@ function readFile(path: string, topics: Map<string, DescribedTopic>): void {
   let hasTopic = false;
   const topicNamed = (name: string): DescribedTopic => {
     hasTopic = true;
-    if (!topics.has(name)) topics.set(name, { overrides: new Map(), inherited: new Map() });
+    if (!topics.has(name)) topics.set(name, { overrides: new Map(), inherited: new Map(), inSync: new Map() });
     return topics.get(name)!;
   };
   const lines = readKafkaText(path).split("\n");
@@ -67,11 +75,26 @@ function readFile(path: string, topics: Map<string, DescribedTopic>): void {
         if (name === undefined) throw unrecognized(setting, origin);
         setOnce(overrides, { name, value, origin });
       }
+    } else if (readPartitions(line, topicNamed)) {
+      section = null;
     } else {
       throw unrecognized(line, origin);
     }
   }
   if (!hasTopic) throw new UsageError(`${path} describes no topic; save the output of: ${DESCRIBE_COMMAND}`);
+}
+
+/** Returns false if the line is not from `kafka-topics`. Its `Configs` column is ignored: it has broker settings. */
+function readPartitions(line: string, topicNamed: (name: string) => DescribedTopic): boolean {
+  const heading = TOPIC_LINE.exec(line);
+  const partition = PARTITION_LINE.exec(line);
+  if (heading !== null) {
+    const topic = topicNamed(heading[1]!);
+    topic.partitionCount = Math.max(topic.partitionCount ?? 0, Number(heading[2]));
+  } else if (partition !== null) {
+    topicNamed(partition[1]!).inSync.set(Number(partition[2]), partition[3]?.split(",").map(Number) ?? []);
+  }
+  return heading !== null || partition !== null;
 }
 
 function setOnce(

@@ -9,15 +9,17 @@ import type { KafkaLogDir } from "../source/kafka-log-dir.ts";
 import { requireStopped } from "../source/kafka-running.ts";
 import { type KafkaSource, readKafkaSource } from "../source/kafka-source.ts";
 import { neededSegments } from "../source/segment-files.ts";
+import { listed } from "../text.ts";
 import { type AdoptedCluster, adoptMetadata } from "./adopt-metadata.ts";
 import { readBrokerDefaults } from "./broker-defaults.ts";
 import { DESCRIBE_COMMAND, readDescribedConfigs } from "./described-configs.ts";
+import { type CheckedSource, checkPartitions } from "./expected-partitions.ts";
 import type { SuppliedConfigs } from "./topic-configs.ts";
 
 export interface ImportOptions {
   /** Topics to exclude. */
   readonly without: readonly string[];
-  /** Files with the output of `kafka-configs --describe`. */
+  /** Files with the output of `kafka-configs --describe` and `kafka-topics --describe`. */
   readonly topicConfigs?: readonly string[];
   /** Path of the broker's `server.properties`. */
   readonly config?: string;
@@ -34,9 +36,8 @@ export interface ImportTarget {
   readonly node: AdoptingNode;
 }
 
-export interface ImportPlan extends ImportTarget {
+export interface ImportPlan extends ImportTarget, CheckedSource {
   readonly options: ImportOptions;
-  readonly source: KafkaSource;
   readonly cluster: AdoptedCluster;
   readonly coordinators: CoordinatorFindings;
   readonly totalBytes: number;
@@ -61,23 +62,32 @@ export async function planImport(
 ): Promise<ImportPlan> {
   const supplied = readSuppliedConfigs(options, directories);
   await requireStopped(directories, watch);
-  const source = readKafkaSource(directories, options.without);
-  const cluster = adoptMetadata(source, target.node, supplied);
-  const replicas = source.topics.flatMap(({ partitions }) => partitions.flatMap(({ replica }) => replica ?? []));
+  const found = readKafkaSource(directories, options.without);
+  const replicas = found.topics.flatMap(({ partitions }) => partitions.flatMap(({ replica }) => replica ?? []));
   const coordinators = readCoordinatorLogs(replicas);
+  const checked = checkPartitions(found, { ...coordinators, described: supplied.described, without: options.without });
+  const { source } = checked;
+  const cluster = adoptMetadata(source, target.node, supplied);
   const parent = existingParent(target.path);
   // Hard links cannot cross devices.
   const links = !options.copy && directories.every(({ path }) => statSync(path).dev === statSync(parent).dev);
   const sizes = sizesOf(source, cluster, { copiesAll: !links });
   const freeBytes = nodeDisk.volume!(parent).usableBytes;
-  return { ...target, ...sizes, options, source, cluster, coordinators, freeBytes, links };
+  return { ...target, ...sizes, ...checked, options, cluster, coordinators, freeBytes, links };
 }
 
 /** @throws ImportRejectedError if data would be missing and `acceptLoss` is not set. */
-export function requireComplete({ source, options }: ImportPlan): void {
+export function requireComplete({ source, missingTopics, options }: ImportPlan): void {
+  if (options.acceptLoss) return;
+  if (missingTopics.length > 0) {
+    throw new ImportRejectedError(
+      `--topic-configs lists topics that are not in these directories: ${listed(missingTopics)}. Add the directories ` +
+        "of the other brokers, exclude deleted topics with --without, or import the available data with --accept-loss",
+    );
+  }
   const partitions = source.topics.flatMap((topic) => topic.partitions);
   const incomplete = partitions.filter(({ replica, mayLackRecords }) => replica === null || mayLackRecords).length;
-  if (options.acceptLoss || incomplete === 0) return;
+  if (incomplete === 0) return;
   throw new ImportRejectedError(
     `${incomplete} of ${partitions.length} partitions are missing or incomplete in these directories. Add the ` +
       "directories of the other brokers, or import the available data with --accept-loss",

@@ -79,6 +79,18 @@ describe("output of kafka-configs", () => {
     expect(() => read(content)).toThrow(message);
   });
 
+  it.each([
+    "Topic: orders\tTopicId: 6aHA52WASc6plERh-0BvoQ\tPartitionCount: 2\tReplicationFactor: 2\tConfigs: retention.ms=1",
+    "Topic:orders\tPartitionCount:2\tReplicationFactor:2\tConfigs:",
+  ])("may be followed by that of kafka-topics: %#", (heading) => {
+    const content = `${DYNAMIC}${heading}
+\tTopic: orders\tPartition: 0\tLeader: 1\tReplicas: 1,2\tIsr: 2,1\tElr: N/A\tLastKnownElr: N/A
+\tTopic: orders\tPartition: 1\tLeader: none\tReplicas: 1,2\tIsr: \n`;
+    const { partitionCount, inSync } = readDescribedConfigs([save(content)]).get("orders")!;
+    expect([partitionCount, Object.fromEntries(inSync)]).toEqual([2, { 0: [2, 1], 1: [] }]);
+    expect(read(content)).toEqual({ overrides: OVERRIDES, inherited: {} });
+  });
+
   it("is reported if the file is missing", () => {
     expect(() => readDescribedConfigs([join(directory, "missing")])).toThrow(/cannot read .*missing \(ENOENT\)/);
   });

@@ -30,6 +30,8 @@ import { SegmentReader } from "./segment-reader.ts";
 export interface CoordinatorFindings {
   /** Consumer and streams groups that have committed offsets or members. */
   readonly groups: ReadonlySet<string>;
+  /** By topic: one more than the highest partition that has a committed offset. */
+  readonly committedPartitionCounts: ReadonlyMap<string, number>;
   readonly shareGroups: ReadonlySet<string>;
   /** Chronik keeps only their committed offsets. */
   readonly streamsGroups: ReadonlySet<string>;
@@ -98,6 +100,7 @@ export function readCoordinatorLogs(replicas: readonly KafkaReplica[]): Coordina
   }
   return {
     groups: new Set([...offsets.keys(), ...streamsGroups]),
+    committedPartitionCounts: countPartitions(offsets),
     shareGroups,
     streamsGroups,
     transactions: [...transactions.live.values()],
@@ -155,6 +158,20 @@ function noteGroup(
   else entries.add(name);
   if (entries.size > 0) offsets.set(group, entries);
   else offsets.delete(group);
+}
+
+/** @param offsets The keys of each group's live records, in Latin-1. */
+function countPartitions(offsets: ReadonlyMap<string, ReadonlySet<string>>): Map<string, number> {
+  const counts = new Map<string, number>();
+  for (const keys of offsets.values()) {
+    for (const text of keys) {
+      const key = Buffer.from(text, "latin1");
+      if (!offsetCommitKey.accepts(key)) continue;
+      const { topic, partition } = offsetCommitKey.decode(key);
+      counts.set(topic, Math.max(counts.get(topic) ?? 0, partition + 1));
+    }
+  }
+  return counts;
 }
 
 function groupIn(key: Uint8Array): string {

@@ -10,7 +10,7 @@ import { compareEnds, furthestReplica } from "./log-end.ts";
 export interface SourcePartition {
   /** Null if no directory contains a replica. */
   readonly replica: KafkaReplica | null;
-  /** Whether, according to the metadata, the replica may lack acknowledged records. */
+  /** Whether, according to the metadata or the saved ISR, the replica may lack acknowledged records. */
   readonly mayLackRecords: boolean;
   readonly leaderEpoch: number;
 }

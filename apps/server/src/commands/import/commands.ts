@@ -16,7 +16,8 @@ export function addImportCommand(program: DocumentedCommand): void {
     .option("--without <topic>", "Exclude a topic (repeatable)", collecting(String), [])
     .option(
       "--topic-configs <file>",
-      "Read topic settings from saved output of kafka-configs --describe --all (repeatable)",
+      "Read topic settings from saved output of kafka-configs --describe --all, and partitions from that of " +
+        "kafka-topics (repeatable)",
       collecting(String),
       [],
     )

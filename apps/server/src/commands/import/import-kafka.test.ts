@@ -87,6 +87,8 @@ describe("in a container", () => {
     expect(output.lines.at(-1)).toMatch(
       /^Start it: docker compose up --wait, with KAFKA_NODE_ID=\d+ and KAFKA_LOG_DIRS=/,
     );
+    expect(output.lines.at(-1)).toContain(`CLUSTER_ID=${readMetaProperties(data)!.clusterId} on every node`);
+    expect(printed()).not.toContain("--cluster-id");
   });
 });
 
@@ -187,7 +189,8 @@ describe("retention", () => {
     removeMetadata();
     const described =
       "Configs for topic 'cut' are retention.ms=1000,max.message.bytes=5000\nConfigs for topic 'gone' are";
-    await run({ topicConfigs: [save("configs.txt", described)] });
+    await run({ topicConfigs: [save("configs.txt", described)], without: ["gone"] });
+    expect(printed()).not.toContain("contain no configurations");
     for (const topic of ["plain-none", "plain-gzip", "plain-lz4", "plain-snappy", "plain-zstd", "empty"]) {
       expect(output.lines).toContain(`  - ${topic}: retention.ms=-1 retention.bytes=-1 cleanup.policy=delete`);
     }
@@ -269,6 +272,61 @@ describe("a missing partition", () => {
     expect(await node.records("plain-gzip")).toHaveLength(6);
     await node.produce("plain-gzip", [{ value: "new", partition: 1 }]);
     await node.close();
+  });
+});
+
+describe("without a metadata log", () => {
+  const remove = (name: string) => rmSync(join(kafka.path, name), { recursive: true });
+  const saved = (...lines: string[]) => {
+    writeFileSync(kafka.beside("topics.txt"), lines.join("\n"));
+    return { topicConfigs: [kafka.beside("topics.txt")] };
+  };
+  const heading = (topic: string, count: number) =>
+    `Topic: ${topic}\tTopicId: 6aHA52WASc6plERh-0BvoQ\tPartitionCount: ${count}\tReplicationFactor: 1\tConfigs: `;
+  beforeEach(() => remove("__cluster_metadata-0"));
+
+  it("a listed topic that has no directory stops the import", async () => {
+    const flags = saved("All configs for topic elsewhere are:");
+    await expect(run(flags)).rejects.toMatchObject(rejection(/not in these directories: elsewhere\./));
+    expect(existsSync(data)).toBe(false);
+    expect(await run({ ...flags, without: ["elsewhere"], dryRun: true })).toBe(0);
+    expect(await run({ ...flags, acceptLoss: true })).toBe(0);
+  });
+
+  it("saved partition counts reveal missing last partitions, which --accept-loss creates", async () => {
+    remove("plain-gzip-1");
+    const flags = saved(heading("plain-gzip", 2), heading("elsewhere", 1));
+    await expect(run(flags)).rejects.toMatchObject(rejection(/^2 of 17 partitions are missing/));
+    expect(printed()).toContain("MISSING: no directory contains elsewhere-0, plain-gzip-1;");
+    await run({ ...flags, acceptLoss: true });
+    const node = await startNode({ dataDir: data });
+    try {
+      await node.produce("plain-gzip", [{ value: "new", partition: 1 }]);
+      expect(await node.records("plain-gzip")).toHaveLength(7);
+      expect(await node.records("elsewhere")).toEqual([]);
+    } finally {
+      await node.close();
+    }
+  });
+
+  it("committed offsets reveal a missing last partition", async () => {
+    remove("plain-none-1");
+    await expect(run()).rejects.toMatchObject(rejection(/^1 of 16 partitions are missing/));
+    expect(printed()).toContain("MISSING: no directory contains plain-none-1;");
+  });
+
+  it("every member of a saved ISR is required", async () => {
+    const withIsr = (isr: string) =>
+      saved(heading("cut", 1), `\tTopic: cut\tPartition: 0\tLeader: 1\tReplicas: 1,2\tIsr: ${isr}\tElr: N/A`);
+    await expect(run(withIsr("1,2"))).rejects.toMatchObject(rejection(/^1 of 16 partitions are missing or incomplete/));
+    expect(printed()).toContain("INCOMPLETE: the replicas of cut-0 ");
+    expect(await run(withIsr("1"))).toBe(0);
+  });
+
+  it("the plan names the topics whose partition counts are unknown", async () => {
+    await run({ ...saved(heading("__consumer_offsets", 1), heading("cut", 1)), dryRun: true });
+    expect(printed()).toContain("UNCHECKED: the partition counts of __transaction_state, ");
+    expect(printed()).not.toMatch(/UNCHECKED.* cut/);
   });
 });
 

@@ -80,11 +80,13 @@ export async function importKafka(
   });
   const clusterId = plan.source.clusterId ?? drawKafkaUuid();
   await target.finish({ clusterId, nodeId, directoryId: node.directoryId });
-  print(`Cluster id: ${clusterId}. This node reads it from its data directory; new nodes need it as --cluster-id.`);
+  const idSetting = host.isImage ? "CLUSTER_ID" : "--cluster-id";
+  print(`Cluster id: ${clusterId}. This node reads it from its data directory; new nodes need it as ${idSetting}.`);
   printResult(result, print);
   if (host.isImage) {
     const logDirs = path === OWN_DATA_DIR ? "" : ` and KAFKA_LOG_DIRS=${path}`;
-    print(`Start it: docker compose up --wait, with KAFKA_NODE_ID=${nodeId}${logDirs}`);
+    const settings = `KAFKA_NODE_ID=${nodeId}${logDirs}, and CLUSTER_ID=${clusterId} on every node`;
+    print(`Start it: docker compose up --wait, with ${settings}`);
   } else printStartCommand(plan, print);
   return 0;
 }
