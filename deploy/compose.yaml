@@ -29,6 +29,8 @@ x-settings: &settings
   # A new cluster needs all three nodes, so two empty volumes cannot replace the data of the third.
   KAFKA_CLUSTER_BOOTSTRAP_POLICY: all
   KAFKA_MIN_INSYNC_REPLICAS: 2
+  # For chronik commands in these containers. Port 9092 would send them to addresses that work only on the host.
+  CHRONIK_BOOTSTRAP_SERVER: localhost:19092
 
 services:
   chronik-1:

@@ -178,7 +178,8 @@ function printAll(lines) {
 }
 
 function fail(message) {
-  console.error(`${tool}: ${message}`);
+  // Drop chronik's own prefixes if they would repeat something.
+  console.error(`${tool}: ${message.replace(/^chronik: (?:(topic \S+): (?=\1 ))?/, "")}`);
   process.exit(1);
 }
 

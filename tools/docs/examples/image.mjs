@@ -94,6 +94,7 @@ const SCRIPTS = [
   `kafka-topics ${AT} --create --topic orders --partitions 2 --replication-factor 1 --config retention.ms=1000`,
   `kafka-topics.sh ${AT} --create --if-not-exists --topic orders`,
   `! kafka-topics.sh ${AT} --create --topic orders`,
+  `kafka-topics ${AT} --create --topic orders 2>&1 | grep '^kafka-topics: topic orders exists'`,
   `/opt/bitnami/kafka/bin/kafka-topics.sh ${AT} --describe --topic orders | grep 'PartitionCount: 2'`,
   `! kafka-topics.sh ${AT} --describe --topic missing`,
   `/opt/kafka/bin/kafka-broker-api-versions.sh ${AT} | grep 'localhost:19092 (id: 1'`,

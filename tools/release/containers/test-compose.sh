@@ -25,6 +25,7 @@ trap 'clean_up $?' EXIT
 
 compose up --build --wait --wait-timeout 180
 client status --wait 60
+compose exec -T chronik-1 chronik status --wait 60
 produce 1 100
 client status --wait 60
 

@@ -18,6 +18,14 @@ describe("readEnvironment", () => {
 
   it("reads CLUSTER_ID as Kafka's image does", () => expect(names({ CLUSTER_ID: "x" })).toEqual(["cluster.id=x"]));
 
+  it("warns if two variables give a setting different values, and names the one that applies", () => {
+    const warnings: string[] = [];
+    const environment = { KAFKA_KRAFT_CLUSTER_ID: "b", CLUSTER_ID: "a", KAFKA_NODE_ID: "1", KAFKA_CFG_NODE_ID: "1" };
+    const settings = readEnvironment(environment, (warning) => warnings.push(warning));
+    expect(settings.findLast(({ name }) => name === "cluster.id")?.value).toBe("b");
+    expect(warnings).toEqual([expect.stringMatching(/^CLUSTER_ID: has no effect, because KAFKA_KRAFT_CLUSTER_ID /)]);
+  });
+
   it("ignores variables for the JVM, Kubernetes and other programs", () => {
     const unrelated = {
       KAFKA_HEAP_OPTS: "-Xmx1G",

@@ -23,6 +23,10 @@ export function readEnvironment(
     if (name === undefined) continue;
     const unescaped = unescapeVariable(name, value);
     if (unescaped.warning !== undefined) warn(`${variable}: ${unescaped.warning}`);
+    const earlier = settings.findLast((setting) => setting.name === name);
+    if (earlier !== undefined && earlier.value.trim() !== unescaped.value.trim()) {
+      warn(`${earlier.origin}: has no effect, because ${variable} sets ${name} to another value; remove one of them`);
+    }
     settings.push({ name, value: unescaped.value, origin: variable, isVariable: true });
   }
   return settings;

@@ -68,6 +68,14 @@ it("compose.yaml configures three nodes that find each other", () => {
   expect(nodes).toEqual([1, 2, 3]);
 });
 
+it("compose.yaml points commands in a container to the listener for containers", () => {
+  for (const [name, { environment }] of Object.entries(COMPOSE)) {
+    const port = Number(String(environment.CHRONIK_BOOTSTRAP_SERVER).split(":")[1]);
+    const listener = loadImage(environment).config.clientListeners.find(({ bind }) => bind.port === port);
+    expect(listener?.advertised.host).toBe(name);
+  }
+});
+
 it("compose.yaml builds its image once, and never pulls it", () => {
   const services = Object.values(COMPOSE);
   expect(services.filter((service) => "build" in service)).toHaveLength(1);

@@ -136,6 +136,21 @@ describe("the data directory", () => {
     expect(warningsIfKafkaRanAt(3000)).toEqual([expect.stringContaining(`Apache Kafka has run on ${KAFKA} since`)]);
   });
 
+  it.each(["", "/data", "/kafka/data"])("waits for the import of /import/N%s, and reports an outdated one", (inner) => {
+    const points = ["/import/1", "/import/2", "/import/topics.txt"];
+    const mounts = [named(OWN), ...points.map((point) => ({ ...named(point), isReadOnly: true }))];
+    const [first, second] = [`/import/1${inner}`, `/import/2${inner}`];
+    for (const path of [first, second]) writeKafka(path);
+    write("/import/topics.txt");
+    expect(() => load({ KAFKA_NODE_ID: "7" }, mounts)).toThrow(`import ${first} ${second} --data ${OWN}`);
+    writeNode(OWN);
+    write(`${second}/replication-offset-checkpoint`);
+    utimesSync(`${root}${OWN}/meta.properties`, 2000, 2000);
+    expect(load({}, mounts).warnings).toEqual([expect.stringContaining(`Apache Kafka has run on ${second} since`)]);
+    utimesSync(`${root}${second}/replication-offset-checkpoint`, 1000, 1000);
+    expect(load({}, mounts).warnings).toEqual([]);
+  });
+
   it("is not created beside data that is elsewhere in the volume", () => {
     writeNode("/bitnami/kafka");
     expect(() => load({}, [ANONYMOUS, named("/bitnami/kafka")])).toThrow("/bitnami/kafka contains the data of a node");

@@ -20,6 +20,9 @@ const KAFKA_DATA_DIRS: Readonly<Record<string, readonly string[]>> = {
   "/tmp/kafka-logs": ["/tmp/kafka-logs"],
 };
 
+/** The mount points of Kafka's volumes for an import of several brokers, as in docs/operations/compose.md. */
+const IMPORT_MOUNT = /^\/import(\/|$)/;
+
 /** A running Kafka broker rewrites this file every few seconds. */
 const KAFKA_CHECKPOINT = "replication-offset-checkpoint";
 
@@ -118,17 +121,9 @@ export function hasDataBesides(logDir: string, { root }: Container): boolean {
 export function findDataElsewhere(dataDir: string, nodeId: string | undefined, container: Container): Problem | null {
   const { root } = container;
   if (holdsNodeData(root + dataDir)) return null;
-  const subdirectories = (path: string): string[] => {
-    if (!mayAccess(root + path, constants.R_OK | constants.X_OK)) return [];
-    const entries = readdirSync(root + path, { withFileTypes: true }).filter((entry) => entry.isDirectory());
-    return entries.slice(0, SEARCHED_DIRECTORIES_MAX).map(({ name }) => `${path}/${name}`);
-  };
-  const withSubdirectories = (points: readonly string[]): string[] => {
-    const children = points.flatMap(subdirectories);
-    return [...points, ...children, ...children.flatMap(subdirectories)];
-  };
-  const ofKafka = withSubdirectories(kafkaMountPoints(container));
-  const searched = [...withSubdirectories(writableVolumes(container).map(({ point }) => point)), ...ofKafka];
+  const ofKafka = withSubdirectories(kafkaMountPoints(container), root);
+  const writable = writableVolumes(container).map(({ point }) => point);
+  const searched = [...withSubdirectories(writable, root), ...ofKafka];
   const found = searched.filter((path) => {
     const meta = mayAccess(join(root + path, META_FILE), constants.R_OK) && readEntries(join(root + path, META_FILE));
     return meta && (nodeId === undefined || (meta.get("node.id") ?? meta.get("broker.id")) === nodeId);
@@ -138,6 +133,10 @@ export function findDataElsewhere(dataDir: string, nodeId: string | undefined, c
     const remedy = `set KAFKA_LOG_DIRS=${own}, or move those files; to start without them, remove or unmount them`;
     return { problem: `${dataDir} has no data, but ${own} contains the data of a node; ${remedy}` };
   }
+  const toImport = [...new Set(ofKafka)].filter(
+    (path) => IMPORT_MOUNT.test(path) && whyUnreadable(root + path) === null && holdsKafkaData(root + path),
+  );
+  if (toImport.length > 0) return { problem: pendingImport(toImport.sort(), dataDir) };
   const kafkaData = found.find((path) => holdsKafkaData(root + path));
   if (kafkaData !== undefined) return { kafkaData };
   for (const path of ofKafka) {
@@ -149,6 +148,27 @@ export function findDataElsewhere(dataDir: string, nodeId: string | undefined, c
   return null;
 }
 
+/** A node that has lost its volume gets here too. A second import would give it a cluster of its own. */
+function pendingImport(paths: readonly string[], dataDir: string): string {
+  return (
+    `${dataDir} is empty, and /import contains the data of Apache Kafka. To keep the records, run: docker compose ` +
+    `run --rm <service> import ${paths.join(" ")} --data ${dataDir} (docs/operations/compose.md shows how to keep ` +
+    "the retention settings too). If the other nodes already have the records, or to start without them, remove the " +
+    "mounts at /import instead"
+  );
+}
+
+/** Adds two levels of subdirectories, as far as they can be listed. */
+function withSubdirectories(points: readonly string[], root: string): string[] {
+  const subdirectories = (path: string): string[] => {
+    if (!mayAccess(root + path, constants.R_OK | constants.X_OK)) return [];
+    const entries = readdirSync(root + path, { withFileTypes: true }).filter((entry) => entry.isDirectory());
+    return entries.slice(0, SEARCHED_DIRECTORIES_MAX).map(({ name }) => `${path}/${name}`);
+  };
+  const children = points.flatMap(subdirectories);
+  return [...points, ...children, ...children.flatMap(subdirectories)];
+}
+
 /** Returns a warning if a mounted directory of Kafka was used after the node's was created, as after a rollback. */
 export function staleImportWarning(dataDir: string, container: Container): string | undefined {
   const modifiedMs = (directory: string, name: string): number | undefined => {
@@ -157,7 +177,8 @@ export function staleImportWarning(dataDir: string, container: Container): strin
   };
   const createdMs = modifiedMs(dataDir, META_FILE);
   if (createdMs === undefined) return undefined;
-  const newer = kafkaVolumes(container).find(
+  const mounted = withSubdirectories(kafkaMountPoints(container), container.root);
+  const newer = [...kafkaVolumes(container), ...mounted].find(
     (path) => path !== dataDir && (modifiedMs(path, KAFKA_CHECKPOINT) ?? 0) > createdMs,
   );
   if (newer === undefined) return undefined;
@@ -174,9 +195,11 @@ export function isRemovedWithContainer(path: string, mounts: readonly Mount[]): 
 }
 
 /** Includes those that are mounted read-only, as for an import. */
-function kafkaMountPoints({ mounts }: Container): string[] {
+function kafkaMountPoints({ mounts, root }: Container): string[] {
   const known = Object.values(KAFKA_DATA_DIRS).flat();
-  return mounts.map(({ point }) => point).filter((point) => known.includes(point));
+  const isForImport = (point: string) =>
+    IMPORT_MOUNT.test(point) && existsSync(root + point) && statSync(root + point).isDirectory();
+  return mounts.map(({ point }) => point).filter((point) => known.includes(point) || isForImport(point));
 }
 
 /** Returns why the directory cannot be listed or its `meta.properties` cannot be read, or null. */
