@@ -1,4 +1,4 @@
-import { open, rm, statfs } from "node:fs/promises";
+import { open, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { nodePorts } from "@chronik/wal/node";
 import type { Files, FileWriter } from "../ports.ts";
@@ -60,7 +60,6 @@ export class SnapshotDirectory implements Files {
   }
 
   async freeBytes(): Promise<number> {
-    const { bavail, bsize } = await statfs(this.#path);
-    return bavail * bsize;
+    return nodePorts.disk.volume!(this.#path).usableBytes;
   }
 }
