@@ -2,6 +2,7 @@ import { Connection, type RequestOptions } from "@chronik/client";
 import { formatAddress, parseServer } from "@chronik/common";
 import {
   type AnyApi,
+  errorCodes,
   errorInfo,
   findCoordinator,
   metadata,
@@ -21,6 +22,11 @@ const KEY_TYPES = { group: 0, transaction: 1 } as const;
 /** The last versions that take a single key and a single group. */
 const FIND_COORDINATOR_VERSION = 3;
 const OFFSET_FETCH_VERSION = 7;
+const DENIED_RESOURCES: Readonly<Record<number, string>> = {
+  [errorCodes.TOPIC_AUTHORIZATION_FAILED]: "topics",
+  [errorCodes.GROUP_AUTHORIZATION_FAILED]: "groups",
+  [errorCodes.TRANSACTIONAL_ID_AUTHORIZATION_FAILED]: "transactional ids",
+};
 
 /** Sends requests to chosen brokers, without retries or cached metadata, which would hide the state under test. */
 export class Brokers {
@@ -136,7 +142,10 @@ export function checkResponse(
 ): void {
   if (errorCode === 0) return;
   const info = errorInfo(errorCode);
-  const message = `${what}: ${info?.name ?? `error ${errorCode}`}${errorMessage ? ` (${errorMessage})` : ""}`;
+  const error = `${info?.name ?? `error ${errorCode}`}${errorMessage ? ` (${errorMessage})` : ""}`;
+  const denied = DENIED_RESOURCES[errorCode];
+  const advice = denied === undefined ? "" : `; grant the user All on the ${denied} that start with the prefix`;
+  const message = `${what}: ${error}${advice}`;
   // CONCURRENT_TRANSACTIONS is not marked retriable, but every client retries it.
   throw info?.retriable || info?.name === "CONCURRENT_TRANSACTIONS" ? new Error(message) : new FatalError(message);
 }

@@ -140,9 +140,16 @@ describe("runScenario", () => {
 
   it("fails if runs were skipped, although none has failed", async () => {
     const abort = new AbortController();
-    const print = (line: string) => line === "passed: fine" && abort.abort();
+    const lines: string[] = [];
+    const print = (line: string) => lines.push(line) && line === "passed: fine" && abort.abort();
     const { report } = start(async () => PASSED, { runs: 3, signal: abort.signal, print });
     expect(await report).toMatchObject({ passed: false, failure: "interrupted", runs: [{ passed: true }] });
+    expect(lines.at(-1)).toMatch(/; 2 skipped; interrupted$/);
+  });
+
+  it("does not name acks=1 in a setup error", async () => {
+    const { report } = start(async () => ({ ...PASSED, passed: false, failure: "setup" }), { acks: 1 });
+    expect((await report).runs[0]?.summary).toBe("fine");
   });
 
   it.each([

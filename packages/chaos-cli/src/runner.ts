@@ -51,7 +51,7 @@ export async function runScenario(scenario: Scenario, given: Partial<RunnerOptio
       ...end.result,
       ...(!end.result.passed && { failure: failureOf(end.result) }),
       // The same loss means something else with acks=all, and a summary is often read without its command.
-      summary: `${options.acks === 1 ? "with acks=1, " : ""}${end.result.summary}`,
+      summary: `${options.acks === 1 && end.result.failure !== "setup" ? "with acks=1, " : ""}${end.result.summary}`,
     };
     recorder?.runEnded(directory, result.passed || isInterrupted ? null : result.summary);
     options.print(`${result.passed ? "passed" : "FAILED"}: ${result.summary}`);
@@ -66,7 +66,9 @@ export async function runScenario(scenario: Scenario, given: Partial<RunnerOptio
   const made = makeReport(scenario.name, scenario.measure, runs);
   const skipped = options.runs - runs.length;
   const report: Report = skipped > 0 ? { ...made, passed: false, failure: made.failure ?? "interrupted" } : made;
-  if (options.runs > 1) options.print(`${formatReport(report)}${skipped > 0 ? `; ${skipped} skipped` : ""}`);
+  const notes = [formatReport(report), ...(skipped > 0 ? [`${skipped} skipped`] : [])];
+  if (report.failure === "interrupted") notes.push("interrupted");
+  if (options.runs > 1) options.print(notes.join("; "));
   if (page && recorder) {
     page.write(recorder.timeline(report));
     options.print(`report: ${page.path}`);

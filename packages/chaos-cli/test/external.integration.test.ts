@@ -5,8 +5,9 @@ import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
-import { listGroups } from "@chronik/kafka-protocol";
+import { createAcls, describeAcls, listGroups } from "@chronik/kafka-protocol";
 import { afterEach, expect, it, onTestFinished, vi } from "vitest";
 import { Brokers } from "../src/brokers.ts";
 import { findChronik } from "../src/chronik-command.ts";
@@ -28,12 +29,13 @@ afterEach(async () => {
 });
 
 /** Starts a cluster that has another user's topic. Returns the real commands. */
-async function start(secure = false): Promise<Actions> {
+async function start(secure = false, settings: readonly string[] = []): Promise<Actions> {
   directory = mkdtempSync(join(tmpdir(), "chaos-external-"));
   const overrides = () => [
     "broker.session.timeout.ms=2000",
     "offsets.topic.num.partitions=3",
     "transaction.state.log.num.partitions=3",
+    ...settings,
   ];
   const chronik = findChronik(undefined);
   cluster = await Cluster.prepare({ directory, chronik, basePort: undefined, overrides, secure, signal });
@@ -194,6 +196,65 @@ it.each(["failover", "cold"])("%s fails if the kill command is a clean shutdown"
   const actions = await start();
   const { run } = await chaos(`${scenario} --yes`, { ...actions, kill: actions.stop! });
   expect(run?.summary).toMatch(/^node \d handed over its leadership before it exited/);
+  await expectAsFound();
+});
+
+it("starts a node whose shutdown has waited for the suspended nodes only after it has exited", async () => {
+  const actions = await start();
+  let kills = 0;
+  let lingering: number | undefined;
+  let stopped: Promise<unknown> | undefined;
+  // The first kill is the trial. The second acts like SIGTERM on Apache Kafka, which needs a quorum to shut down.
+  const kill = (nodeId: number) => {
+    if (++kills === 1) return actions.kill!(nodeId);
+    lingering = nodeId;
+    return undefined;
+  };
+  const resume = (nodeId: number) => {
+    actions.resume!(nodeId);
+    if (lingering !== undefined) stopped ??= sleep(3000).then(() => actions.kill!(lingering!));
+  };
+  const { run, log } = await chaos("soak --kills 1 --seed 2 --acks 1 --yes", { ...actions, kill, resume });
+  expect(run?.summary, log).toMatch(/^node \d at \S+ still responds after its kill command and another 15 s.*SIGKILL/);
+  expect(run).toMatchObject({ failure: "setup", details: { notRestored: [] } });
+  await stopped;
+  await expectAsFound();
+});
+
+it("finds a missing permission before it runs any command", async () => {
+  const authorizer = "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer";
+  const actions = await start(false, [authorizer, "allow.everyone.if.no.acl.found=true"]);
+  const brokers = new Brokers(cluster.access);
+  onTestFinished(() => brokers.close());
+  const [GROUP, TRANSACTIONAL_ID, PREFIXED, DESCRIBE, ALLOW] = [3, 5, 4, 8, 3];
+  const creations = [GROUP, TRANSACTIONAL_ID].map((resourceType) => ({
+    resourceType,
+    resourceName: "chronik-chaos-",
+    resourcePatternType: PREFIXED,
+    principal: "User:ANONYMOUS",
+    host: "*",
+    operation: DESCRIBE,
+    permissionType: ALLOW,
+  }));
+  await brokers.requestAny(createAcls, { creations }, { timeoutMs: 60_000 });
+  await waitFor({ what: "all nodes to have the ACLs", timeoutMs: 60_000 }, async () => {
+    for (const nodeId of cluster.nodeIds) {
+      const filter = { resourceTypeFilter: 1, patternTypeFilter: 1, operation: 1, permissionType: 1 };
+      const any = { resourceNameFilter: null, principalFilter: null, hostFilter: null };
+      const { resources } = await brokers.request(cluster.address(nodeId), describeAcls, { ...filter, ...any });
+      expect(resources).toHaveLength(2);
+    }
+    return true;
+  });
+  for (const [scenario, kinds] of [
+    ["failover", "groups"],
+    ["transactions", "groups and transactional ids"],
+  ]) {
+    const { report, commands } = await chaos(`${scenario} --yes`, actions);
+    expect(report?.error).toContain(`grant it All on the ${kinds} that start with chronik-chaos-`);
+    expect({ failure: report?.failure, commands }).toEqual({ failure: "setup", commands: [] });
+  }
+  await expectAsFound();
 });
 
 it("cold fails if the nodes were never down at the same time", async () => {
@@ -217,7 +278,13 @@ it("fails if a command has no effect, also if the node stalls for a moment", asy
     actions.pause!(nodeId);
     setTimeout(() => actions.resume!(nodeId), 1500);
   };
-  const { code, run } = await chaos("soak --kills 1 --seed 1 --yes", { ...actions, kill }, { timeoutSeconds: 30 });
+  const { code, run, commands } = await chaos(
+    "soak --kills 1 --seed 1 --yes",
+    { ...actions, kill },
+    { timeoutSeconds: 30 },
+  );
+  // No broker went down, so none is started.
+  expect(commands).toEqual([expect.stringMatching(/^kill/)]);
   expect(code).toBe(1);
   expect(run?.summary).toMatch(/^node \d at \S+ still responds after its kill command/);
 });
@@ -233,7 +300,7 @@ it.each(["leaves the connections open", "exits with an error"])("accepts a kill 
   expect(code, log).toBe(0);
 });
 
-it("brings a node back after a failed command, and keeps the evidence after a late Ctrl-C", async () => {
+it("brings a node back after a failed command, and still reports that after a late Ctrl-C", async () => {
   const actions = await start();
   let isDown = false;
   const { child, ended } = await spawnChaos("rolling --yes", {
@@ -250,23 +317,27 @@ it("brings a node back after a failed command, and keeps the evidence after a la
   const { run, log } = await ended;
   expect(log).toContain("interrupted; exiting as soon as");
   expect(run?.summary).toMatch(/^the stop command of node 1 failed: .* exited with code 1: no route/);
-  expect(run?.details).toMatchObject({ notRestored: [], kept: { topics: [expect.stringContaining("rolling")] } });
+  expect(run).toMatchObject({ failure: "setup", details: { notRestored: [], kept: { topics: [] } } });
   await cluster.waitForSync("orders");
 });
 
-it("finds a broken start command before any fault, and names a node that it cannot bring back", async () => {
+it("finds a broken start command on a single node, and names that node", async () => {
   const actions = await start();
   const broken = () => Promise.reject(new Error("no such unit"));
-  const first = await chaos("cold --yes", { ...actions, start: broken });
-  expect(first.run?.summary).toMatch(/^no fault was injected, .*no such unit/);
-  expect(first.commands.filter((command) => !command.startsWith("start"))).toEqual([]);
+  const { code, log, run, commands } = await chaos("cold --yes", { ...actions, start: broken }, { timeoutSeconds: 45 });
+  const nodeId = Number(commands[0]!.split(" ")[1]);
+  expect([...new Set(commands)]).toEqual([`kill ${nodeId}`, `start ${nodeId}`]);
+  expect(log).toMatch(/NOT RESTORED: node (\d): the start command of node \1 failed: .*no such unit/);
+  expect({ code, run }).toMatchObject({ code: 1, run: { details: { notRestored: [nodeId] } } });
+});
 
-  const down = new Set<number>();
-  const stop = (nodeId: number) => down.add(nodeId) && actions.stop!(nodeId);
-  const startIfUp = (nodeId: number) => (down.has(nodeId) ? broken() : undefined);
-  const second = await chaos("rolling --yes", { stop, start: startIfUp }, { timeoutSeconds: 45 });
-  expect(second.log).toMatch(/NOT RESTORED: node 1: the start command of node 1 failed: .*no such unit/);
-  expect(second).toMatchObject({ code: 1, run: { details: { notRestored: [1] } } });
+it("suspects the start command if a pid file is wrong", async () => {
+  const commands = {
+    kill: [process.execPath, "-e", "process.exit(1)", "node{id}.pid"],
+    start: [process.execPath, "{id}"],
+  };
+  const { run } = await chaos("failover --yes", await start(), { commands });
+  expect(run?.summary).toMatch(/^the kill command of node \d failed: .*make the start command do nothing while/);
 });
 
 it("starts a node that dies during the restore", async () => {
@@ -316,7 +387,7 @@ it("repeats a start that had no effect", async () => {
     isExiting = false;
   };
   const { log } = await chaos("rolling --yes", { stop, start: startLate }, { timeoutSeconds: 60 });
-  expect(log).toMatch(/running its start command again\n.*read everything back/s);
+  expect(log).toMatch(/repeating its start command as a precaution\n.*read everything back/s);
 });
 
 it("reconnects a node that it has cut off", async () => {

@@ -11,6 +11,8 @@ interface Case {
   readonly topicConfig?: Readonly<Record<string, string>>;
   /** Whether the run must name missing records instead of passing. */
   readonly losesRecords?: boolean;
+  /** Whether the kill command sends SIGTERM, which the run must report instead of passing. */
+  readonly killsCleanly?: boolean;
   /** With two of three combined nodes suspended, no quorum could shrink an ISR. */
   readonly hasSeparateController?: boolean;
 }
@@ -25,6 +27,8 @@ const CASES: Readonly<Record<string, Case>> = {
   rolling: { args: "rolling" },
   soak: { args: "soak --kills 10 --seed 2" },
   transactions: { args: "transactions --kills 10 --seed 1" },
+  "failover-sigterm": { args: "failover", killsCleanly: true },
+  "cold-sigterm": { args: "cold", killsCleanly: true },
   "acks-1": { args: `${LAST_REPLICA} --acks 1`, losesRecords: true },
   "clean-election": { args: LAST_REPLICA, topicConfig: { "min.insync.replicas": "1" }, hasSeparateController: true },
   "unclean-election": {
@@ -55,6 +59,16 @@ function namesMissingRecords({ passed, runs }: Report): boolean {
   );
 }
 
+function namesHandover({ failure, runs }: Report): boolean {
+  return failure === "setup" && /handed over its leadership .* SIGKILL$/.test(runs[0]?.summary ?? "");
+}
+
+function expectationOf({ losesRecords, killsCleanly }: Case): [text: string, isMet: (report: Report) => boolean] {
+  if (losesRecords) return ["must name lost records", namesMissingRecords];
+  if (killsCleanly) return ["must reject the kill command", namesHandover];
+  return ["must pass", ({ passed }) => passed];
+}
+
 await inTempDir({ name: "chaos-kafka" }, async (directory, signal) => {
   const lines = [`Apache Kafka ${kafkaVersion(libs)}, three brokers`];
   let passed = true;
@@ -65,12 +79,13 @@ await inTempDir({ name: "chaos-kafka" }, async (directory, signal) => {
     const cluster = await startKafka(data, { libs, hasSeparateController }, signal);
     try {
       for (const name of names) {
-        const { args, topicConfig, losesRecords } = CASES[name]!;
+        const { args, topicConfig, killsCleanly } = CASES[name]!;
         const words = [...args.split(" "), "--data", join(directory, name)];
-        const report = await runChaos(cluster, { args: words, topicConfig }, signal);
-        const isRight = losesRecords ? namesMissingRecords(report) : report.passed;
+        const actions = killsCleanly ? { ...cluster.actions, kill: cluster.actions.stop! } : cluster.actions;
+        const report = await runChaos({ ...cluster, actions }, { args: words, topicConfig }, signal);
+        const [expected, isMet] = expectationOf(CASES[name]!);
+        const isRight = isMet(report);
         passed &&= isRight;
-        const expected = losesRecords ? "must name lost records" : "must pass";
         lines.push(`${isRight ? "ok    " : "FAILED"} ${name} (${expected}): ${report.runs[0]?.summary}`);
       }
     } finally {

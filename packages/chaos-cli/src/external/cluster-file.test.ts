@@ -60,12 +60,19 @@ it("puts a value into one argument, and does not expand it again", () => {
   expect(nodes.get(1)?.kill).toEqual(["ctl", "a b; $(c) {id}"]);
 });
 
+it("leaves braces with a space in them alone", () => {
+  const { nodes } = read({ commands: { start: ["awk", "{ print }", "{id}"] } });
+  expect(nodes.get(1)?.start).toEqual(["awk", "{ print }", "1"]);
+});
+
 it.each([
   ["", "it must be a map"],
   ["nodes: [1\n", "line 2"],
   [{ bootstrapServer: "a:1" }, "unknown key bootstrapServer; did you mean bootstrapServers?"],
   [{ bootstrapServers: ["a"] }, '"a" is not host:port'],
   [{ nodes: [1, 2, 2] }, "at least three brokers"],
+  [{ nodes: [1, 2, 3, 2] }, "nodes lists node 2 twice"],
+  [{ commands: { start: ["awk", "{print}", "{id}"] } }, "for literal braces, write { print }"],
   [{ nodes: ["kafka-1", 2, 3] }, '"kafka-1" is not a node id'],
   [{ commands: { kill: ["ctl", "{id}"] } }, "commands has kill, so it also needs start"],
   [{ commands: { start: "ctl start {id}" } }, "must be a list of a program and its arguments"],

@@ -126,6 +126,8 @@ function nodesOf(value: unknown, templates: readonly [NodeCommand, Command][]): 
   });
   const result = new Map(nodes.sort(([a], [b]) => a - b));
   if (result.size < NODES_MIN) throw new Error("nodes must list at least three brokers, for three replicas");
+  const repeated = nodes.find(([id], index) => id === nodes[index + 1]?.[0]);
+  if (repeated !== undefined) throw new Error(`nodes lists node ${repeated[0]} twice`);
   for (const [name] of templates) {
     if (new Set([...result.values()].map((commands) => JSON.stringify(commands[name]))).size === result.size) continue;
     throw new Error(`commands.${name} is the same for two nodes; use a placeholder such as {id} to select the node`);

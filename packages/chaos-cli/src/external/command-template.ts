@@ -18,7 +18,9 @@ export function expandCommand(name: string, words: Command, variables: Readonly<
   const expand = (word: string) =>
     word.replace(PLACEHOLDER, (placeholder, key: string, position: number) => {
       const subject = `${name} uses ${placeholder}`;
-      if (!Object.hasOwn(variables, key)) throw new Error(`${subject}, but node ${variables.id} has no ${key}`);
+      if (!Object.hasOwn(variables, key)) {
+        throw new Error(`${subject}, but node ${variables.id} has no ${key}; for literal braces, write { ${key} }`);
+      }
       const value = variables[key]!;
       const given = `${subject}, which is ${JSON.stringify(value)} for node ${variables.id}`;
       if (position === 0 && value.startsWith("-")) throw new Error(`${given}; a value cannot start with a dash`);

@@ -47,7 +47,7 @@ export async function tryCommands(context: PortableContext, faults: readonly Fau
   const before = (await cluster.waitForSync(topic))[0]!;
   const { leader } = before;
   const tryKill: Trial = async () => {
-    const checkCrashed = await watchForHandover(cluster, { topic, leader, offset: 0 });
+    const checkCrashed = await watchForHandover(cluster, { topic, leader, offset: 0 }, context.signal);
     await cluster.kill([leader]);
     await awaitSuccessor(cluster, { topic, before, sinceMs: cluster.faultMs });
     await checkCrashed();

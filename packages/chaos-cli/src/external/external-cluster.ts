@@ -4,13 +4,12 @@ import { formatAddress } from "@chronik/common";
 import type { Address } from "../address.ts";
 import { Brokers } from "../brokers.ts";
 import { ClusterUnderTest, type ExternalAction, type Network } from "../cluster-under-test.ts";
-import { SetupError } from "../failure.ts";
 import { type Wait, waitFor } from "../wait-for.ts";
 import type { ClusterFile } from "./cluster-file.ts";
 import { formatCommand } from "./command-template.ts";
 import { healthProblem, METADATA_MS_MAX } from "./discovery.ts";
 import { type FaultCommand, NodeControl, type UndoCommand } from "./node-control.ts";
-import { ATTEMPTS, describeNoReturn, restoreNode } from "./restore-node.ts";
+import { ATTEMPTS, describeNoReturn, NotLiveError, restoreNode } from "./restore-node.ts";
 
 /** Other clients use the cluster too, so it is polled less often than a local one. */
 const POLL_MS = 50;
@@ -25,9 +24,6 @@ const ACTIONS: Readonly<Record<FaultCommand | UndoCommand, ExternalAction>> = {
   disconnect: "disconnected",
   reconnect: "reconnected",
 };
-
-/** A node responds, but has not rejoined the cluster. */
-class NotLiveError extends Error {}
 
 export interface ExternalClusterOptions {
   readonly file: ClusterFile;
@@ -58,12 +54,13 @@ export class ExternalCluster extends ClusterUnderTest {
     super({ access, waitMsMax: file.timeoutMs, pollMs: POLL_MS, signal });
     this.#options = options;
     this.#brokers = new Brokers(access);
+    const isAnyNodeSuspended = () => [...this.#nodes.values()].some(({ pending }) => pending.includes("resume"));
     for (const [nodeId, commands] of file.nodes) {
       const logFile = join(options.directory, `commands-${nodeId}.log`);
       const { directory, timeoutMs } = file;
       this.#nodes.set(
         nodeId,
-        new NodeControl({ nodeId, commands, access, directory, logFile, timeoutMs, print, signal }),
+        new NodeControl({ nodeId, commands, access, directory, logFile, timeoutMs, print, isAnyNodeSuspended, signal }),
       );
     }
     const network: Network = {
@@ -126,15 +123,6 @@ export class ExternalCluster extends ClusterUnderTest {
     });
   }
 
-  /** Runs the start commands on the running nodes, so that a wrong one is found before a node depends on it. */
-  async tryStartCommands(): Promise<void> {
-    await Promise.all([...this.#nodes.values()].map((node) => node.undo("start"))).catch((cause: Error) => {
-      throw new SetupError(`no fault was injected, because start must succeed for a running node: ${cause.message}`, {
-        cause,
-      });
-    });
-  }
-
   /** Resolves when no command is running. */
   async idle(): Promise<void> {
     await Promise.all([...this.#nodes.values()].map((node) => node.idle()));
@@ -157,8 +145,11 @@ export class ExternalCluster extends ClusterUnderTest {
 
   async #restoreNodes(): Promise<Map<number, string>> {
     const { file, print, onNodeAction } = this.#options;
+    // A shutdown that has waited for the other nodes continues once they are back.
+    const hasSeveralFaults = [...this.#nodes.values()].filter(({ fault }) => fault !== undefined).length > 1;
     const problems = [...this.#nodes].map(async ([nodeId, node]): Promise<[number, string][]> => {
       const hadFault = node.fault !== undefined;
+      await node.settle(hasSeveralFaults ? this.waitMsMax : 0);
       let hadCommand = false;
       const problem = await restoreNode({
         nodeId,
@@ -242,15 +233,17 @@ export class ExternalCluster extends ClusterUnderTest {
     });
   }
 
-  /** Repeats the command, because it does nothing while the old process is still exiting. */
+  /** Repeats the command until the node responds, because it does nothing while the old process is still exiting. */
   async #startNode(nodeId: number): Promise<void> {
     const { print, signal } = this.#options;
+    let isRunning = false;
     for (const [attempt, share] of ATTEMPTS.entries()) {
-      await this.#undo("start", nodeId);
+      if (!isRunning) await this.#undo("start", nodeId);
       const [ready] = await Promise.allSettled([this.#awaitReturn(nodeId, share * this.waitMsMax)]);
       if (ready.status === "fulfilled") return;
       if (signal.aborted || attempt === ATTEMPTS.length - 1) throw this.#noReturn("start", nodeId, ready.reason);
-      print(`node ${nodeId} does not serve clients yet; running its start command again`);
+      isRunning = ready.reason instanceof NotLiveError;
+      if (!isRunning) print(`waiting for node ${nodeId} to start; repeating its start command as a precaution`);
     }
   }
 

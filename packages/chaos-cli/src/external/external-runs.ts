@@ -1,6 +1,7 @@
 /** Runs a scenario against a cluster that is already running, and leaves the cluster as it was found. */
 
 import { randomBytes } from "node:crypto";
+import { formatAddress } from "@chronik/common";
 import { KafkaClient } from "../kafka-client.ts";
 import { reportLostTopics } from "../lost-topics.ts";
 import { attempt, type OneRun, type RunOnce } from "../one-run.ts";
@@ -13,6 +14,7 @@ import { type ClusterFile, readClusterFile } from "./cluster-file.ts";
 import { faultsToTry, tryCommands } from "./command-trial.ts";
 import { type DiscoveredCluster, discover } from "./discovery.ts";
 import { ExternalCluster } from "./external-cluster.ts";
+import { checkPermissions } from "./permissions.ts";
 import { formatPlan, selectCommands } from "./plan.ts";
 
 /** A scenario's time limit assumes nodes that recover within this time. It grows with the file's timeout. */
@@ -37,6 +39,7 @@ export async function prepareExternalRuns(scenario: Scenario, options: RunnerOpt
     for (const warning of await loadCommandConfig(file.commandConfig)) print(`warning: ${warning}`);
   }
   const discovered = await discover(file);
+  await checkPermissions(scenario, { file, bootstrapServers: [...discovered.addresses.values()].map(formatAddress) });
   const plan = formatPlan(scenario, { file, cluster: discovered, runs });
   print(plan);
   if ((await confirm(plan)) !== true) throw new Error("canceled; the cluster was not changed");
@@ -84,10 +87,7 @@ async function runOnce(
   const ended = await attempt(limits, async () => {
     await cluster.waitForHealth();
     const context = { cluster, client, steps, run, prefix, signal };
-    if (options.index === 1) {
-      await cluster.tryStartCommands();
-      await tryCommands(context, faultsToTry(scenario, file));
-    }
+    if (options.index === 1) await tryCommands(context, faultsToTry(scenario, file));
     const outcome = await scenario.run(context);
     // The last kill command may still fail.
     await cluster.idle();
@@ -99,8 +99,8 @@ async function runOnce(
   const { result, isInterrupted } = await reportLostTopics(ended, { cluster, client });
   for (const [nodeId, reason] of notRestored) print(`NOT RESTORED: node ${nodeId}: ${reason}`);
   if (notRestored.size === 0) print(`all ${cluster.nodeIds.length} nodes serve clients`);
-  // The topics of a failed run are the evidence. Its groups are of no use without them.
-  const hasEvidence = !result.passed && !isInterrupted && client.own.topics.length > 0;
+  // The topics of a failed run are the evidence, unless its setup was at fault. Its groups are of no use without them.
+  const hasEvidence = !result.passed && !isInterrupted && result.failure !== "setup" && client.own.topics.length > 0;
   const removes = !options.keep && notRestored.size === 0 && !unhealthy && !hasEvidence;
   if (removes && client.own.topics.length > 0) print("removing the topics and groups of this run");
   const notRemoved = removes ? await client.removeOwn() : [];

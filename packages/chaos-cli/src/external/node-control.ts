@@ -18,7 +18,10 @@ export type UndoCommand = (typeof UNDO)[FaultCommand];
 const SILENCE_MS = 1000;
 /** A killed or stopped node whose connections stay open must be silent this long, to tell that from a stall. */
 const DEATH_MS = 10_000;
-/** How long a node is watched after its command has failed, and after how long any other wait is announced. */
+/**
+ * How long a node is watched after its command has failed, or while other nodes are suspended. Any longer wait is
+ * announced after this time.
+ */
 const EFFECT_MS_MAX = 15_000;
 const POLL_MS = 50;
 
@@ -28,6 +31,7 @@ export interface NodeControlOptions extends CommandOptions {
   readonly commands: Commands;
   readonly access: ClusterAccess;
   readonly print: (line: string) => void;
+  readonly isAnyNodeSuspended: () => boolean;
   /** Once it is aborted, only {@link NodeControl.repair} runs commands. */
   readonly signal: AbortSignal;
 }
@@ -42,6 +46,8 @@ export class NodeControl {
   #queue: Promise<unknown> = Promise.resolve();
   /** Set if a command has failed in a way that leaves its effect possible, and the node still responded. */
   mayStillFail = false;
+  /** A connection to a process that still responded after its kill or stop command. */
+  #survivor: Connection | undefined;
 
   constructor(options: NodeControlOptions) {
     this.#options = options;
@@ -83,19 +89,41 @@ export class NodeControl {
         const exitedMs = performance.now();
         // After a failure too: a node that dies only later must not be started before that.
         const onSilence = () => !failure && report(exitedMs);
-        const isDown = probe === undefined || (await this.#awaitSilence(probe, { fault, failure, onSilence }));
+        // A clean shutdown may wait for the suspended nodes, and the cluster is unavailable until they are resumed.
+        const isUrgent = failure !== undefined || (fault === "kill" && this.#options.isAnyNodeSuspended());
+        const waitMs = Math.min(this.#options.timeoutMs, isUrgent ? EFFECT_MS_MAX : Number.POSITIVE_INFINITY);
+        const isDown = probe === undefined || (await this.#awaitSilence(probe, { fault, waitMs, onSilence }));
+        if (!isDown && UNDO[fault] === "start") this.#survivor = probe;
         this.mayStillFail ||=
           !isDown && (failure?.cause instanceof CommandTimeoutError || (!!failure && fault === "stop"));
         // `kubectl exec` and `systemctl kill` can fail because the kill has worked.
         if (failure && hasDied) this.#options.print(`warning: the node died, but ${failure.message}`);
-        else if (failure) throw failure;
-        if (!isDown) throw this.#noEffect(fault, address);
+        else if (failure) throw isDown ? failure : this.#withPidAdvice(fault, failure);
+        if (!isDown) throw this.#noEffect(fault, address, waitMs);
         report(exitedMs);
       } finally {
         isReported = true;
-        probe?.close();
+        if (probe !== this.#survivor) probe?.close();
       }
     });
+  }
+
+  /**
+   * Decides whether a process that has survived its kill or stop command needs a start, by watching it for this long.
+   * If it were started while it shuts down, the new process would fail, and the old one would pass for it.
+   */
+  async settle(waitMs: number): Promise<void> {
+    const probe = this.#survivor;
+    if (probe === undefined) return;
+    this.#survivor = undefined;
+    const isDown = await this.#awaitSilence(probe, { fault: this.fault!, waitMs, onSilence() {} });
+    probe.close();
+    if (isDown) {
+      this.mayStillFail = false;
+    } else {
+      this.#pending.delete("start");
+      this.fault = undefined;
+    }
   }
 
   undo(command: UndoCommand): Promise<void> {
@@ -149,32 +177,41 @@ export class NodeControl {
    */
   async #awaitSilence(
     probe: Connection,
-    { fault, failure, onSilence }: { fault: FaultCommand; failure: Error | undefined; onSilence(): void },
+    { fault, waitMs, onSilence }: { fault: FaultCommand; waitMs: number; onSilence(): void },
   ): Promise<boolean> {
-    const { nodeId, timeoutMs, print } = this.#options;
-    const deadlineMs = performance.now() + (failure ? EFFECT_MS_MAX : timeoutMs);
-    const notice = `node ${nodeId} still responds; waiting up to ${timeoutMs / 1000} s for its ${fault} command to act`;
-    const announcement = setTimeout(() => failure ?? print(notice), EFFECT_MS_MAX);
+    const { nodeId, print } = this.#options;
+    const deadlineMs = performance.now() + waitMs;
+    const notice = `node ${nodeId} still responds; waiting up to ${waitMs / 1000} s for its ${fault} command to act`;
+    const announcement = setTimeout(() => waitMs > EFFECT_MS_MAX && print(notice), EFFECT_MS_MAX);
     try {
-      while (performance.now() < deadlineMs) {
+      do {
         const silence = setTimeout(onSilence, SILENCE_MS);
         const options = { versionMax: 0, timeoutMs: fault === "pause" ? SILENCE_MS : DEATH_MS };
         const [response] = await Promise.allSettled([probe.request(apiVersions, {}, options)]);
         clearTimeout(silence);
         if (response.status === "rejected") return true;
         await sleep(POLL_MS);
-      }
+      } while (performance.now() < deadlineMs);
       return false;
     } finally {
       clearTimeout(announcement);
     }
   }
 
-  #noEffect(fault: FaultCommand, address: Address): Error {
+  #noEffect(fault: FaultCommand, address: Address, waitMs: number): Error {
     const { nodeId, commands } = this.#options;
+    const signal = fault === "kill" ? "sends SIGKILL, not SIGTERM, and that it " : "";
     return new SetupError(
-      `node ${nodeId} at ${formatAddress(address)} still responds after its ${fault} command; check that ` +
-        `${formatCommand(commands[fault]!)} acts on the broker with this node id`,
+      `node ${nodeId} at ${formatAddress(address)} still responds after its ${fault} command and another ` +
+        `${waitMs / 1000} s; check that ${formatCommand(commands[fault]!)} ` +
+        `${signal}acts on the broker with this node id`,
     );
+  }
+
+  /** A repeated start without a guard leaves the id of a failed process, which shows only in the next fault. */
+  #withPidAdvice(fault: FaultCommand, error: Error): Error {
+    if (!this.#options.commands[fault]!.some((word) => /\bpid\b/i.test(word))) return error;
+    const advice = "if its pid file is wrong, make the start command do nothing while the broker is running";
+    return new SetupError(`${error.message}; ${advice}`, { cause: error });
   }
 }

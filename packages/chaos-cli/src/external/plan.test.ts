@@ -32,3 +32,9 @@ it("announces a trial of every fault that the file has, unless the scenario is i
   expect(planOf(SOAK, [...COMMANDS, "disconnect", "reconnect"])).toContain("kill, stop, pause, disconnect.");
   expect(planOf(rolling({ rounds: 1 }) as PortableScenario)).not.toContain("Before that");
 });
+
+it("warns of offline partitions, and of a repeated start if the scenario starts nodes", () => {
+  expect(planOf(SOAK)).toContain("Partitions with one replica are offline");
+  expect(planOf(SOAK)).toContain("start must do nothing if the broker is already running");
+  expect(planOf(stoppedLeader)).not.toContain("repeats start");
+});

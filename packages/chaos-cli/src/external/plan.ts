@@ -54,7 +54,11 @@ export function formatPlan(
       ? [`Before that, it tries these faults on one node, and undoes each: ${faults.join(", ")}.`]
       : []),
     "Every other client of the cluster is affected too, and can lose records unless it produces with acks=all.",
+    "Partitions with one replica are offline while their broker is down.",
     ...(scenario.warning === undefined ? [] : [scenario.warning]),
+    ...(scenario.commands.includes("start")
+      ? ["It repeats start until a broker responds, so start must do nothing if the broker is already running."]
+      : []),
     `It creates topics and groups named ${file.prefix}*, and may run these commands in ${file.directory}:`,
     ...nodes,
   ].join("\n");

@@ -1,17 +1,18 @@
 import { expect, it } from "vitest";
 import type { FaultCommand, UndoCommand } from "./node-control.ts";
-import { restoreNode } from "./restore-node.ts";
+import { NotLiveError, restoreNode } from "./restore-node.ts";
 
 interface Case {
   readonly pending?: UndoCommand[];
   readonly fault?: FaultCommand;
   readonly failing?: UndoCommand[];
   readonly mayStillFail?: boolean;
+  readonly notReady?: Error;
   /** Whether the node serves clients after these commands. */
   isReady(commands: UndoCommand[]): boolean;
 }
 
-async function restore({ pending = [], fault, failing = [], mayStillFail = false, isReady }: Case) {
+async function restore({ pending = [], fault, failing = [], mayStillFail = false, notReady, isReady }: Case) {
   const commands: UndoCommand[] = [];
   const node = {
     pending,
@@ -24,7 +25,8 @@ async function restore({ pending = [], fault, failing = [], mayStillFail = false
       return undefined;
     },
   };
-  const awaitReady = () => (isReady(commands) ? Promise.resolve() : Promise.reject(new Error("not serving")));
+  const awaitReady = () =>
+    isReady(commands) ? Promise.resolve() : Promise.reject(notReady ?? new Error("not serving"));
   const problem = await restoreNode({ nodeId: 1, node, timeoutMs: 6, awaitReady, onCommand() {}, onFailure() {} });
   return { problem, commands: commands.join(" ") };
 }
@@ -39,6 +41,11 @@ it("repeats a start that had no effect", async () => {
     problem: undefined,
     commands: "start reconnect resume start",
   });
+});
+
+it("does not start a node again that responds", async () => {
+  const { commands } = await restore({ pending: ["start"], notReady: new NotLiveError(), isReady: () => false });
+  expect(commands).toBe("start reconnect resume reconnect resume");
 });
 
 it("resumes a node that the command of another has suspended", async () => {

@@ -6,6 +6,9 @@ import type { NodeControl, UndoCommand } from "./node-control.ts";
 export const ATTEMPTS: readonly number[] = [1 / 6, 2 / 6, 3 / 6];
 const RETRY_PAUSE_MS = 2000;
 
+/** A node responds, but has not rejoined the cluster. Its process is running, so it needs no start. */
+export class NotLiveError extends Error {}
+
 const REMEDIES: Readonly<Record<UndoCommand, string>> = {
   start: "start it yourself",
   resume: "it may still be suspended, so resume it yourself",
@@ -35,7 +38,7 @@ export interface NodeRestore {
 /**
  * Undoes a node's faults, and waits until it serves clients. If it does not, it is reconnected, resumed and started,
  * whatever was done to it: its last start may have met a process that was still exiting, or another node's command may
- * have hit it.
+ * have hit it. A node that responds is not started.
  *
  * @returns Why the node is not back and what to do about it, or undefined if it is.
  */
@@ -62,7 +65,7 @@ export async function restoreNode(restore: NodeRestore): Promise<string | undefi
         ? describeNoReturn(undo, { nodeId, timeoutMs, reason })
         : `it did not serve clients within ${timeoutMs / 1000} s (${reason})`;
       problem = `${[...failures.values()].join("; ") || noReturn}; ${undo ? REMEDIES[undo] : "check its log"}`;
-      commands = ["reconnect", "resume", "start"];
+      commands = ready.reason instanceof NotLiveError ? ["reconnect", "resume"] : ["reconnect", "resume", "start"];
     } else if (failures.has("reconnect")) {
       // A node that serves clients needs no start and no resume, but it may still be cut off from some peers.
       problem = `${failures.get("reconnect")}; ${REMEDIES.reconnect}`;

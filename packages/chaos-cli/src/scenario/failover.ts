@@ -50,7 +50,7 @@ async function run(context: PortableContext): Promise<RunResult> {
   steps.step(`consumed them: ${formatVerdict(early)}`);
 
   const logEnd = { topic, leader: before.leader, offset: producer.acked.at(-1)!.offset! + 1 };
-  const checkCrashed = cluster.external && (await watchForHandover(cluster, logEnd));
+  const checkCrashed = cluster.external && (await watchForHandover(cluster, logEnd, context.signal));
   await cluster.kill([before.leader]);
   const killedMs = cluster.faultMs;
   steps.step(`kill -9 of node ${before.leader}`);

@@ -48,6 +48,8 @@ export interface PortableScenario extends Scenario {
   readonly warning?: string;
   /** The commands that the scenario may run. */
   readonly commands: readonly NodeCommand[];
+  /** What the scenario needs permissions for, besides its topics. Default: groups. */
+  readonly uses?: readonly ("groups" | "transactional ids")[];
   run(context: PortableContext): Promise<RunResult>;
 }
 

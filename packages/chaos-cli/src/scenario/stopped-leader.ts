@@ -20,6 +20,7 @@ export const stoppedLeader: PortableScenario = {
   measure: "SIGSTOP to new leader",
   impact: "suspends one node until its partition has a new leader",
   commands: ["pause", "resume"],
+  uses: [],
   run,
 };
 

@@ -35,6 +35,7 @@ export function transactions(options: FaultOptions): PortableScenario {
     ],
     measure: MEASURE,
     ...randomFaultsOf(options),
+    uses: ["groups", "transactional ids"],
     run: (context) => run(context, options),
   };
 }
