@@ -260,6 +260,12 @@ test("the advice for a re-created topic saves its new records", async ({ kafka }
   expect(taken).toEqual({ code: 1, output: expect.stringContaining("orders-new exists; choose another name") });
 });
 
+test("a topic that is given as an argument is rejected with the option to use", async ({ cwd }) => {
+  const rejected = { code: 2, output: expect.stringContaining("takes no arguments; specify --topic <topic>") };
+  for (const line of ["restore orders", "restore --topic orders copy"])
+    expect(await spawn(cwd, line)).toEqual(rejected);
+});
+
 test("only a restore under the original name warns of running consumers", async ({ kafka }) => {
   await backUp(kafka);
   await kafka.deleteTopic("orders");

@@ -229,7 +229,7 @@ export const FINDING_DEFINITIONS = {
     group: "queues",
     severity: "problem",
     meaning: "Writing [dead letters](share-groups.md#dead-letters) has failed for 10 s.",
-    remedy: "Create or fix their topic.",
+    remedy: "Restore, create or fix their topic.",
   },
   stalledSharePartition: {
     group: "queues",

@@ -5,7 +5,6 @@
  */
 
 import { join } from "node:path";
-import { changeConfigs } from "@chronik/client";
 import { type Job, UnrecoverableError } from "@chronik/queue";
 import type { RunningKafka } from "@chronik/server";
 import { expect } from "vitest";
@@ -138,47 +137,92 @@ test.for([
   expect(runs.counts).toEqual(ONCE_EACH);
 });
 
-test.for([{ deleted: TOPICS }, { deleted: ["emails"] }, { deleted: ["emails", "dlq.emails"] }])(
-  "replacing the re-created topics $deleted as the guide says loses and repeats no job",
-  async ({ deleted }, { bucket }) => {
+/** Returns the times at which topics of the name were deleted, once the backup has this many. */
+async function deletionTimes(kafka: Parameters<typeof succeed>[0], name: string, count: number): Promise<string[]> {
+  let times: string[] = [];
+  await eventually(`the final points of ${name}`, async () => {
+    const rows = (await succeed(kafka, "backup list --deleted")).split("\n").map((line) => line.split(/ +/));
+    times = rows.filter(([, topic]) => topic === name).map(([time]) => time!);
+    return times.length === count;
+  });
+  return times;
+}
+
+/** In the order of the guide's table. */
+const SINGLE_TOPICS = ["emails.scheduled", "dlq.emails", "emails"];
+
+test.for([
+  { deleted: TOPICS, restored: ["emails"] },
+  { deleted: TOPICS, restored: SINGLE_TOPICS },
+  { deleted: ["emails"], restored: ["emails"] },
+  { deleted: ["emails.scheduled"], restored: ["emails.scheduled"] },
+  { deleted: ["emails", "dlq.emails"], restored: ["dlq.emails", "emails"] },
+])(
+  "after $deleted were re-created, restoring $restored twice as the guide says loses and repeats no job",
+  async ({ deleted, restored }, { bucket }) => {
     const kafka = await start({ configs: { ...bucket.configs, ...FAST } });
     const { brokers } = kafka;
-    const runs = new Runs();
-    await fillQueue(kafka, runs);
-    for (const topic of deleted) await kafka.deleteTopic(topic);
-    runs.isRestored = true;
-    const producer = openQueue<string>("emails", { brokers });
-    await producer.add("new", { delay: 1 });
-    await producer.add("new-delayed", { delay: DAY_MS / 8 });
-    await producer.close();
-    // This worker runs through the whole procedure.
-    const { completed } = openWorker("emails", runs.handler, { brokers });
-    await until(() => completed.length === 1);
-    await kafka.untilConsumed("emails");
-    await backUp(kafka);
-    const { code, output } = await chronik(kafka, "restore --topic emails");
-    expect([code, output]).toEqual([1, expect.stringContaining("see docs/operations/restore-a-queue.md")]);
-
-    // A job that becomes due from here on must stay in the schedule topic, or it would be deleted with the new queue.
-    const unlink = [{ name: "chronik.schedule.source", value: null }];
-    await changeConfigs(adminOf(kafka), { type: "topic", name: "emails" }, unlink);
-    await kafka.advanceTime(DAY_MS / 4);
-    const queue = openQueue<string>("emails", { brokers });
-    const { jobs } = await queue.getJobs({ state: "delayed" });
-    expect(jobs.map(({ data }) => data)).toContain("new-delayed");
-    expect(await kafka.records("emails")).toHaveLength(1);
-
-    for (const topic of deleted) await kafka.deleteTopic(topic);
-    await succeed(kafka, /and run chronik (.+)/.exec(output)![1]!);
-    if (deleted.includes("emails.scheduled")) {
-      for (const { id, data, runAt } of jobs) await queue.add(data!, { jobId: id, runAt: runAt! });
+    const groups = ["emails", "audit"];
+    const runs: string[] = [];
+    /** A job that is named after a group fails its first attempt there. */
+    const work = (topic: string) =>
+      groups.map((group) => {
+        const handler = ({ data, attemptsMade }: Job<string>) => {
+          runs.push(`${group} ${data} ${attemptsMade}`);
+          if (data.endsWith(group) && attemptsMade === 0) throw new Error("unavailable");
+        };
+        return openWorker(topic, handler, { brokers, group });
+      });
+    const expected: string[] = [];
+    for (const age of ["old", "new"]) {
+      const queue = openQueue<string>("emails", { brokers });
+      for (const group of groups) await queue.setup({ group });
+      const workers = work("emails");
+      for (const data of groups.map((group) => `${age}-${group}`)) {
+        await queue.add(data, { jobId: data, backoff: DAY_MS / 2 });
+      }
+      await until(() => workers.every(({ completed, failed }) => completed.length === 1 && failed.length === 1));
+      for (const { worker } of workers) await worker.close();
+      await queue.add(`${age}-delayed`, { delay: DAY_MS / 2 });
+      await queue.close();
+      for (const group of groups) {
+        for (const name of [...groups, "delayed"]) expected.push(`${group} ${age}-${name} 0`);
+        expected.push(`${group} ${age}-${group} 1`);
+      }
+      if (age === "new") {
+        await backUp(kafka);
+        const { code, output } = await chronik(kafka, `restore --topic ${deleted[0]}`);
+        expect([code, output]).toEqual([1, expect.stringContaining("see docs/operations/restore-a-queue.md")]);
+      }
+      for (const topic of deleted) await kafka.deleteTopic(topic);
     }
-    await until(() => runs.counts["new-delayed"]);
-    await finishJobs(kafka, runs);
-    expect(runs.counts).toEqual({ ...ONCE_EACH, new: 1, "new-delayed": 1 });
-    expect((await queue.getDeadLetters()).map(({ data }) => data)).toEqual(["bad-kept"]);
+
+    const times = await Promise.all(restored.map((topic) => deletionTimes(kafka, topic, 2)));
+    for (const [index, topic] of restored.entries()) {
+      const output = await succeed(kafka, `restore --topic ${topic} --at ${times[index]![0]}`);
+      expect(output).not.toContain("stop the topic's consumers");
+    }
+    for (const [index, topic] of restored.entries()) {
+      const name = topic.replace("emails", "emails-interim");
+      await succeed(kafka, `restore --topic ${topic} --at ${times[index]![1]} --as ${name}`);
+    }
+    await kafka.advanceTime(DAY_MS);
+    for (const topic of ["emails", "emails-interim"]) work(topic);
+    await until(() => runs.length >= expected.length);
+    expect(runs.sort()).toEqual(expected.sort());
   },
 );
+
+test("a queue does not get the companions of an earlier queue of its name", async ({ bucket }) => {
+  const kafka = await start({ configs: bucket.configs });
+  await openQueue("emails", { brokers: kafka.brokers }).add("abandoned", { delay: DAY_MS });
+  for (const topic of TOPICS) await kafka.deleteTopic(topic);
+  for (const topic of TOPICS) await deletionTimes(kafka, topic, 1);
+  await openQueue("emails", { brokers: kafka.brokers }).add("waiting");
+  await kafka.deleteTopic("emails");
+  const output = await succeed(kafka, "restore --topic emails --as emails-interim");
+  expect(output.match(/restored topic .*/g)).toEqual(["restored topic emails-interim"]);
+});
 
 test("a queue that is restored under another name loses and repeats no job, and the plan warns", async ({ bucket }) => {
   const kafka = await start({ configs: { ...bucket.configs, ...FAST } });

@@ -1,9 +1,9 @@
 // Follows the backup guide: its exercise on one node with a directory as the store, and then two drills against each of
 // two S3 servers. A topic is deleted, re-created by a producer and restored, and a three-node cluster is destroyed
 // under transactional load, restored and expanded. The tiered topic of the other page is part of both drills. The guide
-// for queues is followed on one node, with a queue that a producer has re-created.
+// for queues is followed on one node, with a queue that a producer has re-created and that has a retry.
 import assert from "node:assert/strict";
-import { mkdirSync, readFileSync, rmSync } from "node:fs";
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { hasMinio, NO_MINIO, startMinio } from "../../minio.mjs";
@@ -101,16 +101,28 @@ async function restoreQueue({ directory, root, installed }) {
   const cluster = await Cluster.prepare(project, installed);
   const queue = pack("packages/queue", join(directory, "backup-queue.tgz"));
   const page = join(root, "docs/operations/restore-a-queue.md");
-  // Like the reader, take each topic's time for --at from the list of deleted topics.
+  // Like the reader, take the times for --at from the list of deleted topics: a topic's first deletion, or its second.
+  /** @type {Map<string, string[]>} */
   const times = new Map();
   /** @param {string} code */
-  const withTime = (code) => code.replace(TIME_OF_PAGE, times.get(/--topic (\S+)/.exec(code)?.[1]));
+  const withTime = (code) => {
+    const [first, second] = times.get(/--topic (\S+)/.exec(code)?.[1]) ?? [];
+    return code.replace(TIME_OF_PAGE, first).replace(LATER_TIME_OF_PAGE, second);
+  };
   /** @param {string} code */
   const toOwn = (code) => cluster.toOwn(withListeners(withTarballs(withTime(code), { queue })));
   /** @param {string} output */
   const asOnPage = (output) => {
-    for (const [, time, topic] of output.matchAll(/^(\S+Z) +(\S+)$/gm)) times.set(topic, time);
-    return withDeletionsByName(withTimeOfPage(output));
+    const rows = Map.groupBy(output.matchAll(/^(\S+Z) +(\S+)$/gm), ([, , topic]) => topic);
+    for (const [topic, own] of rows)
+      times.set(
+        topic,
+        own.map(([, time]) => time),
+      );
+    const later = [...times.values()].map(([, second]) => second);
+    return withDeletionsByName(
+      output.replaceAll(TIMES, (time) => (later.includes(time) ? LATER_TIME_OF_PAGE : TIME_OF_PAGE)),
+    );
   };
   const options = { page, project, environment: cluster.environment, toOwn, asOnPage };
   // The exercise comes last on the page, and its node is stopped at its end.
@@ -121,7 +133,9 @@ async function restoreQueue({ directory, root, installed }) {
     await node.prints("…node is ready…", (output) => output);
     await followPage({ ...options, sections: ["Restore the queue"] });
     await requireJobs({ project, cluster }, "waiting", ["alan@example.com", "edsger@example.com"]);
-    await requireJobs({ project, cluster }, "delayed", ["barbara@example.com", "donald@example.com"]);
+    await requireJobs({ project, cluster }, "delayed", ["barbara@example.com"]);
+    await finishInterimQueue({ project, cluster, page });
+    await followPage({ ...options, sections: ["Finish the interim queue", "Recover the outcomes"] });
     await requireJobs({ project, cluster }, "dead", ["bob@down.example", "not-an-address"]);
   } finally {
     await node.interrupt();
@@ -129,7 +143,27 @@ async function restoreQueue({ directory, root, installed }) {
 }
 
 /**
- * Checks that the restored queue has the jobs of both the deleted and the re-created one.
+ * Runs the page's worker, and checks that it gets the interim queue's waiting job, and its retry as a second attempt.
+ *
+ * @param {{ project: string, cluster: Cluster, page: string }} drill
+ */
+async function finishInterimQueue({ project, cluster, page }) {
+  const { code } = codeBlocks(page).find(({ heading }) => heading === "Finish the interim queue");
+  const program = `
+    import { Worker } from "@chronik/queue";
+    const brokers = ["localhost:9092"];
+    const sendEmail = ({ data, attemptsMade }) => console.log(data.to, attemptsMade);
+    ${code}
+    let count = 0;
+    worker.on("completed", () => ++count === 2 && worker.close());`;
+  writeFileSync(join(project, "interim.mjs"), cluster.toOwn(program));
+  await cluster.run("chronik queues promote emails-interim --id invoice-7");
+  assert.equal((await cluster.run("node interim.mjs | sort")).trim(), "bob@down.example 1\ndonald@example.com 0");
+  assert.match(await cluster.run("chronik queues list"), /^emails-interim +emails +0 +0 +0 +0$/m);
+}
+
+/**
+ * Checks the jobs of the restored queue in one state.
  *
  * @param {{ project: string, cluster: Cluster }} drill
  * @param {string} state

@@ -76,6 +76,17 @@ test("deleting a queue reports the dead letters that could no longer be listed",
   ]);
 });
 
+test("deleting a dead-letter topic reports the dead letters of the queues that stay", async () => {
+  const { client, preview, notesOf, output } = await openBacklog();
+  await addLetters(client, ["a", "b", { value: "c", topic: "other" }]);
+  const stall = "would be lost, and the queue can stall until the topic exists again";
+  expect(await notesOf(deleteTopicsCommand(["dlq.jobs"], preview, output))).toEqual([
+    `topic dlq.jobs belongs to queue jobs: 0 dead letters of group audit ${stall}`,
+    `topic dlq.jobs belongs to queue jobs: 2 dead letters of group jobs ${stall}`,
+  ]);
+  expect((await notesOf(deleteTopicsCommand(["jobs", "dlq.jobs"], preview, output))).join()).not.toContain(stall);
+});
+
 test("trimming counts only the unfinished jobs before the new start", async () => {
   const { preview, notesOf, output } = await openBacklog();
   expect(await notesOf(trimTopic("jobs", { ...preview, before: at("4"), partition: [] }, output))).toEqual([

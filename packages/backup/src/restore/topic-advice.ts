@@ -41,8 +41,8 @@ export function recreatedAdvice({ name: { timeMs }, image, topic }: FoundTopic):
   const command = `run chronik restore --topic ${topic.name} --at ${timeText(timeMs)}`;
   if (!holdsJobs(image, topic)) return `to read its records, ${command} --as ${topic.name}-old`;
   return (
-    "stop the producers, and finish or save the new jobs, including delayed jobs and dead letters; see " +
-    `${QUEUE_GUIDE}. Only then delete the re-created topics, and ${command}`
+    `to keep the jobs of both, see ${QUEUE_GUIDE}. You stop the producers and workers, delete the re-created topics, ` +
+    `${command}, and then restore the re-created topics under another name`
   );
 }
 
@@ -55,6 +55,6 @@ export function renamedQueueWarnings(queue: string, name: string): string[] {
     `run workers on ${name} with the group that they have on ${queue} (by default, group: "${queue}"); any other ` +
       "group runs the finished jobs again",
     `producers of ${queue} do not see the jobs of ${name}, and ${name} does not list the earlier dead letters; ` +
-      `to get the queue back under its own name, see ${QUEUE_GUIDE}`,
+      `see ${QUEUE_GUIDE}`,
   ];
 }

@@ -1,5 +1,5 @@
 /** Finds the schedule topic and the dead-letter topics that were deleted with a topic. */
-import { queueGroups, scheduleSource, topicNamed } from "@chronik/broker/internal";
+import { queueGroups, scheduleSource, storedTopics, topicNamed } from "@chronik/broker/internal";
 import { DEAD_LETTER_TOPIC, defaultDeadLetterTopic } from "@chronik/kafka-protocol/internal";
 import type { Task } from "@chronik/wal/internal";
 import { BackupError, hasCode } from "../error.ts";
@@ -76,9 +76,20 @@ function* findDeleted(
     if (hasCode(found, "BACKUP_REJECTED")) return closest ?? found;
     if (found instanceof BackupError) throw found;
     const isGone = isDeleted(node.host.image(), found.topic);
-    if (isGone && (closest === null || distanceOf(found) < distanceOf(closest))) closest = found;
+    const isCloser = closest === null || distanceOf(found) < distanceOf(closest);
+    if (isGone && isCloser && !predates(found, main)) closest = found;
     if (isEarlier || found.namesake === undefined || (isGone && found.name.timeMs <= mainMs)) break;
     atMs = found.namesake.timeMs;
   }
   return closest;
+}
+
+/**
+ * Whether a topic was deleted before `main` was created, and so belongs to an earlier queue of the name. If a queue's
+ * own schedule topic still exists, a restore under another name would otherwise run that earlier queue's jobs.
+ */
+function predates(found: FoundTopic, main: FoundTopic): boolean {
+  const has = ({ image }: FoundTopic, { topic }: FoundTopic) =>
+    [...storedTopics(image)].some((each) => continues(each, topic));
+  return found.name.timeMs < main.name.timeMs && !has(found, main) && !has(main, found);
 }

@@ -17,7 +17,9 @@ export function describeDeadLetters({ group, deadLetterTopic: topic, error, reas
     isLocal: true,
     topic,
     message: `share group ${group} cannot write dead letters to ${topic}, so its partitions will stall: ${reason}`,
-    advice: "resolve that, and the records are written. Resetting or deleting the group would discard them",
+    advice:
+      "resolve that, and the records are written. Resetting or deleting the group would discard them" +
+      (isMissing ? ". Create the topic only if you will not restore it, because a restore needs its name" : ""),
     commands: isMissing ? [command("topics", "create", "--config", enable, ...topicArgument(topic))] : [],
   });
 }

@@ -1,9 +1,14 @@
 import { randomUUID } from "node:crypto";
 import { timeText } from "@chronik/backup";
-import type { Cluster } from "@chronik/client";
+import { type Cluster, scheduleTopicOf } from "@chronik/client";
 import { counted } from "@chronik/common";
 import type { RequestInputOf, ResponseOf } from "@chronik/kafka-protocol";
-import { describeTopicRestore, restoreTopic as restoreTopicApi } from "@chronik/kafka-protocol/internal";
+import {
+  defaultDeadLetterTopic,
+  describeTopicRestore,
+  parseRedriveGroupId,
+  restoreTopic as restoreTopicApi,
+} from "@chronik/kafka-protocol/internal";
 import { type ConfirmFlags, confirm } from "../confirm.ts";
 import { DRY_RUN } from "../destructive-change.ts";
 import { type Output, printOutcome } from "../output.ts";
@@ -44,9 +49,7 @@ export function restoreTopic(flags: RestoreTopicFlags, output: Output): Promise<
     // The plan's warnings advise these, also for a companion. Unlike other settings, they cannot harm one.
     const keeping = configs.filter(({ name, value }) => RETENTION_LIMITS.includes(name) && value === "-1");
     for (const companion of main.plan.companions) companions.push(await planOf({ ...companion, configs: keeping }));
-    // The members of a share group keep no position of their own.
-    const hasOnlyWorkers = main.plan.groups.length > 0 && main.plan.groups.every(({ isShareGroup }) => isShareGroup);
-    const warnings = name === topic && !hasOnlyWorkers ? [...main.plan.warnings, STOP_CONSUMERS] : main.plan.warnings;
+    const warnings = [...main.plan.warnings, ...(name === topic && mayHaveConsumers(main) ? [STOP_CONSUMERS] : [])];
     const shown = { ...main, plan: { ...main.plan, warnings } };
     const lines = [
       `Restore point: ${timeText(main.plan.timeMs)}`,
@@ -76,6 +79,16 @@ export function restoreTopic(flags: RestoreTopicFlags, output: Output): Promise<
     printOutcome(output, flags, done, { ...fields, result: "restored" });
     return 0;
   });
+}
+
+/**
+ * Whether a client may keep its own position in the topic, which neither a share group's members nor a redrive do. A
+ * consumer needs no group, so a topic without groups counts, unless it is named like a queue's companion.
+ */
+function mayHaveConsumers({ request: { topic }, plan: { groups, groupCount } }: Planned): boolean {
+  if (groups.some(({ groupId, isShareGroup }) => !isShareGroup && parseRedriveGroupId(groupId) === null)) return true;
+  const isCompanion = topic.endsWith(scheduleTopicOf("")) || topic.startsWith(defaultDeadLetterTopic(""));
+  return groups.length === 0 && !(isCompanion && groupCount === 0);
 }
 
 async function awaitRestore(cluster: Cluster, { request: { name }, plan }: Planned, topicId: string): Promise<void> {

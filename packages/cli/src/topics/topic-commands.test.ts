@@ -1,7 +1,9 @@
 import { expect, it } from "vitest";
 import { undoAdvice } from "./topic-commands.ts";
 
-it("advises a command that can be copied, and that restores a whole queue", () => {
-  expect(undoAdvice(["orders"])).toMatch(/run chronik restore --topic orders$/);
-  expect(undoAdvice(["dlq.emails", "emails", "emails.scheduled"])).toContain("restore --topic emails; repeat that");
+it("advises a command that selects this deletion, and that restores a whole queue", () => {
+  expect(undoAdvice(["orders"])).toMatch(/backup list --deleted, and run chronik restore --topic orders --at <time>$/);
+  expect(undoAdvice(["dlq.emails", "emails", "emails.scheduled"])).toContain(
+    "restore --topic emails --at <time>; repeat that",
+  );
 });

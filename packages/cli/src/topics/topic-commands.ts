@@ -134,10 +134,15 @@ export function deleteTopicsCommand(
   });
 }
 
-/** Names the shortest topic, which for a queue is its own. Restoring that one also restores its companions. */
+/**
+ * Names the shortest topic, which for a queue is its own. Restoring that one also restores its companions. Without
+ * `--at`, the command would select a topic that a client has re-created since. The cluster does not return the time.
+ */
 export function undoAdvice(deleted: readonly string[]): string {
   const first = deleted.reduce((shortest, name) => (name.length < shortest.length ? name : shortest));
-  const advice = `to undo this, stop the producers, and run chronik restore --topic ${first}`;
+  const advice =
+    "to undo this, stop the producers, find the time of this deletion with chronik backup list --deleted, and run " +
+    `chronik restore --topic ${first} --at <time>`;
   return deleted.length === 1 ? advice : `${advice}; repeat that for each topic that it does not restore`;
 }
 

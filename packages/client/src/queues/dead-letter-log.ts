@@ -106,7 +106,11 @@ export async function openLogs(
 }
 
 /** A group that does not set the topic at all uses the default one, if that exists. An empty name means none. */
-async function findDeadLetterTopic(cluster: Cluster, queue: QueueName, timeoutMs: number): Promise<string | null> {
+export async function findDeadLetterTopic(
+  cluster: Cluster,
+  queue: QueueName,
+  timeoutMs: number = INSPECTION_TIMEOUT_MS,
+): Promise<string | null> {
   const configs = await readGroupConfigs(cluster, queue.group, timeoutMs);
   const own = configs.find(({ name }) => name === DEAD_LETTER_TOPIC);
   if (own !== undefined) return own.value || null;

@@ -5,13 +5,15 @@
 import { counted, groupBy } from "@chronik/common";
 import { ClientError } from "../client-error.ts";
 import type { Cluster } from "../cluster.ts";
-import { configItems, readConfigs } from "../configs/configs.ts";
+import { type Config, configItems, readConfigs } from "../configs/configs.ts";
 import { findGroup } from "../groups/group-description.ts";
 import type { CommittedOffset } from "../groups/group-offsets.ts";
-import { countDeadLetters } from "./dead-letters.ts";
+import { findDeadLetterTopic } from "./dead-letter-log.ts";
+import { countDeadLetters, type DeadLetterCount } from "./dead-letters.ts";
 import { findQueues } from "./find-queues.ts";
 import { readSoon, unlessDenied } from "./inspection.ts";
 import { outcomeTopicOf, scheduleTopicOf } from "./names.ts";
+import { isTrue, valueIn } from "./queue-configs.ts";
 import { readQueueState } from "./queue-state.ts";
 import { readScheduler } from "./schedules.ts";
 import { readRanges } from "./unfinished-jobs.ts";
@@ -20,10 +22,11 @@ import { readRanges } from "./unfinished-jobs.ts";
 type Limit = (partition: number) => number;
 
 const ALL: Limit = () => Number.POSITIVE_INFINITY;
+const ACCEPTS_DEAD_LETTERS = "errors.deadletterqueue.group.enable";
 const SCHEDULE_SUFFIX = scheduleTopicOf("");
 
 /**
- * Returns the warnings for deleting a topic, which may also be the schedule topic of a queue.
+ * Returns the warnings for deleting a topic, which may also be the schedule topic or the dead-letter topic of a queue.
  *
  * @param deleted All topics that are deleted together.
  */
@@ -32,6 +35,14 @@ export async function jobLossOfTopicDeletion(
   topic: string,
   deleted: readonly string[] = [topic],
 ): Promise<string[]> {
+  const warnings = await Promise.all([
+    describeQueueTopic(cluster, topic, deleted),
+    orWarning(`cannot check whether topic ${topic} has dead letters`, () => describeDeadTopic(cluster, topic, deleted)),
+  ]);
+  return warnings.flat();
+}
+
+async function describeQueueTopic(cluster: Cluster, topic: string, deleted: readonly string[]): Promise<string[]> {
   const warnings = await jobLossOfTrim(cluster, topic);
   const isSchedule = warnings.length === 0 && topic.endsWith(SCHEDULE_SUFFIX);
   if (warnings.length === 0 && !isSchedule) return [];
@@ -60,19 +71,44 @@ async function describeDead(cluster: Cluster, queue: string): Promise<string[]> 
   const warnings = own.map(async ({ group }) => {
     const dead = await unlessDenied(countDeadLetters(cluster, queue, group));
     if (dead === null || dead.count === 0) return [];
-    const letters = `${dead.isEstimate ? "about " : ""}${counted(dead.count, "dead letter")} of group ${group}`;
-    return [`queue ${queue} also has ${letters}, which cannot be listed or sent back without the queue`];
+    return [
+      `queue ${queue} also has ${lettersText(dead, group)}, which cannot be listed or sent back without the queue`,
+    ];
   });
   return (await Promise.all(warnings)).flat();
+}
+
+/** Describes the queues that write their dead letters to the topic. One that is deleted too has its own warnings. */
+async function describeDeadTopic(cluster: Cluster, topic: string, deleted: readonly string[]): Promise<string[]> {
+  if (!isTrue(valueIn(await readTopicConfigs(cluster, topic), ACCEPTS_DEAD_LETTERS))) return [];
+  const warnings: string[] = [];
+  for (const queue of await findQueues(cluster)) {
+    if (deleted.includes(queue.topic) || (await unlessDenied(findDeadLetterTopic(cluster, queue))) !== topic) continue;
+    const dead = await unlessDenied(countDeadLetters(cluster, queue.topic, queue.group));
+    const loss = `${lettersText(dead, queue.group)} would be lost, and the queue can stall until the topic exists again`;
+    warnings.push(`topic ${topic} belongs to queue ${queue.topic}: ${loss}`);
+  }
+  return warnings;
+}
+
+/** @param dead Null if the client may not count them. */
+function lettersText(dead: DeadLetterCount | null, group: string): string {
+  if (dead === null) return `the dead letters of group ${group}`;
+  return `${dead.isEstimate ? "about " : ""}${counted(dead.count, "dead letter")} of group ${group}`;
+}
+
+/** Returns null if the topic does not exist, or the client may not read them. */
+function readTopicConfigs(cluster: Cluster, name: string): Promise<Config[] | null> {
+  return readSoon(`topic ${name}`, async () => {
+    const exists = (await cluster.describe([name])).topics.some(({ partitions }) => partitions.length > 0);
+    return exists ? unlessDenied(readConfigs(cluster, { type: "topic", name })) : null;
+  });
 }
 
 /** An outcome belongs to one instance of the queue's topic, so creating or restoring the queue does not bring it back. */
 async function describeOutcomes(cluster: Cluster, queue: string, deleted: readonly string[]): Promise<string[]> {
   const name = outcomeTopicOf(queue);
-  const configs = await readSoon(`topic ${name}`, async () => {
-    const exists = (await cluster.describe([name])).topics.some(({ partitions }) => partitions.length > 0);
-    return exists ? unlessDenied(readConfigs(cluster, { type: "topic", name })) : null;
-  });
+  const configs = await readTopicConfigs(cluster, name);
   // An application's own topic may have the name, and the warning must not suggest deleting that one.
   const policies = configItems(configs?.find((config) => config.name === "cleanup.policy")?.value);
   if (!policies.includes("compact") || !policies.includes("delete")) return [];

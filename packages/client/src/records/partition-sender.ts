@@ -17,6 +17,8 @@ export interface SenderContext {
   onFailure(): void;
   /** Whether a partition existed and had a leader at the last lookup. */
   isOnline(partition: number): boolean;
+  /** Whether the last lookup found the topic without this partition. */
+  isMissing(partition: number): boolean;
   /** Hands an unwritten record of an offline partition to another one, if possible. Returns whether it did. */
   reroute(entry: BufferedRecord, from: number): boolean;
 }
@@ -97,6 +99,10 @@ export class PartitionSender implements RecordHolder {
         entries = entries.filter(isWaiting);
         if (entries.length === 0) return;
         write = this.#encode(entries);
+      } else if (this.#context.isMissing(this.#target.partition)) {
+        // No retry can succeed. Nor may the records move: if the deleted topic has them, a restore brings them back.
+        const { topic, partition } = this.#target;
+        throw new ClientError("REFUSED", `topic ${topic} was deleted, and the new one has no partition ${partition}`);
       }
       const { baseOffset, reports } = await write.attempt();
       this.#sequence = (this.#sequence! + entries.length) % 2 ** 31;

@@ -110,7 +110,7 @@ it("removes an expired record from the queue in which it waits", async () => {
 });
 
 /** Starts a sender that has written to both partitions of a topic. Partition 1 then fails with `errorCode`. */
-async function losePartition(leadersAfterward: readonly number[], errorCode: number) {
+async function losePartition(leadersAfterward: readonly number[], errorCode: number, deadlineMs = 700) {
   const fake = await FakeCluster.start(1);
   let leaders: readonly number[] = [1, 1];
   fake.nodes[0]!.handlers.set(metadata, (request) => {
@@ -120,7 +120,7 @@ async function losePartition(leadersAfterward: readonly number[], errorCode: num
   fake.nodes[0]!.handlers.set(produce, ({ topicData }: RequestOf<typeof produce>) =>
     produced(leaders[topicData[0]!.partitionData[0]!.index] === 1 ? {} : { errorCode }),
   );
-  const sender = new RecordSender(fake.client(), "t", "none", { deadlineMs: 700 });
+  const sender = new RecordSender(fake.client(), "t", "none", { deadlineMs });
   const send = (key: string | null) =>
     sender.send({ key: key === null ? null : Buffer.from(key), value: null, headers: [] }).then(
       ({ partition }) => partition,
@@ -149,4 +149,10 @@ it("does not move a record that may have been written", async () => {
   const send = await losePartition([1, -1], errorCodes.REQUEST_TIMED_OUT);
   expect((await Promise.all([null, null].map(send))).sort()).toEqual([0, "TIMED_OUT"]);
   expect(await Promise.all([null, null].map(send))).toEqual([0, 0]);
+});
+
+it("fails a record that a deleted partition may have, without waiting for its deadline", async () => {
+  const send = await losePartition([1], errorCodes.NOT_LEADER_OR_FOLLOWER, 60_000);
+  expect(await send("d")).toBe("NOT_NOW");
+  expect(await send("d")).toBe(0);
 });

@@ -68,6 +68,7 @@ export class RecordSender {
       // The topic may have been deleted, or the partition may have lost its leader.
       onFailure: () => this.#refreshLayout(SUSPECT_AGE_MS_MAX),
       isOnline: (partition) => this.#layout?.online.includes(partition) ?? true,
+      isMissing: (partition) => this.#layout !== null && partition >= this.#layout.count,
       reroute: (entry, from) => this.#reroute(entry, from),
     };
   }

@@ -51,6 +51,8 @@ export function addRestoreCommand(program: DocumentedCommand): void {
       "Restore a topic as it was two hours ago, under another name",
       "chronik restore --topic orders --at 2h --as orders-earlier",
     )
+    // `usageProblem` rejects them with better advice.
+    .allowExcessArguments()
     .action((flags: Flags) => {
       const problem = usageProblem(flags, command);
       if (problem !== null) return run(() => Promise.reject(new UsageError(problem)));
@@ -62,6 +64,7 @@ export function addRestoreCommand(program: DocumentedCommand): void {
 type Flags = Partial<RestoreFlags> & { readonly topic?: string };
 
 function usageProblem({ from, topic }: Flags, command: DocumentedCommand): string | null {
+  if (command.args.length > 0) return "restore takes no arguments; specify --topic <topic> or --from <url>";
   if (from === undefined && topic === undefined) {
     return "specify --from <url> to build a new cluster, or --topic <topic> to restore a topic into a running one";
   }

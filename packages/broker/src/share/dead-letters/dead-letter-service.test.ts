@@ -77,6 +77,7 @@ it("reports a finding while dead letters cannot be written", () => {
   sim.advance(8000);
   const args = ["topics", "create", "--config", `${ENABLE}=true`, "dlq.jobs"];
   expect(findings()).toMatchObject([{ kind: "stalledDeadLetters", commands: [{ args }] }]);
+  expect(findings()[0]!.advice).toContain("only if you will not restore it");
   client.createTopic("dlq.jobs");
   set(TOPIC, "dlq.jobs", ENABLE, "true");
   sim.advance(1000);

@@ -26,7 +26,8 @@ export function findDeadLetterTopic(
   const find = (): TopicImage | AppendResult => {
     const topic = topicNamed(image(), name);
     if (topic === undefined) {
-      return { error: errorCodes.UNKNOWN_TOPIC_OR_PARTITION, message: `create the topic with ${ENABLE}=true` };
+      const message = `if it was deleted by mistake, restore it; otherwise create the topic with ${ENABLE}=true`;
+      return { error: errorCodes.UNKNOWN_TOPIC_OR_PARTITION, message };
     }
     if (ownTopicConfig(ENABLE, topic.configs)) return topic;
     return { error: errorCodes.INVALID_CONFIG, message: `set ${ENABLE}=true on the topic` };
