@@ -156,3 +156,30 @@ it("fails a record that a deleted partition may have, without waiting for its de
   expect(await send("d")).toBe("NOT_NOW");
   expect(await send("d")).toBe(0);
 });
+
+it("repeats a write if a node with outdated metadata does not know its partition", async () => {
+  const fake = await FakeCluster.start(1);
+  let [isLagging, outdatedResponses] = [false, 0];
+  const real = nodeClock.monotonicMs;
+  // Each outdated response makes the layout old enough for the next failure to refresh it.
+  const clock = vi
+    .spyOn(nodeClock, "monotonicMs")
+    .mockImplementation(() => real() + (isLagging ? 1000 * (outdatedResponses + 1) : 0));
+  onTestFinished(() => clock.mockRestore());
+  fake.nodes[0]!.handlers.set(metadata, (request) => {
+    if (isLagging) outdatedResponses++;
+    const partitions = (isLagging ? [0] : [0, 1]).map((partitionIndex) => ({ partitionIndex, leaderId: 1 }));
+    const topicId = "01".repeat(16);
+    const isCurrent = outdatedResponses > 3;
+    if (isCurrent) partitions.push({ partitionIndex: 1, leaderId: 1 });
+    return { ...fake.metadata(request), topics: [{ name: "t", topicId, partitions }] };
+  });
+  fake.nodes[0]!.handlers.set(produce, () =>
+    produced(isLagging && outdatedResponses <= 3 ? { errorCode: errorCodes.NOT_LEADER_OR_FOLLOWER } : {}),
+  );
+  const sender = new RecordSender(fake.client(), "t", "none");
+  const send = () => sender.send({ key: Buffer.from("d"), value: null, headers: [] });
+  expect(await send()).toMatchObject({ partition: 1 });
+  isLagging = true;
+  expect(await send()).toMatchObject({ partition: 1 });
+});

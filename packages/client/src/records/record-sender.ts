@@ -1,5 +1,5 @@
 import { nodeClock } from "@chronik/common";
-import { type CompressionCodec, errorCodes } from "@chronik/kafka-protocol";
+import { type CompressionCodec, errorCodes, ZERO_UUID } from "@chronik/kafka-protocol";
 import { partitionOf } from "@chronik/kafka-protocol/internal";
 import type { ClientError } from "../client-error.ts";
 import { type Cluster, isRetriableError } from "../cluster.ts";
@@ -23,6 +23,8 @@ export interface RecordSenderOptions {
 }
 
 interface Layout {
+  /** `ZERO_UUID` if it is unknown. */
+  readonly topicId: string;
   readonly count: number;
   /** The partitions that have a leader. */
   readonly online: readonly number[];
@@ -120,7 +122,8 @@ export class RecordSender {
     this.#isLookingUp = true;
     do {
       try {
-        this.#layout = await this.#readLayout();
+        const layout = await this.#readLayout();
+        if (!isOlder(layout, this.#layout)) this.#layout = layout;
         lookup.lastFailure = null;
         for (const entry of lookup.waiting) this.#route(entry);
         lookup.waiting.clear();
@@ -143,12 +146,12 @@ export class RecordSender {
     const [topic] = (await cluster.describe([this.#topic], creating)).topics;
     if (topic?.errorCode === errorCodes.NONE && topic.partitions.length > 0) {
       const online = topic.partitions.flatMap(({ leaderId, partitionIndex }) => (leaderId < 0 ? [] : partitionIndex));
-      return { count: topic.partitions.length, online };
+      return { topicId: topic.topicId, count: topic.partitions.length, online };
     }
     if (topic?.errorCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION) await this.#onMissingTopic?.();
     // Waits for a new topic, or explains the error.
     const partitions = await awaitPartitions(cluster, this.#topic, this.#createsTopic);
-    return { count: partitions.length, online: partitions.map(({ partition }) => partition) };
+    return { topicId: ZERO_UUID, count: partitions.length, online: partitions.map(({ partition }) => partition) };
   }
 
   /** Sequence numbers are per partition, so the partitions share the newest id until one of them has used it up. */
@@ -160,4 +163,9 @@ export class RecordSender {
     this.#producer = await this.#nextProducer;
     return this.#producer;
   }
+}
+
+/** A topic never loses partitions, so fewer of them under the same id come from a node whose metadata lags. */
+function isOlder(layout: Layout, known: Layout | null): boolean {
+  return layout.topicId !== ZERO_UUID && layout.topicId === known?.topicId && layout.count < known.count;
 }
