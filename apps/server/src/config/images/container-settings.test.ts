@@ -143,6 +143,7 @@ describe("the data directory", () => {
     for (const path of [first, second]) writeKafka(path);
     write("/import/topics.txt");
     expect(() => load({ KAFKA_NODE_ID: "7" }, mounts)).toThrow(`import ${first} ${second} --data ${OWN}`);
+    expect(() => load({ KAFKA_LOG_DIRS: OWN }, mounts)).toThrow(`import ${first} ${second} --data ${OWN}`);
     writeNode(OWN);
     write(`${second}/replication-offset-checkpoint`);
     utimesSync(`${root}${OWN}/meta.properties`, 2000, 2000);

@@ -14,6 +14,7 @@ import {
   dataDirFor,
   defaultDataDir,
   findDataElsewhere,
+  findPendingImport,
   hasDataBesides,
   holdsNodeData,
   OWN_DATA_DIR,
@@ -237,7 +238,9 @@ function deriveDataDir(derivation: Derivation, container: Container, workingDir:
   // An operator who names Chronik's own directory, or any in a file for Chronik, means a new node.
   const isDeliberate = logDir !== undefined && !isMounted && (logDir === OWN_DATA_DIR || !derivation.isForKafka);
   const nodeId = derivation.find("node.id", "broker.id")?.value.trim();
-  const choice = ("path" in chosen && !isDeliberate && findDataElsewhere(chosen.path, nodeId, container)) || chosen;
+  const findProblem = (path: string) =>
+    isDeliberate ? findPendingImport(path, container) : findDataElsewhere(path, nodeId, container);
+  const choice = ("path" in chosen && findProblem(chosen.path)) || chosen;
   const prefix = `${setting?.origin ?? "data directory"}: `;
   if (!("path" in choice)) {
     const problem = "problem" in choice ? choice.problem : importAdvice(choice.kafkaData, derivation, setting);

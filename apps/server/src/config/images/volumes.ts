@@ -133,10 +133,8 @@ export function findDataElsewhere(dataDir: string, nodeId: string | undefined, c
     const remedy = `set KAFKA_LOG_DIRS=${own}, or move those files; to start without them, remove or unmount them`;
     return { problem: `${dataDir} has no data, but ${own} contains the data of a node; ${remedy}` };
   }
-  const toImport = [...new Set(ofKafka)].filter(
-    (path) => IMPORT_MOUNT.test(path) && whyUnreadable(root + path) === null && holdsKafkaData(root + path),
-  );
-  if (toImport.length > 0) return { problem: pendingImport(toImport.sort(), dataDir) };
+  const pending = findPendingImport(dataDir, container);
+  if (pending !== null) return pending;
   const kafkaData = found.find((path) => holdsKafkaData(root + path));
   if (kafkaData !== undefined) return { kafkaData };
   for (const path of ofKafka) {
@@ -148,14 +146,23 @@ export function findDataElsewhere(dataDir: string, nodeId: string | undefined, c
   return null;
 }
 
-/** A node that has lost its volume gets here too. A second import would give it a cluster of its own. */
-function pendingImport(paths: readonly string[], dataDir: string): string {
-  return (
+/**
+ * Rejects a new data directory if Kafka's records are mounted for an import. A node that has lost its volume gets here
+ * too, and a second import would give it a cluster of its own.
+ */
+export function findPendingImport(dataDir: string, container: Container): Problem | null {
+  const { root } = container;
+  if (holdsNodeData(root + dataDir)) return null;
+  const paths = [...new Set(withSubdirectories(kafkaMountPoints(container), root))]
+    .filter((path) => IMPORT_MOUNT.test(path) && whyUnreadable(root + path) === null && holdsKafkaData(root + path))
+    .sort();
+  if (paths.length === 0) return null;
+  const problem =
     `${dataDir} is empty, and /import contains the data of Apache Kafka. To keep the records, run: docker compose ` +
     `run --rm <service> import ${paths.join(" ")} --data ${dataDir} (docs/operations/compose.md shows how to keep ` +
     "the retention settings too). If the other nodes already have the records, or to start without them, remove the " +
-    "mounts at /import instead"
-  );
+    "mounts at /import instead";
+  return { problem };
 }
 
 /** Adds two levels of subdirectories, as far as they can be listed. */
