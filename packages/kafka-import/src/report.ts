@@ -95,7 +95,8 @@ function strayNotes({ strays }: KafkaSource): string[] {
   return strays.length === 0 ? [] : [`${listed(strays)}: partitions that no longer exist in the cluster`];
 }
 
-function printIncomplete({ source, missingTopics, uncountedTopics }: ImportPlan, print: Print): void {
+function printIncomplete(plan: ImportPlan, print: Print): void {
+  const { source, missingTopics, uncountedTopics, unconfirmedTopics } = plan;
   const namesOf = (chosen: (partition: SourcePartition) => boolean) =>
     source.topics.flatMap(({ name, partitions }) =>
       partitions.flatMap((partition, number) => (chosen(partition) ? [`${name}-${number}`] : [])),
@@ -108,6 +109,10 @@ function printIncomplete({ source, missingTopics, uncountedTopics }: ImportPlan,
     const reason =
       source.metadata === null ? "in these directories are not the whole ISR, and" : "were out of sync and";
     print(`INCOMPLETE: the replicas of ${listed(behind)} ${reason} may lack records`);
+  }
+  if (unconfirmedTopics.length > 0) {
+    print(`UNCHECKED: no directory contains ${listed(unconfirmedTopics)}, for which groups have committed offsets.`);
+    print("Unless those topics were deleted, add the directories of the other brokers.");
   }
   if (uncountedTopics.length > 0) {
     print(`UNCHECKED: the partition counts of ${listed(uncountedTopics)} are unknown.`);

@@ -21,13 +21,15 @@ export interface CheckedSource {
   readonly missingTopics: readonly string[];
   /** Topics whose last partitions could be missing unnoticed. */
   readonly uncountedTopics: readonly string[];
+  /** Topics that are known only from committed offsets. They were deleted, or their brokers are left out. */
+  readonly unconfirmedTopics: readonly string[];
 }
 
 const MISSING: SourcePartition = { replica: null, mayLackRecords: false, leaderEpoch: 0 };
 
 /** Compares the directories with the other evidence. A metadata log is complete, and overrides that evidence. */
 export function checkPartitions(source: KafkaSource, evidence: Evidence): CheckedSource {
-  if (source.metadata !== null) return { source, missingTopics: [], uncountedTopics: [] };
+  if (source.metadata !== null) return { source, missingTopics: [], uncountedTopics: [], unconfirmedTopics: [] };
   const { described, committedPartitionCounts, without } = evidence;
   const found = new Map(source.topics.map((topic) => [topic.name, topic]));
   const copies = new Set(
@@ -55,7 +57,9 @@ export function checkPartitions(source: KafkaSource, evidence: Evidence): Checke
     });
     topics.push({ ...topic, partitions });
   }
-  return { source: { ...source, topics }, missingTopics, uncountedTopics };
+  const isUnconfirmed = (name: string) => !found.has(name) && !described.has(name) && !without.includes(name);
+  const unconfirmedTopics = [...committedPartitionCounts.keys()].filter(isUnconfirmed).sort();
+  return { source: { ...source, topics }, missingTopics, uncountedTopics, unconfirmedTopics };
 }
 
 function emptyTopic(name: string): SourceTopic {

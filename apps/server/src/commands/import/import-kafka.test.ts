@@ -315,6 +315,12 @@ describe("without a metadata log", () => {
     expect(printed()).toContain("MISSING: no directory contains plain-none-1;");
   });
 
+  it("the plan names a topic that is known only from committed offsets", async () => {
+    for (const partition of [0, 1]) remove(`plain-none-${partition}`);
+    await run({ dryRun: true });
+    expect(printed()).toContain("UNCHECKED: no directory contains plain-none, for which groups have committed offsets");
+  });
+
   it("every member of a saved ISR is required", async () => {
     const withIsr = (isr: string) =>
       saved(heading("cut", 1), `\tTopic: cut\tPartition: 0\tLeader: 1\tReplicas: 1,2\tIsr: ${isr}\tElr: N/A`);
