@@ -9,7 +9,7 @@ test("resource statistics depend only on the simulated time", async () => {
     const start = process.cpuUsage();
     await sleep(2000);
     return {
-      cpu: [process.cpuUsage(), process.cpuUsage(start)],
+      cpu: [process.cpuUsage(), process.cpuUsage(start), process.threadCpuUsage(start)],
       memory: process.memoryUsage(),
       rss: process.memoryUsage.rss(),
       resources: process.resourceUsage(),
@@ -19,6 +19,7 @@ test("resource statistics depend only on the simulated time", async () => {
   expect(result).toMatchObject({
     cpu: [
       { user: 120_000, system: 30_000 },
+      { user: 80_000, system: 20_000 },
       { user: 80_000, system: 20_000 },
     ],
     memory: { rss: 80 * 2 ** 20, heapUsed: 20 * 2 ** 20 },

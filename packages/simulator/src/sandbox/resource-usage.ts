@@ -26,10 +26,12 @@ export function installResourceUsage(): void {
   for (const { process: object } of GLOBALS) {
     intercept(object.memoryUsage, "rss", () => MEMORY.rss);
     intercept(object, "memoryUsage", () => ({ ...MEMORY }));
-    intercept(object, "cpuUsage", ({ process, args: [previous] }) => {
-      const { user, system } = cpuUsage(process);
-      return { user: user - (previous?.user ?? 0), system: system - (previous?.system ?? 0) };
-    });
+    for (const name of ["cpuUsage", "threadCpuUsage"] as const) {
+      intercept(object, name, ({ process, args: [previous] }) => {
+        const { user, system } = cpuUsage(process);
+        return { user: user - (previous?.user ?? 0), system: system - (previous?.system ?? 0) };
+      });
+    }
     intercept(object, "resourceUsage", ({ process, original }) => {
       const { user, system } = cpuUsage(process);
       const counters = Object.fromEntries(Object.keys(Object(original())).map((key) => [key, 0]));

@@ -3,6 +3,9 @@
  *
  * It pauses the main thread through the inspector, steps out of Node.js internals, whose state must stay consistent,
  * and asks the main thread whether to terminate the running JavaScript. If that is impossible, it ends the process.
+ *
+ * It can read only the CPU time of the whole process, which includes that of other threads, such as V8's compilers. So
+ * it counts at most the elapsed time, and the main thread corrects that estimate instead of terminating too early.
  */
 import { isMainThread, Worker } from "node:worker_threads";
 
@@ -16,7 +19,7 @@ export const Slot = {
   cpuMsMax: 2,
 } as const;
 
-/** The key of the function on `process` that prepares the termination, and returns false if it must not happen. */
+/** The key of the function on `process` that prepares the termination, and returns true if it may happen. */
 export const INTERRUPT_KEY = "@chronik/simulator/interrupt";
 
 const POLL_MS = 250;
@@ -29,18 +32,21 @@ const { writeSync } = require("node:fs");
 const { workerData } = require("node:worker_threads");
 const { slots, label, canInterrupt } = workerData;
 let callback = 0;
-let startMs = 0;
+let usedMs = 0;
+let last = { cpuMs: 0, wallMs: 0 };
 let openSession = null;
 
 function poll() {
   const { user, system } = process.cpuUsage();
-  const cpuMs = (user + system) / 1000;
+  const now = { cpuMs: (user + system) / 1000, wallMs: performance.now() };
+  usedMs += Math.min(now.cpuMs - last.cpuMs, now.wallMs - last.wallMs);
+  last = now;
   const current = Atomics.load(slots, ${Slot.callback});
-  if (current !== callback) [callback, startMs] = [current, cpuMs];
+  if (current !== callback) [callback, usedMs] = [current, 0];
   if (callback === 0) return;
   const cpuMsMax = Atomics.load(slots, ${Slot.cpuMsMax}) || Infinity;
-  if (cpuMs - startMs > cpuMsMax + (canInterrupt ? ${GRACE_MS} : 0)) giveUp();
-  else if (cpuMs - startMs > cpuMsMax || Atomics.load(slots, ${Slot.exceeded}) === callback) interrupt();
+  if (usedMs > cpuMsMax + (canInterrupt ? ${GRACE_MS} : 0)) giveUp();
+  else if (usedMs > cpuMsMax || Atomics.load(slots, ${Slot.exceeded}) === callback) interrupt();
 }
 
 function giveUp() {
@@ -69,6 +75,7 @@ function interrupt() {
     }
     session.post("Runtime.evaluate", { expression }, (_error, response) => {
       if (openSession !== session) return;
+      if (response?.result.type === "number") usedMs = response.result.value;
       session.post("Debugger.resume", { terminateOnResume: response?.result.value === true }, () => {
         session.disconnect();
         if (openSession === session) openSession = null;

@@ -29,6 +29,13 @@ async function expectLimit(main: () => unknown, problem: string, cpuMsMax = NO_C
   expect((await runProcess(() => sleep(5000))).endMs).toBe(5000);
 }
 
+/** Runs a script, which can call `runProcess`, in a new Node.js process. */
+function runScript(body: string) {
+  const script = `import { runProcess } from "${new URL("./testing/run-process.ts", import.meta.url)}";${body}`;
+  const args = ["--import=tsx", "--conditions=source", "--input-type=module", "--eval", script];
+  return spawnSync(process.execPath, args, { encoding: "utf8", timeout: 100_000 });
+}
+
 describe("the watchdog", () => {
   const tooMany = "made more than 1000000 promises, timers and clock reads";
 
@@ -92,9 +99,24 @@ describe("the watchdog", () => {
     expectLimit(main, "used more than 0.2 s of CPU time", 200),
   );
 
-  it("does not count time in which the process is suspended", { tags: "long" }, async () => {
-    const suspend = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2000);
-    expect((await runProcess(suspend, 1, 1000)).result).toBe("timed-out");
+  it("does not count time in which the callback is suspended, while another thread works", { tags: "long" }, () => {
+    const { status, stdout, stderr } = runScript(`
+      import { Worker } from "node:worker_threads";
+      const shared = new Int32Array(new SharedArrayBuffer(4));
+      const work = \`
+        const shared = require("node:worker_threads").workerData;
+        while (Atomics.load(shared, 0) === 0) Atomics.wait(shared, 0, 0, 10);
+        while (process.threadCpuUsage().user < 3_000_000);
+        Atomics.store(shared, 0, 2);
+        Atomics.notify(shared, 0);\`;
+      new Worker(work, { eval: true, execArgv: [], workerData: shared });
+      const suspend = () => {
+        Atomics.store(shared, 0, 1);
+        Atomics.wait(shared, 0, 1);
+        return shared[0];
+      };
+      console.log("result", (await runProcess(suspend, 1, 1000)).result === 2);`);
+    expect({ status, stdout }, stderr).toEqual({ status: 0, stdout: expect.stringMatching(/result .*true/) });
   });
 
   it("has no CPU time limit while the inspector is open", { tags: "long" }, async () => {
@@ -108,12 +130,9 @@ describe("the watchdog", () => {
   });
 
   it("prints the seed and ends Node.js if it cannot interrupt the callback", { tags: "long" }, () => {
-    const script = `
-      import { runProcess } from "${new URL("./testing/run-process.ts", import.meta.url)}";
+    const { status, stderr } = runScript(`
       process.features.inspector = false;
-      await runProcess(() => { for (;;); }, 7, 200);`;
-    const args = ["--import=tsx", "--conditions=source", "--input-type=module", "--eval", script];
-    const { status, stderr } = spawnSync(process.execPath, args, { encoding: "utf8", timeout: 100_000 });
+      await runProcess(() => { for (;;); }, 7, 200);`);
     expect(stderr).toContain("seed 7: process test-1 used more than 0.2 s of CPU time in one callback");
     expect(status).not.toBe(0);
   });

@@ -34,6 +34,8 @@ const state = sharedState("watchdog", () => ({
   watchdog: undefined as Watchdog | undefined,
   callbackCount: 0,
   operationCount: 0,
+  /** The CPU time of this thread when the running callback began. */
+  startCpuMs: 0,
   /** The innermost stack frames of the sampled operations. */
   samples: new Set<string>(),
 }));
@@ -97,10 +99,17 @@ export class Watchdog {
     return error;
   }
 
-  /** @internal Called by the thread, on top of the paused stack. Returns whether to terminate the callback. */
-  interrupt(callback: number): boolean {
+  /**
+   * @internal Called by the thread, on top of the paused stack. Returns whether to terminate the callback, or its true
+   * CPU time in milliseconds if that is within the limit.
+   */
+  interrupt(callback: number): boolean | number {
     if (callback !== state.callbackCount || execution.storage.getStore() === undefined) return false;
-    if (this.#error === undefined) this.#fail(this.#cpuProblem);
+    if (this.#error === undefined) {
+      const usedMs = threadCpuMs() - state.startCpuMs;
+      if (usedMs <= this.#cpuMsMax) return usedMs;
+      this.#fail(this.#cpuProblem);
+    }
     // Termination skips `finally` blocks, so the asynchronous scopes stay open, which is fatal. Node.js closes them
     // when it handles an uncaught exception. This one belongs to a dead process and reaches no listener.
     Reflect.get(mainGlobal.process, "_fatalException")(this.#error);
@@ -141,8 +150,14 @@ export class Watchdog {
 function restart(): void {
   if (state.samples.size > 0) state.samples.clear();
   state.operationCount = 0;
+  state.startCpuMs = threadCpuMs();
   state.callbackCount = (state.callbackCount % 2 ** 30) + 1;
   Atomics.store(state.slots, Slot.callback, state.callbackCount);
+}
+
+function threadCpuMs(): number {
+  const { user, system } = outside(() => mainGlobal.process.threadCpuUsage());
+  return (user + system) / 1000;
 }
 
 /** Returns the stack frames of the process's own code. */
