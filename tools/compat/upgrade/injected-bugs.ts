@@ -30,8 +30,9 @@ export const INCOMPATIBILITIES: Readonly<Record<string, Incompatibility>> = {
   "early-finalization": {
     description: "upgrading the last node finalizes the upgrade",
     file: "dist/chronik.js",
-    find: 'featureLevel < LEVELS.safeRecovery) return "the cluster was upgraded',
-    replace: 'featureLevel > 0) return "the cluster was upgraded',
+    // Contains no variable, because the bundler renames those.
+    find: '.safeRecovery) return "the cluster was upgraded',
+    replace: '.safeRecovery || true) return "the cluster was upgraded',
     release: LOWER_LEVEL_RELEASE,
     check: "rolling upgrade",
     // The level may rise just after it was checked. The release then does not start.
