@@ -134,7 +134,7 @@ const checks = {
   },
 
   "the repository's scripts start their tools"() {
-    run("pnpm", ["--version"], { stdio: "ignore" });
+    run("pnpm", ["--version"]);
   },
 };
 
