@@ -1,5 +1,6 @@
 /** The rules for share groups that cannot make progress. */
 import { errorCodes, errorInfo } from "@chronik/kafka-protocol";
+import { ACCEPTS_DEAD_LETTERS } from "@chronik/kafka-protocol/internal";
 import { command, createFinding, type Finding, topicArgument } from "../finding.ts";
 import { isInternalTopic, type MetadataImage, SHARE_STATE_TOPIC, topicNamed } from "../metadata/index.ts";
 
@@ -11,7 +12,7 @@ export interface StalledDeadLetters {
 }
 
 export function describeDeadLetters({ group, deadLetterTopic: topic, error, reason }: StalledDeadLetters): Finding {
-  const enable = "errors.deadletterqueue.group.enable=true";
+  const enable = `${ACCEPTS_DEAD_LETTERS}=true`;
   const isMissing = error === errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
   return createFinding("stalledDeadLetters", {
     isLocal: true,

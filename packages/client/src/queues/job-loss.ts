@@ -3,6 +3,7 @@
  * too, because it must neither prevent the change nor suggest that no job is lost.
  */
 import { counted, groupBy } from "@chronik/common";
+import { ACCEPTS_DEAD_LETTERS } from "@chronik/kafka-protocol/internal";
 import { ClientError } from "../client-error.ts";
 import type { Cluster } from "../cluster.ts";
 import { type Config, configItems, readConfigs } from "../configs/configs.ts";
@@ -22,7 +23,6 @@ import { readRanges } from "./unfinished-jobs.ts";
 type Limit = (partition: number) => number;
 
 const ALL: Limit = () => Number.POSITIVE_INFINITY;
-const ACCEPTS_DEAD_LETTERS = "errors.deadletterqueue.group.enable";
 const SCHEDULE_SUFFIX = scheduleTopicOf("");
 
 /**

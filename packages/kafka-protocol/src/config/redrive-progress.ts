@@ -32,6 +32,9 @@ export interface StoredProgress {
 /** The group setting that names the dead-letter topic. */
 export const DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
 
+/** The topic setting that allows groups to write dead letters to the topic. */
+export const ACCEPTS_DEAD_LETTERS = "errors.deadletterqueue.group.enable";
+
 /** A century. By default an offset expires after a week, and the dead letters that it hides would return. */
 export const REDRIVE_RETENTION_MS: number = 100 * 365 * 86_400_000;
 

@@ -5,6 +5,7 @@
 import { ClientError, type Cluster, OFFSET_RESET, type QueueName, readQueueState } from "@chronik/client";
 import { errorCodes } from "@chronik/kafka-protocol";
 import {
+  ACCEPTS_DEAD_LETTERS,
   DEAD_LETTER_TOPIC,
   defaultDeadLetterTopic,
   QUEUE_ENABLE,
@@ -27,7 +28,6 @@ import { type InheritedSettings, inheritSettings } from "./inherited-settings.ts
 import { hasHadJobs } from "./layout.ts";
 import { RETENTION_RISK, type Readiness, UNDECLARED } from "./readiness.ts";
 import {
-  ACCEPTS_DEAD_LETTERS,
   addDeadLetterTopic,
   addQueueTopic,
   addScheduleTopic,

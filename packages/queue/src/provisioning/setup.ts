@@ -1,7 +1,7 @@
 /** Applies the options of `setup`. Unlike a first use, it fails if the cluster rejects one of them. */
 import { ClientError, type Cluster, checkShareSupport, OFFSET_RESET } from "@chronik/client";
 import { errorCodes } from "@chronik/kafka-protocol";
-import { DEAD_LETTER_TOPIC, defaultDeadLetterTopic } from "@chronik/kafka-protocol/internal";
+import { ACCEPTS_DEAD_LETTERS, DEAD_LETTER_TOPIC, defaultDeadLetterTopic } from "@chronik/kafka-protocol/internal";
 import { checkInteger, checkText, INT32_MAX, invalid } from "../arguments.ts";
 import { checkOptionNames, SETUP_OPTIONS } from "../option-names.ts";
 import type { BackoffOptions, SetupOptions } from "../types.ts";
@@ -14,7 +14,6 @@ import { adoptLayout } from "./layout.ts";
 import { checkOutcomeLimits, setUpOutcomeTopic } from "./outcome-topic.ts";
 import { RETENTION_RISK, type Readiness, UNDECLARED } from "./readiness.ts";
 import {
-  ACCEPTS_DEAD_LETTERS,
   addDeadLetterTopic,
   addQueueTopic,
   addScheduleTopic,

@@ -1,14 +1,13 @@
 /** Creates the topics of a queue, and links them. Each step can be repeated, and can run in several processes. */
 import { addTopics, awaitConfigs, ClientError, type Cluster, changeConfigs, readConfigs } from "@chronik/client";
 import { errorCodes } from "@chronik/kafka-protocol";
-import { QUEUE_ENABLE, SCHEDULE_SOURCE, SCHEDULE_TARGET } from "@chronik/kafka-protocol/internal";
+import { ACCEPTS_DEAD_LETTERS, QUEUE_ENABLE, SCHEDULE_SOURCE, SCHEDULE_TARGET } from "@chronik/kafka-protocol/internal";
 import { readScheduleLink, scheduleTopicOf } from "../schedule-topic.ts";
 import type { SetupOptions } from "../types.ts";
 import { warn } from "../warnings.ts";
 import { asUnsupported, configure, isInvalidConfig, readSettings, type Settings } from "./configs.ts";
 import type { InheritedSettings } from "./inherited-settings.ts";
 
-export const ACCEPTS_DEAD_LETTERS = "errors.deadletterqueue.group.enable";
 const DEAD_LETTER_PREFIX = "errors.deadletterqueue.topic.name.prefix";
 /** If the cluster compacted new topics by default, a job would replace an earlier one with the same key. */
 const NOT_COMPACTED = { name: "cleanup.policy", value: "delete" };

@@ -1,10 +1,10 @@
 import { errorCodes } from "@chronik/kafka-protocol";
+import { ACCEPTS_DEAD_LETTERS } from "@chronik/kafka-protocol/internal";
 import { ownTopicConfig, shareGroupOptions } from "../../config/index.ts";
 import { type TopicImage, topicNamed } from "../../metadata/index.ts";
 import type { AppendResult } from "../../partitions/index.ts";
 import type { Services } from "../../requests/index.ts";
 
-const ENABLE = "errors.deadletterqueue.group.enable";
 const CREATE_TIMEOUT_MS = 5000;
 
 /**
@@ -26,15 +26,15 @@ export function findDeadLetterTopic(
   const find = (): TopicImage | AppendResult => {
     const topic = topicNamed(image(), name);
     if (topic === undefined) {
-      const message = `if it was deleted by mistake, restore it; otherwise create the topic with ${ENABLE}=true`;
+      const message = `if it was deleted by mistake, restore it; otherwise create the topic with ${ACCEPTS_DEAD_LETTERS}=true`;
       return { error: errorCodes.UNKNOWN_TOPIC_OR_PARTITION, message };
     }
-    if (ownTopicConfig(ENABLE, topic.configs)) return topic;
-    return { error: errorCodes.INVALID_CONFIG, message: `set ${ENABLE}=true on the topic` };
+    if (ownTopicConfig(ACCEPTS_DEAD_LETTERS, topic.configs)) return topic;
+    return { error: errorCodes.INVALID_CONFIG, message: `set ${ACCEPTS_DEAD_LETTERS}=true on the topic` };
   };
   if (!autoCreateDeadLetterTopics || topicNamed(image(), name) !== undefined) return done(find());
   const configs = [
-    { name: ENABLE, value: "true" },
+    { name: ACCEPTS_DEAD_LETTERS, value: "true" },
     { name: "message.timestamp.type", value: "CreateTime" },
   ];
   const command = topics.command({ name, partitionCount: -1, replicationFactor: -1, assignments: null, configs });
