@@ -11,9 +11,20 @@ const STORED = { timeMs: 1, waitsFor: null };
 const PENDING = { timeMs: null, waitsFor: null };
 
 function fixture(respond: (request: NowRequest) => object, limitMs = 10_000) {
+  const pending = new Set<NodeJS.Timeout>();
+  let timerCount = 0;
   const set = (delayMs: number, fire: () => void) => {
-    const timer = setTimeout(fire, delayMs);
-    return { cancel: () => clearTimeout(timer) };
+    const cancel = () => {
+      clearTimeout(timer);
+      pending.delete(timer);
+    };
+    const timer = setTimeout(() => {
+      cancel();
+      fire();
+    }, delayMs);
+    pending.add(timer);
+    timerCount++;
+    return { cancel };
   };
   let ids = 0;
   const logger = { info: vi.fn(), warn: vi.fn() };
@@ -49,7 +60,11 @@ function fixture(respond: (request: NowRequest) => object, limitMs = 10_000) {
     const endsMs: number[] = [];
     const giveUp = lastPoint.store(() => endsMs.push(Date.now()))!;
     meanwhile?.(giveUp);
-    await vi.runAllTimersAsync();
+    // Only the node's timers must end. The worker is shared, so another file's client may still set timers too.
+    while (pending.size > 0) {
+      expect(timerCount).toBeLessThan(10_000);
+      await vi.advanceTimersToNextTimerAsync();
+    }
     expect(endsMs).toHaveLength(1);
     expect(logger.info.mock.calls.length + logger.warn.mock.calls.length).toBe(1);
     return { seconds: Math.round(endsMs[0]! / 1000), reason: logger.warn.mock.calls[0]?.[1].reason };
