@@ -53,6 +53,7 @@ export const RELEASES: readonly Release[] = [
     lacks: ["paused queues"],
   },
   { commit: "54bcd136", description: "0.4.0, with queues and the sealed bucket format", featureLevel: 25, lacks: [] },
+  { commit: "43594ae3b", description: "0.5.0, with deleted topics and job outcomes", featureLevel: 26, lacks: [] },
 ];
 
 /** The newest release whose upgrade has a feature level to finalize. */

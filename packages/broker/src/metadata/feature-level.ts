@@ -61,10 +61,12 @@ export const LEVELS = {
    * ids that are held until their job has finished.
    */
   recovery: 26,
+  /** The safe defaults that all nodes must apply together, such as the settings that the nodes share. */
+  safeDefaults: 27,
 } as const;
 
 /** The highest feature level that this version supports. Sent in every peer connection handshake. */
-export const FEATURE_LEVEL: number = LEVELS.recovery;
+export const FEATURE_LEVEL: number = LEVELS.safeDefaults;
 
 /** Assumed for clusters that have never set a level and for nodes that send none. */
 export const IMPLICIT_LEVEL: number = LEVELS.failedReplicas;
