@@ -204,12 +204,6 @@ export const FINDING_DEFINITIONS = {
     meaning: "Topics have `flush.messages` above 1.",
     remedy: "Delete the setting.",
   },
-  unsafeBootstrap: {
-    group: "settings",
-    severity: "note",
-    meaning: "An initial voter could form a second cluster.",
-    remedy: "Set `cluster.bootstrap.policy=never`.",
-  },
   unattendedQueue: {
     group: "queues",
     severity: { problemIf: "a job has outlasted the topic's retention" },

@@ -76,8 +76,6 @@ export function memberConfigs(
       .join(","),
     "default.replication.factor": initialVoters.length,
     "min.insync.replicas": Math.floor(initialVoters.length / 2) + 1,
-    // The same call creates the cluster and restarts it.
-    "health.accepted.risks": "unsafeBootstrap",
   };
 }
 

@@ -22,7 +22,7 @@ async function start(names: readonly string[]) {
       "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
       "super.users": "User:ANONYMOUS",
       // The topics are unsafe on purpose, so that they can lose records.
-      "health.accepted.risks": "unsafeBootstrap,unsafeReplication,unsafeMinIsr,unsafeElections",
+      "health.accepted.risks": "unsafeReplication,unsafeMinIsr,unsafeElections",
     },
     logger: { debug: ignore, info, warn: ignore, error: ignore },
   });

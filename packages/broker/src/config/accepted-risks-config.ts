@@ -5,7 +5,6 @@ export const ACCEPTED_RISKS = "health.accepted.risks";
 /** The kinds of notes about a cluster that lacks a setting which the guarantees require. */
 export const SETTING_RISKS = [
   "sharedHost",
-  "unsafeBootstrap",
   "unsafeElections",
   "unsafeFlush",
   "unsafeMinIsr",
@@ -13,6 +12,9 @@ export const SETTING_RISKS = [
 ] as const;
 
 export type SettingRisk = (typeof SETTING_RISKS)[number];
+
+/** Risks that earlier releases reported. Their names remain in configuration files and in the metadata. */
+const FORMER_RISKS = ["unsafeBootstrap"];
 
 export const ACCEPTED_RISKS_CONFIG: ConfigDefinition<readonly string[], string> = {
   type: "list",
@@ -22,7 +24,8 @@ export const ACCEPTED_RISKS_CONFIG: ConfigDefinition<readonly string[], string> 
     `${SETTING_RISKS.join(", ")}, or the entry that the note about a backup that is off suggests.`,
   parse(text) {
     const value = splitList(text);
-    const unknown = value.find((item) => !SETTING_RISKS.some((risk) => risk === item) && !/^backupOff:\d+$/.test(item));
+    const risks = [...SETTING_RISKS, ...FORMER_RISKS];
+    const unknown = value.find((item) => !risks.includes(item) && !/^backupOff:\d+$/.test(item));
     if (unknown === undefined) return { ok: true, value };
     const known = `${SETTING_RISKS.join(", ")}, or backupOff:<number> as chronik status suggests it`;
     return { ok: false, problem: `has the unknown risk ${unknown}; use ${known}` };

@@ -140,7 +140,6 @@ export class NodeHealth {
       options: options.configured,
       image,
       nodes: liveFirst,
-      isFirstStart: (image.nodes.get(options.self)?.directoryStarts ?? 1) <= 1,
       abandonedPoint: options.abandonedPoint?.() ?? null,
       mayDescribe,
     });

@@ -9,7 +9,7 @@ import { RiskCheck, type RiskInputs } from "./risks.ts";
 import type { RiskOptions } from "./setting-risks.ts";
 import { SAFE_OPTIONS } from "./testing/safe-options.ts";
 
-const DEFAULTS: Partial<RiskOptions> = { topicDefaults: STANDARD_TOPIC_CONFIG, bootstrapPolicy: "majority" };
+const DEFAULTS: Partial<RiskOptions> = { topicDefaults: STANDARD_TOPIC_CONFIG };
 
 class Scene {
   readonly cluster = new TestCluster().register(1, 2, 3);
@@ -34,7 +34,6 @@ class Scene {
       options: { ...SAFE_OPTIONS, ...options },
       image,
       nodes: [...image.nodes.values()],
-      isFirstStart: false,
       abandonedPoint: null,
       mayDescribe: () => true,
       ...inputs,
@@ -57,10 +56,7 @@ describe("the nodes' settings", () => {
   it("are reported in a cluster of three nodes with the defaults, and not in a smaller one", () => {
     const scene = new Scene().create("orders");
     expect(scene.notes()).toEqual([]);
-    expect(scene.notes(DEFAULTS)).toEqual([
-      "unsafeMinIsr: configs set --cluster min.insync.replicas=2",
-      "unsafeBootstrap",
-    ]);
+    expect(scene.notes(DEFAULTS)).toEqual(["unsafeMinIsr: configs set --cluster min.insync.replicas=2"]);
     expect(scene.notes(DEFAULTS, { nodes: [{ nodeId: 1 }, { nodeId: 2 }] })).toEqual([]);
   });
 
@@ -86,15 +82,6 @@ describe("the nodes' settings", () => {
     expect(scene.findings({ shareGroups: { topicMinInsyncReplicas: 1 } })).toMatchObject([
       { kind: "unsafeMinIsr", advice: expect.stringContaining("share.coordinator.state.topic.min.isr=2") },
     ]);
-  });
-
-  it.each([
-    ["majority", true, [1, 2, 3], ["unsafeBootstrap"]],
-    ["all", true, [1, 2, 3], []],
-    ["all", false, [1, 2, 3], ["unsafeBootstrap"]],
-    ["majority", false, [], []],
-  ] as const)("with the policy %s, first start %s and initial voters %j", (policy, isFirstStart, voters, notes) => {
-    expect(new Scene().notes({ bootstrapPolicy: policy, voters }, { isFirstStart })).toEqual(notes);
   });
 });
 
@@ -164,11 +151,12 @@ describe("the topics' settings", () => {
 
 describe("health.accepted.risks", () => {
   it("hides the kinds that it lists, and its dynamic value replaces the node's", () => {
-    const nodeConfigs = new Map([["health.accepted.risks", { value: "unsafeBootstrap", source: "static" } as const]]);
+    const nodeConfigs = new Map([["health.accepted.risks", { value: "unsafeElections", source: "static" } as const]]);
     const scene = new Scene();
-    expect(scene.findings({ ...DEFAULTS, nodeConfigs })).toMatchObject([{ kind: "unsafeMinIsr" }]);
+    const options = { ...DEFAULTS, uncleanElections: true, nodeConfigs };
+    expect(scene.findings(options)).toMatchObject([{ kind: "unsafeMinIsr" }]);
     scene.set("health.accepted.risks", "unsafeMinIsr");
-    expect(scene.notes({ ...DEFAULTS, nodeConfigs })).toEqual(["unsafeBootstrap"]);
+    expect(scene.findings(options)).toMatchObject([{ kind: "unsafeElections" }]);
   });
 
   it("accepts that a backup is off only until it has stored another restore point", () => {
@@ -176,6 +164,10 @@ describe("health.accepted.risks", () => {
     const after = (round: number) => scene.notes({}, { nodes: [{ nodeId: 1 }], abandonedPoint: { round, timeMs: 0 } });
     expect(after(7)).toEqual([]);
     expect(after(8)).toEqual(["backupOff: configs set --cluster health.accepted.risks=sharedHost,backupOff:8"]);
+  });
+
+  it("accepts a risk that only an earlier release reported", () => {
+    expect(ACCEPTED_RISKS_CONFIG.parse("unsafeBootstrap")).toMatchObject({ ok: true });
   });
 
   it.each(["backupOff", "lostRecords", "unsafeMinISR"])("rejects %s", (value) => {

@@ -23,8 +23,6 @@ export interface RiskInputs {
   readonly nodes: readonly HostedNode[];
   /** Number of further machines of which only the existence is known. Default: 0. */
   readonly otherMachines?: number;
-  /** Whether the options are those of the first start on a data directory. */
-  readonly isFirstStart: boolean;
   /** The cluster's latest restore point if this node has no backup, and otherwise null. */
   readonly abandonedPoint: { readonly round: number; readonly timeMs: number } | null;
   /** Whether a note may name a topic. */
@@ -53,13 +51,13 @@ export class RiskCheck {
   }
 
   *findings(): Iterable<Finding> {
-    const { options, image, nodes, otherMachines = 0, isFirstStart, abandonedPoint } = this.#inputs;
+    const { options, image, nodes, otherMachines = 0, abandonedPoint } = this.#inputs;
     const accepted = acceptedRisks(options, image);
     if (abandonedPoint !== null) yield* checkBackupOff(abandonedPoint, accepted);
     if (!this.#isReplicated) return;
     const risks: Risk[] = [
       ...(otherMachines === 0 ? checkHosts(nodes) : []),
-      ...checkSettings(options, image, isFirstStart),
+      ...checkSettings(options, image),
       ...this.#topics.risks(),
     ];
     for (const { kind, advice, ...fields } of risks) {

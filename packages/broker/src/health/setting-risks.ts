@@ -40,8 +40,6 @@ export interface Risk extends Pick<Finding, "message" | "advice">, Partial<Pick<
 export type RiskOptions = Pick<
   BrokerOptions,
   | "nodeId"
-  | "voters"
-  | "bootstrapPolicy"
   | "topicDefaults"
   | "uncleanElections"
   | "replicationFactorDefault"
@@ -81,7 +79,7 @@ export function* checkHosts(nodes: readonly HostedNode[]): Iterable<Risk> {
 }
 
 /** Checks the effective defaults of topics, and the settings that only a node's own configuration has. */
-export function* checkSettings(options: RiskOptions, image: MetadataImage, isFirstStart: boolean): Iterable<Risk> {
+export function* checkSettings(options: RiskOptions, image: MetadataImage): Iterable<Risk> {
   const dynamic = image.nodeConfigs.get(ALL_NODES) ?? new Map<string, string>();
   const unsafeDefault = (kind: keyof typeof EFFECTS, name: string, value: unknown, safe: unknown): Risk => ({
     kind,
@@ -98,7 +96,6 @@ export function* checkSettings(options: RiskOptions, image: MetadataImage, isFir
     yield unsafeDefault("unsafeElections", UNCLEAN_ELECTIONS, true, false);
   }
   yield* checkNewTopics(options, image);
-  yield* checkBootstrap(options, isFirstStart);
 }
 
 /** The settings of an internal topic apply when it is created. Afterward the topic itself is checked. */
@@ -129,20 +126,4 @@ function* checkNewTopics(options: RiskOptions, image: MetadataImage): Iterable<R
     ["transaction.state.log.min.isr", transactions.topicMinInsyncReplicas, TRANSACTIONS_TOPIC],
     ["share.coordinator.state.topic.min.isr", shares.topicMinInsyncReplicas, SHARE_STATE_TOPIC],
   ]);
-}
-
-/**
- * Only an initial voter can start a cluster. `all` is right for its first start, and the policy is read only at a
- * start, so the configuration may well say `never` by now: the Helm chart changes it without restarting a pod.
- */
-function* checkBootstrap({ voters, bootstrapPolicy = "majority" }: RiskOptions, isFirstStart: boolean): Iterable<Risk> {
-  if (voters.length === 0 || bootstrapPolicy === "never" || (bootstrapPolicy === "all" && isFirstStart)) return;
-  yield {
-    kind: "unsafeBootstrap",
-    isLocal: true,
-    message: `cluster.bootstrap.policy=${bootstrapPolicy} lets nodes with empty disks form a second, empty cluster`,
-    advice:
-      "set cluster.bootstrap.policy=never in each node's configuration (=all for the cluster's first start); it " +
-      "applies from the node's next start",
-  };
 }

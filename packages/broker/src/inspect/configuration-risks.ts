@@ -13,7 +13,6 @@ export interface ConfiguredNode extends Pick<RiskInputs, "image" | "abandonedPoi
 export function configurationRisks({ options, image, nodeCount, abandonedPoint }: ConfiguredNode): Finding[] {
   const { nodeId: self, peering } = options;
   const nodes = new Map<NodeId, RiskInputs["nodes"][number]>(image.nodes);
-  const isFirstStart = !nodes.has(self);
   // The initial voters say nothing about a cluster that has run, which may have shrunk since.
   if (nodes.size === 0) for (const [nodeId, controller] of peering.voters) nodes.set(nodeId, { nodeId, controller });
   for (let nodeId = self; nodeId < self + nodeCount; nodeId++) {
@@ -25,7 +24,6 @@ export function configurationRisks({ options, image, nodeCount, abandonedPoint }
     image,
     nodes: [...nodes.values()],
     otherMachines: joins ? peering.bootstrapServers.length : 0,
-    isFirstStart,
     abandonedPoint,
     // The caller can read the data directory.
     mayDescribe: () => true,

@@ -150,13 +150,12 @@ describe("chronik config check", () => {
     const checkWith = (flags: Partial<StartFlags>, ...more: string[]) =>
       check({ data: directory, ...flags, override: [...shared, ...more] });
     const minIsr = expect.stringMatching(/min.insync.replicas=1, .* set min.insync.replicas=2 in each node's/);
-    const policy = expect.stringMatching(/^cluster.bootstrap.policy=majority .* set cluster.bootstrap.policy=never/);
-    expect(await checkWith({ voters })).toMatchObject({ code: 0, valid: true, warnings: [minIsr, policy] });
+    expect(await checkWith({ voters })).toMatchObject({ code: 0, valid: true, warnings: [minIsr] });
     const joins = "controller.quorum.bootstrap.servers=localhost:9193,localhost:9194";
     expect(await checkWith({}, joins)).toMatchObject({ code: 0, warnings: [minIsr] });
-    const safe = ["min.insync.replicas=2", "cluster.bootstrap.policy=all"];
+    const safe = ["min.insync.replicas=2"];
     expect(await checkWith({ voters }, ...safe)).toMatchObject({ warnings: [] });
-    expect(await checkWith({ voters }, "health.accepted.risks=unsafeMinIsr")).toMatchObject({ warnings: [policy] });
+    expect(await checkWith({ voters }, "health.accepted.risks=unsafeMinIsr")).toMatchObject({ warnings: [] });
     expect(await checkWith({}, ...safe, "chronik.nodes=3")).toMatchObject({
       warnings: [expect.stringMatching(/^the 3 nodes run on only one host/)],
     });

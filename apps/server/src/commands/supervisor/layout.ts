@@ -30,8 +30,6 @@ export function nodeOverrides(layout: ClusterLayout, nodeId: number, clusterId: 
     `chronik.admin.port=${port + ADMIN_PORT_ABOVE}`,
     `default.replication.factor=${nodeIds.length}`,
     `min.insync.replicas=${Math.floor(nodeIds.length / 2) + 1}`,
-    // The same command creates the cluster and restarts it.
-    "health.accepted.risks=unsafeBootstrap",
   ];
 }
 

@@ -4,8 +4,6 @@ import type { RiskOptions } from "../setting-risks.ts";
 /** The options of node 1 with every setting that the guarantees require. */
 export const SAFE_OPTIONS: RiskOptions = {
   nodeId: 1,
-  voters: [1, 2, 3],
-  bootstrapPolicy: "never",
   topicDefaults: { ...STANDARD_TOPIC_CONFIG, minInsyncReplicas: 2 },
   replicationFactorDefault: null,
   offsetsTopicReplicationFactor: 3,
