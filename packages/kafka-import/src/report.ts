@@ -151,7 +151,4 @@ export function printStartCommand(plan: ImportPlan, print: Print): void {
   if (config !== undefined) return print(`${start} --config ${shellWord(config)}`);
   print(start);
   print("Add --config <server.properties> to keep Kafka's listeners and defaults.");
-  if (plan.coordinators.groups.size > 0) {
-    print("Without it, offsets.retention.minutes is 7 days: older offsets of inactive groups are deleted.");
-  }
 }

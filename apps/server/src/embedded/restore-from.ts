@@ -13,7 +13,6 @@ import type { BackupSource } from "./types.ts";
 /** Retention would empty an old backup as soon as the node starts. */
 export const WITHOUT_EXPIRATION: ConfigValues = {
   "log.retention.check.interval.ms": 2 ** 31 - 1,
-  "offsets.retention.minutes": 2 ** 31 - 1,
 };
 
 /** Settings that could make the node ignore the restored data, or use the original cluster's files or nodes. */

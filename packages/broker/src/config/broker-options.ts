@@ -183,8 +183,8 @@ export interface BrokerOptions {
   readonly offsetsTopicReplicationFactor: number;
   /** The setting `offsets.topic.segment.bytes`. */
   readonly offsetsTopicSegmentBytes: number;
-  /** The setting `offsets.retention.minutes`. */
-  readonly offsetsRetentionMinutes: number;
+  /** The setting `offsets.retention.minutes`. Null if it is not set: offsets then do not expire by age. */
+  readonly offsetsRetentionMinutes: number | null;
   /** Default: ten minutes. */
   readonly offsetsRetentionCheckIntervalMs?: number;
   /** The setting `offset.metadata.max.bytes`. */

@@ -146,7 +146,7 @@ const OPTIONS: Checks<BrokerOptions> = {
   offsetsTopicPartitionCount: count,
   offsetsTopicReplicationFactor: count,
   offsetsTopicSegmentBytes: integer(1),
-  offsetsRetentionMinutes: amount,
+  offsetsRetentionMinutes: nullable(amount),
   offsetsRetentionCheckIntervalMs: omissible(amount),
   offsetMetadataBytesMax: amount,
   groupInitialRebalanceDelayMs: amount,
@@ -234,6 +234,7 @@ type NullableName = {
 const NULLABLE = Object.keys({
   rack: true,
   replicationFactorDefault: true,
+  offsetsRetentionMinutes: true,
   logCleaner: true,
   leaderImbalanceCheckIntervalMs: true,
 } satisfies Record<NullableName, true>);

@@ -271,9 +271,11 @@ const GROUPS = {
     doc: "The segment size of __consumer_offsets in bytes. The active segment is not compacted.",
   }),
   "offsets.retention.minutes": intConfig({
-    default: 10_080,
+    default: null,
     min: 1,
-    doc: "How long the committed offsets of an empty group are retained, in minutes.",
+    doc:
+      "How long the committed offsets of an empty group are retained, in minutes, even if the group has unread " +
+      "records. By default, offsets do not expire by age.",
   }),
   "offsets.retention.check.interval.ms": longConfig({
     default: 600_000,

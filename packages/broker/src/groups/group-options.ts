@@ -17,7 +17,7 @@ export interface GroupOptions {
    * `offset.metadata.max.bytes`: maximum length of an offset's metadata, in UTF-16 code units as in Kafka. Kafka: 4096.
    */
   readonly offsetMetadataLengthMax: number;
-  /** `offsets.retention.minutes`, in milliseconds. Kafka: 7 days. */
+  /** `offsets.retention.minutes`, in milliseconds; `Infinity` if it is not set. Kafka: 7 days. */
   readonly offsetsRetentionMs: number;
   /** `offsets.retention.check.interval.ms`. Kafka: 600,000. */
   readonly offsetsRetentionCheckIntervalMs: number;

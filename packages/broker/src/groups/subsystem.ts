@@ -102,7 +102,7 @@ function makeCoordinator(
       migrationPolicy: options.consumerGroups.migrationPolicy ?? "bidirectional",
       mayMixProtocols: () => image().featureLevel >= LEVELS.mixedGroups,
       offsetMetadataLengthMax: options.offsetMetadataBytesMax,
-      offsetsRetentionMs: options.offsetsRetentionMinutes * MS_PER_MINUTE,
+      offsetsRetentionMs: (options.offsetsRetentionMinutes ?? Number.POSITIVE_INFINITY) * MS_PER_MINUTE,
       offsetsRetentionCheckIntervalMs: options.offsetsRetentionCheckIntervalMs ?? OFFSETS_RETENTION_CHECK_INTERVAL_MS,
     },
   });

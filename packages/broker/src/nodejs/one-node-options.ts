@@ -37,7 +37,7 @@ export function oneNodeOptions(options: OneNodeOptions): BrokerOptions {
     offsetsTopicPartitionCount: standard("offsets.topic.num.partitions"),
     offsetsTopicReplicationFactor: 1,
     offsetsTopicSegmentBytes: standard("offsets.topic.segment.bytes"),
-    offsetsRetentionMinutes: standard("offsets.retention.minutes"),
+    offsetsRetentionMinutes: null,
     offsetMetadataBytesMax: standard("offset.metadata.max.bytes"),
     groupInitialRebalanceDelayMs: 0,
     groupSessionTimeoutMsMin: standard("group.min.session.timeout.ms"),

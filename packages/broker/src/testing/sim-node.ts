@@ -181,7 +181,7 @@ function optionsOf(incarnation: string, directoryId: string): BrokerOptions {
     offsetsTopicPartitionCount: 4,
     offsetsTopicReplicationFactor: 1,
     offsetsTopicSegmentBytes: 1024 * 1024,
-    offsetsRetentionMinutes: 10_080,
+    offsetsRetentionMinutes: null,
     offsetMetadataBytesMax: 4096,
     groupInitialRebalanceDelayMs: 0,
     groupSessionTimeoutMsMin: 100,

@@ -77,7 +77,7 @@ export function defaultOptions(
     offsetsTopicPartitionCount: 4,
     offsetsTopicReplicationFactor: replicationFactor,
     offsetsTopicSegmentBytes: 1024 * 1024,
-    offsetsRetentionMinutes: 10_080,
+    offsetsRetentionMinutes: null,
     offsetMetadataBytesMax: 4096,
     groupInitialRebalanceDelayMs: 0,
     groupSessionTimeoutMsMin: 100,

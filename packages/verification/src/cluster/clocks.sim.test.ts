@@ -108,7 +108,7 @@ describe.each(seeds(2))("a node, seed %i,", (seed) => {
 });
 
 it("offsets of a dead group expire a week after the commit, regardless of coordinator restarts", () => {
-  const world = new TestCluster({ seed: 5, knobs: { nodeCount: 1 } });
+  const world = new TestCluster({ seed: 5, knobs: { nodeCount: 1, broker: { offsetsRetentionMinutes: 10_080 } } });
   world.startAll();
   const client = new TestClient(world);
   client.createTopic(TOPIC);

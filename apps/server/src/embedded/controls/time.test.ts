@@ -84,7 +84,7 @@ test("expires a group member that sends no heartbeats", async () => {
   expect(await membersOf("billing")).toBe(0);
 });
 
-test("reports what a group has not consumed, and expires committed offsets", async () => {
+test("reports what a group has not consumed, and keeps committed offsets", async () => {
   await kafka.produce("read", ["1", "2", "3"]);
   await kafka.createTopic({ name: "unread", records: ["1"] });
   const until = (topic?: string) => kafka.untilConsumed("reader", { timeoutMs: 0, ...(topic && { topic }) });
@@ -103,7 +103,7 @@ test("reports what a group has not consumed, and expires committed offsets", asy
   await commit(3);
   await until();
   await kafka.advanceTime(8 * DAY_MS);
-  await expect(until()).rejects.toThrow("it has no members and no committed offsets");
+  await until();
 });
 
 test("rejects invalid arguments", async () => {
