@@ -7,6 +7,7 @@ import { createDurableDirectory } from "@chronik/wal/node";
 import { DirectoryLock, type DirectoryLockOptions } from "./directory-lock.ts";
 import { formattedByKafka, takeOverFormatted } from "./kafka-directory.ts";
 import { hasOnlyLogs, readMetaProperties, repairMetaProperties } from "./meta-properties.ts";
+import { restrictDataDir } from "./modes.ts";
 import { requireMounted } from "./mounts.ts";
 
 /** A data directory that this process has locked. */
@@ -51,6 +52,8 @@ export async function openDataDir(options: DataDirOptions): Promise<DataDir> {
     const known = readMetaProperties(path);
     if (known !== null) checkOwner(known, options);
     const meta = known ?? claim(options);
+    // Only now is it certain that the path is not a mistake, such as a home directory.
+    restrictDataDir(path, (message) => options.onWait?.(message));
     const held = { requireHeld: () => lock.requireHeld(), release: () => lock.release() };
     return { ...meta, path, isNew: known === null || formatted !== null, ...held };
   } catch (error) {

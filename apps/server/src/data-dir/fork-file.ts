@@ -2,6 +2,7 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ServerError } from "@chronik/common";
+import { FILE_MODE } from "@chronik/wal/internal/node";
 import { nodeDisk } from "@chronik/wal/node";
 
 export interface ForkFile {
@@ -29,7 +30,7 @@ export function readForkFile(
 /** Writes the file atomically and durably. */
 export function writeForkFile({ name }: ForkFile, dataDir: string, clusterId: string, value: string | number): void {
   const path = join(dataDir, name);
-  writeFileSync(`${path}.tmp`, `${value} ${clusterId}\n`, { flush: true });
+  writeFileSync(`${path}.tmp`, `${value} ${clusterId}\n`, { flush: true, mode: FILE_MODE });
   nodeDisk.rename(`${path}.tmp`, path);
   nodeDisk.syncFolderNow(dataDir);
 }

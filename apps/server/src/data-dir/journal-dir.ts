@@ -30,6 +30,7 @@ import {
   recordedJournalEnd,
   withFile,
 } from "@chronik/wal/internal";
+import { restrictDirectory } from "@chronik/wal/internal/node";
 import { createDurableDirectory, nodeDisk } from "@chronik/wal/node";
 import { DirectoryLock, type DirectoryLockOptions } from "./directory-lock.ts";
 import {
@@ -88,6 +89,8 @@ export async function openJournalDir(
     if (wanted !== null) {
       const wasDeleted = isInPlace && !existsSync(join(dataDir, JOURNAL_END_FILE));
       recordJournalEnd(dataDir);
+      // A link that `relink` has just made leads to a directory that was not reachable before.
+      restrictDirectory(wanted);
       const { end, confirmed } = recordedJournalEnd(nodeDisk, dataDir)!;
       if (wasDeleted || (end === 0 && confirmed > 0)) {
         onWait(`${join(dataDir, JOURNAL_END_FILE)} was missing or empty, so this start cannot detect a stale journal`);
@@ -321,10 +324,10 @@ function requireIntact(dataDir: string): void {
 function copyJournal(from: string, to: string, copy: string): void {
   remove(copy);
   try {
-    // A journal that returns to the data directory is protected by that directory's mode.
     createDurableDirectory(copy, { isPrivate: from !== to });
     const replaced = lstatSync(to, { throwIfNoEntry: false });
     if (replaced?.isDirectory()) chmodSync(copy, replaced.mode);
+    restrictDirectory(copy);
     for (const name of filesOf(from)) copyFile(nodeDisk, { from: join(from, name), position: 0 }, join(copy, name));
     nodeDisk.syncFolderNow(copy);
     if (lstatSync(to, { throwIfNoEntry: false })?.isDirectory()) rmdirSync(to);

@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import * as fs from "node:fs";
 import { dirname, join } from "node:path";
+import { restrictEntries } from "@chronik/wal/internal/node";
 import { createDurableDirectory, nodeDisk } from "@chronik/wal/node";
 import type { ListPage } from "../ports.ts";
 import { handOverDirectory, handOverFile } from "./directory-owner.ts";
@@ -21,6 +22,7 @@ const PERMANENT = ["EACCES", "EPERM", "EROFS", "ENOTDIR", "EISDIR"];
  */
 export function directoryDriver(root: string): Driver {
   let hasCleaned = false;
+  const restricted = new Set<string>();
   const driver: Driver = {
     async put(key, { chunks }, _signal, onProgress) {
       const incoming = join(root, INCOMING);
@@ -33,6 +35,12 @@ export function directoryDriver(root: string): Driver {
         if (directory === incoming && fs.existsSync(incoming)) continue;
         createDurableDirectory(directory);
         if (isAnnouncement) handOverDirectory(directory);
+      }
+      // The root may have other purposes, so only this cluster's part is closed. An announcement goes to another's.
+      const top = key.split("/")[0]!;
+      if (!isAnnouncement && !restricted.has(top)) {
+        restrictEntries(root, [INCOMING, top]);
+        restricted.add(top);
       }
       if (!hasCleaned) removeAbandoned(incoming);
       hasCleaned = true;

@@ -1,7 +1,7 @@
 import { existsSync, fsyncSync, lstatSync, openSync, readdirSync, readFileSync, writeSync } from "node:fs";
 import { join } from "node:path";
 import { decodeText } from "@chronik/common/text";
-import { closeFile } from "@chronik/wal/internal/node";
+import { closeFile, FILE_MODE } from "@chronik/wal/internal/node";
 import { nodeDisk } from "@chronik/wal/node";
 import { FORMAT_VERSIONS } from "../node/index.ts";
 
@@ -96,7 +96,7 @@ export function writeMetaProperties(
     `${FORMAT_NAME}=${formatVersion}`,
     "",
   ];
-  const fd = openSync(`${path}.tmp`, "w");
+  const fd = openSync(`${path}.tmp`, "w", FILE_MODE);
   try {
     writeSync(fd, lines.join("\n"));
     fsyncSync(fd);

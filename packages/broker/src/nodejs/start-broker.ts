@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { nodeBufferPool } from "@chronik/wal/internal/node";
+import { nodeBufferPool, restrictDirectory } from "@chronik/wal/internal/node";
 import { createDurableDirectory, SocketLock } from "@chronik/wal/node";
 import { checkFunction, checkObject, checkPort, checkString } from "../checks.ts";
 import type { BrokerOptions } from "../config/index.ts";
@@ -138,6 +138,9 @@ function bringUp(
   onCreated: (node: BrokerNode) => void,
 ): Promise<BrokerNode> {
   const { clusterId, directoryId } = claimDirectory(options.dataFolder, options.nodeId, ports.logger);
+  const [path] = restrictDirectory(options.dataFolder);
+  if (path !== undefined)
+    ports.logger.warn("other users may be able to read a file whose mode cannot be changed", { path });
   return new Promise((resolve, reject) => {
     let isUp = false;
     const node = new BrokerNode({

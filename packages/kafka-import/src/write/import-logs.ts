@@ -8,6 +8,7 @@ import {
   SegmentSurvey,
   segmentFileName,
 } from "@chronik/wal/internal";
+import { DIRECTORY_MODE } from "@chronik/wal/internal/node";
 import { nodeDisk } from "@chronik/wal/node";
 import type { KafkaSource } from "../source/kafka-source.ts";
 import { type CompletedTransactions, LogImport, type LogImportInit, type LostTail } from "./log-import.ts";
@@ -47,7 +48,7 @@ export async function importLogs({ topics }: KafkaSource, init: LogImportInit): 
 /** Creates an empty log for a partition that has no replica in any source directory. */
 function makeEmptyLog(identity: LogIdentity, directory: string): AdoptedLog {
   const logDir = adoptedLogDirectory(directory, identity);
-  mkdirSync(logDir);
+  mkdirSync(logDir, DIRECTORY_MODE);
   nodeDisk.open(`${logDir}/${segmentFileName(0, "log")}`, "create").close();
   const segment = new SegmentSurvey({ disk: nodeDisk, directory: logDir }, 0).finish(0);
   const log = { ...identity, logStartOffset: 0, epochs: [], segments: [segment] };

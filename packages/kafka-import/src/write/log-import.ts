@@ -11,6 +11,7 @@ import {
 } from "@chronik/kafka-protocol";
 import type { EpochStart, LogIdentity } from "@chronik/wal";
 import { type AdoptedLog, adoptedLogDirectory, completeAdoptedLog } from "@chronik/wal/internal";
+import { DIRECTORY_MODE } from "@chronik/wal/internal/node";
 import { nodeDisk } from "@chronik/wal/node";
 import { ImportRejectedError } from "../import-rejected-error.ts";
 import { type CoordinatorFindings, outcomeOf } from "../source/coordinator-logs.ts";
@@ -87,7 +88,7 @@ export class LogImport {
   /** @throws ImportRejectedError if the log is corrupt or uses an old message format. */
   async run(): Promise<ImportedLog> {
     const segments = neededSegments(this.#replica);
-    mkdirSync(this.#logDir);
+    mkdirSync(this.#logDir, DIRECTORY_MODE);
     this.#endOffset = segments[0]!.baseOffset;
     this.#beginProducers(segments[0]!);
     let ended: CompletedTransactions = { known: 0, unknown: 0 };

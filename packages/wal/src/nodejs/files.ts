@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, openSync, readdirSync, renameSync } from "node:fs";
 import { remove } from "./block-freer.ts";
+import { DIRECTORY_MODE, FILE_MODE } from "./file-modes.ts";
 import { WindowsFiles } from "./windows-files.ts";
 
 /** The operations on file names, with POSIX behavior. */
@@ -15,10 +16,10 @@ export interface Files {
 }
 
 const posixFiles: Files = {
-  open: (path, flags) => openSync(path, flags),
+  open: (path, flags) => openSync(path, flags, FILE_MODE),
   exists: (path) => existsSync(path),
   list: (directory) => readdirSync(directory),
-  makeDirectory: (path) => void mkdirSync(path, { recursive: true }),
+  makeDirectory: (path) => void mkdirSync(path, { recursive: true, mode: DIRECTORY_MODE }),
   rename: (from, to) => renameSync(from, to),
   remove,
 };

@@ -1,10 +1,12 @@
 import { existsSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { foreignEntries, type MetaProperties, writeMetaProperties } from "@chronik/broker/internal";
+import { note } from "@chronik/cli";
 import { ImportRejectedError } from "@chronik/kafka-import";
 import { createDurableDirectory, nodeDisk } from "@chronik/wal/node";
 import { DirectoryLock } from "../../data-dir/directory-lock.ts";
 import { readMetaProperties } from "../../data-dir/meta-properties.ts";
+import { restrictDataDir } from "../../data-dir/modes.ts";
 import { requireMounted } from "../../data-dir/mounts.ts";
 import { realPrefixOf } from "../../data-dir/real-path.ts";
 
@@ -37,6 +39,7 @@ export class TargetDirectory {
     try {
       requireFree(path);
       target.#empty();
+      restrictDataDir(path, note);
       writeFileSync(
         join(path, MARKER),
         "chronik import is writing to this directory, or was interrupted. Run it again.\n",

@@ -1,11 +1,13 @@
 import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { foreignEntries, type MetaProperties, writeMetaProperties } from "@chronik/broker/internal";
+import { note } from "@chronik/cli";
 import { parseClusterId, UsageError } from "@chronik/common";
 import { createDurableDirectory, nodeDisk } from "@chronik/wal/node";
 import { RESTORE_MARKER } from "../../data-dir/data-dir.ts";
 import { DirectoryLock } from "../../data-dir/directory-lock.ts";
 import { readMetaProperties } from "../../data-dir/meta-properties.ts";
+import { restrictDataDir } from "../../data-dir/modes.ts";
 import { requireMounted } from "../../data-dir/mounts.ts";
 
 /** The fourth line of the marker. Earlier versions wrote none, and downloaded everything. */
@@ -84,6 +86,7 @@ export class RestoreDirectory {
     createDurableDirectory(this.#path, { isPrivate: true });
     this.#lock = await DirectoryLock.acquire(this.#path);
     this.requireFor(source);
+    restrictDataDir(this.#path, note);
     if (this.interrupted() !== null) return;
     const mode = source.downloadsTiered ? "downloads" : BORROWS;
     const lines = [
