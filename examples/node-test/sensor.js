@@ -9,7 +9,7 @@ export class Sensor {
 
   async report(celsius) {
     const messages = [{ topic: "temperatures", key: this.name, value: String(celsius) }];
-    // This client defaults to acks=1, which can lose a reading when the leader fails.
+    // This client defaults to acks=1, with which Apache Kafka can lose a reading when the leader fails.
     await this.producer.send({ acks: -1, messages });
   }
 

@@ -55,7 +55,7 @@ const SECURE = [
 ] as const;
 const ACKS = [
   "--acks <all|1>",
-  "Produce with this acks setting; 1 can lose records, and skips the checks for duplicates and order (default: all)",
+  "Produce with this acks setting; 1 skips the checks for duplicates and order (default: all)",
   parseAcks,
 ] as const;
 /** The scenarios that can test a running cluster. The others reject `--cluster` with an explanation. */

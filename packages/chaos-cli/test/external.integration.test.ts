@@ -125,7 +125,8 @@ it("changes nothing without confirmation, or if the scenario, the file or the cl
   await expectAsFound();
 });
 
-it("names the records that acks=1 loses, and keeps their topic", async () => {
+/** Kills a leader whose followers are suspended, while the producers use acks=1. */
+async function killLastReplica(topicConfig: object) {
   const actions = await start();
   // If the old leader returned before the followers had dropped it, it could keep its records.
   const startLate = async (nodeId: number) => {
@@ -136,7 +137,16 @@ it("names the records that acks=1 loses, and keeps their topic", async () => {
     });
     await actions.start!(nodeId);
   };
-  const { code, run } = await chaos("soak --kills 1 --seed 2 --acks 1 --yes", { ...actions, start: startLate });
+  return chaos("soak --kills 1 --seed 2 --acks 1 --yes", { ...actions, start: startLate }, { topicConfig });
+}
+
+it("loses no record with acks=1", async () => {
+  const { code, log } = await killLastReplica({});
+  expect(code, log).toBe(0);
+});
+
+it("names the records that leader-only acknowledgments lose, and keeps their topic", async () => {
+  const { code, run } = await killLastReplica({ "leader.only.acks.enable": "true" });
   expect(code).toBe(1);
   expect(run?.summary).toMatch(/missing: \d+.* at chronik-chaos-soak-\S+ partition \d offsets? \d+/);
   expect(run?.failure).toBe("data");

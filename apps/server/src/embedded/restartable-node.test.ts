@@ -64,7 +64,8 @@ test("other nodes take over from a paused node, and advanceTime affects all of t
 test("a paused follower keeps the large batches that arrive meanwhile", async () => {
   const errors: string[] = [];
   const logger = { debug() {}, info() {}, warn() {}, error: (message: string) => errors.push(message) };
-  const kafka = await startCluster({ memory: true, logger, topics: [{ name: "orders", partitions: 3 }] });
+  const configs = { "leader.only.acks.enable": "true" };
+  const kafka = await startCluster({ memory: true, logger, topics: [{ name: "orders", partitions: 3, configs }] });
   const values = Array.from({ length: 6 }, (_, at) => String(at).repeat(20_000));
   await kafka.produce("orders", values);
   const client = clientOf(kafka.nodes[0]!.port);

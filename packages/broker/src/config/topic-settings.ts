@@ -129,6 +129,19 @@ export const TOPIC_SETTINGS = {
     member: "flushMessages",
     isInKafka: true,
   },
+  "leader.only.acks.enable": {
+    definition: booleanConfig({
+      default: false,
+      doc:
+        "Whether a write with acks=1 is acknowledged once the leader alone has it, as in Apache Kafka. A failover " +
+        "can then lose it. By default, acks=1 waits for the commit, like acks=all.",
+    }),
+    level: "safeDefaults",
+    // Each topic must opt in to early acknowledgments.
+    nodeName: null,
+    member: "allowsLeaderOnlyAcks",
+    isInKafka: false,
+  },
   "max.compaction.lag.ms": {
     definition: limitConfig({
       min: 1,

@@ -23,7 +23,7 @@ it("quotes the cluster id, and names the scenario as it is typed", () => {
 });
 
 it("warns that soak loses the records of other clients, and may exceed its number of kills", () => {
-  expect(planOf(SOAK)).toContain("OTHER CLIENTS LOSE RECORDS that they produce with acks=0 or acks=1");
+  expect(planOf(SOAK)).toContain("OTHER CLIENTS LOSE RECORDS that they produce with acks=0");
   expect(planOf(SOAK)).toContain("for at least 1 kill.");
 });
 

@@ -103,8 +103,8 @@ async function loop(context: FaultContext): Promise<number> {
 
 /**
  * Leaves the leader alone, kills it, and lets the followers take over before it returns. Whatever the leader has
- * acknowledged in the meantime is lost if they do: with acks=1, or if the ISR may shrink to one and an unclean election
- * follows. A safe cluster acknowledges nothing, or waits for the leader.
+ * acknowledged in the meantime is lost if they do: if acks=1 does not wait for the commit, or if the ISR may shrink to
+ * one and an unclean election follows. A safe cluster acknowledges nothing, or waits for the leader.
  */
 async function killLastReplica(context: PartitionFaultContext): Promise<number> {
   const { cluster, leader, sleep } = context;

@@ -29,8 +29,9 @@ export function soak(options: FaultOptions): PortableScenario {
     measure: MEASURE,
     ...randomFaultsOf(options),
     warning:
-      "Even if the run passes, OTHER CLIENTS LOSE RECORDS that they produce with acks=0 or acks=1, because one fault\n" +
-      "kills a leader whose followers are suspended. Topics that allow unclean elections can lose records too.",
+      "Even if the run passes, OTHER CLIENTS LOSE RECORDS that they produce with acks=0, because one fault kills a\n" +
+      "leader whose followers are suspended. So does acks=1 on Apache Kafka, or with leader.only.acks.enable.\n" +
+      "Topics that allow unclean elections can lose records too.",
     run: (context) => run(context, options),
   };
 }

@@ -14,6 +14,8 @@ export interface ProducerOptions extends ClientOptions {
   readonly partitions: number;
   /** Default −1. */
   readonly acks?: Acks;
+  /** Whether the topic has `leader.only.acks.enable`. Default false. */
+  readonly allowsLeaderOnlyAcks?: boolean;
   /** Needs acks −1. Default false. */
   readonly idempotent?: boolean;
   /** How the epoch is bumped. Default `local`. */
@@ -126,6 +128,7 @@ export class Producer extends ClientProcess<ProducerOptions> {
       key: `k${random.below(KEYS)}`,
       value: `${this.id}-${this.#recordCount++}`,
       acks: this.#acks,
+      ...(this.options.allowsLeaderOnlyAcks && { allowsLeaderOnlyAcks: true }),
       idempotent: idempotent ?? false,
       inFlightMax: this.#inFlightMax,
     });

@@ -26,7 +26,8 @@ function setup(replicaSelector: ReplicaSelector = "rackAware") {
   world.startAll();
   const client = new TestClient(world);
   const assignments = [{ partitionIndex: 0, brokerIds: [LEADER, FOLLOWER, 3] }];
-  const topics = [{ name: TOPIC, numPartitions: -1, replicationFactor: -1, assignments }];
+  const configs = [{ name: "leader.only.acks.enable", value: "true" }];
+  const topics = [{ name: TOPIC, numPartitions: -1, replicationFactor: -1, assignments, configs }];
   client.request(LEADER, createTopics, { topics, timeoutMs: 5000 });
   client.produceAcked(TOPIC, ["a"]);
   world.until(() => world.replica(FOLLOWER, TOPIC)?.highWatermark === 1);

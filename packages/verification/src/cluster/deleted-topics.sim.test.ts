@@ -34,7 +34,7 @@ const TOPIC = "orders";
 function setUp(...args: ConstructorParameters<typeof BackedUpCluster>) {
   const rig = new BackedUpCluster(...args);
   const { world, client } = rig;
-  const topicId = rig.create(TOPIC);
+  const topicId = rig.create(TOPIC, [1, 2, 3], { "leader.only.acks.enable": "true" });
   client.produceAcked(TOPIC, ["early"]);
   if (args[0] !== null) rig.storePoint();
   client.produceAcked(TOPIC, ["late"]);

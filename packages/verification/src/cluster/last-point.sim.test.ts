@@ -14,7 +14,7 @@ function stop(timesMs: Record<number, number>, { acks = -1, replicas = [1, 2, 3]
   const rig = new BackedUpCluster();
   const { world, client } = rig;
   const { cluster, queue } = world;
-  rig.create(TOPIC, replicas);
+  rig.create(TOPIC, replicas, { "leader.only.acks.enable": "true" });
   rig.storePoint();
   const directory = rig.image.backupHead!.replace(/points\/.*/, "");
   rig.isStoreDown = isStoreDown;

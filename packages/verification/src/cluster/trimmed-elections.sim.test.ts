@@ -18,7 +18,11 @@ it.each(SEEDS)("a returning replica removes only records that a client has delet
   const random = world.streams.stream("test");
   const client = new TestClient(world);
   const assignments = [{ partitionIndex: 0, brokerIds: [1, 2] }];
-  const configs = Object.entries({ "min.insync.replicas": "1", "unclean.leader.election.enable": "true" });
+  const configs = Object.entries({
+    "min.insync.replicas": "1",
+    "unclean.leader.election.enable": "true",
+    "leader.only.acks.enable": "true",
+  });
   const topic = { name: TOPIC, numPartitions: -1, replicationFactor: -1, assignments };
   const topics = [{ ...topic, configs: configs.map(([name, value]) => ({ name, value })) }];
   client.request(3, createTopics, { topics, timeoutMs: 5000 });

@@ -39,15 +39,22 @@ describe("writes", () => {
     expect(new HistoryBuilder().send("p-0", 0).send("p-1", 1).log("p-0@0").names(compacted)).toEqual(["lost-write"]);
   });
 
-  it.each([0, 1] as const)("with acks=%i count as lost only if no fault excuses the loss", (acks) => {
-    const builder = new HistoryBuilder().send("p-0", acks === 0 ? null : 0, { acks, idempotent: false }).log("");
+  it("with acks=1 count as lost after any fault", () => {
+    const builder = new HistoryBuilder().send("p-0", 0, { acks: 1, idempotent: false }).log("");
+    expect(builder.names(ALWAYS)).toEqual(["lost-write"]);
+  });
+
+  const LEADER_ONLY = { acks: 1, idempotent: false, allowsLeaderOnlyAcks: true } as const;
+
+  it.each([0, 1] as const)("with leader-only acks=%i count as lost only if no fault excuses the loss", (acks) => {
+    const builder = new HistoryBuilder().send("p-0", acks === 0 ? null : 0, { ...LEADER_ONLY, acks }).log("");
     expect(builder.names(NEVER)).toEqual(["lost-write"]);
     expect(builder.names(ALWAYS)).toEqual([]);
     expect(builder.names()).toEqual([]);
   });
 
-  it("with acks=1 may have their offset reused after a loss", () => {
-    const builder = new HistoryBuilder().send("p-0", 0, { acks: 1, idempotent: false }).send("q-0", 0).log("q-0@0");
+  it("with leader-only acks=1 may have their offset reused after a loss", () => {
+    const builder = new HistoryBuilder().send("p-0", 0, LEADER_ONLY).send("q-0", 0).log("q-0@0");
     expect(builder.names(ALWAYS)).toEqual([]);
     expect(builder.names(NEVER)).toEqual(["inconsistent-offsets", "lost-write"]);
   });

@@ -99,8 +99,8 @@ export interface Evidence extends LossEvidence {
   /** The same partitions as a read_committed consumer sees them. If omitted, transactions are not checked. */
   readonly committedLogs?: readonly FinalLog[];
   /**
-   * Returns whether a later event excuses the loss of an unreplicated write (acks 0 and 1): a leader change or, for
-   * acks 0, a broken connection. Default: always true.
+   * Returns whether a later event excuses the loss of a write that did not wait for its commit: a leader change or,
+   * for acks 0, a broken connection. Default: always true.
    */
   readonly mayLoseUnreplicated?: (send: SendOperation) => boolean;
   /**

@@ -16,6 +16,8 @@ export interface SendValue {
   /** Unique in the run. */
   readonly value: string;
   readonly acks: Acks;
+  /** Whether the topic has `leader.only.acks.enable`. Default false. */
+  readonly allowsLeaderOnlyAcks?: boolean;
   readonly idempotent: boolean;
   /**
    * The producer's limit of in-flight batches per partition. Without idempotence, a limit above 1 allows reordering.
@@ -27,6 +29,11 @@ export interface SendValue {
   attempts?: number;
   /** Name of the enclosing transaction. */
   readonly transaction?: string;
+}
+
+/** Returns whether the send is acknowledged only after its commit. */
+export function awaitsCommit({ acks, allowsLeaderOnlyAcks = false }: SendValue): boolean {
+  return acks === -1 || (acks === 1 && !allowsLeaderOnlyAcks);
 }
 
 /**

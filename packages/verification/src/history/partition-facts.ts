@@ -1,5 +1,6 @@
 import type { Evidence, FinalLog, LossEvidence, TopicPartition } from "./evidence.ts";
 import type { Operation, PollOperation, SendOperation } from "./operation.ts";
+import { awaitsCommit } from "./operation.ts";
 
 /* Indexes the client history and the final logs by partition, for the read, write and group checks. */
 
@@ -106,7 +107,7 @@ export function isDiscarded(
 /** Returns whether the acknowledgment guarantees durability: the send was replicated, or no fault excuses its loss. */
 export function isBinding(send: SendOperation, evidence: Evidence): boolean {
   if (send.type !== "ok" || isLost(send, send, evidence)) return false;
-  if (send.acks === -1) return true;
+  if (awaitsCommit(send)) return true;
   return evidence.mayLoseUnreplicated?.(send) === false;
 }
 

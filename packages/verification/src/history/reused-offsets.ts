@@ -1,5 +1,6 @@
 import type { Anomaly, Evidence } from "./evidence.ts";
 import type { PolledRecord } from "./operation.ts";
+import { awaitsCommit } from "./operation.ts";
 import { compactedAtMs, isDiscarded } from "./partition-facts.ts";
 import type { ShareFacts } from "./share-facts.ts";
 import { inPartition } from "./share-facts.ts";
@@ -32,7 +33,7 @@ export function skippedAfterLoss(share: ShareFacts, evidence: Evidence): Anomaly
       // Replicas compact independently, so the final log can have a record that an earlier leader had removed.
       const removedAtMs = compactedAtMs(log, offset, evidence);
       if (Number.isFinite(removedAtMs) && removedAtMs > (send?.invokedAtMs ?? -1)) return false;
-      const wasCommitted = send?.type === "ok" && send.acks === -1 && send.offset === offset;
+      const wasCommitted = send?.type === "ok" && awaitsCommit(send) && send.offset === offset;
       return wasCommitted || !here.some(({ fetch }) => send !== undefined && send.invoked < fetch.completed);
     };
     const skipped = reused.find(isSkipped);

@@ -1,6 +1,7 @@
 import { groupBy } from "@chronik/common";
 import type { Anomaly, Evidence } from "./evidence.ts";
 import type { SendOperation } from "./operation.ts";
+import { awaitsCommit } from "./operation.ts";
 import { isBinding, isLost, observations, type PartitionFacts } from "./partition-facts.ts";
 
 /**
@@ -54,7 +55,7 @@ export function nonmonotonicSends(facts: PartitionFacts, evidence: Evidence): An
     const keepsOrder = send.idempotent || send.inFlightMax === 1;
     if (!keepsOrder || send.type !== "ok" || typeof send.offset !== "number") continue;
     // Without replication, the log may have been truncated and rewritten in between.
-    if (send.acks !== -1 || isLost(facts, send, evidence)) continue;
+    if (!awaitsCommit(send) || isLost(facts, send, evidence)) continue;
     const before = last.get(send.process);
     const mayFollowCopy = (before?.attempts ?? 0) > 1 && send.offset < forgottenBelow(facts, before!.offset!, evidence);
     if (before !== undefined && before.offset! >= send.offset && !mayFollowCopy) {

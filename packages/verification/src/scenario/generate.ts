@@ -58,7 +58,8 @@ export function generate(seed: number, only?: readonly FaultKind[]): Plan {
     SEGMENT_BYTES_MIN,
     ...clients.map((client) => batchesPerSegment(clients, drawn.disk) * largestBatch(client)),
   );
-  const knobs = { ...drawn, journalFileBytes, segmentBytes, compacted, ...writeBehind(seed), ...freeSpace(seed) };
+  const optional = { ...writeBehind(seed), ...freeSpace(seed), ...leaderOnlyAcks(seed) };
+  const knobs = { ...drawn, journalFileBytes, segmentBytes, compacted, ...optional };
   const faults = withCopyOnWrite(generateFaults(random, { knobs, safetyMs }, only), seed);
   const hasWrongClock = faults.some(({ kind }) => kind === "wrongClock") && !mayLoseRecords(knobs);
   const dated = hasWrongClock ? { ...knobs, compacted: false, retention: keepDays(random, knobs.retention) } : knobs;
@@ -204,6 +205,11 @@ function withScrubber(plan: Plan, only?: readonly FaultKind[]): Plan {
     ...Array.from({ length: 3 }, () => ({ kind: "segmentRot", live: true, ...somewhere() }) as const),
   ];
   return { ...plan, knobs, faults: [...plan.faults, ...rot].sort((one, other) => one.atMs - other.atMs) };
+}
+
+/** In a third of the runs, acks=1 does not wait for the commit. */
+function leaderOnlyAcks(seed: number): Pick<Knobs, "allowsLeaderOnlyAcks"> {
+  return new SeededRandom(Math.imul(seed, 0x5bd1e995)).chance(1 / 3) ? { allowsLeaderOnlyAcks: true } : {};
 }
 
 /** Two thirds of all runs use write-behind. Half of those have a budget that a few batches exhaust. */

@@ -42,6 +42,8 @@ export interface Knobs {
   readonly uncleanTopic?: { readonly enabledBy: "operator" | "topic" | "nodes"; readonly replicas: number };
   /** `flush.messages` of the clients' topic. With 1, records are always on disk before they are acknowledged. */
   readonly flushMessages: number;
+  /** `leader.only.acks.enable` of the clients' topic. Default false. */
+  readonly allowsLeaderOnlyAcks?: boolean;
   readonly segmentBytes: number;
   /** A multiple of 512. */
   readonly journalFileBytes: number;

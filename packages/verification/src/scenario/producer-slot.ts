@@ -9,6 +9,8 @@ export interface ClientContext {
   readonly world: SimWorld;
   readonly clientOptions: (id: string) => ClientOptions;
   readonly topic: { readonly topic: string; readonly partitions: number };
+  /** Whether the topic has `leader.only.acks.enable`. */
+  readonly allowsLeaderOnlyAcks: boolean;
   readonly clock: RecordClock;
   /** Whether the nodes' clocks may be wrong. */
   readonly clocksMayBeWrong: boolean;
@@ -51,13 +53,13 @@ export class ProducerSlot {
 
   #createProducer(): void {
     const { acks, idempotent, batchRecords, recordsPerS: ratePerS, inFlightMax, valueBytes } = this.#plan;
-    const { clientOptions, topic, clock } = this.#context;
+    const { clientOptions, topic, clock, allowsLeaderOnlyAcks } = this.#context;
     const lingerMs = batchRecords > 1 ? 20 : 0;
     const count = this.producers.length;
     const id = count === 0 ? this.#name : `${this.#name}.${count}`;
     const stamp: RecordClock["stamp"] = (nowMs, random) => clock.stamp(nowMs, random);
     const own = { acks, idempotent, batchRecords, ratePerS, inFlightMax, valueBytes, lingerMs, stamp };
-    this.producers.push(new Producer({ ...clientOptions(id), ...topic, ...own }));
+    this.producers.push(new Producer({ ...clientOptions(id), ...topic, ...own, allowsLeaderOnlyAcks }));
   }
 
   /** The old producer either drains its requests alongside the new one or dies immediately. */

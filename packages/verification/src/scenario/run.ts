@@ -181,6 +181,7 @@ export class Run {
       "cleanup.policy": knobs.compacted ? "compact" : "delete",
       ...uncleanConfigs(this.#plan.knobs),
       ...(knobs.flushMessages > 1 && { "flush.messages": `${knobs.flushMessages}` }),
+      ...(knobs.allowsLeaderOnlyAcks && { "leader.only.acks.enable": "true" }),
       ...(knobs.throttle && THROTTLED_TOPIC_CONFIGS),
       ...tieringConfigs(knobs),
     };

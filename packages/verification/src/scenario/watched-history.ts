@@ -1,4 +1,4 @@
-import { History, type OperationOf, type OperationValue } from "../history/index.ts";
+import { awaitsCommit, History, type OperationOf, type OperationValue } from "../history/index.ts";
 import { demand } from "../invariants/index.ts";
 
 /** The actual state of the cluster, by partition of the clients' topic. */
@@ -46,9 +46,9 @@ export class WatchedHistory extends History {
   #check(operation: OperationValue): void {
     if (operation.f === "send") {
       this.recordsAcked++;
-      const { acks, partition, value } = operation;
+      const { partition, value } = operation;
       const offset = operation.offset ?? null;
-      if (acks !== -1 || offset === null) return;
+      if (!awaitsCommit(operation) || offset === null) return;
       const endOffset = this.#watched.committedEndOffset(partition);
       demand(
         offset >= 0 && offset < endOffset,

@@ -58,6 +58,7 @@ export class Workload {
       clientOptions: (id) => this.clientOptions(id),
       topic: { topic: TOPIC, partitions },
       clock: this.recordClock,
+      allowsLeaderOnlyAcks: plan.knobs.allowsLeaderOnlyAcks === true,
       clocksMayBeWrong: plan.faults.some(({ kind }) => SETS_CLOCKS.has(kind)),
     };
     for (const [index, client] of plan.clients.entries()) this.#add(index, client);

@@ -72,7 +72,7 @@ export const USAGES = {
     mustResume: true,
     prevents: ALL,
   },
-  "Platformatic 2": { connect: platformatic(platformatic2) },
+  "Platformatic 2": { connect: platformatic(platformatic2), prevents: ["lost"] },
   "Platformatic 2, idempotent": { connect: platformatic(platformatic2, IDEMPOTENT), prevents: ALL },
   "Platformatic 2, idempotent, overlapping": {
     connect: platformatic(platformatic2, IDEMPOTENT),

@@ -211,7 +211,7 @@ it("a current record is found by timestamp, whatever the producer put in the bat
   expect(client.offset("t", nowMs - 1000)).toBe(1);
 });
 
-it("rejects acks=all while an imported cluster awaits its replicas", () => {
+it("rejects acks=all and acks=1 while an imported cluster awaits its replicas", () => {
   sim = new SimNode({ seed: 1, options: { replicationFactorDefault: 3 } });
   sim.start();
   client = new SimClient(sim);
@@ -225,7 +225,7 @@ it("rejects acks=all while an imported cluster awaits its replicas", () => {
   set("cluster.expected.size", "3");
   expect(errorWith(-1)).toBe(errorCodes.NONE);
   set("cluster.await.replicas", "true");
-  expect([errorWith(-1), errorWith(1)]).toEqual([errorCodes.NOT_ENOUGH_REPLICAS, errorCodes.NONE]);
+  expect([errorWith(-1), errorWith(1)]).toEqual([errorCodes.NOT_ENOUGH_REPLICAS, errorCodes.NOT_ENOUGH_REPLICAS]);
   set("cluster.expected.size", "1");
   expect(errorWith(-1)).toBe(errorCodes.NONE);
 });

@@ -9,11 +9,12 @@ import {
 } from "@chronik/kafka-protocol";
 import { SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
 import { TurnBudget } from "@chronik/wal/internal";
-import { awaitsReplicas, isCoordinatorTopic } from "../../metadata/index.ts";
+import { awaitsReplicas, isCoordinatorTopic, LEVELS } from "../../metadata/index.ts";
 import type { RequestContext } from "../../ports.ts";
 import { type ElementOf, type Handler, handler, type Mutable, type Respond } from "../../requests/index.ts";
 import { LeaderHints } from "../leader-hint.ts";
 import { findLed, findTopic } from "../partition-lookup.ts";
+import type { AppendWait } from "../replica/append/append-waiters.ts";
 import { BatchIntake } from "../replica/append/batch-intake.ts";
 import {
   acceptBatch,
@@ -257,17 +258,15 @@ class ProduceRequest {
       if (errorInfo(checked.error)?.retriable) partition.expectRetry(framed.header);
       return this.#reject(write, checked);
     }
-    if (
-      request.acks === ACKS_ALL &&
-      awaitsReplicas(services.image(), partition.image, partition.config.minInsyncReplicas)
-    ) {
+    const acks = effectiveAcks(request.acks, partition, services.image().featureLevel);
+    if (acks === "all" && awaitsReplicas(services.image(), partition.image, partition.config.minInsyncReplicas)) {
       partition.expectRetry(framed.header);
       const message =
         "the partition has not regained min.insync.replicas replicas since the import; run chronik status";
       return this.#fail(write, errorCodes.NOT_ENOUGH_REPLICAS, message);
     }
     const wait = {
-      acks: request.acks === ACKS_ALL ? ("all" as const) : ("leader" as const),
+      acks,
       // With acks=0, a timeout would close the connection and drop the requests behind this one. `Infinity` would
       // also exempt the wait from `AppendWaiters.failBounded`.
       deadlineMs: request.acks === 0 ? Number.MAX_VALUE : clock.monotonicMs() + Math.max(0, request.timeoutMs),
@@ -375,10 +374,11 @@ class ProduceRequest {
 /**
  * Produce (key 0).
  *
- * Behavior: each partition's batch is validated, appended and acknowledged independently. acks=all responds when the
- * high watermark covers the batch and the ISR has `min.insync.replicas` members; acks=1 when the batch is durable on
- * the leader. acks=0 gets no response, so an error closes the connection. A transaction's first batch in a partition is
- * verified with the transaction coordinator (KIP-890).
+ * Behavior: each partition's batch is validated, appended and acknowledged independently. acks=all and acks=1 respond
+ * when the high watermark covers the batch and the ISR has `min.insync.replicas` members. With
+ * `leader.only.acks.enable`, acks=1 responds when the batch is durable on the leader. acks=0 gets no response, so an
+ * error closes the connection. A transaction's first batch in a partition is verified with the transaction coordinator
+ * (KIP-890).
  *
  * Version notes: as in Kafka, v0 to v2 are advertised but rejected, because librdkafka disables compression without
  * them (KAFKA-18659). zstd needs v7. From v10 on NOT_LEADER_OR_FOLLOWER names the new leader (KIP-951). From v12 on the
@@ -416,6 +416,15 @@ function produceWithoutResponse(produceContext: ProduceContext, respond: Respond
     // Do not wait for durability.
     taken: () => respond(null),
   }).run();
+}
+
+/**
+ * Returns what a write waits for. Several clients use acks=1 unless they are told otherwise, so it waits for the commit
+ * too. That begins at the feature level at which a topic can opt out.
+ */
+function effectiveAcks(acks: number, { topicConfig }: Partition, featureLevel: number): AppendWait["acks"] {
+  if (acks !== 1) return acks === ACKS_ALL ? "all" : "leader";
+  return topicConfig.allowsLeaderOnlyAcks || featureLevel < LEVELS.safeDefaults ? "leader" : "all";
 }
 
 /** Returns the topic's validation rules for records that arrive now. */

@@ -46,7 +46,7 @@ describe("Partition as leader", () => {
     expect(results).toHaveLength(2);
   });
 
-  it("completes acks=1 when the batch is durable locally", () => {
+  it("completes a leader-only append when the batch is durable locally", () => {
     const { partition, log, results, append } = fixture();
     append("leader");
     expect(results).toEqual([]);
@@ -120,7 +120,7 @@ describe("Partition as leader", () => {
     expect(proposals.map(({ change }) => change.isr)).toEqual([[1, 2]]);
   });
 
-  it("rejects acks=all, but not acks=1, below min.insync.replicas before the append", () => {
+  it("rejects acks=all, but not a leader-only append, below min.insync.replicas before the append", () => {
     const { append } = fixture(image({ isr: [1] }));
     expect(append()).toEqual({ kind: "refused", error: errorCodes.NOT_ENOUGH_REPLICAS });
     expect(append("leader")).toMatchObject({ kind: "appended" });

@@ -84,7 +84,7 @@ export class Partition {
   #leadingSinceMs = 0;
   readonly #host: PartitionHost;
   readonly #appendWaiters = new AppendWaiters(() => this.#highWatermark);
-  /** Appends with acks=1, which wait for the local disk only. */
+  /** Appends that wait for the local disk only. */
   readonly #leaderWaiters = new AppendWaiters(() => this.replica.log.ackableEndOffset);
   readonly #fetchWaiters = new FetchWaiters<Partition>();
   readonly #unknownProducers = new UnknownProducers(this);
@@ -273,8 +273,8 @@ export class Partition {
 
   /**
    * Appends one validated batch as leader. The batch is in the log and has its offsets when this returns. Unless the
-   * outcome is `refused`, `onCommitted` is called once with 0 or an error code, possibly synchronously. For acks=1 that
-   * happens when the batch is durable locally, or earlier if the topic allows it.
+   * outcome is `refused`, `onCommitted` is called once with 0 or an error code, possibly synchronously. For a
+   * `leader` wait, that happens when the batch is durable locally, or earlier if the topic allows it.
    */
   append(batch: LeaderBatch, wait: AppendWait, onCommitted: (error: number) => void): AppendOutcome {
     const outcome = this.#append(batch, wait, onCommitted);
