@@ -28,5 +28,7 @@ test("the kind bytes stay the same, because nodes of other versions depend on th
     31: "stallReport",
     32: "diskProbe",
     35: "restoreGroup",
+    36: "earlierProducers",
+    37: "forwardedProduce",
   });
 });

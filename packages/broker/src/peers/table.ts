@@ -62,6 +62,8 @@ export const PEER_REQUESTS = table({
   deadLetters: { kind: 14, level: LEVELS.first, timeoutMs: 5000, moreFollow: true, inParts: true },
   batchCopies: { kind: 20, level: LEVELS.safeOperations, timeoutMs: 5000, moreFollow: true, inParts: true },
   replicaConditions: { kind: 21, level: LEVELS.scheduling, timeoutMs: 5000, moreFollow: true, inParts: true },
+  earlierProducers: { kind: 36, level: LEVELS.safeDefaults, timeoutMs: 5000, moreFollow: true, inParts: true },
+  forwardedProduce: { kind: 37, level: LEVELS.safeDefaults, timeoutMs: 5000, moreFollow: true, inParts: true },
 
   // node/telemetry/
   highWatermarks: { kind: 8, level: LEVELS.first, timeoutMs: 1000, moreFollow: true, inParts: false },
