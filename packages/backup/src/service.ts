@@ -69,7 +69,13 @@ export class Backup implements BackupService {
     this.#node = new BackupNode({
       host,
       store,
-      settings: { ...DEFAULT_TUNING, ...given },
+      settings: {
+        ...DEFAULT_TUNING,
+        ...given,
+        get retentionMs() {
+          return host.backupRetentionMs() ?? given.retentionMs;
+        },
+      },
       handle,
       onBug: onBug ?? log,
     });

@@ -118,6 +118,20 @@ export const FINDING_DEFINITIONS = {
       "Wait until it is raised automatically, or " +
       "[finalize the upgrade](../operations/upgrade.md#finalize-the-upgrade).",
   },
+  changingSetting: {
+    group: "nodes",
+    severity: "note",
+    meaning: "Finalizing the upgrade will change the value that a node uses for a setting.",
+    remedy: "To keep the present value, set it in the configuration of every node first.",
+  },
+  overruledSetting: {
+    group: "nodes",
+    severity: "note",
+    meaning:
+      "A node's configuration has another value of a [shared setting](configuration.md#shared-settings) than the " +
+      "cluster uses, or the cluster keeps a value that no node sets.",
+    remedy: "Set the same value on all nodes.",
+  },
   outOfSync: {
     group: "replication",
     severity: "problem",

@@ -33,6 +33,7 @@ export {
   type NodeConfigName,
   type NodeConfigValues,
 } from "./config/node-configs.ts";
+export { safetyNearMiss } from "./config/safety-names.ts";
 export {
   closeSecurityNearMiss,
   isClientSecurityConfig,
@@ -91,6 +92,7 @@ export { firstLostOffset } from "./metadata/log-losses.ts";
 export { queueGroups } from "./metadata/queues.ts";
 export { scheduleSource, scheduleTarget } from "./metadata/schedule-topics.ts";
 export { schemaHistoryOf } from "./metadata/schema-ids.ts";
+export { STATEMENT } from "./metadata/shared-settings.ts";
 export { isTiered } from "./metadata/tiered-storage.ts";
 export { type GivenTopicConfig, validateTopicConfigs } from "./metadata/validate-topic-configs.ts";
 export { DurationHistogram } from "./metrics/duration-histogram.ts";

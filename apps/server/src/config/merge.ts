@@ -7,6 +7,7 @@ import {
   NODE_CONFIGS,
   type NodeConfigName,
   prefixedConfig,
+  safetyNearMiss,
   securityNearMiss,
 } from "@chronik/broker/internal";
 import { type Setting, visible } from "@chronik/common";
@@ -40,6 +41,14 @@ export function mergeSettings(layers: readonly (readonly Setting[])[], listeners
   return merged;
 }
 
+/** Returns the problem if the unknown name was probably meant to keep records. */
+function safetyProblem({ name, isVariable }: Setting): string | undefined {
+  const meant = safetyNearMiss(name, { isVariable: isVariable === true });
+  if (meant === undefined) return undefined;
+  const likely = isVariable ? `${variableOf(meant)} (${meant})` : meant;
+  return `unknown configuration ${visible(name)}, without which records could be lost; did you mean ${likely}?`;
+}
+
 /** The security settings of Kafka clients that brokers do not have. */
 const CLIENT_NAMES: readonly string[] = ["security.protocol", "sasl.mechanism", "sasl.oauthbearer.header.urlencode"];
 
@@ -68,7 +77,7 @@ class Merged implements MergedSettings {
   /** Call after all layers have been added, because the verdict on a near miss depends on what else is set. */
   reportUnknown(): void {
     for (const setting of this.#unknown) {
-      const problem = this.#securityProblem(setting);
+      const problem = this.#securityProblem(setting) ?? safetyProblem(setting);
       if (problem === undefined) this.#warnOfUnknown(setting);
       else this.problems.push(`${setting.origin}: ${problem}`);
     }

@@ -22,9 +22,10 @@ export interface RegistrySettings {
   readonly connectionsMax: number;
   /** The `WWW-Authenticate` header. */
   readonly challenge: string;
-  readonly hasAcls: boolean;
-  /** Whether clients are authenticated or ACLs apply. If not, the registry never asks the node about a client. */
-  readonly controlsAccess: boolean;
+  /** In shared memory, because it can change while the node runs: 1 while ACLs apply, and otherwise 0. */
+  readonly hasAcls: Int32Array;
+  /** Whether clients are authenticated. If not, and without ACLs, the registry never asks the node about a client. */
+  readonly authenticates: boolean;
   /** Whether to reject a `Host` header that names another machine, as in DNS rebinding. */
   readonly checksHost: boolean;
   /** See `SchemaRegistryOptions`. */

@@ -33,12 +33,12 @@ export const REGISTRY_PURPOSE = { what: "schema registry", setting: `${REGISTRY_
 /** How long shutdown waits for the responses to requests that were already received. */
 const DRAIN_MS_MAX = 2000;
 const RESTART_DELAY_MS = 1000;
-/** Interval at which reloaded certificates and revocation lists are passed to the registry's thread. */
-const TLS_CHECK_INTERVAL_MS = 1000;
+/** Interval at which changed settings, such as reloaded certificates, are passed to the registry's thread. */
+const REFRESH_INTERVAL_MS = 1000;
 
 const OTHER_CONTEXTS_REMEDY = `keep their clients on another registry, then set ${CONTEXTS_SETTING}=true on all nodes`;
 
-type Broker = Pick<BrokerNode, "allowsSubject" | "credentials" | "schemaLog">;
+type Broker = Pick<BrokerNode, "allowsSubject" | "hasAcls" | "credentials" | "schemaLog">;
 
 export interface NodeRegistryOptions {
   readonly config: SchemaRegistryConfig;
@@ -70,7 +70,8 @@ export class NodeRegistry implements SubjectDirectory {
   readonly #limitedLog: LimitedLog;
   readonly #audit: RegistryAudit;
   readonly #budget = new TurnBudget(nodeTimers, TURN_MS_MAX);
-  readonly #tlsTimer: NodeJS.Timeout | undefined;
+  readonly #hasAcls = new Int32Array(new SharedArrayBuffer(4)).fill(1);
+  readonly #refreshTimer: NodeJS.Timeout;
   #thread: Promise<RegistryThread>;
   #sentTls: RegistryTls | null = null;
   #trustWarning: string | null = null;
@@ -92,7 +93,7 @@ export class NodeRegistry implements SubjectDirectory {
       allowsAnonymous: config.allowsAnonymous,
     });
     this.#thread = this.#startThread();
-    this.#tlsTimer = tls && setInterval(() => this.#sendTls(tls), TLS_CHECK_INTERVAL_MS).unref();
+    this.#refreshTimer = setInterval(() => this.#refresh(), REFRESH_INTERVAL_MS).unref();
   }
 
   /**
@@ -129,8 +130,8 @@ export class NodeRegistry implements SubjectDirectory {
   async listen(): Promise<void> {
     const { config, port: held } = this.#options;
     const { channel } = await this.#thread;
-    // The listeners' dynamic truststores have been applied since the thread started.
-    if (this.#tls !== undefined) this.#sendTls(this.#tls);
+    // The node has loaded its metadata since the thread started.
+    this.#refresh();
     const port = held?.port ?? config.address.port;
     await held?.release();
     try {
@@ -177,10 +178,16 @@ export class NodeRegistry implements SubjectDirectory {
   async close(): Promise<void> {
     this.#isStopping = true;
     clearTimeout(this.#restartTimer);
-    clearInterval(this.#tlsTimer);
+    clearInterval(this.#refreshTimer);
     this.#tls?.close();
     await (await this.#thread).terminate();
     this.#audit.abandonWrites();
+  }
+
+  /** Passes the settings that can change to the thread. */
+  #refresh(): void {
+    Atomics.store(this.#hasAcls, 0, Number(this.#options.broker()?.hasAcls ?? this.#options.hasAcls));
+    if (this.#tls !== undefined) this.#sendTls(this.#tls);
   }
 
   #urlAt(host: string): string | null {
@@ -189,7 +196,7 @@ export class NodeRegistry implements SubjectDirectory {
   }
 
   async #startThread(): Promise<RegistryThread> {
-    const { config, guards, hasAcls, connectionsMax, startThread: start = startThread } = this.#options;
+    const { config, guards, connectionsMax, startThread: start = startThread } = this.#options;
     const { address, allowsAnonymous, saslListener } = config;
     const clientAuth = this.#tls?.rules.clientAuth ?? "none";
     const thread = await start(this.#calls(), (error) => this.#onThreadExit(error));
@@ -202,8 +209,8 @@ export class NodeRegistry implements SubjectDirectory {
       clientAuth,
       connectionsMax,
       challenge: this.#authenticator.challenge,
-      hasAcls,
-      controlsAccess: hasAcls || !allowsAnonymous || saslListener !== null || clientAuth !== "none",
+      hasAcls: this.#hasAcls,
+      authenticates: !allowsAnonymous || saslListener !== null || clientAuth !== "none",
       checksHost: allowsAnonymous && isLoopback(address.host),
       otherContextsRemedy: config.ignoresContexts ? undefined : OTHER_CONTEXTS_REMEDY,
     };

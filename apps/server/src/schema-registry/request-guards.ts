@@ -39,9 +39,13 @@ export class RequestGuards {
     this.#node = node;
   }
 
+  get #hasAcls(): boolean {
+    return Atomics.load(this.#settings.hasAcls, 0) === 1;
+  }
+
   /** Returns the authorizer and the auditor of one request. */
   forRequest(caller: Caller, response: ServerResponse): RequestOptions & { readonly auditor: Auditor } {
-    const { challenge, controlsAccess } = this.#settings;
+    const { challenge, authenticates } = this.#settings;
     let client: Client = { principal: "User:ANONYMOUS", host: caller === "node" ? "" : caller.host };
     const authenticate = async (): Promise<Permissions | null> => {
       if (caller === "node") return ALL_PERMISSIONS;
@@ -51,7 +55,7 @@ export class RequestGuards {
       return { filter: (operation, subjects) => this.#filter(client, operation, subjects, response) };
     };
     const auditor = this.auditorOf(() => client);
-    return { authorizer: controlsAccess ? { challenge, authenticate } : undefined, auditor };
+    return { authorizer: authenticates || this.#hasAcls ? { challenge, authenticate } : undefined, auditor };
   }
 
   auditorOf(client: () => Client): Auditor {
@@ -87,7 +91,7 @@ export class RequestGuards {
   }
 
   async #filter(client: Client, operation: Operation, subjects: Subjects, response: ServerResponse): Promise<Subjects> {
-    if (!this.#settings.hasAcls) return subjects;
+    if (!this.#hasAcls) return subjects;
     const slots = subjects.length > SUBJECTS_PER_CALL ? this.#listFilters : this.#filters;
     const allowed: (string | null)[] = [];
     for (let at = 0; at < subjects.length; at += SUBJECTS_PER_CALL) {

@@ -1,5 +1,5 @@
 /** What a restore point keeps of the dynamic configurations of single nodes, which may hold secrets. */
-import { ALL_NODES, type MetadataImage, NODE_SYNONYMS } from "@chronik/broker/internal";
+import { ALL_NODES, type MetadataImage, NODE_SYNONYMS, STATEMENT } from "@chronik/broker/internal";
 
 type Image = Pick<MetadataImage, "nodes" | "nodeConfigs">;
 
@@ -25,6 +25,6 @@ export function withUnanimousDefaults(image: MetadataImage): MetadataImage {
 export function nodeConfigNamesOf(image: Image): string[] | undefined {
   const shared = unanimousDefaults(image);
   const all = [...image.nodeConfigs].flatMap(([node, configs]) => (node === ALL_NODES ? [] : [...configs.keys()]));
-  const names = all.filter((name) => !shared.has(name));
+  const names = all.filter((name) => !shared.has(name) && name !== STATEMENT);
   return names.length === 0 ? undefined : [...new Set(names)].sort();
 }

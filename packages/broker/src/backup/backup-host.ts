@@ -21,6 +21,10 @@ export function backupHost(
     retentionNowMs: () => services.retentionTime.nowMs(),
     nodeId: options.nodeId,
     clusterId: options.clusterId,
+    backupRetentionMs() {
+      const setting = services.config.options.nodeConfigs.get("remote.backup.retention.ms");
+      return setting && Number(setting.value);
+    },
     topicDefaults: () => ownTopicDefaults(services),
     hasSchemaRegistry: () => ports.subjects !== undefined,
     transactionTimeoutMsMax: options.transactions.timeoutMsMax,
@@ -41,7 +45,7 @@ export function backupHost(
 }
 
 /** Retention and the age of segments are taken from their effective values, because they may be set in hours. */
-function ownTopicDefaults({ options }: ReplicaServices): Record<string, string> {
+function ownTopicDefaults({ config: { options } }: ReplicaServices): Record<string, string> {
   const defaults: Record<string, string> = {};
   for (const name of Object.values(NODE_SYNONYMS)) {
     const setting = options.nodeConfigs.get(name);

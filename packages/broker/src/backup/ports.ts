@@ -45,7 +45,9 @@ export interface BackupHost {
   image(): MetadataImage;
   /** The time against which data may expire; −Infinity while the clock is not trusted. */
   retentionNowMs(): number;
-  /** The node's own settings that determine what topics retain or accept, under their dynamic names. */
+  /** The cluster's value of `remote.backup.retention.ms`, or undefined if the node's options do not describe it. */
+  backupRetentionMs(): number | undefined;
+  /** The settings without a dynamic value that determine what topics retain or accept, under their dynamic names. */
   topicDefaults(): Readonly<Record<string, string>>;
   hasSchemaRegistry(): boolean;
   /** `transaction.max.timeout.ms` */

@@ -1,10 +1,9 @@
 import { booleanConfig, type ConfigDefinition } from "./config-definition.ts";
 
+export const STANDARD_AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
+
 /** Class names of Kafka's authorizer: the current one, and the one used before Kafka 4. */
-const CLASSES = [
-  "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
-  "kafka.security.authorizer.AclAuthorizer",
-] as const;
+const CLASSES = [STANDARD_AUTHORIZER, "kafka.security.authorizer.AclAuthorizer"] as const;
 
 /** Parses to whether ACL authorization is enabled. */
 const authorizerClass: ConfigDefinition<boolean, null> = {
@@ -12,8 +11,8 @@ const authorizerClass: ConfigDefinition<boolean, null> = {
   default: null,
   doc:
     `Set to ${CLASSES[0]} to authorize requests with the cluster's ACLs, which are managed with chronik acls. ` +
-    "Also set super.users, or no user can add the first ACL. Must be the same on all nodes. By default, all requests " +
-    "are allowed.",
+    "Also set super.users, or no user can add the first ACL. By default, all requests are allowed. To turn " +
+    "authorization off again, set it to an empty value on all nodes.",
   parse(text) {
     const name = text.trim();
     if (name === "" || CLASSES.some((known) => known === name)) return { ok: true, value: name !== "" };
@@ -51,6 +50,6 @@ export const ACL_CONFIGS = {
   ),
   "allow.everyone.if.no.acl.found": booleanConfig({
     default: false,
-    doc: "Whether all users may access a resource that has no ACLs. Must be the same on all nodes.",
+    doc: "Whether all users may access a resource that has no ACLs.",
   }),
 } as const;

@@ -41,7 +41,7 @@ it("orders values as topic override, node setting, default", () => {
     synonyms: [
       { name: "min.insync.replicas", value: "1", source: CONFIG_SOURCE.dynamicTopic },
       { name: "min.insync.replicas", value: "2", source: CONFIG_SOURCE.staticBroker },
-      { name: "min.insync.replicas", value: "1", source: CONFIG_SOURCE.default },
+      { name: "min.insync.replicas", value: "2", source: CONFIG_SOURCE.default },
     ],
   });
 });

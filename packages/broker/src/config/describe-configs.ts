@@ -227,12 +227,17 @@ const UNITS: readonly (readonly string[])[] = [
   ["log.roll.ms", "log.roll.hours"],
 ];
 
+/** Returns the configurations that set the same value as this one, including itself. */
+export function unitsOf(name: string): readonly string[] {
+  return UNITS.find((units) => units.includes(name)) ?? [name];
+}
+
 /**
  * Returns the values set on the node in order of precedence, followed by the default. Derived defaults come from the
  * node. As in Kafka, entries before the first one with exactly this name are omitted.
  */
 function nodeSynonyms(name: string, nodeConfigs: NodeConfigMap, { node, all }: DynamicConfigs): ConfigSynonym[] {
-  const names = UNITS.find((units) => units.includes(name)) ?? [name];
+  const names = unitsOf(name);
   const sources: readonly [ConfigSource, (name: string) => string | null | undefined][] = [
     [CONFIG_SOURCE.dynamicBroker, (one) => node.get(one)],
     [CONFIG_SOURCE.dynamicDefaultBroker, (one) => all.get(one)],

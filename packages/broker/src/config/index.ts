@@ -1,6 +1,7 @@
 /** Configuration definitions. */
 
 export { ACCEPTED_RISKS, ACCEPTED_RISKS_CONFIG, type SettingRisk } from "./accepted-risks-config.ts";
+export { STANDARD_AUTHORIZER } from "./acl-configs.ts";
 export { AGREED_CONFIGS, UNCLEAN_ELECTIONS } from "./agreed-configs.ts";
 export { type AssignorName, DEFAULT_ASSIGNORS } from "./assignors-config.ts";
 export type {
@@ -57,10 +58,20 @@ export { isDynamicListenerConfig, LISTENER_PREFIX, listenerSettings } from "./li
 export { NODE_CONFIG_SYNONYMS, NODE_CONFIGS, type NodeConfigName, type NodeConfigValues } from "./node-configs.ts";
 export { isQueueGroupConfig } from "./queue-configs.ts";
 export { CONFIG_RESOURCE } from "./resource-types.ts";
+export { safetyNearMiss } from "./safety-names.ts";
 export { SCHEDULE_JOBS_MAX } from "./schedule-configs.ts";
 export { isSecurityConfig, securityNearMiss } from "./security-names.ts";
 export { shareGroupOptions } from "./share-group-options.ts";
 export { type ShareGroupSettings, shareGroupSettings } from "./share-group-settings.ts";
+export { ownValue, type StartOptions, statedSettings, withSharedSettings } from "./shared-options.ts";
+export {
+  AUTHORIZER,
+  agreeOnSettings,
+  MIN_ISR,
+  type SettingValues,
+  SHARED_SETTINGS,
+  unsetValue,
+} from "./shared-settings.ts";
 export { THROTTLED_RATE_CONFIGS, THROTTLED_REPLICAS_CONFIGS } from "./throttle-configs.ts";
 export {
   isTopicConfigName,

@@ -99,7 +99,7 @@ export function isClientSecurityConfig(name: string): boolean {
 }
 
 /** Also accepts the spelling of an environment variable, which is sometimes copied into a file. */
-function wordsOf(name: string): string[] {
+export function wordsOf(name: string): string[] {
   const words = name.toLowerCase().match(/[a-z0-9]+/g) ?? [];
   const start = words[0] !== "kafka" ? 0 : words[1] === "cfg" ? 2 : 1;
   return words.slice(start);

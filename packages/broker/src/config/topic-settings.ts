@@ -231,11 +231,11 @@ export const TOPIC_SETTINGS = {
   },
   "min.insync.replicas": {
     definition: intConfig({
-      default: 1,
+      default: 2,
       min: 1,
       doc:
-        "The minimum number of in-sync replicas, including the leader, that must have a batch for a produce " +
-        "request with acks=all to succeed.",
+        "The minimum number of in-sync replicas, including the leader, that must have a batch before it is " +
+        "committed. It is capped at the partition's replica count.",
     }),
     level: "first",
     nodeName: "min.insync.replicas",

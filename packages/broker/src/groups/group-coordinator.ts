@@ -85,7 +85,7 @@ export class GroupCoordinator {
     transactions: AddPartitions;
     shares: ShareGroupServices;
     /** False if every client may describe every topic. Default: true. */
-    hasAuthorizer?: boolean;
+    hasAuthorizer?: () => boolean;
     /** Default: the topics are always current. */
     syncMetadata?: GroupCoordinator["syncMetadata"] | undefined;
   }) {

@@ -91,7 +91,7 @@ function makeCoordinator(
     },
     topics: new ImageTopicNames(image),
     syncMetadata: services.syncMetadata,
-    hasAuthorizer: hasAuthorizer(services),
+    hasAuthorizer: () => hasAuthorizer(services),
     options: {
       initialRebalanceDelayMs: options.groupInitialRebalanceDelayMs,
       sessionTimeoutMsMin: options.groupSessionTimeoutMsMin,
@@ -102,7 +102,9 @@ function makeCoordinator(
       migrationPolicy: options.consumerGroups.migrationPolicy ?? "bidirectional",
       mayMixProtocols: () => image().featureLevel >= LEVELS.mixedGroups,
       offsetMetadataLengthMax: options.offsetMetadataBytesMax,
-      offsetsRetentionMs: (options.offsetsRetentionMinutes ?? Number.POSITIVE_INFINITY) * MS_PER_MINUTE,
+      get offsetsRetentionMs() {
+        return (services.config.options.offsetsRetentionMinutes ?? Number.POSITIVE_INFINITY) * MS_PER_MINUTE;
+      },
       offsetsRetentionCheckIntervalMs: options.offsetsRetentionCheckIntervalMs ?? OFFSETS_RETENTION_CHECK_INTERVAL_MS,
     },
   });

@@ -1,5 +1,5 @@
 /** The rules for topics that are less durable than the cluster's size and configuration suggest. */
-import { type BrokerOptions, ownTopicConfig, shareGroupOptions, UNCLEAN_ELECTIONS } from "../config/index.ts";
+import { type BrokerOptions, MIN_ISR, ownTopicConfig, shareGroupOptions, UNCLEAN_ELECTIONS } from "../config/index.ts";
 import { command, createFinding, type Finding, topicArgument } from "../finding.ts";
 import {
   ALL_NODES,
@@ -12,8 +12,6 @@ import {
   type TopicImage,
   TRANSACTIONS_TOPIC,
 } from "../metadata/index.ts";
-
-export const MIN_ISR = "min.insync.replicas";
 
 /** The startup settings with which topics are compared. */
 export interface ConfiguredDurability

@@ -2,4 +2,5 @@
 
 export { NodeHealth } from "./node-health.ts";
 export { RiskCheck, type RiskInputs } from "./risks.ts";
+export { checkSharedSettings } from "./shared-setting-rules.ts";
 export { healthSubsystem } from "./subsystem.ts";

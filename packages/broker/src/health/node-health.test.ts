@@ -32,7 +32,7 @@ class Scene {
     hasLeader: () => this.hasLeader,
     dropNotes: () => this.dropNotes,
     corruption: () => this.corruption,
-    configured: { ...SAFE_OPTIONS, topicDefaults: this.topicDefaults },
+    configured: () => ({ ...SAFE_OPTIONS, topicDefaults: this.topicDefaults }),
     blocksRemoval: () => false,
     lostMarkers: () => [],
     subsystemFindings: () => [],

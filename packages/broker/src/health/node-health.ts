@@ -44,7 +44,9 @@ export interface NodeHealthOptions extends LocalNode, MoveWatchOptions {
   readonly linkDownMs?: (node: NodeId) => number;
   /** `transaction.max.timeout.ms` */
   readonly transactionTimeoutMsMax: number;
-  readonly configured: RiskInputs["options"];
+  /** Returns the options with the cluster's values of the shared settings. */
+  readonly configured: () => RiskInputs["options"];
+
   readonly clock: Clock;
   /** Returns the findings that other subsystems declare. */
   readonly subsystemFindings: () => Iterable<Finding>;
@@ -135,9 +137,9 @@ export class NodeHealth {
       (a, b) => Number(a.fenced) - Number(b.fenced) || a.nodeId - b.nodeId,
     );
     yield* checkVoters(options.voters(), liveFirst);
-    const checkTopic = topicRules(image, options.configured);
+    const checkTopic = topicRules(image, options.configured());
     const risks = new RiskCheck({
-      options: options.configured,
+      options: options.configured(),
       image,
       nodes: liveFirst,
       abandonedPoint: options.abandonedPoint?.() ?? null,
@@ -156,10 +158,7 @@ export class NodeHealth {
       yield null;
     }
     yield* describeLosses(image, withLosses);
-    // Clients merge the notes that differ only in this suffix.
-    for (const risk of risks.findings()) {
-      yield risk.isLocal ? { ...risk, message: `${risk.message} (node ${options.self})` } : risk;
-    }
+    for (const risk of risks.findings()) yield ofNode(risk, options.self);
   }
 
   /**
@@ -196,4 +195,9 @@ export class NodeHealth {
       backup: this.#options.backup?.status() ?? null,
     };
   }
+}
+
+/** Adds the node to a note about its own configuration. Clients merge the notes that differ only in this suffix. */
+export function ofNode(finding: Finding, self: NodeId): Finding {
+  return finding.isLocal ? { ...finding, message: `${finding.message} (node ${self})` } : finding;
 }

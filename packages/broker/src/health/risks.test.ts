@@ -9,7 +9,7 @@ import { RiskCheck, type RiskInputs } from "./risks.ts";
 import type { RiskOptions } from "./setting-risks.ts";
 import { SAFE_OPTIONS } from "./testing/safe-options.ts";
 
-const DEFAULTS: Partial<RiskOptions> = { topicDefaults: STANDARD_TOPIC_CONFIG };
+const ONE_COPY = { topicDefaults: { ...STANDARD_TOPIC_CONFIG, minInsyncReplicas: 1 } };
 
 class Scene {
   readonly cluster = new TestCluster().register(1, 2, 3);
@@ -53,15 +53,15 @@ class Scene {
 }
 
 describe("the nodes' settings", () => {
-  it("are reported in a cluster of three nodes with the defaults, and not in a smaller one", () => {
+  it("are reported in a cluster of three nodes, and not in a smaller one", () => {
     const scene = new Scene().create("orders");
     expect(scene.notes()).toEqual([]);
-    expect(scene.notes(DEFAULTS)).toEqual(["unsafeMinIsr: configs set --cluster min.insync.replicas=2"]);
-    expect(scene.notes(DEFAULTS, { nodes: [{ nodeId: 1 }, { nodeId: 2 }] })).toEqual([]);
+    expect(scene.notes(ONE_COPY)).toEqual(["unsafeMinIsr: configs set --cluster min.insync.replicas=2"]);
+    expect(scene.notes(ONE_COPY, { nodes: [{ nodeId: 1 }, { nodeId: 2 }] })).toEqual([]);
   });
 
   it("yield to the cluster's dynamic ones", () => {
-    const unsafe = { topicDefaults: STANDARD_TOPIC_CONFIG, uncleanElections: true };
+    const unsafe = { ...ONE_COPY, uncleanElections: true };
     expect(new Scene().findings(unsafe)).toMatchObject([{ isLocal: true }, { isLocal: true }]);
     expect(new Scene().set("min.insync.replicas", "2").set(UNCLEAN_ELECTIONS, "false").notes(unsafe)).toEqual([]);
     expect(new Scene().set("min.insync.replicas", "1").set(UNCLEAN_ELECTIONS, "true").findings()).toMatchObject([
@@ -106,7 +106,7 @@ describe("hosts", () => {
 
   it("are all that a single machine lacks, where two required copies would only stop writes", () => {
     const nodes = [{ nodeId: 1 }, { nodeId: 2, machine: 1 }, { nodeId: 3, machine: 1 }];
-    const options = { topicDefaults: STANDARD_TOPIC_CONFIG, replicationFactorDefault: 1 };
+    const options = { ...ONE_COPY, replicationFactorDefault: 1 };
     expect(new Scene().notes(options, { nodes })).toEqual(["sharedHost"]);
   });
 });
@@ -153,7 +153,7 @@ describe("health.accepted.risks", () => {
   it("hides the kinds that it lists, and its dynamic value replaces the node's", () => {
     const nodeConfigs = new Map([["health.accepted.risks", { value: "unsafeElections", source: "static" } as const]]);
     const scene = new Scene();
-    const options = { ...DEFAULTS, uncleanElections: true, nodeConfigs };
+    const options = { ...ONE_COPY, uncleanElections: true, nodeConfigs };
     expect(scene.findings(options)).toMatchObject([{ kind: "unsafeMinIsr" }]);
     scene.set("health.accepted.risks", "unsafeMinIsr");
     expect(scene.findings(options)).toMatchObject([{ kind: "unsafeElections" }]);

@@ -2,6 +2,7 @@
 import type { NodeId } from "@chronik/raft-core";
 import {
   type BrokerOptions,
+  MIN_ISR,
   ownTopicConfig,
   type SettingRisk,
   shareGroupOptions,
@@ -21,7 +22,6 @@ import {
   topicNamed,
 } from "../metadata/index.ts";
 import type { Address } from "../ports.ts";
-import { MIN_ISR } from "./durability-rules.ts";
 
 export const MIN_ISR_SAFE = 2;
 

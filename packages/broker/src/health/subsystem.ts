@@ -10,7 +10,8 @@ import { authorizerOf } from "../security/index.ts";
 import type { NodeContext, RunningSubsystems, Subsystem } from "../subsystem/index.ts";
 import { describeHealthHandler } from "./describe-health.ts";
 import { describeLogDirsHandler } from "./describe-log-dirs.ts";
-import { NodeHealth } from "./node-health.ts";
+import { NodeHealth, ofNode } from "./node-health.ts";
+import { checkSharedSettings } from "./shared-setting-rules.ts";
 
 interface HealthInputs {
   readonly partitions: PartitionSubsystem;
@@ -26,7 +27,7 @@ export interface HealthSubsystem extends Subsystem {
 }
 
 /** Checks the quorum, the topics and this node's replicas, and reports that with the findings of other subsystems. */
-export function healthSubsystem({ ports, options }: NodeContext, inputs: HealthInputs): HealthSubsystem {
+export function healthSubsystem({ ports, options, config }: NodeContext, inputs: HealthInputs): HealthSubsystem {
   const { backup, tierReader, running } = inputs;
   const { scrubber, journalSpace } = inputs.maintenance;
   const { services, links } = inputs.partitions;
@@ -42,7 +43,7 @@ export function healthSubsystem({ ports, options }: NodeContext, inputs: HealthI
     nodesOfOtherCluster: () => quorum.nodesOfOtherCluster(),
     linkDownMs: (node) => links.downMs(node),
     transactionTimeoutMsMax: options.transactions.timeoutMsMax,
-    configured: options,
+    configured: () => config.options,
     corruption: () => scrubber.findings,
     blocksRemoval: (key) => scrubber.removals.isBlocked(key),
     dropNotes: () => dropNotes(ports.disk, options.dataFolder),
@@ -61,6 +62,9 @@ export function healthSubsystem({ ports, options }: NodeContext, inputs: HealthI
     onMetadata({ delta }) {
       health.imageChanged(delta);
       logEarlyAcks(ports.logger, [...delta.topicsCreated, ...delta.configsChanged]);
+    },
+    *findings() {
+      for (const finding of checkSharedSettings(image(), options)) yield ofNode(finding, options.nodeId);
     },
     whileOpen: (lifetime) => lifetime.keep(health),
   };

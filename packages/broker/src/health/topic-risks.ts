@@ -1,5 +1,5 @@
 /** The risks that follow from the topics' own settings. All topics with the same risk share one note. */
-import { ownTopicConfig, UNCLEAN_ELECTIONS } from "../config/index.ts";
+import { MIN_ISR, ownTopicConfig, UNCLEAN_ELECTIONS } from "../config/index.ts";
 import { command, type Finding, topicArgument } from "../finding.ts";
 import {
   isStrict,
@@ -9,7 +9,7 @@ import {
   type TopicImage,
   targetReplicas,
 } from "../metadata/index.ts";
-import { type ConfiguredDurability, checkStateMinIsr, checkUncleanElections, MIN_ISR } from "./durability-rules.ts";
+import { type ConfiguredDurability, checkStateMinIsr, checkUncleanElections } from "./durability-rules.ts";
 import { EFFECTS, MIN_ISR_SAFE, type Risk } from "./setting-risks.ts";
 
 /** Maximum number of topics that a note names. */

@@ -20,7 +20,7 @@ export function* checkUpgrade(image: MetadataImage): Iterable<Finding> {
     return yield note(`once every node is up and upgraded, it is finalized ${when}`);
   }
   const leftMs = pending.delayMs - pending.elapsedMs;
-  if (leftMs <= 0) return yield note("it is finalized as soon as every node is up");
+  if (leftMs <= 0) return yield note("it is finalized as soon as every node is up and in sync");
   const when = `after the cluster has run for another ${formatDuration(leftMs)}, or when a new feature is used`;
   yield note(`it is finalized ${when}; to finalize it now`);
 }

@@ -15,7 +15,14 @@ import {
   members,
   rule,
 } from "../checks.ts";
-import { dynamicNodeConfig, isDynamicListenerConfig, isUnknownConfig, validateGroupConfig } from "../config/index.ts";
+import {
+  AUTHORIZER,
+  dynamicNodeConfig,
+  isDynamicListenerConfig,
+  isUnknownConfig,
+  STANDARD_AUTHORIZER,
+  validateGroupConfig,
+} from "../config/index.ts";
 import { openRaftLog, validateAlteration } from "../controller/index.ts";
 import { dataDirOf, type WithDataDir } from "../deprecated-options.ts";
 import type { AccessChange, MetadataCommand } from "../metadata/index.ts";
@@ -101,6 +108,7 @@ const checkTopic = members<AdoptedTopic>({
 export class AdoptedMetadata {
   readonly #node: AdoptingNode;
   #image: MetadataImage = EMPTY_IMAGE;
+  #isSameCluster = false;
 
   constructor(node: AdoptingNode) {
     checkNode(node, "node");
@@ -212,6 +220,7 @@ export class AdoptedMetadata {
    * feature level are kept.
    */
   restore(backup: MetadataImage, { isSameCluster = false }: { readonly isSameCluster?: boolean } = {}): void {
+    this.#isSameCluster = isSameCluster;
     const self = [this.#node.nodeId];
     const own = mapPartitions(backup, (partition) => ({ ...partition, replicas: self, isr: self, leader: self[0]! }));
     const { nodes, desiredRoles } = this.#image;
@@ -265,7 +274,10 @@ export class AdoptedMetadata {
     }
     const log = openRaftLog({ disk, directory: `${dataDir}/${name}`, defer, timers, onFailure: () => {} });
     const index = this.#image.appliedIndex;
-    const data = encodeSnapshot({ image: this.#image, appliedRequests: [] });
+    const data = encodeSnapshot({
+      image: this.#isSameCluster ? this.#image : withAclsEnforced(this.#image),
+      appliedRequests: [],
+    });
     const others = { votersOutgoing: [], learners: [], learnersNext: [], witnesses: [], autoLeave: false };
     const configuration = encodeConfiguration({ voters: [raftIdOf(this.#node.nodeId)], ...others });
     const snapshot = { index, term: TERM, configuration, data };
@@ -320,6 +332,15 @@ export class AdoptedMetadata {
     const rejection = this.#apply(command);
     if (rejection !== null) throw new Error(rejection);
   }
+}
+
+/**
+ * Neither Kafka's metadata nor an old backup records whether there was an authorizer. If there are ACLs, the new cluster
+ * enforces them, unless its configuration turns the authorizer off.
+ */
+function withAclsEnforced(image: MetadataImage): MetadataImage {
+  if (image.access.acls.size === 0 || image.sharedSettings?.has(AUTHORIZER)) return image;
+  return { ...image, sharedSettings: new Map(image.sharedSettings).set(AUTHORIZER, STANDARD_AUTHORIZER) };
 }
 
 function supportedConfigs(given: ReadonlyMap<string, string>): {

@@ -18,7 +18,7 @@ const EPOCH_STEP = 1000;
 
 /** Encodes what does not depend on the nodes, so that the result stays the same when a leader or an ISR changes. */
 export function encodeBackupImage(image: MetadataImage): Uint8Array {
-  const { featureLevel, nextProducerId, highestSchemaId, groupConfigs, clientMetrics, access } = image;
+  const { featureLevel, nextProducerId, highestSchemaId, groupConfigs, clientMetrics, access, sharedSettings } = image;
   const defaults = clusterDefaults(image);
   const topics = Array.from(storedTopics(image), (topic) => ({
     ...topic,
@@ -31,6 +31,7 @@ export function encodeBackupImage(image: MetadataImage): Uint8Array {
     groupConfigs,
     ...(clientMetrics && { clientMetrics }),
     access,
+    ...(sharedSettings && { sharedSettings }),
     nodeConfigs: new Map(defaults.size === 0 ? [] : [[ALL_NODES, defaults]]),
     ...(highestSchemaId !== undefined && { highestSchemaId }),
   };

@@ -1,10 +1,11 @@
 import type { NodeId } from "@chronik/raft-core";
-import type { BrokerOptions } from "../config/index.ts";
+import { type StartOptions, withSharedSettings } from "../config/index.ts";
 import type { Finding } from "../finding.ts";
-import { RiskCheck, type RiskInputs } from "../health/index.ts";
+import { checkSharedSettings, RiskCheck, type RiskInputs } from "../health/index.ts";
+import { expectedSettings } from "../metadata/index.ts";
 
 export interface ConfiguredNode extends Pick<RiskInputs, "image" | "abandonedPoint"> {
-  readonly options: RiskInputs["options"] & Pick<BrokerOptions, "peering">;
+  readonly options: StartOptions;
   /** `chronik.nodes` */
   readonly nodeCount: number;
 }
@@ -20,7 +21,7 @@ export function configurationRisks({ options, image, nodeCount, abandonedPoint }
   }
   const joins = image.nodes.size === 0 && peering.voters.size === 0;
   const check = new RiskCheck({
-    options,
+    options: withSharedSettings(options, expectedSettings(image, options), "static"),
     image,
     nodes: [...nodes.values()],
     otherMachines: joins ? peering.bootstrapServers.length : 0,
@@ -29,5 +30,5 @@ export function configurationRisks({ options, image, nodeCount, abandonedPoint }
     mayDescribe: () => true,
   });
   for (const topic of image.topics.values()) check.add(topic);
-  return [...check.findings()];
+  return [...checkSharedSettings(image, options), ...check.findings()];
 }

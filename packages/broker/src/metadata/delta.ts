@@ -1,5 +1,12 @@
 import type { NodeId } from "@chronik/raft-core";
-import { type MetadataImage, NO_LEADER, type NodeRegistration, type PartitionImage, type TopicImage } from "./image.ts";
+import {
+  ALL_NODES,
+  type MetadataImage,
+  NO_LEADER,
+  type NodeRegistration,
+  type PartitionImage,
+  type TopicImage,
+} from "./image.ts";
 import { type MapChange, PersistentMap } from "./persistent-map.ts";
 
 /**
@@ -20,7 +27,7 @@ export interface ImageDelta {
   /** The new state of topics whose configurations changed. */
   readonly configsChanged: readonly TopicImage[];
   readonly nodesChanged: readonly NodeChange[];
-  /** Nodes whose dynamic configurations changed, including `ALL_NODES`. */
+  /** Nodes whose dynamic configurations changed, and `ALL_NODES` if the cluster-wide or shared ones did. */
   readonly nodeConfigsChanged: readonly NodeId[];
 }
 
@@ -56,9 +63,11 @@ export function imageDelta(before: MetadataImage, after: MetadataImage): ImageDe
   const nodesChanged = changesBetween(before.nodes, after.nodes).map(
     (change): NodeChange => ({ before: change.before ?? null, after: change.after ?? null }),
   );
-  const configuredNodes = new Set([...before.nodeConfigs.keys(), ...after.nodeConfigs.keys()]);
+  const configuredNodes = new Set([ALL_NODES, ...before.nodeConfigs.keys(), ...after.nodeConfigs.keys()]);
   const nodeConfigsChanged = [...configuredNodes].filter(
-    (nodeId) => before.nodeConfigs.get(nodeId) !== after.nodeConfigs.get(nodeId),
+    (nodeId) =>
+      before.nodeConfigs.get(nodeId) !== after.nodeConfigs.get(nodeId) ||
+      (nodeId === ALL_NODES && before.sharedSettings !== after.sharedSettings),
   );
   return {
     topicsCreated,

@@ -44,6 +44,11 @@ export interface MetadataImage {
   readonly desiredRoles: ReadonlyMap<NodeId, DesiredRole>;
   /** Dynamic configurations by Kafka name: per node, and cluster-wide under `ALL_NODES` (−1). Has no empty entries. */
   readonly nodeConfigs: ReadonlyMap<NodeId, ReadonlyMap<string, string>>;
+  /**
+   * The values of the settings that all nodes share, from feature level `safeDefaults` on. Dynamic configurations take
+   * precedence. Absent if empty. See `shared-settings.ts`.
+   */
+  readonly sharedSettings?: ReadonlyMap<string, string>;
   /** The groups that have configurations, by group id. They do not have to exist. */
   readonly groupConfigs: PersistentMap<GroupConfigsImage>;
   /** The configurations of the client metrics subscriptions, by name. Absent if empty, and has no empty entries. */

@@ -2,13 +2,15 @@
 
 export type { AccessChange } from "./access.ts";
 export { hasAcknowledgedEarly, isStrict } from "./acknowledged-early.ts";
+export { sharingWouldStopWrites } from "./apply/agree-on-settings.ts";
 export { validateExpectedMove } from "./apply/alter-reassignments.ts";
 export { applyCommand } from "./apply/apply-command.ts";
 export { PARTITION_COUNT_MAX } from "./apply/assignments.ts";
+export { isSameConfigs } from "./apply/change-config.ts";
 export { withoutTopic } from "./apply/delete-topic.ts";
 export { awaitsPreferredLeader } from "./apply/elect-leaders.ts";
 export { mapPartitions } from "./apply/election.ts";
-export { electionConfigs } from "./apply/election-configs.ts";
+export { electionConfigs, electionContext } from "./apply/election-configs.ts";
 export { leastInSync, neededInSync } from "./apply/eligible-replicas.ts";
 export { furtherReplicas } from "./apply/further-replicas.ts";
 export { countMachines, type MachineNode, machineOf } from "./apply/machines.ts";
@@ -183,6 +185,15 @@ export {
   usersDeletedBy,
 } from "./scram-credentials.ts";
 export { tieredEndOffset } from "./sealed-records.ts";
+export {
+  expectedSettings,
+  missingStatement,
+  STATEMENT,
+  setStatement,
+  sharesSettings,
+  statementOf,
+  unsharedSettings,
+} from "./shared-settings.ts";
 export { decodeSnapshot, encodeSnapshot } from "./snapshot-codec.ts";
 export { lastStoredImage, readOnlyMetadata, storedImages } from "./stored-images.ts";
 export { isTiered, REMOTE_STORAGE, tieringConflict } from "./tiered-storage.ts";

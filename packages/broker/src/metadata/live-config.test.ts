@@ -2,18 +2,20 @@ import { expect, it } from "vitest";
 import type { BrokerOptions } from "../config/broker-options.ts";
 import { STANDARD_TOPIC_CONFIG } from "../config/effective-topic-config.ts";
 import { RecordingLogger } from "../testing/recording-connection.ts";
+import { FEATURE_LEVEL } from "./feature-level.ts";
 import { ALL_NODES, EMPTY_IMAGE, type MetadataImage } from "./image.ts";
 import { LiveConfig } from "./live-config.ts";
 
 const options = {
   nodeId: 1,
   topicDefaults: STANDARD_TOPIC_CONFIG,
+  nodeConfigs: new Map() as BrokerOptions["nodeConfigs"],
   logCleaner: { keyBytesMax: 1, backoffMs: 1 },
 } as BrokerOptions;
 
 function imageWith(...configs: [nodeId: number, name: string, value: string][]): MetadataImage {
   const nodeConfigs = new Map(configs.map(([nodeId, name, value]) => [nodeId, new Map([[name, value]])]));
-  return { ...EMPTY_IMAGE, nodeConfigs };
+  return { ...EMPTY_IMAGE, featureLevel: FEATURE_LEVEL, nodeConfigs };
 }
 
 it("prefers per-node values to cluster-wide values to startup values", () => {
@@ -24,7 +26,7 @@ it("prefers per-node values to cluster-wide values to startup values", () => {
   config.imageChanged(imageWith([ALL_NODES, "log.retention.ms", "7"], [1, "log.retention.ms", "5"]));
   expect(config.logCleaner).toEqual({ keyBytesMax: 1, backoffMs: 1 });
   expect(config.topicDefaults.retentionMs).toBe(5);
-  config.imageChanged(EMPTY_IMAGE);
+  config.imageChanged(imageWith());
   expect(config.topicDefaults).toEqual(STANDARD_TOPIC_CONFIG);
 });
 

@@ -7,12 +7,16 @@ import {
   NODE_CONFIGS,
   NODE_SYNONYMS,
   type NodeConfigName,
+  type SettingValues,
+  statedSettings,
   type TopicConfig,
+  withSharedSettings,
 } from "../config/index.ts";
 import type { Logger } from "../ports.ts";
 import { isSameConfigs } from "./apply/change-config.ts";
 import type { MetadataImage } from "./image.ts";
 import { clusterDefaults } from "./pending-upgrade.ts";
+import { STATEMENT, settingsInEffect, sharesSettings } from "./shared-settings.ts";
 
 type Configs = ReadonlyMap<string, string>;
 
@@ -26,25 +30,36 @@ export interface AutoRebalanceConfig {
 const NONE: Configs = new Map();
 
 /**
- * A node's current configuration: per-node dynamic values override cluster-wide ones, which override the startup
- * options. Users of a dynamic value must read it here each time.
+ * A node's current configuration: per-node dynamic values override cluster-wide ones, which override the shared
+ * settings and the startup options. Users of a dynamic or shared value must read it here each time.
  */
 export class LiveConfig {
-  readonly #options: BrokerOptions;
+  /** The shared settings that this node's own configuration has. */
+  readonly stated: SettingValues;
+  readonly #own: BrokerOptions;
   readonly #logger: Logger;
+  #shared: SettingValues;
+  /** The parts of the image from which `#shared` was derived. */
+  #sharedInputs: readonly unknown[] = [];
+  #options: BrokerOptions;
   #stored: DynamicConfigs = { node: NONE, all: NONE };
   #dynamic: DynamicConfigs = this.#stored;
   #topicDefaults: TopicConfig;
 
   constructor(options: BrokerOptions, logger: Logger) {
-    this.#options = options;
+    this.stated = statedSettings(options);
+    this.#own = options;
     this.#logger = logger;
+    this.#shared = this.stated;
+    this.#options = withSharedSettings(options, this.stated, "static");
     this.#topicDefaults = options.topicDefaults;
   }
 
   /** Must be called before any other listener acts on the image. */
   imageChanged(image: MetadataImage): void {
-    const node = image.nodeConfigs.get(this.#options.nodeId) ?? NONE;
+    this.#share(image);
+    const node = new Map(image.nodeConfigs.get(this.#options.nodeId));
+    node.delete(STATEMENT);
     const all = clusterDefaults(image);
     const before = this.#stored;
     if (isSameConfigs(node, before.node) && isSameConfigs(all, before.all)) return;
@@ -52,6 +67,11 @@ export class LiveConfig {
     this.#dynamic = { node: this.#accepted(node, before.node), all: this.#accepted(all, before.all) };
     this.#topicDefaults = this.#currentTopicDefaults();
     this.#logger.info("dynamic configurations have changed", { all: textOf(all), node: textOf(node) });
+  }
+
+  /** The startup options, with the cluster's values of the shared settings. Does not include dynamic values. */
+  get options(): BrokerOptions {
+    return this.#options;
   }
 
   /** The dynamic configurations in effect. */
@@ -103,6 +123,18 @@ export class LiveConfig {
       movesMax: this.#value("auto.replica.rebalance.max.moves") as number,
       bytesPerS: this.#value("auto.replica.rebalance.rate") as number,
     };
+  }
+
+  #share(image: MetadataImage): void {
+    const { nodeConfigs, sharedSettings, featureLevel } = image;
+    const inputs = [nodeConfigs, sharedSettings, featureLevel];
+    if (inputs.every((input, at) => input === this.#sharedInputs[at])) return;
+    this.#sharedInputs = inputs;
+    const shared = settingsInEffect(image, this.#own.nodeId, this.stated);
+    if (isSameConfigs(shared, this.#shared)) return;
+    this.#shared = shared;
+    this.#options = withSharedSettings(this.#own, shared, sharesSettings(image) ? "static" : "default");
+    this.#topicDefaults = this.#currentTopicDefaults();
   }
 
   /** Returns the dynamic value, or else the startup value or the default. */

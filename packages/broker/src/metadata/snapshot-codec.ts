@@ -81,6 +81,7 @@ export function encodeSnapshot(
     })),
     ...(image.highestSchemaId !== undefined && { highestSchemaId: uint32(image.highestSchemaId, "schema id") }),
     ...(image.backupHead && { backupHead: image.backupHead }),
+    ...(image.sharedSettings && { sharedSettings: writeConfigs(image.sharedSettings) }),
     ...(image.backupNotes && { backupNotes: writeConfigs(image.backupNotes) }),
   };
   const topics = [...storedTopics(image)].map(topicBytes);
@@ -157,6 +158,7 @@ export function decodeSnapshot(bytes: Uint8Array): MetadataSnapshot {
           access: readAccess(message.access),
           ...(message.highestSchemaId > 0 && { highestSchemaId: message.highestSchemaId }),
           ...(message.backupHead && { backupHead: message.backupHead }),
+          ...(message.sharedSettings.length > 0 && { sharedSettings: readConfigs(message.sharedSettings) }),
           ...(message.backupNotes.length > 0 && { backupNotes: readConfigs(message.backupNotes) }),
           ...(message.pendingRebalance && {
             pendingRebalance: {

@@ -14,7 +14,7 @@ function creatorOf(
   return new TopicCreator({
     random: new SeededRandom(1),
     propose,
-    defaults: {
+    defaults: () => ({
       partitionCountDefault: 1,
       replicationFactorDefault: null,
       offsetsTopicPartitionCount: 50,
@@ -22,7 +22,7 @@ function creatorOf(
       topicDefaults: STANDARD_TOPIC_CONFIG,
       transactions: { topicPartitionCount: 50, topicReplicationFactor: 3, topicMinInsyncReplicas: 2 },
       ...defaults,
-    },
+    }),
     cluster: () => ({ racksCount: false, machineCount: 1, topicsGrow: true, ...cluster }),
   });
 }

@@ -55,15 +55,24 @@ type Propose = (
 export class TopicCreator {
   readonly #random: Random;
   readonly #propose: Propose;
-  readonly #defaults: TopicDefaults;
+  readonly #currentDefaults: () => TopicDefaults;
   readonly #cluster: () => ClusterTraits;
   readonly #autoCreating = new Map<string, ((result: CommandResult) => void)[]>();
 
-  constructor(options: { random: Random; propose: Propose; defaults: TopicDefaults; cluster: () => ClusterTraits }) {
+  constructor(options: {
+    random: Random;
+    propose: Propose;
+    defaults: () => TopicDefaults;
+    cluster: () => ClusterTraits;
+  }) {
     this.#random = options.random;
     this.#propose = options.propose;
-    this.#defaults = options.defaults;
+    this.#currentDefaults = options.defaults;
     this.#cluster = options.cluster;
+  }
+
+  get #defaults(): TopicDefaults {
+    return this.#currentDefaults();
   }
 
   /** The default replication factor to show to clients, which may request it explicitly. */

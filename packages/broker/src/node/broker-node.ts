@@ -334,11 +334,21 @@ export class BrokerNode {
     return credentialsOf(this.#open().log.metadata.image, this.#ports.clock.nowMs());
   }
 
+  /** Whether the cluster's ACLs are enforced. That can change while the node runs, if another node enables them. */
+  get hasAcls(): boolean {
+    return this.#acls !== undefined;
+  }
+
+  get #acls(): BrokerOptions["acls"] {
+    return (this.#opened?.services.config.options ?? this.#options).acls;
+  }
+
   /** Whether the ACLs allow an operation on a subject of the schema registry. True if the node does not use ACLs. */
   allowsSubject(...query: Parameters<SubjectAuthorizer["allows"]>): boolean {
-    const { acls } = this.#options;
-    if (acls === undefined) return true;
-    this.#subjects ??= new SubjectAuthorizer(acls, () => this.#open().log.metadata.image.access.acls);
+    this.#subjects ??= new SubjectAuthorizer(
+      () => this.#acls,
+      () => this.#open().log.metadata.image.access.acls,
+    );
     return this.#subjects.allows(...query);
   }
 
@@ -354,7 +364,7 @@ export class BrokerNode {
    * @param address Null if it is unknown.
    */
   isRestrictedAt(principal: string, address: string | null): boolean {
-    const { acls } = this.#options;
+    const acls = this.#acls;
     if (acls === undefined || acls.superUsers.has(principal)) return false;
     return this.#opened === null || isRestrictedAt(this.#opened.log.metadata.image.access.acls, principal, address);
   }

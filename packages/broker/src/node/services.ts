@@ -53,18 +53,13 @@ export function clusterServices(node: NodeContext, { log, quorum, clock, hasBack
 }
 
 function topicCreator(
-  { ports, options, config }: NodeContext,
+  { ports, config }: NodeContext,
   { image, propose, quorum }: Pick<ClusterServices, "image" | "propose" | "quorum">,
 ): TopicCreator {
   return new TopicCreator({
     random: ports.random,
     propose,
-    defaults: {
-      ...options,
-      get topicDefaults() {
-        return config.topicDefaults;
-      },
-    },
+    defaults: () => ({ ...config.options, topicDefaults: config.topicDefaults }),
     cluster: () => {
       const { nodes, featureLevel } = image();
       return {

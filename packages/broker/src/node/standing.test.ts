@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { LEVELS } from "../metadata/index.ts";
-import { registerNode, TestCluster } from "../metadata/testing/cluster.ts";
+import { TestCluster } from "../metadata/testing/cluster.ts";
 import type { StorageFinding } from "../partitions/scrubber/findings.ts";
 import { localStopVerdict, nodeStanding } from "./standing.ts";
 
 function clusterOf(options: { nodes: number; minInsyncReplicas: number }): TestCluster {
   const cluster = new TestCluster();
   for (let nodeId = 1; nodeId <= options.nodes; nodeId++) {
-    cluster.do(registerNode(nodeId, { minInsyncReplicas: options.minInsyncReplicas }));
+    cluster.registerWithMinIsr(options.minInsyncReplicas, nodeId);
   }
   return cluster;
 }

@@ -46,7 +46,7 @@ const BACKOFF_MS_MAX = 200;
 const NO_LOG = "";
 
 export interface SchemaLogServiceOptions
-  extends Pick<PartitionServices, "options" | "ports" | "replicas" | "topics" | "image" | "propose"> {
+  extends Pick<PartitionServices, "options" | "config" | "ports" | "replicas" | "topics" | "image" | "propose"> {
   readonly addressOf: (node: NodeId) => Address | undefined;
   /** Calls back asynchronously: with true once `image` has every change that was committed before the call. */
   readonly syncMetadata: (done: (isCurrent: boolean) => void) => void;
@@ -197,8 +197,8 @@ export class SchemaLogService implements SchemaLog {
   }
 
   #createTopic(call: Call<never>): void {
-    const { options, topics, propose } = this.#options;
-    const command = topics.command(schemasTopicRequest(options.offsetsTopicReplicationFactor));
+    const { config, topics, propose } = this.#options;
+    const command = topics.command(schemasTopicRequest(config.options.offsetsTopicReplicationFactor));
     propose(command, { timeoutMs: PROPOSAL_TIMEOUT_MS }, ({ error, message }) => {
       const reason = `cannot create topic ${SCHEMAS_TOPIC}: ${message}`;
       if (error === errorCodes.INVALID_TOPIC_EXCEPTION) return call.finish(new SchemaLogError("invalidTopic", reason));

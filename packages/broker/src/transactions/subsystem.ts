@@ -82,6 +82,11 @@ function makeCoordinator(
     directory,
     groups: internalTopicDirectory(services, OFFSETS_TOPIC),
     partitionCount: (topic) => topicNamed(image(), topic)?.partitions.length,
-    options: options.transactions,
+    options: {
+      ...options.transactions,
+      get idExpirationMs() {
+        return services.config.transactions.idExpirationMs;
+      },
+    },
   });
 }

@@ -166,7 +166,10 @@ function adoptAccess(kafka: KafkaMetadata, metadata: AdoptedMetadata, notes: Not
     return count;
   };
   const acls = take(kafka.acls.values(), "ACL", (acl) => metadata.addAcl(acl));
-  if (acls > 0) notes.differing.push("ACLs are enforced only if authorizer.class.name is set, as in Kafka");
+  if (acls > 0)
+    notes.differing.push(
+      "the ACLs are enforced, so start the node with Kafka's super.users and allow.everyone.if.no.acl.found",
+    );
   take(kafka.scramCredentials.values(), "SCRAM credential", ({ mechanism, name, ...credential }) =>
     metadata.addScramCredential(mechanism, name, credential),
   );

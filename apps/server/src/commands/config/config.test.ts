@@ -144,21 +144,29 @@ describe("chronik config check", () => {
     expect((await check({ data: directory, override })).warnings).toEqual([expect.stringContaining(advice)]);
   });
 
-  it("warns if a cluster of three nodes lacks a required setting, and still accepts it", async () => {
+  it("warns if a cluster of three nodes has an unsafe setting, and still accepts it", async () => {
     const shared = ["cluster.id=c", "listeners=PLAINTEXT://localhost:9092,CONTROLLER://localhost:9192"];
     const voters = "1@localhost:9192,2@localhost:9193,3@localhost:9194";
     const checkWith = (flags: Partial<StartFlags>, ...more: string[]) =>
       check({ data: directory, ...flags, override: [...shared, ...more] });
     const minIsr = expect.stringMatching(/min.insync.replicas=1, .* set min.insync.replicas=2 in each node's/);
-    expect(await checkWith({ voters })).toMatchObject({ code: 0, valid: true, warnings: [minIsr] });
+    const weak = "min.insync.replicas=1";
+    expect(await checkWith({ voters }, weak)).toMatchObject({ code: 0, valid: true, warnings: [minIsr] });
     const joins = "controller.quorum.bootstrap.servers=localhost:9193,localhost:9194";
-    expect(await checkWith({}, joins)).toMatchObject({ code: 0, warnings: [minIsr] });
-    const safe = ["min.insync.replicas=2"];
-    expect(await checkWith({ voters }, ...safe)).toMatchObject({ warnings: [] });
-    expect(await checkWith({ voters }, "health.accepted.risks=unsafeMinIsr")).toMatchObject({ warnings: [] });
-    expect(await checkWith({}, ...safe, "chronik.nodes=3")).toMatchObject({
+    expect(await checkWith({}, joins, weak)).toMatchObject({ code: 0, warnings: [minIsr] });
+    expect(await checkWith({ voters })).toMatchObject({ warnings: [] });
+    expect(await checkWith({ voters }, weak, "health.accepted.risks=unsafeMinIsr")).toMatchObject({ warnings: [] });
+    expect(await checkWith({}, "chronik.nodes=3")).toMatchObject({
       warnings: [expect.stringMatching(/^the 3 nodes run on only one host/)],
     });
+  });
+
+  it("rejects a misspelled retention, whose default would delete records", async () => {
+    const { code, problems } = await check({ data: directory, override: ["log.retention.days=365"] });
+    expect([code, problems]).toEqual([
+      1,
+      [expect.stringMatching(/log.retention.days.*did you mean log.retention.hours/)],
+    ]);
   });
 
   it("warns, like chronik start, about a controller listener that is open to the network", async () => {

@@ -168,7 +168,7 @@ function summarize(plan: RestorePlan, dataDir: string, earlierBackups: readonly 
       ? ["users, tokens, ACLs or quotas may be outdated; repeat any later revocation before clients can connect"]
       : []),
     ...(plan.image.access.acls.size > 0
-      ? ["the backup has ACLs, which apply only if the node is started with authorizer.class.name"]
+      ? ["the new cluster enforces the backup's ACLs; start it with the original's listeners and super.users"]
       : []),
     ...(plan.topics.some(({ configs }) => isTiered(configs))
       ? ["tiered topics keep all new records on disk unless the node is started with remote.storage.url"]

@@ -29,6 +29,7 @@ import {
   pendingUpgrade,
   raiseRequest,
   setPendingUpgrade,
+  sharingWouldStopWrites,
 } from "../../metadata/index.ts";
 import type { Clock, Logger, Timers } from "../../ports.ts";
 import { commonLevel } from "../quorum/supported-levels.ts";
@@ -147,7 +148,8 @@ export class FeatureUpgrade {
     // Requests report only the use of later features, and the oldest levels cannot store the delay.
     if (metadata.image.featureLevel < LEVELS.safeRecovery) return "the cluster was upgraded from a version before 0.2";
     const elapsedMs = pending?.level === level ? this.#elapsedMs(pending) : 0;
-    return elapsedMs >= delayMs ? `feature.level.finalize.delay.ms=${delayMs} has passed` : null;
+    if (elapsedMs < delayMs || sharingWouldStopWrites(metadata.image)) return null;
+    return `feature.level.finalize.delay.ms=${delayMs} has passed`;
   }
 
   #elapsedMs({ elapsedMs }: PendingUpgrade): number {

@@ -37,6 +37,7 @@ function setup({ failed = [], stopped, machine }: Past = {}) {
     rack: "r",
     ...(machine !== undefined && { machine }),
     minInsyncReplicas: 2,
+    stated: new Map(),
     stoppedIncarnation: stopped ?? null,
     directoryStarts: 3,
     earlierDirectoryIds: [],
@@ -143,6 +144,9 @@ describe("register", () => {
     metadata.commit();
     time.endTurn();
     expect(metadata.proposed).toMatchObject([{ kind: "registerNode", machine: 7 }]);
+    metadata.commit();
+    time.endTurn();
+    expect(metadata.proposed).toMatchObject([{ kind: "alterNodeConfigs", nodeId: 1 }]);
     metadata.commit();
     time.endTurn();
     expect(events).toEqual(["registered"]);

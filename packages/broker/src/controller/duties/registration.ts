@@ -6,6 +6,7 @@
  * - in, but the registration was rejected: fence the earlier incarnation, which may hold an address that another needs
  * - in, and no node is registered: raise the new cluster to this version's feature level
  * - in, but registered at a lower feature level: register again with the newer fields
+ * - in, but the metadata lacks the node's current values of the shared settings: state them
  * - in, but fenced: unfence, since a node that can read the image is alive
  * - out, but not fenced: fence, so that leadership moves before the process stops (controlled shutdown)
  *
@@ -22,6 +23,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import type { TimerHandle } from "@chronik/wal";
+import type { SettingValues } from "../../config/index.ts";
 import type {
   CommandResult,
   Endpoint,
@@ -32,7 +34,7 @@ import type {
   TopicPartitions,
   UnsyncedReplica,
 } from "../../metadata/index.ts";
-import { FEATURE_LEVEL, isRemoved, LEVELS, storedTopic } from "../../metadata/index.ts";
+import { FEATURE_LEVEL, isRemoved, LEVELS, missingStatement, storedTopic } from "../../metadata/index.ts";
 import type { Address, Clock, Logger, Timers } from "../../ports.ts";
 import { ReplacedError } from "./replaced-error.ts";
 
@@ -63,8 +65,10 @@ export interface RegistrationOptions {
   readonly rack: string | null;
   /** See `NodeRegistration.machine`. */
   readonly machine?: NodeId;
-  /** The node's default of `min.insync.replicas`. */
+  /** The node's default of `min.insync.replicas`, until the nodes share their settings. */
   readonly minInsyncReplicas: number;
+  /** The shared settings that the node's own configuration has. */
+  readonly stated: SettingValues;
   /** The address at which other nodes reach this one. */
   readonly controller: Address;
   /** The previous incarnation, if it shut down cleanly; otherwise null. */
@@ -106,6 +110,7 @@ export class Registration {
   #fulfilled: (() => void) | null = null;
   #seenOwn = false;
   #wasRejected = false;
+  #lastKind: MetadataCommand["kind"] | null = null;
   #shouldLogWait = true;
   #proposing = false;
   #retry: TimerHandle | null = null;
@@ -204,7 +209,8 @@ export class Registration {
 
   /** The command that brings the image closer to the desired state; null if they match. */
   #missing(node: NodeRegistration | undefined, own: boolean): MetadataCommand | null {
-    const { featureLevel, nodes } = this.#options.metadata.image;
+    const { image } = this.#options.metadata;
+    const { featureLevel, nodes } = image;
     if (this.#desired.kind === "in" && nodes.size === 0 && featureLevel < FEATURE_LEVEL) {
       return { kind: "setFeatureLevel", level: FEATURE_LEVEL };
     }
@@ -229,6 +235,8 @@ export class Registration {
         ...newerFields,
       };
     }
+    const statement = this.#desired.kind === "in" && missingStatement(image, nodeId, this.#options.stated);
+    if (statement) return statement;
     if (node === undefined || !own || node.fenced === (this.#desired.kind === "out")) return null;
     return { kind: this.#desired.kind === "out" ? "fenceNode" : "unfenceNode", nodeId, nodeEpoch: node.nodeEpoch };
   }
@@ -272,12 +280,15 @@ export class Registration {
 
   #attempt(command: MetadataCommand): void {
     const nowMs = this.#options.clock.monotonicMs();
-    if (nowMs < this.#earliestMs) {
+    // The statement completes the registration, whose backoff would delay every start.
+    const followsRegistration = command.kind === "alterNodeConfigs" && this.#lastKind === "registerNode";
+    if (nowMs < this.#earliestMs && !followsRegistration) {
       this.#retryIn(this.#earliestMs - nowMs);
       return;
     }
     // The registration must follow without backoff.
-    if (command.kind !== "setFeatureLevel") this.#backOff(nowMs);
+    if (command.kind !== "setFeatureLevel" && !followsRegistration) this.#backOff(nowMs);
+    this.#lastKind = command.kind;
     this.#proposing = true;
     if (command.kind === "unfenceNode") {
       SIMULATION: globalThis.chronikSometimes?.("a fenced node requests to be unfenced");

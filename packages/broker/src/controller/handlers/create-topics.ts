@@ -194,7 +194,7 @@ function created(services: Services, topic: TopicImage, topicId: string): TopicR
     replicationFactor: topic.partitions[0]?.replicas.length ?? -1,
     configs: describeTopicConfigs(
       topic.configs,
-      services.options.nodeConfigs,
+      services.config.options.nodeConfigs,
       services.config.dynamic,
       inheritsUncleanDefault(topic),
     ).map((config) => ({

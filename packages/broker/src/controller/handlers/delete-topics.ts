@@ -42,7 +42,7 @@ function deleteOne(
   { context, propose }: { readonly context: RequestContext; readonly propose: ProposeInTime },
   done: (response: TopicResponse) => void,
 ): void {
-  if (services.options.deletesTopics === false) {
+  if (services.config.options.deletesTopics === false) {
     const errorMessage = "delete.topic.enable is false in the configuration of this node";
     return done({ ...wanted, errorCode: errorCodes.TOPIC_DELETION_DISABLED, errorMessage });
   }

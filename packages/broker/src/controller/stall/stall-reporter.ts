@@ -12,6 +12,7 @@
  */
 import type { BasicStatus, NodeId } from "@chronik/raft-core";
 import {
+  electionContext,
   LEVELS,
   leastInSync,
   type MetadataImage,
@@ -153,12 +154,13 @@ export class StallReporter {
 }
 
 /** Whether a partition with a replica on this node rejects writes until a further replica can write. */
-function isNeeded({ nodes, topics }: MetadataImage, node: NodeId): boolean {
-  for (const { partitions, configs } of topics.values()) {
-    for (const partition of partitions) {
+function isNeeded(image: MetadataImage, node: NodeId): boolean {
+  for (const topic of image.topics.values()) {
+    const context = electionContext(image, topic);
+    for (const partition of topic.partitions) {
       if (!partition.replicas.includes(node) || partition.leader === NO_LEADER) continue;
       const others = partition.isr.filter((member) => member !== node);
-      if (others.length < (leastInSync(partition, { nodes, configs }) ?? 1)) return true;
+      if (others.length < (leastInSync(partition, context) ?? 1)) return true;
     }
   }
   return false;

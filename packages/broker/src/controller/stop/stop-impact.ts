@@ -1,6 +1,13 @@
 /** Computes what stopping a set of nodes would do to the partitions and the quorum. */
 import type { NodeId } from "@chronik/raft-core";
-import { leastInSync, type MetadataImage, machineOf, NO_LEADER, type PartitionImage } from "../../metadata/index.ts";
+import {
+  electionContext,
+  leastInSync,
+  type MetadataImage,
+  machineOf,
+  NO_LEADER,
+  type PartitionImage,
+} from "../../metadata/index.ts";
 
 export interface StopScenario {
   readonly image: MetadataImage;
@@ -25,10 +32,11 @@ export function stopImpact({ image, voters, stopping, absent = [], isConnected }
   const stops = (node: NodeId): boolean => stopping.includes(node);
   const remains = (node: NodeId): boolean => !stops(node) && !absent.includes(node);
   let needing = 0;
-  for (const { partitions, configs } of image.topics.values()) {
-    for (const partition of partitions) {
+  for (const topic of image.topics.values()) {
+    const context = electionContext(image, topic);
+    for (const partition of topic.partitions) {
       if (partition.leader === NO_LEADER || !partition.isr.some(stops)) continue;
-      const least = leastInSync(partition, { nodes: image.nodes, configs }) ?? 1;
+      const least = leastInSync(partition, context) ?? 1;
       const left = partition.isr.filter((node) => remains(node) && isInSync(partition, node));
       if (left.length < Math.min(least, othersPossible(partition, stopping))) needing++;
     }

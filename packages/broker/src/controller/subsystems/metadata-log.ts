@@ -2,7 +2,7 @@ import type { Leadership, NodeId } from "@chronik/raft-core";
 import { InvariantError } from "@chronik/wal/internal";
 import type { DurableRaftLog } from "@chronik/wal/raft";
 import { listenerSettings } from "../../config/index.ts";
-import { ChangeLog, METADATA_RULES, MetadataLog } from "../../metadata/index.ts";
+import { ChangeLog, isSameConfigs, METADATA_RULES, MetadataLog } from "../../metadata/index.ts";
 import type { NodeContext, Subsystem } from "../../subsystem/index.ts";
 import { ProposalGatherer } from "../raft/proposal-gatherer.ts";
 import { RaftGroup } from "../raft/raft-group.ts";
@@ -56,9 +56,11 @@ export function metadataLogSubsystem(node: NodeContext, inputs: MetadataLogInput
     proposals,
     changeLog,
     bootstrapsLater,
-    onMetadata({ after, delta }) {
+    onMetadata({ after }) {
+      const before = config.dynamic.node;
       config.imageChanged(after);
-      if (delta.nodeConfigsChanged.includes(nodeId)) ports.listenerSettings?.use(listenerSettings(config.dynamic.node));
+      if (!isSameConfigs(before, config.dynamic.node))
+        ports.listenerSettings?.use(listenerSettings(config.dynamic.node));
     },
     whileOpen(lifetime) {
       lifetime.keep(metadata, changeLog);

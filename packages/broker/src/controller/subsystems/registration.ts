@@ -1,4 +1,5 @@
-import type { MetadataLog } from "../../metadata/index.ts";
+import { MIN_ISR } from "../../config/index.ts";
+import { type MetadataLog, unsharedSettings } from "../../metadata/index.ts";
 import type { NodeContext, Subsystem } from "../../subsystem/index.ts";
 import { DiskReport } from "../duties/disk-report.ts";
 import { Registration, type RegistrationOptions } from "../duties/registration.ts";
@@ -43,14 +44,15 @@ export function registrationSubsystem(node: NodeContext, inputs: RegistrationInp
 }
 
 function makeRegistration(node: NodeContext, { metadata, quorum, memory, logs }: RegistrationInputs): Registration {
-  const { ports, options, onFailure } = node;
+  const { ports, options, config, onFailure } = node;
   return new Registration({
     nodeId: options.nodeId,
     incarnation: options.incarnation,
     directoryId: options.directoryId,
     rack: options.rack,
     ...(options.machine !== undefined && options.machine !== options.nodeId && { machine: options.machine }),
-    minInsyncReplicas: options.topicDefaults.minInsyncReplicas,
+    minInsyncReplicas: Number(unsharedSettings(config.stated).get(MIN_ISR)),
+    stated: config.stated,
     controller: options.peering.address,
     directoryStarts: memory.starts,
     earlierDirectoryIds: options.earlierDirectoryIds ?? [],

@@ -24,7 +24,7 @@ function setup({ hasAuthorizer = true } = {}) {
   };
   const clock = { monotonicMs: vi.fn(() => 0) };
   const patterns = new TopicPatterns(topics, new RegexScheduler({ clock, timers: new ManualTurns() }));
-  const subscriptions = new Subscriptions(topics, patterns, hasAuthorizer);
+  const subscriptions = new Subscriptions(topics, patterns, () => hasAuthorizer);
   const roster = new Roster();
   let memberCount = 0;
   const join = (metadata: Partial<MemberMetadata>, maySee: ConsumerMember["maySee"] = () => true) => {

@@ -20,7 +20,7 @@ export interface Subscriber {
 export class Subscriptions {
   readonly #topics: TopicNames;
   readonly #patterns: TopicPatterns;
-  readonly #hasAuthorizer: boolean;
+  readonly #hasAuthorizer: () => boolean;
   /** The {@link TopicNames.version} for which the caches below are valid. */
   #cachedVersion: unknown = null;
   /** Topic sets by their sorted ids. Names cannot be the key, because a subscribed name may contain any separator. */
@@ -31,7 +31,7 @@ export class Subscriptions {
   #byMatches = new WeakMap<TopicMatches, WeakMap<ReadonlySet<TopicId>, ReadonlySet<TopicId>>>();
 
   /** Without an authorizer, {@link Subscriber.maySee} is ignored. */
-  constructor(topics: TopicNames, patterns: TopicPatterns, hasAuthorizer = true) {
+  constructor(topics: TopicNames, patterns: TopicPatterns, hasAuthorizer = (): boolean => true) {
     this.#topics = topics;
     this.#patterns = patterns;
     this.#hasAuthorizer = hasAuthorizer;
@@ -59,7 +59,7 @@ export class Subscriptions {
     // A member keeps an assigned topic until the expression has been matched against it.
     const unmatched = [...target.keys()].filter((topicId) => !matches.known.has(topicId) && this.#exists(topicId));
     const topics = unmatched.length === 0 ? matched : new Set([...matched, ...unmatched]);
-    if (!this.#hasAuthorizer) return topics;
+    if (!this.#hasAuthorizer()) return topics;
     const permitted = [...topics].filter((topicId) => {
       if (named.has(topicId)) return true;
       // Until its permissions are known, the member keeps its topics.

@@ -3,6 +3,7 @@ import type { NodeId } from "@chronik/raft-core";
 import { AGREED_CONFIGS, TOPIC_CONFIGS } from "../../config/index.ts";
 import type { AlterNodeConfigs } from "../command.ts";
 import { ALL_NODES, type MetadataImage } from "../image.ts";
+import { withAgreedSettings } from "./agree-on-settings.ts";
 import { changeConfig, isSameConfigs } from "./change-config.ts";
 import { mapPartitions, updatePartition } from "./election.ts";
 import { accept, type Outcome, reject } from "./outcome.ts";
@@ -27,7 +28,7 @@ export function applyAlterNodeConfigs(image: MetadataImage, command: AlterNodeCo
   const invalid = validateAgreedConfigs(nodeId, configs);
   if (invalid !== null) return reject(image, errorCodes.INVALID_CONFIG, invalid);
   if (isSameConfigs(configs, before)) return accept(image);
-  const changed = { ...image, nodeConfigs: withNodeConfigs(image, nodeId, configs) };
+  const changed = withAgreedSettings(image, { ...image, nodeConfigs: withNodeConfigs(image, nodeId, configs) });
   const decidesSame = nodeId !== ALL_NODES || AGREED_CONFIGS.every((name) => configs.get(name) === before.get(name));
   if (decidesSame) return accept(changed);
   // A new `min.insync.replicas` can invalidate an ELR, and unclean elections may now be allowed.

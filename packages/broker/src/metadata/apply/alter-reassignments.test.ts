@@ -129,7 +129,7 @@ describe("a reassignment", () => {
 
     it("is not canceled if one of them has left the ISR but is eligible to lead", () => {
       const made = new TestCluster();
-      for (const nodeId of [1, 2, 3, 4, 5]) made.do(registerNode(nodeId, { minInsyncReplicas: 3 }));
+      made.registerWithMinIsr(3, 1, 2, 3, 4, 5);
       made.topicOn(1, 2, 3).reassign(1, 2, 4, 5);
       made.changeIsr(1, 2, 4);
       made.fence(4);

@@ -5,6 +5,7 @@
  */
 import { AGREED_CONFIGS } from "../../config/index.ts";
 import { ALL_NODES, type MetadataImage, type TopicImage } from "../image.ts";
+import { sharedMinIsr } from "../shared-settings.ts";
 import type { ElectionContext } from "./eligible-replicas.ts";
 
 /** The topic's configurations over the cluster-wide ones. Only {@link AGREED_CONFIGS} may be read from the result. */
@@ -19,5 +20,6 @@ export function electionConfigs(
 
 /** Returns the context for elections in a topic. The image must already contain any change to the nodes. */
 export function electionContext(image: MetadataImage, topic: Pick<TopicImage, "configs">): ElectionContext {
-  return { nodes: image.nodes, configs: electionConfigs(image, topic), featureLevel: image.featureLevel };
+  const { nodes, featureLevel } = image;
+  return { nodes, configs: electionConfigs(image, topic), sharedMinIsr: sharedMinIsr(image), featureLevel };
 }

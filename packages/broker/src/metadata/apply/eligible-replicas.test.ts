@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { LEVELS } from "../feature-level.ts";
 import { PersistentMap } from "../persistent-map.ts";
 import { createTopic, registerNode, TestCluster, TOPIC_ID } from "../testing/cluster.ts";
 import { withConfigs } from "./election.ts";
@@ -102,8 +103,9 @@ describe("eligible leader replicas (KIP-966)", () => {
     expect(made.state).toBe("1@0 [1]");
   });
 
-  it("depend on the leader's own default, which may differ from the last leader's", () => {
+  it("depend on the leader's own default until the nodes share their settings", () => {
     const made = cluster();
+    made.image = { ...made.image, featureLevel: LEVELS.recovery };
     made.changeIsr(1);
     const { nodeEpoch: previousNodeEpoch } = made.node(1);
     made.do(registerNode(1, { incarnation: "again", previousNodeEpoch, minInsyncReplicas: 1 }));

@@ -7,7 +7,8 @@
  * ISR member is unproven after a crash (`unproven-replicas.ts`).
  *
  * The image and the leader must therefore use the same minimum: the topic's, else the cluster-wide one, else the
- * default in the leader's registration, which is fixed until it registers again.
+ * shared one. Until the nodes share their settings, the default in the leader's registration takes its place, which is
+ * fixed until it registers again.
  */
 import type { NodeId } from "@chronik/raft-core";
 import { ownTopicConfig } from "../../config/index.ts";
@@ -18,6 +19,7 @@ export interface ElectionContext {
   readonly nodes: MetadataImage["nodes"];
   /** Includes the cluster-wide defaults (`election-configs.ts`). */
   readonly configs: TopicImage["configs"];
+  readonly sharedMinIsr?: number | undefined;
   readonly featureLevel: number;
 }
 
@@ -32,11 +34,11 @@ export function neededInSync({ replicas, reassignment }: PartitionImage, minInsy
 /** The ISR size that the leader needs to advance the high watermark; undefined if the leader runs an older version. */
 export function leastInSync(
   partition: PartitionImage,
-  { nodes, configs }: Pick<ElectionContext, "nodes" | "configs">,
+  { nodes, configs, sharedMinIsr }: ElectionContext,
 ): number | undefined {
   const leaderDefault = nodes.get(partition.leader)?.minInsyncReplicas;
   if (leaderDefault === undefined) return undefined;
-  return neededInSync(partition, ownTopicConfig("min.insync.replicas", configs) ?? leaderDefault);
+  return neededInSync(partition, ownTopicConfig("min.insync.replicas", configs) ?? sharedMinIsr ?? leaderDefault);
 }
 
 /**

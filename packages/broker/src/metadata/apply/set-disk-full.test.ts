@@ -1,6 +1,6 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { describe, expect, it } from "vitest";
-import { registerNode, TestCluster } from "../testing/cluster.ts";
+import { TestCluster } from "../testing/cluster.ts";
 
 const clusterOf = (...replicas: number[]) => new TestCluster().register(1, 2, 3).topicOn(...replicas);
 
@@ -47,7 +47,7 @@ describe("a node whose disk is full", () => {
 
   it("stays eligible, but is elected after eligible replicas with free space", () => {
     const cluster = new TestCluster();
-    for (const nodeId of [1, 2, 3]) cluster.do(registerNode(nodeId, { minInsyncReplicas: 3 }));
+    cluster.registerWithMinIsr(3, 1, 2, 3);
     cluster.topicOn(1, 2, 3);
     cluster.fill(1);
     cluster.fence(2);

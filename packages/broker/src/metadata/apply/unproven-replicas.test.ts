@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { registerNode, TestCluster } from "../testing/cluster.ts";
+import { TestCluster } from "../testing/cluster.ts";
 
 function threeReplicas(): TestCluster {
   const cluster = new TestCluster();
-  for (const nodeId of [1, 2, 3]) cluster.do(registerNode(nodeId, { minInsyncReplicas: 1 }));
+  cluster.registerWithMinIsr(1, 1, 2, 3);
   return cluster.topicOn(1, 2, 3);
 }
 

@@ -2,6 +2,7 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import type { UnregisterNode } from "../command.ts";
 import type { MetadataImage } from "../image.ts";
+import { withAgreedSettings } from "./agree-on-settings.ts";
 import { withNodeConfigs } from "./alter-node-configs.ts";
 import { accept, type Outcome, reject } from "./outcome.ts";
 import { withoutJoined } from "./pending-rebalance.ts";
@@ -31,12 +32,8 @@ export function applyUnregisterNode(image: MetadataImage, command: UnregisterNod
   const nodes = new Map(image.nodes);
   nodes.delete(nodeId);
   const desiredRoles = new Map(image.desiredRoles).set(nodeId, { nodeId, directoryId, role: "removed" });
-  return accept({
-    ...withoutJoined(image, [nodeId]),
-    nodes,
-    desiredRoles,
-    nodeConfigs: withNodeConfigs(image, nodeId, new Map()),
-  });
+  const nodeConfigs = withNodeConfigs(image, nodeId, new Map());
+  return accept(withAgreedSettings(image, { ...withoutJoined(image, [nodeId]), nodes, desiredRoles, nodeConfigs }));
 }
 
 /** The partitions that have a replica on the node. */

@@ -3,7 +3,7 @@ import { createTopic, registerNode, TestCluster, TOPIC_ID } from "../testing/clu
 
 function clusterOf(minInsyncReplicas: number, ...replicas: number[]): TestCluster {
   const cluster = new TestCluster();
-  for (const nodeId of [1, 2, 3]) cluster.do(registerNode(nodeId, { minInsyncReplicas }));
+  cluster.registerWithMinIsr(minInsyncReplicas, 1, 2, 3);
   cluster.do(createTopic({ assignments: [replicas], configs: [{ name: "flush.messages", value: "100" }] }));
   return cluster;
 }

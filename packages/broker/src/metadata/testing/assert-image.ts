@@ -21,7 +21,7 @@
  */
 
 import { AGREED_CONFIGS } from "../../config/agreed-configs.ts";
-import { electionConfigs } from "../apply/election-configs.ts";
+import { electionConfigs, electionContext } from "../apply/election-configs.ts";
 import { leastInSync } from "../apply/eligible-replicas.ts";
 import { metricNameOf } from "../apply/topic-name.ts";
 import { awaitsOffers, isElectable, uncleanCandidates } from "../apply/unclean-election.ts";
@@ -179,8 +179,7 @@ function assertEligible(image: MetadataImage, partition: PartitionImage, topic: 
       `no member of ${at} could lead`,
     );
   else {
-    const isSmall =
-      isr.length < (leastInSync(partition, { nodes: image.nodes, configs: electionConfigs(image, topic) }) ?? 0);
+    const isSmall = isr.length < (leastInSync(partition, electionContext(image, topic)) ?? 0);
     check(isSmall || isr.some((nodeId) => unproven?.includes(nodeId)), `${at} is needed`);
   }
 }

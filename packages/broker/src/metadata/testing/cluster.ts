@@ -5,6 +5,7 @@ import type { MetadataRules } from "../apply/rules.ts";
 import type { CommandResult, CreateTopic, MetadataCommand, RegisterNode, TopicPartitions } from "../command.ts";
 import { FEATURE_LEVEL } from "../feature-level.ts";
 import { EMPTY_IMAGE, type MetadataImage, type PartitionImage, type TopicImage } from "../image.ts";
+import { setStatement } from "../shared-settings.ts";
 import { assertImage, assertSuccession } from "./assert-image.ts";
 
 /** Accepts any configuration except "bad", and treats "list" as a list. */
@@ -69,6 +70,16 @@ export class TestCluster {
   /** Registers these nodes. */
   register(...nodeIds: NodeId[]): this {
     for (const nodeId of nodeIds) this.do(registerNode(nodeId));
+    return this;
+  }
+
+  /** Registers nodes whose configurations all have this `min.insync.replicas`. */
+  registerWithMinIsr(minInsyncReplicas: number, ...nodeIds: NodeId[]): this {
+    const changes = [setStatement(new Map([["min.insync.replicas", String(minInsyncReplicas)]]))];
+    for (const nodeId of nodeIds) {
+      this.do(registerNode(nodeId, { minInsyncReplicas }));
+      this.do({ kind: "alterNodeConfigs", nodeId, replace: false, changes });
+    }
     return this;
   }
 

@@ -23,7 +23,10 @@ function acl(words: string): string {
 function cluster(acls: readonly string[], { superUsers = [] as string[], allowsEveryoneWithoutAcl = false } = {}) {
   const mapOf = (list: readonly string[]) => PersistentMap.of(list.map(acl).map((one) => [one, one] as const));
   let current = mapOf(acls);
-  const authorizer = new AclAuthorizer({ superUsers: new Set(superUsers), allowsEveryoneWithoutAcl }, () => current);
+  const authorizer = new AclAuthorizer(
+    () => ({ superUsers: new Set(superUsers), allowsEveryoneWithoutAcl }),
+    () => current,
+  );
   const clientOf = (principal: string, host: string) => ({ principal, clientHost: `/${host}`, listener: "PLAINTEXT" });
   return {
     change: (list: readonly string[]) => {

@@ -25,7 +25,7 @@ type Decisions = Map<string, boolean>;
  * Produce and Fetch check every topic of every request, so decisions are cached until an ACL changes.
  */
 export class AclAuthorizer implements Authorizer {
-  readonly #options: AclOptions;
+  readonly #currentOptions: () => AclOptions | undefined;
   readonly #acls: () => PersistentMap<string>;
   readonly #index = new AclIndex();
   /** The ACLs that the index was built from. */
@@ -33,15 +33,25 @@ export class AclAuthorizer implements Authorizer {
   /** The cache, by principal, address, and operation with resource type. */
   readonly #clients = new Map<string, Map<string, Map<number, Decisions>>>();
   #cachedCount = 0;
+  /** The value with which the cached decisions were made. */
+  #allowsEveryoneWithoutAcl = false;
 
-  /** @param acls Returns the current ACLs. */
-  constructor(options: AclOptions, acls: () => PersistentMap<string>) {
-    this.#options = options;
+  /**
+   * @param options Returns the current options, or undefined while everything is allowed.
+   * @param acls Returns the current ACLs.
+   */
+  constructor(options: () => AclOptions | undefined, acls: () => PersistentMap<string>) {
+    this.#currentOptions = options;
     this.#acls = acls;
   }
 
   allows(client: RequestOrigin, operation: ResourceOperation, type: ResourceType, name: string): boolean {
-    if (this.#options.superUsers.has(client.principal)) return true;
+    const options = this.#currentOptions();
+    if (options === undefined || options.superUsers.has(client.principal)) return true;
+    if (options.allowsEveryoneWithoutAcl !== this.#allowsEveryoneWithoutAcl) {
+      this.#allowsEveryoneWithoutAcl = options.allowsEveryoneWithoutAcl;
+      this.#clearCache();
+    }
     this.#refresh();
     const decisions = this.#decisionsOf(client, cacheKeyOf(operation, type));
     const known = decisions.get(name);
@@ -69,7 +79,7 @@ export class AclAuthorizer implements Authorizer {
 
   #allows(finding: Finding): boolean {
     if (finding.acl !== null) return finding.acl.permissionType === PERMISSION.allow;
-    return finding.isFree && this.#options.allowsEveryoneWithoutAcl;
+    return finding.isFree && this.#allowsEveryoneWithoutAcl;
   }
 
   #refresh(): void {
@@ -78,6 +88,10 @@ export class AclAuthorizer implements Authorizer {
       this.#index.update(PersistentMap.changesBetween(this.#indexed, acls));
       this.#indexed = acls;
     } else if (this.#cachedCount < DECISIONS_MAX) return;
+    this.#clearCache();
+  }
+
+  #clearCache(): void {
     this.#clients.clear();
     this.#cachedCount = 0;
   }

@@ -22,8 +22,7 @@ beforeEach(() => {
   world.denied = [];
 });
 
-it("handlers are not wrapped if everything is allowed", () => {
-  expect(authorized(handlers, { ports: {}, options: {} } as Services)).toBe(handlers);
+it("handlers are not wrapped if the program's authorizer allows everything", () => {
   expect(authorized(handlers, { ports: { authorizer: ALLOWS_ALL } } as Services)).toBe(handlers);
 });
 

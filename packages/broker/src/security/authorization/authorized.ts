@@ -13,10 +13,12 @@ import { userActions } from "./user-actions.ts";
 /** An authorizer that allows everything. */
 export const ALLOWS_ALL: Authorizer = { allows: () => true, allowsAny: () => true };
 
-/** Wraps each handler in the authorization rule of its API. Returns the handlers unchanged if everything is allowed. */
+type AuthorizingServices = Pick<Services, "ports" | "image" | "options" | "config">;
+
+/** Wraps each handler in the authorization rule of its API. No rule runs while everything is allowed. */
 export function authorized(
   handlers: ReadonlyMap<number, Handler>,
-  services: Pick<Services, "ports" | "image" | "options">,
+  services: AuthorizingServices,
 ): ReadonlyMap<number, Handler> {
   const authorizer = authorizerOf(services);
   if (authorizer === ALLOWS_ALL) return handlers;
@@ -26,24 +28,28 @@ export function authorized(
   );
 }
 
-/** Whether any request can be denied. */
-export function hasAuthorizer(services: Pick<Services, "ports" | "image" | "options">): boolean {
-  return authorizerOf(services) !== ALLOWS_ALL;
+/** Whether any request can be denied at present. Another node can enable the authorizer at any time. */
+export function hasAuthorizer({ ports, config }: AuthorizingServices): boolean {
+  return ports.authorizer === undefined ? config.options.acls !== undefined : ports.authorizer !== ALLOWS_ALL;
 }
 
-/** Returns the configured authorizer, or {@link ALLOWS_ALL}. */
-export function authorizerOf({ ports, options, image }: Pick<Services, "ports" | "image" | "options">): Authorizer {
+/** Returns the program's own authorizer, or else the one that applies the cluster's ACLs while they are enabled. */
+export function authorizerOf({ ports, config, image }: AuthorizingServices): Authorizer {
   if (ports.authorizer === ALLOWS_ALL) return ALLOWS_ALL;
   if (ports.authorizer !== undefined) return synchronous(ports.authorizer, ports.logger);
-  return options.acls === undefined ? ALLOWS_ALL : new AclAuthorizer(options.acls, () => image().access.acls);
+  return new AclAuthorizer(
+    () => config.options.acls,
+    () => image().access.acls,
+  );
 }
 
-function withRule({ api, handle }: Handler, scope: AuthorizationScope, { image }: Pick<Services, "image">): Handler {
+function withRule({ api, handle }: Handler, scope: AuthorizationScope, services: AuthorizingServices): Handler {
   const rule = RULES.get(api.key)!;
   const changesCluster = ADMIN_CHANGES.has(api.key);
   return {
     api,
     handle(request, context, respond) {
+      if (!hasAuthorizer(services)) return handle(request, context, respond);
       const verdict = rule.authorize(request, new Rights(context, scope));
       if ("response" in verdict) return respond(verdict.response);
       const { complete } = verdict;
@@ -51,7 +57,7 @@ function withRule({ api, handle }: Handler, scope: AuthorizationScope, { image }
         return handle(verdict.request, context, respond);
       }
       const changesUsers = api.key === alterUserScramCredentials.key;
-      const actions = changesUsers ? userActions(image(), verdict.request as never) : undefined;
+      const actions = changesUsers ? userActions(services.image(), verdict.request as never) : undefined;
       handle(verdict.request, context, (response) => {
         if (changesCluster) scope.audit.changed(api, context, verdict.request, response, actions);
         respond(response === null || complete === undefined ? response : complete(response));
@@ -60,7 +66,7 @@ function withRule({ api, handle }: Handler, scope: AuthorizationScope, { image }
   };
 }
 
-function topicsOf({ image, options }: Pick<Services, "image" | "options">): KnownTopics {
+function topicsOf({ image, options }: AuthorizingServices): KnownTopics {
   return {
     nameOf: (topicId) => image().topics.get(topicId)?.name,
     names: () => image().topicIdByName.keys(),

@@ -81,8 +81,9 @@ function outcome({ api, version = api.versionMax, request, handlerResponse }: Ca
 /** ACLs decide the actions under test. Alice may do everything else. */
 function authorizerOf(refused: readonly string[], acls: readonly Acl[]): Authorizer {
   const entries = acls.map(writeAcl).map((one) => [one, one] as const);
-  const byAcls = new AclAuthorizer({ superUsers: new Set(), allowsEveryoneWithoutAcl: false }, () =>
-    PersistentMap.of(entries),
+  const byAcls = new AclAuthorizer(
+    () => ({ superUsers: new Set(), allowsEveryoneWithoutAcl: false }),
+    () => PersistentMap.of(entries),
   );
   const alice = { principal: "User:alice", clientHost: "/10.0.0.1", listener: "PLAINTEXT" };
   return {

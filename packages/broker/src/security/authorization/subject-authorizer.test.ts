@@ -20,7 +20,7 @@ function stored(acls: readonly string[]): () => PersistentMap<string> {
 }
 
 function allowed(acls: readonly string[], subject: string | null, allowsEveryoneWithoutAcl = false): string[] {
-  const authorizer = new SubjectAuthorizer({ superUsers: new Set(), allowsEveryoneWithoutAcl }, stored(acls));
+  const authorizer = new SubjectAuthorizer(() => ({ superUsers: new Set(), allowsEveryoneWithoutAcl }), stored(acls));
   return OPERATIONS.filter((operation) => authorizer.allows(alice, operation, subject));
 }
 
@@ -70,7 +70,7 @@ describe("SubjectAuthorizer", () => {
 
   it("does not count as permission to write to any topic", () => {
     const options = { superUsers: new Set<string>(), allowsEveryoneWithoutAcl: false };
-    const authorizer = new AclAuthorizer(options, stored([acl("Subject:orders-value", OPERATION.write)]));
+    const authorizer = new AclAuthorizer(() => options, stored([acl("Subject:orders-value", OPERATION.write)]));
     expect(authorizer.allowsAny(alice, "write", "topic")).toBe(false);
   });
 });

@@ -45,7 +45,7 @@ type Client = Pick<RequestOrigin, "principal" | "clientHost">;
  * that is denied everything on the cluster and on all topics is locked out, whatever the ACLs of a subject allow.
  */
 export class SubjectAuthorizer {
-  readonly #options: AclOptions;
+  readonly #options: () => AclOptions | undefined;
   readonly #acls: () => PersistentMap<string>;
   readonly #subjects = new AclIndex();
   readonly #others = new AclIndex();
@@ -53,15 +53,19 @@ export class SubjectAuthorizer {
   /** The last client address, parsed. A list checks many subjects for one client. */
   #host: { readonly text: string; readonly parsed: Host } | undefined;
 
-  /** @param acls Returns the current ACLs. */
-  constructor(options: AclOptions, acls: () => PersistentMap<string>) {
+  /**
+   * @param options Returns the current options, or undefined while everything is allowed.
+   * @param acls Returns the current ACLs.
+   */
+  constructor(options: () => AclOptions | undefined, acls: () => PersistentMap<string>) {
     this.#options = options;
     this.#acls = acls;
   }
 
   /** @param subject Null stands for the registry's global configuration, which follows the ACLs of the cluster. */
   allows(client: Client, operation: SubjectOperation, subject: string | null): boolean {
-    if (this.#options.superUsers.has(client.principal)) return true;
+    const options = this.#options();
+    if (options === undefined || options.superUsers.has(client.principal)) return true;
     this.#refresh();
     const { principal, clientHost } = client;
     if (this.#host?.text !== clientHost) this.#host = { text: clientHost, parsed: hostAt(clientHost) };
@@ -83,7 +87,7 @@ export class SubjectAuthorizer {
     if (topic !== undefined) findings.push(find(this.#others, RESOURCE_TYPE.topic, topic));
     const deciding = findings.find(({ acl }) => acl !== null);
     if (deciding !== undefined) return isAllowed(deciding);
-    return this.#options.allowsEveryoneWithoutAcl && findings.every((each) => each.acl === null && each.isFree);
+    return options.allowsEveryoneWithoutAcl && findings.every((each) => each.acl === null && each.isFree);
   }
 
   #refresh(): void {

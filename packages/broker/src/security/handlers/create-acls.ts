@@ -16,7 +16,7 @@ import { NO_AUTHORIZER } from "./no-authorizer.ts";
  */
 export function createAclsHandler(services: Services): Handler<typeof createAcls> {
   return handler(createAcls, ({ creations }, _context, respond) => {
-    if (services.options.acls === undefined) return respond({ results: creations.map(() => NO_AUTHORIZER) });
+    if (services.config.options.acls === undefined) return respond({ results: creations.map(() => NO_AUTHORIZER) });
     const acls = creations.map(({ resourcePatternType: patternType, ...acl }) => ({ ...acl, patternType }));
     const problems = acls.map(aclProblem);
     const stored = acls.filter((_acl, index) => problems[index] === null).map(writeAcl);

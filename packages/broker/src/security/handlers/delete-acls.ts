@@ -18,7 +18,7 @@ export function deleteAclsHandler(services: Services): Handler<typeof deleteAcls
   return handler(deleteAcls, ({ filters }, _context, respond) => {
     const reject = (errorCode: number, errorMessage: string | null) =>
       respond({ filterResults: filters.map(() => ({ errorCode, errorMessage, matchingAcls: [] })) });
-    if (services.options.acls === undefined) return reject(NO_AUTHORIZER.errorCode, NO_AUTHORIZER.errorMessage);
+    if (services.config.options.acls === undefined) return reject(NO_AUTHORIZER.errorCode, NO_AUTHORIZER.errorMessage);
     const wanted = filters.map(filterOf);
     // An empty change acts as a read barrier, so that the filters see every ACL acknowledged before this request.
     alterAcls(services, { stored: [], adds: false }, ({ error, message }) => {

@@ -15,7 +15,7 @@ import { NO_AUTHORIZER } from "./no-authorizer.ts";
  */
 export function describeAclsHandler(services: Services): Handler<typeof describeAcls> {
   return handler(describeAcls, (request, _context, respond) => {
-    if (services.options.acls === undefined) return respond({ ...NO_AUTHORIZER, resources: [] });
+    if (services.config.options.acls === undefined) return respond({ ...NO_AUTHORIZER, resources: [] });
     const filter: AclFilter = {
       resourceType: request.resourceTypeFilter,
       patternType: request.patternTypeFilter,

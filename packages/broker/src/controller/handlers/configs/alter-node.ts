@@ -14,6 +14,7 @@ import {
   listenerSettings,
   NODE_CONFIG_SYNONYMS,
   SHOWN_NODE_CONFIGS,
+  safetyNearMiss,
   securityNearMiss,
 } from "../../../config/index.ts";
 import type { AlterNodeConfigs, CommandResult } from "../../../metadata/index.ts";
@@ -23,7 +24,9 @@ import {
   isHeld,
   LEVELS,
   pendingUpgrade,
+  STATEMENT,
   setRaiseRequest,
+  setStatement,
   UPGRADE_STATE_NAMES,
 } from "../../../metadata/index.ts";
 import type { ProposeInTime, Services } from "../../../requests/index.ts";
@@ -56,7 +59,8 @@ export function alterNode(
   if (services.image().featureLevel < LEVELS.nodeConfigs) return done(belowFeatureLevel(command));
   const rejection = validate(services, command);
   if (rejection !== null) return done(rejection);
-  const proceed = () => (validateOnly ? done(SUCCESS) : propose(finalizingIfHoldEnds(services, command), done));
+  const complete = () => keepingStatement(services, finalizingIfHoldEnds(services, command));
+  const proceed = () => (validateOnly ? done(SUCCESS) : propose(complete(), done));
   // A replacement also removes the listener settings that it does not name.
   const removes = replace && listenerSettings(services.image().nodeConfigs.get(command.nodeId) ?? new Map()).size > 0;
   if (removes || command.changes.some(({ name }) => isDynamicListenerConfig(name))) {
@@ -81,6 +85,11 @@ function keepingHold({ image }: Services, resource: ResourceChanges): ResourceCh
   return { ...resource, replace: false, changes: [...resource.changes, ...deletions] };
 }
 
+/** A replacement of this node's configurations would also remove its statement of the shared settings. */
+function keepingStatement({ config }: Services, command: AlterNodeConfigs): AlterNodeConfigs {
+  return command.replace ? { ...command, changes: [...command.changes, setStatement(config.stated)] } : command;
+}
+
 /** Deleting the hold finalizes an upgrade that all nodes have received. */
 function finalizingIfHoldEnds({ image }: Services, command: AlterNodeConfigs): AlterNodeConfigs {
   const { nodeId, changes } = command;
@@ -99,7 +108,7 @@ function checkListeners(
   done: (result: CommandResult) => void,
 ): void {
   const { ports } = services;
-  const { image: after } = dryRun(services, command);
+  const { image: after } = dryRun(services, keepingStatement(services, command));
   const settings = listenerSettings(after.nodeConfigs.get(command.nodeId) ?? new Map());
   if (ports.listenerSettings === undefined) return proceed();
   ports.listenerSettings.check(settings, (problem) => {
@@ -130,6 +139,9 @@ function validate(services: Services, command: AlterNodeConfigs): CommandResult 
   if (internal !== undefined) {
     const message = `${internal.name} is internal state of the controller; use chronik features`;
     return { error: errorCodes.INVALID_REQUEST, message };
+  }
+  if (command.changes.some(({ name }) => name === STATEMENT)) {
+    return { error: errorCodes.INVALID_REQUEST, message: `${STATEMENT} follows from the node's configuration` };
   }
   const set = command.changes.filter(({ operation }) => operation !== "delete").map(({ name }) => name);
   for (const name of set) {
@@ -173,7 +185,7 @@ function whyNameRejected({ ports }: Services, nodeId: number, name: string): Com
   }
   if (!isUnknownConfig(name)) return null;
   const nearMiss = securityNearMiss(name);
-  const meant = nearMiss?.meant ?? nearestName(name, SHOWN_NODE_CONFIGS);
+  const meant = nearMiss?.meant ?? safetyNearMiss(name, { isVariable: false }) ?? nearestName(name, SHOWN_NODE_CONFIGS);
   if (nearMiss === undefined && meant === undefined) return null;
   const advice = meant === undefined ? "check the name of this security setting" : `did you mean ${meant}?`;
   return { error: errorCodes.INVALID_CONFIG, message: `unknown configuration ${name}; ${advice}` };

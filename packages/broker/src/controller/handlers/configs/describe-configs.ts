@@ -85,7 +85,7 @@ function describe(services: Services, resource: Resource, request: Request): Res
 
 function lookUp(services: Services, resource: Resource): DescribedConfig[] | CommandResult {
   const { resourceType, resourceName } = resource;
-  const { nodeId, nodeConfigs, machine } = services.options;
+  const { nodeId, nodeConfigs, machine } = services.config.options;
   const { dynamic } = services.config;
   if (resourceType === CONFIG_RESOURCE.topic) {
     const image = services.image();
@@ -123,7 +123,7 @@ function lookUp(services: Services, resource: Resource): DescribedConfig[] | Com
 }
 
 /** The default replication factor depends on the current number of nodes. */
-function withCurrentDefaults({ options, topics }: Services): NodeConfigMap {
+function withCurrentDefaults({ config: { options }, topics }: Services): NodeConfigMap {
   const name = "default.replication.factor";
   if (options.nodeConfigs.has(name)) return options.nodeConfigs;
   const value = String(topics.replicationFactorDefault);

@@ -1,0 +1,92 @@
+/**
+ * What each node states about the [shared settings](../config/shared-settings.ts), and the values that follow.
+ *
+ * A statement is a dynamic configuration of its node, which clients can neither see nor change. Release 0.5 stores such
+ * a value without reading it, so the nodes state their settings before an upgrade is finalized. The finalization thus
+ * applies the agreed values in one step, and can be previewed.
+ */
+import type { NodeId } from "@chronik/raft-core";
+import {
+  agreeOnSettings,
+  MIN_ISR,
+  type SettingValues,
+  SHARED_SETTINGS,
+  type StartOptions,
+  statedSettings,
+  unsetValue,
+} from "../config/index.ts";
+import type { AlterNodeConfigs, ConfigChange } from "./command.ts";
+import { LEVELS } from "./feature-level.ts";
+import type { MetadataImage } from "./image.ts";
+
+export const STATEMENT = "chronik.stated.settings";
+
+const NONE: SettingValues = new Map();
+
+type Image = Pick<MetadataImage, "nodeConfigs">;
+
+/** Returns undefined if the node has never stated its settings. */
+export function statementOf({ nodeConfigs }: Image, nodeId: NodeId): SettingValues | undefined {
+  const text = nodeConfigs.get(nodeId)?.get(STATEMENT);
+  return text === undefined ? undefined : new Map(new URLSearchParams(text));
+}
+
+export function setStatement(stated: SettingValues): ConfigChange {
+  return { name: STATEMENT, operation: "set", value: new URLSearchParams([...stated]).toString() };
+}
+
+/** Returns the command that stores a node's statement, or null if the image needs none. */
+export function missingStatement(image: MetadataImage, nodeId: NodeId, stated: SettingValues): AlterNodeConfigs | null {
+  const change = setStatement(stated);
+  // During an upgrade, an empty statement distinguishes the node from one that still runs the earlier release.
+  const stored = image.nodeConfigs.get(nodeId)?.get(STATEMENT) ?? (sharesSettings(image) ? "" : undefined);
+  if (stored === change.value || image.featureLevel < LEVELS.nodeConfigs) return null;
+  return { kind: "alterNodeConfigs", nodeId, replace: false, changes: [change] };
+}
+
+/** Whether the nodes use the agreed values, instead of each its own. */
+export function sharesSettings({ featureLevel }: Pick<MetadataImage, "featureLevel">): boolean {
+  return featureLevel >= LEVELS.safeDefaults;
+}
+
+/** Returns the values on which the registered nodes agree. */
+export function agreedSettings(image: MetadataImage): SettingValues {
+  const nodes = [...image.nodes.keys()].sort((one, other) => one - other);
+  const statements = nodes.map((nodeId) => statementOf(image, nodeId) ?? NONE);
+  return agreeOnSettings(image.sharedSettings ?? NONE, statements);
+}
+
+/** Returns the values that a node uses until the upgrade is finalized: its own, and the earlier default minimum ISR. */
+export function unsharedSettings(stated: SettingValues): SettingValues {
+  return new Map([[MIN_ISR, "1"], ...stated]);
+}
+
+/** Returns the values that a node with this statement uses. */
+export function settingsInEffect(image: MetadataImage, nodeId: NodeId, stated: SettingValues): SettingValues {
+  if (!sharesSettings(image)) return unsharedSettings(stated);
+  const shared = new Map(image.sharedSettings);
+  if (missingStatement(image, nodeId, stated) === null) return shared;
+  // A node that was restarted with a longer retention must not delete anything before its statement is committed.
+  for (const [name, { safer }] of SHARED_SETTINGS) {
+    const own = stated.get(name);
+    if (own !== undefined) shared.set(name, safer?.(shared.get(name) ?? unsetValue(name), own) ?? own);
+  }
+  return shared;
+}
+
+/**
+ * Returns the values that the cluster will use once the node has stated its settings and an upgrade is finalized.
+ * Nodes that run the earlier release are left out, because their settings are unknown.
+ */
+export function expectedSettings(image: MetadataImage, options: StartOptions): SettingValues {
+  const statements = [...new Set([...image.nodes.keys(), options.nodeId])]
+    .sort((one, other) => one - other)
+    .map((nodeId) => (nodeId === options.nodeId ? statedSettings(options) : statementOf(image, nodeId)))
+    .flatMap((statement) => statement ?? (sharesSettings(image) ? NONE : []));
+  return agreeOnSettings(image.sharedSettings ?? NONE, statements);
+}
+
+/** Returns the minimum ISR of topics without a dynamic value, or undefined if each leader uses its own. */
+export function sharedMinIsr(image: Pick<MetadataImage, "featureLevel" | "sharedSettings">): number | undefined {
+  return sharesSettings(image) ? Number(image.sharedSettings?.get(MIN_ISR) ?? unsetValue(MIN_ISR)) : undefined;
+}
