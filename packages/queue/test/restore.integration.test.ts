@@ -48,7 +48,9 @@ async function fillQueue({ brokers }: Kafka, runs: Runs): Promise<void> {
   await queue.addBulk(["first", "stuck", "done", "bad-kept", "bad-discarded"].map((data) => ({ data })));
   await queue.add("delivered", { delay: 1 });
   const { worker, completed, failed } = openWorker("emails", runs.handler, { brokers, concurrency: 10 });
-  await until(() => completed.length === 3 && failed.length === 2);
+  await until(() => completed.length === 3 && failed.length === 2 && runs.counts.stuck === 1);
+  // The broker writes a dead letter after it has acknowledged the failure.
+  await eventually("the dead letters", async () => (await queue.getDeadLetters()).length === 2);
   const letters = await queue.getDeadLetters();
   await queue.discardDeadLetters({ id: letters.find(({ data }) => data === "bad-discarded")!.id });
   await worker.close(true);
@@ -78,6 +80,19 @@ async function finishJobs(kafka: Kafka, runs: Runs, topic = "emails"): Promise<v
   await eventually("the end of the scheduled jobs", () => isIdle(0));
 }
 
+/** Returns the times at which topics of the name were deleted, once the backup has the final points of this many. */
+async function deletionTimes(kafka: Pick<Kafka, "brokers">, name: string, count: number): Promise<string[]> {
+  // The listing fails until the first restore point exists.
+  await backUp(kafka);
+  let times: string[] = [];
+  await eventually(`the final points of ${name}`, async () => {
+    const rows = (await succeed(kafka, "backup list --deleted")).split("\n").map((line) => line.split(/ +/));
+    times = rows.filter(([, topic]) => topic === name).map(([time]) => time!);
+    return times.length === count;
+  });
+  return times;
+}
+
 test("a queue is restored through a failover, and each job runs as if nothing had happened", async ({
   bucket,
   cwd,
@@ -88,6 +103,7 @@ test("a queue is restored through a failover, and each job runs as if nothing ha
   const runs = new Runs();
   await fillQueue(cluster, runs);
   for (const topic of TOPICS) await cluster.deleteTopic(topic);
+  for (const topic of TOPICS) await deletionTimes(cluster, topic, 1);
   const plan = JSON.parse(await succeed(cluster, "restore --topic emails --dry-run --json"));
   expect(plan).toMatchObject({
     groups: [{ group: "emails", type: "share", partitions: 1 }],
@@ -128,7 +144,7 @@ test.for([
   await fillQueue(kafka, runs);
   for (const topic of steps.deleted) {
     await kafka.deleteTopic(topic);
-    await backUp(kafka);
+    await deletionTimes(kafka, topic, 1);
   }
   for (const topic of steps.restored) await succeed(kafka, `restore --topic ${topic}`);
   runs.isRestored = true;
@@ -136,17 +152,6 @@ test.for([
   await finishJobs(kafka, runs);
   expect(runs.counts).toEqual(ONCE_EACH);
 });
-
-/** Returns the times at which topics of the name were deleted, once the backup has this many. */
-async function deletionTimes(kafka: Parameters<typeof succeed>[0], name: string, count: number): Promise<string[]> {
-  let times: string[] = [];
-  await eventually(`the final points of ${name}`, async () => {
-    const rows = (await succeed(kafka, "backup list --deleted")).split("\n").map((line) => line.split(/ +/));
-    times = rows.filter(([, topic]) => topic === name).map(([time]) => time!);
-    return times.length === count;
-  });
-  return times;
-}
 
 /** In the order of the guide's table. */
 const SINGLE_TOPICS = ["emails.scheduled", "dlq.emails", "emails"];
@@ -197,7 +202,8 @@ test.for([
       for (const topic of deleted) await kafka.deleteTopic(topic);
     }
 
-    const times = await Promise.all(restored.map((topic) => deletionTimes(kafka, topic, 2)));
+    const times: string[][] = [];
+    for (const topic of restored) times.push(await deletionTimes(kafka, topic, 2));
     for (const [index, topic] of restored.entries()) {
       const output = await succeed(kafka, `restore --topic ${topic} --at ${times[index]![0]}`);
       expect(output).not.toContain("stop the topic's consumers");
@@ -267,14 +273,13 @@ test("a new cluster that is restored to the deletion of a queue loses and repeat
   const kafka = await start({ configs: { ...bucket.configs, ...FAST } });
   const runs = new Runs();
   await fillQueue(kafka, runs);
-  const list = () => succeed(kafka, "backup list --deleted --json");
+  const times: string[] = [];
   for (const topic of TOPICS) {
     await kafka.deleteTopic(topic);
-    await eventually(`the final point of ${topic}`, async () => (await list()).includes(`"${topic}"`));
+    times.push(...(await deletionTimes(kafka, topic, 1)));
   }
-  const { time } = JSON.parse((await list()).split("\n")[0]!);
   await kafka.close();
-  expect(await spawn(cwd, `restore --from ${bucket.url} --data new --at ${time}`)).toMatchObject({ code: 0 });
+  expect(await spawn(cwd, `restore --from ${bucket.url} --data new --at ${times[0]}`)).toMatchObject({ code: 0 });
   const restored = await start({ dataDir: join(cwd, "new"), configs: FAST });
   const queue = openQueue<string>("emails", { brokers: restored.brokers });
   expect(await queue.getJobCounts()).toMatchObject({ waiting: 2 });
