@@ -91,9 +91,6 @@ spec:
               value: 0@chronik-0.chronik:9192,1@chronik-1.chronik:9192,2@chronik-2.chronik:9192
             - name: KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS
               value: chronik-0.chronik:9192,chronik-1.chronik:9192,chronik-2.chronik:9192
-            # A new cluster needs all initial voters, so two empty volumes cannot replace the data of the third.
-            - name: KAFKA_CLUSTER_BOOTSTRAP_POLICY
-              value: all
             - name: KAFKA_CHRONIK_CLUSTER_SECRET
               valueFrom:
                 secretKeyRef:

@@ -89,7 +89,9 @@ it(
   "serves topics and groups while one of three nodes has never appeared, and again while one is down",
   LONG,
   async () => {
-    await Promise.all([1, 2].map((node) => start(node, ...VOTERS())));
+    await Promise.all(
+      [1, 2].map((node) => start(node, ...VOTERS(), "--override", "cluster.bootstrap.policy=majority")),
+    );
     const client = new AdminClient(servers(2, 1));
     const orders = await create(client, "orders");
     expect(orders).toMatchObject({ errorCode: 0, replicationFactor: 2 });

@@ -34,10 +34,15 @@ const raftAddress = (node: number) => `127.0.0.1:${server(node).port + RAFT_PORT
 
 /** Always uses the same configuration. */
 function start(node: number): ChronikProcess {
+  return startWith(node, []);
+}
+
+function startWith(node: number, flags: readonly string[]): ChronikProcess {
   const voters = initialVoters.map((voter) => `${voter}@${raftAddress(voter)}`).join(",");
   const listeners = `listeners=PLAINTEXT://127.0.0.1:${server(node).port},CONTROLLER://${raftAddress(node)}`;
   const identity = ["--node-id", String(node), "--cluster-id", "test", "--data", `node-${node}`, "--admin-port", "0"];
-  const chronik = new ChronikProcess(["start", ...identity, "--override", listeners, "--voters", voters], { cwd });
+  const args = ["start", ...identity, "--override", listeners, "--voters", voters, ...flags];
+  const chronik = new ChronikProcess(args, { cwd });
   nodes.set(node, chronik);
   return chronik;
 }
@@ -127,7 +132,8 @@ it("distinguishes two clusters with the same id, and returns to the one with the
   const producer = await runningCluster();
   await stop("SIGKILL", 1, 2, 3);
   loseDisks(1, 2);
-  await Promise.all([1, 2].map((node) => start(node).prints(READY)));
+  const unsafe = ["--override", "cluster.bootstrap.policy=majority"];
+  await Promise.all([1, 2].map((node) => startWith(node, unsafe).prints(READY)));
   start(3);
   const output = /two clusters have the id test/;
   await Promise.all([1, 2, 3].map((node) => nodes.get(node)!.prints(output)));

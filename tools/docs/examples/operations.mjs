@@ -13,7 +13,7 @@ export async function followOperations({ steps, directory, tarball, root }) {
   mkdirSync(project);
   await steps.try("operations: check-health", async () => {
     // The page shows a cluster that has the required settings.
-    const settings = { KAFKA_MIN_INSYNC_REPLICAS: "2", KAFKA_CLUSTER_BOOTSTRAP_POLICY: "all" };
+    const settings = { KAFKA_MIN_INSYNC_REPLICAS: "2" };
     const cluster = await Cluster.prepare(project, { ...environment, ...settings });
     try {
       await cluster.start();

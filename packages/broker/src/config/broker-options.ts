@@ -150,7 +150,7 @@ export interface BrokerOptions {
    */
   readonly voters: readonly NodeId[];
   readonly peering: PeeringOptions;
-  /** Default: `majority`. */
+  /** Default: `all`. */
   readonly bootstrapPolicy?: BootstrapPolicy;
 
   /** Defaults for configurations that a topic does not override. */

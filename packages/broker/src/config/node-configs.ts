@@ -136,11 +136,11 @@ const IDENTITY = {
   }),
   "cluster.bootstrap.policy": choiceConfig({
     choices: ["majority", "all", "never"],
-    default: "majority",
+    default: "all",
     doc:
-      "When an initial voter with an empty data directory starts a new cluster. With majority, it waits 5 s for " +
-      "missing voters. With all, every initial voter must respond, so unmounted disks cannot start a second cluster " +
-      "while one voter has its data. With never, it only joins an existing cluster; set that after the first start.",
+      "When an initial voter with an empty data directory starts a new cluster, if nothing shows that one exists. " +
+      "With all, every initial voter must respond. With majority, it waits only 5 s for missing voters, so two empty " +
+      "disks can start a second cluster. With never, it only joins an existing cluster.",
   }),
   "feature.level.finalize.delay.ms": longConfig({
     default: FINALIZE_DELAY_MS,

@@ -5,9 +5,9 @@ import { TestCluster } from "./testing/test-cluster.ts";
 
 type Policy = NonNullable<BrokerOptions["bootstrapPolicy"]>;
 
-function setup(bootstrapPolicy: Policy, nodeCount = 3) {
+function setup(bootstrapPolicy: Policy | undefined, nodeCount = 3) {
   /** Nodes read this at each start. */
-  const broker = { bootstrapPolicy };
+  const broker = { ...(bootstrapPolicy && { bootstrapPolicy }) };
   const world = new TestCluster({ seed: 1, knobs: { nodeCount, broker } });
   const { cluster } = world;
   const start = (...ids: number[]) => {
@@ -39,14 +39,14 @@ function unmounted(policy: Policy, nodeCount: number, ids: readonly number[]) {
 }
 
 describe("the first start", () => {
-  it("needs two of three voters by default", () => {
+  it("needs two of three voters with the policy majority", () => {
     const { cluster, start } = setup("majority");
     start(1, 2);
     expect(cluster.readyNodes).toEqual([1, 2]);
   });
 
-  it("waits for the last voter with the policy all", () => {
-    const { cluster, start } = setup("all");
+  it("waits for the last voter by default", () => {
+    const { cluster, start } = setup(undefined);
     start(1, 2);
     expect(cluster.readyNodes).toEqual([]);
     expect(cluster.node(1)!.bootstrapBlocker).toMatch(/no response from node 3\b.*start the missing nodes/);

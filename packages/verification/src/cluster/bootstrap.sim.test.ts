@@ -12,6 +12,8 @@ import { TestClient } from "./testing/test-client.ts";
 import { TestCluster } from "./testing/test-cluster.ts";
 
 const TOPIC = "t";
+/** The policy under which a second cluster is possible. */
+const MAJORITY = { broker: { bootstrapPolicy: "majority" } } as const;
 
 function topicCount(world: TestCluster, node: NodeId): number | undefined {
   return world.cluster.node(node)?.status()?.topicCount;
@@ -27,7 +29,7 @@ function leader(world: TestCluster, node: NodeId): NodeId | null | undefined {
 
 /** Starts a cluster of three with a topic, in which each initial voter's directory id is recorded. */
 function running(seed: number): TestCluster {
-  const world = new TestCluster({ seed });
+  const world = new TestCluster({ seed, knobs: MAJORITY });
   world.startAll();
   new TestClient(world).createTopic(TOPIC);
   const isWritten = (id: NodeId) => world.cluster.inspect(id)?.quorum.configuration.identities?.length === 3;
@@ -74,7 +76,7 @@ describe.each(seeds(2))("initial voters with empty directories, seed %i", (seed)
   });
 
   it("bootstrap without a missing voter after a delay, and add it when it starts", () => {
-    const world = new TestCluster({ seed });
+    const world = new TestCluster({ seed, knobs: MAJORITY });
     start(world, 1);
     world.queue.runFor(2 * INITIAL_VOTERS_WAIT_MS);
     start(world, 2);

@@ -12,7 +12,7 @@ const PARTITION_COUNT = 6;
 
 /** Starts three machines with two nodes each. The first node on each machine is a voter. */
 function setup(seed: number) {
-  const broker = { voters: FIRST_NODES, replicationFactorDefault: null };
+  const broker = { voters: FIRST_NODES, replicationFactorDefault: null, bootstrapPolicy: "majority" as const };
   const knobs = { nodeCount: 6, nodesPerMachine: 2, joinersVote: false, broker };
   return new TestCluster({ seed, knobs });
 }

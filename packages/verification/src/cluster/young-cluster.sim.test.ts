@@ -9,7 +9,7 @@ const OFFSETS_TOPIC = "__consumer_offsets";
 
 /** Starts two of three initial voters, with a topic and the offsets topic. The third has never started. */
 function withoutTheThird(seed: number) {
-  const world = new TestCluster({ seed });
+  const world = new TestCluster({ seed, knobs: { broker: { bootstrapPolicy: "majority" } } });
   for (const id of [1, 2]) world.cluster.machine(id).start();
   world.until(() => world.cluster.readyNodes.length === 2);
   const client = new TestClient(world);

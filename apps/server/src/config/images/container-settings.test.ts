@@ -59,9 +59,13 @@ describe("the data directory", () => {
   it("stays where a node's data is", () => {
     writeNode(OWN);
     expect(load({}, [named(OWN), named(KAFKA)])).toMatchObject({ config: { dataDir: OWN }, warnings: [] });
-    const { config, warnings } = load({}, [ANONYMOUS, named(KAFKA)]);
-    expect(config.dataDir).toBe(OWN);
-    expect(warnings).toEqual([expect.stringContaining(`the volume at ${KAFKA} is not used`)]);
+  });
+
+  it("stays in the anonymous volume beside an unused one only if log.dirs says so", () => {
+    writeNode(OWN);
+    expect(() => load({}, [ANONYMOUS, named(KAFKA)])).toThrow(`the volume at ${KAFKA} is not used`);
+    expect(load({ KAFKA_LOG_DIRS: OWN }, [ANONYMOUS, named(KAFKA)]).config.dataDir).toBe(OWN);
+    expect(load({}, [ANONYMOUS, { ...ANONYMOUS, point: KAFKA }]).config.dataDir).toBe(OWN);
   });
 
   it("is a named volume at Chronik's own path, unless Kafka's volume has the node's data", () => {
@@ -197,13 +201,26 @@ describe("the data directory", () => {
     expect(load(environment, [named(KAFKA)]).config.dataDir).toBe(path);
   });
 
-  it("is not a volume that Kafka would not use either, but that is reported", () => {
-    write("/opt/kafka/data/.keep");
-    const { config, warnings } = load({}, [ANONYMOUS, named("/opt/kafka/data")]);
+  it.each(["/opt/kafka/data", "/var/lib/kafka/dat"])("is not anonymous beside an empty volume at %s", (point) => {
+    write(`${point}/.keep`);
+    expect(() => load({}, [ANONYMOUS, named(point)])).toThrow(`set KAFKA_LOG_DIRS=${point}`);
+    for (const dataDir of [point, OWN]) {
+      expect(load({ KAFKA_LOG_DIRS: dataDir }, [ANONYMOUS, named(point)]).config.dataDir).toBe(dataDir);
+    }
+  });
+
+  it.each(["/data/orders.json", "/var/log/kafka/.keep", "/backup/.keep"])("is anonymous beside %s", (file) => {
+    write(file);
+    const { config, warnings } = load({}, [ANONYMOUS, named(dirname(file))]);
     expect(config.dataDir).toBe(OWN);
-    expect(warnings).toEqual([expect.stringContaining("set KAFKA_LOG_DIRS=/opt/kafka/data")]);
-    write("/var/lib/kafka/dat/.keep");
-    expect(load({}, [ANONYMOUS, named("/var/lib/kafka/dat")]).warnings).toHaveLength(1);
+    expect(warnings).toEqual([expect.stringContaining(`set KAFKA_LOG_DIRS=${dirname(file)}`)]);
+  });
+
+  it("is not created at a mistyped path in a file for Chronik", () => {
+    writeNode(`${OWN}/data`);
+    const environment = { KAFKA_LOG_DIRS: `${OWN}/dta` };
+    expect(() => load(environment, [named(OWN)])).toThrow(`but ${OWN}/data contains`);
+    expect(load({ ...environment, KAFKA_NODE_ID: "2" }, [named(OWN)]).config.dataDir).toBe(`${OWN}/dta`);
   });
 
   it("follows from the kernel's table of mounts", () => {
@@ -306,10 +323,10 @@ describe("the cluster id", () => {
   });
 });
 
-it("a new node without voters warns if its settings need several nodes", () => {
+it("a new node without voters does not start if its settings need several nodes", () => {
   const environment = { KAFKA_DEFAULT_REPLICATION_FACTOR: "3" };
-  expect(load(environment).warnings).toEqual([expect.stringContaining("starts a cluster of its own")]);
-  expect(load({ KAFKA_DEFAULT_REPLICATION_FACTOR: "1" }).warnings).toEqual([]);
+  expect(() => load(environment)).toThrow("would start a cluster of its own");
+  expect(load({ KAFKA_DEFAULT_REPLICATION_FACTOR: "1", KAFKA_MIN_INSYNC_REPLICAS: "2" }).warnings).toEqual([]);
   const joining = { ...environment, CLUSTER_ID: "x", KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS: "other:9192" };
   expect(load(joining).warnings).toEqual([]);
   // Others may have joined it since.

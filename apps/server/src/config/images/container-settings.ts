@@ -13,7 +13,8 @@ import {
   type Container,
   dataDirFor,
   defaultDataDir,
-  findDataElsewhere,
+  findKafkaData,
+  findOwnData,
   findPendingImport,
   hasDataBesides,
   holdsNodeData,
@@ -57,7 +58,7 @@ const BITNAMI_SCRIPTS = "/docker-entrypoint-initdb.d";
 /** Kafka's images do not read these either, unless the command names them. */
 const IGNORED_FILES = ["/opt/kafka/config/kraft/server.properties", "/etc/kafka/server.properties"];
 /** A value above 1 shows that the node is meant to be one of several. */
-const REPLICA_COUNTS = ["default.replication.factor", "min.insync.replicas", "offsets.topic.replication.factor"];
+const REPLICA_COUNTS = ["default.replication.factor", "offsets.topic.replication.factor"];
 
 export function containerSettings(given: GivenSettings, sources: ContainerSources): ContainerSettings {
   const isEnabled = new Derivation(given).value(ORIGIN)?.toLowerCase() === "true";
@@ -72,7 +73,7 @@ export function containerSettings(given: GivenSettings, sources: ContainerSource
   const dataDir = container.root + deriveDataDir(derivation, container, sources.workingDir);
   const isNew = !existsSync(resolve(dataDir, META_FILE)) && !holdsNodeData(dataDir);
   deriveClusterId(derivation, isNew);
-  if (isNew) warnOfMissingVoters(derivation);
+  if (isNew) requireVoters(derivation);
   const { derived, problems, warnings } = derivation;
   if (existsSync(container.root + BITNAMI_SCRIPTS) && readdirSync(container.root + BITNAMI_SCRIPTS).length > 0) {
     warnings.push(`the scripts in ${BITNAMI_SCRIPTS} are not run; to create topics, set KAFKA_CREATE_TOPICS`);
@@ -235,11 +236,12 @@ function deriveDataDir(derivation: Derivation, container: Container, workingDir:
     logDir === undefined || (isMounted && hasDataBesides(logDir, container))
       ? defaultDataDir(container)
       : dataDirFor(logDir, container, derivation.isForKafka || isMounted);
-  // An operator who names Chronik's own directory, or any in a file for Chronik, means a new node.
+  // An operator who names Chronik's own directory, or any in a file for Chronik, does not expect Kafka's records.
   const isDeliberate = logDir !== undefined && !isMounted && (logDir === OWN_DATA_DIR || !derivation.isForKafka);
   const nodeId = derivation.find("node.id", "broker.id")?.value.trim();
   const findProblem = (path: string) =>
-    isDeliberate ? findPendingImport(path, container) : findDataElsewhere(path, nodeId, container);
+    findOwnData(path, isDeliberate ? (nodeId ?? "1") : nodeId, container) ??
+    (isDeliberate ? findPendingImport(path, container) : findKafkaData(path, nodeId, container));
   const choice = ("path" in chosen && findProblem(chosen.path)) || chosen;
   const prefix = `${setting?.origin ?? "data directory"}: `;
   if (!("path" in choice)) {
@@ -268,15 +270,15 @@ function importAdvice(path: string, derivation: Derivation, logDir: Setting | un
 }
 
 /** Brokers that found each other through ZooKeeper have no setting that names the others. */
-function warnOfMissingVoters(derivation: Derivation): void {
+function requireVoters(derivation: Derivation): void {
   const hasQuorum = ["voters", "bootstrap.servers"].some((name) => derivation.find(`controller.quorum.${name}`));
   if (hasQuorum || (derivation.value("chronik.nodes") ?? "1") !== "1") return;
   const setting = REPLICA_COUNTS.map((name) => derivation.find(name)).find((each) => Number(each?.value) > 1);
   if (setting === undefined) return;
-  derivation.warnings.push(
-    `${setting.origin}: ${setting.name}=${setting.value.trim()} needs several nodes, but this node starts a cluster ` +
-      "of its own; to form one cluster, give all nodes the same CLUSTER_ID and KAFKA_CONTROLLER_QUORUM_VOTERS, and " +
-      "start them with empty volumes",
+  derivation.problems.push(
+    `${setting.origin}: ${setting.name}=${setting.value.trim()} needs several nodes, but this node would start a ` +
+      "cluster of its own; give all nodes the same CLUSTER_ID and KAFKA_CONTROLLER_QUORUM_VOTERS, or remove this " +
+      "setting for a single node",
   );
 }
 

@@ -33,6 +33,11 @@ const SEARCHED_DIRECTORIES_MAX = 100;
 const ANONYMOUS_VOLUME = /\/[0-9a-f]{64}(\/_data)?$/;
 const NAMED_VOLUME = /\/(?![0-9a-f]{64}\/)[^/]+\/_data$/;
 
+const KEEP_ANONYMOUS = `set KAFKA_LOG_DIRS=${OWN_DATA_DIR} if the data need not outlast the container`;
+/** Mount points that are evidently meant for data, and those for the log files of Kafka's images. */
+const DATA_MOUNT = /(data|kafka|-logs)$|^\/(var\/lib\/kafka|bitnami)\//;
+const LOG_FILES_MOUNT = /\/logs?(\/|$)/;
+
 export interface Container {
   readonly mounts: readonly Mount[];
   /** The directory that stands for `/`. Empty except in tests. */
@@ -53,11 +58,12 @@ export function defaultDataDir(container: Container): DataDirChoice {
   const own = mounts.findLast(({ point }) => point === OWN_DATA_DIR);
   const isOwnAnonymous = own === undefined || ANONYMOUS_VOLUME.test(own.source);
   const isOwnNamed = own !== undefined && NAMED_VOLUME.test(own.source);
-  if (used[0] === OWN_DATA_DIR && volumes.length > 0 && !isOwnNamed) {
-    const warning =
-      `the data stays in ${OWN_DATA_DIR}, which is not a named volume, and the volume at ${volumes[0]} is not used; ` +
-      "docker compose down loses an anonymous volume, so move the files as in docs/operations/compose.md";
-    return { path: OWN_DATA_DIR, warning };
+  const lasting = volumes.find((path) => !isRemovedWithContainer(path, mounts));
+  if (used[0] === OWN_DATA_DIR && isOwnAnonymous && lasting !== undefined) {
+    const problem =
+      `the volume at ${lasting} is not used, because the data is in the anonymous volume at ${OWN_DATA_DIR}, which ` +
+      `docker compose down loses; move the files as in docs/operations/compose.md, or ${KEEP_ANONYMOUS}`;
+    return { problem };
   }
   if (used[0] !== undefined) return { path: used[0] };
   const kafkaData = volumes.find((path) => holdsKafkaData(root + path));
@@ -66,8 +72,7 @@ export function defaultDataDir(container: Container): DataDirChoice {
   // Any other mount there is either the operator's choice, or the anonymous volume of another container engine.
   const candidates = isOwnAnonymous ? volumes : [OWN_DATA_DIR, ...volumes];
   if (candidates.length > 1) return ambiguous(candidates, "are both volumes");
-  const warning = volumes.length === 0 && isOwnAnonymous ? otherVolumeWarning(container) : undefined;
-  return { path: volumes[0] ?? OWN_DATA_DIR, ...(warning !== undefined && { warning }) };
+  return volumes.length === 0 && isOwnAnonymous ? checkOtherVolumes(container) : { path: volumes[0] ?? OWN_DATA_DIR };
 }
 
 /**
@@ -95,10 +100,10 @@ export function dataDirFor(logDir: string, container: Container, isForKafka: boo
   const isVolume = volume.path !== OWN_DATA_DIR || mounts.some(({ point }) => point === OWN_DATA_DIR);
   if (!isVolume) return { path: logDir };
   if (!holdsNodeData(root + volume.path) && !isWritable(root + volume.path)) {
-    const warning =
-      `${logDir} is not on a volume, so its data is lost with the container; the node cannot use the volume at ` +
-      `${volume.path} instead, because its user may not write there`;
-    return { path: logDir, warning };
+    const problem =
+      `${logDir} is not on a volume, so its data would be lost with the container, and the node's user may not write ` +
+      `to the volume at ${volume.path}; change the volume's owner, or unmount it`;
+    return { problem };
   }
   const warning =
     `${logDir} is not on a volume, so the node keeps its data in ${volume.path} instead` +
@@ -113,31 +118,43 @@ export function hasDataBesides(logDir: string, { root }: Container): boolean {
 
 /**
  * Rejects a new data directory if a volume has this node's data in another one, as after a change of `log.dirs` or of
- * a mount point. The node would start an empty cluster. Other nodes may share the volume. A directory in one of Kafka's
- * volumes that cannot be read may have such data too.
+ * a mount point. The node would start an empty cluster. Other nodes may share the volume.
  *
  * @param nodeId Undefined if it is not set.
  */
-export function findDataElsewhere(dataDir: string, nodeId: string | undefined, container: Container): Problem | null {
+export function findOwnData(dataDir: string, nodeId: string | undefined, container: Container): Problem | null {
   const { root } = container;
   if (holdsNodeData(root + dataDir)) return null;
-  const ofKafka = withSubdirectories(kafkaMountPoints(container), root);
-  const writable = writableVolumes(container).map(({ point }) => point);
-  const searched = [...withSubdirectories(writable, root), ...ofKafka];
-  const found = searched.filter((path) => {
+  const own = directoriesOf(nodeId, container).find((path) => holdsNodeData(root + path));
+  if (own === undefined) return null;
+  const remedy = `set KAFKA_LOG_DIRS=${own}, or move those files; to start without them, remove or unmount them`;
+  return { problem: `${dataDir} has no data, but ${own} contains the data of a node; ${remedy}` };
+}
+
+/** Returns the directories on any volume whose `meta.properties` has this node id. */
+function directoriesOf(nodeId: string | undefined, container: Container): string[] {
+  const { root } = container;
+  const points = [...writableVolumes(container).map(({ point }) => point), ...kafkaMountPoints(container)];
+  return withSubdirectories(points, root).filter((path) => {
     const meta = mayAccess(join(root + path, META_FILE), constants.R_OK) && readEntries(join(root + path, META_FILE));
     return meta && (nodeId === undefined || (meta.get("node.id") ?? meta.get("broker.id")) === nodeId);
   });
-  const own = found.find((path) => holdsNodeData(root + path));
-  if (own !== undefined) {
-    const remedy = `set KAFKA_LOG_DIRS=${own}, or move those files; to start without them, remove or unmount them`;
-    return { problem: `${dataDir} has no data, but ${own} contains the data of a node; ${remedy}` };
-  }
+}
+
+/**
+ * Rejects a new data directory if a volume has the records of the Kafka broker that this node replaces. A directory in
+ * one of Kafka's volumes that cannot be read may have them too.
+ *
+ * @param nodeId Undefined if it is not set.
+ */
+export function findKafkaData(dataDir: string, nodeId: string | undefined, container: Container): Problem | null {
+  const { root } = container;
+  if (holdsNodeData(root + dataDir)) return null;
   const pending = findPendingImport(dataDir, container);
   if (pending !== null) return pending;
-  const kafkaData = found.find((path) => holdsKafkaData(root + path));
+  const kafkaData = directoriesOf(nodeId, container).find((path) => holdsKafkaData(root + path));
   if (kafkaData !== undefined) return { kafkaData };
-  for (const path of ofKafka) {
+  for (const path of withSubdirectories(kafkaMountPoints(container), root)) {
     const reason = path.endsWith("/lost+found") ? null : whyUnreadable(root + path);
     if (reason === null) continue;
     const remedy = 'run the container as its owner (user: "1001" for Bitnami\'s image), or unmount the volume';
@@ -237,14 +254,24 @@ function writableVolumes({ mounts, root }: Container): Mount[] {
   return mounts.filter(({ point, isReadOnly }) => !isReadOnly && !isSystem(point) && existsSync(`${root}${point}/.`));
 }
 
-/** Kafka does not use a volume at such a path either, but the operator probably expects the data to be there. */
-function otherVolumeWarning(container: Container): string | undefined {
-  const other = writableVolumes(container).find(
-    ({ point, source }) =>
-      NAMED_VOLUME.test(source) || /(data|logs?|kafka)$|^\/(var\/lib\/kafka|bitnami)\//.test(point),
+/**
+ * Returns the anonymous volume, unless an empty one is evidently meant for the data. Kafka would not use that one
+ * either, but the operator expects the data to be there. Any other volume may hold certificates, fixtures or backups.
+ */
+function checkOtherVolumes(container: Container): DataDirChoice {
+  const others = writableVolumes(container).filter(({ source }) => !ANONYMOUS_VOLUME.test(source));
+  const isEmpty = (path: string) =>
+    mayAccess(path, constants.R_OK) && readdirSync(path).every((name) => /^(\.|lost\+found$)/.test(name));
+  const meant = others.find(
+    ({ point }) => DATA_MOUNT.test(point) && !LOG_FILES_MOUNT.test(point) && isEmpty(container.root + point),
   );
-  if (other === undefined) return undefined;
-  return `the volume at ${other.point} is not used for data; if it is meant for that, set KAFKA_LOG_DIRS=${other.point}`;
+  const other = meant ?? others.find(({ point, source }) => NAMED_VOLUME.test(source) || DATA_MOUNT.test(point));
+  if (other === undefined) return { path: OWN_DATA_DIR };
+  const { point } = other;
+  const text = `the volume at ${point} is not used for data; if it is meant for that, set KAFKA_LOG_DIRS=${point}`;
+  return meant === undefined
+    ? { path: OWN_DATA_DIR, warning: text }
+    : { problem: `${text}, or else ${KEEP_ANONYMOUS}` };
 }
 
 /** Includes a directory that has lost its `meta.properties` or is being imported, so that it is not passed over. */

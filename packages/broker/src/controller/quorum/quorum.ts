@@ -127,7 +127,7 @@ export class Quorum {
       : new ClusterBootstrap({
           introduction: () => introduction(true),
           voters,
-          policy: options.bootstrapPolicy ?? "majority",
+          policy: options.bootstrapPolicy ?? "all",
           loop,
           network,
           clock,
