@@ -200,7 +200,8 @@ export class Cluster extends ClusterUnderTest {
   async #status(
     nodeId: number,
   ): Promise<{ readonly raft?: { readonly term?: number }; readonly featureLevel?: number }> {
-    const response = await fetch(`${this.adminUrl(nodeId)}/status`);
+    const headers = this.#security === undefined ? {} : { authorization: `Bearer ${this.#security.adminToken}` };
+    const response = await fetch(`${this.adminUrl(nodeId)}/status`, { headers });
     return (await response.json()) as object;
   }
 

@@ -233,7 +233,8 @@ it("starts a node whose shutdown has waited for the suspended nodes only after i
 
 it("finds a missing permission before it runs any command", async () => {
   const authorizer = "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer";
-  const actions = await start(false, [authorizer, "allow.everyone.if.no.acl.found=true"]);
+  const secret = "chronik.cluster.secret=the-secret-of-this-test";
+  const actions = await start(false, [authorizer, secret, "allow.everyone.if.no.acl.found=true"]);
   const brokers = new Brokers(cluster.access);
   onTestFinished(() => brokers.close());
   const [GROUP, TRANSACTIONAL_ID, PREFIXED, DESCRIBE, ALLOW] = [3, 5, 4, 8, 3];

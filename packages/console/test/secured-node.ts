@@ -54,6 +54,7 @@ export class SecuredNode {
       `chronik.bootstrap.users=SCRAM-SHA-256=[name=root,password=${passwordOf("root")}]`,
       "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
       "super.users=User:root",
+      "chronik.cluster.secret=the-cluster-secret-of-this-test",
       "chronik.admin.token=the-admin-token-of-this-test",
       `chronik.console.token=${CONSOLE_TOKEN}`,
       `chronik.admin.port=${this.#ports.admin}`,

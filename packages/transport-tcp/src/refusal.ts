@@ -22,6 +22,8 @@ export const REFUSAL_TEXTS: Readonly<Record<RefusalReason, string>> = {
   wrongNode: "another node listens at that address",
   unknownNode: "it does not know this node as a member of the cluster",
   superseded: "another process with this node id is connected to it; stop this process, or give it an unused node id",
-  unencrypted: `it accepts only encrypted connections; enable TLS as on the other nodes (${TLS_SETTINGS})`,
+  unencrypted:
+    `it accepts only encrypted connections; enable TLS as on the other nodes (${TLS_SETTINGS}; if that node has ` +
+    "generated its secret, set chronik.cluster.secret.file to a copy of the file cluster-secret in its data directory)",
   untrusted: "it does not trust this node's certificate",
 };

@@ -2,11 +2,12 @@
 import { openDataDirectory, restoreBackup } from "./data-directory.ts";
 import { runExample } from "./examples.ts";
 import { listExamples } from "./history.ts";
+import { addPeerSecret, OPEN_PEERS_COMMIT } from "./peer-secret.ts";
 import type { Trial } from "./release-cluster.ts";
 import { type Release, ROLLING_RELEASES, supports } from "./releases.ts";
 import { upgradeAndRollBack } from "./rolling.ts";
 
-export const PARTS = ["data", "backup", "rolling", "examples"] as const;
+export const PARTS = ["data", "backup", "rolling", "secret", "examples"] as const;
 
 export interface Check {
   readonly part: (typeof PARTS)[number];
@@ -25,6 +26,9 @@ export function checksOf(release: Release): Check[] {
   if (supports(release, "backup")) checks.push({ part: "backup", name: "backup", run: restoreBackup });
   if (ROLLING_RELEASES.includes(release)) {
     checks.push({ part: "rolling", name: "rolling upgrade, rollback, upgrade, finalization", run: upgradeAndRollBack });
+  }
+  if (release.commit === OPEN_PEERS_COMMIT) {
+    checks.push({ part: "secret", name: "secured cluster that gains a cluster secret", run: addPeerSecret });
   }
   for (const { name, tree } of supports(release, "examples") ? listExamples(release.commit) : []) {
     const run = ({ current, directory }: Trial) => runExample(name, tree, current, directory);

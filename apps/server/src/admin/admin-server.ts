@@ -5,16 +5,14 @@ import { type Address, nodeClock } from "@chronik/common";
 import { listenError } from "../adapters/tcp-servers.ts";
 import { ADMIN_CONNECTIONS_MIN } from "./admin-connections.ts";
 import { HttpServer } from "./http-server.ts";
-import { createRouter, type Route } from "./router.ts";
+import { type AdminTokens, createRouter, type Route } from "./router.ts";
 
-export interface AdminServerOptions {
+export interface AdminServerOptions extends AdminTokens {
   readonly routes: readonly Route[];
   /** The advice in a 404 response. Default: the main paths of the admin port. */
   readonly pathsHint?: string;
   /** Enables HTTPS. Called for each connection; returning a new object reloads the certificates. */
   readonly tls?: (() => SecureContextOptions) | undefined;
-  /** The bearer token for all protected routes. Without one, only loopback clients have access. */
-  readonly token?: string | null;
   /** Maximum number of open connections. Default: 64. */
   readonly connectionsMax?: number;
   /** Reports connections that are closed at that limit. */
@@ -29,8 +27,8 @@ const REQUEST_TIMEOUT_MS = 5000;
  * @throws ServerError (ADDRESS_NOT_USABLE) if the address cannot be bound.
  */
 export async function openAdminServer(address: Address, options: AdminServerOptions): Promise<HttpServer> {
-  const { routes, tls, token = null, connectionsMax = ADMIN_CONNECTIONS_MIN, logger } = options;
-  const listener = createRouter(routes, token, options.pathsHint);
+  const { routes, tls, connectionsMax = ADMIN_CONNECTIONS_MIN, logger } = options;
+  const listener = createRouter(routes, options, options.pathsHint);
   const log = logger && new LimitedLog({ logger, clock: nodeClock, isShared: true });
   const onEvicted = (address: string) =>
     log?.warn(`admin connection closed: more than ${connectionsMax} connections are open`, { address });

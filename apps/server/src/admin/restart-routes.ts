@@ -2,7 +2,7 @@ import type { IncomingMessage, RequestListener, ServerResponse } from "node:http
 import type { BrokerNode, Logger, NodeStanding } from "@chronik/broker";
 import { EvictionQueue } from "@chronik/transport-tcp/internal";
 import { nodeTimers } from "@chronik/wal/node";
-import { denialOf } from "./admin-access.ts";
+import { denialOf, hasBearer, TOKEN_ADVICE } from "./admin-access.ts";
 import { deny, send } from "./router.ts";
 
 export interface RestartSource {
@@ -10,7 +10,7 @@ export interface RestartSource {
   readonly progress: { readonly standing: NodeStanding | null; readonly description: string };
   /** Returns undefined before the broker has been created. */
   readonly broker: () => Pick<BrokerNode, "canStop"> | undefined;
-  /** The admin token, or null if none is configured. */
+  /** The admin token, configured or generated, or null if there is none. */
   readonly token: string | null;
   readonly logger: Logger;
 }
@@ -31,9 +31,7 @@ const WAITING_MAX = 8;
 const LOG_INTERVAL_MS = 10_000;
 /** Minimum interval between warnings about requests that lack the token. A monitor may send them all day. */
 const WARNING_INTERVAL_MS = 60_000;
-const NO_LEASE_ADVICE =
-  "send Authorization: Bearer <token> with the value of chronik.admin.token before you stop the node, or add " +
-  "lease=false if you are only checking";
+const NO_LEASE_ADVICE = `${TOKEN_ADVICE}, or add lease=false if you are only checking`;
 const NO_MAJORITY = "unknown: this node cannot reach a majority of the voters";
 
 /**
@@ -41,8 +39,8 @@ const NO_MAJORITY = "unknown: this node cannot reach a majority of the voters";
  *
  * - `/in-sync`: 200 once the node serves clients and all its replicas are in sync, so the next node can be restarted.
  * - `/can-stop`: 200 if stopping the node makes no replicated partition unavailable, and no file that its next start
- *   needs is corrupt. A 200 takes the lease to stop, unless the method is HEAD, the query has `lease=false`, or an
- *   admin token is configured and the request lacks it. With `wait=60`, waits up to that many seconds before it fails.
+ *   needs is corrupt. A 200 takes the lease to stop, unless the method is HEAD, the query has `lease=false`, or the
+ *   node has an admin token and the request lacks it. With `wait=60`, waits up to that many seconds before it fails.
  *
  * Otherwise the status is 503 and the body gives the reason. The routes are public, so they reveal only counts and
  * node ids.
@@ -99,8 +97,7 @@ class CanStopRequests {
   handle(request: IncomingMessage, response: ServerResponse): void {
     const { token } = this.#source;
     const denial = token === null ? null : denialOf(request, token);
-    // Credentials of another scheme are meant for a proxy.
-    if (denial !== null && /^Bearer\b/i.test(request.headers.authorization ?? "")) return deny(response, denial);
+    if (denial !== null && hasBearer(request)) return deny(response, denial);
     const query = new URLSearchParams(request.url?.split("?")[1]);
     const wait = query.get("wait") ?? "0";
     const lease = query.get("lease") ?? `${request.method !== "HEAD"}`;

@@ -1,5 +1,7 @@
 import type { RequestListener, ServerResponse } from "node:http";
 import type { ConsoleHandlers } from "@chronik/console/server";
+import type { MetricsHandler } from "../telemetry/metrics-route.ts";
+import { isAdmin } from "./admin-access.ts";
 import { type RestartSource, restartHandlers } from "./restart-routes.ts";
 import { type Route, send } from "./router.ts";
 
@@ -8,7 +10,7 @@ export interface AdminFeatures extends RestartSource {
   readonly progress: RestartSource["progress"] & { readonly isReady: boolean; readonly isFailedOver?: boolean };
   /** Returns the node's full state. Must be JSON-serializable. */
   readonly status: () => object;
-  readonly metrics: RequestListener;
+  readonly metrics: MetricsHandler;
   readonly console: ConsoleHandlers;
   /** Undefined unless the test controls are enabled. */
   readonly testControls?: RequestListener | undefined;
@@ -16,10 +18,12 @@ export interface AdminFeatures extends RestartSource {
 
 /** Lists everything that the admin port serves. The first match wins; `router.ts` defines the access levels. */
 export function adminRoutes(features: AdminFeatures): readonly Route[] {
-  const { progress, metrics, console, testControls } = features;
+  const { progress, token, console, testControls } = features;
   const { inSync, canStop } = restartHandlers(features);
   const ready: RequestListener = (_, response) => send(response, isReady(progress) ? 200 : 503, progress.description);
   const alive: RequestListener = (_, response) => send(response, 200, "alive");
+  const metrics: RequestListener = (request, response) =>
+    features.metrics(request, response, { omitsNames: !isAdmin(request, token) });
   const routes: Route[] = [
     { method: "GET", path: "/readyz", access: "public", handle: ready },
     { method: "GET", path: "/healthz", access: "public", handle: alive },
@@ -28,7 +32,7 @@ export function adminRoutes(features: AdminFeatures): readonly Route[] {
     { method: "GET", path: "/can-stop", access: "public", handle: canStop },
 
     { method: "GET", path: "/status", access: "monitoring", handle: (_, response) => sendStatus(response, features) },
-    { method: "GET", path: "/metrics", access: "monitoring", handle: metrics },
+    { method: "GET", path: "/metrics", access: "metrics", handle: metrics },
 
     { method: "*", path: "/", access: "page", handle: console.page },
     { method: "*", path: "/console", access: "page", handle: console.page },

@@ -1,12 +1,17 @@
-import { resolve } from "node:path";
+import { join, resolve } from "node:path";
 import { DescriptorSink, nonBlocking } from "@chronik/common";
+import { createDurableDirectory } from "@chronik/wal/node";
+import { authenticatesPeers, needsPeerAuthentication } from "../config/client-protection.ts";
 import { registryOverride } from "../config/schema-registry.ts";
+import { asServerError } from "../data-dir/data-dir.ts";
+import { CLUSTER_SECRET_FILE } from "../data-dir/secret-files.ts";
 import type { CommonFlags } from "./flags.ts";
 import { EXIT_FLUSH_MS_MAX, exitOnServerError } from "./process-output.ts";
 import { chooseRegistry } from "./supervisor/cluster-registry.ts";
 import { type ClusterLayout, findClusterId, nodeOverrides } from "./supervisor/layout.ts";
 import { checkNode, checkNoListenerIsWeakened, startCommand } from "./supervisor/node-command.ts";
 import { runUntilSignal, stopMsMaxOf } from "./supervisor/run-until-signal.ts";
+import { sharedSecretOverrides } from "./supervisor/shared-secret.ts";
 import { Supervisor } from "./supervisor/supervisor.ts";
 
 export interface ClusterFlags extends CommonFlags {
@@ -48,11 +53,27 @@ async function prepare(
   );
   const registry = chooseRegistry(layout, flags, overrides.get(layout.nodeIds[0]!)!);
   let stopMsMax = 0;
+  let needsSecret = false;
   for (const [nodeId, own] of overrides) {
     own.push(registryOverride(registry.first, layout.nodeIds.indexOf(nodeId)));
     const config = await checkNode(nodeId, own, { ...flags, setting: "--base-port" });
     stopMsMax = Math.max(stopMsMax, stopMsMaxOf(config));
+    needsSecret ||= !authenticatesPeers(config) && needsPeerAuthentication(config, config.raftListener.host);
+  }
+  if (needsSecret) {
+    const secret = shareSecret(layout);
+    for (const own of overrides.values()) own.push(...secret);
   }
   registry.commit(print);
   return { overrides, stopMsMax };
+}
+
+/** The secret is beside the nodes' directories, so that it outlasts the loss of one. */
+function shareSecret({ dataDir }: ClusterLayout): string[] {
+  try {
+    createDurableDirectory(dataDir, { isPrivate: true });
+  } catch (error) {
+    throw asServerError(error, dataDir);
+  }
+  return sharedSecretOverrides(join(dataDir, CLUSTER_SECRET_FILE));
 }

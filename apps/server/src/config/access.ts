@@ -12,7 +12,12 @@ export interface Access {
   readonly clusterSecrets: readonly string[];
   /** Also accept peers that have neither a secret nor a certificate. */
   readonly plaintextPeers: boolean;
+  /** Whether the controller listener accepts no peers, because the node has no secret to share. Default: false. */
+  readonly rejectsPeers?: boolean;
+  /** The configured token. */
   readonly adminToken: string | null;
+  /** The token of a secured node that has no configured one. See `withAdminToken`. */
+  readonly generatedToken?: string;
   /** Opens only the console. Null unless there is also an admin token. */
   readonly consoleToken: string | null;
   readonly consoleMode: NodeConfigValues["chronik.console.mode"];
@@ -49,7 +54,7 @@ export function resolveAccess(values: NodeConfigValues, context: Context): Acces
   const isEncrypted = listeners?.raftSecurity.protocol !== "PLAINTEXT";
   const plaintextPeers = values["chronik.cluster.plaintext"];
   if (plaintextPeers && !isEncrypted && clusterSecrets.length === 0) {
-    parser.warning("chronik.cluster.plaintext", "has no effect: nodes do not encrypt without chronik.cluster.secret");
+    parser.warning("chronik.cluster.plaintext", "has no effect without chronik.cluster.secret");
   }
   const adminSecurity = values["chronik.admin.ssl"] ? listenerSecurity(ADMIN_LISTENER, "SSL", context.settings) : null;
   const consoleMode = values["chronik.console.mode"];

@@ -142,8 +142,10 @@ export function resolveNodeConfig(
   checkAcls(values, parser);
   const identities = resolveIdentities(values, parser, { workingDir, dataDir, joins });
   parser.checkPrefixed(prefixed);
-  if (listeners) warnOfUnusedSecurity(values, parser, listeners, access);
-  const named = listeners && namedListeners(listeners, access, registrySecurity(values, all));
+  if (listeners) warnOfUnusedSecurity(values, parser, listeners);
+  const registry =
+    listeners && (schemaRegistry?.security ?? registrySecurity(values, { parser, listeners, settings: all }));
+  const named = listeners && namedListeners(listeners, access, registry ?? null);
   const misplaced = named && checkPrefixedSettings(prefixed, named, variableOf);
   const problems = [...parser.problems, ...(misplaced?.problems ?? [])];
   const ignored = ignoredValueWarnings([...settings, ...kept]);

@@ -45,11 +45,9 @@ it("keeps a stored address to which it may bind", () => {
 });
 
 it.each([
-  [[SASL, VOTERS], null],
-  [[SASL, JOINS], null],
-  [[SASL, ONE_VOTER, "chronik.nodes=2"], null],
-  [[SASL, ONE_VOTER], "a"],
-  [[SASL], "a"],
+  [[JOINS], null],
+  [[ONE_VOTER, "chronik.nodes=2"], null],
+  [[ONE_VOTER], "a"],
   [[ON_A], "elsewhere"],
   [[VOTERS], null],
 ])("rejects %j with the stored host %s, and accepts both remedies that it names", (settings, stored) => {
@@ -65,6 +63,6 @@ it.each([
 });
 
 it("names the entry that an explicit listener needs in the protocol map", () => {
-  const settings = ["listeners=OUT://:9092", "listener.security.protocol.map=OUT:SSL", VOTERS];
+  const settings = ["listeners=OUT://localhost:9092", "listener.security.protocol.map=OUT:PLAINTEXT", VOTERS];
   expect(() => restrict(settings)).toThrow("and add CONTROLLER:PLAINTEXT to listener.security.protocol.map");
 });

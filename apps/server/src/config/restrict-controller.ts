@@ -3,17 +3,18 @@
  * it binds only where clients have that access anyway, or else to loopback.
  */
 import { type Address, formatAddress, isLoopback, isWildcard, LOOPBACK, ServerError } from "@chronik/common";
+import { authenticatesPeers, needsPeerAuthentication } from "./client-protection.ts";
 import type { NodeConfig } from "./node-config.ts";
 
 /**
  * Returns the configuration with the final address of an implicit controller listener.
  *
  * @param addressKnownToPeers Returns the node's stored controller address, or null if no other node is stored.
- * @throws ServerError if other nodes need an address to which the listener must not bind.
+ * @throws ServerError if other nodes need an address to which the listener of an open node must not bind.
  */
 export function restrictController(config: NodeConfig, addressKnownToPeers: () => Address | null): NodeConfig {
   const { implicitController: implicit, raftListener, broker } = config;
-  const isAuthenticated = config.raftSecurity.protocol !== "PLAINTEXT" || config.access.clusterSecrets.length > 0;
+  const isAuthenticated = authenticatesPeers(config);
   const openHosts = unprotectedHosts(config);
   if (implicit === null || config.raftIsPrivate || isAuthenticated || openHosts.some(isWildcard)) return config;
 
@@ -25,22 +26,27 @@ export function restrictController(config: NodeConfig, addressKnownToPeers: () =
     const peering = { ...broker.peering, address: implicit.isAdvertised ? advertised : bound };
     return { ...config, raftListener: bound, broker: { ...broker, peering } };
   };
+  const bindToAll = (need: string): NodeConfig => {
+    // Such a node then starts only with a secret: see `generatedSecretPath`.
+    if (needsPeerAuthentication(config, raftListener.host)) return config;
+    throw tooOpen(config, need);
+  };
 
   if (implicit.isAdvertised) {
     if (mayBind(advertised.host)) return bindTo(advertised.host);
     const namesOthers = config.voters.size > 1 || bootstrapServers.length > 0 || config.nodeCount > 1;
     if (!namesOthers && addressKnownToPeers() === null) return bindTo(preferred);
-    throw tooOpen(config, `other nodes connect to ${formatAddress(advertised)}`);
+    return bindToAll(`other nodes connect to ${formatAddress(advertised)}`);
   }
   if (bootstrapServers.length > 0) {
     // The node introduces itself to these servers, so its address may differ from the stored one.
     const remote = bootstrapServers.find(({ host }) => !isLoopback(host));
     if (remote === undefined || !isLoopback(preferred)) return bindTo(preferred);
-    throw tooOpen(config, `the cluster at ${formatAddress(remote)} must be able to connect to this node`);
+    return bindToAll(`the cluster at ${formatAddress(remote)} must be able to connect to this node`);
   }
   const known = addressKnownToPeers();
   if (known === null || mayBind(known.host)) return bindTo(known?.host ?? preferred);
-  throw tooOpen(config, `other nodes connect to ${formatAddress(known)}`);
+  return bindToAll(`other nodes connect to ${formatAddress(known)}`);
 }
 
 /** Returns the bind hosts of the client listeners that have no encryption, authentication or ACLs. */

@@ -9,6 +9,7 @@ function read(listener: string, ...others: string[]) {
 }
 
 const SCRAM = "sasl.enabled.mechanisms=SCRAM-SHA-256";
+const NO_TLS = "chronik.schema.registry.ssl=false";
 
 describe("the settings of the schema registry", () => {
   it.each([
@@ -37,12 +38,42 @@ describe("the settings of the schema registry", () => {
   });
 
   it("requires credentials if any listener does", () => {
-    const sasl = read("auto", "listeners=PLAINTEXT://:9092,SASL_PLAINTEXT://:9093", SCRAM);
+    const sasl = read(":8081", "listeners=PLAINTEXT://:9092,SASL_PLAINTEXT://:9093", SCRAM);
     expect(sasl.registry).toMatchObject({ allowsAnonymous: false, saslListener: "SASL_PLAINTEXT" });
     expect(sasl.warnings).toContain("receives passwords and tokens without encryption");
-    const certificates = read("auto", "listeners=SSL://:9092", "ssl.client.auth=required");
+    const certificates = read("auto", "listeners=SSL://:9092", "ssl.client.auth=required", NO_TLS);
     expect(certificates.registry).toMatchObject({ allowsAnonymous: false });
     expect(certificates.warnings).toContain("rejects all clients");
+  });
+
+  it.each([
+    ["SASL_SSL://:9092", "sasl_ssl"],
+    ["SSL://:9092,SASL_SSL://:9093", "sasl_ssl"],
+    ["SSL://:9092,SASL_PLAINTEXT://:9093", "ssl"],
+    ["SSL://:9092", "ssl"],
+    ["SSL://:9092,PLAINTEXT://localhost:9093", "ssl"],
+    ["SSL://:9092,PLAINTEXT://:9093", undefined],
+    ["SASL_PLAINTEXT://:9092", undefined],
+  ])("with the listeners %s, inherits the certificate of %s", (listeners, source) => {
+    const names = listeners.toLowerCase().match(/\w*ssl/g) ?? [];
+    const stores = names.map((name) => `listener.name.${name}.ssl.keystore.location=${name}`);
+    const { registry } = read(":8081", `listeners=${listeners}`, SCRAM, ...stores);
+    expect(registry!.security?.settings.get("ssl.keystore.location")).toBe(source);
+  });
+
+  it("requires a client certificate by default only if its listener does, and has its own overrides", () => {
+    const settingsWith = (...more: string[]) =>
+      Object.fromEntries(read(":8081", "listeners=SASL_SSL://:9092", SCRAM, ...more).registry!.security!.settings);
+    expect(settingsWith("ssl.client.auth=required")).toEqual({});
+    expect(settingsWith("listener.name.sasl_ssl.ssl.client.auth=required")).toEqual({ "ssl.client.auth": "required" });
+    const stores = ["sasl_ssl", "registry"].map((name) => `listener.name.${name}.ssl.keystore.location=${name}`);
+    expect(settingsWith(...stores)).toEqual({ "ssl.keystore.location": "registry" });
+  });
+
+  it("takes the passwords of TLS clients in clear text only on loopback", () => {
+    const settings = ["listeners=SASL_SSL://:9092", SCRAM, NO_TLS];
+    expect(read(":8081", ...settings).problems).toContain("must not cross the network without it");
+    expect(read("8081", ...settings)).toMatchObject({ registry: { security: null }, problems: "", warnings: "" });
   });
 
   it("warns if locking a client out of Kafka could leave it in the registry", () => {

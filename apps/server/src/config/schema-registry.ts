@@ -2,11 +2,13 @@ import type { NodeConfigValues } from "@chronik/broker/internal";
 import { type Address, formatAddress, isLoopback, LOOPBACK, PORT_MAX, type Setting } from "@chronik/common";
 import type { ParsedConfig } from "@chronik/kafka-protocol/internal";
 import { type ListenerSecurity, listenerSecurity } from "@chronik/security";
+import { isReachableFrom, usesTls } from "./client-protection.ts";
 import type { ListenerAddresses } from "./listener-addresses.ts";
 import type { SettingsParser } from "./parse-settings.ts";
 
 export const REGISTRY_SETTING = "chronik.schema.registry.listener";
 export const CONTEXTS_SETTING = "chronik.schema.registry.ignore.contexts";
+const SSL_SETTING = "chronik.schema.registry.ssl";
 const SASL_SETTING = "chronik.schema.registry.sasl.listener.name";
 /** The listener name in `listener.name.registry.ssl.…`. */
 export const REGISTRY_LISTENER = "REGISTRY";
@@ -46,15 +48,21 @@ export function resolveSchemaRegistry(values: NodeConfigValues, context: Context
   const usual = String(listeners.takesFreePorts ? 0 : USUAL_PORT);
   const [address] = parser.items(REGISTRY_SETTING, [isPortOptional ? usual : text], parseAddress) ?? [];
   if (address === undefined) return null;
-  const security = registrySecurity(values, settings);
+  const security = registrySecurity(values, context, address.host);
   const sasl = saslListenerOf(values, context);
   const isAuthenticated = listeners.clientListeners.some((listener) => authenticates(listener.security));
   const allowsAnonymous = !isAuthenticated || values["chronik.schema.registry.allow.anonymous"];
   const checksCertificates = security !== null && authenticates(security);
 
   const warn = (message: string) => parser.warnings.push(`the schema registry ${message}`);
-  if (sasl !== null && security === null) {
-    warn("receives passwords and tokens without encryption: set chronik.schema.registry.ssl=true");
+  if (sasl !== null && security === null && !isLoopback(address.host)) {
+    if (listeners.clientListeners.some(usesTls)) {
+      const remedy = "remove this setting, or bind the registry to 127.0.0.1 behind a proxy that terminates TLS";
+      parser.problem(
+        SSL_SETTING,
+        `clients use TLS, so their passwords must not cross the network without it; ${remedy}`,
+      );
+    } else warn(`receives passwords and tokens without encryption: set ${SSL_SETTING}=true`);
   }
   if (!allowsAnonymous && sasl === null && !checksCertificates) {
     warn("rejects all clients: set chronik.schema.registry.ssl=true and listener.name.registry.ssl.client.auth");
@@ -79,9 +87,30 @@ export function resolveSchemaRegistry(values: NodeConfigValues, context: Context
   };
 }
 
-/** Returns the TLS settings, whether or not the registry is on, or null for plain HTTP. */
-export function registrySecurity(values: NodeConfigValues, settings: Context["settings"]): ListenerSecurity | null {
-  return values["chronik.schema.registry.ssl"] ? listenerSecurity(REGISTRY_LISTENER, "SSL", settings) : null;
+/**
+ * Returns the TLS settings, whether or not the registry is on, or null for plain HTTP. By default, they are those of a
+ * client listener with TLS, preferably the one whose users the registry accepts.
+ *
+ * @param host The registry's host. Default: all interfaces.
+ */
+export function registrySecurity(values: NodeConfigValues, context: Context, host = ""): ListenerSecurity | null {
+  const { listeners, settings } = context;
+  const isEnabled = values[SSL_SETTING];
+  if (isEnabled !== null) return isEnabled ? listenerSecurity(REGISTRY_LISTENER, "SSL", settings) : null;
+  const { clientListeners } = listeners;
+  const takesCredentials = clientListeners.some(({ security }) => authenticates(security));
+  if (!takesCredentials && clientListeners.some((each) => !usesTls(each) && isReachableFrom(each, host))) return null;
+  const encrypted = clientListeners.filter(usesTls);
+  const source =
+    encrypted.find(({ name }) => name === values[SASL_SETTING]?.toUpperCase()) ??
+    encrypted.find(({ security }) => security.protocol === "SASL_SSL") ??
+    encrypted.find(({ security }) => authenticates(security)) ??
+    encrypted[0];
+  if (source === undefined) return null;
+  const inherited = [...source.security.settings].filter(([name]) => name.startsWith("ssl."));
+  const own = [...settings].filter(([name]) => name.startsWith("listener.name.registry."));
+  const merged = new Map([...inherited.map(([name, value]) => [name, { value }] as const), ...own]);
+  return listenerSecurity(REGISTRY_LISTENER, "SSL", merged);
 }
 
 /**

@@ -147,7 +147,6 @@ describe("startup is not prevented", () => {
     "listener.name.open_host.ssl.client.auth=none",
     "listener.name.app.scram-sha-512.sasl.jaas.config=x",
     "listener.name.app.gssapi.sasl.jaas.config=x",
-    "inter.broker.listener.name=TLS",
   ])("by a harmless line of an Apache Kafka file, which gets a warning: %s", (setting) => {
     const name = setting.split("=")[0]!;
     expect(withSetting(setting)).toMatchObject({ problems: [], warnings: [expect.stringContaining(name)] });

@@ -1,5 +1,4 @@
 import type { NodeConfigValues } from "@chronik/broker/internal";
-import type { Access } from "./access.ts";
 import type { ListenerAddresses } from "./listener-addresses.ts";
 import type { SettingsParser } from "./parse-settings.ts";
 
@@ -11,7 +10,6 @@ export function warnOfUnusedSecurity(
   values: NodeConfigValues,
   parser: SettingsParser,
   { clientListeners, raftSecurity }: ListenerAddresses,
-  { clusterSecrets }: Access,
 ): void {
   const protocols = clientListeners.map(({ security }) => security.protocol);
   const hasPeerTls = raftSecurity.protocol === "SSL";
@@ -27,16 +25,5 @@ export function warnOfUnusedSecurity(
   const hasMechanisms = values["sasl.enabled.mechanisms"].some((mechanism) => mechanism !== "GSSAPI");
   if (hasMechanisms && ![...protocols, raftSecurity.protocol].some((protocol) => protocol.startsWith("SASL_"))) {
     parser.warning("sasl.enabled.mechanisms", "has no effect: no listener uses SASL");
-  }
-  if (raftSecurity.protocol !== "PLAINTEXT" || clusterSecrets.length > 0) return;
-  const unprotected =
-    "does not protect replication: nodes use the controller listener, which is PLAINTEXT; make it SSL or " +
-    "set chronik.cluster.secret";
-  const interBroker = clientListeners.find(({ name }) => name === values["inter.broker.listener.name"]?.toUpperCase());
-  if (interBroker !== undefined && interBroker.security.protocol !== "PLAINTEXT") {
-    parser.warning("inter.broker.listener.name", unprotected);
-  }
-  if (/SSL|SASL/i.test(values["security.inter.broker.protocol"])) {
-    parser.warning("security.inter.broker.protocol", unprotected);
   }
 }

@@ -1,7 +1,8 @@
 import { randomUUID } from "node:crypto";
 import type { BrokerNode } from "@chronik/broker";
 import type { Address } from "@chronik/common";
-import { nodeSockets } from "@chronik/transport-tcp";
+import { privateSockets } from "@chronik/security";
+import { nodeSockets, type Sockets } from "@chronik/transport-tcp";
 import type { PrivateNetwork } from "../node/machine.ts";
 import { HOST } from "./configs.ts";
 import { FirstElection } from "./first-election.ts";
@@ -19,13 +20,18 @@ export class ClusterNetwork implements PrivateNetwork {
   readonly id = randomUUID();
   readonly #ports = new Map<string, number>();
   readonly #election = new FirstElection();
-  readonly sockets: PrivateNetwork["sockets"] = {
-    connect: ({ host }) => {
-      const port = this.#ports.get(host);
-      return nodeSockets.connect(port === undefined ? NOWHERE : { host: HOST, port });
-    },
-    listen: (address, handlers) => nodeSockets.listen(address, handlers),
-  };
+  readonly #secureSockets = privateSockets();
+
+  sockets(isSecure: boolean): Sockets {
+    const base = isSecure ? this.#secureSockets : nodeSockets;
+    return {
+      connect: ({ host }) => {
+        const port = this.#ports.get(host);
+        return base.connect(port === undefined ? NOWHERE : { host: HOST, port });
+      },
+      listen: (address, handlers) => base.listen(address, handlers),
+    };
+  }
 
   /** @param port The port of the node's controller listener. */
   add(nodeId: number, port: number): void {

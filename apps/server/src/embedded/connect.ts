@@ -21,8 +21,9 @@ export async function connect(url: string, options: ConnectOptions = {}): Promis
   expectOptions("connect()", options);
   if (!URL.canParse(url) || !/^https?:$/.test(new URL(url).protocol))
     throw invalid(`url must be the controlUrl of a node started with httpControls: true, not ${formatValue(url)}`);
+  const base = new URL(url).pathname.replace(/\/$/, "");
   const call = <Result = void>(name: string, values: object = {}) =>
-    callRoute(new URL(`/test/${name}`, url), options.token, values) as Promise<Result>;
+    callRoute(new URL(`${base}/test/${name}`, url), options.token, values) as Promise<Result>;
   const read = async (name: string, values: object) =>
     // The caller's options determine the type of the keys and values.
     (await call<JsonRecord[]>(name, { ...values, raw: true })).map(recordFromJson) as DecodedRecord<never, never>[];

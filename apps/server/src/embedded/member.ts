@@ -1,6 +1,7 @@
 import type { BrokerNode } from "@chronik/broker";
 import { ServerError } from "@chronik/common";
 import type { HeldPorts } from "../adapters/held-port.ts";
+import { restrictsClients } from "../config/client-protection.ts";
 import { loadConfig } from "../config/load.ts";
 import { ChronikNode } from "../node/chronik-node.ts";
 import type { Machine } from "../node/machine.ts";
@@ -28,6 +29,8 @@ export class Member {
   readonly #options: MemberOptions;
   #node: ChronikNode | null = null;
   #failure: Error | null = null;
+  /** Whether clients need credentials or ACLs. False before the first start. */
+  isSecured = false;
 
   constructor(options: MemberOptions) {
     this.#options = options;
@@ -41,6 +44,7 @@ export class Member {
   async start(heldPorts: HeldPorts = {}): Promise<NodePorts> {
     const { logger, machine, testbed } = this.#options;
     const config = this.#config();
+    this.isSecured = restrictsClients(config);
     const node = new ChronikNode({
       config,
       logger,
@@ -48,6 +52,7 @@ export class Member {
       onFatal: (error) => this.#fail(node, error),
       ...(machine && { machine }),
       heldPorts,
+      isEmbedded: true,
       ...(testbed && config.testControls && { testControls: controlRoutes(testbed, config.nodeId) }),
     });
     this.#node = node;

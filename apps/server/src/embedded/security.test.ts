@@ -4,9 +4,12 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { alterClientQuotas, apiVersions } from "@chronik/kafka-protocol";
+import { TcpPeerNetwork } from "@chronik/transport-tcp";
 import { Kafka, type KafkaConfig, logLevel } from "kafkajs";
 import { expect, onTestFinished, test } from "vitest";
 import { sendRequest } from "../../test/send-request.ts";
+import { connect } from "./connect.ts";
+import { silentLogger } from "./silent-logger.ts";
 import { startCluster, startNode } from "./start.ts";
 import type { NodeOptions } from "./types.ts";
 
@@ -98,4 +101,27 @@ test("a node enforces the connection rate quota of an address", async () => {
   const { entries } = await sendRequest(node, alterClientQuotas, { entries: [{ entity, ops }] });
   expect(entries).toMatchObject([{ errorCode: 0 }]);
   expect(await connect()).toContainEqual(expect.objectContaining({ status: "rejected" }));
+});
+
+test.each([startNode, startCluster])("the controller listeners of %o reject plaintext", async (start) => {
+  const ports: number[] = [];
+  const info = (message: string) =>
+    void ports.push(...(/receiver listens on .*:(\d+)/.exec(message) ?? []).slice(1).map(Number));
+  closed(await start({ memory: true, security: "SASL_PLAINTEXT", logger: { ...silentLogger, info } }));
+  expect(ports).toHaveLength(start === startNode ? 1 : 3);
+  const peers = new Map(ports.map((port, index) => [index + 1, { host: "127.0.0.1", port }]));
+  const listen = { host: "127.0.0.1", port: 0 };
+  const guest = closed(new TcpPeerNetwork({ clusterId: "any", nodeId: 9, listen, peers, handlers: {} }));
+  await guest.listen();
+  guest.start();
+  const errors = () => guest.status().map(({ error }) => error?.message);
+  const rejections = ports.map(() => expect.stringContaining("accepts only encrypted connections"));
+  await expect.poll(errors, { timeout: 30_000 }).toEqual(rejections);
+});
+
+test("the controls of a secured node are served only to callers that know their URL", async () => {
+  const kafka = closed(await startNode({ memory: true, security: "SASL_PLAINTEXT", httpControls: true }));
+  const url = kafka.controlUrl!;
+  expect((await connect(url)).clientSettings).toEqual(kafka.clientSettings);
+  await expect(connect(new URL(url).origin)).rejects.toThrow("offers no test controls");
 });

@@ -63,17 +63,6 @@ export function securityConfigs({ protocol, tls, user }: Security): ConfigValues
   };
 }
 
-/** Returns the settings of a schema registry on an ephemeral port, with TLS if the client listener has it. */
-export function registryConfigs(security: Security | null): ConfigValues {
-  const listener = { "chronik.schema.registry.listener": 0 };
-  if (!security?.tls) return listener;
-  return {
-    ...listener,
-    "chronik.schema.registry.ssl": true,
-    ...keyStoreConfigs("listener.name.registry.", security.tls),
-  };
-}
-
 function keyStoreConfigs(prefix: string, tls: NonNullable<Security["tls"]>): ConfigValues {
   return {
     [`${prefix}ssl.keystore.type`]: "PEM",

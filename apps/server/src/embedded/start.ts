@@ -17,7 +17,7 @@ import { openStorage } from "./open-storage.ts";
 import { RestartableNode } from "./restartable-node.ts";
 import { restoreFrom, WITHOUT_EXPIRATION } from "./restore-from.ts";
 import { EmbeddedCluster, EmbeddedNode, type RunningParts } from "./running.ts";
-import { registryConfigs, resolveSecurity, securityConfigs, storeScramUser } from "./security.ts";
+import { resolveSecurity, securityConfigs, storeScramUser } from "./security.ts";
 import { silentLogger } from "./silent-logger.ts";
 import { expectStartOptions, warnOnce } from "./start-options.ts";
 import type { Storage } from "./storage.ts";
@@ -147,7 +147,7 @@ async function finishStartup<Kafka>(
 ): Promise<RunningParts<Kafka>> {
   await storeScramUser(testbed);
   await untilAllKnow(members);
-  const controlUrl = httpControls ? await serveControls(lifetime, testbed) : null;
+  const controlUrl = httpControls ? await serveControls(lifetime, testbed, members[0]!) : null;
   const start = async (copy: Storage, forkLifetime: Lifetime) => {
     const own = testbed.fork();
     const kafka = await runFork({ storage: copy, lifetime: forkLifetime, testbed: own });
@@ -178,7 +178,7 @@ function createMember(
   const defaults = {
     ...configs,
     ...(testbed.security && securityConfigs(testbed.security)),
-    ...(options.schemaRegistry && registryConfigs(testbed.security)),
+    ...(options.schemaRegistry && { "chronik.schema.registry.listener": 0 }),
   };
   const member = new Member({ configs: withOverrides(defaults, options.configs), logger, warn, machine, testbed });
   const node = new RestartableNode({ nodeId: Number(configs["node.id"]), member, testbed, raftPort });

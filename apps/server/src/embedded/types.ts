@@ -47,7 +47,7 @@ export interface KafkaOptions {
   readonly security?: SecurityOptions["protocol"] | SecurityOptions;
   /**
    * Serves the test controls over HTTP at `controlUrl`, for `connect` and for other languages. Any process on this
-   * machine can then call them and read `clientSettings`. Default: false.
+   * machine that knows the URL can call them. If the clients are secured, the URL has a secret path. Default: false.
    */
   readonly httpControls?: boolean;
   /**
@@ -643,7 +643,7 @@ export interface RunningCluster extends RunningKafka {
 
 /** Options of `connect`. */
 export interface ConnectOptions {
-  /** The admin token, if the URL is an admin port with `chronik.admin.token`. */
+  /** The admin token, if the URL is an admin port that has one. */
   readonly token?: string;
 }
 

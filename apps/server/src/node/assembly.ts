@@ -26,6 +26,7 @@ import { NodeRegistry } from "../schema-registry/node-registry.ts";
 import { metricsRoute } from "../telemetry/metrics-route.ts";
 import type { NodeTelemetry } from "../telemetry/node-telemetry.ts";
 import { ClientListeners } from "./client-listeners.ts";
+import { withAdminToken, withClusterSecret } from "./generated-secrets.ts";
 import { Lifetime } from "./lifetime.ts";
 import { type Machine, realMachine } from "./machine.ts";
 import { placeOf } from "./node-place.ts";
@@ -49,6 +50,8 @@ export interface ChronikNodeOptions {
   readonly machine?: Machine;
   /** Default: none. */
   readonly heldPorts?: HeldPorts;
+  /** Whether the node runs in a test's process. Default: false. */
+  readonly isEmbedded?: boolean;
   /** Serves `/test/` on the admin listener. */
   readonly testControls?: RequestListener | undefined;
 }
@@ -64,7 +67,7 @@ const LIBRARIES = {
 export interface Opened {
   readonly directory: DataDir;
   readonly listeners: ClientListeners;
-  /** The configuration with the Raft listener adjusted to the stored metadata. */
+  /** The configuration with the Raft listener adjusted to the stored metadata, and the generated secrets. */
   readonly config: NodeConfig;
   /** The port of the Raft listener. */
   readonly raftPort: HeldPort;
@@ -182,7 +185,8 @@ export class Assembly {
       () => this.machine.openJournal(dataDir, journalDir, { onLost, onWait }),
       (opened) => opened?.release(),
     );
-    const { config: given, testControls, heldPorts } = this.#options;
+    const { testControls, heldPorts, isEmbedded } = this.#options;
+    const given = withAdminToken(this.#options.config, this.machine);
     await this.#observers.start(this.#running, given, this.progress);
     this.#admin = await startAdmin(this.#running, {
       config: given,
@@ -194,13 +198,14 @@ export class Assembly {
       registry: () => this.schemaRegistry,
       timeline: this.#observers.timeline,
       status: () => this.#status(),
-      metrics: metricsRoute(() => this.telemetry.sources()),
+      metrics: metricsRoute(() => this.telemetry.sources(), logger),
       testControls,
       connectionsMax: this.files.adminConnections,
     });
-    const config = await withControllerAddress(given, this.machine.diskOf(directory), {
-      isInProcess: this.machine.privateNetwork !== undefined,
-    });
+    const disk = this.machine.diskOf(directory);
+    const isInProcess = this.machine.privateNetwork !== undefined;
+    const addressed = await withControllerAddress(given, disk, { isInProcess });
+    const config = isInProcess ? addressed : withClusterSecret(addressed, disk, { isEmbedded });
     const raftPort = await this.#running.start(
       () => heldPorts?.raft ?? holdPort(config.raftListener, RAFT_LISTENER),
       (port) => port.release(),

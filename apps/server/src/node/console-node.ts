@@ -2,7 +2,7 @@ import type { BrokerNode, Logger } from "@chronik/broker";
 import { LimitedLog } from "@chronik/broker/internal";
 import { isLoopback, nodeClock } from "@chronik/common";
 import type { ConsoleNode, NodeTimeline } from "@chronik/console/server";
-import { denialOf, isToken } from "../admin/admin-access.ts";
+import { denialOf, isAdmin, isToken } from "../admin/admin-access.ts";
 import { findCrossSiteProblem } from "../admin/cross-site.ts";
 import type { NodeConfig } from "../config/node-config.ts";
 import type { NodeRegistry } from "../schema-registry/node-registry.ts";
@@ -25,7 +25,7 @@ export interface ConsoleNodeOptions {
 /** Returns the console's view of this node. */
 export function createConsoleNode(options: ConsoleNodeOptions): ConsoleNode {
   const { config, clusterId, logger, progress, broker, listeners, registry, throughput } = options;
-  const { adminToken, consoleToken, consoleMode, adminSecurity } = config.access;
+  const { adminToken, generatedToken = null, consoleToken, consoleMode, adminSecurity } = config.access;
   const requiresToken = adminToken !== null;
   const hasAuthorizer = config.broker.acls !== undefined;
   let version: string | undefined;
@@ -48,6 +48,7 @@ export function createConsoleNode(options: ConsoleNodeOptions): ConsoleNode {
         return isValid;
       },
       denialOf: (request) => denialOf(request, adminToken),
+      isAdmin: (request) => isAdmin(request, adminToken ?? generatedToken),
       crossSiteProblemOf: (headers) => findCrossSiteProblem(headers, requiresToken),
     },
     hasAuthorizer,

@@ -40,7 +40,8 @@ export interface Machine {
 export interface PrivateNetwork {
   /** Distinguishes these nodes from others with the same cluster id. */
   readonly id: string;
-  readonly sockets: Sockets;
+  /** @param isSecure Whether the nodes authenticate each other, with a key that only this network has. */
+  sockets(isSecure: boolean): Sockets;
   /** Called when a node can vote and starts waiting for a leader. */
   awaitsLeader(nodeId: number, broker: BrokerNode): void;
 }

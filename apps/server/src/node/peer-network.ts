@@ -5,6 +5,7 @@ import { type ListenerGuard, openPeerSecurity, type PeerSecurity } from "@chroni
 import { type LogRecord, TcpPeerNetwork, TransportError } from "@chronik/transport-tcp";
 import type { Buffers } from "@chronik/wal";
 import { listenError } from "../adapters/tcp-servers.ts";
+import { authenticatesPeers, needsPeerAuthentication } from "../config/client-protection.ts";
 import type { NodeConfig } from "../config/node-config.ts";
 import type { Lifetime } from "./lifetime.ts";
 import type { PrivateNetwork } from "./machine.ts";
@@ -39,11 +40,12 @@ export async function startPeerNetwork(
   options: PeerNetworkOptions & { readonly guards: readonly ListenerGuard[]; readonly isAlone: () => boolean },
 ): Promise<TcpPeerNetwork> {
   const { config, guards, clusterId, logger, isAlone, privateNetwork } = options;
+  const isSecure = authenticatesPeers(config) || needsPeerAuthentication(config, config.raftListener.host);
   const { sockets } = await lifetime.start(
     () =>
       privateNetwork === undefined
         ? openPeerSecurity({ config, guards, clusterId, logger, isAlone })
-        : { sockets: privateNetwork.sockets },
+        : { sockets: privateNetwork.sockets(isSecure) },
     (security: PeerSecurity) => security.close?.(),
   );
   return lifetime.start(
@@ -54,7 +56,7 @@ export async function startPeerNetwork(
 
 export function createPeerNetwork(
   options: PeerNetworkOptions,
-  sockets = options.privateNetwork?.sockets,
+  sockets = options.privateNetwork?.sockets(false),
 ): TcpPeerNetwork {
   const { config, raftPort, clusterId, directoryId, incarnation, logger, broker, privateNetwork } = options;
   const { host } = config.raftListener;

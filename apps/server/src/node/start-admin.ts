@@ -37,10 +37,12 @@ export async function startAdmin(lifetime: Lifetime, options: AdminOptions): Pro
         : ListenerTls.open({ listener: ADMIN_LISTENER, security, logger, ignoresClientAuth: true }),
     (opened) => opened?.close(),
   );
-  const routes = adminRoutes({ ...options, console: handlers, token: access.adminToken });
+  const { adminToken: token, generatedToken } = access;
+  const routes = adminRoutes({ ...options, console: handlers, token: token ?? generatedToken ?? null });
   const serverOptions = {
     routes,
-    token: access.adminToken,
+    token,
+    generatedToken,
     tls: tls && (() => tls.rules.context),
     connectionsMax,
     logger,

@@ -56,11 +56,13 @@ export async function loopbackOf(
 /**
  * Returns the address at which the other nodes in the stored metadata expect this one. Returns null if there are none,
  * or if the metadata is unreadable: recovery reports why.
+ *
+ * @param ownCount Number of consecutive ids, beginning with this node's, that do not count as other nodes.
  */
-function addressKnownToPeers({ dataDir, nodeId, broker }: NodeConfig, disk: Disk): Address | null {
+function addressKnownToPeers({ dataDir, nodeId, broker }: NodeConfig, disk: Disk, ownCount = 1): Address | null {
   try {
     const controllers = storedControllers(disk, dataDir);
-    if ([...controllers.keys()].every((node) => node === nodeId)) return null;
+    if ([...controllers.keys()].every((node) => node >= nodeId && node < nodeId + ownCount)) return null;
     return controllers.get(nodeId) ?? broker.peering.address;
   } catch {
     return null;
@@ -70,6 +72,11 @@ function addressKnownToPeers({ dataDir, nodeId, broker }: NodeConfig, disk: Disk
 /** Whether neither the configuration nor the data directory names another node. */
 export function isOnlyNode(config: NodeConfig, disk: Disk): boolean {
   return !namesPeers(config) && addressKnownToPeers(config, disk) === null;
+}
+
+/** Like {@link isOnlyNode}, but disregards the other nodes that `chronik.nodes` runs on this machine. */
+export function isOnlyMachine(config: NodeConfig, disk: Disk): boolean {
+  return !namesPeers(config) && addressKnownToPeers(config, disk, config.nodeCount) === null;
 }
 
 export function namesPeers({ voters, broker }: NodeConfig): boolean {

@@ -1,6 +1,6 @@
 import { once } from "node:events";
-import type { RequestListener, ServerResponse } from "node:http";
-import type { MetricSource } from "@chronik/broker";
+import type { IncomingMessage, ServerResponse } from "node:http";
+import type { Logger, MetricSource } from "@chronik/broker";
 import { nodeClock } from "@chronik/common";
 import { PROMETHEUS_TEXT, prometheusText } from "./prometheus-text.ts";
 import { refreshSource } from "./refresh-source.ts";
@@ -12,11 +12,36 @@ const LINES_PER_CHECK = 32;
 /** A client that reads nothing for this long is disconnected. */
 const IDLE_TIMEOUT_MS = 30_000;
 
-/** `GET /metrics`, for Prometheus. */
-export function metricsRoute(sources: () => readonly MetricSource[]): RequestListener {
-  return ({ method }, response) => {
-    if (method === "HEAD") response.writeHead(200, { "content-type": PROMETHEUS_TEXT }).end();
-    else void send(response, sources());
+/** Labels whose values are never the name of a topic, group, user or subject. Any other label may be. */
+const PUBLIC_LABELS: ReadonlySet<string> = new Set(
+  "directory error follower kind listener peer quantile request state status type version".split(" "),
+);
+const OMITTED =
+  "a scrape without the admin token gets no metrics that name topics or groups, such as consumer lag; set " +
+  "chronik.admin.token, and let Prometheus send it";
+
+export type MetricsHandler = (
+  request: IncomingMessage,
+  response: ServerResponse,
+  options?: { readonly omitsNames: boolean },
+) => void;
+
+/** `GET /metrics`, for Prometheus. The logger is warned of the first scrape that gets no names. */
+export function metricsRoute(sources: () => readonly MetricSource[], logger?: Pick<Logger, "warn">): MetricsHandler {
+  let hasWarned = false;
+  return ({ method, socket }, response, { omitsNames } = { omitsNames: false }) => {
+    if (method === "HEAD") return void response.writeHead(200, { "content-type": PROMETHEUS_TEXT }).end();
+    if (omitsNames && !hasWarned) logger?.warn(OMITTED, { address: socket.remoteAddress ?? "" });
+    hasWarned ||= omitsNames;
+    void send(response, omitsNames ? sources().map(withoutNames) : sources());
+  };
+}
+
+function withoutNames(source: MetricSource): MetricSource {
+  return {
+    metrics: source.metrics.filter(({ labels = [] }) => labels.every((label) => PUBLIC_LABELS.has(label))),
+    ...(source.ask && { ask: (done) => source.ask!(done) }),
+    prepare: () => source.prepare(),
   };
 }
 

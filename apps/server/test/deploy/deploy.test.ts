@@ -3,10 +3,12 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type ConfigDefinition, isNodeConfigName, NODE_CONFIGS } from "@chronik/broker/internal";
+import { nodeDisk } from "@chronik/wal/node";
 import { expect, it } from "vitest";
 import { parse } from "yaml";
 import { loadConfig } from "../../src/config/load.ts";
 import { restrictController } from "../../src/config/restrict-controller.ts";
+import { generatedSecretPath } from "../../src/node/generated-secrets.ts";
 import { DEPLOY, StatefulSet } from "./stateful-set.ts";
 
 const FILE = join(DEPLOY, "server.properties");
@@ -89,7 +91,8 @@ it("the image and compose.yaml leave no open controller port once clients must a
   };
   expect(loadImage(sasl).config.raftListener.host).toBe("127.0.0.1");
   const node = { ...COMPOSE["chronik-1"]!.environment, ...sasl };
-  expect(() => loadImage(node)).toThrow("set chronik.cluster.secret");
+  const { config } = loadImage(node);
+  expect(() => generatedSecretPath({ ...config, dataDir: "/nowhere" }, nodeDisk)).toThrow("secret: must be set");
   expect(loadImage({ ...node, KAFKA_CHRONIK_CLUSTER_SECRET: "s".repeat(44) }).config.raftListener.host).toBe("0.0.0.0");
 });
 

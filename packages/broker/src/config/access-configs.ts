@@ -7,7 +7,8 @@ export const ACCESS_CONFIGS = {
     doc:
       "Shared secret that authenticates nodes and encrypts the traffic between them. Must have at least 16 " +
       "characters and be the same on all nodes. During a rotation, set it to the new secret and the old secret, " +
-      "separated by a space.",
+      "separated by a space. If the clients are secured, a single node generates one, and several nodes need this " +
+      "setting, certificates or SASL on the controller listener.",
   }),
   "chronik.cluster.secret.file": stringConfig({
     default: null,
@@ -27,7 +28,8 @@ export const ACCESS_CONFIGS = {
   "chronik.admin.token": passwordConfig({
     doc:
       "Bearer token required by all admin HTTP endpoints except the readiness and health checks. Must have at least " +
-      "16 characters. If not set, those endpoints accept only requests from the local machine.",
+      "16 characters. If not set, a node whose clients are secured generates one in its data directory, and any " +
+      "other node serves those endpoints only to the local machine.",
   }),
   "chronik.admin.token.file": stringConfig({
     default: null,

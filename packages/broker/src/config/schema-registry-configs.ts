@@ -8,12 +8,16 @@ export const SCHEMA_REGISTRY_CONFIGS = {
       "The address of the built-in schema registry: host:port, a port on 127.0.0.1, or auto, which is port 8081 on " +
       "127.0.0.1 if it is free and otherwise any free port. If not set, the registry is off.",
   }),
-  "chronik.schema.registry.ssl": booleanConfig({
-    default: false,
-    doc:
-      "Whether the schema registry uses HTTPS, with the certificate from ssl.keystore.* or " +
-      "listener.name.registry.ssl.keystore.*.",
-  }),
+  "chronik.schema.registry.ssl": {
+    ...booleanConfig({
+      default: false,
+      doc:
+        "Whether the schema registry uses HTTPS, with the certificate from ssl.keystore.* or " +
+        "listener.name.registry.ssl.keystore.*. If not set, the registry has the TLS settings of a client listener " +
+        "that uses TLS.",
+    }),
+    default: null,
+  },
   "chronik.schema.registry.sasl.listener.name": stringConfig({
     default: null,
     doc: "The SASL listener whose users and tokens the schema registry accepts. Required if there is more than one.",

@@ -39,7 +39,9 @@ export const TLS_CONFIGS = {
   "ssl.client.auth": choiceConfig({
     choices: ["none", "requested", "required"],
     default: "none",
-    doc: "Whether clients must present a certificate: required, requested (optional) or none.",
+    doc:
+      "Whether clients must present a certificate: required, requested (optional) or none. The first two need a " +
+      "truststore.",
   }),
   "ssl.enabled.protocols": listConfig({
     default: "TLSv1.2,TLSv1.3",

@@ -12,6 +12,7 @@ const PLAIN_MODULE = "org.apache.kafka.common.security.plain.PlainLoginModule";
 /** Settings for mutual TLS between nodes, and for TLS with SASL for clients. */
 export interface ClusterSecurity {
   readonly client: ClientSecurity;
+  readonly adminToken: string;
   /** Returns a node's security settings, each as name=value. */
   readonly settings: (nodeId: number) => readonly string[];
 }
@@ -27,8 +28,10 @@ export async function secure(directory: string, nodeIds: readonly number[], host
     writeFileSync(keyStoreOf(directory, nodeId), `${key}${certificate}\n`, { mode: 0o600 });
   }
   const password = randomBytes(16).toString("hex");
+  const adminToken = randomBytes(16).toString("hex");
   return {
     client: { ca: ca.certificate, user: USER, password },
+    adminToken,
     settings: (nodeId) => [
       "listener.security.protocol.map=CLIENTS:SASL_SSL,CONTROLLER:SSL",
       "ssl.keystore.type=PEM",
@@ -40,6 +43,7 @@ export async function secure(directory: string, nodeIds: readonly number[], host
       `listener.name.clients.sasl.enabled.mechanisms=${SCRAM},PLAIN`,
       `listener.name.clients.plain.sasl.jaas.config=${PLAIN_MODULE} required user_${USER}="${password}";`,
       `chronik.founding.users=${SCRAM}=[name=${USER},password=${password}]`,
+      `chronik.admin.token=${adminToken}`,
     ],
   };
 }

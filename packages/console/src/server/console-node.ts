@@ -56,6 +56,8 @@ export interface ConsoleAccess {
   acceptsToken(token: string, host: string): boolean;
   /** Returns why a request may not use the protected routes of the admin port, or null if it may. */
   denialOf(request: IncomingMessage): Denial | null;
+  /** Returns whether a request that is not denied may see all names: it has the admin token, or the node has none. */
+  isAdmin(request: IncomingMessage): boolean;
   /** Returns why a request appears to come from another site, or null. */
   crossSiteProblemOf(headers: IncomingHttpHeaders): string | null;
 }

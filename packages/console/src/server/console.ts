@@ -5,6 +5,7 @@ import type { Credentials } from "../api.ts";
 import { SessionCookie } from "./access/cookie.ts";
 import { slotToReclaim } from "./access/fair-share.ts";
 import { hostProblemOf } from "./access/host-policy.ts";
+import { exposesPassword, NEEDS_HTTPS } from "./access/password-policy.ts";
 import { ownerOf, Sessions } from "./access/sessions.ts";
 import type { Visit } from "./access/visit.ts";
 import { permits, writeLimitOf } from "./access/write-policy.ts";
@@ -120,13 +121,16 @@ export class Console {
     };
   }
 
-  /** Rejects cross-site requests, and looks up the session of all others. */
+  /** Rejects cross-site requests and viewers whose password would be exposed. Looks up the session of all others. */
   #sameSite(handle: VisitHandler): RequestListener {
     return this.#handler(async (request, response) => {
       const problem = this.#node.access.crossSiteProblemOf(request.headers);
       if (problem !== null) return sendError(response, 403, { error: `${problem}.` });
       const id = this.#cookie.read(request.headers.cookie);
       const address = (request.socket.remoteAddress ?? "").replace(/^::ffff:(?=\d+\.)/, "");
+      if (exposesPassword(this.#node, this.#listenerChoice, { request, address })) {
+        return sendError(response, 403, { error: NEEDS_HTTPS });
+      }
       const url = request.url!.slice(API.length);
       return handle({ request, response, url, address, id, session: this.#sessions.find(id) });
     });
@@ -169,8 +173,8 @@ export class Console {
   }
 
   /**
-   * A request without a session cookie has passed the same check as one for `/metrics`, and gets every event. A viewer
-   * gets only the events of topics that the viewer may describe.
+   * An operator's request, which has no session cookie, gets every event. A viewer gets only the events of topics that
+   * the viewer may describe.
    */
   async #serveTimeline(visit: Visit, timeline: Pick<NodeTimeline, "between">): Promise<void> {
     const { request, response, id, session } = visit;
@@ -178,7 +182,7 @@ export class Console {
     const send = (visibleTopics?: ReadonlySet<string>): void => {
       serveTimeline(request, response, (fromMs, toMs) => timeline.between(fromMs, toMs, visibleTopics));
     };
-    if (id === null) return send();
+    if (id === null && this.#node.access.isAdmin(request)) return send();
     if (typeof listenerChoice === "string") return send(new Set());
     if (listenerChoice.mechanisms.length > 0 && session.credentials === null)
       return sendError(response, 401, UNAUTHENTICATED);

@@ -6,7 +6,6 @@
  * that leaves this open is rejected.
  */
 import { X509Certificate } from "node:crypto";
-import { rootCertificates } from "node:tls";
 import type { HandshakeRules } from "../tls/client-handshakes.ts";
 import { subjectOf } from "../tls/distinguished-name.ts";
 
@@ -106,13 +105,12 @@ function commonNameOf(principal: string): string {
 
 /** Whether the truststores have a CA in common, or a CA in one has signed a CA in the other. */
 function sharesCa(client: HandshakeRules, controller: HandshakeRules): boolean {
-  // Without a truststore, a listener verifies client certificates against the CAs that Node.js trusts.
-  const clientCas = casOf(client, client.clientAuth === "none" ? [] : rootCertificates);
-  return casOf(controller, []).some((nodeCa) =>
+  const clientCas = casOf(client);
+  return casOf(controller).some((nodeCa) =>
     clientCas.some((ca) => ca.publicKey.equals(nodeCa.publicKey) || ca.checkIssued(nodeCa) || nodeCa.checkIssued(ca)),
   );
 }
 
-function casOf({ context }: HandshakeRules, fallback: readonly string[]): readonly X509Certificate[] {
-  return [context.ca ?? fallback].flat().map((pem) => new X509Certificate(pem));
+function casOf({ context }: HandshakeRules): readonly X509Certificate[] {
+  return [context.ca ?? []].flat().map((pem) => new X509Certificate(pem));
 }

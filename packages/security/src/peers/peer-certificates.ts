@@ -34,7 +34,7 @@ export async function openPeerCertificates(
   const { raftSecurity: security } = config;
   const { settings } = security;
   const listener = controllerListenerName(config);
-  const tls = await ListenerTls.open({ listener, security, logger, ignoresClientAuth: true });
+  const tls = await ListenerTls.open({ listener, security, logger });
   const problem = keyUsageProblem(tls.rules) ?? (TRUSTSTORE.some((name) => settings.get(name)) ? undefined : NO_CA);
   if (problem !== undefined) {
     tls.close();

@@ -6,7 +6,11 @@ export interface PeerConfig {
   readonly raftListener: Address;
   readonly raftSecurity: ListenerSecurity;
   readonly voters: ReadonlyMap<number, Address>;
-  readonly access: { readonly clusterSecrets: readonly string[]; readonly plaintextPeers: boolean };
+  readonly access: {
+    readonly clusterSecrets: readonly string[];
+    readonly plaintextPeers: boolean;
+    readonly rejectsPeers?: boolean;
+  };
   readonly broker: { readonly nodeConfigs: ReadonlyMap<string, { readonly value: string }> };
 }
 

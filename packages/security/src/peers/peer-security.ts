@@ -49,7 +49,8 @@ interface ListenerCredentials {
  */
 export async function openPeerSecurity(options: PeerSecurityOptions): Promise<PeerSecurity> {
   const { config, clusterId, logger } = options;
-  const { clusterSecrets, plaintextPeers: plaintext } = config.access;
+  const { clusterSecrets, plaintextPeers: plaintext, rejectsPeers } = config.access;
+  if (rejectsPeers) return { sockets: privateSockets() };
   const keys = clusterSecrets.map((secret) => clusterKey(secret, clusterId));
   const withSecretOnly = () => ({
     sockets: secureSockets({ credentials: { keys }, credentialName: SECRET, plaintext }),
@@ -100,6 +101,11 @@ function rejectAllPeers(problem: string, { isAlone, logger }: PeerSecurityOption
   const advice = `${problem}, or set ${SECRET} to the same value on all nodes`;
   if (!isAlone?.()) throw new ServerError("INVALID_CONFIGURATION", advice);
   logger.warn(`no other node can join this one: ${advice}`);
+  return { sockets: privateSockets() };
+}
+
+/** Returns sockets with a random key, which therefore connect only to each other. */
+export function privateSockets(): Sockets {
   const keys = [{ id: randomBytes(12).toString("hex"), bytes: randomBytes(32) }];
-  return { sockets: secureSockets({ credentials: { keys }, credentialName: SECRET }) };
+  return secureSockets({ credentials: { keys }, credentialName: SECRET });
 }

@@ -7,7 +7,7 @@ import type { PeerConfig } from "./peer-config.ts";
  */
 export function unprotectedPeerPortWarning(config: PeerConfig, port: number): string | null {
   const { access, raftListener, raftSecurity } = config;
-  if (isLoopback(raftListener.host)) return null;
+  if (isLoopback(raftListener.host) || access.rejectsPeers) return null;
   const address = formatAddress({ host: raftListener.host || "0.0.0.0", port });
   if (access.clusterSecrets.length === 0 && raftSecurity.protocol === "PLAINTEXT") {
     return (

@@ -97,10 +97,11 @@ it("names the missing or invalid setting", async () => {
   expect(lines.join()).toMatch(/^listener SSL: ssl.keystore.location=.*: its certificate expired on /);
 });
 
-it.each(["required", "requested"])("warns of ssl.client.auth=%s without a truststore", async (clientAuth) => {
+it.each(["required", "requested"])("rejects ssl.client.auth=%s without a truststore", async (clientAuth) => {
   write("keystore.pem", first);
-  await open({ "ssl.client.auth": clientAuth });
-  expect(lines).toEqual([expect.stringMatching(/^listener SSL: .* any public CA .* set ssl.truststore.location/)]);
+  await expect(open({ "ssl.client.auth": clientAuth })).rejects.toThrow(
+    /^listener SSL: ssl.truststore.location: must be set .* any public CA/,
+  );
 });
 
 it("does not let a running listener that verifies clients lose its truststore", async () => {
@@ -109,7 +110,7 @@ it("does not let a running listener that verifies clients lose its truststore", 
   const { tls, settings } = await open({ "ssl.client.auth": "required", [truststore]: authority.certificate });
   expect(lines).toEqual([]);
   const changed = new Map([...settings, [truststore, ""]]);
-  expect(await tls.check(changed)).toContain("the truststore cannot be removed");
+  expect(await tls.check(changed)).toContain("ssl.truststore.location: must be set");
   await tls.reload(changed);
   expect(tls.rules.context.ca).toHaveLength(1);
 });

@@ -13,7 +13,7 @@ export interface ListenerTlsOptions {
   readonly listener: string;
   readonly security: ListenerSecurity;
   readonly logger: Logger;
-  /** True if the caller does not apply `ssl.client.auth`, as on the admin and controller listeners. Default: false. */
+  /** True if the caller never requests client certificates, as on the admin listener. Default: false. */
   readonly ignoresClientAuth?: boolean;
   readonly tools?: StoreTools;
   /** Default: {@link POLL_INTERVAL_MS}. */
@@ -24,10 +24,6 @@ export interface ListenerTlsOptions {
 const POLL_INTERVAL_MS = 10_000;
 /** Interval between warnings about a certificate that expires soon. */
 const EXPIRY_INTERVAL_MS = 86_400_000;
-
-const PUBLIC_CAS =
-  "a client certificate from any public CA is accepted, whatever name it carries: set ssl.truststore.location to " +
-  "the CA of your clients";
 
 interface Loaded {
   readonly rules: HandshakeRules;
@@ -69,10 +65,6 @@ export class ListenerTls {
       for (const warning of loaded.keyStore.warnings) options.logger.warn(`listener ${options.listener}: ${warning}`);
       // The keystore's own warning covers a certificate that has already expired.
       if (loaded.keyStore.warnings.length === 0) tls.#warnOfExpiry();
-      if (tls.#trustsPublicCas(loaded)) {
-        const cause = `ssl.client.auth=${loaded.rules.clientAuth} without a truststore`;
-        options.logger.warn(`listener ${options.listener}: ${cause} means that ${PUBLIC_CAS}`);
-      }
       return tls;
     } catch (error) {
       throw invalidSetting(`listener ${options.listener}`, (error as Error).message, error);
@@ -145,11 +137,6 @@ export class ListenerTls {
     if (warning !== undefined) this.#options.logger.warn(`listener ${this.#options.listener}: ${warning}`);
   }
 
-  /** Without a truststore, Node.js verifies client certificates against its own CAs, as Kafka does with Java's. */
-  #trustsPublicCas({ rules }: Loaded): boolean {
-    return !this.#options.ignoresClientAuth && rules.clientAuth !== "none" && rules.context.ca === undefined;
-  }
-
   async #reloadChanged(): Promise<void> {
     // On a slow disk, the previous check may still be running.
     if (this.#isPolling) return;
@@ -174,9 +161,6 @@ export class ListenerTls {
     // A certificate that is already in use may have expired.
     const fault = (keepsKeyStore ? undefined : keyStoreFault) ?? this.#validate?.(loaded.rules);
     if (fault !== undefined) throw new Error(fault);
-    if (this.#trustsPublicCas(loaded) && !this.#trustsPublicCas(this.#loaded)) {
-      throw new Error(`the truststore cannot be removed, because then ${PUBLIC_CAS}`);
-    }
     // Let OpenSSL report any remaining problem.
     createSecureContext(loaded.rules.context);
     return loaded;
@@ -208,7 +192,8 @@ export class ListenerTls {
   }
 }
 
-async function load({ security, tools }: ListenerTlsOptions, settings: StoreSettings): Promise<Loaded> {
+async function load(options: ListenerTlsOptions, settings: StoreSettings): Promise<Loaded> {
+  const { security, tools, ignoresClientAuth } = options;
   const files = ["ssl.keystore.location", "ssl.truststore.location"].flatMap((name) => settings.get(name) || []);
   const versions = await versionsOf(files);
   const { context, keyStore } = await readTlsOptions(settings, tools);
@@ -216,6 +201,14 @@ async function load({ security, tools }: ListenerTlsOptions, settings: StoreSett
     throw invalidSetting("ssl.keystore.location", "must be set, or ssl.keystore.key: TLS needs a certificate");
   }
   const clientAuth = (settings.get("ssl.client.auth") || "none") as HandshakeRules["clientAuth"];
+  // Without a truststore, Node.js would verify client certificates against its own CAs, as Kafka does with Java's.
+  if (clientAuth !== "none" && context.ca === undefined && !ignoresClientAuth) {
+    throw invalidSetting(
+      "ssl.truststore.location",
+      `must be set with ssl.client.auth=${clientAuth}, because otherwise a certificate from any public CA would be ` +
+        "accepted: set it to the CA that signs the certificates of this listener's clients",
+    );
+  }
   const principalRules = parsePrincipalRules(settings.get("ssl.principal.mapping.rules") || "DEFAULT");
   // On SASL listeners, the principal comes from SASL.
   const rules = { context, clientAuth, principalRules: security.protocol === "SSL" ? principalRules : null };

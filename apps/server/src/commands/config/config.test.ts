@@ -121,15 +121,6 @@ describe("chronik config check", () => {
     },
   );
 
-  it("does not accept an implicit controller listener that is more open than the client listeners", async () => {
-    const override = ["listeners=SASL_PLAINTEXT://:9092", "sasl.enabled.mechanisms=SCRAM-SHA-256", "cluster.id=c"];
-    expect(await check({ data: directory, override })).toMatchObject({ code: 0, warnings: [] });
-    expect(await check({ data: directory, override, voters: "1@a:9192,2@b:9192" })).toMatchObject({
-      code: 1,
-      problems: [expect.stringContaining("set listeners=SASL_PLAINTEXT://:9092,CONTROLLER://:9192")],
-    });
-  });
-
   it.each([
     ["CONTROLER", "CONTROLLER", "set controller.listener.names=CONTROLLER"],
     ["RAFT", "CONTROLLER", "set controller.listener.names=CONTROLLER"],

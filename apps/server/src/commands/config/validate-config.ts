@@ -8,6 +8,8 @@ import { ADMIN_LISTENER } from "../../config/access.ts";
 import { readConfig } from "../../config/load.ts";
 import type { NodeConfig } from "../../config/node-config.ts";
 import { REGISTRY_LISTENER } from "../../config/schema-registry.ts";
+import { drawSecret, readSecretFile } from "../../data-dir/secret-files.ts";
+import { generatedSecretPath, withGeneratedSecret } from "../../node/generated-secrets.ts";
 import { shareOpenFiles } from "../../node/open-files.ts";
 import { logStartupWarnings } from "../../node/startup-warnings.ts";
 import { isOnlyNode, withControllerAddress } from "../../node/stored-peers.ts";
@@ -54,7 +56,11 @@ function problemsOfTopics({ topic = [] }: StartFlags): readonly string[] {
 
 async function validateStartup(config: NodeConfig): Promise<Findings> {
   try {
-    return { problems: [], warnings: startupWarnings(await withControllerAddress(config, makeNodeDisk(rejectWrites))) };
+    const disk = makeNodeDisk(rejectWrites);
+    const addressed = await withControllerAddress(config, disk);
+    const path = generatedSecretPath(addressed, disk);
+    const secured = path === null ? addressed : withGeneratedSecret(addressed, readSecretFile(path) ?? drawSecret());
+    return { problems: [], warnings: startupWarnings(secured) };
   } catch (error) {
     return { problems: messagesOf(error), warnings: [] };
   }

@@ -4,6 +4,7 @@ import { DescriptorSink, nonBlocking, ServerError } from "@chronik/common";
 import { nodeDisk } from "@chronik/wal/node";
 import type { LoadedConfig } from "../../config/load.ts";
 import { openDataDir } from "../../data-dir/data-dir.ts";
+import { generatedSecretPath } from "../../node/generated-secrets.ts";
 import { withRestrictedController } from "../../node/stored-peers.ts";
 import { type StartFlags, settingsOf } from "../flags.ts";
 import { EXIT_FLUSH_MS_MAX, exitOnServerError, exitWithError, loggerFor } from "../process-output.ts";
@@ -18,6 +19,7 @@ import { checkNode, startCommand } from "../supervisor/node-command.ts";
 import { nodeLine } from "../supervisor/node-line.ts";
 import { RESTART_PAUSE } from "../supervisor/restart-pause.ts";
 import { runUntilSignal, stopMsMaxOf } from "../supervisor/run-until-signal.ts";
+import { sharedSecretOverrides } from "../supervisor/shared-secret.ts";
 import { Supervisor } from "../supervisor/supervisor.ts";
 
 type Commands = ReadonlyMap<number, [string, ...string[]]>;
@@ -67,13 +69,15 @@ async function prepare(flags: StartFlags, { config, setIn }: LoadedConfig, logge
   const first = await withRestrictedController(config, nodeDisk);
   const layout = { first, isLogDirSet: setIn.has("log.dirs") };
   checkMachine(layout);
+  const secretPath = generatedSecretPath(first, nodeDisk);
   const clusterId = await claimDataDirs(layout, logger);
+  const secret = secretPath === null ? [] : sharedSecretOverrides(secretPath);
   const given = [...flags.override, ...settingsOf(flags).map(({ name, value }) => `${name}=${value}`)];
   const topics = (flags.topic ?? []).flatMap((topic) => ["--topic", topic]);
   const more = ["--machine", String(first.nodeId), ...topics];
   const commands = new Map<number, [string, ...string[]]>();
   for (const nodeId of nodeIdsOf(layout)) {
-    const overrides = [...given, ...machineNodeOverrides(layout, nodeId, clusterId)];
+    const overrides = [...given, ...secret, ...machineNodeOverrides(layout, nodeId, clusterId)];
     await checkNode(nodeId, overrides, flags);
     commands.set(nodeId, startCommand(overrides, flags, more));
   }

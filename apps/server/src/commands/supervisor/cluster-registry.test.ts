@@ -26,6 +26,7 @@ it("is off instead of weaker than the listener, unless it was requested or holds
   const overrides = [
     "listener.security.protocol.map=PLAINTEXT:SASL_SSL,CONTROLLER:PLAINTEXT",
     "listener.name.plaintext.ssl.client.auth=required",
+    "chronik.schema.registry.ssl=false",
   ];
   const choose = (flag: { schemaRegistry?: boolean } = {}) => {
     const flags = { override: [], logFormat: "text", logLevel: "info", ...flag } as const;

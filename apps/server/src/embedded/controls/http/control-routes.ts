@@ -12,11 +12,13 @@ const BODY_BYTES_MAX = 64 * 1024 * 1024;
  * Serves `POST /test/<function>` with named JSON arguments, for tests in any language. Responds with 200 and the
  * function's result (or null). Errors have the body `{"error": "…"}` and status 404 for an unknown function, 400 for
  * invalid arguments, or 409 if Kafka rejects the operation.
+ *
+ * @param base The path that precedes `/test/`.
  */
-export function controlRoutes(testbed: Testbed, nodeId: number): RequestListener {
+export function controlRoutes(testbed: Testbed, nodeId: number, base = ""): RequestListener {
   const functions = controlFunctions(testbed, nodeId);
   return (request, response) => {
-    const path = request.url?.split("?")[0] ?? "";
+    const path = request.url?.split("?")[0]?.slice(base.length) ?? "";
     const call = functions.get(path.slice(PREFIX.length));
     if (call === undefined) {
       const names = [...functions.keys()].map((name) => PREFIX + name).join(", ");

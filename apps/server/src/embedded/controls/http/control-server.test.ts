@@ -6,6 +6,6 @@ test("a 404 from controlUrl recommends only what that URL serves", async () => {
   const response = await fetch(`${kafka.controlUrl}/status`);
   expect([response.status, await response.text()]).toEqual([
     404,
-    "not found; this port serves only the test controls, at POST /test/<function>\n",
+    "not found; this port serves only the test controls, at POST <controlUrl>/test/<function>\n",
   ]);
 });
