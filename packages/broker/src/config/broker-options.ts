@@ -152,6 +152,16 @@ export interface BrokerOptions {
   readonly peering: PeeringOptions;
   /** Default: `all`. */
   readonly bootstrapPolicy?: BootstrapPolicy;
+  /**
+   * Whether nodes other than the initial voters can reach this one. With an empty data directory, it then waits 3 s for
+   * them to connect before it starts a new cluster. This needs `BrokerNode.onPeerRefused`. Default: false.
+   */
+  readonly mayHaveUnlistedPeers?: boolean;
+  /**
+   * What shows that the cluster exists already, as text for the operator. With an empty data directory, neither this
+   * node nor another initial voter then starts a new cluster. Default: nothing does.
+   */
+  readonly clusterEvidence?: string;
 
   /** Defaults for configurations that a topic does not override. */
   readonly topicDefaults: TopicConfig;

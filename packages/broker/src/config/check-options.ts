@@ -133,6 +133,8 @@ const OPTIONS: Checks<BrokerOptions> = {
     autoJoin: checkBoolean,
   }),
   bootstrapPolicy: omissible(oneOf("majority", "all", "never")),
+  mayHaveUnlistedPeers: omissible(checkBoolean),
+  clusterEvidence: omissible(checkString),
   topicDefaults,
   autoCreateTopics: checkBoolean,
   declaredTopics: omissible(arrayOf(declaredTopic)),

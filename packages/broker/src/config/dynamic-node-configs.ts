@@ -21,6 +21,7 @@ import { FEATURE_LEVEL_HOLD, HOLD_CONFIG } from "./hold-config.ts";
 import { isDynamicListenerConfig, prefixedConfig } from "./listener-configs.ts";
 import { isNodeConfigName, NODE_CONFIGS, type NodeConfigName } from "./node-configs.ts";
 import { definitionsOf, type Settings } from "./setting.ts";
+import { SUPERSEDED, SUPERSEDED_CONFIG } from "./superseded-config.ts";
 import { THROTTLED_RATE_CONFIGS } from "./throttle-configs.ts";
 import { NODE_SYNONYMS, TOPIC_CONFIGS } from "./topic-configs.ts";
 
@@ -57,6 +58,7 @@ export const DYNAMIC_NODE_SETTINGS = {
   [FEATURE_LEVEL_HOLD]: { definition: HOLD_CONFIG, level: "first" },
   [AWAIT_REPLICAS]: { definition: AWAIT_REPLICAS_CONFIG, level: "first" },
   [EXPECTED_SIZE]: { definition: EXPECTED_SIZE_CONFIG, level: "first" },
+  [SUPERSEDED]: { definition: SUPERSEDED_CONFIG, level: "first" },
 } as const satisfies Settings;
 
 /** The dynamic configurations that the node reads, including the topic defaults. */

@@ -32,6 +32,7 @@ const NAMES: ReadonlyMap<string, Classification> = new Map<string, Classificatio
   ["client.quota.callback.class", ["unsupported", NO_CLASSES]],
   ["cluster.await.replicas", ["ignored", DYNAMIC_ONLY]],
   ["cluster.expected.size", ["ignored", DYNAMIC_ONLY]],
+  ["cluster.superseded", ["unsupported", DYNAMIC_ONLY]],
   ["config.providers", ["unsupported", "values are used literally"]],
   ["cordoned.log.dirs", ["unsupported", DYNAMIC_ONLY]],
   ["create.topic.policy.class.name", ["unsupported", NO_CLASSES]],

@@ -72,6 +72,7 @@ export {
   SHARED_SETTINGS,
   unsetValue,
 } from "./shared-settings.ts";
+export { isSuperseded, SUPERSEDED } from "./superseded-config.ts";
 export { THROTTLED_RATE_CONFIGS, THROTTLED_REPLICAS_CONFIGS } from "./throttle-configs.ts";
 export {
   isTopicConfigName,

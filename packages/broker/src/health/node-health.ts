@@ -116,7 +116,7 @@ export class NodeHealth {
     const image = options.image();
     if (!options.hasLeader()) yield noQuorum(options.self, options.voters());
     else if (options.linkDownMs !== undefined) yield* checkLinks(options.self, image, options.linkDownMs);
-    yield* checkOtherCluster(options.self, options.nodesOfOtherCluster?.() ?? []);
+    yield* checkOtherCluster(options.self, options.nodesOfOtherCluster?.() ?? [], image);
     for (const finding of options.corruption()) yield describeCorruption(finding, options);
     if (options.isJournalDiskLow?.()) yield describeLowJournalDisk(options);
     if (options.dropNotes !== undefined) yield* checkDrops(options.self, options.dropNotes);

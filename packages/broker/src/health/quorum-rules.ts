@@ -1,8 +1,9 @@
 import type { NodeId } from "@chronik/raft-core";
-import { EXPECTED_SIZE } from "../config/index.ts";
+import { EXPECTED_SIZE, isSuperseded, SUPERSEDED } from "../config/index.ts";
 import { command, createFinding, type Finding } from "../finding.ts";
 import type { MetadataImage } from "../metadata/index.ts";
 import {
+  ALL_NODES,
   countMachines,
   expectedSize,
   type MachineNode,
@@ -25,14 +26,19 @@ export function noQuorum(self: NodeId, voters: readonly NodeId[]): Finding {
   });
 }
 
-/** Reports the nodes of a cluster that has the same id but was bootstrapped separately. Clients may write to either. */
-export function* checkOtherCluster(self: NodeId, others: readonly NodeId[]): Iterable<Finding> {
+/** Reports the nodes of a cluster that has the same id but was bootstrapped separately, and what follows from that. */
+export function* checkOtherCluster(self: NodeId, others: readonly NodeId[], image: MetadataImage): Iterable<Finding> {
+  const advice = 'keep one of them, as in "Two clusters with the same id" of docs/operations/troubleshooting.md';
+  if (isSuperseded(image.nodeConfigs.get(ALL_NODES))) {
+    const message = `two clusters have the same id, and this is the younger, so it rejects writes (${SUPERSEDED}=true)`;
+    yield createFinding("otherCluster", { message, advice });
+  }
   if (others.length === 0) return;
   const nodes = `${others.length === 1 ? "node" : "nodes"} ${others.join(", ")}`;
   yield createFinding("otherCluster", {
     isLocal: true,
     message: `two clusters have the same id but different records: node ${self} is in one, ${nodes} in the other`,
-    advice: 'keep one of them, as in "Two clusters with the same id" of docs/operations/troubleshooting.md',
+    advice,
   });
 }
 

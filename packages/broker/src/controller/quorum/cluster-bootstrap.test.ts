@@ -24,6 +24,7 @@ const REQUEST: Introduction = {
   directoryId: "directory",
   address: at(1),
   bootstraps: false,
+  hasEvidence: false,
   clusterInstanceId: 0,
   incarnation: 7,
   directoryStarts: 1,
@@ -38,6 +39,8 @@ function asked(rejection: string | null): (readonly number[])[] {
     introduction,
     voters,
     policy: "majority",
+    awaitsCallers: false,
+    evidence: null,
     loop: {
       status: () => ({ configurationIndex: 0, lastIndex: 0 }) as Status,
       campaign: () => {},

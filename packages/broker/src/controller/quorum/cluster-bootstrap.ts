@@ -5,11 +5,13 @@
  * - No node has a cluster, or only one that this node has not joined yet: it takes part.
  * - A node knows a cluster in which this node had another data directory: it must join instead (`cluster-finder.ts`).
  *   Only a new response from that node, or a restart, changes this decision.
- * - Some nodes do not respond: a majority waits for a limited time and then bootstraps. A node that listens but does
- *   not respond yet (it is recovering or stalled) is awaited indefinitely.
+ * - Some nodes do not respond: it waits. With `cluster.bootstrap.policy=majority`, a majority bootstraps after a
+ *   limited time, unless a node listens but does not respond yet (it is recovering or stalled).
  *
- * `cluster.bootstrap.policy` restricts this. With `all`, every initial voter is awaited indefinitely. With `never`, the
- * node only waits for an existing cluster.
+ * The configuration does not name the nodes that joined later, but they keep dialing this node's address. It therefore
+ * listens for a while before it bootstraps, and treats each such caller like a voter until the caller falls silent.
+ *
+ * With the policy `never`, or if any initial voter has other evidence of a cluster, the node only waits to join.
  *
  * Queries continue until the log has entries, because a previously unreachable node may know more.
  */
@@ -17,6 +19,7 @@ import { ProtocolError } from "@chronik/kafka-protocol";
 import type { MessageLoop, NodeId } from "@chronik/raft-core";
 import type { TimerHandle } from "@chronik/wal";
 import type { BootstrapPolicy } from "../../config/index.ts";
+import { NO_NODE } from "../../metadata/index.ts";
 import type { Address, Clock, Logger, PeerNetwork, Timers } from "../../ports.ts";
 import { type Introduction, type IntroductionResponse, type Knowledge, sendIntroduction } from "./peer-requests.ts";
 
@@ -25,6 +28,8 @@ import { type Introduction, type IntroductionResponse, type Knowledge, sendIntro
  * and a missing node must not block the first start forever.
  */
 export const INITIAL_VOTERS_WAIT_MS = 5000;
+/** A node dials its peers at least once per second. This leaves time for an attempt that hangs or is lost. */
+const CALLERS_WAIT_MS = 3000;
 const INTERVAL_MS = 100;
 /** Interval after the decision is made. */
 const DECIDED_INTERVAL_MS = 1000;
@@ -32,12 +37,17 @@ const DECIDED_INTERVAL_MS = 1000;
 const CAMPAIGN_AFTER_MS = 50;
 /** Shorter waits are not logged. */
 const LOG_WAIT_AFTER_MS = 1000;
+const LISTENING = "checking whether the nodes of an existing cluster connect to this node";
 
 export interface ClusterBootstrapOptions {
   readonly introduction: () => Introduction;
   /** The initial voters, including this node. */
   readonly voters: ReadonlyMap<NodeId, Address>;
   readonly policy: BootstrapPolicy;
+  /** Whether to give callers time to connect. */
+  readonly awaitsCallers: boolean;
+  /** See `BrokerOptions.clusterEvidence`. */
+  readonly evidence: string | null;
   readonly loop: Pick<MessageLoop, "status" | "setInitialVoters" | "campaign">;
   readonly network: Pick<PeerNetwork, "ask">;
   readonly clock: Clock;
@@ -45,9 +55,18 @@ export interface ClusterBootstrapOptions {
   readonly logger: Logger;
 }
 
+/** A node that has contacted this one, and is not an initial voter. */
+interface Caller {
+  /** Null if it has only dialed, and has not introduced itself. */
+  readonly address: Address | null;
+  /** Monotonic time of its last call. */
+  readonly atMs: number;
+}
+
 export class ClusterBootstrap {
   readonly #options: ClusterBootstrapOptions;
   readonly #others: readonly NodeId[];
+  readonly #callers = new Map<NodeId, Caller>();
   readonly #responses = new Map<NodeId, Knowledge>();
   readonly #inFlight = new Set<NodeId>();
   /** Nodes that accept connections but do not respond yet. */
@@ -73,21 +92,38 @@ export class ClusterBootstrap {
   /** Why this node does not start a cluster yet, and what the operator can do; null once it has decided. */
   get blocker(): string | null {
     if (!this.isUndecided) return null;
-    const { policy } = this.#options;
+    const { policy, evidence } = this.#options;
     const mount = "If this node had data, mount its disk or correct log.dirs, and restart it";
+    if (evidence !== null) return `this node waits to join an existing cluster: ${evidence}`;
     if (policy === "never") {
       return (
         `the data directory is empty and cluster.bootstrap.policy is never, so this node waits for an existing ` +
         `cluster. ${mount}. To start a new cluster, set the policy to all`
       );
     }
+    const witnesses = this.#thatResponded("evidence");
+    if (witnesses.length > 0) {
+      return `the data directory is empty, but a cluster exists according to the log of ${nodesText(witnesses)}. ${mount}`;
+    }
+    const callers = this.#silentCallers();
+    if (callers.length > 0) {
+      const who = callers.includes(NO_NODE)
+        ? "a node with other credentials or another cluster id"
+        : nodesText(callers);
+      return (
+        `the data directory is empty, but this node keeps getting connections from ${who}. ` +
+        `${mount}. If the disk is lost, restart it with an empty data directory and the cluster's cluster.id, secret ` +
+        "and controller.quorum.bootstrap.servers (--join). To start a new cluster, stop those nodes"
+      );
+    }
+    if (this.#silent().length === 0) return LISTENING;
     const missing = [
       ...this.#silent().filter((node) => !this.#starting.has(node)),
       ...Array.from(this.#starting, (node) => `${node} (starting)`),
     ].join(", ");
     const waiting = `waiting for the other voters before starting a new cluster: no response from node ${missing}`;
     if (policy === "majority") return waiting;
-    const why = "The data directory is empty, and cluster.bootstrap.policy=all requires every initial voter";
+    const why = "The data directory is empty, and a new cluster needs every initial voter";
     return `${waiting}. ${why}. ${mount}. Otherwise start the missing nodes`;
   }
 
@@ -102,25 +138,47 @@ export class ClusterBootstrap {
   }
 
   /** Called on a request from another initial voter, which implies that its log is empty. */
-  askedBy(node: NodeId): void {
-    if (this.#timer !== null && this.#others.includes(node)) this.#onResponse(node, "nothing");
+  askedBy({ nodeId: node, hasEvidence }: Introduction): void {
+    if (this.#timer === null || !this.#others.includes(node)) return;
+    this.#onResponse(node, hasEvidence ? "evidence" : "nothing");
+  }
+
+  /**
+   * Called when a node has introduced itself, or has dialed this one as its peer and was rejected.
+   *
+   * @param node `NO_NODE` if it did not get as far as identifying itself.
+   * @param address Null if it has only dialed.
+   */
+  calledBy(node: NodeId, address: Address | null): void {
+    const { voters, clock } = this.#options;
+    if (this.#timer === null || voters.has(node)) return;
+    // It may be another initial voter, for which the policy decides.
+    if (node === NO_NODE && this.#others.length > 0) return;
+    const known = address ?? this.#callers.get(node)?.address ?? null;
+    this.#callers.set(node, { address: known, atMs: clock.monotonicMs() });
   }
 
   #check(): void {
-    const { loop, timers } = this.#options;
+    const { loop, timers, voters, clock } = this.#options;
     const { configurationIndex, lastIndex } = loop.status();
     if (configurationIndex > 0 || (lastIndex > 0 && this.#decision !== "undecided")) return this.stop();
     const delayMs = this.#decision === "undecided" ? INTERVAL_MS : DECIDED_INTERVAL_MS;
     this.#timer = timers.set(delayMs, () => this.#check());
-    for (const node of this.#others) if (!this.#inFlight.has(node)) this.#ask(node);
+    for (const node of this.#others) this.#ask(node, voters.get(node)!);
+    for (const [node, { address, atMs }] of this.#callers) {
+      const hasLeft = clock.monotonicMs() - atMs >= CALLERS_WAIT_MS && this.#responses.get(node) !== "closed";
+      if (hasLeft) this.#callers.delete(node);
+      else if (address !== null) this.#ask(node, address);
+    }
     this.#decide();
     this.#logBlocker();
   }
 
-  #ask(node: NodeId): void {
-    const { network, voters, introduction, logger } = this.#options;
+  #ask(node: NodeId, address: Address): void {
+    const { network, introduction, logger } = this.#options;
+    if (this.#inFlight.has(node)) return;
     this.#inFlight.add(node);
-    sendIntroduction(network, voters.get(node)!, introduction(), (result) => {
+    sendIntroduction(network, address, introduction(), (result) => {
       this.#inFlight.delete(node);
       if (this.#timer === null) return;
       try {
@@ -135,28 +193,31 @@ export class ClusterBootstrap {
   }
 
   #onResponse(node: NodeId, knowledge: Knowledge): void {
-    this.#responses.set(node, knowledge);
+    // Without another initial voter, any metadata log descends from one that this node had.
+    this.#responses.set(node, knowledge === "open" && this.#others.length === 0 ? "closed" : knowledge);
     this.#starting.delete(node);
     this.#decide();
   }
 
   #onNoResponse(node: NodeId, error: Error & { readonly code?: unknown }): void {
     if (this.#responses.get(node) !== "closed") this.#responses.delete(node);
-    if (error.code === "handshakeTimeout") this.#starting.add(node);
+    if (error.code === "handshakeTimeout" && this.#others.includes(node)) this.#starting.add(node);
     else this.#starting.delete(node);
     this.#decide();
   }
 
   #decide(): void {
-    const clusterNodes = this.#others.filter((node) => this.#responses.get(node) === "closed");
+    const clusterNodes = this.#thatResponded("closed");
     if (clusterNodes.length > 0) return this.#join(clusterNodes);
-    const { clock, voters, policy } = this.#options;
-    if (this.#decision === "bootstraps" || policy === "never") return;
+    const { clock, voters, policy, evidence, awaitsCallers } = this.#options;
+    if (this.#decision === "bootstraps" || policy === "never" || evidence !== null) return;
+    if (this.#thatResponded("evidence").length > 0) return;
     const silent = this.#silent();
     const nowMs = clock.monotonicMs();
     if (this.#starting.size > 0 || 2 * (voters.size - silent.length) <= voters.size) this.#majoritySinceMs = null;
     else this.#majoritySinceMs ??= nowMs;
     const hasWaited = this.#majoritySinceMs !== null && nowMs - this.#majoritySinceMs >= INITIAL_VOTERS_WAIT_MS;
+    if ((awaitsCallers && nowMs - this.#startedMs < CALLERS_WAIT_MS) || this.#silentCallers().length > 0) return;
     if (silent.length === 0 || (hasWaited && policy === "majority")) this.#bootstrap(silent);
   }
 
@@ -193,17 +254,25 @@ export class ClusterBootstrap {
     );
   }
 
+  #thatResponded(knowledge: Knowledge): NodeId[] {
+    return [...this.#responses.keys()].filter((node) => this.#responses.get(node) === knowledge);
+  }
+
   #silent(): NodeId[] {
     return this.#others.filter((node) => !this.#responses.has(node));
   }
 
+  #silentCallers(): NodeId[] {
+    return [...this.#callers.keys()].filter((node) => !this.#responses.has(node));
+  }
+
   #logBlocker(): void {
-    const { clock, logger, policy } = this.#options;
+    const { clock, logger } = this.#options;
     const { blocker } = this;
     if (blocker === null || blocker === this.#loggedBlocker) return;
     if (clock.monotonicMs() - this.#startedMs < LOG_WAIT_AFTER_MS) return;
     this.#loggedBlocker = blocker;
-    logger[policy === "majority" ? "info" : "warn"](blocker);
+    logger[blocker === LISTENING ? "info" : "warn"](blocker);
   }
 }
 
@@ -213,5 +282,5 @@ function knowledgeOf({ knowledge, rejection }: IntroductionResponse): Knowledge 
 }
 
 export function nodesText(nodes: readonly NodeId[]): string {
-  return `${nodes.length === 1 ? "node" : "nodes"} ${nodes.join(", ")}`;
+  return `${nodes.length === 1 ? "node" : "nodes"} ${nodes.toSorted((a, b) => a - b).join(", ")}`;
 }

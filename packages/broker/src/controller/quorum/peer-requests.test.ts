@@ -13,6 +13,7 @@ const introduction: Introduction = {
   directoryId: "d",
   address: { host: "h", port: 9192 },
   bootstraps: false,
+  hasEvidence: false,
   clusterInstanceId: 5,
   incarnation: 6,
   directoryStarts: 7,

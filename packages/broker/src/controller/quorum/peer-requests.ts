@@ -12,6 +12,8 @@ export interface Introduction {
   readonly address: Address;
   /** Whether the sender is an initial voter with an empty log that is looking for an existing cluster. */
   readonly bootstraps: boolean;
+  /** Whether the sender has `BrokerOptions.clusterEvidence`. */
+  readonly hasEvidence: boolean;
   /** The sender's cluster instance id (`other-cluster.ts`); 0 for none. */
   readonly clusterInstanceId: number;
   /** As in the connection handshake; see `PeerIdentity`. */
@@ -23,10 +25,11 @@ export interface Introduction {
  * What the responder knows about the cluster that the sender would bootstrap:
  *
  * - `nothing`: it has no cluster either
+ * - `evidence`: it has no cluster either, but evidence that one exists. Older versions read this as `closed`.
  * - `open`: a cluster exists, but has not recorded a data directory for the sender yet
  * - `closed`: a cluster exists in which the sender had another data directory, or is not a voter
  */
-export type Knowledge = "nothing" | "open" | "closed";
+export type Knowledge = "nothing" | "evidence" | "open" | "closed";
 
 /**
  * Why an introduction is rejected:
@@ -54,10 +57,14 @@ export interface IntroductionResponse {
   readonly knowledge: Knowledge | null;
   /** All zeros if the responder runs an older version. */
   readonly raft: RaftEnd;
+  /** Whether the responder's cluster has a data directory on record for the sender's node id. False in older versions. */
+  readonly knowsSender: boolean;
+  /** Whether the responder's cluster rejects writes in favor of another; see `instance-comparison.ts`. */
+  readonly isSuperseded: boolean;
 }
 
 const REJECTIONS: readonly Rejection[] = ["removed", "taken", "upgrade", "apart", "outdated"];
-const KNOWLEDGE: readonly Knowledge[] = ["nothing", "open", "closed"];
+const KNOWLEDGE: readonly Knowledge[] = ["nothing", "evidence", "open", "closed"];
 
 const address = { nodeId: int32(), host: string(), port: uint16() } as const;
 
@@ -70,6 +77,7 @@ const introduction = mapMessage(
     clusterInstanceId: int64({ tag: 1 }),
     incarnation: int64({ tag: 2 }),
     directoryStarts: int64({ tag: 3 }),
+    hasEvidence: bool({ tag: 4 }),
   }),
   ({ address, ...fields }: Introduction) => ({ ...fields, ...address }),
   ({ host, port, ...fields }) => ({ ...fields, address: { host, port } }),
@@ -84,11 +92,13 @@ const introductionResponse = mapMessage(
     term: int64({ tag: 1 }),
     lastTerm: int64({ tag: 2 }),
     lastIndex: int64({ tag: 3 }),
+    knowsSender: bool({ tag: 4 }),
+    isSuperseded: bool({ tag: 5 }),
   }),
   ({ nodes, raft, ...fields }: IntroductionResponse) => {
     return { ...fields, ...raft, nodes: Array.from(nodes, ([nodeId, { host, port }]) => ({ nodeId, host, port })) };
   },
-  ({ rejection: reason, nodeId, nodes, knowledge, ...raft }) => {
+  ({ rejection: reason, nodeId, nodes, knowledge, knowsSender, isSuperseded, ...raft }) => {
     const rejection = REJECTIONS.find((known) => known === reason) ?? null;
     if (rejection !== reason) {
       throw new ProtocolError("UNSUPPORTED_VERSION", `rejected with the unknown reason "${reason}"`);
@@ -99,6 +109,8 @@ const introductionResponse = mapMessage(
       nodes: new Map(nodes.map(({ nodeId, host, port }) => [nodeId, { host, port }])),
       knowledge: KNOWLEDGE.find((known) => known === knowledge) ?? null,
       raft,
+      knowsSender,
+      isSuperseded,
     };
   },
 );

@@ -27,10 +27,11 @@ import { ClusterBootstrap } from "./cluster-bootstrap.ts";
 import { ClusterFinder } from "./cluster-finder.ts";
 import { directoryOf, isOutdated, isTrusted, type KnownDirectory } from "./directory-of.ts";
 import { connectionIncarnation } from "./incarnation.ts";
+import { InstanceComparison } from "./instance-comparison.ts";
 import { LostVoters } from "./lost-voters.ts";
 import { numericInstanceId, OtherCluster } from "./other-cluster.ts";
 import { PeerBook } from "./peer-book.ts";
-import type { PeerConnections } from "./peer-connections.ts";
+import type { PeerConnections, PeerRefusalEvent } from "./peer-connections.ts";
 import {
   CLOCK,
   INTRODUCTION,
@@ -77,6 +78,9 @@ const LEADER_MESSAGES: readonly Message["kind"][] = [
   "readIndexResponse",
 ];
 
+/** Why an empty node rejects its former peers. It may have drawn a new cluster id, or generated a new secret. */
+const SIGNS_OF_A_CLUSTER = ["unknownNode", "wrongCluster", "untrusted", "unencrypted"];
+
 export class Quorum {
   readonly keeper: QuorumKeeper;
   readonly autoJoin: AutoJoin;
@@ -86,6 +90,7 @@ export class Quorum {
   readonly #book: PeerBook;
   readonly #finder: ClusterFinder;
   readonly #otherCluster: OtherCluster;
+  readonly #comparison: InstanceComparison;
   readonly #lostVoters: LostVoters;
   readonly #staleStateCheck: StaleStateCheck;
   /** Null unless {@link QuorumInit.bootstrapsLater}. */
@@ -117,6 +122,7 @@ export class Quorum {
         ...self,
         incarnation,
         bootstraps,
+        hasEvidence: options.clusterEvidence !== undefined,
         clusterInstanceId: this.#otherCluster.clusterInstanceId,
       };
     };
@@ -128,12 +134,23 @@ export class Quorum {
           introduction: () => introduction(true),
           voters,
           policy: options.bootstrapPolicy ?? "all",
+          awaitsCallers: options.mayHaveUnlistedPeers === true,
+          evidence: options.clusterEvidence ?? null,
           loop,
           network,
           clock,
           timers,
           logger,
         });
+    this.#comparison = new InstanceComparison({
+      introduction: () => introduction(false),
+      knows: (node) => this.#knows(node),
+      lastIndex: () => init.logEnd().lastIndex,
+      metadata,
+      network,
+      clock,
+      logger,
+    });
     this.#finder = new ClusterFinder({
       introduction: () => introduction(false),
       // If all nodes have moved, only the configured addresses are current.
@@ -145,7 +162,7 @@ export class Quorum {
         this.#book.onAdmitted(other, nodes);
         this.#update();
       },
-      onOtherCluster: (other) => this.#otherCluster.found(other, connections.directoryIdOf(other)),
+      onOtherCluster: (other) => this.#foundApart(other),
       onOutdated: init.onOutdated,
       onRemoved: init.onRemoved,
       network,
@@ -245,6 +262,7 @@ export class Quorum {
     this.#finder.stop();
     this.#staleStateCheck.stop();
     this.#otherCluster.stop();
+    this.#comparison.stop();
     this.keeper.stop();
     this.autoJoin.stop();
   }
@@ -253,6 +271,16 @@ export class Quorum {
   onPeerConnected(): void {
     this.keeper.onPeerConnected();
     if (this.#init.loop.running) this.#update();
+  }
+
+  /** Handles a rejected handshake. If one side does not know the other as a peer, it may have lost its disk. */
+  onPeerRefused({ direction, node, reason }: PeerRefusalEvent): void {
+    if (!this.#init.loop.running) return;
+    if (direction === "incoming" && SIGNS_OF_A_CLUSTER.includes(reason))
+      this.#bootstrap?.calledBy(node ?? NO_NODE, null);
+    if (direction === "incoming" || node === null) return;
+    const address = this.#book.peers.get(node);
+    if (reason === "unknownNode" && address !== undefined) this.#comparison.compareWith(node, address);
   }
 
   /**
@@ -294,7 +322,7 @@ export class Quorum {
   /** Whether to accept a Raft message from a node with this cluster instance id. */
   accepts({ kind, from: node }: Pick<Message, "kind" | "from">, clusterInstanceId: number): boolean {
     if (this.#otherCluster.isApart(clusterInstanceId)) {
-      this.#otherCluster.found(node, this.#init.connections.directoryIdOf(node));
+      this.#foundApart(node);
       return false;
     }
     const leads =
@@ -306,6 +334,19 @@ export class Quorum {
       SIMULATION: globalThis.chronikSometimes?.("a node with another data directory is ignored");
     }
     return isAccepted;
+  }
+
+  /** Handles a node that belongs to another cluster with the same id. */
+  #foundApart(node: NodeId, introduction?: Introduction): void {
+    this.#otherCluster.found(node, introduction?.directoryId ?? this.#init.connections.directoryIdOf(node));
+    const address = introduction?.address ?? this.#book.peers.get(node);
+    if (address !== undefined) this.#comparison.compareWith(node, address);
+  }
+
+  /** Whether the cluster has a data directory on record for the node id, even in an uncommitted entry. */
+  #knows(node: NodeId): boolean {
+    const { metadata, logged } = this.#init;
+    return directoryOf(this.#configuration, metadata.image, node) !== undefined || logged.has(node);
   }
 
   /** Whether the node presents the member's data directory, or leads the cluster with another one. */
@@ -359,8 +400,9 @@ export class Quorum {
     const { nodeId, peering } = this.#init.options;
     const rejection = this.#rejection(introduction);
     const knowledge = introduction.bootstraps ? this.#knowledge(introduction) : null;
-    if (introduction.bootstraps) this.#bootstrap?.askedBy(introduction.nodeId);
+    if (introduction.bootstraps) this.#bootstrap?.askedBy(introduction);
     if (rejection === null) {
+      this.#bootstrap?.calledBy(introduction.nodeId, introduction.address);
       SIMULATION: globalThis.chronikSometimes?.("a node introduces itself to the cluster");
       this.#book.introduced(introduction.nodeId, introduction.address);
       this.#update();
@@ -368,18 +410,19 @@ export class Quorum {
     const nodes = new Map<NodeId, Address>([...this.#book.peers, [nodeId, peering.address]]);
     nodes.delete(introduction.nodeId);
     const raft = { term: this.#init.loop.basicStatus().term, ...this.#init.logEnd() };
-    return { rejection, nodeId, nodes, knowledge, raft };
+    const standing = { knowsSender: this.#knows(introduction.nodeId), isSuperseded: this.#comparison.isSuperseded };
+    return { rejection, nodeId, nodes, knowledge, raft, ...standing };
   }
 
   /** What to report to an initial voter whose log is empty. */
   #knowledge({ nodeId }: Introduction): Knowledge {
-    const { loop, metadata } = this.#init;
+    const { loop, options } = this.#init;
     const { lastIndex, leader } = loop.basicStatus();
-    if (lastIndex === 0) return "nothing";
+    if (lastIndex === 0) return options.clusterEvidence === undefined ? "nothing" : "evidence";
     const { voters } = this.#configuration;
     const isOpen = voters.length === 0 || this.isVoter(nodeId);
     // A node that has registered once had a log, whatever its directory.
-    if (isOpen && directoryOf(this.#configuration, metadata.image, nodeId) === undefined) return "open";
+    if (isOpen && !this.#knows(nodeId)) return "open";
     if (leader === NO_NODE) this.#lostVoters.found(nodeId, this.#configuration);
     return "closed";
   }
@@ -388,7 +431,7 @@ export class Quorum {
     const { nodeId, directoryId, clusterInstanceId } = introduction;
     const { metadata, logged } = this.#init;
     if (this.#otherCluster.isApart(clusterInstanceId)) {
-      this.#otherCluster.found(nodeId, directoryId);
+      this.#foundApart(nodeId, introduction);
       return "apart";
     }
     const isMember = membersOf(this.#configuration).includes(nodeId);
@@ -413,12 +456,21 @@ export class Quorum {
     return running.incarnation !== incarnation;
   }
 
+  /** Nodes that were imported or restored one by one each have their own cluster, and would never dial each other. */
+  #compareWithConfiguredVoters(): void {
+    const { nodeId, peering } = this.#init.options;
+    for (const [node, address] of peering.voters) {
+      if (node !== nodeId && !this.#book.peers.has(node)) this.#comparison.compareWith(node, address);
+    }
+  }
+
   #update(): void {
     const { metadata, ports } = this.#init;
     const clusterInstanceId = numericInstanceId(metadata.image.clusterInstanceId);
     if (clusterInstanceId !== this.#otherCluster.clusterInstanceId) {
       this.#otherCluster.clusterInstanceId = clusterInstanceId;
       (ports.network.setClusterInstanceId ?? ports.network.setBirth)?.call(ports.network, clusterInstanceId);
+      ports.timers.defer(() => this.#compareWithConfiguredVoters());
     }
     const { nodes } = metadata.image;
     ports.network.setRegisteredIncarnations?.(

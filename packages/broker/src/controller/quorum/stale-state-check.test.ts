@@ -20,6 +20,7 @@ const introduction: Introduction = {
   directoryId: "a",
   address: address(1),
   bootstraps: false,
+  hasEvidence: false,
   clusterInstanceId: 0,
   incarnation: 1,
   directoryStarts: 1,
@@ -77,7 +78,14 @@ test("after a crash, a member with a replaced data directory is awaited only for
     },
     network: {
       ask: ({ host }, _request, done) => {
-        const respond = { rejection: null, nodes: new Map(), knowledge: null, ...ends.get(host)! };
+        const respond = {
+          rejection: null,
+          nodes: new Map(),
+          knowledge: null,
+          knowsSender: false,
+          isSuperseded: false,
+          ...ends.get(host)!,
+        };
         done(INTRODUCTION.response.encode(respond));
       },
     },

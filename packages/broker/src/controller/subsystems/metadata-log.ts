@@ -45,7 +45,9 @@ export function metadataLogSubsystem(node: NodeContext, inputs: MetadataLogInput
     rules: METADATA_RULES,
   });
   const { size: voterCount } = options.peering.voters;
-  const mustCheck = voterCount > 1 || (voterCount === 1 && options.bootstrapPolicy === "never");
+  const { bootstrapPolicy, mayHaveUnlistedPeers, clusterEvidence } = options;
+  const isAtOnce = bootstrapPolicy !== "never" && !mayHaveUnlistedPeers && clusterEvidence === undefined;
+  const mustCheck = voterCount > 1 || (voterCount === 1 && !isAtOnce);
   const bootstrapsLater = inputs.raftLog.lastIndex() === 0 && mustCheck;
   const loop = makeLoop(node, inputs, bootstrapsLater ? [] : options.voters, metadata);
   proposals.connect(loop);

@@ -14,6 +14,7 @@ import {
   listenerSettings,
   NODE_CONFIG_SYNONYMS,
   SHOWN_NODE_CONFIGS,
+  SUPERSEDED,
   safetyNearMiss,
   securityNearMiss,
 } from "../../../config/index.ts";
@@ -175,7 +176,7 @@ function whyNameRejected({ ports }: Services, nodeId: number, name: string): Com
       message: `${name} cannot be set for one node; run chronik features hold`,
     };
   }
-  if ((name === EXPECTED_SIZE || name === AWAIT_REPLICAS) && nodeId !== ALL_NODES) {
+  if ([EXPECTED_SIZE, AWAIT_REPLICAS, SUPERSEDED].includes(name) && nodeId !== ALL_NODES) {
     return { error: errorCodes.INVALID_REQUEST, message: `${name} cannot be set for one node; set it for the cluster` };
   }
   if (isDynamicListenerConfig(name)) {

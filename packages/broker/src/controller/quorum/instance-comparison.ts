@@ -1,0 +1,92 @@
+/**
+ * Makes one of two clusters with the same id reject writes once they meet, because only one of them can be kept. A node
+ * introduces itself to a node that may belong to another instance, and decides from the response whether its own
+ * cluster is the one that yields:
+ *
+ * 1. If only one side has the other's node id on record, that side is older: the other was bootstrapped in place of a
+ *    node that it had. This needs no clock.
+ * 2. Otherwise the side with the shorter metadata log yields, and on a tie the node with the higher id.
+ *
+ * The outcome is stored as the dynamic configuration `cluster.superseded`, so that it applies to all nodes, outlasts
+ * restarts, and ends only when an operator deletes it. Consumers can still read, to save the records.
+ */
+import type { NodeId } from "@chronik/raft-core";
+import { isSuperseded, SUPERSEDED } from "../../config/index.ts";
+import { ALL_NODES, type Metadata } from "../../metadata/index.ts";
+import type { Address, Clock, Logger, PeerNetwork } from "../../ports.ts";
+import { type Introduction, type IntroductionResponse, sendIntroduction } from "./peer-requests.ts";
+
+/** Minimum time between two introductions to one node, and the timeout of a proposal. The next contact retries it. */
+const INTERVAL_MS = 1000;
+
+export interface InstanceComparisonOptions {
+  readonly introduction: () => Introduction;
+  /** Whether this cluster has a data directory on record for the node id. */
+  readonly knows: (node: NodeId) => boolean;
+  /** The index of the last entry in this node's metadata log. */
+  readonly lastIndex: () => number;
+  readonly metadata: Pick<Metadata, "image" | "propose">;
+  readonly network: Pick<PeerNetwork, "ask">;
+  readonly clock: Clock;
+  readonly logger: Logger;
+}
+
+export class InstanceComparison {
+  readonly #options: InstanceComparisonOptions;
+  /** Monotonic time of the last introduction to each node. */
+  readonly #askedMs = new Map<NodeId, number>();
+  #isProposing = false;
+  #isStopped = false;
+
+  constructor(options: InstanceComparisonOptions) {
+    this.#options = options;
+  }
+
+  /** Whether this cluster has yielded to another. */
+  get isSuperseded(): boolean {
+    return isSuperseded(this.#options.metadata.image.nodeConfigs.get(ALL_NODES));
+  }
+
+  /** Introduces this node to another. If that one has an empty data directory, it learns that the cluster exists. */
+  compareWith(node: NodeId, address: Address): void {
+    const { introduction, network, clock } = this.#options;
+    const nowMs = clock.monotonicMs();
+    if (this.#isStopped || nowMs - (this.#askedMs.get(node) ?? -INTERVAL_MS) < INTERVAL_MS) return;
+    const own = introduction();
+    if (own.clusterInstanceId === 0) return;
+    this.#askedMs.set(node, nowMs);
+    sendIntroduction(network, address, own, (response) => {
+      // The network logs unreachable peers.
+      if (this.#isStopped || response instanceof Error || response.rejection !== "apart") return;
+      if (this.#yieldsTo(response)) this.#yield(response.nodeId);
+    });
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+  }
+
+  #yieldsTo({ nodeId, knowsSender, isSuperseded: hasYielded, raft }: IntroductionResponse): boolean {
+    const { knows, lastIndex, introduction } = this.#options;
+    // The entry with which the other side yielded may have made its log the longer one.
+    if (hasYielded) return false;
+    if (knowsSender !== knows(nodeId)) return knowsSender;
+    return (raft.lastIndex - lastIndex() || introduction().nodeId - nodeId) > 0;
+  }
+
+  #yield(node: NodeId): void {
+    const { metadata, logger } = this.#options;
+    if (this.#isProposing || this.isSuperseded) return;
+    this.#isProposing = true;
+    const changes = [{ name: SUPERSEDED, operation: "set", value: "true" }] as const;
+    const command = { kind: "alterNodeConfigs", nodeId: ALL_NODES, replace: false, changes } as const;
+    metadata.propose(command, { timeoutMs: INTERVAL_MS }, ({ error, message }) => {
+      this.#isProposing = false;
+      if (error !== 0) return logger.debug(`setting ${SUPERSEDED} failed; retrying`, { reason: message });
+      logger.error(
+        `this cluster now rejects writes (${SUPERSEDED}=true), because node ${node} belongs to an older cluster with ` +
+          'the same id; see "Two clusters with the same id" in docs/operations/troubleshooting.md',
+      );
+    });
+  }
+}
