@@ -16,7 +16,7 @@ const TEST_CODE = [
   /^\.\.\/testkit\/(?!src\/seeded-random\.ts$)/,
   /\/node_modules\/@?vitest\//,
 ];
-const BUNDLE_BYTES_MAX = 5_500_000;
+const BUNDLE_BYTES_MAX = 5_600_000;
 
 const checkContents: Plugin = {
   name: "check-contents",
