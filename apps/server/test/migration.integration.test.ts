@@ -63,7 +63,10 @@ const via = (node: number) => ["-b", `127.0.0.1:${portOf(node)}`];
 
 it("the migration of three brokers ends with three voters and Kafka's redundancy", { tags: "long" }, async () => {
   const inherited = "min.insync.replicas=2 sensitive=false synonyms={STATIC_BROKER_CONFIG:min.insync.replicas=2}";
-  writeFileSync(join(cwd, "topics.txt"), `All configs for topic orders are:\n  ${inherited}\n`);
+  const list = Object.entries(TOPICS).map(
+    ([topic, { length }]) => `Topic: ${topic}\tPartitionCount: 1\tReplicationFactor: ${length}\tConfigs:\n`,
+  );
+  writeFileSync(join(cwd, "topics.txt"), `All configs for topic orders are:\n  ${inherited}\n${list.join("")}`);
   const imported = await run(
     "import",
     ...[1, 2, 3].map(writeBroker),

@@ -1,9 +1,9 @@
 /** Describes the plan of an import and its result to the operator. */
 import { counted, shellWord } from "@chronik/common";
-import { DESCRIBE_COMMAND, PARTITIONS_COMMAND } from "./plan/described-configs.ts";
+import { DESCRIBE_COMMAND } from "./plan/described-configs.ts";
 import type { ImportPlan } from "./plan/plan-import.ts";
 import { SHARE_STATE_TOPIC } from "./source/coordinator-logs.ts";
-import type { KafkaSource, SourcePartition } from "./source/kafka-source.ts";
+import type { KafkaSource } from "./source/kafka-source.ts";
 import { listed, sizeText } from "./text.ts";
 import type { ImportResult } from "./write/write-import.ts";
 
@@ -32,10 +32,9 @@ export function printPlan(plan: ImportPlan, print: Print): void {
         ? "These directories have no metadata log, so ACLs, users and quotas are not imported."
         : "These directories have no metadata log, so they contain no configurations, ACLs, users or quotas.",
     );
-    print("If the broker uses KRaft, also pass its metadata.log.dir.");
   }
   printTopicConfigs(plan, print);
-  printIncomplete(plan, print);
+  for (const { problem } of plan.losses) print(problem);
   print(`Destination ${plan.path}: ${spaceText(plan)}.`);
 }
 
@@ -91,34 +90,10 @@ function coordinatorNotes({ coordinators, source }: ImportPlan): string[] {
   return sentences;
 }
 
-function strayNotes({ strays }: KafkaSource): string[] {
-  return strays.length === 0 ? [] : [`${listed(strays)}: partitions that no longer exist in the cluster`];
-}
-
-function printIncomplete(plan: ImportPlan, print: Print): void {
-  const { source, missingTopics, uncountedTopics, unconfirmedTopics } = plan;
-  const namesOf = (chosen: (partition: SourcePartition) => boolean) =>
-    source.topics.flatMap(({ name, partitions }) =>
-      partitions.flatMap((partition, number) => (chosen(partition) ? [`${name}-${number}`] : [])),
-    );
-  const missing = namesOf(({ replica }) => replica === null);
-  const behind = namesOf(({ mayLackRecords }) => mayLackRecords);
-  if (missing.length > 0) print(`MISSING: no directory contains ${listed(missing)}; they would be imported as empty`);
-  if (missingTopics.length > 0) print(`MISSING: no directory contains any partition of ${listed(missingTopics)}`);
-  if (behind.length > 0) {
-    const reason =
-      source.metadata === null ? "in these directories are not the whole ISR, and" : "were out of sync and";
-    print(`INCOMPLETE: the replicas of ${listed(behind)} ${reason} may lack records`);
-  }
-  if (unconfirmedTopics.length > 0) {
-    print(`UNCHECKED: no directory contains ${listed(unconfirmedTopics)}, for which groups have committed offsets.`);
-    print("Unless those topics were deleted, add the directories of the other brokers.");
-  }
-  if (uncountedTopics.length > 0) {
-    print(`UNCHECKED: the partition counts of ${listed(uncountedTopics)} are unknown.`);
-    print("If a broker's directory is left out, its partitions can be lost without an error. To check, import with:");
-    print(`  --topic-configs <file>, with the output of: ${PARTITIONS_COMMAND}`);
-  }
+function strayNotes({ strays, metadata }: KafkaSource): string[] {
+  return strays.length === 0 || metadata === null
+    ? []
+    : [`${listed(strays)}: partitions that no longer exist in the cluster`];
 }
 
 function section(print: Print, title: string, sentences: readonly string[]): void {

@@ -13,6 +13,8 @@ import { ALL_BROKERS, type KafkaMetadata } from "../source/kafka-metadata.ts";
 import type { KafkaSource, SourceTopic } from "../source/kafka-source.ts";
 import { listed } from "../text.ts";
 import { adoptSize, findMinIsr, MIN_ISR } from "./adopt-redundancy.ts";
+import { CLEANUP_CONFIGS } from "./broker-defaults.ts";
+import type { Loss } from "./losses.ts";
 import { type ChosenConfigs, chooseTopicConfigs, type SuppliedConfigs } from "./topic-configs.ts";
 
 /** The result of converting a Kafka cluster's metadata. */
@@ -23,11 +25,19 @@ export interface AdoptedCluster {
   readonly differing: readonly string[];
   /** Notes on what is not imported. */
   readonly left: readonly string[];
+  /** What is not imported although records or access depend on it. */
+  readonly losses: readonly Loss[];
   /** By topic name. Internal topics appear only if they have a minimum ISR. */
   readonly topicConfigs: ReadonlyMap<string, ChosenConfigs>;
 }
 
 const NONE: ReadonlyMap<string, string> = new Map();
+/** Without its own value for one of these, a topic could delete records sooner or keep fewer copies. */
+const RECORD_GUARDS: readonly string[] = [...CLEANUP_CONFIGS, MIN_ISR];
+/** Without its dynamic value, such a setting returns to that of the file, which may admit former users and CAs. */
+const ACCESS_SETTING =
+  /(^|\.)(sasl\.|ssl\.truststore\.|ssl\.client\.auth$|listeners$|listener\.security\.protocol\.map$)/;
+const MOVE_TO_FILE = "Move Kafka's dynamic security settings to server.properties";
 const INTERNAL_TOPICS = [OFFSETS_TOPIC, TRANSACTIONS_TOPIC, SHARE_STATE_TOPIC];
 
 /**
@@ -37,7 +47,7 @@ const INTERNAL_TOPICS = [OFFSETS_TOPIC, TRANSACTIONS_TOPIC, SHARE_STATE_TOPIC];
  */
 export function adoptMetadata(source: KafkaSource, node: AdoptingNode, supplied: SuppliedConfigs): AdoptedCluster {
   const metadata = new AdoptedMetadata(node);
-  const notes: Notes = { taken: [], differing: [], left: [] };
+  const notes: Notes = { taken: [], differing: [], left: [], losses: [] };
   if (source.metadata !== null) {
     metadata.beginProducerIdsAt(source.metadata.nextProducerId);
     adoptNodeConfigs(source.metadata, { metadata, nodeId: node.nodeId }, notes);
@@ -50,10 +60,11 @@ export function adoptMetadata(source: KafkaSource, node: AdoptingNode, supplied:
   const topicConfigs = new Map(names.map((name) => [name, chooseTopicConfigs(name, source.metadata, supplied)]));
   for (const topic of source.topics) {
     const minIsr = findMinIsr(topic, source, supplied);
-    const { configs = NONE, inherited = NONE, protective = NONE } = topicConfigs.get(topic.name) ?? {};
+    const chosen = topicConfigs.get(topic.name) ?? { configs: NONE, inherited: NONE, protective: NONE };
+    const { configs, inherited } = chosen;
     if (minIsr === undefined || minIsr.isImported || minIsr.value === "1" || configs.has(MIN_ISR)) continue;
     const withMinIsr = (others: ReadonlyMap<string, string>) => new Map(others).set(MIN_ISR, minIsr.value);
-    topicConfigs.set(topic.name, { configs: withMinIsr(configs), inherited: withMinIsr(inherited), protective });
+    topicConfigs.set(topic.name, { ...chosen, configs: withMinIsr(configs), inherited: withMinIsr(inherited) });
   }
   adoptTopics(source.topics, { metadata, topicConfigs }, notes);
   notes.differing.push(...adoptSize(source, metadata, supplied));
@@ -64,7 +75,13 @@ export function adoptMetadata(source: KafkaSource, node: AdoptingNode, supplied:
   return { metadata, topicConfigs, ...notes };
 }
 
-type Notes = Readonly<Record<"taken" | "differing" | "left", string[]>>;
+type Notes = Readonly<Record<"taken" | "differing" | "left", string[]>> & { readonly losses: Loss[] };
+
+/** Notes something that cannot be imported. It is a loss if there is a remedy that the operator has to apply. */
+function omit(notes: Notes, what: string, remedy: string | null): void {
+  if (remedy === null) notes.left.push(what);
+  else notes.losses.push({ problem: `OMITTED: ${what}`, remedy });
+}
 
 interface TopicSetting {
   readonly topic: string;
@@ -92,7 +109,8 @@ function adoptTopics(
     set.push(...Array.from(configs, ([config, value]) => ({ topic: name, name: config, value })));
   }
   for (const [reason, configs] of groupBy(dropped, (config) => config.reason)) {
-    notes.left.push(`${named(configs)}: ${reason}`);
+    const guardsRecords = configs.some(({ name }) => RECORD_GUARDS.includes(name));
+    omit(notes, `${named(configs)}: ${reason}`, guardsRecords ? "Correct the topic's configuration in Kafka" : null);
   }
   const lost = new Set(dropped.map(({ topic, name }) => `${topic} ${name}`));
   noteDifferences(
@@ -132,7 +150,7 @@ function adoptNodeConfigs(
       const isElsewhere = whose === "this" && broker !== String(nodeId);
       const reason = isElsewhere ? `this node's id is ${nodeId}` : metadata.setNodeConfig(whose, name, value);
       if (reason === null) count++;
-      else notes.left.push(`${name} of ${owner}: ${reason}`);
+      else omit(notes, `${name} of ${owner}: ${reason}`, ACCESS_SETTING.test(name) ? MOVE_TO_FILE : null);
     }
   }
   if (count > 0) notes.taken.push(counted(count, "broker configuration"));
@@ -160,7 +178,7 @@ function adoptAccess(kafka: KafkaMetadata, metadata: AdoptedMetadata, notes: Not
     for (const item of items) {
       const reason = add(item);
       if (reason === null) count++;
-      else notes.left.push(`one ${what}: ${reason}`);
+      else omit(notes, `one ${what}: ${reason}`, `Replace or delete that ${what} in Kafka`);
     }
     if (count > 0) notes.taken.push(counted(count, what));
     return count;
@@ -176,16 +194,15 @@ function adoptAccess(kafka: KafkaMetadata, metadata: AdoptedMetadata, notes: Not
   take(kafka.quotas.values(), "quota", ({ entity, key, value }) => metadata.addQuota(entity, key, value));
 }
 
-function noteUnsupported(kafka: KafkaMetadata, { left }: Notes): void {
-  const names = [...kafka.topics.values()].map(({ name }) => name);
-  const tiered = names.filter((name) => kafka.configsOf("topic", name).get("remote.storage.enable") === "true");
-  if (tiered.length > 0)
-    left.push(`records that exist only in tiered storage (${listed(tiered)}): the imported logs start after them`);
+function noteUnsupported(kafka: KafkaMetadata, notes: Notes): void {
   const tokens = kafka.delegationTokens.size;
-  if (tokens > 0) left.push(`${counted(tokens, "delegation token")}: clients must request new ones`);
+  if (tokens > 0) {
+    const remedy = "Expire Kafka's delegation tokens";
+    omit(notes, `${counted(tokens, "delegation token")}: clients must request new ones`, remedy);
+  }
   const metrics = kafka.configured("clientMetrics");
   if (metrics.length > 0)
-    left.push(`client metrics subscriptions (${listed(metrics)}): Chronik does not collect client metrics`);
+    notes.left.push(`client metrics subscriptions (${listed(metrics)}): Chronik does not collect client metrics`);
 }
 
 function named(configs: readonly (DroppedConfig & { readonly topic: string })[]): string {

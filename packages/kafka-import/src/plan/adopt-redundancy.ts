@@ -41,7 +41,7 @@ export function findMinIsr(
 export function adoptSize(source: KafkaSource, metadata: AdoptedMetadata, supplied: SuppliedConfigs): string[] {
   const { topics, brokerCount } = source;
   const notes: string[] = [];
-  if (source.metadata === null) {
+  if (source.metadata === null && topics.some(({ name }) => !supplied.described.get(name)?.replicationFactor)) {
     notes.push(
       `replication factors are the number of copies in the directories of ${counted(brokerCount, "broker")}; ` +
         "if the cluster had more brokers, pass their directories too",

@@ -9,6 +9,8 @@ export interface DescribedTopic {
   readonly inherited: Map<string, string>;
   /** From the output of `kafka-topics`. */
   partitionCount?: number;
+  replicationFactor?: number;
+  isTiered?: boolean;
   /** The ISR of each partition, from the output of `kafka-topics`. */
   readonly inSync: Map<number, readonly number[]>;
 }
@@ -84,13 +86,15 @@ function readFile(path: string, topics: Map<string, DescribedTopic>): void {
   if (!hasTopic) throw new UsageError(`${path} describes no topic; save the output of: ${DESCRIBE_COMMAND}`);
 }
 
-/** Returns false if the line is not from `kafka-topics`. Its `Configs` column is ignored: it has broker settings. */
+/** Returns false if the line is not from `kafka-topics`. Its `Configs` are not imported: they include broker settings. */
 function readPartitions(line: string, topicNamed: (name: string) => DescribedTopic): boolean {
   const heading = TOPIC_LINE.exec(line);
   const partition = PARTITION_LINE.exec(line);
   if (heading !== null) {
     const topic = topicNamed(heading[1]!);
     topic.partitionCount = Math.max(topic.partitionCount ?? 0, Number(heading[2]));
+    topic.replicationFactor = Number(/\sReplicationFactor: ?(\d{1,4})\b/.exec(line)?.[1] ?? 1);
+    topic.isTiered ||= /[\s,:]remote\.storage\.enable=true\b/i.test(line);
   } else if (partition !== null) {
     topicNamed(partition[1]!).inSync.set(Number(partition[2]), partition[3]?.split(",").map(Number) ?? []);
   }

@@ -35,13 +35,14 @@ export function checkPartitions(source: KafkaSource, evidence: Evidence): Checke
   const copies = new Set(
     source.directories.flatMap(({ nodeId, replicas }) => replicas.map((each) => `${nodeId} ${replicaName(each)}`)),
   );
+  const brokers = [...new Set(source.directories.map(({ nodeId }) => nodeId))];
   const topics: SourceTopic[] = [];
   const missingTopics: string[] = [];
   const uncountedTopics: string[] = [];
   // Committed offsets do not add topics, because they can outlive a deleted one.
   for (const name of [...new Set([...found.keys(), ...described.keys()])].sort()) {
     if (without.includes(name)) continue;
-    const { partitionCount, inSync } = described.get(name) ?? {};
+    const { partitionCount, inSync, replicationFactor = 1 } = described.get(name) ?? {};
     if (partitionCount === undefined && !found.has(name)) {
       missingTopics.push(name);
       continue;
@@ -51,11 +52,14 @@ export function checkPartitions(source: KafkaSource, evidence: Evidence): Checke
     const length = Math.max(topic.partitions.length, partitionCount ?? committedPartitionCounts.get(name) ?? 0);
     const partitions = Array.from({ length }, (_, number): SourcePartition => {
       const partition = topic.partitions[number] ?? MISSING;
+      const holders = brokers.filter((broker) => copies.has(`${broker} ${name}-${number}`));
       // The ISR was saved while Kafka ran. It may have shrunk to any one of its members before the last broker stopped.
-      const lacksCopy = inSync?.get(number)?.some((broker) => !copies.has(`${broker} ${name}-${number}`)) ?? false;
+      const isr = inSync?.get(number) ?? [];
+      const lacksCopy =
+        isr.length > 0 ? isr.some((broker) => !holders.includes(broker)) : holders.length < replicationFactor;
       return { ...partition, mayLackRecords: partition.replica !== null && lacksCopy };
     });
-    topics.push({ ...topic, partitions });
+    topics.push({ ...topic, partitions, replicationFactor: Math.max(topic.replicationFactor, replicationFactor) });
   }
   const isUnconfirmed = (name: string) => !found.has(name) && !described.has(name) && !without.includes(name);
   const unconfirmedTopics = [...committedPartitionCounts.keys()].filter(isUnconfirmed).sort();

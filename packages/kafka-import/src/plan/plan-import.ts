@@ -9,11 +9,11 @@ import type { KafkaLogDir } from "../source/kafka-log-dir.ts";
 import { requireStopped } from "../source/kafka-running.ts";
 import { type KafkaSource, readKafkaSource } from "../source/kafka-source.ts";
 import { neededSegments } from "../source/segment-files.ts";
-import { listed } from "../text.ts";
 import { type AdoptedCluster, adoptMetadata } from "./adopt-metadata.ts";
 import { readBrokerDefaults } from "./broker-defaults.ts";
 import { DESCRIBE_COMMAND, readDescribedConfigs } from "./described-configs.ts";
-import { type CheckedSource, checkPartitions } from "./expected-partitions.ts";
+import { checkPartitions } from "./expected-partitions.ts";
+import { findLosses, type Loss } from "./losses.ts";
 import type { SuppliedConfigs } from "./topic-configs.ts";
 
 export interface ImportOptions {
@@ -25,7 +25,7 @@ export interface ImportOptions {
   readonly config?: string;
   /** Copy all files instead of hard-linking immutable segments. */
   readonly copy?: true;
-  /** Import the available data even if partitions are missing or corrupt. */
+  /** Import the available data even if something is missing or corrupt, or cannot be checked. */
   readonly acceptLoss?: true;
 }
 
@@ -36,7 +36,9 @@ export interface ImportTarget {
   readonly node: AdoptingNode;
 }
 
-export interface ImportPlan extends ImportTarget, CheckedSource {
+export interface ImportPlan extends ImportTarget {
+  readonly source: KafkaSource;
+  readonly losses: readonly Loss[];
   readonly options: ImportOptions;
   readonly cluster: AdoptedCluster;
   readonly coordinators: CoordinatorFindings;
@@ -68,29 +70,22 @@ export async function planImport(
   const checked = checkPartitions(found, { ...coordinators, described: supplied.described, without: options.without });
   const { source } = checked;
   const cluster = adoptMetadata(source, target.node, supplied);
+  const losses = [...findLosses(checked, cluster.topicConfigs, supplied), ...cluster.losses];
   const parent = existingParent(target.path);
   // Hard links cannot cross devices.
   const links = !options.copy && directories.every(({ path }) => statSync(path).dev === statSync(parent).dev);
   const sizes = sizesOf(source, cluster, { copiesAll: !links });
   const freeBytes = nodeDisk.volume!(parent).usableBytes;
-  return { ...target, ...sizes, ...checked, options, cluster, coordinators, freeBytes, links };
+  return { ...target, ...sizes, source, losses, options, cluster, coordinators, freeBytes, links };
 }
 
-/** @throws ImportRejectedError if data would be missing and `acceptLoss` is not set. */
-export function requireComplete({ source, missingTopics, options }: ImportPlan): void {
-  if (options.acceptLoss) return;
-  if (missingTopics.length > 0) {
-    throw new ImportRejectedError(
-      `--topic-configs lists topics that are not in these directories: ${listed(missingTopics)}. Add the directories ` +
-        "of the other brokers, exclude deleted topics with --without, or import the available data with --accept-loss",
-    );
-  }
-  const partitions = source.topics.flatMap((topic) => topic.partitions);
-  const incomplete = partitions.filter(({ replica, mayLackRecords }) => replica === null || mayLackRecords).length;
-  if (incomplete === 0) return;
+/** @throws ImportRejectedError if the plan has losses and `acceptLoss` is not set. */
+export function requireComplete({ losses, options }: ImportPlan): void {
+  if (options.acceptLoss || losses.length === 0) return;
+  const remedies = [...new Set(losses.map(({ remedy }) => remedy))];
   throw new ImportRejectedError(
-    `${incomplete} of ${partitions.length} partitions are missing or incomplete in these directories. Add the ` +
-      "directories of the other brokers, or import the available data with --accept-loss",
+    `the import would be incomplete, as its plan shows. ${remedies.join(". ")}. Or import the available data with ` +
+      "--accept-loss",
   );
 }
 

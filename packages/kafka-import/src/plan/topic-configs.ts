@@ -3,7 +3,7 @@
  *
  * Invariant: a default never deletes records that Kafka would have kept. What the topic inherited in Kafka is set on
  * the topic if it differs from the built-in default, and retention is unlimited if the inherited value is unknown.
- * The one exception is a retention limit of the topic itself, which is kept even if the cleanup policy is unknown.
+ * A retention limit of the topic itself is kept even if the cleanup policy is unknown, which needs `--accept-loss`.
  */
 import { NODE_SYNONYMS, TOPIC_CONFIGS } from "@chronik/broker/internal";
 import { ImportRejectedError } from "../import-rejected-error.ts";
@@ -26,6 +26,8 @@ export interface ChosenConfigs {
   readonly inherited: ReadonlyMap<string, string>;
   /** Values that keep all records, in place of unknown ones. */
   readonly protective: ReadonlyMap<string, string>;
+  /** Whether the topic has a retention limit that never applied if its unknown cleanup policy was `compact`. */
+  readonly mayDeleteCompacted?: boolean;
 }
 
 /**
@@ -59,7 +61,9 @@ export function chooseTopicConfigs(
   }
   const protective = protectiveConfigs(known, { overrides, hasMetadata: metadata !== null });
   for (const name of protective.keys()) inherited.delete(name);
-  return { configs: new Map([...overrides, ...inherited, ...protective]), inherited, protective };
+  const hasLimit = ["retention.ms", "retention.bytes"].some((name) => Number(overrides.get(name) ?? -1) >= 0);
+  const mayDeleteCompacted = hasLimit && !known.has("cleanup.policy");
+  return { configs: new Map([...overrides, ...inherited, ...protective]), inherited, protective, mayDeleteCompacted };
 }
 
 /** Returns the default that was set while Kafka ran, or null. The value is undefined if it differs between brokers. */

@@ -12,6 +12,8 @@ export interface KafkaLogDir {
   readonly nodeId: number;
   /** Null for broker versions without cluster ids. */
   readonly clusterId: string | null;
+  /** Whether the broker has a metadata log, which may be in another directory. */
+  readonly isKraft: boolean;
   /** Whether the broker shut down cleanly. */
   readonly isClean: boolean;
   readonly replicas: readonly KafkaReplica[];
@@ -78,7 +80,7 @@ export function readKafkaLogDir(argument: string): KafkaLogDir {
   return { path, ...meta, isClean, replicas, metadataDir: metadata ? join(path, metadata.name) : null };
 }
 
-function readMeta(path: string): Pick<KafkaLogDir, "nodeId" | "clusterId"> {
+function readMeta(path: string): Pick<KafkaLogDir, "nodeId" | "clusterId" | "isKraft"> {
   const file = join(path, META_FILE);
   if (!existsSync(file)) {
     const inside = readdirSync(path).find((name) => existsSync(join(path, name, META_FILE)));
@@ -94,7 +96,7 @@ function readMeta(path: string): Pick<KafkaLogDir, "nodeId" | "clusterId"> {
   if (id === undefined || !/^\d+$/.test(id)) {
     throw new UsageError(`${file} was not written by Apache Kafka: it has neither node.id nor broker.id`);
   }
-  return { nodeId: Number(id), clusterId: values.get("cluster.id") ?? null };
+  return { nodeId: Number(id), clusterId: values.get("cluster.id") ?? null, isKraft: values.get("version") === "1" };
 }
 
 /** Reads offsets by partition directory name. Format: a version, a count, then `topic partition offset` lines. */

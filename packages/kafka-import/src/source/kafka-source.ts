@@ -112,14 +112,16 @@ function targetReplicaCount({ replicas, removingReplicas }: KafkaPartitionState)
 
 /**
  * All acknowledged records are present if all replicas were found, or one that has them all: a member of the ISR or
- * ELR, or of the last known ELR once all brokers have stopped (KIP-966).
+ * ELR, or of the last known ELR once all brokers have stopped (KIP-966). A broker that has crashed may have lost writes
+ * that it had not synced, so it counts only together with the others.
  */
-function mayLack(found: readonly KafkaReplica[], state: KafkaPartitionState): boolean {
+export function mayLack(found: readonly KafkaReplica[], state: KafkaPartitionState): boolean {
   const { replicas, isr, eligibleLeaderReplicas, lastKnownElr } = state;
   const eligible = [...isr, ...(eligibleLeaderReplicas ?? [])];
   const complete = eligible.length > 0 ? eligible : (lastKnownElr ?? []);
   const owners = new Set(found.map(({ owner }) => owner.nodeId));
-  return !complete.some((node) => owners.has(node)) && !replicas.every((node) => owners.has(node));
+  const hasComplete = found.some(({ owner }) => owner.isClean && complete.includes(owner.nodeId));
+  return !hasComplete && !replicas.every((node) => owners.has(node));
 }
 
 /** Derives topics and their replicas from directory names if there is no metadata log. */

@@ -35,7 +35,7 @@ export interface LogImportInit {
   /** The data directory. */
   readonly dataDir: string;
   readonly placer: FilePlacer;
-  /** Whether a log may be truncated at a corrupt batch. */
+  /** Whether a log may be truncated at a corrupt batch, and a transaction of unknown outcome be aborted. */
   readonly acceptLoss: boolean;
   readonly coordinators: CoordinatorFindings;
   readonly onRead: (bytes: number) => void;
@@ -85,7 +85,7 @@ export class LogImport {
     this.#writer = new LogWriter(this.#logDir, init.placer);
   }
 
-  /** @throws ImportRejectedError if the log is corrupt or uses an old message format. */
+  /** @throws ImportRejectedError if the log is corrupt, uses an old message format or has a hanging transaction. */
   async run(): Promise<ImportedLog> {
     const segments = neededSegments(this.#replica);
     mkdirSync(this.#logDir, DIRECTORY_MODE);
@@ -218,6 +218,13 @@ export class LogImport {
     for (const open of this.#producers.open()) {
       const outcome = outcomeOf(this.#init.coordinators, open, replicaName(this.#replica));
       if (outcome === "live") continue;
+      if (outcome === null && !this.#init.acceptLoss) {
+        throw new ImportRejectedError(
+          `${replicaName(this.#replica)} has an open transaction of producer ${open.producerId} that no coordinator ` +
+            "knows, and that may have been committed. Add the directories of the other brokers, or abort it with " +
+            "--accept-loss",
+        );
+      }
       const { result, producerEpoch } = outcome ?? { result: "abort", producerEpoch: open.producerEpoch };
       const location = { baseOffset: this.#endOffset, partitionLeaderEpoch: Math.max(0, this.#lastEpoch) };
       const coordinatorEpoch = Math.max(0, open.coordinatorEpoch);

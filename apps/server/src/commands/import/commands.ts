@@ -25,7 +25,7 @@ export function addImportCommand(program: DocumentedCommand): void {
     .option("--copy", "Copy all files instead of hard-linking immutable segments")
     .option("--dry-run", "Print the import plan without writing anything")
     .option("--yes", "Skip the confirmation prompt")
-    .option("--accept-loss", "Import the available data even if partitions are missing or corrupt")
+    .option("--accept-loss", "Import the available data even if something is missing or corrupt, or cannot be checked")
     .example(
       "Show what would be imported",
       "chronik import /var/lib/kafka/data --data /var/lib/chronik --config server.properties --dry-run",

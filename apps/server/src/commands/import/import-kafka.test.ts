@@ -7,6 +7,7 @@ import {
   mkdirSync,
   readdirSync,
   readFileSync,
+  renameSync,
   rmSync,
   statSync,
   truncateSync,
@@ -60,6 +61,33 @@ function logOf(partition: string): string {
 }
 
 const crash = () => rmSync(join(kafka.path, ".kafka_cleanshutdown"));
+const remove = (name: string) => rmSync(join(kafka.path, name), { recursive: true });
+
+/** Turns the sample into the directory of a ZooKeeper-based broker. */
+function removeMetadata(): void {
+  remove("__cluster_metadata-0");
+  writeFileSync(join(kafka.path, "meta.properties"), "version=0\nbroker.id=1\ncluster.id=YmVuY2gtY2x1c3Rlci0wMA\n");
+}
+
+const heading = (topic: string, count: number, rest = "ReplicationFactor: 1\tConfigs: ") =>
+  `Topic: ${topic}\tTopicId: 6aHA52WASc6plERh-0BvoQ\tPartitionCount: ${count}\t${rest}`;
+
+/** Saves the list of the sample's partitions, followed by more lines, and returns the flag that names the file. */
+function saved(...lines: string[]): Pick<ImportFlags, "topicConfigs"> {
+  const partitions = readdirSync(kafka.path).filter((name) => /^[^.]+-\d+$/.test(name) && !name.includes("metadata"));
+  const topics = Map.groupBy(partitions, (name) => name.replace(/-\d+$/, ""));
+  const headings = Array.from(topics, ([topic, { length }]) => heading(topic, length));
+  writeFileSync(kafka.beside("topics.txt"), [...headings, ...lines].join("\n"));
+  return { topicConfigs: [kafka.beside("topics.txt")] };
+}
+
+/** Expects that the plan has the line, and that the import runs only if the loss is accepted. */
+async function expectLoss(line: string, flags: Partial<ImportFlags> = {}, directories = [kafka.path]): Promise<void> {
+  await expect(run(flags, directories)).rejects.toMatchObject(rejection(/would be incomplete.* --accept-loss$/));
+  expect(printed()).toContain(line);
+  expect(existsSync(data)).toBe(false);
+  expect(await run({ ...flags, acceptLoss: true, dryRun: true }, directories)).toBe(0);
+}
 
 describe("in a container", () => {
   const mount = (point: string, source: string) => ({ point, source, isReadOnly: false, type: "ext4" });
@@ -169,9 +197,9 @@ describe("imported data", () => {
   });
 
   it("is derived from directory names if there is no metadata log", async () => {
-    rmSync(join(kafka.path, "__cluster_metadata-0"), { recursive: true });
-    await run();
-    expect(printed()).toMatch(/These directories have no metadata log, so they contain no configurations/);
+    removeMetadata();
+    await run(saved());
+    expect(printed()).toMatch(/These directories have no metadata log, so ACLs, users and quotas are not imported/);
     const node = await startNode({ dataDir: data });
     expect(await node.records("plain-zstd")).toHaveLength(12);
     await node.close();
@@ -183,13 +211,12 @@ describe("retention", () => {
     writeFileSync(kafka.beside(name), text);
     return kafka.beside(name);
   };
-  const removeMetadata = () => rmSync(join(kafka.path, "__cluster_metadata-0"), { recursive: true });
 
   it("is unlimited for every topic of a ZooKeeper-based broker that is not described", async () => {
     removeMetadata();
     const described =
-      "Configs for topic 'cut' are retention.ms=1000,max.message.bytes=5000\nConfigs for topic 'gone' are";
-    await run({ topicConfigs: [save("configs.txt", described)], without: ["gone"] });
+      "Configs for topic 'cut' are retention.ms=1000,cleanup.policy=delete\nConfigs for topic 'gone' are";
+    await run({ ...saved(described), without: ["gone"] });
     expect(printed()).not.toContain("contain no configurations");
     for (const topic of ["plain-none", "plain-gzip", "plain-lz4", "plain-snappy", "plain-zstd", "empty"]) {
       expect(output.lines).toContain(`  - ${topic}: retention.ms=-1 retention.bytes=-1 cleanup.policy=delete`);
@@ -224,10 +251,10 @@ describe("retention", () => {
 });
 
 it("accepts writes when Kafka's log has a later leader epoch than its checkpoint and metadata", async () => {
-  rmSync(join(kafka.path, "__cluster_metadata-0"), { recursive: true });
+  removeMetadata();
   const records = [{ timestamp: Date.now(), key: null, value: Buffer.from("old") }];
   writeFileSync(logOf("empty-0"), encodeBatch({ baseOffset: 0, partitionLeaderEpoch: 50, records }));
-  await run();
+  await run(saved());
   const node = await startNode({ dataDir: data });
   try {
     await node.produce("empty", ["new"]);
@@ -263,10 +290,7 @@ describe("several directories", () => {
 describe("a missing partition", () => {
   it("is reported, and imported as empty with --accept-loss", async () => {
     rmSync(join(kafka.path, "plain-gzip-1"), { recursive: true });
-    await expect(run()).rejects.toMatchObject(
-      rejection(/1 of 16 partitions are missing or incomplete .* --accept-loss/),
-    );
-    expect(printed()).toContain("MISSING: no directory contains plain-gzip-1");
+    await expectLoss("MISSING: no directory contains plain-gzip-1");
     await run({ acceptLoss: true });
     const node = await startNode({ dataDir: data });
     expect(await node.records("plain-gzip")).toHaveLength(6);
@@ -275,29 +299,44 @@ describe("a missing partition", () => {
   });
 });
 
+it("a KRaft broker needs its metadata log, even with a list of the partitions", async () => {
+  remove("__cluster_metadata-0");
+  await expectLoss(`MISSING: the KRaft metadata log of ${kafka.path}`, saved());
+});
+
 describe("without a metadata log", () => {
-  const remove = (name: string) => rmSync(join(kafka.path, name), { recursive: true });
-  const saved = (...lines: string[]) => {
-    writeFileSync(kafka.beside("topics.txt"), lines.join("\n"));
-    return { topicConfigs: [kafka.beside("topics.txt")] };
-  };
-  const heading = (topic: string, count: number) =>
-    `Topic: ${topic}\tTopicId: 6aHA52WASc6plERh-0BvoQ\tPartitionCount: ${count}\tReplicationFactor: 1\tConfigs: `;
-  beforeEach(() => remove("__cluster_metadata-0"));
+  beforeEach(removeMetadata);
+
+  it("the import needs the list of partitions", async () => {
+    await expectLoss("UNCHECKED: the partition counts of __consumer_offsets, __transaction_state, ");
+    await expect(run()).rejects.toMatchObject(
+      rejection(/Add --topic-configs <file>, with the output of: kafka-topics/),
+    );
+    expect(await run(saved())).toBe(0);
+  });
+
+  it("a list that lacks a topic is not enough", async () => {
+    const flags = saved();
+    cpSync(join(kafka.path, "empty-0"), join(kafka.path, "later-0"), { recursive: true });
+    remove("later-0/partition.metadata");
+    await expectLoss("UNCHECKED: the partition counts of later are unknown", flags);
+  });
+
+  it("a broker without partitions is not taken for an empty cluster", async () => {
+    for (const name of readdirSync(kafka.path)) if (name !== "meta.properties" && !name.startsWith(".")) remove(name);
+    await expectLoss("UNCHECKED: these directories contain no partitions");
+  });
 
   it("a listed topic that has no directory stops the import", async () => {
     const flags = saved("All configs for topic elsewhere are:");
-    await expect(run(flags)).rejects.toMatchObject(rejection(/not in these directories: elsewhere\./));
-    expect(existsSync(data)).toBe(false);
-    expect(await run({ ...flags, without: ["elsewhere"], dryRun: true })).toBe(0);
-    expect(await run({ ...flags, acceptLoss: true })).toBe(0);
+    await expectLoss("MISSING: no directory contains any partition of elsewhere", flags);
+    expect(await run({ ...flags, without: ["elsewhere"] })).toBe(0);
   });
 
   it("saved partition counts reveal missing last partitions, which --accept-loss creates", async () => {
+    const flags = saved(heading("elsewhere", 1));
     remove("plain-gzip-1");
-    const flags = saved(heading("plain-gzip", 2), heading("elsewhere", 1));
-    await expect(run(flags)).rejects.toMatchObject(rejection(/^2 of 17 partitions are missing/));
-    expect(printed()).toContain("MISSING: no directory contains elsewhere-0, plain-gzip-1;");
+    await expectLoss("MISSING: no directory contains elsewhere-0, plain-gzip-1;", flags);
     await run({ ...flags, acceptLoss: true });
     const node = await startNode({ dataDir: data });
     try {
@@ -311,33 +350,55 @@ describe("without a metadata log", () => {
 
   it("committed offsets reveal a missing last partition", async () => {
     remove("plain-none-1");
-    await expect(run()).rejects.toMatchObject(rejection(/^1 of 16 partitions are missing/));
-    expect(printed()).toContain("MISSING: no directory contains plain-none-1;");
+    await expectLoss("MISSING: no directory contains plain-none-1;");
   });
 
-  it("the plan names a topic that is known only from committed offsets", async () => {
+  it("a topic that is known only from committed offsets must be excluded", async () => {
     for (const partition of [0, 1]) remove(`plain-none-${partition}`);
-    await run({ dryRun: true });
-    expect(printed()).toContain("UNCHECKED: no directory contains plain-none, for which groups have committed offsets");
+    await expectLoss("UNCHECKED: no directory contains plain-none, for which groups have committed offsets", saved());
+    expect(await run({ ...saved(), without: ["plain-none"] })).toBe(0);
   });
 
-  it("every member of a saved ISR is required", async () => {
+  it("every member of a saved ISR is required, or every replica if the ISR is unknown", async () => {
+    const replicated = heading("cut", 1, "ReplicationFactor: 2\tConfigs: ");
     const withIsr = (isr: string) =>
-      saved(heading("cut", 1), `\tTopic: cut\tPartition: 0\tLeader: 1\tReplicas: 1,2\tIsr: ${isr}\tElr: N/A`);
-    await expect(run(withIsr("1,2"))).rejects.toMatchObject(rejection(/^1 of 16 partitions are missing or incomplete/));
-    expect(printed()).toContain("INCOMPLETE: the replicas of cut-0 ");
+      saved(replicated, `\tTopic: cut\tPartition: 0\tLeader: 1\tReplicas: 1,2\tIsr: ${isr}\tElr: N/A`);
+    await expectLoss("INCOMPLETE: the replicas of cut-0 ", withIsr("1,2"));
+    await expectLoss("INCOMPLETE: the replicas of cut-0 ", saved(replicated));
     expect(await run(withIsr("1"))).toBe(0);
+    expect(printed()).toContain("Add 1 node: topics then regain their replication factor");
   });
 
-  it("the plan names the topics whose partition counts are unknown", async () => {
-    await run({ ...saved(heading("__consumer_offsets", 1), heading("cut", 1)), dryRun: true });
-    expect(printed()).toContain("UNCHECKED: the partition counts of __transaction_state, ");
-    expect(printed()).not.toMatch(/UNCHECKED.* cut/);
+  it("copies of a topic with different ids stop the import", async () => {
+    const other = kafka.beside("other");
+    cpSync(join(kafka.path, "cut-0"), join(other, "cut-0"), { recursive: true });
+    writeFileSync(join(other, "cut-0", "partition.metadata"), "version: 0\ntopic_id: AAAAAAAAQACAAAAAAAAAAQ\n");
+    writeFileSync(join(other, "meta.properties"), "version=0\nbroker.id=2\ncluster.id=YmVuY2gtY2x1c3Rlci0wMA\n");
+    await expectLoss("UNCHECKED: the copies of cut-0 have different topic ids", saved(), [kafka.path, other]);
+  });
+
+  it("a retention limit needs the cleanup policy", async () => {
+    await expectLoss(
+      "UNCHECKED: the cleanup policy of cut is unknown",
+      saved("Configs for topic 'cut' are retention.ms=5"),
+    );
+  });
+
+  it.each([
+    "Configs for topic 'empty' are remote.storage.enable=true",
+    heading("empty", 1, "ReplicationFactor: 1\tConfigs: remote.storage.enable=true,local.retention.ms=1"),
+  ])("a tiered topic stops the import once records have left the disk: %s", async (line) => {
+    expect(await run({ ...saved(line), dryRun: true })).toBe(0);
+    renameSync(logOf("empty-0"), join(kafka.path, "empty-0", "00000000000000000007.log"));
+    await expectLoss("INCOMPLETE: the oldest records of empty-0 may exist only in Kafka's tiered storage", saved(line));
+    expect(await run({ ...saved(line), without: ["empty"] })).toBe(0);
   });
 });
 
 it("aborts a transaction that no coordinator knows, so that it does not block consumers", async () => {
   rmSync(join(kafka.path, "__transaction_state-0"), { recursive: true });
+  const without = ["__transaction_state"];
+  await expect(run({ without })).rejects.toMatchObject(rejection(/that no coordinator knows.* --accept-loss/));
   await run({ acceptLoss: true });
   expect(printed()).toContain("1 transaction aborted (unknown to any coordinator)");
   const node = await startNode({ dataDir: data });
