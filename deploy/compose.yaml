@@ -21,8 +21,8 @@ x-node: &node
 
 x-settings: &settings
   CLUSTER_ID: compose
-  # Every container on this network has full access. The controller listener is omitted on purpose: once these listeners
-  # require authentication, a node then does not start until you also set KAFKA_CHRONIK_CLUSTER_SECRET.
+  # Every container on this network has full access. If you make these listeners require authentication, also set
+  # KAFKA_CHRONIK_CLUSTER_SECRET.
   KAFKA_LISTENERS: PLAINTEXT://:9092,INTERNAL://:19092
   KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: PLAINTEXT:PLAINTEXT,INTERNAL:PLAINTEXT,CONTROLLER:PLAINTEXT
   KAFKA_CONTROLLER_QUORUM_VOTERS: 1@chronik-1:9192,2@chronik-2:9192,3@chronik-3:9192

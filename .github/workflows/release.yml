@@ -115,8 +115,8 @@ jobs:
           cd "$RUNNER_TEMP"
           sed --in-place "/^image:/,/^[a-z]/ s|^  repository: \"\"|  repository: ghcr.io/$OWNER/chronik|" chronik/values.yaml
           helm package chronik --version "$VERSION" --app-version "$VERSION"
-          # Without a cluster, the chart renders only with the name of a Secret.
-          helm template chronik "chronik-$VERSION.tgz" --set existingSecret=unused |
+          # Without a cluster, the chart renders only with the name of a Secret and a choice of authentication.
+          helm template chronik "chronik-$VERSION.tgz" --set existingSecret=unused,sasl.enabled=true |
             grep --fixed-strings "ghcr.io/$OWNER/chronik:$VERSION"
       - uses: actions/upload-artifact@v7
         if: env.VERSION != ''

@@ -83,9 +83,11 @@ spec:
             - name: KAFKA_LOG_DIRS
               value: /var/lib/chronik
             - name: KAFKA_LISTENERS
-              value: PLAINTEXT://:9092,CONTROLLER://:9192
+              value: CLIENT://:9092,CONTROLLER://:9192
+            - name: KAFKA_LISTENER_SECURITY_PROTOCOL_MAP
+              value: CLIENT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT
             - name: KAFKA_ADVERTISED_LISTENERS
-              value: PLAINTEXT://$(POD_NAME).chronik.$(POD_NAMESPACE):9092,CONTROLLER://$(POD_NAME).chronik:9192
+              value: CLIENT://$(POD_NAME).chronik.$(POD_NAMESPACE):9092,CONTROLLER://$(POD_NAME).chronik:9192
             # The initial voters. Do not change this when you add replicas: they join through the setting below.
             - name: KAFKA_CONTROLLER_QUORUM_VOTERS
               value: 0@chronik-0.chronik:9192,1@chronik-1.chronik:9192,2@chronik-2.chronik:9192
@@ -96,6 +98,29 @@ spec:
                 secretKeyRef:
                   name: chronik
                   key: cluster-secret
+            - name: KAFKA_CHRONIK_ADMIN_TOKEN
+              valueFrom:
+                secretKeyRef:
+                  name: chronik
+                  key: admin-token
+            # The CHRONIK_* variables configure the commands that an operator runs with "kubectl exec".
+            - name: CHRONIK_SASL_USERNAME
+              value: admin
+            - name: CHRONIK_SASL_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  name: chronik
+                  key: admin-password
+            - name: KAFKA_SASL_ENABLED_MECHANISMS
+              value: SCRAM-SHA-256,SCRAM-SHA-512
+            # A new cluster creates this user once. Other users can do only what their ACLs allow.
+            - name: KAFKA_CHRONIK_BOOTSTRAP_USERS
+              value: >-
+                SCRAM-SHA-256=[name=admin,password="$(CHRONIK_SASL_PASSWORD)"],SCRAM-SHA-512=[name=admin,password="$(CHRONIK_SASL_PASSWORD)"]
+            - name: KAFKA_AUTHORIZER_CLASS_NAME
+              value: org.apache.kafka.metadata.authorizer.StandardAuthorizer
+            - name: KAFKA_SUPER_USERS
+              value: User:admin
             - name: KAFKA_MIN_INSYNC_REPLICAS
               value: "2"
             # Probes come from outside the container.

@@ -1,9 +1,11 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { metadata } from "@chronik/kafka-protocol";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { eventually, findBasePort } from "./chronik-process.ts";
-import { StatefulSet } from "./deploy/stateful-set.ts";
+import { SECRET, StatefulSet } from "./deploy/stateful-set.ts";
+import { sendAs, sendRequest } from "./send-request.ts";
 import { SteadyProducer } from "./steady-producer.ts";
 
 /** Each pod starts twice, sequentially. */
@@ -19,7 +21,9 @@ beforeEach(async () => {
   for (const ordinal of pods.ordinals) pods.create(ordinal);
   await Promise.all(pods.ordinals.map((ordinal) => pods.becomesReady(ordinal)));
   // Each pod leads one of the topics.
-  producers = pods.ordinals.map((leader) => new SteadyProducer(pods.servers(), `led-by-${leader}`));
+  producers = pods.ordinals.map(
+    (leader) => new SteadyProducer(pods.servers(), `led-by-${leader}`, sendAs("admin", SECRET)),
+  );
   await Promise.all(producers.map((producer, leader) => producer.start([leader, (leader + 1) % 3, (leader + 2) % 3])));
   await moreRecords();
 });
@@ -47,6 +51,7 @@ it("an upgrade restarts every pod without offline partitions or lost records", L
   await moreRecords();
   await expectAllRecords();
   expect(pods.log).toContain("leader changed");
+  await expect(sendRequest(pods.servers()[0]!, metadata, { topics: null })).rejects.toThrow();
   expect(pods.log).not.toContain("partition offline");
 });
 

@@ -1,4 +1,5 @@
 import { connect } from "node:net";
+import { Connection, PLAINTEXT, scram } from "@chronik/client";
 import type { Address } from "@chronik/common";
 import {
   type AnyApi,
@@ -9,6 +10,24 @@ import {
 } from "@chronik/kafka-protocol";
 
 const RESPONSE_MS_MAX = 30_000;
+
+export type SendRequest = <Api extends AnyApi>(
+  address: Address,
+  api: Api,
+  body: RequestInputOf<Api>,
+) => Promise<ResponseOf<Api>>;
+
+/** Returns a function like {@link sendRequest} whose connections authenticate with SCRAM. */
+export function sendAs(username: string, password: string): SendRequest {
+  const settings = { ...PLAINTEXT, sasl: scram({ mechanism: "SCRAM-SHA-256", username, password }) };
+  return async (address, api, body) => {
+    const connection = await Connection.open(address, settings).catch((error: Error) => {
+      // The socket's error tells the caller whether to try another node.
+      throw error.cause ?? error;
+    });
+    return connection.request(api, body).finally(() => connection.close());
+  };
+}
 
 /** Sends one request on a new connection. */
 export function sendRequest<Api extends AnyApi>(

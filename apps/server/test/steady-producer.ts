@@ -13,6 +13,7 @@ import {
   readBatches,
 } from "@chronik/kafka-protocol";
 import { AdminClient } from "./admin-client.ts";
+import type { SendRequest } from "./send-request.ts";
 
 const RETRY_MS = 50;
 
@@ -20,12 +21,14 @@ const RETRY_MS = 50;
 export class SteadyProducer {
   acknowledged = 0;
   readonly #anyNode: AdminClient;
+  readonly #send: SendRequest | undefined;
   readonly #topic: string;
   #isStopping = false;
   #running: Promise<void> = Promise.resolve();
 
-  constructor(servers: readonly Address[], topic: string) {
-    this.#anyNode = new AdminClient(servers);
+  constructor(servers: readonly Address[], topic: string, send?: SendRequest) {
+    this.#anyNode = new AdminClient(servers, send);
+    this.#send = send;
     this.#topic = topic;
   }
 
@@ -91,6 +94,6 @@ export class SteadyProducer {
     const topic = topics[0];
     const leader = brokers.find(({ nodeId }) => nodeId === topic?.partitions[0]?.leaderId);
     if (topic === undefined || leader === undefined) throw new Error("the partition has no leader");
-    return { client: new AdminClient([leader]), topicId: topic.topicId };
+    return { client: new AdminClient([leader], this.#send), topicId: topic.topicId };
   }
 }

@@ -60,7 +60,8 @@ tls:
 
 # Client authentication with SCRAM-SHA-256 and SCRAM-SHA-512.
 sasl:
-  enabled: false
+  # "auto" means true for a new cluster, and no change for an existing one. "helm template" needs true or false.
+  enabled: auto
   # The first user. It is created once, with the password in the key admin-password of the Secret.
   adminUser: admin
   # Whether other users need ACLs. If false, every user can do everything.

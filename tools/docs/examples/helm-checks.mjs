@@ -6,6 +6,7 @@ import { RELEASE } from "./helm-namespace.mjs";
 
 const STATE = `${RELEASE}-state`;
 
+const NO_SASL = { sasl: { enabled: false } };
 const OPEN = { enabled: true, allowUnauthenticated: true };
 const AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 const RACK = { enabled: true, source: "pod" };
@@ -14,6 +15,8 @@ const RACK = { enabled: true, source: "pod" };
 const INVALID = [
   [{ image: { repository: "" } }, /image.repository is required/],
   [{ existingSecret: "" }, /existingSecret is required without a connection/],
+  [{ sasl: { enabled: "auto" } }, /sasl.enabled must be true or false/],
+  [{ sasl: { enabled: "false" } }, /schema.*enabled/s],
   [{ replicaCount: 5 }, /schema.*replicaCount/s],
   [{ sasl: { enable: true } }, /schema.*enable/s],
   [{ tls: { enabled: "false" } }, /schema.*enabled/s],
@@ -72,7 +75,7 @@ const INVALID = [
 
 /** @param {Namespace} namespace */
 export async function checkInvalidValues(namespace) {
-  const render = (values) => namespace.helm("template", { existingSecret: "mine", ...values }, RELEASE);
+  const render = (values) => namespace.helm("template", { existingSecret: "mine", ...NO_SASL, ...values }, RELEASE);
   assert.equal(await render({}), await render({}), "the manifests differ between two renderings");
   for (const [values, message] of INVALID) await assert.rejects(render(values), message, JSON.stringify(values));
 }
@@ -96,7 +99,7 @@ export async function checkLifecycle(namespace) {
   await assert.rejects(apply({ replicas: 4 }), /leaves out node 4, which may have the only copy/);
   await assert.rejects(apply({ replicas: 5, initialVoters: 5 }), /initialVoters cannot change from 3 to 5/);
   await assert.rejects(apply({ replicas: 5, clusterId: "other" }), /clusterId cannot change/);
-  await assert.rejects(namespace.apply({ replicas: 5 }), /from SASL_PLAINTEXT to PLAINTEXT/);
+  await assert.rejects(apply({ replicas: 5, ...NO_SASL }), /from SASL_PLAINTEXT to PLAINTEXT/);
   namespace.addSecret("mine", { "cluster-secret": "another", "admin-token": "token" });
   await assert.rejects(apply({ replicas: 5, existingSecret: "mine" }), /has no key admin-password/);
   namespace.addSecret("mine", { "cluster-secret": "another", "admin-token": "token", "admin-password": 'a"b,c]' });
@@ -121,13 +124,47 @@ export async function checkLifecycle(namespace) {
 }
 
 /** @param {Namespace} namespace */
+export async function checkAuthentication(namespace) {
+  const state = () => namespace.get("ConfigMap", STATE).data;
+  const identity = () => [namespace.get("Secret").data, namespace.get("StatefulSet").spec.template];
+  const expectKept = async () => {
+    const before = identity();
+    await namespace.apply({});
+    assert.deepEqual(identity(), before, "an upgrade changes the credentials or the pods");
+    namespace.uninstall();
+    await namespace.apply({});
+    assert.deepEqual(identity(), before, "a reinstallation changes the credentials or the pods");
+  };
+
+  const notes = await namespace.helm("install", {}, RELEASE, "--dry-run=server", "--disable-openapi-validation");
+  assert.match(notes, /The first user is admin.*get secret chronik .*\{\{index .data "admin-password"/s);
+  await namespace.apply({});
+  assert.deepEqual([state().protocol, state().acls], ["SASL_PLAINTEXT", "on"]);
+  await expectKept();
+
+  // The state that the earlier default leaves.
+  await namespace.apply({ ...NO_SASL, changeProtocolTo: "PLAINTEXT", confirmAclsOff: true });
+  await expectKept();
+  await assert.rejects(namespace.apply({ sasl: { enabled: true } }), /changeProtocolTo=SASL_PLAINTEXT/);
+
+  const open = namespace.get("ConfigMap", STATE);
+  namespace.delete("ConfigMap", STATE);
+  await assert.rejects(namespace.apply({}), /sasl.enabled must be true or false/);
+  namespace.add(open);
+  namespace.uninstall();
+  for (let id = 0; id < 3; id++) namespace.delete("PersistentVolumeClaim", `data-${RELEASE}-${id}`);
+  await namespace.apply({});
+  assert.equal(state().protocol, "SASL_PLAINTEXT", "a new cluster inherits the protocol of a deleted one");
+}
+
+/** @param {Namespace} namespace */
 export async function checkConfirmations(namespace) {
   const variables = () => namespace.get("StatefulSet").spec.template.spec.containers[0].env.map(({ name }) => name);
   const backup = { url: "s3://backups/chronik" };
   const backupOff = /turn off the backup to s3:\/\/backups\/chronik,.*confirmBackupOff=true/;
   const aclsOff = /turn ACLs off.*confirmAclsOff=true/;
 
-  await namespace.apply({ backup });
+  await namespace.apply({ backup, ...NO_SASL });
   await assert.rejects(namespace.apply({}), backupOff);
   await assert.rejects(namespace.apply({ confirmAclsOff: true }), backupOff);
   await assert.rejects(namespace.apply({ backup: { url: "s3://backups/other" } }), /move the backup away/);
@@ -145,7 +182,7 @@ export async function checkConfirmations(namespace) {
   const allowsEveryone = { "allow.everyone.if.no.acl.found": true };
   await assert.rejects(namespace.apply({ sasl: { enabled: true }, config: allowsEveryone }), aclsOff);
   await assert.rejects(namespace.apply({ sasl: { enabled: true, adminUser: "ops" } }), /changeAdminUserTo=ops/);
-  await assert.rejects(namespace.apply({ changeProtocolTo: "PLAINTEXT" }), aclsOff);
+  await assert.rejects(namespace.apply({ ...NO_SASL, changeProtocolTo: "PLAINTEXT" }), aclsOff);
   const sasl = { enabled: true };
   await assert.rejects(namespace.apply({ sasl, config: { "authorizer.class.name": "" } }), aclsOff);
   await assert.rejects(namespace.apply({ sasl, extraEnv: [{ name: "KAFKA_CFG_AUTHORIZER_CLASS_NAME" }] }), aclsOff);
@@ -174,7 +211,7 @@ export async function checkExternalChanges(namespace) {
   await assert.rejects(apply({ firstNodePort: 31091 }), /node port 31091, which the Service chronik-1-external has/);
   await apply({ firstNodePort: 31093 });
 
-  const values = { existingSecret: "mine", external: { domain: "a" } };
+  const values = { existingSecret: "mine", ...NO_SASL, external: { domain: "a" } };
   const notes = await namespace.helm("install", values, RELEASE, "--dry-run=client", "--disable-openapi-validation");
   assert.match(notes, /no effect, because external.enabled is false/);
 }

@@ -109,7 +109,8 @@ export async function checkDependency(chart, directory) {
     const metadata = { apiVersion: "v2", name: "shop", version, dependencies };
     writeFileSync(join(parent, "Chart.yaml"), JSON.stringify(metadata));
   };
-  const named = (fullnameOverride) => ({ ...IMAGE, enabled: true, existingSecret: "mine", fullnameOverride });
+  const shared = { ...IMAGE, enabled: true, existingSecret: "mine", sasl: { enabled: true } };
+  const named = (fullnameOverride) => ({ ...shared, fullnameOverride });
   await Namespace.use({ chart: parent, directory }, async (namespace) => {
     const apps = async (logs) => {
       const { all } = await render(namespace, { global: { any: 1 }, orders: named("orders"), logs });

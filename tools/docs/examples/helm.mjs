@@ -8,6 +8,7 @@ import { hasMinio, NO_MINIO, startMinio } from "../../minio.mjs";
 import { installCommand } from "./command.mjs";
 import { createCertificate } from "./helm-certificates.mjs";
 import {
+  checkAuthentication,
   checkConfirmations,
   checkExternalChanges,
   checkInvalidValues,
@@ -45,6 +46,7 @@ export async function tryHelmChart({ steps, directory, tarball, root }) {
   if (!(await steps.try("helm: lint", () => inNamespace("lint", lint)))) return;
   await steps.try("helm: invalid values are rejected", () => inNamespace("invalid", checkInvalidValues));
   await steps.try("helm: upgrades and reinstallations keep the cluster", () => inNamespace("kept", checkLifecycle));
+  await steps.try("helm: only a new cluster gains authentication", () => inNamespace("sasl", checkAuthentication));
   await steps.try("helm: the backup and ACLs stay on unless confirmed", () => inNamespace("off", checkConfirmations));
   await steps.try("helm: the outside listener stays protected", () => inNamespace("external", checkExternalChanges));
   await steps.try("helm: names and persistence cannot change", () => inNamespace("names", checkNamesAndPersistence));
@@ -61,7 +63,8 @@ export async function tryHelmChart({ steps, directory, tarball, root }) {
 /** @param {Namespace} namespace */
 async function lint(namespace) {
   if (spawnSync("helm", ["version"]).error !== undefined) throw new Error(NO_HELM);
-  for (const values of [{ existingSecret: "mine" }, SECURE]) await namespace.helm("lint", values, "--strict");
+  for (const values of [{ existingSecret: "mine", sasl: { enabled: false } }, SECURE])
+    await namespace.helm("lint", values, "--strict");
 }
 
 /** @param {Namespace} namespace @param {Pods} pods */
@@ -69,6 +72,7 @@ async function runDefaults(namespace, pods) {
   await namespace.apply({});
   await pods.start();
   await pods.exec(0, "echo before | chronik produce orders");
+  await checkClientAccess(pods);
 
   const config = { "log.retention.ms": 1_209_600_000, "broker.rack": "$(POD_NAME)" };
   await namespace.apply({ config });

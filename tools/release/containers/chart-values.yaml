@@ -1,8 +1,6 @@
 # The values of test-chart.sh, which adds the image.
 image:
   pullPolicy: Never
-sasl:
-  enabled: true
 external:
   enabled: true
   type: NodePort

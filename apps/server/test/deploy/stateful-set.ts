@@ -39,7 +39,8 @@ interface Manifest {
   };
 }
 
-const SECRET = "the-secret-of-this-test";
+/** The value of every key of the Secret. */
+export const SECRET = "the-secret-of-this-test";
 const NAMESPACE = "messages";
 
 /**

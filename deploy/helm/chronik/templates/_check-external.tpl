@@ -3,7 +3,7 @@
 {{- $replicas := int .Values.replicas -}}
 {{- with include "chronik.external" . | fromJson -}}
 
-{{- if not (or $.Values.sasl.enabled .allowUnauthenticated) -}}
+{{- if not (or (include "chronik.sasl" $) .allowUnauthenticated) -}}
   {{- include "chronik.fail" (list
     "external.enabled without authentication would let everyone who can reach the port read and delete all data."
     "Set sasl.enabled=true, or accept that with external.allowUnauthenticated=true.") -}}

@@ -60,7 +60,7 @@ others, so a cluster that is added to a release looks the same as one that is re
 
 {{- /* A Secret that is missing may be created later, for example by an operator. The pods wait for it. */ -}}
 {{- if $secret -}}
-  {{- $password := .Values.sasl.enabled | ternary "admin-password" "" -}}
+  {{- $password := and (include "chronik.sasl" .) "admin-password" -}}
   {{- range $key := list "cluster-secret" "admin-token" $password | compact -}}
     {{- if not (get $secret $key) -}}
       {{- include "chronik.fail" (list
@@ -72,7 +72,7 @@ others, so a cluster that is added to a release looks the same as one that is re
 
 {{- /* The password is inserted into chronik.bootstrap.users, whose format has no escape sequences. */ -}}
 {{- $unquotable := "(?s)\".*,|,.*\"|\\][,;\\s]+[\\w-]+=\\[" -}}
-{{- if and .Values.sasl.enabled (regexMatch $unquotable (get $secret "admin-password" | b64dec)) -}}
+{{- if and (include "chronik.sasl" .) (regexMatch $unquotable (get $secret "admin-password" | b64dec)) -}}
   {{- include "chronik.fail" (list
     (printf "the nodes cannot read the admin-password in the Secret %s:" $secretName)
     "it has both a double quote and a comma, or a part like ],a=[."
@@ -168,7 +168,7 @@ others, so a cluster that is added to a release looks the same as one that is re
 {{- /* Only a new cluster creates the user, and only this one is a super user. */ -}}
 {{- $previousAdmin := get $installed.state "admin-user" -}}
 {{- $admin := .Values.sasl.adminUser -}}
-{{- if and $exists $previousAdmin .Values.sasl.enabled (ne $previousAdmin $admin) (ne (toString .Values.changeAdminUserTo) $admin) -}}
+{{- if and $exists $previousAdmin (include "chronik.sasl" .) (ne $previousAdmin $admin) (ne (toString .Values.changeAdminUserTo) $admin) -}}
   {{- include "chronik.fail" (list
     (printf "these values change sasl.adminUser from %s to %s, which could lock you out." $previousAdmin $admin)
     (printf "Set sasl.adminUser=%s, or create the new user with the Secret's admin-password," $previousAdmin)

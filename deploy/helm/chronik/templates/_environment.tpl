@@ -86,7 +86,7 @@ time, and a container that crashes while a bad change is stalled restarts with i
 {{- end }}
 
 {{- with .Values.sasl }}
-{{- if .enabled }}
+{{- if include "chronik.sasl" $ }}
 {{- if not (hasKey $extra "sasl.enabled.mechanisms") }}
 - name: KAFKA_SASL_ENABLED_MECHANISMS
   value: SCRAM-SHA-256,SCRAM-SHA-512
@@ -144,7 +144,7 @@ time, and a container that crashes while a bad change is stalled restarts with i
   value: /etc/chronik-tls/{{ . }}
 {{- end }}
 {{- end }}
-{{- if .Values.sasl.enabled }}
+{{- if include "chronik.sasl" . }}
 - name: CHRONIK_SASL_USERNAME
   value: {{ .Values.sasl.adminUser | quote }}
 {{ include "chronik.fromSecret" (list "CHRONIK_SASL_PASSWORD" (include "chronik.secretName" .) "admin-password") }}

@@ -39,3 +39,24 @@ empty volumes are normal.
   all
 {{- end -}}
 {{- end -}}
+
+{{/*
+"on" if clients must authenticate, and otherwise empty. Resolves sasl.enabled=auto: a new cluster requires a password,
+and an existing one stays as it is, because a change would lock out all of its clients.
+*/}}
+{{- define "chronik.sasl" -}}
+{{- if eq (toString .Values.sasl.enabled) "auto" -}}
+  {{- $installed := include "chronik.installed" . | fromJson -}}
+  {{- $isNew := and $installed.connected (not (or $installed.claims $installed.replicas .Release.IsUpgrade)) -}}
+  {{- $protocol := get $installed.state "protocol" -}}
+  {{- if not (or $isNew $protocol) -}}
+    {{- include "chronik.fail" (list
+      "sasl.enabled must be true or false if the chart cannot see how the cluster was installed,"
+      "as in \"helm template\" and Argo CD. For a new cluster, set sasl.enabled=true."
+      "For one that runs without passwords, set sasl.enabled=false, or its clients would be locked out.") -}}
+  {{- end -}}
+  {{- /* Later calls then need no lookup. */ -}}
+  {{- $_ := set .Values.sasl "enabled" (or $isNew (hasPrefix "SASL_" $protocol)) -}}
+{{- end -}}
+{{- if .Values.sasl.enabled }}on{{ end -}}
+{{- end -}}

@@ -32,7 +32,7 @@ name depends on .Chart.Name, which changes with the alias of a dependency.
 
 {{/* The security protocol of the client port. */}}
 {{- define "chronik.protocol" -}}
-{{- if .Values.sasl.enabled }}SASL_{{ end }}{{ .Values.tls.enabled | ternary "SSL" "PLAINTEXT" -}}
+{{- if include "chronik.sasl" . }}SASL_{{ end }}{{ .Values.tls.enabled | ternary "SSL" "PLAINTEXT" -}}
 {{- end -}}
 
 {{/* Whether the nodes enforce ACLs: "on" or "off". An authorizer that the chart cannot read counts as none. */}}
@@ -44,7 +44,7 @@ name depends on .Chart.Name, which changes with the alias of a dependency.
 {{- else if $given -}}
   {{- regexMatch "^\\s*[\\w.]+\\s*$" $given.value | ternary "on" "off" -}}
 {{- else -}}
-  {{- and .Values.sasl.enabled .Values.sasl.acls | ternary "on" "off" -}}
+  {{- and (eq (include "chronik.sasl" .) "on") .Values.sasl.acls | ternary "on" "off" -}}
 {{- end -}}
 {{- end -}}
 

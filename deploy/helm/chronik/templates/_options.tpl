@@ -16,7 +16,7 @@ installed, so these may be missing, and their defaults are repeated here.
   {{- $external = mergeOverwrite $external .Values.external -}}
   {{- $_ := set $external "certificate" ($external.tlsSecret | default .Values.tls.existingSecret) -}}
   {{- $transport := empty $external.certificate | ternary "PLAINTEXT" "SSL" -}}
-  {{- $_ := set $external "protocol" (print (.Values.sasl.enabled | ternary "SASL_" "") $transport) -}}
+  {{- $_ := set $external "protocol" (print (and (include "chronik.sasl" .) "SASL_") $transport) -}}
   {{- $isUnnamed := not (or $external.domain $external.hosts) -}}
   {{- $_ := set $external "readsService" (and $isUnnamed (eq $external.type "LoadBalancer")) -}}
 {{- end -}}
@@ -83,5 +83,5 @@ installed, so these may be missing, and their defaults are repeated here.
 {{/* The principal that must stay in super.users, because the Job and the commands in the pods run as it. */}}
 {{- define "chronik.superUser" -}}
 {{- $mayHaveAcls := or .Values.sasl.acls (hasKey (include "chronik.givenSettings" . | fromJson) "authorizer.class.name") -}}
-{{- if and .Values.sasl.enabled $mayHaveAcls }}User:{{ .Values.sasl.adminUser }}{{ end -}}
+{{- if and (include "chronik.sasl" .) $mayHaveAcls }}User:{{ .Values.sasl.adminUser }}{{ end -}}
 {{- end -}}

@@ -7,7 +7,7 @@ metadata:
   {{- include "chronik.metadata" (dict "root" . "name" $name "annotations" $keep) | nindent 2 }}
 data:
   acls: {{ include "chronik.acls" . | quote }}
-  admin-user: {{ .Values.sasl.enabled | ternary .Values.sasl.adminUser "" | quote }}
+  admin-user: {{ and (include "chronik.sasl" .) .Values.sasl.adminUser | quote }}
   backup-url: {{ .Values.backup.url | quote }}
   bootstrap-policy: {{ include "chronik.bootstrapPolicy" . }}
   persistence: {{ include "chronik.persistence" . | quote }}
