@@ -145,6 +145,11 @@ export interface ClientConnection {
   close(reason: string): void;
   /** Closes the connection immediately and discards queued data, for a client that does not read. Default: `close`. */
   abort?(reason: string): void;
+  /**
+   * Ends the stream to the client after the queued data, and discards later writes. `ClientSession.data` is still called
+   * until the client closes its side. Default: nothing happens.
+   */
+  halfClose?(): void;
 }
 
 /** Authenticates clients with SASL. */
@@ -375,6 +380,8 @@ export interface ConnectionLifetime {
   readonly isOver: boolean;
   /** Callbacks that are called once when the connection closes. */
   readonly atEnd: Set<(connection: ConnectionLifetime) => void>;
+  /** See `ClientConnection.halfClose`. */
+  halfClose?(): void;
 }
 
 /** The principal and source of a request. */

@@ -378,3 +378,17 @@ describe("probeAddress", () => {
     });
   });
 });
+
+it("a half-closed connection still delivers what the client had sent before it noticed", async () => {
+  const { port, sessions } = await open();
+  const socket = await dial(port);
+  await vi.waitFor(() => expect(sessions).toHaveLength(1));
+  const { connection, events } = sessions[0]!;
+  connection.write([Buffer.from("last")]);
+  connection.halfClose!();
+  connection.write([Buffer.from("discarded")]);
+  socket.write("late request");
+  expect(Buffer.concat(await socket.toArray()).toString()).toBe("last");
+  await vi.waitFor(() => expect(events).toEqual(["closed"]));
+  expect(text(sessions[0])).toBe("late request");
+});

@@ -94,7 +94,7 @@ export class SocketConnection implements ClientConnection {
   }
 
   write(chunks: readonly Uint8Array[], onWritten?: () => void): boolean {
-    if (this.#closing || chunks.length === 0) return true;
+    if (this.#closing || this.#socket.writableEnded || chunks.length === 0) return true;
     const socket = this.#socket;
     // Node.js also calls back without an error for a write that it gave up because the socket was destroyed.
     const done = onWritten && ((error?: Error | null) => error || socket.destroyed || onWritten());
@@ -145,6 +145,10 @@ export class SocketConnection implements ClientConnection {
     this.#logClosure(reason);
     this.#wire.resetAndDestroy();
     this.#socket.destroy();
+  }
+
+  halfClose(): void {
+    this.#socket.end();
   }
 
   /** Ignores further requests. Requests already received still get responses. */

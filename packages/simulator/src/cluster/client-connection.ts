@@ -20,6 +20,7 @@ export class SimClientConnection implements ClientConnection {
   #waitingBytes = 0;
   #needsDrain = false;
   #closing = false;
+  #isHalfClosed = false;
   #drained: () => void = () => {};
 
   constructor(stream: ByteStream, options: { readonly process: SimProcess; readonly bufferBytesMax: number }) {
@@ -49,7 +50,7 @@ export class SimClientConnection implements ClientConnection {
   }
 
   write(chunks: readonly Uint8Array[], onWritten?: () => void): boolean {
-    if (this.#closing || chunks.length === 0) return true;
+    if (this.#closing || this.#isHalfClosed || chunks.length === 0) return true;
     let sizeBytes = 0;
     for (const chunk of chunks) sizeBytes += chunk.length;
     this.#waitingBytes += sizeBytes;
@@ -75,6 +76,11 @@ export class SimClientConnection implements ClientConnection {
     this.#stream.end();
     this.#stream.resume();
     this.#process.timers.set(CLOSE_LINGER_MS_MAX, () => this.#stream.destroy());
+  }
+
+  halfClose(): void {
+    this.#isHalfClosed = true;
+    this.#stream.end();
   }
 
   /** Closes the connection immediately, without flushing. */

@@ -35,6 +35,7 @@ const checkMembers = members<ClientConnection>({
   resume: checkFunction,
   close: checkFunction,
   abort: optional(checkFunction),
+  halfClose: optional(checkFunction),
 });
 
 /** @throws TypeError if a member is invalid, or a SASL provider is under a name that would leave it unused. */

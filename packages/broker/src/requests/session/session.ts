@@ -443,6 +443,7 @@ export class Session implements ClientSession {
         return session.#closed;
       },
       atEnd: new Set(),
+      halfClose: () => this.#options.connection.halfClose?.(),
     };
   }
 
