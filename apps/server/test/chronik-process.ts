@@ -1,12 +1,16 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { createServer } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { INTEGRATION_WORKERS } from "./integration-workers.ts";
 
 const CHRONIK = fileURLToPath(new URL("../dist/chronik.js", import.meta.url));
 const WAIT_MS_MAX = 60_000;
+/** Keeps the nodes' receipts out of the developer's home directory. */
+const STATE_HOME = join(tmpdir(), "chronik-test-state");
 
 /** Runs the built CLI as a child process. */
 export class ChronikProcess {
@@ -18,7 +22,7 @@ export class ChronikProcess {
   /** @param options `openFilesMax`: `ulimit -n`. */
   constructor(args: readonly string[], options: { cwd: string; env?: Record<string, string>; openFilesMax?: number }) {
     if (!existsSync(CHRONIK)) throw new Error(`${CHRONIK} does not exist: build the package first`);
-    const env = { ...process.env, ...options.env };
+    const env = { ...process.env, XDG_STATE_HOME: STATE_HOME, ...options.env };
     const { openFilesMax } = options;
     const [program = "", ...rest] = [
       ...(openFilesMax === undefined ? [] : ["sh", "-c", `ulimit -n ${openFilesMax}; exec "$0" "$@"`]),

@@ -95,7 +95,8 @@ it("recovers from the last node with a disk, and the others rejoin automatically
   loseDisks(1, 2);
   // Simulates a slow recovery.
   nodes.get(3)!.signal("SIGSTOP");
-  const emptied = [1, 2].map(start);
+  // The flag overrides their receipts, but not the voter that has data.
+  const emptied = [1, 2].map((node) => startWith(node, ["--new-cluster"]));
   await Promise.all(emptied.map((node) => node.prints("3 (starting)")));
   nodes.get(3)!.signal("SIGCONT");
   await Promise.all(emptied.map((node) => node.prints("waits to join that cluster again")));
@@ -132,7 +133,7 @@ it("distinguishes two clusters with the same id, and returns to the one with the
   const producer = await runningCluster();
   await stop("SIGKILL", 1, 2, 3);
   loseDisks(1, 2);
-  const unsafe = ["--override", "cluster.bootstrap.policy=majority"];
+  const unsafe = ["--override", "cluster.bootstrap.policy=majority", "--new-cluster"];
   await Promise.all([1, 2].map((node) => startWith(node, unsafe).prints(READY)));
   start(3);
   const output = /two clusters have the id test/;

@@ -155,7 +155,9 @@ describe("chronik start", () => {
     const ready = await fetch(`http://127.0.0.1:${base + 200}/readyz`);
     expect(ready.status).toBe(503);
     // The reason follows once the first attempt to reach the other voters has failed.
-    expect(await ready.text()).toMatch(/^startup 5\/7: waiting for a controller(: .* no response from node 2, 3)?\n$/);
+    expect(await ready.text()).toMatch(
+      /^startup 5\/7: waiting for a controller(: .* no response from node 2, 3\..*)?\n$/,
+    );
     chronik.signal("SIGTERM");
     expect(await chronik.exited()).toBe(0);
   });

@@ -142,8 +142,11 @@ export class Acceptor {
         cancelTimer();
         this.#pendingHandshakes.delete(frames);
         this.#requestConnections.delete(frames);
-        if (admitted !== null) this.#closed(admitted, error);
-        else if (error.code === "protocolViolation" || error.code === "untrusted") this.#logRejected(frames, error);
+        if (admitted !== null) return this.#closed(admitted, error);
+        if (error.code === "protocolViolation" || error.code === "untrusted") this.#logRejected(frames, error);
+        if (error.code !== "untrusted") return;
+        const address = addressOf(frames.remoteHost, frames.remotePort);
+        this.#handlers.onRefused({ direction: "incoming", node: null, address, reason: "untrusted" });
       },
     });
     const cancelTimer = timers.set(() => {

@@ -31,6 +31,7 @@ export interface StartFlags extends CommonFlags {
   readonly machine?: string;
   readonly topic?: readonly string[];
   readonly ephemeral?: true;
+  readonly newCluster?: true;
   readonly print?: "json";
 }
 

@@ -63,6 +63,7 @@ export function createProgram(version: string): DocumentedCommand {
       "Join a running cluster through these Raft addresses (controller.quorum.bootstrap.servers)",
     )
     .option("--cluster-id <id>", "Set the cluster id (cluster.id)")
+    .option("--new-cluster", "Start an empty cluster although an earlier one exists; for one start only")
     .option(
       "--topic <name:partitions:replicas>",
       "Create a topic if it does not exist, with optional settings, e.g. orders:12,retention.ms=60000 (repeatable)",

@@ -46,6 +46,8 @@ export interface ChronikNodeOptions {
   readonly createBroker?: ((init: BrokerNodeInit) => BrokerNode) | undefined;
   /** Called on a fatal error. The node must exit immediately. */
   readonly onFatal: (error: Error) => void;
+  /** Called with the node's peers once it is registered, and whenever they may have changed. */
+  readonly onPeers?: (clusterId: string, peers: readonly number[]) => void;
   /** Default: the real machine. */
   readonly machine?: Machine;
   /** Default: none. */
@@ -99,6 +101,7 @@ export class Assembly {
   #broker: BrokerNode | undefined;
   #listeners: ClientListeners | undefined;
   #registry: NodeRegistry | undefined;
+  #isRegistered = false;
 
   constructor(options: ChronikNodeOptions) {
     this.#options = options;
@@ -256,7 +259,8 @@ export class Assembly {
     const toBroker = { config, raftPort, ...own, logger, privateNetwork, broker: () => broker };
     const isAlone = () => isOnlyNode(config, this.machine.diskOf(directory));
     const guards = [...listeners.guards, ...(this.#registry?.guards ?? [])];
-    const network = await startPeerNetwork(membership, { ...toBroker, buffers, guards, isAlone });
+    const onConnection = () => this.#reportPeers();
+    const network = await startPeerNetwork(membership, { ...toBroker, buffers, guards, isAlone, onConnection });
     this.#network = network;
     const journal = this.#journal;
     const requireHeld = (): void => {
@@ -298,6 +302,20 @@ export class Assembly {
     );
     withDirectoryErrors(directory.path, () => this.#journal?.recovered());
     this.#broker = broker;
+  }
+
+  /** Called once the node belongs to its cluster. */
+  registered(): void {
+    this.#isRegistered = true;
+    this.#reportPeers();
+  }
+
+  #reportPeers(): void {
+    if (!this.#isRegistered) return;
+    this.#options.onPeers?.(
+      this.#directory!.clusterId,
+      this.#network!.status().map(({ node }) => node),
+    );
   }
 
   /** Reports that the node is stopping and accepts no more clients. Then stops all parts, once `starting` settles. */

@@ -25,6 +25,8 @@ export interface PeerNetworkOptions {
   readonly logger: Logger;
   /** Returns the receiver of messages. Called only once the network is listening. */
   readonly broker: () => BrokerNode;
+  /** Called when a connection to a peer has opened or closed. */
+  readonly onConnection?: () => void;
   /** The broker's pool. Default: no memory is reused. */
   readonly buffers?: Buffers | undefined;
   readonly privateNetwork?: PrivateNetwork | undefined;
@@ -80,7 +82,10 @@ export function createPeerNetwork(
       onRaftMessage: (message, clusterInstanceId) => broker().onRaftMessage(message, clusterInstanceId),
       onReplicationMessage: (node, message, release) => broker().onReplicationMessage(node, message, release),
       onReplicationWritable: (node) => broker().onReplicationWritable(node),
-      onConnection: (event) => broker().onPeerConnection(event),
+      onConnection: (event) => {
+        broker().onPeerConnection(event);
+        options.onConnection?.();
+      },
       onPeerRequest: (request, respond) => broker().onPeerRequest(request, respond),
     },
   });

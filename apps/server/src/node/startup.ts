@@ -72,6 +72,7 @@ async function joinAndServe(node: Assembly, opened: Opened): Promise<NodePorts |
   });
   forgotten.signal.throwIfAborted();
   if (stopping.aborted) return null;
+  node.registered();
   progress.completed("node is registered, its metadata is applied");
   warnOfTooManyPartitions({ config, files }, broker.status()?.partitions.length ?? 0, logger);
 

@@ -5,6 +5,7 @@ import { backupScope } from "../task-errors.ts";
 import type { StoreLocation } from "./store-url.ts";
 import { Stores } from "./stores.ts";
 
+export { findBackupOf } from "../bucket/find-cluster.ts";
 export { parseStoreUrl, type StoreLocation } from "./store-url.ts";
 export { Stores };
 

@@ -21,6 +21,7 @@ import { RESTART_PAUSE } from "../supervisor/restart-pause.ts";
 import { runUntilSignal, stopMsMaxOf } from "../supervisor/run-until-signal.ts";
 import { sharedSecretOverrides } from "../supervisor/shared-secret.ts";
 import { Supervisor } from "../supervisor/supervisor.ts";
+import { BootstrapGuard } from "./bootstrap-guard.ts";
 
 type Commands = ReadonlyMap<number, [string, ...string[]]>;
 
@@ -52,7 +53,8 @@ export async function startNodes(flags: StartFlags, loaded: LoadedConfig): Promi
 }
 
 /** Returns each node's command. Throws if the configuration, a directory or a port is unusable. */
-async function prepare(flags: StartFlags, { config, setIn }: LoadedConfig, logger: Logger): Promise<Commands> {
+async function prepare(flags: StartFlags, loaded: LoadedConfig, logger: Logger): Promise<Commands> {
+  const { config, setIn } = loaded;
   if (flags.print !== undefined) {
     throw new ServerError(
       "INVALID_CONFIGURATION",
@@ -70,11 +72,13 @@ async function prepare(flags: StartFlags, { config, setIn }: LoadedConfig, logge
   const layout = { first, isLogDirSet: setIn.has("log.dirs") };
   checkMachine(layout);
   const secretPath = generatedSecretPath(first, nodeDisk);
+  // The first node checks again, but by then the directories have been formatted.
+  await new BootstrapGuard(loaded, flags, logger).check();
   const clusterId = await claimDataDirs(layout, logger);
   const secret = secretPath === null ? [] : sharedSecretOverrides(secretPath);
   const given = [...flags.override, ...settingsOf(flags).map(({ name, value }) => `${name}=${value}`)];
   const topics = (flags.topic ?? []).flatMap((topic) => ["--topic", topic]);
-  const more = ["--machine", String(first.nodeId), ...topics];
+  const more = ["--machine", String(first.nodeId), ...topics, ...(flags.newCluster ? ["--new-cluster"] : [])];
   const commands = new Map<number, [string, ...string[]]>();
   for (const nodeId of nodeIdsOf(layout)) {
     const overrides = [...given, ...secret, ...machineNodeOverrides(layout, nodeId, clusterId)];

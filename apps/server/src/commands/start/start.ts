@@ -18,6 +18,7 @@ import { configSourcesOf, type StartFlags } from "../flags.ts";
 import { EXIT_FLUSH_MS_MAX, exitCodeOf, exitWithError, loggerFor } from "../process-output.ts";
 import { onStopSignals, STOP_MESSAGE } from "../stop-signals.ts";
 import { EXIT_CODES } from "../supervisor/exit-codes.ts";
+import { BootstrapGuard } from "./bootstrap-guard.ts";
 import { createStartupTopics } from "./create-topics.ts";
 import { createEphemeralDir } from "./ephemeral-dir.ts";
 import { watchParent } from "./parent-watch.ts";
@@ -44,7 +45,9 @@ export async function start(flags: StartFlags): Promise<void> {
   };
   const logger = loggerFor(flags, output);
   for (const warning of loaded.warnings) logger.warn(warning);
-  const broker = { ...loaded.config.broker, declaredTopics: loaded.topics };
+  const guard = new BootstrapGuard(loaded, flags, logger);
+  const bootstrap = await guard.check().catch((error) => fail(error, flags));
+  const broker = { ...loaded.config.broker, ...bootstrap, declaredTopics: loaded.topics };
   const config = onMachine({ ...loaded.config, broker }, flags);
   const onFatal = (error: Error & { readonly code?: unknown }) => {
     // Removal was requested by an operator, so it is not an error.
@@ -52,8 +55,9 @@ export async function start(flags: StartFlags): Promise<void> {
     else logger.error(`fatal error, shutting down: ${error.message}`, { error });
     exit(error.code === "removed" && flags.machine !== undefined ? EXIT_CODES.removed : 1);
   };
+  const onPeers = (clusterId: string, peers: readonly number[]) => guard.record(clusterId, peers);
   const controls = config.testControls && controlled(config, () => node.schemaRegistry);
-  const node: ChronikNode = new ChronikNode({ config, logger, onFatal, ...controls });
+  const node: ChronikNode = new ChronikNode({ config, logger, onFatal, onPeers, ...controls });
   exitOnBugs(logger, exit);
   // Node.js writes its own warnings to standard error. A closed pipe there must not crash the node.
   process.stderr.on("error", () => {});

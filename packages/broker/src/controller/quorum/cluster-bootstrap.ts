@@ -94,7 +94,7 @@ export class ClusterBootstrap {
     if (!this.isUndecided) return null;
     const { policy, evidence } = this.#options;
     const mount = "If this node had data, mount its disk or correct log.dirs, and restart it";
-    if (evidence !== null) return `this node waits to join an existing cluster: ${evidence}`;
+    if (evidence !== null) return "this node waits to join an existing cluster";
     if (policy === "never") {
       return (
         `the data directory is empty and cluster.bootstrap.policy is never, so this node waits for an existing ` +
@@ -267,12 +267,13 @@ export class ClusterBootstrap {
   }
 
   #logBlocker(): void {
-    const { clock, logger } = this.#options;
+    const { clock, logger, evidence } = this.#options;
     const { blocker } = this;
     if (blocker === null || blocker === this.#loggedBlocker) return;
     if (clock.monotonicMs() - this.#startedMs < LOG_WAIT_AFTER_MS) return;
     this.#loggedBlocker = blocker;
-    logger[blocker === LISTENING ? "info" : "warn"](blocker);
+    // The evidence names paths and buckets, and the blocker is also shown to unauthenticated health checks.
+    logger[blocker === LISTENING ? "info" : "warn"](evidence === null ? blocker : `${blocker}: ${evidence}`);
   }
 }
 

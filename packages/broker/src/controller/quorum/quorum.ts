@@ -79,7 +79,7 @@ const LEADER_MESSAGES: readonly Message["kind"][] = [
 ];
 
 /** Why an empty node rejects its former peers. It may have drawn a new cluster id, or generated a new secret. */
-const SIGNS_OF_A_CLUSTER = ["unknownNode", "wrongCluster", "untrusted", "unencrypted"];
+const SIGNS_OF_A_CLUSTER = ["unknownNode", "wrongCluster", "untrusted"];
 
 export class Quorum {
   readonly keeper: QuorumKeeper;
