@@ -81,7 +81,7 @@ export class ConfiguredCluster {
     return [...this.#terminals].map(([node, { output }]) => `host${node}:\n${output.slice(-3000)}`).join("\n");
   }
 
-  /** @throws Error if `chronik config check` reports a problem, or a warning that is not about this machine. */
+  /** @throws Error if `chronik config check` reports a problem, or a warning that the guides do not expect. */
   async #configure(node) {
     const lines = [...this.#settings].map(([name, line]) => {
       if (name === "node.id") return `node.id=${node}`;
@@ -94,7 +94,9 @@ export class ConfiguredCluster {
     writeFileSync(join(this.#project, `host${node}.properties`), this.localize(text));
     if (!NODES.includes(node)) return;
     const report = await runCommand(`chronik config check host${node}.properties`, this.#project, this.#environment);
-    if (/^warning: (?!.*ulimit)/m.test(report)) throw new Error(`host${node}: ${report}`);
+    // A weaker ACL default is reported until all nodes have been restarted with it.
+    const unexpected = /^warning: (?!.*ulimit|the cluster uses allow.everyone.if.no.acl.found=false instead)/m;
+    if (unexpected.test(report)) throw new Error(`host${node}: ${report}`);
   }
 
   async #startNode(node, command = `chronik start host${node}.properties`) {
