@@ -42,14 +42,14 @@ export interface ObjectStore {
   /** Frees a result of {@link get} sooner than the garbage collector would. The bytes must not be used afterward. */
   free?(bytes: Uint8Array): void;
   /**
-   * Lists the keys below a directory that are greater than `after`, in ascending order. It returns at most `limit`, and
-   * none only if there are no more.
+   * Lists the keys below a directory, in any order. Some servers order them by time, and no sample of keys proves that
+   * one does not.
    *
    * @param directory Empty, or ends with `/`.
    */
   list(
     directory: string,
-    page: ListPage,
+    query: ListQuery,
     done: (result: readonly string[] | Error) => void,
     onProgress?: OnProgress,
   ): Abort;
@@ -70,7 +70,13 @@ export interface ByteRange {
   readonly size: number;
 }
 
-export interface ListPage {
+export interface ListQuery {
+  /** Only greater keys are listed. */
   readonly after: string;
+  /** If there are more keys, the store chooses which ones it lists. */
   readonly limit: number;
+  /** Number of keys to request at a time. Default: the server's maximum. */
+  readonly pageKeys?: number;
+  /** Whether one entry is enough for each subdirectory: any of its keys, or its name with the final `/`. */
+  readonly isShallow?: boolean;
 }

@@ -1,7 +1,7 @@
 import { crc32c } from "@chronik/crc32c";
 import { sleep, type Task, wait } from "@chronik/wal/internal";
 import { BackupError, rejected } from "../error.ts";
-import type { Abort, ByteRange, Content, ObjectStore, OnProgress } from "../ports.ts";
+import type { Abort, ByteRange, Content, ListQuery, ObjectStore, OnProgress } from "../ports.ts";
 import { DEFAULT_TUNING } from "../settings.ts";
 
 /** A slower transfer does not count as progress. Otherwise a store that trickles bytes could hold a request forever. */
@@ -12,8 +12,6 @@ const BUFFERED = { bytesMax: 6_000_000, bytesPerMsMin: 50 };
 export const LIST_LIMIT = 1000;
 /** A prime, so that the pages of a second listing end at other keys than those of the first. */
 const SECOND_LIST_LIMIT = 997;
-/** No key in a directory sorts after this character, so a listing that starts there skips the directory. */
-export const LAST_CHARACTER = "\u{10ffff}";
 const RETRY_MS = { first: 100, max: 5000 };
 const POISON = 0xdb;
 
@@ -149,23 +147,20 @@ export class Bucket {
     throw this.corrupt(key, `wrong checksum${range === null ? "" : ` of the bytes from position ${range.position}`}`);
   }
 
-  /** Lists the keys below a directory that are greater than `after`. Returns fewer than `limit` only at the end. */
-  *list(directory: string, after = "", limit = Number.POSITIVE_INFINITY): Task<string[]> {
+  /** Lists keys below a directory, in ascending order. See {@link ListQuery}. */
+  *list(directory: string, { after = "", limit = Infinity, ...rest }: Partial<ListQuery> = {}): Task<string[]> {
     const own = this.#directory;
-    const keys: string[] = [];
-    while (keys.length < limit) {
-      const page = { after: own + (keys.at(-1) ?? after), limit: Math.min(LIST_LIMIT, limit - keys.length) };
-      const found = yield* this.#request<readonly string[]>("list", directory, this.#timeoutMs, (done, onProgress) =>
-        this.#store.list(own + directory, page, done, onProgress),
-      );
-      if (found.length === 0) break;
-      // Each page starts after the last key of the previous one, so another order would hide keys.
-      if (found.some((key, at) => key <= (found[at - 1] ?? page.after))) {
-        throw rejected(`${this.location} does not list its keys in ascending order; use a store that does`);
-      }
-      for (const key of found) keys.push(key.slice(own.length));
-    }
-    return keys;
+    const keys = yield* this.#request<readonly string[]>("list", directory, this.#timeoutMs, (done, onProgress) =>
+      this.#store.list(own + directory, { after: own + after, limit, ...rest }, done, onProgress),
+    );
+    return keys.map((key) => key.slice(own.length)).sort();
+  }
+
+  /** Lists the subdirectories of a directory, each with its path and a final `/`. */
+  *listDirectories(directory: string): Task<string[]> {
+    const keys = yield* this.list(directory, { isShallow: true });
+    const paths = keys.map((key) => key.slice(0, key.indexOf("/", directory.length) + 1));
+    return [...new Set(paths)].filter((path) => path !== "");
   }
 
   *delete(key: string): Task {
@@ -235,13 +230,9 @@ type Send<Value> = (done: (result: Value | Error) => void, onProgress: OnProgres
  * omit one at the end of a page, or while one of its servers is down.
  */
 export function* listTwice(bucket: Bucket, directory: string): Task<string[]> {
-  const keys = new Set(yield* bucket.list(directory));
-  for (let after = "", isLast = false; !isLast;) {
-    const page = yield* bucket.list(directory, after, SECOND_LIST_LIMIT);
-    for (const key of page) keys.add(key);
-    [after, isLast] = [page.at(-1) ?? after, page.length !== SECOND_LIST_LIMIT];
-  }
-  return [...keys].sort();
+  const first = yield* bucket.list(directory);
+  const second = yield* bucket.list(directory, { pageKeys: SECOND_LIST_LIMIT });
+  return [...new Set([...first, ...second])].sort();
 }
 
 export const DATA = "data/";

@@ -7,13 +7,13 @@ import type { Task } from "@chronik/wal/internal";
 import { rejected } from "../error.ts";
 import type { ObjectStore } from "../ports.ts";
 import { unlessDamaged } from "../task-errors.ts";
-import { Bucket, DATA, dataKey, LAST_CHARACTER, listTwice, objectAt, ROUND_DIGITS, SEGMENTS } from "./bucket.ts";
+import { Bucket, DATA, dataKey, listTwice, objectAt, ROUND_DIGITS, SEGMENTS } from "./bucket.ts";
 import { forkNoteOf } from "./fork-note.ts";
 
 const POINTS = "points/";
 const POINT_KEY = /^points\/(\d{10})-(-?\d{1,15})-([0-9a-f]{12})(-partial)?(?:-([0-9a-f]+)-final)?$/;
-/** Number of directories and other entries that are searched for backups. */
-const ENTRIES_MAX = 1000;
+/** Number of directories that are searched for backups. */
+const DIRECTORIES_MAX = 1000;
 /** How long a command repeats its first request, and each later one. */
 const RETRY_LIMIT_MS = { first: 4000, later: 600_000 };
 
@@ -82,13 +82,15 @@ export function publishPoint(bucket: Bucket, point: PointName): Task {
 /** Lists the points from a round on, oldest first. */
 export function* listPoints(bucket: Bucket, fromRound = 0): Task<PointName[]> {
   // A sweep would delete the objects of a point that its listing omits, and a restore would choose an older one.
-  const keys = yield* fromRound === 0 ? listTwice(bucket, POINTS) : bucket.list(POINTS, roundPrefix(fromRound));
+  const keys = yield* fromRound === 0
+    ? listTwice(bucket, POINTS)
+    : bucket.list(POINTS, { after: roundPrefix(fromRound) });
   return keys.flatMap((key) => parsePointKey(key) ?? []);
 }
 
 /** Whether there is a backup. A missing mount or a wrong URL has no points. */
 export function* hasPoints(bucket: Bucket): Task<boolean> {
-  return (yield* bucket.list(POINTS, roundPrefix(0), 1)).some((key) => POINT_KEY.test(key));
+  return (yield* bucket.list(POINTS, { after: roundPrefix(0), limit: 1 })).some((key) => POINT_KEY.test(key));
 }
 
 /** Whether no sweep has removed the point from the catalog. It does not rely on a listing, which may be stale. */
@@ -115,24 +117,18 @@ export function requireOwn(points: readonly PointName[], head: PointName | null,
  */
 export function* findBackup(store: ObjectStore, onRetry?: (reason: string) => void): Task<Bucket> {
   // A store that has never responded is more likely a wrong URL.
-  yield* new Bucket(store, "").withRetries({ limitMs: RETRY_LIMIT_MS.first, onRetry }).list("", "", 1);
+  yield* new Bucket(store, "").withRetries({ limitMs: RETRY_LIMIT_MS.first, onRetry }).list("", { limit: 1 });
   const open = (directory: string) =>
     new Bucket(store, directory).withRetries({ limitMs: RETRY_LIMIT_MS.later, onRetry });
   const root = open("");
+  if ((yield* listPoints(root)).length > 0) return root;
+  const directories = (yield* root.listDirectories("")).filter((each) => ![DATA, POINTS, SEGMENTS].includes(each));
+  if (directories.length > DIRECTORIES_MAX) {
+    throw rejected(`${store.url} has more than ${DIRECTORIES_MAX} directories; specify the directory of a cluster`);
+  }
   const found: { readonly bucket: Bucket; readonly first: PointName }[] = [];
-  for (let after = "", count = 0; ; count++) {
-    const [key] = yield* root.list("", after, 1);
-    if (key === undefined) break;
-    if (count === ENTRIES_MAX) {
-      const example = found.length === 0 ? "" : `, such as ${found[0]!.bucket.location}`;
-      throw rejected(`${store.url} has more than ${ENTRIES_MAX} entries; specify the directory of a cluster${example}`);
-    }
-    const directory = key.slice(0, key.indexOf("/") + 1);
-    after = directory === "" ? key : directory + LAST_CHARACTER;
-    if (directory === DATA || directory === SEGMENTS) continue;
-    const bucket = directory === POINTS ? root : open(directory);
-    const [first] = directory === "" ? [] : yield* listPoints(bucket);
-    if (first !== undefined && bucket === root) return root;
+  for (const bucket of directories.map(open)) {
+    const [first] = yield* listPoints(bucket);
     if (first !== undefined) found.push({ bucket, first });
   }
   if (found.length === 1) return found[0]!.bucket;

@@ -27,7 +27,8 @@ export function* requireListed(bucket: Bucket, point: PointName, limitMs: number
  */
 export function* unlistedPointWarnings(bucket: Bucket, chosen: PointName): Task<string[]> {
   const last = (yield* listPoints(bucket, chosen.round)).at(-1) ?? chosen;
-  const [key = ""] = yield* bucket.list(DATA, DATA + String(last.round + 2).padStart(ROUND_DIGITS, "0"), 1);
+  const after = DATA + String(last.round + 2).padStart(ROUND_DIGITS, "0");
+  const [key = ""] = yield* bucket.list(DATA, { after, limit: 1 });
   // A cluster that is still running may have published further points meanwhile.
   if (roundOfDataKey(key) === null || (yield* listPoints(bucket, last.round + 1)).length > 0) return [];
   return [

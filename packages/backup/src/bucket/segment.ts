@@ -75,7 +75,7 @@ function decodeHeader(bytes: Uint8Array): Span | null {
 
 /** Lists the segments of a partition that have offsets in a range. */
 export function* listSegments(bucket: Bucket, directory: string, range: OffsetSpan): Task<SegmentName[]> {
-  const keys = yield* bucket.list(directory, directory + padded(range.baseOffset + 1));
+  const keys = yield* bucket.list(directory, { after: directory + padded(range.baseOffset + 1) });
   const names = keys.flatMap((key) => parseSegmentKey(key) ?? []);
   return names.filter(({ baseOffset, endOffset }) => baseOffset < Math.min(endOffset, range.endOffset));
 }

@@ -337,7 +337,7 @@ function* requireTieredObjects({ host, bucket, directory }: BackupNode): Task {
       ({ object, endOffset }) => endOffset > tieredStartOffset && sourceOfObject(object) === null,
     );
   const topic = [...storedTopics(host.image())].find(({ partitions }) => partitions.some(hasOwnTier));
-  if (topic === undefined || (yield* bucket.list(SEGMENTS, "", 1)).length > 0) return;
+  if (topic === undefined || (yield* bucket.list(SEGMENTS, { limit: 1 })).length > 0) return;
   throw rejected(
     `${bucket.url} lacks the tiered records of topic ${topic.name}; correct remote.storage.url or the mount, or copy ` +
       "the objects there. Only if they are lost for good, add --take-over, and then run chronik backup repair",

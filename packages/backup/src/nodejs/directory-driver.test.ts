@@ -13,6 +13,7 @@ it("reads ranges, and lists keys in pages in the order of S3", async () => {
   for (const key of keys) await driver.put(key, { chunks: [Uint8Array.of(1, 2), Uint8Array.of(3)] }, signal);
   expect(await driver.list("", { after: "", limit: 10 }, signal)).toEqual(keys);
   expect(await driver.list("", { after: "a/b", limit: 1 }, signal)).toEqual(["a/c/d"]);
+  expect(await driver.list("", { after: "", limit: Infinity, isShallow: true }, signal)).toEqual(["a-b", "a/b", "b"]);
   expect([...(await driver.get("b", { position: 1, size: 5 }, signal))!]).toEqual([2, 3]);
   for (const _ of [1, 2]) await driver.delete("b", null, signal);
   expect(await driver.get("b", null, signal)).toBeNull();

@@ -3,7 +3,7 @@ import * as fs from "node:fs";
 import { dirname, join } from "node:path";
 import { restrictEntries } from "@chronik/wal/internal/node";
 import { createDurableDirectory, nodeDisk } from "@chronik/wal/node";
-import type { ListPage } from "../ports.ts";
+import type { ListQuery } from "../ports.ts";
 import { handOverDirectory, handOverFile } from "./directory-owner.ts";
 import { ANNOUNCEMENT_KEY, type Driver, mapOperations, SLICE_BYTES, slicesOf, storeError } from "./driver.ts";
 
@@ -75,7 +75,7 @@ export function directoryDriver(root: string): Driver {
         return bytes.subarray(0, filled);
       });
     },
-    list: async (directory, page) => listFiles(root, directory, page, []),
+    list: async (directory, query) => listFiles(root, directory, query, []),
     async delete(key) {
       fs.rmSync(join(root, key), { force: true });
       return null;
@@ -88,13 +88,15 @@ export function directoryDriver(root: string): Driver {
   );
 }
 
-function listFiles(root: string, directory: string, page: ListPage, keys: string[]): string[] {
+function listFiles(root: string, directory: string, query: ListQuery, keys: string[]): string[] {
   const entries = unlessMissing(() => fs.readdirSync(join(root, directory), { withFileTypes: true })) ?? [];
   const own = entries.filter(({ name }) => name !== INCOMING && name !== "lost+found");
   for (const key of own.map((entry) => `${directory}${entry.name}${entry.isDirectory() ? "/" : ""}`).sort()) {
-    if (keys.length === page.limit) break;
-    if (!key.endsWith("/") && key > page.after) keys.push(key);
-    if (key.endsWith("/") && (key > page.after || page.after.startsWith(key))) listFiles(root, key, page, keys);
+    if (keys.length === query.limit) break;
+    if (!key.endsWith("/") && key > query.after) keys.push(key);
+    if (key.endsWith("/") && (key > query.after || query.after.startsWith(key))) {
+      listFiles(root, key, query.isShallow ? { after: query.after, limit: keys.length + 1 } : query, keys);
+    }
   }
   return keys;
 }

@@ -1,4 +1,4 @@
-import type { ByteRange, Content, ListPage, OnProgress } from "../ports.ts";
+import type { ByteRange, Content, ListQuery, OnProgress } from "../ports.ts";
 
 /** The steps in which a write, or a read of a file, reports its progress. */
 export const SLICE_BYTES = 256 * 1024;
@@ -10,7 +10,7 @@ export interface Driver {
   /** Resolves with whether the chunks can be reused, which they cannot while a socket may still read them. */
   put(key: string, content: Content, signal: AbortSignal, onProgress?: OnProgress): Promise<boolean>;
   get(key: string, range: ByteRange | null, signal: AbortSignal, onProgress?: OnProgress): Promise<Uint8Array | null>;
-  list(directory: string, page: ListPage, signal: AbortSignal, onProgress?: OnProgress): Promise<readonly string[]>;
+  list(directory: string, query: ListQuery, signal: AbortSignal, onProgress?: OnProgress): Promise<readonly string[]>;
   delete(key: string, unused: null, signal: AbortSignal, onProgress?: OnProgress): Promise<null>;
 }
 

@@ -471,33 +471,22 @@ it("decodes keys if the server has encoded them", async () => {
   expect(await driver.list("", { after: "", limit: 2 }, signal)).toEqual(["a b+"]);
 });
 
-/** Opens a store that has these keys in this order, with two on each page. */
-async function pagerOf(stored: readonly string[], startOf: (after: string) => number) {
-  const queries: URLSearchParams[] = [];
-  const driver = await driverOf(({ url }, response) => {
-    const query = new URL(url!, "http://store.test").searchParams;
-    queries.push(query);
-    const from = Number(query.get("continuation-token") ?? startOf(query.get("start-after") ?? ""));
-    const contents = stored.slice(from, from + 2).map((key) => `<Contents><Key>${key}</Key></Contents>`);
-    const token = from + 2 < stored.length ? `<NextContinuationToken>${from + 2}</NextContinuationToken>` : "";
-    response.end(`<ListBucketResult><Name>bucket</Name>${token}${contents.join("")}</ListBucketResult>`);
-  });
-  const listed: string[] = [];
-  for (let keys: readonly string[] = [""]; keys.length > 0; listed.push(...keys)) {
-    keys = await driver.list("", { after: keys.at(-1)!, limit: 2 }, signal);
-  }
-  return { listed: listed.join(""), requests: queries.length };
-}
-
-it.each(["deabc", "edcba", "abdce"])("lists all keys of a server that orders them by time as %s", async (order) => {
-  expect((await pagerOf([...order], (after) => [...order].indexOf(after) + 1)).listed).toBe("abcde");
-  expect(notices).toEqual([{ message: expect.stringContaining("does not list keys in order") }]);
+it.each([
+  [["a", "b"], ["c"]],
+  [["b", "c"], ["a"]],
+  [["c", "a"], ["b"]],
+])("lists all keys of a server whose pages are %j and %j", async (...pages) => {
+  const driver = await listerOf(pages.map((keys) => keys.map((key) => `p=1/${key}`)));
+  expect((await driver.list("", { after: "", limit: Infinity }, signal)).toSorted()).toEqual(["a", "b", "c"]);
 });
 
-it("tests the order of a server with one request", async () => {
-  const keys = [..."abcde"];
-  const result = await pagerOf(keys, (after) => keys.filter((key) => key <= after).length);
-  expect([result, notices]).toEqual([{ listed: "abcde", requests: 5 }, []]);
+it("lists subdirectories with a delimiter", async () => {
+  const driver = await driverOf(({ url }, response) => {
+    expect(new URL(url!, "http://store.test").searchParams.get("delimiter")).toBe("/");
+    const entries = "<Contents><Key>a</Key></Contents><CommonPrefixes><Prefix>b/</Prefix></CommonPrefixes>";
+    response.end(`<ListBucketResult><Name>bucket</Name>${entries}</ListBucketResult>`);
+  });
+  expect(await driver.list("", { after: "", limit: Infinity, isShallow: true }, signal)).toEqual(["a", "b/"]);
 });
 
 it.each([

@@ -1,6 +1,6 @@
 import type { Logger } from "@chronik/broker";
 import { rejected } from "../error.ts";
-import type { Abort, ByteRange, Content, ListPage, ObjectStore, OnProgress } from "../ports.ts";
+import type { Abort, ByteRange, Content, ListQuery, ObjectStore, OnProgress } from "../ports.ts";
 import { StoreNotices } from "./store-notices.ts";
 import { parseStoreUrl, type StoreLocation } from "./store-url.ts";
 import { ThreadStore } from "./thread-store.ts";
@@ -52,11 +52,11 @@ export class Stores implements ObjectStore {
 
   list(
     directory: string,
-    page: ListPage,
+    query: ListQuery,
     done: (result: readonly string[] | Error) => void,
     onProgress?: OnProgress,
   ): Abort {
-    return this.#own?.list(directory, page, done, onProgress) ?? failUnset(done);
+    return this.#own?.list(directory, query, done, onProgress) ?? failUnset(done);
   }
 
   delete(key: string, done: (error: Error | null) => void, onProgress?: OnProgress): Abort {

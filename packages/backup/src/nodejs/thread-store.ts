@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { Worker } from "node:worker_threads";
 import { rejected } from "../error.ts";
-import type { Abort, ByteRange, Content, ListPage, ObjectStore, OnProgress } from "../ports.ts";
+import type { Abort, ByteRange, Content, ListQuery, ObjectStore, OnProgress } from "../ports.ts";
 import { DownloadQueue } from "./download-queue.ts";
 import { type Driver, type FromThread, storeError, type ToThread } from "./driver.ts";
 import { StoreNotices } from "./store-notices.ts";
@@ -96,11 +96,11 @@ export class ThreadStore implements ObjectStore {
 
   list(
     directory: string,
-    page: ListPage,
+    query: ListQuery,
     done: (result: readonly string[] | Error) => void,
     onProgress?: OnProgress,
   ): Abort {
-    return this.#send({ operation: "list", key: directory, argument: page }, done, onProgress);
+    return this.#send({ operation: "list", key: directory, argument: query }, done, onProgress);
   }
 
   delete(key: string, done: (error: Error | null) => void, onProgress?: OnProgress): Abort {

@@ -8,7 +8,7 @@ import { rejected } from "../error.ts";
 function* checkSources(bucket: Bucket, spans: readonly Span[]): Task<Map<string, boolean>> {
   const found = new Map<string, boolean>();
   for (const [source, object] of new Map(spans.map(({ object }) => [sourceOfObject(object), object]))) {
-    if (source !== null) found.set(source, (yield* bucket.homeOf(object).list("", "", 1)).length > 0);
+    if (source !== null) found.set(source, (yield* bucket.homeOf(object).list("", { limit: 1 })).length > 0);
   }
   return found;
 }

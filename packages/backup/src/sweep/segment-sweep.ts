@@ -8,7 +8,7 @@
  */
 import { storedTopics } from "@chronik/broker/internal";
 import { mapTasks, type Task } from "@chronik/wal/internal";
-import { type Bucket, LAST_CHARACTER, LIST_LIMIT, SEGMENTS } from "../bucket/bucket.ts";
+import { type Bucket, LIST_LIMIT, SEGMENTS } from "../bucket/bucket.ts";
 import type { Span } from "../bucket/chain.ts";
 import { readStoredPage } from "../bucket/chain-reader.ts";
 import type { Point } from "../bucket/point.ts";
@@ -54,8 +54,9 @@ export class SegmentSweep {
     const directory = segmentDirectory(key);
     const version = decidedVersion(points, key);
     let isComplete = true;
+    // If the store does not list its keys in order, this may miss segments, which the next audit then deletes.
     for (let after = ""; ;) {
-      const listed = yield* pass.bucket.list(directory, after, LIST_LIMIT);
+      const listed = yield* pass.bucket.list(directory, { after, limit: LIST_LIMIT });
       const names = listed.flatMap((each) => parseSegmentKey(each) ?? []);
       const expired = names.filter(({ endOffset }) => endOffset <= startOffset);
       isComplete &&= expired.every((name) => name.version <= version);
@@ -97,35 +98,17 @@ function decidedVersion(points: readonly Point[], key: string): number {
 /** Deletes the segments of the topics that were deleted before the oldest point. */
 function* deleteTopics(pass: SweepPass, { points, oldestRound }: Anchors): Task {
   const { bucket } = pass;
-  const firstKeys = yield* firstKeyOfEachTopic(bucket);
-  if (firstKeys.size === 0) return;
+  const directories = new Set(yield* bucket.listDirectories(SEGMENTS));
+  if (directories.size === 0) return;
   for (const point of points) {
     const image = yield* pass.tolerate(point.image(bucket), point === pass.head);
     if (typeof image === "string") return;
-    for (const { topicId } of storedTopics(image)) firstKeys.delete(topicId);
+    for (const { topicId } of storedTopics(image)) directories.delete(`${SEGMENTS}${topicId}/`);
   }
-  for (const [topicId, { round }] of firstKeys) {
-    // The cut of the round that followed the segment may have been taken before the topic was created.
-    if (round + 2 > oldestRound) continue;
-    for (let after = "", isLast = false; !isLast;) {
-      const keys = yield* bucket.list(`${SEGMENTS}${topicId}/`, after, LIST_LIMIT);
-      yield* pass.delete(keys.filter((key) => parseSegmentKey(key) !== null));
-      [after, isLast] = [keys.at(-1) ?? after, keys.length < LIST_LIMIT];
-    }
-  }
-}
-
-/** Returns a segment of each topic that has any, with the lowest round among those that were listed. */
-function* firstKeyOfEachTopic(bucket: Bucket): Task<Map<string, SegmentName>> {
-  const found = new Map<string, SegmentName>();
-  const topicOf = (key: string) => key.split("/")[1]!;
-  for (let after = ""; ;) {
-    const keys = yield* bucket.list(SEGMENTS, after, LIST_LIMIT);
-    for (const name of keys.flatMap((key) => parseSegmentKey(key) ?? [])) {
-      if (name.round < (found.get(topicOf(name.key))?.round ?? Infinity)) found.set(topicOf(name.key), name);
-    }
-    if (keys.length < LIST_LIMIT) return found;
-    after = `${SEGMENTS}${topicOf(keys.at(-1)!)}/${LAST_CHARACTER}`;
+  for (const directory of directories) {
+    const names = (yield* bucket.list(directory)).flatMap((key) => parseSegmentKey(key) ?? []);
+    // The cut of the round that followed a segment may have been taken before the topic was created.
+    if (names.some(({ round }) => round + 2 <= oldestRound)) yield* pass.delete(keysOf(names));
   }
 }
 

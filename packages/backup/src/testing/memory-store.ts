@@ -1,6 +1,7 @@
 import type { ManualTime } from "@chronik/testkit";
 import type { Task } from "@chronik/wal/internal";
-import type { Abort, ByteRange, Content, ListPage, ObjectStore } from "../ports.ts";
+import { LIST_LIMIT } from "../bucket/bucket.ts";
+import type { Abort, ByteRange, Content, ListQuery, ObjectStore } from "../ports.ts";
 import { backupScope } from "../task-errors.ts";
 
 export type Verb = "put" | "get" | "list" | "delete";
@@ -84,13 +85,23 @@ export class MemoryStore implements ObjectStore {
     return this.#request("get", key, done, () => (this.#objects.has(key) ? this.bytesOf(key, range) : null));
   }
 
-  list(directory: string, { after, limit }: ListPage, done: (result: readonly string[] | Error) => void): Abort {
+  list(directory: string, query: ListQuery, done: (result: readonly string[] | Error) => void): Abort {
+    const { after, limit, pageKeys = LIST_LIMIT, isShallow } = query;
     return this.#request("list", directory, done, () => {
       const top = topOf(directory);
       const sorted = this.#sorted.get(top) ?? this.keys(top).sort();
       if (top !== "") this.#sorted.set(top, sorted);
-      const first = indexAfter(sorted, after > directory ? after : directory);
-      return sorted.slice(first, first + limit).filter((key) => key.startsWith(directory));
+      const keys: string[] = [];
+      let at = indexAfter(sorted, after > directory ? after : directory);
+      while (keys.length < limit && sorted[at]?.startsWith(directory)) {
+        const key = sorted[at]!;
+        const subdirectory = isShallow ? key.slice(0, key.indexOf("/", directory.length) + 1) : "";
+        keys.push(subdirectory || key);
+        at = subdirectory === "" ? at + 1 : indexAfter(sorted, `${subdirectory}\u{10ffff}`);
+      }
+      // S3 takes a request for each page.
+      this.requests.list += Math.max(0, Math.ceil(keys.length / pageKeys) - 1);
+      return keys;
     });
   }
 
