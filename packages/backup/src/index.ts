@@ -1,11 +1,12 @@
 export { Bucket } from "./bucket/bucket.ts";
 export { findBackup, lastPointOf, listPoints, type PointName, timeText } from "./bucket/catalog.ts";
-export { unlistedPointWarnings } from "./bucket/listing-checks.ts";
+export { unlistedPointsProblem } from "./bucket/listing-checks.ts";
 export { BackupError } from "./error.ts";
 export type { OffsetRange } from "./messages.ts";
 export { holdForFork } from "./ownership/fork-holds.ts";
 export type { NodePlace } from "./ownership/moves.ts";
 export type * from "./ports.ts";
+export { requireUnambiguousPoint } from "./restore/ambiguity.ts";
 export { claimRestore, RANDOM_SCHEMA_IDS, type RestoreClaims } from "./restore/claims.ts";
 export { readFinalPoints } from "./restore/deleted-topics.ts";
 export { deletionWarnings } from "./restore/deletion-warnings.ts";
@@ -21,7 +22,8 @@ export {
 } from "./restore/plan.ts";
 export { type RestoreTarget, restoreCluster } from "./restore/restore-cluster.ts";
 export { randomStart } from "./restore/schema-ranges.ts";
-export { type Damage, type PartitionProgress, type VerifyProgress, verifyPoint } from "./restore/verify.ts";
+export { type Damage, type PartitionProgress, type VerifyProgress, verifyLogs } from "./restore/verify.ts";
+export { planVerification, type Verification } from "./restore/verify-plan.ts";
 export { Backup, type BackupOptions } from "./service.ts";
 export { backupScope } from "./task-errors.ts";
 export { BorrowingReader } from "./tiering/borrowing-reader.ts";

@@ -132,7 +132,7 @@ export class Backup implements BackupService {
     this.#coordinator?.stop();
     const isActive = isController && this.#startedMs !== null;
     this.#ownership.controllerChanged(isActive);
-    this.#coordinator = isActive ? new Coordinator(this.#node, this.#ownership.mayDelete) : null;
+    this.#coordinator = isActive ? new Coordinator(this.#node, this.#ownership) : null;
   }
 
   livenessChanged(): void {
@@ -175,6 +175,15 @@ export class Backup implements BackupService {
         message: `the backup is damaged: ${damage}`,
         advice,
         commands,
+      });
+    }
+    const finalDamage = this.#coordinator?.finalDamage;
+    if (finalDamage) {
+      yield createFinding("corruptBackup", {
+        isLocal: true,
+        message: `the backup is damaged in ${finalDamage.message}`,
+        advice: `put the object back; if it is lost for good, delete ${finalDamage.url} to give up the deleted topic`,
+        commands: [command("backup", "verify")],
       });
     }
     const sweepProblem = this.#coordinator?.sweepProblem;

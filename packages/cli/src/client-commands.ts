@@ -1,11 +1,12 @@
 /** Commands that act as Kafka clients. They are bundled separately so that starting a node does not load them. */
 
 export * from "./acls/acl-commands.ts";
-export { backUpNow, listBackup, verifyBackup } from "./backup/backup-commands.ts";
+export { backUpNow, listBackup } from "./backup/backup-commands.ts";
 export { discardTopics } from "./backup/discard.ts";
 export { confirmMove, releaseHold } from "./backup/ownership-commands.ts";
 export { repairBackup } from "./backup/repair.ts";
 export { restoreTopic } from "./backup/restore-topic.ts";
+export { verifyBackup } from "./backup/verify.ts";
 export { electLeadersCommand } from "./balance/elect.ts";
 export { movePartitions } from "./balance/move.ts";
 export { cancelMoves, listMoves } from "./balance/moves-in-progress.ts";

@@ -1,3 +1,4 @@
+import { statSync } from "node:fs";
 import { hostname } from "node:os";
 import type { NodePlace } from "@chronik/backup";
 import { formatAddress } from "@chronik/common";
@@ -25,5 +26,6 @@ export function placeOf(
   });
   const listeners = [...clients.sort(), `controller ${formatAddress(broker.peering.address)}`].join(", ");
   const forkId = readForkId(path, clusterId);
-  return { directoryId: earlierDirectoryIds?.[0] ?? directoryId, host: hostname(), listeners, forkId };
+  const inode = String(statSync(path, { bigint: true }).ino);
+  return { directoryId: earlierDirectoryIds?.[0] ?? directoryId, inode, host: hostname(), listeners, forkId };
 }

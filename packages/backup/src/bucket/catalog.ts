@@ -98,9 +98,14 @@ export function* isPublished(bucket: Bucket, point: PointName): Task<boolean> {
   return (yield* unlessDamaged(bucket.get(pointKey(point), null, () => true))) !== null;
 }
 
-/** Throws if a point of the head's round or a later one was not committed by this cluster. */
+/** Returns the points of the head's round or a later one that this cluster has not committed. */
+export function foreignPoints(points: readonly PointName[], head: PointName | null): PointName[] {
+  return points.filter(({ round, object }) => round >= (head?.round ?? 0) && object !== head?.object);
+}
+
+/** Throws if there are {@link foreignPoints}. */
 export function requireOwn(points: readonly PointName[], head: PointName | null, url: string): void {
-  const foreign = points.find(({ round, object }) => round >= (head?.round ?? 0) && object !== head?.object);
+  const [foreign] = foreignPoints(points, head);
   if (foreign === undefined) return;
   throw rejected(
     `${url}/${pointKey(foreign)} was not written by this cluster, so either a copy of the cluster is using the same ` +

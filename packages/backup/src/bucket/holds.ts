@@ -15,6 +15,9 @@ const HOLDS = "holds/";
 const HOLD_KEY = /^holds\/([\w-]+(?:\.\w{8})?)\.(\d{1,10})-(-?\d{1,15})-([0-9a-f]{12})\.(\d{1,15})\.([\w.-]+)$/;
 const HOST_LENGTH_MAX = 64;
 
+/** The `Holder.id` of a cluster that has found another one writing its backup. No fork has it. */
+export const CONFLICT_ID = "conflict";
+
 export type Hold = {
   readonly key: string;
   /** The {@link holderName} of the cluster that borrows, or the name of the object if it cannot be read. */
@@ -34,6 +37,11 @@ export interface Holder {
 
 function holderName(clusterId: string, id: string | undefined): string {
   return id === undefined ? clusterName(clusterId) : `${clusterName(clusterId)}.${id}`;
+}
+
+/** Whether the hold stops all deletion, because two clusters use the backup. See `ownership/conflicts.ts`. */
+export function isConflict(hold: Hold): hold is Hold & { readonly point: object } {
+  return hold.point !== null && hold.holder.endsWith(`.${CONFLICT_ID}`);
 }
 
 export function* listHolds(bucket: Bucket): Task<Hold[]> {
@@ -57,7 +65,7 @@ export function* placeHold(bucket: Bucket, point: PointName, holder: Holder, now
       .slice(0, HOST_LENGTH_MAX)
       .replace(/\.+$/, "") || "unknown";
   const key = `${HOLDS}${holderName(clusterId, id)}.${point.round}-${point.timeMs}-${random}.${Math.floor(nowMs)}.${label}`;
-  yield* announce(bucket, key, "Another cluster borrows records from this backup. See chronik backup release --help.");
+  yield* announce(bucket, key, "Another cluster needs records of this backup. See chronik backup release --help.");
   return parseHold(key);
 }
 
@@ -68,6 +76,9 @@ export function* deleteHolds(bucket: Bucket, holds: readonly Hold[]): Task {
 export function describeHold(hold: Hold): string {
   if (hold.point === null) return `the hold ${hold.key} cannot be read`;
   const { holder, host, point, sinceMs } = hold;
+  if (isConflict(hold)) {
+    return `two clusters use this backup: at ${timeText(sinceMs)}, the one on ${host} found restore points of the other`;
+  }
   return `cluster ${holder} (on ${host}) has held the restore point of ${timeText(point.timeMs)} since ${timeText(sinceMs)}`;
 }
 

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { MemoryStore } from "../testing/memory-store.ts";
 import { Bucket, dataKey } from "./bucket.ts";
 import { pointKey } from "./catalog.ts";
-import { requireListed, unlistedPointWarnings } from "./listing-checks.ts";
+import { requireListed, unlistedPointsProblem } from "./listing-checks.ts";
 
 const pointOf = (round: number) => ({ round, timeMs: round, object: `${round}-0123456789ab`, isComplete: true });
 
@@ -25,19 +25,19 @@ it("waits for a point that is listed late, and rejects a store that does not lis
 });
 
 it.each([
-  [2, []],
-  [3, []],
-  [4, [expect.stringContaining("lists no restore point after 1970-01-01T00:00:00.002Z")]],
-])("warns of unlisted points only if their existence is proven: objects of %i rounds", (rounds, expected) => {
+  [2, null],
+  [3, null],
+  [4, expect.stringContaining("lists no restore point after 1970-01-01T00:00:00.002Z")],
+])("reports unlisted points only if their existence is proven: objects of %i rounds", (rounds, expected) => {
   const { store, bucket } = fixture(rounds);
-  expect(store.run(unlistedPointWarnings(bucket, pointOf(1)))).toEqual(expected);
+  expect(store.run(unlistedPointsProblem(bucket, pointOf(1)))).toEqual(expected);
 });
 
-it("does not warn of the points that a running cluster publishes meanwhile", () => {
+it("does not report the points that a running cluster publishes meanwhile", () => {
   const { store, publish, bucket } = fixture(4);
   store.network = (_verb, directory) => {
     if (directory === "data/") publish(3);
     return { delayMs: 1 };
   };
-  expect(store.run(unlistedPointWarnings(bucket, pointOf(2)))).toEqual([]);
+  expect(store.run(unlistedPointsProblem(bucket, pointOf(2)))).toBeNull();
 });

@@ -20,19 +20,19 @@ export function* requireListed(bucket: Bucket, point: PointName, limitMs: number
 }
 
 /**
- * Returns a warning if the store has objects that prove a later point than it lists. A round uploads only after the
+ * Describes the problem if the store has objects that prove a later point than it lists. A round uploads only after the
  * point before it was published, so the round that follows the last point is the last that can have objects.
  *
  * @param chosen Any listed point.
  */
-export function* unlistedPointWarnings(bucket: Bucket, chosen: PointName): Task<string[]> {
+export function* unlistedPointsProblem(bucket: Bucket, chosen: PointName): Task<string | null> {
   const last = (yield* listPoints(bucket, chosen.round)).at(-1) ?? chosen;
   const after = DATA + String(last.round + 2).padStart(ROUND_DIGITS, "0");
   const [key = ""] = yield* bucket.list(DATA, { after, limit: 1 });
   // A cluster that is still running may have published further points meanwhile.
-  if (roundOfDataKey(key) === null || (yield* listPoints(bucket, last.round + 1)).length > 0) return [];
-  return [
+  if (roundOfDataKey(key) === null || (yield* listPoints(bucket, last.round + 1)).length > 0) return null;
+  return (
     `the store lists no restore point after ${timeText(last.timeMs)}, but has objects of later ones; wait until its ` +
-      `listing or its copy is complete, or put the missing objects back in ${bucket.urlOf("points/")}`,
-  ];
+    `listing or its copy is complete, or put the missing objects back in ${bucket.urlOf("points/")}`
+  );
 }

@@ -31,6 +31,10 @@ export interface PointHeader {
   readonly pins?: Readonly<Record<string, number>>;
   /** The recent rounds whose point does not extend the one before it, as after a rollback of the cluster. */
   readonly restarts?: readonly number[];
+  /** The first and the last round of the points that each take-over has left behind. They have another history. */
+  readonly abandoned?: readonly RoundRange[];
+  /** When the controller that wrote the point began its rounds. See `ownership/conflicts.ts`. */
+  readonly writerSinceMs?: number;
   /**
    * The deleted topics whose final point this is. It has all their records, and the complete state of the coordinators,
    * even if it is partial.
@@ -53,6 +57,8 @@ export interface PointHeader {
       }
     | undefined;
 }
+
+export type RoundRange = readonly [first: number, last: number];
 
 export interface DeletedTopic {
   readonly topicId: string;

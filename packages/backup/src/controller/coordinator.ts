@@ -1,13 +1,15 @@
 import { LEVELS } from "@chronik/broker/internal";
 import { fork, type Scope, sleep, type Task, wait } from "@chronik/wal/internal";
-import { requireOwn } from "../bucket/catalog.ts";
+import { listPoints, requireOwn } from "../bucket/catalog.ts";
 import { requireListed } from "../bucket/listing-checks.ts";
 import { isDamage } from "../error.ts";
 import type { NowRequest, NowResponse } from "../messages.ts";
 import { type BackupNode, liveNodes } from "../node.ts";
+import type { Ownership } from "../ownership/ownership.ts";
 import { sourcesInUse } from "../restore/topic-source.ts";
 import { Semaphore } from "../semaphore.ts";
 import { roundIntervalMs } from "../settings.ts";
+import { FinalAudit, type FinalDamage } from "../sweep/final-audit.ts";
 import { expiryTimeMs } from "../sweep/retained-points.ts";
 import { Sweeper } from "../sweep/sweeper.ts";
 import { attempt } from "../task-errors.ts";
@@ -54,7 +56,8 @@ export class Coordinator {
   /** When the latest point was last found in a listing, by the monotonic clock. */
   #listedMs: number | null = null;
   readonly #sweeper: Sweeper;
-  readonly #mayDelete: () => boolean;
+  readonly #finalAudit = new FinalAudit();
+  readonly #ownership: Ownership;
   readonly #sweeps = new Semaphore(1);
   #sweepFailures = 0;
   #sweepFailure: string | null = null;
@@ -62,12 +65,12 @@ export class Coordinator {
   #sweepStartMs: number | null = null;
   readonly #damage: Record<"round" | "sweep", string | null> = { round: null, sweep: null };
 
-  constructor(node: BackupNode, mayDelete: () => boolean) {
+  constructor(node: BackupNode, ownership: Ownership) {
     this.#node = node;
-    this.#mayDelete = mayDelete;
+    this.#ownership = ownership;
     this.#scope = node.createScope();
     this.#sweeper = new Sweeper(node.host.ports.random.below(2 ** 31));
-    this.#rounds = new Rounds(node, () => this.#sweeper.oldestRound);
+    this.#rounds = new Rounds(node, ownership, () => this.#sweeper.oldestRound);
     this.#start = { monotonicMs: node.host.ports.clock.monotonicMs(), headMs: node.head?.timeMs };
     for (const task of [this.#runRounds(), this.#runSweeps()]) {
       this.#scope.run(task);
@@ -77,6 +80,11 @@ export class Coordinator {
   /** The damage that the last round or sweep found in the latest point. */
   get damage(): string | null {
     return this.#damage.round ?? this.#damage.sweep;
+  }
+
+  /** The damage that the last sweep found in the final point of a deleted topic. */
+  get finalDamage(): FinalDamage | null {
+    return this.#finalAudit.damage;
   }
 
   /** Why deletion has fallen behind: several consecutive sweeps have failed, or one has outlasted its interval. */
@@ -172,12 +180,14 @@ export class Coordinator {
       if (node.host.image().featureLevel >= LEVELS.backup) {
         result = yield* this.#rounds.run({ attempt: id, pauseMsMax, full, takeOver, isRequested: requests.length > 0 });
         for (const request of requests) request.flags = {};
+        if (takeOver) this.#ownership.refreshHolds();
         if (result.isPostponed) this.#deletionRounds = 0;
         this.#damage.round = null;
         if (full) this.#damage.sweep = null;
         // Tiered records are not uploaded again, so damage may remain.
         // After the damage that the last sweep found is repaired, the finding should not persist for minutes.
-        const hasFinding = this.#damage.sweep !== null || this.#sweepFailures >= SWEEP_FAILURES_REPORTED_FROM;
+        const hasFinding =
+          (this.#damage.sweep ?? this.finalDamage) !== null || this.#sweepFailures >= SWEEP_FAILURES_REPORTED_FROM;
         if (full || (requests.length > 0 && hasFinding && !this.#sweeps.isBusy)) yield* fork(this.#sweep());
         if (result.gaps.length === 0) yield* this.#checkListing(requests.length > 0);
       }
@@ -234,13 +244,13 @@ export class Coordinator {
     }
   }
 
-  /** Returns whether it succeeded. */
+  /** Returns whether it succeeded, and found no damage. */
   *#sweep(): Task<boolean> {
     try {
       yield* this.#sweeps.run(this.#deleteExpired());
       this.#damage.sweep = null;
       this.#sweepFailures = 0;
-      return true;
+      return this.finalDamage === null;
     } catch (error) {
       const reason = this.#node.describe(error as Error);
       const { logger } = this.#node.host.ports;
@@ -272,7 +282,7 @@ export class Coordinator {
       settings,
       head,
       nowMs,
-      mayDelete: this.#mayDelete,
+      mayDelete: this.#ownership.mayDelete,
       inUse: () => sourcesInUse(host.image(), node.directory),
       *requireOwn(points) {
         // Rounds continue meanwhile, and each of their points was committed before it was listed.
@@ -281,6 +291,7 @@ export class Coordinator {
       },
     });
     if (objects > 0) host.ports.logger.info("deleted expired objects of the backup", { objects });
+    yield* this.#finalAudit.run(bucket, yield* listPoints(bucket));
   }
 }
 

@@ -9,14 +9,16 @@ import {
 import { crc32c } from "@chronik/crc32c";
 import { mapTasks, sameBytes, type Task } from "@chronik/wal/internal";
 import { type Bucket, dataKey, type Extent, objectName, SEGMENTS, sourceOfObject } from "../bucket/bucket.ts";
-import { listPoints, type PointName, pointKey, publishPoint, requireOwn } from "../bucket/catalog.ts";
+import { foreignPoints, listPoints, type PointName, pointKey, publishPoint, requireOwn } from "../bucket/catalog.ts";
 import { decodeChain } from "../bucket/chain.ts";
 import { deletionFilter } from "../bucket/deletion-filter.ts";
 import { FORMATS, type Lines, Point, type PointHeader, readListing, writeListing } from "../bucket/point.ts";
 import { BackupError, hasCode, isDamage, rejected } from "../error.ts";
 import { SHARED_STORE_ADVICE } from "../messages.ts";
 import type { BackupNode } from "../node.ts";
+import { endConflicts, resolveConflict } from "../ownership/conflicts.ts";
 import { lineageOf } from "../ownership/notes.ts";
+import type { Ownership } from "../ownership/ownership.ts";
 import { decodeSealed } from "../sealed/sealed-index.ts";
 import { attempt } from "../task-errors.ts";
 import type { PartHeader } from "../upload/node-upload.ts";
@@ -69,7 +71,10 @@ interface Uploaded {
  */
 export class Rounds {
   readonly #node: BackupNode;
+  readonly #ownership: Ownership;
   readonly #oldestRound: () => number;
+  /** By the monotonic clock. */
+  readonly #startMs: number;
   readonly #finalPoints = new FinalPoints();
   /** The head that is known to be published. */
   #published: string | null = null;
@@ -79,12 +84,35 @@ export class Rounds {
   #stored: { readonly object: string; readonly bytes: Uint8Array } | null = null;
 
   /** @param oldestRound Returns a round before which no point is left. */
-  constructor(node: BackupNode, oldestRound: () => number) {
+  constructor(node: BackupNode, ownership: Ownership, oldestRound: () => number) {
     this.#node = node;
+    this.#ownership = ownership;
+    this.#startMs = node.host.ports.clock.monotonicMs();
     this.#oldestRound = oldestRound;
   }
 
-  *run({ attempt: id, pauseMsMax, full, takeOver, isRequested }: RoundOptions): Task<RoundResult> {
+  *run(options: RoundOptions): Task<RoundResult> {
+    const node = this.#node;
+    if (options.takeOver) {
+      const result = yield* this.#run(options);
+      yield* endConflicts(node);
+      return result;
+    }
+    const { host, mayDelete } = this.#ownership;
+    const writer = { sinceMs: mayDelete() ? this.#sinceMs : Number.POSITIVE_INFINITY, host };
+    // A round that finds the points of another cluster fails, and leaves the head unconfirmed.
+    const takeOver = this.#published !== node.host.image().backupHead && (yield* resolveConflict(node, writer));
+    if (takeOver) node.host.ports.logger.warn("a copy of this cluster has written to the backup; taking it back");
+    return yield* this.#run({ ...options, takeOver });
+  }
+
+  /** It follows corrections of the clock. */
+  get #sinceMs(): number {
+    const { clock } = this.#node.host.ports;
+    return Math.round(clock.nowMs() - (clock.monotonicMs() - this.#startMs));
+  }
+
+  *#run({ attempt: id, pauseMsMax, full, takeOver, isRequested }: RoundOptions): Task<RoundResult> {
     const node = this.#node;
     const { host } = node;
     const { head } = node;
@@ -151,6 +179,7 @@ export class Rounds {
     );
     const header: PointHeader = { format, clusterId: host.clusterId, floor, gaps, metadata, ...settings, ...forSweeps };
     const removals = this.#removals(takeOver || object !== head?.object ? null : base, cut.image, round);
+    const abandoned = this.#abandoned(base, foreignPoints(others, head));
     const isFinal = finished.length > 0;
     const name = {
       round,
@@ -162,7 +191,7 @@ export class Rounds {
     yield* writeListing(
       node.bucket,
       name.object,
-      { ...header, removals, ...(isFinal && { deleted: finished }) },
+      { ...header, removals, ...abandoned, writerSinceMs: this.#sinceMs, ...(isFinal && { deleted: finished }) },
       lines,
     );
     const committed = node.directory + pointKey(name);
@@ -196,6 +225,13 @@ export class Rounds {
       ...(isRestart ? [round] : []),
     ];
     return { ...(pins.length > 0 && { pins: Object.fromEntries(pins) }), ...(restarts.length > 0 && { restarts }) };
+  }
+
+  /** @param foreign The points that this round takes the backup over from. */
+  #abandoned(base: Point | null, foreign: readonly PointName[]): Pick<PointHeader, "abandoned"> {
+    const abandoned = (base?.header.abandoned ?? []).filter(([, last]) => last >= this.#oldestRound());
+    if (foreign.length > 0) abandoned.push([foreign[0]!.round, foreign.at(-1)!.round]);
+    return abandoned.length === 0 ? {} : { abandoned };
   }
 
   /** @param previous Null unless it is known to be the last point in the store. */

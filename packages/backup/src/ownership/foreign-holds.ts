@@ -3,7 +3,7 @@ import { command, createFinding, type Finding, topicArgument } from "@chronik/br
 import type { RequestOf, ResponseInputOf } from "@chronik/kafka-protocol";
 import type { releaseHolds } from "@chronik/kafka-protocol/internal";
 import { sleep, type Task } from "@chronik/wal/internal";
-import { deleteHolds, describeHold, type Hold, listHolds } from "../bucket/holds.ts";
+import { deleteHolds, describeHold, type Hold, isConflict, listHolds } from "../bucket/holds.ts";
 import { BackupError, rejected } from "../error.ts";
 import type { BackupNode } from "../node.ts";
 import { requireOwnStore } from "../sealed/own-store.ts";
@@ -38,21 +38,29 @@ export class HoldWatch {
 
   *findings(): Iterable<Finding> {
     for (const hold of this.#holds) {
-      const isUnreadable = hold.point === null;
-      const effect = isUnreadable
+      const keepsAll = hold.point === null || isConflict(hold);
+      const effect = keepsAll
         ? "so nothing is deleted in the backup"
         : "so the backup keeps that point, and the sealed records of all topics that have been deleted since";
       yield createFinding("heldBackup", {
-        isProblem: isUnreadable,
+        isProblem: keepsAll,
         isLocal: true,
         message: `${describeHold(hold)}, ${effect}`,
-        advice: isUnreadable
-          ? "a newer version may have written it; release it if no other cluster borrows records from this backup"
-          : "that cluster releases the hold when it no longer needs the records; release it only if the cluster is gone",
-        commands: [command("backup", "release", ...topicArgument(hold.holder))],
+        advice: adviceOn(hold),
+        commands: isConflict(hold) ? [] : [command("backup", "release", ...topicArgument(hold.holder))],
       });
     }
   }
+}
+
+function adviceOn(hold: Hold): string {
+  if (hold.point === null) {
+    return "a newer version may have written it; release it if no other cluster borrows records from this backup";
+  }
+  return isConflict(hold)
+    ? "stop the cluster that is a copy, and fork or delete its data directories; then run chronik backup now " +
+        "--take-over on the original"
+    : "that cluster releases the hold when it no longer needs the records; release it only if the cluster is gone";
 }
 
 /** Returns the holds of one holder. A cluster id is enough unless several forks may have it. */

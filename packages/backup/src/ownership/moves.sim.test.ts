@@ -5,7 +5,7 @@ import { Backup } from "../service.ts";
 import { MemoryStore } from "../testing/memory-store.ts";
 import type { NodePlace } from "./moves.ts";
 
-const HOME: NodePlace = { directoryId: "d", host: "one", listeners: "PLAINTEXT://one:9092" };
+const HOME: NodePlace = { directoryId: "d", inode: "1", host: "one", listeners: "PLAINTEXT://one:9092" };
 
 /** A node whose restore points expire after a second. */
 function fixture() {
@@ -70,7 +70,7 @@ function fixture() {
   };
 }
 
-test.each([{ host: "two" }, { listeners: "PLAINTEXT://one:9093" }])(
+test.each([{ host: "two" }, { listeners: "PLAINTEXT://one:9093" }, { inode: "2" }])(
   "a node that starts with %j deletes nothing, through restarts, until its move is confirmed",
   (change) => {
     const { sim, restart, deletes, findings, confirm, release } = fixture();
@@ -87,7 +87,7 @@ test.each([{ host: "two" }, { listeners: "PLAINTEXT://one:9093" }])(
 
 test.each([
   ["in the same place", {}, "original"],
-  ["elsewhere with a new data directory", { directoryId: "new", host: "two" }, "original"],
+  ["elsewhere with a new data directory", { directoryId: "new", inode: "2", host: "two" }, "original"],
   ["elsewhere as a fork", { host: "two" }, "fork"],
 ])("a node that starts %s needs no confirmation", (_, change, clusterId) => {
   const { restart, deletes, findings } = fixture();

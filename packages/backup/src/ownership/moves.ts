@@ -1,7 +1,8 @@
 /**
- * A node that starts on another host or with other listeners has either been moved or copied. An unforked copy takes
- * the original's backup for its own, and would delete the original's tiered records. The cluster therefore deletes
- * nothing in any store until the operator confirms the move (ADR 44).
+ * A node that starts on another host, with other listeners or on a copy of its files has either been moved or copied. An
+ * unforked copy takes the original's backup for its own, and would delete the tiered records of an original that is
+ * down, and so cannot object (`conflicts.ts`). The cluster therefore deletes nothing in any store until the operator
+ * confirms the move (ADR 44).
  */
 import { command, createFinding, type Finding } from "@chronik/broker/internal";
 import type { RequestOf, ResponseInputOf } from "@chronik/kafka-protocol";
@@ -23,6 +24,8 @@ const ADVICE =
 export interface NodePlace {
   /** The first id of the data directory. A new directory is no copy, wherever it is. */
   readonly directoryId: string;
+  /** The inode number of the data directory, which a copy of its files does not keep. */
+  readonly inode: string;
   readonly host: string;
   /** As configured, without resolved addresses or ports that the operating system has chosen. */
   readonly listeners: string;
@@ -61,13 +64,14 @@ export class Moves {
     if (this.#place === undefined) return;
     const node = this.#node;
     const { clusterId, nodeId, ports } = node.host;
-    const { directoryId, host, listeners } = this.#place;
+    const { directoryId, inode, host, listeners } = this.#place;
     const place = `host ${host} with ${listeners}`;
     const update = (note: PlaceNote | undefined): PlaceNote => {
       const known = note?.clusterId === clusterId ? note : undefined;
-      const hasMoved = known?.directoryId === directoryId && known.place !== place;
+      const hasMoved =
+        known?.directoryId === directoryId && (known.place !== place || (known.inode ?? inode) !== inode);
       const move = known?.move ?? (hasMoved ? { from: known.place, atMs: ports.clock.nowMs() } : undefined);
-      return { clusterId, directoryId, place, move };
+      return { clusterId, directoryId, inode, place, move };
     };
     for (let delayMs = 0; !this.#isRecorded; delayMs = RETRY_MS) {
       yield* sleep(delayMs);
@@ -107,6 +111,7 @@ export class Moves {
 }
 
 function describeMove({ nodeId, place, move }: Moved): string {
-  const now = place === move.from ? "has run elsewhere since" : `now runs on ${place}`;
+  const now =
+    place === move.from ? "has run elsewhere or on a copy of its data directory since" : `now runs on ${place}`;
   return `node ${nodeId} may be a copy, so nothing is deleted in the backup: it ran on ${move.from}, and ${now}`;
 }

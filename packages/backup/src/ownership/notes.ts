@@ -31,6 +31,8 @@ export interface SourceNote {
 export interface PlaceNote {
   readonly clusterId: string;
   readonly directoryId: string;
+  /** Earlier versions do not record it. */
+  readonly inode?: string | undefined;
   readonly place: string;
   /** Present until the operator confirms the move. */
   readonly move?: { readonly from: string; readonly atMs: number } | undefined;

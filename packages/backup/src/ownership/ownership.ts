@@ -30,6 +30,11 @@ export class Ownership {
     this.#moves = new Moves(node, options.place);
   }
 
+  /** See `Holder.host`. Null if the node's data is temporary. */
+  get host(): string | null {
+    return this.#options.place?.host ?? null;
+  }
+
   /** Whether the cluster may delete objects. */
   readonly mayDelete = (): boolean => this.#moves.mayDelete;
 
@@ -58,9 +63,9 @@ export class Ownership {
     this.#duties = null;
     if (!isController) return;
     const node = this.#node;
-    const { hasStore, place } = this.#options;
+    const { hasStore } = this.#options;
     const scope = node.createScope();
-    const keeper = new SourceKeeper(node, { hasStore, host: place?.host ?? null, mayDelete: this.mayDelete });
+    const keeper = new SourceKeeper(node, { hasStore, host: this.host, mayDelete: this.mayDelete });
     const watch = hasStore ? new HoldWatch(node) : null;
     this.#duties = { scope, keeper, watch };
     scope.run(keeper.run());

@@ -21,7 +21,7 @@ const ASSUMED_RETENTION_MS = 7 * 86_400_000;
 const URGENT_SHARE = 1 / 4;
 
 const REACH = "check the mount or the URL of that backup, and the credentials of the nodes";
-const ALLOW_HOLDS = "allow the nodes to write below holds/ in that backup";
+export const ALLOW_HOLDS = "allow the nodes to write below holds/ in that backup";
 const FINALIZE = "finalize the upgrade of the cluster that writes that backup";
 
 export interface Risk {

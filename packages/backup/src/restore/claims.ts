@@ -5,7 +5,7 @@ import { backupAt, isPublished, timeText } from "../bucket/catalog.ts";
 import { spanAt } from "../bucket/chain.ts";
 import { rejected } from "../error.ts";
 import { encodeNote, type SourceNote, withAncestor } from "../ownership/notes.ts";
-import { describeRisk, protect } from "../ownership/protection.ts";
+import { ALLOW_HOLDS, describeRisk, protect } from "../ownership/protection.ts";
 import { sourcesOfSpans } from "../ownership/sources.ts";
 import { COMMAND_RETRY_MS } from "../settings.ts";
 import { type RestorePlan, restoredPartitions } from "./plan.ts";
@@ -30,7 +30,7 @@ export interface RestoreClaims {
   readonly warnings: readonly string[];
 }
 
-/** A backup that cannot be written causes a warning. Throws if the point has expired. */
+/** Throws if the point has expired, or if a hold is due and cannot be written. */
 export function* claimRestore(plan: RestorePlan, { clusterId, host, clock, random }: Claimant): Task<RestoreClaims> {
   const { location: own } = plan.bucket;
   const { lineage } = plan.point.header;
@@ -46,6 +46,12 @@ export function* claimRestore(plan: RestorePlan, { clusterId, host, clock, rando
     const round = location === own ? plan.name.round : lineage?.sources[location];
     const first: SourceNote = { clusterId, round, packRound, ...(host === null && { isReadOnly: true }) };
     const { note, risk } = yield* protect(open(location), first, host, clock.nowMs());
+    if (risk?.remedy === ALLOW_HOLDS) {
+      throw rejected(
+        `${describeRisk(location, risk)}. Use credentials that may write below holds/, or remove the directory and add ` +
+          "--download-tiered. If the original is gone, or to accept that it may delete them, add --read-only",
+      );
+    }
     notes.set(...encodeNote("source", location, note));
     if (note.hold !== undefined) held.push(location);
     if (risk !== null) warnings.push(describeRisk(location, risk));

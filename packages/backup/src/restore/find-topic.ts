@@ -45,6 +45,10 @@ export interface FoundTopic extends Found {
   /** Empty in a dry run. */
   readonly committed: CommittedProducers;
   readonly warnings: readonly string[];
+  /** All points of the backup. */
+  readonly points: readonly PointName[];
+  /** The deleted topics of the name. */
+  readonly finals: readonly FinalPoint[];
 }
 
 interface Catalog {
@@ -67,6 +71,13 @@ export function* findTopic(node: BackupNode, request: RestoreTopicRequest): Task
   const found = yield* searchPoints(bucket, { all, finals, damaged }, request);
   const { name, topic } = found;
   const isWhole = topic.deleted !== undefined && finals.some(({ topicId }) => topicId === topic.topicId);
+  const lost = damaged.find(({ round, timeMs }) => round > name.round && timeMs <= (request.atMs ?? timeMs));
+  if (lost !== undefined && request.atMs !== name.timeMs && (yield* isPublished(bucket, lost))) {
+    throw rejected(
+      `the restore point of ${timeText(lost.timeMs)} is damaged, and may have the last state of topic ${topic.name}; ` +
+        `put it back, or specify --at ${timeText(name.timeMs)} to restore an earlier state`,
+    );
+  }
   if (!isWhole && request.atMs === undefined && storedTopic(host.image(), topic.topicId) === undefined) {
     const advice = request.allowPartial ? "" : "; if it was discarded, --allow-partial may find some of them";
     warnings.push(`the topic may have had later records, which were not backed up before it was deleted${advice}`);
@@ -86,7 +97,8 @@ export function* findTopic(node: BackupNode, request: RestoreTopicRequest): Task
   const from = { ...found, bucket };
   const committed = request.dryRun ? {} : yield* committedProducers(from, [topic], host.ports.decompression);
   const published = all.find(({ object }) => object === name.object)!;
-  return { ...found, published, gaps: isWhole ? [] : found.point.header.gaps, partial, committed, warnings };
+  const gaps = isWhole ? [] : found.point.header.gaps;
+  return { ...found, published, gaps, partial, committed, warnings, points: all, finals };
 }
 
 /** A listing without the latest point could lack a final point too. If the store has lost it, the others still count. */

@@ -8,7 +8,7 @@ export function restoredTopicId(randomId: string, source: TopicImage): string {
 }
 
 /** Whether `topic` is `source`, or was restored from it. */
-export function continues(topic: TopicImage | undefined, source: TopicImage): boolean {
+export function continues(topic: TopicImage | undefined, source: Pick<TopicImage, "topicId">): boolean {
   return topic?.topicId.slice(HALF) === source.topicId.slice(HALF);
 }
 

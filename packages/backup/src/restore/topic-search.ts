@@ -5,6 +5,7 @@ import { hasCode, rejected } from "../error.ts";
 import type { PlannedGroup, RestoreTopicRequest, TopicRestorePlan } from "../messages.ts";
 import type { BackupNode } from "../node.ts";
 import { attempt } from "../task-errors.ts";
+import { requireUnambiguousTopic } from "./ambiguity.ts";
 import { type FoundTopic, findTopic } from "./find-topic.ts";
 import { holdsJobs, nameInUse, recreatedAdvice, renamedQueueWarnings } from "./topic-advice.ts";
 import { findCompanions } from "./topic-companions.ts";
@@ -26,6 +27,7 @@ export function* searchTopic(node: BackupNode, request: RestoreTopicRequest): Ta
   const existing = topicNamed(host.image(), request.name);
   if (existing !== undefined && existing.restore === undefined) throw rejected(yield* explainNameInUse(node, request));
   const found = yield* findTopic(node, request);
+  yield* requireUnambiguousTopic(node, found, request.atMs);
   const { image, topic } = found;
   // The groups of a topic that still exists belong to that topic, and not to its copy.
   const withGroups = hasRecovery(node) && request.recordsOnly !== true && isDeleted(host.image(), topic);

@@ -6,7 +6,7 @@ import { emptyChain, type Span } from "../bucket/chain.ts";
 import { filler } from "../bucket/chain-reader.ts";
 import { BackupError } from "../error.ts";
 import { backupScope } from "../task-errors.ts";
-import { type VerifyProgress, verifyPoint } from "./verify.ts";
+import { type VerifyProgress, verifyLogs } from "./verify.ts";
 
 const name = { round: 1, timeMs: 0, object: "1-0123456789ab", isComplete: true };
 
@@ -25,9 +25,9 @@ function verify(objects: string, { listed = [pointKey(name)], progress = new Map
   const spans = [...objects].map((object, at) => {
     return { object, size: 1, dataBytes: 10, baseOffset: 3 * at, endOffset: 3 * at + 3 };
   });
-  const point = { chain: () => ({ ...emptyChain(0), endOffset: 3 * spans.length, spans }) };
-  const topics = [{ name: "clicks", topicId: "id", partitions: [{ partition: 0 }] }];
-  const task = verifyPoint({ bucket, name, point, topics, deleted: [] } as never, () => {}, progress);
+  const chain = { ...emptyChain(0), endOffset: 3 * spans.length, spans };
+  const logs = [{ topic: "clicks", partition: 0, point: name, chain }];
+  const task = verifyLogs({ bucket, name } as never, logs as never, () => {}, progress);
   return new Promise((done) => backupScope(nodeTimers).runCatching(task, done));
 }
 

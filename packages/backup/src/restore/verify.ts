@@ -1,4 +1,3 @@
-import type { TopicImage } from "@chronik/broker/internal";
 import { verifyBatchCrc } from "@chronik/kafka-protocol";
 import type { Task } from "@chronik/wal/internal";
 import type { Bucket } from "../bucket/bucket.ts";
@@ -8,7 +7,8 @@ import { ChainReader, corruptSpan, mapChains } from "../bucket/chain-reader.ts";
 import { BackupError, hasCode, rejected } from "../error.ts";
 import type { OffsetRange } from "../messages.ts";
 import { attempt } from "../task-errors.ts";
-import { chainsOf, type RestorePlan } from "./plan.ts";
+import type { RestorePlan } from "./plan.ts";
+import type { VerifiedLog } from "./verify-plan.ts";
 
 /** Consecutive offsets of a partition that cannot be read. */
 export interface Damage extends OffsetRange {
@@ -38,23 +38,18 @@ export interface PartitionProgress {
 export type VerifyProgress = Map<string, PartitionProgress>;
 
 /**
- * Reads everything that a restore would, and returns the damaged ranges of each partition. Throws if the store fails,
- * or if objects are missing because the point has expired meanwhile.
+ * Reads the logs, and returns their damaged ranges. Throws if the store fails, or if objects are missing because the
+ * plan's point has expired meanwhile. Other points that expire do not count.
  *
  * @param progress Updated during the work. To resume, pass a copy of it from any moment of a call for the same point.
  */
-export function* verifyPoint(
-  plan: RestorePlan,
+export function* verifyLogs(
+  { bucket, name }: Pick<RestorePlan, "bucket" | "name">,
+  logs: readonly VerifiedLog[],
   onRead: (bytes: number) => void,
   progress: VerifyProgress = new Map(),
 ): Task<Damage[]> {
-  const { bucket, point } = plan;
-  // Several deleted topics and a current one can have the same name.
-  const nameOf = ({ name, deleted }: TopicImage) => (deleted ? `${name} (deleted ${timeText(deleted.timeMs)})` : name);
-  const logs = [...plan.topics, ...plan.deleted].flatMap((topic) =>
-    chainsOf(point, topic).map((chain, partition) => ({ topic: nameOf(topic), partition, chain })),
-  );
-  const results = yield* mapChains(logs, function* ({ topic, partition, chain }, aheadFactor): Task<Damage[]> {
+  const results = yield* mapChains(logs, function* ({ topic, partition, point, chain }, aheadFactor): Task<Damage[]> {
     const key = `${topic}-${partition}`;
     const state = progress.get(key) ?? { offset: chain.startOffset, readBytes: 0, damage: [] };
     progress.set(key, state);
@@ -65,16 +60,16 @@ export function* verifyPoint(
       if (!(error instanceof BackupError)) break;
       skipDamage(chain, state, error);
     }
+    if (state.damage.length > 0 && !(yield* isPublished(bucket, point))) {
+      if (point !== name) return [];
+      throw rejected(`the restore point of ${timeText(name.timeMs)} has just expired; verify a later one`);
+    }
     return state.damage.map((range) => {
       const { firstOffset, endOffset } = range;
       return { topic, partition, firstOffset, endOffset, message: describeRange(range) };
     });
   });
-  const damage = results.flat();
-  if (damage.length > 0 && !(yield* isPublished(bucket, plan.name))) {
-    throw rejected(`the restore point of ${timeText(plan.name.timeMs)} has just expired; verify a later one`);
-  }
-  return damage;
+  return results.flat();
 }
 
 /** Throws at the first damage. */

@@ -4,12 +4,12 @@
  *
  * It deletes an object only if nothing can refer to it again, so a deletion is safe at any later time, even by a
  * controller that has been deposed. Damage to a point or to an index keeps the objects that it may refer to, and a hold
- * that cannot be read keeps everything.
+ * that cannot be read or that reports a conflict keeps everything.
  */
 import { mapTasks, type Task } from "@chronik/wal/internal";
 import type { Bucket } from "../bucket/bucket.ts";
 import { listPoints, type PointName, pointKey } from "../bucket/catalog.ts";
-import { type Hold, listHolds } from "../bucket/holds.ts";
+import { type Hold, isConflict, listHolds } from "../bucket/holds.ts";
 import type { Point } from "../bucket/point.ts";
 import type { BackupSettings } from "../settings.ts";
 import { PackSweep } from "./pack-sweep.ts";
@@ -56,7 +56,7 @@ export class Sweeper {
     const pass = yield* SweepPass.begin(bucket, head);
     const retained = retainedPoints(points, init);
     let holds = yield* listHolds(bucket);
-    const mayDelete = () => init.mayDelete() && holds.every(({ point }) => point !== null);
+    const mayDelete = () => init.mayDelete() && holds.every((hold) => hold.point !== null && !isConflict(hold));
     const needed = () => neededPoints(pass.head, points, retained, { holds, inUse: init.inUse() });
     const first = needed();
     const expired = mayDelete() ? points.filter(({ object }) => !first.has(object)) : [];

@@ -33,13 +33,13 @@ export function addBackupCommands(program: DocumentedCommand): void {
     .example("Find the time from which to restore a deleted topic", "chronik backup list --deleted")
     .action(lazyAction("listBackup"));
   const verify = addPointOptions(clientCommand(backup, "verify", { isDestructive: false }))
-    .description("Read a whole restore point and check it (exit code 0 if it is intact, 1 if not)")
+    .description("Read and check the latest restore point and the deleted topics (exit code 0 if intact, 1 if not)")
     .option("--from <url>", FROM)
     .option("--start-over", "Read everything again, instead of resuming an interrupted verification")
     .option("--json", "Print one JSON object")
-    .example("Check the latest restore point", "chronik backup verify")
+    .example("Check the last state of every topic", "chronik backup verify")
     .example(
-      "Check yesterday's restore point in a directory",
+      "Check only yesterday's restore point in a directory",
       "chronik backup verify --from file:///mnt/backup --at 1d",
     )
     .action(lazyAction("verifyBackup"));
@@ -73,7 +73,7 @@ export function addBackupCommands(program: DocumentedCommand): void {
     .example("Release the hold of a copy that no longer exists", "chronik backup release orders-drill")
     .action(lazyAction("releaseHold"));
   addConfirmOptions(clientCommand(backup, "confirm-move", { isDestructive: true }))
-    .description("Confirm that nodes with a new host name or new listeners are not copies, so that deletion resumes")
+    .description("Confirm that nodes with a new host name, listeners or disk are not copies, so that deletion resumes")
     .option("--json", "Print one JSON object")
     .example("Confirm that the nodes were moved, and not copied", "chronik backup confirm-move")
     .action(lazyAction("confirmMove"));

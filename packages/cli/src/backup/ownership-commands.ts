@@ -20,7 +20,11 @@ export function confirmMove(flags: CommandFlags & ConfirmFlags, output: Output):
       printOutcome(output, flags, "no node has an unconfirmed move", { moves, result: "unchanged" });
       return 0;
     }
-    const lines = moves.map(({ nodeId, place, previousPlace }) => `node ${nodeId}: from ${previousPlace} to ${place}`);
+    const lines = moves.map(({ nodeId, place, previousPlace }) =>
+      place === previousPlace
+        ? `node ${nodeId}: on ${place}, after a move or a copy of its data directory`
+        : `node ${nodeId}: from ${previousPlace} to ${place}`,
+    );
     const what = `the move of ${counted(moves.length, "node")}`;
     if (!(await isConfirmed([...lines, COPY_WARNING], `Confirm ${what}?`, flags, output))) {
       printOutcome(output, flags, DRY_RUN, { moves, result: "wouldConfirm" });

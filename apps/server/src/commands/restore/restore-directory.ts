@@ -14,9 +14,9 @@ import {
   planRestore,
   RANDOM_SCHEMA_IDS,
   type RestorePlan,
+  requireUnambiguousPoint,
   restoreCluster,
   timeText,
-  unlistedPointWarnings,
 } from "@chronik/backup";
 import { parseStoreUrl, withStore } from "@chronik/backup/node";
 import { isTiered, NODE_SYNONYMS, OFFSETS_TOPIC } from "@chronik/broker/internal";
@@ -85,6 +85,7 @@ export async function restoreDirectory(flags: RestoreFlags, output: Output): Pro
       downloadsTiered,
     };
     const plan = await run(planRestore(bucket, choice));
+    if (begun === undefined) await run(requireUnambiguousPoint(plan, atMs));
     const earlierBackups = await run(earlierBackupsOf(plan, allowPartial === true));
     const clusterId = interrupted?.clusterId ?? drawKafkaUuid();
     const source = {
@@ -97,7 +98,6 @@ export async function restoreDirectory(flags: RestoreFlags, output: Output): Pro
     };
     directory.requireFor(source);
     const summary = summarize(plan, path, earlierBackups, flags.readOnly === true);
-    summary.warnings.unshift(...(await run(unlistedPointWarnings(bucket, plan.name))));
     const lines = planLines(summary, interrupted !== null);
     if (flags.dryRun) {
       printOutcome(output, flags, [...lines, "Dry run: nothing was written."], { ...summary, result: "wouldRestore" });

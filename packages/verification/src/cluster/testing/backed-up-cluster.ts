@@ -1,8 +1,9 @@
-import { Backup, type BackupOptions, type ObjectStore } from "@chronik/backup";
+import { Backup, type BackupOptions, Bucket, backupScope, type ObjectStore } from "@chronik/backup";
 import type { BackupHost } from "@chronik/broker/internal";
 import { createTopics, deleteTopics, errorCodes, type RequestInputOf } from "@chronik/kafka-protocol";
 import { createRestorePoint, describeTopicRestore, restoreTopic } from "@chronik/kafka-protocol/internal";
 import type { ClusterKnobs } from "@chronik/simulator/internal";
+import type { Task } from "@chronik/wal/internal";
 import { expect } from "vitest";
 import { SimStore } from "../../scenario/backup/sim-store.ts";
 import { TestClient } from "./test-client.ts";
@@ -24,12 +25,22 @@ export class BackedUpCluster {
   isStoreDown = false;
   #requestCount = 0;
 
-  /** @param options Null turns the backup off. */
-  constructor(options: Partial<BackupOptions> | null = {}, knobs: ClusterKnobs = {}) {
+  /**
+   * @param options Null turns the backup off.
+   * @param original The cluster whose disks are copied, and whose store is shared. Its copy has a network of its own.
+   */
+  constructor(options: Partial<BackupOptions> | null = {}, knobs: ClusterKnobs = {}, original?: BackedUpCluster) {
     const createBackup = options === null ? undefined : (host: BackupHost) => this.#createBackup(host, options);
     this.knobs = { ...knobs, createBackup };
-    this.world = new TestCluster({ seed: 1, knobs: this.knobs });
-    this.store = new SimStore(STORE, this.world.queue, this.world.streams.stream("object store"));
+    this.world = new TestCluster({
+      seed: 1,
+      knobs: this.knobs,
+      ...(original && { seed: 2, queue: original.world.queue }),
+    });
+    this.store = original?.store ?? new SimStore(STORE, this.world.queue, this.world.streams.stream("object store"));
+    for (const machine of original?.world.cluster.machines ?? []) {
+      this.world.cluster.machine(machine.id).rollBackTo(machine.takeSnapshot());
+    }
     this.world.startAll();
     this.client = new TestClient(this.world);
   }
@@ -63,8 +74,28 @@ export class BackedUpCluster {
     expect(response!.responses[0]!.errorCode).toBe(errorCodes.NONE);
   }
 
-  storePoint(): void {
-    const request = { id: `${++this.#requestCount}` };
+  /** Returns the messages of the findings of some kinds, from all nodes. */
+  findings(kinds: RegExp): string[] {
+    const { cluster } = this.world;
+    const all = cluster.readyNodes.flatMap((node) => cluster.inspect(node)!.health!.report().findings);
+    return all.filter(({ kind }) => kinds.test(kind)).map(({ message }) => message);
+  }
+
+  /** Runs a task that reads the backup. Returns its result, or throws its error. */
+  read<Value>(taskOf: (bucket: Bucket) => Task<Value>): Value {
+    const { queue } = this.world;
+    const timers = { set: queue.after.bind(queue), defer: (callback: () => void) => void queue.after(0, callback) };
+    const directory = [...this.store.objects.keys()][0]!.replace(/\/.*/, "/");
+    const results: (Value | Error)[] = [];
+    const bucket = new Bucket(this.store.client(timers), directory);
+    backupScope(timers).runCatching(taskOf(bucket), (result) => results.push(result));
+    this.world.until(() => results.length > 0);
+    if (results[0] instanceof Error) throw results[0];
+    return results[0]!;
+  }
+
+  storePoint(flags: { readonly takeOver?: boolean } = {}): void {
+    const request = { id: `${++this.#requestCount}`, ...flags };
     this.world.eventually(() => this.client.request(this.node, createRestorePoint, request)!.timeMs !== -1);
   }
 

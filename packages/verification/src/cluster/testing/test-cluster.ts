@@ -11,7 +11,7 @@ import {
 
 /** A cluster with its event queue and network, for step-by-step tests. */
 export class TestCluster {
-  readonly queue = new EventQueue();
+  readonly queue: EventQueue;
   readonly streams: RandomStreams;
   readonly trace: Trace;
   readonly network: SimNetwork;
@@ -20,8 +20,15 @@ export class TestCluster {
   readonly fatal: Error[] = [];
   onStopped: (id: number, error: Error | null) => void = () => {};
 
-  constructor(options: { seed: number; knobs?: ClusterKnobs; keepTrace?: boolean; hooks?: ClusterHooks }) {
-    const { queue } = this;
+  constructor(options: {
+    seed: number;
+    knobs?: ClusterKnobs;
+    keepTrace?: boolean;
+    hooks?: ClusterHooks;
+    queue?: EventQueue;
+  }) {
+    const { queue = new EventQueue() } = options;
+    this.queue = queue;
     this.streams = new RandomStreams(options.seed);
     this.trace = new Trace({ clock: queue, keep: options.keepTrace ?? false, noise: new Set(["run"]) });
     this.network = new SimNetwork({

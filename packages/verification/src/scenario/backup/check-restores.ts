@@ -1,6 +1,6 @@
 /** The last phase of a run with a backup: restores of the latest point, of an earlier one, and of one topic. */
 
-import { listPoints, type PointName, planRestore, verifyPoint } from "@chronik/backup";
+import { listPoints, type PointName, planRestore, planVerification, verifyLogs } from "@chronik/backup";
 import type { BackupOperations } from "@chronik/broker/internal";
 import { type ResponseInputOf, ZERO_UUID } from "@chronik/kafka-protocol";
 import {
@@ -75,9 +75,12 @@ export function checkRestores(backup: SimBackup, context: RestoreContext): numbe
   for (let count = 0; count < VERIFIED_POINTS; count++) {
     const { object } = random.pick(points);
     const damage = latest.run("a retained point is damaged", function* (bucket) {
-      return yield* verifyPoint(yield* planRestore(bucket, { object }), () => {});
+      const chosen = yield* planRestore(bucket, { object });
+      const finals = points.filter((each) => count === 0 && each.finalOf !== undefined && each.object !== object);
+      const { logs, problems } = yield* planVerification(chosen, finals);
+      return [...problems, ...(yield* verifyLogs(chosen, logs, () => {})).map(({ message }) => message)];
     });
-    demand(damage.length === 0, "a retained point is damaged", () => damage[0]!.message);
+    demand(damage.length === 0, "a retained point is damaged", () => damage[0]!);
   }
   const complete = points.filter(({ isComplete }) => isComplete);
   const last = restore(latest, complete.at(-1)!, backup, context);

@@ -112,7 +112,7 @@ export function backupOptions(
   const { ageMsMax, retentionMs, spanBytes, fanOut } = knobs;
   return {
     store,
-    place: { directoryId: "", host: "simulated", listeners: "" },
+    place: { directoryId: "", inode: "", host: "simulated", listeners: "" },
     ageMsMax,
     retentionMs,
     spanBytes,
