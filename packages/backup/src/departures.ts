@@ -38,7 +38,7 @@ export class Departures {
   readonly #reports = new Map<number, Report | null>();
   /** The node epoch in which each node last began a clean shutdown. Such a node logs its own outcome. */
   readonly #departed = new Map<number, number | undefined>();
-  /** Whether another node has announced that its departure ends the quorum. */
+  /** Whether another node has announced that its departure ends the quorum, before this one began to stop. */
   #hasSeenEnd = false;
 
   constructor(node: BackupNode, scope: Scope, covered: Pick<Uploader, "coveredOffsets">) {
@@ -62,7 +62,7 @@ export class Departures {
     this.#notices.set(node, { isLast, untilMs: this.#node.host.ports.clock.monotonicMs() + LEASE_MS });
     this.#noteDeparture(node);
     if (isLast) {
-      this.#hasSeenEnd = true;
+      this.#hasSeenEnd ||= !this.#isStopping;
       this.#hold();
     }
     return this.#report();
@@ -96,7 +96,7 @@ export class Departures {
 
   /** Whether another node has ended the quorum, so that the last point was its task. */
   get followsLastNode(): boolean {
-    return this.#hasSeenEnd && this.#isEnding;
+    return this.#hasSeenEnd && this.isEnding;
   }
 
   /** Whether the voters that keep running are no majority. */
@@ -112,13 +112,13 @@ export class Departures {
   }
 
   /** Whether the cluster is about to lose its quorum. */
-  get #isEnding(): boolean {
+  get isEnding(): boolean {
     const nowMs = this.#node.host.ports.clock.monotonicMs();
     return this.#isLast || [...this.#notices.values()].some(({ isLast, untilMs }) => isLast && nowMs < untilMs);
   }
 
   #unsavedAmong(others: readonly (Report | null)[]): string | null {
-    if (!this.#isEnding) return this.#report().unsaved;
+    if (!this.isEnding) return this.#report().unsaved;
     return [this.#report(), ...others].find((report) => report?.unsaved)?.unsaved ?? this.#unreported();
   }
 
@@ -158,7 +158,7 @@ export class Departures {
   #hold(): void {
     const { host } = this.#node;
     host.holdWrites((partition) => {
-      const isEnding = this.#isEnding;
+      const isEnding = this.isEnding;
       if (!isEnding && !this.#isStopping) host.holdWrites(null);
       return isEnding || this.#losesAllReplicas(partition);
     });
@@ -170,7 +170,7 @@ export class Departures {
 
   #report(): Report {
     const { host } = this.#node;
-    const isEnding = this.#isEnding;
+    const isEnding = this.isEnding;
     if (!isEnding && !this.#isStopping) return RUNNING;
     const held = host.partitions().filter((partition) => {
       const { config, image, fault } = partition;

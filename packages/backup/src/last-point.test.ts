@@ -52,6 +52,7 @@ function fixture(respond: (request: NowRequest) => object, limitMs = 10_000) {
     unsaved: null,
     unsavedToLog: null,
     followsLastNode: false,
+    isEnding: false,
   };
   const node = new BackupNode({ host, handle, onBug } as never);
   const lastPoint = new LastPoint(node, limitMs, () => state.coveredMs, departures);
@@ -69,7 +70,7 @@ function fixture(respond: (request: NowRequest) => object, limitMs = 10_000) {
     expect(logger.info.mock.calls.length + logger.warn.mock.calls.length).toBe(1);
     return { seconds: Math.round(endsMs[0]! / 1000), reason: logger.warn.mock.calls[0]?.[1].reason };
   }
-  return { lastPoint, run, handle, state, partition, logger };
+  return { lastPoint, run, handle, state, partition, logger, departures };
 }
 
 test("repeats one ordinary request until the point is stored, also while the controller changes", async () => {
@@ -77,6 +78,20 @@ test("repeats one ordinary request until the point is stored, also while the con
   const { run, handle } = fixture(() => [PENDING, unavailable][Math.floor(Date.now() / 1000)] ?? STORED);
   expect(await run()).toEqual({ seconds: 2, reason: undefined });
   for (const [request] of handle.mock.calls) expect(request).toEqual({ kind: "now", id: "id 1" });
+});
+
+test.each([
+  [{}, null],
+  [{ isEnding: true, followsLastNode: true }, null],
+  [{ isEnding: true }, expect.stringContaining("no complete restore point was stored before the shutdown (denied)")],
+  [{ unsavedToLog: "orders-0" }, expect.stringContaining("with every acknowledged record of orders-0")],
+])("without a point, the shutdown fails unless another node is responsible: %j", async (state, expected) => {
+  const { lastPoint, departures } = fixture(() => ({ timeMs: null, waitsFor: "denied" }));
+  Object.assign(departures, state);
+  const done = vi.fn();
+  lastPoint.store(done);
+  await vi.advanceTimersByTimeAsync(5000);
+  expect(done.mock.calls).toEqual([[expected]]);
 });
 
 test("a time limit of 0 turns it off", () => {

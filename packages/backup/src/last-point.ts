@@ -3,7 +3,7 @@
  * never takes over a backup, uploads everything again or finalizes an upgrade.
  *
  * If no later point can have the records of a partition (`departures.ts`), the node repeats its request until a complete
- * point has them all, and otherwise logs an error.
+ * point has them all, and otherwise the shutdown fails.
  */
 
 import { LEVELS, NO_LEADER, type Partition } from "@chronik/broker/internal";
@@ -24,7 +24,10 @@ const ADVICE =
   "the newest records may be only on the nodes' disks; before you delete a data directory, run chronik backup now " +
   "while the cluster is running";
 
-type Peers = Pick<Departures, "begin" | "refresh" | "isCommitting" | "unsaved" | "unsavedToLog" | "followsLastNode">;
+type Peers = Pick<
+  Departures,
+  "begin" | "refresh" | "isCommitting" | "unsaved" | "unsavedToLog" | "followsLastNode" | "isEnding"
+>;
 
 export class LastPoint {
   readonly #node: BackupNode;
@@ -49,21 +52,22 @@ export class LastPoint {
   }
 
   /** See `BackupService.storeLastPoint`. */
-  store(done: () => void): ((reason: string) => void) | null {
+  store(done: (failure: string | null) => void): ((reason: string) => void) | null {
     if (this.#limitMs === 0) return null;
     const node = this.#node;
     const { timers } = node.host.ports;
     this.#departures.begin();
+    const beganMs = node.host.ports.clock.monotonicMs();
     const scope = node.createScope();
     let isOver = false;
     const finish = (problem: string | null): void => {
       if (isOver) return;
       isOver = true;
       deadline.cancel();
-      // The caller may be inside the Raft message loop.
-      timers.defer(done);
       scope.close();
-      this.#log(problem);
+      const failure = this.#conclude(problem, beganMs);
+      // The caller may be inside the Raft message loop.
+      timers.defer(() => done(failure));
     };
     const deadline = timers.set(this.#limitMs, () => {
       finish(`remote.backup.shutdown.timeout.ms=${this.#limitMs} has passed: ${this.#waitsFor}`);
@@ -150,20 +154,29 @@ export class LastPoint {
     return topics.some(({ partitions }) => partitions.some(({ leader }) => leader === NO_LEADER));
   }
 
-  #log(problem: string | null): void {
+  /** Returns why the shutdown fails, or logs the outcome and returns null. */
+  #conclude(problem: string | null, beganMs: number): string | null {
     const { logger } = this.#node.host.ports;
-    const { unsavedToLog: unsaved, followsLastNode } = this.#departures;
-    if (unsaved !== null) {
-      const message = `no complete restore point with every acknowledged record was stored before the shutdown: ${ADVICE}`;
-      logger.error(message, { partition: unsaved, reason: problem ?? this.#waitsFor });
-    } else if (problem !== null && !this.#isCovered) {
-      if (followsLastNode) return logger.info("the last restore point already has the records of this node");
-      logger.warn(`no complete restore point was stored before the shutdown: ${ADVICE}`, { reason: problem });
+    const { unsavedToLog: unsaved, followsLastNode, isEnding } = this.#departures;
+    const isMissing = problem !== null && !this.#isCovered;
+    // Without a quorum, no later point can have the last changes of the metadata either. Those are in the point of a
+    // node that stops at the same time, and in the partial one that an offline partition allows.
+    const hasMetadata = !isMissing || (this.#coveredMs() ?? -Infinity) > beganMs || this.#hasOfflinePartition();
+    if (unsaved !== null || (isEnding && !followsLastNode && !hasMetadata)) {
+      const what = unsaved === null ? "" : ` with every acknowledged record of ${unsaved}`;
+      return `no complete restore point${what} was stored before the shutdown (${problem ?? this.#waitsFor}): ${ADVICE}`;
+    }
+    if (isMissing && isEnding) logger.info("the last restore point already has the records of this node");
+    else if (isMissing) {
+      logger.warn("no complete restore point was stored before the shutdown; the other nodes continue the backup", {
+        reason: problem,
+      });
     } else if (this.#uncommitted !== null) {
       const reason = `the last records of ${this.#uncommitted} are not committed`;
       logger.warn(`stored a last restore point without the uncommitted records: ${ADVICE}`, { reason });
     } else if ([...this.#ends].some(([{ replica }, endOffset]) => replica.logEndOffset > endOffset)) {
       logger.info(`stored a last restore point, but clients are still writing: ${ADVICE}`);
     } else logger.info("stored a last restore point");
+    return null;
   }
 }

@@ -123,7 +123,7 @@ export class Backup implements BackupService {
     this.#searches.stop();
   }
 
-  storeLastPoint(done: () => void): ((reason: string) => void) | null {
+  storeLastPoint(done: (failure: string | null) => void): ((reason: string) => void) | null {
     return this.#startedMs === null ? null : this.#lastPoint.store(done);
   }
 

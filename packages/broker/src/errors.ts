@@ -13,9 +13,11 @@ export type BrokerErrorCode =
   /** See {@link ForgottenError}. */
   | "forgotten"
   /** The data directory is in use or belongs to another node. */
-  | "folderNotUsable";
+  | "folderNotUsable"
+  /** The node has shut down cleanly, but the backup may lack data that no other node will add to it. */
+  | "backupIncomplete";
 
-/** A fatal error. The node acknowledges nothing after it. */
+/** A fatal error, or the failure of a shutdown. The node acknowledges nothing after it. */
 export class BrokerError extends Error {
   override readonly name = "BrokerError";
   readonly code: BrokerErrorCode;

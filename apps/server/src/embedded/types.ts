@@ -548,7 +548,8 @@ export interface RunningKafka extends KafkaControls, AsyncDisposable {
    * Stops all nodes, closes their connections, and deletes the data unless `dataDir` was set. Further calls have no
    * effect.
    *
-   * @throws Error if a node had a fatal error or did not shut down cleanly.
+   * @throws Error if a node had a fatal error or did not shut down cleanly, or with the code `backupIncomplete` if it
+   * has a backup and could not store its last restore point.
    * @example
    * ```ts
    * afterAll(() => kafka.close());
@@ -569,6 +570,7 @@ export interface KafkaNode {
    * Shuts the node down cleanly. It keeps its data and its port; connections to the port are closed immediately. Has no
    * effect on a stopped node.
    *
+   * @throws Error in the same cases as `close()`. The node has stopped all the same.
    * @example
    * ```ts
    * await cluster.nodes[0].stop();

@@ -133,10 +133,11 @@ export interface BackupService {
   /** Called when the node is registered and its replicas are open. */
   start(): void;
   /**
-   * Stores a restore point for a clean shutdown, within a time limit, and logs the outcome. Calls `done` once,
-   * asynchronously, and returns a function that gives up early. Returns null without calling `done` if no point is due.
+   * Stores a restore point for a clean shutdown, within a time limit. Calls `done` once, asynchronously: with a message if
+   * the backup may lack data that no other node will add to it. Returns a function that gives up early, or null without
+   * calling `done` if no point is due.
    */
-  storeLastPoint(done: () => void): ((reason: string) => void) | null;
+  storeLastPoint(done: (failure: string | null) => void): ((reason: string) => void) | null;
   stop(): void;
   /** Called when this node becomes the controller, or stops being it. */
   controllerChanged(isController: boolean): void;

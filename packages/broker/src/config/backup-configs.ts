@@ -29,8 +29,9 @@ export const BACKUP_CONFIGS = {
     min: 0,
     max: 3_600_000,
     doc:
-      "How long in milliseconds a node that shuts down cleanly waits for a last restore point. 0 turns this off. " +
-      "Give the process at least 10 seconds more than this to stop.",
+      "How long in milliseconds a node that shuts down cleanly waits for a last restore point. Without that " +
+      "point, it exits with code 1, unless other nodes continue the backup. 0 turns both off. Give the process at " +
+      "least 10 seconds more than this to stop.",
   }),
   "remote.fetch.cache.bytes": longConfig({
     default: 134_217_728,

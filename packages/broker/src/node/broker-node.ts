@@ -112,6 +112,7 @@ export class BrokerNode {
   #leadership: Leadership = { role: "follower", term: 0, leader: NO_NODE, ready: false };
   #abandonLeaving: (() => void) | null = null;
   #abandonLastPoint: ((reason: string) => void) | null = null;
+  #lastPointError: BrokerError | null = null;
   #failed = false;
   /** Whether the state in memory is no longer trusted, so that nothing derived from it may leave the node. */
   #isHalted = false;
@@ -377,7 +378,8 @@ export class BrokerNode {
   /**
    * Stores a last restore point if the node has a backup, hands over leadership, stops all subsystems and closes the
    * storage. Calls `done` once, even if no node took over in time. It gets an error if the storage could not be closed
-   * cleanly; the next start then recovers it. A repeated call gets the result of the first.
+   * cleanly, in which case the next start recovers it, or one with the code `backupIncomplete`. A repeated call gets the
+   * result of the first.
    *
    * @param handedOver Called after the handover, while requests are still served. The owner closes the client
    * connections and then calls `stop`.
@@ -392,7 +394,8 @@ export class BrokerNode {
     if (this.#isLeaving) return this.#shutdownCallers.add(done);
     this.#isLeaving = true;
     const stop = () =>
-      this.#stop(opened, (error) => {
+      this.#stop(opened, (storageError) => {
+        const error = storageError ?? this.#lastPointError;
         this.#shutdownCallers.finish(error);
         done(error);
       });
@@ -518,7 +521,11 @@ export class BrokerNode {
 
   #storeLastPoint({ backup }: NodeAssembly, done: () => void): void {
     if (this.#failed) return done();
-    this.#abandonLastPoint = backup.service?.storeLastPoint(done) ?? null;
+    const onStored = (failure: string | null) => {
+      if (failure !== null) this.#lastPointError = new BrokerError("backupIncomplete", failure);
+      done();
+    };
+    this.#abandonLastPoint = backup.service?.storeLastPoint(onStored) ?? null;
     if (this.#abandonLastPoint === null) done();
     else if (!this.#hasMajority()) this.#abandonLastPoint(NO_QUORUM);
   }

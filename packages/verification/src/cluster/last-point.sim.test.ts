@@ -9,6 +9,17 @@ import { TestProducer } from "./testing/test-producer.ts";
 
 const TOPIC = "orders";
 
+/** Collects the nodes whose shutdown fails because of the backup. */
+function failuresOf({ world }: BackedUpCluster): number[] {
+  const nodes: number[] = [];
+  world.onStopped = (node, error) => {
+    if (error === null) return;
+    expect(error).toMatchObject({ code: "backupIncomplete" });
+    nodes.push(node);
+  };
+  return nodes;
+}
+
 /** Sends SIGTERM to the nodes at these times, while a producer writes to all of them every 20 ms. */
 function stop(timesMs: Record<number, number>, { acks = -1, replicas = [1, 2, 3], isStoreDown = false } = {}) {
   const rig = new BackedUpCluster();
@@ -18,6 +29,7 @@ function stop(timesMs: Record<number, number>, { acks = -1, replicas = [1, 2, 3]
   rig.storePoint();
   const directory = rig.image.backupHead!.replace(/points\/.*/, "");
   rig.isStoreDown = isStoreDown;
+  const errors = failuresOf(rig);
   const stopped = Object.keys(timesMs).map(Number);
   for (const node of stopped) queue.after(100 + timesMs[node]!, () => cluster.machine(node).terminate());
   const sent: PendingResponse<typeof produce>[] = [];
@@ -37,7 +49,7 @@ function stop(timesMs: Record<number, number>, { acks = -1, replicas = [1, 2, 3]
   expect(acknowledged.length).toBeGreaterThan(0);
   return {
     lacksRecords: storedCount < Math.max(...acknowledged),
-    errors: rig.log.filter(({ level }) => level === "error").map(({ node }) => node),
+    errors,
     lastLine: rig.log.at(-1)!,
     codes: new Set(results.map(({ errorCode }) => errorCode)),
   };
@@ -57,16 +69,16 @@ it("the last node does not warn if the one before it has stored its records", ()
   expect(stop({ 1: 0, 2: 1000, 3: 2500 }).lastLine).toMatchObject({ node: 3, level: "info" });
 });
 
-it("the last node logs an error if it has acknowledged records without a quorum", () => {
+it("the last node fails if it has acknowledged records without a quorum", () => {
   expect(stop({ 1: 0, 2: 1000, 3: 5000 }, { acks: 1 })).toMatchObject({ lacksRecords: true, errors: [3] });
 });
 
-it("a cluster that stops while the store is down logs an error", () => {
+it("a cluster that stops while the store is down fails", () => {
   const { lacksRecords, errors } = stop({ 1: 0, 2: 0, 3: 0 }, { isStoreDown: true });
   expect([lacksRecords, errors.sort()]).toEqual([true, [1, 2, 3]]);
 });
 
-it.each([false, true])("a node that stops alone accepts writes and logs no error (store down: %s)", (isStoreDown) => {
+it.each([false, true])("a node that stops alone accepts writes and does not fail (store down: %s)", (isStoreDown) => {
   const { errors, codes } = stop({ 1: 0 }, { isStoreDown });
   expect(errors).toEqual([]);
   expect(codes).not.toContain(errorCodes.NOT_ENOUGH_REPLICAS);
@@ -88,10 +100,11 @@ function idleCluster(replicas: number[]) {
     for (const node of nodes) world.cluster.machine(node).terminate();
     world.until(() => nodes.every((node) => !world.cluster.machine(node).isUp));
   };
-  return { rig, world, client, terminate, hasError: () => rig.log.some(({ level }) => level === "error") };
+  const errors = failuresOf(rig);
+  return { rig, world, client, terminate, hasError: () => errors.length > 0 };
 }
 
-it.each([false, true])("a shutdown stores a deleted topic, or logs an error (store down: %s)", (isStoreDown) => {
+it.each([false, true])("a shutdown stores a deleted topic, or fails (store down: %s)", (isStoreDown) => {
   const { rig, client, terminate, hasError } = idleCluster([1, 2, 3]);
   client.produceAcked(TOPIC, ["unsaved"]);
   rig.isStoreDown = isStoreDown;
@@ -101,7 +114,7 @@ it.each([false, true])("a shutdown stores a deleted topic, or logs an error (sto
   expect([hasFinalPoint, hasError()]).toEqual([!isStoreDown, isStoreDown]);
 });
 
-it("a shutdown logs an error if an open transaction keeps a deleted topic from its final point", () => {
+it("a shutdown fails if an open transaction keeps a deleted topic from its final point", () => {
   const { rig, world, client, terminate, hasError } = idleCluster([1, 2, 3]);
   const producer = new TestProducer(world, client, 2);
   producer.init();
@@ -113,7 +126,7 @@ it("a shutdown logs an error if an open transaction keeps a deleted topic from i
   expect(hasError()).toBe(true);
 });
 
-it("a shutdown logs an error if the only node of a deleted topic has crashed", () => {
+it("a shutdown fails if the only node of a deleted topic has crashed", () => {
   const { rig, world, client, terminate, hasError } = idleCluster([3]);
   client.produceAcked(TOPIC, ["unsaved"]);
   world.cluster.machine(3).kill();
@@ -124,7 +137,7 @@ it("a shutdown logs an error if the only node of a deleted topic has crashed", (
   expect(hasError()).toBe(true);
 });
 
-it("a rolling restart logs no error while a deleted topic waits for the store", () => {
+it("a rolling restart does not fail while a deleted topic waits for the store", () => {
   const { rig, world, client, terminate, hasError } = idleCluster([1, 2, 3]);
   client.produceAcked(TOPIC, ["unsaved"]);
   rig.isStoreDown = true;
@@ -138,7 +151,7 @@ it("a rolling restart logs no error while a deleted topic waits for the store", 
   expect([rig.image.deletedTopics!.size, hasError()]).toEqual([1, false]);
 });
 
-it.each([0, 20_000])("a shutdown logs an error if a partition's only node crashed %i ms before", (beforeMs) => {
+it.each([0, 20_000])("a shutdown fails if a partition's only node crashed %i ms before", (beforeMs) => {
   const { world, client, terminate, hasError } = idleCluster([3]);
   client.produceAcked(TOPIC, ["unsaved"]);
   world.cluster.machine(3).kill();
@@ -147,7 +160,7 @@ it.each([0, 20_000])("a shutdown logs an error if a partition's only node crashe
   expect(hasError()).toBe(true);
 });
 
-it("a shutdown logs no error for a partition whose only node has stopped cleanly before", () => {
+it("a shutdown does not fail for a partition whose only node has stopped cleanly before", () => {
   const { world, client, terminate, hasError } = idleCluster([3]);
   client.produceAcked(TOPIC, ["last"]);
   for (const node of [3, 1, 2]) {
@@ -155,4 +168,14 @@ it("a shutdown logs no error for a partition whose only node has stopped cleanly
     world.queue.runFor(5000);
   }
   expect(hasError()).toBe(false);
+});
+
+it("a shutdown fails if only the metadata has changed since the last point", () => {
+  const { rig, terminate, hasError } = idleCluster([1, 2, 3]);
+  rig.isStoreDown = true;
+  rig.create("empty");
+  terminate(1);
+  expect(hasError()).toBe(false);
+  terminate(2, 3);
+  expect(hasError()).toBe(true);
 });

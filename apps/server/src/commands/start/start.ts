@@ -3,7 +3,14 @@
  * node, creates the startup topics and reports readiness. Every exit path flushes the log first.
  */
 import type { Logger } from "@chronik/broker";
-import { DescriptorSink, nodeClock, nonBlocking, ServerError, type ServerErrorCode } from "@chronik/common";
+import {
+  DescriptorSink,
+  nodeClock,
+  nonBlocking,
+  ServerError,
+  type ServerErrorCode,
+  systemErrorCode,
+} from "@chronik/common";
 import { type LoadedConfig, loadConfig } from "../../config/load.ts";
 import type { NodeConfig } from "../../config/node-config.ts";
 import { withDeprecatedFields } from "../../deprecated.ts";
@@ -146,6 +153,10 @@ async function exitAfter(stopped: Promise<void>, logger: Logger, exit: Exit): Pr
     logger.info("stopped");
     exit(0, false);
   } catch (error) {
+    if (systemErrorCode(error) === "backupIncomplete") {
+      logger.error((error as Error).message);
+      return exit(1, false);
+    }
     logger.error("shutdown was not clean; the node will recover at the next start", { error });
     exit(1, await hasStuckIo());
   }
