@@ -181,13 +181,14 @@ test("after the restore of a partial point, a group skips nothing and no aborted
     code: 1,
     output: expect.stringContaining("orders may have lost records"),
   });
-  expect((await chronik(node, "partitions acknowledge-loss --all")).output).toContain("in orders-0 from offset 4");
+  expect((await chronik(node, "partitions acknowledge-loss --all")).output).toContain("in orders-0 from offset 3");
   expect((await chronik(node, "status")).output).not.toContain("may have lost records");
   expect(await committedValues(node, "orders")).toEqual(["one", "two", "4", "5", "6"]);
   await KafkaUser.of(node, async (user) => {
-    expect([await user.committed("g", "orders"), await user.committed("g", "users")]).toEqual(["4", "1"]);
-    await user.commit("g", "orders", 6);
-    expect(await user.committed("g", "orders")).toBe("6");
+    const next = (await node.records("orders")).at(-3)!.offset;
+    expect([await user.committed("g", "orders"), await user.committed("g", "users")]).toEqual([`${next}`, "1"]);
+    await user.commit("g", "orders", next + 2);
+    expect(await user.committed("g", "orders")).toBe(`${next + 2}`);
   });
 });
 
@@ -214,7 +215,7 @@ test("a restored cluster has the schemas, users, ACLs, share groups and schedule
   await kafka.createTopic({ name: "clicks", configs: { "remote.storage.enable": true } });
   await backUp(kafka);
   const plan = await spawn(cwd, `restore --from ${url} --data new --dry-run`);
-  expect(plan.output).toMatch(/with authorizer.class.name\n.*with remote.storage.url\n/);
+  expect(plan.output).toMatch(/listeners and super.users\n.*with remote.storage.url\n/);
   kafka = await start({ ...shared, from: { url } });
   const second = await register("Second");
   expect([second, await register("First")]).toEqual([expect.toSatisfy((next) => next > id), id]);

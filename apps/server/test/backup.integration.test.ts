@@ -83,8 +83,9 @@ test("files of other programs do not hide a backup", async ({ kafka, bucket, url
     for (const name of [".DS_Store", "0000000000-copy"]) fs.writeFileSync(join(directory, name), "");
   }
   expect(await values(await start({ from: { url } }), "orders")).toEqual(["one", "two"]);
-  for (let count = 0; count < 1000; count++) fs.writeFileSync(join(bucket.path, `~${count}`), "");
-  await expect(start({ from: { url } })).rejects.toThrow("specify the directory of a cluster, such as");
+  const other = join(points, ".DS_Store");
+  for (let count = 0; count < 1000; count++) fs.cpSync(other, join(bucket.path, `~${count}`, "file"));
+  await expect(start({ from: { url } })).rejects.toThrow("specify the directory of a cluster");
 });
 
 test("no point is complete until a lost commit marker is written again", async ({ bucket, url }) => {
@@ -266,19 +267,29 @@ test("a topic that is given as an argument is rejected with the option to use", 
     expect(await spawn(cwd, line)).toEqual(rejected);
 });
 
-test("only a restore under the original name warns of running consumers", async ({ kafka }) => {
-  await backUp(kafka);
+test("a node that cannot store its last restore point fails to stop, unless it needs none", async ({ bucket, cwd }) => {
+  const stop = async (timeoutMs: number) => {
+    const configs = { ...bucket.configs, "remote.backup.shutdown.timeout.ms": timeoutMs };
+    const kafka = await start({ dataDir: join(cwd, `data-${timeoutMs}`), configs, topics: ["orders"] });
+    await kafka.stop();
+  };
+  // A file in place of the directory makes every request fail.
+  fs.writeFileSync(bucket.path, "");
+  await expect(stop(5000)).rejects.toMatchObject({ code: "backupIncomplete" });
+  await stop(0);
+});
+
+test("a verification covers the deleted topics, unless --at chooses one point", async ({ kafka, bucket }) => {
   await kafka.deleteTopic("orders");
-  const warning = "stop the topic's consumers first";
-  for (const [flags, warns] of [
-    [" --as copy", false],
-    [" --dry-run", true],
-    [" --dry-run --json", true],
-    ["", true],
-  ] as const) {
-    const { code, output } = await chronik(kafka, `restore --topic orders${flags}`);
-    expect([flags, code, output.includes(warning)]).toEqual([flags, 0, warns]);
-  }
+  await backUp(kafka);
+  const time = await backUp(kafka);
+  expect(await succeed(kafka, "backup verify")).toContain("checked the final point of topic orders");
+  fs.rmSync(bucket.packWith("two"));
+  expect(await chronik(kafka, "backup verify")).toEqual({
+    code: 1,
+    output: expect.stringMatching(/orders \(deleted .* is missing.*the backup is DAMAGED in 1 partition/s),
+  });
+  expect(await succeed(kafka, `backup verify --at ${time}`)).toContain("no other restore point was checked");
 });
 
 test("the plan of a topic names a newer partial point", async ({ kafka, bucket }) => {

@@ -270,7 +270,7 @@ export const FINDING_DEFINITIONS = {
   corruptBackup: {
     group: "backup",
     severity: "problem",
-    meaning: "The latest restore point lacks an object.",
+    meaning: "The latest restore point, or the final point of a deleted topic, lacks an object.",
     remedy: "[Repair the backup](../operations/backup-and-restore.md#repair-a-backup).",
   },
   deletedTopic: {
@@ -308,9 +308,12 @@ export const FINDING_DEFINITIONS = {
   },
   heldBackup: {
     group: "backup",
-    severity: { problemIf: "the hold cannot be read" },
+    severity: {
+      problemIf: "the hold cannot be read, or [two clusters use the backup](backup.md#moved-and-copied-nodes)",
+    },
     meaning: "Another cluster [holds](backup.md#holds) a restore point.",
-    remedy: "If that cluster no longer exists, run `chronik backup release`.",
+    remedy:
+      "If that cluster no longer exists, run `chronik backup release`. Otherwise follow the advice in the finding.",
   },
   unconfirmedMove: {
     group: "backup",

@@ -74,6 +74,7 @@ export {
   type MetadataImage,
   NO_LEADER,
   type PartitionImage,
+  type RestoreGap,
   type SealedRecords,
   type TopicImage,
   topicNamed,
@@ -118,7 +119,7 @@ export { whyLinkIsEmpty } from "./nodejs/linked-journals.ts";
 export { SocketConnection } from "./nodejs/socket-connection.ts";
 export { runBatchJob } from "./partitions/compaction/batch-job.ts";
 export { SEGMENT_SHARE, volumeSizeOf } from "./partitions/index.ts";
-export { emptyBatch } from "./partitions/replica/log/batch-framing.ts";
+export { emptyBatch, neutralMarker } from "./partitions/replica/log/batch-framing.ts";
 export { hasRemovedTombstones } from "./partitions/replica/log/removed-tombstones.ts";
 export type { Partition } from "./partitions/replica/partition.ts";
 export {

@@ -11,6 +11,7 @@ import {
   type RequestInputOf,
   type ResponseOf,
 } from "@chronik/kafka-protocol";
+import { describeOffsetGaps } from "@chronik/kafka-protocol/internal";
 import { ClientError, responseError, timedOut } from "./client-error.ts";
 import { type ClientSettings, PLAINTEXT } from "./client-settings.ts";
 import type { Connection, RequestOptions } from "./connection/connection.ts";
@@ -33,7 +34,14 @@ const MOVE_MS_MAX = 60_000;
 /** If retries have not helped for this long, a connection may lead to another node than its address once did. */
 const RECONNECT_MS = 5000;
 /** The requests for any node that are sent to a second node if the first is silent. */
-const REPEATABLE = new Set<AnyApi>([metadata, findCoordinator, initProducerId, describeCluster, describeConfigs]);
+const REPEATABLE = new Set<AnyApi>([
+  metadata,
+  findCoordinator,
+  initProducerId,
+  describeCluster,
+  describeConfigs,
+  describeOffsetGaps,
+]);
 
 /** Destination of {@link Cluster.request}: a node id, or any node. */
 export type Destination = number | "any";

@@ -162,6 +162,7 @@ export { ISOLATION, type IsolationLevel } from "./topics/isolation.ts";
 export { acknowledgeListedLosses, listLosses, type RecordLoss } from "./topics/losses.ts";
 // Topics and partitions.
 export { readMinInSync } from "./topics/min-in-sync.ts";
+export { type OffsetGaps, readOffsetGaps } from "./topics/offset-gaps.ts";
 export {
   OFFSET_SPECS,
   type OffsetSpec,

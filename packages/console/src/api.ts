@@ -166,6 +166,8 @@ export interface TopicDetails {
     /** Null if the leader did not respond. */
     readonly startOffset: string | null;
     readonly endOffset: string | null;
+    /** The offsets in between, without those that a restore has skipped. */
+    readonly recordCount: string | null;
   }[];
   readonly configs: readonly ConfigEntry[];
   /** Set if the viewer may describe the topic but not its configuration. */

@@ -22,6 +22,7 @@ test("each operation keeps its key and its name", () => {
     "20013 ReleaseHolds",
     "20014 RemoveJobs",
     "20015 InitializeShareState",
+    "20016 DescribeOffsetGaps",
   ]);
 });
 

@@ -289,3 +289,44 @@ test("a new cluster that is restored to the deletion of a queue loses and repeat
   expect(runs.counts).toEqual(ONCE_EACH);
   expect((await queue.getDeadLetters()).map(({ data }) => data)).toEqual(["bad-kept"]);
 });
+
+test.for(["a cluster", "an earlier state"])(
+  "the counts and the jobs of a queue are right across the gap of %s",
+  async (kind, { bucket, cwd }) => {
+    let kafka = await start({ configs: { ...bucket.configs, ...FAST } });
+    const runs = new Runs();
+    await fillQueue(kafka, runs);
+    const time = await backUp(kafka);
+    if (kind === "a cluster") {
+      expect(await spawn(cwd, `restore --from ${bucket.url} --data new`)).toMatchObject({ code: 0 });
+      kafka = await start({ dataDir: join(cwd, "new"), configs: FAST });
+    } else {
+      const later = openQueue<string>("emails", { brokers: kafka.brokers });
+      await later.add("lost");
+      await later.add("lost too", { delay: DAY_MS / 2 });
+      await later.close();
+      for (const topic of TOPICS) await kafka.deleteTopic(topic);
+      await succeed(kafka, `restore --topic emails --at ${time}`);
+    }
+    const queue = openQueue<string>("emails", { brokers: kafka.brokers });
+    await queue.add("new");
+    expect(await queue.getJobCounts()).toMatchObject({ waiting: 3, active: 0, delayed: 1, dead: 1 });
+
+    // The worker passes the gap while an earlier job is active.
+    const first = openWorker("emails", runs.handler, { brokers: kafka.brokers, concurrency: 10 });
+    await until(() => runs.counts.new);
+    await queue.pause();
+    await queue.add("paused");
+    await eventually("the counts after the gap", async () => {
+      const { waiting, active } = await queue.getJobCounts();
+      return waiting === 1 && active === 1;
+    });
+    await first.worker.close(true);
+    await queue.resume();
+    runs.isRestored = true;
+    openWorker("emails", runs.handler, { brokers: kafka.brokers });
+    await kafka.advanceTime(DAY_MS);
+    await until(() => runs.counts.delayed && runs.counts.repeating && runs.counts.paused && runs.counts.stuck === 3);
+    expect(runs.counts).toEqual({ ...ONCE_EACH, stuck: 3, new: 1, paused: 1 });
+  },
+);

@@ -59,7 +59,7 @@ export async function restoreFrom(
       const { clock, random } = machine;
       // A test that is killed could not release a hold.
       const claims = await run(claimRestore(plan, { clusterId: directory.clusterId, host: null, clock, random }));
-      const target = { disk: machine.diskOf(directory), dataDir, node, claims, clock, isOverridden };
+      const target = { disk: machine.diskOf(directory), dataDir, node, claims, clock, isOverridden, isTestNode: true };
       const storage = { journal: machine.storage?.journal, decompression: nodeDecompression };
       // The directory is temporary, so it need not survive a power failure.
       await run(restoreCluster(plan, { ...target, ...storage, sync: (done) => done(null) }));

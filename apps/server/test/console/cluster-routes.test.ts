@@ -60,7 +60,7 @@ test("shows a topic's partitions and its settings with their sources", async () 
   const { body } = await browser.get("/api/topics/payments?offset=1");
   expect(body).toMatchObject({ name: "payments", partitionCount: 2, configsDenied: null });
   expect(body.partitions).toEqual([
-    { partition: 1, leader: 1, replicas: [1], isr: [1], startOffset: "0", endOffset: "0" },
+    { partition: 1, leader: 1, replicas: [1], isr: [1], startOffset: "0", endOffset: "0", recordCount: "0" },
   ]);
   const retention = (await browser.get("/api/topics/orders")).body.configs.find(
     ({ name }: { name: string }) => name === "retention.ms",

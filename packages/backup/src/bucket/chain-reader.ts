@@ -1,4 +1,4 @@
-import { emptyBatch, hasRemovedTombstones } from "@chronik/broker/internal";
+import { emptyBatch, hasRemovedTombstones, neutralMarker } from "@chronik/broker/internal";
 import { type BatchHeader, NO_PRODUCER_ID, readBatches, readBatchHeader } from "@chronik/kafka-protocol";
 import { fork, mapTasks, type Task } from "@chronik/wal/internal";
 import { BackupError, isDamage } from "../error.ts";
@@ -181,6 +181,13 @@ export function fillers(baseOffset: number, endOffset: number, leaderEpoch: numb
     batches.push(filler(offset, Math.min(endOffset, offset + OFFSETS_PER_BATCH_MAX), leaderEpoch));
   }
   return batches;
+}
+
+/** Returns the batches that take a log to the end of the gap of a restore. The last one lets consumers advance. */
+export function gapBatches(logEndOffset: number, endOffset: number, timestamp: number): Batch[] {
+  if (logEndOffset >= endOffset) return [];
+  const last = { baseOffset: endOffset - 1, lastOffset: endOffset - 1, leaderEpoch: 0 };
+  return [...fillers(logEndOffset, last.baseOffset, 0), batchOf(neutralMarker(last, timestamp))];
 }
 
 /** Returns a chain of the spans, for a {@link ChainReader}. */

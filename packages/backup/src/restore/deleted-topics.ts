@@ -24,6 +24,8 @@ export interface FinalPoint extends DeletedTopic {
  * Waits until the deleted topics that the request may mean have their final points. An earlier point would lack their
  * last records. Returns warnings if the request accepts that.
  *
+ * It also waits for those whose name the restored topic takes, to learn which offsets they have used.
+ *
  * @throws BackupError with the code `IN_PROGRESS` if it takes a while.
  */
 export function* awaitFinalPoints(node: BackupNode, request: RestoreTopicRequest): Task<string[]> {
@@ -32,10 +34,14 @@ export function* awaitFinalPoints(node: BackupNode, request: RestoreTopicRequest
   const isMeant = ({ deleted }: TopicImage) =>
     atMs === undefined || atMs === deleted!.timeMs || (atMs > deleted!.timeMs && topicNamed(image, name) === undefined);
   const warnings: string[] = [];
-  for (const { topicId } of deletedTopicsByName(image).get(name)?.filter(isMeant) ?? []) {
-    const error = yield* attempt(awaitPurge(node, { id: `${request.id} ${topicId}`, topicId }, name));
+  const byName = deletedTopicsByName(image);
+  const meant = byName.get(name)?.filter(isMeant) ?? [];
+  for (const topic of new Set([...meant, ...(byName.get(request.name) ?? [])])) {
+    const { topicId } = topic;
+    const error = yield* attempt(awaitPurge(node, { id: `${request.id} ${topicId}`, topicId }, topic.name));
     if (!(error instanceof BackupError)) continue;
     if (!hasCode(error, "BACKUP_REJECTED")) throw error;
+    if (!meant.includes(topic)) continue;
     const problem = `the backup lacks the last records of the deleted topic ${name}: ${error.message}`;
     const advice =
       "if that is temporary, try again later. Otherwise add --allow-partial to restore what the backup has, and only " +

@@ -21,7 +21,7 @@ import {
 } from "@chronik/wal/internal";
 import type { Bucket } from "../bucket/bucket.ts";
 import type { Chain } from "../bucket/chain.ts";
-import { type AheadFactor, type Batch, batchOf, ChainReader, endOffsetOf } from "../bucket/chain-reader.ts";
+import { type AheadFactor, type Batch, batchOf, ChainReader, endOffsetOf, gapBatches } from "../bucket/chain-reader.ts";
 import { withoutProducers } from "./without-producers.ts";
 
 /** Relative offsets within a segment are signed 32-bit integers. */
@@ -41,7 +41,9 @@ export interface LogRestoreInit {
   readonly nowMs: number;
   /** The producers whose open transactions are committed. The others are aborted. */
   readonly committed: ReadonlySet<number>;
-  /** Batches of records that follow those of the backup. A resumed restore may write them twice. */
+  /** The end of the gap that follows the records. Default: there is none. */
+  readonly gapEndOffset?: number | undefined;
+  /** Batches of records that follow those of the backup. */
   readonly appended?: readonly (readonly { readonly key: Uint8Array; readonly value: Uint8Array | null }[])[];
   readonly onRestored: (bytes: number) => void;
 }
@@ -68,7 +70,7 @@ export class LogRestore {
   }
 
   *run(aheadFactor?: AheadFactor): Task<AdoptedLog> {
-    const { bucket, chain, identity, disk, dataDir, onRestored } = this.#init;
+    const { bucket, chain, identity, disk, dataDir, onRestored, gapEndOffset = 0, nowMs } = this.#init;
     try {
       yield* this.#resume();
       const reader = new ChainReader(bucket, chain, this.#offset, aheadFactor);
@@ -82,6 +84,7 @@ export class LogRestore {
         onRestored(next.span.dataBytes);
       }
       this.#endOpenTransactions();
+      for (const batch of gapBatches(this.#offset, gapEndOffset, nowMs)) this.#append(batch);
       this.#appendRecords();
       if (this.#segment === null) this.#open(this.#offset, "create");
       this.#seal();
@@ -133,8 +136,11 @@ export class LogRestore {
     const path = `${this.#directory}/${segmentFileName(baseOffset, "log")}`;
     const file = this.#init.disk.open(path, "open");
     let position = 0;
+    // What follows the records of the backup is written again, because the gap grows with time.
+    const read = (offset: number) =>
+      readValid(file, position, offset).filter(({ header }) => header.baseOffset < this.#init.chain.endOffset);
     try {
-      for (let batches = readValid(file, 0, baseOffset); batches.length > 0;) {
+      for (let batches = read(baseOffset); batches.length > 0;) {
         if (position === 0) this.#open(baseOffset, "open");
         const from = position;
         for (const batch of batches) {
@@ -143,7 +149,7 @@ export class LogRestore {
         }
         this.#init.onRestored(position - from);
         yield* nextTurn();
-        batches = readValid(file, position, this.#offset);
+        batches = read(this.#offset);
       }
       file.truncate(position);
     } finally {

@@ -13,6 +13,7 @@ import {
   TRANSACTIONS_TOPIC,
   topicNamed,
 } from "@chronik/broker/internal";
+import { countOffsets } from "@chronik/kafka-protocol/internal";
 import { sameBytes, type Task } from "@chronik/wal/internal";
 import type { Bucket } from "../bucket/bucket.ts";
 import { choosePoint, listPoints, type PointChoice, type PointName, timeText } from "../bucket/catalog.ts";
@@ -231,18 +232,21 @@ export function restoredPartitions(plan: RestorePlan, topic: TopicImage): Divisi
 type TopicSize = Record<"partitions" | "offsets" | "dataBytes", number>;
 
 export function describeTopic(point: Point, topic: TopicImage): TopicSize {
-  return sizeOf(chainsOf(point, topic));
+  return sizeOf(topic, chainsOf(point, topic));
 }
 
 export function describeRestoredTopic(plan: RestorePlan, topic: TopicImage): TopicSize & { borrowedBytes: number } {
   const borrowed = restoredPartitions(plan, topic).flatMap((each) => each.borrowed?.spans ?? []);
-  return { ...sizeOf(restoredChains(plan, topic)), borrowedBytes: dataBytesOf(borrowed) };
+  return { ...sizeOf(topic, restoredChains(plan, topic)), borrowedBytes: dataBytesOf(borrowed) };
 }
 
-function sizeOf(chains: readonly Chain[]): TopicSize {
+function sizeOf({ partitions }: TopicImage, chains: readonly Chain[]): TopicSize {
+  const counts = chains.map((chain, at) =>
+    countOffsets(partitions[at]!.restoreGaps, chain.startOffset, chain.endOffset),
+  );
   return {
     partitions: chains.length,
-    offsets: chains.reduce((sum, { startOffset, endOffset }) => sum + endOffset - startOffset, 0),
+    offsets: counts.reduce((sum, count) => sum + count, 0),
     dataBytes: chains.reduce((sum, { spans }) => sum + dataBytesOf(spans), 0),
   };
 }

@@ -19,6 +19,7 @@ import type { RestoreClaims } from "./claims.ts";
 import { committedProducers } from "./committed-producers.ts";
 import { withTopicsNamed } from "./deleted-topics.ts";
 import { LogRestore } from "./log-restore.ts";
+import { withGaps } from "./offset-gaps.ts";
 import { configOf, isRestoredEmpty, originalDefaults, type RestorePlan, restoredPartitions } from "./plan.ts";
 import { isFinalPointOf, revivedOffsets } from "./revived-topics.ts";
 
@@ -40,6 +41,8 @@ export interface RestoreTarget {
   readonly journal?: Partial<JournalOptions> | undefined;
   /** Whether the new node has its own value for a setting, over which the original's must not take precedence. */
   readonly isOverridden?: (name: string) => boolean;
+  /** Whether no client of the original will connect, so that the logs need no gaps. */
+  readonly isTestNode?: boolean;
   readonly onRestored?: (bytes: number) => void;
 }
 
@@ -47,9 +50,10 @@ export interface RestoreTarget {
 export function* restoreCluster(plan: RestorePlan, target: RestoreTarget): Task {
   const { bucket, point } = plan;
   const revived = plan.topics.filter(({ deleted }) => deleted !== undefined);
+  const topics = target.isTestNode ? plan.topics : yield* withGaps(plan, target.clock.nowMs());
   const image = withTopicsNamed(
     plan.image,
-    revived.map(({ deleted: _, ...topic }) => topic),
+    topics.map(({ deleted: _, ...topic }) => topic),
   );
   const { disk, dataDir, clock, journal, onRestored = () => {}, isOverridden = () => false } = target;
   const producers = yield* committedProducers(plan, plan.topics, target.decompression);
@@ -58,14 +62,16 @@ export function* restoreCluster(plan: RestorePlan, target: RestoreTarget): Task 
   const names = new DirectoryNames(true);
   let stream = 0;
   const bytesMax = Math.min(SEGMENT_BYTES_MAX, Math.ceil(volumeSizeOf(target, dataDir) * SEGMENT_SHARE));
-  const restores = plan.topics.flatMap((topic) => {
+  const restores = topics.flatMap((topic) => {
     const segments = segmentLimits(plan, topic, bytesMax);
     return restoredPartitions(plan, topic).map(({ local: chain }, partition) => {
       const folderName = names.choose({ topic: topic.name, partition }, ++stream);
       const identity = { topicId: topic.topicId, topic: topic.name, partition, ...(folderName && { folderName }) };
       names.add(identity);
       const committed = new Set(producers[chainKey(identity)]);
-      return { bucket, chain, identity, disk, dataDir, ...segments, nowMs: plan.name.timeMs, committed, onRestored };
+      const gapEndOffset = topic.partitions[partition]!.restoreGaps?.at(-1)?.endOffset;
+      const contents = { bucket, chain, committed, gapEndOffset };
+      return { ...contents, identity, disk, dataDir, ...segments, nowMs: plan.name.timeMs, onRestored };
     });
   });
   const logs = yield* mapChains(restores, function* (init, aheadFactor) {

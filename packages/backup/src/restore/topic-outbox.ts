@@ -52,12 +52,20 @@ interface Receiver {
 /**
  * Removes the batches that were delivered from the outbox of a restored schedule topic, by appending one record to its
  * filled log. Does nothing for another topic, or if an earlier leader has appended that record.
+ *
+ * @param endOffset The end of the filled log.
  */
-export function* settleOutbox(node: BackupNode, restored: TopicImage, partition: Partition, point: Point): Task {
+export function* settleOutbox(
+  node: BackupNode,
+  restored: TopicImage,
+  partition: Partition,
+  point: Point,
+  endOffset: number,
+): Task {
   if (scheduleTarget(restored.configs) === undefined) return;
   const { bucket, host } = node;
   const chain = point.chain(chainKey({ topicId: sourceOf(restored)!.topicId, partition: 0 }));
-  if (partition.replica.logEndOffset > chain.endOffset) return;
+  if (partition.replica.logEndOffset > endOffset) return;
   const outbox = yield* readLastOutbox(bucket, chain);
   if (outbox === null) return;
   const unsent = new Set(outbox.batches);
@@ -82,11 +90,7 @@ export function* settleOutbox(node: BackupNode, restored: TopicImage, partition:
     );
   }
   if (unsent.size === outbox.batches.length) return;
-  const bytes = encodeOutbox(
-    { ...outbox, batches: [...unsent] },
-    chain.endOffset,
-    Math.floor(host.ports.clock.nowMs()),
-  );
+  const bytes = encodeOutbox({ ...outbox, batches: [...unsent] }, endOffset, Math.floor(host.ports.clock.nowMs()));
   yield* append(partition, [batchOf(bytes)]);
 }
 

@@ -10,13 +10,14 @@ import {
   topicNamed,
 } from "@chronik/broker/internal";
 import { mapTasks, type Scope, sleep, type Task } from "@chronik/wal/internal";
+import { gapBatches } from "../bucket/chain-reader.ts";
 import { chainKey, Point } from "../bucket/point.ts";
 import { BackupError, isDamage } from "../error.ts";
 import type { RestoreProgress } from "../messages.ts";
 import { type BackupNode, liveNodes } from "../node.ts";
 import type { Sealer } from "../sealed/sealer.ts";
 import { attempt } from "../task-errors.ts";
-import { fillPartition } from "./topic-filler.ts";
+import { append, fillPartition } from "./topic-filler.ts";
 import { groupConfigCommands } from "./topic-group-configs.ts";
 import { readGroups, type StoredTopic, writeGroups } from "./topic-groups.ts";
 import { divideBeforeOutbox, settleOutbox } from "./topic-outbox.ts";
@@ -141,7 +142,7 @@ export class TopicRestorer {
     const node = this.#node;
     const sealer = this.#sealer;
     const { bucket } = node;
-    const { point: object, topicId, committed, borrows, keepsDeliveries } = sourceOf(topic)!;
+    const { point: object, topicId, committed, borrows, keepsDeliveries, plan } = sourceOf(topic)!;
     const onRestored = (bytes: number) => {
       work.restoredBytes += bytes;
       work.problem = null;
@@ -165,7 +166,9 @@ export class TopicRestorer {
           const keepsProducer = keepsDeliveries && deliveryDetector(node.host.ports.decompression);
           const from = { bucket, chain, committed: committed[source] ?? [], keepsProducer };
           yield* fillPartition(partition, { ...from, onRestored });
-          yield* settleOutbox(node, topic, partition, point!);
+          const endOffset = partition.image.restoreGaps?.at(-1)?.endOffset ?? chain.endOffset;
+          yield* append(partition, gapBatches(partition.replica.logEndOffset, endOffset, plan.timeMs));
+          yield* settleOutbox(node, topic, partition, point!, endOffset);
           if (borrowed !== null && partition.image.sealed === undefined) {
             // The log has none of the markers of the borrowed transactions.
             const fields = { lastEpoch: -1, seamOffset: borrowed.endOffset, pin: object };

@@ -7,6 +7,7 @@ import type { BackupNode } from "../node.ts";
 import { attempt } from "../task-errors.ts";
 import { requireUnambiguousTopic } from "./ambiguity.ts";
 import { type FoundTopic, findTopic } from "./find-topic.ts";
+import { type UsedOffsets, usedByName } from "./offset-gaps.ts";
 import { holdsJobs, nameInUse, recreatedAdvice, renamedQueueWarnings } from "./topic-advice.ts";
 import { findCompanions } from "./topic-companions.ts";
 import { groupConfigCommands } from "./topic-group-configs.ts";
@@ -17,6 +18,8 @@ const LISTED_GROUPS_MAX = 200;
 
 export interface TopicSearch extends FoundTopic {
   readonly withGroups: boolean;
+  /** What the earlier topics of the requested name have used. */
+  readonly used: UsedOffsets;
   /** The parts of the plan that only a dry run has. They can be large, so the metadata does not store them. */
   readonly details?: Pick<TopicRestorePlan, "groupCount" | "groups" | "companions" | "warnings">;
 }
@@ -28,10 +31,11 @@ export function* searchTopic(node: BackupNode, request: RestoreTopicRequest): Ta
   if (existing !== undefined && existing.restore === undefined) throw rejected(yield* explainNameInUse(node, request));
   const found = yield* findTopic(node, request);
   yield* requireUnambiguousTopic(node, found, request.atMs);
+  const used = yield* usedByName(node, request.name, found);
   const { image, topic } = found;
   // The groups of a topic that still exists belong to that topic, and not to its copy.
   const withGroups = hasRecovery(node) && request.recordsOnly !== true && isDeleted(host.image(), topic);
-  if (!withGroups || !request.dryRun) return { ...found, withGroups };
+  if (!withGroups || !request.dryRun) return { ...found, withGroups, used };
 
   const { companions, warnings: ofCompanions } = yield* findCompanions(node, request, found);
   const progress = yield* readGroups(node.retryingBucket, found, host.ports.decompression);
@@ -53,7 +57,7 @@ export function* searchTopic(node: BackupNode, request: RestoreTopicRequest): Ta
     warnings.push(`the jobs that ${topic.name} delivered after this restore point are delivered again`);
   }
   const details = { groupCount: groups.size, groups: listed.map((id) => groups.get(id)!), companions, warnings };
-  return { ...found, withGroups, details };
+  return { ...found, withGroups, used, details };
 }
 
 /** Whether all nodes can restore groups and schedule topics. */

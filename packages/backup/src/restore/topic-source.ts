@@ -4,8 +4,10 @@ import {
   isProtectedByDefault,
   isTiered,
   isTopicConfigName,
+  LEVELS,
   METADATA_TOPIC,
   type MetadataImage,
+  type RestoreGap,
   SCHEMAS_TOPIC,
   scheduleSource,
   scheduleTarget,
@@ -16,6 +18,7 @@ import {
 import { SCHEDULE_SOURCE } from "@chronik/kafka-protocol/internal";
 import type { Task } from "@chronik/wal/internal";
 import { isPublished, timeText } from "../bucket/catalog.ts";
+import type { Chain } from "../bucket/chain.ts";
 import { rejected } from "../error.ts";
 import type { RestoreTopicRequest, TopicRestorePlan } from "../messages.ts";
 import type { BackupNode } from "../node.ts";
@@ -23,7 +26,8 @@ import { decodeSealed } from "../sealed/sealed-index.ts";
 import { attempt } from "../task-errors.ts";
 import type { CommittedProducers } from "./committed-producers.ts";
 import { keptDefaults } from "./kept-defaults.ts";
-import { defaultsOf, describeTopic, expiryWarnings, originalDefaults } from "./plan.ts";
+import { gapsAfter } from "./offset-gaps.ts";
+import { chainsOf, defaultsOf, describeTopic, expiryWarnings, originalDefaults } from "./plan.ts";
 import type { Searches } from "./searches.ts";
 import { nameInUse } from "./topic-advice.ts";
 import { companionNames } from "./topic-companions.ts";
@@ -136,6 +140,21 @@ export function* beginTopicRestore(
     const newer = `a partial restore point of ${timeText(partial.timeMs)} is newer, and may have a later state of the topic`;
     warnings.push(`${newer}; add --allow-partial to accept it`);
   }
+  const { firstLeaderEpoch, restoreGaps } = continuationOf(found);
+  const skipped = restoreGaps.map((gaps) => gaps.at(-1)!.endOffset - gaps.at(-1)!.firstOffset);
+  const skippedMax = skipped.reduce((most, count) => Math.max(most, count));
+  const hasGaps = host.image().featureLevel >= LEVELS.safeDefaults;
+  if (skippedMax > 0 && !hasGaps) {
+    throw rejected(
+      `new records would reuse offsets of an earlier topic ${name}; upgrade all nodes and run chronik features ` +
+        "finalize, or choose a new name with --as",
+    );
+  }
+  if (skippedMax > 0) {
+    warnings.push(
+      `new records continue after the offsets that clients may have seen, which leaves a gap of up to ${skippedMax}`,
+    );
+  }
   const plan = { timeMs: pointName.timeMs, gaps: found.gaps, partitions, offsets, dataBytes, warnings };
   const source: TopicSource = {
     point: pointName.object,
@@ -154,7 +173,8 @@ export function* beginTopicRestore(
     partitionCount: partitions,
     placementSeed: host.ports.random.below(2 ** 31),
     restore: JSON.stringify(source),
-    ...(borrows && { firstLeaderEpoch: topic.partitions.reduce((most, each) => Math.max(most, each.leaderEpoch), 0) }),
+    ...((borrows || hasGaps) && { firstLeaderEpoch }),
+    ...(hasGaps && { restoreGaps }),
     replicationFactor: topic.partitions.reduce((most, { replicasWanted = 1 }) => Math.max(most, replicasWanted), 1),
     replicationFactorMin: 1,
     ...([...host.image().nodes.values()].some(({ rack }) => rack !== null) && { overRacks: true as const }),
@@ -174,4 +194,14 @@ export function* beginTopicRestore(
     throw rejected(`the restore point of ${timeText(pointName.timeMs)} has just expired; ${advice}`);
   }
   return { ...plan, topicId: command.topicId };
+}
+
+/** Borrowed batches keep their leader epochs, so the first one also follows those of the source. */
+function continuationOf({ point, topic, used }: TopicSearch): {
+  firstLeaderEpoch: number;
+  restoreGaps: RestoreGap[][];
+} {
+  const firstLeaderEpoch = topic.partitions.reduce((most, each) => Math.max(most, each.leaderEpoch), used.leaderEpoch);
+  const gapsOf = (chain: Chain, at: number) => gapsAfter(topic.partitions[at]!, chain, used, firstLeaderEpoch);
+  return { firstLeaderEpoch, restoreGaps: chainsOf(point, topic).map(gapsOf) };
 }

@@ -1,12 +1,5 @@
-import {
-  type BatchHeader,
-  decodeRecords,
-  encodeBatch,
-  encodeEndTxnMarker,
-  isControlBatch,
-  isTransactionalBatch,
-  NO_PRODUCER_ID,
-} from "@chronik/kafka-protocol";
+import { neutralMarker } from "@chronik/broker/internal";
+import { type BatchHeader, isControlBatch, isTransactionalBatch, NO_PRODUCER_ID } from "@chronik/kafka-protocol";
 import { removeProducer } from "@chronik/kafka-protocol/internal";
 import type { Abort, Span } from "../bucket/chain.ts";
 import { type Batch, batchOf, endOffsetOf, filler } from "../bucket/chain-reader.ts";
@@ -34,7 +27,7 @@ export function withoutProducers(
     const own = (isTransactionalBatch(attributes) && byProducer.get(producerId)) || [];
     while (own.length > 0 && own.at(-1)![2] < baseOffset) own.pop();
     const isAborted = own.length > 0 && own.at(-1)![1] <= baseOffset;
-    if (isControlBatch(attributes) || (isAborted && endOffsetOf(header) === endOffset)) return neutralMarker(header);
+    if (isControlBatch(attributes) || (isAborted && endOffsetOf(header) === endOffset)) return markerFor(header);
     if (isAborted || recordsCount === 0) return filler(baseOffset, endOffsetOf(header), header.partitionLeaderEpoch);
     if (producerId === NO_PRODUCER_ID) return { header, bytes };
     removeProducer(bytes);
@@ -42,17 +35,7 @@ export function withoutProducers(
   };
 }
 
-/** Replaces a batch with a marker of no producer. KafkaJS does not advance past an empty batch at the end of a log. */
-function neutralMarker(header: BatchHeader): Batch {
-  const { baseOffset, lastOffsetDelta: offsetDelta, maxTimestamp: timestamp, partitionLeaderEpoch } = header;
-  const marker = { producerId: NO_PRODUCER_ID, producerEpoch: -1, coordinatorEpoch: 0, timestamp };
-  const [record] = decodeRecords(encodeEndTxnMarker({ ...marker, result: "commit" }));
-  return batchOf(
-    encodeBatch({
-      baseOffset,
-      partitionLeaderEpoch,
-      control: true,
-      records: [{ ...record!, offsetDelta }],
-    }),
-  );
+function markerFor(header: BatchHeader): Batch {
+  const { baseOffset, maxTimestamp, partitionLeaderEpoch: leaderEpoch } = header;
+  return batchOf(neutralMarker({ baseOffset, lastOffset: endOffsetOf(header) - 1, leaderEpoch }, maxTimestamp));
 }

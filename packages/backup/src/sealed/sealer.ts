@@ -1,4 +1,5 @@
 import { command, createFinding, type Finding, leaderEpochAt, type Partition } from "@chronik/broker/internal";
+import { countOffsets } from "@chronik/kafka-protocol/internal";
 import { mapTasks, nextTurn, type Scope, sleep, type Task } from "@chronik/wal/internal";
 import { chainKey } from "../bucket/point.ts";
 import { BackupError, hasCode, isDamage } from "../error.ts";
@@ -267,12 +268,13 @@ function limitOf({ lastStableOffset, logStart }: Partition): number {
 }
 
 /** Estimates the size of some offsets of a log without reading it. */
-function sizeBetween({ replica }: Partition, fromOffset: number, toOffset: number): number {
+function sizeBetween({ replica, image: { restoreGaps } }: Partition, fromOffset: number, toOffset: number): number {
   if (fromOffset >= toOffset) return 0;
   let bytes = 0;
   for (const { baseOffset, endOffset, sizeBytes } of replica.log.segments()) {
-    const count = Math.min(endOffset, toOffset) - Math.max(baseOffset, fromOffset, replica.logStartOffset);
-    if (count > 0) bytes += (sizeBytes * count) / (endOffset - baseOffset);
+    const from = Math.max(baseOffset, fromOffset, replica.logStartOffset);
+    const count = countOffsets(restoreGaps, from, Math.min(endOffset, toOffset));
+    if (count > 0) bytes += (sizeBytes * count) / countOffsets(restoreGaps, baseOffset, endOffset);
   }
   return bytes;
 }

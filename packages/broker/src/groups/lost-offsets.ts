@@ -15,3 +15,17 @@ export function rewound(committed: CommittedOffset, partition: Pick<PartitionIma
   // The client's leader epoch is that of a lost record.
   return { ...committed, offset, leaderEpoch: -1 };
 }
+
+/**
+ * Moves a commit in the gap of a restore to the end of that gap, which skips no record. Otherwise tools that subtract
+ * offsets would report the gap as the lag of a group that has read everything.
+ */
+export function pastGaps(
+  committed: CommittedOffset,
+  { restoreGaps = [] }: Pick<PartitionImage, "restoreGaps">,
+): CommittedOffset {
+  let { offset } = committed;
+  for (const gap of restoreGaps) if (gap.firstOffset <= offset && offset < gap.endOffset) offset = gap.endOffset;
+  // The client's leader epoch may have ended before the gap.
+  return offset === committed.offset ? committed : { ...committed, offset, leaderEpoch: -1 };
+}

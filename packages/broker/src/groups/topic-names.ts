@@ -16,7 +16,7 @@ export interface TopicNames {
   idOf(topic: string): TopicId | undefined;
   all(): Iterable<[name: string, topicId: TopicId]>;
   /** Returns where a partition has lost committed records. Default: nowhere. */
-  lossesOf?(topic: string, partition: number): Pick<PartitionImage, "losses"> | undefined;
+  lossesOf?(topic: string, partition: number): Pick<PartitionImage, "losses" | "restoreGaps"> | undefined;
   /** Returns the deleted topics that wait for the backup by name, oldest first. Default: none. */
   deleted?(): ReadonlyMap<string, readonly TopicImage[]>;
   /** Whether the topic is being restored together with the progress of its groups. Default: false. */
@@ -48,7 +48,7 @@ export class ImageTopicNames implements TopicNames {
     return this.#image().topicIdByName.entries();
   }
 
-  lossesOf(topic: string, partition: number): Pick<PartitionImage, "losses"> | undefined {
+  lossesOf(topic: string, partition: number): Pick<PartitionImage, "losses" | "restoreGaps"> | undefined {
     return topicNamed(this.#image(), topic)?.partitions[partition];
   }
 

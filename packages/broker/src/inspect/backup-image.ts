@@ -58,7 +58,7 @@ function withoutThrottledReplicas(topic: TopicImage): TopicImage[] {
 
 /** Keeps the record of losses, by which stored positions in the log are interpreted, and which are open. */
 function withoutNodes(image: PartitionImage): PartitionImage {
-  const { partition, leaderEpoch, losses, lossReview, unclean, replicasWanted = 0 } = image;
+  const { partition, leaderEpoch, losses, lossReview, unclean, restoreGaps, replicasWanted = 0 } = image;
   return {
     leaderEpoch: (Math.floor(leaderEpoch / EPOCH_STEP) + 1) * EPOCH_STEP,
     partition,
@@ -69,6 +69,7 @@ function withoutNodes(image: PartitionImage): PartitionImage {
     replicasWanted: Math.max(replicasWanted, targetReplicas(image).length),
     ...(losses && { losses }),
     ...(lossReview && { lossReview }),
+    ...(restoreGaps && { restoreGaps }),
     ...(unclean?.last && { unclean: { requested: false, offers: [], last: unclean.last } }),
   };
 }

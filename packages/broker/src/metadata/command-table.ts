@@ -148,7 +148,8 @@ const COMMANDS: { readonly [Kind in CommandKind]: CommandDefinition<Kind> } = {
     apply: applySetDisksStalled,
   },
   createTopic: {
-    level: ({ internal, replicationFactorMin, overRacks, configs, restore, firstLeaderEpoch }) => {
+    level: ({ internal, replicationFactorMin, overRacks, configs, restore, firstLeaderEpoch, restoreGaps }) => {
+      if (restoreGaps !== undefined) return LEVELS.safeDefaults;
       if (firstLeaderEpoch !== undefined) return LEVELS.sealedSegments;
       if (restore !== undefined) return LEVELS.backup;
       if (internal) return LEVELS.transactions;

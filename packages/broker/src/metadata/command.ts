@@ -1,7 +1,7 @@
 import type { NodeId } from "@chronik/raft-core";
 import type { Address } from "../ports.ts";
 import type { AccessChange } from "./access.ts";
-import type { DesiredRole, Endpoint, SealedRecords, TopicId } from "./image.ts";
+import type { DesiredRole, Endpoint, RestoreGap, SealedRecords, TopicId } from "./image.ts";
 
 /**
  * An entry of the metadata log. Every node applies it with the same deterministic function to the image produced by all
@@ -139,6 +139,8 @@ export interface CreateTopic {
    * feature level `sealedSegments`. Default: 0.
    */
   readonly firstLeaderEpoch?: number;
+  /** By partition, see `PartitionImage.restoreGaps`. Requires feature level `safeDefaults`. */
+  readonly restoreGaps?: readonly (readonly RestoreGap[])[];
   /** … or the replicas of each partition, by partition number. */
   readonly assignments: readonly (readonly NodeId[])[] | null;
   readonly configs: readonly { readonly name: string; readonly value: string }[];

@@ -225,6 +225,17 @@ export interface PartitionImage {
   readonly tieredStartOffset?: number;
   /** Absent until the backup has sealed records of the partition. */
   readonly sealed?: SealedRecords;
+  /** Where restores have continued the log, oldest first. Absent unless one has since feature level `safeDefaults`. */
+  readonly restoreGaps?: readonly RestoreGap[];
+}
+
+/** The offsets that a restore has skipped, because clients may know them from the log that it replaces (ADR 68). */
+export interface RestoreGap {
+  readonly firstOffset: number;
+  /** Exclusive. It equals the first offset if nothing was skipped. */
+  readonly endOffset: number;
+  /** The first epoch after the restore. Those of the replaced log are lower. */
+  readonly leaderEpoch: number;
 }
 
 /** The prefix of a partition that the backup has stored in segments. See `sealed-records.ts`. */

@@ -111,6 +111,7 @@ export {
   type NodeRegistration,
   type PartitionImage,
   type PendingRebalance,
+  type RestoreGap,
   type TopicId,
   type TopicImage,
   topicNamed,

@@ -59,7 +59,20 @@ export function withLoss(
   const loss = { leaderEpoch, endOffset, ...(hasReturned && { returned: { lastEpoch, endOffset: log.endOffset } }) };
   const lossReview = { acknowledgedEpoch: -1, ...partition.lossReview, isOpen: true };
   const review = featureLevel >= LEVELS.safeguards && { lossReview };
-  return { ...partition, ...start, ...review, unclean, losses: bounded([...earlier, loss]) };
+  // Nor may they count as skipped.
+  const restoreGaps = partition.restoreGaps?.map((gap) => ({
+    ...gap,
+    firstOffset: Math.min(gap.firstOffset, endOffset),
+    endOffset: Math.min(gap.endOffset, endOffset),
+  }));
+  return {
+    ...partition,
+    ...start,
+    ...review,
+    ...(restoreGaps && { restoreGaps }),
+    unclean,
+    losses: bounded([...earlier, loss]),
+  };
 }
 
 /** The losses of a partition that no operator has acknowledged, taken together. */
@@ -90,7 +103,9 @@ function unacknowledgedLogLoss(image: PartitionImage): UnacknowledgedLoss | null
   const { acknowledgedEpoch = -1, isOpen = false } = image.lossReview ?? {};
   if (!last || last.leaderEpoch <= acknowledgedEpoch) return null;
   // Below feature level `safeOperations`, only the last loss is recorded.
-  const firstOffset = Math.min(last.endOffset, firstLostOffset(image, acknowledgedEpoch));
+  const offset = Math.min(last.endOffset, firstLostOffset(image, acknowledgedEpoch));
+  // The records that a restore lacks are those of its gap.
+  const firstOffset = image.restoreGaps?.find(({ endOffset }) => endOffset === offset)?.firstOffset ?? offset;
   return { partition: image.partition, leaderEpoch: last.leaderEpoch, firstOffset, isOpen };
 }
 

@@ -19,7 +19,7 @@ import { readDesiredRole, readRegistration, writeDesiredRole, writeRegistration 
 import { PersistentMap } from "./persistent-map.ts";
 import type { AppliedRequest } from "./request-window.ts";
 import { readSealed, writeSealed } from "./sealed-records-codec.ts";
-import { readDeletion, writeDeletion } from "./topic-codec.ts";
+import { readDeletion, readRestoreGap, writeDeletion, writeRestoreGap } from "./topic-codec.ts";
 import {
   corrupt,
   decodeStrictly,
@@ -241,6 +241,7 @@ function writePartition(partition: PartitionImage): WirePartition {
     ...(tieredStartOffset === undefined ? {} : { tieredStartOffset: uint64(tieredStartOffset, "start offset") }),
     ...(partition.sealed && { sealed: writeSealed(partition.sealed) }),
     ...(lossReview && { lossReview: writeLossReview(lossReview) }),
+    ...(partition.restoreGaps && { restoreGaps: partition.restoreGaps.map(writeRestoreGap) }),
     losses: losses.map(({ leaderEpoch, endOffset, returned }) => ({
       leaderEpoch: uint32(leaderEpoch, "leader epoch"),
       endOffset: uint64(endOffset, "end offset"),
@@ -276,6 +277,7 @@ function readPartition(message: WirePartition, partition: number): PartitionImag
     ...(message.sealed && { sealed: readSealed(message.sealed) }),
     ...(message.losses?.length ? { losses: message.losses.map(readLoss) } : {}),
     ...(message.lossReview && { lossReview: readLossReview(message.lossReview) }),
+    ...(message.restoreGaps?.length ? { restoreGaps: message.restoreGaps.map(readRestoreGap) } : {}),
   };
 }
 

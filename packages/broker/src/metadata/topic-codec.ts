@@ -1,6 +1,6 @@
 import type { CreatePartitions, CreateTopic } from "./command.ts";
 import type { chronik } from "./generated/metadata.js";
-import type { TopicDeletion } from "./image.ts";
+import type { RestoreGap, TopicDeletion } from "./image.ts";
 import { readInteger, readTopicId, sint32, uint32, uint64, writeTopicId } from "./wire.ts";
 
 export function writeCreateTopic(command: CreateTopic): chronik.metadata.v1.CreateTopic.$Properties {
@@ -17,6 +17,7 @@ export function writeCreateTopic(command: CreateTopic): chronik.metadata.v1.Crea
     ...(command.internal ? { internal: true } : {}),
     ...(command.restore ? { restore: command.restore } : {}),
     ...(command.firstLeaderEpoch ? { firstLeaderEpoch: uint32(command.firstLeaderEpoch, "leader epoch") } : {}),
+    restoreGaps: (command.restoreGaps ?? []).map((gaps) => ({ gaps: gaps.map(writeRestoreGap) })),
     ...writeAssignments(command),
     configs: command.configs.map(({ name, value }) => ({ name, value })),
   };
@@ -35,9 +36,25 @@ export function readCreateTopic(message: chronik.metadata.v1.CreateTopic.$Proper
     ...(message.internal ? { internal: true } : {}),
     ...(message.restore ? { restore: message.restore } : {}),
     ...(message.firstLeaderEpoch ? { firstLeaderEpoch: message.firstLeaderEpoch } : {}),
+    ...(message.restoreGaps?.length
+      ? { restoreGaps: message.restoreGaps.map(({ gaps }) => (gaps ?? []).map(readRestoreGap)) }
+      : {}),
     assignments: readAssignments(message),
     configs: (message.configs ?? []).map(({ name, value }) => ({ name: name ?? "", value: value ?? "" })),
   };
+}
+
+export function writeRestoreGap(gap: RestoreGap): chronik.metadata.v1.RestoreGap.$Properties {
+  return {
+    firstOffset: uint64(gap.firstOffset, "first offset"),
+    endOffset: uint64(gap.endOffset, "end offset"),
+    leaderEpoch: uint32(gap.leaderEpoch, "leader epoch"),
+  };
+}
+
+export function readRestoreGap(message: chronik.metadata.v1.RestoreGap.$Properties): RestoreGap {
+  const { firstOffset, endOffset, leaderEpoch } = message;
+  return { firstOffset: readInteger(firstOffset), endOffset: readInteger(endOffset), leaderEpoch: leaderEpoch ?? 0 };
 }
 
 export function writeCreatePartitions(command: CreatePartitions): chronik.metadata.v1.CreatePartitions.$Properties {

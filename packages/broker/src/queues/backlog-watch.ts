@@ -1,3 +1,4 @@
+import { countOffsets } from "@chronik/kafka-protocol/internal";
 import type { TimerHandle } from "@chronik/wal";
 import { mapConcurrently } from "../map-concurrently.ts";
 import { type QueueGroup, queueGroups } from "../metadata/index.ts";
@@ -119,9 +120,10 @@ export class BacklogWatch implements RetentionLimits {
     // Otherwise each idle queue of an earlier release would read the groups of all others, at every check.
     const isLikely = ({ groupId, role }: QueueGroup) => role !== "possible" || !image().topicIdByName.has(groupId);
     const groups = all.filter((group) => isOfInterest(group) || (!isServed && isLikely(group)));
+    const countFrom = (offset: number) => countOffsets(partition.image.restoreGaps, offset, highWatermark);
     progress.positions(key, groups, (positions) => {
       const backlogs = (positions ?? []).flatMap(({ groupId, startOffset, finishedCount }): QueueBacklog | [] => {
-        const count = Math.min(highWatermark - startOffset - finishedCount, highWatermark - partition.startOffset);
+        const count = Math.min(countFrom(startOffset) - finishedCount, countFrom(partition.startOffset));
         const isRetained = groupId === retainedFor && startOffset <= retained!.startOffset;
         const state = isPaused(groupId) ? "paused" : hasWorkers(groupId) ? "working" : "unattended";
         return count > 0 && (isRetained || state !== "working") ? { topic, groupId, count, state, isRetained } : [];

@@ -1,3 +1,4 @@
+import { countOffsets } from "@chronik/kafka-protocol/internal";
 import type { ShareOffsetSources } from "../groups/index.ts";
 import { mapConcurrently } from "../map-concurrently.ts";
 import { type QueueGroup, queueGroups, SHARE_STATE_TOPIC, type TopicImage, topicNamed } from "../metadata/index.ts";
@@ -71,8 +72,9 @@ export class QueueProgress implements TargetProgress {
     const check = (partition: number, checked: (isFinished: boolean) => void) => {
       const endOffset = endOffsets[partition]!;
       if (endOffset === 0) return checked(true);
+      const gaps = topic.partitions[partition]?.restoreGaps;
       this.positions({ topicId: topic.topicId, partition }, groups, (positions) =>
-        checked(positions?.some(({ startOffset }) => startOffset >= endOffset) === true),
+        checked(positions?.some(({ startOffset }) => countOffsets(gaps, startOffset, endOffset) === 0) === true),
       );
     };
     mapConcurrently([...endOffsets.keys()], check, (results) => done(!results.includes(false)));

@@ -1,3 +1,4 @@
+import { countOffsets, type OffsetGap } from "@chronik/kafka-protocol/internal";
 import { firstLostOffset, type MetadataImage } from "../metadata/index.ts";
 import type { SharePartitionKey, ShareStateSummary } from "./ports.ts";
 
@@ -15,11 +16,12 @@ export function withoutLostRecords(
   return { ...summary, startOffset: Math.min(summary.startOffset, lostOffset), deliveryCompleteCount: 0 };
 }
 
-/** Returns the number of offsets that are neither acknowledged nor archived, or -1 if it is unknown. */
+/** Returns the number of offsets outside the gaps that are neither acknowledged nor archived, or -1 if it is unknown. */
 export function shareLag(
   { startOffset, deliveryCompleteCount }: ShareStateSummary,
   endOffset: number | undefined,
+  gaps?: readonly OffsetGap[],
 ): number {
   if (startOffset < 0 || deliveryCompleteCount < 0 || endOffset === undefined) return -1;
-  return Math.max(0, endOffset - startOffset - deliveryCompleteCount);
+  return Math.max(0, countOffsets(gaps, startOffset, endOffset) - deliveryCompleteCount);
 }

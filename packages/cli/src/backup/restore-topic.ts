@@ -1,14 +1,9 @@
 import { randomUUID } from "node:crypto";
 import { timeText } from "@chronik/backup";
-import { type Cluster, scheduleTopicOf } from "@chronik/client";
+import type { Cluster } from "@chronik/client";
 import { counted } from "@chronik/common";
 import type { RequestInputOf, ResponseOf } from "@chronik/kafka-protocol";
-import {
-  defaultDeadLetterTopic,
-  describeTopicRestore,
-  parseRedriveGroupId,
-  restoreTopic as restoreTopicApi,
-} from "@chronik/kafka-protocol/internal";
+import { describeTopicRestore, restoreTopic as restoreTopicApi } from "@chronik/kafka-protocol/internal";
 import { type ConfirmFlags, confirm } from "../confirm.ts";
 import { DRY_RUN } from "../destructive-change.ts";
 import { type Output, printOutcome } from "../output.ts";
@@ -24,9 +19,6 @@ export interface RestoreTopicFlags extends CommandFlags, ConfirmFlags, PointFlag
   readonly recordsOnly?: true;
   readonly config: readonly { readonly name: string; readonly value: string }[];
 }
-
-const STOP_CONSUMERS =
-  "stop the topic's consumers first; one that keeps running can be ahead of the restored log and skip new records";
 
 const RETENTION_LIMITS = ["retention.ms", "retention.bytes"];
 
@@ -49,16 +41,14 @@ export function restoreTopic(flags: RestoreTopicFlags, output: Output): Promise<
     // The plan's warnings advise these, also for a companion. Unlike other settings, they cannot harm one.
     const keeping = configs.filter(({ name, value }) => RETENTION_LIMITS.includes(name) && value === "-1");
     for (const companion of main.plan.companions) companions.push(await planOf({ ...companion, configs: keeping }));
-    const warnings = [...main.plan.warnings, ...(name === topic && mayHaveConsumers(main) ? [STOP_CONSUMERS] : [])];
-    const shown = { ...main, plan: { ...main.plan, warnings } };
     const lines = [
       `Restore point: ${timeText(main.plan.timeMs)}`,
-      ...planLines(shown, "Topic"),
+      ...planLines(main, "Topic"),
       ...companions.flatMap((each) => planLines(each, "Also topic")),
       ...companions.flatMap((each) => warningLines(each, ` for ${each.request.topic}`)),
-      ...warningLines(shown),
+      ...warningLines(main),
     ];
-    const fields = { ...fieldsOf(shown), ...(companions.length > 0 && { companions: companions.map(fieldsOf) }) };
+    const fields = { ...fieldsOf(main), ...(companions.length > 0 && { companions: companions.map(fieldsOf) }) };
     if (flags.dryRun) {
       printOutcome(output, flags, [...lines, DRY_RUN], { ...fields, result: "wouldRestore" });
       return 0;
@@ -79,16 +69,6 @@ export function restoreTopic(flags: RestoreTopicFlags, output: Output): Promise<
     printOutcome(output, flags, done, { ...fields, result: "restored" });
     return 0;
   });
-}
-
-/**
- * Whether a client may keep its own position in the topic, which neither a share group's members nor a redrive do. A
- * consumer needs no group, so a topic without groups counts, unless it is named like a queue's companion.
- */
-function mayHaveConsumers({ request: { topic }, plan: { groups, groupCount } }: Planned): boolean {
-  if (groups.some(({ groupId, isShareGroup }) => !isShareGroup && parseRedriveGroupId(groupId) === null)) return true;
-  const isCompanion = topic.endsWith(scheduleTopicOf("")) || topic.startsWith(defaultDeadLetterTopic(""));
-  return groups.length === 0 && !(isCompanion && groupCount === 0);
 }
 
 async function awaitRestore(cluster: Cluster, { request: { name }, plan }: Planned, topicId: string): Promise<void> {

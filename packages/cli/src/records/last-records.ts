@@ -2,10 +2,13 @@ import {
   type Cluster,
   type ConsumedRecord,
   keyOf,
+  type OffsetGaps,
   PartitionReader,
   type PartitionReaderOptions,
+  readOffsetGaps,
   type TopicPartition,
 } from "@chronik/client";
+import { offsetBefore } from "@chronik/kafka-protocol/internal";
 import type { Interruption } from "../interruption.ts";
 
 export interface LastRecordsOptions extends PartitionReaderOptions {
@@ -26,19 +29,21 @@ export async function readLastRecords(
   partitions: readonly TopicPartition[],
   options: LastRecordsOptions,
 ): Promise<ConsumedRecord[]> {
-  const tails = await Promise.all(partitions.map((partition) => readTail(cluster, partition, options)));
+  const gaps = await readOffsetGaps(cluster, partitions);
+  const tails = await Promise.all(partitions.map((partition) => readTail(cluster, partition, gaps, options)));
   return newestOf(tails, options.count);
 }
 
 async function readTail(
   cluster: Cluster,
   partition: TopicPartition,
+  gaps: OffsetGaps,
   { count, starts, ends, interruption, ...options }: LastRecordsOptions,
 ): Promise<ConsumedRecord[]> {
   const start = starts.get(keyOf(partition))!;
   const end = ends.get(keyOf(partition))!;
   for (let span = count; ; span *= SPAN_GROWTH_FACTOR) {
-    const from = Math.max(start, end - span);
+    const from = Math.max(start, offsetBefore(gaps.get(keyOf(partition)), end, span));
     const records: ConsumedRecord[] = [];
     const reader = new PartitionReader(cluster, [{ ...partition, offset: from, end }], options);
     while (!reader.isDone) {

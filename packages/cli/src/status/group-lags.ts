@@ -10,6 +10,7 @@ import {
   offsetsOnLeader,
   readGroupView,
   readLags,
+  readOffsetGaps,
   shareOffsetsOn,
   within,
 } from "@chronik/client";
@@ -40,7 +41,12 @@ export async function readGroupLags(
     if (groups.some((group) => consumedTopics(group).some((topic) => offline.has(topic)))) return null;
     const found = await within(
       TIMEOUT_MS,
-      readLags(groups, partitions, (wanted, timestamp) => readOffsets(cluster, wanted, timestamp)),
+      readLags(
+        groups,
+        partitions,
+        (wanted, timestamp) => readOffsets(cluster, wanted, timestamp),
+        (consumed) => readOffsetGaps(cluster, consumed),
+      ),
     );
     const lags = found.flatMap((own, index) => {
       return own.length === 0

@@ -8,12 +8,14 @@ import {
   jobLossOfTrim,
   keyOf,
   type OffsetSpec,
+  readOffsetGaps,
   rejectPastEnd,
   requireUnprotected,
   selectPartitions,
   trimPartitions,
 } from "@chronik/client";
 import { counted } from "@chronik/common";
+import { countOffsets } from "@chronik/kafka-protocol/internal";
 import type { ConfirmFlags } from "../confirm.ts";
 import { previewAndApply } from "../destructive-change.ts";
 import { note } from "../note.ts";
@@ -57,8 +59,9 @@ export function trimTopic(topic: string, flags: TrimFlags, output: Output): Prom
     });
     const trims = items.filter(({ from, to }) => to > from).map((each) => ({ ...each, offset: each.to }));
     if (trims.length > 0) for (const warning of await jobLossOfTrim(cluster, topic, trims)) note(warning);
+    const gaps = await readOffsetGaps(cluster, trims);
     // Offsets also count transaction markers and records that compaction has removed.
-    const offsets = items.reduce((sum, { from, to }) => sum + to - from, 0);
+    const offsets = trims.reduce((sum, each) => sum + countOffsets(gaps.get(keyOf(each)), each.from, each.to), 0);
     const what = `${offsets === 0 ? "no records" : `up to ${counted(offsets, "record")}`} of topic ${topic}`;
     const change = {
       verb: "Delete",

@@ -1,6 +1,7 @@
 import { ClientError } from "../client-error.ts";
 import { type Cluster, withRetries } from "../cluster.ts";
 import { readShareOffsets } from "../share/admin-offsets.ts";
+import { readOffsetGaps } from "../topics/offset-gaps.ts";
 import { findAvailableOffsets } from "../topics/offsets.ts";
 import { keyOf, type TopicPartition } from "../topics/partitions.ts";
 import { consumedTopics, type PartitionLag, readLags } from "./group-lag.ts";
@@ -26,10 +27,15 @@ export async function describeGroup(cluster: Cluster, group: string): Promise<Gr
   if (!exists) throw unknownGroup(group);
   const owners = ownersOf(found);
   const existing = await findPartitionsOf(cluster, consumedTopics(found));
-  const [lags] = await readLags([found], existing, (wanted, timestamp) => {
-    const online = wanted.filter(({ isOnline }) => isOnline);
-    return findAvailableOffsets(cluster, online, timestamp);
-  });
+  const [lags] = await readLags(
+    [found],
+    existing,
+    (wanted, timestamp) => {
+      const online = wanted.filter(({ isOnline }) => isOnline);
+      return findAvailableOffsets(cluster, online, timestamp);
+    },
+    (consumed) => readOffsetGaps(cluster, consumed),
+  );
   const partitions = lags!.map((each) => ({ ...each, member: owners.get(keyOf(each)) ?? null }));
   return { group, type, state, members, partitions };
 }

@@ -15,6 +15,7 @@ it("counts the retained records of partitions without a committed offset", async
       const online = wanted.map(keyOf).filter((key) => key !== "subscribed-1");
       return new Map(online.map((key) => [key, time === EARLIEST ? 4 : 10]));
     },
+    async () => new Map(),
   );
   expect(lags!.map((each) => [keyOf(each), each.committed, each.lag])).toEqual([
     ["deleted-0", 9, null],
@@ -28,6 +29,18 @@ it("counts the retained records of partitions without a committed offset", async
 it("does not count deleted records in the lag of a share group", async () => {
   const committed = [{ topic: "jobs", partition: 0, offset: 10, lag: 95 }];
   const lookUp = async (_: unknown, time: number) => new Map([["jobs-0", time === EARLIEST ? 100 : 105]]);
-  const [lags] = await readLags([{ type: "share", committed, members: [] }], committed, lookUp);
+  const [lags] = await readLags([{ type: "share", committed, members: [] }], committed, lookUp, async () => new Map());
   expect(lags).toMatchObject([{ committed: 10, lag: 5 }]);
+});
+
+it.each([
+  [3, 7],
+  [500, 5],
+  [1002, 3],
+])("does not count the gap of a restore in the lag at offset %i", async (offset, lag) => {
+  const committed = [{ topic: "orders", partition: 0, offset }];
+  const gaps = new Map([["orders-0", [{ firstOffset: 5, endOffset: 1000 }]]]);
+  const lookUp = async () => new Map([["orders-0", 1005]]);
+  const [lags] = await readLags([{ committed, members: [] }], committed, lookUp, async () => gaps);
+  expect(lags).toMatchObject([{ committed: offset, end: 1005, lag }]);
 });

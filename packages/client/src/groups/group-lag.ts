@@ -1,5 +1,8 @@
 /** Consumer lag, computed the same way for the commands and the console. */
+
 import { groupBy } from "@chronik/common";
+import { countOffsets } from "@chronik/kafka-protocol/internal";
+import type { OffsetGaps } from "../topics/offset-gaps.ts";
 import { EARLIEST, LATEST } from "../topics/offsets.ts";
 import { comparePartitions, keyOf, type TopicPartition } from "../topics/partitions.ts";
 import type { GroupOffset } from "./group-offsets.ts";
@@ -46,6 +49,7 @@ export async function readLags<Partition extends TopicPartition>(
   groups: readonly GroupPositions[],
   existing: readonly Partition[],
   lookUp: LookUpOffsets<Partition>,
+  readGaps: (partitions: readonly Partition[]) => Promise<OffsetGaps>,
 ): Promise<PartitionLag[][]> {
   const byTopic = groupBy(existing, ({ topic }) => topic);
   const consumed = new Set<Partition>();
@@ -63,7 +67,11 @@ export async function readLags<Partition extends TopicPartition>(
   });
   const find = async (partitions: ReadonlySet<Partition>, timestamp: number) =>
     partitions.size === 0 ? new Map<string, number>() : lookUp([...partitions], timestamp);
-  const [starts, ends] = await Promise.all([find(withStart, EARLIEST), find(consumed, LATEST)]);
+  const [starts, ends, gaps] = await Promise.all([
+    find(withStart, EARLIEST),
+    find(consumed, LATEST),
+    readGaps([...consumed]),
+  ]);
   return positions.map((own, index) =>
     own.map(({ topic, partition, offset: committed, lag: reported }) => {
       const key = keyOf({ topic, partition });
@@ -71,9 +79,10 @@ export async function readLags<Partition extends TopicPartition>(
       const end = ends.get(key) ?? null;
       const isShare = groups[index]!.type === "share";
       const from = committed ?? (isShare ? null : start);
-      const lag = reported ?? (from === null || end === null ? null : Math.max(0, end - from));
+      const lag = reported ?? (from === null || end === null ? null : countOffsets(gaps.get(key), from, end));
       // Without members, nothing advances a share group's start offset past the records that were deleted.
-      const retained = isShare && start !== null && end !== null ? Math.max(0, end - start) : Number.POSITIVE_INFINITY;
+      const retained =
+        isShare && start !== null && end !== null ? countOffsets(gaps.get(key), start, end) : Number.POSITIVE_INFINITY;
       return { topic, partition, committed, end, lag: lag && Math.min(lag, retained) };
     }),
   );

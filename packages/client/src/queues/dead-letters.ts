@@ -2,7 +2,8 @@ import type { DecodedRecord, RecordHeader } from "@chronik/kafka-protocol";
 import { countRemaining } from "@chronik/kafka-protocol/internal";
 import { ClientError } from "../client-error.ts";
 import type { Cluster } from "../cluster.ts";
-import { findPartitions } from "../topics/partitions.ts";
+import { readOffsetGaps } from "../topics/offset-gaps.ts";
+import { findPartitions, keyOf } from "../topics/partitions.ts";
 import { type Failure, failureIn, jobHeadersIn, jobIdIn, jobKeyOf } from "./dead-letter-headers.ts";
 import { checkLimit, type DeadLetterLog, idOf, openDeadLetterLogs, parseId, readPages } from "./dead-letter-log.ts";
 import { checkJobId } from "./job-entry.ts";
@@ -116,7 +117,8 @@ async function countIn(cluster: Cluster, log: DeadLetterLog): Promise<DeadLetter
     if (page.letters.length > 0) pageCount++;
     isShared ||= page.isShared;
     if (isShared || pageCount < SAMPLE_PAGES) continue;
-    const unreadCount = countRemaining(log.progress, [page.nextOffset, log.end]);
+    const gaps = (await readOffsetGaps(cluster, [log])).get(keyOf(log));
+    const unreadCount = countRemaining(log.progress, [page.nextOffset, log.end], gaps);
     return { count: count + unreadCount, isEstimate: unreadCount > 0 };
   }
   return { count, isEstimate: false };

@@ -1,9 +1,11 @@
+import { countOffsets } from "@chronik/kafka-protocol/internal";
 import { ClientError } from "../client-error.ts";
 import type { Cluster } from "../cluster.ts";
 import type { Config } from "../configs/configs.ts";
 import { linkTo } from "../groups/group-description.ts";
 import type { GroupOffset } from "../groups/group-offsets.ts";
 import { readShareOffsets } from "../share/admin-offsets.ts";
+import { readOffsetGaps } from "../topics/offset-gaps.ts";
 import { LATEST } from "../topics/offsets.ts";
 import { findPartitions, keyOf, type TopicPartition } from "../topics/partitions.ts";
 import { countDeadLetters } from "./dead-letters.ts";
@@ -128,9 +130,10 @@ async function countUnfinished(cluster: Cluster, queue: QueueName): Promise<Unfi
       readOffsets(cluster, some, { timestamp: LATEST, isolation: "read_uncommitted" }),
     ]);
   const partitions = new PartialRead();
-  const [parts, offsets] = await Promise.all([
+  const [parts, offsets, gaps] = await Promise.all([
     partitions.readAll(cluster, keys, (some, timeoutMs) => readSoon(`topic ${topic}`, () => read(some), timeoutMs)),
     readStartOffsets(cluster, queue),
+    readOffsetGaps(cluster, keys),
   ]);
   const led = parts.flatMap(([states]) => states);
   const ends = new Map(parts.flatMap(([, own]) => [...own]));
@@ -143,8 +146,9 @@ async function countUnfinished(cluster: Cluster, queue: QueueName): Promise<Unfi
   for (const partition of led) {
     const end = ends.get(keyOf(partition))!;
     const { offset, lag } = offsets.get(keyOf(partition)) ?? { offset: skipsExisting ? end : 0 };
+    const countFrom = (from: number) => countOffsets(gaps.get(keyOf(partition)), from, end);
     // Without members, nothing advances the start offset past the records that retention has deleted.
-    unfinished += Math.max(0, Math.min(lag ?? end - offset!, end - partition.logStartOffset));
+    unfinished += Math.max(0, Math.min(lag ?? countFrom(offset!), countFrom(partition.logStartOffset)));
     acquired += partition.state?.acquiredRecords ?? 0;
   }
   const reportsState = led.every(({ state }) => state !== null);

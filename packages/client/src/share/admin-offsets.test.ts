@@ -30,9 +30,14 @@ it("takes the lag from the coordinator, and reports none without a start offset 
   const groups = (["share", "consumer"] as const).map((type) => {
     return { type, committed: type === "share" ? committed : [], members: [{ topics: ["jobs"] }] };
   });
-  const lags = await readLags(groups, existing, async (wanted, timestamp) => {
-    return new Map(wanted.map((each) => [keyOf(each), timestamp === LATEST ? 10 : 0]));
-  });
+  const lags = await readLags(
+    groups,
+    existing,
+    async (wanted, timestamp) => {
+      return new Map(wanted.map((each) => [keyOf(each), timestamp === LATEST ? 10 : 0]));
+    },
+    async () => new Map(),
+  );
   expect(lags.map((own) => own.map(({ lag }) => lag))).toEqual([[3, 8, null, null, null], Array(5).fill(10)]);
 });
 

@@ -1,10 +1,8 @@
 import { expect, test } from "vitest";
-import { bytes, count, counted, distance, fromNow, sum, time } from "./format.ts";
+import { bytes, count, counted, fromNow, sum, time } from "./format.ts";
 
 test("numbers keep all digits, even beyond JavaScript's precision", () => {
   expect(count("9223372036854775807")).toBe("9,223,372,036,854,775,807");
-  expect(distance("1", "9223372036854775807")).toBe(9223372036854775806n);
-  expect(distance(null, "3")).toBeNull();
   expect(sum(["2", null, 3n])).toBe(5n);
 });
 

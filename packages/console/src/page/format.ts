@@ -70,11 +70,6 @@ function padded(value: number, length = 2): string {
   return String(value).padStart(length, "0");
 }
 
-/** Returns the number of offsets between two positions, or null if either is unknown. */
-export function distance(start: string | null, end: string | null): bigint | null {
-  return start === null || end === null ? null : BigInt(end) - BigInt(start);
-}
-
 /** Sums the values, treating null as 0. */
 export function sum(values: Iterable<bigint | string | null>): bigint {
   let total = 0n;

@@ -135,6 +135,7 @@ export function detailsOf(topic: MockTopic, offset: number, limit: number): Topi
         isr: partition % 4 === 3 ? replicas.slice(0, 2) : replicas,
         startOffset: "0",
         endOffset: String(topic.recordCount),
+        recordCount: String(topic.recordCount),
       };
     }),
     configsDenied: null,

@@ -5,6 +5,8 @@
  * lost ones (ADR 51). Clients write it, and brokers read it for a metric.
  */
 
+import { countOffsets, type OffsetGap } from "../operations/describe-offset-gaps.ts";
+
 /** The end is exclusive. */
 export type OffsetRange = readonly [start: number, end: number];
 /** The offsets that hold no remaining dead letter of the queue. Ranges are sorted and do not touch. */
@@ -60,9 +62,13 @@ export function mergeRanges(ranges: readonly OffsetRange[]): RedriveProgress {
 }
 
 /** Returns the number of offsets in a range that the progress does not cover. */
-export function countRemaining(progress: RedriveProgress, [start, end]: OffsetRange): number {
-  let count = Math.max(0, end - start);
-  for (const range of progress) count -= Math.max(0, Math.min(end, range[1]) - Math.max(start, range[0]));
+export function countRemaining(
+  progress: RedriveProgress,
+  [start, end]: OffsetRange,
+  gaps?: readonly OffsetGap[],
+): number {
+  let count = countOffsets(gaps, start, end);
+  for (const range of progress) count -= countOffsets(gaps, Math.max(start, range[0]), Math.min(end, range[1]));
   return count;
 }
 

@@ -13,12 +13,14 @@ import {
 import { cancelReassignments } from "./cancel-reassignments.ts";
 import { checkReassignments } from "./check-reassignments.ts";
 import { describeHealth } from "./describe-health.ts";
+import { describeOffsetGaps } from "./describe-offset-gaps.ts";
 import { describeQueue } from "./describe-queue.ts";
 import { discardDeletedTopics } from "./discard-deleted-topics.ts";
 import { listDelayedJobs, listUnfinishedJobs } from "./list-jobs.ts";
 import { initializeShareState, removeJobs } from "./remove-jobs.ts";
 
 export * from "./backup.ts";
+export * from "./describe-offset-gaps.ts";
 export * from "./list-jobs.ts";
 export type { Operation } from "./operation.ts";
 export * from "./remove-jobs.ts";
@@ -48,6 +50,7 @@ const declared = [
   releaseHolds,
   removeJobs,
   initializeShareState,
+  describeOffsetGaps,
 ] as const;
 
 export type AnyOperation = (typeof declared)[number];

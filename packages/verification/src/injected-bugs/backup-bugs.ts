@@ -38,6 +38,12 @@ const BUGS: readonly InjectedBug[] = [
     replace: '"abort";',
   },
   {
+    name: "a restored cluster continues at the end of its restore point",
+    package: "backup",
+    find: "return Math.max(chain.endOffset, this.#endOffsets[partition] ?? 0) + this.#margin;",
+    replace: "return chain.endOffset;",
+  },
+  {
     name: "a segment is removed before its upload",
     package: "backup",
     find: "if (!(yield* this.#sealer.sealThrough(partition, endOffset))) return null;",

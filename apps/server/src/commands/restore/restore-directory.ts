@@ -133,8 +133,7 @@ export async function restoreDirectory(flags: RestoreFlags, output: Output): Pro
           `It holds those records in ${url}. If you discard it, run chronik backup release ${clusterId} against the ` +
           "cluster that writes that backup.",
       ),
-      "Further nodes need that id as --cluster-id. Restart all clients of the original cluster before they can connect:",
-      "a consumer that keeps running is ahead of the restored logs and could skip new records.",
+      "Further nodes need that id as --cluster-id. New records get offsets beyond those that the original may have used.",
     ];
     printOutcome(output, flags, next, { ...summary, clusterId, nodeId, held: claims.held, result: "restored" });
     return 0;

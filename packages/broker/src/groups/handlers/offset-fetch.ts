@@ -1,9 +1,10 @@
 import { errorCodes, offsetFetch, type RequestOf, type ResponseInputOf, ZERO_UUID } from "@chronik/kafka-protocol";
+import { parseRedriveGroupId } from "@chronik/kafka-protocol/internal";
 import { mapConcurrently } from "../../map-concurrently.ts";
 import { type ElementOf, type Handler, handler } from "../../requests/index.ts";
 import type { GroupCoordinator } from "../group-coordinator.ts";
 import type { CommittedOffset } from "../group-metadata.ts";
-import { rewound } from "../lost-offsets.ts";
+import { pastGaps, rewound } from "../lost-offsets.ts";
 import type { FetchedTopic } from "../offset-messages.ts";
 
 type Request = RequestOf<typeof offsetFetch>;
@@ -94,7 +95,9 @@ function fetchOne(groups: GroupCoordinator, wanted: Wanted, done: (response: Gro
   });
   groups.fetchOffsets({ groupId, topics: known ?? null, requireStable, member }, ({ errorCode, topics }) => {
     if (errorCode !== errorCodes.NONE) return done({ groupId, errorCode });
-    const fetched = topics.flatMap((topic) => topicResponse(groups, topic, { byId, all: wanted.topics === null }));
+    const fetched = topics.flatMap((topic) =>
+      topicResponse(groups, topic, { groupId, byId, all: wanted.topics === null }),
+    );
     const isUnstable = (each: PartitionResponse) => each.errorCode === errorCodes.UNSTABLE_OFFSET_COMMIT;
     if (!wanted.knowsUnstable && fetched.some(({ partitions }) => partitions.some(isUnstable))) {
       return done({ groupId, errorCode: errorCodes.COORDINATOR_LOAD_IN_PROGRESS });
@@ -104,18 +107,22 @@ function fetchOne(groups: GroupCoordinator, wanted: Wanted, done: (response: Gro
   });
 }
 
-function topicResponse(groups: GroupCoordinator, fetched: FetchedTopic, of: { byId: boolean; all: boolean }) {
+function topicResponse(
+  groups: GroupCoordinator,
+  fetched: FetchedTopic,
+  of: { groupId: string; byId: boolean; all: boolean },
+) {
   const topicId = groups.topics.idOf(fetched.topic);
   if (of.byId && topicId === undefined) return [];
   const mayReturn = !of.all && groups.topics.isRestoring?.(fetched.topic) === true;
   const current = fetched.partitions.map(({ partition, committed, isUnstable }) => {
     if (committed === undefined || !isOfTopic(committed, topicId))
       return { partition, committed: undefined, isUnstable: isUnstable || mayReturn };
-    return {
-      partition,
-      committed: rewound(committed, groups.topics.lossesOf?.(fetched.topic, partition) ?? {}),
-      isUnstable,
-    };
+    const image = groups.topics.lossesOf?.(fetched.topic, partition) ?? {};
+    const valid = rewound(committed, image);
+    // The metadata of a redrive group is relative to its offset.
+    const isMovable = image.restoreGaps !== undefined && parseRedriveGroupId(of.groupId) === null;
+    return { partition, committed: isMovable ? pastGaps(valid, image) : valid, isUnstable };
   });
   // A request for all offsets omits partitions that have none.
   const shown = of.all ? current.filter(({ committed, isUnstable }) => isUnstable || committed !== undefined) : current;

@@ -1,5 +1,7 @@
 /** Derives the groups' progress in one topic from a backup of the coordinators' logs. It keeps no other state. */
+
 import { type BatchHeader, decodeRecords, offsetCommitKey, ZERO_UUID } from "@chronik/kafka-protocol";
+import { outsideGaps } from "@chronik/kafka-protocol/internal";
 import type { GroupProgress, PartitionProgress } from "../../backup/index.ts";
 import { loggedBatch } from "../../coordinator/index.ts";
 import { firstLostOffset, type TopicImage } from "../../metadata/index.ts";
@@ -11,7 +13,7 @@ import { decodeRecord, type OffsetRecord } from "../stored-record.ts";
 
 /** A topic in a restore point. */
 export interface ReplayedTopic extends Pick<TopicImage, "topicId" | "name" | "partitions" | "deleted"> {
-  /** The end of each partition. No position is later, because new records will get the offsets from there on. */
+  /** The end of each partition. No position is later, because new records may get the offsets from there on. */
   readonly endOffsets: readonly number[];
 }
 
@@ -124,13 +126,17 @@ export class ShareStateReplay {
     if (state === undefined) return { partition, offset: 0, metadata: "", batches: [] };
     const { partitions, endOffsets } = this.#topic;
     const endOffset = Math.min(endOffsets[partition]!, firstLostOffset(partitions[partition]!, state.leaderEpoch));
-    const batches = state.batches
-      .filter(({ firstOffset }) => firstOffset < endOffset)
-      .map((batch) => ({
-        ...batch,
-        lastOffset: Math.min(batch.lastOffset, endOffset - 1),
-        ...(batch.deliveryState === DELIVERY_STATES.acquired && { deliveryState: DELIVERY_STATES.available }),
-      }));
+    // The coordinator would count a gap as completed records.
+    const batches = state.batches.flatMap((batch) =>
+      outsideGaps(partitions[partition]!.restoreGaps, batch.firstOffset, Math.min(batch.lastOffset + 1, endOffset)).map(
+        (part) => ({
+          ...batch,
+          firstOffset: part.firstOffset,
+          lastOffset: part.endOffset - 1,
+          ...(batch.deliveryState === DELIVERY_STATES.acquired && { deliveryState: DELIVERY_STATES.available }),
+        }),
+      ),
+    );
     return { partition, offset: Math.min(state.startOffset, endOffset), metadata: "", batches };
   }
 }

@@ -33,6 +33,7 @@ export function applyCreateTopic(image: MetadataImage, command: CreateTopic, rul
     partitions: placement.assignments.map((replicas, partition) => ({
       ...newPartition(image, { partition, replicas, ...replicasWanted(command) }),
       leaderEpoch: command.firstLeaderEpoch ?? 0,
+      ...(command.restoreGaps?.[partition]?.length ? { restoreGaps: command.restoreGaps[partition] } : {}),
     })),
     configs,
     ...(command.internal && { internal: true }),

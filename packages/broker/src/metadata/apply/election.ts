@@ -115,6 +115,7 @@ function updateCleanly(before: PartitionImage, update: PartitionUpdate, context:
     ...(before.lossReview === undefined ? {} : { lossReview: before.lossReview }),
     ...(before.tieredStartOffset === undefined ? {} : { tieredStartOffset: before.tieredStartOffset }),
     ...(before.sealed === undefined ? {} : { sealed: before.sealed }),
+    ...(before.restoreGaps === undefined ? {} : { restoreGaps: before.restoreGaps }),
     ...(reassignment === undefined ? {} : { reassignment }),
     ...(suspects.length === 0 ? {} : { unproven: suspects }),
     ...(replicasWanted === undefined ? {} : { replicasWanted }),

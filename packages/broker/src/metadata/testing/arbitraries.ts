@@ -63,6 +63,10 @@ const newTopic = {
 const createTopic = withPlacement(fc.record(newTopic));
 const createInternalTopic = withPlacement(fc.record({ ...newTopic, internal: fc.constant(true as const) }));
 const createRestoredTopic = withPlacement(fc.record({ ...newTopic, restore: fc.string({ minLength: 1 }) }));
+const restoreGap = fc.record({ firstOffset: fc.maxSafeNat(), endOffset: fc.maxSafeNat(), leaderEpoch: uint32 });
+const createTopicWithGaps = withPlacement(
+  fc.record({ ...newTopic, restoreGaps: fc.array(fc.array(restoreGap), { minLength: 1 }) }),
+);
 const createSmallTopic = withPlacement(
   fc.record({ ...newTopic, replicationFactorMin: fc.integer({ min: 1, max: 0x7fff_ffff }) }),
 );
@@ -158,7 +162,7 @@ const commands: { readonly [Kind in CommandKind]: Variants<CommandOf<Kind>> } = 
       ),
     }),
   ],
-  createTopic: [createTopic, createSmallTopic, createInternalTopic, createRestoredTopic],
+  createTopic: [createTopic, createSmallTopic, createInternalTopic, createRestoredTopic, createTopicWithGaps],
   deleteTopic: [
     fc.record({ kind: fc.constant("deleteTopic" as const), topicId }),
     fc.record({ kind: fc.constant("deleteTopic" as const), topicId, timeMs: uint32 }),

@@ -70,7 +70,10 @@ function* remaining(
     const log = source.offsets(topicId, partition);
     const commit = commits?.get(partition);
     const progress = commit === undefined ? [] : progressIn(topicId, image, commit);
-    value += log === undefined ? Number.NaN : countRemaining(progress, [log.logStartOffset ?? 0, log.highWatermark]);
+    value +=
+      log === undefined
+        ? Number.NaN
+        : countRemaining(progress, [log.logStartOffset ?? 0, log.highWatermark], image.restoreGaps);
   }
   // Omit an incomplete sum, which would understate the count.
   if (!Number.isNaN(value)) yield { labels, value };

@@ -1,4 +1,5 @@
 import { ZERO_UUID } from "@chronik/kafka-protocol";
+import { countOffsets } from "@chronik/kafka-protocol/internal";
 import type { CommittedOffset, GroupCoordinator } from "../../groups/index.ts";
 import { memberCountOf, rewound } from "../../groups/index.ts";
 import { type MetadataImage, type TopicImage, topicNamed } from "../../metadata/index.ts";
@@ -98,7 +99,8 @@ function* positionsIn(
     const committed = commit !== undefined && isCurrent(commit) ? rewound(commit, image).offset : undefined;
     const log = source.offsets(topicId, partition);
     const from = committed ?? log?.logStartOffset;
-    const lag = log === undefined || from === undefined ? undefined : Math.max(0, log.highWatermark - from);
+    const lag =
+      log === undefined || from === undefined ? undefined : countOffsets(image.restoreGaps, from, log.highWatermark);
     yield { partition, committed, lag };
   }
 }

@@ -1,3 +1,4 @@
+import { countOffsets } from "@chronik/kafka-protocol/internal";
 import type { NodeId } from "@chronik/raft-core";
 import { neededInSync } from "../../metadata/index.ts";
 import type { Partition } from "../../partitions/index.ts";
@@ -49,7 +50,7 @@ export class ReplicaTally {
   #addLag(partition: Partition, node: NodeId): void {
     const endOffset = partition.followerEndOffset(node);
     if (endOffset === undefined) return;
-    const behind = Math.max(0, partition.replica.logEndOffset - endOffset);
+    const behind = countOffsets(partition.image.restoreGaps, endOffset, partition.replica.logEndOffset);
     const lag = this.lags.get(node);
     if (lag === undefined) this.lags.set(node, { mostRecords: behind, records: behind });
     else {

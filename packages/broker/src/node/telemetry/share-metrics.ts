@@ -1,3 +1,4 @@
+import { countOffsets } from "@chronik/kafka-protocol/internal";
 import type { ShareGroupSummary } from "../../groups/index.ts";
 import { counter, gauge, type Metric, type Sample } from "../../metrics/index.ts";
 import type { DeliveryCounters, ShareSubsystem } from "../../share/index.ts";
@@ -79,15 +80,16 @@ function metric(name: string, help: string, labels: readonly string[], samples: 
 function* lags(source: ShareSource): Iterable<Sample> {
   const sums = new Map<string, { labels: Sample["labels"]; value: number }>();
   for (const { key, state } of source.shareGroups()?.coordinator.storedStates() ?? []) {
-    const topic = source.image().topics.get(key.topicId)?.name;
+    const { name: topic, partitions } = source.image().topics.get(key.topicId) ?? {};
     if (topic === undefined || state.startOffset < 0) continue;
     const id = `${topic} ${key.groupId}`;
     const sum = sums.get(id) ?? { labels: { group: key.groupId, topic }, value: 0 };
     sums.set(id, sum);
     const log = source.offsets(key.topicId, key.partition);
-    const lag = shareLag(withoutLostRecords(state, key, source.image()), log?.highWatermark);
+    const gaps = partitions?.[key.partition]?.restoreGaps;
+    const lag = shareLag(withoutLostRecords(state, key, source.image()), log?.highWatermark, gaps);
     // Without members, nothing advances the start offset past the records that retention has deleted.
-    sum.value += lag < 0 ? Number.NaN : Math.min(lag, log!.highWatermark - (log!.logStartOffset ?? 0));
+    sum.value += lag < 0 ? Number.NaN : Math.min(lag, countOffsets(gaps, log!.logStartOffset ?? 0, log!.highWatermark));
   }
   // Omit an incomplete sum, which would understate the lag.
   for (const sum of sums.values()) if (!Number.isNaN(sum.value)) yield sum;

@@ -9,8 +9,13 @@ import type { Partition } from "../replica/partition.ts";
 export function epochEnd(partition: Partition, epoch: number): { epoch: number; endOffset: number } | undefined {
   const { replica, image, startOffset } = partition;
   const { logStartOffset } = replica;
-  const found =
-    replica.endOffsetForEpoch(epoch) ?? (logStartOffset > 0 ? { epoch, endOffset: logStartOffset } : undefined);
+  const stored = replica.endOffsetForEpoch(epoch);
+  const gap = image.restoreGaps?.at(-1);
+  // The consumer has read the log that a restore has replaced. It finds every new record from its position on.
+  if (gap !== undefined && epoch < gap.leaderEpoch && stored?.epoch !== epoch) {
+    return { epoch, endOffset: Math.min(gap.endOffset, epochLimit(image, epoch)) };
+  }
+  const found = stored ?? (logStartOffset > 0 ? { epoch, endOffset: logStartOffset } : undefined);
   if (found === undefined || found.endOffset > logStartOffset || startOffset === logStartOffset) return found;
   // The log does not know the epochs of tiered records. But what a consumer has read can change only by a loss.
   return {

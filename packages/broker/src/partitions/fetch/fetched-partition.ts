@@ -1,8 +1,9 @@
 import { errorCodes, type fetch, type RequestOf, type ResponseInputOf } from "@chronik/kafka-protocol";
 import type { BufferOwner, LoadedPart, ReadRange } from "@chronik/wal";
-import type { PartitionImage } from "../../metadata/index.ts";
+import type { PartitionImage, RestoreGap } from "../../metadata/index.ts";
 import type { ElementOf } from "../../requests/index.ts";
 import type { PartitionLookup } from "../partition-lookup.ts";
+import { neutralMarker } from "../replica/log/batch-framing.ts";
 import type { Partition } from "../replica/partition.ts";
 import { abortedAmong, readForConsumer } from "../replica/read/consumer-read.ts";
 import { ONLY_EMPTY, type RemoteBatches, type RemoteFetch } from "../replica/read/remote-tier.ts";
@@ -108,9 +109,11 @@ export class FetchedPartition implements PartitionResponse {
     const lastRead = lastFetchedEpoch < 0 ? null : epochEnd(partition, lastFetchedEpoch);
     // As in Kafka, a leader tells a client that sent its last epoch where to resume, even beyond the end of the log.
     const isPastEnd = fetchOffset > replica.logEndOffset && (lastRead === null || this.#leaderEpoch === undefined);
+    const isDeleted = fetchOffset < this.logStartOffset;
+    const deletedGap = isDeleted ? gapAround(partition.image, fetchOffset) : undefined;
     // If the log never had such an early epoch, it has none of the records that the client read, so the client must
     // reset.
-    if (fetchOffset < this.logStartOffset || isPastEnd || lastRead === undefined) {
+    if ((isDeleted && deletedGap === undefined) || isPastEnd || lastRead === undefined) {
       SIMULATION: globalThis.chronikSometimes?.("a fetch is out of range");
       this.errorCode = errorCodes.OFFSET_OUT_OF_RANGE;
       return this.drop();
@@ -126,7 +129,10 @@ export class FetchedPartition implements PartitionResponse {
       this.divergingEpoch = lastRead;
       return;
     }
-    if (fetchOffset < replica.logStartOffset) this.#findRemote(partition, rules);
+    if (deletedGap !== undefined) {
+      this.#remote = endOfGap(deletedGap);
+      this.availableBytes = Math.max(1, rules.minBytes);
+    } else if (fetchOffset < replica.logStartOffset) this.#findRemote(partition, rules);
     else if (fetchOffset < this.#endOffset) this.#measure(partition, rules.minBytes);
   }
 
@@ -241,6 +247,19 @@ export class FetchedPartition implements PartitionResponse {
     this.records = EMPTY;
     this.abortedTransactions = null;
   }
+}
+
+function gapAround({ restoreGaps }: PartitionImage, offset: number): RestoreGap | undefined {
+  return restoreGaps?.find(({ firstOffset, endOffset }) => firstOffset <= offset && offset < endOffset);
+}
+
+/**
+ * Moves a consumer past a gap that retention has deleted. The consumer has missed no record, but if its offset were out
+ * of range, it could reset to the end of the log and skip those that follow the gap.
+ */
+function endOfGap({ endOffset, leaderEpoch }: RestoreGap): RemoteBatches {
+  const range = { baseOffset: endOffset - 1, lastOffset: endOffset - 1, leaderEpoch: leaderEpoch - 1 };
+  return { read: () => neutralMarker(range, 0), abortedTransactions: () => NO_TRANSACTIONS };
 }
 
 function fromLogStart(partition: Partition): RemoteBatches {

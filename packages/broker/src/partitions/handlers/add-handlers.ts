@@ -6,6 +6,7 @@ import { produceHandler } from "../produce/produce.ts";
 import type { PartitionServices } from "../services.ts";
 import { alterReplicaLogDirsHandler } from "./alter-replica-log-dirs.ts";
 import { deleteRecordsHandler } from "./delete-records.ts";
+import { describeOffsetGapsHandler } from "./describe-offset-gaps.ts";
 import { describeProducersHandler } from "./describe-producers.ts";
 import { listOffsetsHandler } from "./list-offsets.ts";
 import { offsetForLeaderEpochHandler } from "./offset-for-leader-epoch.ts";
@@ -26,5 +27,5 @@ export function addPartitionHandlers(
 ): void {
   add(produceHandler(services, coordinators, { schedules }), fetchHandler(services, disk));
   add(listOffsetsHandler(services), offsetForLeaderEpochHandler(services), deleteRecordsHandler(services));
-  add(describeProducersHandler(services), alterReplicaLogDirsHandler(services));
+  add(describeProducersHandler(services), describeOffsetGapsHandler(services), alterReplicaLogDirsHandler(services));
 }

@@ -12,6 +12,7 @@ import {
   cancelReassignments,
   checkReassignments,
   confirmMoves,
+  describeOffsetGaps,
   describeQueue,
   discardDeletedTopics,
   LOST_BACKUPS_MAX,
@@ -37,6 +38,7 @@ export const ELEMENT_LIMITS: ReadonlyMap<number, number> = new Map([
   [alterShareGroupOffsets.key, 100_000],
   [deleteShareGroupOffsets.key, 100_000],
   [describeQueue.key, 100_000],
+  [describeOffsetGaps.key, 100_000],
   // A rebalance checks its whole plan at once. This fits 100,000 topics of one partition with eight replicas.
   [checkReassignments.key, 1_000_000],
   [cancelReassignments.key, 1_000_000],

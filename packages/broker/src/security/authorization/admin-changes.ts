@@ -49,6 +49,7 @@ const OPERATION_CHANGES: { readonly [Api in AnyOperation as Api["name"]]: Descri
   DescribeQueue: null,
   ListDelayedJobs: null,
   ListUnfinishedJobs: null,
+  DescribeOffsetGaps: null,
   // Like acknowledgements, these are part of an application's normal traffic.
   RemoveJobs: null,
   InitializeShareState: null,

@@ -7,6 +7,7 @@ import {
   confirmMoves,
   createRestorePoint,
   describeHealth,
+  describeOffsetGaps,
   describeQueue,
   describeTopicRestore,
   discardDeletedTopics,
@@ -27,6 +28,10 @@ import { both, open, perItem, type Rule, whole } from "./rule.ts";
 export const OPERATION_RULES: { readonly [Api in AnyOperation as Api["name"]]: Rule<Api> } = {
   DescribeHealth: both(whole(describeHealth, onCluster("describe")), open(describeHealth, withoutHiddenTopics)),
   DescribeQueue: describeQueueRule(),
+  DescribeOffsetGaps: perItem(describeOffsetGaps, "topics", "topics", {
+    item: (rights, topic) => rights.topicError("describe", topic),
+    denied: ({ name }, errorCode) => ({ name, errorCode }),
+  }),
   ListDelayedJobs: whole(
     listDelayedJobs,
     (rights, { topic, includesRecords }) =>

@@ -1,3 +1,4 @@
+import { outsideGaps } from "@chronik/kafka-protocol/internal";
 import type { ShareGroupSettings } from "../../config/index.ts";
 import type { Partition } from "../../partitions/index.ts";
 import { DELIVERY_STATES, type StateBatch } from "../ports.ts";
@@ -25,17 +26,19 @@ export function unfinishedWithoutState(
   return offsetReset === "latest" ? [] : clip([], 0, partition);
 }
 
-/** Adds the records from `endOffset` on, and leaves out those that are complete or deleted. */
+/** Adds the records from `endOffset` on, and leaves out those that are complete, deleted or in a gap. */
 function clip(
   ranges: readonly StateBatch[],
   endOffset: number,
-  { startOffset, highWatermark }: Partition,
+  { startOffset, highWatermark, image }: Partition,
 ): StateBatch[] {
   const { available } = DELIVERY_STATES;
   const rest = { firstOffset: endOffset, lastOffset: highWatermark - 1, deliveryState: available, deliveryCount: 0 };
   return [...ranges, rest]
-    .map(({ firstOffset, lastOffset, deliveryState, deliveryCount }) => {
-      return { firstOffset: Math.max(firstOffset, startOffset), lastOffset, deliveryState, deliveryCount };
-    })
-    .filter((range) => range.firstOffset <= range.lastOffset && !isComplete(range));
+    .filter((range) => !isComplete(range))
+    .flatMap(({ firstOffset, lastOffset, deliveryState, deliveryCount }) =>
+      outsideGaps(image.restoreGaps, Math.max(firstOffset, startOffset), lastOffset + 1).map((part) => {
+        return { firstOffset: part.firstOffset, lastOffset: part.endOffset - 1, deliveryState, deliveryCount };
+      }),
+    );
 }

@@ -1,3 +1,4 @@
+import { countOffsets, type OffsetGap } from "@chronik/kafka-protocol/internal";
 import { DELIVERY_STATES, type DeadLetters, type DeliveryState, type StateBatch } from "../ports.ts";
 
 /** Consecutive offsets, both ends included, whose records have the same state. */
@@ -145,4 +146,15 @@ function hasSameState(a: RecordRange, b: RecordRange): boolean {
     a.cause === b.cause &&
     a.storage === b.storage
   );
+}
+
+/** Returns the `deliveryCompleteCount` of the ranges before an offset. Like the lag, it leaves out the gaps. */
+export function countComplete(
+  ranges: readonly StateBatch[],
+  gaps: readonly OffsetGap[] | undefined,
+  endOffset: number = Number.POSITIVE_INFINITY,
+): number {
+  return ranges
+    .filter(isComplete)
+    .reduce((sum, range) => sum + countOffsets(gaps, range.firstOffset, Math.min(range.lastOffset + 1, endOffset)), 0);
 }

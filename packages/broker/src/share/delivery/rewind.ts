@@ -1,8 +1,8 @@
 import { errorCodes } from "@chronik/kafka-protocol";
-import { firstLostOffset } from "../../metadata/index.ts";
+import { firstLostOffset, type PartitionImage } from "../../metadata/index.ts";
 import { DELIVERY_STATES, type ShareState } from "../ports.ts";
 import type { PartitionContext } from "./context.ts";
-import { isComplete, sizeOf } from "./record-ranges.ts";
+import { countComplete } from "./record-ranges.ts";
 
 /**
  * Erases the stored state of records that the log has lost (ADR 51). New records reuse their offsets, and would
@@ -20,7 +20,7 @@ export function rewindLostRecords(context: PartitionContext, fail: (error: numbe
     ports.store.read(key, readEpoch, (stored) => {
       if (context.isClosed) return;
       if (typeof stored === "number") return fail(stored);
-      const change = erasedFrom(stored, offset);
+      const change = erasedFrom(stored, offset, partition.image);
       if (change === null) return next();
       SIMULATION: globalThis.chronikSometimes?.("a share partition is rewound after an unclean election");
       const fields = { groupId: key.groupId, topic: partition.topic, partition: key.partition, offset };
@@ -52,15 +52,13 @@ function validEndOffset({ partition: { replica, image } }: PartitionContext, lea
 }
 
 /** Returns the change that makes all offsets from `offset` on undelivered; null if they already are. */
-function erasedFrom(stored: ShareState, offset: number): ShareState | null {
+function erasedFrom(stored: ShareState, offset: number, { restoreGaps }: PartitionImage): ShareState | null {
   const lastDelivered = stored.batches.findLast(
     ({ deliveryState, deliveryCount }) => deliveryState !== DELIVERY_STATES.available || deliveryCount > 0,
   );
   const lastOffset = lastDelivered?.lastOffset ?? stored.startOffset - 1;
   if (lastOffset < offset) return null;
-  const deliveryCompleteCount = stored.batches
-    .filter((batch) => isComplete(batch) && batch.firstOffset < offset)
-    .reduce((sum, batch) => sum + sizeOf({ ...batch, lastOffset: Math.min(batch.lastOffset, offset - 1) }), 0);
+  const deliveryCompleteCount = countComplete(stored.batches, restoreGaps, offset);
   const batches = [{ firstOffset: offset, lastOffset, deliveryState: DELIVERY_STATES.available, deliveryCount: 0 }];
   return { ...stored, startOffset: Math.min(stored.startOffset, offset), deliveryCompleteCount, batches };
 }

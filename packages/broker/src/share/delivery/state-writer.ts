@@ -2,7 +2,7 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import { DELIVERY_STATES, type ShareState, type StateBatch } from "../ports.ts";
 import type { PartitionContext } from "./context.ts";
 import type { InFlightRecords } from "./in-flight-records.ts";
-import type { RecordRange } from "./record-ranges.ts";
+import { countComplete, type RecordRange } from "./record-ranges.ts";
 import { isFenced, RetryPause } from "./retry.ts";
 
 type Done = (error: number) => void;
@@ -75,12 +75,13 @@ export class StateWriter {
       range.storage = "writing";
       batches.push(storedForm(range));
     });
-    const { leaderEpoch } = this.#context;
+    const { leaderEpoch, partition } = this.#context;
+    const gaps = partition.image.restoreGaps;
     return {
       stateEpoch: this.#stateEpoch,
       leaderEpoch,
       startOffset: ranges.startOffset,
-      deliveryCompleteCount: ranges.completeCount,
+      deliveryCompleteCount: gaps === undefined ? ranges.completeCount : countComplete(ranges.all, gaps),
       batches,
     };
   }

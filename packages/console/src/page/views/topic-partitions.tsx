@@ -1,6 +1,6 @@
 import type { TopicDetails } from "../../api.ts";
 import { linkTo } from "../address.ts";
-import { count, distance } from "../format.ts";
+import { count } from "../format.ts";
 import { Bar, State } from "../parts/bar.tsx";
 import { Pager } from "../parts/pager.tsx";
 import { type Column, Table } from "../parts/table.tsx";
@@ -10,7 +10,7 @@ export const PARTITIONS_PAGE = 1000;
 type Partition = TopicDetails["partitions"][number];
 
 export function TopicPartitions({ topic, from }: { topic: TopicDetails; from: number }) {
-  const most = Math.max(1, ...topic.partitions.map((one) => Number(distance(one.startOffset, one.endOffset) ?? 0)));
+  const most = Math.max(1, ...topic.partitions.map((one) => Number(one.recordCount ?? 0)));
   const columns: readonly Column<Partition>[] = [
     {
       head: "Partition",
@@ -75,7 +75,7 @@ function Replicas({ partition: { replicas, isr } }: { partition: Partition }) {
 
 /** The offset range, which exceeds the record count if compaction or transactions left gaps. */
 function Records({ partition, most }: { partition: Partition; most: number }) {
-  const records = distance(partition.startOffset, partition.endOffset);
+  const records = partition.recordCount;
   if (records === null) return <span class="muted">unknown</span>;
   return <Bar share={Number(records) / most}>{count(records)}</Bar>;
 }

@@ -15,6 +15,7 @@ import {
   type PartitionLag,
   readConfigs,
   readLags,
+  readOffsetGaps,
 } from "@chronik/client";
 import { groupBy } from "@chronik/common";
 import { errorCodes } from "@chronik/kafka-protocol";
@@ -127,9 +128,14 @@ async function lagsOf(cluster: Cluster, group: GroupPositions): Promise<Partitio
   const led = topics.flatMap(({ name, partitions }) =>
     partitions.map(({ partitionIndex, leaderId }) => ({ topic: name!, partition: partitionIndex, leaderId })),
   );
-  const [lags] = await readLags([group], led, async (wanted, timestamp) => {
-    const found = await lookUpOffsets(cluster, wanted, { timestamp });
-    return new Map(Array.from(found, ([key, { offset }]) => [key, offset]));
-  });
+  const [lags] = await readLags(
+    [group],
+    led,
+    async (wanted, timestamp) => {
+      const found = await lookUpOffsets(cluster, wanted, { timestamp });
+      return new Map(Array.from(found, ([key, { offset }]) => [key, offset]));
+    },
+    (consumed) => readOffsetGaps(cluster, consumed),
+  );
   return lags!;
 }

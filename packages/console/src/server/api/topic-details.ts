@@ -1,5 +1,6 @@
-import { ClientError, type Cluster, EARLIEST, keyOf, LATEST } from "@chronik/client";
+import { ClientError, type Cluster, EARLIEST, keyOf, LATEST, readOffsetGaps } from "@chronik/client";
 import { errorCodes, uuidToBase64 } from "@chronik/kafka-protocol";
+import { countOffsets } from "@chronik/kafka-protocol/internal";
 import type { TopicDetails } from "../../api.ts";
 import { type ApiRequest, pageIn, paginate } from "./api-request.ts";
 import { readTopicConfigs } from "./configs.ts";
@@ -13,23 +14,29 @@ export async function readTopic({ cluster, query }: ApiRequest, [name]: readonly
   const page = pageIn(query, PARTITIONS_MAX);
   const { topicId, partitions } = await describeTopic(cluster, name!);
   const shown = paginate(partitions, page).map((each) => ({ ...each, topic: name!, partition: each.partitionIndex }));
-  const [starts, ends, configs] = await Promise.all([
+  const [starts, ends, gaps, configs] = await Promise.all([
     lookUpOffsets(cluster, shown, { timestamp: EARLIEST }),
     lookUpOffsets(cluster, shown, { timestamp: LATEST }),
+    readOffsetGaps(cluster, shown),
     configsUnlessDenied(cluster, name!),
   ]);
   return {
     name: name!,
     topicId: uuidToBase64(topicId),
     partitionCount: partitions.length,
-    partitions: shown.map((each) => ({
-      partition: each.partition,
-      leader: each.leaderId < 0 ? null : each.leaderId,
-      replicas: each.replicaNodes,
-      isr: each.isrNodes,
-      startOffset: starts.get(keyOf(each))?.offset.toString() ?? null,
-      endOffset: ends.get(keyOf(each))?.offset.toString() ?? null,
-    })),
+    partitions: shown.map((each) => {
+      const [start, end] = [starts, ends].map((offsets) => offsets.get(keyOf(each))?.offset);
+      const isKnown = start !== undefined && end !== undefined;
+      return {
+        partition: each.partition,
+        leader: each.leaderId < 0 ? null : each.leaderId,
+        replicas: each.replicaNodes,
+        isr: each.isrNodes,
+        startOffset: start?.toString() ?? null,
+        endOffset: end?.toString() ?? null,
+        recordCount: isKnown ? String(countOffsets(gaps.get(keyOf(each)), start, end)) : null,
+      };
+    }),
     ...configs,
   };
 }

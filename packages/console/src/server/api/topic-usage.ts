@@ -7,10 +7,12 @@ import {
   keyOf,
   LATEST,
   type ReplicaSizes,
+  readOffsetGaps,
   readReplicaSizes,
   shareOffsetsOn,
 } from "@chronik/client";
 import { errorCodes, offsetFetch } from "@chronik/kafka-protocol";
+import { countOffsets } from "@chronik/kafka-protocol/internal";
 import type { TopicUsage } from "../../api.ts";
 import type { ApiRequest } from "./api-request.ts";
 import { type LedPartition, lookUpOffsets } from "./offsets.ts";
@@ -29,9 +31,10 @@ export async function readTopicUsage(request: ApiRequest): Promise<TopicUsage> {
   }));
   if (topics.length === 0) return { sizesDenied: null, topics: [] };
   const all = topics.flatMap(({ partitions }) => partitions);
-  const [starts, ends, { sizes, sizesDenied }, consumers] = await Promise.all([
+  const [starts, ends, gaps, { sizes, sizesDenied }, consumers] = await Promise.all([
     lookUpOffsets(cluster, all, { timestamp: EARLIEST }),
     lookUpOffsets(cluster, all, { timestamp: LATEST }),
+    readOffsetGaps(cluster, all),
     readSizesUnlessDenied(cluster),
     findConsumers(cluster),
   ]);
@@ -39,7 +42,7 @@ export async function readTopicUsage(request: ApiRequest): Promise<TopicUsage> {
   const countOf = (partition: LedPartition) => {
     const start = starts.get(keyOf(partition));
     const end = ends.get(keyOf(partition));
-    return start && end && Math.max(0, end.offset - start.offset);
+    return start && end && countOffsets(gaps.get(keyOf(partition)), start.offset, end.offset);
   };
   return {
     sizesDenied,

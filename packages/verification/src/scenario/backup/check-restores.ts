@@ -125,6 +125,10 @@ function restore(cluster: RestoredCluster, { object }: PointName, backup: SimBac
   const topicId = view.image!.topicIdByName.get(TOPIC)!;
   cluster.start({ object });
   const logs = cluster.read(TOPIC);
+  for (const { partition, nextOffset } of logs) {
+    const { endOffset } = context.committedLogs[partition]!;
+    demand(nextOffset >= endOffset, "a restored cluster reuses offsets", () => `from ${nextOffset}, not ${endOffset}`);
+  }
   checkPoint({
     topic: TOPIC,
     logs,
@@ -246,13 +250,14 @@ function restoreTopic(point: PointName, logs: readonly FinalLog[], backup: SimBa
   });
   const offsets = read.reduce((sum, { startOffset, endOffset }) => sum + endOffset - startOffset, 0);
   demand(offsets === started.offsets, "a restored topic ends elsewhere", () => `${offsets} of ${started.offsets}`);
-  const restored = read.map((log, partition) => {
-    const { startOffset, endOffset } = logs[partition]!;
-    demand(log.startOffset === startOffset, "a restored topic starts elsewhere", () => `at ${log.startOffset}`);
-    // The restored cluster has appended the markers of the open transactions.
-    return { ...log, endOffset: Math.max(log.endOffset, endOffset) };
-  });
-  requireSame("a restored topic differs from its restore point", logs, restored, plan.knobs.compacted);
+  for (const { partition, startOffset } of read) {
+    demand(
+      startOffset === logs[partition]!.startOffset,
+      "a restored topic starts elsewhere",
+      () => `at ${startOffset}`,
+    );
+  }
+  requireSame("a restored topic differs from its restore point", logs, read, plan.knobs.compacted);
 }
 
 function requireSame(rule: string, ...logs: Parameters<typeof differenceOf>): void {

@@ -233,12 +233,21 @@ export class RestoredCluster {
     return last;
   }
 
-  /** Reads a topic as a read_committed consumer. Returns nothing if the topic does not exist. */
-  read(topic: string): readonly FinalLog[] {
+  /**
+   * Reads a topic as a read_committed consumer. Returns nothing if the topic does not exist. Each log's `endOffset` is
+   * the end of the restored records, and `nextOffset` that of the gap after them.
+   */
+  read(topic: string): readonly (FinalLog & { readonly nextOffset: number })[] {
     const { image } = this.#cluster.inspect(1)!.metadata;
-    const partitions = image.topics.get(image.topicIdByName.get(topic) ?? "")?.partitions.length;
-    if (partitions === undefined) return [];
-    return this.#call((client, onDone) => new LogReader({ ...client, topic, partitions, readCommitted: true, onDone }));
+    const images = image.topics.get(image.topicIdByName.get(topic) ?? "")?.partitions;
+    if (images === undefined) return [];
+    const reader = { topic, partitions: images.length, readCommitted: true };
+    const logs = this.#call<readonly FinalLog[]>((client, onDone) => new LogReader({ ...client, ...reader, onDone }));
+    return logs.map((log) => {
+      const { firstOffset, endOffset } = images[log.partition]!.restoreGaps!.at(-1)!;
+      demand(log.endOffset >= endOffset, "a restored log ends within its gap", () => `${log.endOffset}`);
+      return { ...log, endOffset: firstOffset + log.endOffset - endOffset, nextOffset: endOffset };
+    });
   }
 
   topicsWithLosses(): string[] {
@@ -246,8 +255,22 @@ export class RestoredCluster {
     return topics.filter(({ partitions }) => partitions.some(({ losses }) => losses)).map(({ name }) => name);
   }
 
+  /** Returns the offsets as they are stored, once the node responds with them or with the end of their gap. */
   committedOffsets(group: string, topic: string, partitions: number): ReadonlyMap<number, number> {
-    return this.#call((client, onDone) => new OffsetsReader({ ...client, group, topic, partitions, onDone }));
+    const fetched = this.#call<ReadonlyMap<number, number>>(
+      (client, onDone) => new OffsetsReader({ ...client, group, topic, partitions, onDone }),
+    );
+    const { metadata, groups } = this.#cluster.inspect(1)!;
+    const stored = new Map(groups!.storedGroups()).get(group)?.offsets.get(topic);
+    const images = metadata.image.topics.get(metadata.image.topicIdByName.get(topic) ?? "")?.partitions;
+    return new Map(
+      Array.from(fetched, ([partition, offset]) => {
+        const gap = images?.[partition]?.restoreGaps?.at(-1);
+        const isInGap = gap !== undefined && offset >= gap.firstOffset;
+        demand(!isInGap || offset >= gap.endOffset, "an offset within a gap is fetched", () => `${group}: ${offset}`);
+        return [partition, isInGap ? stored!.get(partition)!.offset : offset];
+      }),
+    );
   }
 
   /** Whether the producer of one of the original's transactions can continue and commit it here. */

@@ -5,6 +5,7 @@ import {
   type ResponseInputOf,
   ZERO_UUID,
 } from "@chronik/kafka-protocol";
+import type { OffsetGap } from "@chronik/kafka-protocol/internal";
 import type { PartitionKey } from "@chronik/wal";
 import { mapConcurrently } from "../../../map-concurrently.ts";
 import type { Services } from "../../../requests/index.ts";
@@ -70,7 +71,10 @@ export function describeShareGroupOffsetsHandler(
     mapConcurrently(keys, summarize, (summaries) => {
       sources.endOffsets(keys, (endOffsetOf) => {
         const known = new Map(
-          keys.map((key, i) => [`${key.topicId} ${key.partition}`, position(summaries[i] ?? null, endOffsetOf(key))]),
+          keys.map((key, i) => {
+            const gaps = image().topics.get(key.topicId)?.partitions[key.partition]?.restoreGaps;
+            return [`${key.topicId} ${key.partition}`, position(summaries[i] ?? null, endOffsetOf(key), gaps)];
+          }),
         );
         const described = wanted.map(({ topicName, topicId, partitions }) => ({
           topicName,
@@ -91,9 +95,9 @@ const UNKNOWN = { startOffset: -1, leaderEpoch: 0, lag: -1 };
 /** What the group coordinator replaces lost state with. */
 const RESTORED: ShareStateSummary = { stateEpoch: 0, leaderEpoch: 0, startOffset: 0, deliveryCompleteCount: 0 };
 
-function position(stored: Summary, endOffset: number | undefined) {
+function position(stored: Summary, endOffset: number | undefined, gaps: readonly OffsetGap[] | undefined) {
   const summary = stored ?? RESTORED;
   if (typeof summary === "number") return { ...UNKNOWN, ...outcomeOf(summary) };
   const leaderEpoch = Math.max(0, summary.leaderEpoch);
-  return { startOffset: summary.startOffset, leaderEpoch, lag: shareLag(summary, endOffset) };
+  return { startOffset: summary.startOffset, leaderEpoch, lag: shareLag(summary, endOffset, gaps) };
 }

@@ -1,6 +1,8 @@
 import {
   BATCH_HEADER_BYTES,
+  decodeRecords,
   encodeBatch,
+  encodeEndTxnMarker,
   hasDeleteHorizon,
   NO_PRODUCER_ID,
   readBatchHeader,
@@ -59,4 +61,15 @@ export function emptyBatch({ baseOffset, lastOffset, leaderEpoch, hadTombstones 
   const lastOffsetDelta = lastOffset - baseOffset;
   const trace = hadTombstones === true && { deleteHorizonMs: TOMBSTONES_REMOVED_MS };
   return encodeBatch({ baseOffset, lastOffsetDelta, partitionLeaderEpoch: leaderEpoch, records: [], ...trace });
+}
+
+/**
+ * Encodes a marker of no producer that covers the range. Unlike an empty batch, it lets KafkaJS advance if it is the
+ * last batch of a log.
+ */
+export function neutralMarker({ baseOffset, lastOffset, leaderEpoch }: EmptyRange, timestamp: number): Uint8Array {
+  const marker = { producerId: NO_PRODUCER_ID, producerEpoch: -1, coordinatorEpoch: 0, timestamp };
+  const [record] = decodeRecords(encodeEndTxnMarker({ ...marker, result: "commit" }));
+  const records = [{ ...record!, offsetDelta: lastOffset - baseOffset }];
+  return encodeBatch({ baseOffset, partitionLeaderEpoch: leaderEpoch, control: true, records });
 }

@@ -10,11 +10,13 @@ import {
   offsetSpecProblem,
   parseOffsetSpec,
   planOffsetReset,
+  readOffsetGaps,
   removeGroup,
   resetOffsets,
   unknownGroup,
 } from "@chronik/client";
 import { uuidToBase64 } from "@chronik/kafka-protocol";
+import { countOffsets } from "@chronik/kafka-protocol/internal";
 import * as z from "zod/mini";
 import type { NewOffsets, ResetPreview } from "../../../api.ts";
 import { type ApiRequest, RequestError } from "../api-request.ts";
@@ -63,17 +65,20 @@ async function effectOf(
   offsets: Awaited<ReturnType<typeof planOffsetReset>>["offsets"],
 ): Promise<ResetPreview["effect"]> {
   const [starts, ends] = await Promise.all([EARLIEST, LATEST].map((time) => findOffsets(cluster, offsets, time)));
+  const gaps = await readOffsetGaps(cluster, offsets);
   let repeated = 0;
   let skipped = 0;
   for (const each of offsets) {
     const start = starts!.get(keyOf(each))!;
     const end = ends!.get(keyOf(each))!;
     const { from, offset, lag } = each;
+    const count = (first: number, last: number) => countOffsets(gaps.get(keyOf(each)), first, last);
     const isInLog = from !== null && from >= start && from <= end;
-    if (from !== null) repeated += Math.max(0, Math.min(from, end) - offset);
+    if (from !== null) repeated += count(offset, Math.min(from, end));
     // A share group may also have completed records after its start offset, and a reset forgets that.
-    if (from !== null && lag !== undefined) repeated += Math.max(0, Math.min(end - from - lag, end - offset));
-    skipped += Math.max(0, offset - (isInLog ? from : start));
+    if (from !== null && lag !== undefined)
+      repeated += Math.max(0, Math.min(count(from, end) - lag, count(offset, end)));
+    skipped += count(isInLog ? from : start, offset);
   }
   return { repeated, skipped };
 }

@@ -3,8 +3,10 @@
  * move backward from its end. The span size adapts to the measured read rate, so that a page fits the time limit.
  * A page ends where the slowest partition has been read, and leaves older matches of the others for the next page.
  */
+
 import { setTimeout as sleep } from "node:timers/promises";
 import { nodeClock } from "@chronik/common";
+import { countOffsets, type OffsetGap, offsetBefore } from "@chronik/kafka-protocol/internal";
 import type { RecordView } from "../../../api.ts";
 import { viewOf } from "./content.ts";
 import type { OffsetRange } from "./fetching.ts";
@@ -17,6 +19,8 @@ import type { Gap } from "./unreadable.ts";
 interface Tail {
   readonly partition: number;
   readonly start: number;
+  /** The offsets that restores have skipped. They do not count toward a span. */
+  readonly skipped: readonly OffsetGap[] | undefined;
   /** Everything from this offset on has been read. */
   low: number;
   /** The timestamp of the lowest record read. Infinity if the spans so far were empty, and null before the first. */
@@ -49,7 +53,12 @@ const RETRY_MS = 50;
 
 /** Returns the newest records below the given offsets. */
 export async function readBackward(
-  ranges: readonly { readonly partition: number; readonly start: number; readonly offset: number }[],
+  ranges: readonly {
+    readonly partition: number;
+    readonly start: number;
+    readonly offset: number;
+    readonly skipped?: Tail["skipped"];
+  }[],
   options: ReadOptions,
   createScan: CreateScan = (...args) => new Scan(...args),
 ): Promise<ReadRecords> {
@@ -71,8 +80,8 @@ class BackwardReader {
   constructor(ranges: Parameters<typeof readBackward>[0], options: ReadOptions, createScan: CreateScan) {
     this.#createScan = createScan;
     this.#options = options;
-    this.#tails = ranges.map(({ partition, start, offset }) => {
-      return { partition, start, low: offset, lowMs: null, kept: [], isDone: offset <= start };
+    this.#tails = ranges.map(({ partition, start, offset, skipped }) => {
+      return { partition, start, skipped, low: offset, lowMs: null, kept: [], isDone: offset <= start };
     });
     this.#span = Math.ceil(options.limit / Math.max(1, ranges.length));
   }
@@ -144,9 +153,9 @@ class BackwardReader {
   ): Promise<{ readonly isWhole: boolean; readonly passed: number }> {
     const { cluster, topic, limit, decode, matches, history } = this.#options;
     const found = new Map<number, Found>();
-    const scanRanges = tails.map(({ partition, start, low }) => {
+    const scanRanges = tails.map(({ partition, start, low, skipped }) => {
       found.set(partition, { records: [], truncatedAt: null, firstMs: null });
-      return { partition, offset: Math.max(start, low - span), end: low };
+      return { partition, offset: Math.max(start, offsetBefore(skipped, low, span)), end: low };
     });
     const begins = scanRanges.map(({ offset }) => offset);
     const scan = this.#createScan(scanRanges, {
@@ -174,7 +183,10 @@ class BackwardReader {
     this.#leaveOutOldest();
     return {
       isWhole: scanRanges.every(({ offset, end }) => offset >= end),
-      passed: scanRanges.reduce((sum, { offset }, at) => sum + offset - begins[at]!, 0),
+      passed: scanRanges.reduce(
+        (sum, { offset }, at) => sum + countOffsets(tails[at]!.skipped, begins[at]!, offset),
+        0,
+      ),
     };
   }
 

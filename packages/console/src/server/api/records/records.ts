@@ -1,4 +1,4 @@
-import { keyOf } from "@chronik/client";
+import { keyOf, readOffsetGaps } from "@chronik/client";
 import { nodeClock } from "@chronik/common";
 import type { RecordList, RecordView } from "../../../api.ts";
 import { type ApiRequest, numberIn, RequestError } from "../api-request.ts";
@@ -40,10 +40,17 @@ export async function readRecords(request: ApiRequest, [name]: readonly string[]
   const { direction, offsetOf, failed = [], seek } = await positionIn(request, cursor, ranges);
   const timeSeek = seek && new TimeSeek(seek);
   const isBackward = direction === "older";
+  const offsetGaps = await readOffsetGaps(cluster, isBackward ? ranges : []);
   const bounds = ranges.map((range) => {
     const { partition, start, end } = range;
     const offset = offsetOf(range) ?? (isBackward ? end : start);
-    return { partition, start, end, offset: Math.min(Math.max(offset, start), end) };
+    return {
+      partition,
+      start,
+      end,
+      offset: Math.min(Math.max(offset, start), end),
+      skipped: offsetGaps.get(keyOf(range)),
+    };
   });
   const decode = await decoderOf(request, name!);
   const history = new Map(cursor?.history);
