@@ -201,6 +201,11 @@ export type SaslStep =
       readonly hasDelegationToken?: true;
       /** The delegation token that the client used. The broker closes the connection when the token is removed. */
       readonly delegationTokenId?: string;
+      /**
+       * Whether the credential has been changed or removed since. The broker then closes the connection. It calls this
+       * before each request and after a dynamic configuration has changed, so it must be fast. Default: false.
+       */
+      readonly isRevoked?: () => boolean;
     }
   | {
       readonly kind: "refused";
@@ -514,6 +519,11 @@ export interface ListenerSettings {
   check(settings: ReadonlyMap<string, string>, done: (problem: string | null) => void): void;
   /** Applies these settings over the startup configuration. Files are reread even if the settings are unchanged. */
   use(settings: ReadonlyMap<string, string>): void;
+  /**
+   * Returns the passwords that a PLAIN user has on this node's listeners now. The broker revokes the user's delegation
+   * tokens when one of them is changed or removed. Default: none.
+   */
+  plainPasswords?(user: string): readonly string[];
 }
 
 /** Simulated time that passes for clients and their data, but not for the node itself. */

@@ -21,6 +21,7 @@ export function dynamicListenerSettings(guards: readonly ListenerGuard[], logger
     new Map([...listener.security.settings, ...ownSettings(listener.name, settings)]);
   return {
     whyIneffective: (name) => whyIneffective(name, guards),
+    plainPasswords: (user) => guards.flatMap(({ sasl }) => sasl?.plainPassword(user) ?? []),
     check(settings, done) {
       for (const [name, value] of settings) {
         const problem = prefixedConfig(name)?.type === "password" ? placeholderProblem(name, value) : undefined;

@@ -10,6 +10,6 @@ export { type ListenerSecurity, listenerSecurity } from "./listener-security.ts"
 export { openPeerSecurity, type PeerSecurity, privateSockets } from "./peers/peer-security.ts";
 export { unprotectedPeerPortWarning } from "./peers/unprotected-peer-port.ts";
 export { checkPrefixedSettings, hasKnownPrefix, type NamedListener } from "./prefixed-settings.ts";
-export { parseBootstrapUsers } from "./sasl/bootstrap-users.ts";
+export { type ParsedUser, parseBootstrapUsers } from "./sasl/bootstrap-users.ts";
 export type { ClientHandshakes, SecuredClient } from "./tls/client-handshakes.ts";
 export { ListenerTls } from "./tls/listener-tls.ts";

@@ -158,11 +158,16 @@ export class TcpClientListener {
       ...arrival,
       start: () => {
         if (handshakes === undefined) return afterHandshake();
-        handshakes.begin(socket, (outcome) => {
-          if ("socket" in outcome) return afterHandshake(outcome);
-          if (outcome.refused === null || isEvicted) return;
-          this.#closures.warn(`client connection closed: ${outcome.refused}`, { ...arrival });
-        });
+        const logClosure = (reason: string) =>
+          this.#closures.warn(`client connection closed: ${reason}`, { ...arrival });
+        handshakes.begin(
+          socket,
+          (outcome) => {
+            if ("socket" in outcome) afterHandshake(outcome);
+            else if (outcome.refused !== null && !isEvicted) logClosure(outcome.refused);
+          },
+          logClosure,
+        );
       },
       evict: () => {
         isEvicted = true;

@@ -1,17 +1,18 @@
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
-import type { BootstrapUser, BrokerOptions } from "@chronik/broker";
+import type { BrokerOptions } from "@chronik/broker";
 import { META_FILE, type NodeConfigValues } from "@chronik/broker/internal";
 import { decodeText } from "@chronik/common";
-import { parseBootstrapUsers } from "@chronik/security";
+import { type ParsedUser, parseBootstrapUsers } from "@chronik/security";
 import { formattedByKafka } from "../data-dir/kafka-directory.ts";
+import { userManagement } from "./images/bitnami-users.ts";
 import type { SettingsParser } from "./parse-settings.ts";
 
 /** The maximum delay of a Node.js timer. */
 const TIMER_MS_MAX = 2 ** 31 - 1;
 
 /** The broker options for users and delegation tokens. */
-export type Identities = Pick<BrokerOptions, "bootstrapUsers" | "delegationTokens">;
+export type Identities = Pick<BrokerOptions, "bootstrapUsers" | "managedUsers" | "delegationTokens">;
 
 interface Context {
   readonly workingDir: string;
@@ -22,9 +23,12 @@ interface Context {
 
 export function resolveIdentities(values: NodeConfigValues, parser: SettingsParser, context: Context): Identities {
   const users = bootstrapUsersOf(values, parser, context);
+  const management = userManagement(parser.originOf("chronik.bootstrap.users"));
+  const managed = users.flatMap(({ saltPassword, ...user }) => (saltPassword ? [{ ...user, saltPassword }] : []));
   const secretKey = values["delegation.token.secret.key"];
   return {
     ...(users.length > 0 && { bootstrapUsers: users }),
+    ...(management !== null && { managedUsers: { ...management, users: managed } }),
     ...(secretKey && {
       delegationTokens: {
         secretKey,
@@ -36,11 +40,7 @@ export function resolveIdentities(values: NodeConfigValues, parser: SettingsPars
   };
 }
 
-function bootstrapUsersOf(
-  values: NodeConfigValues,
-  parser: SettingsParser,
-  context: Context,
-): readonly BootstrapUser[] {
+function bootstrapUsersOf(values: NodeConfigValues, parser: SettingsParser, context: Context): readonly ParsedUser[] {
   const { "chronik.bootstrap.users": given, "chronik.bootstrap.users.file": file } = values;
   const name = given ? "chronik.bootstrap.users" : "chronik.bootstrap.users.file";
   if (given && file) {

@@ -37,6 +37,11 @@ export class SettingsParser {
     return this.#settings.has(name);
   }
 
+  /** Returns the variable, flag or line that a setting comes from, or undefined if it is not set. */
+  originOf(name: NodeConfigName): string | undefined {
+    return this.#settings.get(name)?.origin;
+  }
+
   /** Returns the raw text of a setting, or an empty string if it is not set. */
   textOf(name: NodeConfigName): string {
     return this.#settings.get(name)?.value.trim() ?? "";

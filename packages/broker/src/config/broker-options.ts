@@ -118,6 +118,23 @@ export interface BootstrapUser {
 }
 
 /**
+ * SCRAM users that follow the configuration: a user is created, changed or deleted once all nodes agree.
+ *
+ * @internal
+ */
+export interface ManagedUsers {
+  readonly users: readonly ManagedUser[];
+  /** Whether a managed user that is not listed is to be deleted. */
+  readonly isComplete: boolean;
+}
+
+/** @internal */
+export interface ManagedUser extends BootstrapUser {
+  /** Returns the user's password with another salt. */
+  saltPassword(salt: Uint8Array, iterations: number): Uint8Array;
+}
+
+/**
  * A node's startup options. All values are validated, and do not change while the node runs. The [configuration
  * reference](../../../../docs/reference/configuration.md) explains the settings that they correspond to.
  */
@@ -227,6 +244,12 @@ export interface BrokerOptions {
   readonly bootstrapUsers?: readonly BootstrapUser[];
   /** @deprecated Use `bootstrapUsers`. */
   readonly foundingUsers?: readonly BootstrapUser[];
+  /**
+   * Default: this node has no opinion on the users that others manage.
+   *
+   * @internal
+   */
+  readonly managedUsers?: ManagedUsers;
   /** Default: delegation tokens are disabled. */
   readonly delegationTokens?: DelegationTokenOptions;
 

@@ -29,7 +29,7 @@ import {
   withoutNulls,
 } from "../checks.ts";
 import type { Address } from "../ports.ts";
-import type { BootstrapUser, BrokerOptions, QuotaWindows } from "./broker-options.ts";
+import type { BootstrapUser, BrokerOptions, ManagedUser, ManagedUsers, QuotaWindows } from "./broker-options.ts";
 import { TOPIC_CONFIGS, TOPIC_MEMBERS, type TopicConfig, type TopicConfigName } from "./topic-configs.ts";
 
 type Group<Name extends keyof BrokerOptions> = NonNullable<BrokerOptions[Name]>;
@@ -96,15 +96,18 @@ const topicDefaults = withDeclaredMembers({
   ),
 });
 
-const users = arrayOf(
-  members<BootstrapUser>({
-    name: checkName,
-    mechanism: oneOf("SCRAM-SHA-256", "SCRAM-SHA-512"),
-    iterations: count,
-    salt: checkBytes,
-    saltedPassword: checkBytes,
-  }),
-);
+const USER = {
+  name: checkName,
+  mechanism: oneOf("SCRAM-SHA-256", "SCRAM-SHA-512"),
+  iterations: count,
+  salt: checkBytes,
+  saltedPassword: checkBytes,
+};
+const users = arrayOf(members<BootstrapUser>(USER));
+const managedUsers = members<ManagedUsers>({
+  users: arrayOf(members<ManagedUser>({ ...USER, saltPassword: checkFunction })),
+  isComplete: checkBoolean,
+});
 
 const declaredTopic = settings<Group<"declaredTopics">[number]>({
   name: checkName,
@@ -192,6 +195,7 @@ const OPTIONS: Checks<BrokerOptions> = {
     topicSegmentBytes: integer(1),
   }),
   bootstrapUsers: omissible(users),
+  managedUsers: omissible(managedUsers),
   foundingUsers: omissible(users),
   delegationTokens: omissible(
     settings<Group<"delegationTokens">>({

@@ -10,6 +10,8 @@ export type {
   BootstrapUser,
   BrokerOptions,
   LogCleanerOptions,
+  ManagedUser,
+  ManagedUsers,
   QuotaWindows,
   ScrubberOptions,
   TransactionOptions,

@@ -30,6 +30,7 @@ export {
   stopsWith,
 } from "./stop/stop-impact.ts";
 export type { StopVerdict } from "./stop/stop-lease.ts";
+export { configuredUsersSubsystem } from "./subsystems/configured-users.ts";
 export { controllerSubsystem } from "./subsystems/controller.ts";
 export { electionSubsystem } from "./subsystems/elections.ts";
 export { type MetadataLogSubsystem, metadataLogSubsystem } from "./subsystems/metadata-log.ts";

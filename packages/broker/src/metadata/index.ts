@@ -77,9 +77,9 @@ export {
   isExpired,
   issueToken,
   removeToken,
-  removeTokensOf,
   renewToken,
-  userDeletions,
+  revocationCount,
+  withTokenRemovals,
 } from "./delegation-tokens.ts";
 export {
   anyNodeBacksUp,
@@ -144,6 +144,14 @@ export {
   unacknowledgedLoss,
   withLoss,
 } from "./log-losses.ts";
+export {
+  agreedNames,
+  recordAgreement,
+  stateUsers,
+  type UserStatement,
+  userAgreement,
+  userStatement,
+} from "./managed-users.ts";
 export { MetadataLog } from "./metadata-log.ts";
 export { METADATA_RULES } from "./metadata-rules.ts";
 export { partitionId } from "./partition-id.ts";
@@ -177,13 +185,14 @@ export {
   hasHadUsers,
   MECHANISM_NAMES,
   mechanismOf,
+  readCredential,
   SCRAM_ITERATIONS,
   SCRAM_MECHANISMS,
   scramChanges,
   scramCredential,
   scramCredentialFrom,
   scramUsers,
-  usersDeletedBy,
+  storedForm,
 } from "./scram-credentials.ts";
 export { tieredEndOffset } from "./sealed-records.ts";
 export {

@@ -57,7 +57,10 @@ export function scramCredential(
   user: string,
 ): ScramCredential | undefined {
   const text = access.scramCredentials.get(keyOf(mechanism, user));
-  if (text === undefined) return undefined;
+  return text === undefined ? undefined : readCredential(text);
+}
+
+export function readCredential(text: string): ScramCredential {
   const { salt, storedKey, serverKey, iterations }: StoredCredential = JSON.parse(text);
   return { salt: fromBase64(salt), storedKey: fromBase64(storedKey), serverKey: fromBase64(serverKey), iterations };
 }
@@ -77,7 +80,7 @@ export function scramUsers({ access }: MetadataImage): ReadonlySet<string> {
  * predecessor, also on a node that restores a snapshot and never sees the deletion itself.
  */
 export function deletionCount({ access }: MetadataImage, user: string): number {
-  return Number(access.scramCredentials.get(deletionsKeyOf(user)) ?? 0);
+  return Number(access.scramCredentials.get(userKeyOf("deletions", user)) ?? 0);
 }
 
 /**
@@ -102,9 +105,36 @@ export function usersDeletedBy(image: MetadataImage, changes: readonly AccessCha
   return [...candidates].filter((user) => !MECHANISM_NAMES.some((mechanism) => remains(keyOf(mechanism, user))));
 }
 
+/**
+ * Returns how many times a credential of this user has been replaced, or removed while another one remained. Unlike a
+ * deletion, that leaves the user's repeating jobs running.
+ */
+export function replacementCount({ access }: MetadataImage, user: string): number {
+  return Number(access.scramCredentials.get(userKeyOf("replacements", user)) ?? 0);
+}
+
+/**
+ * Returns the users of whom `changes` replace or remove a credential. The node never learns a password, so the same one
+ * with a new salt counts as a replacement.
+ */
+export function usersRevokedBy({ access }: MetadataImage, changes: readonly AccessChange[]): readonly string[] {
+  const revoking = changes.filter(
+    ({ kind, key, value }) =>
+      kind === "scramCredentials" && key.includes("/") && (access.scramCredentials.get(key) ?? value) !== value,
+  );
+  return [...new Set(revoking.map(({ key }) => key.slice(key.indexOf("/") + 1)))];
+}
+
+/** Returns the change that increments the {@link replacementCount} of a user. */
+export function countReplacement(image: MetadataImage, user: string): AccessChange {
+  const value = String(replacementCount(image, user) + 1);
+  return { kind: "scramCredentials", key: userKeyOf("replacements", user), value };
+}
+
 /** Returns the change that increments the {@link deletionCount} of a user. */
 export function countDeletion(image: MetadataImage, user: string): AccessChange {
-  return { kind: "scramCredentials", key: deletionsKeyOf(user), value: String(deletionCount(image, user) + 1) };
+  const value = String(deletionCount(image, user) + 1);
+  return { kind: "scramCredentials", key: userKeyOf("deletions", user), value };
 }
 
 /** Whether there is, or ever was, a user with a SCRAM credential. */
@@ -122,7 +152,7 @@ export function scramChanges(
   return [CHANGED, { kind: "scramCredentials", key: keyOf(mechanism, user), value }];
 }
 
-function storedForm({ salt, storedKey, serverKey, iterations }: ScramCredential): string {
+export function storedForm({ salt, storedKey, serverKey, iterations }: ScramCredential): string {
   const stored: StoredCredential = {
     salt: toBase64(salt),
     storedKey: toBase64(storedKey),
@@ -137,6 +167,6 @@ function keyOf(mechanism: string, user: string): string {
 }
 
 /** Contains no slash, because a slash marks the key of a credential. */
-function deletionsKeyOf(user: string): string {
-  return `deletions:${user.replaceAll("%", "%25").replaceAll("/", "%2F")}`;
+export function userKeyOf(prefix: string, user: string): string {
+  return `${prefix}:${user.replaceAll("%", "%25").replaceAll("/", "%2F")}`;
 }

@@ -1,5 +1,7 @@
 import type { BrokerOptions } from "../config/index.ts";
 import type { BrokerPorts, Hashing } from "../ports.ts";
+import { toBase64 } from "./base64.ts";
+import { type TokenParties, usersOf } from "./delegation-tokens.ts";
 
 const HMAC_BYTES = 64;
 /** Length of a token id: a UUID in Kafka's base64 format. */
@@ -24,6 +26,15 @@ export class TokenPasswords {
     password.set(this.#hashing.hmac("sha512", this.#key, id));
     password.set(id, HMAC_BYTES);
     return password;
+  }
+
+  /** Returns digests of the PLAIN passwords of a token's owner and requester. They are useless without the secret key. */
+  plainDigests(token: TokenParties, { listenerSettings }: Pick<BrokerPorts, "listenerSettings">): readonly string[] {
+    const texts = usersOf(token).flatMap((user) =>
+      (listenerSettings?.plainPasswords?.(user) ?? []).map((password) => `\0${user}\0${password}`),
+    );
+    const digest = (text: string) => toBase64(this.#hashing.hmac("sha256", this.#key, new TextEncoder().encode(text)));
+    return [...new Set(texts)].map(digest);
   }
 
   /** Returns the id of the token with this password, or undefined if the password is invalid. */

@@ -5,6 +5,7 @@ import type { PartitionKey } from "@chronik/wal";
 import { backupSubsystem, type RemoteStorageFactories } from "../backup/index.ts";
 import {
   ClusterClock,
+  configuredUsersSubsystem,
   controllerSubsystem,
   DiskMonitor,
   electionSubsystem,
@@ -125,6 +126,7 @@ function createSubsystems(node: NodeContext, init: AssemblyInit & { readonly clo
   const localVerdict = () => localStopVerdict(standing(), diskMonitor.isStalled);
   const stopping = stopLeaseSubsystem(node, { services, log, localVerdict });
   const membership = registrationSubsystem(node, { metadata, quorum, memory, logs: partitions.logReport });
+  const users = configuredUsersSubsystem(node, metadata);
   const stalledDisks = stalledDiskSubsystem(node, { log, quorum, diskMonitor });
   const remote = { backup: backup.service, tierReader: backup.tierReader };
   const health = healthSubsystem(node, { partitions, maintenance, ...remote, running });
@@ -135,7 +137,7 @@ function createSubsystems(node: NodeContext, init: AssemblyInit & { readonly clo
   const subsystems = {
     ...{ log, partitions, queues, retention, maintenance },
     ...{ schemas, appending, schedule, share, transactions, groups },
-    ...{ elections, voting, control, health, membership, stalledDisks, backup, stopping },
+    ...{ elections, voting, control, health, membership, users, stalledDisks, backup, stopping },
   };
   return { subsystems, running, standing, shareOffsets };
 }

@@ -256,7 +256,7 @@ export class BrokerNode {
 
   /** Last startup step: calls `done` once this incarnation is registered and its replicas have taken their roles. */
   register(endpoints: readonly Endpoint[], done: () => void): void {
-    const { services, membership, partitions, control, running } = this.#open();
+    const { services, membership, partitions, control, users, running } = this.#open();
     const { image, quorum, replicas } = services;
     checkEndpoints(endpoints, "endpoints");
     checkFunction(done, "done");
@@ -279,7 +279,7 @@ export class BrokerNode {
         replicas.start(image(), { isNewDirectory }, () => {
           if (this.#isHalted && this.#isStopped) return;
           running.begin("whileRegistered");
-          quorum.whenAddressesConfirmed(() => control.duties.bootstrapUsers.whenCreated(ready));
+          quorum.whenAddressesConfirmed(() => control.duties.bootstrapUsers.whenCreated(() => users.start(ready)));
         });
       });
     });

@@ -19,7 +19,7 @@ export function addUserCommands(program: DocumentedCommand): void {
     .example("Read the password from a file", "chronik users create bob --password-stdin < bob.password")
     .action(lazyAction("createUserCommand"));
   addPasswordOptions(clientCommand(users, "update", { isDestructive: false }), "those that the user has")
-    .description("Change a user's password, or add a mechanism")
+    .description("Change a user's password, which closes its connections and revokes its tokens, or add a mechanism")
     .example("Type a new password for a user", "chronik users update alice")
     .action(lazyAction("updateUserCommand"));
   addConfirmOptions(clientCommand(users, "delete", { isDestructive: false }))

@@ -62,14 +62,16 @@ export async function upsertUser(cluster: Cluster, user: string, options: UserPa
   // The broker receives only a hash, so it cannot check this.
   if (hasPlaceholder(password))
     throw new ClientError("REFUSED", `user ${user}: the password ${UNRESOLVED_PLACEHOLDER}`);
-  for (const mechanism of mechanisms) {
+  // Replacing the credential that this client uses closes its connections, so that must be its last request.
+  const own = mechanisms.filter((mechanism) => cluster.authenticatesAs(user, mechanism));
+  for (const mechanism of [...mechanisms.filter((each) => !own.includes(each)), ...own]) {
     const { name: hash, bytes } = SCRAM_HASHES[mechanism];
     const salt = randomBytes(SALT_BYTES);
     const saltedPassword = await promisify(pbkdf2)(password, salt, iterations, bytes, hash);
     const upsertion = { name: user, mechanism: codeOf(mechanism), iterations, salt, saltedPassword };
     await alterCredential(cluster, user, { deletions: [], upsertions: [upsertion] });
   }
-  await awaitCredentials(cluster, user, mechanisms, true);
+  if (own.length === 0) await awaitCredentials(cluster, user, mechanisms, true);
 }
 
 /** Deletes credentials of a user, each of which must exist. A user without credentials no longer exists. */

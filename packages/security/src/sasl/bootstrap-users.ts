@@ -14,17 +14,22 @@ const ITERATIONS = { min: SCRAM_ITERATIONS_MIN, max: 16_384 } as const;
 const SALT_BYTES = 32;
 const KNOWN = ["name", "password", "saltedpassword", "salt", "iterations"];
 
+export interface ParsedUser extends BootstrapUser {
+  /** Returns the password with another salt. Absent if only a salted password was given. */
+  readonly saltPassword?: (salt: Uint8Array, iterations: number) => Uint8Array;
+}
+
 /**
  * Parses users in the format of `kafka-storage format --add-scram`, such as
  * `SCRAM-SHA-256=[name=admin,password=secret]`, separated by commas, semicolons or newlines. Error messages never quote
  * anything that may be secret.
  */
-export function parseBootstrapUsers(text: string): ParsedConfig<readonly BootstrapUser[]> {
+export function parseBootstrapUsers(text: string): ParsedConfig<readonly ParsedUser[]> {
   const items = text
     .trim()
     .replace(/[,;]$/, "")
     .split(/(?<=\])\s*[,;\s]\s*(?=[\w-]+=\[)/);
-  const users: BootstrapUser[] = [];
+  const users: ParsedUser[] = [];
   for (const [index, item] of items.entries()) {
     const user = parseUser(item.trim());
     if (typeof user === "string") return { ok: false, problem: `user ${index + 1} of ${items.length}: ${user}` };
@@ -36,7 +41,7 @@ export function parseBootstrapUsers(text: string): ParsedConfig<readonly Bootstr
 }
 
 /** Returns the user, or an error message. */
-function parseUser(text: string): BootstrapUser | string {
+function parseUser(text: string): ParsedUser | string {
   const [, mechanism = "", list] = /^([\w-]+)=\[(.*)\]$/s.exec(text) ?? [];
   if (list === undefined && hasPlaceholder(text)) return UNRESOLVED_PLACEHOLDER;
   if (list === undefined) return "must be SCRAM-SHA-256=[name=…,password=…]";
@@ -71,14 +76,18 @@ function saltedPassword(
   parts: ReadonlyMap<string, string>,
   mechanism: ScramMechanism,
   iterations: number,
-): Pick<BootstrapUser, "salt" | "saltedPassword"> | string {
+): Pick<ParsedUser, "salt" | "saltedPassword" | "saltPassword"> | string {
   const hash = SCRAM_HASHES[mechanism];
   const given = parts.get("salt");
   const salt = given === undefined ? randomBytes(SALT_BYTES) : fromBase64(given);
   if (salt === undefined) return "the salt must be base64";
   const password = parts.get("password");
   if (password && hasPlaceholder(password)) return `the password ${UNRESOLVED_PLACEHOLDER}`;
-  if (password) return { salt, saltedPassword: pbkdf2Sync(password, salt, iterations, hash.bytes, hash.name) };
+  if (password) {
+    const saltPassword = (other: Uint8Array, count: number) =>
+      pbkdf2Sync(password, other, count, hash.bytes, hash.name);
+    return { salt, saltedPassword: saltPassword(salt, iterations), saltPassword };
+  }
   const salted = parts.get("saltedpassword");
   if (!salted) return "has no password";
   if (given === undefined) return "has no salt, which saltedpassword needs";

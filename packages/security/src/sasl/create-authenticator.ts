@@ -3,8 +3,8 @@ import type { ScramMechanism } from "@chronik/credentials";
 import { hasPlaceholder, UNRESOLVED_PLACEHOLDER } from "@chronik/credentials";
 import { type AuthenticatorTools, type Mechanism, quoted } from "./mechanism.ts";
 import { oauthBearer } from "./oauth-bearer.ts";
-import { PasswordVersions } from "./password-versions.ts";
 import { plain } from "./plain.ts";
+import { PlainPasswords } from "./plain-passwords.ts";
 import { plainUsers } from "./plain-users.ts";
 import { SaslSettings } from "./sasl-settings.ts";
 import { scram } from "./scram.ts";
@@ -20,19 +20,26 @@ export interface DynamicAuthenticator extends SaslProvider {
    * @throws ServerError (INVALID_CONFIGURATION) if their users are invalid.
    */
   check(settings: ReadonlyMap<string, string>): void;
-  /** Applies new settings to future authentications. If they are invalid, logs an error and keeps the current users. */
+  /** Applies new settings. If they are invalid, logs an error and keeps the current users. */
   change(settings: ReadonlyMap<string, string>): void;
   /**
    * Returns a number that changes when a PLAIN user gets another password or is removed, even if the change is then
    * undone. Undefined if there is no such user.
    */
   plainVersion(user: string): number | undefined;
+  /** Undefined if there is no such PLAIN user. */
+  plainPassword(user: string): string | undefined;
 }
 
 const PLAIN = "PLAIN";
 
-const MECHANISMS: Readonly<Record<string, (settings: SaslSettings, tools: AuthenticatorTools) => Mechanism>> = {
-  PLAIN: (settings) => plain(plainUsers(settings)),
+type CreateMechanism = (settings: SaslSettings, tools: AuthenticatorTools, passwords: PlainPasswords) => Mechanism;
+
+const MECHANISMS: Readonly<Record<string, CreateMechanism>> = {
+  PLAIN(settings, _tools, passwords) {
+    passwords.update(plainUsers(settings));
+    return plain(passwords);
+  },
   "SCRAM-SHA-256": (settings) => builtInScram("SCRAM-SHA-256", settings),
   "SCRAM-SHA-512": (settings) => builtInScram("SCRAM-SHA-512", settings),
   OAUTHBEARER: (settings, tools) => oauthBearer(tokenCheck(settings, tools)),
@@ -52,21 +59,20 @@ export function createAuthenticator(
 ): DynamicAuthenticator {
   const all = new SaslSettings(settings);
   const names = enabledMechanisms(all);
+  const passwords = new PlainPasswords();
   const mechanisms = new Map(
     names.map((name) => {
       const own = new SaslSettings(settings, name);
       // As in Kafka, a negative value disables re-authentication.
       const isNegative = /^-\d+$/.test(own.text("connections.max.reauth.ms") ?? "");
       const sessionMsMax = isNegative ? 0 : own.duration("connections.max.reauth.ms", 0);
-      return [name, { begin: MECHANISMS[name]!(own, tools), sessionMsMax }];
+      return [name, { begin: MECHANISMS[name]!(own, tools, passwords), sessionMsMax }];
     }),
   );
-  const versions = new PasswordVersions();
-  if (mechanisms.has(PLAIN)) versions.update(plainUsers(new SaslSettings(settings, PLAIN)));
   return {
     mechanisms: names,
-    isUserRemoved: (mechanism, user) => mechanism === PLAIN && versions.of(user) === undefined,
-    plainVersion: (user) => versions.of(user),
+    plainVersion: (user) => passwords.of(user)?.version,
+    plainPassword: (user) => passwords.of(user)?.password,
     begin: (mechanism, credentials) => mechanisms.get(mechanism)!.begin(credentials),
     requestBytesMax: all.number("sasl.server.max.receive.size", 512 * 1024),
     failureDelayMs: all.number("connection.failed.authentication.delay.ms", 100),
@@ -75,12 +81,9 @@ export function createAuthenticator(
       if (mechanisms.has(PLAIN)) plainUsers(new SaslSettings(changed, PLAIN));
     },
     change(changed) {
-      const before = mechanisms.get(PLAIN);
-      if (before === undefined) return;
+      if (!mechanisms.has(PLAIN)) return;
       try {
-        const users = withoutPlaceholders(plainUsers(new SaslSettings(changed, PLAIN)), tools);
-        mechanisms.set(PLAIN, { ...before, begin: plain(users) });
-        versions.update(users);
+        passwords.update(withoutPlaceholders(plainUsers(new SaslSettings(changed, PLAIN)), tools));
       } catch (error) {
         tools.logger.error(`keeping the current PLAIN users: ${(error as Error).message}`);
       }

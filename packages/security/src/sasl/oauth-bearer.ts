@@ -28,10 +28,10 @@ class BearerExchange implements SaslExchange {
     const initial = readBearerMessage(message);
     if (initial === null) return done(malformed(MECHANISM));
     this.#check(initial.token).then(
-      ({ user, endsAtMs }) => {
+      ({ user, ...validity }) => {
         if (initial.authorizationId !== "" && initial.authorizationId !== user)
           return done(impersonationRejected(user));
-        done({ kind: "signedIn", answer: new Uint8Array(0), principal: `User:${user}`, endsAtMs });
+        done({ kind: "signedIn", answer: new Uint8Array(0), principal: `User:${user}`, ...validity });
       },
       (error: Error) => done(this.#reject(error)),
     );

@@ -56,6 +56,20 @@ it("keeps using stale keys for a day if fetching fails, then rejects all tokens"
   await expect(find("old")).rejects.toMatchObject({ code: "KEYS_MISSING" });
 });
 
+it("notices the removal of a key that is in use, also if its id is reused, but not a failed fetch", async () => {
+  await publish("a");
+  const isRevoked = keys.watch(await find("a"));
+  rmSync(file);
+  nowMs += HOUR_MS + 1;
+  expect(isRevoked()).toBe(false);
+  await expect.poll(() => warnings.length).toBe(1);
+  expect(isRevoked()).toBe(false);
+  await publish("a");
+  nowMs += HOUR_MS + 1;
+  await expect.poll(isRevoked).toBe(true);
+  expect(keys.watch(await find("a"))()).toBe(false);
+});
+
 it("backs off exponentially after a failed fetch", async () => {
   for (const pauseMs of [100, 200, 400, 800, 1000, 1000]) {
     await expect(find("a")).rejects.toMatchObject({ code: "KEYS_MISSING" });

@@ -1,3 +1,4 @@
+import { createPublicKey, type JsonWebKey, KeyObject, type webcrypto } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import type { IncomingMessage } from "node:http";
 import type { Clock, Logger } from "@chronik/broker";
@@ -46,6 +47,8 @@ type KeySet = (header: JWSHeaderParameters) => Promise<CryptoKey>;
 export class SigningKeys {
   readonly #options: SigningKeysOptions;
   #keys: KeySet | null = null;
+  /** The {@link encodingOf} each key in the set. */
+  #published: ReadonlySet<string> = new Set();
   #fetchedAtMs = Number.NEGATIVE_INFINITY;
   #attemptedAtMs = Number.NEGATIVE_INFINITY;
   #failures = 0;
@@ -71,6 +74,20 @@ export class SigningKeys {
     }
     return (await this.#fetch())(header);
   };
+
+  /**
+   * Returns a function that reports whether a key from {@link find} has left the set. Calling it refreshes old keys, so
+   * that a removal is noticed even if no client authenticates. A failed refresh revokes nothing.
+   */
+  watch(key: CryptoKey): () => boolean {
+    const { clock, refreshMs } = this.#options;
+    const encoding = encodingOf(KeyObject.from(key as webcrypto.CryptoKey));
+    return () => {
+      const ageMs = clock.monotonicMs() - this.#attemptedAtMs;
+      if (ageMs > Math.max(refreshMs, UNKNOWN_KEY_PAUSE_MS)) this.prepare();
+      return !this.#published.has(encoding);
+    };
+  }
 
   async #current(): Promise<KeySet> {
     const { clock, refreshMs } = this.#options;
@@ -98,8 +115,10 @@ export class SigningKeys {
     try {
       const text = url.protocol === "file:" ? textOfFile(await readFile(url), "the file") : await download(url, tls);
       const { createLocalJWKSet } = await import("jose");
-      const keys = createLocalJWKSet(JSON.parse(text)) as KeySet;
+      const set = JSON.parse(text);
+      const keys = createLocalJWKSet(set) as KeySet;
       this.#keys = keys;
+      this.#published = new Set((set.keys as JsonWebKey[]).flatMap(encodingsOf));
       this.#fetchedAtMs = clock.monotonicMs();
       this.#failures = 0;
       return keys;
@@ -112,6 +131,20 @@ export class SigningKeys {
 
   get #errorMessage(): string {
     return "cannot fetch the token signing keys (sasl.oauthbearer.jwks.endpoint.url)";
+  }
+}
+
+/** Identifies a key by its value, because its id is optional and can be reused. */
+function encodingOf(key: KeyObject): string {
+  return key.export({ type: "spki", format: "der" }).toString("base64");
+}
+
+function encodingsOf(key: JsonWebKey): string[] {
+  try {
+    return [encodingOf(createPublicKey({ key, format: "jwk" }))];
+  } catch {
+    // A set may have keys of unknown types, which verify no token (RFC 7517, section 5).
+    return [];
   }
 }
 

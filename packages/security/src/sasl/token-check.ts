@@ -1,5 +1,5 @@
 import type { Clock } from "@chronik/broker";
-import type { JWTPayload } from "jose";
+import type { CryptoKey, JWTPayload } from "jose";
 import type { SigningKeys } from "./signing-keys.ts";
 
 /**
@@ -20,7 +20,7 @@ const ALGORITHMS = [
 ];
 
 export interface TokenRules {
-  readonly keys: Pick<SigningKeys, "find">;
+  readonly keys: Pick<SigningKeys, "find" | "watch">;
   readonly clock: Clock;
   /** A token must have one of them. Empty disables the check. */
   readonly audiences: readonly string[];
@@ -34,6 +34,8 @@ export interface TokenRules {
 export interface CheckedToken {
   readonly user: string;
   readonly endsAtMs: number;
+  /** Whether the issuer has withdrawn the key that signed the token. */
+  readonly isRevoked?: () => boolean;
 }
 
 export type CheckToken = (token: string) => Promise<CheckedToken>;
@@ -52,9 +54,9 @@ export class TokenError extends Error {
  */
 export function checkToken(token: string, rules: TokenRules): Promise<CheckedToken> {
   return translateErrors(async () => {
-    const payload = await verified(token, rules);
+    const { payload, key } = await verified(token, rules);
     checkScopes(payload[rules.scopeClaim], rules.scopeClaim);
-    return { user: userOf(payload, rules.subClaim), endsAtMs: payload.exp! * 1000 };
+    return { user: userOf(payload, rules.subClaim), endsAtMs: payload.exp! * 1000, isRevoked: rules.keys.watch(key) };
   });
 }
 
@@ -69,7 +71,7 @@ export async function translateErrors(check: () => Promise<CheckedToken>): Promi
   }
 }
 
-async function verified(token: string, rules: TokenRules): Promise<JWTPayload> {
+async function verified(token: string, rules: TokenRules): Promise<{ payload: JWTPayload; key: CryptoKey }> {
   const { jwtVerify, errors } = await import("jose");
   const { audiences, issuer, clock, clockSkewSeconds } = rules;
   const options = {
@@ -81,13 +83,14 @@ async function verified(token: string, rules: TokenRules): Promise<JWTPayload> {
     ...(issuer !== null && { issuer }),
   };
   try {
-    return (await jwtVerify(token, rules.keys.find, options)).payload;
+    const { payload, key } = await jwtVerify(token, rules.keys.find, options);
+    return { payload, key: key as CryptoKey };
   } catch (error) {
     if (!(error instanceof errors.JWKSMultipleMatchingKeys)) throw error;
     // The token does not name its key.
     for await (const key of error) {
       try {
-        return (await jwtVerify(token, key, options)).payload;
+        return { payload: (await jwtVerify(token, key, options)).payload, key };
       } catch (failure) {
         if (!(failure instanceof errors.JWSSignatureVerificationFailed)) throw failure;
       }

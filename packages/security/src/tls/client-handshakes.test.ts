@@ -96,6 +96,62 @@ describe("a client without a certificate", () => {
   });
 });
 
+describe("a new truststore", () => {
+  const other = issue({ subject: ["CN=other"], isAuthority: true });
+  const intermediate = issue({ subject: ["CN=intermediate"], isAuthority: true, issuer: other });
+  const bob = issue({ subject: ["CN=bob"], issuer: intermediate });
+  const trusting = (...cas: (typeof other)[]): HandshakeRules => ({
+    ...RULES,
+    clientAuth: "requested",
+    context: { ...RULES.context, ca: cas.map(({ certificate }) => certificate) },
+  });
+
+  it.each(VERSIONS)("closes only the connections whose CA has left, with %s", async (maxVersion) => {
+    const { port, handshakes } = await listen(trusting(authority, other));
+    const chain = { key: bob.key, cert: bob.certificate + intermediate.certificate };
+    const sockets: TLSSocket[] = [];
+    // Connections are checked in this order, so the others have been checked when the last one closes.
+    for (const options of [{}, chain, shows(alice)]) {
+      sockets.push(client(port, { ...options, maxVersion }));
+      await echo(sockets.at(-1)!, "a");
+    }
+    handshakes.change(trusting(other));
+    await once(sockets.pop()!, "close");
+    for (const socket of sockets) expect(await echo(socket, "b")).toBe("b");
+    handshakes.change(trusting(authority));
+    await once(sockets.pop()!, "close");
+  });
+
+  it("closes the connections whose certificate it revokes", async () => {
+    const optionsFor = async (keyStore: string, trustStore: string) => {
+      const locations = { "ssl.keystore.location": keyStore, "ssl.truststore.location": trustStore };
+      const settings = Object.entries(locations).map(([name, file]) => [name, `${STORES}${file}.pem`] as const);
+      return (await readTlsOptions(new Map(settings))).context;
+    };
+    const context = await optionsFor("keystore", "ca");
+    const { port, handshakes } = await listen({ clientAuth: "required", context });
+    const good = client(port, context);
+    await echo(good, "a");
+    const revoked = client(port, await optionsFor("revoked", "ca"));
+    await echo(revoked, "a");
+    handshakes.change({
+      ...RULES,
+      clientAuth: "required",
+      context: await optionsFor("keystore", "truststore-revocations"),
+    });
+    await once(revoked, "close");
+    expect(await echo(good, "b")).toBe("b");
+  });
+
+  it("applies to a handshake that began before it", async () => {
+    const { port, handshakes, next } = await listen(trusting(authority, other));
+    const socket = client(port, shows(alice));
+    // With TLS 1.3, the client completes the handshake before the server has read its certificate.
+    socket.once("secureConnect", () => handshakes.change(trusting(other)));
+    expect(await next()).toEqual({ refused: expect.stringContaining("trusted CA") });
+  });
+});
+
 describe("a client's certificate", () => {
   it.each(VERSIONS)("determines its principal with %s, also in a resumed session", async (version) => {
     const { port, next } = await listen({ clientAuth: "required" });

@@ -1,4 +1,5 @@
 import type { Socket } from "node:net";
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { createServer, type SecureContextOptions, type Server, type TLSSocket } from "node:tls";
 import { rawSocketOf, sendAlert, useSecureContext } from "@chronik/transport-tcp/internal";
 import { subjectOf } from "./distinguished-name.ts";
@@ -11,6 +12,7 @@ import {
   TOO_SLOW,
 } from "./handshake-failure.ts";
 import type { PrincipalRules } from "./principal-rules.ts";
+import { RevokedCertificates } from "./revoked-certificates.ts";
 import { isSignedBySameNameCa } from "./same-name-issuer.ts";
 
 export interface HandshakeRules {
@@ -32,6 +34,7 @@ export interface SecuredClient {
 
 interface Handshake {
   readonly done: (outcome: HandshakeOutcome) => void;
+  readonly onRevoked: (reason: string) => void;
   readonly timeout: NodeJS.Timeout;
 }
 
@@ -54,9 +57,13 @@ export class ClientHandshakes {
   readonly #open = new Map<Socket, Handshake>();
   /** Sockets that have sent data and are waiting for their handshake to start. */
   readonly #ready = new Set<Socket>();
+  /** The open connections of clients that have presented a certificate. */
+  readonly #certified = new Map<TLSSocket, Handshake["onRevoked"]>();
   #isBusy = false;
   #rules: HandshakeRules;
   #server: Server;
+  /** The revocation lists of the rules, once they have been needed. */
+  #revoked: RevokedCertificates | undefined;
 
   /** @throws Error if OpenSSL rejects the certificate or the ciphers. */
   constructor(rules: HandshakeRules) {
@@ -65,23 +72,28 @@ export class ClientHandshakes {
   }
 
   /**
-   * Applies new rules to future handshakes. Existing connections stay open, but earlier sessions cannot be resumed.
+   * Applies new rules, and closes the connections whose certificates they no longer accept. Earlier sessions cannot be
+   * resumed.
    *
    * @throws Error like the constructor, in which case nothing changes.
    */
   change(rules: HandshakeRules): void {
     this.#server = this.#makeServer(rules);
+    const mayRevoke = trustsLess(rules.context, this.#rules.context);
     this.#rules = rules;
+    this.#revoked = undefined;
+    if (mayRevoke) void this.#closeUntrusted([...this.#certified.keys()]);
   }
 
   /**
    * Starts a handshake and calls `done` once, asynchronously. Closes the socket if the client is rejected.
    *
    * @param socket A socket from which nothing has been read.
+   * @param onRevoked Called if the connection is closed later, because its certificate is no longer trusted.
    */
-  begin(socket: Socket, done: Handshake["done"]): void {
+  begin(socket: Socket, done: Handshake["done"], onRevoked: Handshake["onRevoked"] = ignore): void {
     const timeout = setTimeout(() => this.#reject(socket, TOO_SLOW), HANDSHAKE_MS_MAX).unref();
-    this.#open.set(socket, { done, timeout });
+    this.#open.set(socket, { done, onRevoked, timeout });
     socket.on("error", ignore);
     // A client that rejects the certificate may disconnect without an alert.
     socket.once("close", () => this.#reject(socket, socket.bytesRead > 0 ? DISCONNECTED : null));
@@ -131,7 +143,7 @@ export class ClientHandshakes {
     const server = createServer(options);
     // Without a session id context, clients with certificates cannot resume sessions.
     useSecureContext(server, { ...context, sessionIdContext: "chronik" });
-    server.on("secureConnection", (secured) => this.#verify(secured));
+    server.on("secureConnection", (secured) => this.#verify(secured, context));
     server.on("tlsClientError", (error, secured) => {
       const socket = rawSocketOf(secured, this.#open.keys());
       if (socket !== undefined) this.#reject(socket, handshakeFault(error));
@@ -139,7 +151,8 @@ export class ClientHandshakes {
     return server;
   }
 
-  #verify(secured: TLSSocket): void {
+  /** @param verifiedWith The context with which the handshake began. */
+  #verify(secured: TLSSocket, verifiedWith: SecureContextOptions): void {
     const socket = rawSocketOf(secured, this.#open.keys());
     if (socket === undefined || !this.#open.has(socket)) {
       secured.destroy();
@@ -160,11 +173,43 @@ export class ClientHandshakes {
       const isTrusted = code === "DEPTH_ZERO_SELF_SIGNED_CERT" && isSignedBySameNameCa(certificate, context);
       if (!isTrusted) return reject(certificateFault(code));
     }
+    this.#certified.set(secured, this.#open.get(socket)!.onRevoked);
+    secured.once("close", () => this.#certified.delete(secured));
+    if (trustsLess(context, verifiedWith)) {
+      const problem = this.#findDistrust(secured);
+      if (problem !== null) return reject(problem);
+    }
     if (principalRules === null) return this.#settle(socket, { socket: secured, principal: undefined });
     const name = subjectOf(certificate.raw);
     const user = principalRules(name);
     if (user === undefined) return reject(`no rule of ssl.principal.mapping.rules matches ${name}`);
     this.#settle(socket, { socket: secured, principal: `User:${user}` });
+  }
+
+  /** Checks one connection per turn, because each takes about as long as a handshake. */
+  async #closeUntrusted(sockets: readonly TLSSocket[]): Promise<void> {
+    for (const secured of sockets) {
+      await nextTurn();
+      const problem = secured.destroyed ? null : this.#findDistrust(secured);
+      if (problem === null) continue;
+      this.#certified.get(secured)?.(problem);
+      secured.destroy();
+    }
+  }
+
+  /**
+   * Checks a certificate that an earlier truststore has verified. A resumed session lacks the intermediate CAs that the
+   * client sent, so it can fail although the certificate is trusted. That client reconnects with a full handshake.
+   */
+  #findDistrust(secured: TLSSocket): string | null {
+    const { ca, crl = [] } = this.#rules.context;
+    try {
+      this.#revoked ??= new RevokedCertificates([crl].flat().map(String));
+      return this.#revoked.checkChain(secured.getPeerCertificate(true), ca);
+    } catch (error) {
+      // The client chooses the other certificates of its chain.
+      return `the client's certificate cannot be checked against the new truststore: ${(error as Error).message}`;
+    }
   }
 
   #reject(socket: Socket, reason: string | null): void {
@@ -180,6 +225,13 @@ export class ClientHandshakes {
     clearTimeout(handshake.timeout);
     handshake.done(outcome);
   }
+}
+
+/** Whether a truststore lacks a CA of an earlier one, or has a new revocation list. */
+function trustsLess(after: SecureContextOptions, before: SecureContextOptions): boolean {
+  if (after === before) return false;
+  const setOf = (pems: SecureContextOptions["ca"] = []) => new Set([pems].flat().map(String));
+  return !setOf(before.ca).isSubsetOf(setOf(after.ca)) || !setOf(after.crl).isSubsetOf(setOf(before.crl));
 }
 
 /**

@@ -35,7 +35,11 @@ export class RevokedCertificates {
    * @param trusted The CAs of that handshake. Undefined stands for the public ones.
    */
   findProblem(peer: DetailedPeerCertificate, trusted: SecureContextOptions["ca"]): string | null {
-    if (this.#serialNumbers.size === 0) return null;
+    return this.#serialNumbers.size === 0 ? null : this.checkChain(peer, trusted);
+  }
+
+  /** Like {@link findProblem}, but also for a certificate that was verified with other CAs than the `trusted` ones. */
+  checkChain(peer: DetailedPeerCertificate, trusted: SecureContextOptions["ca"]): string | null {
     const chain = new Set<DetailedPeerCertificate>();
     for (let next = peer; next !== undefined && !chain.has(next); next = next.issuerCertificate) chain.add(next);
     const certificates = [...chain].map(({ raw }) => new X509Certificate(raw));

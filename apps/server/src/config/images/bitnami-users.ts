@@ -6,10 +6,19 @@ import { LOGIN_MODULES } from "./jaas-file.ts";
 
 const USERS = "KAFKA_CLIENT_USERS";
 const PASSWORDS = "KAFKA_CLIENT_PASSWORDS";
+const ACCOUNT_PASSWORD = "KAFKA_INTER_BROKER_PASSWORD";
 const MECHANISMS = "KAFKA_CFG_SASL_ENABLED_MECHANISMS";
 const ENABLED = "sasl.enabled.mechanisms";
 
 type User = readonly [name: string, password: string];
+
+/**
+ * Returns how the SCRAM users of `chronik.bootstrap.users` follow later changes, given the setting's origin. Those of
+ * the variables do, as their PLAIN counterparts do. A node without the clients' passwords knows only some of them.
+ */
+export function userManagement(origin: string | undefined): { readonly isComplete: boolean } | null {
+  return origin === PASSWORDS || origin === ACCOUNT_PASSWORD ? { isComplete: origin === PASSWORDS } : null;
+}
 
 export function addBitnamiMechanisms(context: ImageContext): void {
   if (context.find(ENABLED) === undefined) context.set(ENABLED, context.take(MECHANISMS), `${MECHANISMS}_FILE`);
@@ -53,7 +62,8 @@ function addScramUsers(context: ImageContext, listeners: readonly DeclaredListen
     const users = new Map([...clients, ...(account && mechanism === ownMechanism ? [account] : [])]);
     return [...users].map(([name, password]) => `${mechanism}=[name="${name}",password="${password}"]`);
   });
-  if (items.length > 0) context.set("chronik.bootstrap.users", items.join(","), PASSWORDS);
+  const origin = context.has(PASSWORDS) ? PASSWORDS : ACCOUNT_PASSWORD;
+  if (items.length > 0) context.set("chronik.bootstrap.users", items.join(","), origin);
 }
 
 function addControllerAccount(context: ImageContext): void {

@@ -12,7 +12,7 @@ import {
 import { allApis } from "@chronik/kafka-protocol/internal";
 import type { TimerHandle } from "@chronik/wal";
 import { saslOf } from "../../deprecated-options.ts";
-import type { Metadata, MetadataImage } from "../../metadata/index.ts";
+import { delegationToken, type Metadata, type MetadataImage } from "../../metadata/index.ts";
 import type {
   ClientConnection,
   Clock,
@@ -26,7 +26,7 @@ import { encodeBoundedResponse } from "./encode-response.ts";
 import { foreignRequest } from "./foreign-protocol.ts";
 import { FrameError } from "./frame-reader.ts";
 import { hasVersion } from "./has-version.ts";
-import { type ImageChange, mayRevoke, type UsedCredential, whyRevoked } from "./revocation.ts";
+import { type ImageChange, mayRevoke, type UsedCredential, whyRevoked, whyRevokedByProvider } from "./revocation.ts";
 
 /** Kafka clients time out after this long (`request.timeout.ms`). */
 const AUTHENTICATION_TIMEOUT_MS = 30_000;
@@ -34,6 +34,8 @@ const AUTHENTICATION_TIMEOUT_MS = 30_000;
 const FAILURE_DELAY_MS = 100;
 /** Minimum interval between re-authentications, as in Kafka. */
 const REAUTHENTICATION_INTERVAL_MS_MIN = 1000;
+/** How long after its session has expired a client may still receive the records of a fetch that it sent in time. */
+const FETCH_GRACE_MS = 30_000;
 /** Kafka's `sasl.server.max.receive.size`. */
 const REQUEST_BYTES_MAX = 512 * 1024;
 const INVALID_STEP = "the SASL provider's step must have the kind goesOn, refused, or signedIn with a principal";
@@ -53,6 +55,8 @@ export interface SaslAuthenticatorOptions extends AuthenticationServices {
   readonly timers: Timers;
   /** Closes the session. */
   readonly close: (reason: string) => void;
+  /** Closes the session once the requests in flight have their responses. */
+  readonly revoke: (reason: string) => void;
 }
 
 /** Accepts a response and, optionally, a reason to close the connection after it. */
@@ -88,11 +92,13 @@ interface Exchange {
  * - Messages are processed one at a time: while `isBusy`, the session dispatches no request.
  * - A failure is reported after a delay and closes the connection, so each guess costs time and a new connection.
  * - Re-authentication must keep the principal and the mechanism (KIP-368).
- * - The connection is closed as soon as the node's metadata shows that the client's credential is revoked.
+ * - Once the node knows that the client's credential was changed or removed, it dispatches no further request.
  */
 export class SaslAuthenticator {
   readonly #options: SaslAuthenticatorOptions;
   #identity: Identity | null = null;
+  /** Monotonic time at which the client's delegation token expires. It can move, unlike the end of the session. */
+  #tokenEndsAtMs = Number.POSITIVE_INFINITY;
   #exchange: Exchange | null = null;
   /** Time of the last re-authentication. */
   #reauthenticatedAtMs = Number.NEGATIVE_INFINITY;
@@ -136,13 +142,22 @@ export class SaslAuthenticator {
         throw new FrameError(unauthenticatedReason(apiKey));
       return apiKey === saslHandshake.key;
     }
-    const { endsAtMs, principal } = this.#identity;
+    const revoked = whyRevokedByProvider(this.#identity);
+    if (revoked !== null) throw new FrameError(revoked);
+    const endsAtMs = Math.min(this.#identity.endsAtMs, this.#tokenEndsAtMs);
     if (endsAtMs === Number.POSITIVE_INFINITY) return false;
     const nowMs = this.#options.clock.monotonicMs();
     if (apiKey === saslHandshake.key && nowMs - this.#reauthenticatedAtMs >= REAUTHENTICATION_INTERVAL_MS_MIN)
       return true;
     if (nowMs <= endsAtMs) return false;
-    throw new FrameError(`the session of ${principal} has expired, and the client has not re-authenticated`);
+    throw new FrameError(expiredReason(this.#identity));
+  }
+
+  /** Returns why a fetch must not get its response, or null. A client can let a fetch wait for as long as it likes. */
+  whyFetchDenied(): string | null {
+    const identity = this.#identity!;
+    const endsAtMs = Math.min(identity.endsAtMs, this.#tokenEndsAtMs) + FETCH_GRACE_MS;
+    return this.#options.clock.monotonicMs() > endsAtMs ? expiredReason(identity) : whyRevokedByProvider(identity);
   }
 
   /** @throws FrameError or ProtocolError if the frame is invalid. */
@@ -223,7 +238,7 @@ export class SaslAuthenticator {
       return this.#fail(failed(`${before} cannot become ${principal}`), envelope.rejected(reason), reply);
     }
     const { metadata: log, sasl } = this.#options;
-    const used = { principal, mechanism, delegationTokenId: step.delegationTokenId };
+    const used = { principal, mechanism, delegationTokenId: step.delegationTokenId, isRevoked: step.isRevoked };
     // The credential may have been revoked since the handshake.
     const revoked = whyRevoked(used, { before: exchange.image, after: log.image }, sasl);
     if (revoked !== null) return this.#fail(failed(revoked), envelope.rejected("the credential was revoked"), reply);
@@ -231,6 +246,7 @@ export class SaslAuthenticator {
     const lifetimeMs = this.#lifetimeMs(mechanism, step.endsAtMs);
     const endsAtMs = this.#options.clock.monotonicMs() + lifetimeMs;
     this.#identity = { ...used, endsAtMs, hasDelegationToken: step.hasDelegationToken === true };
+    this.#trackToken(log.image);
     this.#exchange = null;
     this.#failure = null;
     this.#timer?.cancel();
@@ -240,7 +256,16 @@ export class SaslAuthenticator {
   #closeIfRevoked(change: ImageChange): void {
     if (this.#identity === null || !mayRevoke(change)) return;
     const reason = whyRevoked(this.#identity, change, this.#options.sasl);
-    if (reason !== null) this.#options.close(reason);
+    if (reason === null) this.#trackToken(change.after);
+    else this.#options.revoke(reason);
+  }
+
+  /** ExpireDelegationToken can move a token's expiry before the end of a session that is open. */
+  #trackToken(image: MetadataImage): void {
+    const { clock } = this.#options;
+    const id = this.#identity!.delegationTokenId;
+    const expiresAtMs = id === undefined ? undefined : delegationToken(image, id)?.expiresAtMs;
+    this.#tokenEndsAtMs = clock.monotonicMs() + (expiresAtMs ?? Number.POSITIVE_INFINITY) - clock.nowMs();
   }
 
   #lifetimeMs(mechanism: string, endsAtMs = Number.POSITIVE_INFINITY): number {
@@ -288,13 +313,13 @@ export function authenticatorFor(
     readonly timers: Timers;
     readonly authentication?: AuthenticationServices;
   },
-  close: (reason: string) => void,
+  endings: Pick<SaslAuthenticatorOptions, "close" | "revoke">,
 ): SaslAuthenticator | null {
   const { connection, timers, authentication: tools } = session;
   const sasl = saslOf(connection);
   if (sasl === undefined) return null;
   if (tools === undefined) throw new Error("a session on a SASL listener requires authentication services");
-  return new SaslAuthenticator({ ...tools, connection, sasl, timers, close });
+  return new SaslAuthenticator({ ...tools, ...endings, connection, sasl, timers });
 }
 
 const WITHOUT_HEADER: Envelope = {
@@ -341,6 +366,10 @@ function illegalState(frame: Uint8Array, header: RequestHeader): readonly Uint8A
   }
   if (api !== saslHandshake && api !== apiVersions) return [];
   return encodeBoundedResponse(api, header, { errorCode });
+}
+
+function expiredReason({ principal }: Identity): string {
+  return `the session of ${principal} has expired, and the client has not re-authenticated`;
 }
 
 function unauthenticatedReason(apiKey: number): string {

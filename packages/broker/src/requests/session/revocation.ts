@@ -1,5 +1,5 @@
 import type { MetadataImage } from "../../metadata/index.ts";
-import { credentialVersion, delegationToken } from "../../metadata/index.ts";
+import { credentialVersion, delegationToken, scramCredential } from "../../metadata/index.ts";
 import type { SaslProvider } from "../../ports.ts";
 
 /** The credential that a client authenticated with. */
@@ -7,6 +7,8 @@ export interface UsedCredential {
   readonly principal: string;
   readonly mechanism: string;
   readonly delegationTokenId: string | undefined;
+  /** See `SaslStep`. */
+  readonly isRevoked: (() => boolean) | undefined;
 }
 
 /** Two metadata images, any number of commands apart. */
@@ -24,10 +26,7 @@ export function mayRevoke({ before, after }: ImageChange): boolean {
   );
 }
 
-/**
- * Returns why a credential that was valid in `before` is revoked in `after`, or null if it is still valid.
- * A password change revokes nothing, so that passwords can be rotated without disconnecting clients.
- */
+/** Returns why a credential that was valid in `before` is revoked in `after`, or null if it is still valid. */
 export function whyRevoked(used: UsedCredential, { before, after }: ImageChange, sasl: SaslProvider): string | null {
   const { principal, mechanism, delegationTokenId } = used;
   if (delegationTokenId !== undefined) {
@@ -37,6 +36,17 @@ export function whyRevoked(used: UsedCredential, { before, after }: ImageChange,
   const user = principal.slice(principal.indexOf(":") + 1);
   const version = credentialVersion(before, mechanism, user);
   const isDeleted = version !== undefined && version !== credentialVersion(after, mechanism, user);
-  if (!isDeleted && sasl.isUserRemoved?.(mechanism, user) !== true) return null;
-  return `the ${mechanism} credential of ${principal} was deleted`;
+  if (isDeleted || sasl.isUserRemoved?.(mechanism, user) === true) {
+    return `the ${mechanism} credential of ${principal} was deleted`;
+  }
+  const keyIn = (image: MetadataImage) => scramCredential(image, mechanism, user)?.storedKey.join();
+  if (version !== undefined && keyIn(before) !== keyIn(after)) {
+    return `the ${mechanism} password of ${principal} was changed`;
+  }
+  return whyRevokedByProvider(used);
+}
+
+/** The part of {@link whyRevoked} that can change without the metadata. */
+export function whyRevokedByProvider({ principal, mechanism, isRevoked }: UsedCredential): string | null {
+  return isRevoked?.() === true ? `the ${mechanism} credential of ${principal} was changed or removed` : null;
 }

@@ -8,7 +8,7 @@ import {
   type RequestHeader,
   unsupportedApiVersions,
 } from "@chronik/kafka-protocol";
-import type { BufferOwner, Buffers } from "@chronik/wal";
+import type { BufferOwner, Buffers, TimerHandle } from "@chronik/wal";
 import { rethrowViolation } from "@chronik/wal/internal";
 import { checkBytes } from "../../checks.ts";
 import { saslOf } from "../../deprecated-options.ts";
@@ -45,6 +45,8 @@ const REQUESTS_IN_FLIGHT_MAX = 256;
 const REQUEST_BYTES_IN_FLIGHT_MAX = 8 * 1024 * 1024;
 /** Maximum bytes of unwritten responses per connection before request processing pauses. */
 const RESPONSE_BYTES_READY_MAX = 1024 * 1024;
+/** How long the requests in flight of a revoked client may take. Exceeds the timeout of a change of credentials. */
+const REVOKED_MS_MAX = 15_000;
 
 /** The principal of a client with neither SASL authentication nor a certificate. */
 const ANONYMOUS = "User:ANONYMOUS";
@@ -79,6 +81,7 @@ interface WaitingFrame {
 /** A request's position in the response order. */
 interface Slot {
   readonly requestBytes: number;
+  readonly isFetch: boolean;
   /** Null until the response is ready; empty if there is no response. */
   chunks: readonly Uint8Array[] | null;
   /** If set, the connection closes with this reason after the response. */
@@ -126,6 +129,8 @@ export class Session implements ClientSession {
   #flushScheduled = false;
   #paused = false;
   #closed = false;
+  /** Set once the client's credential is revoked. Closes the connection if its last responses take too long. */
+  #revocationTimer: TimerHandle | null = null;
 
   constructor(options: SessionOptions) {
     this.#options = options;
@@ -145,7 +150,10 @@ export class Session implements ClientSession {
     });
     this.#lifecycle = this.#createLifecycle();
     this.#throttle = options.quotas === undefined ? null : new ClientThrottle(options.quotas, () => this.#pump());
-    this.#authenticator = authenticatorFor(options, (reason) => this.#close(reason));
+    this.#authenticator = authenticatorFor(options, {
+      close: (reason) => this.#close(reason),
+      revoke: (reason) => this.#revoke(reason),
+    });
     this.#memory.requests.enter(this.#sender);
   }
 
@@ -206,6 +214,7 @@ export class Session implements ClientSession {
 
   #full(): boolean {
     return (
+      this.#revocationTimer !== null ||
       this.#reader.isBusy ||
       this.#throttle?.isMuted === true ||
       this.#authenticator?.isBusy === true ||
@@ -233,7 +242,7 @@ export class Session implements ClientSession {
     if (this.#authenticator?.takes(frame)) return this.#authenticate(this.#authenticator, frame);
     const header = decodeRequest(frame);
     const handler = this.#options.handlers.get(header.apiKey);
-    const slot: Slot = { requestBytes: frame.byteLength, chunks: null };
+    const slot: Slot = { requestBytes: frame.byteLength, isFetch: isFetchApi(header.apiKey), chunks: null };
     if (handler === undefined || !hasVersion(handler.api, header.apiVersion))
       return this.#receiveUnsupported(header, slot);
     this.#admit(slot);
@@ -241,7 +250,7 @@ export class Session implements ClientSession {
     let wokenMs: number | undefined;
     const context = this.#context(header);
     if (owner !== null) context.releaseRequest = () => owner.release();
-    if (isFetchApi(header.apiKey)) {
+    if (slot.isFetch) {
       context.woken = () => {
         wokenMs = requests?.nowMs();
       };
@@ -258,6 +267,8 @@ export class Session implements ClientSession {
     handler.handle(request, usage?.context ?? context, (response) => {
       if (hasResponded) throw new Error(`the ${handler.api.name} handler responded twice`);
       hasResponded = true;
+      const denial = slot.isFetch ? (this.#authenticator?.whyFetchDenied() ?? null) : null;
+      if (denial !== null) this.#revoke(denial);
       if (this.#closed) return;
       const finalResponse = usage === null ? response : usage.onResponse(response);
       this.#respond(slot, finalResponse === null ? [] : this.#encode(handler.api, header, finalResponse));
@@ -267,15 +278,29 @@ export class Session implements ClientSession {
   }
 
   #authenticate(authenticator: SaslAuthenticator, frame: Uint8Array): void {
-    const slot: Slot = { requestBytes: frame.byteLength, chunks: null };
+    const slot: Slot = { requestBytes: frame.byteLength, isFetch: false, chunks: null };
     this.#admit(slot);
     authenticator.take(frame, (chunks, closeReason) => {
-      slot.closeReason = closeReason;
+      slot.closeReason ??= closeReason;
       if (this.#closed) return;
       this.#respond(slot, chunks);
       if (this.#unauthenticated !== null && authenticator.identity !== null)
         this.#onAuthenticated(this.#unauthenticated);
     });
+  }
+
+  /**
+   * Dispatches no further request, and closes the connection after the responses in flight. An admin who changes their
+   * own password thus learns the result, and a producer that reconnects repeats no write. A waiting fetch gets no
+   * response, because that could have records from after the revocation.
+   */
+  #revoke(reason: string): void {
+    if (this.#closed || this.#revocationTimer !== null) return;
+    const fetchAt = this.#slots.findIndex(({ isFetch, chunks }) => isFetch && chunks === null);
+    const last = this.#slots[(fetchAt < 0 ? this.#slots.length : fetchAt) - 1];
+    if (last === undefined) return this.#close(reason);
+    last.closeReason = reason;
+    this.#revocationTimer = this.#options.timers.set(REVOKED_MS_MAX, () => this.#close(reason));
   }
 
   /** Moves the session, and the bytes it holds, to the memory pools of authenticated clients. */
@@ -382,7 +407,7 @@ export class Session implements ClientSession {
     let requestBytes = 0;
     let writtenBytes = 0;
     let closeReason: string | undefined;
-    for (; count < this.#slots.length; count++) {
+    for (; count < this.#slots.length && closeReason === undefined; count++) {
       const slot = this.#slots[count]!;
       if (slot.chunks === null) break;
       for (const chunk of slot.chunks) {
@@ -390,7 +415,7 @@ export class Session implements ClientSession {
         writtenBytes += chunk.byteLength;
       }
       requestBytes += slot.requestBytes;
-      closeReason ??= slot.closeReason;
+      closeReason = slot.closeReason;
       if (slot.afterResponse !== undefined) callbacks.push(slot.afterResponse);
     }
     this.#slots.splice(0, count);
@@ -426,6 +451,7 @@ export class Session implements ClientSession {
 
   #cleanUp(): void {
     this.#closed = true;
+    this.#revocationTimer?.cancel();
     this.#throttle?.end();
     this.#slots.length = 0;
     this.#waiting = [];

@@ -3,12 +3,11 @@ import type { CommandResult, MetadataImage } from "../../metadata/index.ts";
 import {
   LEVELS,
   mechanismOf,
-  removeTokensOf,
   SCRAM_ITERATIONS,
   scramChanges,
   scramCredential,
   scramCredentialFrom,
-  usersDeletedBy,
+  withTokenRemovals,
 } from "../../metadata/index.ts";
 import type { Hashing } from "../../ports.ts";
 import type { Services } from "../../requests/index.ts";
@@ -30,8 +29,8 @@ const TIMEOUT_MS = 10_000;
  *
  * Behavior: each user's change succeeds or fails separately. The client sends a salted password; the stored keys can
  * verify the password but cannot replace it. If a request names a user twice, even for different mechanisms, nothing
- * changes for that user. Deleting a user's last credential deletes the user, and the same command removes the user's
- * delegation tokens.
+ * changes for that user. Deleting a user's last credential deletes the user. Unlike in Kafka, replacing or deleting a
+ * credential closes its connections, and removes the user's delegation tokens.
  *
  * Version notes: there is one version.
  */
@@ -47,9 +46,7 @@ export function alterUserScramCredentialsHandler(
       const mechanism = mechanismOf(first!.mechanism)!;
       const credential = isUpsertion(first!) ? scramCredentialFrom(hashing, mechanism, first) : null;
       const changes = scramChanges(mechanism, first!.name, credential);
-      const image = services.image();
-      const tokenRemovals = usersDeletedBy(image, changes).flatMap((user) => removeTokensOf(image, user));
-      propose({ kind: "alterAccess", changes: [...changes, ...tokenRemovals] }, done);
+      propose({ kind: "alterAccess", changes: withTokenRemovals(services.image(), changes) }, done);
     };
     const users = [...byUser([...deletions, ...upsertions])];
     mapThrottled(

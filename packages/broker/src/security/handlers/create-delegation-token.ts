@@ -5,7 +5,7 @@ import {
   type ResponseInputOf,
   uuidToBase64,
 } from "@chronik/kafka-protocol";
-import { type DelegationToken, ENTRIES_PER_TOKEN, issueToken, userDeletions } from "../../metadata/index.ts";
+import { type DelegationToken, ENTRIES_PER_TOKEN, issueToken, LEVELS, revocationCount } from "../../metadata/index.ts";
 import type { Random, RequestContext } from "../../ports.ts";
 import type { Services } from "../../requests/index.ts";
 import { type Handler, handler } from "../../requests/index.ts";
@@ -94,10 +94,14 @@ function tokenFor(
   const lifetimeMs = wantedMs > 0 ? Math.min(wantedMs, lifetimeMsMax) : lifetimeMsMax;
   const maxMs = Math.min(tokens.nowMs + lifetimeMs, Number.MAX_SAFE_INTEGER);
   const parties = { owner: ownerOf(request, context), requester: context.principal };
-  const deletions = userDeletions(services.image(), parties);
+  const image = services.image();
+  const revocations = revocationCount(image, parties);
+  const digests =
+    image.featureLevel < LEVELS.safeDefaults ? [] : tokens.passwords!.plainDigests(parties, services.ports);
   return {
     ...parties,
-    ...(deletions > 0 && { userDeletions: deletions }),
+    ...(revocations > 0 && { userDeletions: revocations }),
+    ...(digests.length > 0 && { plain: { nodeId: services.options.nodeId, digests } }),
     renewers: renewers.map(textOf),
     issuedAtMs: tokens.nowMs,
     maxMs,

@@ -229,16 +229,22 @@ describe("a token that one user requests for another", () => {
     expect(send(renewDelegationToken, bob, { hmac }).errorCode).toBe(errorCodes.DELEGATION_TOKEN_OWNER_MISMATCH);
   });
 
-  it.each(["alice", "bob"])("is removed with the last credential of %s, and stays removed", (name) => {
+  it.each([
+    ["alice", "deleted"],
+    ["bob", "deleted"],
+    ["alice", "replaced"],
+    ["bob", "replaced"],
+  ])("is removed if a credential of %s is %s, and stays removed", (name, change) => {
     const alter = (request: RequestInputOf<typeof alterUserScramCredentials>) =>
       expect(send(alterUserScramCredentials, carol, request).results).toMatchObject([{ errorCode: 0 }]);
     const password = { iterations: 4096, salt: Uint8Array.of(1), saltedPassword: Uint8Array.of(2) };
     for (const mechanism of [1, 2]) alter({ upsertions: [{ name, mechanism, ...password }] });
     const { tokenId } = create(bob, forAlice);
     const unrelated = create(carol, { renewers: [user(name)] });
-    alter({ deletions: [{ name, mechanism: 1 }] });
+    alter({ upsertions: [{ name, mechanism: 1, ...password }] });
     expect(secretOf(tokenId)).toBeDefined();
-    alter({ deletions: [{ name, mechanism: 2 }] });
+    if (change === "deleted") alter({ deletions: [{ name, mechanism: 1 }] });
+    else alter({ upsertions: [{ name, mechanism: 1, ...password, saltedPassword: Uint8Array.of(3) }] });
     expect(inspectNode(sim.node)!.metadata.image.access.delegationTokens.has(tokenId)).toBe(false);
     alter({ upsertions: [{ name, mechanism: 1, ...password }] });
     expect(secretOf(tokenId)).toBeUndefined();

@@ -1,0 +1,147 @@
+/**
+ * A changed or removed credential ends its connections and delegation tokens, wherever it was defined.
+ *
+ * @module-tag long
+ */
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import {
+  Cluster,
+  createToken,
+  listTokens,
+  listUsers,
+  PLAINTEXT,
+  plain,
+  SCRAM_MECHANISMS,
+  type ScramMechanism,
+  scram,
+  upsertUser,
+} from "@chronik/client";
+import { apiVersions, incrementalAlterConfigs } from "@chronik/kafka-protocol";
+import { expect, it, onTestFinished } from "vitest";
+import { startCluster, startNode } from "../src/embedded/start.ts";
+import { ChronikProcess, eventually, findBasePort } from "./chronik-process.ts";
+
+const CONFIGS = {
+  "listener.security.protocol.map": "PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT",
+  "sasl.enabled.mechanisms": "SCRAM-SHA-256,SCRAM-SHA-512",
+  "chronik.bootstrap.users": "SCRAM-SHA-256=[name=admin,password=one],SCRAM-SHA-512=[name=admin,password=one]",
+  "delegation.token.secret.key": "only-for-this-test",
+};
+const JAAS = "listener.name.plaintext.plain.sasl.jaas.config";
+const jaasOf = (users: string) => `org.apache.kafka.common.security.plain.PlainLoginModule required ${users};`;
+
+function connect(port: number, login: string, mechanism: ScramMechanism | "PLAIN" = "SCRAM-SHA-256"): Cluster {
+  const [username = "", password = ""] = login.split(":");
+  const sasl = mechanism === "PLAIN" ? plain({ username, password }) : scram({ mechanism, username, password });
+  const cluster = new Cluster([{ host: "127.0.0.1", port }], { ...PLAINTEXT, sasl });
+  onTestFinished(() => cluster.close());
+  return cluster;
+}
+
+/** Uses the client's open connection if it has one. */
+function isServed(client: Cluster, nodeId: number | "any" = "any"): Promise<boolean> {
+  return client.request(nodeId, apiVersions, { clientSoftwareName: "test", clientSoftwareVersion: "1" }).then(
+    () => true,
+    () => false,
+  );
+}
+
+const ownersOf = async (client: Cluster) => (await listTokens(client)).map(({ owner }) => owner);
+
+function temporaryDirectory(): string {
+  const path = mkdtempSync(join(tmpdir(), "chronik-revocation-"));
+  onTestFinished(() => rmSync(path, { recursive: true }));
+  return path;
+}
+
+it("an admin changes their own password, which ends its connections on all nodes, and its tokens", async () => {
+  const kafka = await startCluster({ memory: true, configs: CONFIGS });
+  onTestFinished(() => kafka.close());
+  const { port } = kafka.nodes[0]!;
+  const readers = SCRAM_MECHANISMS.map((mechanism) => connect(port, "admin:one", mechanism));
+  const uses = readers.flatMap((reader) =>
+    kafka.nodes.map(
+      ({ nodeId }) =>
+        () =>
+          isServed(reader, nodeId),
+    ),
+  );
+  for (const use of uses) expect(await use()).toBe(true);
+  await createToken(readers[0]!, { renewers: [] });
+  await upsertUser(connect(port, "admin:one"), "admin", { password: "two" });
+  for (const use of uses) await eventually("the end of the connection", async () => !(await use()));
+  for (const mechanism of SCRAM_MECHANISMS) expect(await ownersOf(connect(port, "admin:two", mechanism))).toEqual([]);
+});
+
+it("a client continues if its password is stored again", async () => {
+  const kafka = await startNode({ memory: true, configs: CONFIGS });
+  onTestFinished(() => kafka.close());
+  const admin = connect(kafka.port, "admin:one");
+  await upsertUser(admin, "shop", { password: "same" });
+  const shop = connect(kafka.port, "shop:same");
+  expect(await isServed(shop)).toBe(true);
+  await upsertUser(admin, "shop", { password: "same" });
+  await eventually("the reconnection", () => isServed(shop));
+});
+
+it("a PLAIN password that is changed in the file or dynamically ends its tokens and connections", async () => {
+  const dataDir = temporaryDirectory();
+  const startWith = async (users: string) => {
+    const configs = { ...CONFIGS, "sasl.enabled.mechanisms": "PLAIN,SCRAM-SHA-256", [JAAS]: jaasOf(users) };
+    const kafka = await startNode({ dataDir, configs });
+    onTestFinished(() => kafka.close());
+    return kafka;
+  };
+  const first = await startWith('user_ada="a" user_ben="b" user_cy="c" user_dan="d"');
+  for (const login of ["ada:a", "ben:b", "cy:c", "dan:d"]) {
+    await createToken(connect(first.port, login, "PLAIN"), { renewers: ["User:admin"] });
+  }
+  await first.close();
+
+  const { port, nodeId } = await startWith('user_ada="changed" user_cy="c" user_dan="d"');
+  const admin = connect(port, "admin:one");
+  expect((await ownersOf(admin)).sort()).toEqual(["User:cy", "User:dan"]);
+
+  const [cy, dan] = [connect(port, "cy:c", "PLAIN"), connect(port, "dan:d", "PLAIN")];
+  expect([await isServed(cy), await isServed(dan)]).toEqual([true, true]);
+  const configs = [{ name: JAAS, configOperation: 0, value: jaasOf('user_cy="changed" user_dan="d"') }];
+  const resources = [{ resourceType: 4, resourceName: String(nodeId), configs }];
+  expect(await cy.request(nodeId, incrementalAlterConfigs, { resources })).toMatchObject({
+    responses: [{ errorCode: 0 }],
+  });
+  expect([await isServed(cy), await isServed(dan)]).toEqual([false, true]);
+  await eventually("the end of the token", async () => (await ownersOf(admin)).join() === "User:dan");
+});
+
+it("the SCRAM users of Bitnami's variables follow them by the time that the node is ready", async () => {
+  const cwd = temporaryDirectory();
+  const port = await findBasePort();
+  const whileRunning = async (variables: Record<string, string>, check: () => Promise<unknown>) => {
+    const env = {
+      KAFKA_CFG_LISTENER_SECURITY_PROTOCOL_MAP: CONFIGS["listener.security.protocol.map"],
+      KAFKA_CFG_SASL_ENABLED_MECHANISMS: CONFIGS["sasl.enabled.mechanisms"],
+      ...variables,
+    };
+    const node = new ChronikProcess(["start", "--port", String(port), "--admin-port", "0"], { cwd, env });
+    try {
+      await node.prints("startup 7/7");
+      await check();
+    } finally {
+      node.signal("SIGTERM");
+      await node.exited();
+    }
+  };
+  const expectUsers = async () => {
+    for (const mechanism of SCRAM_MECHANISMS) {
+      const users = await listUsers(connect(port, "ada:changed", mechanism));
+      expect(users.map(({ user }) => user)).toEqual(["ada", "cy", "own"]);
+    }
+  };
+  await whileRunning({ KAFKA_CLIENT_USERS: "ada,ben", KAFKA_CLIENT_PASSWORDS: "a,b" }, () =>
+    upsertUser(connect(port, "ben:b"), "own", { password: "o" }),
+  );
+  await whileRunning({ KAFKA_CLIENT_USERS: "ada,cy", KAFKA_CLIENT_PASSWORDS: "changed,c" }, expectUsers);
+  await whileRunning({}, expectUsers);
+});
