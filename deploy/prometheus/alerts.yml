@@ -118,6 +118,12 @@ groups:
           severity: warning
         annotations:
           summary: "Topics of {{ $labels.job }} with a leftover replication throttle: {{ $value }}"
+      - alert: ChronikPlaintextPeers
+        expr: chronik_health_problems{kind="plaintextPeers"} > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} still accepts nodes without the cluster's secret or certificates"
       - alert: ChronikNodeOut
         expr: sum by (job) (kafka_controller_kafkacontroller_fencedbrokercount) > 0
         for: 10m

@@ -92,6 +92,12 @@ it("only a node with a copy of the generated secret joins, and the first node ke
   expect(grown.stderr).toContain("secret: must be set");
 });
 
+it("chronik status names a node that still accepts peers without its secret", async () => {
+  const halfway = ["chronik.cluster.secret=a-secret-of-this-test", "chronik.cluster.plaintext=true"];
+  await start(1, [...SECURED, ...halfway]).prints(READY);
+  expect(await asAdmin("status", "--wait", "60")).toContain("node 1 has chronik.cluster.plaintext=true");
+});
+
 it("start --nodes shares a generated secret, also among nodes that have run without one", LONG, async () => {
   const open = start(1, [], "--nodes", "2");
   await open.prints("all nodes are ready");

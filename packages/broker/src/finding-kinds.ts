@@ -104,6 +104,12 @@ export const FINDING_DEFINITIONS = {
     meaning: "There are fewer machines than `cluster.expected.size`.",
     remedy: "[Add nodes](../operations/add-a-node.md), or lower the setting.",
   },
+  plaintextPeers: {
+    group: "nodes",
+    severity: { problemIf: "the node has run with it for a day" },
+    meaning: "A node has `chronik.cluster.plaintext=true`, so any caller can act as a node.",
+    remedy: "[Finish securing the nodes](security.md#change-how-nodes-authenticate).",
+  },
   stopLease: {
     group: "nodes",
     severity: "note",

@@ -11,6 +11,7 @@ import type { NodeContext, RunningSubsystems, Subsystem } from "../subsystem/ind
 import { describeHealthHandler } from "./describe-health.ts";
 import { describeLogDirsHandler } from "./describe-log-dirs.ts";
 import { NodeHealth, ofNode } from "./node-health.ts";
+import { checkPlaintextPeers } from "./peer-rules.ts";
 import { checkSharedSettings } from "./shared-setting-rules.ts";
 
 interface HealthInputs {
@@ -54,6 +55,7 @@ export function healthSubsystem({ ports, options, config }: NodeContext, inputs:
     abandonedPoint: () => tierReader?.lastPoint() ?? null,
     subsystemFindings: () => running.findings(),
   });
+  const startedMs = ports.clock.monotonicMs();
   return {
     checks: health,
     addHandlers(add) {
@@ -64,6 +66,7 @@ export function healthSubsystem({ ports, options, config }: NodeContext, inputs:
       logEarlyAcks(ports.logger, [...delta.topicsCreated, ...delta.configsChanged]);
     },
     *findings() {
+      yield* checkPlaintextPeers(options, ports.clock.monotonicMs() - startedMs);
       for (const finding of checkSharedSettings(image(), options)) yield ofNode(finding, options.nodeId);
     },
     whileOpen: (lifetime) => lifetime.keep(health),
