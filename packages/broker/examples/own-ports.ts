@@ -15,7 +15,7 @@ const node = new BrokerNode({
   },
 });
 node.recover(); // Recovers journals and partition logs. Throws if they cannot be read.
-// From here on, forward peer traffic to onRaftMessage, onReplicationMessage, onPeerConnection and onPeerRequest.
+// From here on, forward peer traffic to onRaftMessage, onReplicationMessage and the onPeer* methods.
 node.startRaft();
 node.whenLeaderKnown(() => {
   node.register([{ listener: "PLAINTEXT", host: "localhost", port: 9092 }], () => {

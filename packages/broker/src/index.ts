@@ -129,3 +129,4 @@ export { kafkaBatchFraming } from "./partitions/replica/log/batch-framing.ts";
 // Deprecated names
 
 export * from "./deprecated.ts";
+export type { PeerRefusalEvent } from "./peer-refusal.ts";

@@ -86,6 +86,7 @@ export function createPeerNetwork(
         broker().onPeerConnection(event);
         options.onConnection?.();
       },
+      onRefused: (event) => broker().onPeerRefused(event),
       onPeerRequest: (request, respond) => broker().onPeerRequest(request, respond),
     },
   });

@@ -8,6 +8,7 @@ import { dataDirOf, type WithDataDir } from "../deprecated-options.ts";
 import { BrokerError, type BrokerErrorCode, ForgottenError } from "../errors.ts";
 import type { Endpoint } from "../metadata/index.ts";
 import { credentialsOf, credentialVersion, mayFollowRecovery, NO_NODE } from "../metadata/index.ts";
+import type { PeerRefusalEvent } from "../peer-refusal.ts";
 import type { BrokerPorts, ClientConnection, ClientSession, PeerConnectionEvent } from "../ports.ts";
 import { authenticationServices, checkConnection, QuotaKeeper, Session, SessionMemory } from "../requests/index.ts";
 import type { SchemaLog } from "../schema-log/index.ts";
@@ -240,6 +241,11 @@ export class BrokerNode {
     if (this.#hasMajority()) return;
     this.#abandonLastPoint?.(NO_QUORUM);
     this.#abandonLeaving?.();
+  }
+
+  /** Reports a rejected handshake, from which a node that has lost its disk and its former peers find each other. */
+  onPeerRefused(event: PeerRefusalEvent): void {
+    this.#opened?.voting.quorum.onPeerRefused(event);
   }
 
   /** Third startup step: calls back once, asynchronously, when a leader is known. Returns a cancel function. */

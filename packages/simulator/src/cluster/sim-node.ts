@@ -106,6 +106,7 @@ export class SimNode implements Program {
         },
         onReplicationWritable: (node) => this.broker.onReplicationWritable(node),
         onConnection: (event) => this.broker.onPeerConnection(event),
+        onRefused: (event) => this.broker.onPeerRefused(event),
         onPeerRequest: (request, respond) => this.broker.onPeerRequest(request, respond),
       },
     });

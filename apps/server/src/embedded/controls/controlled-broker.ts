@@ -44,6 +44,10 @@ export class ControlledBroker extends BrokerNode {
     this.#gate.pass(() => super.onPeerConnection(...event));
   }
 
+  override onPeerRefused(...event: Parameters<BrokerNode["onPeerRefused"]>): void {
+    this.#gate.pass(() => super.onPeerRefused(...event));
+  }
+
   override onPeerRequest(request: Uint8Array, respond: (bytes: Uint8Array) => void): void {
     this.#gate.pass(() => super.onPeerRequest(request, respond));
   }

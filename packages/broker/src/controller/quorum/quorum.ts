@@ -20,6 +20,7 @@ import {
 import type { BrokerOptions } from "../../config/index.ts";
 import type { Metadata } from "../../metadata/index.ts";
 import { isOnlyNode, isRemoved, LEVELS, NO_NODE } from "../../metadata/index.ts";
+import type { PeerRefusalEvent } from "../../peer-refusal.ts";
 import { logMalformed, type PeerHandler, peerHandler, sendPeerRequest } from "../../peers/index.ts";
 import type { Address, BrokerPorts } from "../../ports.ts";
 import { AutoJoin } from "./auto-join.ts";
@@ -31,7 +32,7 @@ import { InstanceComparison } from "./instance-comparison.ts";
 import { LostVoters } from "./lost-voters.ts";
 import { numericInstanceId, OtherCluster } from "./other-cluster.ts";
 import { PeerBook } from "./peer-book.ts";
-import type { PeerConnections, PeerRefusalEvent } from "./peer-connections.ts";
+import type { PeerConnections } from "./peer-connections.ts";
 import {
   CLOCK,
   INTRODUCTION,
