@@ -42,6 +42,7 @@ export type {
   Clock,
   PeerConnectionEvent,
   PeerNetwork,
+  PeerRefusalEvent,
   Random,
   SkippingTime,
   Timers,
@@ -129,4 +130,3 @@ export { kafkaBatchFraming } from "./partitions/replica/log/batch-framing.ts";
 // Deprecated names
 
 export * from "./deprecated.ts";
-export type { PeerRefusalEvent } from "./peer-refusal.ts";

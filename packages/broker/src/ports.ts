@@ -105,6 +105,16 @@ export interface PeerConnectionEvent {
   readonly error?: { readonly code: string } | null;
 }
 
+/** A handshake between two nodes was rejected. Reported by the owner of the {@link PeerNetwork}. */
+export interface PeerRefusalEvent {
+  /** `incoming` if this node has rejected the other. */
+  readonly direction: "outgoing" | "incoming";
+  /** The other node; null if it did not identify itself. */
+  readonly node: NodeId | null;
+  /** A `RefusalReason` of `@chronik/transport-tcp`, such as `unknownNode` if the dialer is not the acceptor's peer. */
+  readonly reason: string;
+}
+
 /** One accepted client connection. */
 export interface ClientConnection {
   /** Name of the listener it came in on, e.g. `PLAINTEXT`. */

@@ -20,9 +20,8 @@ import {
 import type { BrokerOptions } from "../../config/index.ts";
 import type { Metadata } from "../../metadata/index.ts";
 import { isOnlyNode, isRemoved, LEVELS, NO_NODE } from "../../metadata/index.ts";
-import type { PeerRefusalEvent } from "../../peer-refusal.ts";
 import { logMalformed, type PeerHandler, peerHandler, sendPeerRequest } from "../../peers/index.ts";
-import type { Address, BrokerPorts } from "../../ports.ts";
+import type { Address, BrokerPorts, PeerRefusalEvent } from "../../ports.ts";
 import { AutoJoin } from "./auto-join.ts";
 import { ClusterBootstrap } from "./cluster-bootstrap.ts";
 import { ClusterFinder } from "./cluster-finder.ts";
