@@ -237,15 +237,17 @@ test("a restored cluster has the schemas, users, ACLs, share groups and schedule
   expect([await register("Fifth"), await register("First")]).toEqual([expect.toSatisfy((next) => next > 2e8), id]);
 });
 
-test("a restored cluster expires its records by the original's segment.ms", async ({ kafka, url }) => {
+test("a restored cluster keeps its records for their retention from the restore", async ({ kafka, url }) => {
   const dayMs = 86_400_000;
-  await kafka.createTopic({ name: "daily", configs: { "segment.ms": dayMs / 2, "retention.ms": 3.5 * dayMs } });
-  for (const days of [3, 2, 1])
+  await kafka.createTopic({ name: "daily", configs: { "retention.ms": 2 * dayMs } });
+  for (const days of [30, 1])
     await kafka.produce("daily", [{ value: `${days}`, timestamp: Date.now() - days * dayMs }]);
   await backUp(kafka);
   const node = await start({ from: { url } });
-  await node.advanceTime(2 * dayMs);
-  expect(await values(node, "daily")).toEqual(["1"]);
+  await node.advanceTime(1.9 * dayMs);
+  expect(await values(node, "daily")).toEqual(["30", "1"]);
+  await node.advanceTime(0.2 * dayMs);
+  expect(await values(node, "daily")).toEqual([]);
 });
 
 test("a test node has the dead letters of a chosen queue, and its own settings override the original's", async ({

@@ -221,24 +221,31 @@ test("retention completes the check in which it advances the start of a tiered p
   await backUp(kafka);
   await logger.untilMoved("clicks", 0);
   await succeed(kafka, "topics alter clicks --yes --config retention.ms=3600000");
+  await kafka.advanceTime(2 * 3_600_000);
   await eventually("the deletion to be logged", async () => logger.deleted.has("clicks"));
 });
 
-test("a tiered record without a timestamp does not expire with an older one", async ({ kafka, logger }) => {
-  await kafka.createTopic({ name: "clicks", configs: TIERED, records: [{ value: "expired", timestamp: 1 }] });
-  const producer = new Kafka({ brokers: kafka.brokers, logLevel: logLevel.NOTHING }).producer();
-  await producer.connect();
-  await producer.send({ topic: "clicks", messages: [{ value: "fresh", timestamp: "-1" }] });
-  await producer.disconnect();
-  // Its deletion shows that retention has run.
-  await kafka.createTopic({ name: "views", configs: TIERED, records: [{ value: "expired", timestamp: 1 }] });
-  await backUp(kafka);
-  await Promise.all([logger.untilMoved("clicks", 1), logger.untilMoved("views", 0)]);
-  for (const topic of ["clicks", "views"])
-    await succeed(kafka, `topics alter ${topic} --yes --config retention.ms=3600000`);
-  await eventually("the deletion to be logged", async () => logger.deleted.has("views"));
-  expect(await values(kafka, "clicks")).toContain("fresh");
-});
+test.for(["1", "-1"])(
+  "a tiered record with the timestamp %s is kept from its arrival",
+  async (timestamp, { kafka, logger }) => {
+    // Its deletion shows that retention has run.
+    await kafka.createTopic({ name: "views", configs: TIERED, records: ["expired"] });
+    await kafka.createTopic({ name: "clicks", configs: TIERED });
+    await kafka.advanceTime(2 * 3_600_000);
+    const producer = new Kafka({ brokers: kafka.brokers, logLevel: logLevel.NOTHING }).producer();
+    await producer.connect();
+    await producer.send({ topic: "clicks", messages: [{ value: "fresh", timestamp }] });
+    await producer.disconnect();
+    await backUp(kafka);
+    await Promise.all([logger.untilMoved("clicks", 0), logger.untilMoved("views", 0)]);
+    for (const topic of ["clicks", "views"])
+      await succeed(kafka, `topics alter ${topic} --yes --config retention.ms=3600000`);
+    await eventually("the deletion to be logged", async () => logger.deleted.has("views"));
+    expect(await values(kafka, "clicks")).toContain("fresh");
+    await kafka.advanceTime(2 * 3_600_000);
+    await eventually("its expiration", async () => logger.deleted.has("clicks"));
+  },
+);
 
 test("a full backup does not make size retention delete tiered records", async ({ kafka, logger }) => {
   const sizes = { "segment.bytes": 1_048_576, "local.retention.bytes": 2_000_000, "retention.bytes": 4_000_000 };

@@ -348,12 +348,15 @@ test("a topic is not restored with a local retention beyond the nodes' default r
   await succeed(kafka, `restore --topic orders --as copy ${configs}`);
 });
 
-test("the plan warns of expired records that share a span with recent ones", async ({ kafka }) => {
-  await kafka.createTopic({ name: "clicks", configs: { "segment.ms": 1, "retention.ms": -1 } });
-  for (const timestamp of [1, Date.now()]) await kafka.produce("clicks", [{ value: "click", timestamp }]);
+test("a restored topic keeps its records for their retention from the restore", async ({ kafka }) => {
+  await kafka.createTopic({ name: "clicks", records: [{ value: "old", timestamp: 1 }] });
   await backUp(kafka);
-  const { output } = await chronik(kafka, "restore --topic clicks --as copy --config retention.ms=3600000 --dry-run");
-  expect(output).toContain("older than its retention.ms");
+  await kafka.advanceTime(2 * 3_600_000);
+  await succeed(kafka, "restore --topic clicks --as copy --config retention.ms=3600000");
+  await kafka.advanceTime(1_800_000);
+  expect(await values(kafka, "copy")).toEqual(["old"]);
+  await kafka.advanceTime(3_600_000);
+  expect(await values(kafka, "copy")).toEqual([]);
 });
 
 test("the plan warns of a topic that exceeds its size limit", async ({ kafka }) => {

@@ -14,11 +14,11 @@ export {
   describeRestoredTopic,
   describeTopic,
   earlierBackupsOf,
-  expiryWarnings,
   originalDefaults,
   planRestore,
   type RestoreChoice,
   type RestorePlan,
+  sizeWarnings,
 } from "./restore/plan.ts";
 export { type RestoreTarget, restoreCluster } from "./restore/restore-cluster.ts";
 export { randomStart } from "./restore/schema-ranges.ts";

@@ -133,6 +133,7 @@ export { restoreRetained } from "./partitions/replica/recovery/retained-restore.
 export type { LogPin } from "./partitions/replica/retention/log-pin.ts";
 export {
   expiredPart,
+  type IsExpired,
   type Retention,
   type RetentionLimit,
   withinLimit,

@@ -434,31 +434,32 @@ describe("segments", () => {
     expect(log.segments().map(({ baseOffset }) => baseOffset)).toEqual([0, 2 ** 31 - 1]);
   });
 
-  test("are rolled by batch timestamps, across restarts and regardless of the clock", () => {
+  test("are rolled by the time since their first append, whatever the timestamps", () => {
     const fixture = new WalFixture();
-    const settings = { segmentBytesMax: 100_000, segmentAgeMsMax: 1000 };
-    fixture.create().configure(settings);
-    fixture.append(fixture.log(), { maxTimestamp: 5000 }, { maxTimestamp: 6000 });
+    const log = fixture.create();
+    log.configure({ segmentBytesMax: 100_000, segmentAgeMsMax: 1000 });
+    fixture.append(log, { maxTimestamp: 0 }, { maxTimestamp: 5000 }, { maxTimestamp: 10_000 });
     fixture.settle();
+    fixture.scheduler.advance(1001);
+    fixture.append(log, { maxTimestamp: 0 }, { maxTimestamp: 5000 });
+    fixture.settle();
+    expect(log.segments().map(({ baseOffset }) => baseOffset)).toEqual([0, 3]);
+  });
+
+  test("take the timestamp of their first batch for that append after a restart", () => {
+    const fixture = new WalFixture();
+    fixture.append(fixture.create(), { maxTimestamp: Math.floor(fixture.scheduler.nowMs()) });
+    fixture.settle();
+    fixture.wal.checkpoint(fixture.outcomes.done("checkpoint"));
+    fixture.settle();
+    fixture.scheduler.advance(60_000);
     fixture.kill();
     const log = fixture.log();
-    log.configure(settings);
-    fixture.scheduler.advance(10_000);
-    fixture.append(
-      log,
-      { maxTimestamp: 4000 },
-      { maxTimestamp: 6000 },
-      {},
-      { maxTimestamp: 6001 },
-      { maxTimestamp: 7001 },
-    );
+    log.configure({ segmentBytesMax: 100_000, segmentAgeMsMax: 50_000 });
+    fixture.append(log, { maxTimestamp: 0 });
+    fixture.append(log, { maxTimestamp: 0 });
     fixture.settle();
-    expect(log.segments().map(({ baseOffset }) => baseOffset)).toEqual([0, 5]);
-    // A segment that was emptied begins with the batch that comes next.
-    log.truncateTo(5, fixture.outcomes.done("truncated"));
-    fixture.append(log, { maxTimestamp: 9000 }, { maxTimestamp: 9900 }, { maxTimestamp: 10_001 });
-    fixture.settle();
-    expect(log.segments().map(({ baseOffset }) => baseOffset)).toEqual([0, 5, 7]);
+    expect(log.segments().map(({ baseOffset }) => baseOffset)).toEqual([0, 1]);
   });
 
   test("are aged by their last write if no record has a timestamp, also after a restart", () => {

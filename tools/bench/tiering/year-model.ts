@@ -163,7 +163,7 @@ export class YearModel {
   /** Returns the virtual time that the sweep took. */
   sweep(sweeper: Sweeper): number {
     const startMs = this.store.time.elapsedMs;
-    const init = { bucket: this.#bucket, settings: SETTINGS, head: this.#head, nowMs: this.#nowMs };
+    const init = { bucket: this.#bucket, settings: SETTINGS, head: this.#head, nowMs: () => this.#nowMs };
     this.store.run(sweeper.sweep({ ...init, mayDelete: () => true, inUse: () => new Set(), *requireOwn() {} }));
     return this.store.time.elapsedMs - startMs;
   }

@@ -10,7 +10,7 @@ import { warnOnce } from "./start-options.ts";
 import type { StorageLocation } from "./storage.ts";
 import type { BackupSource } from "./types.ts";
 
-/** Retention would empty an old backup as soon as the node starts, and its ACLs would lock the test out. */
+/** A short retention would empty the restored topics during the test, and the ACLs would lock the test out. */
 export const WITHOUT_EXPIRATION: ConfigValues = {
   "log.retention.check.interval.ms": 2 ** 31 - 1,
   "authorizer.class.name": "",

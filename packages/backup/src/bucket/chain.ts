@@ -33,8 +33,6 @@ export interface Chain {
   readonly lastEpoch: number;
   /** Set if it may have records that compaction has removed from the log. */
   readonly isCompacted?: true;
-  /** The largest timestamp of the log's oldest segment, which retention deletes first. A lower bound if it is tiered. */
-  readonly oldestMs?: number | undefined;
   /**
    * Where the tiered records of an earlier chain end. All transactions with batches before it had ended, and the spans
    * record how, but the log may have lost their markers since.

@@ -10,7 +10,6 @@ import { sourcesInUse } from "../restore/topic-source.ts";
 import { Semaphore } from "../semaphore.ts";
 import { roundIntervalMs } from "../settings.ts";
 import { FinalAudit, type FinalDamage } from "../sweep/final-audit.ts";
-import { expiryTimeMs } from "../sweep/retained-points.ts";
 import { Sweeper } from "../sweep/sweeper.ts";
 import { attempt } from "../task-errors.ts";
 import type { Obstacle } from "./final-points.ts";
@@ -46,7 +45,7 @@ export class Coordinator {
   readonly #scope: Scope;
   readonly #rounds: Rounds;
   readonly #requests = new Map<string, Request>();
-  readonly #start: { readonly monotonicMs: number; readonly headMs: number | undefined };
+  readonly #startMs: number;
   /** Starts the next round within this time. Null while one is running. */
   #wake: ((delayMs: number) => void) | null = null;
   /** The rounds that have begun since a deleted topic last changed. */
@@ -71,7 +70,7 @@ export class Coordinator {
     this.#scope = node.createScope();
     this.#sweeper = new Sweeper(node.host.ports.random.below(2 ** 31));
     this.#rounds = new Rounds(node, ownership, () => this.#sweeper.oldestRound);
-    this.#start = { monotonicMs: node.host.ports.clock.monotonicMs(), headMs: node.head?.timeMs };
+    this.#startMs = node.host.ports.clock.monotonicMs();
     for (const task of [this.#runRounds(), this.#runSweeps()]) {
       this.#scope.run(task);
     }
@@ -220,7 +219,7 @@ export class Coordinator {
   *#checkListing(isRequested: boolean): Task {
     const { host, bucket, head, settings } = this.#node;
     const nowMs = host.ports.clock.monotonicMs();
-    const isDue = isRequested || nowMs - (this.#listedMs ?? this.#start.monotonicMs) >= LISTING_CHECK_MS;
+    const isDue = isRequested || nowMs - (this.#listedMs ?? this.#startMs) >= LISTING_CHECK_MS;
     if (head === null || !isDue) return;
     yield* requireListed(bucket, head, settings.requestTimeoutMs / 4);
     this.#listedMs = nowMs;
@@ -275,13 +274,11 @@ export class Coordinator {
     const { host, retryingBucket: bucket, settings, head } = node;
     if (head === null) return;
     this.#sweepStartMs = host.ports.clock.monotonicMs();
-    const uptimeMs = host.ports.clock.monotonicMs() - this.#start.monotonicMs;
-    const nowMs = expiryTimeMs(host.retentionNowMs(), this.#start.headMs, uptimeMs, settings.retentionMs);
     const objects = yield* this.#sweeper.sweep({
       bucket,
       settings,
       head,
-      nowMs,
+      nowMs: (ageMs) => host.retentionNowMs(ageMs),
       mayDelete: this.#ownership.mayDelete,
       inUse: () => sourcesInUse(host.image(), node.directory),
       *requireOwn(points) {

@@ -1,5 +1,6 @@
 /** Decides for which deleted topics a point is final, so that the cluster may remove their files (ADR 65). */
 import {
+  type BackupHost,
   isCoordinatorTopic,
   type MetadataImage,
   NO_LEADER,
@@ -32,7 +33,7 @@ export interface Candidate {
   readonly lines: Lines;
   /** By node, why its upload has failed. */
   readonly failures: ReadonlyMap<number, string>;
-  readonly transactionTimeoutMsMax: number;
+  readonly host: Pick<BackupHost, "transactionTimeoutMsMax" | "retentionNowMs">;
 }
 
 export interface Deletions {
@@ -113,9 +114,10 @@ function missingRecords({ cut, lines, failures }: Candidate, { topicId, name, pa
 }
 
 /** A transaction that outlasts every timeout has no coordinator. A restore aborts it. */
-function openTransaction({ cut, lines, transactionTimeoutMsMax }: Candidate, topic: TopicImage): string | null {
+function openTransaction({ cut, lines, host }: Candidate, topic: TopicImage): string | null {
   const { timeMs, outcomes } = topic.deleted!;
-  if (cut.timeMs - timeMs > transactionTimeoutMsMax + ABORT_MS) return null;
+  const limitMs = host.transactionTimeoutMsMax + ABORT_MS;
+  if (Math.min(cut.timeMs, host.retentionNowMs(limitMs)) - timeMs > limitMs) return null;
   const open = topic.partitions.find(({ partition }) =>
     chainOf(lines, chainKey({ ...topic, partition })).open.some(([producerId]) => !outcomes.has(producerId)),
   );

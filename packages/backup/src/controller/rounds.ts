@@ -153,12 +153,11 @@ export class Rounds {
       this.#checkedMs = nowMs;
     }
     const { changes, gaps, failures, isBehind } = yield* this.#upload(id, busy, cut, full);
-    const { transactionTimeoutMsMax } = host;
     const linesOf = () => {
       const isKept = (key: string) => storedTopic(cut.image, topicIdOf(key)) !== undefined;
       return new Map([...[...(base?.lines ?? [])].filter(([key]) => isKept(key)), ...changes]);
     };
-    const candidate = { cut, current: host.image(), isPartial: gaps.length > 0, failures, transactionTimeoutMsMax };
+    const candidate = { cut, current: host.image(), isPartial: gaps.length > 0, failures, host };
     const { finished, ...waiting } = cut.image.deletedTopics
       ? this.#finalPoints.check({ ...candidate, lines: linesOf() })
       : { finished: [] };

@@ -27,8 +27,6 @@ import { withoutProducers } from "./without-producers.ts";
 /** Relative offsets within a segment are signed 32-bit integers. */
 const INT32_MAX = 2 ** 31 - 1;
 const SCAN_BYTES = 1024 * 1024;
-/** A segment may cover this share of its age, so that a long history with a low `segment.ms` needs few files. */
-const SEGMENT_SHARE_OF_AGE = 0.01;
 
 export interface LogRestoreInit {
   readonly bucket: Bucket;
@@ -37,7 +35,6 @@ export interface LogRestoreInit {
   readonly disk: Disk;
   readonly dataDir: string;
   readonly segmentBytes: number;
-  readonly segmentMs: number;
   readonly nowMs: number;
   /** The producers whose open transactions are committed. The others are aborted. */
   readonly committed: ReadonlySet<number>;
@@ -60,7 +57,6 @@ export class LogRestore {
   #unwritten: Uint8Array[] = [];
   #writtenBytes = 0;
   /** A batch with a later timestamp starts a new segment. Undefined until the open one has a timestamp. */
-  #rollTimestamp: number | undefined;
   #offset: number;
 
   constructor(init: LogRestoreInit) {
@@ -168,7 +164,6 @@ export class LogRestore {
     const isFull =
       survey === undefined ||
       survey.sizeBytes + bytes.length > this.#init.segmentBytes ||
-      header.maxTimestamp > (this.#rollTimestamp ?? Number.POSITIVE_INFINITY) ||
       endOffsetOf(header) - 1 - survey.baseOffset > INT32_MAX;
     if (isFull) this.#open(header.baseOffset, "create");
     const last = this.#unwritten.at(-1);
@@ -183,10 +178,7 @@ export class LogRestore {
   }
 
   #note({ header, bytes }: Batch): void {
-    const { partitionLeaderEpoch: epoch, baseOffset, maxTimestamp } = header;
-    const { segmentMs, nowMs } = this.#init;
-    if (maxTimestamp >= 0)
-      this.#rollTimestamp ??= maxTimestamp + Math.max(segmentMs, (nowMs - maxTimestamp) * SEGMENT_SHARE_OF_AGE);
+    const { partitionLeaderEpoch: epoch, baseOffset } = header;
     if (epoch > (this.#epochs.at(-1)?.epoch ?? -1)) this.#epochs.push({ epoch, startOffset: baseOffset });
     this.#segment!.survey.add(kafkaBatchFraming.frame(bytes, 0)!);
     this.#producers.add(header, bytes);
@@ -199,7 +191,6 @@ export class LogRestore {
     const file = disk.open(`${this.#directory}/${segmentFileName(baseOffset, "log")}`, mode);
     this.#segment = { file, survey: new SegmentSurvey({ disk, directory: this.#directory }, baseOffset) };
     this.#writtenBytes = 0;
-    this.#rollTimestamp = undefined;
   }
 
   #write(): void {

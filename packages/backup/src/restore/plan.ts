@@ -268,33 +268,16 @@ export function configOf(defaults: Defaults, topic: TopicImage, name: keyof type
   return topic.configs.get(name) ?? defaults[NODE_SYNONYMS[name]] ?? TOPIC_CONFIGS[name].default;
 }
 
-export interface ExpiryWarning {
-  readonly config: "retention.ms" | "retention.bytes";
-  readonly message: string;
-}
-
-/** Names the topics in which retention would delete restored records at once. */
-export function expiryWarnings(
+/** Names the topics in which `retention.bytes` would delete restored records at once. */
+export function sizeWarnings(
   plan: Pick<RestorePlan, "point" | "image" | "topics">,
-  nowMs: number,
   defaults: Defaults = originalDefaults(plan),
-): ExpiryWarning[] {
+): string[] {
   return plan.topics.flatMap((topic) => {
     if (isProtectedByDefault(topic) || !configOf(defaults, topic, "cleanup.policy").includes("delete")) return [];
-    const chains = chainsOf(plan.point, topic).filter(({ spans }) => spans.length > 0);
-    const ageMs = Number(configOf(defaults, topic, "retention.ms"));
     const sizeBytes = Number(configOf(defaults, topic, "retention.bytes"));
-    const isOld = ({ spans, oldestMs = nowMs }: Chain) => Math.min(oldestMs, spans[0]!.maxTimestamp) < nowMs - ageMs;
-    const warnings: ExpiryWarning[] = [];
-    if (ageMs >= 0 && chains.some(isOld)) {
-      const message = `topic ${topic.name} has records older than its retention.ms=${ageMs}, which retention will delete`;
-      warnings.push({ config: "retention.ms", message });
-    }
-    if (sizeBytes >= 0 && chains.some(({ spans }) => dataBytesOf(spans) > sizeBytes)) {
-      const message = `topic ${topic.name} exceeds its retention.bytes=${sizeBytes}, so its oldest records may be deleted`;
-      warnings.push({ config: "retention.bytes", message });
-    }
-    return warnings;
+    if (sizeBytes < 0 || chainsOf(plan.point, topic).every(({ spans }) => dataBytesOf(spans) <= sizeBytes)) return [];
+    return `topic ${topic.name} exceeds its retention.bytes=${sizeBytes}, so its oldest records may be deleted`;
   });
 }
 

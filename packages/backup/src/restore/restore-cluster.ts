@@ -63,7 +63,7 @@ export function* restoreCluster(plan: RestorePlan, target: RestoreTarget): Task 
   let stream = 0;
   const bytesMax = Math.min(SEGMENT_BYTES_MAX, Math.ceil(volumeSizeOf(target, dataDir) * SEGMENT_SHARE));
   const restores = topics.flatMap((topic) => {
-    const segments = segmentLimits(plan, topic, bytesMax);
+    const segmentBytes = Math.min(bytesMax, Number(configOf(originalDefaults(plan), topic, "segment.bytes")));
     return restoredPartitions(plan, topic).map(({ local: chain }, partition) => {
       const folderName = names.choose({ topic: topic.name, partition }, ++stream);
       const identity = { topicId: topic.topicId, topic: topic.name, partition, ...(folderName && { folderName }) };
@@ -71,7 +71,7 @@ export function* restoreCluster(plan: RestorePlan, target: RestoreTarget): Task 
       const committed = new Set(producers[chainKey(identity)]);
       const gapEndOffset = topic.partitions[partition]!.restoreGaps?.at(-1)?.endOffset;
       const contents = { bucket, chain, committed, gapEndOffset };
-      return { ...contents, identity, disk, dataDir, ...segments, nowMs: plan.name.timeMs, onRestored };
+      return { ...contents, identity, disk, dataDir, segmentBytes, nowMs: plan.name.timeMs, onRestored };
     });
   });
   const logs = yield* mapChains(restores, function* (init, aheadFactor) {
@@ -113,18 +113,4 @@ function withClaims(image: MetadataImage, { notes, schemaId }: RestoreClaims): M
   // `AdoptedMetadata.restore` adds the gap again.
   const highestSchemaId = Math.max(image.highestSchemaId ?? 0, (schemaId ?? 0) - SCHEMA_ID_GAP);
   return { ...image, backupNotes: notes, ...(schemaId !== undefined && { highestSchemaId }) };
-}
-
-/** Retention and compaction treat whole segments, so the restored ones roll like the original's. */
-function segmentLimits(
-  plan: RestorePlan,
-  topic: TopicImage,
-  bytesMax: number,
-): Record<"segmentBytes" | "segmentMs", number> {
-  const value = (name: Parameters<typeof configOf>[2]) => configOf(originalDefaults(plan), topic, name);
-  const lagMs = value("cleanup.policy").includes("compact") ? value("max.compaction.lag.ms") : Number.POSITIVE_INFINITY;
-  return {
-    segmentBytes: Math.min(bytesMax, Number(value("segment.bytes"))),
-    segmentMs: Math.min(Number(value("segment.ms")), Number(lagMs)),
-  };
 }

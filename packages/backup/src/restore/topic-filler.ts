@@ -66,8 +66,6 @@ function* skipTo(partition: Partition, offset: number): Task {
 /** Appends batches that continue the log, and waits until they are committed. */
 export function* append(partition: Partition, batches: readonly Batch[]): Task {
   for (let at = 0; at < batches.length;) {
-    // Rolling a segment is slow, so a portion ends with the batch that is likely to do it.
-    const rollTimestamp = batches[at]!.header.maxTimestamp + partition.config.segmentMs;
     for (let bytes = 0, count = 0; at < batches.length && bytes < PORTION.bytes && count < PORTION.batches; count++) {
       const { header, bytes: batch } = batches[at++]!;
       if (header.baseOffset !== partition.replica.logEndOffset) throw rejected("the log has changed");
@@ -77,7 +75,6 @@ export function* append(partition: Partition, batches: readonly Batch[]): Task {
       const outcome = partition.append(appended, NO_DEADLINE, () => {});
       if (outcome.kind === "refused") throw failure(outcome.error);
       bytes += batch.length;
-      if (maxTimestamp > rollTimestamp) break;
     }
     yield* wait((done) => partition.whenCommitted(partition.leadingEpoch!, (error) => done(failure(error))));
   }

@@ -27,7 +27,7 @@ import { attempt } from "../task-errors.ts";
 import type { CommittedProducers } from "./committed-producers.ts";
 import { keptDefaults } from "./kept-defaults.ts";
 import { gapsAfter } from "./offset-gaps.ts";
-import { chainsOf, defaultsOf, describeTopic, expiryWarnings, originalDefaults } from "./plan.ts";
+import { chainsOf, defaultsOf, describeTopic, originalDefaults, sizeWarnings } from "./plan.ts";
 import type { Searches } from "./searches.ts";
 import { nameInUse } from "./topic-advice.ts";
 import { companionNames } from "./topic-companions.ts";
@@ -123,9 +123,8 @@ export function* beginTopicRestore(
   if (isCoordinatorTopic(name) || name === SCHEMAS_TOPIC || name === METADATA_TOPIC)
     throw rejected(`the name ${name} is reserved; choose another`);
   const { partitions, offsets, dataBytes } = describeTopic(point, topic);
-  const nowMs = host.ports.clock.nowMs();
-  const expiring = expiryWarnings({ point, image, topics: [{ ...topic, configs }] }, nowMs, defaults);
-  const warnings = expiring.map(({ config, message }) => `${message}; add --config ${config}=-1 to keep them`);
+  const oversized = sizeWarnings({ point, image, topics: [{ ...topic, configs }] }, defaults);
+  const warnings = oversized.map((message) => `${message}; add --config retention.bytes=-1 to keep them`);
   for (const [key, value] of inherited) {
     warnings.push(`the current default would delete more records, so the topic gets ${key}=${value}`);
   }

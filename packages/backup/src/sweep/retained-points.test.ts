@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { PointName } from "../bucket/catalog.ts";
 import { DEFAULT_TUNING } from "../settings.ts";
-import { expiryTimeMs, retainedPoints } from "./retained-points.ts";
+import { retainedPoints } from "./retained-points.ts";
 
 const HOUR_MS = 3_600_000;
 const settings = { ...DEFAULT_TUNING, ageMsMax: 60_000, retentionMs: 100 * HOUR_MS, cacheBytes: 0 };
@@ -11,7 +11,7 @@ function retained(hours: readonly number[], nowHour: number): number[] {
   const points = hours.map(
     (hour, round): PointName => ({ round, object: `${round}`, timeMs: Math.abs(hour) * HOUR_MS, isComplete: hour > 0 }),
   );
-  const kept = retainedPoints(points, { settings, nowMs: nowHour * HOUR_MS });
+  const kept = retainedPoints(points, { settings, nowMs: () => nowHour * HOUR_MS });
   return hours.filter((_, at) => kept.has(points[at]!));
 }
 
@@ -31,13 +31,8 @@ it("keeps the last point of each hour after a day", () => {
   expect(retained([10.1, 10.5, 10.9, 11.5, 49.1, 49.2], 50)).toEqual([10.9, 11.5, 49.1, 49.2]);
 });
 
-it("keeps all points while the clock is not trusted", () => {
+it("keeps all points while their age is unknown", () => {
   expect(retained([1, 1.1, -2, 3], Number.NEGATIVE_INFINITY)).toEqual([1, 1.1, -2, 3]);
-});
-
-it("does not let points expire faster than time passes, for one retention period after a start", () => {
-  const timeAt = (uptimeMs: number) => expiryTimeMs(5000 + uptimeMs, 1000, uptimeMs, 100);
-  expect([0, 100, 101].map(timeAt)).toEqual([1000, 1100, 5101]);
 });
 
 it("keeps the final point of a deleted topic for the whole retention period, even if it is partial", () => {
@@ -51,6 +46,6 @@ it("keeps the final point of a deleted topic for the whole retention period, eve
     };
   });
   const roundsAt = (hour: number) =>
-    [...retainedPoints(points, { settings, nowMs: hour * HOUR_MS })].map(({ round }) => round);
+    [...retainedPoints(points, { settings, nowMs: () => hour * HOUR_MS })].map(({ round }) => round);
   expect([roundsAt(110), roundsAt(111)]).toEqual([[2, 0], [2]]);
 });

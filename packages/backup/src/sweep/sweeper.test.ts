@@ -125,7 +125,7 @@ class History {
 
   sweepOnly(init: Partial<SweepInit> = {}): number {
     const { bucket, head } = this;
-    const defaults = { bucket, head, settings: SETTINGS, nowMs: head.timeMs, inUse: () => new Set<string>() };
+    const defaults = { bucket, head, settings: SETTINGS, nowMs: () => head.timeMs, inUse: () => new Set<string>() };
     return this.store.run(this.sweeper.sweep({ ...defaults, mayDelete: () => true, *requireOwn() {}, ...init }));
   }
 
@@ -224,7 +224,7 @@ it("keeps the segments of a topic that was created after the cut of the only poi
   history.commit();
   history.writeSegments(4, { key: OTHER_KEY });
   history.commit();
-  expect(history.sweep({ nowMs: Number.POSITIVE_INFINITY })).toEqual([2]);
+  expect(history.sweep({ nowMs: () => Number.POSITIVE_INFINITY })).toEqual([2]);
   expect(history.segments(OTHER_TOPIC_ID)).toHaveLength(1);
 });
 
@@ -276,9 +276,9 @@ it("keeps a held point, and the point that it pins, until the hold is released",
   history.header = { pins: { [first.object]: 2 } };
   store.run(placeHold(bucket, history.commit(), HOLDER, 0));
   history.commit(7);
-  expect(history.sweep({ nowMs: Number.POSITIVE_INFINITY })).toEqual([1, 2, 9]);
+  expect(history.sweep({ nowMs: () => Number.POSITIVE_INFINITY })).toEqual([1, 2, 9]);
   store.run(deleteHolds(bucket, store.run(listHolds(bucket))));
-  expect([history.sweep({ nowMs: Number.POSITIVE_INFINITY }), history.segments()]).toEqual([[9], []]);
+  expect([history.sweep({ nowMs: () => Number.POSITIVE_INFINITY }), history.segments()]).toEqual([[9], []]);
 });
 
 it("keeps the segments that are sealed after a held point, which a fork may borrow, but not the later packs", () => {
@@ -310,7 +310,7 @@ it("either keeps the records of a hold that is placed during a sweep, or lets th
     const { store, bucket, sweeper } = history;
     const head = history.commit(2 * KEPT);
     store.network = () => ({ delayMs: 1 + random.below(10) });
-    const init = { bucket, head, settings: SETTINGS, nowMs: head.timeMs, mayDelete: () => true };
+    const init = { bucket, head, settings: SETTINGS, nowMs: () => head.timeMs, mayDelete: () => true };
     function* borrow(): Task<boolean> {
       yield* sleep(random.below(25));
       yield* placeHold(bucket, first, HOLDER, 0);

@@ -21,8 +21,8 @@ export interface SweepInit {
   readonly bucket: Bucket;
   readonly settings: BackupSettings;
   readonly head: PointName;
-  /** −Infinity if no point may expire. */
-  readonly nowMs: number;
+  /** See `BackupHost.retentionNowMs`. */
+  readonly nowMs: (ageMs: number) => number;
   /** Returns false while the cluster may be a copy. */
   readonly mayDelete: () => boolean;
   /** Returns the objects of the points from which topics are being restored. */

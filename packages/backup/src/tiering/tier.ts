@@ -1,6 +1,7 @@
 import {
   type BatchSearch,
   type Finding,
+  type IsExpired,
   ONLY_EMPTY,
   type Partition,
   type RemoteBatches,
@@ -108,8 +109,8 @@ export class Tier implements RemoteTier<Partition> {
     });
   }
 
-  applyRetention(partition: Partition, time: { nowMs(ageMs: number): number }, limit?: RetentionLimit): void {
-    this.#retention.add(partition, time, limit);
+  applyRetention(partition: Partition, expiry: (ageMs: number) => IsExpired, limit?: RetentionLimit): void {
+    this.#retention.add(partition, expiry, limit);
   }
 
   /** Forgets the damage that reads of the partition have found. */

@@ -1,5 +1,6 @@
 import {
   expiredPart,
+  type IsExpired,
   type Partition,
   type Retention,
   type RetentionLimit,
@@ -19,9 +20,8 @@ import type { PageCache } from "./page-cache.ts";
 const PARTITIONS_AT_ONCE = 8;
 const REMOVED_BYTES = 64 * 1024 * 1024;
 
-interface Time {
-  nowMs(ageMs: number): number;
-}
+/** Returns the rule for records that are retained for this long. */
+type Expiry = (ageMs: number) => IsExpired;
 
 /** Makes sure that records are safe in the store before they leave the logs. */
 export interface LocalRemoval {
@@ -51,27 +51,27 @@ export interface TieredRetentionInit {
  */
 export class TieredRetention {
   readonly #init: TieredRetentionInit;
-  readonly #due = new Map<Partition, { readonly time: Time; readonly limit: RetentionLimit | undefined }>();
+  readonly #due = new Map<Partition, { readonly expiry: Expiry; readonly limit: RetentionLimit | undefined }>();
   readonly #running = new Set<Partition>();
 
   constructor(init: TieredRetentionInit) {
     this.#init = init;
   }
 
-  add(partition: Partition, time: Time, limit?: RetentionLimit): void {
+  add(partition: Partition, expiry: Expiry, limit?: RetentionLimit): void {
     if (this.#running.has(partition)) return;
-    this.#due.set(partition, { time, limit });
+    this.#due.set(partition, { expiry, limit });
     if (this.#running.size < PARTITIONS_AT_ONCE) {
       this.#init.scope.run(this.#work());
     }
   }
 
   *#work(): Task {
-    for (const [partition, { time, limit }] of this.#due) {
+    for (const [partition, { expiry, limit }] of this.#due) {
       this.#due.delete(partition);
       this.#running.add(partition);
       try {
-        yield* this.#apply(partition, time, limit);
+        yield* this.#apply(partition, expiry, limit);
         this.#init.onChecked(partition, null);
       } catch (error) {
         this.#init.onChecked(partition, error as Error);
@@ -80,7 +80,7 @@ export class TieredRetention {
     }
   }
 
-  *#apply(partition: Partition, time: Time, limit: RetentionLimit | undefined): Task {
+  *#apply(partition: Partition, expiry: Expiry, limit: RetentionLimit | undefined): Task {
     const { leadingEpoch, logStart } = partition;
     if (leadingEpoch === undefined || !logStart.isTiered) return;
     // Any change of the partition's metadata replaces its configuration object, even a change of its start.
@@ -93,7 +93,7 @@ export class TieredRetention {
     const chain = isSealed ? chainOfSpans(sealedIndexOf(node, partition).spans) : yield* attempt(chainOf(partition));
     if (!isCurrent()) return;
     const usable = chain instanceof BackupError || !agrees(partition, chain) ? null : chain;
-    const expired = yield* attempt(this.#expiredEnd(partition, usable, time));
+    const expired = yield* attempt(this.#expiredEnd(partition, usable, expiry));
     if (!isCurrent()) return;
     // An old object that cannot be read must not keep the new records on disk.
     const startOffset = expired instanceof BackupError ? partition.startOffset : withinLimit(expired, limit);
@@ -104,27 +104,27 @@ export class TieredRetention {
     logStart.follow(partition.image.tieredStartOffset ?? 0);
     if (startOffset > before) this.#log("records deleted by retention", partition, before, startOffset);
     if (chain instanceof BackupError) throw chain;
-    while (yield* this.#removeSegment(partition, time, isCurrent));
+    while (yield* this.#removeSegment(partition, expiry, isCurrent));
     if (expired instanceof BackupError) throw expired;
   }
 
   /** Applies the total retention. No byte counts twice, although most are both in the log and in the chain. */
-  *#expiredEnd(partition: Partition, chain: Chain | null, time: Time): Task<number> {
+  *#expiredEnd(partition: Partition, chain: Chain | null, expiry: Expiry): Task<number> {
     const { config, replica, highWatermark } = partition;
     const { retention } = config;
     // An earlier leader may have deleted more. But tiered records that the chain lacks are lost rather than deleted.
     const deletedOffset = partition.startOffset === replica.logStartOffset ? (chain?.startOffset ?? 0) : 0;
     let offset = Math.max(partition.startOffset, Math.min(deletedOffset, highWatermark));
     if (retention === null) return offset;
-    const nowMs = time.nowMs(retention.ageMs);
+    const isExpired = expiry(retention.ageMs);
     const segments = replica.log.segments();
-    const local = expiredPart({ segments, highWatermark }, retention, nowMs);
+    const local = expiredPart({ segments, highWatermark }, retention, isExpired);
     const localOffset = replica.logStartOffset;
     if (chain !== null) {
       const later = segments.filter(({ baseOffset }) => baseOffset >= chain.endOffset);
       const bytesAfter = later.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
       const spans = clip(chain.spans, offset, Math.min(chain.endOffset, highWatermark));
-      const limits = { ...retention, nowMs, pages: this.#init.pages };
+      const limits = { ...retention, isExpired, pages: this.#init.pages };
       offset = Math.max(offset, yield* expiredSpans(spans, bytesAfter, limits));
     }
     // If the log alone has enough bytes, everything before it has expired too.
@@ -132,14 +132,14 @@ export class TieredRetention {
   }
 
   /** Removes the oldest segments that the local retention allows. Returns whether there were any. */
-  *#removeSegment(partition: Partition, time: Time, isCurrent: () => boolean): Task<boolean> {
+  *#removeSegment(partition: Partition, expiry: Expiry, isCurrent: () => boolean): Task<boolean> {
     const { removal, chainOf } = this.#init;
     const { replica, config, highWatermark, logStart } = partition;
     if (!config.localRetention || removal === null) return false;
     const segments = replica.log.segments();
-    const nowMs = time.nowMs(config.localRetention.ageMs);
+    const isExpired = expiry(config.localRetention.ageMs);
     const fromOffset = replica.logStartOffset;
-    const expiredOffset = expiredPart({ segments, highWatermark }, config.localRetention, nowMs).endOffset;
+    const expiredOffset = expiredPart({ segments, highWatermark }, config.localRetention, isExpired).endOffset;
     // Small segments are removed together, so that their blocks are read back only once.
     let [endOffset, sizeBytes] = [fromOffset, 0];
     for (const segment of segments) {
@@ -170,13 +170,13 @@ export class TieredRetention {
 function* expiredSpans(
   spans: readonly Span[],
   bytesAfter: number,
-  limits: Retention & { readonly nowMs: number; readonly pages: PageCache },
+  limits: Retention & { readonly isExpired: IsExpired; readonly pages: PageCache },
 ): Task<number> {
   let endOffset = 0;
   let remaining = bytesAfter + dataBytesOf(spans);
   for (const span of spans) {
     remaining -= span.dataBytes;
-    if (remaining >= limits.sizeBytes || limits.nowMs - span.maxTimestamp > limits.ageMs) endOffset = span.endOffset;
+    if (remaining >= limits.sizeBytes || limits.isExpired(span)) endOffset = span.endOffset;
     else if (!span.isPage || (limits.ageMs === Infinity && remaining + span.dataBytes <= limits.sizeBytes)) break;
     else return Math.max(endOffset, yield* expiredSpans(yield* limits.pages.read(span), remaining, limits));
   }

@@ -109,7 +109,6 @@ export class CutLog extends LogReader {
     return {
       ...emptyChain(endOffset, nowMs),
       startOffset,
-      oldestMs: chain.oldestMs,
       spans,
       ...(spans.length > 0 && { seamOffset: endOffset }),
     };
@@ -130,13 +129,6 @@ export class CutLog extends LogReader {
         : { spans: prefix, endOffset, lastEpoch, open: [] };
     const sealed = { version, endOffset, pin };
     return { ...chain, ...rest, startOffset: prefix[0]!.baseOffset, sealed, ...(seam > 0 && { seamOffset: seam }) };
-  }
-
-  /** See {@link Chain.oldestMs}. */
-  oldestMs(chain: Chain): number | undefined {
-    if (this.startOffset < this.localStartOffset) return chain.oldestMs;
-    const timestamp = this.partition.replica.log.segments()[0]?.maxTimestamp ?? -1;
-    return timestamp < 0 ? undefined : timestamp;
   }
 }
 

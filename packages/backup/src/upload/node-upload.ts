@@ -39,7 +39,6 @@ interface Item {
   readonly stored: Chain;
   chain: Chain;
   wantsBase: boolean;
-  readonly oldestMs: number | undefined;
 }
 
 /** What one node uploads in one round. */
@@ -59,7 +58,7 @@ export class NodeUpload {
       const wantsBase = init.bases.has(log.partition) || this.#hasOutgrown(chain, log);
       if (!wantsBase) log.pinFrom(chain.endOffset);
       if (wantsBase || chain !== stored || chain.endOffset < log.endOffset) {
-        this.#items.push({ log, stored, chain, wantsBase, oldestMs: log.oldestMs(chain) });
+        this.#items.push({ log, stored, chain, wantsBase });
       } else log.release();
     }
   }
@@ -153,7 +152,7 @@ export class NodeUpload {
     const lines = new Map<string, string>();
     const epochs: Record<string, number> = {};
     const gaps: string[] = [];
-    for (const { log, chain, stored, oldestMs } of this.#items) {
+    for (const { log, chain, stored } of this.#items) {
       const { topic, key } = log.partition;
       // A point is complete without the last records of a deleted topic.
       if (chain.endOffset < log.endOffset && !log.isDeleted && gaps.length < GAPS_MAX) {
@@ -163,7 +162,7 @@ export class NodeUpload {
       if (chain === stored) continue;
       const { leaderEpoch } = log;
       const sinceMs = chain.sinceMs || this.#nowMs;
-      lines.set(log.key, encodeChain({ ...marked(chain, log), leaderEpoch, sinceMs, oldestMs }));
+      lines.set(log.key, encodeChain({ ...marked(chain, log), leaderEpoch, sinceMs }));
       epochs[log.key] = leaderEpoch;
     }
     const isBehind = mayBeBehind && this.#items.some(({ chain, log }) => chain.endOffset < log.endOffset);

@@ -18,7 +18,7 @@ export function backupHost(
     ...groups,
     syncMetadata: (done) => syncMetadata((ok) => replicas.afterChanges(() => done(ok))),
     propose: (command, limits, done) => propose(command, limits, (result) => replicas.afterChanges(() => done(result))),
-    retentionNowMs: () => services.retentionTime.nowMs(),
+    retentionNowMs: (ageMs) => services.retentionTime.nowMs(ageMs),
     nodeId: options.nodeId,
     clusterId: options.clusterId,
     backupRetentionMs() {

@@ -43,8 +43,8 @@ export interface BackupHost {
   /** The clock is that of the cluster. */
   readonly ports: Pick<BrokerPorts, "clock" | "timers" | "random" | "logger" | "decompression">;
   image(): MetadataImage;
-  /** The time against which data may expire; −Infinity while the clock is not trusted. */
-  retentionNowMs(): number;
+  /** Returns the time to compare with timestamps that expire after `ageMs`; −Infinity if none has (ADR 14). */
+  retentionNowMs(ageMs: number): number;
   /** The cluster's value of `remote.backup.retention.ms`, or undefined if the node's options do not describe it. */
   backupRetentionMs(): number | undefined;
   /** The settings without a dynamic value that determine what topics retain or accept, under their dynamic names. */

@@ -171,7 +171,7 @@ export const TOPIC_SETTINGS = {
       min: 0,
       doc:
         "The maximum time in milliseconds that a record's timestamp may be ahead of the leader's clock. Records " +
-        "with later timestamps are rejected, because retention would not expire them.",
+        "with later timestamps are rejected, because they would delay retention.",
     }),
     level: limitSince("accidents"),
     nodeName: "log.message.timestamp.after.max.ms",
@@ -264,8 +264,8 @@ export const TOPIC_SETTINGS = {
       default: 604_800_000,
       min: -1,
       doc:
-        "The minimum time in milliseconds to retain records, measured from their timestamps. Only whole segments " +
-        "are deleted. Set to -1 for no time limit.",
+        "The minimum time in milliseconds to retain records, measured from their arrival, or from their timestamps " +
+        "if those are later. Downtime does not count. Only whole segments are deleted. Set to -1 for no time limit.",
     }),
     level: (value) => firstIf("-1", value),
     nodeName: "log.retention.ms",
@@ -287,9 +287,7 @@ export const TOPIC_SETTINGS = {
     definition: longConfig({
       default: 604_800_000,
       min: 1,
-      doc:
-        "The time in milliseconds after which a new log segment is rolled, measured from the timestamp of the " +
-        "segment's first batch to that of the new batch.",
+      doc: "The time in milliseconds after which a new log segment is rolled, measured from its first append.",
     }),
     level: "first",
     nodeName: "log.roll.ms",

@@ -1,3 +1,4 @@
+import type { ExpiryTime } from "../controller/index.ts";
 import type { TransactionEnd, Verification } from "../partitions/index.ts";
 import type { Clock, Logger, Random, Timers } from "../ports.ts";
 
@@ -126,8 +127,8 @@ export interface RuntimePorts {
 
 /** The dependencies of a node's coordinators. */
 export interface CoordinatorPorts extends RuntimePorts {
-  /** The clock for retention; -Infinity while no trusted time is available. */
-  readonly retentionTime: { nowMs(): number };
+  /** Tells which timestamps of {@link clock} have expired. */
+  readonly retentionTime: ExpiryTime;
   /** Timers for expiration checks. Default: {@link timers}. */
   readonly expirationTimers?: Timers;
   readonly random: Random;

@@ -347,7 +347,7 @@ export class GroupCoordinator {
     return { errorCode: errorCodes.NONE, groups };
   }
 
-  /** Yields the committed state of the loaded groups. The iteration may span several event loop turns. */
+  /** Yields the committed state of the loaded groups, except abandoned ones. It may span several event loop turns. */
   *storedGroups(): IterableIterator<[groupId: string, stored: StoredGroup]> {
     for (const shard of this.#runtime.shards()) yield* shard.storedGroups;
   }

@@ -21,6 +21,8 @@ export interface GroupOptions {
   readonly offsetsRetentionMs: number;
   /** `offsets.retention.check.interval.ms`. Kafka: 600,000. */
   readonly offsetsRetentionCheckIntervalMs: number;
+  /** Returns how long a topic retains its records; `Infinity` for no limit. */
+  readonly topicRetentionMs: (topic: string) => number;
   readonly consumers: ConsumerGroupOptions;
   /** Returns `consumers` with the group's own configurations, which can change at any time. Default: no overrides. */
   readonly consumersOf?: (groupId: string) => ConsumerGroupOptions;

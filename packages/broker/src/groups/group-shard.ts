@@ -3,6 +3,7 @@ import type { TimerHandle } from "@chronik/wal";
 import type { CoordinatorPorts, CoordinatorShard, LedPartition } from "../coordinator/index.ts";
 import { type ShardWriter, StampClock, storingError } from "../coordinator/index.ts";
 import type { AddPartitions, TransactionEnd } from "../partitions/index.ts";
+import { ABANDONED_AFTER_MS, type AbandonedGroup, lastUseMs, surplusGroups } from "./abandoned-groups.ts";
 import { ConsumerGroup } from "./consumer/consumer-group.ts";
 import type { ConsumerGroupDescription } from "./consumer/heartbeat-messages.ts";
 import type { Subscriptions } from "./consumer/subscriptions.ts";
@@ -87,9 +88,10 @@ export class GroupShard implements CoordinatorShard {
     this.#scheduleExpiry();
   }
 
-  /** The committed state of each group. */
-  get storedGroups(): ReadonlyMap<string, StoredGroup> {
-    return this.#image.groups;
+  /** The committed state of each group, for metrics. Abandoned groups are left out, so that they cost no series. */
+  get storedGroups(): Iterable<[groupId: string, stored: StoredGroup]> {
+    const untilMs = this.#abandonedUntilMs();
+    return this.#image.groups.entries().filter(([groupId, stored]) => this.#lastUseMs(groupId, stored) > untilMs);
   }
 
   *listed(): IterableIterator<ListedGroup> {
@@ -272,13 +274,13 @@ export class GroupShard implements CoordinatorShard {
     const { expirationTimers, timers } = this.#ports;
     this.#expiryTimer = (expirationTimers ?? timers).set(this.#options.offsetsRetentionCheckIntervalMs, () => {
       this.#expire();
+      this.#deleteSurplusGroups();
       this.#scheduleExpiry();
     });
   }
 
   #expire(): void {
     this.#groups.sweep();
-    const nowMs = this.#ports.retentionTime.nowMs();
     for (const [groupId, stored] of this.#image.groups) {
       const group = this.#groups.get(groupId)?.group;
       const keptTopics = group?.keptTopics;
@@ -289,7 +291,7 @@ export class GroupShard implements CoordinatorShard {
         keptTopics,
         hasMembers: !group.isIdle,
         emptySinceMs: group.emptySinceMs,
-        nowMs,
+        time: this.#ports.retentionTime,
         retentionMs: this.#options.offsetsRetentionMs,
       });
       // A tombstone would overwrite an in-flight commit.
@@ -302,6 +304,35 @@ export class GroupShard implements CoordinatorShard {
         this.#deleteDeadGroup(groupId, tombstones, done);
       }
     }
+  }
+
+  #deleteSurplusGroups(): void {
+    const untilMs = this.#abandonedUntilMs();
+    const abandoned: AbandonedGroup[] = [];
+    for (const [groupId, stored] of this.#image.groups) {
+      const usedMs = this.#lastUseMs(groupId, stored);
+      if (usedMs <= untilMs && !this.#groups.isUnsettled(groupId)) abandoned.push({ groupId, stored, usedMs });
+    }
+    const { retentionTime, logger } = this.#ports;
+    for (const { groupId, stored } of surplusGroups(abandoned, retentionTime, this.#options.topicRetentionMs)) {
+      this.#groups.get(groupId)!.group.die(errorCodes.COORDINATOR_NOT_AVAILABLE);
+      this.#deleteDeadGroup(groupId, groupTombstones(groupId, stored), (error) => {
+        if (error === errorCodes.NONE) logger.info("too many abandoned groups; one was deleted", { groupId });
+        else logger.warn("an abandoned group could not be deleted; retrying later", { groupId, error });
+      });
+    }
+  }
+
+  /** Groups that have not been used since this time are abandoned. None is if offsets expire by age. */
+  #abandonedUntilMs(): number {
+    if (Number.isFinite(this.#options.offsetsRetentionMs)) return Number.NEGATIVE_INFINITY;
+    return this.#ports.retentionTime.nowMs(ABANDONED_AFTER_MS) - ABANDONED_AFTER_MS;
+  }
+
+  /** Returns Infinity for a group that is in use, or that the next check deletes because it has no offsets. */
+  #lastUseMs(groupId: string, stored: StoredGroup): number {
+    const group = this.#groups.get(groupId)?.group;
+    return group?.isIdle && stored.offsets.size > 0 ? lastUseMs(stored, group.emptySinceMs) : Number.POSITIVE_INFINITY;
   }
 
   #reportExpiry(report: { groupId: string; count: number; error: number }): void {

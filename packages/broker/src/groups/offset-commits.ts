@@ -24,7 +24,7 @@ const NOT_A_CONSUMER_GROUP = errorCodes.GROUP_ID_NOT_FOUND;
 interface Commit {
   readonly groupId: string;
   readonly offsets: readonly OffsetToCommit[];
-  /** Retention time; -1 to use the broker's. */
+  /** Retention time, if it is positive. Clients that have not chosen one send -1, or leave the field at 0. */
   readonly retentionMs: number;
   readonly producer?: VerifiedProducer;
 }
@@ -146,7 +146,7 @@ function offsetRecord(
   { stampMs, lossEpoch }: { readonly stampMs: number; readonly lossEpoch: number },
 ): StoredRecord {
   const { topic, partition, offset, metadata } = committed;
-  const expires = commit.retentionMs !== -1;
+  const expires = commit.retentionMs > 0;
   const value: CommittedOffset = {
     offset,
     metadata,

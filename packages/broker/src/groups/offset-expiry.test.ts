@@ -35,7 +35,7 @@ function stored(offsets: Record<number, { at: number; expiresAt?: number }>, wit
 
 function expired(options: { stored: ReturnType<typeof stored>; emptySinceMs: number | null; nowMs: number }) {
   const without = { groupId: "group", retentionMs: RETENTION_MS, keptTopics: new Set<string>(), hasMembers: false };
-  const { tombstones, wholeGroup } = expiredOffsets({ ...without, ...options });
+  const { tombstones, wholeGroup } = expiredOffsets({ ...without, ...options, time: { nowMs: () => options.nowMs } });
   const names = tombstones.map((record) => ("partition" in record ? `orders-${record.partition}` : record.kind));
   expect(tombstones.every(({ value }) => value === null)).toBe(true);
   return { names, wholeGroup };

@@ -1,3 +1,4 @@
+import type { ExpiryTime } from "../controller/index.ts";
 import type { CommittedOffset } from "./group-metadata.ts";
 import type { StoredGroup } from "./shard-image.ts";
 import type { StoredRecord } from "./stored-record.ts";
@@ -18,8 +19,7 @@ export interface Expiry {
  *
  * An offset, and its group, is kept while an open transaction has an offset for the same partition.
  *
- * Call this only for an Empty or Stable group: a rebalancing group may briefly have no members (KAFKA-13636). `nowMs`
- * must come from the retention clock, which does not jump.
+ * Call this only for an Empty or Stable group: a rebalancing group may briefly have no members (KAFKA-13636).
  */
 export function expiredOffsets(options: {
   groupId: string;
@@ -29,15 +29,18 @@ export function expiredOffsets(options: {
   hasMembers: boolean;
   /** Time at which the group became empty; null if it has members or never had any. */
   emptySinceMs: number | null;
-  nowMs: number;
+  time: ExpiryTime;
+  /** `Infinity` if only the offsets with an expiry time expire. */
   retentionMs: number;
 }): Expiry {
-  const { groupId, stored, keptTopics, nowMs, retentionMs } = options;
+  const { groupId, stored, keptTopics, time, retentionMs } = options;
+  const nowMs = time.nowMs(retentionMs);
   const emptySinceMs = options.emptySinceMs ?? Number.NEGATIVE_INFINITY;
   const isExpired = (committed: CommittedOffset): boolean => {
-    if (committed.expireTimestampMs !== -1) return nowMs >= committed.expireTimestampMs;
+    const { commitTimestampMs, expireTimestampMs } = committed;
+    if (expireTimestampMs !== -1) return time.nowMs(expireTimestampMs - commitTimestampMs) >= expireTimestampMs;
     // A commit to an empty group, such as an offset reset, restarts the retention time.
-    return nowMs - Math.max(emptySinceMs, committed.commitTimestampMs) >= retentionMs;
+    return nowMs - Math.max(emptySinceMs, commitTimestampMs) >= retentionMs;
   };
   const tombstones: StoredRecord[] = [];
   let wholeGroup = !options.hasMembers && stored.pending.size === 0;

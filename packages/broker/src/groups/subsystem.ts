@@ -1,5 +1,10 @@
-import { effectiveGroupTimeouts, shareGroupOptions, shareGroupSettings } from "../config/index.ts";
-import { skippingClock } from "../controller/index.ts";
+import {
+  effectiveGroupTimeouts,
+  effectiveTopicConfig,
+  shareGroupOptions,
+  shareGroupSettings,
+} from "../config/index.ts";
+import { skippingClock, skippingTime } from "../controller/index.ts";
 import {
   type CoordinatorDirectory,
   followLeadership,
@@ -7,7 +12,7 @@ import {
   internalTopicLog,
 } from "../coordinator/index.ts";
 import { expirationTimersOf } from "../deprecated-options.ts";
-import { LEVELS, OFFSETS_TOPIC } from "../metadata/index.ts";
+import { LEVELS, OFFSETS_TOPIC, topicNamed } from "../metadata/index.ts";
 import type { AddPartitions, ReplicaServices } from "../partitions/index.ts";
 import type { BrokerPorts } from "../ports.ts";
 import { hasAuthorizer } from "../security/index.ts";
@@ -75,7 +80,7 @@ function makeCoordinator(
   /** Skipped time ages members and offsets, but does not affect the node's own timeouts. */
   const skipping = (time: NonNullable<BrokerPorts["clientTime"]>) => ({
     clock: skippingClock(clock, time),
-    retentionTime: { nowMs: () => retentionTime.nowMs() + time.skippedMs },
+    retentionTime: skippingTime(retentionTime, time),
     timers: time.timers,
     expirationTimers: expirationTimersOf(time, timers),
     writing: { clock, timers },
@@ -105,9 +110,17 @@ function makeCoordinator(
       get offsetsRetentionMs() {
         return (services.config.options.offsetsRetentionMinutes ?? Number.POSITIVE_INFINITY) * MS_PER_MINUTE;
       },
+      topicRetentionMs: (name) => topicRetentionMs(services, name),
       offsetsRetentionCheckIntervalMs: options.offsetsRetentionCheckIntervalMs ?? OFFSETS_RETENTION_CHECK_INTERVAL_MS,
     },
   });
+}
+
+function topicRetentionMs({ config, image }: ReplicaServices, name: string): number {
+  const topic = topicNamed(image(), name);
+  if (topic === undefined) return 0;
+  const { cleanupPolicy, retentionMs } = effectiveTopicConfig(config.topicDefaults, topic.configs);
+  return cleanupPolicy.has("delete") && retentionMs >= 0 ? retentionMs : Number.POSITIVE_INFINITY;
 }
 
 /** Returns options whose timeouts follow the group's current configurations. */

@@ -15,6 +15,7 @@ import {
   registrationSubsystem,
   stalledDiskSubsystem,
   stopLeaseSubsystem,
+  timeSubsystem,
 } from "../controller/index.ts";
 import { groupSubsystem } from "../groups/index.ts";
 import { healthSubsystem } from "../health/index.ts";
@@ -99,8 +100,16 @@ function createSubsystems(node: NodeContext, init: AssemblyInit & { readonly clo
   const { quorum } = voting;
   // It subscribes to the metadata after the quorum, so that the subsystems know the address of a new node.
   const running = new RunningSubsystems(node.ports.timers, metadata);
-  const cluster = clusterServices(node, { log, quorum, clock, hasBackup: init.createBackup !== undefined });
-  const partitions = partitionSubsystem(node, { cluster, wal, diskMonitor, stats, sourceLimits });
+  const time = timeSubsystem(node, { clock, storage });
+  const { retentionTime, storedAges } = time;
+  const cluster = clusterServices(node, {
+    log,
+    quorum,
+    clock,
+    retentionTime,
+    hasBackup: init.createBackup !== undefined,
+  });
+  const partitions = partitionSubsystem(node, { cluster, wal, storedAges, diskMonitor, stats, sourceLimits });
   const { services, diskFetches } = partitions;
   const maintenance = maintenanceSubsystem(node, services, { ...storage, metadata });
   const { scrubber } = maintenance;
@@ -112,7 +121,10 @@ function createSubsystems(node: NodeContext, init: AssemblyInit & { readonly clo
   const progress = new QueueProgress({ ...services, ...shareOffsets });
   const schedule = scheduleSubsystem(services, { progress, quotas, appender, scrubber });
   const queues = queueSubsystem(services, { progress, delivery: share.delivery, scheduler: schedule.scheduler });
-  const retention = retentionSubsystem(services, queues.backlogWatch, wal);
+  const retention = retentionSubsystem(services, queues.backlogWatch, {
+    wal,
+    isUpgraded: time.isUpgraded,
+  });
   const transactions = transactionSubsystem(services);
   const { coordinators } = transactions.links;
   const groups = groupSubsystem(services, { shareOffsets, transactions: coordinators });
@@ -135,7 +147,7 @@ function createSubsystems(node: NodeContext, init: AssemblyInit & { readonly clo
   // They stop from the last to the first: the work for the cluster, then what uses the replicas, then the replicas, and
   // last the metadata log.
   const subsystems = {
-    ...{ log, partitions, queues, retention, maintenance },
+    ...{ log, time, partitions, queues, retention, maintenance },
     ...{ schemas, appending, schedule, share, transactions, groups },
     ...{ elections, voting, control, health, membership, users, stalledDisks, backup, stopping },
   };

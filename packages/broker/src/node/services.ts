@@ -1,8 +1,8 @@
-import {
-  type ClusterClock,
-  type ClusterServices,
-  type MetadataLogSubsystem,
-  type Quorum,
+import type {
+  ClusterClock,
+  ClusterServices,
+  MetadataLogSubsystem,
+  Quorum,
   RetentionTime,
 } from "../controller/index.ts";
 import { countMachines, LEVELS, METADATA_RULES, NO_NODE, ProducerIds, TopicCreator } from "../metadata/index.ts";
@@ -12,14 +12,16 @@ interface ClusterInputs {
   readonly log: MetadataLogSubsystem;
   readonly quorum: Quorum;
   readonly clock: ClusterClock;
+  readonly retentionTime: RetentionTime;
   readonly hasBackup: boolean;
 }
 
 /** Creates the services that the subsystems and their request handlers share. */
-export function clusterServices(node: NodeContext, { log, quorum, clock, hasBackup }: ClusterInputs): ClusterServices {
+export function clusterServices(node: NodeContext, inputs: ClusterInputs): ClusterServices {
+  const { log, quorum, clock, retentionTime, hasBackup } = inputs;
   const { options, config } = node;
   const { metadata, loop } = log;
-  const ports = { ...node.ports, clock };
+  const ports = { ...node.ports, clock: retentionTime.clock };
   const image: ClusterServices["image"] = () => metadata.image;
   const propose: ClusterServices["propose"] = (command, limits, done) => metadata.propose(command, limits, done);
   const hasLeader = () => loop.basicStatus().leader !== NO_NODE;
@@ -33,7 +35,7 @@ export function clusterServices(node: NodeContext, { log, quorum, clock, hasBack
     propose,
     hasLeader,
     clusterClock: clock,
-    retentionTime: new RetentionTime(clock),
+    retentionTime,
     metadataRules: METADATA_RULES,
     producerIds: new ProducerIds({ propose, image, clock, random: ports.random }),
     topics: topicCreator(node, { image, propose, quorum }),

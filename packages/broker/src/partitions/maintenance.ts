@@ -1,12 +1,12 @@
 /** The subsystems that work on this node's replicas in the background. */
 import type { Compression } from "@chronik/kafka-protocol";
-import type { Wal } from "@chronik/wal";
-import { recordsTime } from "../controller/index.ts";
+import type { PartitionKey, Wal } from "@chronik/wal";
 import { expirationTimersOf } from "../deprecated-options.ts";
-import { LEVELS } from "../metadata/index.ts";
+import { LEVELS, storedTopic } from "../metadata/index.ts";
 import type { NodeContext, Subsystem } from "../subsystem/index.ts";
 import { LogCleaner } from "./compaction/log-cleaner.ts";
 import { DiskSpaceWarning } from "./disk-space-warning.ts";
+import { AgeExchange } from "./replica/retention/age-exchange.ts";
 import { type RetentionLimits, RetentionSchedule } from "./replica/retention/retention-schedule.ts";
 import { SCRUB_INTERVAL_MS, Scrubber, type ScrubberInit } from "./scrubber/scrubber.ts";
 import type { ReplicaServices } from "./services.ts";
@@ -19,20 +19,45 @@ export interface RetentionSubsystem extends Subsystem {
 export function retentionSubsystem(
   services: ReplicaServices,
   limits: RetentionLimits,
-  wal: MaintenanceInputs["wal"],
+  { wal, isUpgraded }: { readonly wal: Pick<Wal, "diskFull">; readonly isUpgraded: boolean },
 ): RetentionSubsystem {
-  const { ports, options, image, replicas } = services;
+  const { ports, options, image, replicas, arrivals } = services;
+  const exchange = new AgeExchange(services);
+  const isAssigned = ({ topicId, partition }: PartitionKey) =>
+    storedTopic(image(), topicId)?.partitions[partition]?.replicas.includes(options.nodeId) === true;
   const schedule = new RetentionSchedule({
     limits,
     // Followers of an older version would not advance their log start, and could not rejoin the ISR.
     partitions: () => (image().featureLevel < LEVELS.operations ? [] : replicas.all()),
-    time: recordsTime(services.retentionTime, ports.clientTime),
+    arrivals,
+    onChecked: () => arrivals.save(isAssigned),
     isDiskFull: () => wal.diskFull,
     timers: expirationTimersOf(ports.clientTime, ports.timers),
     logger: ports.logger,
     intervalMs: options.retentionCheckIntervalMs,
   });
-  return { schedule, whileRegistered: (lifetime) => lifetime.keep(schedule) };
+  return {
+    schedule,
+    peerHandlers: [exchange.peerHandler],
+    onMetadata: ({ delta }) => exchange.imageChanged(delta),
+    whileOpen: (lifetime) => lifetime.onEnd(() => exchange.peerHandler.stop()),
+    whileRegistered(lifetime) {
+      if (isUpgraded) adoptTimestamps(services);
+      lifetime.keep(schedule);
+      exchange.start(lifetime);
+      lifetime.onEnd(() => exchange.stop());
+    },
+  };
+}
+
+/** At the first start after an upgrade, the latest timestamp is the only evidence of how much time has passed. */
+function adoptTimestamps({ replicas, arrivals, retentionTime }: ReplicaServices): void {
+  let latestMs = -1;
+  for (const partition of replicas.all().filter(({ fault }) => fault === null)) {
+    arrivals.addUnmarkedSegments(partition);
+    for (const { maxTimestamp } of partition.replica.log.segments()) latestMs = Math.max(latestMs, maxTimestamp);
+  }
+  if (latestMs >= 0) retentionTime.assumeSteadyUntil(latestMs);
 }
 
 type MaintenanceInputs = Pick<ScrubberInit, "wal" | "raftLog" | "format" | "metadata">;
@@ -110,7 +135,7 @@ function makeScrubber(
 }
 
 function makeCleaner(services: ReplicaServices, wal: Pick<Wal, "checkpoint">): LogCleaner | null {
-  const { ports, config, replicas, retentionTime } = services;
+  const { ports, config, replicas, retentionTime, arrivals } = services;
   if (config.logCleaner === null) return null;
   const { clock, timers, random, logger, decompression, gzip, compactionThread } = ports;
   const compression: Compression = {
@@ -122,6 +147,7 @@ function makeCleaner(services: ReplicaServices, wal: Pick<Wal, "checkpoint">): L
     checkpoint: (done) => wal.checkpoint(done),
     clock,
     retentionTime,
+    ages: { nowMs: () => clock.nowMs(), expiry: (partition, ageMs) => arrivals.expiry(partition, ageMs) },
     timers,
     random,
     compression,

@@ -2,6 +2,7 @@ import type { ClusterServices } from "../controller/index.ts";
 import type { Services } from "../requests/index.ts";
 import type { RecentRejections } from "./produce/recent-rejections.ts";
 import type { ReplicaManager } from "./replica/lifecycle/replica-manager.ts";
+import type { Arrivals } from "./replica/retention/arrivals.ts";
 
 /** Counters maintained by the handlers. */
 export interface RequestCounts {
@@ -23,4 +24,4 @@ export interface PartitionServices extends Services {
 }
 
 /** All that the subsystems above the partitions share. */
-export type ReplicaServices = ClusterServices & PartitionServices;
+export type ReplicaServices = ClusterServices & PartitionServices & { readonly arrivals: Arrivals };

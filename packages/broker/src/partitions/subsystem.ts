@@ -1,5 +1,11 @@
 import type { SourceLimits, Wal } from "@chronik/wal";
-import type { ClusterServices, DiskMonitor, LogReport } from "../controller/index.ts";
+import {
+  type ClusterServices,
+  type DiskMonitor,
+  type LogReport,
+  recordsTime,
+  type StoredAges,
+} from "../controller/index.ts";
 import { byTopic } from "../metadata/index.ts";
 import type { NodeContext, Subsystem } from "../subsystem/index.ts";
 import { volumeOf, volumeSizeOf } from "./disk-space-warning.ts";
@@ -17,6 +23,7 @@ import { ProducerExpiration } from "./replica/producers/producer-expiration.ts";
 import type { RemoteTier } from "./replica/read/remote-tier.ts";
 import { logPossibleLoss, unsyncedReplicas } from "./replica/recovery/early-acks.ts";
 import { TruncatedReplicas } from "./replica/recovery/truncated-replicas.ts";
+import { Arrivals } from "./replica/retention/arrivals.ts";
 import type { ReplicaServices, RequestCounts } from "./services.ts";
 
 /** Under load, a batch for the follower comes along within this time and carries the high watermark. */
@@ -27,6 +34,7 @@ const NO_TIMEOUT = { timeoutMs: Number.POSITIVE_INFINITY };
 interface PartitionInputs {
   readonly cluster: ClusterServices;
   readonly wal: Wal;
+  readonly storedAges: StoredAges;
   readonly diskMonitor: DiskMonitor;
   readonly stats: ReplicaStats & RequestCounts;
   readonly sourceLimits: Partial<SourceLimits> | undefined;
@@ -46,7 +54,7 @@ export interface PartitionSubsystem extends Subsystem {
   readonly services: ReplicaServices;
   readonly links: ReplicationLinks;
   readonly truncated: TruncatedReplicas;
-  readonly producerExpiration: ProducerExpiration;
+  readonly producerExpiration: ProducerExpiration<Partition>;
   readonly diskFetches: DiskFetches;
   readonly logReport: LogReport;
   /** Must be called before the handlers are added. */
@@ -61,13 +69,20 @@ export function partitionSubsystem(node: NodeContext, inputs: PartitionInputs): 
   let upper: UpperPorts;
   const truncated = new TruncatedReplicas({ disk: ports.disk, dataDir: options.dataFolder, wal, logger: ports.logger });
   const links = new ReplicationLinks({ clock: ports.clock, hasLeader: cluster.hasLeader });
-  const replicas = makeReplicas(node, inputs, links, () => upper);
-  const services = { ...cluster, replicas, stats, rejections: new RecentRejections(cluster.ports.clock) };
+  const arrivals = new Arrivals({
+    stored: inputs.storedAges,
+    nowMs: () => cluster.retentionTime.runningMs() + (ports.clientTime?.skippedMs ?? 0),
+    timestamps: recordsTime(cluster.retentionTime, ports.clientTime),
+  });
+  const replicas = makeReplicas(node, inputs, { links, arrivals }, () => upper);
+  const services = { ...cluster, replicas, arrivals, stats, rejections: new RecentRejections(cluster.ports.clock) };
   const diskFetches = new DiskFetches(ports.timers);
   const producerExpiration = new ProducerExpiration({
     // A schedule topic repeats its last deliveries once a restored target is open, however old they are.
     partitions: () => replicas.all().filter((partition) => partition.config.isRestoring !== true),
     time: cluster.retentionTime,
+    clock: cluster.ports.clock,
+    arrivals,
     timers: ports.timers,
     idleMsMax: () => config.producerIdleMsMax,
     intervalMs: options.producerExpiration.checkIntervalMs,
@@ -101,7 +116,7 @@ export function partitionSubsystem(node: NodeContext, inputs: PartitionInputs): 
 function makeReplicas(
   { ports, options, config }: NodeContext,
   { cluster: { image, propose }, wal, diskMonitor, stats, sourceLimits }: PartitionInputs,
-  links: ReplicationLinks,
+  { links, arrivals }: { readonly links: ReplicationLinks; readonly arrivals: Arrivals },
   upper: () => UpperPorts,
 ): ReplicaManager {
   const { nodeId } = options;
@@ -122,6 +137,7 @@ function makeReplicas(
     disk: diskMonitor,
     replicaLagMaxMs: options.replicaLagTimeMsMax,
     producerIdleMsMax: () => config.producerIdleMsMax,
+    runningMs: arrivals.nowMs,
     sourceLimits: { highWatermarkDelayMs: HIGH_WATERMARK_DELAY_MS, ...sourceLimits },
     rebalanceBytesPerS: () => config.autoRebalance.bytesPerS,
     volume: () => volumeOf(ports, options.dataFolder),

@@ -30,5 +30,6 @@ test("the kind bytes stay the same, because nodes of other versions depend on th
     35: "restoreGroup",
     36: "earlierProducers",
     37: "forwardedProduce",
+    38: "ages",
   });
 });

@@ -1,4 +1,4 @@
-import { skippingClock } from "../controller/index.ts";
+import { skippingClock, skippingTime } from "../controller/index.ts";
 import {
   type CoordinatorDirectory,
   followLeadership,
@@ -60,7 +60,7 @@ function makeCoordinator(
   /** Skipped time ages transactions and ids, but does not affect the node's own timeouts. */
   const skipping = (time: NonNullable<BrokerPorts["clientTime"]>) => ({
     clock: skippingClock(clock, time),
-    retentionTime: { nowMs: () => retentionTime.nowMs() + time.skippedMs },
+    retentionTime: skippingTime(retentionTime, time),
     expirationTimers: expirationTimersOf(time, timers),
     writing: { clock, timers },
   });

@@ -23,16 +23,16 @@ describe("SimClock", () => {
     expect(second.nowMs()).toBe(WALL_START_MS + 501);
   });
 
-  it("can stay wrong across processes and reports the error", () => {
+  it("can stay wrong across processes", () => {
     const world = { nowMs: 0 };
     const machine = new SimClock(world);
     machine.setWrong(1_000_000);
     const clock = machine.ofProcess();
     world.nowMs = 10;
-    expect([clock.nowMs(), machine.processErrorMs]).toEqual([WALL_START_MS + 1_000_010, 1_000_000]);
+    expect(clock.nowMs()).toBe(WALL_START_MS + 1_000_010);
     machine.setWrong(0);
     machine.ofProcess();
-    expect([clock.nowMs(), machine.processErrorMs]).toEqual([WALL_START_MS + 10, 0]);
+    expect(clock.nowMs()).toBe(WALL_START_MS + 10);
   });
 
   it("lets only the wall clock jump and never moves the monotonic clock back", () => {

@@ -4,8 +4,6 @@ import type { Clock } from "@chronik/broker";
 export const WALL_START_MS = 1_700_000_000_000;
 
 const PPM = 1_000_000;
-/** Two clocks agree if they differ by at most this much. */
-export const AGREEMENT_MS = 60_000;
 
 /**
  * The clocks of one machine. They drift relative to simulated time, and the wall clock can jump.
@@ -19,12 +17,8 @@ export class SimClock {
   #baseWorldMs: number;
   #baseLocalMs: number;
   #wallOffsetMs = WALL_START_MS;
-  /** The offset when the last process started. */
-  #processWallOffsetMs = WALL_START_MS;
   /** The wall clock error that persists across processes. */
   #wrongMs = 0;
-  /** Every offset from the correct time that the wall clock has had. */
-  readonly #errorsMs = new Set([0]);
 
   /** `skewPpm` is the drift in parts per million. It is negative for a slow clock. */
   constructor(world: { readonly nowMs: number }, skewPpm = 0) {
@@ -49,17 +43,6 @@ export class SimClock {
   /** Steps the wall clock. */
   jumpWall(byMs: number): void {
     this.#wallOffsetMs += byMs;
-    this.#errorsMs.add(this.#wallOffsetMs - WALL_START_MS);
-  }
-
-  /** How far the wall clock was ahead when the last process started. */
-  get processErrorMs(): number {
-    return this.#processWallOffsetMs - WALL_START_MS;
-  }
-
-  /** Returns whether the wall clock has ever been ahead by approximately `errorMs`. */
-  wasAheadBy(errorMs: number): boolean {
-    return [...this.#errorsMs].some((each) => Math.abs(each - errorMs) <= AGREEMENT_MS);
   }
 
   /** Sets a persistent wall clock error. 0 corrects the clock. */
@@ -72,11 +55,6 @@ export class SimClock {
     return this.#wallOffsetMs + this.#localMs();
   }
 
-  /** The wall clock time, ignoring jumps since the last process started. */
-  get steadyWallMs(): number {
-    return this.#processWallOffsetMs + this.#localMs();
-  }
-
   /** Converts a local duration to simulated time. */
   worldMs(localMs: number): number {
     return localMs / this.#rate;
@@ -85,7 +63,6 @@ export class SimClock {
   /** Returns the clock for a new process. Its monotonic time starts at 0. */
   ofProcess(): Clock {
     const startMs = this.#localMs();
-    this.#processWallOffsetMs = this.#wallOffsetMs;
     return {
       monotonicMs: () => this.#localMs() - startMs,
       nowMs: () => Math.floor(this.#wallOffsetMs + this.#localMs()),

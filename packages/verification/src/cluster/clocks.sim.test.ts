@@ -1,14 +1,7 @@
 /** @module-tag long */
 
-import {
-  electLeaders,
-  encodeBatch,
-  findCoordinator,
-  offsetCommit,
-  offsetFetch,
-  produce,
-} from "@chronik/kafka-protocol";
-import { defaultOptions } from "@chronik/simulator/internal";
+import { alterPartitionReassignments, electLeaders, encodeBatch, produce } from "@chronik/kafka-protocol";
+import { defaultOptions, WALL_START_MS } from "@chronik/simulator/internal";
 import { seeds } from "@chronik/testkit/test-size";
 import { describe, expect, it } from "vitest";
 import { TestClient } from "./testing/test-client.ts";
@@ -16,8 +9,6 @@ import { TestCluster } from "./testing/test-cluster.ts";
 
 const TOPIC = "t";
 const DAY_MS = 86_400_000;
-/** The check for expired offsets runs every ten minutes. */
-const CHECK_MS = 601_000;
 const { topicDefaults } = defaultOptions(3);
 const KEEP_A_WEEK = { ...topicDefaults, retentionMs: 7 * DAY_MS };
 
@@ -73,6 +64,7 @@ describe.each(seeds(2))("a node, seed %i,", (seed) => {
     world.eventually(() => ![undefined, leader].includes(client.leader(TOPIC, 0)));
     world.queue.runFor(5000);
     expect(client.consume(TOPIC)).toEqual(["a"]);
+    expect(client.offset(TOPIC, WALL_START_MS)).toBe(0);
   });
 
   it("that boots in the past does not date records without a timestamp by its own clock", () => {
@@ -107,46 +99,67 @@ describe.each(seeds(2))("a node, seed %i,", (seed) => {
   });
 });
 
-it("offsets of a dead group expire a week after the commit, regardless of coordinator restarts", () => {
-  const world = new TestCluster({ seed: 5, knobs: { nodeCount: 1, broker: { offsetsRetentionMinutes: 10_080 } } });
-  world.startAll();
-  const client = new TestClient(world);
-  client.createTopic(TOPIC);
-  const coordinator = () => {
-    let nodeId = -1;
-    world.eventually(() => {
-      const response = client.request(world.cluster.readyNodes[0]!, findCoordinator, {
-        coordinatorKeys: ["g"],
-        keyType: 0,
-      });
-      nodeId = response?.coordinators[0]?.errorCode === 0 ? response.coordinators[0].nodeId : -1;
-      return nodeId > 0;
-    });
-    return nodeId;
-  };
-  const committed = () => {
-    let offset: number | undefined;
-    world.eventually(() => {
-      const groups = [{ groupId: "g", topics: [{ name: TOPIC, partitionIndexes: [0] }] }];
-      const group = client.request(coordinator(), offsetFetch, { groups }, { version: 8 })?.groups[0];
-      offset = group?.errorCode === 0 ? group.topics[0]!.partitions[0]!.committedOffset : undefined;
-      return offset !== undefined;
-    });
-    return offset;
-  };
-  const restartAfter = (ms: number) => {
-    world.cluster.machine(1).powerCut();
-    world.queue.runFor(ms);
+it("nodes that all boot 400 days ahead delete nothing", () => {
+  const { world, client, boot } = running(1);
+  client.produceAcked(TOPIC, ["a"]);
+  for (const node of world.cluster.ids) boot(node, 400 * DAY_MS);
+  client.produceAcked(TOPIC, ["b"]);
+  world.queue.runFor(5000);
+  expect(client.consume(TOPIC)).toEqual(["a", "b"]);
+});
+
+describe("a record", () => {
+  const RETENTION_MS = 40_000;
+  const MARGIN_MS = 3000;
+
+  /** The test client's timestamps are from 1970. */
+  function produced(replicationFactorDefault: number) {
+    const defaults = { ...topicDefaults, retentionMs: RETENTION_MS };
+    const broker = { topicDefaults: defaults, replicationFactorDefault, retentionCheckIntervalMs: 500 };
+    const world = new TestCluster({ seed: 1, knobs: { broker } });
     world.startAll();
-    world.queue.runFor(CHECK_MS);
-  };
-  const topics = [{ name: TOPIC, partitions: [{ partitionIndex: 0, committedOffset: 7 }] }];
-  world.eventually(() => {
-    const response = client.request(coordinator(), offsetCommit, { groupId: "g", topics }, { version: 8 });
-    return response?.topics[0]?.partitions[0]?.errorCode === 0;
+    const client = new TestClient(world);
+    client.createTopic(TOPIC);
+    client.produceAcked(TOPIC, ["a"]);
+    const dueMs = world.queue.nowMs + RETENTION_MS;
+    const expectExpiryOnTime = () => {
+      world.queue.runFor(dueMs - MARGIN_MS - world.queue.nowMs);
+      expect(client.consume(TOPIC)).toEqual(["a"]);
+      world.queue.runFor(2 * MARGIN_MS);
+      expect(client.consume(TOPIC)).toEqual([]);
+    };
+    const moveTo = (...replicas: number[]) => {
+      const topics = [{ name: TOPIC, partitions: [{ partitionIndex: 0, replicas }] }];
+      client.request(world.cluster.readyNodes[0]!, alterPartitionReassignments, { timeoutMs: 5000, topics });
+      world.eventually(() => client.leader(TOPIC, 0) === replicas[0]);
+    };
+    return { world, client, leader: client.leader(TOPIC, 0)!, moveTo, expectExpiryOnTime };
+  }
+
+  it("with an old timestamp expires neither earlier nor later if its leader fails", () => {
+    const { world, leader, expectExpiryOnTime } = produced(3);
+    world.queue.runFor(RETENTION_MS / 2);
+    world.cluster.machine(leader).powerCut();
+    expectExpiryOnTime();
   });
-  restartAfter(4 * DAY_MS);
-  expect(committed()).toBe(7);
-  restartAfter(4 * DAY_MS);
-  expect(committed()).toBe(-1);
+
+  it("keeps its age if its only replica moves twice", () => {
+    const { world, leader, moveTo, expectExpiryOnTime } = produced(1);
+    for (const node of world.cluster.ids.filter((id) => id !== leader)) {
+      world.queue.runFor(RETENTION_MS / 4);
+      moveTo(node);
+    }
+    expectExpiryOnTime();
+  });
+
+  it("has aged on a replica that was down", () => {
+    const { world, leader, moveTo, expectExpiryOnTime } = produced(3);
+    const follower = world.cluster.ids.find((id) => id !== leader)!;
+    world.cluster.machine(follower).powerCut();
+    world.queue.runFor(RETENTION_MS / 2);
+    world.cluster.machine(follower).start();
+    world.until(() => world.cluster.readyNodes.includes(follower) && world.isr(TOPIC, follower).length === 3);
+    moveTo(follower);
+    expectExpiryOnTime();
+  });
 });

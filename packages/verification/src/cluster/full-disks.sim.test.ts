@@ -18,12 +18,17 @@ function setup(seed: number) {
   client.createTopic(TOPIC);
   world.until(() => world.cluster.ids.every((id) => world.isr(TOPIC, id).length === 3));
   const acked: string[] = [];
+  const retried = new Set<string>();
   /** Simulated time until each record is acknowledged, retries included. */
   const produce = (count: number): number => {
     const startMs = world.queue.nowMs;
     for (; count > 0; count--) {
       acked.push(`v${acked.length}`);
-      world.eventually(() => client.produce(TOPIC, [acked.at(-1)!])?.errorCode === errorCodes.NONE);
+      world.eventually(() => {
+        const isAcked = client.produce(TOPIC, [acked.at(-1)!])?.errorCode === errorCodes.NONE;
+        if (!isAcked) retried.add(acked.at(-1)!);
+        return isAcked;
+      });
     }
     return world.queue.nowMs - startMs;
   };
@@ -33,12 +38,12 @@ function setup(seed: number) {
   const fill = (id: number) => world.cluster.machine(id).limitFreeBytes(0);
   const clear = (id: number) => world.cluster.machine(id).limitFreeBytes(Number.POSITIVE_INFINITY);
   const diskFull = (id: number) => world.cluster.node(id)!.status()!.diskFull;
-  return { world, client, acked, produce, leader, followers, fill, clear, diskFull };
+  return { world, client, acked, retried, produce, leader, followers, fill, clear, diskFull };
 }
 
 describe.each(seeds(2))("one full disk among three, seed %i", (seed) => {
   it("on the leader: leadership moves, and the node rejoins once it has free space", () => {
-    const { world, client, acked, produce, leader, fill, clear, diskFull } = setup(seed);
+    const { world, client, acked, retried, produce, leader, fill, clear, diskFull } = setup(seed);
     fill(leader);
     expect(produce(20)).toBeLessThan(WAIT_MS_MAX);
     expect(client.leader(TOPIC, 0)).not.toBe(leader);
@@ -46,7 +51,9 @@ describe.each(seeds(2))("one full disk among three, seed %i", (seed) => {
     clear(leader);
     world.until(() => world.isr(TOPIC, leader).length === 3, 10_000);
     expect(diskFull(leader)).toBe(false);
-    expect(client.consume(TOPIC)).toEqual(acked);
+    // The producer is not idempotent, so a request that failed with the old leader may have been written too.
+    const values = client.consume(TOPIC).filter((value, at, all) => value !== all[at - 1] || !retried.has(value));
+    expect(values).toEqual(acked);
   });
 
   it("on a follower: it leaves the ISR and producers continue", () => {

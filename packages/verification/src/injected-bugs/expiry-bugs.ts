@@ -22,8 +22,8 @@ const BUGS: readonly InjectedBug[] = [
   {
     name: "offsets expire after half of their period",
     package: "broker",
-    find: "committed.commitTimestampMs) >= retentionMs;",
-    replace: "committed.commitTimestampMs) >= retentionMs / 2;",
+    find: "commitTimestampMs) >= retentionMs;",
+    replace: "commitTimestampMs) >= retentionMs / 2;",
   },
 ];
 

@@ -548,22 +548,21 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
   {
     name: "a clock jump expires records",
     package: "broker",
-    find: "    if (leadMs <= this.#leadMs + STEP_MS_MAX) return true;",
-    replace: "    if (leadMs <= this.#leadMs + STEP_MS_MAX * 1e9) return true;",
+    find: "if (Math.abs(jumpMs) < JUMP_MS_MIN) return wallMs;",
+    replace: "if (this.#periods.length > 0) return wallMs;",
     test: {
       file: "packages/broker/src/controller/time/retention-time.test.ts",
-      name: "ignores a forward jump that is reverted",
+      name: "does not count a forward jump, however long it lasts",
     },
   },
   {
     name: "a node that starts with a clock far ahead deletes the records that it leads",
     package: "broker",
-    find: "    if (!this.#hasOthers()) return true;",
-    replace: "    if (this.#startMs >= 0) return true;",
-    also: [{ find: "Math.round(expectedMs);", replace: "ownMs;" }],
+    find: "(endOffset <= arrivedEnd && nowMs - maxTimestamp > ageMs)",
+    replace: "this.#init.timestamps.nowMs(0) - maxTimestamp > ageMs",
     test: {
       file: "packages/verification/src/cluster/clocks.sim.test.ts",
-      name: "that boots 400 days ahead deletes nothing when it leads again, and logs an error",
+      name: "nodes that all boot 400 days ahead delete nothing",
     },
   },
   {

@@ -9,11 +9,11 @@ const FOREVER = { ageMs: Number.POSITIVE_INFINITY, sizeBytes: Number.POSITIVE_IN
 let invariants: DeletionInvariants;
 let leader: FakeReplica;
 let follower: FakeReplica;
-let wallMs: number;
+const time = { nowMs: 0 };
 
 const check = () => {
   for (const [index, replica] of [leader, follower].entries()) {
-    invariants.afterStep(index + 1, [replica], () => wallMs);
+    invariants.afterStep(index + 1, [replica]);
   }
 };
 const deleteBefore = (replica: FakeReplica, offset: number) => {
@@ -24,9 +24,9 @@ const deleteBefore = (replica: FakeReplica, offset: number) => {
 /** Both replicas have four records with timestamp 0, three of which are committed. */
 beforeEach(() => {
   const shadows = new Map<unknown, LogShadow>();
-  invariants = new DeletionInvariants((log) => shadows.get(log));
+  invariants = new DeletionInvariants((log) => shadows.get(log), time);
   [leader, follower] = [new FakeReplica(), new FakeReplica()];
-  wallMs = 0;
+  time.nowMs = 0;
   for (const replica of [leader, follower]) {
     shadows.set(replica.fake, LogShadow.of(replica.fake.asLog));
     replica.fake.append(1, "a", "b", "c", "d");
@@ -39,7 +39,7 @@ beforeEach(() => {
 
 describe("deletions are allowed", () => {
   test("by time retention, with a lagging follower", () => {
-    wallMs = 1001;
+    time.nowMs = 1001;
     deleteBefore(leader, 2);
     deleteBefore(follower, 2);
     expect(invariants.startOffset(KEY)).toBe(2);
@@ -100,9 +100,17 @@ describe("a violation is reported if", () => {
     ["they are within the retention size", { ...FOREVER, sizeBytes: 1000 }],
     ["the topic has unlimited retention", null],
   ])("records are deleted although %s", (_, retention) => {
-    wallMs = 500;
+    time.nowMs = 500;
     leader.config.retention = retention;
     expect(() => deleteBefore(leader, 1)).toThrow("retained records are deleted");
+  });
+
+  test("records with an old timestamp are deleted soon after their arrival", () => {
+    time.nowMs = 5000;
+    leader.fake.append(1, "e");
+    leader.highWatermark = 5;
+    deleteBefore(leader, 4);
+    expect(() => deleteBefore(leader, 5)).toThrow("offset 4 arrived 0 ms ago");
   });
 
   test("more records are deleted than requested", () => {
@@ -111,7 +119,7 @@ describe("a violation is reported if", () => {
   });
 
   test("a follower deletes records that its leader still has", () => {
-    wallMs = 2000;
+    time.nowMs = 2000;
     expect(() => deleteBefore(follower, 1)).toThrow("a follower deletes records before its leader");
   });
 

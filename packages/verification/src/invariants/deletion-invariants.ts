@@ -7,7 +7,7 @@ import { demand } from "./violation.ts";
 interface Deletions {
   /** Highest log start offset that a deletion has produced on any replica. */
   startOffset: number;
-  /** Highest start offset that was compared with the retention. Followers may apply a tiered start before the leader. */
+  /** Highest start offset that was compared with the retention. Followers may apply a tiered start first. */
   checkedOffset: number;
   /** Highest offset below which a leader has removed records from its log, by deletion or by tiering. */
   removedOffset: number;
@@ -19,6 +19,8 @@ interface Deletions {
   leaderEpoch: number;
   /** Of a tiered partition, since its last deletion. One that was proposed under them may still be committed. */
   readonly formerRetentions: Retention[];
+  /** When each end of the log was first observed on any replica, in that order. */
+  readonly arrivals: { readonly epoch: number; readonly endOffset: number; readonly atMs: number }[];
 }
 
 type Retention = ObservedReplica["config"]["retention"];
@@ -34,13 +36,12 @@ interface Observation {
 interface Deletion {
   readonly partition: Deletions;
   readonly deletedOffset: number;
-  readonly wallMs: number;
 }
 
 export const SHARE_STATE_TOPIC = "__share_group_state";
 
-/** Tolerance for small clock adjustments, which can happen at any time. */
-const CLOCK_STEP_MS = 100;
+/** The rate of the fastest monotonic clock in any plan. */
+const CLOCK_RATE_MAX = 1.05;
 
 /**
  * Invariants of intentional record deletion:
@@ -48,7 +49,8 @@ const CLOCK_STEP_MS = 100;
  * - Only records below the replica's high watermark are deleted.
  * - Only the leader initiates a deletion, and only on a client's request or because of retention. Internal topics are
  *   never deleted from, except that the share coordinator prunes its own. The share checks show if that loses state.
- * - A clock jump, or a clock that disagrees with the other nodes, does not expire records.
+ * - A record expires only once its retention has passed since its arrival, in simulated time. Neither its timestamp nor
+ *   any wall clock shortens that.
  * - An acknowledged deletion is permanent: every later leader has applied it too.
  */
 export class DeletionInvariants {
@@ -56,8 +58,10 @@ export class DeletionInvariants {
   readonly #seen = new Map<ObservedReplica, Observation>();
   readonly #restoredTopics = new Set<string>();
   readonly #shadowOf: (log: PartitionLog) => LogShadow | undefined;
+  readonly #time: { readonly nowMs: number };
 
-  constructor(shadowOf: (log: PartitionLog) => LogShadow | undefined) {
+  constructor(shadowOf: (log: PartitionLog) => LogShadow | undefined, time: { readonly nowMs: number }) {
+    this.#time = time;
     this.#shadowOf = shadowOf;
   }
 
@@ -88,9 +92,9 @@ export class DeletionInvariants {
     for (const replica of replicas) this.#seen.delete(replica);
   }
 
-  /** @param wallMs Returns the latest time that the node may use to compute the age of records. */
-  afterStep(node: number, replicas: Iterable<ObservedReplica>, wallMs: () => number): void {
+  afterStep(node: number, replicas: Iterable<ObservedReplica>): void {
     for (const replica of replicas) {
+      this.#noteArrival(replica);
       // A follower may learn its leader's log start offset before it applies the partition's first tiered start.
       const mayLag = replica.config.localRetention !== undefined && replica.leadingEpoch === undefined;
       const { tieredStartOffset = mayLag ? 0 : Number.POSITIVE_INFINITY } = replica.image;
@@ -110,11 +114,7 @@ export class DeletionInvariants {
       if (leadingEpoch !== undefined && tieredStartOffset > partition.allowedOffset && tieredStartOffset < Infinity) {
         // The metadata deletes the records, and the logs follow later.
         const retentions = [retention, ...partition.formerRetentions.splice(0)];
-        this.#requireExpired(node, replica, retentions, {
-          partition,
-          deletedOffset: tieredStartOffset,
-          wallMs: wallMs(),
-        });
+        this.#requireExpired(node, replica, retentions, { partition, deletedOffset: tieredStartOffset });
         partition.allowedOffset = tieredStartOffset;
       }
       if (before !== undefined && removedOffset > Math.max(before.removedOffset, partition.removedOffset)) {
@@ -127,7 +127,7 @@ export class DeletionInvariants {
         partition.removedOffset = removedOffset;
       }
       if (before !== undefined && deletedOffset > before.deletedOffset) {
-        this.#deleted(node, replica, { partition, deletedOffset, wallMs: wallMs() });
+        this.#deleted(node, replica, { partition, deletedOffset });
       }
       if (leadingEpoch !== undefined && leadingEpoch !== before?.leadingEpoch) {
         const logStartOffset = Math.min(replica.replica.log.logStartOffset, tieredStartOffset);
@@ -148,6 +148,23 @@ export class DeletionInvariants {
     }
   }
 
+  #noteArrival({ key, replica }: ObservedReplica): void {
+    const last = this.#shadowOf(replica.log)?.batches.at(-1);
+    if (last === undefined) return;
+    const { arrivals } = this.#partition(keyOf(key));
+    const { leaderEpoch: epoch, lastOffset } = last;
+    if (lastOffset < (arrivals.findLast((each) => each.epoch === epoch)?.endOffset ?? 0)) return;
+    arrivals.push({ epoch, endOffset: lastOffset + 1, atMs: this.#time.nowMs });
+  }
+
+  #ageMs(key: PartitionKey, { leaderEpoch, lastOffset }: ShadowBatch): number {
+    const { nowMs } = this.#time;
+    const { arrivals } = this.#partition(keyOf(key));
+    return (
+      nowMs - (arrivals.find(({ epoch, endOffset }) => epoch >= leaderEpoch && endOffset > lastOffset)?.atMs ?? nowMs)
+    );
+  }
+
   #deleted(node: number, replica: ObservedReplica, deletion: Deletion): void {
     const { partition, deletedOffset } = deletion;
     demand(
@@ -164,10 +181,10 @@ export class DeletionInvariants {
   }
 
   #requireExpired(node: number, replica: ObservedReplica, retentions: readonly Retention[], deletion: Deletion): void {
-    const { partition, deletedOffset, wallMs } = deletion;
+    const { partition, deletedOffset } = deletion;
     const { topic } = replica;
     const keptFrom = Math.max(partition.checkedOffset, partition.allowedOffset);
-    const range = { from: keptFrom, to: deletedOffset, wallMs };
+    const range = { from: keptFrom, to: deletedOffset };
     const reasons = retentions.map((retention) => this.#keptBatch(replica, retention, range));
     const wrong = deletedOffset <= keptFrom || reasons.includes(null) ? null : reasons[0]!;
     demand(
@@ -182,9 +199,9 @@ export class DeletionInvariants {
    * log is not fully known.
    */
   #keptBatch(
-    { replica }: ObservedReplica,
+    { key, replica }: ObservedReplica,
     retention: Retention,
-    { from, to, wallMs }: { from: number; to: number; wallMs: number },
+    { from, to }: { from: number; to: number },
   ): string | null {
     const shadow = this.#shadowOf(replica.log);
     if (shadow?.endOffset !== replica.logEndOffset) return null;
@@ -194,22 +211,20 @@ export class DeletionInvariants {
       if (batch.lastOffset < from) break;
       const isDeleted = batch.lastOffset < to;
       const isSurplus = retention !== null && bytesAfter >= retention.sizeBytes;
-      const isOld = retention !== null && wallMs - batch.maxTimestamp > retention.ageMs - CLOCK_STEP_MS;
-      if (isDeleted && !isSurplus && !isOld) kept = batch;
+      const isOld = () => retention !== null && this.#ageMs(key, batch) * CLOCK_RATE_MAX >= retention.ageMs;
+      if (isDeleted && !isSurplus && !isOld()) kept = batch;
       bytesAfter += batch.sizeBytes;
     }
     if (kept === null) return null;
-    return (
-      `offset ${kept.baseOffset} is ${wallMs - kept.maxTimestamp} ms old, with retention ` +
-      `${JSON.stringify(retention)}`
-    );
+    const ageMs = this.#ageMs(key, kept);
+    return `offset ${kept.baseOffset} arrived ${ageMs} ms ago, with retention ${JSON.stringify(retention)}`;
   }
 
   #partition(key: string): Deletions {
     let partition = this.#partitions.get(key);
     if (partition === undefined) {
       const offsets = { startOffset: 0, checkedOffset: 0, removedOffset: 0, allowedOffset: 0, promisedOffset: 0 };
-      partition = { ...offsets, leaderEpoch: -1, formerRetentions: [] };
+      partition = { ...offsets, leaderEpoch: -1, formerRetentions: [], arrivals: [] };
       this.#partitions.set(key, partition);
     }
     return partition;

@@ -26,7 +26,7 @@ export interface InvariantsInit {
 /** Checks all safety invariants after every step of every node, and throws a `Violation` if one fails. */
 export class Invariants {
   readonly replicas: ReplicaInvariants;
-  readonly deletions = new DeletionInvariants((log) => this.replicas.shadowOf(log));
+  readonly deletions: DeletionInvariants;
   readonly expiries: CoordinatorExpiries;
   readonly metadata: MetadataInvariants;
   readonly losses: LossInvariants;
@@ -48,6 +48,7 @@ export class Invariants {
     const nodeOf = (node: number) => this.#incarnations.get(node);
     this.replicas = new ReplicaInvariants(isCompacted, isRelaxed, time, mayLose);
     this.metadata = new MetadataInvariants(init.isUncleanByDefault);
+    this.deletions = new DeletionInvariants(shadowOf, time);
     this.expiries = new CoordinatorExpiries(shadowOf, time);
     this.losses = new LossInvariants({ mayLose, isRelaxed, nodeOf, shadowOf, expiries: this.expiries.all, time });
     this.#diskOf = diskOf;
@@ -91,11 +92,8 @@ export class Invariants {
     );
   }
 
-  /**
-   * Checks a node after one of its callbacks. `wallMs` returns the latest time that it may use to compute the age of
-   * records.
-   */
-  afterStep(node: number, observed: ObservedNode, wallMs: () => number): void {
+  /** Checks a node after one of its callbacks. */
+  afterStep(node: number, observed: ObservedNode): void {
     const raft = observed.loop.basicStatus();
     if (this.#incarnations.get(node) !== observed) this.#begin(node, observed);
     this.#raft.afterStep(node, raft, observed.raftLog);
@@ -104,7 +102,7 @@ export class Invariants {
     const replicas = storedReplicas(observed);
     if (this.#changeDetector.isSame(node, replicas)) return this.#bounds.afterStep(node, observed);
     this.replicas.afterStep(node, replicas, observed.metadata.image);
-    this.deletions.afterStep(node, replicas, wallMs);
+    this.deletions.afterStep(node, replicas);
     this.expiries.afterStep(replicas);
     this.losses.replicasChanged(node, replicas);
     this.#changeDetector.note(node, replicas);

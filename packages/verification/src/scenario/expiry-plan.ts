@@ -6,7 +6,7 @@
 import type { SeededRandom } from "@chronik/wal/testing";
 import { between } from "./between.ts";
 import type { FaultKind, FaultPlan } from "./fault-plan.ts";
-import { generateFaults, makeFault } from "./generate-faults.ts";
+import { DAY_MS, generateFaults, makeFault } from "./generate-faults.ts";
 import type { ClientPlan, ExpiryKnobs, Knobs, Rest } from "./plan.ts";
 import { TargetPicker } from "./target-picker.ts";
 
@@ -90,5 +90,16 @@ export function faultsAfterExpiry(knobs: Knobs, random: SeededRandom): FaultPlan
     ...makeFault(random.pick(CRASHES), random, picker),
   }));
   const usual = generateFaults(random, { knobs, safetyMs: EXPIRY_SAFETY_MS });
-  return [...usual, ...crashes].sort((one, other) => one.atMs - other.atMs);
+  return [...usual, ...crashes, ...wrongBoots(random)].sort((one, other) => one.atMs - other.atMs);
+}
+
+/** In half of the plans, all nodes boot with the same wrong time, and later with the right one. */
+function wrongBoots(random: SeededRandom): FaultPlan[] {
+  if (random.chance(0.5)) return [];
+  const boot = { kind: "wrongClock", target: 1, hitsAll: true, isPutRight: false, durationMs: 0 } as const;
+  const atMs = between(random, 1000, EXPIRY_SAFETY_MS / 2);
+  return [
+    { ...boot, atMs, byMs: random.pick([-365, 365]) * DAY_MS },
+    { ...boot, atMs: atMs + between(random, 2000, 5000), byMs: 0 },
+  ];
 }

@@ -204,12 +204,21 @@ export class FaultInjector {
         machine.clock.jumpWall(fault.byMs);
         return nothing;
       case "wrongClock":
-        this.#down(machine, RESTART_MS, () => machine.kill());
-        machine.clock.setWrong(fault.byMs);
-        return () => fault.isPutRight && machine.clock.setWrong(0);
+        return this.#bootWithWrongClock(fault.hitsAll ? this.#world.cluster.machines : [machine], fault);
       default:
         return this.#hitLinks(machine, fault);
     }
+  }
+
+  #bootWithWrongClock(machines: Iterable<SimMachine>, fault: Extract<FaultPlan, { kind: "wrongClock" }>): () => void {
+    const hit = [...machines];
+    for (const machine of hit) {
+      this.#down(machine, RESTART_MS, () => machine.kill());
+      machine.clock.setWrong(fault.byMs);
+    }
+    return () => {
+      if (fault.isPutRight) for (const machine of hit) machine.clock.setWrong(0);
+    };
   }
 
   #hitDisk(

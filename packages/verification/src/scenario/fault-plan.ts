@@ -137,6 +137,8 @@ export type ClockFault =
   | {
       readonly kind: "wrongClock";
       readonly target: Target;
+      /** Whether all other nodes do the same at once, so that they agree on the wrong time. Default false. */
+      readonly hitsAll?: boolean;
       readonly byMs: number;
       readonly isPutRight: boolean;
       readonly durationMs: number;

@@ -165,13 +165,14 @@ const GENERATORS: FaultGenerators<FaultKind> = {
   join: () => ({ kind: "join" }),
   // Prefer a node that joined later, because initial voters have replicas.
   leave: (random, picker) => ({ kind: "leave", target: random.chance(0.7) ? picker.joined() : picker.one() }),
-  wrongClock: (random, picker) => ({
-    kind: "wrongClock",
-    target: picker.one(),
-    byMs: random.pick([-365, -3, 3, 30, 365]) * DAY_MS,
-    isPutRight: random.chance(0.7),
-    durationMs: between(random, 1000, 6000),
-  }),
+  wrongClock: (random, picker) => {
+    const target = picker.one();
+    const byMs = random.pick([-365, -3, 3, 30, 365]) * DAY_MS;
+    const isPutRight = random.chance(0.7);
+    const durationMs = between(random, 1000, 6000);
+    // It takes no random number, so that the other faults of a seed do not depend on it.
+    return { kind: "wrongClock", target, hitsAll: durationMs % 2 === 0, byMs, isPutRight, durationMs };
+  },
   oddTimestamps: (random) => ({
     kind: "oddTimestamps",
     timestamp: random.pick(["seconds", "microseconds", "nanoseconds", "none", "zero"]),

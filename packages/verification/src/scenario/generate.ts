@@ -336,7 +336,7 @@ const RECORD_OVERHEAD_BYTES = 100;
 /** Disables retention, so that records lost in an unclean election or a crash are not mistaken for deleted ones. */
 const KEEP_ALL: Knobs["retention"] = { ageMs: -1, sizeBytes: -1, checkIntervalMs: 700 };
 
-/** Most runs retain all records, unless a clock jump expires them, which leaves more to compare at the end. */
+/** Most runs retain all records, which leaves more to compare at the end. */
 function generateRetention(random: SeededRandom): Knobs["retention"] {
   const checkIntervalMs = random.pick([100, 700]);
   if (random.chance(0.7)) return { ageMs: random.pick([-1, DAY_MS]), sizeBytes: -1, checkIntervalMs };

@@ -37,6 +37,10 @@ const losesDisk = (fault: FaultPlan) => DISK_LOSSES.has(fault.kind) || changesDi
 
 const CLOCK_FAULTS: ReadonlySet<FaultKind> = new Set(["clockSkew", "clockJump", "wrongClock"]);
 
+/** Running nodes adopt a corrected time at different moments. */
+const keepsClocksEqual = (fault: FaultPlan) =>
+  fault.kind === "wrongClock" && fault.hitsAll === true && !fault.isPutRight;
+
 /** Nothing prevents a node from leaving before any topic exists. */
 const leavesEarly = ({ kind, atMs }: FaultPlan) => kind === "leave" && atMs < 0;
 
@@ -116,10 +120,10 @@ export const GUARANTEE_LIMITS: readonly GuaranteeLimit[] = [
     keeps: (fault, { knobs }) => fault.kind !== "uncleanElection" || knobs.uncleanTopic !== undefined,
   },
   {
-    limit: "state lasts for an expiry period of seconds only if the clocks are right",
+    limit: "state lasts for an expiry period of seconds only if the clocks agree",
     reason:
       "one node stamps the state and another may expire it, and nodes tolerate differences that exceed the period",
-    keeps: (fault, { knobs }) => knobs.expiry === undefined || !CLOCK_FAULTS.has(fault.kind),
+    keeps: (fault, { knobs }) => knobs.expiry === undefined || !CLOCK_FAULTS.has(fault.kind) || keepsClocksEqual(fault),
   },
   {
     limit: "a cluster that has lost the disks of at least half of its voters may need an operator to recover",

@@ -1,12 +1,10 @@
 import { type BrokerError, kafkaBatchFraming, STANDARD_TOPIC_CONFIG } from "@chronik/broker";
 import type { MetadataImage } from "@chronik/broker/testing";
-import { membersOf } from "@chronik/raft-core";
 import { defaultOptions, EventQueue, RandomStreams, SimCluster, SimNetwork, Trace } from "@chronik/simulator/internal";
 import { simVerifyingReader } from "@chronik/wal/internal";
 import type { SeededRandom } from "@chronik/wal/testing";
 import { Invariants, SHARE_STATE_TOPIC, Violation } from "../invariants/index.ts";
 import { requireIntactBatches } from "../invariants/intact-batches.ts";
-import { retentionTimeMax } from "../invariants/retention-time-max.ts";
 import { SimBackup } from "./backup/sim-backup.ts";
 import { autoRebalanceConfigs } from "./balancing.ts";
 import { type Knobs, mayLoseRecords, type Plan, type Rest, type ShareLimits, TOPIC } from "./plan.ts";
@@ -176,13 +174,8 @@ export class SimWorld {
     if (!this.#observesNodes) return;
     const observed = this.cluster.inspect(node);
     if (observed === null) return;
-    const { clock } = this.cluster.machine(node);
-    const retentionMs = () => {
-      const clocks = membersOf(observed.quorum.configuration).map((member) => this.cluster.machine(member).clock);
-      return retentionTimeMax(clock, clocks);
-    };
     try {
-      this.invariants.afterStep(node, observed, retentionMs);
+      this.invariants.afterStep(node, observed);
     } catch (error) {
       // The invariants call into the node's code, which may throw.
       throwAsViolation(node, error);

@@ -1,15 +1,16 @@
 import type { BatchFrame, WallClock } from "../ports.ts";
 
 /**
- * Computes a segment's age as Kafka does: from the timestamps of its first batch and the incoming one, so restarts have
- * no effect. If the first batch has no timestamp, uses the wall time since this process first appended to it.
+ * Measures a segment's age from its first append. The timestamps of later batches do not count: a load of historical
+ * records would roll a segment for every batch, and a constant timestamp would never roll one.
+ *
+ * After a restart, the timestamp of the first batch stands in for its append, which can cause one early roll.
  */
 export class SegmentAge {
   readonly #clock: WallClock;
   readonly #readFirst: () => BatchFrame | null;
   /** Undefined while it is not known. */
-  #firstTimestamp: number | undefined;
-  #firstAppendMs: number | null = null;
+  #firstAppendMs: number | undefined;
 
   /**
    * @param readFirst Reads the first batch of a non-empty segment. Returns null on corruption, which readers report.
@@ -20,20 +21,15 @@ export class SegmentAge {
   }
 
   /** Records the first append to an empty segment. */
-  begin(first: BatchFrame): void {
-    this.#firstTimestamp = first.maxTimestamp;
+  begin(): void {
     this.#firstAppendMs = this.#clock.nowMs();
   }
 
-  /** Records an append to a non-empty segment. */
-  continue(): void {
-    this.#firstAppendMs ??= this.#clock.nowMs();
-  }
-
-  /** Returns the age that a non-empty segment would have with `batch` appended. */
-  withMs(batch: BatchFrame): number {
-    this.#firstTimestamp ??= this.#readFirst()?.maxTimestamp ?? -1;
-    if (this.#firstTimestamp >= 0) return batch.maxTimestamp - this.#firstTimestamp;
-    return this.#firstAppendMs === null ? 0 : this.#clock.nowMs() - this.#firstAppendMs;
+  /** Returns the age of a non-empty segment. If the clock is set back, the age begins again. */
+  ms(): number {
+    const nowMs = this.#clock.nowMs();
+    const firstMs = this.#firstAppendMs ?? this.#readFirst()?.maxTimestamp ?? -1;
+    this.#firstAppendMs = firstMs < 0 ? nowMs : Math.min(firstMs, nowMs);
+    return nowMs - this.#firstAppendMs;
   }
 }

@@ -520,7 +520,6 @@ export class SegmentStore {
       const fits =
         active.sizeBytes + sizeBytes + frame.sizeBytes <= segmentBytesMax &&
         active.canIndex(frame.lastOffset) &&
-        active.isYoungFor(frame, frames[from]!) &&
         indexEntriesAtMost(to + 1 - from, sizeBytes + frame.sizeBytes) <= active.indexEntriesLeft;
       if (to > from && !fits) break;
       sizeBytes += frame.sizeBytes;

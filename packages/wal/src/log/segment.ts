@@ -138,19 +138,13 @@ export class Segment {
   /** Whether the batch must start a new segment. */
   isFullFor(batch: BatchFrame): boolean {
     if (this.#sizeBytes === 0) return false;
-    return !this.hasSpaceFor(batch) || this.#age.withMs(batch) > this.#settings.segmentAgeMsMax;
+    return !this.hasSpaceFor(batch) || this.#age.ms() > this.#settings.segmentAgeMsMax;
   }
 
   /** Whether the batch fits this segment, ignoring age. */
   hasSpaceFor(batch: BatchFrame): boolean {
     if (this.#sizeBytes + batch.sizeBytes > Math.min(this.#settings.segmentBytesMax, INT32_MAX)) return false;
     return this.canIndex(batch.lastOffset) && this.indexEntriesLeft >= 1;
-  }
-
-  /** Whether the age limit allows `batch` in the same segment as `first`, which is not appended yet. */
-  isYoungFor(batch: BatchFrame, first: BatchFrame): boolean {
-    if (this.#sizeBytes > 0) return this.#age.withMs(batch) <= this.#settings.segmentAgeMsMax;
-    return first.maxTimestamp < 0 || batch.maxTimestamp - first.maxTimestamp <= this.#settings.segmentAgeMsMax;
   }
 
   /**
@@ -181,8 +175,7 @@ export class Segment {
   /** Appends the batches `frames[from..to)`, whose bytes are the concatenation of `buffers`. */
   append(batches: { frames: readonly BatchFrame[]; from: number; to: number }, buffers: readonly Uint8Array[]): void {
     this.#write(buffers);
-    if (this.#sizeBytes === 0) this.#age.begin(batches.frames[batches.from]!);
-    else this.#age.continue();
+    if (this.#sizeBytes === 0) this.#age.begin();
     for (let at = batches.from; at < batches.to; at++) this.#appended(batches.frames[at]!);
     if (this.#max.timestamp < 0) this.#writtenMs = this.#context.wallClock.nowMs();
   }

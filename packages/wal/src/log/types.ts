@@ -95,9 +95,8 @@ export interface LogSettings {
   /** A segment is rolled before it grows beyond this. Default 1 GiB, Kafka's `segment.bytes`; at most 2³¹ − 1. */
   readonly segmentBytesMax: number;
   /**
-   * A segment is rolled when a batch's maximum timestamp exceeds that of the segment's first batch by more than this.
-   * If the first batch has no timestamp, the time since this process first appended to the segment is used. Default 7
-   * days, Kafka's `segment.ms`.
+   * A segment is rolled at the next append once this much time has passed since its first one. After a restart, the
+   * timestamp of its first batch is taken for that time. Default 7 days, Kafka's `segment.ms`.
    */
   readonly segmentAgeMsMax: number;
   /** Approximate bytes between index entries. Default 4096, Kafka's `index.interval.bytes`. */

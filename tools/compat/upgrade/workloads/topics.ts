@@ -1,4 +1,5 @@
 /** Creates, writes and reads the topics of the workloads. */
+import { setTimeout as sleep } from "node:timers/promises";
 import type { CompressionCodec } from "@chronik/kafka-protocol";
 import {
   addTopics,
@@ -84,6 +85,8 @@ export class LogWriter {
 
   /** Writes one batch. */
   async append(contentAt: (offset: number) => Pick<TextRecord, "key" | "value">): Promise<void> {
+    // Earlier releases roll a segment by the timestamps, and later ones by the time that has passed.
+    if (this.#batchCount % Math.ceil(SEGMENT_MS / BATCH_RECORDS) === 0) await sleep(SEGMENT_MS + 2);
     const records = Array.from({ length: BATCH_RECORDS }, (_, index) => {
       const offset = this.written.length + index;
       return { offset, timestamp: this.#firstTimestamp + offset, ...contentAt(offset), headers: { n: `${offset}` } };

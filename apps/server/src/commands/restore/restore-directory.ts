@@ -7,7 +7,6 @@ import {
   deletionWarnings,
   describeRestoredTopic,
   earlierBackupsOf,
-  expiryWarnings,
   findBackup,
   originalDefaults,
   type PointName,
@@ -16,10 +15,11 @@ import {
   type RestorePlan,
   requireUnambiguousPoint,
   restoreCluster,
+  sizeWarnings,
   timeText,
 } from "@chronik/backup";
 import { parseStoreUrl, withStore } from "@chronik/backup/node";
-import { isTiered, NODE_SYNONYMS, OFFSETS_TOPIC } from "@chronik/broker/internal";
+import { isTiered, NODE_SYNONYMS } from "@chronik/broker/internal";
 import { drawKafkaUuid, nodeRandom } from "@chronik/broker/node";
 import {
   byteProgress,
@@ -40,7 +40,6 @@ import { realPrefixOf } from "../../data-dir/real-path.ts";
 import { RestoreDirectory } from "./restore-marker.ts";
 
 const NODE_ID_MAX = 2 ** 31 - 1;
-const DAY_MS = 86_400_000;
 const AFTER_PARTIAL =
   "a transaction is aborted in each partition that lacks its marker, even if it was committed, " +
   "and a group that is ahead of a log continues at its end";
@@ -147,7 +146,6 @@ function summarize(plan: RestorePlan, dataDir: string, earlierBackups: readonly 
     return { name: topic.name, ...counts, bytes };
   });
   const newer = skipped.findLast(({ isComplete }) => isComplete) ?? skipped.at(-1);
-  const ageDays = Math.floor((nodeClock.nowMs() - name.timeMs) / DAY_MS);
   const clusterConfigs = originalDefaults(plan);
   // Other cluster settings may be secrets.
   const names = new Set([...Object.keys(point.header.topicDefaults), ...Object.values(NODE_SYNONYMS)]);
@@ -157,9 +155,6 @@ function summarize(plan: RestorePlan, dataDir: string, earlierBackups: readonly 
     ...(name.isComplete ? [] : [AFTER_PARTIAL]),
     ...(newer ? [newerPointWarning(newer)] : []),
     ...earlierBackups.map((url) => `the restore point also needs the earlier backup at ${url} for tiered records`),
-    ...(ageDays > 0 && topics.some((topic) => topic.name === OFFSETS_TOPIC)
-      ? [`groups have been idle for ${counted(ageDays, "day")}; to keep their offsets, raise offsets.retention.minutes`]
-      : []),
     ...(point.header.nodeConfigNames ?? []).map((config) =>
       nodeConfigWarning(config, Object.hasOwn(clusterConfigs, config)),
     ),
@@ -178,9 +173,8 @@ function summarize(plan: RestorePlan, dataDir: string, earlierBackups: readonly 
       : []),
     ...(isReadOnly && plan.image.highestSchemaId !== undefined ? [RANDOM_SCHEMA_IDS] : []),
     ...unfinished.map((topic) => `topic ${topic} was itself being restored, and is left out`),
-    ...expiryWarnings(plan, nodeClock.nowMs()).map(
-      ({ message }) =>
-        `${message}; to keep them, start with a high log.retention.check.interval.ms and alter the topic`,
+    ...sizeWarnings(plan).map(
+      (message) => `${message}; to keep them, start with a high log.retention.check.interval.ms and alter the topic`,
     ),
   ];
   const bytes = topics.reduce((sum, topic) => sum + topic.bytes, 0);

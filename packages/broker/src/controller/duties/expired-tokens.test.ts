@@ -25,7 +25,7 @@ it("removes expired tokens, and the remains of a token renewed after its deletio
   metadata.cluster.do({ kind: "alterAccess", changes: [...changes, renewToken("gone", issuedAtMs + 9 * HOUR_MS)] });
   const expired = new ExpiredTokens({
     metadata,
-    clock: time,
+    time,
     timers: time,
     logger: new FakeLogger(),
     intervalMs: HOUR_MS,

@@ -1,7 +1,8 @@
 import type { TimerHandle } from "@chronik/wal";
 import type { Metadata } from "../../metadata/index.ts";
 import { delegationToken, delegationTokenIds, isExpired, removeToken } from "../../metadata/index.ts";
-import type { Clock, Logger, Timers } from "../../ports.ts";
+import type { Logger, Timers } from "../../ports.ts";
+import type { ExpiryTime } from "../time/retention-time.ts";
 
 /** Same batch size as Kafka's controller. */
 const REMOVED_MAX = 1000;
@@ -11,7 +12,7 @@ const GRACE_MS = 60_000;
 
 export interface ExpiredTokensOptions {
   readonly metadata: Metadata;
-  readonly clock: Clock;
+  readonly time: ExpiryTime;
   readonly timers: Timers;
   readonly logger: Logger;
   /** Check interval; undefined if delegation tokens are disabled. */
@@ -46,12 +47,12 @@ export class ExpiredTokens {
   }
 
   #remove(): void {
-    const { metadata, clock, logger } = this.#options;
-    const latestMs = clock.nowMs() - GRACE_MS;
+    const { metadata, time, logger } = this.#options;
     const expired: string[] = [];
     for (const tokenId of delegationTokenIds(metadata.image)) {
       const token = delegationToken(metadata.image, tokenId);
-      if (token === undefined || isExpired(token, latestMs)) expired.push(tokenId);
+      const lifetimeMs = token === undefined ? 0 : Math.max(0, token.expiresAtMs - token.issuedAtMs);
+      if (token === undefined || isExpired(token, time.nowMs(lifetimeMs) - GRACE_MS)) expired.push(tokenId);
       if (expired.length === REMOVED_MAX) break;
     }
     if (expired.length === 0) return;

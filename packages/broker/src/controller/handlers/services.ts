@@ -20,7 +20,7 @@ export interface CreationServices extends Services {
 /** The services of a node's cluster, on which the subsystems above the controller are built. */
 export interface ClusterServices extends QuorumServices {
   readonly producerIds: ProducerIds;
-  /** The time for timestamps. It is also the clock of `ports`. */
+  /** The time for timestamps. The clock of `ports` returns it too. */
   readonly clusterClock: ClusterClock;
   /** The time for expiration. */
   readonly retentionTime: RetentionTime;

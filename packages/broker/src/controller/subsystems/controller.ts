@@ -115,7 +115,7 @@ function makeDuties({ ports, options, config }: NodeContext, { services, log }: 
     }),
     expiredTokens: new ExpiredTokens({
       ...ports,
-      clock: services.clusterClock,
+      time: services.retentionTime,
       metadata,
       intervalMs: options.delegationTokens?.checkIntervalMs,
     }),

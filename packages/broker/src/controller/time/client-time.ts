@@ -1,11 +1,18 @@
 import type { Clock, SkippingTime } from "../../ports.ts";
+import type { ExpiryTime } from "./retention-time.ts";
 
-/** The time that determines record age: cluster time, or the simulated client time if there is one. */
+/** Returns the expiry time for the timestamps of records, whose producers' clocks do not include skipped time. */
 export function recordsTime(
-  time: { nowMs(): number },
-  clientTime: Pick<SkippingTime, "recordsNowMs"> | undefined,
-): { nowMs(ageMs: number): number } {
-  return clientTime === undefined ? time : { nowMs: (ageMs) => clientTime.recordsNowMs(time.nowMs(), ageMs) };
+  time: ExpiryTime,
+  skipping: Pick<SkippingTime, "recordsNowMs" | "skippedMs"> | undefined,
+): ExpiryTime {
+  if (skipping === undefined) return time;
+  return { nowMs: (ageMs) => skipping.recordsNowMs(time.nowMs(Math.max(0, ageMs - skipping.skippedMs)), ageMs) };
+}
+
+/** Returns the expiry time for the timestamps of a {@link skippingClock}. */
+export function skippingTime(time: ExpiryTime, skipping: Pick<SkippingTime, "skippedMs">): ExpiryTime {
+  return { nowMs: (ageMs) => time.nowMs(Math.max(0, ageMs - skipping.skippedMs)) + skipping.skippedMs };
 }
 
 /** Returns a clock that includes the skipped time. */

@@ -9,13 +9,6 @@ const DIFFERENCE_MS_MAX = 60_000;
 const SMALL_DIFFERENCE_MS_MAX = DIFFERENCE_MS_MAX / 2;
 /** A node that gets no readings from a majority trusts its own clock only after this time. */
 const SILENCE_MS_MAX = 3_600_000;
-const UNTIL_THEN = "until this is fixed, this node deletes no records or committed offsets by age";
-
-/** A clock that knows whether others agree with it. */
-export interface VerifiedClock extends Clock {
-  /** Whether irreversible deletions may be based on {@link nowMs}. */
-  readonly isTrusted: boolean;
-}
 
 /** Wall-clock readings, each as its lead in milliseconds over this process's monotonic clock. */
 export interface ClockReadings {
@@ -28,10 +21,10 @@ export interface ClockReadings {
  * Returns this machine's wall clock while a majority agrees with it, and the majority's time otherwise (ADR 14).
  *
  * The last agreed time is extrapolated with the monotonic clock, so a jump of the wall clock is detected on the next
- * read, even if no peer is reachable. Before the first agreement, if the readings differ, the latest clock wins: a
- * record with too early a timestamp would be deleted too early.
+ * read, even if no peer is reachable. Before the first agreement, if the readings differ, the latest clock wins:
+ * state with too early a timestamp would look older than it is.
  */
-export class ClusterClock implements VerifiedClock {
+export class ClusterClock implements Clock {
   readonly #clock: Clock;
   readonly #logger: Logger;
   #hasOthers: () => boolean = () => true;
@@ -73,6 +66,7 @@ export class ClusterClock implements VerifiedClock {
     return Math.abs(ownMs - expectedMs) <= this.#differenceMsMax ? ownMs : Math.round(expectedMs);
   }
 
+  /** Whether the local clock agrees with a majority, or there is none to compare it with. */
   get isTrusted(): boolean {
     if (!this.#hasOthers()) return true;
     if (this.#leadMs === null) return this.#clock.monotonicMs() - this.#startMs >= SILENCE_MS_MAX;
@@ -107,7 +101,7 @@ export class ClusterClock implements VerifiedClock {
    *
    * A cluster also works with fewer nodes, such as a single voter whose learner is down, and its scheduled records must
    * not wait for the rest. Readings from a majority of the voters therefore confirm the local clock if none differs
-   * from it. That is not enough to delete anything.
+   * from it. That is not enough to make it trusted.
    */
   observe({ leadsMs, memberCount }: ClockReadings, isFromVoterMajority: boolean): void {
     const ownMs = this.#aheadMs(0);
@@ -151,9 +145,11 @@ export class ClusterClock implements VerifiedClock {
     } else if (this.#fault === "wrong") {
       SIMULATION: globalThis.chronikSometimes?.("the clock of a node is wrong");
       const difference = `${formatDuration(aheadMs)} ${aheadMs > 0 ? "ahead of" : "behind"} the other nodes`;
-      this.#logger.error(`the clock of this machine is wrong: ${difference}; ${UNTIL_THEN}`, { aheadMs });
+      this.#logger.error(`the clock of this machine is wrong: ${difference}; using their time instead`, { aheadMs });
     } else {
-      this.#logger.error(`the clocks of the nodes differ, and no majority of them agrees; ${UNTIL_THEN}`, { aheadMs });
+      this.#logger.error("the clocks of the nodes differ, and no majority of them agrees; using the latest one", {
+        aheadMs,
+      });
     }
   }
 }

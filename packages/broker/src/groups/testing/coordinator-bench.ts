@@ -111,7 +111,9 @@ export class CoordinatorBench {
       partitionCount: () => this.existingPartitionCount,
     };
     const { clock, turns, logger, topics, transactions, shares } = this;
-    const retentionTime = new RetentionTime({ ...clock, isTrusted: true });
+    const retentionTime = new RetentionTime(clock);
+    // A node's history begins when it registers.
+    retentionTime.clock.nowMs();
     const ports = { clock, retentionTime, timers: turns, random, logger, log: this.log.seenBy(node) };
     const syncMetadata = (done: () => void) => this.syncMetadata(done);
     return new GroupCoordinator({ ports, directory, topics, options, transactions, shares, syncMetadata });

@@ -14,6 +14,7 @@ export const GROUP_OPTIONS: GroupOptions = {
   groupSizeMax: 100,
   offsetMetadataLengthMax: 4096,
   offsetsRetentionMs: 7 * 24 * 3600 * 1000,
+  topicRetentionMs: () => 7 * 24 * 3600 * 1000,
   offsetsRetentionCheckIntervalMs: 600_000,
   migrationPolicy: "bidirectional",
   mayMixProtocols: () => true,

@@ -52,6 +52,7 @@ beforeEach(() => {
     },
     clock: { monotonicMs: () => scheduler.nowMs(), nowMs: () => scheduler.nowMs() },
     retentionTime: scheduler,
+    ages: { nowMs: () => scheduler.nowMs(), expiry: () => () => true },
     timers: { set: timers.set, defer },
     random: { below: () => 5, uuid: () => "" },
     compression: { compress: (_, bytes) => bytes, decompress: (_, bytes) => bytes },

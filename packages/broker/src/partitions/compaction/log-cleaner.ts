@@ -1,9 +1,10 @@
 import type { Compression } from "@chronik/kafka-protocol";
 import type { TimerHandle } from "@chronik/wal";
 import { isCorruptBatch } from "@chronik/wal/internal";
+import type { ExpiryTime } from "../../controller/index.ts";
 import type { BatchJobRunner, Clock, Logger, Random, Timers } from "../../ports.ts";
 import type { Partition } from "../replica/partition.ts";
-import { awaitsCheckpoint, compactableEndOffset, type Dirtiness, dirtinessOf } from "./dirtiness.ts";
+import { awaitsCheckpoint, compactableEndOffset, type Dirtiness, dirtinessOf, type RecordAges } from "./dirtiness.ts";
 import { KeyHash } from "./key-hash.ts";
 import { LogCompaction, type Progress } from "./log-compaction.ts";
 
@@ -27,8 +28,9 @@ export interface LogCleanerInit {
   /** Checkpoints all logs. Only segments covered by a checkpoint may be compacted. */
   readonly checkpoint: (done: (error: Error | null) => void) => void;
   readonly clock: Clock;
-  /** Clock used to age records and tombstones. Returns −Infinity while the time is unknown. */
-  readonly retentionTime: { nowMs(): number };
+  /** Tells which tombstones have expired. */
+  readonly retentionTime: ExpiryTime;
+  readonly ages: RecordAges;
   readonly timers: Timers;
   readonly random: Random;
   readonly compression: Compression;
@@ -128,9 +130,9 @@ export class LogCleaner {
   }
 
   /** Runs `check`. If the log cannot be read, postpones the partition and returns null. */
-  #guarded<Result>(partition: Partition, check: (partition: Partition, nowMs: number) => Result): Result | null {
+  #guarded<Result>(partition: Partition, check: (partition: Partition, ages: RecordAges) => Result): Result | null {
     try {
-      return check(partition, this.#init.retentionTime.nowMs());
+      return check(partition, this.#init.ages);
     } catch (error) {
       this.#postpone(partition, error as Error);
       return null;
@@ -153,6 +155,7 @@ export class LogCleaner {
   ): void {
     const { clock, retentionTime, compression, thread, keyBytesMax } = this.#init;
     const { replica, config } = partition;
+    const deleteRetentionMs = config.compaction?.deleteRetentionMs ?? 0;
     const compaction = new LogCompaction({
       replica,
       endOffset,
@@ -162,9 +165,9 @@ export class LogCleaner {
       compression,
       thread,
       rules: {
-        nowMs: retentionTime.nowMs(),
+        nowMs: retentionTime.nowMs(deleteRetentionMs),
         stampMs: clock.nowMs(),
-        deleteRetentionMs: config.compaction?.deleteRetentionMs ?? 0,
+        deleteRetentionMs,
         // Evaluated per segment group, because a replica may be added during the pass.
         get tombstonesMayGo() {
           return partition.isr.length === partition.image.replicas.length;

@@ -170,7 +170,10 @@ class System {
     const config = { compaction, segmentBytes: SEGMENT_BYTES };
     const lastStableOffset = Math.min(this.#highWatermark, this.#replica.firstUnstableOffset);
     const partition = { config, replica: this.#replica, lastStableOffset, fault: null, logStart: { pin: null } };
-    const dirtiness = dirtinessOf(partition as unknown as Partition, this.#nowMs);
+    const dirtiness = dirtinessOf(partition as unknown as Partition, {
+      nowMs: () => this.#nowMs,
+      expiry: () => () => true,
+    });
     if (dirtiness === null) return;
     const before = log.sizeBytes;
     const pass = new LogCompaction({

@@ -43,7 +43,7 @@ export class ExpiredIds {
 
   #expired(): readonly string[] {
     const { ports, options, state } = this.#options;
-    const oldestMs = ports.retentionTime.nowMs() - options.idExpirationMs;
+    const oldestMs = ports.retentionTime.nowMs(options.idExpirationMs) - options.idExpirationMs;
     const expired: string[] = [];
     for (const [transactionalId, { status, updatedMs }] of state.transactions) {
       const isIdle = status === "Empty" || status === "CompleteCommit" || status === "CompleteAbort";

@@ -28,6 +28,8 @@ export interface ReplicaManagerOptions {
   readonly links?: ReplicationLinks;
   readonly replicaLagMaxMs: number;
   readonly producerIdleMsMax?: PartitionHost["producerIdleMsMax"];
+  /** Returns the time at which records arrive; see `Arrivals`. */
+  readonly runningMs?: () => number;
   /** Overrides of the limits on what is sent to followers. */
   readonly sourceLimits?: Partial<SourceLimits>;
   /** Returns the current rate limit of an automatic rebalance. Default: no limit. */

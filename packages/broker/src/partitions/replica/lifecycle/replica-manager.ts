@@ -334,7 +334,8 @@ export class ReplicaManager {
       // The log of a deleted topic of the same name may still be here.
       const mayShareName = this.#image!.featureLevel >= LEVELS.recovery;
       const log = wal.partition(key) ?? wal.createPartition({ ...key, topic: topic.name, mayShareName });
-      const replica = new ReplicaState(log, (sizeBytes) => this.#space.admit(partition, sizeBytes));
+      const admit = (sizeBytes: number): void => this.#space.admit(partition, sizeBytes);
+      const replica = new ReplicaState(log, admit, this.#options.runningMs);
       const config = this.#options.partitionConfig(topic);
       // The partition has no leader until the caller applies the image.
       const idle = { ...image, leader: NO_LEADER };

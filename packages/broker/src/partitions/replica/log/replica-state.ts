@@ -12,6 +12,7 @@ import type { NodeId } from "@chronik/raft-core";
 import type { DerivedState, LoadedPart, PartitionLog, ReadRange, ReplicaLog, StateSnapshot } from "@chronik/wal";
 import {
   type ActiveProducer,
+  type IdleLimits,
   type LogVerdict,
   type ProducerBatch,
   ProducerStates,
@@ -76,6 +77,8 @@ export class ReplicaState implements ReplicaLog, DerivedState {
   /** Whether an empty batch may be the result of compaction. */
   isCompacted: () => boolean = () => true;
   readonly #admit: (sizeBytes: number) => void;
+  readonly #runningMs: () => number;
+  #lastAppendMs: number;
   readonly #producers = new ProducerStates(() => this.expiredUntilMs());
   readonly #verifications = new Verifications();
   #producersStale = true;
@@ -84,8 +87,13 @@ export class ReplicaState implements ReplicaLog, DerivedState {
   /** Whether some records came from another leader, or from the disk, which may be an old copy. */
   #hasEarlierRecords = false;
 
-  /** @param admit Called with the size of replicated batches before they are appended. Throws to reject them. */
-  constructor(log: PartitionLog, admit: (sizeBytes: number) => void = () => {}) {
+  /**
+   * @param admit Called with the size of replicated batches before they are appended. Throws to reject them.
+   * @param runningMs Returns the time for {@link lastAppendMs}.
+   */
+  constructor(log: PartitionLog, admit: (sizeBytes: number) => void = () => {}, runningMs: () => number = () => 0) {
+    this.#runningMs = runningMs;
+    this.#lastAppendMs = runningMs();
     this.log = log;
     this.#admit = admit;
     log.keepState(this);
@@ -119,6 +127,11 @@ export class ReplicaState implements ReplicaLog, DerivedState {
 
   get lastEpoch(): number {
     return this.log.lastEpoch;
+  }
+
+  /** The running time at which all records below the log end offset had arrived. */
+  get lastAppendMs(): number {
+    return this.#lastAppendMs;
   }
 
   get producerCount(): number {
@@ -185,7 +198,7 @@ export class ReplicaState implements ReplicaLog, DerivedState {
   }
 
   /** See {@link ProducerStates.forgetIdle}. */
-  forgetIdleProducers(limits: { readonly nowMs: number; readonly idleMsMax: number }): void {
+  forgetIdleProducers(limits: IdleLimits): void {
     this.#producers.forgetIdle(limits);
   }
 
@@ -242,6 +255,7 @@ export class ReplicaState implements ReplicaLog, DerivedState {
     const lastOffset = baseOffset + batch.recordCount - 1;
     const { bytes, maxTimestamp } = batch;
     this.log.appendAsLeader([{ bytes, baseOffset, lastOffset, leaderEpoch, maxTimestamp }], done);
+    this.#lastAppendMs = this.#runningMs();
     if (batch.producerId !== NO_PRODUCER_ID && !this.#producersStale) this.#noteProducer(batch, baseOffset);
   }
 
@@ -281,6 +295,7 @@ export class ReplicaState implements ReplicaLog, DerivedState {
     if (!this.isCompacted()) this.#keepDroppedRecords(payload);
     const { logEndOffset } = this.log;
     this.log.appendAsFollower(payload, done);
+    this.#lastAppendMs = this.#runningMs();
     // `done` reports a rejected batch. It must not be recorded, or a retry to this node as leader would look like a
     // duplicate.
     const taken = this.log.logEndOffset > logEndOffset;
@@ -345,6 +360,7 @@ export class ReplicaState implements ReplicaLog, DerivedState {
       return done(error as Error);
     }
     this.log.resetTo(offset, done);
+    this.#lastAppendMs = this.#runningMs();
     this.compacted.truncateTo(0);
     this.#hasEarlierRecords = false;
     this.#producers.clear();

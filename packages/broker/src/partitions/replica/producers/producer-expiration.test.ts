@@ -2,10 +2,10 @@ import { SeededRandom, SimScheduler } from "@chronik/wal/testing";
 import { expect, it } from "vitest";
 import { ProducerExpiration } from "./producer-expiration.ts";
 
-it("partitions periodically expire idle producers with the current setting, unless the time is unknown", () => {
+it("partitions periodically expire idle producers with the current setting", () => {
   const scheduler = new SimScheduler(new SeededRandom(1));
   const checks: number[][] = [];
-  const time = { nowMs: () => Number.NEGATIVE_INFINITY };
+  const time = { nowMs: () => 7 };
   let idleMsMax = 50;
   const partitions = Array.from({ length: 250 }, () => ({
     replica: {
@@ -18,19 +18,19 @@ it("partitions periodically expire idle producers with the current setting, unle
   const expiration = new ProducerExpiration({
     partitions: () => partitions,
     time,
+    clock: { monotonicMs: () => scheduler.nowMs() / 4, nowMs: () => 9 },
+    arrivals: { endBefore: () => 3 },
     timers: { set: (delayMs, callback) => timers.set(delayMs, callback) },
     idleMsMax: () => idleMsMax,
     intervalMs: 100,
   });
   expiration.start();
   scheduler.advance(150);
-  expect(checks).toEqual([]);
-  time.nowMs = () => 7;
+  expect(checks).toEqual(partitions.map(() => [7, 9, 50, 3]));
+  idleMsMax = 40;
   scheduler.advance(100);
-  expect(checks).toEqual(partitions.map(() => [7, 50]));
-  idleMsMax = 60;
-  scheduler.advance(100);
-  expect(checks.slice(250)).toEqual(partitions.map(() => [7, 60]));
+  // The node has run for a whole period, so every loaded batch is old.
+  expect(checks.slice(250)).toEqual(partitions.map(() => [7, 9, 40, Number.POSITIVE_INFINITY]));
   expiration.stop();
   scheduler.advance(1000);
   expect(checks).toHaveLength(500);

@@ -1,5 +1,6 @@
 import type { TimerHandle } from "@chronik/wal";
-import type { Timers } from "../../../ports.ts";
+import type { ExpiryTime } from "../../../controller/index.ts";
+import type { Clock, Timers } from "../../../ports.ts";
 import type { ReplicaState } from "../log/replica-state.ts";
 
 /** Number of partitions checked per event loop turn. */
@@ -9,10 +10,11 @@ interface CheckedPartition {
   readonly replica: Pick<ReplicaState, "forgetIdleProducers">;
 }
 
-export interface ProducerExpirationInit {
-  readonly partitions: () => Iterable<CheckedPartition>;
-  /** The time by which idleness is measured; −Infinity while it is untrusted. */
-  readonly time: { nowMs(): number };
+export interface ProducerExpirationInit<Partition> {
+  readonly partitions: () => Iterable<Partition>;
+  readonly time: ExpiryTime;
+  readonly clock: Clock;
+  readonly arrivals: { endBefore(partition: Partition, ageMs: number): number };
   readonly timers: Pick<Timers, "set">;
   /** The current `producer.id.expiration.ms`. */
   readonly idleMsMax: () => number;
@@ -21,16 +23,19 @@ export interface ProducerExpirationInit {
 }
 
 /** Periodically expires idle producers in all local partitions, a few partitions per event loop turn. */
-export class ProducerExpiration {
-  readonly #init: ProducerExpirationInit;
+export class ProducerExpiration<Partition extends CheckedPartition> {
+  readonly #init: ProducerExpirationInit<Partition>;
+  /** When the replicas had been loaded, by the monotonic clock. */
+  #loadedMs: number | null = null;
   #timer: TimerHandle | null = null;
 
-  constructor(init: ProducerExpirationInit) {
+  constructor(init: ProducerExpirationInit<Partition>) {
     this.#init = init;
   }
 
   start(): void {
-    const { timers, partitions, intervalMs } = this.#init;
+    const { timers, clock, partitions, intervalMs } = this.#init;
+    this.#loadedMs ??= clock.monotonicMs();
     this.#timer = timers.set(intervalMs, () => this.#check([...partitions()], 0));
   }
 
@@ -39,12 +44,16 @@ export class ProducerExpiration {
     this.#timer = null;
   }
 
-  #check(partitions: readonly CheckedPartition[], from: number): void {
-    const { time, timers, idleMsMax } = this.#init;
+  #check(partitions: readonly Partition[], from: number): void {
+    const { time, clock, arrivals, timers } = this.#init;
     const to = from + PARTITIONS_PER_TURN;
-    const limits = { nowMs: time.nowMs(), idleMsMax: idleMsMax() };
-    if (limits.nowMs === Number.NEGATIVE_INFINITY) return this.start();
-    for (const { replica } of partitions.slice(from, to)) replica.forgetIdleProducers(limits);
+    const idleMsMax = this.#init.idleMsMax();
+    const limits = { nowMs: time.nowMs(idleMsMax), stampMs: clock.nowMs(), idleMsMax };
+    const areLoadedOld = clock.monotonicMs() - this.#loadedMs! >= idleMsMax;
+    for (const partition of partitions.slice(from, to)) {
+      const oldEndOffset = areLoadedOld ? Number.POSITIVE_INFINITY : arrivals.endBefore(partition, idleMsMax);
+      partition.replica.forgetIdleProducers({ ...limits, oldEndOffset });
+    }
     if (to < partitions.length) this.#timer = timers.set(0, () => this.#check(partitions, to));
     else this.start();
   }

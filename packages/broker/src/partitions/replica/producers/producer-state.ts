@@ -62,6 +62,17 @@ export interface ActiveProducer {
   readonly currentTxnStartOffset: number;
 }
 
+/** Determines which producers have been idle for long enough to expire. */
+export interface IdleLimits {
+  readonly idleMsMax: number;
+  /** The expiry time for `idleMsMax`. */
+  readonly nowMs: number;
+  /** The wall clock. Default: `nowMs`. */
+  readonly stampMs?: number;
+  /** The batches below this offset, of those that were loaded at startup, are `idleMsMax` old. Default: all are. */
+  readonly oldEndOffset?: number;
+}
+
 /**
  * How many batches a producer may have in flight (`max.in.flight.requests.per.connection` of an idempotent producer).
  */
@@ -278,18 +289,19 @@ export class ProducerStates {
     return producer !== undefined && hasSequence(producer) && !this.#mayBeRevived(producer);
   }
 
-  /** Marks all producers as loaded at startup, so that only their timestamps determine their age. */
+  /** Marks all producers as loaded at startup, so that their age does not begin again. */
   loaded(): void {
     for (const producer of this.#producers.values()) producer.seenMs = Number.NEGATIVE_INFINITY;
   }
 
   /**
-   * Expires idle producers without an open transaction (`producer.id.expiration.ms`). As in Kafka, record timestamps
-   * count, so replicas expire the same ones. A producer that is actively writing old timestamps is kept.
+   * Expires idle producers without an open transaction (`producer.id.expiration.ms`). Both the timestamp and the
+   * arrival of the last batch must be old, because an active producer may write old timestamps.
    */
-  forgetIdle({ nowMs, idleMsMax }: { readonly nowMs: number; readonly idleMsMax: number }): void {
+  forgetIdle({ nowMs, idleMsMax, stampMs = nowMs, oldEndOffset = Number.POSITIVE_INFINITY }: IdleLimits): void {
     for (const [producerId, producer] of this.#producers) {
-      producer.seenMs ??= nowMs;
+      producer.seenMs ??= stampMs;
+      if (producer.seenMs === Number.NEGATIVE_INFINITY && producer.lastOffset >= oldEndOffset) continue;
       const idleMs = nowMs - Math.max(producer.lastTimestamp, producer.seenMs);
       if (idleMs < idleMsMax || this.transactions.openSince(producerId) !== undefined) continue;
       SIMULATION: globalThis.chronikSometimes?.("a producer expires");

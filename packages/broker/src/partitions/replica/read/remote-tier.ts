@@ -1,4 +1,4 @@
-import type { RetentionLimit } from "../retention/retention.ts";
+import type { IsExpired, RetentionLimit } from "../retention/retention.ts";
 import type { AbortedTransaction } from "../transactions/log-transactions.ts";
 
 /** Cached batches of a tiered partition, from a requested offset on. */
@@ -47,7 +47,7 @@ export interface RemoteTier<Partition> {
   /** Calls `done` once, possibly synchronously, with the first offset that is not in remote storage. */
   uploadedEndOffset(partition: Partition, done: (offset: number | Error) => void): void;
   /** As leader: applies the total and the local retention in the background. */
-  applyRetention(partition: Partition, time: { nowMs(ageMs: number): number }, limit?: RetentionLimit): void;
+  applyRetention(partition: Partition, expiry: (ageMs: number) => IsExpired, limit?: RetentionLimit): void;
 }
 
 /** A lookup has failed in the remote tier. */

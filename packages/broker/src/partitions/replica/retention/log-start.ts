@@ -6,7 +6,7 @@ import type { PartitionImage } from "../../../metadata/index.ts";
 import type { ReplicaState } from "../log/replica-state.ts";
 import type { PartitionConfig, PartitionHost } from "../partition-host.ts";
 import type { LogPin } from "./log-pin.ts";
-import { expiredPart, type RetentionLimit, withinLimit } from "./retention.ts";
+import { expiredPart, type IsExpired, type RetentionLimit, withinLimit } from "./retention.ts";
 
 /** A live view of the partition that owns the log. */
 export interface LogStartOwner {
@@ -105,11 +105,11 @@ export class LogStart {
   }
 
   /** As leader: applies the topic's retention. Returns null if there is nothing to delete. */
-  deleteExpired(nowMs: number, limit?: RetentionLimit): RetentionDeletion | null {
+  deleteExpired(isExpired: IsExpired, limit?: RetentionLimit): RetentionDeletion | null {
     const { replica, highWatermark, config, leadingEpoch } = this.#owner;
     if (leadingEpoch === undefined || config.retention === null) return null;
     const from = replica.logStartOffset;
-    const expired = expiredPart({ segments: replica.log.segments(), highWatermark }, config.retention, nowMs);
+    const expired = expiredPart({ segments: replica.log.segments(), highWatermark }, config.retention, isExpired);
     const { surplusEndOffset } = expired;
     // What is pinned is left to a later check, because the retention may change until then.
     const to = Math.min(withinLimit(expired.endOffset, limit), this.#pin?.fromOffset ?? expired.endOffset);

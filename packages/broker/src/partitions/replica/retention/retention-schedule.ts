@@ -1,6 +1,7 @@
 import type { TimerHandle } from "@chronik/wal";
 import type { Logger, Timers } from "../../../ports.ts";
 import type { Partition } from "../partition.ts";
+import type { Arrivals } from "./arrivals.ts";
 import type { RetentionLimit } from "./retention.ts";
 
 /** Number of partitions checked per event loop turn. */
@@ -16,8 +17,9 @@ export interface RetentionLimits {
 export interface RetentionScheduleOptions {
   readonly limits: RetentionLimits;
   readonly partitions: () => Iterable<Partition>;
-  /** The time that determines the age of records retained for `ageMs`; −Infinity while it is untrusted. */
-  readonly time: { nowMs(ageMs: number): number };
+  readonly arrivals: Pick<Arrivals, "update" | "expiry">;
+  /** Called at the end of each check. */
+  readonly onChecked: () => void;
   readonly isDiskFull: () => boolean;
   readonly timers: Timers;
   readonly logger: Logger;
@@ -27,7 +29,7 @@ export interface RetentionScheduleOptions {
 
 /**
  * Periodically applies retention to the partitions that this node leads, a few per event loop turn, and logs each
- * deletion.
+ * deletion. It marks the arrival of new records on followers too, which may lead later.
  */
 export class RetentionSchedule {
   readonly #options: RetentionScheduleOptions;
@@ -60,11 +62,13 @@ export class RetentionSchedule {
     if (to < partitions.length) this.#timer = timers.set(0, () => this.#check(partitions, to));
     else {
       this.#logSummary();
+      this.#options.onChecked();
       this.start();
     }
   }
 
   #checkPartition(partition: Partition): void {
+    this.#options.arrivals.update(partition);
     if (partition.leadingEpoch === undefined || this.#waiting.has(partition)) return;
     this.#waiting.add(partition);
     this.#options.limits.limitOf(partition, (limit) => {
@@ -75,10 +79,11 @@ export class RetentionSchedule {
 
   #deleteExpired(partition: Partition, limit: RetentionLimit): void {
     const { config, topic, key } = partition;
-    if (partition.logStart.isTiered) return partition.tier.applyRetention(partition, this.#options.time, limit);
+    const expiry = (ageMs: number) => this.#options.arrivals.expiry(partition, ageMs);
+    if (partition.logStart.isTiered) return partition.tier.applyRetention(partition, expiry, limit);
     if (config.retention === null) return;
     const { ageMs, sizeBytes } = config.retention;
-    const deletion = partition.logStart.deleteExpired(this.#options.time.nowMs(ageMs), limit);
+    const deletion = partition.logStart.deleteExpired(expiry(ageMs), limit);
     if (deletion === null) return this.#warnOfLargeSegment(partition, sizeBytes);
     const reason = { age: `older than retention.ms=${ageMs}`, size: `more than retention.bytes=${sizeBytes}` };
     const level = this.#deletionCount++ < LINES_PER_CHECK ? "info" : "debug";

@@ -5,8 +5,9 @@ import { expiredPart, type Retention } from "./retention.ts";
 
 const FOREVER: Retention = { ageMs: Number.POSITIVE_INFINITY, sizeBytes: Number.POSITIVE_INFINITY };
 const NOW_MS = 1000;
+const olderThan = (ageMs: number) => (records: { maxTimestamp: number }) => NOW_MS - records.maxTimestamp > ageMs;
 
-/** Segments of ten offsets with the given maximum timestamps (−1 for none), 100 bytes each by default. */
+/** Segments of ten offsets with the given maximum timestamps, 100 bytes each by default. */
 function log(timestamps: readonly number[], { highWatermark = Number.POSITIVE_INFINITY, sizes = [] as number[] } = {}) {
   const segments = timestamps.map((maxTimestamp, index): SegmentInfo => {
     return { baseOffset: index * 10, endOffset: index * 10 + 10, sizeBytes: sizes[index] ?? 100, maxTimestamp };
@@ -15,8 +16,7 @@ function log(timestamps: readonly number[], { highWatermark = Number.POSITIVE_IN
 }
 
 describe("retention by time", () => {
-  const expired = (...args: Parameters<typeof log>) =>
-    expiredPart(log(...args), { ...FOREVER, ageMs: 100 }, NOW_MS).endOffset;
+  const expired = (...args: Parameters<typeof log>) => expiredPart(log(...args), FOREVER, olderThan(100)).endOffset;
 
   it("deletes segments whose latest record is too old, up to the first that is not", () => {
     expect(expired([800, 899, 900, 800])).toBe(20);
@@ -31,25 +31,17 @@ describe("retention by time", () => {
     expect(expired([1, 2, 3], { highWatermark: 9 })).toBe(0);
   });
 
-  it("gives a segment without timestamps the age of the next one that has some", () => {
-    expect(expired([-1, 850, -1])).toBe(20);
-    expect(expired([-1, 950])).toBe(0);
-    expect(expired([-1, -1])).toBe(0);
-  });
-
-  it("keeps everything while the time is untrusted", () => {
-    const retention = { ageMs: 0, sizeBytes: 250 };
-    const nothingOld = expiredPart(log([1, 1, 1, 1]), retention, Number.NEGATIVE_INFINITY);
+  it("reports what the size alone deletes", () => {
+    const retention = { sizeBytes: 250 };
+    const nothingOld = expiredPart(log([1, 1, 1, 1]), retention, () => false);
     expect(nothingOld).toEqual({ endOffset: 10, surplusEndOffset: 10 });
-    expect(expiredPart(log([1, 1, 1, 1]), retention, NOW_MS)).toEqual({ endOffset: 40, surplusEndOffset: 10 });
+    expect(expiredPart(log([1, 1, 1, 1]), retention, () => true)).toEqual({ endOffset: 40, surplusEndOffset: 10 });
   });
-
-  it("keeps records with future timestamps, and all after them", () => expect(expired([5000, 1])).toBe(0));
 });
 
 describe("retention by size", () => {
   const surplus = (sizeBytes: number, ...args: Parameters<typeof log>) =>
-    expiredPart(log(...args), { ...FOREVER, sizeBytes }, NOW_MS).endOffset;
+    expiredPart(log(...args), { sizeBytes }, () => false).endOffset;
 
   it("keeps at least retention.bytes", () => {
     expect(surplus(250, [1, 1, 1, 1])).toBe(10);
@@ -84,7 +76,7 @@ it("both together match Kafka's rules applied in sequence", () => {
       deleteWhile((each) => size() - each.sizeBytes >= sizeBytes);
       deleteWhile(({ maxTimestamp }) => NOW_MS - maxTimestamp > ageMs);
       const expected = given.segments[given.segments.length - left.length - 1]?.endOffset ?? 0;
-      expect(expiredPart(given, { ageMs, sizeBytes }, NOW_MS).endOffset).toBe(expected);
+      expect(expiredPart(given, { sizeBytes }, olderThan(ageMs)).endOffset).toBe(expected);
     }),
   );
 });

@@ -2,10 +2,13 @@ import type { SegmentInfo } from "@chronik/wal";
 
 /** The minimum that a partition retains; `Infinity` for no limit. */
 export interface Retention {
-  /** Measured from a record's timestamp. */
+  /** Measured from a record's arrival; see `Arrivals.expiry`. */
   readonly ageMs: number;
   readonly sizeBytes: number;
 }
+
+/** Whether the records below `endOffset`, whose latest timestamp is `maxTimestamp`, are old enough to be deleted. */
+export type IsExpired = (records: { readonly endOffset: number; readonly maxTimestamp: number }) => boolean;
 
 /** The first offset that retention must keep, whatever its age. */
 export interface RetentionLimit {
@@ -30,30 +33,26 @@ export interface Expired {
 }
 
 /**
- * Finds the whole segments that `retention.ms` and `retention.bytes` allow deleting. A segment's age is that of its
- * latest timestamp. One without timestamps reports its last write time, or else has the age of the next segment with
- * timestamps. The active segment is treated like any other: once all of it is old, the log rolls a new one.
+ * Finds the whole segments that `retention.ms` and `retention.bytes` allow deleting. The active segment is treated like
+ * any other: once all of it is old, the log rolls a new one.
  *
  * @param log The segments, oldest first, and the high watermark: uncommitted records are kept (KAFKA-5634,
  * KAFKA-13194).
- * @param nowMs −Infinity if nothing may expire by age.
  */
 export function expiredPart(
   log: { readonly segments: readonly SegmentInfo[]; readonly highWatermark: number },
-  retention: Retention,
-  nowMs: number,
+  retention: Pick<Retention, "sizeBytes">,
+  isExpired: IsExpired,
 ): Expired {
   let remainingBytes = log.segments.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
   let expiredEnd = 0;
   let surplusEnd = 0;
-  for (const { endOffset, sizeBytes, maxTimestamp } of log.segments) {
+  for (const segment of log.segments) {
+    const { endOffset, sizeBytes } = segment;
     if (endOffset > log.highWatermark || sizeBytes === 0) break;
     remainingBytes -= sizeBytes;
     if (remainingBytes >= retention.sizeBytes) surplusEnd = endOffset;
-    else {
-      if (maxTimestamp < 0) continue;
-      if (nowMs - maxTimestamp <= retention.ageMs) break;
-    }
+    else if (!isExpired(segment)) break;
     expiredEnd = endOffset;
   }
   return { endOffset: expiredEnd, surplusEndOffset: surplusEnd };
