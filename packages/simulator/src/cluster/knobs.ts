@@ -18,6 +18,8 @@ export interface ClusterKnobs {
   readonly advertisedHostOf?: (node: number) => string;
   /** Overrides of {@link defaultOptions} for all nodes. */
   readonly broker?: Partial<BrokerOptions>;
+  /** Returns what replaces `broker` for a starting node. */
+  readonly brokerOf?: (node: number) => Partial<BrokerOptions>;
   /** Default {@link SMALL_STORAGE}. */
   readonly storage?: StorageTuning;
   /** Default: no backup. */

@@ -168,7 +168,8 @@ export class SimCluster {
     const { queue, trace, knobs = {}, hooks = {}, network } = this.#init;
     const sockets = network.sockets(hostOf(id), ports.process);
     const restartLater = () => queue.after(RESTART_MS, () => this.machine(id).start());
-    const node = new SimNode({ id, ports, sockets, trace, restartLater, knobs, hooks });
+    const own = { ...knobs, ...(knobs.brokerOf && { broker: knobs.brokerOf(id) }) };
+    const node = new SimNode({ id, ports, sockets, trace, restartLater, knobs: own, hooks });
     this.#nodes.set(id, node);
     node.start();
     return node;

@@ -1,6 +1,7 @@
 import { SeededRandom } from "@chronik/wal/testing";
 import { withBackup } from "./backup/backup-plan.ts";
 import { between } from "./between.ts";
+import { withDifferingFiles } from "./differing-files.ts";
 import {
   EXPIRY_SAFETY_MS,
   faultsAfterExpiry,
@@ -36,6 +37,10 @@ const MIB = 1024 * KIB;
  * @param only Restricts faults to these kinds. Every plan then has faults and a cluster that can tolerate them.
  */
 export function generate(seed: number, only?: readonly FaultKind[]): Plan {
+  return withDifferingFiles(generateWithEqualFiles(seed, only));
+}
+
+function generateWithEqualFiles(seed: number, only?: readonly FaultKind[]): Plan {
   const random = new SeededRandom(Math.imul(seed, 0x9e3779b1) ^ 0x5eed);
   if (hasQueue(seed)) return generateWithQueue(seed, random, only);
   if (only === undefined && outlivesExpiry(seed)) return generateWithExpiry(seed, random);

@@ -7,6 +7,7 @@ import { Invariants, SHARE_STATE_TOPIC, Violation } from "../invariants/index.ts
 import { requireIntactBatches } from "../invariants/intact-batches.ts";
 import { SimBackup } from "./backup/sim-backup.ts";
 import { autoRebalanceConfigs } from "./balancing.ts";
+import { restartOptions } from "./differing-files.ts";
 import { type Knobs, mayLoseRecords, type Plan, type Rest, type ShareLimits, TOPIC } from "./plan.ts";
 import { queuePlanOf } from "./queue/queue-plan.ts";
 import { RunRecorder } from "./run-recorder.ts";
@@ -108,6 +109,8 @@ export class SimWorld {
       knobs.backup === undefined ? null : new SimBackup(knobs.backup, queue, this.streams, this.invariants.replicas);
     const jobQueue = queuePlanOf({ clients });
     const common = clusterKnobs(knobs, sharePlanOf({ clients }) ?? jobQueue?.workers);
+    const broker = { ...common.broker, ...(jobQueue && { acls: ACLS }) };
+    const restarted = new Set<number>();
     this.cluster = new SimCluster({
       streams: this.streams,
       queue,
@@ -115,7 +118,8 @@ export class SimWorld {
       network: this.network,
       knobs: {
         ...common,
-        broker: { ...common.broker, ...(jobQueue && { acls: ACLS }) },
+        broker,
+        brokerOf: (node) => (restarted.has(node) ? restartOptions(broker, node, knobs.differingFiles) : broker),
         createBackup: this.backup?.createService,
         verifyingReader: simVerifyingReader(kafkaBatchFraming, THREAD_READ_BYTES_MIN),
       },
@@ -123,6 +127,7 @@ export class SimWorld {
         ...recorder?.hooks,
         onStep: (node) => this.#observe(node),
         onDeath: (node, death) => {
+          restarted.add(node);
           recorder?.died(node, death);
           this.onDeath(node);
         },
