@@ -190,8 +190,10 @@ export async function checkConfirmations(namespace) {
   namespace.uninstall();
   await assert.rejects(namespace.apply({ ...withoutAcls, confirmBackupOff: true }), aclsOff);
   await namespace.apply({ ...withoutAcls, confirmAclsOff: true });
-  assert.ok(!variables().includes("KAFKA_AUTHORIZER_CLASS_NAME"));
+  // It is set to an empty value, without which the cluster would keep its authorizer.
+  assert.ok(variables().includes("KAFKA_AUTHORIZER_CLASS_NAME"));
   await namespace.apply(withoutAcls);
+  assert.ok(!variables().includes("KAFKA_AUTHORIZER_CLASS_NAME"));
 
   // Turning either on needs no confirmation.
   await namespace.apply({ sasl: { enabled: true }, backup });

@@ -27,7 +27,7 @@ export function createConsoleNode(options: ConsoleNodeOptions): ConsoleNode {
   const { config, clusterId, logger, progress, broker, listeners, registry, throughput } = options;
   const { adminToken, generatedToken = null, consoleToken, consoleMode, adminSecurity } = config.access;
   const requiresToken = adminToken !== null;
-  const hasAuthorizer = config.broker.acls !== undefined;
+  const hasAuthorizer = (): boolean => broker()?.hasAcls ?? config.broker.acls !== undefined;
   let version: string | undefined;
   const readRegistry: ConsoleNode["readRegistry"] = async (path, caller) => {
     const running = registry();
@@ -51,7 +51,9 @@ export function createConsoleNode(options: ConsoleNodeOptions): ConsoleNode {
       isAdmin: (request) => isAdmin(request, adminToken ?? generatedToken),
       crossSiteProblemOf: (headers) => findCrossSiteProblem(headers, requiresToken),
     },
-    hasAuthorizer,
+    get hasAuthorizer() {
+      return hasAuthorizer();
+    },
     mode: consoleMode,
     isLocalOnly: !requiresToken && config.adminListener !== null && isLoopback(config.adminListener.host),
     isEncrypted: adminSecurity !== null,
@@ -81,7 +83,7 @@ export function createConsoleNode(options: ConsoleNodeOptions): ConsoleNode {
       return () => firstVersion === undefined || currentVersion() !== firstVersion;
     },
     hasHostAcls: (principal) => broker()?.hasHostAcls(principal) ?? true,
-    isRestrictedAt: (principal, address) => broker()?.isRestrictedAt(principal, address) ?? hasAuthorizer,
+    isRestrictedAt: (principal, address) => broker()?.isRestrictedAt(principal, address) ?? hasAuthorizer(),
     facts: () => ({
       rates: throughput.rates,
       clusterThroughput: throughput.clusterThroughput,

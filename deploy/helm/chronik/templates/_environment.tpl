@@ -100,6 +100,12 @@ time, and a container that crashes while a bad change is stalled restarts with i
 {{- end }}
 {{- end }}
 {{- end }}
+{{- /* The cluster keeps its authorizer if the setting is merely absent. */ -}}
+{{- $namesAuthorizer := hasKey (include "chronik.givenSettings" . | fromJson) "authorizer.class.name" }}
+{{- if and .Values.confirmAclsOff (not $namesAuthorizer) (not (and (include "chronik.sasl" .) .Values.sasl.acls)) }}
+- name: KAFKA_AUTHORIZER_CLASS_NAME
+  value: ""
+{{- end }}
 {{- $superUser := include "chronik.superUser" . }}
 {{- if and $superUser (not (hasKey $extra "super.users")) }}
 - name: KAFKA_SUPER_USERS
