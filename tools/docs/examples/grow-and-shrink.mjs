@@ -55,9 +55,7 @@ async function startSecured(cluster, { run, block }) {
   await cluster.start();
   await run(block("security", "cat > admin.properties"));
   await run(`chronik topics create orders --partitions ${PARTITIONS} --replication-factor 2`);
-  for (const part of ["--replication-factor 3 --yes", "min.insync.replicas=2"]) {
-    await run(block("replication-factor", part).replace("clicks", "orders"));
-  }
+  await run(block("replication-factor", "--replication-factor 3 --yes").replace("clicks", "orders"));
   await run(block("security", "chronik users create"));
   await run("chronik acls create --principal alice --producer --topic orders");
 }

@@ -12,9 +12,7 @@ export async function followOperations({ steps, directory, tarball, root }) {
   const project = join(directory, "operations");
   mkdirSync(project);
   await steps.try("operations: check-health", async () => {
-    // The page shows a cluster that has the required settings.
-    const settings = { KAFKA_MIN_INSYNC_REPLICAS: "2" };
-    const cluster = await Cluster.prepare(project, { ...environment, ...settings });
+    const cluster = await Cluster.prepare(project, environment);
     try {
       await cluster.start();
       await follow(cluster, { project, root });

@@ -2,7 +2,7 @@ import { type ConfigDefinition, splitList } from "./config-definition.ts";
 
 export const ACCEPTED_RISKS = "health.accepted.risks";
 
-/** The kinds of notes about a cluster that lacks a setting which the guarantees require. */
+/** The kinds of notes about a choice that weakens the guarantees. */
 export const SETTING_RISKS = [
   "sharedHost",
   "unsafeElections",

@@ -1,5 +1,5 @@
 /**
- * The notes about a cluster that lacks a setting which the guarantees require, or whose backup has been turned off.
+ * The notes about a choice that weakens the guarantees, or about a backup that has been turned off.
  * A running node and `chronik config check` both apply these rules. None is a problem, because each may be intended.
  */
 import { ACCEPTED_RISKS, ACCEPTED_RISKS_CONFIG, type SettingRisk, splitList } from "../config/index.ts";

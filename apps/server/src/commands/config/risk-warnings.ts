@@ -8,7 +8,7 @@ import type { NodeConfig } from "../../config/node-config.ts";
 import { readClusterId } from "../../data-dir/meta-properties.ts";
 
 /**
- * Returns a warning for each setting that the guarantees require and the node lacks, and for a backup that the
+ * Returns a warning for each setting that weakens the guarantees or that the cluster overrules, and for a backup that the
  * configuration turns off. The metadata in the data directory supplies the dynamic settings, the nodes and the topics.
  */
 export function riskWarnings(config: NodeConfig, disk: Disk): string[] {
