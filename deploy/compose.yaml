@@ -26,7 +26,6 @@ x-settings: &settings
   KAFKA_LISTENERS: PLAINTEXT://:9092,INTERNAL://:19092
   KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: PLAINTEXT:PLAINTEXT,INTERNAL:PLAINTEXT,CONTROLLER:PLAINTEXT
   KAFKA_CONTROLLER_QUORUM_VOTERS: 1@chronik-1:9192,2@chronik-2:9192,3@chronik-3:9192
-  KAFKA_MIN_INSYNC_REPLICAS: 2
   # For chronik commands in these containers. Port 9092 would send them to addresses that work only on the host.
   CHRONIK_BOOTSTRAP_SERVER: localhost:19092
 

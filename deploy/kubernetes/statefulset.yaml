@@ -121,8 +121,6 @@ spec:
               value: org.apache.kafka.metadata.authorizer.StandardAuthorizer
             - name: KAFKA_SUPER_USERS
               value: User:admin
-            - name: KAFKA_MIN_INSYNC_REPLICAS
-              value: "2"
             # Probes come from outside the container.
             - name: KAFKA_CHRONIK_ADMIN_HOST
               value: 0.0.0.0

@@ -1,6 +1,6 @@
 /** @module-tag long */
 
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -155,7 +155,13 @@ it("initial voters that are all empty start a new cluster only with --new-cluste
   const common = ["cluster.id=shop", `controller.quorum.voters=${ids.map((id) => `${id}@${controller(id)}`)}`];
   const startAll = (...flags: string[]) => ids.map((id) => start(id, [...common, listeners(id)], ...flags));
   await stop("SIGKILL", ...(await Promise.all(startAll().map(ready))));
+  // On loopback, deleting the directories themselves starts over.
   for (const id of ids) wipe(`data${id}`);
+  await stop("SIGKILL", ...(await Promise.all(startAll().map(ready))));
+  for (const id of ids) {
+    wipe(`data${id}`);
+    mkdirSync(join(cwd, `data${id}`));
+  }
   // The directories are formatted by the first attempt, which must not count as a cluster.
   for (let attempt = 0; attempt < 2; attempt++) {
     const waiting = startAll();

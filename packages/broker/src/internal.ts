@@ -41,6 +41,7 @@ export {
   securityNearMiss,
 } from "./config/security-names.ts";
 export { toShareGroupOptions } from "./config/share-group-options.ts";
+export { SUPERSEDED } from "./config/superseded-config.ts";
 export { isTopicConfigName, NODE_SYNONYMS, TOPIC_CONFIGS, type TopicConfigName } from "./config/topic-configs.ts";
 export {
   type MovePlan,
@@ -59,7 +60,7 @@ export { RevivedOffsets } from "./groups/revived-offsets.ts";
 export { checkVoters, toleratedFailures } from "./health/quorum-rules.ts";
 export { LEADER_EPOCH_GAP, SCHEMA_ID_GAP } from "./inspect/advance-counters.ts";
 export { decodeBackupImage, encodeBackupImage } from "./inspect/backup-image.ts";
-export { configurationRisks } from "./inspect/configuration-risks.ts";
+export { configurationRisks, expectedAcls } from "./inspect/configuration-risks.ts";
 export { DroppedBatches, type RestoredMarker, type UndecidedMarker } from "./inspect/dropped-batches.ts";
 export { type RebuiltMetadata, rebuildMetadata } from "./inspect/rebuild-metadata.ts";
 export { storedImage, storedPartitions } from "./inspect/stored-nodes.ts";

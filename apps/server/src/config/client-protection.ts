@@ -11,6 +11,7 @@ import type { ClientListenerConfig } from "./listener-addresses.ts";
 interface Clients {
   readonly clientListeners: readonly ClientListenerConfig[];
   readonly broker: Pick<BrokerOptions, "acls">;
+  readonly inheritedAcls?: BrokerOptions["acls"];
 }
 
 interface Peers {
@@ -49,7 +50,8 @@ export function usesTls({ security }: ClientListenerConfig): boolean {
   return security.protocol.endsWith("SSL");
 }
 
-function grantsEverything({ security }: ClientListenerConfig, { broker: { acls } }: Clients): boolean {
+function grantsEverything({ security }: ClientListenerConfig, { broker, inheritedAcls }: Clients): boolean {
+  const acls = broker.acls ?? inheritedAcls;
   return !requiresCredentials(security) && (acls === undefined || acls.superUsers.has("User:ANONYMOUS"));
 }
 

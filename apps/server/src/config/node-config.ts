@@ -84,6 +84,8 @@ export interface NodeConfig {
   readonly connectionsPerAddressMax: number;
   readonly connectionLimits: ConnectionLimits;
   readonly connectionIdleMsMax: number;
+  /** The cluster's authorization, if `broker` has none. See `withInheritedAcls`. */
+  readonly inheritedAcls?: BrokerOptions["acls"];
   /** Options that are passed to the broker unchanged. */
   readonly broker: Omit<BrokerOptions, "clusterId" | "incarnation" | "directoryId">;
 }

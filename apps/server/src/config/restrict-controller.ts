@@ -50,8 +50,8 @@ export function restrictController(config: NodeConfig, addressKnownToPeers: () =
 }
 
 /** Returns the bind hosts of the client listeners that have no encryption, authentication or ACLs. */
-function unprotectedHosts({ clientListeners, broker }: NodeConfig): string[] {
-  if (broker.acls !== undefined) return [];
+function unprotectedHosts({ clientListeners, broker, inheritedAcls }: NodeConfig): string[] {
+  if ((broker.acls ?? inheritedAcls) !== undefined) return [];
   return clientListeners.flatMap(({ bind, security }) =>
     security.protocol === "PLAINTEXT" ? bind.host.toLowerCase() : [],
   );

@@ -27,6 +27,7 @@ import { metricsRoute } from "../telemetry/metrics-route.ts";
 import type { NodeTelemetry } from "../telemetry/node-telemetry.ts";
 import { ClientListeners } from "./client-listeners.ts";
 import { withAdminToken, withClusterSecret } from "./generated-secrets.ts";
+import { withInheritedAcls } from "./inherited-acls.ts";
 import { Lifetime } from "./lifetime.ts";
 import { type Machine, realMachine } from "./machine.ts";
 import { placeOf } from "./node-place.ts";
@@ -189,7 +190,8 @@ export class Assembly {
       (opened) => opened?.release(),
     );
     const { testControls, heldPorts, isEmbedded } = this.#options;
-    const given = withAdminToken(this.#options.config, this.machine);
+    const disk = this.machine.diskOf(directory);
+    const given = withAdminToken(withInheritedAcls(this.#options.config, disk), this.machine);
     await this.#observers.start(this.#running, given, this.progress);
     this.#admin = await startAdmin(this.#running, {
       config: given,
@@ -205,7 +207,6 @@ export class Assembly {
       testControls,
       connectionsMax: this.files.adminConnections,
     });
-    const disk = this.machine.diskOf(directory);
     const isInProcess = this.machine.privateNetwork !== undefined;
     const addressed = await withControllerAddress(given, disk, { isInProcess });
     const config = isInProcess ? addressed : withClusterSecret(addressed, disk, { isEmbedded });

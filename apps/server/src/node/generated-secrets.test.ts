@@ -100,9 +100,3 @@ it.each([SASL, "listeners=SASL_PLAINTEXT://:9092"])(
     expect(readdirSync(dataDir)).toEqual([]);
   },
 );
-
-it("keeps the admin token if the configuration loses its security, because the cluster keeps its authorizer", async () => {
-  const { generatedToken } = await accessWith("listeners=PLAINTEXT://localhost:1", ACLS, "super.users=User:admin");
-  expect(generatedToken).toEqual(expect.any(String));
-  expect(await accessWith("listeners=PLAINTEXT://localhost:1")).toMatchObject({ generatedToken });
-});

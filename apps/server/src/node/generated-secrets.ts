@@ -55,16 +55,13 @@ export function withGeneratedSecret(config: NodeConfig, secret: string): NodeCon
 
 /**
  * Returns the configuration with the generated admin token, if the node needs one. A proxy can relay requests to the
- * admin port from anywhere, so an open client listener beside a secured one does not exempt the node. A token stays
- * in use once it exists, because a configuration that has lost its authorizer inherits the cluster's.
+ * admin port from anywhere, so an open client listener beside a secured one does not exempt the node.
  *
  * @throws ServerError if the file cannot be used.
  */
 export function withAdminToken(config: NodeConfig, { isTemporary }: Pick<Machine, "isTemporary">): NodeConfig {
-  if (config.adminListener === null || config.access.adminToken !== null) return config;
-  const path = join(config.dataDir, ADMIN_TOKEN_FILE);
-  if (!restrictsClients(config) && !existsSync(path)) return config;
-  const generatedToken = isTemporary ? drawSecret() : ensureSecretFile(path);
+  if (config.adminListener === null || config.access.adminToken !== null || !restrictsClients(config)) return config;
+  const generatedToken = isTemporary ? drawSecret() : ensureSecretFile(join(config.dataDir, ADMIN_TOKEN_FILE));
   return withAccess(config, { generatedToken });
 }
 

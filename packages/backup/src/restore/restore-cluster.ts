@@ -5,6 +5,7 @@ import {
   mapPartitions,
   SCHEMA_ID_GAP,
   SEGMENT_SHARE,
+  SUPERSEDED,
   type TopicImage,
   volumeSizeOf,
 } from "@chronik/broker/internal";
@@ -81,6 +82,8 @@ export function* restoreCluster(plan: RestorePlan, target: RestoreTarget): Task 
   yield* wait<null>((done) => target.sync(done));
   const metadata = new AdoptedMetadata(target.node);
   const dynamic = new Map([...(image.nodeConfigs.get(ALL_NODES) ?? [])].filter(([name]) => !isOverridden(name)));
+  // It concerns the original's cluster instance, and would make the new one reject all writes.
+  dynamic.delete(SUPERSEDED);
   metadata.restore({
     ...withBorrowedRecords(plan, withClaims(image, target.claims)),
     nodeConfigs: new Map(dynamic.size === 0 ? [] : [[ALL_NODES, dynamic]]),

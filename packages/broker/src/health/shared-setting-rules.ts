@@ -15,6 +15,11 @@ export function* checkSharedSettings(image: MetadataImage, options: StartOptions
   if (image.nodes.size === 0) return;
   const stated = statedSettings(options);
   const expected = expectedSettings(image, options);
+  if (!sharesSettings(image) && image.nodes.size > 1) {
+    const message = "finalizing the upgrade will make writes with acks=1 wait for their commit, like acks=all";
+    const advice = "a topic can then opt out with leader.only.acks.enable=true";
+    yield createFinding("changingSetting", { message, advice });
+  }
   const others = [...image.nodes.keys()].filter((nodeId) => nodeId !== options.nodeId);
   for (const name of SHARED_SETTINGS.keys()) {
     if (image.nodeConfigs.get(ALL_NODES)?.has(name)) continue;

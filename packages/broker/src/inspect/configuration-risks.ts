@@ -2,12 +2,19 @@ import type { NodeId } from "@chronik/raft-core";
 import { type StartOptions, withSharedSettings } from "../config/index.ts";
 import type { Finding } from "../finding.ts";
 import { checkSharedSettings, RiskCheck, type RiskInputs } from "../health/index.ts";
-import { expectedSettings } from "../metadata/index.ts";
+import { expectedSettings, type MetadataImage, sharesSettings } from "../metadata/index.ts";
 
 export interface ConfiguredNode extends Pick<RiskInputs, "image" | "abandonedPoint"> {
   readonly options: StartOptions;
   /** `chronik.nodes` */
   readonly nodeCount: number;
+}
+
+/** Returns the authorization that a node will apply after a start with these options. */
+export function expectedAcls(image: MetadataImage, options: StartOptions): StartOptions["acls"] {
+  return sharesSettings(image)
+    ? withSharedSettings(options, expectedSettings(image, options), "static").acls
+    : options.acls;
 }
 
 /** Returns the risks that `chronik status` would report after a start with these options. */

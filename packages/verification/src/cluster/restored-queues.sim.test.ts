@@ -126,7 +126,7 @@ it.each([[[TARGET]], [[SCHEDULE, TARGET]]])(
   },
 );
 
-it("a restore after ten days warns of the retention, keeps the groups, and delivers missed occurrences as one", () => {
+it("a restore after ten days keeps the groups, and delivers missed occurrences as one", () => {
   const { rig, world, client, schedule, remove, restartAfter, restore } = setUp({ "retention.ms": `${7 * DAY_MS}` });
   schedule("old", { "delay-ms": 1 });
   schedule("hourly", { "schedule-id": "hourly", "every-ms": HOUR_MS });

@@ -101,6 +101,7 @@ it("an upgrade announces the new minimum ISR and the safest retention, and appli
   restart(2, {});
   expect(described("min.insync.replicas")).toEqual(["1", "1", "1"]);
   expect(notes(1, "changingSetting")).toEqual([
+    expect.stringContaining("acks=1 wait for their commit"),
     expect.stringContaining("log.retention.ms=604800000 to log.retention.ms=-1"),
     expect.stringMatching(/min.insync.replicas=1 to min.insync.replicas=2.*for 1 topic,/),
   ]);

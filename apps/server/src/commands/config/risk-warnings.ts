@@ -6,6 +6,7 @@ import { formatFinding } from "@chronik/client";
 import type { Disk } from "@chronik/wal";
 import type { NodeConfig } from "../../config/node-config.ts";
 import { readClusterId } from "../../data-dir/meta-properties.ts";
+import { upgradeWarnings } from "./upgrade-warnings.ts";
 
 /**
  * Returns a warning for each setting that weakens the guarantees or that the cluster overrules, and for a backup that the
@@ -27,5 +28,5 @@ export function riskWarnings(config: NodeConfig, disk: Disk): string[] {
     const { message, advice, commands } = formatFinding(finding, []);
     warnings.push(`${message}; ${advice}${commands.length > 0 ? `: ${commands.join("; ")}` : ""}`);
   }
-  return warnings;
+  return [...warnings, ...upgradeWarnings(config, image)];
 }

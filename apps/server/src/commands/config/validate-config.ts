@@ -10,6 +10,7 @@ import type { NodeConfig } from "../../config/node-config.ts";
 import { REGISTRY_LISTENER } from "../../config/schema-registry.ts";
 import { drawSecret, readSecretFile } from "../../data-dir/secret-files.ts";
 import { generatedSecretPath, withGeneratedSecret } from "../../node/generated-secrets.ts";
+import { withInheritedAcls } from "../../node/inherited-acls.ts";
 import { shareOpenFiles } from "../../node/open-files.ts";
 import { logStartupWarnings } from "../../node/startup-warnings.ts";
 import { isOnlyNode, withControllerAddress } from "../../node/stored-peers.ts";
@@ -57,7 +58,7 @@ function problemsOfTopics({ topic = [] }: StartFlags): readonly string[] {
 async function validateStartup(config: NodeConfig): Promise<Findings> {
   try {
     const disk = makeNodeDisk(rejectWrites);
-    const addressed = await withControllerAddress(config, disk);
+    const addressed = await withControllerAddress(withInheritedAcls(config, disk), disk);
     const path = generatedSecretPath(addressed, disk);
     const secured = path === null ? addressed : withGeneratedSecret(addressed, readSecretFile(path) ?? drawSecret());
     return { problems: [], warnings: startupWarnings(secured) };

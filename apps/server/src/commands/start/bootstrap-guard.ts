@@ -2,7 +2,7 @@
  * Keeps `chronik start` from bootstrapping a cluster if something on this machine or in the backup shows that it
  * exists. The broker itself looks for the other nodes.
  */
-import { readdirSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { resolve } from "node:path";
 import { findBackupOf, withStore } from "@chronik/backup/node";
 import type { Logger } from "@chronik/broker";
@@ -60,7 +60,10 @@ export class BootstrapGuard {
     const isReachable = mayHaveUnlistedPeers(this.#config, this.#flags);
     const listening = { mayHaveUnlistedPeers: isReachable };
     if (!hasNoCluster(dataDir)) return listening;
-    const evidence = this.#withReceipts((receipts) => receipts.findEvidence()) ?? (await this.#findBackup());
+    // Deleting the directories of a trial cluster on one machine starts it over.
+    const ignoresPeers = voters.size > 1 && !isReachable && !existsSync(dataDir);
+    const evidence =
+      this.#withReceipts((receipts) => receipts.findEvidence({ ignoresPeers })) ?? (await this.#findBackup());
     if (evidence === null) return listening;
     const problem = `${dataDir} is empty, but ${evidence.text}`;
     const mayRejoin = voters.size > 1 || (evidence.hasPeers && isReachable && clusterId !== null);
@@ -112,7 +115,7 @@ export class BootstrapGuard {
     try {
       const location = await withStore(backup.location, (store, run) => run(findBackupOf(store, clusterId)));
       if (location === null) return null;
-      const remedy = "mount the node's disk, join its peers (--join), or run chronik restore";
+      const remedy = "mount the node's disk, join its peers (--join), run chronik restore, or use another cluster.id";
       return { text: `cluster ${clusterId} has a backup at ${location}; ${remedy}`, hasPeers: false };
     } catch (error) {
       const reason = (error as Error).message;

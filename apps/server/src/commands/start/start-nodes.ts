@@ -5,6 +5,7 @@ import { nodeDisk } from "@chronik/wal/node";
 import type { LoadedConfig } from "../../config/load.ts";
 import { openDataDir } from "../../data-dir/data-dir.ts";
 import { generatedSecretPath } from "../../node/generated-secrets.ts";
+import { withInheritedAcls } from "../../node/inherited-acls.ts";
 import { withRestrictedController } from "../../node/stored-peers.ts";
 import { type StartFlags, settingsOf } from "../flags.ts";
 import { EXIT_FLUSH_MS_MAX, exitOnServerError, exitWithError, loggerFor } from "../process-output.ts";
@@ -68,7 +69,7 @@ async function prepare(flags: StartFlags, loaded: LoadedConfig, logger: Logger):
     );
   }
   // The nodes receive explicit controller listeners, which they do not restrict.
-  const first = await withRestrictedController(config, nodeDisk);
+  const first = await withRestrictedController(withInheritedAcls(config, nodeDisk), nodeDisk);
   const layout = { first, isLogDirSet: setIn.has("log.dirs") };
   checkMachine(layout);
   const secretPath = generatedSecretPath(first, nodeDisk);
