@@ -5,12 +5,7 @@
  */
 import { type BrokerOptions, STANDARD_TOPIC_CONFIG } from "@chronik/broker";
 import { SeededRandom } from "@chronik/wal/testing";
-import type { Plan } from "./plan.ts";
-
-export interface DifferingFiles {
-  readonly omits: number;
-  readonly weakens: number;
-}
+import type { Knobs, Plan } from "./plan.ts";
 
 type Options = Partial<BrokerOptions> & Pick<BrokerOptions, "topicDefaults">;
 
@@ -25,7 +20,7 @@ export function withDifferingFiles(plan: Plan): Plan {
 }
 
 /** Returns the options with which a node restarts. */
-export function restartOptions(options: Options, node: number, files: DifferingFiles | undefined): Options {
+export function restartOptions(options: Options, node: number, files: Knobs["differingFiles"]): Options {
   if (node !== files?.omits && node !== files?.weakens) return options;
   SIMULATION: globalThis.chronikSometimes?.("a node restarts with another configuration than the others");
   const { acls: _, topicDefaults, ...others } = options;

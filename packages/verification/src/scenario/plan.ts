@@ -1,5 +1,4 @@
 import type { HandlerOptions, ShareFetchOptions } from "../client/index.ts";
-import type { DifferingFiles } from "./differing-files.ts";
 import type { FaultPlan } from "./fault-plan.ts";
 
 /** The topic that producers and consumers use. */
@@ -57,7 +56,7 @@ export interface Knobs {
   /** Whether nodes can see that a disk is filling up. By default, only a failed write shows it. */
   readonly reportsFreeSpace?: boolean;
   /** If set, these nodes restart with other settings than the rest. */
-  readonly differingFiles?: DifferingFiles;
+  readonly differingFiles?: { readonly omits: number; readonly weakens: number };
   /** If set, journals see at most this much free space, and keep their files small. */
   readonly journalFreeBytesMax?: number;
   /** If set, the clients' topic has these replication throttles until the faults end. */
