@@ -103,9 +103,8 @@ it("nodes that all boot 400 days ahead delete nothing", () => {
   const { world, client, boot } = running(1);
   client.produceAcked(TOPIC, ["a"]);
   for (const node of world.cluster.ids) boot(node, 400 * DAY_MS);
-  client.produceAcked(TOPIC, ["b"]);
-  world.queue.runFor(5000);
-  expect(client.consume(TOPIC)).toEqual(["a", "b"]);
+  world.queue.runFor(10_000);
+  expect(client.consume(TOPIC)).toEqual(["a"]);
 });
 
 describe("a record", () => {

@@ -51,6 +51,7 @@ it("is the wall clock once the node has run for the period, and unknown before",
 
 it("does not count a forward jump, however long it lasts", () => {
   const machine = new Machine();
+  machine.run(2 * WEEK_MS);
   const stampMs = machine.stamp();
   machine.run(DAY_MS);
   machine.wallMs += 400 * DAY_MS;
