@@ -72,6 +72,7 @@ export {
   MIN_ISR,
   type SettingValues,
   SHARED_SETTINGS,
+  SUPER_USERS,
   unsetValue,
 } from "./shared-settings.ts";
 export { isSuperseded, SUPERSEDED } from "./superseded-config.ts";

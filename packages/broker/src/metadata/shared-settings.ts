@@ -12,6 +12,7 @@ import {
   type SettingValues,
   SHARED_SETTINGS,
   type StartOptions,
+  SUPER_USERS,
   statedSettings,
   unsetValue,
 } from "../config/index.ts";
@@ -65,13 +66,22 @@ export function unsharedSettings(stated: SettingValues): SettingValues {
 export function settingsInEffect(image: MetadataImage, nodeId: NodeId, stated: SettingValues): SettingValues {
   if (!sharesSettings(image)) return unsharedSettings(stated);
   const shared = new Map(image.sharedSettings);
-  if (missingStatement(image, nodeId, stated) === null) return shared;
+  if (missingStatement(image, nodeId, stated) === null) return withOwnSuperUsers(shared, stated);
   // A node that was restarted with a longer retention must not delete anything before its statement is committed.
   for (const [name, { safer }] of SHARED_SETTINGS) {
     const own = stated.get(name);
     if (own !== undefined) shared.set(name, safer?.(shared.get(name) ?? unsetValue(name), own) ?? own);
   }
-  return shared;
+  return withOwnSuperUsers(shared, stated);
+}
+
+/**
+ * A node that lists super users keeps its list, and only the other nodes inherit. Otherwise a typo in one file would
+ * lock the operator out of all nodes, and restarting one node with a new super user would not end a lockout.
+ */
+function withOwnSuperUsers(shared: SettingValues, stated: SettingValues): SettingValues {
+  const own = stated.get(SUPER_USERS);
+  return own === undefined ? shared : new Map(shared).set(SUPER_USERS, own);
 }
 
 /**
@@ -79,11 +89,12 @@ export function settingsInEffect(image: MetadataImage, nodeId: NodeId, stated: S
  * Nodes that run the earlier release are left out, because their settings are unknown.
  */
 export function expectedSettings(image: MetadataImage, options: StartOptions): SettingValues {
+  const stated = statedSettings(options);
   const statements = [...new Set([...image.nodes.keys(), options.nodeId])]
     .sort((one, other) => one - other)
-    .map((nodeId) => (nodeId === options.nodeId ? statedSettings(options) : statementOf(image, nodeId)))
+    .map((nodeId) => (nodeId === options.nodeId ? stated : statementOf(image, nodeId)))
     .flatMap((statement) => statement ?? (sharesSettings(image) ? NONE : []));
-  return agreeOnSettings(image.sharedSettings ?? NONE, statements);
+  return withOwnSuperUsers(agreeOnSettings(image.sharedSettings ?? NONE, statements), stated);
 }
 
 /** Returns the minimum ISR of topics without a dynamic value, or undefined if each leader uses its own. */

@@ -88,6 +88,18 @@ it("the authorizer of one node protects all, until all turn it off", () => {
   expect(errors()).toEqual([0, 0, 0]);
 });
 
+it("one node's super users apply only there, so that a typo locks nobody out of the others", () => {
+  const acls = (user: string) => ({ acls: { superUsers: new Set([user]), allowsEveryoneWithoutAcl: false } });
+  const { client, restart, create } = setup(acls("User:ANONYMOUS"));
+  create("t", [1, 2, 3]);
+  const isAllowed = (node: number) =>
+    client.request(node, metadata, { topics: [{ name: "t" }] })!.topics[0]!.errorCode === errorCodes.NONE;
+  restart(2, {});
+  expect([1, 2, 3].map(isAllowed)).toEqual([true, true, true]);
+  restart(3, acls("User:Anonymous"));
+  expect([1, 3].map(isAllowed)).toEqual([true, false]);
+});
+
 it("an upgrade announces the new minimum ISR and the safest retention, and applies them when it is finalized", () => {
   let level: number = levels.LEVELS.recovery;
   vi.spyOn(levels, "FEATURE_LEVEL", "get").mockImplementation(() => level);
