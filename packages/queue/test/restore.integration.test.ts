@@ -226,7 +226,8 @@ test("a queue does not get the companions of an earlier queue of its name", asyn
   for (const topic of TOPICS) await deletionTimes(kafka, topic, 1);
   await openQueue("emails", { brokers: kafka.brokers }).add("waiting");
   await kafka.deleteTopic("emails");
-  const output = await succeed(kafka, "restore --topic emails --as emails-interim");
+  const [, last] = await deletionTimes(kafka, "emails", 2);
+  const output = await succeed(kafka, `restore --topic emails --at ${last} --as emails-interim`);
   expect(output.match(/restored topic .*/g)).toEqual(["restored topic emails-interim"]);
 });
 
