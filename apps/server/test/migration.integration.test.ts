@@ -66,7 +66,10 @@ it("the migration of three brokers ends with three voters and Kafka's redundancy
   const list = Object.entries(TOPICS).map(
     ([topic, { length }]) => `Topic: ${topic}\tPartitionCount: 1\tReplicationFactor: ${length}\tConfigs:\n`,
   );
-  writeFileSync(join(cwd, "topics.txt"), `All configs for topic orders are:\n  ${inherited}\n${list.join("")}`);
+  // Without a minimum of its own, a topic with one replica keeps the cluster unhealthy.
+  const solo = "Configs for topic 'solo' are min.insync.replicas=1";
+  const described = `All configs for topic orders are:\n  ${inherited}\n${solo}\n${list.join("")}`;
+  writeFileSync(join(cwd, "topics.txt"), described);
   const imported = await run(
     "import",
     ...[1, 2, 3].map(writeBroker),

@@ -67,7 +67,7 @@ export function adoptSize(source: KafkaSource, metadata: AdoptedMetadata, suppli
   if (unknown.length > 0) {
     notes.push(
       `${MIN_ISR} is unknown for ${listed(unknown.map(({ name }) => name))}, so the nodes' default applies; import ` +
-        `with --topic-configs, or run chronik configs set --cluster ${MIN_ISR}=2 afterwards`,
+        "with --topic-configs to keep Kafka's value",
     );
   }
   return notes;

@@ -45,7 +45,9 @@ export function readBrokerDefaults(path: string): ReadonlyMap<string, string> {
   if (/^-\d+$/.test(values.get("log.retention.ms") ?? "")) values.set("log.retention.ms", "-1");
   return new Map(
     [...CLEANUP_CONFIGS, "min.insync.replicas" as const].map((name) => {
-      const value = values.get(NODE_SYNONYMS[name]) ?? TOPIC_CONFIGS[name].default;
+      // Kafka's default minimum is lower than Chronik's.
+      const standard = name === "min.insync.replicas" ? "1" : TOPIC_CONFIGS[name].default;
+      const value = values.get(NODE_SYNONYMS[name]) ?? standard;
       const parsed = TOPIC_CONFIGS[name].parse(value);
       if (!parsed.ok) throw new UsageError(`${path}: ${NODE_SYNONYMS[name]}=${value} ${parsed.problem}`);
       return [name, value];
