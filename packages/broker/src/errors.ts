@@ -10,6 +10,8 @@ export type BrokerErrorCode =
   | "replaced"
   /** The node was permanently removed from the cluster. */
   | "removed"
+  /** A client listener has lost its authentication. See `BrokerOptions.openListeners`. */
+  | "openListener"
   /** See {@link ForgottenError}. */
   | "forgotten"
   /** The data directory is in use or belongs to another node. */

@@ -91,6 +91,7 @@ export {
 } from "./metadata/internal-topics.ts";
 export { LimitedLog } from "./metadata/limited-log.ts";
 export { firstLostOffset } from "./metadata/log-losses.ts";
+export { findOpenedListener } from "./metadata/open-listeners.ts";
 export { queueGroups } from "./metadata/queues.ts";
 export { scheduleSource, scheduleTarget } from "./metadata/schedule-topics.ts";
 export { schemaHistoryOf } from "./metadata/schema-ids.ts";

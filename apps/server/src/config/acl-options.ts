@@ -17,7 +17,7 @@ export function checkAcls(values: NodeConfigValues, parser: SettingsParser): voi
   const superUsers = values["super.users"] ?? [];
   const allowsEveryone = values["allow.everyone.if.no.acl.found"];
   if (!isOn) {
-    const message = "has no effect on clients: all operations are allowed until authorizer.class.name is set on a node";
+    const message = "has no effect unless authorizer.class.name is set, on this node or in the cluster's metadata";
     if (superUsers.length > 0) parser.warning("super.users", message);
     if (allowsEveryone) parser.warning("allow.everyone.if.no.acl.found", message);
     return;

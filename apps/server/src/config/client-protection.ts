@@ -55,6 +55,6 @@ function grantsEverything({ security }: ClientListenerConfig, { broker, inherite
   return !requiresCredentials(security) && (acls === undefined || acls.superUsers.has("User:ANONYMOUS"));
 }
 
-function requiresCredentials({ protocol, settings }: ListenerSecurity): boolean {
+export function requiresCredentials({ protocol, settings }: ListenerSecurity): boolean {
   return protocol.startsWith("SASL_") || (protocol === "SSL" && settings.get("ssl.client.auth") === "required");
 }

@@ -22,6 +22,7 @@ import { readClusterId } from "../data-dir/meta-properties.ts";
 import { type Access, ADMIN_LISTENER, resolveAccess } from "./access.ts";
 import { aclOptions, checkAcls } from "./acl-options.ts";
 import { type BackupConfig, resolveBackup } from "./backup.ts";
+import { requiresCredentials } from "./client-protection.ts";
 import { type ConnectionLimits, checkConnectionLimits, clientWindows, connectionLimits } from "./connection-limits.ts";
 import { variableOf } from "./environment.ts";
 import { type Identities, resolveIdentities } from "./identities.ts";
@@ -293,6 +294,9 @@ function assemble(
       .map(({ name, advertised }) => `${name}://${formatAddress(advertised)}`)
       .join(","),
   };
+  const openListeners = listeners.clientListeners.flatMap(({ name, security }) =>
+    requiresCredentials(security) ? [] : name,
+  );
   const adminPort =
     settings.has("chronik.admin.port") || !listeners.takesFreePorts ? values["chronik.admin.port"] : null;
   const voters = new Map(initialVoters.map(({ nodeId: id, host, port }) => [id, { host, port }]));
@@ -317,6 +321,7 @@ function assemble(
     connectionIdleMsMax: values["connections.max.idle.ms"],
     broker: brokerOptions(values, {
       ...identities,
+      ...((openListeners.length === 0 || !values["chronik.allow.anonymous"]) && { openListeners }),
       nodeId,
       dataFolder: dataDir,
       segmentMs,
@@ -355,7 +360,7 @@ function retentionOf(values: NodeConfigValues, settings: ReadonlyMap<NodeConfigN
 
 function brokerOptions(
   values: NodeConfigValues,
-  derived: Pick<BrokerOptions, "nodeId" | "dataFolder" | "voters" | "peering" | "nodeConfigs"> &
+  derived: Pick<BrokerOptions, "nodeId" | "dataFolder" | "voters" | "peering" | "nodeConfigs" | "openListeners"> &
     Identities & {
       segmentMs: number;
       retentionMs: number;

@@ -106,6 +106,10 @@ time, and a container that crashes while a bad change is stalled restarts with i
 - name: KAFKA_AUTHORIZER_CLASS_NAME
   value: ""
 {{- end }}
+{{- if and .Values.changeProtocolTo (not (include "chronik.sasl" .)) (not (hasKey $extra "chronik.allow.anonymous")) }}
+- name: KAFKA_CHRONIK_ALLOW_ANONYMOUS
+  value: "true"
+{{- end }}
 {{- $superUser := include "chronik.superUser" . }}
 {{- if and $superUser (not (hasKey $extra "super.users")) }}
 - name: KAFKA_SUPER_USERS

@@ -1,8 +1,16 @@
 import { principalListConfig } from "./acl-configs.ts";
 import { booleanConfig, choiceConfig, passwordConfig, stringConfig } from "./config-definition.ts";
 
-/** Authentication between nodes and access to the admin listener. */
+export const ALLOW_ANONYMOUS = "chronik.allow.anonymous";
+
+/** Authentication between nodes, and access to the listeners. */
 export const ACCESS_CONFIGS = {
+  [ALLOW_ANONYMOUS]: booleanConfig({
+    default: false,
+    doc:
+      "Whether the node may start with a client listener that needs no credentials, although all of its listeners " +
+      "required them at its last start or, for a new node, those of all other nodes do. It is needed for one start.",
+  }),
   "chronik.cluster.secret": passwordConfig({
     doc:
       "Shared secret that authenticates nodes and encrypts the traffic between them. Must have at least 16 " +

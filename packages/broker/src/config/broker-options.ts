@@ -201,6 +201,11 @@ export interface BrokerOptions {
   /** If null, 3. In a smaller cluster, a topic gains its remaining replicas as nodes join. */
   readonly replicationFactorDefault: number | null;
 
+  /**
+   * The names of the client listeners that need no credentials. If there are some, the node fails with `openListener`
+   * if it had none at its last start. Default: this is not checked.
+   */
+  readonly openListeners?: readonly string[];
   /** Enables authorization with the ACLs in the cluster metadata. Default: all requests are allowed. */
   readonly acls?: AclOptions;
 

@@ -1,6 +1,7 @@
 /** Configuration definitions. */
 
 export { ACCEPTED_RISKS, ACCEPTED_RISKS_CONFIG, type SettingRisk } from "./accepted-risks-config.ts";
+export { ALLOW_ANONYMOUS } from "./access-configs.ts";
 export { STANDARD_AUTHORIZER } from "./acl-configs.ts";
 export { AGREED_CONFIGS, UNCLEAN_ELECTIONS } from "./agreed-configs.ts";
 export { type AssignorName, DEFAULT_ASSIGNORS } from "./assignors-config.ts";
@@ -65,10 +66,17 @@ export { SCHEDULE_JOBS_MAX } from "./schedule-configs.ts";
 export { isSecurityConfig, securityNearMiss } from "./security-names.ts";
 export { shareGroupOptions } from "./share-group-options.ts";
 export { type ShareGroupSettings, shareGroupSettings } from "./share-group-settings.ts";
-export { ownValue, type StartOptions, statedSettings, withSharedSettings } from "./shared-options.ts";
+export {
+  ownValue,
+  REQUIRES_CREDENTIALS,
+  type StartOptions,
+  statedSettings,
+  withSharedSettings,
+} from "./shared-options.ts";
 export {
   AUTHORIZER,
   agreeOnSettings,
+  decidesForAllReplicas,
   MIN_ISR,
   type SettingValues,
   SHARED_SETTINGS,

@@ -16,6 +16,9 @@ import {
 /** The options that a node has before its data directory is opened. */
 export type StartOptions = Omit<BrokerOptions, "clusterId" | "incarnation" | "directoryId">;
 
+/** Part of the statement of a node whose client listeners all require credentials. It is not a shared setting. */
+export const REQUIRES_CREDENTIALS = "requires.credentials";
+
 type Members = Readonly<Record<string, unknown>>;
 
 /** Returns the values that the operator has set, or that differ from their defaults. */
@@ -26,6 +29,7 @@ export function statedSettings(options: StartOptions): SettingValues {
     const isSet = unitsOf(name).some((unit) => options.nodeConfigs.get(unit)?.source === "static");
     if (isSet || value !== unsetValue(name)) stated.set(name, value);
   }
+  if (options.openListeners?.length === 0) stated.set(REQUIRES_CREDENTIALS, "true");
   return stated;
 }
 

@@ -19,6 +19,7 @@ it.each([
   ["log.cleanup.policy", "compact", [null, null], "compact"],
   ["log.cleanup.policy", null, ["compact", "delete"], ""],
   ["log.cleanup.policy", "", ["compact", "compact"], "compact"],
+  ["log.cleanup.policy", "", [null, null], null],
   ["log.cleanup.policy", "compact,delete", [null], null],
   ["offsets.retention.minutes", null, ["60", null], null],
   ["offsets.retention.minutes", null, ["60", "120"], "120"],

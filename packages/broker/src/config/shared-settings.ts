@@ -78,6 +78,11 @@ export const SHARED_SETTINGS: ReadonlyMap<NodeConfigName, SharedSetting> = new M
   [ALLOW_EVERYONE, { option: null, safer: disabled, counts: (own) => Boolean(own.get(AUTHORIZER)) }],
 ]);
 
+/** Whether one node's weaker value could cost the whole cluster records. */
+export function decidesForAllReplicas(name: string): boolean {
+  return SHARED_SETTINGS.get(name as NodeConfigName)?.safer !== undefined;
+}
+
 /** Returns the value that a shared setting has if nothing sets it. */
 export function unsetValue(name: NodeConfigName): string {
   return NODE_CONFIGS[name].default ?? SHARED_SETTINGS.get(name)!.unset!;
@@ -99,7 +104,8 @@ export function agreeOnSettings(before: SettingValues, statements: readonly Sett
     const values = statements.filter(counts).map((statement) => statement.get(name));
     const stated = values.filter((value) => value !== undefined);
     if (stated.length === 0) {
-      if (safer !== undefined && safer(unset, current) !== unset) agreed.set(name, current);
+      // An empty cleanup policy is what remains of two different ones, and would never free any space.
+      if (safer !== undefined && current !== "" && safer(unset, current) !== unset) agreed.set(name, current);
     } else if (safer === undefined) agreed.set(name, stated.includes(current) ? current : stated[0]!);
     else {
       const safest = values.map((value) => value ?? current).reduce(safer);

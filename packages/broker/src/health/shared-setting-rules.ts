@@ -1,5 +1,13 @@
 /** Compares a node's own configuration with the values that the cluster uses, or will use after an upgrade. */
-import { MIN_ISR, ownValue, SHARED_SETTINGS, type StartOptions, statedSettings, unsetValue } from "../config/index.ts";
+import {
+  AUTHORIZER,
+  MIN_ISR,
+  ownValue,
+  SHARED_SETTINGS,
+  type StartOptions,
+  statedSettings,
+  unsetValue,
+} from "../config/index.ts";
 import { createFinding, type Finding } from "../finding.ts";
 import {
   ALL_NODES,
@@ -33,15 +41,16 @@ export function* checkSharedSettings(image: MetadataImage, options: StartOptions
     if (own === value) continue;
     const used = `the cluster uses ${setting(name, value)}`;
     if (stated.has(name)) {
-      yield overruled(`${used} instead of ${setting(name, own)}, because other nodes do not set that`, "set");
+      yield overruled(`${used} instead of ${setting(name, own)}, because other nodes do not set that`, name, "set");
     } else if (!others.some((nodeId) => statementOf(image, nodeId)?.has(name))) {
-      yield overruled(`${used}, which no node sets anymore`, "set it again, or set");
+      yield overruled(`${used}, which no node sets anymore`, name, "set it again, or set");
     }
   }
 }
 
-function overruled(message: string, action: string): Finding {
-  const advice = `${action} the value that you want in the configuration of every node`;
+function overruled(message: string, name: string, action: string): Finding {
+  const off = name === AUTHORIZER ? "; an empty value turns authorization off" : "";
+  const advice = `${action} the value that you want in the configuration of every node${off}`;
   return createFinding("overruledSetting", { isLocal: true, message, advice });
 }
 

@@ -69,6 +69,12 @@ export function healthSubsystem({ ports, options, config }: NodeContext, inputs:
       yield* checkPlaintextPeers(options, ports.clock.monotonicMs() - startedMs);
       for (const finding of checkSharedSettings(image(), options)) yield ofNode(finding, options.nodeId);
     },
+    // An inherited authorizer can keep the operator from asking for the findings.
+    whileServing() {
+      for (const { kind, message, advice } of checkSharedSettings(image(), options)) {
+        if (kind === "overruledSetting") ports.logger.info(`${message}; ${advice}`);
+      }
+    },
     whileOpen: (lifetime) => lifetime.keep(health),
   };
 }

@@ -1,5 +1,5 @@
 import { type BrokerOptions, STANDARD_TOPIC_CONFIG } from "@chronik/broker";
-import { createTopics, describeConfigs, errorCodes, metadata } from "@chronik/kafka-protocol";
+import { createTopics, describeConfigs, errorCodes, incrementalAlterConfigs, metadata } from "@chronik/kafka-protocol";
 import { describeHealth } from "@chronik/kafka-protocol/internal";
 import { afterEach, expect, it, vi } from "vitest";
 import * as levels from "../../../broker/src/metadata/feature-level.ts";
@@ -98,6 +98,24 @@ it("one node's super users apply only there, so that a typo locks nobody out of 
   expect([1, 2, 3].map(isAllowed)).toEqual([true, true, true]);
   restart(3, acls("User:Anonymous"));
   expect([1, 3].map(isAllowed)).toEqual([true, false]);
+});
+
+it("a node whose listener has lost its authentication does not start, unless that is intended", () => {
+  const { world, restart } = setup({ openListeners: ["PLAINTEXT"] });
+  restart(1, { openListeners: [] });
+  restart(2, { openListeners: ["PLAINTEXT"] });
+  expect(world.fatal).toEqual([]);
+  expect(() => restart(1, { openListeners: ["PLAINTEXT"] })).toThrow("not within");
+  expect(world.fatal[0]).toMatchObject({ code: "openListener" });
+  restart(1, {});
+  restart(1, { openListeners: ["PLAINTEXT"] });
+});
+
+it("a retention cannot be set dynamically for one node of several", () => {
+  const configs = [{ name: "log.retention.ms", configOperation: 0, value: "1" }];
+  const resources = [{ resourceType: 4, resourceName: "2", configs }];
+  const { responses } = setup({}).client.request(2, incrementalAlterConfigs, { resources, validateOnly: false })!;
+  expect(responses[0]).toMatchObject({ errorCode: errorCodes.INVALID_CONFIG });
 });
 
 it("an upgrade announces the new minimum ISR and the safest retention, and applies them when it is finalized", () => {

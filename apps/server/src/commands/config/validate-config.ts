@@ -17,7 +17,7 @@ import { isOnlyNode, withControllerAddress } from "../../node/stored-peers.ts";
 import { findTrustWarning } from "../../schema-registry/listener-trust.ts";
 import { configSourcesOf, type StartFlags } from "../flags.ts";
 import { topicsAtStart } from "../start/topics-at-start.ts";
-import { riskWarnings } from "./risk-warnings.ts";
+import { checkAgainstMetadata } from "./stored-checks.ts";
 
 export interface Validation {
   /** Undefined if the configuration cannot be parsed. */
@@ -35,11 +35,11 @@ export async function validateConfig(flags: StartFlags): Promise<Validation> {
   const { config, problems, warnings } = readConfig(configSourcesOf(flags));
   const security = config === undefined ? NOTHING : await validateSecurity(config);
   const startup = config === undefined ? NOTHING : await validateStartup(config);
-  const risks = config === undefined ? [] : riskWarnings(config, makeNodeDisk(rejectWrites));
+  const stored = config === undefined ? NOTHING : checkAgainstMetadata(config, makeNodeDisk(rejectWrites));
   return {
     config,
-    problems: [...problemsOfTopics(flags), ...problems, ...security.problems, ...startup.problems],
-    warnings: [...warnings, ...security.warnings, ...startup.warnings, ...risks],
+    problems: [...problemsOfTopics(flags), ...problems, ...security.problems, ...startup.problems, ...stored.problems],
+    warnings: [...warnings, ...security.warnings, ...startup.warnings, ...stored.warnings],
   };
 }
 

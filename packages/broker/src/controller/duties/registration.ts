@@ -89,6 +89,8 @@ export interface RegistrationOptions {
   readonly logger: Logger;
   /** Another process has registered as this node; this one must stop. Called at most once. */
   readonly onReplaced: (error: ReplacedError) => void;
+  /** Called before the process registers. If it returns false, the process never does, and must stop. */
+  readonly mayRegister?: () => boolean;
   /** Whether the quorum may still need this node's vote, including for its own removal. */
   readonly hasVote: () => boolean;
   /** The node was removed from the cluster; this process must stop. Called at most once. */
@@ -190,6 +192,7 @@ export class Registration {
       return;
     }
     if (this.#proposing || this.#retry !== null || this.#mustWait()) return;
+    if (this.#desired.kind === "in" && !own && this.#options.mayRegister?.() === false) return this.stop();
     const command = this.#missing(node, own);
     if (command === null) this.#fulfill();
     else this.#attempt(command);

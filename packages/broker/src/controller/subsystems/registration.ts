@@ -1,5 +1,5 @@
 import { MIN_ISR } from "../../config/index.ts";
-import { type MetadataLog, unsharedSettings } from "../../metadata/index.ts";
+import { findOpenedListener, type MetadataLog, unsharedSettings } from "../../metadata/index.ts";
 import type { NodeContext, Subsystem } from "../../subsystem/index.ts";
 import { DiskReport } from "../duties/disk-report.ts";
 import { Registration, type RegistrationOptions } from "../duties/registration.ts";
@@ -62,6 +62,11 @@ function makeRegistration(node: NodeContext, { metadata, quorum, memory, logs }:
     timers: ports.timers,
     logger: ports.logger,
     onReplaced: (error) => onFailure("replaced", error),
+    mayRegister() {
+      const problem = findOpenedListener(metadata.image, options);
+      if (problem !== null) onFailure("openListener", new Error(problem));
+      return problem === null;
+    },
     hasVote: () => quorum.hasVote(),
     onRemoved: () => reportRemoval(node),
   });

@@ -3,6 +3,7 @@ import { nearestName } from "@chronik/kafka-protocol/internal";
 import {
   AWAIT_REPLICAS,
   CORDONED_LOG_DIRS,
+  decidesForAllReplicas,
   dynamicNodeConfig,
   EXPECTED_SIZE,
   FEATURE_LEVEL_HOLD,
@@ -166,7 +167,7 @@ function validate(services: Services, command: AlterNodeConfigs): CommandResult 
 /**
  * A security setting either takes effect or is rejected. Other settings may be stored without effect, as tools expect.
  */
-function whyNameRejected({ ports }: Services, nodeId: number, name: string): CommandResult | null {
+function whyNameRejected({ ports, image }: Services, nodeId: number, name: string): CommandResult | null {
   const dynamic = dynamicNodeConfig(NODE_CONFIG_SYNONYMS.get(name) ?? name);
   if (dynamic === undefined || (dynamic.isKept && isSecurityConfig(name))) return notDynamic(name);
   if (name === CORDONED_LOG_DIRS && nodeId === ALL_NODES) return ofOneNode(name);
@@ -178,6 +179,10 @@ function whyNameRejected({ ports }: Services, nodeId: number, name: string): Com
   }
   if ([EXPECTED_SIZE, AWAIT_REPLICAS, SUPERSEDED].includes(name) && nodeId !== ALL_NODES) {
     return { error: errorCodes.INVALID_REQUEST, message: `${name} cannot be set for one node; set it for the cluster` };
+  }
+  if (nodeId !== ALL_NODES && image().nodes.size > 1 && decidesForAllReplicas(name)) {
+    const message = `${name} cannot be set for one node, because a leader applies it to all replicas; set it for the cluster or a topic`;
+    return { error: errorCodes.INVALID_CONFIG, message };
   }
   if (isDynamicListenerConfig(name)) {
     if (nodeId === ALL_NODES) return ofOneNode(name);

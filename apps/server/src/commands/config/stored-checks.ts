@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { lastPointOf } from "@chronik/backup";
-import { configurationRisks, EMPTY_IMAGE, storedImage } from "@chronik/broker/internal";
+import { configurationRisks, EMPTY_IMAGE, findOpenedListener, storedImage } from "@chronik/broker/internal";
 import { formatFinding } from "@chronik/client";
 import type { Disk } from "@chronik/wal";
 import type { NodeConfig } from "../../config/node-config.ts";
@@ -9,10 +9,10 @@ import { readClusterId } from "../../data-dir/meta-properties.ts";
 import { upgradeWarnings } from "./upgrade-warnings.ts";
 
 /**
- * Returns a warning for each setting that weakens the guarantees or that the cluster overrules, and for a backup that the
+ * Returns a problem if a listener has lost its authentication, and a warning for each setting that weakens the guarantees or that the cluster overrules, and for a backup that the
  * configuration turns off. The metadata in the data directory supplies the dynamic settings, the nodes and the topics.
  */
-export function riskWarnings(config: NodeConfig, disk: Disk): string[] {
+export function checkAgainstMetadata(config: NodeConfig, disk: Disk): Record<"problems" | "warnings", string[]> {
   const { broker: options, nodeCount, dataDir, backup } = config;
   const warnings: string[] = [];
   let image = EMPTY_IMAGE;
@@ -28,5 +28,6 @@ export function riskWarnings(config: NodeConfig, disk: Disk): string[] {
     const { message, advice, commands } = formatFinding(finding, []);
     warnings.push(`${message}; ${advice}${commands.length > 0 ? `: ${commands.join("; ")}` : ""}`);
   }
-  return [...warnings, ...upgradeWarnings(config, image)];
+  const opened = findOpenedListener(image, options);
+  return { problems: opened === null ? [] : [opened], warnings: [...warnings, ...upgradeWarnings(config, image)] };
 }
