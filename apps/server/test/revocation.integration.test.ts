@@ -9,6 +9,7 @@ import { join } from "node:path";
 import {
   Cluster,
   createToken,
+  deleteUser,
   listTokens,
   listUsers,
   PLAINTEXT,
@@ -144,4 +145,61 @@ it("the SCRAM users of Bitnami's variables follow them by the time that the node
   );
   await whileRunning({ KAFKA_CLIENT_USERS: "ada,cy", KAFKA_CLIENT_PASSWORDS: "changed,c" }, expectUsers);
   await whileRunning({}, expectUsers);
+});
+
+it("the PLAIN password of Bitnami's variables ends with the SCRAM password, also after a restart", async () => {
+  const cwd = temporaryDirectory();
+  const port = await findBasePort();
+  const env = {
+    KAFKA_CFG_LISTENER_SECURITY_PROTOCOL_MAP: CONFIGS["listener.security.protocol.map"],
+    KAFKA_CLIENT_USERS: "admin,ada,ben",
+    KAFKA_CLIENT_PASSWORDS: "one,a,b",
+  };
+  const start = async () => {
+    const node = new ChronikProcess(["start", "--port", String(port), "--admin-port", "0"], { cwd, env });
+    const stop = async () => {
+      node.signal("SIGTERM");
+      await node.exited();
+    };
+    onTestFinished(stop);
+    await node.prints("startup 7/7");
+    return stop;
+  };
+  const clients = () => ["admin:one", "ada:a", "ben:b"].map((login) => connect(port, login, "PLAIN"));
+  const served = (all: readonly Cluster[]) => Promise.all(all.map((client) => isServed(client)));
+
+  const stop = await start();
+  const open = clients();
+  expect(await served(open)).toEqual([true, true, true]);
+  expect(await upsertUser(open[0]!, "ada", { password: "changed" })).toBeNull();
+  expect(await deleteUser(open[0]!, "ben", SCRAM_MECHANISMS)).toBeNull();
+  expect(await served(open)).toEqual([true, false, false]);
+  await stop();
+
+  await start();
+  expect(await served(clients())).toEqual([true, false, false]);
+  expect(await upsertUser(connect(port, "admin:one"), "ada", { password: "a" })).toBeNull();
+  expect(await served(clients())).toEqual([true, true, false]);
+});
+
+it("chronik users fails if a user keeps another password in a JAAS setting", async () => {
+  const users = jaasOf('user_ada="a" user_ben="b"');
+  const configs = { ...CONFIGS, "sasl.enabled.mechanisms": "PLAIN,SCRAM-SHA-256", [JAAS]: users };
+  const kafka = await startNode({ memory: true, configs });
+  onTestFinished(() => kafka.close());
+  const env = {
+    CHRONIK_BOOTSTRAP_SERVER: `127.0.0.1:${kafka.port}`,
+    CHRONIK_SASL_USERNAME: "admin",
+    CHRONIK_SASL_PASSWORD: "one",
+  };
+  const run = async (args: string) => {
+    const command = new ChronikProcess(["users", ...args.split(" ")], { cwd: tmpdir(), env });
+    return `${await command.exited()} ${command.stderr}`;
+  };
+  const admin = connect(kafka.port, "admin:one");
+  for (const user of ["ada", "ben"]) expect(await upsertUser(admin, user, { password: "first" })).toBeNull();
+  expect(await run("update ada --password other")).toMatch(/^1 .*but the PLAIN password of user ada still works/s);
+  expect(await run("update ada --password a")).toMatch(/^0 /);
+  expect(await run("delete ada ben --yes")).toMatch(/^1 .*user ada still works.*user ben still works/s);
+  expect((await listUsers(admin)).map(({ user }) => user)).toEqual(["admin"]);
 });

@@ -262,6 +262,11 @@ export interface Hashing {
   hmac(hash: HashName, key: Uint8Array, message: Uint8Array): Uint8Array;
   /** Returns the digest of the bytes. */
   hash(hash: HashName, bytes: Uint8Array): Uint8Array;
+  /**
+   * Salts a password as SCRAM does (`Hi` in RFC 5802). Without this method, a user's PLAIN password is assumed to
+   * differ from its new SCRAM password.
+   */
+  saltPassword?(hash: HashName, password: string, salt: Uint8Array, iterations: number): Uint8Array;
 }
 
 /** A hash function that the {@link Hashing} port supports. */
@@ -534,6 +539,12 @@ export interface ListenerSettings {
    * tokens when one of them is changed or removed. Default: none.
    */
   plainPasswords?(user: string): readonly string[];
+  /**
+   * Disables the PLAIN passwords that match, and enables all others again.
+   *
+   * @internal
+   */
+  disablePlainPasswords?(matches: (user: string, password: string) => boolean): void;
 }
 
 /** Simulated time that passes for clients and their data, but not for the node itself. */

@@ -22,6 +22,9 @@ export function dynamicListenerSettings(guards: readonly ListenerGuard[], logger
   return {
     whyIneffective: (name) => whyIneffective(name, guards),
     plainPasswords: (user) => guards.flatMap(({ sasl }) => sasl?.plainPassword(user) ?? []),
+    disablePlainPasswords(matches) {
+      for (const { sasl } of guards) sasl?.disablePlainPasswords(matches);
+    },
     check(settings, done) {
       for (const [name, value] of settings) {
         const problem = prefixedConfig(name)?.type === "password" ? placeholderProblem(name, value) : undefined;

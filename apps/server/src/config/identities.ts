@@ -24,7 +24,9 @@ interface Context {
 export function resolveIdentities(values: NodeConfigValues, parser: SettingsParser, context: Context): Identities {
   const users = bootstrapUsersOf(values, parser, context);
   const management = userManagement(parser.originOf("chronik.bootstrap.users"));
-  const managed = users.flatMap(({ saltPassword, ...user }) => (saltPassword ? [{ ...user, saltPassword }] : []));
+  const managed = users.flatMap(({ saltPassword, hasPassword, ...user }) =>
+    saltPassword && hasPassword ? [{ ...user, saltPassword, hasPassword }] : [],
+  );
   const secretKey = values["delegation.token.secret.key"];
   return {
     ...(users.length > 0 && { bootstrapUsers: users }),

@@ -132,6 +132,7 @@ export interface ManagedUsers {
 export interface ManagedUser extends BootstrapUser {
   /** Returns the user's password with another salt. */
   saltPassword(salt: Uint8Array, iterations: number): Uint8Array;
+  hasPassword(password: string): boolean;
 }
 
 /**

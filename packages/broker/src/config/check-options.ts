@@ -105,7 +105,7 @@ const USER = {
 };
 const users = arrayOf(members<BootstrapUser>(USER));
 const managedUsers = members<ManagedUsers>({
-  users: arrayOf(members<ManagedUser>({ ...USER, saltPassword: checkFunction })),
+  users: arrayOf(members<ManagedUser>({ ...USER, saltPassword: checkFunction, hasPassword: checkFunction })),
   isComplete: checkBoolean,
 });
 

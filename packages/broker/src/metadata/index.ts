@@ -187,6 +187,7 @@ export {
   MECHANISM_NAMES,
   mechanismOf,
   readCredential,
+  replacementCount,
   SCRAM_ITERATIONS,
   SCRAM_MECHANISMS,
   scramChanges,

@@ -64,8 +64,9 @@ export function updateUserCommand(user: string, flags: UserFlags, output: Output
     const password = await readNewPassword(user, flags);
     const mechanisms = flags.mechanism === undefined ? mechanismsOf(found) : [flags.mechanism];
     const iterations = flags.iterations ?? Math.max(...found.credentials.map((each) => each.iterations));
-    await upsertUser(cluster, user, { password, mechanisms, iterations });
+    const remaining = await upsertUser(cluster, user, { password, mechanisms, iterations });
     const text = `changed the password of user ${user} (${mechanisms.join(", ")})`;
+    if (remaining !== null) throw new ClientError("REFUSED", `${text}, but ${remaining}`);
     printOutcome(output, flags, text, { user, mechanisms, result: "updated" });
     const unchanged = mechanismsOf(found).find((each) => !mechanisms.includes(each));
     if (unchanged !== undefined) note(`the previous password of user ${user} still works with ${unchanged}`);
@@ -87,11 +88,14 @@ export function deleteUsersCommand(names: readonly string[], flags: UserFlags, o
       }
       return { user, credentials };
     });
-    const apply = async () => {
-      for (const each of items) await deleteUser(cluster, each.user, mechanismsOf(each));
-    };
     const who = `${items.length === 1 ? "user" : "users"} ${items.map(({ user }) => user).join(", ")}`;
     const what = only === undefined ? who : `the ${only} credential of ${who}`;
+    const apply = async () => {
+      const results: (string | null)[] = [];
+      for (const each of items) results.push(await deleteUser(cluster, each.user, mechanismsOf(each)));
+      const remaining = results.filter((each) => each !== null).join("; and ");
+      if (remaining) throw new ClientError("REFUSED", `deleted the SCRAM credentials of ${who}, but ${remaining}`);
+    };
     return previewAndApply({ verb: "Delete", what, items, columns: COLUMNS, apply }, flags, output);
   });
 }

@@ -55,8 +55,12 @@ export async function listUsers(cluster: Cluster, from: Destination = "any"): Pr
   return users.sort((a, b) => (a.user < b.user ? -1 : 1));
 }
 
-/** Creates a user or replaces its password. Only the salted password is sent. */
-export async function upsertUser(cluster: Cluster, user: string, options: UserPassword): Promise<void> {
+/**
+ * Creates a user or replaces its password. Only the salted password is sent.
+ *
+ * @returns The broker's message if the user can still authenticate with another password, otherwise null.
+ */
+export async function upsertUser(cluster: Cluster, user: string, options: UserPassword): Promise<string | null> {
   const { password, mechanisms = SCRAM_MECHANISMS, iterations = SCRAM_ITERATIONS.min } = options;
   if (password === "") throw new ClientError("REFUSED", `user ${user}: the password is empty`);
   // The broker receives only a hash, so it cannot check this.
@@ -64,32 +68,46 @@ export async function upsertUser(cluster: Cluster, user: string, options: UserPa
     throw new ClientError("REFUSED", `user ${user}: the password ${UNRESOLVED_PLACEHOLDER}`);
   // Replacing the credential that this client uses closes its connections, so that must be its last request.
   const own = mechanisms.filter((mechanism) => cluster.authenticatesAs(user, mechanism));
+  let remaining: string | null = null;
   for (const mechanism of [...mechanisms.filter((each) => !own.includes(each)), ...own]) {
     const { name: hash, bytes } = SCRAM_HASHES[mechanism];
     const salt = randomBytes(SALT_BYTES);
     const saltedPassword = await promisify(pbkdf2)(password, salt, iterations, bytes, hash);
     const upsertion = { name: user, mechanism: codeOf(mechanism), iterations, salt, saltedPassword };
-    await alterCredential(cluster, user, { deletions: [], upsertions: [upsertion] });
+    remaining = (await alterCredential(cluster, user, { deletions: [], upsertions: [upsertion] })) ?? remaining;
   }
   if (own.length === 0) await awaitCredentials(cluster, user, mechanisms, true);
+  return remaining;
 }
 
-/** Deletes credentials of a user, each of which must exist. A user without credentials no longer exists. */
-export async function deleteUser(cluster: Cluster, user: string, mechanisms: readonly ScramMechanism[]): Promise<void> {
+/**
+ * Deletes credentials of a user, each of which must exist. A user without credentials no longer exists.
+ *
+ * @returns The broker's message if the deleted user can still authenticate, otherwise null.
+ */
+export async function deleteUser(
+  cluster: Cluster,
+  user: string,
+  mechanisms: readonly ScramMechanism[],
+): Promise<string | null> {
+  let remaining: string | null = null;
   for (const mechanism of mechanisms) {
-    await alterCredential(cluster, user, { deletions: [{ name: user, mechanism: codeOf(mechanism) }], upsertions: [] });
+    const deletions = [{ name: user, mechanism: codeOf(mechanism) }];
+    remaining = await alterCredential(cluster, user, { deletions, upsertions: [] });
   }
   await awaitCredentials(cluster, user, mechanisms, false);
+  return remaining;
 }
 
-/** Brokers reject a request that changes two credentials of one user. */
+/** Returns the message of a successful result. Brokers reject a request that changes two credentials of one user. */
 async function alterCredential(
   cluster: Cluster,
   user: string,
   change: RequestInputOf<typeof alterUserScramCredentials>,
-): Promise<void> {
+): Promise<string | null> {
   const { results } = await cluster.request("any", alterUserScramCredentials, change);
   cluster.checkResponse(alterUserScramCredentials, `user ${user}`, results[0]!);
+  return results[0]!.errorMessage || null;
 }
 
 function awaitCredentials(

@@ -17,6 +17,8 @@ const KNOWN = ["name", "password", "saltedpassword", "salt", "iterations"];
 export interface ParsedUser extends BootstrapUser {
   /** Returns the password with another salt. Absent if only a salted password was given. */
   readonly saltPassword?: (salt: Uint8Array, iterations: number) => Uint8Array;
+  /** Compares the password with another configured one, not in constant time. Absent like `saltPassword`. */
+  readonly hasPassword?: (password: string) => boolean;
 }
 
 /**
@@ -76,7 +78,7 @@ function saltedPassword(
   parts: ReadonlyMap<string, string>,
   mechanism: ScramMechanism,
   iterations: number,
-): Pick<ParsedUser, "salt" | "saltedPassword" | "saltPassword"> | string {
+): Pick<ParsedUser, "salt" | "saltedPassword" | "saltPassword" | "hasPassword"> | string {
   const hash = SCRAM_HASHES[mechanism];
   const given = parts.get("salt");
   const salt = given === undefined ? randomBytes(SALT_BYTES) : fromBase64(given);
@@ -86,7 +88,12 @@ function saltedPassword(
   if (password) {
     const saltPassword = (other: Uint8Array, count: number) =>
       pbkdf2Sync(password, other, count, hash.bytes, hash.name);
-    return { salt, saltedPassword: saltPassword(salt, iterations), saltPassword };
+    return {
+      salt,
+      saltedPassword: saltPassword(salt, iterations),
+      saltPassword,
+      hasPassword: (other) => other === password,
+    };
   }
   const salted = parts.get("saltedpassword");
   if (!salted) return "has no password";

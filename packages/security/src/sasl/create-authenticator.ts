@@ -29,6 +29,8 @@ export interface DynamicAuthenticator extends SaslProvider {
   plainVersion(user: string): number | undefined;
   /** Undefined if there is no such PLAIN user. */
   plainPassword(user: string): string | undefined;
+  /** Disables the PLAIN passwords that match, and enables all others again. */
+  disablePlainPasswords(matches: (user: string, password: string) => boolean): void;
 }
 
 const PLAIN = "PLAIN";
@@ -73,6 +75,7 @@ export function createAuthenticator(
     mechanisms: names,
     plainVersion: (user) => passwords.of(user)?.version,
     plainPassword: (user) => passwords.of(user)?.password,
+    disablePlainPasswords: (matches) => passwords.disable(matches),
     begin: (mechanism, credentials) => mechanisms.get(mechanism)!.begin(credentials),
     requestBytesMax: all.number("sasl.server.max.receive.size", 512 * 1024),
     failureDelayMs: all.number("connection.failed.authentication.delay.ms", 100),

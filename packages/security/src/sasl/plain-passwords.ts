@@ -7,6 +7,8 @@ export interface PlainPassword {
 /** The PLAIN users of a listener, which can change at runtime. */
 export class PlainPasswords {
   #users: ReadonlyMap<string, PlainPassword> = new Map();
+  #configured: ReadonlyMap<string, string> = new Map();
+  #isDisabled = (_user: string, _password: string) => false;
   #lastVersion = 0;
 
   /** Returns the same object for as long as the password stays the same, or undefined if there is no such user. */
@@ -16,12 +18,20 @@ export class PlainPasswords {
 
   /** @param passwords All users, by name. */
   update(passwords: ReadonlyMap<string, string>): void {
+    this.#configured = passwords;
     const version = ++this.#lastVersion;
+    const enabled = [...passwords].filter(([user, password]) => !this.#isDisabled(user, password));
     this.#users = new Map(
-      Array.from(passwords, ([user, password]) => {
+      enabled.map(([user, password]) => {
         const before = this.#users.get(user);
         return [user, before?.password === password ? before : { password, version }];
       }),
     );
+  }
+
+  /** Treats the users that match as removed, also after later updates. Replaces the previous condition. */
+  disable(matches: (user: string, password: string) => boolean): void {
+    this.#isDisabled = matches;
+    this.update(this.#configured);
   }
 }

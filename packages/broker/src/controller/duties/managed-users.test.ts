@@ -25,7 +25,8 @@ let salts = 0;
 function userOf(name: string, password: string): ManagedUser {
   const saltPassword = (salt: Uint8Array) => nodeHashing.hmac("sha256", salt, new TextEncoder().encode(password));
   const salt = new TextEncoder().encode(String(salts++));
-  return { name, mechanism: MECHANISM, iterations: 4096, salt, saltedPassword: saltPassword(salt), saltPassword };
+  const secret = { salt, saltedPassword: saltPassword(salt), saltPassword };
+  return { name, mechanism: MECHANISM, iterations: 4096, ...secret, hasPassword: (other) => other === password };
 }
 
 function settle(): void {
@@ -66,6 +67,16 @@ function passwords(): Variables {
     })!;
   };
   return Object.fromEntries([...scramUsers(metadata.image)].map((name) => [name, passwordOf(name)]));
+}
+
+/** Returns the users whose PLAIN password a node with these variables disables. */
+function superseded(variables: Variables): string[] {
+  const managed = {
+    users: Object.entries(variables).map(([name, password]) => userOf(name, password)),
+    isComplete: true,
+  };
+  const planner = new ManagedUsersPlanner({ nodeId: 1, managed, hashing: nodeHashing, logger });
+  return planner.supersededUsers(metadata.image).map(({ name }) => name);
 }
 
 beforeEach(() => {
@@ -153,4 +164,27 @@ it("writes nothing before the upgrade is finalized, or if no node has variables"
   setLevel(featureLevel);
   settle();
   expect(passwords()).toEqual({ ...FIRST, cy: "c" });
+});
+
+it.each([
+  ["before", []],
+  ["after", NODES],
+])("supersedes the password of a user that is changed or deleted %s the nodes have agreed on it", (_when, nodeIds) => {
+  restart(nodeIds, FIRST);
+  expect(superseded({ ...FIRST, cy: "c" })).toEqual([]);
+  set("ada", "x");
+  set("ben", null);
+  expect(superseded(FIRST)).toEqual(["ada", "ben"]);
+  expect(superseded({ ada: "y", ben: "y" })).toEqual(["ada", "ben"]);
+  set("ada", "a");
+  expect(superseded(FIRST)).toEqual(["ben"]);
+});
+
+it("does not supersede a new password while the nodes are restarted with it", () => {
+  restart(NODES, FIRST);
+  const next = { ...FIRST, ada: "y" };
+  for (const nodeId of NODES) {
+    restart([nodeId], next);
+    expect(superseded(next)).toEqual([]);
+  }
 });

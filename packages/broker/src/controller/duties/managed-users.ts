@@ -9,6 +9,7 @@
  *   has none. A stale node thus delays a change, but cannot undo one or lock anyone out.
  * - Only a change of the configuration is applied. What an operator does with `chronik users` lasts until the next one.
  * - A user that was created or deleted by other means is left alone.
+ * - The configured password also works with PLAIN, but not once an operator has deleted the user or given it another.
  */
 import { nextTurn, type Task } from "@chronik/wal/internal";
 import type { ManagedUser, ManagedUsers } from "../../config/index.ts";
@@ -21,6 +22,7 @@ import {
   type MetadataImage,
   readCredential,
   recordAgreement,
+  replacementCount,
   scramCredentialFrom,
   stateUsers,
   storedForm,
@@ -81,6 +83,27 @@ export class ManagedUsersPlanner implements AccessPlanner {
       }
     };
     return { changes: withTokenRemovals(image, changes), onCommitted };
+  }
+
+  /**
+   * Returns the configured users whose SCRAM user was deleted or has another password.
+   *
+   * A credential that is still the agreed one does not count. It differs only while the nodes are restarted with a new
+   * password, and until the last one is, PLAIN clients could use neither password on the nodes that have the new one.
+   */
+  supersededUsers(image: MetadataImage): readonly ManagedUser[] {
+    const isReplaced = ([name]: readonly [string, ManagedUser]) => {
+      const current = image.access.scramCredentials.get(name)!;
+      return current !== userAgreement(image, name)?.credential && !this.#matches(name, current);
+    };
+    return [...Map.groupBy(this.#users, ([, user]) => user.name)].flatMap(([user, entries]) => {
+      const existing = entries.filter(([name]) => image.access.scramCredentials.has(name));
+      const isSuperseded =
+        existing.length > 0
+          ? existing.some(isReplaced)
+          : deletionCount(image, user) + replacementCount(image, user) > 0;
+      return isSuperseded ? entries.map(([, each]) => each) : [];
+    });
   }
 
   #reconcile(image: MetadataImage, name: string, statements: readonly (UserStatement | undefined)[]): AccessChange[] {

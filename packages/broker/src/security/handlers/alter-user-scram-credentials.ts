@@ -2,8 +2,10 @@ import { alterUserScramCredentials, errorCodes, type RequestOf, type ResponseInp
 import type { CommandResult, MetadataImage } from "../../metadata/index.ts";
 import {
   LEVELS,
+  MECHANISM_NAMES,
   mechanismOf,
   SCRAM_ITERATIONS,
+  SCRAM_MECHANISMS,
   scramChanges,
   scramCredential,
   scramCredentialFrom,
@@ -30,7 +32,8 @@ const TIMEOUT_MS = 10_000;
  * Behavior: each user's change succeeds or fails separately. The client sends a salted password; the stored keys can
  * verify the password but cannot replace it. If a request names a user twice, even for different mechanisms, nothing
  * changes for that user. Deleting a user's last credential deletes the user. Unlike in Kafka, replacing or deleting a
- * credential closes its connections, and removes the user's delegation tokens.
+ * credential closes its connections, and removes the user's delegation tokens. If the user can still authenticate with
+ * a PLAIN password of this node, the result has no error code, but a message that says so.
  *
  * Version notes: there is one version.
  */
@@ -46,7 +49,11 @@ export function alterUserScramCredentialsHandler(
       const mechanism = mechanismOf(first!.mechanism)!;
       const credential = isUpsertion(first!) ? scramCredentialFrom(hashing, mechanism, first) : null;
       const changes = scramChanges(mechanism, first!.name, credential);
-      propose({ kind: "alterAccess", changes: withTokenRemovals(services.image(), changes) }, done);
+      const existed = scramCredential(services.image(), mechanism, first!.name) !== undefined;
+      propose({ kind: "alterAccess", changes: withTokenRemovals(services.image(), changes) }, (result) => {
+        const remains = result.error === errorCodes.NONE && existed && keepsPlainPassword(services, hashing, first!);
+        done(remains ? { ...result, message: plainPasswordMessage(services, first!) } : result);
+      });
     };
     const users = [...byUser([...deletions, ...upsertions])];
     mapThrottled(
@@ -58,6 +65,28 @@ export function alterUserScramCredentialsHandler(
       (results) => respond({ results }),
     );
   });
+}
+
+function hasCredential(image: MetadataImage, user: string): boolean {
+  return MECHANISM_NAMES.some((mechanism) => scramCredential(image, mechanism, user) !== undefined);
+}
+
+/** Whether a user that was just deleted has a PLAIN password, or one that was just changed has a different one. */
+function keepsPlainPassword({ ports, image }: Services, hashing: Hashing, alteration: Alteration): boolean {
+  const passwords = new Set(ports.listenerSettings?.plainPasswords?.(alteration.name));
+  if (!isUpsertion(alteration)) return passwords.size > 0 && !hasCredential(image(), alteration.name);
+  const { mechanism, salt, iterations, saltedPassword } = alteration;
+  const { hash } = SCRAM_MECHANISMS[mechanismOf(mechanism)!];
+  return [...passwords].some(
+    (password) => hashing.saltPassword?.(hash, password, salt, iterations).join() !== saltedPassword.join(),
+  );
+}
+
+function plainPasswordMessage({ options }: Services, { name }: Alteration): string {
+  return (
+    `the PLAIN password of user ${name} still works on node ${options.nodeId}; ` +
+    `change or remove user_${name} in the JAAS configuration of every node`
+  );
 }
 
 function byUser(alterations: readonly Alteration[]): ReadonlyMap<string, readonly Alteration[]> {

@@ -34,5 +34,6 @@ export async function removeUser({ cluster, body, username }: ApiRequest): Promi
   const found = (await listUsers(cluster)).find((each) => each.user === user);
   if (found === undefined) throw new RequestError(404, `there is no user ${user}`);
   const mechanisms = found.credentials.map(({ mechanism }) => mechanism);
-  await deleteUser(cluster, user, mechanisms);
+  const remaining = await deleteUser(cluster, user, mechanisms);
+  if (remaining !== null) throw new RequestError(409, `deleted the SCRAM credentials, but ${remaining}`);
 }
