@@ -1,6 +1,8 @@
 import {
   alterShareGroupOffsets,
+  createDelegationToken,
   deleteShareGroupOffsets,
+  describeDelegationToken,
   describeShareGroupOffsets,
   shareAcknowledge,
   shareFetch,
@@ -37,6 +39,8 @@ export const ELEMENT_LIMITS: ReadonlyMap<number, number> = new Map([
   [describeShareGroupOffsets.key, 100_000],
   [alterShareGroupOffsets.key, 100_000],
   [deleteShareGroupOffsets.key, 100_000],
+  [createDelegationToken.key, 10_000],
+  [describeDelegationToken.key, 100_000],
   [describeQueue.key, 100_000],
   [describeOffsetGaps.key, 100_000],
   // A rebalance checks its whole plan at once. This fits 100,000 topics of one partition with eight replicas.

@@ -2,13 +2,12 @@ import { describe, expect, it } from "vitest";
 import { call } from "../../coordinator/testing/handler-call.ts";
 import { PersistentMap } from "../../metadata/persistent-map.ts";
 import type { Authorizer, BrokerPorts, ResourceOperation, ResourceType } from "../../ports.ts";
-import type { Handler } from "../../requests/dispatch/handler.ts";
 import type { Services } from "../../requests/dispatch/services.ts";
 import { RecordingLogger } from "../../testing/recording-connection.ts";
 import { AclAuthorizer } from "./acl-authorizer.ts";
 import { type Acl, OPERATION, PATTERN, PERMISSION, RESOURCE_TYPE, writeAcl } from "./acls.ts";
 import { authorized } from "./authorized.ts";
-import type { Case } from "./testing/case.ts";
+import { type Case, stubHandler } from "./testing/case.ts";
 import { CLUSTER_CASES } from "./testing/cluster-cases.ts";
 import { CONFIG_CASES } from "./testing/config-cases.ts";
 import { DenyingNode } from "./testing/denying-node.ts";
@@ -62,15 +61,10 @@ function prefixed(acl: Acl): Acl {
 }
 
 /** Returns what reaches the handler and what the client receives. */
-function outcome({ api, version = api.versionMax, request, handlerResponse }: Case, authorizer: Authorizer) {
+function outcome(one: Case, authorizer: Authorizer) {
+  const { api, version = api.versionMax, request } = one;
   const requests: unknown[] = [];
-  const handler: Handler = {
-    api,
-    handle(body, _context, respond) {
-      requests.push(body);
-      respond(handlerResponse ?? {});
-    },
-  };
+  const handler = stubHandler(one, requests);
   const clock = { monotonicMs: () => 0, nowMs: () => 0 };
   const ports = { authorizer, clock, logger: new RecordingLogger() } as Partial<BrokerPorts>;
   const services = { ports, image: () => metadata.image, options: { autoCreateTopics: true } };

@@ -2,12 +2,11 @@ import type { AnyApi, RequestInputOf } from "@chronik/kafka-protocol";
 import { describe, expect, it } from "vitest";
 import { call } from "../../coordinator/testing/handler-call.ts";
 import type { BrokerPorts } from "../../ports.ts";
-import type { Handler } from "../../requests/dispatch/handler.ts";
 import type { Services } from "../../requests/dispatch/services.ts";
 import { RecordingLogger } from "../../testing/recording-connection.ts";
 import { authorized } from "./authorized.ts";
 import { RULES } from "./rules.ts";
-import { SECRET_ID } from "./testing/case.ts";
+import { SECRET_ID, stubHandler } from "./testing/case.ts";
 import { CLUSTER_CASES } from "./testing/cluster-cases.ts";
 import { CONFIG_CASES } from "./testing/config-cases.ts";
 import { DenyingNode } from "./testing/denying-node.ts";
@@ -42,16 +41,11 @@ it("each API has a rule, and each rule has a test case", () => {
 });
 
 describe("the handler gets the allowed items, and the client gets Kafka's errors for the rest", () => {
-  it.each(cases)("$title", ({ api, version, request, handled, handlerResponse, response: expected, ...one }) => {
+  it.each(cases)("$title", (one) => {
+    const { api, version, request, handled, response: expected } = one;
     world.denied = one.denied;
     const requests: unknown[] = [];
-    const handler: Handler = {
-      api,
-      handle(body, _context, respond) {
-        requests.push(body);
-        respond(handlerResponse ?? {});
-      },
-    };
+    const handler = stubHandler(one, requests);
     const services = {
       ports: {
         authorizer,

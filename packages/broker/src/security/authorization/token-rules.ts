@@ -6,8 +6,8 @@ import {
   renewDelegationToken,
 } from "@chronik/kafka-protocol";
 import { ownerOf, tokenErrorResponse } from "../handlers/create-delegation-token.ts";
-import { isOwnerOrRenewer, mayRequestTokens, textOf } from "../handlers/delegation-tokens.ts";
-import type { DescribedToken } from "../handlers/describe-delegation-token.ts";
+import { isOwnerOrRenewer, mayRequestTokens } from "../handlers/delegation-tokens.ts";
+import type { TokenListing } from "../handlers/describe-delegation-token.ts";
 import { open, type Rule } from "./rule.ts";
 
 const createRule: Rule<typeof createDelegationToken> = {
@@ -22,25 +22,22 @@ const createRule: Rule<typeof createDelegationToken> = {
   },
 };
 
-/** Rules for delegation token requests. The handlers check token ownership. */
-export const TOKEN_RULES = [
-  createRule,
-  open(renewDelegationToken),
-  open(expireDelegationToken),
-  open(describeDelegationToken, ({ tokens = [], ...response }, rights) => ({
-    ...response,
-    tokens: tokens.filter(({ tokenId = "", renewers = [], requester, ...principal }: DescribedToken) => {
-      const owner = textOf(principal);
-      const token = {
-        owner,
-        renewers: renewers.map((one) => textOf({ principalType: "", principalName: "", ...one })),
-      };
-      return (
-        requester === rights.context.principal ||
-        isOwnerOrRenewer(token, rights.context.principal) ||
+/** The handler applies the filter, because it spreads the tokens over event loop turns. */
+const describeRule: Rule<typeof describeDelegationToken> = {
+  api: describeDelegationToken,
+  authorize(request, rights) {
+    const { principal } = rights.context;
+    const listing: TokenListing = {
+      ...request,
+      maySee: (tokenId, token) =>
+        token.requester === principal ||
+        isOwnerOrRenewer(token, principal) ||
         rights.may("describe", "delegationToken", tokenId) ||
-        rights.may("describeTokens", "user", owner)
-      );
-    }),
-  })),
-] as const;
+        rights.may("describeTokens", "user", token.owner),
+    };
+    return { request: listing };
+  },
+};
+
+/** Rules for delegation token requests. The handlers check token ownership. */
+export const TOKEN_RULES = [createRule, open(renewDelegationToken), open(expireDelegationToken), describeRule] as const;

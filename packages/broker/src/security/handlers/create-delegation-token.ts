@@ -18,6 +18,9 @@ type Response = ResponseInputOf<typeof createDelegationToken>;
 const TOKENS_MAX = 10_000;
 /** Maximum stored size of a token, including its renewers. */
 const TOKEN_LENGTH_MAX = 4096;
+/** A listing of all tokens is encoded in one event loop turn, and their renewers would be most of it. */
+const RENEWERS_MAX = 10;
+const RENEWERS_LENGTH_MAX = 1000;
 
 /**
  * CreateDelegationToken (key 38, KIP-48).
@@ -68,6 +71,9 @@ export function tokenErrorResponse(request: Request, context: RequestContext, er
 function validate(tokens: DelegationTokens, { renewers }: Request, context: RequestContext): number {
   if (!mayRequestTokens(context)) return errorCodes.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED;
   if (renewers.some(({ principalType }) => principalType !== USER)) return errorCodes.INVALID_PRINCIPAL_TYPE;
+  if (renewers.length > RENEWERS_MAX || renewers.map(textOf).join("").length > RENEWERS_LENGTH_MAX) {
+    return errorCodes.POLICY_VIOLATION;
+  }
   return tokens.whyNotChanged();
 }
 

@@ -12,6 +12,7 @@ import {
 } from "@chronik/kafka-protocol";
 import { beforeEach, describe, expect, it } from "vitest";
 import { credentialsOf } from "../../metadata/credentials.ts";
+import { issueToken } from "../../metadata/delegation-tokens.ts";
 import { tokenPasswords } from "../../metadata/token-passwords.ts";
 import { nodeHashing } from "../../nodejs/node-hashing.ts";
 import type { Authorizer, RequestContext } from "../../ports.ts";
@@ -28,8 +29,13 @@ const delegationTokens = {
 
 /** Allowed actions, as `principal operation type name`. */
 let allowed: string[] = [];
+/** The principal of each permission check on a token. */
+let checks: string[] = [];
 const authorizer: Authorizer = {
-  allows: ({ principal }, operation, type, name) => allowed.includes(`${principal} ${operation} ${type} ${name}`),
+  allows({ principal }, operation, type, name) {
+    if (type === "delegationToken") checks.push(principal);
+    return allowed.includes(`${principal} ${operation} ${type} ${name}`);
+  },
   allowsAny: () => false,
 };
 
@@ -37,6 +43,7 @@ let sim: SimNode;
 
 beforeEach(() => {
   allowed = [];
+  checks = [];
   sim = new SimNode({ seed: 3, options: { delegationTokens }, ports: { authorizer } });
   sim.start();
 });
@@ -200,6 +207,10 @@ describe("rejects", () => {
 
   it("non-user renewers, too many renewers, and invalid passwords", () => {
     const crowd = Array.from({ length: 500 }, (_, index) => user(`renewer-${index}`));
+    expect(create(alice, { renewers: crowd.slice(0, 10) }).errorCode).toBe(errorCodes.NONE);
+    for (const renewers of [crowd.slice(0, 11), [user("x".repeat(1000))]]) {
+      expect(create(alice, { renewers }).errorCode).toBe(errorCodes.POLICY_VIOLATION);
+    }
     expect(create(alice, { renewers: crowd })).toMatchObject({ errorCode: errorCodes.POLICY_VIOLATION });
     expect(create(alice, { renewers: [{ principalType: "Group", principalName: "g" }] })).toMatchObject({
       errorCode: errorCodes.INVALID_PRINCIPAL_TYPE,
@@ -250,5 +261,61 @@ describe("a token that one user requests for another", () => {
     expect(secretOf(tokenId)).toBeUndefined();
     expect(secretOf(unrelated.tokenId)).toBeDefined();
     expect(secretOf(create(bob, forAlice).tokenId)).toBeDefined();
+  });
+});
+
+describe("a listing of many tokens", () => {
+  const COUNT = 1000;
+  let responded: string[];
+
+  beforeEach(() => {
+    responded = [];
+    const token = { owner: "User:alice", requester: "User:alice", renewers: [], issuedAtMs: 0 };
+    const times = { maxMs: Number.MAX_SAFE_INTEGER, expiresAtMs: Number.MAX_SAFE_INTEGER };
+    const changes = Array.from({ length: COUNT }, (_, at) => issueToken(`t${at}`, { ...token, ...times })).flat();
+    let isApplied = false;
+    inspectNode(sim.node)!.metadata.propose({ kind: "alterAccess", changes }, { timeoutMs: 1000 }, () => {
+      isApplied = true;
+    });
+    sim.until(() => isApplied);
+  });
+
+  function list(name: string, client: Client = {}): void {
+    const context = { apiVersion: 3, principal: `User:${name}`, ...client } as RequestContext;
+    inspectNode(sim.node)!
+      .handlers.get(describeDelegationToken.key)!
+      .handle({ owners: null } as never, context, () => responded.push(name));
+  }
+
+  it("takes a bounded share of each turn and runs alone, however many clients request one", () => {
+    const names = ["bob", "carol", "dan"];
+    for (const name of names) list(name);
+    const perTurn: number[] = [];
+    let counted = 0;
+    const count = () => {
+      perTurn.push(checks.length - counted);
+      counted = checks.length;
+      if (responded.length < names.length) sim.scheduler.defer(count);
+    };
+    count();
+    sim.until(() => responded.length === names.length && counted === checks.length);
+    expect(Math.max(...perTurn)).toBe(300);
+    expect(checks).toEqual(names.flatMap((name) => new Array(COUNT).fill(`User:${name}`)));
+  });
+
+  it("waits for response memory without delaying others, and is skipped after a disconnect", () => {
+    const waiters: (() => void)[] = [];
+    const connection = { isOver: false, atEnd: new Set<never>() };
+    list("bob");
+    list("carol", { responseMemory: { bytesMax: 0, turnBytesMax: 1, wait: (proceed) => waiters.push(proceed) } });
+    list("dan", { connection });
+    list("erin");
+    connection.isOver = true;
+    sim.until(() => responded.includes("erin"));
+    expect(responded).toEqual(["bob", "erin"]);
+    sim.advance(1);
+    waiters.pop()!();
+    sim.until(() => responded.includes("carol"));
+    expect(checks).toHaveLength(3 * COUNT);
   });
 });

@@ -1,4 +1,5 @@
 import { type AnyApi, errorCodes, type RequestInputOf, type ResponseInputOf } from "@chronik/kafka-protocol";
+import type { Handler } from "../../../requests/index.ts";
 
 /** A request from a client that lacks some permissions. */
 export interface Case<Api extends AnyApi = AnyApi> {
@@ -10,13 +11,27 @@ export interface Case<Api extends AnyApi = AnyApi> {
   readonly request: RequestInputOf<Api>;
   /** The request that reaches the handler. Default: the handler is not called. */
   readonly handled?: RequestInputOf<Api>;
-  /** The handler's response. Default: empty. */
-  readonly handlerResponse?: ResponseInputOf<Api>;
+  /** The handler's response, or a function of its request if the rule adds a filter to that. Default: empty. */
+  readonly handlerResponse?: ResponseInputOf<Api> | ((request: never) => ResponseInputOf<Api>);
   readonly response: ResponseInputOf<Api>;
 }
 
 export function when<Api extends AnyApi>(api: Api, ...some: readonly Omit<Case<Api>, "api">[]): Case[] {
   return some.map((one) => ({ api, ...one }) as Case);
+}
+
+/** Returns a handler that responds as the case says, and adds the data of each request to `requests`. */
+export function stubHandler(
+  { api, handlerResponse = {} }: Pick<Case, "api" | "handlerResponse">,
+  requests: unknown[],
+): Handler {
+  return {
+    api,
+    handle(body, _context, respond) {
+      requests.push(Object.fromEntries(Object.entries(body).filter(([, value]) => typeof value !== "function")));
+      respond(typeof handlerResponse === "function" ? handlerResponse(body as never) : handlerResponse);
+    },
+  };
 }
 
 /** Ids of the two test topics. */
