@@ -4,6 +4,7 @@
  * @module-tag long
  */
 import { mkdtempSync, rmSync } from "node:fs";
+import { get } from "node:https";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import {
@@ -19,6 +20,7 @@ import {
   scram,
   upsertUser,
 } from "@chronik/client";
+import { type Holder, issue } from "@chronik/credentials/testing";
 import { apiVersions, incrementalAlterConfigs } from "@chronik/kafka-protocol";
 import { expect, it, onTestFinished } from "vitest";
 import { startCluster, startNode } from "../src/embedded/start.ts";
@@ -202,4 +204,55 @@ it("chronik users fails if a user keeps another password in a JAAS setting", asy
   expect(await run("update ada --password a")).toMatch(/^0 /);
   expect(await run("delete ada ben --yes")).toMatch(/^1 .*user ada still works.*user ben still works/s);
   expect((await listUsers(admin)).map(({ user }) => user)).toEqual(["admin"]);
+});
+
+it("the schema registry follows the dynamic stores of its listener, also after a restart", async () => {
+  const [before, after] = ["before", "after"].map((name) => {
+    const ca = issue({ subject: [`CN=${name}`], isAuthority: true });
+    const [server, client] = ["localhost", "client"].map((cn) => issue({ subject: [`CN=${cn}`], issuer: ca }));
+    const stores = {
+      "listener.name.tls.ssl.keystore.key": server!.key,
+      "listener.name.tls.ssl.keystore.certificate.chain": server!.certificate,
+      "listener.name.tls.ssl.truststore.certificates": ca.certificate,
+    };
+    return { ca, client: client!, stores };
+  });
+  const configs = {
+    listeners: "PLAINTEXT://127.0.0.1:0,TLS://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
+    "listener.security.protocol.map": "PLAINTEXT:PLAINTEXT,TLS:SSL,CONTROLLER:PLAINTEXT",
+    "ssl.client.auth": "required",
+    "ssl.keystore.type": "PEM",
+    "ssl.truststore.type": "PEM",
+    ...before!.stores,
+  };
+  const dataDir = temporaryDirectory();
+  const start = async () => {
+    const kafka = await startNode({ dataDir, schemaRegistry: true, configs });
+    onTestFinished(() => kafka.close());
+    const accepts = (ca: Holder, { key, certificate: cert }: Holder) =>
+      new Promise<boolean>((resolve) => {
+        const options = { agent: false, servername: "localhost", ca: ca.certificate, key, cert };
+        const request = get(`${kafka.schemaRegistryUrl}/subjects`, options);
+        request.on("response", (response) => resolve(response.resume().statusCode === 200));
+        request.on("error", () => resolve(false));
+      });
+    return { kafka, accepts };
+  };
+
+  const { kafka, accepts } = await start();
+  expect(await accepts(before!.ca, before!.client)).toBe(true);
+  const admin = new Cluster([{ host: "127.0.0.1", port: kafka.port }]);
+  onTestFinished(() => admin.close());
+  const changes = Object.entries(after!.stores).map(([name, value]) => ({ name, configOperation: 0, value }));
+  const resources = [{ resourceType: 4, resourceName: String(kafka.nodeId), configs: changes }];
+  expect(await admin.request(kafka.nodeId, incrementalAlterConfigs, { resources })).toMatchObject({
+    responses: [{ errorCode: 0 }],
+  });
+  await eventually("the new stores", () => accepts(after!.ca, after!.client));
+  expect(await accepts(after!.ca, before!.client)).toBe(false);
+  await kafka.close();
+
+  const restarted = await start();
+  expect(await restarted.accepts(after!.ca, before!.client)).toBe(false);
+  expect(await restarted.accepts(after!.ca, after!.client)).toBe(true);
 });

@@ -12,14 +12,16 @@ export interface DynamicListenerSettings extends ListenerSettings {
    * @throws ServerError if a stored truststore is invalid.
    */
   applied(): Promise<void>;
+  /** Adds listeners that have no dynamic settings of their own, but follow others. Call it before the first change. */
+  addFollowers(followers: readonly ListenerGuard[]): void;
 }
 
 /** Applies dynamic changes to the certificates and PLAIN users of client listeners. */
 export function dynamicListenerSettings(guards: readonly ListenerGuard[], logger: Logger): DynamicListenerSettings {
   let stored: ReadonlyMap<string, string> = new Map();
-  const changed = ({ listener }: ListenerGuard, settings: ReadonlyMap<string, string>) =>
-    new Map([...listener.security.settings, ...ownSettings(listener.name, settings)]);
+  const all = [...guards];
   return {
+    addFollowers: (followers) => void all.push(...followers),
     whyIneffective: (name) => whyIneffective(name, guards),
     plainPasswords: (user) => guards.flatMap(({ sasl }) => sasl?.plainPassword(user) ?? []),
     disablePlainPasswords(matches) {
@@ -30,13 +32,13 @@ export function dynamicListenerSettings(guards: readonly ListenerGuard[], logger
         const problem = prefixedConfig(name)?.type === "password" ? placeholderProblem(name, value) : undefined;
         if (problem !== undefined) return done(`${name}: ${problem}`);
       }
-      const problems = guards.map(
+      const problems = all.map(
         (guard) => checkUsers(guard, changed(guard, settings)) ?? guard.tls?.check(changed(guard, settings)) ?? null,
       );
-      void Promise.all(problems).then((all) => done(all.find((problem) => problem !== null) ?? null));
+      void Promise.all(problems).then((found) => done(found.find((problem) => problem !== null) ?? null));
     },
     async applied() {
-      for (const guard of guards) await guard.tls?.requireTruststore(changed(guard, stored));
+      for (const guard of all) await guard.tls?.requireTruststore(changed(guard, stored));
     },
     use(settings) {
       stored = settings;
@@ -45,12 +47,24 @@ export function dynamicListenerSettings(guards: readonly ListenerGuard[], logger
         const reason = whyIneffective(name, guards);
         if (reason !== null) logger.warn("a dynamic configuration has no effect; delete it", { name, reason });
       }
-      for (const guard of guards) {
+      for (const guard of all) {
         guard.sasl?.change(changed(guard, settings));
         void guard.tls?.reload(changed(guard, settings));
       }
     },
   };
+}
+
+/** Returns a listener's settings with the dynamic ones applied. */
+function changed({ listener }: ListenerGuard, settings: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
+  const { name, security, follows } = listener;
+  if (follows === undefined) return new Map([...security.settings, ...ownSettings(name, settings)]);
+  const result = new Map(security.settings);
+  for (const [setting, source] of follows) {
+    const value = settings.get(ownPrefix(source) + setting);
+    if (value !== undefined) result.set(setting, value);
+  }
+  return result;
 }
 
 function whyIneffective(name: string, guards: readonly ListenerGuard[]): string | null {
@@ -59,7 +73,7 @@ function whyIneffective(name: string, guards: readonly ListenerGuard[]): string 
     const prefixes = listeners.map((listener) => `${ownPrefix(listener.name)}*`).join(", ");
     return (
       `only client listeners (${prefixes}) can be changed dynamically; for the controller or admin listener, ` +
-      "as for the schema registry, replace the certificate file, which the node reloads"
+      "as for a store of the schema registry alone, replace the certificate file, which the node reloads"
     );
   }
   const misplacement = misplacementOf(name, listeners);

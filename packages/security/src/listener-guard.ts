@@ -8,6 +8,8 @@ import { ListenerTls } from "./tls/listener-tls.ts";
 export interface GuardedListener {
   readonly name: string;
   readonly security: ListenerSecurity;
+  /** Dynamic settings of client listeners that also apply to this one: the client listener, by setting name. */
+  readonly follows?: ReadonlyMap<string, string> | undefined;
 }
 
 /** The security of one listener: TLS, SASL, both or neither. */

@@ -70,6 +70,18 @@ describe("the settings of the schema registry", () => {
     expect(settingsWith(...stores)).toEqual({ "ssl.keystore.location": "registry" });
   });
 
+  it.each([
+    [[], "SASL_SSL", "SSL"],
+    [["chronik.schema.registry.ssl=true"], "SASL_SSL", "SSL"],
+    [["listener.name.ssl.ssl.truststore.location=other"], "SASL_SSL", "SASL_SSL"],
+    [["listener.name.registry.ssl.truststore.location=ca"], "SASL_SSL", undefined],
+    [["listener.name.registry.ssl.keystore.location=own"], undefined, "SSL"],
+  ])("with %j, follows the keystore of %s and the truststore of %s", (more, keystore, truststore) => {
+    const stores = ["ssl.keystore.location=node", "ssl.truststore.location=ca", "ssl.client.auth=required"];
+    const { follows } = read(":8081", "listeners=SSL://:9092,SASL_SSL://:9093", SCRAM, ...stores, ...more).registry!;
+    expect([follows!.get("ssl.key.password"), follows!.get("ssl.truststore.location")]).toEqual([keystore, truststore]);
+  });
+
   it("takes the passwords of TLS clients in clear text only on loopback", () => {
     const settings = ["listeners=SASL_SSL://:9092", SCRAM, NO_TLS];
     expect(read(":8081", ...settings).problems).toContain("must not cross the network without it");

@@ -3,7 +3,7 @@ import { type Address, formatAddress, isLoopback, LOOPBACK, PORT_MAX, type Setti
 import type { ParsedConfig } from "@chronik/kafka-protocol/internal";
 import { type ListenerSecurity, listenerSecurity } from "@chronik/security";
 import { isReachableFrom, usesTls } from "./client-protection.ts";
-import type { ListenerAddresses } from "./listener-addresses.ts";
+import type { ClientListenerConfig, ListenerAddresses } from "./listener-addresses.ts";
 import type { SettingsParser } from "./parse-settings.ts";
 
 export const REGISTRY_SETTING = "chronik.schema.registry.listener";
@@ -15,6 +15,21 @@ export const REGISTRY_LISTENER = "REGISTRY";
 /** The port at which clients of Confluent's registry expect it. */
 const USUAL_PORT = 8081;
 
+/** The settings of a store: those that provide its contents, and those for reading them. */
+interface Store {
+  readonly contents: readonly string[];
+  readonly others: readonly string[];
+}
+
+const KEYSTORE: Store = {
+  contents: ["ssl.keystore.location", "ssl.keystore.key", "ssl.keystore.certificate.chain"],
+  others: ["ssl.keystore.type", "ssl.keystore.password", "ssl.key.password"],
+};
+const TRUSTSTORE: Store = {
+  contents: ["ssl.truststore.location", "ssl.truststore.certificates"],
+  others: ["ssl.truststore.type", "ssl.truststore.password"],
+};
+
 export interface SchemaRegistryConfig {
   /** Port 0 selects an ephemeral port. */
   readonly address: Address;
@@ -22,8 +37,8 @@ export interface SchemaRegistryConfig {
   readonly isPortOptional: boolean;
   /** Null if the registry uses plain HTTP. */
   readonly security: ListenerSecurity | null;
-  /** Whether the registry has a truststore setting with its prefix, and so may trust other CAs on purpose. */
-  readonly hasOwnTruststore?: boolean;
+  /** The client listener whose dynamic changes of a store setting apply to the registry, by setting name. */
+  readonly follows?: ReadonlyMap<string, string>;
   /** The client listener whose SASL users and tokens the registry accepts. */
   readonly saslListener: string | null;
   /** Whether a request without credentials is served. */
@@ -41,7 +56,7 @@ interface Context {
 
 /** Returns null if the registry is off, or if its address is invalid. */
 export function resolveSchemaRegistry(values: NodeConfigValues, context: Context): SchemaRegistryConfig | null {
-  const { parser, listeners, settings } = context;
+  const { parser, listeners } = context;
   const text = values[REGISTRY_SETTING];
   if (!text) return null;
   const isPortOptional = text === "auto";
@@ -73,14 +88,11 @@ export function resolveSchemaRegistry(values: NodeConfigValues, context: Context
   }
   checkCertificateIsKept(security, sasl, context);
   for (const message of lockoutWarnings(security, listeners)) warn(message);
-  const hasOwnTruststore = ["location", "certificates"].some((name) =>
-    settings.has(`listener.name.registry.ssl.truststore.${name}`),
-  );
   return {
     address,
     isPortOptional,
     security,
-    hasOwnTruststore,
+    ...(security !== null && { follows: followedStores(security, values, context) }),
     saslListener: sasl,
     allowsAnonymous,
     ...(values[CONTEXTS_SETTING] && { ignoresContexts: true }),
@@ -100,17 +112,45 @@ export function registrySecurity(values: NodeConfigValues, context: Context, hos
   const { clientListeners } = listeners;
   const takesCredentials = clientListeners.some(({ security }) => authenticates(security));
   if (!takesCredentials && clientListeners.some((each) => !usesTls(each) && isReachableFrom(each, host))) return null;
-  const encrypted = clientListeners.filter(usesTls);
-  const source =
-    encrypted.find(({ name }) => name === values[SASL_SETTING]?.toUpperCase()) ??
-    encrypted.find(({ security }) => security.protocol === "SASL_SSL") ??
-    encrypted.find(({ security }) => authenticates(security)) ??
-    encrypted[0];
+  const [source] = tlsSources(values, listeners);
   if (source === undefined) return null;
   const inherited = [...source.security.settings].filter(([name]) => name.startsWith("ssl."));
   const own = [...settings].filter(([name]) => name.startsWith("listener.name.registry."));
   const merged = new Map([...inherited.map(([name, value]) => [name, { value }] as const), ...own]);
   return listenerSecurity(REGISTRY_LISTENER, "SSL", merged);
+}
+
+/** Returns the client listeners with TLS, starting with the one that the registry prefers to inherit from. */
+function tlsSources(values: NodeConfigValues, { clientListeners }: ListenerAddresses): readonly ClientListenerConfig[] {
+  const encrypted = clientListeners.filter(usesTls);
+  return [
+    ...encrypted.filter(({ name }) => name === values[SASL_SETTING]?.toUpperCase()),
+    ...encrypted.filter(({ security }) => security.protocol === "SASL_SSL"),
+    ...encrypted.filter(({ security }) => authenticates(security)),
+    ...encrypted,
+  ];
+}
+
+/**
+ * Returns the client listener that each store setting follows. A store that is not the registry's own follows a
+ * listener that starts with the same one. For the truststore, one that verifies certificates is preferred, because that
+ * is where an operator removes a CA.
+ */
+function followedStores(
+  security: ListenerSecurity,
+  values: NodeConfigValues,
+  { listeners, settings }: Context,
+): ReadonlyMap<string, string> {
+  const follow = ({ contents, others }: Store, candidates: readonly ClientListenerConfig[]) => {
+    if (contents.some((name) => settings.has(`listener.name.registry.${name}`))) return [];
+    const source = candidates.find((each) =>
+      contents.every((name) => each.security.settings.get(name) === security.settings.get(name)),
+    );
+    return source === undefined ? [] : [...contents, ...others].map((name) => [name, source.name] as const);
+  };
+  const sources = tlsSources(values, listeners);
+  const verifying = sources.filter((each) => (each.security.settings.get("ssl.client.auth") || "none") !== "none");
+  return new Map([...follow(KEYSTORE, sources), ...follow(TRUSTSTORE, [...verifying, ...sources])]);
 }
 
 /**

@@ -335,7 +335,10 @@ export class Assembly {
     }
   }
 
-  async #planRegistry({ guards }: ClientListeners, { path, clusterId }: DataDir): Promise<NodeRegistry | undefined> {
+  async #planRegistry(
+    { guards, settings }: ClientListeners,
+    { path, clusterId }: DataDir,
+  ): Promise<NodeRegistry | undefined> {
     const { config, logger, heldPorts } = this.#options;
     if (config.schemaRegistry === null) return undefined;
     const options = {
@@ -349,10 +352,12 @@ export class Assembly {
       connectionsMax: this.files.adminConnections,
       port: heldPorts?.registry,
     };
-    return this.#running.start(
+    const registry = await this.#running.start(
       () => NodeRegistry.plan(options),
-      (registry) => registry.close(),
+      (planned) => planned.close(),
     );
+    settings.addFollowers(registry.guards);
+    return registry;
   }
 
   #status(): object {

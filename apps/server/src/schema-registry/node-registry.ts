@@ -19,7 +19,7 @@ import type { RegistryCounts } from "../telemetry/registry-metrics.ts";
 import { readVersion } from "../version.ts";
 import { brokerLog, copy } from "./broker-log.ts";
 import type { Caller, ClientCredentials, NodeCalls, RegistryTls } from "./calls.ts";
-import { findTrustWarning, registryTlsOf } from "./listener-trust.ts";
+import { registryTlsOf } from "./listener-trust.ts";
 import { RegistryAudit } from "./registry-audit.ts";
 import { type RegistryThread, type StartThread, startThread } from "./registry-thread.ts";
 
@@ -74,7 +74,6 @@ export class NodeRegistry implements SubjectDirectory {
   readonly #refreshTimer: NodeJS.Timeout;
   #thread: Promise<RegistryThread>;
   #sentTls: RegistryTls | null = null;
-  #trustWarning: string | null = null;
   #restartTimer: NodeJS.Timeout | undefined;
   /** Null until the listener is open. */
   #port: number | null = null;
@@ -111,8 +110,10 @@ export class NodeRegistry implements SubjectDirectory {
 
   /** The registry's listener, if it uses TLS. Its clients' certificates must not pass as those of nodes either. */
   get guards(): readonly ListenerGuard[] {
-    const { security } = this.#options.config;
-    return security ? [{ listener: { name: REGISTRY_LISTENER, security }, tls: this.#tls, sasl: undefined }] : [];
+    const { security, follows } = this.#options.config;
+    return security
+      ? [{ listener: { name: REGISTRY_LISTENER, security, follows }, tls: this.#tls, sasl: undefined }]
+      : [];
   }
 
   /** The URL for clients on this host, or null until the listener is open. */
@@ -245,11 +246,7 @@ export class NodeRegistry implements SubjectDirectory {
   }
 
   #sendTls(tls: ListenerTls): void {
-    const { config, guards, logger } = this.#options;
-    const warning = config.hasOwnTruststore ? null : findTrustWarning(tls, guards);
-    if (warning !== null && warning !== this.#trustWarning) logger.warn(warning);
-    this.#trustWarning = warning;
-    const current = registryTlsOf(tls, guards);
+    const current = registryTlsOf(tls, this.#options.guards);
     if (isDeepStrictEqual(current, this.#sentTls)) return;
     this.#sentTls = current;
     this.#thread

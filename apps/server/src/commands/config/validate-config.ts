@@ -14,7 +14,6 @@ import { withInheritedAcls } from "../../node/inherited-acls.ts";
 import { shareOpenFiles } from "../../node/open-files.ts";
 import { logStartupWarnings } from "../../node/startup-warnings.ts";
 import { isOnlyNode, withControllerAddress } from "../../node/stored-peers.ts";
-import { findTrustWarning } from "../../schema-registry/listener-trust.ts";
 import { configSourcesOf, type StartFlags } from "../flags.ts";
 import { topicsAtStart } from "../start/topics-at-start.ts";
 import { checkAgainstMetadata } from "./stored-checks.ts";
@@ -104,8 +103,6 @@ async function validateSecurity(config: NodeConfig): Promise<Findings> {
     const listener = { name: REGISTRY_LISTENER, security: registry.security };
     await attempt(async () => {
       const guard = await openListenerGuard(listener, tools);
-      const warning = registry.hasOwnTruststore ? null : findTrustWarning(guard.tls!, guards);
-      if (warning !== null) warn(warning);
       guards.push(guard);
       return guard.tls;
     });
