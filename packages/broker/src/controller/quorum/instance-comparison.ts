@@ -11,13 +11,19 @@
  * restarts, and ends only when an operator deletes it. Consumers can still read, to save the records.
  */
 import type { NodeId } from "@chronik/raft-core";
+import type { TimerHandle } from "@chronik/wal";
 import { isSuperseded, SUPERSEDED } from "../../config/index.ts";
 import { ALL_NODES, type Metadata } from "../../metadata/index.ts";
-import type { Address, Clock, Logger, PeerNetwork } from "../../ports.ts";
+import type { Address, Logger, PeerNetwork, Timers } from "../../ports.ts";
 import { type Introduction, type IntroductionResponse, sendIntroduction } from "./peer-requests.ts";
 
 /** Minimum time between two introductions to one node, and the timeout of a proposal. The next contact retries it. */
 const INTERVAL_MS = 1000;
+/**
+ * More entries than a start adds to a log. Nodes that were imported separately have logs of almost equal length, which
+ * grow while they compare them. Each could find its own to be the shorter one, and all would yield.
+ */
+const STARTUP_ENTRIES = 10;
 
 export interface InstanceComparisonOptions {
   readonly introduction: () => Introduction;
@@ -27,14 +33,14 @@ export interface InstanceComparisonOptions {
   readonly lastIndex: () => number;
   readonly metadata: Pick<Metadata, "image" | "propose">;
   readonly network: Pick<PeerNetwork, "ask">;
-  readonly clock: Clock;
+  readonly timers: Timers;
   readonly logger: Logger;
 }
 
 export class InstanceComparison {
   readonly #options: InstanceComparisonOptions;
-  /** Monotonic time of the last introduction to each node. */
-  readonly #askedMs = new Map<NodeId, number>();
+  /** The nodes that have just been asked, each with the address to ask again after the pause. */
+  readonly #pauses = new Map<NodeId, { readonly timer: TimerHandle; next: Address | null }>();
   #isProposing = false;
   #isStopped = false;
 
@@ -49,12 +55,21 @@ export class InstanceComparison {
 
   /** Introduces this node to another. If that one has an empty data directory, it learns that the cluster exists. */
   compareWith(node: NodeId, address: Address): void {
-    const { introduction, network, clock } = this.#options;
-    const nowMs = clock.monotonicMs();
-    if (this.#isStopped || nowMs - (this.#askedMs.get(node) ?? -INTERVAL_MS) < INTERVAL_MS) return;
+    const { introduction, network, timers } = this.#options;
     const own = introduction();
-    if (own.clusterInstanceId === 0) return;
-    this.#askedMs.set(node, nowMs);
+    if (this.#isStopped || own.clusterInstanceId === 0) return;
+    const pause = this.#pauses.get(node);
+    if (pause !== undefined) {
+      // The last introduction may have come before the other node was running, so this one must not be dropped.
+      pause.next = address;
+      return;
+    }
+    const timer = timers.set(INTERVAL_MS, () => {
+      const { next } = this.#pauses.get(node)!;
+      this.#pauses.delete(node);
+      if (next !== null) this.compareWith(node, next);
+    });
+    this.#pauses.set(node, { timer, next: null });
     sendIntroduction(network, address, own, (response) => {
       // The network logs unreachable peers.
       if (this.#isStopped || response instanceof Error || response.rejection !== "apart") return;
@@ -64,6 +79,7 @@ export class InstanceComparison {
 
   stop(): void {
     this.#isStopped = true;
+    for (const { timer } of this.#pauses.values()) timer.cancel();
   }
 
   #yieldsTo({ nodeId, knowsSender, isSuperseded: hasYielded, raft }: IntroductionResponse): boolean {
@@ -71,7 +87,9 @@ export class InstanceComparison {
     // The entry with which the other side yielded may have made its log the longer one.
     if (hasYielded) return false;
     if (knowsSender !== knows(nodeId)) return knowsSender;
-    return (raft.lastIndex - lastIndex() || introduction().nodeId - nodeId) > 0;
+    const lead = raft.lastIndex - lastIndex();
+    const isTie = Math.abs(lead) <= (knowsSender ? 0 : STARTUP_ENTRIES);
+    return isTie ? introduction().nodeId > nodeId : lead > 0;
   }
 
   #yield(node: NodeId): void {

@@ -148,7 +148,7 @@ export class Quorum {
       lastIndex: () => init.logEnd().lastIndex,
       metadata,
       network,
-      clock,
+      timers,
       logger,
     });
     this.#finder = new ClusterFinder({

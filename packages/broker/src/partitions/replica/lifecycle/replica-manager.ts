@@ -1,6 +1,7 @@
 import type { NodeId } from "@chronik/raft-core";
 import type { PartitionKey, PartitionLog, ReplicationMessage } from "@chronik/wal";
 import { assert, PartitionMap, TurnBudget } from "@chronik/wal/internal";
+import { isSuperseded } from "../../../config/index.ts";
 import { connectionIncarnation } from "../../../controller/index.ts";
 import {
   ALL_NODES,
@@ -510,7 +511,8 @@ export class ReplicaManager {
       lagMaxMs: replicaLagMaxMs,
       producerIdleMsMax: this.#options.producerIdleMsMax,
       areCommitsPaused: () => this.#areCommitsPaused,
-      areWritesHeld: (key) => this.#isHeld?.(this.#partitions.get(key)!) === true,
+      areWritesHeld: (key) =>
+        isSuperseded(this.#image?.nodeConfigs.get(ALL_NODES)) || this.#isHeld?.(this.#partitions.get(key)!) === true,
       tier: () => this.#options.tier?.(),
       proposeTieredStart: (start, done) =>
         this.#options.proposeTieredStart!(start, (error) => this.afterChanges(() => done(error))),
