@@ -73,7 +73,14 @@ function generateWithEqualFiles(seed: number, only?: readonly FaultKind[]): Plan
     withStalledDisks(withBatchRot(withSnapshots(withScrubber(plan, only), only), only), only),
     only,
   );
-  return withBackup(withinGuarantees(withSchedule(withShareGroup(faulty))));
+  return withEmptyDisks(withBackup(withinGuarantees(withSchedule(withShareGroup(faulty)))), only);
+}
+
+/** A fifth of these runs end with initial voters that start on empty disks, unless faults are restricted. */
+function withEmptyDisks(plan: Plan, only?: readonly FaultKind[]): Plan {
+  const random = new SeededRandom(Math.imul(plan.seed, 0x1b873593));
+  if (only !== undefined || !random.chance(0.2)) return plan;
+  return { ...plan, emptyDisks: random.pick(["allButOne", "initialVoters"] as const) };
 }
 
 /** Generates a plan that has all features at once. See `expiry-plan.ts`. */

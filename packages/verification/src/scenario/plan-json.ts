@@ -26,6 +26,9 @@ export function planFromJson(text: string): Plan {
   if (![undefined, "restoreAll", "recoverStale"].includes(plan.rollback)) {
     throw new Error(`"rollback" must be "restoreAll" or "recoverStale", not ${JSON.stringify(plan.rollback)}`);
   }
+  if (![undefined, "allButOne", "initialVoters"].includes(plan.emptyDisks)) {
+    throw new Error(`"emptyDisks" must be "allButOne" or "initialVoters", not ${JSON.stringify(plan.emptyDisks)}`);
+  }
   const {
     writeBehindBytes: _1,
     throttle: _2,

@@ -21,7 +21,15 @@ export interface Plan {
   readonly healMs: number;
   /** A final phase that rolls the metadata back (`rollback.ts`). Only written plans have one. */
   readonly rollback?: Rollback;
+  /** A final phase in which initial voters start on empty disks (`empty-disks.ts`). Ignored with a rollback. */
+  readonly emptyDisks?: EmptyDisks;
 }
+
+/**
+ * `allButOne` empties all initial voters but one, while the other nodes are down. `initialVoters` empties all of them,
+ * while nodes that joined later keep running. A cluster with fewer than three initial voters always gets the second.
+ */
+export type EmptyDisks = "allButOne" | "initialVoters";
 
 /**
  * `restoreAll` restores every node from a backup. `recoverStale` recovers the quorum from a node that missed the latest

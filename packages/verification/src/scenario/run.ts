@@ -6,6 +6,7 @@ import { checkRestores } from "./backup/check-restores.ts";
 import { DeletingClient } from "./backup/deleting-client.ts";
 import { THROTTLED_TOPIC_CONFIGS, throttleUntil } from "./balancing.ts";
 import { ClusterView, TOPIC } from "./cluster-view.ts";
+import { startOnEmptyDisks } from "./empty-disks.ts";
 import { FaultInjector } from "./fault-injector.ts";
 import { abortUndecidedTransactions } from "./hanging-transactions.ts";
 import { lossEvidence } from "./loss-evidence.ts";
@@ -143,14 +144,10 @@ export class Run {
         },
       });
     }
-    const { rollback } = this.#plan;
-    if (rollback === undefined) return;
-    rollBack(rollback, {
-      world: this.world,
-      view: this.#view,
-      workload: this.#workload,
-      until: (rule, missing) => this.#until(rule, missing),
-    });
+    const { rollback, emptyDisks, knobs } = this.#plan;
+    const context = { world: this.world, view: this.#view, until: this.#until.bind(this) };
+    if (rollback !== undefined) rollBack(rollback, { ...context, workload: this.#workload });
+    else if (emptyDisks !== undefined) startOnEmptyDisks(emptyDisks, { ...context, voterCount: knobs.nodeCount });
   }
 
   #start(): void {

@@ -1,4 +1,4 @@
-import { type BrokerError, kafkaBatchFraming, STANDARD_TOPIC_CONFIG } from "@chronik/broker";
+import { type BrokerError, type BrokerOptions, kafkaBatchFraming, STANDARD_TOPIC_CONFIG } from "@chronik/broker";
 import type { MetadataImage } from "@chronik/broker/testing";
 import { defaultOptions, EventQueue, RandomStreams, SimCluster, SimNetwork, Trace } from "@chronik/simulator/internal";
 import { simVerifyingReader } from "@chronik/wal/internal";
@@ -61,6 +61,8 @@ export class SimWorld {
   readonly trace: Trace;
   readonly network: SimNetwork;
   readonly cluster: SimCluster;
+  /** The options of all nodes. A node reads them at each start. */
+  readonly nodeOptions: { -readonly [Name in keyof BrokerOptions]?: BrokerOptions[Name] };
   readonly invariants: Invariants;
   /** Null unless the cluster is backed up. */
   readonly backup: SimBackup | null;
@@ -110,6 +112,7 @@ export class SimWorld {
     const jobQueue = queuePlanOf({ clients });
     const common = clusterKnobs(knobs, sharePlanOf({ clients }) ?? jobQueue?.workers);
     const broker = { ...common.broker, ...(jobQueue && { acls: ACLS }) };
+    this.nodeOptions = broker;
     const restarted = new Set<number>();
     this.cluster = new SimCluster({
       streams: this.streams,
