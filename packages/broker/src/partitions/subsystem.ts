@@ -19,6 +19,7 @@ import { ReplicaManager } from "./replica/lifecycle/replica-manager.ts";
 import type { ReplicaStats } from "./replica/lifecycle/replica-manager-options.ts";
 import type { Partition } from "./replica/partition.ts";
 import { partitionConfig } from "./replica/partition-config.ts";
+import { EarlierProducers } from "./replica/producers/earlier-producers.ts";
 import { ProducerExpiration } from "./replica/producers/producer-expiration.ts";
 import type { RemoteTier } from "./replica/read/remote-tier.ts";
 import { logPossibleLoss, unsyncedReplicas } from "./replica/recovery/early-acks.ts";
@@ -74,7 +75,10 @@ export function partitionSubsystem(node: NodeContext, inputs: PartitionInputs): 
     nowMs: () => cluster.retentionTime.runningMs() + (ports.clientTime?.skippedMs ?? 0),
     timestamps: recordsTime(cluster.retentionTime, ports.clientTime),
   });
-  const replicas = makeReplicas(node, inputs, { links, arrivals }, () => upper);
+  const earlierProducers: EarlierProducers = new EarlierProducers(cluster, (topicId, partition) =>
+    replicas.withDeleted.partition(topicId, partition),
+  );
+  const replicas = makeReplicas(node, inputs, { links, arrivals, earlierProducers }, () => upper);
   const services = { ...cluster, replicas, arrivals, stats, rejections: new RecentRejections(cluster.ports.clock) };
   const diskFetches = new DiskFetches(ports.timers);
   const producerExpiration = new ProducerExpiration({
@@ -105,7 +109,11 @@ export function partitionSubsystem(node: NodeContext, inputs: PartitionInputs): 
     },
     addHandlers: (add) => addPartitionHandlers(add, services, { ...upper, disk: diskFetches }),
     onMetadata: ({ after, delta }) => replicas.imageChanged(after, delta),
-    whileOpen: (lifetime) => lifetime.onEnd(() => replicas.stop()),
+    peerHandlers: [earlierProducers.peerHandler],
+    whileOpen(lifetime) {
+      lifetime.keep(earlierProducers);
+      lifetime.onEnd(() => replicas.stop());
+    },
     whileRegistered(lifetime) {
       logPossibleLoss(ports.logger, image(), options.nodeId);
       lifetime.keep(producerExpiration);
@@ -116,7 +124,11 @@ export function partitionSubsystem(node: NodeContext, inputs: PartitionInputs): 
 function makeReplicas(
   { ports, options, config }: NodeContext,
   { cluster: { image, propose }, wal, diskMonitor, stats, sourceLimits }: PartitionInputs,
-  { links, arrivals }: { readonly links: ReplicationLinks; readonly arrivals: Arrivals },
+  {
+    links,
+    arrivals,
+    earlierProducers,
+  }: { readonly links: ReplicationLinks; readonly arrivals: Arrivals; readonly earlierProducers: EarlierProducers },
   upper: () => UpperPorts,
 ): ReplicaManager {
   const { nodeId } = options;
@@ -134,6 +146,7 @@ function makeReplicas(
     wal,
     stats,
     links,
+    earlierProducers,
     disk: diskMonitor,
     replicaLagMaxMs: options.replicaLagTimeMsMax,
     producerIdleMsMax: () => config.producerIdleMsMax,

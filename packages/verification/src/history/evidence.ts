@@ -104,8 +104,8 @@ export interface Evidence extends LossEvidence {
    */
   readonly mayLoseUnreplicated?: (send: SendOperation) => boolean;
   /**
-   * Returns the offset at which the log started when the leader that wrote `offset` rebuilt its producer state, or at
-   * which the producer of `offset` expired. That leader cannot recognize a retry of an earlier batch. Default: 0.
+   * Returns the offset below which the leader that wrote `offset` could not recognize a retry: its producer had expired
+   * there, or a replica whose log started there had led right after a restart. Default: 0.
    */
   readonly forgottenBelow?: (where: TopicPartition, offset: number) => number;
   /**

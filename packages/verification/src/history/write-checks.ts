@@ -28,8 +28,7 @@ export function lostWrites(facts: PartitionFacts, evidence: Evidence): Anomaly[]
 
 /**
  * duplicate: a record is in the log twice. This is allowed if a non-idempotent producer retried it. It is also allowed
- * if the leader that wrote the later copy had rebuilt its producer state from a log that started after the earlier one,
- * or if the producer had expired in between.
+ * if the leader that wrote the later copy could not know the earlier one; see {@link Evidence.forgottenBelow}.
  */
 export function duplicates(facts: PartitionFacts, evidence: Evidence): Anomaly[] {
   const observed = groupBy(observations(facts, evidence), ({ value }) => value);

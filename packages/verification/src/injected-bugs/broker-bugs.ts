@@ -81,9 +81,9 @@ export const BROKER_BUGS: readonly InjectedBug[] = [
   {
     name: "a producer snapshot is assumed to be newer than it is",
     package: "broker",
-    find: "    const offset = this.log.restoreState((snapshot) => this.#producers.restore(snapshot));",
+    find: "    const offset = this.log.restoreState((snapshot) => (hasSnapshot = this.#producers.restore(snapshot)));",
     replace:
-      "    let offset = this.log.restoreState((snapshot) => this.#producers.restore(snapshot));\n" +
+      "    let offset = this.log.restoreState((snapshot) => (hasSnapshot = this.#producers.restore(snapshot)));\n" +
       "    if (offset > this.log.logStartOffset) offset = this.log.logEndOffset;",
   },
   {

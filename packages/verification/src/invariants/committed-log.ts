@@ -29,6 +29,10 @@ export class CommittedLog {
     return null;
   }
 
+  has(batch: ShadowBatch): boolean {
+    return batch.lastOffset < this.endOffset && this.#differenceAt(batch) === null;
+  }
+
   /** Describes the first committed batch that the log lacks or contradicts, or returns null. */
   lackedBy(shadow: LogShadow): string | null {
     for (const batch of this.#batches) {

@@ -96,6 +96,12 @@ export function producersIn(snapshot: Uint8Array, startOffset: number): string {
   return textOfAll(entriesIn(snapshot), startOffset);
 }
 
+/** Describes one of the batches that the snapshot lacks, or returns null. */
+export function forgottenBatch(snapshot: Uint8Array, batches: readonly ShadowBatch[]): string | null {
+  const known = new Set(entriesIn(snapshot).map(textOf));
+  return batches.map(textOf).find((text) => !known.has(text)) ?? null;
+}
+
 export function producerIdsIn(snapshot: Uint8Array): Set<number> {
   return new Set(entriesIn(snapshot).map(({ producerId }) => producerId));
 }

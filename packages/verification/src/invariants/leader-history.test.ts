@@ -3,16 +3,22 @@ import { LeaderHistory } from "./leader-history.ts";
 import { LogShadow } from "./log-shadow.ts";
 import { FakeLog } from "./testing/fake-log.ts";
 
-test("a leader forgets the producers of deleted batches only if it rebuilds its state afterwards", () => {
+test("deleted batches are forgotten only once a restarted replica leads without having followed", () => {
   const history = new LeaderHistory();
   const log = new FakeLog();
-  const shadow = LogShadow.of(log.asLog);
+  const lead = (shadow: LogShadow, offset: number) => {
+    history.elected(shadow);
+    history.appended(shadow, offset, offset + 1);
+  };
+  const first = LogShadow.of(log.asLog);
   log.append(1, "a", "b", "c", "d");
   log.deleteBefore(2, () => {});
-  history.appended(shadow, 4, 5);
   log.truncateTo(3, () => {});
-  history.appended(shadow, 5, 7);
-  expect([4, 5, 6, 7].map((offset) => history.forgottenBelow(offset))).toEqual([0, 2, 2, 0]);
+  lead(first, 4);
+  lead(Object.assign(LogShadow.of(log.asLog), { hasFollowed: true }), 5);
+  lead(LogShadow.of(log.asLog), 6);
+  lead(first, 7);
+  expect([4, 5, 6, 7].map((offset) => history.forgottenBelow(offset))).toEqual([0, 0, 2, 2]);
 });
 
 test("a partition is contested at an election, and whenever a deposed leader appends", () => {

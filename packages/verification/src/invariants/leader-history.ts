@@ -14,6 +14,10 @@ export class LeaderHistory {
   readonly #compactedAtMs = new Map<number, number>();
   /** Appends by leaders whose producer state lacked the batches below `forgottenBelow`. */
   readonly #appends: { fromOffset: number; endOffset: number; forgottenBelow: number }[] = [];
+  /** The batch that a leader has appended last, by its producer. */
+  readonly #lastBatches = new Map<number, ShadowBatch>();
+  /** The producers of the batches below this offset may be lost: a leader could not ask another replica for them. */
+  #unknownBelow = 0;
   #epoch = -1;
   #contestedAtMs = 0;
 
@@ -44,11 +48,25 @@ export class LeaderHistory {
     this.#epoch = Math.max(this.#epoch, epoch);
   }
 
+  /** Records that the replica with this log leads. */
+  elected({ hasFollowed, rebuiltFromOffset }: LogShadow): void {
+    if (!hasFollowed) this.#unknownBelow = Math.max(this.#unknownBelow, rebuiltFromOffset);
+  }
+
+  /** Returns the batches below the offset that were the last of their producers, and that a leader can still know. */
+  lastBatchesBelow(offset: number): ShadowBatch[] {
+    return [...this.#lastBatches.values()].filter(
+      ({ isControl, lastSequence, lastOffset }) =>
+        !isControl && lastSequence >= 0 && lastOffset >= this.#unknownBelow && lastOffset < offset,
+    );
+  }
+
   /** Records that a leader has appended the offsets from `fromOffset` up to `endOffset`. */
   appended(shadow: LogShadow, fromOffset: number, endOffset: number, expiries: readonly ProducerExpiry[] = []): void {
-    this.#noteForgotten(fromOffset, endOffset, shadow.rebuiltFromOffset);
+    this.#noteForgotten(fromOffset, endOffset, this.#unknownBelow);
     for (const batch of shadow.batches.slice(shadow.indexAt(fromOffset))) {
       const { producerId, producerEpoch, lastSequence, baseOffset, lastOffset } = batch;
+      if (producerId >= 0) this.#lastBatches.set(producerId, batch);
       if (producerId < 0 || batch.isControl) continue;
       const forgottenBelow = expiredBelow(batch, expiries);
       this.#noteForgotten(baseOffset, lastOffset + 1, forgottenBelow);

@@ -59,8 +59,10 @@ export class LogShadow {
   replacements = 0;
   /** Whether the log has had a transactional batch. */
   hasTransactions = false;
-  /** The log start offset at the last start, truncation or reset, when the replica rebuilds its producer state. */
+  /** The log start offset at the last start or reset. The log does not show the producers of the batches below it. */
   rebuiltFromOffset = 0;
+  /** Whether the replica has been an in-sync follower since then. It must then know what its leader knew. */
+  hasFollowed = false;
   /** The end of the batches that the log has had since the process started. */
   recoveredEndOffset = 0;
   readonly #batches: ShadowBatch[] = [];
@@ -170,7 +172,6 @@ export class LogShadow {
       this.#problem ??= { rule: "a follower stores an altered batch", detail: `offset ${altered.header.baseOffset}` };
     };
     log.truncateTo = (offset, done) => {
-      if (offset < log.logEndOffset) this.rebuiltFromOffset = log.logStartOffset;
       truncateTo.call(log, offset, done);
       this.#truncateTo(log.logEndOffset);
       this.#forgetCompacted(log.logEndOffset);
@@ -184,6 +185,7 @@ export class LogShadow {
       this.recoveredEndOffset = 0;
       this.#startOffset = log.logStartOffset;
       this.rebuiltFromOffset = log.logStartOffset;
+      this.hasFollowed = false;
     };
     log.deleteBefore = (offset, done) => {
       deleteBefore.call(log, offset, done);

@@ -5,6 +5,7 @@ import { watchProducerExpiry } from "./expired-producers.ts";
 import { type CheckContext, demandEligible, demandJoined, demandRaised } from "./isr-rules.ts";
 import {
   expectedProducers,
+  forgottenBatch,
   type ProducerExpiry,
   producersIn,
   repeatedBatch,
@@ -43,7 +44,8 @@ import { demand } from "./violation.ts";
  *   leads anything.
  * - After a start, a truncation or an election, a replica's producer state matches its log exactly. So does every
  *   producer snapshot that recovery may load.
- * - A leader never appends a producer's batch twice, unless it rebuilt its state after the first copy was deleted.
+ * - A leader never appends a producer's batch twice, and knows each producer's last batch even if its log starts after
+ *   it. The exception is a batch that was deleted before a replica restarted and led without having followed.
  * - A replica may also forget the batches that a producer had written when it expired (`expired-producers.ts`).
  * - With early acknowledgments, these rules apply to acknowledged instead of durable records. A replica that lost some
  *   is neither in the ISR nor eligible when it returns, unless it is the last one.
@@ -196,6 +198,9 @@ export class ReplicaInvariants {
       if (!isPast) this.#check(node, replica, { watched, nodes });
       this.#checkStableOffset(node, replica, watched);
       if (leadingEpoch !== undefined) this.#noteLeader(leadingEpoch, replica, watched);
+      else if (replica.image.leader > 0 && replica.image.leader !== node && replica.isr.includes(node)) {
+        watched.shadow.hasFollowed = true;
+      }
       partition.discarded.committed(highWatermark, isPast);
       const isCommitted = !isPast && !mayStartOver(replica, watched, highWatermark);
       if (isCommitted) partition.highWatermark = Math.max(partition.highWatermark, highWatermark);
@@ -323,16 +328,25 @@ export class ReplicaInvariants {
     demandStableOffset({ reported, derived, ahead, startOffset }, () => nameOf(node, replica));
   }
 
-  #noteLeader(epoch: number, { topic, replica: { logEndOffset } }: ObservedReplica, watched: Watched): void {
+  #noteLeader(epoch: number, replica: ObservedReplica, watched: Watched): void {
+    const { topic } = replica;
+    const { logEndOffset } = replica.replica;
     const { leaderHistory, committed, producerExpiries } = this.#partition(watched.key, topic);
     const { nowMs } = this.#time;
     const isElected = epoch !== watched.leadingEpoch;
     const hasAppended = logEndOffset > watched.logEndOffset && watched.logEndOffset >= 0;
     if (isElected || hasAppended) leaderHistory.acted(epoch, nowMs);
+    if (isElected) {
+      leaderHistory.elected(watched.shadow);
+      this.#knowsEarlierProducers(replica, watched);
+    }
     if (hasAppended) {
       const own = this.#expiriesOn(watched.node, watched.key);
-      // The leader may have copied its log from a replica that had expired a producer and compacted its batches away.
-      const inherited = this.#isCompacted(topic) ? producerExpiries : own;
+      // The leader may have copied its log from a replica that had expired a producer, and had then deleted its batches
+      // or compacted them away.
+      const copiedBelow = this.#isCompacted(topic) ? Number.POSITIVE_INFINITY : watched.shadow.rebuiltFromOffset;
+      const copied = producerExpiries.map((each) => ({ ...each, endOffset: Math.min(each.endOffset, copiedBelow) }));
+      const inherited = [...own, ...copied];
       leaderHistory.appended(watched.shadow, watched.logEndOffset, logEndOffset, inherited);
       const repeated = repeatedBatch(watched.shadow, watched.logEndOffset, own);
       demand(
@@ -415,6 +429,23 @@ export class ReplicaInvariants {
       known === expected,
       "producer state does not match the log",
       () => `${topic}-${key.partition} on node ${node} has the state ${known}, but its log has ${expected}`,
+    );
+  }
+
+  #knowsEarlierProducers(replica: ObservedReplica, { node, key, shadow }: Watched): void {
+    const { leaderHistory, committed, producerExpiries } = this.#partition(key, replica.topic);
+    if (!(committed instanceof CommittedLog) || shadow.endOffset !== replica.replica.logEndOffset) return;
+    const batches = leaderHistory
+      .lastBatchesBelow(replica.replica.log.logStartOffset)
+      .filter(
+        (batch) => committed.has(batch) && !producerExpiries.some(({ producerId }) => producerId === batch.producerId),
+      );
+    const captured = batches.length === 0 ? null : replica.replica.capture();
+    const forgotten = captured && forgottenBatch(captured.bytes, batches);
+    demand(
+      forgotten === null,
+      "a leader does not know the producer of a deleted or tiered batch",
+      () => `${nameOf(node, replica)} lacks ${forgotten}`,
     );
   }
 

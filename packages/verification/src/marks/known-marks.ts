@@ -94,6 +94,7 @@ export const KNOWN_MARKS: readonly string[] = [
   "a read is served from the cached tail",
   "a read is verified on another thread",
   "a replica empties a log that does not continue the tiered records",
+  "a replica fetches the producers of earlier batches",
   "a replica's producers come from a snapshot",
   "a response waits for an earlier one",
   "a segment is full",

@@ -1,4 +1,4 @@
-import { errorCodes } from "@chronik/kafka-protocol";
+import { errorCodes, type ProducerSnapshotEntry } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import { type PartitionKey, WalError } from "@chronik/wal";
 import { assert, rethrowViolation } from "@chronik/wal/internal";
@@ -286,6 +286,11 @@ export class Partition {
   isDuplicate(header: BatchSequence & { readonly recordsCount: number }): boolean {
     const batch = { ...header, bytes: new Uint8Array(), recordCount: header.recordsCount, maxTimestamp: 0 };
     return this.#read(() => this.replica.checkSequence(batch))?.kind === "duplicate";
+  }
+
+  /** Returns the remembered writes below the offset, or null if the log cannot be read now. */
+  producersBefore(offset: number): readonly ProducerSnapshotEntry[] | null {
+    return this.#read(() => this.replica.producersBefore(offset));
   }
 
   /** Records that a batch failed with a retriable error before {@link append}, so that later ones cannot overtake it. */
@@ -601,6 +606,8 @@ export class Partition {
     this.#raiseHighWatermark(this.replica.logStartOffset);
     // That wakes the waiting fetches, which may find that the log has failed.
     if (!canBecome(this.#state, "leader")) return;
+    // A leader has no replica to ask, so what it knows must do.
+    this.replica.addEarlierProducers([]);
     this.#inDoubt.reset();
     const { self } = this.#host;
     if (this.#state.kind !== "reelected") this.#unknownProducers.reset();

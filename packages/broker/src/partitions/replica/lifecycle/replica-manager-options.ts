@@ -7,6 +7,7 @@ import type { IsrCounts } from "../isr/isr-counts.ts";
 import type { ReplicationLinks } from "../isr/replication-links.ts";
 import type { Partition } from "../partition.ts";
 import type { IsrChange, PartitionConfig, PartitionHost } from "../partition-host.ts";
+import type { EarlierProducers } from "../producers/earlier-producers.ts";
 import type { ThrottleMeters } from "../throttle/replication-throttle.ts";
 
 /** The storage of a node's replica logs. */
@@ -38,6 +39,8 @@ export interface ReplicaManagerOptions {
   readonly volume?: () => DiskVolume | undefined;
   /** Whether the replica has known or suspected corruption. Default: never. */
   readonly awaitsRepair?: (partition: Partition) => boolean;
+  /** Default: a replica that begins in mid-log does not learn the producers of earlier batches. */
+  readonly earlierProducers?: Pick<EarlierProducers, "fetch">;
   readonly disk?: PartitionHost["disk"];
   readonly tier?: PartitionHost["tier"];
   readonly proposeTieredStart?: PartitionHost["proposeTieredStart"];

@@ -344,6 +344,7 @@ export class ReplicaManager {
       const known = { key, topic: topic.name, ...(traffic && { traffic }) };
       const partition: Partition = new Partition({ ...known, replica, config, image: idle, host: this.#host });
       this.#partitions.set(key, partition);
+      replica.onEarlierProducersNeeded = () => this.#followAgain(partition);
       this.#load(partition, log);
       if (this.#phase === "starting") this.#offers.reportMissedLoss(partition, image);
       return partition;
@@ -439,8 +440,17 @@ export class ReplicaManager {
     if (image.leader === NO_LEADER || isHeldBack) return this.#router.sink?.unfollow(key);
     partition.prepareToFollow();
     if (partition.fault !== null) return;
+    const { earlierProducers } = this.#options;
+    if (partition.replica.lacksEarlierProducers && earlierProducers !== undefined) {
+      this.#router.sink?.unfollow(key);
+      return earlierProducers.fetch(partition, () => this.#followAgain(partition));
+    }
     partition.replica.follows(image.leader);
     this.#router.sink?.follow(key, { leader: image.leader, leaderEpoch: image.leaderEpoch, log: partition.replica });
+  }
+
+  #followAgain(partition: Partition): void {
+    if (partition.state === "follower" && partition.image.leader !== this.#options.self) this.#follow(partition);
   }
 
   #removeTopic(topic: TopicImage): void {

@@ -45,6 +45,29 @@ describe("a replica's producers", () => {
     expect(replica.checkSequence(retried(0))).toEqual({ kind: "duplicate", baseOffset: 0 });
   });
 
+  it("survive a truncation that follows a deletion", () => {
+    const log = new MemoryPartitionLog();
+    const replica = loaded(log);
+    for (const sequence of [0, 1]) replica.appendAsFollower(replicated(sequence), () => {});
+    log.sync();
+    replica.deleteBefore(1, () => {});
+    replica.truncateTo(1, () => {});
+    log.sync();
+    expect(replica.checkSequence(retried(0))).toEqual({ kind: "duplicate", baseOffset: 0 });
+    expect(replica.checkSequence(retried(1))).toEqual({ kind: "append" });
+  });
+
+  it("are not captured after a reset until the earlier ones are added", () => {
+    const leader = loaded(new MemoryPartitionLog());
+    for (const sequence of [0, 1]) leader.appendAsFollower(replicated(sequence), () => {});
+    const replica = loaded(new MemoryPartitionLog());
+    replica.resetTo(1, () => {});
+    expect(replica.capture()).toBeNull();
+    replica.addEarlierProducers(leader.producersBefore(1)!);
+    replica.appendAsFollower(replicated(1), () => {});
+    expect(replica.capture()).toEqual(leader.capture());
+  });
+
   it("exclude a batch that the log rejected, so that its retry to the new leader is not a duplicate", () => {
     const log = new MemoryPartitionLog();
     const replica = loaded(log);

@@ -4,6 +4,7 @@ import {
   isControlBatch,
   isTransactionalBatch,
   NO_PRODUCER_ID,
+  type ProducerSnapshotEntry,
   readBatches,
   stampBaseOffset,
   stampPartitionLeaderEpoch,
@@ -61,13 +62,16 @@ export interface LeaderBatch {
  *
  * Invariant: unless it is stale, the producer state reflects exactly the batches below `logEndOffset`, whether they
  * were appended as leader, replicated, or recovered at startup. A truncation makes it stale. It is then rebuilt from an
- * older snapshot and the log when it is next needed, which is when this node leads.
+ * older snapshot and the log when it is next needed, which is when this node leads. What it knows of the batches below
+ * `logStartOffset` is kept in a rebuild, and otherwise comes from a snapshot or a leader (`earlier-producers.ts`).
  */
 export class ReplicaState implements ReplicaLog, DerivedState {
   readonly log: PartitionLog;
   readonly compacted = new CompactedPart();
   /** Called after {@link resetTo} has moved the log. */
   onReset: () => void = () => {};
+  /** Called when a reset is durable, before its own callback, if {@link lacksEarlierProducers} is still true. */
+  onEarlierProducersNeeded: () => void = () => {};
   /** Whether {@link truncateTo} must reset the log instead. See `lost-history.ts`. */
   mustStartOver: (offset: number) => boolean = () => false;
   /** Returns the latest timestamp of a producer that is old enough to have expired. */
@@ -82,6 +86,9 @@ export class ReplicaState implements ReplicaLog, DerivedState {
   readonly #producers = new ProducerStates(() => this.expiredUntilMs());
   readonly #verifications = new Verifications();
   #producersStale = true;
+  /** Stale producer state still holds for the batches below this offset. */
+  #truncatedOffset = Number.POSITIVE_INFINITY;
+  #lacksEarlierProducers = true;
   /** The leader that this replica followed last. */
   #leader: NodeId | null = null;
   /** Whether some records came from another leader, or from the disk, which may be an old copy. */
@@ -136,6 +143,22 @@ export class ReplicaState implements ReplicaLog, DerivedState {
 
   get producerCount(): number {
     return this.#producers.producerCount;
+  }
+
+  /** Whether the log starts after batches whose producers this replica has never learned. */
+  get lacksEarlierProducers(): boolean {
+    return this.#lacksEarlierProducers && this.log.logStartOffset > 0;
+  }
+
+  /** Adds the result of another replica's {@link producersBefore} for this log's start offset. */
+  addEarlierProducers(entries: readonly ProducerSnapshotEntry[]): void {
+    this.#producers.addEarlier(entries);
+    this.#lacksEarlierProducers = false;
+  }
+
+  /** The remembered writes below the offset; null if the log is not fully readable yet. Throws on a read error. */
+  producersBefore(offset: number): readonly ProducerSnapshotEntry[] | null {
+    return this.#producersStale && !this.#rebuildProducers() ? null : this.#producers.entriesBefore(offset);
   }
 
   /** Whether the log shows the producer's next sequence. */
@@ -339,6 +362,7 @@ export class ReplicaState implements ReplicaLog, DerivedState {
     }
     if (offset < this.log.logEndOffset) this.#producersStale = true;
     this.log.truncateTo(offset, done);
+    if (this.#producersStale) this.#truncatedOffset = Math.min(this.#truncatedOffset, this.log.logEndOffset);
     this.compacted.truncateTo(this.log.logEndOffset);
   }
 
@@ -359,26 +383,36 @@ export class ReplicaState implements ReplicaLog, DerivedState {
     } catch (error) {
       return done(error as Error);
     }
-    this.log.resetTo(offset, done);
+    this.log.resetTo(offset, (error) => {
+      if (error === null && this.lacksEarlierProducers) this.onEarlierProducersNeeded();
+      done(error);
+    });
     this.#lastAppendMs = this.#runningMs();
     this.compacted.truncateTo(0);
     this.#hasEarlierRecords = false;
     this.#producers.clear();
     this.#producersStale = false;
+    this.#truncatedOffset = Number.POSITIVE_INFINITY;
+    this.#lacksEarlierProducers = offset > 0;
     this.onReset();
   }
 
-  /** Captures the producer state for a log checkpoint. */
+  /** Captures the producer state for a log checkpoint, if it is complete: a restart trusts a snapshot. */
   capture(): StateSnapshot | null {
-    if (this.#producersStale) return null;
+    if (this.#producersStale || this.lacksEarlierProducers) return null;
     return { endOffset: this.log.logEndOffset, bytes: this.#producers.encode() };
   }
 
   /** Returns false if the log is not fully readable yet. */
   #rebuildProducers(): boolean {
     if (this.log.readableEndOffset < this.log.logEndOffset) return false;
+    const { logStartOffset } = this.log;
+    const earlier = logStartOffset <= this.#truncatedOffset ? this.#producers.entriesBefore(logStartOffset) : [];
     this.#producers.clear();
-    const offset = this.log.restoreState((snapshot) => this.#producers.restore(snapshot));
+    let hasSnapshot = false;
+    const offset = this.log.restoreState((snapshot) => (hasSnapshot = this.#producers.restore(snapshot)));
+    if (hasSnapshot || logStartOffset === 0) this.#lacksEarlierProducers = false;
+    else this.#producers.addEarlier(earlier);
     if (offset > this.log.logStartOffset) {
       SIMULATION: globalThis.chronikSometimes?.("a replica's producers come from a snapshot");
     }
@@ -391,6 +425,7 @@ export class ReplicaState implements ReplicaLog, DerivedState {
       this.#noteBatch(header, bytes, 0);
     }
     this.#producersStale = false;
+    this.#truncatedOffset = Number.POSITIVE_INFINITY;
     return true;
   }
 

@@ -11,7 +11,6 @@ import {
   NO_PRODUCER_ID,
   NO_SEQUENCE,
   type ProducerSnapshotEntry,
-  type ProducerSnapshotEntryInput,
   ProtocolError,
 } from "@chronik/kafka-protocol";
 import { producerSnapshotSize } from "@chronik/kafka-protocol/internal";
@@ -109,7 +108,7 @@ interface Producer {
 /**
  * A partition's producer state: recent batches and transactions per producer, which make a retried Produce a no-op.
  *
- * Invariant: it is a function of the log's batches alone, in log order, so a leader and its followers reach the same
+ * Invariant: it is a function of the partition's batches, in log order, so a leader and its followers reach the same
  * decisions, except that one may not know a sequence. After a truncation it is rebuilt from the log.
  */
 export class ProducerStates {
@@ -348,7 +347,28 @@ export class ProducerStates {
     return bytes;
   }
 
-  *#entries(): Generator<ProducerSnapshotEntryInput> {
+  /** Returns what is remembered of the writes below the offset, for {@link addEarlier}. */
+  entriesBefore(offset: number): ProducerSnapshotEntry[] {
+    return offset === 0 ? [] : [...this.#entries()].filter(({ lastOffset }) => lastOffset < offset);
+  }
+
+  /** Adds writes that precede the log. Their transactions are not added: those are derived from the log alone. */
+  addEarlier(entries: readonly ProducerSnapshotEntry[]): void {
+    const earlier = new ProducerStates();
+    for (const entry of entries) earlier.#restoreEntry(entry);
+    for (const [producerId, before] of earlier.#producers) {
+      this.#incompleteBelow = Math.max(this.#incompleteBelow, before.lastOffset + 1);
+      const own = this.#producers.get(producerId);
+      if (own === undefined) this.#producers.set(producerId, before);
+      else if (own.epoch === before.epoch) {
+        const firstOffset = own.batches[0]?.baseOffset ?? Number.POSITIVE_INFINITY;
+        own.batches.unshift(...before.batches.filter(({ lastOffset }) => lastOffset < firstOffset));
+        own.batches.splice(0, own.batches.length - BATCHES_REMEMBERED);
+      }
+    }
+  }
+
+  *#entries(): Generator<ProducerSnapshotEntry> {
     for (const [producerId, producer] of this.#producers) {
       const { epoch: producerEpoch, lastTimestamp: timestamp, coordinatorEpoch, batches } = producer;
       const currentTxnFirstOffset = this.transactions.openSince(producerId) ?? NO_OFFSET;
