@@ -24,6 +24,7 @@ import {
   appenderSubsystem,
   maintenanceSubsystem,
   partitionSubsystem,
+  produceSubsystem,
   retentionSubsystem,
 } from "../partitions/index.ts";
 import { type PeerHandler, peerDispatcher } from "../peers/index.ts";
@@ -142,13 +143,14 @@ function createSubsystems(node: NodeContext, init: AssemblyInit & { readonly clo
   const stalledDisks = stalledDiskSubsystem(node, { log, quorum, diskMonitor });
   const remote = { backup: backup.service, tierReader: backup.tierReader };
   const health = healthSubsystem(node, { partitions, maintenance, ...remote, running });
-  partitions.connect({ repairs: scrubber, tier: backup.tier, coordinators, schedules: schedule.scheduler });
+  const producing = produceSubsystem(services, { coordinators, schedules: schedule.scheduler });
+  partitions.connect({ repairs: scrubber, tier: backup.tier });
   transactions.connect(groups.coordinator);
   // They stop from the last to the first: the work for the cluster, then what uses the replicas, then the replicas, and
   // last the metadata log.
   const subsystems = {
     ...{ log, time, partitions, queues, retention, maintenance },
-    ...{ schemas, appending, schedule, share, transactions, groups },
+    ...{ schemas, appending, schedule, share, transactions, groups, producing },
     ...{ elections, voting, control, health, membership, users, stalledDisks, backup, stopping },
   };
   return { subsystems, running, standing, shareOffsets };

@@ -535,7 +535,7 @@ export class BrokerNode {
     else if (!this.#hasMajority()) this.#abandonLastPoint(NO_QUORUM);
   }
 
-  /** Hands over partition leadership and then Raft leadership. */
+  /** Hands over partition leadership and then Raft leadership, and lets the producers leave. */
   #leave(opened: NodeAssembly, done: () => void): void {
     if (!this.#hasMajority()) return done();
     let left = false;
@@ -543,7 +543,7 @@ export class BrokerNode {
       if (left) return;
       left = true;
       this.#abandonLeaving = null;
-      this.#transferRaftLeadership(opened, done);
+      this.#transferRaftLeadership(opened, () => opened.producing.drain(done));
     };
     this.#abandonLeaving = once;
     opened.membership.registration.leave({ timeoutMs: LEAVE_TIMEOUT_MS }, once);

@@ -19,7 +19,7 @@ export type {
   TopicPartition,
 } from "./produce/ports.ts";
 export type { AppendResult, RoutedAppender } from "./produce/routed-appender.ts";
-export { appenderSubsystem } from "./produce/subsystem.ts";
+export { appenderSubsystem, produceSubsystem } from "./produce/subsystem.ts";
 export { OrderedWork } from "./replica/append/ordered-work.ts";
 export { checkProducedBatch, type FramedBatch, type RejectedBatch, rejected } from "./replica/append/produced-batch.ts";
 export { ReplicaManager } from "./replica/lifecycle/replica-manager.ts";

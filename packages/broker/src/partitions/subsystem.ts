@@ -11,7 +11,6 @@ import type { NodeContext, Subsystem } from "../subsystem/index.ts";
 import { volumeOf, volumeSizeOf } from "./disk-space-warning.ts";
 import { DiskFetches } from "./fetch/disk-fetches.ts";
 import { addPartitionHandlers } from "./handlers/add-handlers.ts";
-import type { AddPartitions, ScheduleIntake } from "./produce/ports.ts";
 import { RecentRejections } from "./produce/recent-rejections.ts";
 import { IsrProposals } from "./replica/isr/isr-proposals.ts";
 import { ReplicationLinks } from "./replica/isr/replication-links.ts";
@@ -45,9 +44,6 @@ interface PartitionInputs {
 interface UpperPorts {
   readonly repairs: { awaitsRepair(partition: Partition): boolean };
   readonly tier: RemoteTier<Partition> | undefined;
-  /** The transaction coordinators on all nodes. */
-  readonly coordinators: AddPartitions;
-  readonly schedules: ScheduleIntake;
 }
 
 export interface PartitionSubsystem extends Subsystem {
@@ -58,11 +54,11 @@ export interface PartitionSubsystem extends Subsystem {
   readonly producerExpiration: ProducerExpiration<Partition>;
   readonly diskFetches: DiskFetches;
   readonly logReport: LogReport;
-  /** Must be called before the handlers are added. */
+  /** Must be called before the replicas start. */
   connect(ports: UpperPorts): void;
 }
 
-/** This node's replicas, and the APIs that read and write them. */
+/** This node's replicas, and the APIs that read them. */
 export function partitionSubsystem(node: NodeContext, inputs: PartitionInputs): PartitionSubsystem {
   const { ports, options, config } = node;
   const { cluster, wal, stats } = inputs;
@@ -107,7 +103,7 @@ export function partitionSubsystem(node: NodeContext, inputs: PartitionInputs): 
     connect(given) {
       upper = given;
     },
-    addHandlers: (add) => addPartitionHandlers(add, services, { ...upper, disk: diskFetches }),
+    addHandlers: (add) => addPartitionHandlers(add, services, diskFetches),
     onMetadata: ({ after, delta }) => replicas.imageChanged(after, delta),
     peerHandlers: [earlierProducers.peerHandler],
     whileOpen(lifetime) {

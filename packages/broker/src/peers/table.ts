@@ -64,6 +64,7 @@ export const PEER_REQUESTS = table({
   replicaConditions: { kind: 21, level: LEVELS.scheduling, timeoutMs: 5000, moreFollow: true, inParts: true },
   earlierProducers: { kind: 36, level: LEVELS.safeDefaults, timeoutMs: 5000, moreFollow: true, inParts: true },
   forwardedProduce: { kind: 37, level: LEVELS.safeDefaults, timeoutMs: 5000, moreFollow: true, inParts: true },
+  paceProducers: { kind: 39, level: LEVELS.safeDefaults, timeoutMs: 1000, moreFollow: true, inParts: false },
   ages: { kind: 38, level: LEVELS.safeDefaults, timeoutMs: 5000, moreFollow: true, inParts: true },
 
   // node/telemetry/

@@ -93,29 +93,24 @@ test.for([
 });
 
 test("names the bug with which KafkaJS loses part of a send", { timeout: 120_000 }, async () => {
-  async function app({ brokers }: ProcessContext) {
+  const sends = Array.from({ length: 150 }, (_, n) =>
+    [0, 1, 2, 3, 4, 5].map((partition) => ({ partition, key: `k-${n}-${partition}`, value: "v" })),
+  );
+  // The bug needs a crash during a send, so the sends follow each other without a pause.
+  async function app({ brokers, store }: ProcessContext) {
     const producer = new Kafka({ brokers }).producer();
-    const consumer = new Kafka({ brokers }).consumer({ groupId: "g", maxWaitTimeInMs: 500 });
-    consumer.on(consumer.events.CRASH, ({ payload }) => payload.restart || process.exit(1));
     await producer.connect();
-    await consumer.subscribe({ topic: "in", fromBeginning: true });
-    await consumer.run({
-      eachBatch: async ({ batch }) =>
-        void (await producer.send({
-          topic: "out",
-          messages: batch.messages.map(({ key, value }) => ({ key, value })),
-        })),
-    });
+    for (const messages of sends) await producer.send({ topic: "out", messages });
+    await store.set("sent", true);
+    await producer.disconnect();
   }
   const simulation = simulate({
     faults: ["brokerCrashes"],
+    durationMs: 300,
     settleMs: 60_000,
-    topics: {
-      in: { input: Array.from({ length: 200 }, (_, n) => ({ key: `k-${n}`, value: "v" })) },
-      out: { partitions: 6 },
-    },
+    topics: { out: { partitions: 6 } },
     processes: { app },
-    check: ({ records }) => atLeastOnce(records("in"), records("out")),
+    check: ({ records }) => expect(new Set(records("out").map(({ key }) => key)).size).toBe(sends.flat().length),
   });
   await expect(simulation).rejects.toThrow(/KafkaJS 2.2.4 loses a batch/);
 });

@@ -1,4 +1,4 @@
-/** What the produce path needs from the transaction coordinators and the scheduler. */
+/** What the produce path needs from the transaction coordinators, the scheduler and the forwarding of writes. */
 
 import type { RequestContext } from "../../ports.ts";
 import type { FramedBatch, RejectedBatch } from "../replica/append/produced-batch.ts";
@@ -47,4 +47,25 @@ export interface AddPartitions {
    * there was no response.
    */
   addPartitions(request: AddPartitionsRequest, done: (errors: readonly number[]) => void): void;
+}
+
+/** The leader's response to a forwarded batch. */
+export interface ForwardedResult {
+  readonly errorCode: number;
+  readonly baseOffset: number;
+  readonly logAppendTimeMs: number;
+  readonly logStartOffset: number;
+}
+
+/** Passes the batches of one request to their leaders, in place of the error NOT_LEADER_OR_FOLLOWER. */
+export interface Forwarding {
+  /** Whether an earlier batch of the partition is being forwarded, which a later one must follow. */
+  isForwarding(topic: string, partition: number): boolean;
+  /** Calls `done` once, possibly synchronously: with null if this node has become the leader. */
+  forward(
+    batch: TopicPartition & { readonly records: Uint8Array },
+    done: (result: ForwardedResult | null) => void,
+  ): void;
+  /** Must be called once, when the response is ready. Calls `respond` when it may be sent. */
+  finish(respond: () => void): void;
 }

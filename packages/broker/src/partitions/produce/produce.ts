@@ -6,6 +6,7 @@ import {
   type RecordRules,
   type RequestOf,
   type ResponseInputOf,
+  stampTimestamps,
 } from "@chronik/kafka-protocol";
 import { SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
 import { TurnBudget } from "@chronik/wal/internal";
@@ -27,10 +28,9 @@ import {
 } from "../replica/append/produced-batch.ts";
 import type { LeaderBatch } from "../replica/log/replica-state.ts";
 import type { Partition } from "../replica/partition.ts";
-import type { BatchSequence } from "../replica/producers/sequences.ts";
 import type { Verification } from "../replica/transactions/verifications.ts";
 import type { PartitionServices } from "../services.ts";
-import type { AddPartitions, ConvertedBatch, ScheduleIntake } from "./ports.ts";
+import type { AddPartitions, ConvertedBatch, Forwarding, ScheduleIntake } from "./ports.ts";
 import { ADDS_PARTITIONS_VERSION, ProducedTransactions } from "./produced-transactions.ts";
 import { readSequence } from "./recent-rejections.ts";
 import { RecordedProduce } from "./recorded-produce.ts";
@@ -72,6 +72,17 @@ interface ProduceContext {
   readonly context: RequestContext;
   /** Null unless the request is sampled for tracing. */
   readonly trace: RecordedProduce | null;
+  /** Null if the client follows the moves of leaders itself. */
+  readonly forwarding: Forwarding | null;
+}
+
+interface ProduceOptions {
+  /** Default: the topic's own limits. */
+  readonly limitsOf?: SizeLimitsOf;
+  /** Set for the requests of clients. */
+  readonly schedules?: ScheduleIntake | undefined;
+  /** Default: nothing is forwarded. */
+  readonly beginForwarding?: (request: Request, context: RequestContext) => Forwarding | null;
 }
 
 /** Callbacks for a request's progress. Each is called once. */
@@ -86,16 +97,16 @@ interface Listener {
 interface Write {
   readonly topic: TopicName;
   readonly index: number;
-  readonly records: Uint8Array | null;
+  records: Uint8Array | null;
   readonly response: PartitionResponse;
   /** Set once the batch is framed, because `records` may be reused before the acknowledgment fails. */
-  sequence: BatchSequence | null;
+  header: FramedBatch["header"] | null;
   /** Whether the batch is appended or rejected. */
   isTaken: boolean;
   /** Whether the batch is in the log and its acknowledgment is outstanding. */
   awaitsAck: boolean;
   /** Ends the accounting of a recompressed batch. */
-  release?: () => void;
+  release?: (() => void) | undefined;
 }
 
 interface ReadBatch {
@@ -108,8 +119,8 @@ interface ReadBatch {
 
 /**
  * One in-flight Produce request. Each batch is framed, admitted to its transaction, recompressed if necessary,
- * validated and appended. Any step may be asynchronous. A write ends in `#fail` or `#append`, and the request's
- * progress is derived from the state of its writes.
+ * validated and appended. Any step may be asynchronous. A write ends in `#fail`, `#append` or `#forward`, and the
+ * request's progress is derived from the state of its writes.
  */
 class ProduceRequest {
   readonly #job: ProduceContext;
@@ -138,7 +149,7 @@ class ProduceRequest {
       for (const { index, records } of topic.partitionData) {
         const response: PartitionResponse = { index, errorCode: errorCodes.NONE, baseOffset: -1 };
         partitionResponses.push(response);
-        this.#writes.push({ topic, index, records, response, sequence: null, isTaken: false, awaitsAck: false });
+        this.#writes.push({ topic, index, records, response, header: null, isTaken: false, awaitsAck: false });
       }
     }
   }
@@ -165,6 +176,7 @@ class ProduceRequest {
     const byId = context.apiVersion >= TOPIC_ID_VERSION;
     const found = findTopic(services.image(), byId ? { topicId: topic.topicId } : { name: topic.name });
     if ("name" in found && isCoordinatorTopic(found.name)) return this.#fail(write, errorCodes.INVALID_TOPIC_EXCEPTION);
+    if (this.#job.forwarding?.isForwarding(topic.name, index) && this.#forward(write)) return;
     const led = findLed(services, found, { partition: index });
     if ("error" in led) {
       if (context.apiVersion >= LEADER_HINT_VERSION && led.image !== null) {
@@ -183,7 +195,7 @@ class ProduceRequest {
     const zstd = this.#job.context.apiVersion >= ZSTD_VERSION;
     const framed = frameProducedBatch(write.records, { bytesMax, segmentBytesMax, zstd, logAppendTime, isIntact });
     if (framed.kind === "refused") return this.#reject(write, framed);
-    write.sequence = framed.header;
+    write.header = framed.header;
     if (isForRegistry(this.#job.services, partition.topic)) this.#passToRegistry(write, framed);
     else if (!isTransactionalBatch(framed.header.attributes)) this.#compress(write, partition, framed, null);
     else if (partition.config.scheduleTarget === undefined) this.#admit(write, partition, framed);
@@ -277,6 +289,7 @@ class ProduceRequest {
     write.awaitsAck = true;
     // The callback may run synchronously. The write is not taken yet, so the response waits for the fields below.
     const outcome = partition.append(batch, wait, (error) => {
+      if (error === errorCodes.NOT_LEADER_OR_FOLLOWER && this.#forward(write)) return;
       if (error !== errorCodes.NONE) this.#setError(write, error, null);
       write.awaitsAck = false;
       write.release?.();
@@ -335,6 +348,7 @@ class ProduceRequest {
   }
 
   #fail(write: Write, error: number, message: string | null = null): void {
+    if (error === errorCodes.NOT_LEADER_OR_FOLLOWER && this.#forward(write)) return;
     this.#setError(write, error, message);
     write.isTaken = true;
     write.awaitsAck = false;
@@ -342,14 +356,35 @@ class ProduceRequest {
     this.#advance();
   }
 
-  #setError({ topic, index, records, sequence, response }: Write, error: number, message: string | null): void {
+  /** Passes a write to its partition's leader, even if it was appended here. Returns false if the client must. */
+  #forward(write: Write): boolean {
+    const { forwarding } = this.#job;
+    const { topic, index, header, response } = write;
+    if (forwarding === null || write.records === null) return false;
+    // The log may still read the original, in which an append has set the timestamps.
+    const records = new Uint8Array(write.records);
+    if (header !== null) stampTimestamps(records, 0, { maxTimestamp: header.maxTimestamp, logAppendTime: false });
+    write.release?.();
+    Object.assign(write, { records, release: undefined, isTaken: false, awaitsAck: false });
+    this.#firstNotTaken = 0;
+    forwarding.forward({ topic: topic.name, partition: index, records }, (result) => {
+      if (result === null) return this.#start(write);
+      Object.assign(response, result);
+      if (result.errorCode !== errorCodes.NONE) this.#setError(write, result.errorCode, null);
+      write.isTaken = true;
+      this.#advance();
+    });
+    return true;
+  }
+
+  #setError({ topic, index, records, header, response }: Write, error: number, message: string | null): void {
     response.errorCode = error;
     response.errorMessage = message;
     response.baseOffset = -1;
     const { services } = this.#job;
     const name = topic.name || services.image().topics.get(topic.topicId)?.name;
     if (error === errorCodes.CORRUPT_MESSAGE) services.rejections.noteCorrupt(name, index);
-    else services.rejections.noteRejected(name, index, sequence ?? readSequence(records));
+    else services.rejections.noteRejected(name, index, header ?? readSequence(records));
   }
 
   /** Notifies the listener of what all writes have reached. Idempotent, so it may be called at any time. */
@@ -378,18 +413,16 @@ class ProduceRequest {
  * when the high watermark covers the batch and the ISR has `min.insync.replicas` members. With
  * `leader.only.acks.enable`, acks=1 responds when the batch is durable on the leader. acks=0 gets no response, so an
  * error closes the connection. A transaction's first batch in a partition is verified with the transaction coordinator
- * (KIP-890).
+ * (KIP-890). The batches of KafkaJS are forwarded to their leaders (`kafkajs/producers.ts`).
  *
  * Version notes: as in Kafka, v0 to v2 are advertised but rejected, because librdkafka disables compression without
  * them (KAFKA-18659). zstd needs v7. From v10 on NOT_LEADER_OR_FOLLOWER names the new leader (KIP-951). From v12 on the
  * leader adds partitions to the transaction for the client. v13 uses topic ids.
- *
- * @param options `limitsOf` defaults to the topic's own limits. `schedules` is set for the requests of clients.
  */
 export function produceHandler(
   services: PartitionServices,
   coordinators: AddPartitions,
-  { limitsOf, schedules }: { readonly limitsOf?: SizeLimitsOf; readonly schedules?: ScheduleIntake | undefined } = {},
+  { limitsOf, schedules, beginForwarding }: ProduceOptions = {},
 ): Handler<typeof produce> {
   const intake = new BatchIntake(services.ports, limitsOf, (services.options.queuedRequestBytesMax ?? Infinity) / 2);
   const turns = new TurnBudget(services.ports.timers, BYTES_PER_TURN);
@@ -398,10 +431,12 @@ export function produceHandler(
   return handler(produce, (request, context, respond) => {
     services.stats.produceRequests++;
     const trace = tracer?.wants() === true ? new RecordedProduce(tracer, services.ports.clock, request, context) : null;
-    const produceContext = { services, intake, turns, transactions, schedules, request, context, trace };
+    const forwarding = beginForwarding?.(request, context) ?? null;
+    const produceContext = { services, intake, turns, transactions, schedules, request, context, trace, forwarding };
     const send = trace === null ? respond : trace.noting(respond);
     if (request.acks === 0) return produceWithoutResponse(produceContext, send);
-    new ProduceRequest(produceContext, { respond: send }).run();
+    const finish = forwarding === null ? send : (response: Response) => forwarding.finish(() => send(response));
+    new ProduceRequest(produceContext, { respond: finish }).run();
   });
 }
 
