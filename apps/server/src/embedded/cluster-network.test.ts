@@ -19,7 +19,10 @@ async function join(nodeId: number, privateNetwork: ClusterNetwork) {
   const sources = { file: undefined, environment: {}, overrides: [], flags, workingDir: "/" };
   const seen: string[] = [];
   const log = (message: string) => seen.push(message);
-  const broker = { onPeerConnection: ({ state, node }: PeerConnectionEvent) => seen.push(`${node} is ${state}`) };
+  const broker = {
+    onPeerConnection: ({ state, node }: PeerConnectionEvent) => seen.push(`${node} is ${state}`),
+    onPeerRefused() {},
+  };
   const network = createPeerNetwork({
     config: loadConfig(sources).config,
     raftPort: 0,

@@ -40,9 +40,6 @@ interface Deletion {
 
 export const SHARE_STATE_TOPIC = "__share_group_state";
 
-/** The rate of the fastest monotonic clock in any plan. */
-const CLOCK_RATE_MAX = 1.05;
-
 /**
  * Invariants of intentional record deletion:
  *
@@ -58,9 +55,16 @@ export class DeletionInvariants {
   readonly #seen = new Map<ObservedReplica, Observation>();
   readonly #restoredTopics = new Set<string>();
   readonly #shadowOf: (log: PartitionLog) => LogShadow | undefined;
+  readonly #clockRateMax: number;
   readonly #time: { readonly nowMs: number };
 
-  constructor(shadowOf: (log: PartitionLog) => LogShadow | undefined, time: { readonly nowMs: number }) {
+  /** @param clockRateMax The rate of the fastest monotonic clock in the run, by which a node measures age. */
+  constructor(
+    shadowOf: (log: PartitionLog) => LogShadow | undefined,
+    time: { readonly nowMs: number },
+    clockRateMax = 1,
+  ) {
+    this.#clockRateMax = clockRateMax;
     this.#time = time;
     this.#shadowOf = shadowOf;
   }
@@ -211,7 +215,7 @@ export class DeletionInvariants {
       if (batch.lastOffset < from) break;
       const isDeleted = batch.lastOffset < to;
       const isSurplus = retention !== null && bytesAfter >= retention.sizeBytes;
-      const isOld = () => retention !== null && this.#ageMs(key, batch) * CLOCK_RATE_MAX >= retention.ageMs;
+      const isOld = () => retention !== null && this.#ageMs(key, batch) * this.#clockRateMax >= retention.ageMs;
       if (isDeleted && !isSurplus && !isOld()) kept = batch;
       bytesAfter += batch.sizeBytes;
     }

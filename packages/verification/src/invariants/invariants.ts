@@ -20,6 +20,8 @@ export interface InvariantsInit {
   /** Whether the history checks must know which of its records were lost. */
   readonly mayLose: (topic: string) => boolean;
   readonly isUncleanByDefault: boolean;
+  /** The rate of the fastest monotonic clock in the run. */
+  readonly clockRateMax: number;
   readonly time: { readonly nowMs: number };
 }
 
@@ -48,7 +50,7 @@ export class Invariants {
     const nodeOf = (node: number) => this.#incarnations.get(node);
     this.replicas = new ReplicaInvariants(isCompacted, isRelaxed, time, mayLose);
     this.metadata = new MetadataInvariants(init.isUncleanByDefault);
-    this.deletions = new DeletionInvariants(shadowOf, time);
+    this.deletions = new DeletionInvariants(shadowOf, time, init.clockRateMax);
     this.expiries = new CoordinatorExpiries(shadowOf, time);
     this.losses = new LossInvariants({ mayLose, isRelaxed, nodeOf, shadowOf, expiries: this.expiries.all, time });
     this.#diskOf = diskOf;

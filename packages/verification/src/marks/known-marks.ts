@@ -81,6 +81,7 @@ export const KNOWN_MARKS: readonly string[] = [
   "a node introduces itself to the cluster",
   "a node leaves the ISRs, since its disk has stalled",
   "a node leaves the ISRs, since its disk is full",
+  "a node restarts with another configuration than the others",
   "a node restores a snapshot of the metadata log",
   "a node that stops hands over the metadata log",
   "a node with another data directory is ignored",

@@ -82,7 +82,7 @@ export class SimWorld {
   readonly #images = new Map<number, MetadataImage>();
   #observesNodes = true;
 
-  constructor({ seed, knobs, clients }: Plan, options: { trace: boolean; report?: boolean }) {
+  constructor({ seed, knobs, clients, faults }: Plan, options: { trace: boolean; report?: boolean }) {
     const { queue } = this;
     const recorder = options.report ? new RunRecorder(queue) : null;
     this.recorder = recorder;
@@ -92,7 +92,9 @@ export class SimWorld {
     const isCompacted = (topic: string) =>
       topic === SCHEDULE_TOPIC || (topic !== SHARE_STATE_TOPIC && (knobs.compacted || INTERNAL_TOPICS.includes(topic)));
     const isRelaxed = (topic: string) => knobs.flushMessages > 1 && !INTERNAL_TOPICS.includes(topic);
+    const skews = faults.flatMap((fault) => (fault.kind === "clockSkew" ? fault.ppm : []));
     this.invariants = new Invariants({
+      clockRateMax: 1 + Math.max(0, ...knobs.clockSkewPpm, ...skews) / 1_000_000,
       bounds: knobs,
       diskOf: (node) => this.cluster.machine(node).disk,
       isCompacted,
