@@ -51,6 +51,7 @@ export {
   type PlannedPartition,
   planMoves,
 } from "./controller/balance/plan-moves.ts";
+export { ManagedUsersPlanner } from "./controller/duties/managed-users.ts";
 export { connectionIncarnation } from "./controller/quorum/incarnation.ts";
 export { MEMORY_FILE } from "./controller/raft/node-memory.ts";
 export { command, createFinding, type Finding, topicArgument } from "./finding.ts";

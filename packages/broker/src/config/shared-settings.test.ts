@@ -45,6 +45,7 @@ it("the node that enables the authorizer may allow everyone, but not once anothe
   const lenient = new Map([...strict, [name, "true"]]);
   expect(agreeOnSettings(new Map(), [lenient, new Map()])).toEqual(lenient);
   expect(agreeOnSettings(new Map(), [lenient, strict])).toEqual(strict);
+  expect(agreeOnSettings(lenient, [new Map([[name, "true"]])])).toEqual(lenient);
 });
 
 it("keeps the defaults with which stored metadata logs are replayed", () => {

@@ -75,7 +75,10 @@ export const SHARED_SETTINGS: ReadonlyMap<NodeConfigName, SharedSetting> = new M
   // The first node that enables the authorizer does so for all, and must bring its other two settings with it.
   [AUTHORIZER, { option: null, safer: (one, other) => one || other, unset: "" }],
   [SUPER_USERS, { option: null, safer: commonItems(";"), unset: "", counts: (own) => own.has(SUPER_USERS) }],
-  [ALLOW_EVERYONE, { option: null, safer: disabled, counts: (own) => Boolean(own.get(AUTHORIZER)) }],
+  [
+    ALLOW_EVERYONE,
+    { option: null, safer: disabled, counts: (own) => Boolean(own.get(AUTHORIZER)) || own.has(ALLOW_EVERYONE) },
+  ],
 ]);
 
 /** Whether one node's weaker value could cost the whole cluster records. */

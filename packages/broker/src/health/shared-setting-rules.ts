@@ -15,8 +15,10 @@ import {
   type MetadataImage,
   sharesSettings,
   statementOf,
+  type TopicImage,
   unsharedSettings,
 } from "../metadata/index.ts";
+import { checkSingleCopy } from "./durability-rules.ts";
 
 /** A running node and `chronik config check` both apply these rules. */
 export function* checkSharedSettings(image: MetadataImage, options: StartOptions): Iterable<Finding> {
@@ -34,7 +36,7 @@ export function* checkSharedSettings(image: MetadataImage, options: StartOptions
     const value = expected.get(name) ?? unsetValue(name);
     if (!sharesSettings(image)) {
       const present = unsharedSettings(stated).get(name) ?? unsetValue(name);
-      if (present !== value) yield* describeChange(image, { name, present, value });
+      if (present !== value) yield* describeChange(image, options, { name, present, value });
       continue;
     }
     const own = ownValue(options, name);
@@ -55,9 +57,11 @@ function overruled(message: string, name: string, action: string): Finding {
 }
 
 function* describeChange(
-  { topics, nodes }: MetadataImage,
+  image: MetadataImage,
+  options: StartOptions,
   { name, present, value }: Readonly<Record<"name" | "present" | "value", string>>,
 ): Iterable<Finding> {
+  const { topics, nodes } = image;
   // The minimum is capped at the replica count.
   if (name === MIN_ISR && nodes.size === 1) return;
   let message = `finalizing the upgrade will change ${setting(name, present)} to ${setting(name, value)}`;
@@ -68,6 +72,9 @@ function* describeChange(
     message += ", so that a partition rejects writes while it has fewer replicas in sync";
     if (exposed > 0)
       message += `; for ${exposed === 1 ? "1 topic" : `${exposed} topics`}, one stopped node causes that`;
+    const configured = { ...options, topicDefaults: { ...options.topicDefaults, minInsyncReplicas: Number(value) } };
+    const isProblem = (topic: TopicImage) => checkSingleCopy(topic, image, configured, nodes.size)?.isProblem;
+    if (topics.values().some(isProblem)) message += "; imported or old topics with one replica will count as problems";
   }
   const advice = `to keep the present value, set ${setting(name, present)} in the configuration of every node first`;
   yield createFinding("changingSetting", { isLocal: true, message, advice });

@@ -5,6 +5,7 @@ import { RecordingLogger } from "../testing/recording-connection.ts";
 import { FEATURE_LEVEL } from "./feature-level.ts";
 import { ALL_NODES, EMPTY_IMAGE, type MetadataImage } from "./image.ts";
 import { LiveConfig } from "./live-config.ts";
+import { TestCluster } from "./testing/cluster.ts";
 
 const options = {
   nodeId: 1,
@@ -39,4 +40,13 @@ it("keeps the startup value if a stored value is invalid, and logs that once", (
   expect(config.dynamic).toEqual({ node: new Map(), all: new Map() });
   const errors = logger.lines.filter(({ level }) => level === "error");
   expect(errors.map(({ fields }) => fields)).toMatchObject([{ name: "num.partitions" }, { name: "log.segment.bytes" }]);
+});
+
+it("applies a node's shorter dynamic retention only if every node has one", () => {
+  const { nodes } = new TestCluster().register(1, 2).image;
+  const config = new LiveConfig(options, new RecordingLogger());
+  config.imageChanged({ ...imageWith([1, "log.retention.ms", "5"]), nodes });
+  expect(config.topicDefaults.retentionMs).toBe(STANDARD_TOPIC_CONFIG.retentionMs);
+  config.imageChanged({ ...imageWith([1, "log.retention.ms", "5"], [2, "log.retention.ms", "7"]), nodes });
+  expect(config.topicDefaults.retentionMs).toBe(7);
 });

@@ -16,7 +16,7 @@ import type { Logger } from "../ports.ts";
 import { isSameConfigs } from "./apply/change-config.ts";
 import type { MetadataImage } from "./image.ts";
 import { clusterDefaults } from "./pending-upgrade.ts";
-import { STATEMENT, settingsInEffect, sharesSettings } from "./shared-settings.ts";
+import { ownDynamicConfigs, settingsInEffect, sharesSettings } from "./shared-settings.ts";
 
 type Configs = ReadonlyMap<string, string>;
 
@@ -58,9 +58,8 @@ export class LiveConfig {
   /** Must be called before any other listener acts on the image. */
   imageChanged(image: MetadataImage): void {
     this.#share(image);
-    const node = new Map(image.nodeConfigs.get(this.#options.nodeId));
-    node.delete(STATEMENT);
     const all = clusterDefaults(image);
+    const node = ownDynamicConfigs(image, this.#options.nodeId);
     const before = this.#stored;
     if (isSameConfigs(node, before.node) && isSameConfigs(all, before.all)) return;
     this.#stored = { node, all };

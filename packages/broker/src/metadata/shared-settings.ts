@@ -13,12 +13,13 @@ import {
   SHARED_SETTINGS,
   type StartOptions,
   SUPER_USERS,
+  splitList,
   statedSettings,
   unsetValue,
 } from "../config/index.ts";
 import type { AlterNodeConfigs, ConfigChange } from "./command.ts";
 import { LEVELS } from "./feature-level.ts";
-import type { MetadataImage } from "./image.ts";
+import { ALL_NODES, type MetadataImage } from "./image.ts";
 
 export const STATEMENT = "chronik.stated.settings";
 
@@ -73,6 +74,23 @@ export function settingsInEffect(image: MetadataImage, nodeId: NodeId, stated: S
     if (own !== undefined) shared.set(name, safer?.(shared.get(name) ?? unsetValue(name), own) ?? own);
   }
   return withOwnSuperUsers(shared, stated);
+}
+
+/**
+ * Returns the dynamic configurations of one node that it applies. A retention that was set while the node was alone, or
+ * with an earlier release, is raised to that of the other nodes, because a leader applies it to all replicas.
+ */
+export function ownDynamicConfigs(image: MetadataImage, nodeId: NodeId): SettingValues {
+  const own = new Map(image.nodeConfigs.get(nodeId));
+  own.delete(STATEMENT);
+  if (!sharesSettings(image)) return own;
+  for (const [name, { safer }] of SHARED_SETTINGS) {
+    if (safer === undefined || !own.has(name)) continue;
+    const common = image.nodeConfigs.get(ALL_NODES)?.get(name) ?? image.sharedSettings?.get(name) ?? unsetValue(name);
+    const values = [nodeId, ...image.nodes.keys()].map((each) => image.nodeConfigs.get(each)?.get(name) ?? common);
+    if (new Set(values).size > 1) own.set(name, values.map((value) => splitList(value).join()).reduce(safer));
+  }
+  return own;
 }
 
 /**

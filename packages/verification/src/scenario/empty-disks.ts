@@ -1,6 +1,7 @@
 /**
  * The final phase of a plan in which initial voters start on empty disks, as if their volumes were not mounted. None of
- * them may serve clients from a second cluster, and the first cluster must be whole once the disks are back.
+ * them may serve clients from a second cluster, and the first cluster must serve again once the disks are back. Its
+ * records are checked before this phase only.
  */
 
 import type { SimMachine } from "@chronik/simulator/internal";

@@ -67,7 +67,7 @@ function plainPasswordUpdater(
       (user, password) => superseded.get(user)?.some((each) => each.hasPassword(password)) ?? false,
     );
     for (const user of added) {
-      logger.info("a PLAIN password is disabled, because its SCRAM user was deleted or has another password", { user });
+      logger.warn("a PLAIN password is disabled, because its SCRAM user was deleted or has another password", { user });
     }
   };
 }

@@ -64,7 +64,9 @@ export const NOT_FORWARDED: ForwardedResult = {
 interface Entry {
   readonly write: ForwardedWrite;
   readonly key: string;
-  readonly deadlineMs: number;
+  readonly addedMs: number;
+  /** Null until the first attempt. A write that waits behind a slow request must not fail without one. */
+  deadlineMs: number | null;
   readonly done: (result: ForwardedResult | null) => void;
   isInFlight: boolean;
 }
@@ -102,9 +104,9 @@ export class Forwarder {
   /** Calls `done` once, asynchronously, unless the node stops: with null if this node leads the partition by then. */
   add(write: ForwardedWrite, done: Entry["done"]): void {
     const key = queueKey(write.topic, write.partition);
-    const deadlineMs = this.#services.ports.clock.monotonicMs() + RETRY_MS_MAX;
+    const addedMs = this.#services.ports.clock.monotonicMs();
     if (!this.#queues.has(key)) this.#queues.set(key, []);
-    this.#queues.get(key)!.push({ write, key, deadlineMs, done, isInFlight: false });
+    this.#queues.get(key)!.push({ write, key, addedMs, deadlineMs: null, done, isInFlight: false });
     this.#schedule(0);
   }
 
@@ -122,22 +124,26 @@ export class Forwarder {
     const nowMs = ports.clock.monotonicMs();
     const requests = new Map<NodeId, { entries: Entry[]; sizeBytes: number }>();
     // The partitions that have waited longest go first, so that a busy one cannot fill every request.
-    for (const queue of [...this.#queues.values()].sort((one, other) => one[0]!.deadlineMs - other[0]!.deadlineMs)) {
+    for (const queue of [...this.#queues.values()].sort((one, other) => one[0]!.addedMs - other[0]!.addedMs)) {
       const { write, isInFlight, deadlineMs } = queue[0]!;
       if (isInFlight) continue;
       const topic = topicNamed(image(), write.topic);
       const leader = topic?.partitions[write.partition]?.leader ?? NO_LEADER;
-      if (leader === NO_LEADER || nowMs >= deadlineMs) this.#finishAll(queue, NOT_FORWARDED);
+      if (leader === NO_LEADER || nowMs >= (deadlineMs ?? Infinity)) this.#finishAll(queue, NOT_FORWARDED);
       else if (leader === options.nodeId) {
         if (replicas.partition(topic!.topicId, write.partition)?.leadingEpoch !== undefined)
           this.#finishAll(queue, null);
-        else this.#schedule(RETRY_DELAY_MS);
+        else {
+          queue[0]!.deadlineMs ??= nowMs + RETRY_MS_MAX;
+          this.#schedule(RETRY_DELAY_MS);
+        }
       } else if (!this.#busyLeaders.has(leader)) {
         const request = requests.get(leader) ?? { entries: [], sizeBytes: 0 };
         requests.set(leader, request);
         for (const entry of queue) {
           if (request.sizeBytes >= REQUEST_BYTES) break;
           entry.isInFlight = true;
+          entry.deadlineMs ??= nowMs + RETRY_MS_MAX;
           request.entries.push(entry);
           request.sizeBytes += entry.write.records.length;
         }

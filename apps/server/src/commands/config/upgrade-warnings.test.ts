@@ -1,0 +1,24 @@
+import { EMPTY_IMAGE, LEVELS, type MetadataImage } from "@chronik/broker/internal";
+import { expect, it } from "vitest";
+import { loadConfig } from "../../config/load.ts";
+import { upgradeWarnings } from "./upgrade-warnings.ts";
+
+function warningsAt(featureLevel: number, ...overrides: string[]): string[] {
+  const { config } = loadConfig({ file: undefined, environment: {}, overrides, flags: [], workingDir: "/" });
+  const nodes = new Map([[1, { nodeId: 1 }]]) as unknown as MetadataImage["nodes"];
+  return upgradeWarnings(config, { ...EMPTY_IMAGE, featureLevel, nodes });
+}
+
+it("announces the admin token and the registry's TLS to a secured node, until the upgrade is finalized", () => {
+  const secured = [
+    "listeners=SASL_SSL://localhost:9092",
+    "sasl.enabled.mechanisms=SCRAM-SHA-256",
+    "chronik.schema.registry.listener=8081",
+  ];
+  expect(warningsAt(LEVELS.recovery, ...secured)).toEqual([
+    expect.stringContaining("https://"),
+    expect.stringContaining("chronik.admin.token"),
+  ]);
+  expect(warningsAt(LEVELS.safeDefaults, ...secured)).toEqual([]);
+  expect(warningsAt(LEVELS.recovery)).toEqual([]);
+});
