@@ -14,6 +14,7 @@ import type { BackupSource } from "./types.ts";
 export const WITHOUT_EXPIRATION: ConfigValues = {
   "log.retention.check.interval.ms": 2 ** 31 - 1,
   "authorizer.class.name": "",
+  "chronik.allow.anonymous": true,
 };
 
 /** Settings that could make the node ignore the restored data, or use the original cluster's files or nodes. */

@@ -1,7 +1,10 @@
 import { SeededRandom, SimDisk, SimScheduler } from "@chronik/wal/testing";
 import { expect, it } from "vitest";
-import { storedImages } from "../metadata/index.ts";
+import { REQUIRES_CREDENTIALS } from "../config/index.ts";
+import { findOpenedListener, setStatement, storedImages } from "../metadata/index.ts";
+import { TestCluster } from "../metadata/testing/cluster.ts";
 import { AdoptedMetadata } from "./adopted-metadata.ts";
+import { decodeBackupImage, encodeBackupImage } from "./backup-image.ts";
 import { storedRaftLog } from "./stored-metadata.ts";
 
 const TOPIC_ID = "1".repeat(32);
@@ -64,4 +67,15 @@ it("keeps the feature level of its own cluster, so that an upgrade can still be 
   const metadata = new AdoptedMetadata(NODE);
   metadata.restore({ ...metadata.image, featureLevel: 18 }, { isSameCluster: true });
   expect(metadata.image.featureLevel).toBe(18);
+});
+
+it("a cluster whose clients needed credentials is not restored to an open listener", () => {
+  const original = new TestCluster().register(1);
+  const changes = [setStatement(new Map([[REQUIRES_CREDENTIALS, "true"]]))];
+  original.do({ kind: "alterNodeConfigs", nodeId: 1, replace: false, changes });
+  const metadata = new AdoptedMetadata(NODE);
+  metadata.restore(decodeBackupImage(encodeBackupImage(original.image)));
+  const problemWith = (...openListeners: string[]) =>
+    findOpenedListener(metadata.image, { nodeId: NODE.nodeId, openListeners } as never);
+  expect([problemWith(), problemWith("PLAINTEXT")]).toEqual([null, expect.stringContaining("allow.anonymous")]);
 });

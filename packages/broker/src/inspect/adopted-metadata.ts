@@ -20,6 +20,7 @@ import {
   dynamicNodeConfig,
   isDynamicListenerConfig,
   isUnknownConfig,
+  REQUIRES_CREDENTIALS,
   STANDARD_AUTHORIZER,
   validateGroupConfig,
 } from "../config/index.ts";
@@ -42,6 +43,7 @@ import {
   REPLICATION_FACTOR_STANDARD,
   raftIdOf,
   scramChanges,
+  setStatement,
   type TopicId,
   topicNamed,
   validateTopicConfigs,
@@ -227,6 +229,9 @@ export class AdoptedMetadata {
     const { clusterInstanceId, appliedIndex, featureLevel } = isSameCluster ? backup : this.#image;
     const identity = { nodes, desiredRoles, featureLevel, ...(clusterInstanceId && { clusterInstanceId }) };
     this.#image = advanceCounters({ ...own, ...identity }, appliedIndex);
+    if (!backup.sharedSettings?.has(REQUIRES_CREDENTIALS)) return;
+    const changes = [setStatement(new Map([[REQUIRES_CREDENTIALS, "true"]]))];
+    this.#require({ kind: "alterNodeConfigs", nodeId: this.#node.nodeId, replace: false, changes });
   }
 
   /**

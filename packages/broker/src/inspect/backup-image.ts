@@ -1,5 +1,5 @@
 /** The part of the metadata that a backup stores, and the single-node cluster that is restored from it. */
-import { splitList, THROTTLED_REPLICAS_CONFIGS } from "../config/index.ts";
+import { REQUIRES_CREDENTIALS, splitList, THROTTLED_REPLICAS_CONFIGS } from "../config/index.ts";
 import type { MetadataImage, PartitionImage, TopicImage } from "../metadata/index.ts";
 import {
   ALL_NODES,
@@ -8,6 +8,8 @@ import {
   EMPTY_IMAGE,
   encodeSnapshot,
   NO_LEADER,
+  requireCredentials,
+  sharesSettings,
   storedTopics,
   targetReplicas,
   withStoredTopics,
@@ -18,7 +20,10 @@ const EPOCH_STEP = 1000;
 
 /** Encodes what does not depend on the nodes, so that the result stays the same when a leader or an ISR changes. */
 export function encodeBackupImage(image: MetadataImage): Uint8Array {
-  const { featureLevel, nextProducerId, highestSchemaId, groupConfigs, clientMetrics, access, sharedSettings } = image;
+  const { featureLevel, nextProducerId, highestSchemaId, groupConfigs, clientMetrics, access } = image;
+  const sharedSettings = new Map(image.sharedSettings);
+  // The statements of the nodes are not stored. `AdoptedMetadata.restore` makes this one of the new node.
+  if (sharesSettings(image) && requireCredentials(image)) sharedSettings.set(REQUIRES_CREDENTIALS, "true");
   const defaults = clusterDefaults(image);
   const topics = Array.from(storedTopics(image), (topic) => ({
     ...topic,
@@ -31,7 +36,7 @@ export function encodeBackupImage(image: MetadataImage): Uint8Array {
     groupConfigs,
     ...(clientMetrics && { clientMetrics }),
     access,
-    ...(sharedSettings && { sharedSettings }),
+    ...(sharedSettings.size > 0 && { sharedSettings }),
     nodeConfigs: new Map(defaults.size === 0 ? [] : [[ALL_NODES, defaults]]),
     ...(highestSchemaId !== undefined && { highestSchemaId }),
   };

@@ -154,7 +154,7 @@ export {
 } from "./managed-users.ts";
 export { MetadataLog } from "./metadata-log.ts";
 export { METADATA_RULES } from "./metadata-rules.ts";
-export { findOpenedListener } from "./open-listeners.ts";
+export { findOpenedListener, requireCredentials } from "./open-listeners.ts";
 export { partitionId } from "./partition-id.ts";
 export {
   CLEAR_UPGRADE_STATE,

@@ -2,6 +2,11 @@ import { ALLOW_ANONYMOUS, REQUIRES_CREDENTIALS, type StartOptions } from "../con
 import type { MetadataImage } from "./image.ts";
 import { statementOf } from "./shared-settings.ts";
 
+/** Whether there are nodes, and all of their client listeners required credentials at their last start. */
+export function requireCredentials(image: MetadataImage, nodes: readonly number[] = [...image.nodes.keys()]): boolean {
+  return nodes.length > 0 && nodes.every((nodeId) => statementOf(image, nodeId)?.has(REQUIRES_CREDENTIALS));
+}
+
 /**
  * Returns why the node must not start, or null. Listeners cannot be inherited like a shared setting, so a node that has
  * lost the line which secures one is rejected instead.
@@ -10,12 +15,9 @@ import { statementOf } from "./shared-settings.ts";
  * node is compared with all others.
  */
 export function findOpenedListener(image: MetadataImage, { nodeId, openListeners = [] }: StartOptions): string | null {
-  const compared = image.nodes.has(nodeId) ? [nodeId] : [...image.nodes.keys()];
-  const wasSecured = compared.length > 0 && compared.every((id) => statementOf(image, id)?.has(REQUIRES_CREDENTIALS));
-  if (!wasSecured || openListeners.length === 0) return null;
-  const earlier = image.nodes.has(nodeId)
-    ? "this node required them at its last start"
-    : "all other nodes require them";
+  if (!requireCredentials(image, image.nodes.has(nodeId) ? [nodeId] : undefined) || openListeners.length === 0)
+    return null;
+  const earlier = image.nodes.has(nodeId) ? "this node or its backup required them" : "all other nodes require them";
   return (
     `listener ${openListeners.join(", ")} accepts clients without credentials, although ${earlier}; check listeners, ` +
     `listener.security.protocol.map and ssl.client.auth, or start once with ${ALLOW_ANONYMOUS}=true if that is intended`
