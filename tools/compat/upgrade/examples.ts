@@ -6,12 +6,18 @@ import { type Build, npmInstall } from "./builds.ts";
 import { extract } from "./history.ts";
 
 const SCOPE = "@chronik/";
+const LOST_ORDER = ".*a commit before the work.*is caught";
 const TEST_COMMANDS: Readonly<Record<string, readonly string[]>> = {
   // The runners' default timeouts are too short for a busy machine.
   jest: ["npm test -- --testTimeout=120000"],
   vitest: ["npm test -- --testTimeout=120000 --hookTimeout=120000"],
   // The corrected service has 1,000 seeds, which take minutes and all use the same API.
-  simulation: ["npm test -- --exclude '**/corrected-*'", "SIMULATION_SEED=1 npm test -- corrected-"],
+  // One bug has two symptoms, and its test expects the loss. Which one a seed finds depends on the simulator's version.
+  simulation: [
+    `npm test -- --exclude '**/corrected-*' -t '^(?!${LOST_ORDER})'`,
+    `SIMULATION_SEED=3 npm test -- bugs -t '^${LOST_ORDER}'`,
+    "SIMULATION_SEED=1 npm test -- corrected-",
+  ],
 };
 
 export async function runExample(name: string, tree: string, current: Build, project: string): Promise<void> {
