@@ -321,6 +321,7 @@ function assemble(
     connectionIdleMsMax: values["connections.max.idle.ms"],
     broker: brokerOptions(values, {
       ...identities,
+      securedListeners: listeners.clientListeners.flatMap(({ name }) => (openListeners.includes(name) ? [] : name)),
       ...((openListeners.length === 0 || !values["chronik.allow.anonymous"]) && { openListeners }),
       nodeId,
       dataFolder: dataDir,
@@ -360,7 +361,10 @@ function retentionOf(values: NodeConfigValues, settings: ReadonlyMap<NodeConfigN
 
 function brokerOptions(
   values: NodeConfigValues,
-  derived: Pick<BrokerOptions, "nodeId" | "dataFolder" | "voters" | "peering" | "nodeConfigs" | "openListeners"> &
+  derived: Pick<
+    BrokerOptions,
+    "nodeId" | "dataFolder" | "voters" | "peering" | "nodeConfigs" | "openListeners" | "securedListeners"
+  > &
     Identities & {
       segmentMs: number;
       retentionMs: number;

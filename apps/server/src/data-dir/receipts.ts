@@ -61,9 +61,9 @@ export class Receipts {
   }
 
   /** Returns why the node's empty data directory is not that of a first start, or of a single node that was wiped. */
-  findEvidence({ ignoresPeers = false }: { readonly ignoresPeers?: boolean } = {}): Evidence | null {
+  findEvidence({ ignoredPeers = [] }: { readonly ignoredPeers?: readonly number[] } = {}): Evidence | null {
     for (const [path, stored] of this.#read()) {
-      const receipt = stored !== null && ignoresPeers ? { ...stored, peers: [] } : stored;
+      const receipt = stored && { ...stored, peers: stored.peers.filter((peer) => !ignoredPeers.includes(peer)) };
       const text = receipt !== null && this.#isOwn(receipt) ? this.#explain(receipt, path) : null;
       if (text !== null) return { text, hasPeers: receipt!.peers.length > 0 };
     }

@@ -207,6 +207,8 @@ export interface BrokerOptions {
    * if it had none at its last start. Default: this is not checked.
    */
   readonly openListeners?: readonly string[];
+  /** The names of the other client listeners. The node also fails if one of them is open at a later start. */
+  readonly securedListeners?: readonly string[];
   /** Enables authorization with the ACLs in the cluster metadata. Default: all requests are allowed. */
   readonly acls?: AclOptions;
 

@@ -136,6 +136,7 @@ const OPTIONS: Checks<BrokerOptions> = {
     autoJoin: checkBoolean,
   }),
   bootstrapPolicy: omissible(oneOf("majority", "all", "never")),
+  securedListeners: omissible(arrayOf(checkString)),
   openListeners: omissible(arrayOf(checkString)),
   mayHaveUnlistedPeers: omissible(checkBoolean),
   clusterEvidence: omissible(checkString),

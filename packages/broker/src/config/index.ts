@@ -69,6 +69,7 @@ export { type ShareGroupSettings, shareGroupSettings } from "./share-group-setti
 export {
   ownValue,
   REQUIRES_CREDENTIALS,
+  SECURED_LISTENERS,
   type StartOptions,
   statedSettings,
   withSharedSettings,

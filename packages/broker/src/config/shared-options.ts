@@ -18,6 +18,8 @@ export type StartOptions = Omit<BrokerOptions, "clusterId" | "incarnation" | "di
 
 /** Part of the statement of a node whose client listeners all require credentials. It is not a shared setting. */
 export const REQUIRES_CREDENTIALS = "requires.credentials";
+/** Takes its place for a node that also has open listeners, and names the others. */
+export const SECURED_LISTENERS = "secured.listeners";
 
 type Members = Readonly<Record<string, unknown>>;
 
@@ -30,6 +32,7 @@ export function statedSettings(options: StartOptions): SettingValues {
     if (isSet || value !== unsetValue(name)) stated.set(name, value);
   }
   if (options.openListeners?.length === 0) stated.set(REQUIRES_CREDENTIALS, "true");
+  else if (options.securedListeners?.length) stated.set(SECURED_LISTENERS, options.securedListeners.join());
   return stated;
 }
 

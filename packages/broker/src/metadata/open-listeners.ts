@@ -1,4 +1,4 @@
-import { ALLOW_ANONYMOUS, REQUIRES_CREDENTIALS, type StartOptions } from "../config/index.ts";
+import { ALLOW_ANONYMOUS, REQUIRES_CREDENTIALS, SECURED_LISTENERS, type StartOptions } from "../config/index.ts";
 import type { MetadataImage } from "./image.ts";
 import { statementOf } from "./shared-settings.ts";
 
@@ -15,11 +15,13 @@ export function requireCredentials(image: MetadataImage, nodes: readonly number[
  * node is compared with all others.
  */
 export function findOpenedListener(image: MetadataImage, { nodeId, openListeners = [] }: StartOptions): string | null {
-  if (!requireCredentials(image, image.nodes.has(nodeId) ? [nodeId] : undefined) || openListeners.length === 0)
-    return null;
+  const wasAllSecured = requireCredentials(image, image.nodes.has(nodeId) ? [nodeId] : undefined);
+  const secured = statementOf(image, nodeId)?.get(SECURED_LISTENERS)?.split(",") ?? [];
+  const opened = openListeners.filter((name) => wasAllSecured || secured.includes(name));
+  if (opened.length === 0) return null;
   const earlier = image.nodes.has(nodeId) ? "this node or its backup required them" : "all other nodes require them";
   return (
-    `listener ${openListeners.join(", ")} accepts clients without credentials, although ${earlier}; check listeners, ` +
+    `listener ${opened.join(", ")} accepts clients without credentials, although ${earlier}; check listeners, ` +
     `listener.security.protocol.map and ssl.client.auth, or start once with ${ALLOW_ANONYMOUS}=true if that is intended`
   );
 }

@@ -39,6 +39,20 @@ function unmounted(policy: Policy, nodeCount: number, ids: readonly number[]) {
 }
 
 describe("the first start", () => {
+  it("waits while one voter has an open listener and the others require credentials", () => {
+    const { cluster, broker, start, stop } = setup(undefined);
+    Object.assign(broker, { openListeners: [] });
+    start(1, 2);
+    Object.assign(broker, { openListeners: ["SSL"] });
+    start(3);
+    expect(cluster.readyNodes).toEqual([]);
+    expect(cluster.node(3)!.bootstrapBlocker).toContain("differ in whether their clients need credentials");
+    stop(3);
+    Object.assign(broker, { openListeners: [] });
+    start(3);
+    expect(cluster.readyNodes).toEqual([1, 2, 3]);
+  });
+
   it("needs two of three voters with the policy majority", () => {
     const { cluster, start } = setup("majority");
     start(1, 2);

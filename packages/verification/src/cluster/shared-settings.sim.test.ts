@@ -111,6 +111,12 @@ it("a node whose listener has lost its authentication does not start, unless tha
   restart(1, { openListeners: ["PLAINTEXT"] });
 });
 
+it("a secured listener beside an open one must stay secured too", () => {
+  const { world, restart } = setup({ openListeners: ["LOCAL"], securedListeners: ["SSL"] });
+  expect(() => restart(1, { openListeners: ["LOCAL", "SSL"] })).toThrow("not within");
+  expect(world.fatal[0]!.message).toContain("listener SSL accepts clients without credentials");
+});
+
 it("a retention cannot be set dynamically for one node of several", () => {
   const configs = [{ name: "log.retention.ms", configOperation: 0, value: "1" }];
   const resources = [{ resourceType: 4, resourceName: "2", configs }];

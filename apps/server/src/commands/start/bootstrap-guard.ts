@@ -61,9 +61,9 @@ export class BootstrapGuard {
     const listening = { mayHaveUnlistedPeers: isReachable };
     if (!hasNoCluster(dataDir)) return listening;
     // Deleting the directories of a trial cluster on one machine starts it over.
-    const ignoresPeers = voters.size > 1 && !isReachable && !existsSync(dataDir);
+    const ignoredPeers = voters.size > 1 && !isReachable && !existsSync(dataDir) ? [...voters.keys()] : [];
     const evidence =
-      this.#withReceipts((receipts) => receipts.findEvidence({ ignoresPeers })) ?? (await this.#findBackup());
+      this.#withReceipts((receipts) => receipts.findEvidence({ ignoredPeers })) ?? (await this.#findBackup());
     if (evidence === null) return listening;
     const problem = `${dataDir} is empty, but ${evidence.text}`;
     const mayRejoin = voters.size > 1 || (evidence.hasPeers && isReachable && clusterId !== null);
@@ -115,7 +115,8 @@ export class BootstrapGuard {
     try {
       const location = await withStore(backup.location, (store, run) => run(findBackupOf(store, clusterId)));
       if (location === null) return null;
-      const remedy = "mount the node's disk, join its peers (--join), run chronik restore, or use another cluster.id";
+      const remedy =
+        "mount the node's disk, join its peers (--join), run chronik restore into a new directory, or use another cluster.id";
       return { text: `cluster ${clusterId} has a backup at ${location}; ${remedy}`, hasPeers: false };
     } catch (error) {
       const reason = (error as Error).message;

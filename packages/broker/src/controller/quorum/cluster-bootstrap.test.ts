@@ -25,6 +25,7 @@ const REQUEST: Introduction = {
   address: at(1),
   bootstraps: false,
   hasEvidence: false,
+  clientSecurity: 0,
   clusterInstanceId: 0,
   incarnation: 7,
   directoryStarts: 1,

@@ -18,10 +18,16 @@
 import { ProtocolError } from "@chronik/kafka-protocol";
 import type { MessageLoop, NodeId } from "@chronik/raft-core";
 import type { TimerHandle } from "@chronik/wal";
-import type { BootstrapPolicy } from "../../config/index.ts";
+import { ALLOW_ANONYMOUS, type BootstrapPolicy } from "../../config/index.ts";
 import { NO_NODE } from "../../metadata/index.ts";
 import type { Address, Clock, Logger, PeerNetwork, Timers } from "../../ports.ts";
-import { type Introduction, type IntroductionResponse, type Knowledge, sendIntroduction } from "./peer-requests.ts";
+import {
+  type Introduction,
+  type IntroductionResponse,
+  type Knowledge,
+  knowledgeOfEmpty,
+  sendIntroduction,
+} from "./peer-requests.ts";
 
 /**
  * How long a majority waits for the other initial voters. Nodes started together come up within seconds of each other,
@@ -105,6 +111,13 @@ export class ClusterBootstrap {
     if (witnesses.length > 0) {
       return `the data directory is empty, but a cluster exists according to the log of ${nodesText(witnesses)}. ${mount}`;
     }
+    const differing = this.#thatResponded("mismatch");
+    if (differing.length > 0) {
+      return (
+        `this node and ${nodesText(differing)} differ in whether their clients need credentials; check listeners, ` +
+        `listener.security.protocol.map and ssl.client.auth, or set ${ALLOW_ANONYMOUS}=true on the open nodes`
+      );
+    }
     const callers = this.#silentCallers();
     if (callers.length > 0) {
       const who = callers.includes(NO_NODE)
@@ -138,9 +151,9 @@ export class ClusterBootstrap {
   }
 
   /** Called on a request from another initial voter, which implies that its log is empty. */
-  askedBy({ nodeId: node, hasEvidence }: Introduction): void {
-    if (this.#timer === null || !this.#others.includes(node)) return;
-    this.#onResponse(node, hasEvidence ? "evidence" : "nothing");
+  askedBy(voter: Introduction): void {
+    if (this.#timer === null || !this.#others.includes(voter.nodeId)) return;
+    this.#onResponse(voter.nodeId, knowledgeOfEmpty(voter, this.#options.introduction()));
   }
 
   /**
@@ -211,7 +224,7 @@ export class ClusterBootstrap {
     if (clusterNodes.length > 0) return this.#join(clusterNodes);
     const { clock, voters, policy, evidence, awaitsCallers } = this.#options;
     if (this.#decision === "bootstraps" || policy === "never" || evidence !== null) return;
-    if (this.#thatResponded("evidence").length > 0) return;
+    if (this.#thatResponded("evidence").length > 0 || this.#thatResponded("mismatch").length > 0) return;
     const silent = this.#silent();
     const nowMs = clock.monotonicMs();
     if (this.#starting.size > 0 || 2 * (voters.size - silent.length) <= voters.size) this.#majoritySinceMs = null;

@@ -14,6 +14,7 @@ const introduction: Introduction = {
   address: { host: "h", port: 9192 },
   bootstraps: false,
   hasEvidence: false,
+  clientSecurity: 0,
   clusterInstanceId: 5,
   incarnation: 6,
   directoryStarts: 7,

@@ -14,6 +14,8 @@ export interface Introduction {
   readonly bootstraps: boolean;
   /** Whether the sender has `BrokerOptions.clusterEvidence`. */
   readonly hasEvidence: boolean;
+  /** Whether the sender's client listeners all require credentials: 1 or −1. It is 0 if that need not match. */
+  readonly clientSecurity: number;
   /** The sender's cluster instance id (`other-cluster.ts`); 0 for none. */
   readonly clusterInstanceId: number;
   /** As in the connection handshake; see `PeerIdentity`. */
@@ -26,10 +28,11 @@ export interface Introduction {
  *
  * - `nothing`: it has no cluster either
  * - `evidence`: it has no cluster either, but evidence that one exists. Older versions read this as `closed`.
+ * - `mismatch`: it has no cluster either, but only one of the two requires credentials from its clients
  * - `open`: a cluster exists, but has not recorded a data directory for the sender yet
  * - `closed`: a cluster exists in which the sender had another data directory, or is not a voter
  */
-export type Knowledge = "nothing" | "evidence" | "open" | "closed";
+export type Knowledge = "nothing" | "evidence" | "mismatch" | "open" | "closed";
 
 /**
  * Why an introduction is rejected:
@@ -64,7 +67,7 @@ export interface IntroductionResponse {
 }
 
 const REJECTIONS: readonly Rejection[] = ["removed", "taken", "upgrade", "apart", "outdated"];
-const KNOWLEDGE: readonly Knowledge[] = ["nothing", "evidence", "open", "closed"];
+const KNOWLEDGE: readonly Knowledge[] = ["nothing", "evidence", "mismatch", "open", "closed"];
 
 const address = { nodeId: int32(), host: string(), port: uint16() } as const;
 
@@ -78,6 +81,7 @@ const introduction = mapMessage(
     incarnation: int64({ tag: 2 }),
     directoryStarts: int64({ tag: 3 }),
     hasEvidence: bool({ tag: 4 }),
+    clientSecurity: int32({ tag: 5 }),
   }),
   ({ address, ...fields }: Introduction) => ({ ...fields, ...address }),
   ({ host, port, ...fields }) => ({ ...fields, address: { host, port } }),
@@ -158,3 +162,9 @@ export const PRODUCER = peerRequest(
 
 /** Nodes keep no sequences of deleted topics, but a leader of an older version defers its producer until they respond. */
 export const UNKNOWN_PRODUCER = { isReady: true, producerEpoch: -1, nextSequence: -1 };
+
+/** Returns what an initial voter without a cluster means for another one. */
+export function knowledgeOfEmpty(voter: Introduction, other: Introduction): Knowledge {
+  if (voter.hasEvidence) return "evidence";
+  return voter.clientSecurity * other.clientSecurity < 0 ? "mismatch" : "nothing";
+}

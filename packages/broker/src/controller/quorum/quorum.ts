@@ -39,6 +39,7 @@ import {
   type Introduction,
   type IntroductionResponse,
   type Knowledge,
+  knowledgeOfEmpty,
   PRODUCER,
   QUORUM,
   type Rejection,
@@ -88,6 +89,7 @@ export class Quorum {
   readonly peerHandlers: readonly PeerHandler[];
   readonly #init: QuorumInit;
   readonly #book: PeerBook;
+  readonly #introduction: (bootstraps: boolean) => Introduction;
   readonly #finder: ClusterFinder;
   readonly #otherCluster: OtherCluster;
   readonly #comparison: InstanceComparison;
@@ -123,6 +125,7 @@ export class Quorum {
         incarnation,
         bootstraps,
         hasEvidence: options.clusterEvidence !== undefined,
+        clientSecurity: options.openListeners === undefined ? 0 : options.openListeners.length === 0 ? 1 : -1,
         clusterInstanceId: this.#otherCluster.clusterInstanceId,
       };
     };
@@ -142,6 +145,7 @@ export class Quorum {
           timers,
           logger,
         });
+    this.#introduction = introduction;
     this.#comparison = new InstanceComparison({
       introduction: () => introduction(false),
       knows: (node) => this.#knows(node),
@@ -415,10 +419,11 @@ export class Quorum {
   }
 
   /** What to report to an initial voter whose log is empty. */
-  #knowledge({ nodeId }: Introduction): Knowledge {
-    const { loop, options } = this.#init;
+  #knowledge(sender: Introduction): Knowledge {
+    const { loop } = this.#init;
+    const { nodeId } = sender;
     const { lastIndex, leader } = loop.basicStatus();
-    if (lastIndex === 0) return options.clusterEvidence === undefined ? "nothing" : "evidence";
+    if (lastIndex === 0) return knowledgeOfEmpty(this.#introduction(true), sender);
     const { voters } = this.#configuration;
     const isOpen = voters.length === 0 || this.isVoter(nodeId);
     // A node that has registered once had a log, whatever its directory.

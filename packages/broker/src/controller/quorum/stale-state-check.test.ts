@@ -21,6 +21,7 @@ const introduction: Introduction = {
   address: address(1),
   bootstraps: false,
   hasEvidence: false,
+  clientSecurity: 0,
   clusterInstanceId: 0,
   incarnation: 1,
   directoryStarts: 1,
