@@ -79,6 +79,12 @@ export const BROKER_BUGS: readonly InjectedBug[] = [
     replace: "",
   },
   {
+    name: "a new replica drops the producers of earlier batches",
+    package: "broker",
+    find: "    this.#producers.addEarlier(entries);",
+    replace: "",
+  },
+  {
     name: "a producer snapshot is assumed to be newer than it is",
     package: "broker",
     find: "    const offset = this.log.restoreState((snapshot) => (hasSnapshot = this.#producers.restore(snapshot)));",

@@ -61,7 +61,7 @@ export class LogShadow {
   hasTransactions = false;
   /** The log start offset at the last start or reset. The log does not show the producers of the batches below it. */
   rebuiltFromOffset = 0;
-  /** Whether the replica has been an in-sync follower since then. It must then know what its leader knew. */
+  /** Whether the replica has since joined the ISR, or copied batches in it. It must then know what its leader knew. */
   hasFollowed = false;
   /** The end of the batches that the log has had since the process started. */
   recoveredEndOffset = 0;

@@ -199,7 +199,9 @@ export class ReplicaInvariants {
       this.#checkStableOffset(node, replica, watched);
       if (leadingEpoch !== undefined) this.#noteLeader(leadingEpoch, replica, watched);
       else if (replica.image.leader > 0 && replica.image.leader !== node && replica.isr.includes(node)) {
-        watched.shadow.hasFollowed = true;
+        // A replica that restarts in the ISR may be told of a leader that never answers.
+        const hasJoined = watched.isr?.includes(node) === false;
+        watched.shadow.hasFollowed ||= hasJoined || logEndOffset > watched.shadow.recoveredEndOffset;
       }
       partition.discarded.committed(highWatermark, isPast);
       const isCommitted = !isPast && !mayStartOver(replica, watched, highWatermark);
