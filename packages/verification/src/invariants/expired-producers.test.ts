@@ -2,6 +2,7 @@ import { encodeProducerSnapshot } from "@chronik/kafka-protocol";
 import { expect, test } from "vitest";
 import { watchProducerExpiry } from "./expired-producers.ts";
 import { expectedProducers, type ProducerExpiry, repeatedBatch } from "./known-producers.ts";
+import { LeaderHistory } from "./leader-history.ts";
 import { LogShadow } from "./log-shadow.ts";
 import type { ObservedReplica } from "./observed.ts";
 import { batchOf, FakeReplica } from "./testing/fake-log.ts";
@@ -25,7 +26,8 @@ function expire(nowMs: number, transactional = false) {
     },
   };
   const expiries: ProducerExpiry[] = [];
-  watchProducerExpiry({ node: 1, shadow }, { ...fake, image: fake.image, replica }, (one) => expiries.push(one));
+  const log = { node: 1, shadow, leaderHistory: new LeaderHistory() };
+  watchProducerExpiry(log, { ...fake, image: fake.image, replica }, (one) => expiries.push(one));
   replica.forgetIdleProducers!({ nowMs, idleMsMax: 100 });
   return { shadow, expiries, append };
 }

@@ -1,17 +1,25 @@
 import { type ProducerExpiry, producerIdsIn } from "./known-producers.ts";
+import type { LeaderHistory } from "./leader-history.ts";
 import type { LogShadow } from "./log-shadow.ts";
 import { nameOf, type ObservedReplica } from "./observed.ts";
 import { demand } from "./violation.ts";
+
+interface WatchedLog {
+  readonly node: number;
+  readonly shadow: LogShadow;
+  readonly leaderHistory: LeaderHistory;
+}
 
 /**
  * Reports each producer that the replica expires. A producer may expire only if its last batch is at least
  * `producer.id.expiration.ms` old, and is not part of an open transaction.
  */
 export function watchProducerExpiry(
-  { node, shadow }: { readonly node: number; readonly shadow: LogShadow },
+  log: WatchedLog,
   observed: ObservedReplica,
   onExpiry: (expiry: ProducerExpiry) => void,
 ): void {
+  const { node, shadow } = log;
   const { replica } = observed;
   const forget = replica.forgetIdleProducers?.bind(replica);
   if (forget === undefined) return;
@@ -26,7 +34,7 @@ export function watchProducerExpiry(
     for (const producerId of before) {
       if (after.has(producerId)) continue;
       const isKnown = shadow.endOffset === replica.logEndOffset;
-      const why = isKnown ? whyActive(shadow, producerId, limits.nowMs - limits.idleMsMax) : null;
+      const why = isKnown ? whyActive(log, producerId, limits.nowMs - limits.idleMsMax) : null;
       demand(why === null, "an active producer expires", () => `${nameOf(node, observed)}: ${producerId} ${why}`);
       onExpiry({ node, producerId, endOffset: replica.logEndOffset });
     }
@@ -34,9 +42,13 @@ export function watchProducerExpiry(
   };
 }
 
-function whyActive({ batches }: LogShadow, producerId: number, timestampMax: number): string | null {
-  const last = batches.findLast((batch) => batch.producerId === producerId);
+function whyActive({ shadow, leaderHistory }: WatchedLog, producerId: number, timestampMax: number): string | null {
+  const last = shadow.batches.findLast((batch) => batch.producerId === producerId);
   if (last === undefined) return null;
   if (last.isTransactional && !last.isControl) return `has an open transaction at offset ${last.baseOffset}`;
-  return last.maxTimestamp > timestampMax ? `had ${last.maxTimestamp - timestampMax} ms left` : null;
+  // Compaction may have removed the producer's last batch, and the clock may have gone back before that was written.
+  const written = leaderHistory.lastBatchOf(producerId) ?? last;
+  const isRemoved = written.baseOffset > last.baseOffset && written.baseOffset < shadow.endOffset;
+  const leftMs = Math.min(last.maxTimestamp, isRemoved ? written.maxTimestamp : Infinity) - timestampMax;
+  return leftMs > 0 ? `had ${leftMs} ms left` : null;
 }

@@ -53,6 +53,11 @@ export class LeaderHistory {
     if (!hasFollowed) this.#unknownBelow = Math.max(this.#unknownBelow, rebuiltFromOffset);
   }
 
+  /** Returns the producer's batch that a leader has appended last. */
+  lastBatchOf(producerId: number): ShadowBatch | undefined {
+    return this.#lastBatches.get(producerId);
+  }
+
   /** Returns the batches below the offset that were the last of their producers, and that a leader can still know. */
   lastBatchesBelow(offset: number): ShadowBatch[] {
     return [...this.#lastBatches.values()].filter(

@@ -496,8 +496,8 @@ export class ReplicaInvariants {
       seenAt: this.#step,
     };
     this.#watched.set(replica, watched);
-    const { producerExpiries } = this.#partition(watched.key, replica.topic);
-    watchProducerExpiry(watched, replica, (expiry) => producerExpiries.push(expiry));
+    const { producerExpiries, leaderHistory } = this.#partition(watched.key, replica.topic);
+    watchProducerExpiry({ node, shadow, leaderHistory }, replica, (expiry) => producerExpiries.push(expiry));
     this.#counts.set(node, (this.#counts.get(node) ?? 0) + 1);
     this.#knowsProducers(node, replica, shadow);
     return watched;

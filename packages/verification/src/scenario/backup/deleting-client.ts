@@ -18,7 +18,7 @@ import { CoordinatorLink } from "../../client/coordinator-link.ts";
 import type { ClientOptions } from "../../client/index.ts";
 import { recordBytes } from "../../client/record-text.ts";
 import { BROKER_TIMEOUT_MS, createTopicBody, produceBody } from "../../client/request-bodies.ts";
-import { demand } from "../../invariants/index.ts";
+import { demand, type ObservedImage } from "../../invariants/index.ts";
 import type { Plan } from "../plan.ts";
 import type { SimWorld } from "../sim-world.ts";
 import { cleanConfigs } from "../unclean-plan.ts";
@@ -60,6 +60,7 @@ export class DeletingClient {
   readonly #cluster: ClusterClient;
   readonly #coordinator: CoordinatorLink;
   #count = 0;
+  #newestImage: ObservedImage | null = null;
   /** By partition, the group's offset in the current topic; null after a commit whose outcome is unknown. */
   readonly #offsets = new Map<number, number | null>();
 
@@ -73,8 +74,11 @@ export class DeletingClient {
     this.#cluster.lifecycle.tasks.run(this.#run());
   }
 
-  get #image() {
-    return this.#init.world.invariants.newestImage!;
+  /** Never goes back, although nodes that have all restarted show an earlier image until they have a leader. */
+  get #image(): ObservedImage {
+    const image = this.#init.world.invariants.newestImage!;
+    if (this.#newestImage === null || image.appliedIndex > this.#newestImage.appliedIndex) this.#newestImage = image;
+    return this.#newestImage;
   }
 
   #named(name: string) {
